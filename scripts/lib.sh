@@ -4,11 +4,14 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 # scripts/neighbours installs programs here.
 PATH=$PATH:$root/bin/neighbours
 
-# Sources may not load Go plugins. Without kustomize's support for them, the linker drops unused
-# code and needs no C linker, so programs are smaller and link faster.
+# All builds use the same settings, so that provider, cluster, tests and releases share compiled
+# packages. The tags drop code that no feature needs: Go plugins of kustomize, the service mesh
+# client in Google's storage library, and the debug pages of gRPC. Without debug information, and
+# with fewer garbage collections, the compiler is faster.
 GOFLAGS=$(go env GOFLAGS)
-[[ $GOFLAGS == *-tags=* ]] || GOFLAGS+=" -tags=kustomize_disable_go_plugin_support"
-export GOFLAGS
+[[ $GOFLAGS == *-tags=* ]] || GOFLAGS+=" -tags=kustomize_disable_go_plugin_support,disable_grpc_modules,grpcnotrace"
+[[ $GOFLAGS == *-gcflags=* ]] || GOFLAGS+=" -trimpath -gcflags=all=-dwarf=false"
+export GOFLAGS CGO_ENABLED=${CGO_ENABLED:-0} GOGC=${GOGC:-400}
 
 # clean_environment removes all settings of the caller that could lead Terraform or a Kubernetes
 # client to another cluster.

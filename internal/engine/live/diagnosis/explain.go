@@ -1,0 +1,72 @@
+package diagnosis
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+)
+
+// The provider explains a failed wait only afterwards. It then reads the pods and events of the
+// namespace, and once each kind that owns any of them. So it can explain objects of any kind, and
+// reads nothing while everything works. The exceptions are in job_logs.go and replace.go of package wait.
+
+// Unready is an object that is not ready.
+type Unready struct {
+	ID  object.ID
+	UID types.UID
+	// Live is nil if the object does not exist.
+	Live *unstructured.Unstructured
+	// Status is the state and the message of the object.
+	Status string
+	// LastPods describe pods that may be gone by now. More are lines that end the explanation.
+	LastPods, More []string
+}
+
+// Explain returns lines about objects that are not ready. They contain the status and conditions of
+// each object, the state of its containers, their last log lines, and recent warning
+// events. They also say which permissions are missing for that.
+func Explain(ctx context.Context, s *session.Access, unready []Unready) []string {
+	ctx, cancel := context.WithTimeout(ctx, ExplainTime)
+	defer cancel()
+	var lines []string
+	families := map[string]*Descendants{}
+	for i, u := range unready {
+		if i == fault.ExplainLimit {
+			lines = append(lines, fmt.Sprintf(" and %d more", len(unready)-fault.ExplainLimit))
+			break
+		}
+		own := append([]string{fmt.Sprintf(" %s   %s", u.ID, u.Status)}, ConditionLines(u.Live)...)
+		if namespace := u.ID.Namespace; namespace != "" {
+			if families[namespace] == nil {
+				families[namespace] = ReadDescendants(ctx, s, namespace)
+			}
+			own = familyLines(ctx, s, families[namespace], u, own)
+		}
+		lines = slices.Concat(lines, own, u.More)
+	}
+	for _, namespace := range slices.Sorted(maps.Keys(families)) {
+		if what := strings.Join(families[namespace].Unreadable, " and "); what != "" {
+			lines = append(lines, "", fmt.Sprintf(" The provider has no permission to list the %s of namespace %s, so their details are missing here.", what, namespace))
+		}
+	}
+	return lines
+}
+
+// familyLines appends lines about the Pods of an object, and about the events of both.
+func familyLines(ctx context.Context, s *session.Access, f *Descendants, u Unready, lines []string) []string {
+	pods, quoted := DescribePods(ctx, s, f.PodsOf(u.UID))
+	if !quoted && len(u.LastPods) > 0 {
+		pods = append([]string{"   Kubernetes has deleted the pods. This is how they were last seen:"}, u.LastPods...)
+	}
+	lines = append(lines, pods...)
+	return append(lines, f.EventLines(u.UID, s.Now(), lines)...)
+}

@@ -16,9 +16,11 @@ type Owner struct {
 
 // NewOwner returns the owner for a component.
 func NewOwner(clusterID, namespace, name string) Owner {
-	id := ownerPrefix + clusterID + "/" + namespace + "/" + name
-	return Owner{ID: id, Hash: ownerHash(id)}
+	return OwnerWithID(ownerPrefix + clusterID + "/" + namespace + "/" + name)
 }
+
+// OwnerWithID returns the owner that a record or an annotation names.
+func OwnerWithID(id string) Owner { return Owner{ID: id, Hash: ownerHash(id)} }
 
 // ownerPrefix begins every owner id of this provider.
 const ownerPrefix = "terraform-provider-component/"

@@ -68,6 +68,7 @@ func (l *Ledger) Succeed(c component.Component) {
 	// A component that was created stopped has not run yet.
 	l.record.Installed = l.record.Installed || !c.Stopped
 	l.Enter(record.Ready, c.GoodStatus())
+	l.record.History = l.record.HistoryWith(l.record.Reason, l.record.Updated)
 }
 
 // Fail enters the failure of an apply, and returns its reason. A component that has waited in vain
@@ -81,6 +82,7 @@ func (l *Ledger) Fail(interrupted bool) string {
 	default:
 		l.Enter(record.Error, "ApplyFailed")
 	}
+	l.record.History = l.record.HistoryWith(l.record.Reason, l.record.Updated)
 	return l.record.Reason
 }
 
@@ -89,7 +91,7 @@ func (l *Ledger) CountError() { l.record.Counts.Errors++ }
 
 // Restore replaces the record with the result of a rollback.
 func (l *Ledger) Restore(rec *record.Record) {
-	rec.Counts = l.record.Counts
+	rec.Counts, rec.History = l.record.Counts, l.record.HistoryWith(record.ReasonRolledBack, l.access.Now())
 	l.record = rec
 	l.Enter(rec.Phase, rec.Reason)
 }

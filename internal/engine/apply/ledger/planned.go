@@ -28,6 +28,10 @@ func Open(s *session.Access, p *plan.Plan) *Ledger {
 	if p.Record != nil {
 		copied := *p.Record
 		rec = &copied
+		if rec.Phase == record.Processing && !record.IsRelease(rec) {
+			// The last apply was killed.
+			rec.History = rec.HistoryWith(record.ReasonInterrupted, rec.Updated)
+		}
 	}
 	if rec.Instance == "" || p.Prior == nil {
 		rec.Instance = string(uuid.NewUUID())
@@ -41,6 +45,8 @@ func Open(s *session.Access, p *plan.Plan) *Ledger {
 	if !p.NothingToDo {
 		rec.Summary = p.Planned.Summary
 	}
+	rules := s.Options.Readiness
+	rec.Settings = record.Settings{AnnotationPrefix: s.Options.AnnotationPrefix, ReadyWhen: rules.ReadyWhen, FailedWhen: rules.FailedWhen, KstatusOnly: rules.KstatusOnly}
 	rec.Awaited = nil
 	for _, want := range p.Rendered.Awaited {
 		rec.Awaited = append(rec.Awaited, want.Key)
@@ -87,7 +93,9 @@ func (l *Ledger) Plan(p *plan.Plan) {
 	rec.Intended, rec.Leaves = p.Planned.AppliedDigests(), leaves(p, rec.Key)
 	rec.Generated, rec.KeptFields, rec.Regenerated = p.GeneratedValues(), p.KeptFields, p.Component.Regenerate
 	rec.MigratedFrom = 0
-	rec.Inventory, rec.ChartInfo = items, p.Planned.ChartInfo
+	rec.Inventory, rec.ChartName, rec.ChartInfo = items, p.Rendered.ChartName, p.Planned.ChartInfo
+	rec.Values, rec.Tests = p.Inputs.PublicValues(l.access.Secrets), p.KeptTests()
+	rec.SecretInputs = p.Inputs.HasSecrets() || p.Component.Decryption != nil || p.Rendered.LookedUp
 }
 
 // leaves returns the planned fields with their hashes. The plan cannot compute them for a new

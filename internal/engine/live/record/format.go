@@ -10,7 +10,7 @@ import (
 
 // SchemaVersion is the format in which the provider writes records, backups, blueprints and private
 // state. It reads all earlier formats, and refuses later ones.
-const SchemaVersion = 7
+const SchemaVersion = 8
 
 // migrations convert a record to the format that is their index, from the format before it. A format
 // needs no function if it only adds fields whose zero values are right for older records.
@@ -21,6 +21,7 @@ var migrations = [SchemaVersion + 1]func(*Record){
 	5: hooksAsSteps,
 	6: nil, // adds counts of applies, conditions of failure, and objects that must exist or be absent
 	7: nil, // adds patches, with the former values of their fields
+	8: toFormat8,
 }
 
 // toFormat2 keys the digests, and notes that objects and manifests have the former prefix.
@@ -31,6 +32,13 @@ func toFormat2(r *Record) {
 		r.Inventory[i].Digest = Restamp(r.Key, r.Inventory[i].Digest)
 	}
 }
+
+// toFormat8 assumes secret inputs, because earlier formats do not tell. The history, the merged values
+// and the tests follow with the next apply.
+func toFormat8(r *Record) { r.SecretInputs = true }
+
+// KeepsTestsAndValues reports whether a record contains [Record.Tests] and [Record.Values].
+func (r *Record) KeepsTestsAndValues() bool { return r.MigratedFrom == 0 || r.MigratedFrom >= 8 }
 
 // KeepsGenerated reports whether a record contains the values that templates have generated. Before
 // format 3, and in a Helm release, only the live objects contain them.

@@ -103,6 +103,15 @@ func (c *Lease) HeldNow(ctx context.Context) error {
 	return c.held(lease)
 }
 
+// Exists reports whether a run has taken the Lease and not released it.
+func (c *Lease) Exists(ctx context.Context) (bool, error) {
+	_, err := c.read(ctx)
+	if cluster.IsGone(err) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
 // take creates the Lease. If it exists, take waits until it is clear whether the holder is still
 // alive.
 func (c *Lease) take(ctx context.Context) error {

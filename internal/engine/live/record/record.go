@@ -10,7 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Record is what the provider knows about one component. Only Hooks, Generated and [Item.Undo] may
+// Record is what the provider knows about one component. Only Hooks, Tests, Generated and [Item.Undo] may
 // contain secret values: Planned is masked, and hashes are keyed with Key.
 type Record struct {
 	Schema    int    `json:"schema"`
@@ -33,9 +33,18 @@ type Record struct {
 	Artifact Artifact `json:"artifact"`
 	// Chart means that the objects come from a Helm chart, which may ask what the cluster offers.
 	Chart     bool                `json:"chart,omitempty"`
+	ChartName string              `json:"chartName,omitempty"`
 	ChartInfo component.ChartInfo `json:"chartInfo,omitzero"`
 	// Inputs are the attributes of the resource, without the secret ones.
 	Inputs Inputs `json:"inputs,omitempty"`
+	// Values are the merged values, masked and without secret inputs.
+	Values Inputs `json:"values,omitempty"`
+	// SecretInputs means that the objects may contain secrets which only an apply can recognise.
+	SecretInputs bool `json:"secretInputs,omitempty"`
+	// Settings are those of the provider that readers of the objects need.
+	Settings Settings `json:"settings,omitzero"`
+	// History lists the last applies, the oldest first.
+	History []Entry `json:"history,omitempty"`
 	// Summary counts what the last change did.
 	Summary string `json:"summary,omitempty"`
 	// Applies counts the applies of the component.
@@ -99,6 +108,8 @@ type Record struct {
 	// HooksDone are the events whose hooks have already run in the current deletion.
 	Hooks     []Hook   `json:"hooks,omitempty"`
 	HooksDone []string `json:"hooksDone,omitempty"`
+	// Tests are the test hooks of the chart, in the order in which they run.
+	Tests []Hook `json:"tests,omitempty"`
 	// HookRun is the progress of all other hooks.
 	HookRun HookRun `json:"hookRun,omitzero"`
 
@@ -129,6 +140,27 @@ func (r *Record) Keys() map[string]*Item {
 		keys[r.Inventory[i].Key] = &r.Inventory[i]
 	}
 	return keys
+}
+
+// Identity returns the namespace and the name of the component.
+func (r *Record) Identity() component.Identity {
+	return component.Identity{Namespace: r.Namespace, Name: r.Name}
+}
+
+// Owner returns the owner with which the objects were applied.
+func (r *Record) Owner() component.Owner {
+	owner := component.OwnerWithID(r.OwnerID)
+	owner.FormerMarks = r.FormerMarks
+	return owner
+}
+
+// Settings say how the objects of a component are marked, and when they are ready.
+type Settings struct {
+	// AnnotationPrefix is empty in records that were last applied before format 8.
+	AnnotationPrefix string            `json:"annotationPrefix,omitempty"`
+	ReadyWhen        map[string]string `json:"readyWhen,omitempty"`
+	FailedWhen       map[string]string `json:"failedWhen,omitempty"`
+	KstatusOnly      bool              `json:"kstatusOnly,omitempty"`
 }
 
 // NewKey returns a random key for hashes.
@@ -251,10 +283,10 @@ type Leaf struct {
 	Sent string `json:"s,omitempty"`
 }
 
-// Hook is an object that is applied when the component is deleted. It is stored completely,
+// Hook is an object that is applied when the component is deleted or tested. It is stored completely,
 // including the values of Secrets, because the source may be gone by then.
 type Hook struct {
-	// Event is "pre-delete" or "post-delete".
+	// Event is "pre-delete", "post-delete" or "test".
 	Event  string         `json:"event"`
 	Key    string         `json:"key"`
 	Object map[string]any `json:"object"`

@@ -1,8 +1,11 @@
 package desired
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -97,4 +100,17 @@ func (r *Rendered) Steps() []EventHook {
 	}
 	slices.SortStableFunc(steps, func(a, b EventHook) int { return component.CompareHooks(a.Want, b.Want) })
 	return steps
+}
+
+// testsOf returns the test hooks, with exported values. Their namespace is that of the component's
+// objects by default, even if their kind turns out to have none.
+func testsOf(c component.Component, output *render.Output) []*unstructured.Unstructured {
+	var tests []*unstructured.Unstructured
+	for _, manifest := range output.Tests {
+		obj := manifest.Object.DeepCopy()
+		fillExports(c, obj)
+		obj.SetNamespace(cmp.Or(obj.GetNamespace(), c.ObjectNamespace()))
+		tests = append(tests, obj)
+	}
+	return tests
 }

@@ -20,7 +20,7 @@ import (
 // FromManifests returns the objects for rendered manifests, with their namespaces, policies and
 // digests (CONTRACT.md, "Placement"). It returns errors for invalid manifests, and omits them.
 func FromManifests(s *session.Access, c component.Component, output *render.Output) (*Rendered, error) {
-	rendered := &Rendered{Notes: output.Notes, Chart: output.ChartName != ""}
+	rendered := &Rendered{Notes: output.Notes, Chart: output.ChartName != "", ChartName: output.ChartName, Tests: testsOf(c, output)}
 	whole := slices.DeleteFunc(slices.Clone(output.Manifests), func(m object.Manifest) bool { return component.IsPatch(m.Object, s.Options.AnnotationPrefix) })
 	brought := managedTypesOf(whole, c.AdditionalManagedTypes)
 	var problems []error

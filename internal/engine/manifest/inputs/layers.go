@@ -83,6 +83,8 @@ func (in *Set) merge(layers []layer) (err error) {
 	if in.Values, err = stacked(layers, nil); err != nil {
 		return err
 	}
+	// An assignment that fails without the secret layers is left out.
+	in.public, _ = stacked(slices.DeleteFunc(slices.Clone(layers), layer.isHidden), nil)
 	hasSecret, hasWriteOnly := slices.ContainsFunc(layers, layer.isSecret), slices.ContainsFunc(layers, layer.isWriteOnly)
 	var alternatives []func(layer) bool
 	if hasSecret || hasWriteOnly {

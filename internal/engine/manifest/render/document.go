@@ -100,7 +100,7 @@ func objectsOfDocument(where object.Origin, content map[string]any) ([]templated
 }
 
 // giveName sets the name of an object that only has metadata.generateName. Test hooks may have it,
-// because they are only mentioned and not applied.
+// because they are not part of the inventory.
 func giveName(content map[string]any) {
 	metadata, _ := content["metadata"].(map[string]any)
 	if generated, ok := metadata["generateName"].(string); ok && metadata["name"] == nil {

@@ -209,10 +209,11 @@ func (r *release) originalError(err error) error {
 // objects have problems, it returns the others with an error.
 func (out *rendered) output(in Input) (*Output, error) {
 	objects, problems := out.normalised(in)
+	tests := testsOf(objects)
 	placed := placeHooks(in, out.crds, objects)
 	manifests, repeated := withoutDuplicates(placed.manifests)
 	return &Output{
-		Manifests: manifests, Hooks: placed.hooks, Notes: slices.Concat(out.notes, placed.notes), ChartInfo: out.info,
+		Manifests: manifests, Hooks: placed.hooks, Tests: tests, Notes: slices.Concat(out.notes, placed.notes), ChartInfo: out.info,
 		ChartName: out.chart.Name, ChartVersion: out.chart.Version, Generated: out.generated, Independent: out.independent,
 	}, errors.Join(append(problems, repeated...)...)
 }

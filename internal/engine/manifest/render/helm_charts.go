@@ -136,7 +136,7 @@ func (s *surveyed) chart(folder string, k *types.Kustomization, entry types.Helm
 		s.charts.definitions[crd.ID()] = true
 	}
 	for _, t := range pass.objects {
-		if t.hook == nil || !entry.SkipHooks && (!entry.SkipTests || !t.hook.on("test")) {
+		if t.hook == nil || !entry.SkipHooks && (!entry.SkipTests || !t.hook.on(Test)) {
 			manifests = append(manifests, t.Manifest)
 		}
 	}

@@ -134,6 +134,8 @@ type Output struct {
 	Manifests []object.Manifest
 	// Hooks are the hooks of a deletion, and those that share their ID with one of the manifests.
 	Hooks []EventHook
+	// Tests are the test hooks of a chart, in the order in which they run.
+	Tests []object.Manifest
 	// Unstable are the objects in Manifests that change when the same input is rendered again.
 	// UnstableFields are the JSON pointers to their changing fields.
 	Unstable       map[object.ID]component.Instability

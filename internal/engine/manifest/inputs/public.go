@@ -1,0 +1,28 @@
+package inputs
+
+import (
+	"reflect"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// PublicValues returns the values that anybody may see. It omits secret inputs together with their
+// keys, and masks the values that they override.
+func (in *Set) PublicValues(secrets *redact.Redactor) map[string]any {
+	if in == nil || len(in.public) == 0 {
+		return nil
+	}
+	shown := secrets.Values(in.public)
+	eachLeaf(in.public, "", func(pointer string, leaf any) {
+		if used, _ := object.ValueAt(in.Values, pointer); !reflect.DeepEqual(used, leaf) {
+			object.SetValueAt(shown, pointer, redact.Redacted)
+		}
+	})
+	return shown
+}
+
+// HasSecrets reports whether an input is secret, or has the key of a credential.
+func (in *Set) HasSecrets() bool {
+	return in != nil && (len(in.Sensitive) > 0 || len(redact.Credentials(in.Values)) > 0)
+}

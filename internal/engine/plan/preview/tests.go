@@ -1,0 +1,15 @@
+package preview
+
+import (
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// KeptTests returns the test hooks that the record keeps, because an action has no source to render.
+func (p Preview) KeptTests() []record.Hook {
+	var kept []record.Hook
+	for _, test := range p.Rendered.Tests {
+		kept = append(kept, record.Hook{Event: "test", Key: object.IDOf(test).String(), Object: test.Object})
+	}
+	return kept
+}

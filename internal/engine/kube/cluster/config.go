@@ -165,12 +165,12 @@ func (e entries) rest(rules clientcmd.ConfigAccess) (*rest.Config, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the configuration of the cluster cannot be used: %w", err)
 	}
-	tune(config)
+	Tune(config)
 	return config, nil
 }
 
-// tune sets the options that all connections have in common.
-func tune(config *rest.Config) {
+// Tune sets the options that all connections have in common.
+func Tune(config *rest.Config) {
 	config.UserAgent = UserAgent
 	// The API server limits the rate itself (priority and fairness).
 	config.QPS = -1

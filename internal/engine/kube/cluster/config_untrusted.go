@@ -26,7 +26,7 @@ func FromKubeconfig(text, fieldManager string) (*Cluster, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the kubeconfig is incomplete: %w", err)
 	}
-	tune(rest)
+	Tune(rest)
 	return New(rest, fieldManager)
 }
 

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"io"
 	"net/http"
 	"strconv"
 
@@ -21,6 +22,17 @@ func (c *Cluster) PodLog(ctx context.Context, namespace, pod, container string, 
 		Param("limitBytes", strconv.Itoa(logBytes)).
 		DoRaw(ctx)
 	return string(text), err
+}
+
+// StreamLog opens the log of a container, beginning with its last lines. With follow, the stream
+// continues until the container or the context ends.
+func (c *Cluster) StreamLog(ctx context.Context, namespace, pod, container string, lines int, follow bool) (io.ReadCloser, error) {
+	return c.core.Get().
+		AbsPath("/api/v1/namespaces", namespace, "pods", pod, "log").
+		Param("container", container).
+		Param("follow", strconv.FormatBool(follow)).
+		Param("tailLines", strconv.Itoa(lines)).
+		Stream(ctx)
 }
 
 // logBytes limits how much of a log is read.

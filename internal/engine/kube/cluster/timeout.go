@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// Every request except a watch ends after 90 seconds. An API server itself gives up after 60
+// Every request except a watch or a followed log ends after 90 seconds. An API server itself gives up after 60
 // seconds, so a longer request has lost its connection.
 
 // requestLimit is the time limit for every request except a watch. API servers give up after a
@@ -36,7 +36,7 @@ type bounded struct {
 
 // RoundTrip implements [http.RoundTripper].
 func (b bounded) RoundTrip(request *http.Request) (*http.Response, error) {
-	if request.URL.Query().Get("watch") == "true" {
+	if query := request.URL.Query(); query.Get("watch") == "true" || query.Get("follow") == "true" {
 		return b.next.RoundTrip(request)
 	}
 	ctx, cancel := context.WithTimeout(request.Context(), b.limit)

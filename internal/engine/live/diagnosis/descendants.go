@@ -10,11 +10,13 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 )
 
@@ -42,6 +44,19 @@ func ReadDescendants(ctx context.Context, s *session.Access, namespace string) *
 	}
 	_ = f.readOwners(ctx, s.Own(), namespace, owners) // The explanation does with the pods that it finds.
 	f.readWarnings(ctx, s, namespace)
+	return f
+}
+
+// DescendantsOf returns the relations between some objects, without a request and without events.
+func DescendantsOf(objects []*unstructured.Unstructured) *Descendants {
+	f := &Descendants{parents: map[types.UID][]types.UID{}}
+	for _, obj := range objects {
+		f.enter(obj)
+		if pod := new(corev1.Pod); object.IDOf(obj).GroupKind() == object.PodKind && runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, pod) == nil {
+			f.pods = append(f.pods, pod)
+		}
+	}
+	slices.SortFunc(f.pods, func(a, b *corev1.Pod) int { return strings.Compare(a.Name, b.Name) })
 	return f
 }
 

@@ -54,6 +54,10 @@ func ConditionLines(obj *unstructured.Unstructured) []string {
 // DescribePods returns lines about the pods of one object that are not as they should be, with the end
 // of their logs. quoted reports whether the lines contain a log.
 func DescribePods(ctx context.Context, s *session.Access, pods []*corev1.Pod) (lines []string, quoted bool) {
+	if s.Options.HideLogs {
+		// The last message of a container can be the end of its log.
+		return describePods(pods, func(string) string { return "message hidden" }, func(*corev1.Pod, podLine) string { return "" })
+	}
 	return describePods(pods, s.Clean, func(pod *corev1.Pod, line podLine) string {
 		text, err := s.Own().PodLog(ctx, pod.Namespace, pod.Name, line.Container, line.Previous, logLines)
 		if err != nil {
@@ -153,7 +157,7 @@ func containerText(container corev1.ContainerStatus, as role, clean func(string)
 	case ended != nil && ended.ExitCode == 0 && as != server:
 		return ""
 	case ended != nil:
-		return fmt.Sprintf("%s, exit code %d%s", ended.Reason, ended.ExitCode, remark(clean(ended.Message)))
+		return fmt.Sprintf("%s, exit code %d%s", ended.Reason, ended.ExitCode, remark(cleaned(ended.Message, clean)))
 	case waiting != nil && last != nil:
 		return fmt.Sprintf("%s, %s", waiting.Reason, lastEnd(container, clean))
 	case waiting != nil && waiting.Message != "":
@@ -195,6 +199,14 @@ func lastEnd(container corev1.ContainerStatus, clean func(string) string) string
 		causes = append(causes, clean(last.Message))
 	}
 	return fmt.Sprintf("exit code %d%s, %d restarts", last.ExitCode, remark(strings.Join(causes, ": ")), container.RestartCount)
+}
+
+// cleaned masks a message, unless there is none.
+func cleaned(message string, clean func(string) string) string {
+	if message == "" {
+		return ""
+	}
+	return clean(message)
 }
 
 // remark returns a text in parentheses, to be appended to a line.

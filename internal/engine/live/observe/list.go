@@ -167,7 +167,7 @@ func listTargets(items []record.Item) []listTarget {
 	}
 	var targets []listTarget
 	for gvk, in := range namespaces {
-		if len(in) > manyNamespaces {
+		if len(in) > ManyNamespaces {
 			targets = append(targets, listTarget{gvk, ""})
 			continue
 		}
@@ -178,9 +178,9 @@ func listTargets(items []record.Item) []listTarget {
 	return targets
 }
 
-// manyNamespaces is the number of namespaces from which one LIST of the whole cluster is cheaper
+// ManyNamespaces is the number of namespaces from which one LIST of the whole cluster is cheaper
 // than one per namespace.
-const manyNamespaces = 5
+const ManyNamespaces = 5
 
 // InstancesOf returns the names of the instances of a CustomResourceDefinition, as far as the
 // provider may list them.

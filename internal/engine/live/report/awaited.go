@@ -6,22 +6,22 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
 )
 
-// phaseAwaited is the phase of an object that the component only waits for.
-const phaseAwaited = "WaitedFor"
+// PhaseAwaited is the phase of an object that the component only waits for.
+const PhaseAwaited = "WaitedFor"
 
 // reportOnAwaited returns the state of an object with the reconcile policy never. It only counts while it
 // is not ready, and not for a stopped component, which does not wait for it either.
 func (r *reporter) reportOnAwaited(ctx context.Context, rec *record.Record, awaited record.Unmanaged) (ObjectReport, error) {
-	about, item := ObjectReport{Key: awaited.Key, Phase: phaseAwaited}, awaited.Item()
+	about, item := ObjectReport{Key: awaited.Key, Phase: PhaseAwaited}, awaited.Item()
 	if rec.Phase == record.Ready || rec.Installed && rec.Reason == record.StatusSuspended {
 		item.Phase = record.ItemReady
 	}
-	live, err := observe.GetItem(ctx, r.access, item)
+	live, err := r.get(ctx, item)
+	about.Item, about.Live = item, live
 	switch {
 	case cluster.ReasonOf(err) == cluster.Forbidden:
 		about.State, about.Message = stateUnknown, "no permission to read it"

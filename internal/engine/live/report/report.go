@@ -49,6 +49,9 @@ type ObjectReport struct {
 	Message string
 	// Health is what the object contributes to the health of the component.
 	Health health.Word
+	// Item is the entry in the record. Live is nil if the object does not exist.
+	Item *record.Item
+	Live *unstructured.Unstructured
 }
 
 // The states of an object that does not exist.
@@ -67,39 +70,61 @@ func Read(ctx context.Context, s *session.Access, id component.Identity, grace t
 	if err != nil || here.Record == nil {
 		return &Report{}, err
 	}
-	live, err := observe.ListOwned(ctx, s, here.Owner, record.Applied(here.Record.Inventory))
+	live, err := ReadLive(ctx, s, here.Record, here.Owner)
+	if err != nil {
+		return nil, err
+	}
+	return newReporter(s, live, grace).report(ctx, here.Record, here.Owner)
+}
+
+// ReadLive reads the live objects of a record.
+func ReadLive(ctx context.Context, s *session.Access, rec *record.Record, owner component.Owner) (observe.LiveObjects, error) {
+	live, err := observe.ListOwned(ctx, s, owner, record.Applied(rec.Inventory))
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
-	reporter := newReporter(s, live, grace)
-	if err := reporter.readUnrecorded(ctx, here.Record, here.Owner); err != nil {
-		return nil, err
-	}
-	return reporter.report(ctx, here.Record, here.Owner)
+	return live, readUnrecorded(ctx, s, live, rec.Inventory, owner)
+}
+
+// OfLive returns the report about objects that were read already. family contains their pods; nil to
+// read those that matter.
+func OfLive(ctx context.Context, s *session.Access, rec *record.Record, live observe.LiveObjects, family *diagnosis.Descendants) (*Report, error) {
+	reporter := newReporter(s, live, 0)
+	reporter.pods[""], reporter.wide = family, family != nil
+	return reporter.report(ctx, rec, rec.Owner())
 }
 
 // ReadAll is like [Read] for all components with a record in a namespace or, if it is empty, in the
-// cluster. It needs hardly more requests than for one component.
+// cluster.
 func ReadAll(ctx context.Context, s *session.Access, namespace string, grace time.Duration) ([]*Report, error) {
 	records, err := record.List(ctx, s.Own(), namespace)
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
+	return OfRecords(ctx, s, records, grace)
+}
+
+// OfRecords returns a report for each record. The number of requests does not depend on the number of
+// components, except for one for each object of others that they use.
+func OfRecords(ctx context.Context, s *session.Access, records []*record.Record, grace time.Duration) ([]*Report, error) {
 	live, err := observe.ListOfAll(ctx, s, records)
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
+	var all component.Owner
+	var items []record.Item
+	namespaces := map[string]bool{}
+	for _, rec := range records {
+		all.FormerMarks, items, namespaces[rec.Namespace] = all.FormerMarks || rec.FormerMarks, append(items, rec.Inventory...), true
+	}
+	if err := readUnrecorded(ctx, s, live, items, all); err != nil {
+		return nil, err
+	}
 	reporter := newReporter(s, live, grace)
+	reporter.wide = len(namespaces) > observe.ManyNamespaces
 	reports := make([]*Report, len(records))
 	for i, rec := range records {
-		owner, _, err := record.FindOwner(ctx, s, rec.Namespace, rec.Name)
-		if err == nil {
-			err = reporter.readUnrecorded(ctx, rec, owner)
-		}
-		if err != nil {
-			return nil, err
-		}
-		if reports[i], err = reporter.report(ctx, rec, owner); err != nil {
+		if reports[i], err = reporter.report(ctx, rec, rec.Owner()); err != nil {
 			return nil, err
 		}
 	}
@@ -123,11 +148,15 @@ type reporter struct {
 	live   observe.LiveObjects
 	grace  time.Duration
 	// pods are those of a namespace, which are read for the first object that needs them.
+	// If wide is set, those of all namespaces are read at once.
 	pods map[string]*diagnosis.Descendants
+	wide bool
+	// others are the objects that were read one by one; nil for those that do not exist.
+	others observe.LiveObjects
 }
 
 func newReporter(s *session.Access, live observe.LiveObjects, grace time.Duration) *reporter {
-	return &reporter{access: s, live: live, grace: grace, pods: map[string]*diagnosis.Descendants{}}
+	return &reporter{access: s, live: live, grace: grace, pods: map[string]*diagnosis.Descendants{}, others: observe.LiveObjects{}}
 }
 
 // report returns the state of one component.
@@ -176,8 +205,9 @@ func (r *Report) judge(recorded health.Word) {
 
 // reportOn returns the state of one object.
 func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *record.Item, owner component.Owner) (ObjectReport, error) {
-	about := ObjectReport{Key: item.Key, Phase: string(item.Phase)}
+	about := ObjectReport{Key: item.Key, Phase: string(item.Phase), Item: item}
 	live, err := r.find(ctx, item, owner)
+	about.Live = live
 	// What a hook has left behind does not make the component unhealthy.
 	leftover := item.Hook && !rec.HookRun.AwaitsHook(item.Key)
 	switch {
@@ -214,12 +244,24 @@ func (r *reporter) find(ctx context.Context, item *record.Item, owner component.
 	live := r.live[item.ID]
 	if item.Shared && live == nil && item.Planned != "" {
 		// The object has the label of another owner, or none.
-		return observe.GetItem(ctx, r.access, item)
+		return r.get(ctx, item)
 	}
 	if live == nil || item.Shared || item.Adopted && item.Planned == "" || r.access.Marks().OwnerOf(live).Hash == owner.Hash {
 		return live, nil
 	}
 	return nil, nil
+}
+
+// get returns an object that need not have the label of a component. It reads each object once.
+func (r *reporter) get(ctx context.Context, item *record.Item) (*unstructured.Unstructured, error) {
+	if live, read := r.others[item.ID]; read || r.live[item.ID] != nil {
+		return cmp.Or(live, r.live[item.ID]), nil
+	}
+	live, err := observe.GetItem(ctx, r.access, item)
+	if err == nil {
+		r.others[item.ID] = live
+	}
+	return live, err
 }
 
 // healthOf returns the health of an object that exists.
@@ -251,6 +293,14 @@ func (r *reporter) unreadySince(ctx context.Context, live *unstructured.Unstruct
 
 // family returns the pods in the namespace of an object, with their owners.
 func (r *reporter) family(ctx context.Context, live *unstructured.Unstructured) *diagnosis.Descendants {
+	if r.wide {
+		if r.pods[""] == nil {
+			r.pods[""] = diagnosis.ReadDescendants(ctx, r.access, "")
+		}
+		if !slices.Contains(r.pods[""].Unreadable, "pods") {
+			return r.pods[""]
+		}
+	}
 	namespace := live.GetNamespace()
 	if r.pods[namespace] == nil {
 		r.pods[namespace] = diagnosis.ReadDescendants(ctx, r.access, namespace)

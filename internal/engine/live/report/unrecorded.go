@@ -9,27 +9,28 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 )
 
 // readUnrecorded reads the objects that the record does not show as applied. They may exist nevertheless,
 // because an apply only writes the record after each wave. The permission to read them may not exist yet.
-func (r *reporter) readUnrecorded(ctx context.Context, rec *record.Record, owner component.Owner) error {
-	items := slices.DeleteFunc(slices.Clone(rec.Inventory), func(item record.Item) bool { return item.Planned != "" })
-	found, _, err := observe.ListAvailable(ctx, r.access, owner, items, observe.LeaveOut)
+func readUnrecorded(ctx context.Context, s *session.Access, all observe.LiveObjects, inventory []record.Item, owner component.Owner) error {
+	items := slices.DeleteFunc(slices.Clone(inventory), func(item record.Item) bool { return item.Planned != "" })
+	found, _, err := observe.ListAvailable(ctx, s, owner, items, observe.LeaveOut)
 	if err != nil {
 		return err
 	}
-	maps.Copy(r.live, found)
+	maps.Copy(all, found)
 	for i, item := range items {
-		if r.live[item.ID] != nil || !item.Adopted && !item.Shared {
+		if all[item.ID] != nil || !item.Adopted && !item.Shared {
 			continue
 		}
 		// It existed before the apply, and may not have the label of the component.
-		live, err := observe.GetItem(ctx, r.access, &items[i])
+		live, err := observe.GetItem(ctx, s, &items[i])
 		if err != nil && cluster.ReasonOf(err) != cluster.Forbidden {
 			return err
 		}
-		r.live[item.ID] = live
+		all[item.ID] = live
 	}
 	return nil
 }

@@ -94,6 +94,16 @@ func (s *Access) As(account Account) (*Access, error) {
 	return &Access{Options: s.Options, Timing: s.Timing, Cluster: connection, Secrets: s.Secrets, Account: account, provider: s}, nil
 }
 
+// With returns the same access with other options.
+func (s *Access) With(change func(*Options)) *Access {
+	other := &Access{Options: s.Options, Timing: s.Timing, Cluster: s.Cluster, Secrets: s.Secrets, Account: s.Account}
+	change(&other.Options)
+	if s.provider != nil {
+		other.provider = s.provider.With(change)
+	}
+	return other
+}
+
 // Self returns the access with the provider's own identity.
 func (s *Access) Self() *Access {
 	if s.provider != nil {

@@ -41,6 +41,8 @@ type Options struct {
 	ClusterName string
 	// Secrets knows the values that no message may contain; nil for a new one.
 	Secrets *redact.Redactor
+	// HideLogs leaves out the logs and last messages of containers, because Secrets is incomplete.
+	HideLogs bool
 	// Version is the version of the provider, which records mention.
 	Version string
 }

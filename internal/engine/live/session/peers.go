@@ -21,6 +21,8 @@ type Peers struct {
 	Dependencies Map[string, []string]
 	// Patches are the fields that the components of this run patch, by object and component.
 	Patches Map[object.ID, *Map[string, *fieldpath.Set]]
+	// Applied are the components that this run has applied, so that it knows their secrets.
+	Applied Map[string, bool]
 	// Applying counts the components that are being applied, except those that wait for others.
 	Applying atomic.Int32
 }

@@ -1,0 +1,44 @@
+package diagnosis
+
+import (
+	"bufio"
+	"context"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+)
+
+const (
+	// pastLines is how many existing lines of a log are read.
+	pastLines = 200
+	// longestLine limits a line of a log, in bytes. A part of a line could end inside of a secret.
+	longestLine = 1 << 20
+)
+
+// StartedContainers returns the containers of a pod that have a log, with the number of their restarts.
+func StartedContainers(pod *corev1.Pod) []corev1.ContainerStatus {
+	return slices.DeleteFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), func(c corev1.ContainerStatus) bool {
+		return c.State.Running == nil && c.State.Terminated == nil
+	})
+}
+
+// ReadLog passes the masked lines of a container's log to a function. With follow, it continues
+// until the container or the context ends.
+func ReadLog(ctx context.Context, s *session.Access, pod *corev1.Pod, container string, follow bool, each func(line string)) error {
+	stream, err := s.Own().StreamLog(ctx, pod.Namespace, pod.Name, container, pastLines, follow)
+	if err != nil {
+		return err
+	}
+	defer stream.Close()
+	lines := bufio.NewScanner(stream)
+	lines.Buffer(nil, longestLine)
+	for lines.Scan() {
+		if line := strings.TrimRight(s.Clean(lines.Text()), " \t\n"); line != "" {
+			each(clip(line))
+		}
+	}
+	return lines.Err()
+}

@@ -1,0 +1,57 @@
+package follow
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+)
+
+// Pod is a pod of an object, with its state in a word or two.
+type Pod struct {
+	Name, State string
+	// Done means that it is ready, or has completed.
+	Done bool
+	live *corev1.Pod
+}
+
+func podsOf(pods []*corev1.Pod) []Pod {
+	var all []Pod
+	for _, pod := range pods {
+		state := stateOf(pod)
+		all = append(all, Pod{Name: pod.Name, State: state, Done: state == podReady || state == podCompleted, live: pod})
+	}
+	return all
+}
+
+const podReady, podCompleted = "Ready", "Completed"
+
+func stateOf(pod *corev1.Pod) string {
+	switch {
+	case pod.DeletionTimestamp != nil:
+		return "Terminating"
+	case pod.Status.Phase == corev1.PodSucceeded:
+		return podCompleted
+	}
+	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		if waiting := container.State.Waiting; waiting != nil && waiting.Reason != "" {
+			return waiting.Reason
+		}
+		if ended := container.State.Terminated; ended != nil && ended.ExitCode != 0 && ended.Reason != "" {
+			return ended.Reason
+		}
+	}
+	for _, condition := range pod.Status.Conditions {
+		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse && condition.Reason != "" {
+			return condition.Reason
+		}
+	}
+	switch {
+	case pod.Status.Phase != corev1.PodRunning, pod.Spec.RestartPolicy != corev1.RestartPolicyAlways:
+		return string(pod.Status.Phase)
+	case status.IsPodReady(pod):
+		return podReady
+	}
+	return "Running, not ready"
+}

@@ -1,0 +1,117 @@
+package follow
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+)
+
+// Load reads the record of a component. It fails if there is none.
+func Load(ctx context.Context, s *session.Access, id component.Identity) (*record.Record, error) {
+	rec, err := record.OpenStore(s, id.Namespace, id.Name).Load(ctx)
+	if err != nil {
+		return nil, fault.OrUnstarted(ctx, s.ConnectionError(err))
+	}
+	if rec != nil {
+		return rec, nil
+	}
+	advice := "Check the name, the namespace and the cluster."
+	if headers, _ := record.Headers(ctx, s.Own(), id.Namespace); len(headers) > 0 { // only a hint
+		advice = "The namespace has these components: " + record.Names(headers) + "."
+	}
+	return nil, AbsentError{fault.ComponentErrorf("The component does not exist", "Component %s has no record in the cluster. %s", id, advice)}
+}
+
+// AbsentError means that a component or a part of it does not exist, at least not yet.
+type AbsentError struct{ Err error }
+
+func (e AbsentError) Error() string { return e.Err.Error() }
+
+func (e AbsentError) Unwrap() error { return e.Err }
+
+// AccessFor returns an access that judges objects like the provider which has applied them.
+func AccessFor(s *session.Access, settings record.Settings) *session.Access {
+	return s.With(func(options *session.Options) {
+		options.AnnotationPrefix = cmp.Or(settings.AnnotationPrefix, options.AnnotationPrefix)
+		options.Readiness = component.Readiness{ReadyWhen: settings.ReadyWhen, FailedWhen: settings.FailedWhen, KstatusOnly: settings.KstatusOnly}
+	})
+}
+
+// Read returns the current state of a component, without pods.
+func Read(ctx context.Context, s *session.Access, rec *record.Record) (*Snapshot, error) {
+	return read(ctx, s, rec, rec, readLease(ctx, s, rec))
+}
+
+func read(ctx context.Context, s *session.Access, rec, first *record.Record, held lease) (*Snapshot, error) {
+	live, err := report.ReadLive(ctx, s, rec, rec.Owner())
+	if err != nil {
+		return nil, err
+	}
+	NoteSecrets(s, rec, live)
+	about, err := report.OfLive(ctx, s, rec, live, nil)
+	if err != nil {
+		return nil, err
+	}
+	snapshot := &Snapshot{Record: rec, Report: about, Groups: groupsOf(rec, about, s.Marks(), nil)}
+	snapshot.judge(first, held)
+	return snapshot, nil
+}
+
+func readLease(ctx context.Context, s *session.Access, rec *record.Record) lease {
+	exists, err := record.NewLease(s, rec.Identity()).Exists(ctx)
+	switch {
+	case err != nil:
+		return leaseUnknown
+	case !exists:
+		return leaseAbsent
+	case record.NewLease(s, rec.Identity()).HeldNow(ctx) == nil:
+		return leaseExpired
+	}
+	return leaseHeld
+}
+
+// Diagnosis explains the objects that are not ready, as a failed apply does.
+func (s *Snapshot) Diagnosis(ctx context.Context, access *session.Access) []string {
+	var unready []diagnosis.Unready
+	for _, o := range s.Objects() {
+		if o.Done || o.Scheduled {
+			continue
+		}
+		about := diagnosis.Unready{ID: o.Item.ID, Live: o.Live, Status: o.Status()}
+		if o.Live != nil {
+			about.UID = o.Live.GetUID()
+		}
+		unready = append(unready, about)
+	}
+	return diagnosis.Explain(ctx, access, unready)
+}
+
+// Err returns nil if the component is ready, and otherwise the error of an apply that has waited as long.
+func (s *Snapshot) Err(ctx context.Context, access *session.Access, waited time.Duration) error {
+	switch s.Result {
+	case Ready:
+		return nil
+	case Deleted:
+		return fault.ComponentErrorf("The component does not exist", "Somebody has deleted component %s during the wait.", s.Report.Component)
+	}
+	var lines []string
+	if s.Cause != "" {
+		lines = append(lines, " "+s.Cause)
+	}
+	for _, group := range s.Groups {
+		if done := group.Done(); done < len(group.Objects) {
+			lines = append(lines, fmt.Sprintf(" %s: %d of %d done.", group.Title, done, len(group.Objects)))
+			break
+		}
+	}
+	lines = append(append(lines, ""), s.Diagnosis(ctx, access)...)
+	return &fault.NotReadyError{Component: s.Report.Component, Waited: waited, Failed: s.Result == Failed, Lines: lines}
+}

@@ -1,0 +1,225 @@
+package follow
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+)
+
+// Snapshot is a component at one point in time.
+type Snapshot struct {
+	Record *record.Record
+	Report *report.Report
+	// Groups contain the objects in the order in which they are applied.
+	Groups []Group
+	Result Result
+	// Cause says why the result is [Failed]; empty if the objects say that.
+	Cause string
+}
+
+// Result says how far a rollout has come.
+type Result string
+
+// The results. All but the first two are final.
+const (
+	// Running means that an apply or a deletion is at work.
+	Running Result = "Running"
+	// Waiting means that the last apply has succeeded, but some objects are not ready.
+	Waiting Result = "Waiting"
+	Ready   Result = "Ready"
+	Failed  Result = "Failed"
+	Deleted Result = "Deleted"
+)
+
+// IsFinal reports whether there is nothing left to wait for.
+func (r Result) IsFinal() bool { return r != Running && r != Waiting }
+
+// Group is a wave, a series of hooks, or the objects that are awaited or deleted.
+type Group struct {
+	Title   string
+	Objects []Object
+}
+
+// Done counts the objects that need nothing more.
+func (g Group) Done() int {
+	done := 0
+	for _, o := range g.Objects {
+		if o.Done {
+			done++
+		}
+	}
+	return done
+}
+
+// Object is the state of one object in a rollout.
+type Object struct {
+	report.ObjectReport
+	// Done means that it needs nothing more. Scheduled means that the apply has not written it yet.
+	Done, Scheduled bool
+	Pods            []Pod
+}
+
+// Status returns the state of an object, with its message if it is not done.
+func (o Object) Status() string {
+	if o.Done || o.Message == "" {
+		return o.State
+	}
+	return o.State + ": " + o.Message
+}
+
+// Objects returns the objects of all groups.
+func (s *Snapshot) Objects() []Object {
+	var all []Object
+	for _, group := range s.Groups {
+		all = append(all, group.Objects...)
+	}
+	return all
+}
+
+// Headline returns the state of the record in one line.
+func (s *Snapshot) Headline() string {
+	state := s.Report.Status
+	if s.Result == Deleted {
+		state = string(Deleted)
+	} else if s.Report.Reason != "" && s.Report.Reason != state {
+		state += " (" + s.Report.Reason + ")"
+	}
+	return fmt.Sprintf("%s, revision %d: %s", s.Report.Component, s.Record.Revision, state)
+}
+
+// The titles of the groups that are not waves.
+const (
+	hooksTitle   = "hooks"
+	awaitedTitle = "objects of others"
+	deletedTitle = "to delete"
+)
+
+// groupsOf sorts the objects of a report by the time at which an apply handles them.
+func groupsOf(rec *record.Record, about *report.Report, marks component.Marks, family *diagnosis.Descendants) []Group {
+	objects := make([]Object, len(about.Objects))
+	for i, reported := range about.Objects {
+		objects[i] = objectOf(rec, reported, marks, family)
+	}
+	slices.SortStableFunc(objects, func(a, b Object) int { return positionOf(rec, a).compare(positionOf(rec, b)) })
+	var groups []Group
+	var waves []int
+	var last position
+	for i, o := range objects {
+		at := positionOf(rec, o)
+		if i == 0 || at.title != last.title || at.title == "" && at.order != last.order {
+			if at.title == "" {
+				waves = append(waves, len(groups))
+			}
+			groups = append(groups, Group{Title: at.title})
+		}
+		groups[len(groups)-1].Objects, last = append(groups[len(groups)-1].Objects, o), at
+	}
+	for number, at := range waves {
+		groups[at].Title = fmt.Sprintf("wave %d of %d", number+1, len(waves))
+	}
+	return groups
+}
+
+// position is the place of an object in a rollout. The title of a wave is empty.
+type position struct {
+	stage, order int
+	title        string
+}
+
+func (p position) compare(other position) int {
+	// Hooks run before the wave of their order.
+	return cmp.Or(cmp.Compare(p.stage, other.stage), cmp.Compare(p.order, other.order), cmp.Compare(other.title, p.title))
+}
+
+func positionOf(rec *record.Record, o Object) position {
+	switch {
+	case o.Phase == report.PhaseAwaited:
+		return position{stage: 1, title: awaitedTitle}
+	case isLeaving(rec, o.Item):
+		return position{stage: 2, title: deletedTitle}
+	case o.Item.Hook:
+		return position{order: o.Item.ApplyOrder, title: hooksTitle}
+	}
+	return position{order: o.Item.ApplyOrder}
+}
+
+func isLeaving(rec *record.Record, item *record.Item) bool {
+	return rec.Phase == record.Deleting || item.Phase == record.DeletionScheduled || item.Phase == record.ItemDeleting
+}
+
+func objectOf(rec *record.Record, reported report.ObjectReport, marks component.Marks, family *diagnosis.Descendants) Object {
+	o, item := Object{ObjectReport: reported}, reported.Item
+	switch {
+	case reported.Phase != report.PhaseAwaited && isLeaving(rec, item):
+		if o.Done = o.Live == nil || item.Shared; o.Done {
+			o.State, o.Message = "Removed", ""
+		} else if o.Live.GetDeletionTimestamp() == nil {
+			o.State, o.Message, o.Scheduled = "Scheduled", "", true
+		}
+	case rec.Phase != record.Ready && isUnwritten(item, reported, marks):
+		o.State, o.Message, o.Scheduled = "Scheduled", "", true
+	default:
+		o.Done = o.Health.Good() && o.Health != health.Scaling
+	}
+	if o.Live != nil && family != nil && !o.Scheduled {
+		o.Pods = podsOf(family.PodsOf(o.Live.GetUID()))
+	}
+	return o
+}
+
+// isUnwritten reports whether an object is still that of the former revision. An apply only saves the
+// record after each wave, so the digest on the object has to tell.
+func isUnwritten(item *record.Item, reported report.ObjectReport, marks component.Marks) bool {
+	if item.Phase != record.Scheduled {
+		return false
+	}
+	if reported.Live == nil || item.Shared {
+		return reported.Live == nil
+	}
+	digest := marks.DigestOf(reported.Live)
+	return digest == item.Digest || digest == ""
+}
+
+// lease is what is known about the run that changes a component.
+type lease int
+
+const (
+	// leaseUnknown means that the user may not read Leases.
+	leaseUnknown lease = iota
+	leaseAbsent
+	leaseHeld
+	// leaseExpired means that the holder has stopped to renew the Lease.
+	leaseExpired
+)
+
+// judge sets the result. first is the record at the beginning of a watch.
+func (s *Snapshot) judge(first *record.Record, held lease) {
+	rec, objects := s.Record, s.Objects()
+	unfinished := rec.Phase != record.Ready && rec.Phase != record.Error && rec.Reason != record.StatusSuspended
+	switch {
+	case unfinished && held == leaseExpired:
+		s.Result, s.Cause = Failed, "The run"+record.HeldBy(rec)+" has stopped without a result."
+	case unfinished && (held != leaseAbsent || rec.Phase == record.Processing):
+		// An apply needs no permission for Leases.
+		s.Result = Running
+	case unfinished || rec.Phase == record.Error:
+		s.Result, s.Cause = Failed, "The last run has ended with "+rec.Reason+"."
+	case rec.Counts.Errors > first.Counts.Errors:
+		s.Result, s.Cause = Failed, "The apply has failed, and was rolled back."
+	case rec.Counts.Applies < first.Counts.Applies:
+		s.Result, s.Cause = Failed, "The apply has ended before it changed an object."
+	case slices.ContainsFunc(objects, func(o Object) bool { return !o.Done && o.State == string(status.Failed) }):
+		s.Result = Failed
+	case slices.ContainsFunc(objects, func(o Object) bool { return !o.Done }):
+		s.Result = Waiting
+	default:
+		s.Result = Ready
+	}
+}

@@ -1,0 +1,53 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// revision is one line of a history.
+type revision struct {
+	Revision       int64     `json:"revision"`
+	Time           time.Time `json:"time"`
+	Result         string    `json:"result"`
+	Source         string    `json:"source"`
+	SourceRevision string    `json:"sourceRevision,omitempty"`
+	SourceDigest   string    `json:"sourceDigest,omitempty"`
+	Chart          string    `json:"chart,omitempty"`
+	AppVersion     string    `json:"appVersion,omitempty"`
+	Changes        string    `json:"changes"`
+}
+
+func (p *Plugin) load(ctx context.Context, name string) (*record.Record, error) {
+	return follow.Load(ctx, p.Access, component.Identity{Namespace: p.Namespace, Name: name})
+}
+
+// History prints the last applies of a component, including one that has no result yet.
+func (p *Plugin) History(ctx context.Context, name string) error {
+	rec, err := p.load(ctx, name)
+	if err != nil {
+		return err
+	}
+	entries := rec.History
+	if rec.Phase == record.Processing || len(entries) == 0 {
+		entries = rec.HistoryWith(rec.Reason, rec.Updated)
+	}
+	all := make([]revision, len(entries))
+	rows := [][]string{{"REVISION", "TIME", "RESULT", "SOURCE", "VERSION", "APP VERSION", "CHANGES"}}
+	for i, e := range entries {
+		all[i] = revision{
+			Revision: e.Revision, Time: e.Time.Truncate(time.Second), Result: e.Result, Source: e.Artifact.URL, SourceRevision: e.Artifact.Revision,
+			SourceDigest: e.Artifact.Digest, Chart: e.ChartName, AppVersion: e.AppVersion, Changes: e.Summary,
+		}
+		rows = append(rows, []string{fmt.Sprint(e.Revision), e.Time.Format(time.RFC3339), e.Result, e.Artifact.URL, chartOf(e.ChartName, e.Artifact.Revision), e.AppVersion, e.Summary})
+	}
+	if p.JSON {
+		return p.printJSON(all, "  ")
+	}
+	return p.printTable(rows)
+}

@@ -1,0 +1,83 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
+)
+
+// summary is a component in a list.
+type summary struct {
+	Namespace    string      `json:"namespace"`
+	Name         string      `json:"name"`
+	State        string      `json:"state"`
+	Reason       string      `json:"reason"`
+	Health       health.Word `json:"health"`
+	Revision     int64       `json:"revision"`
+	Chart        string      `json:"chart,omitempty"`
+	ChartVersion string      `json:"chartVersion,omitempty"`
+	AppVersion   string      `json:"appVersion,omitempty"`
+	Updated      time.Time   `json:"updated"`
+}
+
+func summaryOf(rec *record.Record, about *report.Report) summary {
+	s := summary{
+		Namespace: rec.Namespace, Name: rec.Name, State: about.Status, Reason: about.Reason, Health: about.Health, Revision: rec.Revision,
+		AppVersion: rec.ChartInfo.AppVersion, Updated: rec.Updated.Truncate(time.Second),
+	}
+	if rec.Chart {
+		s.Chart, s.ChartVersion = rec.ChartName, rec.Artifact.Revision
+	}
+	return s
+}
+
+// List prints the components of the namespace or, if that is empty, of the cluster.
+func (p *Plugin) List(ctx context.Context) error {
+	all, err := p.summaries(ctx)
+	switch {
+	case err != nil:
+		return err
+	case p.JSON:
+		return p.printJSON(all, "  ")
+	}
+	rows := [][]string{{"NAMESPACE", "NAME", "STATE", "HEALTH", "REVISION", "CHART", "APP VERSION", "UPDATED"}}
+	for _, s := range all {
+		rows = append(rows, []string{s.Namespace, s.Name, s.State, string(s.Health), fmt.Sprint(s.Revision), chartOf(s.Chart, s.ChartVersion), s.AppVersion, s.Updated.Format(time.RFC3339)})
+	}
+	if p.Namespace != "" {
+		for i := range rows {
+			rows[i] = rows[i][1:]
+		}
+	}
+	return p.printTable(rows)
+}
+
+// summaries reads the objects once for all components whose providers have the same settings.
+func (p *Plugin) summaries(ctx context.Context) ([]summary, error) {
+	records, err := record.List(ctx, p.Access.Own(), p.Namespace)
+	if err != nil {
+		return nil, p.Access.ConnectionError(err)
+	}
+	alike := map[string][]*record.Record{}
+	for _, rec := range records {
+		settings := fmt.Sprintf("%#v", rec.Settings)
+		alike[settings] = append(alike[settings], rec)
+	}
+	all := make([]summary, len(records))
+	for _, group := range alike {
+		reports, err := report.OfRecords(ctx, follow.AccessFor(p.Access, group[0].Settings), group, 0)
+		if err != nil {
+			return nil, err
+		}
+		for i, rec := range group {
+			all[slices.Index(records, rec)] = summaryOf(rec, reports[i])
+		}
+	}
+	return all, nil
+}

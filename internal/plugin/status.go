@@ -1,0 +1,150 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+)
+
+// StatusOptions say how [Plugin.Status] looks at a component.
+type StatusOptions struct {
+	// Watch follows the rollout until it has a result, or until Timeout if that is not zero.
+	Watch   bool
+	Timeout time.Duration
+	// Logs shows logs even if they cannot be masked.
+	Logs bool
+}
+
+// Status prints the objects of a component, and why they are not ready. It then returns [ErrNotReady].
+func (p *Plugin) Status(ctx context.Context, name string, options StatusOptions) error {
+	rec, err := p.load(ctx, name)
+	if err != nil {
+		return err
+	}
+	access := follow.AccessFor(p.Access, rec.Settings).With(func(o *session.Options) { o.HideLogs = rec.SecretInputs && !options.Logs })
+	var last *follow.Snapshot
+	if options.Watch {
+		last, err = p.watch(ctx, access, rec, options.Timeout)
+	} else {
+		last, err = follow.Read(ctx, access, rec)
+	}
+	if err != nil {
+		return err
+	}
+	diagnosis := last.Diagnosis(ctx, access)
+	if len(diagnosis) > 0 && access.Options.HideLogs {
+		diagnosis = append(diagnosis, "", " "+hiddenLogs)
+	}
+	switch {
+	case p.JSON && options.Watch:
+		err = p.printJSON(statusOf(last, diagnosis), "")
+	case p.JSON:
+		err = p.printJSON(statusOf(last, diagnosis), "  ")
+	case options.Watch && p.Size == nil:
+		p.print(ending(last, diagnosis)...)
+	default:
+		p.print(slices.Concat(p.tree(last), ending(last, diagnosis))...)
+	}
+	if err == nil && last.Result != follow.Ready && last.Result != follow.Deleted {
+		return ErrNotReady
+	}
+	return err
+}
+
+const hiddenLogs = "Logs are hidden, because the component has secret inputs that only an apply can mask. To show them anyway, add --logs."
+
+// ending returns the lines that explain the result.
+func ending(s *follow.Snapshot, diagnosis []string) []string {
+	var lines []string
+	if s.Cause != "" {
+		lines = append(lines, "", s.Cause)
+	}
+	if len(diagnosis) > 0 {
+		lines = slices.Concat(lines, []string{"", "Not ready:"}, diagnosis)
+	}
+	return lines
+}
+
+// tree returns the groups of a snapshot with their objects.
+func (p *Plugin) tree(s *follow.Snapshot) []string {
+	if s.Result == follow.Deleted {
+		return []string{s.Headline()}
+	}
+	lines := []string{fmt.Sprintf("%s, %s", s.Headline(), s.Report.Health)}
+	width := 0
+	for _, o := range s.Objects() {
+		width = max(width, len(o.Key))
+	}
+	for i, group := range s.Groups {
+		branch, trunk := branches(i, len(s.Groups))
+		lines = append(lines, fmt.Sprintf("%s%s: %d of %d done", branch, group.Title, group.Done(), len(group.Objects)))
+		for j, o := range group.Objects {
+			twig, _ := branches(j, len(group.Objects))
+			lines = append(lines, fmt.Sprintf("%s%s%s %-*s   %s", trunk, twig, markOf(o), width, o.Key, p.oneLine(o.Status())))
+		}
+	}
+	return lines
+}
+
+// branches returns what precedes a node of a tree, and what precedes its children.
+func branches(i, count int) (node, children string) {
+	if i == count-1 {
+		return "└─ ", "   "
+	}
+	return "├─ ", "│  "
+}
+
+func markOf(o follow.Object) string {
+	switch {
+	case o.Done:
+		return "✓"
+	case o.Scheduled:
+		return "·"
+	case o.State == "Failed":
+		return "✗"
+	}
+	return "…"
+}
+
+// status is a snapshot in JSON.
+type status struct {
+	summary
+	Result    follow.Result `json:"result"`
+	Cause     string        `json:"cause,omitempty"`
+	Groups    []groupStatus `json:"groups"`
+	Diagnosis string        `json:"diagnosis,omitempty"`
+}
+
+type groupStatus struct {
+	Title   string         `json:"title"`
+	Objects []objectStatus `json:"objects"`
+}
+
+type objectStatus struct {
+	ID      string `json:"id"`
+	State   string `json:"state"`
+	Message string `json:"message,omitempty"`
+	Done    bool   `json:"done"`
+	// Pods are the states of the pods by name. Only a watch reads them.
+	Pods map[string]string `json:"pods,omitempty"`
+}
+
+func statusOf(s *follow.Snapshot, diagnosis []string) status {
+	all := status{summary: summaryOf(s.Record, s.Report), Result: s.Result, Cause: s.Cause, Groups: []groupStatus{}, Diagnosis: strings.Join(diagnosis, "\n")}
+	for _, group := range s.Groups {
+		objects := make([]objectStatus, len(group.Objects))
+		for i, o := range group.Objects {
+			objects[i] = objectStatus{ID: o.Key, State: o.State, Message: o.Message, Done: o.Done, Pods: map[string]string{}}
+			for _, pod := range o.Pods {
+				objects[i].Pods[pod.Name] = pod.State
+			}
+		}
+		all.Groups = append(all.Groups, groupStatus{Title: group.Title, Objects: objects})
+	}
+	return all
+}

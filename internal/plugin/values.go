@@ -1,0 +1,56 @@
+package plugin
+
+import (
+	"context"
+
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
+)
+
+// Values prints the merged values of the last apply, without the defaults of the chart.
+func (p *Plugin) Values(ctx context.Context, name string) error {
+	rec, err := p.load(ctx, name)
+	if err != nil {
+		return err
+	}
+	values := map[string]any(rec.Values)
+	if !rec.KeepsTestsAndValues() {
+		if values, err = p.formerValues(ctx, rec); err != nil {
+			return err
+		}
+	}
+	if values == nil {
+		values = map[string]any{}
+	}
+	if p.JSON {
+		return p.printJSON(values, "  ")
+	}
+	content, err := p.cleaned(values)
+	if err != nil {
+		return err
+	}
+	text, err := yaml.Marshal(content)
+	if err == nil {
+		_, err = p.Out.Write(text)
+	}
+	return err
+}
+
+// formerValues returns the values of a record that only has the attributes, if they need no merging.
+func (p *Plugin) formerValues(ctx context.Context, rec *record.Record) (map[string]any, error) {
+	values, isObject := rec.Inputs["values"].(map[string]any)
+	if !isObject && rec.Inputs["values"] != nil || rec.Inputs["set"] != nil || rec.Inputs["values_from"] != nil {
+		return nil, fault.ComponentErrorf("The values are not recorded yet",
+			"An earlier version of the provider has applied component %s. Apply any change to it first, for example to ready_timeout.", rec.Identity())
+	}
+	live, err := report.ReadLive(ctx, p.Access, rec, rec.Owner())
+	if err != nil {
+		return nil, err
+	}
+	follow.NoteSecrets(p.Access, rec, live)
+	return p.Access.Secrets.Values(values), nil
+}

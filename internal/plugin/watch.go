@@ -1,0 +1,127 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+)
+
+// watch shows the progress of a rollout, and returns its last snapshot.
+func (p *Plugin) watch(ctx context.Context, access *session.Access, rec *record.Record, timeout time.Duration) (*follow.Snapshot, error) {
+	switch {
+	case p.JSON:
+		return follow.Watch(ctx, access, rec, timeout, p.asJSON())
+	case access.Options.HideLogs && len(rec.HookRun.Pending) > 0:
+		p.print(hiddenLogs)
+	}
+	if p.Size == nil {
+		return follow.Watch(ctx, access, rec, timeout, p.asLines())
+	}
+	s := &screen{Plugin: p}
+	last, err := follow.Watch(ctx, access, rec, timeout, follow.Observer{Changed: s.show, Logged: s.log})
+	if err == nil {
+		s.draw(nil)
+	}
+	return last, err
+}
+
+// asLines prints a line for each change.
+func (p *Plugin) asLines() follow.Observer {
+	var narrator follow.Narrator
+	return follow.Observer{
+		Changed: func(now *follow.Snapshot) { p.print(narrator.Lines(now)...) },
+		Logged:  func(line follow.LogLine) { p.print(line.String()) },
+	}
+}
+
+// asJSON prints a line for each new state but the last one, and for each line of a log.
+func (p *Plugin) asJSON() follow.Observer {
+	var before status
+	// The last line is printed in the same way, and reports an error.
+	return follow.Observer{
+		Changed: func(now *follow.Snapshot) {
+			if current := statusOf(now, nil); !now.Result.IsFinal() && !reflect.DeepEqual(current, before) {
+				_, before = p.printJSON(current, ""), current
+			}
+		},
+		Logged: func(line follow.LogLine) {
+			_ = p.printJSON(map[string]string{"pod": line.Pod, "container": line.Container, "log": line.Text}, "")
+		},
+	}
+}
+
+// screen keeps a frame with the progress at the end of a terminal. Logs scroll away above it.
+type screen struct {
+	*Plugin
+	frame []string
+}
+
+func (s *screen) show(now *follow.Snapshot) {
+	columns, rows := s.Size()
+	frame := progressOf(now)
+	if room := max(rows-2, 1); len(frame) > room {
+		frame = append(frame[:room-1], fmt.Sprintf("  and %d more lines", len(frame)-room+1))
+	}
+	for i, line := range frame {
+		// A line that wraps could not be erased.
+		runes := []rune(s.oneLine(line))
+		if frame[i] = string(runes); len(runes) >= columns {
+			frame[i] = string(runes[:max(columns-2, 0)]) + "…"
+		}
+	}
+	if !slices.Equal(frame, s.frame) {
+		s.draw(frame)
+	}
+}
+
+func (s *screen) log(line follow.LogLine) {
+	frame := s.frame
+	s.draw(nil)
+	s.print(line.String())
+	s.draw(frame)
+}
+
+// draw replaces the frame.
+func (s *screen) draw(frame []string) {
+	var text strings.Builder
+	if len(s.frame) > 0 {
+		fmt.Fprintf(&text, "\x1b[%dF\x1b[J", len(s.frame))
+	}
+	for _, line := range frame {
+		text.WriteString(line + "\n")
+	}
+	_, _ = s.Out.Write([]byte(text.String()))
+	s.frame = frame
+}
+
+// progressOf returns a bar for each group, and below it the objects and pods that are under way.
+func progressOf(now *follow.Snapshot) []string {
+	lines := []string{now.Headline()}
+	for _, group := range now.Groups {
+		lines = append(lines, fmt.Sprintf("%s %d/%d  %s", bar(group), group.Done(), len(group.Objects), group.Title))
+		for _, o := range group.Objects {
+			if o.Done || o.Scheduled {
+				continue
+			}
+			lines = append(lines, fmt.Sprintf("  %s %s   %s", markOf(o), o.Key, o.Status()))
+			for _, pod := range o.Pods {
+				lines = append(lines, fmt.Sprintf("      pod %s   %s", pod.Name, pod.State))
+			}
+		}
+	}
+	return lines
+}
+
+const barWidth = 24
+
+func bar(group follow.Group) string {
+	full := barWidth * group.Done() / len(group.Objects)
+	return strings.Repeat("█", full) + strings.Repeat("░", barWidth-full)
+}

@@ -54,6 +54,8 @@ var stages = map[string]string{
 	"plan/gate":                "fault kube/cluster component live/session live/record kube/crd kube/object live/moves live/observe plan/decide",
 	"live/observe":             "kube/patch kube/object kube/fields live/status fault kube/cluster kube/crd live/release component live/moves live/session live/diagnosis live/record",
 	"live/report":              "kube/cluster live/status component live/session live/diagnosis live/record live/health live/observe",
+	"live/follow":              "component fault kube/cluster kube/crd kube/object live/diagnosis live/health live/observe live/record live/report live/session live/status",
+	"operate":                  "apply/retry apply/wait component fault kube/cluster kube/object live/diagnosis live/follow live/observe live/progress live/record live/report live/session live/status manifest/render plan/decide",
 	"manifest/inputs":          "kube/object live/status fault kube/cluster manifest/decrypt manifest/postbuild manifest/source manifest/render component manifest/sandbox live/session live/record manifest/blueprint live/progress",
 	"apply/prune":              "plan/send kube/object fault kube/cluster kube/crd kube/order component live/session live/diagnosis live/record live/observe plan/gate live/progress",
 	"apply/restore":            "kube/object kube/cluster live/session live/record live/observe apply/ledger apply/prune apply/retry apply/schedule apply/wait apply/write component fault live/progress plan plan/decide plan/send manifest/generated",
@@ -73,8 +75,8 @@ var stages = map[string]string{
 
 // verbs and terraform are what the engine itself and the provider may import.
 const (
-	verbs     = "live/hint kube/object fault kube/cluster manifest/source live/release manifest/render manifest/generated component manifest/sandbox live/moves live/session live/record live/report manifest/blueprint plan/display plan/gate live/observe manifest/inputs manifest/desired plan apply plan/check plan/notice plan/preview"
-	terraform = "live/hint kube/object fault kube/cluster manifest/source component live/moves live/session live/record live/health live/report manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
+	verbs     = "operate live/follow live/hint kube/object fault kube/cluster manifest/source live/release manifest/render manifest/generated component manifest/sandbox live/moves live/session live/record live/report manifest/blueprint plan/display plan/gate live/observe manifest/inputs manifest/desired plan apply plan/check plan/notice plan/preview"
+	terraform = "operate live/follow live/hint kube/object fault kube/cluster manifest/source component live/moves live/session live/record live/health live/report manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
 )
 
 // shared are the packages that the engine and the report have in common. They import neither.
@@ -88,6 +90,7 @@ func allArrows() map[string][]string {
 		"main":                 {"internal/provider"},
 		"internal/provider":    append(inEngine(terraform), "internal/engine"),
 		"internal/engine":      inEngine(verbs),
+		"internal/plugin":      inEngine("component fault kube/object live/follow live/health live/record live/report live/session"),
 		"internal/testcluster": {"internal/testneed"},
 		"internal/testcorpus":  {"internal/testneed"},
 		"internal/testneed":    {},

@@ -176,7 +176,7 @@ func (s surface) addAttributes(parent string, attributes []*tfprotov6.SchemaAttr
 }
 
 // flagDefinition matches the type and the name in a call of the package flag.
-var flagDefinition = regexp.MustCompile(`\bflags?\.(Bool|Duration|Float64|Func|Int|Int64|String)(?:\(|Var\([^,]+, )"([^"]+)"`)
+var flagDefinition = regexp.MustCompile(`\bflags?\.(Bool|Duration|Float64|Func|Int|Int64|String)(?:\(|VarP?\([^,]+, )"([^"]+)"`)
 
 // addFlags adds the flags of the released programs. It reads their source, because a test cannot
 // import a program.

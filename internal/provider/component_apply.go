@@ -37,6 +37,7 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 	if req.state == nil {
 		r.connection.created.Store(true)
 	}
+	r.connection.unapplied.Delete(req.planned.identity())
 	prior, limit := r.applyOptions(ctx, req, diags)
 	e := r.engineFor(ctx, *req.planned, diags)
 	if e == nil {

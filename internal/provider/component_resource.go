@@ -65,6 +65,9 @@ func (r *componentResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 	}
 	if response.planned != nil {
 		resp.Diagnostics.Append(resp.Plan.Set(ctx, response.planned)...)
+		if !resp.Plan.Raw.Equal(req.State.Raw) {
+			r.connection.unapplied.Store(response.planned.identity(), true)
+		}
 	}
 	if response.planned != nil && request.state == nil && !response.planned.ID.IsUnknown() {
 		writeSuccessor(ctx, resp.Private, resp.Plan, response.templates, &resp.Diagnostics)

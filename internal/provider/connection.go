@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -34,6 +35,8 @@ type connection struct {
 	destroying bool
 	// created means that Terraform has requested a create, so it is applying an approved plan.
 	created atomic.Bool
+	// unapplied are the components for which this process has planned a change, but not applied it.
+	unapplied session.Map[component.Identity, bool]
 	// leaving tracks the instances that a create replaces.
 	leaving *leaving
 	// moves tracks the objects that move between components.

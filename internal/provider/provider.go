@@ -9,8 +9,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/hashicorp/terraform-plugin-framework/action"
 	"github.com/hashicorp/terraform-plugin-framework/datasource"
 	"github.com/hashicorp/terraform-plugin-framework/diag"
+	"github.com/hashicorp/terraform-plugin-framework/ephemeral"
 	"github.com/hashicorp/terraform-plugin-framework/function"
 	"github.com/hashicorp/terraform-plugin-framework/list"
 	"github.com/hashicorp/terraform-plugin-framework/path"
@@ -25,9 +27,11 @@ import (
 )
 
 var (
-	_ provider.Provider                   = (*componentProvider)(nil)
-	_ provider.ProviderWithValidateConfig = (*componentProvider)(nil)
-	_ provider.ProviderWithListResources  = (*componentProvider)(nil)
+	_ provider.Provider                       = (*componentProvider)(nil)
+	_ provider.ProviderWithValidateConfig     = (*componentProvider)(nil)
+	_ provider.ProviderWithListResources      = (*componentProvider)(nil)
+	_ provider.ProviderWithActions            = (*componentProvider)(nil)
+	_ provider.ProviderWithEphemeralResources = (*componentProvider)(nil)
 )
 
 type componentProvider struct {
@@ -93,6 +97,8 @@ func (p *componentProvider) Configure(ctx context.Context, req provider.Configur
 	resp.ResourceData = shared
 	resp.DataSourceData = shared
 	resp.ListResourceData = shared
+	resp.ActionData = shared
+	resp.EphemeralResourceData = shared
 }
 
 // Resources lists the resource types.
@@ -108,6 +114,16 @@ func (p *componentProvider) ListResources(context.Context) []func() list.ListRes
 // DataSources lists the data sources.
 func (p *componentProvider) DataSources(context.Context) []func() datasource.DataSource {
 	return []func() datasource.DataSource{newRenderDataSource, newStatusDataSource, newOverviewDataSource}
+}
+
+// Actions lists the actions.
+func (p *componentProvider) Actions(context.Context) []func() action.Action {
+	return []func() action.Action{newWaitAction, newTestAction, newRestartAction}
+}
+
+// EphemeralResources lists the ephemeral resources.
+func (p *componentProvider) EphemeralResources(context.Context) []func() ephemeral.EphemeralResource {
+	return []func() ephemeral.EphemeralResource{newSecretResource}
 }
 
 // Functions lists the functions.

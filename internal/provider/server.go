@@ -29,8 +29,12 @@ type server struct {
 	secrets *redact.Redactor
 }
 
-// fullServer is the protocol, including lists of resources.
-type fullServer = tfprotov6.ProviderServerWithListResource //nolint:staticcheck // the next version of the library moves its methods to ProviderServer
+// fullServer is the protocol, including lists of resources and actions.
+type fullServer interface {
+	tfprotov6.ProviderServer
+	tfprotov6.ListResourceServer
+	tfprotov6.ActionServer
+}
 
 var _ fullServer = (*server)(nil)
 
@@ -284,6 +288,49 @@ func (s *server) cleanResults(results iter.Seq[tfprotov6.ListResourceResult]) it
 			if !yield(result) {
 				return
 			}
+		}
+	}
+}
+
+// ValidateActionConfig implements [tfprotov6.ActionServer].
+func (s *server) ValidateActionConfig(ctx context.Context, req *tfprotov6.ValidateActionConfigRequest) (*tfprotov6.ValidateActionConfigResponse, error) {
+	resp, err := s.inner.ValidateActionConfig(ctx, req)
+	if resp != nil {
+		s.clean(resp.Diagnostics)
+	}
+	return resp, err
+}
+
+// PlanAction implements [tfprotov6.ActionServer].
+func (s *server) PlanAction(ctx context.Context, req *tfprotov6.PlanActionRequest) (*tfprotov6.PlanActionResponse, error) {
+	resp, err := s.inner.PlanAction(ctx, req)
+	if resp != nil {
+		s.clean(resp.Diagnostics)
+	}
+	return resp, err
+}
+
+// InvokeAction implements [tfprotov6.ActionServer].
+func (s *server) InvokeAction(ctx context.Context, req *tfprotov6.InvokeActionRequest) (*tfprotov6.InvokeActionServerStream, error) {
+	stream, err := s.inner.InvokeAction(ctx, req)
+	if stream != nil && stream.Events != nil {
+		stream.Events = s.cleanEvents(stream.Events)
+	}
+	return stream, err
+}
+
+func (s *server) cleanEvents(events iter.Seq[tfprotov6.InvokeActionEvent]) iter.Seq[tfprotov6.InvokeActionEvent] {
+	return func(yield func(tfprotov6.InvokeActionEvent) bool) {
+		listening := true
+		// The action blocks until its events are read, and it has to clean up even if Terraform is gone.
+		for event := range events {
+			switch happened := event.Type.(type) {
+			case tfprotov6.ProgressInvokeActionEventType:
+				event.Type = tfprotov6.ProgressInvokeActionEventType{Message: s.secrets.Clean(happened.Message)}
+			case tfprotov6.CompletedInvokeActionEventType:
+				s.clean(happened.Diagnostics)
+			}
+			listening = listening && yield(event)
 		}
 	}
 }

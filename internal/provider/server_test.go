@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,7 +17,7 @@ import (
 
 // talkative answers every request of a kind with a message that nobody may see.
 type talkative struct {
-	tfprotov6.ProviderServerWithListResource
+	fullServer
 }
 
 const indiscretion = "the password is S3cr3t-Zq9!\x1b[2J"
@@ -39,6 +40,12 @@ func (talkative) ListResource(context.Context, *tfprotov6.ListResourceRequest) (
 	}}, nil
 }
 
+func (talkative) InvokeAction(context.Context, *tfprotov6.InvokeActionRequest) (*tfprotov6.InvokeActionServerStream, error) {
+	return &tfprotov6.InvokeActionServerStream{Events: slices.Values([]tfprotov6.InvokeActionEvent{
+		{Type: tfprotov6.ProgressInvokeActionEventType{Message: indiscretion}}, {Type: tfprotov6.CompletedInvokeActionEventType{Diagnostics: indiscreet()}},
+	})}, nil
+}
+
 func TestMessagesToTerraformAreClean(t *testing.T) {
 	t.Parallel()
 	s := &server{inner: talkative{}, secrets: redact.New("S3cr3t-Zq9!")}
@@ -49,8 +56,11 @@ func TestMessagesToTerraformAreClean(t *testing.T) {
 	for result := range list.Results {
 		said = append(said, result.Diagnostics[0].Summary)
 	}
+	action, _ := s.InvokeAction(t.Context(), nil)
+	events := slices.Collect(action.Events)
+	said = append(said, events[0].Type.(tfprotov6.ProgressInvokeActionEventType).Message, events[1].Type.(tfprotov6.CompletedInvokeActionEventType).Diagnostics[0].Detail)
 	const want = "the password is (sensitive)"
-	if diff := cmp.Diff([]string{want, want, want, want}, said); diff != "" {
+	if diff := cmp.Diff(slices.Repeat([]string{want}, 6), said); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -1,5 +1,5 @@
-// Command recording draws the animation in the README. It shows a terminal in which a user upgrades
-// a component. The output consists of excerpts from the acceptance tests.
+// Command recording draws the animation in the README. It shows a terminal in which a user watches
+// and upgrades a component. The output consists of excerpts from the acceptance tests.
 //
 //	recording ROOT > recording.svg
 package main
@@ -32,6 +32,8 @@ type step struct {
 	// remark is a comment that the user types before the command.
 	remark, command string
 	output          []string
+	// screens replace each other, before the output.
+	screens [][]string
 	// works is the time in seconds between the first line of the output and the others. reading is
 	// the time that the viewer needs to read them.
 	works, reading float64
@@ -46,8 +48,11 @@ func story(root string) ([]scene, error) {
 	failure := append(examples.between("plans/getting-started-error.txt", "Error: ", "Error: "),
 		examples.between("plans/getting-started-error.txt", " Deployment", "   Pod")...)
 	failure = append(failure, examples.between("plans/getting-started-error.txt", " The provider has recorded", " The provider has recorded")...)
+	watch := examples.screens("plans/getting-started-watch.txt")
+	last := len(watch) - 1
 	return []scene{
 		{{command: "cat main.tf", output: source, reading: 3}},
+		{{remark: "terraform apply runs in a pipeline. Follow it from here.", command: "kubectl component status shop -n shop --watch", screens: watch[:last], output: watch[last], reading: 3}},
 		{
 			{remark: "A new version of the chart: what does it change?", command: "terraform plan", output: plan, works: 0.5, reading: 4.5},
 			{command: "terraform apply -auto-approve", output: apply, works: 1, reading: 1},
@@ -73,6 +78,15 @@ func (e *excerpts) lines(file string) []string {
 		e.err = err
 	}
 	return strings.Split(placeholders.Replace(string(text)), "\n")
+}
+
+// screens returns the parts of a file that lines "--" separate.
+func (e *excerpts) screens(file string) [][]string {
+	var all [][]string
+	for screen := range strings.SplitSeq(strings.Join(e.lines(file), "\n"), "\n--\n") {
+		all = append(all, strings.Split(strings.TrimSuffix(screen, "\n"), "\n"))
+	}
+	return all
 }
 
 // between returns the lines from the first one that begins with a text to the next one that begins with

@@ -21,6 +21,7 @@ const (
 const (
 	perCharacter = 0.03
 	beforeOutput = 0.2
+	perScreen    = 0.7
 )
 
 // style draws the terminal in the same colours on light and dark pages. Only animations hide lines,
@@ -66,7 +67,7 @@ func draw(scenes []scene) string {
 	}
 	width, height := 2*padding+columns*charWidth, titleBar+2*padding+float64(rows)*lineHeight
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %.0f %.0f" width="%.0f" height="%.0f" role="img" aria-labelledby="title">
-<title id="title">Terraform upgrades a component: the plan names the changed fields, and a failed apply names the pod and the cause.</title>
+<title id="title">A rollout shows its progress, the plan names the changed fields, and a failed apply names the pod and the cause.</title>
 <style>%s</style>
 <rect x="0.5" y="0.5" width="%.0f" height="%.0f" rx="8" fill="#151b23" stroke="#3d444d"/>
 <circle cx="20" cy="16" r="5" fill="#ff5f57"/><circle cx="38" cy="16" r="5" fill="#febc2e"/><circle cx="56" cy="16" r="5" fill="#28c840"/>
@@ -85,6 +86,9 @@ func (s *screen) play(step step) {
 	}
 	s.typed(step.command)
 	s.now += beforeOutput
+	for _, lines := range step.screens {
+		s.flash(lines)
+	}
 	for i, line := range step.output {
 		for _, row := range wrapped(line) {
 			s.print(coloured(row), s.now)
@@ -94,6 +98,17 @@ func (s *screen) play(step step) {
 		}
 	}
 	s.now += step.reading
+}
+
+// flash shows lines for a moment, and erases them.
+func (s *screen) flash(lines []string) {
+	row := s.row
+	fmt.Fprintf(&s.text, "<g class=\"s\" style=\"animation-duration:%.2fs\">\n", s.now+perScreen)
+	for _, line := range lines {
+		s.print(coloured(line), s.now)
+	}
+	s.text.WriteString("</g>\n")
+	s.row, s.now = row, s.now+perScreen
 }
 
 // typed prints a command character by character.

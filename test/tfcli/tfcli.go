@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"os/exec"
@@ -25,6 +26,8 @@ type Dir struct {
 	machine string
 	// overrides are the directories of providers by their sources.
 	overrides map[string]string
+	// listener also gets the standard output, while the command runs; nil for none.
+	listener io.Writer
 }
 
 // Result is what a command said.
@@ -115,6 +118,13 @@ func (d *Dir) OnOneMachine() *Dir {
 	return &same
 }
 
+// Telling returns the same directory for commands whose output a writer gets while they run.
+func (d *Dir) Telling(listener io.Writer) *Dir {
+	same := *d
+	same.listener = listener
+	return &same
+}
+
 // Run runs one command of the CLI. A command that ends with another exit code than 0 is no error:
 // the caller knows which codes it expects.
 func (d *Dir) Run(ctx context.Context, args ...string) (Result, error) {
@@ -152,6 +162,9 @@ func (d *Dir) run(cmd *exec.Cmd) (Result, error) {
 	cmd.Dir, cmd.Env = d.path, append([]string{"HOME=" + home, "XDG_CACHE_HOME=" + filepath.Join(home, ".cache"), "TMPDIR=" + temporary}, d.env...)
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	if d.listener != nil {
+		cmd.Stdout = io.MultiWriter(&stdout, d.listener)
+	}
 	err = cmd.Run()
 	result := Result{Stdout: stdout.String(), Stderr: stderr.String(), ExitCode: cmd.ProcessState.ExitCode()}
 	var exit *exec.ExitError

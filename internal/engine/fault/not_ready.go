@@ -13,7 +13,7 @@ type NotReadyError struct {
 	Waited    time.Duration
 	// Failed reports whether an object has failed permanently.
 	Failed bool
-	// Hooks is "pre-delete" or "post-delete" for the hooks of a deletion, and empty for an apply.
+	// Hooks is the event of the hooks of a deletion or a test, and empty for an apply.
 	Hooks string
 	Lines []string
 }

@@ -1,0 +1,7 @@
+# terraform apply -invoke=action.component_test.shop
+action "component_test" "shop" {
+  config {
+    namespace = "shop"
+    name      = "shop"
+  }
+}

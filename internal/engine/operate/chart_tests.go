@@ -1,0 +1,212 @@
+package operate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply/wait"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/progress"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
+)
+
+// Test runs the test hooks of a chart one at a time, until one fails. It deletes all objects that it has
+// created, whatever their delete policy is, because no apply and no destroy knows them.
+func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error) {
+	rec := o.Record
+	if !rec.KeepsTestsAndValues() {
+		return nil, fault.ComponentErrorf("The tests are not recorded yet",
+			"An earlier version of the provider has applied component %s. Apply any change to it first, for example to ready_timeout.", rec.Identity())
+	}
+	if len(rec.Tests) == 0 {
+		return []fault.Warning{{Title: fmt.Sprintf("Component %s has no tests", rec.Identity()), Lines: []string{" Its source has no Helm hook for the event test."}}}, nil
+	}
+	live, err := report.ReadLive(ctx, o.Access.Self(), rec, rec.Owner())
+	if err != nil {
+		return nil, fault.OrUnstarted(ctx, err)
+	}
+	follow.NoteSecrets(o.Access, rec, live)
+	run := &testRun{Operator: o, budget: retry.Start(o.Access, progress.Sink{}, o.Timeout)}
+	defer func() { warnings = run.cleanUp(ctx) }()
+	for _, test := range rec.Tests {
+		if err := run.hook(ctx, &unstructured.Unstructured{Object: test.Object}); ctx.Err() != nil {
+			return nil, interrupted("The remaining tests did not run.")
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	if o.Access.Options.HideLogs {
+		o.Say(hiddenLogs)
+	}
+	o.Say(fault.Counted(run.passed, "test has", "tests have") + " passed")
+	return nil, nil
+}
+
+// testRun is one run of the tests.
+type testRun struct {
+	Operator
+	budget  *retry.Budget
+	created []*component.Want
+	passed  int
+}
+
+// hook creates one object, and waits for it if it is a Pod or a Job.
+func (r *testRun) hook(ctx context.Context, obj *unstructured.Unstructured) error {
+	s := r.Access
+	s.Secrets.AddChoices(object.SecretData(obj))
+	served, err := s.Cluster.Catalog.TypeFor(ctx, obj.GroupVersionKind())
+	if err != nil {
+		return r.refused(object.IDOf(obj), err)
+	}
+	if !served.Namespaced {
+		obj.SetNamespace("")
+	}
+	want := &component.Want{ID: object.IDOf(obj), Object: obj, Type: served}
+	if prefix := obj.GetGenerateName(); prefix != "" && strings.HasSuffix(obj.GetName(), "*") {
+		obj.SetName("")
+	} else if free, err := r.makeRoom(ctx, want); err != nil || !free {
+		return err
+	}
+	if err := r.create(ctx, want); err != nil || !want.IsTask() {
+		return err
+	}
+	r.Say(want.Key + ": running")
+	return r.await(ctx, want)
+}
+
+// makeRoom deletes what an earlier test has left. It reports false for an object that the component
+// has applied for another event, and that the tests can use as it is.
+func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, error) {
+	s := r.Access
+	live, err := s.Get(ctx, want.Type, want.ID)
+	if err != nil || live == nil {
+		return err == nil, err
+	}
+	owner := s.Marks().OwnerOf(live)
+	ours := owner.Hash == r.Record.Owner().Hash
+	if ours && !want.IsTask() {
+		return false, nil
+	}
+	if !render.IsTestHook(live) || owner.Hash != "" && !ours {
+		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run", Err: errors.New("the object exists, and no earlier test has left it: " + owner.Describe()),
+			Advice: "Delete the object, or rename the test."}
+	}
+	if err := s.Cluster.Delete(ctx, want.Type, want.ID.Namespace, want.ID.Name, live.GetUID()); err != nil && !cluster.IsGone(err) {
+		return false, r.refused(want.ID, err)
+	}
+	ctx, cancel := context.WithDeadline(ctx, r.budget.Deadline())
+	defer cancel()
+	if err := s.Cluster.AwaitGone(ctx, want.Type, want.ID.Namespace, want.ID.Name, live.GetUID()); err != nil {
+		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run", Err: errors.New("the object of an earlier test is still being deleted")}
+	}
+	return true, nil
+}
+
+// create creates the object of a test, and replaces it with the live one.
+func (r *testRun) create(ctx context.Context, want *component.Want) error {
+	s, rec := r.Access, r.Record
+	// If this process is killed, Kubernetes deletes the object together with the record.
+	if store := record.OpenStore(s, rec.Namespace, rec.Name); want.ID.Namespace == rec.Namespace {
+		if found, err := store.Load(ctx); err == nil && found != nil {
+			ref := store.Reference()
+			want.Object.SetOwnerReferences(append(want.Object.GetOwnerReferences(), metav1.OwnerReference{APIVersion: ref.APIVersion, Kind: ref.Kind, Name: ref.Name, UID: ref.UID}))
+		}
+	}
+	// An interrupt must not lose the answer, because the object has to be deleted.
+	brief, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.Outage)
+	defer cancel()
+	live, err := s.Cluster.Create(brief, want.Type, want.Object, cluster.Persist)
+	if err != nil {
+		return r.refused(want.ID, err)
+	}
+	want.Object, want.ID = live, object.IDOf(live)
+	want.Key, r.created = want.ID.String(), append(r.created, want)
+	return nil
+}
+
+func (r *testRun) refused(id object.ID, err error) error {
+	if reason := cluster.ReasonOf(err); reason == cluster.Unreachable || reason == cluster.Unauthorized {
+		return r.Access.ConnectionError(err)
+	}
+	return &fault.ObjectError{ID: id, Title: "Test cannot run", Err: errors.New(r.Access.ServerText(id, err))}
+}
+
+// await waits for the end of a test, and shows its logs.
+func (r *testRun) await(ctx context.Context, test *component.Want) error {
+	started := r.Access.Now()
+	test.Policies.Hints = status.Hints{RunsOnce: true}
+	waiter := &wait.Waiter{Access: r.Access, Component: r.Record.Identity(), Owner: r.Record.Owner(), Budget: r.budget}
+	// The object has no marks, so it is awaited like one of somebody else.
+	target, _ := waiter.Target(ctx, &decide.Change{Want: test, Action: decide.Await}, test.Object)
+	err := waiter.Await(ctx, []*wait.Target{target}, wait.Options{})
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	r.showLogs(ctx, test.Object)
+	if err == nil {
+		r.passed++
+		r.Say(fmt.Sprintf("%s: passed after %s", test.Key, r.Access.Now().Sub(started).Round(time.Second)))
+	}
+	if !errors.Is(err, wait.ErrNotReady) {
+		return err
+	}
+	return r.withLogAdvice(&fault.NotReadyError{
+		Component: r.Record.Identity().String(), Waited: r.budget.Elapsed(), Failed: target.HasFailed(), Hooks: render.Test, Lines: wait.Explain(ctx, r.Access, []*wait.Target{target}),
+	})
+}
+
+func (r *testRun) showLogs(ctx context.Context, test *unstructured.Unstructured) {
+	if r.Access.Options.HideLogs {
+		return
+	}
+	family := diagnosis.ReadDescendants(ctx, r.Access, test.GetNamespace())
+	if slices.Contains(family.Unreadable, "pods") {
+		r.Say("The logs are missing, because the provider has no permission to list pods.")
+	}
+	for _, pod := range family.PodsOf(test.GetUID()) {
+		for _, container := range diagnosis.StartedContainers(pod) {
+			r.showLog(ctx, pod, container.Name)
+		}
+	}
+}
+
+func (r *testRun) showLog(ctx context.Context, pod *corev1.Pod, container string) {
+	say := func(text string) { r.Say(follow.LogLine{Pod: pod.Name, Container: container, Text: text}.String()) }
+	if err := diagnosis.ReadLog(ctx, r.Access, pod, container, false, say); err != nil {
+		say(fmt.Sprintf("(the log cannot be read: %v)", err))
+	}
+}
+
+// cleanUp deletes the created objects, the last one first, also after an interrupt.
+func (r *testRun) cleanUp(ctx context.Context) []fault.Warning {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), record.LastWriteTimeout+time.Duration(len(r.created))*time.Second)
+	defer cancel()
+	var left []string
+	for _, want := range slices.Backward(r.created) {
+		if err := r.Access.Cluster.Delete(ctx, want.Type, want.ID.Namespace, want.ID.Name, want.Object.GetUID()); err != nil && !cluster.IsGone(err) {
+			left = append(left, fmt.Sprintf(" %s   %s", want.ID, r.Access.ServerText(want.ID, err)))
+		}
+	}
+	if len(left) == 0 {
+		return nil
+	}
+	return []fault.Warning{{Title: "Objects of the tests could not be deleted", Lines: left}}
+}

@@ -1,0 +1,61 @@
+// Package operate works on a component between its applies: it waits for it, tests it, restarts it and
+// reads its Secrets. It needs only the record, so the component can belong to another Terraform state.
+package operate
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+)
+
+// Operator works on one component.
+type Operator struct {
+	// Access is the user that writes objects.
+	Access *session.Access
+	Record *record.Record
+	// Timeout limits the operation.
+	Timeout time.Duration
+	// Say receives a line for each step.
+	Say func(line string)
+}
+
+// Await waits until a running apply has ended, and all objects are ready.
+func (o Operator) Await(ctx context.Context) error {
+	s, started := o.Access.Self(), o.Access.Now()
+	var narrator follow.Narrator
+	last, err := follow.Watch(ctx, s, o.Record, o.Timeout, follow.Observer{
+		Changed: func(now *follow.Snapshot) {
+			for _, line := range narrator.Lines(now) {
+				o.Say(line)
+			}
+		},
+		Logged: func(line follow.LogLine) { o.Say(line.String()) },
+	})
+	if ctx.Err() != nil {
+		return interrupted("The rollout continues in the cluster.")
+	}
+	if err != nil {
+		return err
+	}
+	return o.withLogAdvice(last.Err(ctx, s, s.Now().Sub(started)))
+}
+
+// hiddenLogs says why there are no logs.
+const hiddenLogs = "Logs are hidden, because the component has secret inputs that this run does not know. To show them anyway, set show_logs = true."
+
+// withLogAdvice adds a remark about hidden logs to an error about objects that are not ready.
+func (o Operator) withLogAdvice(err error) error {
+	if notReady, ok := errors.AsType[*fault.NotReadyError](err); ok && o.Access.Options.HideLogs {
+		notReady.Lines = append(notReady.Lines, "", " "+hiddenLogs)
+	}
+	return err
+}
+
+func interrupted(result string) error {
+	return fault.ComponentErrorf("The operation was interrupted", "The run was cancelled. %s", result)
+}

@@ -1,0 +1,125 @@
+package operate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// restartedAt is the annotation of kubectl rollout restart. Applies leave it alone.
+const restartedAt = "kubectl.kubernetes.io/restartedAt"
+
+// Restart replaces the pods of the workloads whose keys match one of the patterns, or of all workloads.
+// It checks all of them before it changes one, and does not wait.
+func (o Operator) Restart(ctx context.Context, patterns []string) error {
+	rec := o.Record
+	if rec.Reason == record.StatusSuspended {
+		return fault.ComponentErrorf("The component is suspended", "Nothing of component %s was restarted. Apply suspend = false first.", rec.Identity())
+	}
+	items, err := workloadsOf(rec, patterns)
+	if err != nil {
+		return err
+	}
+	ctx, lease, err := record.NewLease(o.Access, rec.Identity()).Hold(ctx)
+	if err != nil {
+		return err
+	}
+	defer lease.Release(ctx)
+	live, err := observe.ListOwned(ctx, o.Access, rec.Owner(), items)
+	if err != nil {
+		return o.Access.ConnectionError(err)
+	}
+	now := o.Access.Now().UTC().Format(time.RFC3339Nano)
+	for _, mode := range []cluster.Mode{cluster.DryRun, cluster.Persist} {
+		var problems []error
+		for _, item := range items {
+			problems = append(problems, o.restart(ctx, item, live[item.ID], now, mode))
+		}
+		if ctx.Err() != nil {
+			return interrupted("Only the workloads that the action has named were restarted.")
+		}
+		if err := errors.Join(problems...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// workloadsOf returns the workloads that some patterns select. It fails if a pattern selects none.
+func workloadsOf(rec *record.Record, patterns []string) ([]record.Item, error) {
+	all := slices.DeleteFunc(record.Applied(rec.Inventory), func(item record.Item) bool {
+		return item.ID.Group != "apps" || !slices.Contains([]string{"Deployment", "StatefulSet", "DaemonSet"}, item.ID.Kind) || item.Shared || item.Hook || item.Done()
+	})
+	if len(all) == 0 {
+		return nil, fault.ComponentErrorf("There is nothing to restart", "Component %s has no Deployment, StatefulSet or DaemonSet.", rec.Identity())
+	}
+	keys := make([]string, len(all))
+	for i, item := range all {
+		keys[i] = item.Key
+	}
+	for _, pattern := range patterns {
+		if !slices.ContainsFunc(keys, func(key string) bool { return component.MatchesID(pattern, key) }) {
+			return nil, fault.ComponentErrorf("There is nothing to restart", "No workload of component %s matches %q. It has these: %s.", rec.Identity(), pattern, fault.Listed(keys))
+		}
+	}
+	return slices.DeleteFunc(all, func(item record.Item) bool {
+		return len(patterns) > 0 && !slices.ContainsFunc(patterns, func(pattern string) bool { return component.MatchesID(pattern, item.Key) })
+	}), nil
+}
+
+func (o Operator) restart(ctx context.Context, item record.Item, live *unstructured.Unstructured, now string, mode cluster.Mode) error {
+	refuse := func(err error, advice string) error {
+		return &fault.ObjectError{ID: item.ID, Title: "Workload cannot be restarted", Err: err, Advice: advice}
+	}
+	if reason := obstacle(item, live); reason != "" {
+		return refuse(errors.New(reason), "Name the other workloads in the attribute objects.")
+	}
+	served, err := o.Access.Cluster.Catalog.AnyTypeFor(ctx, live.GroupVersionKind())
+	if err != nil {
+		return o.Access.ConnectionError(err)
+	}
+	// Under the provider's own name, the next apply would remove the annotation and restart the pods again.
+	_, err = o.Access.Cluster.AsManager("kubectl-rollout").Merge(ctx, served, live, map[string]any{
+		"metadata": map[string]any{"uid": live.GetUID()},
+		"spec":     map[string]any{"template": map[string]any{"metadata": map[string]any{"annotations": map[string]any{restartedAt: now}}}},
+	}, mode)
+	switch {
+	case cluster.ReasonOf(err) == cluster.Forbidden, cluster.IsUnreachable(err):
+		return o.Access.ConnectionError(fmt.Errorf("restarting %s: %w", item.ID, err))
+	case err != nil:
+		return refuse(errors.New(o.Access.ServerText(item.ID, err)), "")
+	case mode == cluster.Persist:
+		o.Say(item.Key + ": restarted")
+	}
+	return nil
+}
+
+// obstacle says why the annotation would restart nothing, or would count as drift; empty if it works.
+func obstacle(item record.Item, live *unstructured.Unstructured) string {
+	if live == nil {
+		return "it does not exist"
+	}
+	paused, _ := object.ValueAt(live.Object, "/spec/paused")
+	strategy, _ := object.ValueAt(live.Object, "/spec/updateStrategy/type")
+	switch {
+	case paused == true:
+		return "it is paused"
+	case strategy == "OnDelete":
+		return "its update strategy is OnDelete, so you have to delete its pods yourself"
+	case strings.Contains(item.Planned, `"`+restartedAt+`":`):
+		return "its manifest sets the annotation " + restartedAt + ", so change it there"
+	}
+	return ""
+}

@@ -1,0 +1,62 @@
+package operate
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// Secret returns one value of a Secret of the component. name is the name of the Secret, or its key
+// if several namespaces have one of that name.
+func (o Operator) Secret(ctx context.Context, name, key string) (string, error) {
+	item, err := secretOf(o.Record, name)
+	if err != nil {
+		return "", err
+	}
+	live, err := observe.GetItem(ctx, o.Access, item)
+	if err != nil {
+		return "", fault.OrUnstarted(ctx, err)
+	}
+	if live == nil {
+		return "", follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "%s is missing in the cluster. Apply component %s to create it.", item.ID, o.Record.Identity())}
+	}
+	data := object.DataOf(live)
+	value, found := data[key]
+	switch {
+	case !found:
+		return "", follow.AbsentError{Err: fault.ComponentErrorf("The Secret has no such key", "%s has no key %q. It has these: %s.", item.ID, key, fault.Listed(slices.Collect(maps.Keys(data))))}
+	case !utf8.Valid(value):
+		return "", fault.ComponentErrorf("The value is not a text", "The key %q of %s contains binary data, which Terraform cannot represent.", key, item.ID)
+	}
+	o.Access.Secrets.AddChoices(string(value))
+	return string(value), nil
+}
+
+func secretOf(rec *record.Record, name string) (*record.Item, error) {
+	var all, matching []string
+	for _, item := range rec.Inventory {
+		if item.ID.GroupKind() != object.SecretKind {
+			continue
+		}
+		if all = append(all, item.Key); item.ID.Name == name || item.Key == name {
+			matching = append(matching, item.Key)
+		}
+	}
+	switch {
+	case len(matching) == 1:
+		return rec.Keys()[matching[0]], nil
+	case len(matching) > 1:
+		return nil, fault.ComponentErrorf("The name of the Secret is ambiguous", "Set secret to one of these: %s.", strings.Join(matching, ", "))
+	case len(all) == 0:
+		return nil, follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "Component %s has no Secrets.", rec.Identity())}
+	}
+	return nil, follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "Component %s has no Secret %q. It has these: %s.", rec.Identity(), name, fault.Listed(all))}
+}

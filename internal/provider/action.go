@@ -1,0 +1,91 @@
+package provider
+
+import (
+	"context"
+	"errors"
+	"maps"
+
+	"github.com/hashicorp/terraform-plugin-framework/action"
+	"github.com/hashicorp/terraform-plugin-framework/action/schema"
+	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/operate"
+)
+
+// componentAction is the common part of the actions.
+type componentAction struct {
+	connection *connection
+}
+
+// actionModel contains the attributes of all actions.
+type actionModel struct {
+	Cluster   types.String `tfsdk:"cluster"`
+	Namespace types.String `tfsdk:"namespace"`
+	Name      types.String `tfsdk:"name"`
+	Timeout   types.String `tfsdk:"timeout"`
+	ShowLogs  types.Bool   `tfsdk:"show_logs"`
+}
+
+// Configure stores the connection of the provider.
+func (a *componentAction) Configure(_ context.Context, req action.ConfigureRequest, resp *action.ConfigureResponse) {
+	a.connection = connectionOf(req.ProviderData, &resp.Diagnostics)
+}
+
+// actionSchema returns a schema with the attributes of all actions, and some more.
+func actionSchema(description string, more map[string]schema.Attribute) schema.Schema {
+	attributes := map[string]schema.Attribute{
+		"cluster":   schema.StringAttribute{Optional: true, Validators: []validator.String{clusterName}, MarkdownDescription: "Name of the provider's block `cluster`. Default: the main cluster."},
+		"namespace": schema.StringAttribute{Required: true, Validators: []validator.String{dnsLabel()}, MarkdownDescription: "Namespace of the component."},
+		"name":      schema.StringAttribute{Required: true, Validators: []validator.String{dnsSubdomain(maxNameLength)}, MarkdownDescription: "Name of the component."},
+		"timeout":   schema.StringAttribute{Optional: true, Validators: []validator.String{positiveDuration()}, MarkdownDescription: "Time limit. Default: `" + fault.ShortDuration(defaultReadyTimeout) + "`."},
+		"show_logs": schema.BoolAttribute{Optional: true, MarkdownDescription: "Shows logs even if they [cannot be masked](../guides/watching.md#logs-and-secrets)."},
+	}
+	maps.Copy(attributes, more)
+	return schema.Schema{MarkdownDescription: description + " See [Watch, test and restart](../guides/watching.md).", Attributes: attributes}
+}
+
+// accountOfAction returns the attribute service_account_name of the actions that write.
+func accountOfAction() schema.StringAttribute {
+	return schema.StringAttribute{
+		Optional: true, Validators: []validator.String{dnsSubdomain(253)},
+		MarkdownDescription: "Service account that writes. Default: that of the last apply. Set it if others can edit the Secrets of the namespace.",
+	}
+}
+
+// invoke runs an operation on a component, and reports its progress and its error.
+func (a *componentAction) invoke(ctx context.Context, m actionModel, account types.String, resp *action.InvokeResponse, operation func(operate.Operator) error) {
+	if resp.Diagnostics.HasError() {
+		return
+	}
+	id := component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
+	e := (&connected{a.connection}).engineOfKnown(ctx, id.Cluster, "invoked", &resp.Diagnostics)
+	if e == nil {
+		return
+	}
+	// After Ctrl-C, Terraform closes the provider without waiting for the action, which has to clean up.
+	running, done := context.WithCancel(context.WithoutCancel(ctx))
+	defer done()
+	a.connection.ending.then(func(ctx context.Context) {
+		select {
+		case <-running.Done():
+		case <-ctx.Done():
+		}
+	})
+	operator, err := e.Operator(ctx, engine.Operation{
+		Component: id, ServiceAccount: account.ValueString(), DefaultServiceAccount: a.connection.settings.DefaultServiceAccount, ShowLogs: m.ShowLogs.ValueBool(),
+	})
+	if err == nil {
+		operator.Timeout = durationOr(m.Timeout, defaultReadyTimeout)
+		operator.Say = func(line string) { resp.SendProgress(action.InvokeProgressEvent{Message: line}) }
+		err = operation(operator)
+	}
+	if notReady, ok := errors.AsType[*fault.NotReadyError](err); ok {
+		// Terraform prints the title of an action's error and its first line as one line.
+		notReady.Lines = append([]string{""}, notReady.Lines...)
+	}
+	addError(&resp.Diagnostics, err)
+}

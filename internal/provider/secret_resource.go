@@ -1,0 +1,88 @@
+package provider
+
+import (
+	"context"
+	"errors"
+
+	"github.com/hashicorp/terraform-plugin-framework/ephemeral"
+	"github.com/hashicorp/terraform-plugin-framework/ephemeral/schema"
+	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+)
+
+var _ ephemeral.EphemeralResourceWithConfigure = (*secretResource)(nil)
+
+// secretResource is the ephemeral resource component_secret.
+type secretResource struct {
+	connection *connection
+}
+
+func newSecretResource() ephemeral.EphemeralResource { return &secretResource{} }
+
+type ephemeralSecretModel struct {
+	Cluster   types.String `tfsdk:"cluster"`
+	Namespace types.String `tfsdk:"namespace"`
+	Name      types.String `tfsdk:"name"`
+	Secret    types.String `tfsdk:"secret"`
+	Key       types.String `tfsdk:"key"`
+	Value     types.String `tfsdk:"value"`
+}
+
+// Metadata names the ephemeral resource.
+func (r *secretResource) Metadata(_ context.Context, _ ephemeral.MetadataRequest, resp *ephemeral.MetadataResponse) {
+	resp.TypeName = "component_secret"
+}
+
+// Schema describes the ephemeral resource.
+func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, resp *ephemeral.SchemaResponse) {
+	resp.Schema = schema.Schema{
+		MarkdownDescription: "Reads a value of a component's Secret, such as a generated password. Neither plan nor state contains it. " +
+			"If the same run creates the value, it is unknown until the apply. For that, refer to the resource, as in the example.",
+		Attributes: map[string]schema.Attribute{
+			"cluster":   schema.StringAttribute{Optional: true, Validators: []validator.String{clusterName}, MarkdownDescription: "Name of the provider's block `cluster`. Default: the main cluster."},
+			"namespace": schema.StringAttribute{Required: true, Validators: []validator.String{dnsLabel()}, MarkdownDescription: "Namespace of the component."},
+			"name":      schema.StringAttribute{Required: true, Validators: []validator.String{dnsSubdomain(maxNameLength)}, MarkdownDescription: "Name of the component."},
+			"secret":    schema.StringAttribute{Required: true, MarkdownDescription: "Name of the Secret, or its id `Secret/namespace/name`."},
+			"key":       schema.StringAttribute{Required: true, MarkdownDescription: "Key in the data of the Secret."},
+			"value":     schema.StringAttribute{Computed: true, Sensitive: true, MarkdownDescription: "The decoded value, as the cluster has it now."},
+		},
+	}
+}
+
+// Configure stores the connection of the provider.
+func (r *secretResource) Configure(_ context.Context, req ephemeral.ConfigureRequest, resp *ephemeral.ConfigureResponse) {
+	r.connection = connectionOf(req.ProviderData, &resp.Diagnostics)
+}
+
+// Open reads the value. Terraform also calls it during the plan that creates the component.
+func (r *secretResource) Open(ctx context.Context, req ephemeral.OpenRequest, resp *ephemeral.OpenResponse) {
+	var m ephemeralSecretModel
+	if resp.Diagnostics.Append(req.Config.Get(ctx, &m)...); resp.Diagnostics.HasError() {
+		return
+	}
+	id := component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
+	m.Value = types.StringUnknown()
+	e := (&connected{r.connection}).engine(ctx, id.Cluster, &resp.Diagnostics)
+	if e != nil && r.connection.known(id.Cluster) {
+		value, err := r.read(ctx, e, id, m)
+		_, absent := errors.AsType[follow.AbsentError](err)
+		if planned, _ := r.connection.unapplied.Load(id); err == nil {
+			m.Value = types.StringValue(value)
+		} else if !absent || !planned {
+			addError(&resp.Diagnostics, err)
+		}
+	}
+	resp.Diagnostics.Append(resp.Result.Set(ctx, &m)...)
+}
+
+func (r *secretResource) read(ctx context.Context, e *engine.Engine, id component.Identity, m ephemeralSecretModel) (string, error) {
+	operator, err := e.Operator(ctx, engine.Operation{Component: id, DefaultServiceAccount: r.connection.settings.DefaultServiceAccount})
+	if err != nil {
+		return "", err
+	}
+	return operator.Secret(ctx, m.Secret.ValueString(), m.Key.ValueString())
+}

@@ -119,8 +119,8 @@ func postBuildBlock() schema.Block {
 		Attributes: map[string]schema.Attribute{
 			"substitute": schema.MapAttribute{
 				Optional: true, ElementType: types.StringType,
-				MarkdownDescription: "Values of variables. They replace `${NAME}` and `${NAME:-default}` in all objects. A variable without a value " +
-					"and a default is an error. To write the text `${NAME}`, use `$${NAME}`. The annotation `terraform-provider-component/disableSubstitution: \"true\"` exempts an object.",
+				MarkdownDescription: "Values of variables. They replace `${NAME}` and `${NAME:-default}` in all objects. A variable without a value and a default " +
+					"is an error. See [Variables](../guides/post-build.md#variables).",
 				Validators: []validator.Map{mapvalidator.KeysAre(pattern(`^[_A-Za-z][_A-Za-z0-9]*$`, "must be a name of letters, digits and underscores"))},
 			},
 			"config_hash": schema.BoolAttribute{

@@ -14,9 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-const fieldPathsText = " The keys are patterns for the keys of `objects`, such as `Deployment.apps/*/web`. `*` matches everything except a slash, and " +
-	"`*` alone matches every object. The values are JSON pointers, such as `/spec/template/spec/containers/*/image`, where `*` matches every key " +
-	"or item. Write a slash inside a key as `~1`."
+const fieldPathsText = " The keys are [patterns](../guides/shared-objects.md) such as `Deployment.apps/*/web`, and the values are JSON pointers."
 
 // fieldAttributes returns the attributes that select single fields of objects.
 func fieldAttributes() map[string]schema.Attribute {

@@ -47,14 +47,14 @@ func identityAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
 		"name": schema.StringAttribute{
 			Required: true,
-			MarkdownDescription: "Name of the component, a DNS subdomain of at most 243 characters. Together with `namespace`, it identifies the " +
-				"component in the cluster. If you change it, the objects are deleted and created under the new name. To rename only the Terraform resource, use a `moved` block.",
+			MarkdownDescription: "Name of the component, a DNS subdomain of at most 243 characters. Together with `namespace`, it identifies the component in " +
+				"the cluster. If you change it, the component is [replaced](#replacement-and-data).",
 			Validators: []validator.String{dnsSubdomain(maxNameLength)},
 		},
 		"namespace": schema.StringAttribute{
 			Required: true,
-			MarkdownDescription: "Namespace of the component's record, and of all objects without a namespace. The provider creates it if it does not " +
-				"exist. If you change it, the objects are deleted and created again.",
+			MarkdownDescription: "Namespace of the component's record, and of all objects without a namespace. The provider creates it if it does not exist. " +
+				"If you change it, the component is replaced.",
 			Validators: []validator.String{dnsLabel()},
 		},
 		"cluster": clusterAttribute("component", nil),
@@ -133,17 +133,17 @@ func contentAttributes() map[string]schema.Attribute {
 		},
 		"values": schema.DynamicAttribute{
 			Optional: true,
-			MarkdownDescription: "Values for the chart or the templates: an object, a YAML text, or a list of them, such as `[file(\"values.yaml\")]`. " +
-				"Later entries override earlier ones. With an empty object, `{}`, plain manifests become templates. " +
-				"Terraform keeps the values in its state, and `objects` shows what derives from them. For secret values, use `sensitive_values`. " +
-				"As with Helm's files of values, a chart sees numbers as floats, and can print 10000000 as `1e+07`. To pass an integer, use `set`.",
+			MarkdownDescription: "Values for the chart or the templates: an object, a YAML text, or a list of them, such as `[file(\"values.yaml\")]`. Later " +
+				"entries override earlier ones. With an empty object, `{}`, plain manifests become templates. Terraform keeps the values in its state, and " +
+				"`objects` shows what derives from them. For secret values, use `sensitive_values`.",
 			Validators: []validator.Dynamic{valuesObject{}},
 		},
 		"sensitive_values": schema.StringAttribute{
 			Optional:  true,
 			Sensitive: true,
-			MarkdownDescription: "Secret values, as text in YAML or JSON: `yamlencode({ password = var.password })`. They override `values`, `set` and `set_list`. `objects` " +
-				"masks everything that derives from them. Terraform keeps them in its state. To avoid that, use `values_wo`.",
+			MarkdownDescription: "Secret values, as text in YAML or JSON: `yamlencode({ password = var.password })`. They override `values`, `set` and " +
+				"`set_list`. `objects` [masks](../guides/values-and-secrets.md#what-is-masked) what derives from them. Terraform keeps them in its state. To " +
+				"avoid that, use `values_wo`.",
 			Validators: []validator.String{valuesText{}},
 		},
 		"values_wo": schema.DynamicAttribute{
@@ -318,14 +318,13 @@ func computedAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
 		"id": schema.StringAttribute{
 			Computed:            true,
-			MarkdownDescription: "Namespace and name of the component, as `namespace/name`.",
+			MarkdownDescription: "Namespace and name of the component, as `namespace/name` or `cluster:namespace/name`.",
 		},
 		"changes": schema.MapAttribute{
 			Computed:    true,
 			ElementType: types.StringType,
-			MarkdownDescription: "What last happened to each object, such as `created (1)`, `updated (4): .spec.replicas` or `ran again (4)`. The " +
-				"number counts the applies of the component. A plan lists only the objects that the apply touches. `drifted` and `missing` mean that " +
-				"somebody has changed or deleted the object outside Terraform. Objects that only get other version labels, such as `helm.sh/chart`, keep their text.",
+			MarkdownDescription: "What last happened to each object, such as `created (1)` or `updated (4): .spec.replicas`. See [Reading a " +
+				"plan](../guides/reading-a-plan.md#the-summary).",
 		},
 		detailsAttribute: schema.StringAttribute{
 			Computed: true,

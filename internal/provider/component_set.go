@@ -41,8 +41,8 @@ func setAttributes() map[string]schema.Attribute {
 		component.SetListInput: entries("Lists of values, as in `helm_release`. They override `set`.", map[string]schema.Attribute{
 			"value": schema.ListAttribute{Required: true, ElementType: types.StringType, MarkdownDescription: "Items of the list. Each is read like a value of `set`."},
 		}),
-		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. "+
-			"`objects` masks everything that derives from them. Terraform keeps them in its state.", map[string]schema.Attribute{
+		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. `objects` "+
+			"[masks](../guides/values-and-secrets.md#what-is-masked) what derives from them. Terraform keeps them in its state.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Required: true, Sensitive: true, MarkdownDescription: syntax}, "type": kind,
 		}),
 	}

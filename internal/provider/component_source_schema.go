@@ -20,7 +20,7 @@ import (
 func sourceAttribute() schema.Attribute {
 	return schema.SingleNestedAttribute{
 		Required:            true,
-		MarkdownDescription: "Source of the manifests. Set exactly one of the keys.",
+		MarkdownDescription: "Source of the manifests. Set exactly one of the keys. See [Sources](../guides/sources.md), also for credentials.",
 		Validators:          []validator.Object{oneChild{}},
 		Attributes: map[string]schema.Attribute{
 			"files":      filesAttribute(),
@@ -69,8 +69,8 @@ func chartAttribute() schema.Attribute {
 			},
 			"repository": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "URL of a Helm repository, such as `https://charts.example.com`. For an OCI registry, the part before the name of " +
-					"the chart, such as `oci://registry.example.com/charts`. Set credentials in a block `registry` of the provider.",
+				MarkdownDescription: "URL of a Helm repository, such as `https://charts.example.com`. For an OCI registry, the part before the name of the chart, " +
+					"such as `oci://registry.example.com/charts`.",
 				Validators: []validator.String{urlText(`^(https?|oci)://[^/\s@]+(/\S*)?$`, "must be a URL that begins with https://, http:// or oci://, without a user name. Set credentials in a block registry of the provider")},
 			},
 			"name": schema.StringAttribute{
@@ -122,7 +122,7 @@ func httpAttribute() schema.Attribute {
 	header := pattern("^[A-Za-z0-9-]+$", "must be the name of a header")
 	return schema.SingleNestedAttribute{
 		Optional:            true,
-		MarkdownDescription: "File on a web server: an archive (`.tar.gz` or `.zip`) or a single file with manifests. Set credentials in a block `registry` of the provider.",
+		MarkdownDescription: "File on a web server: an archive (`.tar.gz` or `.zip`) or a single file with manifests.",
 		Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the file.",
@@ -154,8 +154,8 @@ func httpAttribute() schema.Attribute {
 func ociAttribute() schema.Attribute {
 	return schema.SingleNestedAttribute{
 		Optional: true,
-		MarkdownDescription: "Artifact in an OCI registry, as `flux push artifact` and `oras push` create it. It contains an archive or single files. " +
-			"Set exactly one of `digest`, `tag` and `version`. Credentials come from the provider's blocks `registry`, or from Docker's configuration.",
+		MarkdownDescription: "Artifact in an OCI registry, as `flux push artifact` and `oras push` create it. It contains an archive or single files. Set " +
+			"exactly one of `digest`, `tag` and `version`.",
 		Validators: []validator.Object{oneChild{among: []string{"digest", "tag", "version"}, what: "version"}},
 		Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
@@ -167,12 +167,11 @@ func ociAttribute() schema.Attribute {
 			},
 			"tag": schema.StringAttribute{
 				Optional: true, Validators: []validator.String{pattern(`^[A-Za-z0-9_][A-Za-z0-9._-]{0,127}$`, "must be a tag: letters, digits, dots, hyphens and underscores")},
-				MarkdownDescription: "Tag of the artifact, such as `latest`. If the tag points to a new artifact, the next plan shows what that changes.",
+				MarkdownDescription: "Tag of the artifact, such as `latest`.",
 			},
 			"version": schema.StringAttribute{
 				Optional: true, Validators: []validator.String{versionRange()},
-				MarkdownDescription: "Range of versions, such as `~1.2` or `>= 1.2.0, < 2.0.0`. The highest tag in the range is used. If there is a " +
-					"new one, the next plan shows what that changes.",
+				MarkdownDescription: "Range of versions, such as `~1.2` or `>= 1.2.0, < 2.0.0`. The highest tag in the range is used.",
 			},
 			"media_type": schema.StringAttribute{
 				Optional: true, Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
@@ -194,10 +193,9 @@ func gitAttribute() schema.Attribute {
 		return schema.StringAttribute{Optional: true, MarkdownDescription: description, Validators: []validator.String{check}}
 	}
 	return schema.SingleNestedAttribute{
-		Optional: true,
-		MarkdownDescription: "Git repository. Set exactly one of `branch`, `tag`, `commit` and `version`. If a branch, a tag or a range points to a " +
-			"new commit, the next plan shows what that changes. You do not need `git`. Set credentials in a block `registry` of the provider.",
-		Validators: []validator.Object{oneChild{among: []string{"branch", "tag", "commit", "version"}, what: "revision"}},
+		Optional:            true,
+		MarkdownDescription: "Git repository. Set exactly one of `branch`, `tag`, `commit` and `version`.",
+		Validators:          []validator.Object{oneChild{among: []string{"branch", "tag", "commit", "version"}, what: "revision"}},
 		Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the repository: `https://HOST/PATH`, `ssh://git@HOST/PATH` or `git@HOST:PATH`.",
@@ -222,9 +220,8 @@ const gitName = `^[^\s:~^?*\[\\]+$`
 // blueprintAttribute returns the attribute for a blueprint in the cluster.
 func blueprintAttribute() schema.Attribute {
 	return schema.SingleNestedAttribute{
-		Optional: true,
-		MarkdownDescription: "Blueprint in the cluster: a resource `component_blueprint`, or an object of component-operator. If the blueprint has a " +
-			"new version, the next plan shows what that changes.",
+		Optional:            true,
+		MarkdownDescription: "Blueprint in the cluster: a resource `component_blueprint`, or an object of component-operator.",
 		Attributes: map[string]schema.Attribute{
 			"namespace": schema.StringAttribute{
 				Optional: true, MarkdownDescription: "Namespace of the blueprint. Default: the component's namespace.", Validators: []validator.String{dnsLabel()},
@@ -243,9 +240,8 @@ func blueprintAttribute() schema.Attribute {
 // bucketAttribute returns the attribute for a bucket on a server with the S3 protocol.
 func bucketAttribute() schema.Attribute {
 	return schema.SingleNestedAttribute{
-		Optional: true,
-		MarkdownDescription: "Bucket on Amazon S3, Google Cloud Storage, MinIO, or another server with the S3 protocol. Set the access key and the " +
-			"secret key in a block `registry` of the provider, or in the environment (`AWS_ACCESS_KEY_ID` and others).",
+		Optional:            true,
+		MarkdownDescription: "Bucket on Amazon S3, Google Cloud Storage, MinIO, or another server with the S3 protocol.",
 		Attributes: map[string]schema.Attribute{
 			"endpoint": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the server, such as `https://s3.eu-central-1.amazonaws.com` or `https://storage.googleapis.com`.",
@@ -268,8 +264,8 @@ func bucketAttribute() schema.Attribute {
 func fluxAttribute() schema.Attribute {
 	return schema.SingleNestedAttribute{
 		Optional: true,
-		MarkdownDescription: "Flux source in the cluster of the component. The provider uses the files that Flux has fetched, and waits until the " +
-			"source is ready. If the source has new files, the next plan shows what that changes.",
+		MarkdownDescription: "Flux source in the cluster of the component. The provider uses the files that Flux has fetched, and waits until the source " +
+			"is ready.",
 		Attributes: map[string]schema.Attribute{
 			"kind": schema.StringAttribute{
 				Required: true, MarkdownDescription: "Kind of the object: `GitRepository`, `OCIRepository`, `Bucket` or `HelmChart`.",

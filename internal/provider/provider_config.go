@@ -128,8 +128,8 @@ func providerSchema() schema.Schema {
 			"failed_when":        conditionsByKind("failed_when", "have failed"),
 			"events_address": schema.StringAttribute{
 				Optional: true, Sensitive: true,
-				MarkdownDescription: "URL for events in the format of Flux, such as the address of a notification controller or a webhook. The " +
-					"provider sends an event when a component was applied, has failed, or was deleted. A problem with this URL neither delays nor fails an apply.",
+				MarkdownDescription: "URL for events in the format of Flux, such as the address of a notification controller or a webhook. The provider sends an " +
+					"event when a component was applied, has failed, or was deleted. A problem with this URL never fails an apply.",
 				Validators: []validator.String{urlText(`^https?://[^/\s]+`, "must be a URL that begins with http:// or https://")},
 			},
 			"cluster_id": schema.StringAttribute{

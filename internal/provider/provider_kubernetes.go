@@ -102,10 +102,9 @@ func textOptions() []textOption {
 // nested attributes. The provider would then use the wrong cluster.
 func kubernetesSchema() schema.SingleNestedBlock {
 	return schema.SingleNestedBlock{
-		MarkdownDescription: "Connection to the main cluster. Set a kubeconfig (`config_path`, `config_paths` or `config_raw`), a `host` with " +
-			"credentials, or `in_cluster`. You can combine a kubeconfig with a `host` and other credentials. Environment variables only fill in what " +
-			"this block leaves open. They never replace the server, the certificates or the user of a kubeconfig in this block. An option that is set " +
-			"but empty is an error. The provider does not use `KUBECONFIG`, `~/.kube/config` or the service account of a pod unless you name them here.",
+		MarkdownDescription: "Connection to the main cluster. Set a kubeconfig (`config_path`, `config_paths` or `config_raw`), a `host` with credentials, " +
+			"or `in_cluster`. You can combine a kubeconfig with a `host` and other credentials. The provider ignores `KUBECONFIG`. See [Connections and " +
+			"credentials](guides/connections.md).",
 		Attributes: connectionAttributes(fromEnvironment),
 		Blocks:     map[string]schema.Block{"exec": execSchema()},
 	}

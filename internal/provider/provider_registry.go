@@ -48,7 +48,7 @@ func registriesSchema() schema.ListNestedBlock {
 	}
 	return schema.ListNestedBlock{
 		MarkdownDescription: "Credentials and certificates for the servers of sources. For each source, the provider uses the block with the longest " +
-			"matching `url`. Without such a block, OCI registries get the credentials of Docker's configuration and its credential helpers. Other servers get none.",
+			"matching `url`. Without one, it falls back to [the logins of Docker, Helm and AWS](guides/sources.md#credentials).",
 		NestedObject: schema.NestedBlockObject{Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "Beginning of the source URLs, such as `https://charts.example.com/team`, " +
@@ -78,8 +78,8 @@ func registriesSchema() schema.ListNestedBlock {
 			},
 			"headers": schema.MapAttribute{
 				Optional: true, Sensitive: true, ElementType: types.StringType,
-				MarkdownDescription: "Headers for all requests to the server, such as `{ PRIVATE-TOKEN = var.token }`. Use them if the server accepts " +
-					"neither a password nor a bearer token.",
+				MarkdownDescription: "Headers for all requests to the server, such as `{ PRIVATE-TOKEN = var.token }`. No other server gets them, even after a " +
+					"redirect.",
 			},
 		}},
 	}

@@ -22,12 +22,12 @@ func renderSchema() schema.Schema {
 		}
 	}
 	maps.Copy(attributes, map[string]schema.Attribute{
-		"id": schema.StringAttribute{Computed: true, MarkdownDescription: "Namespace and name of the component, as `namespace/name`."},
+		"id": schema.StringAttribute{Computed: true, MarkdownDescription: "Namespace and name of the component, as `namespace/name` or `cluster:namespace/name`."},
 		"objects": schema.MapAttribute{
 			Computed: true, ElementType: types.StringType,
 			MarkdownDescription: "Rendered objects, as JSON. The keys have the form `Kind.group/namespace/name`. Secret values are masked, and large ones folded.",
 		},
-		"digest":      schema.StringAttribute{Computed: true, MarkdownDescription: "Digest of the files of the source."},
+		"digest":      schema.StringAttribute{Computed: true, MarkdownDescription: "Digest of the files that the component uses."},
 		"app_version": schema.StringAttribute{Computed: true, MarkdownDescription: appVersionDescription},
 		"chart_notes": schema.StringAttribute{Computed: true, MarkdownDescription: chartNotesDescription},
 		"notes": schema.ListAttribute{

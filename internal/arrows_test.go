@@ -233,6 +233,7 @@ var flow = []string{
 	"live",
 	"plan",
 	"apply",
+	"operate",
 }
 
 // A new arrow needs a line in stages. An arrow against the flow is refused even with that line.

@@ -68,6 +68,7 @@ const mostWrites = 20
 // An operation that dies after any of its writes goes on where it was when it
 // is run again: Ready at the end, nothing left over, no manual step.
 func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
+	testneed.Acceptance(t)
 	t.Parallel()
 	old := strings.ReplaceAll(waves, "VALUE", "old") + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: pruned}}"
 	young := strings.ReplaceAll(waves, "VALUE", "new")

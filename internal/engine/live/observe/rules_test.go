@@ -82,8 +82,8 @@ func TestListsAreFew(t *testing.T) {
 	for name, c := range map[string]struct {
 		namespaces, want int
 	}{
-		"one list for each namespace":  {manyNamespaces, manyNamespaces},
-		"one list for many namespaces": {manyNamespaces + 1, 1},
+		"one list for each namespace":  {ManyNamespaces, ManyNamespaces},
+		"one list for many namespaces": {ManyNamespaces + 1, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var items []record.Item

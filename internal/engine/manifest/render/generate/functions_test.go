@@ -4,17 +4,14 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"os/exec"
 	"path/filepath"
-	"reflect"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/Masterminds/sprig/v3"
-	"helm.sh/helm/v3/pkg/engine"
-	engine4 "helm.sh/helm/v4/pkg/engine"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/generate"
 )
@@ -57,7 +54,7 @@ func TestKinds(t *testing.T) {
 			}
 		}
 	}
-	functions := append(functionsOfHelm(t, reflect.ValueOf(engine.Render)), functionsOfHelm(t, reflect.ValueOf(engine4.Render))...)
+	functions := append(functionsOfHelm(t, "helm.sh/helm/v3/pkg/engine"), functionsOfHelm(t, "helm.sh/helm/v4/pkg/engine")...)
 	for name := range sprig.TxtFuncMap() {
 		functions = append(functions, name)
 	}
@@ -74,12 +71,15 @@ func TestKinds(t *testing.T) {
 }
 
 // functionsOfHelm reads the names from Helm's source, since Helm does not export its functions.
-func functionsOfHelm(t *testing.T, render reflect.Value) []string {
+func functionsOfHelm(t *testing.T, engine string) []string {
 	t.Helper()
-	file, _ := runtime.FuncForPC(render.Pointer()).FileLine(0)
+	folder, err := exec.CommandContext(t.Context(), "go", "list", "-find", "-f", "{{.Dir}}", engine).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
 	var names []string
 	for _, name := range []string{"funcs.go", "engine.go"} {
-		parsed, err := parser.ParseFile(token.NewFileSet(), filepath.Join(filepath.Dir(file), name), nil, 0)
+		parsed, err := parser.ParseFile(token.NewFileSet(), filepath.Join(strings.TrimSpace(string(folder)), name), nil, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -103,6 +103,10 @@ func (c *commands) connect() error {
 	if err != nil {
 		return err
 	}
+	// Without a kubeconfig, the library assumes an unprotected server on this machine.
+	if raw, _ := c.kube.ToRawKubeConfigLoader().RawConfig(); len(raw.Clusters) == 0 && *c.kube.APIServer == "" && strings.HasPrefix(config.Host, "http://") {
+		return errors.New("no kubeconfig was found: set KUBECONFIG, or add --kubeconfig")
+	}
 	if c.plugin.Namespace, _, err = c.kube.ToRawKubeConfigLoader().Namespace(); err != nil {
 		return err
 	}

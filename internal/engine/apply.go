@@ -14,7 +14,7 @@ import (
 // Apply returns an error.
 func (e *Engine) Apply(ctx context.Context, p *plan.Plan, approved map[string]string) (*apply.Result, error) {
 	defer e.reads.forget(p.Component.Identity())
-	e.peers.Applied.Store(p.Component.Identity().Key(), true)
+	e.peers.Applied.Store(p.Component.Identity().Key(), !p.Suspended)
 	ctx, heard := cluster.CollectWarnings(ctx)
 	result, err := apply.Run(ctx, e.planner(), p, approved)
 	result.Warnings = append(result.Warnings, notice.Warnings(p.Component.String(), notice.Server(e.access, p.Changes, heard))...)

@@ -31,9 +31,9 @@ func (e *Engine) Operator(ctx context.Context, op Operation) (operate.Operator, 
 	if err != nil {
 		return operate.Operator{}, err
 	}
-	known, _ := e.peers.Applied.Load(op.Component.Key())
-	access := follow.AccessFor(actor.access, rec.Settings).With(func(options *session.Options) {
-		options.HideLogs = rec.SecretInputs && !known && !op.ShowLogs
-	})
-	return operate.Operator{Access: access, Record: rec}, nil
+	access := actor.access
+	if known, _ := e.peers.Applied.Load(op.Component.Key()); !known && !op.ShowLogs {
+		access = access.With(func(options *session.Options) { options.Logs = session.LogsIfMaskable })
+	}
+	return operate.Operator{Access: follow.AccessFor(access, rec), Record: rec}, nil
 }

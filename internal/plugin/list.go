@@ -45,6 +45,9 @@ func (p *Plugin) List(ctx context.Context) error {
 		return err
 	case p.JSON:
 		return p.printJSON(all, "  ")
+	case len(all) == 0 && p.Namespace != "":
+		p.print("Namespace " + p.Namespace + " has no components. To list those of all namespaces, add -A.")
+		return nil
 	}
 	rows := [][]string{{"NAMESPACE", "NAME", "STATE", "HEALTH", "REVISION", "CHART", "APP VERSION", "UPDATED"}}
 	for _, s := range all {
@@ -71,7 +74,7 @@ func (p *Plugin) summaries(ctx context.Context) ([]summary, error) {
 	}
 	all := make([]summary, len(records))
 	for _, group := range alike {
-		reports, err := report.OfRecords(ctx, follow.AccessFor(p.Access, group[0].Settings), group, 0)
+		reports, err := report.OfRecords(ctx, follow.AccessFor(p.Access, group[0]), group, 0)
 		if err != nil {
 			return nil, err
 		}

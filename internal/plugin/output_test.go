@@ -31,7 +31,7 @@ func TestEveryOutputIsClean(t *testing.T) {
 	for name, write := range map[string]func(*Plugin) error{
 		"tree":  func(p *Plugin) error { p.print(p.tree(rolling())...); return nil },
 		"table": func(p *Plugin) error { return p.printTable([][]string{{indiscreet}}) },
-		"JSON":  func(p *Plugin) error { return p.printJSON(map[string][]string{indiscreet: {indiscreet}}, "") },
+		"JSON":  func(p *Plugin) error { return p.printJSON(map[string][]string{"\x1b[2Jkey": {indiscreet}}, "") },
 		"frame": func(p *Plugin) error {
 			p.Size = func() (int, int) { return 80, 24 }
 			(&screen{Plugin: p}).show(rolling())

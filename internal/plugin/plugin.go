@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // Plugin prints what a cluster knows about its components.
@@ -57,7 +58,8 @@ func (p *Plugin) clean(value any) any {
 	case map[string]any:
 		copied := make(map[string]any, len(v))
 		for key, item := range v {
-			copied[p.Access.Clean(key)] = p.clean(item)
+			// Keys are public, and scripts depend on them.
+			copied[new(redact.Redactor).Clean(key)] = p.clean(item)
 		}
 		return copied
 	case []any:
@@ -106,6 +108,9 @@ func Describe(err error) string {
 	var texts []string
 	for _, problem := range object.Problems(err) {
 		text := problem.Error()
+		if aborted, ok := errors.AsType[*fault.AbortedError](problem); ok {
+			text = aborted.Err.Error() // Its advice is about the provider.
+		}
 		if titled, ok := errors.AsType[*fault.ComponentError](problem); ok {
 			text = titled.Title + ": " + text
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 )
 
@@ -26,7 +27,10 @@ func (p *Plugin) Status(ctx context.Context, name string, options StatusOptions)
 	if err != nil {
 		return err
 	}
-	access := follow.AccessFor(p.Access, rec.Settings).With(func(o *session.Options) { o.HideLogs = rec.SecretInputs && !options.Logs })
+	access := p.Access
+	if !options.Logs {
+		access = access.With(func(o *session.Options) { o.Logs = session.LogsIfMaskable })
+	}
 	var last *follow.Snapshot
 	if options.Watch {
 		last, err = p.watch(ctx, access, rec, options.Timeout)
@@ -36,8 +40,8 @@ func (p *Plugin) Status(ctx context.Context, name string, options StatusOptions)
 	if err != nil {
 		return err
 	}
-	diagnosis := last.Diagnosis(ctx, access)
-	if len(diagnosis) > 0 && access.Options.HideLogs {
+	diagnosis := last.Diagnosis(ctx)
+	if len(diagnosis) > 0 && last.HidesLogs() {
 		diagnosis = append(diagnosis, "", " "+hiddenLogs)
 	}
 	switch {
@@ -63,6 +67,8 @@ func ending(s *follow.Snapshot, diagnosis []string) []string {
 	var lines []string
 	if s.Cause != "" {
 		lines = append(lines, "", s.Cause)
+	} else if history := s.Record.History; s.Result.IsFinal() && len(history) > 0 && history[len(history)-1].Result == record.ReasonRolledBack {
+		lines = append(lines, "", "The last apply was rolled back to this revision.")
 	}
 	if len(diagnosis) > 0 {
 		lines = slices.Concat(lines, []string{"", "Not ready:"}, diagnosis)
@@ -72,10 +78,10 @@ func ending(s *follow.Snapshot, diagnosis []string) []string {
 
 // tree returns the groups of a snapshot with their objects.
 func (p *Plugin) tree(s *follow.Snapshot) []string {
-	if s.Result == follow.Deleted {
-		return []string{s.Headline()}
+	lines := []string{s.Headline()}
+	if health := string(s.Report.Health); s.Result != follow.Failed && !strings.HasSuffix(lines[0], health) {
+		lines[0] += ", " + health
 	}
-	lines := []string{fmt.Sprintf("%s, %s", s.Headline(), s.Report.Health)}
 	width := 0
 	for _, o := range s.Objects() {
 		width = max(width, len(o.Key))

@@ -18,7 +18,7 @@ func (p *Plugin) watch(ctx context.Context, access *session.Access, rec *record.
 	switch {
 	case p.JSON:
 		return follow.Watch(ctx, access, rec, timeout, p.asJSON())
-	case access.Options.HideLogs && len(rec.HookRun.Pending) > 0:
+	case follow.AccessFor(access, rec).HidesLogs() && len(rec.HookRun.Pending) > 0:
 		p.print(hiddenLogs)
 	}
 	if p.Size == nil {

@@ -1,13 +1,18 @@
 package provider_test
 
 import (
+	"context"
 	"encoding/base64"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
 	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/tfcli"
@@ -195,9 +200,15 @@ func TestAccActionTest(t *testing.T) {
 	other := s.another()
 	other.withActions()
 	other.action("component_test")
-	s.create(s.manifests(`{apiVersion: v1, kind: Pod, metadata: {name: connect, annotations: {helm.sh/hook: test}}, spec: {containers: [{name: old, image: old}]}}`)[0])
+	s.create(s.manifests(`{apiVersion: v1, kind: Pod, metadata: {name: connect, annotations: {helm.sh/hook: test, cluster.test/fail: image-pull}},
+  spec: {restartPolicy: Never, containers: [{name: old, image: old}]}}`)[0])
+	s.expectSays(other.invoke(failure, "component_test"), "another test with this name is still running")
+	s.edit(tests[0], func(pod map[string]any) {
+		unstructured.RemoveNestedField(pod, "metadata", "annotations", "cluster.test/fail")
+	})
+	s.eventually("the pod has completed", func() bool { return s.field(tests[0], "status", "phase") == "Succeeded" })
 	said = other.invoke(0, "component_test")
-	s.expectSays(said, "Logs are hidden", "2 tests have passed")
+	s.expectSays(said, "replacing the object of an earlier test", "Logs are hidden", "2 tests have passed")
 	s.expectSilent(said, "login with")
 
 	s.chart(`values = { test = { "cluster.test/fail" = "exit" } }`)
@@ -220,6 +231,9 @@ func TestAccActionTest(t *testing.T) {
 	other.replace("component_test.tf", `"web"`, `"wbe"`)
 	s.expectSays(other.invoke(failure, "component_test"), "The component does not exist")
 	s.expectSame(login)
+
+	s.chart("suspend = true", trigger("component_test"))
+	s.expectSays(s.terraform(0, "apply", "-no-color", "-auto-approve"), "Component NAMESPACE/web is suspended", "Its tests did not run.")
 }
 
 func TestAccActionRestart(t *testing.T) {
@@ -324,5 +338,26 @@ provider "component" {
 	other.replace("main.tf", "wbe", "web")
 	other.asReader("configmaps")
 	s.expectSays(other.refused(), "Error: Missing permission")
+
+	// Ctrl-C ends the read from an API server that does not answer.
+	asked := make(chan struct{}, 100)
+	silent := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		asked <- struct{}{}
+		<-r.Context().Done()
+	}))
+	defer silent.Close()
+	other.provider(`host = "` + silent.URL + `"`)
+	ctx, interrupt := context.WithCancel(s.ctx)
+	defer interrupt()
+	go func() {
+		select {
+		case <-asked:
+			interrupt()
+		case <-ctx.Done():
+		}
+	}()
+	if result, err := other.dir.RunInterrupted(ctx, "plan", "-no-color"); err != nil || result.ExitCode != failure || !strings.Contains(result.Stdout, "Interrupt received") {
+		t.Errorf("got %+v, %v", result, err)
+	}
 	s.destroy("user")
 }

@@ -226,9 +226,19 @@ func TestAccPluginWatchesAnApply(t *testing.T) {
 	s.chart(`on_not_ready = "rollback"`, `ready_timeout = "20s"`, `values = { pods = { "cluster.test/fail" = "crash-loop" } }`)
 	_, _, applied = s.background()
 	s.awaitPhase("web", "Processing")
-	s.expectSays(s.plugin(notReady, "status web -w"), "CrashLoopBackOff", "The apply has failed, and was rolled back.")
+	s.expectSays(s.plugin(notReady, "status web -w"), "revision 1: Failed", "The apply has failed, and was rolled back. These pods were not ready: web-")
 	applied()
 	s.expectSays(s.plugin(0, "history web"), "Z Ready chart ./chart shop-1.2.0 7.1 3 to create", "Z RolledBack")
+
+	// A watch that is running hides the logs from the apply on that brings a secret input.
+	s.delete("Deployment.apps/NAMESPACE/web")
+	waiting := s.startPlugin("status web -w")
+	s.awaitText(waiting.said, "revision 1: Not ready")
+	s.chart(`sensitive_values = jsonencode({ extra = "Hidden-42" })`, `values = { migration = { "cluster.test/ready-after" = "2s" } }`)
+	s.terraform(0, "apply", "-auto-approve")
+	said = waiting.ends(0)
+	s.expectSays(said, "revision 2: Ready")
+	s.expectSilent(said, "login with")
 }
 
 func TestAccPluginReads(t *testing.T) {
@@ -266,5 +276,6 @@ func TestAccPluginReads(t *testing.T) {
 		s.expectSays(s.plugin(pluginError, command+" web --as nobody"), "error: Missing permission", `cannot get resource "secrets"`)
 	}
 	s.expectSays(s.plugin(pluginError, "list -A --as nobody"), "error: Missing permission", "at the cluster scope")
+	s.expectSays(s.plugin(pluginError, "list --kubeconfig "+os.DevNull), "no kubeconfig was found")
 	s.expectSays(s.plugin(pluginError, "list -o wide"), `unknown output format "wide": use json`)
 }

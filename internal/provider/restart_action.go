@@ -46,9 +46,8 @@ func (a *restartAction) Invoke(ctx context.Context, req action.InvokeRequest, re
 	var m restartModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &m)...)
 	a.invoke(ctx, m.actionModel, m.ServiceAccountName, resp, func(o operate.Operator) error {
-		if err := o.Restart(ctx, m.Objects); err != nil {
-			return err
-		}
-		return o.Await(ctx)
+		warnings, err := o.Restart(ctx, m.Objects)
+		addWarnings(&resp.Diagnostics, warnings)
+		return err
 	})
 }

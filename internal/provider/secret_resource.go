@@ -41,7 +41,8 @@ func (r *secretResource) Metadata(_ context.Context, _ ephemeral.MetadataRequest
 func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, resp *ephemeral.SchemaResponse) {
 	resp.Schema = schema.Schema{
 		MarkdownDescription: "Reads a value of a component's Secret, such as a generated password. Neither plan nor state contains it. " +
-			"If the same run creates the value, it is unknown until the apply. For that, refer to the resource, as in the example.",
+			"If the same run creates the value, it is unknown until the apply. For that, refer to the resource, as in the example. " +
+			"Terraform also reads it for a destroy. If somebody has deleted the Secret, apply the component first.",
 		Attributes: map[string]schema.Attribute{
 			"cluster":   schema.StringAttribute{Optional: true, Validators: []validator.String{clusterName}, MarkdownDescription: "Name of the provider's block `cluster`. Default: the main cluster."},
 			"namespace": schema.StringAttribute{Required: true, Validators: []validator.String{dnsLabel()}, MarkdownDescription: "Namespace of the component."},

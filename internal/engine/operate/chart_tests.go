@@ -32,6 +32,9 @@ import (
 // created, whatever their delete policy is, because no apply and no destroy knows them.
 func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error) {
 	rec := o.Record
+	if warnings := o.resting("Its tests did not run."); warnings != nil {
+		return warnings, nil
+	}
 	if !rec.KeepsTestsAndValues() {
 		return nil, fault.ComponentErrorf("The tests are not recorded yet",
 			"An earlier version of the provider has applied component %s. Apply any change to it first, for example to ready_timeout.", rec.Identity())
@@ -53,7 +56,7 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 			return nil, err
 		}
 	}
-	if o.Access.Options.HideLogs {
+	if o.Access.HidesLogs() {
 		o.Say(hiddenLogs)
 	}
 	o.Say(fault.Counted(run.passed, "test has", "tests have") + " passed")
@@ -109,6 +112,11 @@ func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, err
 		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run", Err: errors.New("the object exists, and no earlier test has left it: " + owner.Describe()),
 			Advice: "Delete the object, or rename the test."}
 	}
+	if want.IsTask() && status.Of(live, status.Hints{RunsOnce: true}).State == status.InProgress && !r.hasCreated(live) {
+		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run", Err: errors.New("another test with this name is still running"),
+			Advice: "Wait for its end, or delete the object."}
+	}
+	r.Say(want.ID.String() + ": replacing the object of an earlier test")
 	if err := s.Cluster.Delete(ctx, want.Type, want.ID.Namespace, want.ID.Name, live.GetUID()); err != nil && !cluster.IsGone(err) {
 		return false, r.refused(want.ID, err)
 	}
@@ -118,6 +126,11 @@ func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, err
 		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run", Err: errors.New("the object of an earlier test is still being deleted")}
 	}
 	return true, nil
+}
+
+// hasCreated reports whether an earlier run of the component's tests has created an object.
+func (r *testRun) hasCreated(live *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(live.GetOwnerReferences(), func(owner metav1.OwnerReference) bool { return owner.Name == record.SecretName(r.Record.Name) })
 }
 
 // create creates the object of a test, and replaces it with the live one.
@@ -168,13 +181,13 @@ func (r *testRun) await(ctx context.Context, test *component.Want) error {
 	if !errors.Is(err, wait.ErrNotReady) {
 		return err
 	}
-	return r.withLogAdvice(&fault.NotReadyError{
+	return withLogAdvice(&fault.NotReadyError{
 		Component: r.Record.Identity().String(), Waited: r.budget.Elapsed(), Failed: target.HasFailed(), Hooks: render.Test, Lines: wait.Explain(ctx, r.Access, []*wait.Target{target}),
-	})
+	}, r.Access.HidesLogs())
 }
 
 func (r *testRun) showLogs(ctx context.Context, test *unstructured.Unstructured) {
-	if r.Access.Options.HideLogs {
+	if r.Access.HidesLogs() {
 		return
 	}
 	family := diagnosis.ReadDescendants(ctx, r.Access, test.GetNamespace())

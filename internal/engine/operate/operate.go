@@ -5,8 +5,10 @@ package operate
 import (
 	"context"
 	"errors"
+	"strings"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -42,15 +44,24 @@ func (o Operator) Await(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return o.withLogAdvice(last.Err(ctx, s, s.Now().Sub(started)))
+	return withLogAdvice(last.Err(ctx, s.Now().Sub(started)), last.HidesLogs())
+}
+
+// resting returns a warning if the component is suspended or stopped. An error would fail the apply
+// that has done so, if that triggers the action.
+func (o Operator) resting(omitted string) []fault.Warning {
+	if reason := o.Record.Reason; reason == record.StatusSuspended || reason == component.StatusStopped {
+		return []fault.Warning{{Title: "Component " + o.Record.Identity().String() + " is " + strings.ToLower(reason), Lines: []string{" " + omitted}}}
+	}
+	return nil
 }
 
 // hiddenLogs says why there are no logs.
 const hiddenLogs = "Logs are hidden, because the component has secret inputs that this run does not know. To show them anyway, set show_logs = true."
 
 // withLogAdvice adds a remark about hidden logs to an error about objects that are not ready.
-func (o Operator) withLogAdvice(err error) error {
-	if notReady, ok := errors.AsType[*fault.NotReadyError](err); ok && o.Access.Options.HideLogs {
+func withLogAdvice(err error, hidden bool) error {
+	if notReady, ok := errors.AsType[*fault.NotReadyError](err); ok && hidden {
 		notReady.Lines = append(notReady.Lines, "", " "+hiddenLogs)
 	}
 	return err

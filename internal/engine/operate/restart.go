@@ -22,12 +22,20 @@ import (
 const restartedAt = "kubectl.kubernetes.io/restartedAt"
 
 // Restart replaces the pods of the workloads whose keys match one of the patterns, or of all workloads.
-// It checks all of them before it changes one, and does not wait.
-func (o Operator) Restart(ctx context.Context, patterns []string) error {
-	rec := o.Record
-	if rec.Reason == record.StatusSuspended {
-		return fault.ComponentErrorf("The component is suspended", "Nothing of component %s was restarted. Apply suspend = false first.", rec.Identity())
+// Then it waits like [Operator.Await].
+func (o Operator) Restart(ctx context.Context, patterns []string) ([]fault.Warning, error) {
+	if warnings := o.resting("Nothing was restarted."); warnings != nil {
+		return warnings, nil
 	}
+	if err := o.restartAll(ctx, patterns); err != nil {
+		return nil, err
+	}
+	return nil, o.Await(ctx)
+}
+
+// restartAll checks all workloads before it changes one.
+func (o Operator) restartAll(ctx context.Context, patterns []string) error {
+	rec := o.Record
 	items, err := workloadsOf(rec, patterns)
 	if err != nil {
 		return err

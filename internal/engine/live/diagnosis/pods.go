@@ -54,7 +54,7 @@ func ConditionLines(obj *unstructured.Unstructured) []string {
 // DescribePods returns lines about the pods of one object that are not as they should be, with the end
 // of their logs. quoted reports whether the lines contain a log.
 func DescribePods(ctx context.Context, s *session.Access, pods []*corev1.Pod) (lines []string, quoted bool) {
-	if s.Options.HideLogs {
+	if s.HidesLogs() {
 		// The last message of a container can be the end of its log.
 		return describePods(pods, func(string) string { return "message hidden" }, func(*corev1.Pod, podLine) string { return "" })
 	}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 )
 
 // LogLine is a masked line in the log of a container.
@@ -18,15 +17,14 @@ func (l LogLine) String() string { return fmt.Sprintf("%s/%s | %s", l.Pod, l.Con
 
 // logs follows the containers of running hooks.
 type logs struct {
-	access *session.Access
-	lines  chan LogLine
+	lines chan LogLine
 	// followed are the runs of containers whose log is or was read.
 	followed map[string]bool
 	readers  sync.WaitGroup
 }
 
-func newLogs(s *session.Access) *logs {
-	return &logs{access: s, lines: make(chan LogLine), followed: map[string]bool{}}
+func newLogs() *logs {
+	return &logs{lines: make(chan LogLine), followed: map[string]bool{}}
 }
 
 // start follows the containers that have started since the last snapshot.
@@ -55,13 +53,13 @@ func (l *logs) read(ctx context.Context, now *Snapshot, pod Pod, container strin
 		}
 	}
 	// The watches may not have seen the newest Secrets yet.
-	live, err := report.ReadLive(ctx, l.access, now.Record, now.Record.Owner())
+	live, err := report.ReadLive(ctx, now.access, now.Record, now.Record.Owner())
 	if err == nil {
-		NoteSecrets(l.access, now.Record, live)
-		err = diagnosis.ReadLog(ctx, l.access, pod.live, container, true, send)
+		NoteSecrets(now.access, now.Record, live)
+		err = diagnosis.ReadLog(ctx, now.access, pod.live, container, true, send)
 	}
 	if err != nil {
-		send("(the log cannot be read: " + l.access.Clean(err.Error()) + ")")
+		send("(the log cannot be read: " + now.access.Clean(err.Error()) + ")")
 	}
 }
 

@@ -37,17 +37,22 @@ func (e AbsentError) Error() string { return e.Err.Error() }
 
 func (e AbsentError) Unwrap() error { return e.Err }
 
-// AccessFor returns an access that judges objects like the provider which has applied them.
-func AccessFor(s *session.Access, settings record.Settings) *session.Access {
+// AccessFor returns an access that judges objects like the provider which has written a record, and that
+// hides logs which it cannot mask.
+func AccessFor(s *session.Access, rec *record.Record) *session.Access {
 	return s.With(func(options *session.Options) {
+		settings := rec.Settings
 		options.AnnotationPrefix = cmp.Or(settings.AnnotationPrefix, options.AnnotationPrefix)
 		options.Readiness = component.Readiness{ReadyWhen: settings.ReadyWhen, FailedWhen: settings.FailedWhen, KstatusOnly: settings.KstatusOnly}
+		if options.Logs == session.LogsIfMaskable && rec.SecretInputs {
+			options.Logs = session.LogsHidden
+		}
 	})
 }
 
 // Read returns the current state of a component, without pods.
 func Read(ctx context.Context, s *session.Access, rec *record.Record) (*Snapshot, error) {
-	return read(ctx, s, rec, rec, readLease(ctx, s, rec))
+	return read(ctx, AccessFor(s, rec), rec, rec, readLease(ctx, s, rec))
 }
 
 func read(ctx context.Context, s *session.Access, rec, first *record.Record, held lease) (*Snapshot, error) {
@@ -60,7 +65,7 @@ func read(ctx context.Context, s *session.Access, rec, first *record.Record, hel
 	if err != nil {
 		return nil, err
 	}
-	snapshot := &Snapshot{Record: rec, Report: about, Groups: groupsOf(rec, about, s.Marks(), nil)}
+	snapshot := &Snapshot{access: s, Record: rec, Report: about, Groups: groupsOf(rec, about, s.Marks(), nil)}
 	snapshot.judge(first, held)
 	return snapshot, nil
 }
@@ -79,7 +84,7 @@ func readLease(ctx context.Context, s *session.Access, rec *record.Record) lease
 }
 
 // Diagnosis explains the objects that are not ready, as a failed apply does.
-func (s *Snapshot) Diagnosis(ctx context.Context, access *session.Access) []string {
+func (s *Snapshot) Diagnosis(ctx context.Context) []string {
 	var unready []diagnosis.Unready
 	for _, o := range s.Objects() {
 		if o.Done || o.Scheduled {
@@ -91,11 +96,11 @@ func (s *Snapshot) Diagnosis(ctx context.Context, access *session.Access) []stri
 		}
 		unready = append(unready, about)
 	}
-	return diagnosis.Explain(ctx, access, unready)
+	return diagnosis.Explain(ctx, s.access, unready)
 }
 
 // Err returns nil if the component is ready, and otherwise the error of an apply that has waited as long.
-func (s *Snapshot) Err(ctx context.Context, access *session.Access, waited time.Duration) error {
+func (s *Snapshot) Err(ctx context.Context, waited time.Duration) error {
 	switch s.Result {
 	case Ready:
 		return nil
@@ -112,6 +117,6 @@ func (s *Snapshot) Err(ctx context.Context, access *session.Access, waited time.
 			break
 		}
 	}
-	lines = append(append(lines, ""), s.Diagnosis(ctx, access)...)
+	lines = append(append(lines, ""), s.Diagnosis(ctx)...)
 	return &fault.NotReadyError{Component: s.Report.Component, Waited: waited, Failed: s.Result == Failed, Lines: lines}
 }

@@ -6,9 +6,11 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -28,7 +30,11 @@ func (m *masks) note(s *session.Access, rec *record.Record, live observe.LiveObj
 	if m.seen == nil {
 		m.seen = map[string]bool{}
 	}
-	s.Secrets.Allow(rec.Namespace, rec.Name)
+	// A mask in the place of a state would only give the value away.
+	s.Secrets.Allow(rec.Namespace, rec.Name, string(rec.Phase), rec.Reason, string(Running), string(Ready), string(Failed), string(status.InProgress), podCompleted)
+	for _, word := range health.Words {
+		s.Secrets.Allow(string(word))
+	}
 	s.Secrets.AddChoices(redact.Credentials(map[string]any(rec.Inputs)))
 	add := func(leaf any) any {
 		if text, ok := leaf.(string); ok && !m.seen[text] {

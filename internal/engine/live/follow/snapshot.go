@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
 )
 
@@ -20,9 +21,13 @@ type Snapshot struct {
 	// Groups contain the objects in the order in which they are applied.
 	Groups []Group
 	Result Result
-	// Cause says why the result is [Failed]; empty if the objects say that.
-	Cause string
+	// Cause says why the result is not [Ready]; empty if the objects say that.
+	Cause  string
+	access *session.Access
 }
+
+// HidesLogs reports whether logs are left out, because they cannot be masked.
+func (s *Snapshot) HidesLogs() bool { return s.access.HidesLogs() }
 
 // Result says how far a rollout has come.
 type Result string
@@ -83,12 +88,17 @@ func (s *Snapshot) Objects() []Object {
 	return all
 }
 
-// Headline returns the state of the record in one line.
+// Headline returns the state of the component in one line.
 func (s *Snapshot) Headline() string {
 	state := s.Report.Status
-	if s.Result == Deleted {
-		state = string(Deleted)
-	} else if s.Report.Reason != "" && s.Report.Reason != state {
+	switch {
+	case s.Result == Waiting:
+		state = "Not ready"
+	case s.Result == Failed, s.Result == Deleted:
+		state = string(s.Result)
+	case s.Result == Ready && s.Record.Reason == component.StatusApplied:
+		state = string(Ready)
+	case s.Report.Reason != "" && s.Report.Reason != state:
 		state += " (" + s.Report.Reason + ")"
 	}
 	return fmt.Sprintf("%s, revision %d: %s", s.Report.Component, s.Record.Revision, state)
@@ -199,6 +209,8 @@ const (
 	leaseExpired
 )
 
+const rolledBack = "The apply has failed, and was rolled back."
+
 // judge sets the result. first is the record at the beginning of a watch.
 func (s *Snapshot) judge(first *record.Record, held lease) {
 	rec, objects := s.Record, s.Objects()
@@ -212,7 +224,7 @@ func (s *Snapshot) judge(first *record.Record, held lease) {
 	case unfinished || rec.Phase == record.Error:
 		s.Result, s.Cause = Failed, "The last run has ended with "+rec.Reason+"."
 	case rec.Counts.Errors > first.Counts.Errors:
-		s.Result, s.Cause = Failed, "The apply has failed, and was rolled back."
+		s.Result, s.Cause = Failed, rolledBack
 	case rec.Counts.Applies < first.Counts.Applies:
 		s.Result, s.Cause = Failed, "The apply has ended before it changed an object."
 	case slices.ContainsFunc(objects, func(o Object) bool { return !o.Done && o.State == string(status.Failed) }):

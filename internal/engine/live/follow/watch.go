@@ -4,8 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
@@ -27,7 +30,8 @@ const settle = 100 * time.Millisecond
 func Watch(ctx context.Context, s *session.Access, rec *record.Record, timeout time.Duration, observer Observer) (*Snapshot, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	w := &watcher{access: s, observer: observer, first: rec, record: rec, mirrors: newMirrors(s), logs: newLogs(s)}
+	s = AccessFor(s, rec)
+	w := &watcher{troubled: map[string]string{}, access: s, observer: observer, first: rec, record: rec, mirrors: newMirrors(s), logs: newLogs()}
 	var over <-chan time.Time
 	if timeout > 0 {
 		over = time.After(timeout)
@@ -64,6 +68,8 @@ type watcher struct {
 	mirrors  *mirrors
 	logs     *logs
 	masks    masks
+	// troubled are the last states of the pods that did not become ready, by name.
+	troubled map[string]string
 	// first is the record at the beginning. version is the resource version of the current one.
 	first, record *record.Record
 	version       string
@@ -89,6 +95,7 @@ func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
 			return w.confirm(ctx, false)
 		}
 	}
+	s = w.access
 	live, err := w.mirrors.live(ctx, w.record, version)
 	if err != nil {
 		return nil, s.ConnectionError(err)
@@ -99,9 +106,10 @@ func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	now := &Snapshot{Record: w.record, Report: about, Groups: groupsOf(w.record, about, s.Marks(), family)}
+	now := &Snapshot{access: s, Record: w.record, Report: about, Groups: groupsOf(w.record, about, s.Marks(), family)}
 	now.judge(w.first, w.lease(ctx))
-	if w.observer.Logged != nil && !s.Options.HideLogs {
+	w.noteTroubled(now)
+	if w.observer.Logged != nil && !s.HidesLogs() {
 		w.logs.start(ctx, now)
 	}
 	if !now.Result.IsFinal() {
@@ -125,7 +133,8 @@ func (w *watcher) load(ctx context.Context) (bool, error) {
 		rec, err = store.Load(ctx)
 	}
 	if rec != nil {
-		w.record = rec
+		w.record, w.access = rec, AccessFor(w.access, rec)
+		w.mirrors.access = w.access
 	}
 	return rec != nil, w.access.ConnectionError(err)
 }
@@ -133,7 +142,9 @@ func (w *watcher) load(ctx context.Context) (bool, error) {
 func (w *watcher) lease(ctx context.Context) lease {
 	renewal, err := w.mirrors.version(ctx, cluster.LeaseType, w.record.Namespace, record.SecretName(w.record.Name))
 	if renewal != w.renewal {
-		w.renewal, w.expired, w.expires = renewal, false, time.After(w.access.Leases.Duration)
+		// The holder may have died long before the watch began.
+		w.expired = w.expires == nil && readLease(ctx, w.access, w.record) == leaseExpired
+		w.renewal, w.expires = renewal, time.After(w.access.Leases.Duration)
 	}
 	switch {
 	case err != nil:
@@ -158,7 +169,7 @@ func (w *watcher) confirmed(ctx context.Context) (*Snapshot, error) {
 		return nil, err
 	}
 	if !exists {
-		return &Snapshot{Record: w.record, Report: &report.Report{Component: w.record.Identity().String()}, Result: Deleted}, nil
+		return &Snapshot{access: w.access, Record: w.record, Report: &report.Report{Component: w.record.Identity().String()}, Result: Deleted}, nil
 	}
 	return read(ctx, w.access, w.record, w.first, held)
 }
@@ -169,10 +180,29 @@ func (w *watcher) confirm(ctx context.Context, over bool) (*Snapshot, error) {
 	if err != nil || !over && !last.Result.IsFinal() {
 		return nil, err
 	}
+	if !last.Result.IsFinal() {
+		last.Cause = "The time limit was reached."
+	}
 	return w.finish(last), nil
 }
 
+// noteTroubled remembers what a rollback removes before the watch ends.
+func (w *watcher) noteTroubled(now *Snapshot) {
+	for _, o := range now.Objects() {
+		for _, pod := range o.Pods {
+			if pod.Done {
+				delete(w.troubled, pod.Name)
+			} else if pod.live.DeletionTimestamp == nil {
+				w.troubled[pod.Name] = pod.Name + " (" + pod.State + ")"
+			}
+		}
+	}
+}
+
 func (w *watcher) finish(last *Snapshot) *Snapshot {
+	if last.Cause == rolledBack && len(w.troubled) > 0 {
+		last.Cause += " These pods were not ready: " + fault.Listed(slices.Sorted(maps.Values(w.troubled))) + "."
+	}
 	w.logs.drain(w.observer.Logged)
 	w.observer.Changed(last)
 	return last

@@ -104,6 +104,9 @@ func (s *Access) With(change func(*Options)) *Access {
 	return other
 }
 
+// HidesLogs reports whether messages must not quote containers.
+func (s *Access) HidesLogs() bool { return s.Options.Logs == LogsHidden }
+
 // Self returns the access with the provider's own identity.
 func (s *Access) Self() *Access {
 	if s.provider != nil {

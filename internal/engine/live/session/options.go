@@ -41,11 +41,22 @@ type Options struct {
 	ClusterName string
 	// Secrets knows the values that no message may contain; nil for a new one.
 	Secrets *redact.Redactor
-	// HideLogs leaves out the logs and last messages of containers, because Secrets is incomplete.
-	HideLogs bool
+	// Logs says whether the logs and last messages of containers are shown.
+	Logs Logs
 	// Version is the version of the provider, which records mention.
 	Version string
 }
+
+// Logs says who may see what containers write.
+type Logs int
+
+const (
+	// LogsShown is for an apply, which knows all secrets, and for users who ask for logs.
+	LogsShown Logs = iota
+	// LogsIfMaskable becomes LogsHidden as soon as a record has secret inputs.
+	LogsIfMaskable
+	LogsHidden
+)
 
 // Default values of the options.
 const (

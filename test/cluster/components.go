@@ -25,7 +25,7 @@ func findComponent(name string) (component, bool) {
 			return execute(controllermanager.NewControllerManagerCommand(), args)
 		}},
 		{"kube-scheduler", func(args []string) int {
-			return execute(scheduler.NewSchedulerCommand(scheduler.WithPlugin(unschedulableName, newUnschedulable)), args)
+			return execute(scheduler.NewSchedulerCommand(), args)
 		}},
 		{"kubelet", runKubelet},
 	} {

@@ -42,7 +42,7 @@ rules:
 const auditExtension = "cluster.test/audit-log"
 
 // writeFiles writes certificates and configuration for a cluster with the given URL into dir.
-func writeFiles(dir, serverURL string) (files, error) {
+func writeFiles(dir, serverURL, extenderURL string) (files, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return files{}, err
 	}
@@ -79,7 +79,7 @@ func writeFiles(dir, serverURL string) (files, error) {
 		f.caCert: authority.certPEM, f.caKey: authority.privPEM,
 		f.serverCert: server.certPEM, f.serverKey: server.privPEM,
 		f.accountKey: accountKey,
-		f.kubeconfig: kubeconfig, f.schedulerConfig: schedulerConfig(f.kubeconfig),
+		f.kubeconfig: kubeconfig, f.schedulerConfig: schedulerConfig(f.kubeconfig, extenderURL),
 		f.auditPolicy: []byte(auditPolicy),
 	} {
 		if err := os.WriteFile(path, data, 0o600); err != nil {

@@ -12,7 +12,6 @@ require (
 	k8s.io/apimachinery v0.37.4
 	k8s.io/client-go v0.37.4
 	k8s.io/component-base v0.37.4
-	k8s.io/kube-scheduler v0.0.0
 	k8s.io/kubernetes v1.37.3
 	sigs.k8s.io/kwok v0.8.0
 )
@@ -178,6 +177,7 @@ require (
 	k8s.io/kube-controller-manager v0.0.0 // indirect
 	k8s.io/kube-openapi v0.0.0-20260721132016-d427ff9ee9ad // indirect
 	k8s.io/kube-proxy v0.0.0 // indirect
+	k8s.io/kube-scheduler v0.0.0 // indirect
 	k8s.io/kubectl v0.37.4 // indirect
 	k8s.io/kubelet v0.37.4 // indirect
 	k8s.io/metrics v0.37.4 // indirect

@@ -1,39 +1,52 @@
 package main
 
 import (
-	"context"
+	"encoding/json"
 	"fmt"
+	"net"
+	"net/http"
 
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	fwk "k8s.io/kube-scheduler/framework"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// unschedulableName is the name of the scheduler plugin in the scheduler's configuration.
-const unschedulableName = "UnschedulableOnDemand"
-
-// unschedulable is a scheduler plugin that finds no node for pods with a certain annotation. Unlike
-// an admission policy, it does not change the pod.
-type unschedulable struct{}
-
-func newUnschedulable(context.Context, runtime.Object, fwk.Handle) (fwk.Plugin, error) {
-	return unschedulable{}, nil
+// startExtender starts a scheduler extender in this process, and returns it with its URL. Unlike a
+// plugin, it works with any build of the scheduler. Unlike an admission policy, it does not change
+// the pod.
+func startExtender() (*http.Server, string, error) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return nil, "", fmt.Errorf("start the scheduler extender: %w", err)
+	}
+	server := &http.Server{Handler: http.HandlerFunc(filterNodes)}
+	go server.Serve(listener) //nolint:errcheck // it ends when the server is closed
+	return server, "http://" + listener.Addr().String(), nil
 }
 
-// Name implements the scheduler's Plugin.
-func (unschedulable) Name() string { return unschedulableName }
-
-// Filter implements the scheduler's FilterPlugin.
-func (unschedulable) Filter(_ context.Context, _ fwk.CycleState, pod *corev1.Pod, _ fwk.NodeInfo) *fwk.Status {
-	if pod.Annotations[failAnnotation] == failUnschedulable {
-		return fwk.NewStatus(fwk.UnschedulableAndUnresolvable, "Insufficient cpu")
+// filterNodes tells the scheduler which nodes a pod may use: none if its annotation says so.
+func filterNodes(w http.ResponseWriter, r *http.Request) {
+	var request struct {
+		Pod       metav1.PartialObjectMetadata
+		NodeNames []string
 	}
-	return nil
+	if err := json.NewDecoder(r.Body).Decode(&request); err != nil {
+		http.Error(w, err.Error(), http.StatusBadRequest)
+		return
+	}
+	fitting, refused := []string{}, map[string]string{}
+	for _, node := range request.NodeNames {
+		if request.Pod.Annotations[failAnnotation] == failUnschedulable {
+			refused[node] = "Insufficient cpu"
+		} else {
+			fitting = append(fitting, node)
+		}
+	}
+	// This only fails if the scheduler has disconnected.
+	_ = json.NewEncoder(w).Encode(map[string]any{"NodeNames": fitting, "FailedAndUnresolvableNodes": refused})
 }
 
 // schedulerConfig returns the scheduler's configuration file. The rate limit is as high as that of
 // the controller manager.
-func schedulerConfig(kubeconfig string) []byte {
+func schedulerConfig(kubeconfig, extenderURL string) []byte {
 	return fmt.Appendf(nil, `apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
 leaderElection:
@@ -42,11 +55,10 @@ clientConnection:
   kubeconfig: %q
   qps: 1000
   burst: 2000
-profiles:
-- schedulerName: default-scheduler
-  plugins:
-    multiPoint:
-      enabled:
-      - name: %s
-`, kubeconfig, unschedulableName)
+extenders:
+- urlPrefix: %q
+  filterVerb: filter
+  nodeCacheCapable: true
+  httpTimeout: 1m
+`, kubeconfig, extenderURL)
 }

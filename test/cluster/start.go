@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 	"path/filepath"
 	"time"
@@ -22,11 +23,12 @@ type options struct {
 
 // cluster is a running cluster.
 type cluster struct {
-	dir   string
-	temp  bool // dir is deleted when the cluster ends
-	etcd  *embed.Etcd
-	port  *os.File // holds the port of the API server
-	procs *processes
+	dir      string
+	temp     bool // dir is deleted when the cluster ends
+	etcd     *embed.Etcd
+	extender *http.Server
+	port     *os.File // holds the port of the API server
+	procs    *processes
 }
 
 // start runs a cluster until the context ends, or until a component fails. Only the latter is an
@@ -100,12 +102,15 @@ func (c *cluster) run(ctx context.Context, opts options, stdout io.Writer) error
 func (c *cluster) launch(ctx context.Context, opts options) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, opts.timeout, fmt.Errorf("the time limit of %s has expired", opts.timeout))
 	defer cancel()
-	var port, etcdURL string
+	var port, etcdURL, extenderURL string
 	var err error
 	if port, c.port, err = reservePort(); err != nil {
 		return err
 	}
-	f, err := writeFiles(filepath.Join(c.dir, "files"), "https://127.0.0.1:"+port)
+	if c.extender, extenderURL, err = startExtender(); err != nil {
+		return err
+	}
+	f, err := writeFiles(filepath.Join(c.dir, "files"), "https://127.0.0.1:"+port, extenderURL)
 	if err != nil {
 		return err
 	}
@@ -170,6 +175,9 @@ func (c *cluster) stop() {
 	c.procs.stop()
 	if c.etcd != nil {
 		c.etcd.Close()
+	}
+	if c.extender != nil {
+		_ = c.extender.Close()
 	}
 	if c.port != nil {
 		_ = c.port.Close()

@@ -1,46 +1,5 @@
 package main
 
-import (
-	"github.com/spf13/cobra"
-	"k8s.io/component-base/cli"
-	apiserver "k8s.io/kubernetes/cmd/kube-apiserver/app"
-	controllermanager "k8s.io/kubernetes/cmd/kube-controller-manager/app"
-	scheduler "k8s.io/kubernetes/cmd/kube-scheduler/app"
-)
-
-// component is a part of the cluster with its own process. The process runs this program again,
-// with the name of the component as the first argument.
-type component struct {
-	name string
-	run  func(args []string) int
-}
-
-// findComponent returns a component by its name.
-func findComponent(name string) (component, bool) {
-	for _, c := range []component{
-		{"kube-apiserver", func(args []string) int {
-			return execute(apiserver.NewAPIServerCommand(), args)
-		}},
-		{"kube-controller-manager", func(args []string) int {
-			return execute(controllermanager.NewControllerManagerCommand(), args)
-		}},
-		{"kube-scheduler", func(args []string) int {
-			return execute(scheduler.NewSchedulerCommand(), args)
-		}},
-		{"kubelet", runKubelet},
-	} {
-		if c.name == name {
-			return c, true
-		}
-	}
-	return component{}, false
-}
-
-func execute(cmd *cobra.Command, args []string) int {
-	cmd.SetArgs(args)
-	return cli.Run(cmd)
-}
-
 // apiServerArgs returns the flags of kube-apiserver. Admission plugins and API groups are the
 // defaults of Kubernetes.
 func apiServerArgs(f files, etcdURL string, port string) []string {

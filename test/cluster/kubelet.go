@@ -52,7 +52,11 @@ func simulateKubelet(ctx context.Context, kubeconfig, certFile, keyFile string) 
 	if err != nil {
 		return err
 	}
-	if err := register(ctx, client, newNode(int32(listener.Addr().(*net.TCPAddr).Port))); err != nil {
+	server, err := client.Discovery().ServerVersion()
+	if err != nil {
+		return err
+	}
+	if err := register(ctx, client, newNode(server.GitVersion, int32(listener.Addr().(*net.TCPAddr).Port))); err != nil {
 		return err
 	}
 	controller, err := newController(kubeconfig)

@@ -55,14 +55,13 @@ func run(args []string, stdout, stderr io.Writer) int {
 	}
 	if component, ok := findComponent(args[0]); ok {
 		endWithParent()
-		return component.run(args[1:])
+		return component(args[1:])
 	}
 	switch args[0] {
 	case "start":
 		return runStart(args[1:], stdout, stderr)
 	case "--version", "-version", "version":
-		_, _ = fmt.Fprintf(stdout, "cluster (Kubernetes %s, kwok %s)\n",
-			moduleVersion("k8s.io/kubernetes"), moduleVersion("sigs.k8s.io/kwok"))
+		_, _ = fmt.Fprintf(stdout, "cluster (%s, kwok %s)\n", describeBuiltIn(), moduleVersion("sigs.k8s.io/kwok"))
 		return 0
 	case "--help", "-help", "-h", "help":
 		_, _ = fmt.Fprintf(stdout, usage, annotationHelp)
@@ -83,6 +82,7 @@ func runStart(args []string, stdout, stderr io.Writer) int {
 	}
 	flags.StringVar(&opts.dir, "dir", "", "`directory` for data, certificates and logs; data of an earlier cluster in it is deleted (default: a temporary directory, which is deleted at the end)")
 	flags.StringVar(&opts.kubeconfig, "kubeconfig", "", "`file` for the kubeconfig of the administrator, which is written when the cluster is ready (default: kubeconfig in the directory)")
+	flags.StringVar(&opts.kubernetes, "kubernetes", os.Getenv(kubernetesEnv), "`directory` with kube-apiserver, kube-controller-manager and kube-scheduler, which replace the built-in ones (default: $"+kubernetesEnv+")")
 	flags.BoolVar(&opts.detached, "detached", false, "continue when the process that started the cluster ends")
 	flags.DurationVar(&opts.timeout, "timeout", 2*time.Minute, "time limit for the cluster to become ready")
 	if err := flags.Parse(args); err != nil {

@@ -21,8 +21,7 @@ const podCIDR = "10.244.0.0/16"
 
 // newNode returns the node like a kubelet would register it. It is ready, and large enough for any
 // test. The API server connects to the kubelet at the node's external address and the given port.
-func newNode(kubeletPort int32) *corev1.Node {
-	version := moduleVersion("k8s.io/kubernetes")
+func newNode(version string, kubeletPort int32) *corev1.Node {
 	resources := corev1.ResourceList{
 		corev1.ResourceCPU:              resource.MustParse("1k"),
 		corev1.ResourceMemory:           resource.MustParse("1Ti"),

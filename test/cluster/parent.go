@@ -42,3 +42,8 @@ func endWithParent() {
 		os.Exit(1)
 	}()
 }
+
+// endWithParentScript does the same for a ready-made program. The shell becomes that program, and
+// leaves a child behind that waits for the end of the pipe. The child then kills the process group,
+// which each component has for itself.
+const endWithParentScript = `(read -r line <&3; kill -s KILL 0) & exec "$0" "$@" 3<&-`

@@ -19,27 +19,28 @@ type process struct {
 // processes contains the running components of a cluster. Each component writes to its own log
 // file, and ends with this process. If a component ends, it is sent to exited.
 type processes struct {
-	logDir  string
-	pipe    [2]*os.File // reading and writing end: see endWithParent
-	running []*process
-	exited  chan *process
+	programs programs
+	logDir   string
+	pipe     [2]*os.File // reading and writing end: see endWithParent
+	running  []*process
+	exited   chan *process
 }
 
-func newProcesses(logDir string) (*processes, error) {
+func newProcesses(programs programs, logDir string) (*processes, error) {
 	reader, writer, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
-	return &processes{logDir: logDir, pipe: [2]*os.File{reader, writer}, exited: make(chan *process)}, nil
+	return &processes{programs: programs, logDir: logDir, pipe: [2]*os.File{reader, writer}, exited: make(chan *process)}, nil
 }
 
 // lazyCollector makes the garbage collector of a component run less often, unless GOGC is set. A test
 // cluster has few objects, so it has more memory than time.
 const lazyCollector = "GOGC=400"
 
-// start runs this program again as a component.
+// start starts a component.
 func (p *processes) start(name string, args []string) error {
-	program, err := os.Executable()
+	cmd, err := p.programs.command(name, args)
 	if err != nil {
 		return err
 	}
@@ -49,7 +50,6 @@ func (p *processes) start(name string, args []string) error {
 		return err
 	}
 	defer log.Close() //nolint:errcheck // the component has its own descriptor
-	cmd := exec.Command(program, append([]string{name}, args...)...)
 	cmd.Env = append([]string{lazyCollector}, os.Environ()...)
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.ExtraFiles = []*os.File{p.pipe[0]}

@@ -10,13 +10,13 @@ import (
 	"time"
 
 	"go.etcd.io/etcd/server/v3/embed"
-	"k8s.io/component-base/version"
 )
 
 // options are the flags of the command start.
 type options struct {
 	dir        string // empty: a temporary one
 	kubeconfig string // empty: in dir
+	kubernetes string // empty: the built-in programs
 	detached   bool
 	timeout    time.Duration
 }
@@ -34,10 +34,11 @@ type cluster struct {
 // start runs a cluster until the context ends, or until a component fails. Only the latter is an
 // error.
 func start(ctx context.Context, opts options, stdout io.Writer) error {
-	if err := checkStamp(); err != nil {
+	programs, err := findPrograms(opts.kubernetes)
+	if err != nil {
 		return err
 	}
-	c, err := newCluster(opts.dir)
+	c, err := newCluster(opts.dir, programs)
 	if err != nil {
 		return err
 	}
@@ -57,7 +58,7 @@ func start(ctx context.Context, opts options, stdout io.Writer) error {
 }
 
 // newCluster creates the directory of a cluster, and deletes data of an earlier cluster in it.
-func newCluster(dir string) (*cluster, error) {
+func newCluster(dir string, programs programs) (*cluster, error) {
 	c := &cluster{dir: dir, temp: dir == ""}
 	var err error
 	if c.temp {
@@ -77,7 +78,7 @@ func newCluster(dir string) (*cluster, error) {
 			return nil, err
 		}
 	}
-	c.procs, err = newProcesses(filepath.Join(c.dir, "logs"))
+	c.procs, err = newProcesses(programs, filepath.Join(c.dir, "logs"))
 	return c, err
 }
 
@@ -185,13 +186,4 @@ func (c *cluster) stop() {
 	if c.temp {
 		_ = os.RemoveAll(c.dir) // remaining files in a temporary directory are harmless
 	}
-}
-
-// checkStamp returns an error if the API server would report the version v0.0.0. Helm charts that
-// require a minimum version would reject it.
-func checkStamp() error {
-	if stamped, want := version.Get().GitVersion, moduleVersion("k8s.io/kubernetes"); stamped != want {
-		return fmt.Errorf("the program contains Kubernetes %s, but reports version %s: build it as described in README.md", want, stamped)
-	}
-	return nil
 }

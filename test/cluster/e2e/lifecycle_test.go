@@ -3,6 +3,7 @@ package e2e
 import (
 	"bufio"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,12 +17,24 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// componentCount is how many processes a cluster has beside its own: API server, controller
-// manager, scheduler, kubelet.
-const componentCount = 4
+// readyMade is the folder with the programs of Kubernetes, if the cluster does not use its own.
+var readyMade = os.Getenv("COMPONENT_TEST_KUBERNETES")
+
+// componentCount returns how many processes a cluster has beside its own: API server, controller
+// manager, scheduler, kubelet, and a shell for each ready-made program.
+func componentCount() int {
+	if readyMade != "" {
+		return 7
+	}
+	return 4
+}
 
 func TestVersionIsThatOfTheServer(t *testing.T) {
-	output, err := exec.Command(binary(), "--version").Output()
+	program, format := binary(), "cluster (Kubernetes %s, kwok v"
+	if readyMade != "" {
+		program, format = filepath.Join(readyMade, "kube-apiserver"), "Kubernetes %s\n"
+	}
+	output, err := exec.Command(program, "--version").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,7 +42,7 @@ func TestVersionIsThatOfTheServer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := "cluster (Kubernetes " + version.GitVersion + ", kwok v"; !strings.HasPrefix(string(output), want) {
+	if want := fmt.Sprintf(format, version.GitVersion); !strings.HasPrefix(string(output), want) {
 		t.Errorf("got %q, want it to start with %q", output, want)
 	}
 	if !strings.HasPrefix(version.GitVersion, "v"+version.Major+"."+version.Minor+".") {
@@ -40,7 +53,7 @@ func TestVersionIsThatOfTheServer(t *testing.T) {
 func TestHelpNamesFlagsAndAnnotations(t *testing.T) {
 	for arg, words := range map[string][]string{
 		"--help": {"cluster start", "cluster.test/fail", "cluster.test/ready-after"},
-		"start":  {"-dir", "-kubeconfig", "-detached", "-timeout"},
+		"start":  {"-dir", "-kubeconfig", "-kubernetes", "-detached", "-timeout"},
 	} {
 		output, err := exec.Command(binary(), arg, "--help").CombinedOutput()
 		if err != nil {
@@ -69,6 +82,13 @@ func TestMistakesInTheCommandLineAreNamed(t *testing.T) {
 	}
 }
 
+func TestMissingProgramIsNamed(t *testing.T) {
+	output, err := exec.Command(binary(), "start", "--kubernetes", t.TempDir()).CombinedOutput()
+	if err == nil || !strings.Contains(string(output), "needs the program kube-apiserver") {
+		t.Errorf("got %v and %q, want an error that names kube-apiserver", err, output)
+	}
+}
+
 func TestTwoClustersAreApart(t *testing.T) {
 	one, other := sharedCluster(t), ownCluster(t)
 	name := one.namespace(t)
@@ -90,8 +110,8 @@ func TestTwoClustersAreApart(t *testing.T) {
 func TestNothingIsLeftAfterSIGTERM(t *testing.T) {
 	c := ownCluster(t)
 	components := descendants(t, c.cmd.Process.Pid)
-	if len(components) != componentCount {
-		t.Fatalf("got %d processes, want %d", len(components), componentCount)
+	if len(components) != componentCount() {
+		t.Fatalf("got %d processes, want %d", len(components), componentCount())
 	}
 	if err := c.cmd.Process.Signal(syscall.SIGTERM); err != nil {
 		t.Fatal(err)
@@ -145,9 +165,12 @@ func TestEndOfAComponentIsReported(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if strings.Contains(string(command), " kube-scheduler ") {
+		if strings.Contains(string(command), "kube-scheduler ") && !strings.HasPrefix(string(command), "/bin/sh") {
 			scheduler = pid
 		}
+	}
+	if scheduler == 0 {
+		t.Fatal("the cluster has no scheduler")
 	}
 	if err := syscall.Kill(scheduler, syscall.SIGKILL); err != nil {
 		t.Fatal(err)

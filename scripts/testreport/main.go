@@ -44,12 +44,12 @@ func run(suite, totals string, in io.Reader, out io.Writer) (failed bool, err er
 		_, err = fmt.Fprintf(out, "total: %s\n", sum)
 		return sum.failed > 0, err
 	}
-	r := newReport(out)
+	r := newReport(newProgress(suite, out))
 	if err := r.read(in); err != nil {
 		return false, err
 	}
 	sum := r.total()
-	if _, err := fmt.Fprintf(out, "%s: %s\n\n", suite, sum); err != nil {
+	if _, err := fmt.Fprintf(r.out, "%s: %s\n\n", suite, sum); err != nil {
 		return false, err
 	}
 	return sum.failed > 0, appendTotal(totals, sum)
@@ -110,7 +110,7 @@ type event struct {
 
 // report collects the events of a suite. Its maps are keyed by package and test.
 type report struct {
-	out         io.Writer
+	out         *progress
 	output      map[string]*strings.Builder
 	ended       map[string]string // the action
 	order       []string          // the keys of ended
@@ -118,7 +118,7 @@ type report struct {
 	failedBelow map[string]bool   // tests and packages with a failed test in them
 }
 
-func newReport(out io.Writer) *report {
+func newReport(out *progress) *report {
 	return &report{
 		out:         out,
 		output:      map[string]*strings.Builder{},
@@ -130,6 +130,7 @@ func newReport(out io.Writer) *report {
 
 // read reads all events. It prints other lines unchanged, because they are errors of the go command.
 func (r *report) read(in io.Reader) error {
+	defer r.out.watch()()
 	lines := bufio.NewScanner(in)
 	lines.Buffer(nil, 64<<20)
 	for lines.Scan() {
@@ -138,6 +139,7 @@ func (r *report) read(in io.Reader) error {
 			r.printf("%s\n", lines.Text())
 			continue
 		}
+		r.out.count(e)
 		r.add(e)
 	}
 	return lines.Err()

@@ -23,7 +23,7 @@ testacc: cluster ## Run the acceptance tests only: provider and examples (TESTAR
 	scripts/test provider -- $(TESTARGS)
 
 testacc-tofu: cluster ## Run the acceptance tests with OpenTofu, which is built from its Go module
-	cd tools/tofu && go build -o ../../bin/tofu github.com/opentofu/opentofu/cmd/tofu
+	cd tools/tofu && ../../scripts/compile OpenTofu ../../bin/tofu -ldflags '-s -w' github.com/opentofu/opentofu/cmd/tofu
 	TF_ACC_TERRAFORM_PATH=$(CURDIR)/bin/tofu scripts/test provider -- $(TESTARGS)
 
 test-e2e: ## Run real pods and an operator on the throw-away cluster in COMPONENT_E2E_KUBECONFIG

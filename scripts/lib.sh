@@ -1,4 +1,5 @@
-# Functions for the other scripts.
+# Functions for the other scripts. Those behind make demo and make test keep to bash 3.2, which macOS
+# has: no mapfile, and no "${array[@]}" of an empty array.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 # scripts/neighbours installs programs here.
@@ -12,6 +13,72 @@ GOFLAGS=$(go env GOFLAGS)
 [[ $GOFLAGS == *-tags=* ]] || GOFLAGS+=" -tags=kustomize_disable_go_plugin_support,disable_grpc_modules,grpcnotrace"
 [[ $GOFLAGS == *-gcflags=* ]] || GOFLAGS+=" -trimpath -gcflags=all=-dwarf=false"
 export GOFLAGS CGO_ENABLED=${CGO_ENABLED:-0} GOGC=${GOGC:-400}
+
+# tags_with TAG prints a flag with one more build tag. A flag -tags replaces the one in GOFLAGS.
+tags_with() {
+  local tags=${GOFLAGS##*-tags=}
+  echo "-tags=${tags%% *},$1"
+}
+
+# absolute prints the absolute path of a file. Older versions of macOS have no realpath.
+absolute() {
+  realpath "$1" 2>/dev/null || echo "$(cd "$(dirname "$1")" && pwd)/${1##*/}"
+}
+
+# start_progress WHAT COMMAND… shows what the command prints, until stop_progress. A terminal gets one
+# line that changes, and a log a line every 30 seconds. The first seconds are silent.
+start_progress() {
+  (
+    set +e
+    shown= next=10 SECONDS=0
+    trap 'if [[ -n $shown ]]; then printf "\r%s: ended after %ds\033[K\n" "$1" "$SECONDS" >&2; fi; exit' TERM
+    while kill -0 $$ 2>/dev/null; do
+      # Unlike a command in the foreground, wait lets the trap run at once.
+      sleep 2 2>/dev/null &
+      wait $!
+      if [[ -t 2 ]]; then
+        shown=1
+        printf '\r%s: %s (%ds)\033[K' "$1" "$("${@:2}")" "$SECONDS" >&2
+      elif ((SECONDS >= next)); then
+        next=$((SECONDS + 30))
+        echo "$1: $("${@:2}") (${SECONDS}s)" >&2
+      fi
+    done
+  ) >/dev/null &
+  progress=$!
+}
+
+stop_progress() {
+  stop_process "${progress:-}"
+  progress=
+}
+
+# stop_process ends a process in the background, if there is one, and waits for it.
+stop_process() {
+  if [[ -n $1 ]]; then
+    kill "$1" 2>/dev/null || true
+    wait "$1" 2>/dev/null || true
+  fi
+}
+
+# start_cluster FOLDER starts a local cluster in the background, and sets the variable cluster to its
+# process. await_cluster FOLDER waits until FOLDER/kubeconfig works.
+start_cluster() {
+  : >"$1/out" # await_cluster can read the file before the cluster has created it
+  "${COMPONENT_TEST_CLUSTER_BINARY:-$root/bin/cluster}" start --dir "$1/cluster" --kubeconfig "$1/kubeconfig" >"$1/out" 2>"$1/err" &
+  cluster=$!
+}
+
+await_cluster() {
+  until grep -qx ready "$1/out"; do
+    if ! kill -0 "$cluster" 2>/dev/null; then
+      echo "The local cluster did not start:" >&2
+      cat "$1/err" >&2
+      return 1
+    fi
+    sleep 0.1
+  done
+}
 
 # clean_environment removes all settings of the caller that could lead Terraform or a Kubernetes
 # client to another cluster.
@@ -31,7 +98,7 @@ find_terraform() {
   terraform=$("$root/scripts/terraform-path")
   export TF_ACC_TERRAFORM_PATH=$terraform
   # OpenTofu has another default registry, which the acceptance tests need to know.
-  if "$terraform" version | grep -q '^OpenTofu'; then
+  if [[ $("$terraform" version) == OpenTofu* ]]; then
     export TF_ACC_PROVIDER_HOST=registry.opentofu.org
   fi
 }
@@ -43,7 +110,7 @@ build_provider() {
   if [[ -n ${COMPONENT_TEST_PROVIDER:-} ]]; then
     ln -s "$COMPONENT_TEST_PROVIDER" "$1/terraform-provider-component"
   else
-    (cd "$root" && go build -ldflags '-s -w' -o "$1/terraform-provider-component" .)
+    (cd "$root" && scripts/compile provider "$1/terraform-provider-component" -ldflags '-s -w' .)
   fi
 }
 

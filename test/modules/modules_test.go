@@ -8,6 +8,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -21,6 +23,24 @@ func TestClusterSharesTheModulesOfTheProvider(t *testing.T) {
 		t.Log("The first build would compile these modules, and all that import them, twice. " +
 			"Run go get MODULE@VERSION with the newer version where the older one is, and then go mod tidy. " +
 			"For a module of k8s.io, also change its replace line in test/cluster/go.mod.")
+	}
+}
+
+func TestGuideNamesTheVersionsOfTheModules(t *testing.T) {
+	guide, err := os.ReadFile("../../templates/guides/versions.md.tmpl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	modules := slices.Concat(read(t, "../../go.mod").Require, read(t, "../cluster/go.mod").Require)
+	for path, name := range map[string]string{"helm.sh/helm/v3": "Helm", "helm.sh/helm/v4": "Helm", "k8s.io/kubernetes": "Kubernetes"} {
+		i := slices.IndexFunc(modules, func(m module) bool { return m.Path == path })
+		if i < 0 {
+			t.Fatalf("no go.mod requires %s", path)
+		}
+		want := name + " " + strings.Join(strings.Split(modules[i].Version[1:], ".")[:2], ".")
+		if !strings.Contains(string(guide), want) {
+			t.Errorf("the guide about supported versions does not name %s: run scripts/test versions, and update it", want)
+		}
 	}
 }
 

@@ -4,38 +4,41 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 	"path/filepath"
 	"time"
 
 	"go.etcd.io/etcd/server/v3/embed"
-	"k8s.io/component-base/version"
 )
 
 // options are the flags of the command start.
 type options struct {
 	dir        string // empty: a temporary one
 	kubeconfig string // empty: in dir
+	kubernetes string // empty: the built-in programs
 	detached   bool
 	timeout    time.Duration
 }
 
 // cluster is a running cluster.
 type cluster struct {
-	dir   string
-	temp  bool // dir is deleted when the cluster ends
-	etcd  *embed.Etcd
-	port  *os.File // holds the port of the API server
-	procs *processes
+	dir      string
+	temp     bool // dir is deleted when the cluster ends
+	etcd     *embed.Etcd
+	extender *http.Server
+	port     *os.File // holds the port of the API server
+	procs    *processes
 }
 
 // start runs a cluster until the context ends, or until a component fails. Only the latter is an
 // error.
 func start(ctx context.Context, opts options, stdout io.Writer) error {
-	if err := checkStamp(); err != nil {
+	programs, err := findPrograms(opts.kubernetes)
+	if err != nil {
 		return err
 	}
-	c, err := newCluster(opts.dir)
+	c, err := newCluster(opts.dir, programs)
 	if err != nil {
 		return err
 	}
@@ -55,7 +58,7 @@ func start(ctx context.Context, opts options, stdout io.Writer) error {
 }
 
 // newCluster creates the directory of a cluster, and deletes data of an earlier cluster in it.
-func newCluster(dir string) (*cluster, error) {
+func newCluster(dir string, programs programs) (*cluster, error) {
 	c := &cluster{dir: dir, temp: dir == ""}
 	var err error
 	if c.temp {
@@ -75,7 +78,7 @@ func newCluster(dir string) (*cluster, error) {
 			return nil, err
 		}
 	}
-	c.procs, err = newProcesses(filepath.Join(c.dir, "logs"))
+	c.procs, err = newProcesses(programs, filepath.Join(c.dir, "logs"))
 	return c, err
 }
 
@@ -100,12 +103,15 @@ func (c *cluster) run(ctx context.Context, opts options, stdout io.Writer) error
 func (c *cluster) launch(ctx context.Context, opts options) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, opts.timeout, fmt.Errorf("the time limit of %s has expired", opts.timeout))
 	defer cancel()
-	var port, etcdURL string
+	var port, etcdURL, extenderURL string
 	var err error
 	if port, c.port, err = reservePort(); err != nil {
 		return err
 	}
-	f, err := writeFiles(filepath.Join(c.dir, "files"), "https://127.0.0.1:"+port)
+	if c.extender, extenderURL, err = startExtender(); err != nil {
+		return err
+	}
+	f, err := writeFiles(filepath.Join(c.dir, "files"), "https://127.0.0.1:"+port, extenderURL)
 	if err != nil {
 		return err
 	}
@@ -171,19 +177,13 @@ func (c *cluster) stop() {
 	if c.etcd != nil {
 		c.etcd.Close()
 	}
+	if c.extender != nil {
+		_ = c.extender.Close()
+	}
 	if c.port != nil {
 		_ = c.port.Close()
 	}
 	if c.temp {
 		_ = os.RemoveAll(c.dir) // remaining files in a temporary directory are harmless
 	}
-}
-
-// checkStamp returns an error if the API server would report the version v0.0.0. Helm charts that
-// require a minimum version would reject it.
-func checkStamp() error {
-	if stamped, want := version.Get().GitVersion, moduleVersion("k8s.io/kubernetes"); stamped != want {
-		return fmt.Errorf("the program contains Kubernetes %s, but reports version %s: build it as described in README.md", want, stamped)
-	}
-	return nil
 }

@@ -1,59 +1,65 @@
-# Releases as the Terraform and OpenTofu registries expect them: archives named by version and
-# platform, checksums, and a signature of the checksums. The command component-report is beside them.
+# The packages of a release, in the form that the registries of Terraform and OpenTofu expect.
+# Run scripts/release, not GoReleaser itself: the script sets the build flags of scripts/lib.sh in
+# GOFLAGS, adds checksums.txt, and verifies the result.
 version: 2
 
 project_name: terraform-provider-component
 
 builds:
   - id: provider
+    binary: "{{ .ProjectName }}_v{{ .Version }}"
     env: &env
       - CGO_ENABLED=0
-    mod_timestamp: "{{ .CommitTimestamp }}"
-    flags: &flags
-      - -trimpath
-    ldflags:
+    ldflags: &ldflags
       - -s -w -X main.version={{ .Version }}
-    goos: &goos
-      - darwin
-      - linux
-      - windows
-    goarch: &goarch
-      - amd64
-      - arm64
-    ignore: &ignore
-      - goos: windows
-        goarch: arm64
-    binary: "{{ .ProjectName }}_v{{ .Version }}"
+    mod_timestamp: "{{ .CommitTimestamp }}"
+    # scripts/release reads this line, and replaces it for a dry run.
+    targets: &targets [darwin_amd64, darwin_arm64, linux_amd64, linux_arm64, windows_amd64, windows_arm64]
   - id: component-report
     main: ./cmd/component-report
-    env: *env
-    mod_timestamp: "{{ .CommitTimestamp }}"
-    flags: *flags
-    ldflags:
-      - -s -w
-    goos: *goos
-    goarch: *goarch
-    ignore: *ignore
     binary: component-report
+    env: *env
+    ldflags: *ldflags
+    mod_timestamp: "{{ .CommitTimestamp }}"
+    targets: *targets
+  - id: kubectl-component
+    main: ./cmd/kubectl-component
+    binary: kubectl-component
+    env: *env
+    ldflags: *ldflags
+    mod_timestamp: "{{ .CommitTimestamp }}"
+    targets: *targets
 
+# Only the provider has zip files, so that a registry cannot mistake a command for it.
 archives:
   - id: provider
-    ids:
-      - provider
-    formats:
-      - zip
+    ids: [provider]
+    formats: [zip]
     name_template: "{{ .ProjectName }}_{{ .Version }}_{{ .Os }}_{{ .Arch }}"
+    files: [LICENSE]
   - id: component-report
-    ids:
-      - component-report
-    formats:
-      - tar.gz
+    ids: [component-report]
+    formats: [tar.gz]
     name_template: "component-report_{{ .Version }}_{{ .Os }}_{{ .Arch }}"
+    files: [LICENSE]
+  - id: kubectl-component
+    ids: [kubectl-component]
+    formats: [tar.gz]
+    name_template: "kubectl-component_{{ .Version }}_{{ .Os }}_{{ .Arch }}"
+    files: [LICENSE]
+
+sboms:
+  - id: sbom
+    artifacts: archive
+    documents: ["{{ .ArtifactName }}.spdx.json"]
+    args: ["$artifact", --output, "spdx-json=$document"]
+    env:
+      - SYFT_CHECK_FOR_APP_UPDATE=false
 
 checksum:
-  # The Terraform registry refuses checksums of other archives. Those of component-report are signed instead.
-  ids:
-    - provider
+  # The Terraform registry refuses a release if this file lists anything but the provider and its
+  # manifest. checksums.txt lists all files.
+  ids: [provider]
   extra_files:
     - glob: terraform-registry-manifest.json
       name_template: "{{ .ProjectName }}_{{ .Version }}_manifest.json"
@@ -61,27 +67,17 @@ checksum:
   algorithm: sha256
 
 signs:
-  - id: checksum
-    artifacts: checksum
-    args: &sign
-      - --batch
-      - --local-user
-      - "{{ .Env.GPG_FINGERPRINT }}"
-      - --output
-      - "${signature}"
-      - --detach-sign
-      - "${artifact}"
-  - id: component-report
-    artifacts: archive
-    ids:
-      - component-report
-    args: *sign
+  - artifacts: checksum
+    args: [--batch, --local-user, "{{ .Env.GPG_FINGERPRINT }}", --output, "${signature}", --detach-sign, "${artifact}"]
 
+snapshot:
+  # Without a suffix: Terraform only selects a prerelease if a configuration names it.
+  version_template: 0.0.1
+
+# The release workflow publishes the packages after it has tested them.
 release:
-  extra_files:
-    - glob: terraform-registry-manifest.json
-      name_template: "{{ .ProjectName }}_{{ .Version }}_manifest.json"
+  disable: true
 
+# CHANGELOG.md is written by hand.
 changelog:
-  # CHANGELOG.md is written by hand.
   disable: true

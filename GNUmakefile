@@ -5,13 +5,23 @@ FUZZTIME ?= 30s
 .PHONY: help build install test test-quick neighbours testacc testacc-tofu test-e2e test-long fuzz demo bench lint fmt generate cluster clean
 
 help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-build: ## Build the provider into bin/
-	go build -tags kustomize_disable_go_plugin_support -ldflags '-X main.version=$(VERSION)' -o bin/terraform-provider-component .
+build: ## Build the provider and its commands into bin/
+	bash -c 'source scripts/lib.sh && go build -ldflags "-s -w -X main.version=$(VERSION)" -o bin/ . ./cmd/...'
 
-install: ## Install the provider for Terraform and OpenTofu of this user
+install: ## Install the provider and its commands for this user
 	scripts/install
+
+.PHONY: release-dry-run test-release test-install
+release-dry-run: ## Build and verify packages for this platform with a throw-away key (PLATFORMS=all)
+	scripts/release --dry-run $(PLATFORMS)
+
+test-release: cluster ## Apply a chart with the packages in dist/release, with Terraform and OpenTofu
+	scripts/with-cluster scripts/test-install packages
+
+test-install: cluster ## Apply a chart after make install in a clone, with Terraform and OpenTofu
+	scripts/with-cluster scripts/test-install clone
 
 test-quick: ## Run go test ./... without a cluster, and list what it skips
 	scripts/test quick
@@ -42,7 +52,7 @@ demo: ## Plan, apply, change and destroy a Helm chart on a local cluster (KUBECO
 bench: cluster ## Compare the times of the provider with a bare client (BENCHARGS='-only trips,times', or -help)
 	scripts/with-cluster scripts/bench $(BENCHARGS)
 
-lint: ## Check formatting, go vet, golangci-lint and the release configuration
+lint: ## Check formatting, the Go code for all systems, the workflows and the release configuration
 	scripts/lint
 
 fmt: ## Format Go and Terraform files

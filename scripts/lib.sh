@@ -57,7 +57,7 @@ install_provider() {
     rm -f "$folder/$name"
     if [[ -z $built ]]; then
       built=$folder/$name
-      (cd "$root" && go build -ldflags '-X main.version=0.0.1' -o "$built" .)
+      (cd "$root" && go build -ldflags '-s -w -X main.version=0.0.1' -o "$built" .)
     else
       ln -f "$built" "$folder/$name"
     fi

@@ -1,0 +1,74 @@
+name: Test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+env:
+  # With check-latest, this selects the latest patch. go.mod names the oldest one that works.
+  GO_VERSION: "1.26"
+
+jobs:
+  # The test data that CONTRIBUTING.md names is not in the repository, so COMPONENT_TEST_STRICT is
+  # not set. The tests that need the data are skipped, and the log lists them.
+  check:
+    name: ${{ matrix.command }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - make lint
+          - make test
+          - make cluster && scripts/test clis cluster races
+          - make test-install release-dry-run test-release
+    env:
+      TF_ACC_TERRAFORM_PATH: terraform-current
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+        with:
+          go-version: ${{ env.GO_VERSION }}
+          check-latest: true
+          cache-dependency-path: "**/go.sum"
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
+        with:
+          init-shell: none
+      - run: make neighbours
+      - run: ${{ matrix.command }}
+
+  e2e:
+    name: make test-e2e
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    env:
+      TF_ACC_TERRAFORM_PATH: terraform-current
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+        with:
+          go-version: ${{ env.GO_VERSION }}
+          check-latest: true
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
+        with:
+          init-shell: none
+      - run: scripts/neighbours terraform-current
+      - uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
+        with:
+          cluster_name: e2e
+      - run: |
+          kind get kubeconfig --name e2e >"$RUNNER_TEMP/kubeconfig"
+          COMPONENT_E2E_KUBECONFIG="$RUNNER_TEMP/kubeconfig" make test-e2e

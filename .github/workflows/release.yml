@@ -47,6 +47,9 @@ jobs:
           fingerprint=$(gpg --batch --with-colons --list-secret-keys | awk -F: '$1 == "fpr" && !seen++ { print $10 }')
           printf 'GNUPGHOME=%s\nGPG_FINGERPRINT=%s\n' "$GNUPGHOME" "$fingerprint" >>"$GITHUB_ENV"
       - run: scripts/release
+        env:
+          # A commit can have several tags, such as a prerelease and its release.
+          GORELEASER_CURRENT_TAG: ${{ github.ref_name }}
       - name: Delete the signing key
         if: always()
         run: |

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"errors"
 	"os"
 	"strconv"
 	"strings"
@@ -33,7 +34,12 @@ func IsRunning(holder string) bool {
 		return false
 	}
 	found, err := os.FindProcess(pid)
-	return err == nil && found.Signal(syscall.Signal(0)) == nil
+	if err != nil {
+		return errors.Is(err, os.ErrPermission)
+	}
+	defer func() { _ = found.Release() }()
+	// Windows cannot send this signal, and no user can send it to the processes of another.
+	return !errors.Is(found.Signal(syscall.Signal(0)), os.ErrProcessDone)
 }
 
 // isHere reports whether a holder is or was a process of this host.

@@ -112,7 +112,7 @@ var wordings = [...]wording{
 		title: func(component string, n int) string {
 			return objectsOf(component, n) + " will lose fields set by other tools"
 		},
-		closing: ` To keep these fields, add them to the manifests. Unless they come from Helm or adopted_field_managers, update_policy = "SsaMerge" keeps them, too.`,
+		closing: ` To keep these fields, add them to the manifests. Unless they come from Helm or adopted_field_managers, you can also set update_policy = "SsaMerge" (or the annotation update-policy: ssa-merge).`,
 	},
 	topicFieldsContested: {
 		title: func(component string, n int) string {

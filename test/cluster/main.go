@@ -14,6 +14,9 @@ import (
 	"syscall"
 	"time"
 	_ "time/tzdata" // CronJobs may name a time zone, and the machine may know none.
+
+	"github.com/go-logr/logr"
+	"k8s.io/klog/v2"
 )
 
 const usage = `Runs a Kubernetes control plane and one simulated node, for tests and demonstrations.
@@ -97,6 +100,10 @@ func runStart(args []string, stdout, stderr io.Writer) int {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, syscall.SIGINT, syscall.SIGHUP)
 	defer stop()
+	// The reader of the output may be gone. A write must not end this process before it has cleaned up.
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+	// gRPC warns about each watch that the end of etcd interrupts. etcd has its own log.
+	klog.SetLogger(logr.Discard())
 	if !opts.detached {
 		ctx = untilParentEnds(ctx)
 	}

@@ -39,6 +39,17 @@ func (w *Writer) patience(change *decide.Change) cluster.Patience {
 	return patience
 }
 
+// quotaGrace is how long a quota may still count a deleted object. Its controller pauses for up to
+// 30 seconds when the types of the cluster change.
+const quotaGrace = 45 * time.Second
+
+// patienceAfterDeletion returns how long to retry the create of an object that was just deleted.
+func (w *Writer) patienceAfterDeletion(change *decide.Change) cluster.Patience {
+	patience := w.patience(change)
+	patience[cluster.Denied] = quotaGrace
+	return patience
+}
+
 // HasWebhooks reports whether objects configure the admission or the conversion of other objects.
 func HasWebhooks(changes []*decide.Change) bool {
 	return slices.ContainsFunc(changes, func(change *decide.Change) bool {

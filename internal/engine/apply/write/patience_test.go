@@ -1,8 +1,12 @@
 package write
 
 import (
+	"errors"
 	"testing"
 	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -28,5 +32,13 @@ func TestPatience(t *testing.T) {
 		if got := w.patience(&decide.Change{Want: &component.Want{Managed: c.managed}, Evolving: c.evolving})[c.reason]; got != c.want {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
+	}
+}
+
+func TestARecreatedObjectWaitsForItsQuota(t *testing.T) {
+	w, change := &Writer{Access: session.New(session.Options{}), Peers: &session.Peers{}}, &decide.Change{Want: &component.Want{}}
+	full := cluster.ReasonOf(apierrors.NewForbidden(schema.GroupResource{Resource: "services"}, "s", errors.New("exceeded quota: one-service, requested: services=1")))
+	if first, again := w.patience(change)[full], w.patienceAfterDeletion(change)[full]; first != 0 || again != quotaGrace {
+		t.Errorf("a create waits %v, and one after a deletion %v", first, again)
 	}
 }

@@ -32,7 +32,7 @@ func (w *Writer) recreate(ctx context.Context, change *decide.Change) (*unstruct
 		return nil, err
 	}
 	change.Live, change.Action = nil, decide.Create
-	return w.create(ctx, change)
+	return w.create(ctx, change, w.patienceAfterDeletion(change))
 }
 
 // delete deletes the live object of a change, and waits until it is gone.
@@ -74,7 +74,7 @@ func (w *Writer) succeed(ctx context.Context, change *decide.Change) (*unstructu
 	if err := w.delete(ctx, change, cluster.Orphan); err != nil {
 		return nil, err
 	}
-	created, err := w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
+	created, err := w.Budget.Repeat(ctx, w.patienceAfterDeletion(change), func() (*unstructured.Unstructured, error) {
 		return w.Access.Cluster.Create(ctx, change.Type, send.Successor(w.Access, change, updated), cluster.Persist)
 	})
 	if err != nil {

@@ -106,7 +106,7 @@ func (w *Writer) Once(ctx context.Context, change *decide.Change) (*unstructured
 	}
 	switch change.Action {
 	case decide.Create:
-		return w.create(ctx, change)
+		return w.create(ctx, change, w.patience(change))
 	case decide.Recreate:
 		return w.recreate(ctx, change)
 	}
@@ -118,9 +118,9 @@ func (w *Writer) Once(ctx context.Context, change *decide.Change) (*unstructured
 }
 
 // create creates an object. It never overwrites an existing one.
-func (w *Writer) create(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
+func (w *Writer) create(ctx context.Context, change *decide.Change, patience cluster.Patience) (*unstructured.Unstructured, error) {
 	obj := w.Access.Marks().Put(change.Want, w.Author.Owner)
-	return w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
+	return w.Budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) {
 		return send.Create(ctx, w.Access, change, obj, cluster.Persist)
 	})
 }

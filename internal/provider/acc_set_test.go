@@ -1,6 +1,8 @@
 package provider_test
 
 import (
+	"bytes"
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"strings"
@@ -93,7 +95,12 @@ output "chart" { value = nonsensitive("${component.web.app_version} ${component.
 	if err != nil || strings.Contains(strings.ToLower(string(state)), "-password") {
 		t.Errorf("the record has a secret: %v\n%s", err, state)
 	}
-	s.expectSays(string(state), `"host: shop"`, `"name": "port"`, `"app_version": "7.7"`, `"chart_notes": "Open shop:80\n(sensitive)\n(sensitive)\n(sensitive)\n"`, `"7.7 Open shop:80`)
+	// OpenTofu writes the state without spaces.
+	var indented bytes.Buffer
+	if err := json.Indent(&indented, state, "", "  "); err != nil {
+		t.Fatal(err)
+	}
+	s.expectSays(indented.String(), `"host: shop"`, `"name": "port"`, `"app_version": "7.7"`, `"chart_notes": "Open shop:80\n(sensitive)\n(sensitive)\n(sensitive)\n"`, `"7.7 Open shop:80`)
 }
 
 // A resource has its own password, which can change although the state still has the old one.

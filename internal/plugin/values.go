@@ -5,7 +5,6 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
@@ -44,8 +43,7 @@ func (p *Plugin) Values(ctx context.Context, name string) error {
 func (p *Plugin) formerValues(ctx context.Context, rec *record.Record) (map[string]any, error) {
 	values, isObject := rec.Inputs["values"].(map[string]any)
 	if !isObject && rec.Inputs["values"] != nil || rec.Inputs["set"] != nil || rec.Inputs["values_from"] != nil {
-		return nil, fault.ComponentErrorf("The values are not recorded yet",
-			"An earlier version of the provider has applied component %s. Apply any change to it first, for example to ready_timeout.", rec.Identity())
+		return nil, follow.NotRecorded(rec, "values")
 	}
 	live, err := report.ReadLive(ctx, p.Access, rec, rec.Owner())
 	if err != nil {

@@ -44,7 +44,7 @@ func (p *Plugin) asLines() follow.Observer {
 // asJSON prints a line for each new state but the last one, and for each line of a log.
 func (p *Plugin) asJSON() follow.Observer {
 	var before status
-	// The last line is printed in the same way, and reports an error.
+	// If the output fails, Status notices that when it prints the result.
 	return follow.Observer{
 		Changed: func(now *follow.Snapshot) {
 			if current := statusOf(now, nil); !now.Result.IsFinal() && !reflect.DeepEqual(current, before) {
@@ -70,7 +70,7 @@ func (s *screen) show(now *follow.Snapshot) {
 		frame = append(frame[:room-1], fmt.Sprintf("  and %d more lines", len(frame)-room+1))
 	}
 	for i, line := range frame {
-		// A line that wraps could not be erased.
+		// draw erases by lines, so no line may wrap.
 		runes := []rune(s.oneLine(line))
 		if frame[i] = string(runes); len(runes) >= columns {
 			frame[i] = string(runes[:max(columns-2, 0)]) + "…"

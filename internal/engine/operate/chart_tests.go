@@ -36,8 +36,7 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 		return warnings, nil
 	}
 	if !rec.KeepsTestsAndValues() {
-		return nil, fault.ComponentErrorf("The tests are not recorded yet",
-			"An earlier version of the provider has applied component %s. Apply any change to it first, for example to ready_timeout.", rec.Identity())
+		return nil, follow.NotRecorded(rec, "tests")
 	}
 	if len(rec.Tests) == 0 {
 		return []fault.Warning{{Title: fmt.Sprintf("Component %s has no tests", rec.Identity()), Lines: []string{" Its source has no Helm hook for the event test."}}}, nil

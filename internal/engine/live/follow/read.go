@@ -30,6 +30,12 @@ func Load(ctx context.Context, s *session.Access, id component.Identity) (*recor
 	return nil, AbsentError{fault.ComponentErrorf("The component does not exist", "Component %s has no record in the cluster. %s", id, advice)}
 }
 
+// NotRecorded returns the error about "tests" or "values" that the format of a record does not have.
+func NotRecorded(rec *record.Record, what string) error {
+	return fault.ComponentErrorf("The "+what+" are not recorded yet",
+		"Component %s was last applied by an earlier version of the provider. Apply any change to it first, for example to ready_timeout.", rec.Identity())
+}
+
 // AbsentError means that a component or a part of it does not exist, at least not yet.
 type AbsentError struct{ Err error }
 
@@ -71,13 +77,13 @@ func read(ctx context.Context, s *session.Access, rec, first *record.Record, hel
 }
 
 func readLease(ctx context.Context, s *session.Access, rec *record.Record) lease {
-	exists, err := record.NewLease(s, rec.Identity()).Exists(ctx)
+	exists, stale, err := record.NewLease(s, rec.Identity()).Peek(ctx)
 	switch {
 	case err != nil:
 		return leaseUnknown
 	case !exists:
 		return leaseAbsent
-	case record.NewLease(s, rec.Identity()).HeldNow(ctx) == nil:
+	case stale:
 		return leaseExpired
 	}
 	return leaseHeld

@@ -103,13 +103,13 @@ func (c *Lease) HeldNow(ctx context.Context) error {
 	return c.held(lease)
 }
 
-// Exists reports whether a run has taken the Lease and not released it.
-func (c *Lease) Exists(ctx context.Context) (bool, error) {
-	_, err := c.read(ctx)
+// Peek reports whether a run has taken the Lease and not released it, and whether that run has died.
+func (c *Lease) Peek(ctx context.Context) (exists, stale bool, err error) {
+	lease, err := c.read(ctx)
 	if cluster.IsGone(err) {
-		return false, nil
+		return false, false, nil
 	}
-	return err == nil, err
+	return err == nil, err == nil && c.isStale(lease, c.access.Now()), err
 }
 
 // take creates the Lease. If it exists, take waits until it is clear whether the holder is still

@@ -74,6 +74,34 @@ func TestAccHelmReleaseChanged(t *testing.T) {
 	s.destroyRelease()
 }
 
+// Helm does not know which values are sensitive. Masking them changes nothing and runs no hook, even in a
+// text that plans fold.
+func TestAccHelmReleaseWithSensitiveValues(t *testing.T) {
+	s := newStory(t, "helmmasked")
+	s.files(`
+-- chart/Chart.yaml --
+{apiVersion: v2, name: masked, version: 1.0.0}
+-- chart/templates/settings.yaml --
+{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {short: "{{ .Values.licence }}", long: "{{ repeat 9000 "#" }} {{ .Values.licence }}"}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: licence}, stringData: {key: "{{ .Values.licence }}"}}
+-- chart/templates/migrate.yaml --
+apiVersion: batch/v1
+kind: Job
+metadata: {name: migrate, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}
+spec: {template: {spec: {restartPolicy: Never, containers: [{name: migrate, image: "registry.example/migrate:1", args: ["{{ .Values.licence }}\n\e[0m"]}]}}}
+`)
+	s.install(filepath.Join(s.path, "chart"), "web", map[string]any{"licence": "Hidden-42"})
+	s.chart(`sensitive_values = jsonencode({ licence = "Hidden-42" })`)
+	s.file("import.tf", "import {\n  to = component.web\n  id = \"helm:NAMESPACE/web\"\n}\n")
+	hook := s.uids("Job.batch/NAMESPACE/migrate")
+	s.expectSilent(s.apply(), "Hidden-42", "pre-upgrade hook")
+	s.expectSame(hook)
+	if revision := s.web().Revision; revision != 1 {
+		t.Errorf("the revision is %d", revision)
+	}
+}
+
 // A release that failed is taken over as it is. One that is not there, or was uninstalled, is not.
 func TestAccHelmReleaseFailed(t *testing.T) {
 	s := newStory(t, "helmfailed")

@@ -58,6 +58,14 @@ func Show(obj *unstructured.Unstructured, secrets map[string]bool, ignored []str
 	return object.EncodeForState(content)
 }
 
+// Folded returns a copy of an object with the folds of [Show], but without its masks.
+func Folded(content map[string]any) map[string]any {
+	folded := runtime.DeepCopyJSON(content)
+	foldStrings(folded, IsMasked)
+	FoldLarge(folded)
+	return folded
+}
+
 // FoldLarge folds the values of an object that are too long to read, in place.
 func FoldLarge(content map[string]any) {
 	foldSchemas(content)

@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -52,9 +53,10 @@ func maskedAs(text string, want *component.Want, masked string) (string, error) 
 	if err != nil {
 		return "", err
 	}
+	unmasked := fields.Folded(want.Object.Object)
 	for pointer := range want.Secrets {
 		value, shown := object.ValueAt(content, pointer)
-		wanted, _ := object.ValueAt(want.Object.Object, pointer)
+		wanted, _ := object.ValueAt(unmasked, pointer)
 		if mask, ok := object.ValueAt(like, pointer); ok && shown && object.LeafText(value) == object.LeafText(wanted) {
 			object.SetValueAt(content, pointer, mask)
 		}

@@ -1,0 +1,38 @@
+package preview
+
+import (
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/display"
+)
+
+func TestANewMaskIsNoChangeOfARelease(t *testing.T) {
+	show := func(value string, secrets map[string]bool) (*component.Want, string) {
+		want := &component.Want{Secrets: secrets, Object: &unstructured.Unstructured{Object: map[string]any{
+			"apiVersion": "v1", "kind": "ConfigMap", "data": map[string]any{"settings": value},
+		}}}
+		text, _, err := display.Masker{}.Show("settings", want)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return want, text
+	}
+	for name, value := range map[string]string{
+		"a short text":                         "token=one",
+		"a text that is folded for its length": strings.Repeat("# comment\n", 1000) + "token=one",
+		"a text that would steer the terminal": "token=one\n\x1b[31m",
+		"a text that looks like a fold":        "(one KiB, sha256:0)",
+	} {
+		want, planned := show(value, map[string]bool{"/data/settings": false})
+		for released, same := range map[string]bool{value: true, strings.Replace(value, "one", "two", 1): false} {
+			_, shown := show(released, nil)
+			if got, err := maskedAs(shown, want, planned); err != nil || (got == planned) != same {
+				t.Errorf("%s: the release has %s, and the plan %s; want them equal: %v; %v", name, got, planned, same, err)
+			}
+		}
+	}
+}

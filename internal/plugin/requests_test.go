@@ -1,11 +1,13 @@
 package plugin
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -18,6 +20,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
@@ -138,17 +141,38 @@ func TestWatchDoesNotPoll(t *testing.T) {
 	if err := install(t, admin.Access, namespace, "web", unready); err != nil {
 		t.Fatal(err)
 	}
+	// The diagnosis at the end of a watch reads more as soon as the pod runs.
+	awaitRunningPod(t, admin, namespace)
 	var requests [2]int64
-	for i, timeout := range []time.Duration{3 * time.Second, 12 * time.Second} {
+	var watches sync.WaitGroup
+	for i, timeout := range []time.Duration{time.Second, 12 * time.Second} {
 		p, out, count := counted(t, kubeconfig, namespace)
-		if err := p.Status(t.Context(), "web", StatusOptions{Watch: true, Timeout: timeout}); !errors.Is(err, ErrNotReady) {
-			t.Fatalf("%v\n%s", err, out)
-		}
-		requests[i] = count.Load()
+		watches.Go(func() {
+			if err := p.Status(t.Context(), "web", StatusOptions{Watch: true, Timeout: timeout}); !errors.Is(err, ErrNotReady) {
+				t.Errorf("%v\n%s", err, out)
+			}
+			requests[i] = count.Load()
+		})
 	}
-	// The first watch may end before the pod exists, whose owners and log the diagnosis reads.
-	const aboutPod = 3
-	if requests[1] > requests[0]+aboutPod {
+	if watches.Wait(); requests[0] != requests[1] {
 		t.Errorf("a short and a long watch have sent %v requests", requests)
+	}
+}
+
+func awaitRunningPod(t *testing.T, p *Plugin, namespace string) {
+	t.Helper()
+	rec, err := follow.Load(t.Context(), p.Access, component.Identity{Namespace: namespace, Name: "web"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, found := context.WithCancel(t.Context())
+	defer found()
+	_, err = follow.Watch(ctx, p.Access, rec, 2*time.Minute, follow.Observer{Changed: func(now *follow.Snapshot) {
+		if pods := now.Objects()[0].Pods; len(pods) > 0 && pods[0].State == "Running, not ready" {
+			found()
+		}
+	}})
+	if ctx.Err() == nil {
+		t.Fatalf("the pod does not run: %v", err)
 	}
 }

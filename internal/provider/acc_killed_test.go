@@ -113,6 +113,25 @@ func TestAccComponentKilledAfterAnyWrite(t *testing.T) {
 	}
 }
 
+// The plugin does not wait for an apply that will never end.
+func TestAccPluginNoticesAKilledApply(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("the process of the provider is found in /proc")
+	}
+	s := newStory(t, "killwatch")
+	killer := s.startKiller()
+	s.provider(fmt.Sprintf("host = %q", killer.url))
+	s.files(dozen)
+	s.component()
+	const amidTheObjects = 11
+	if !s.killed(killer, amidTheObjects, "apply") {
+		t.Fatal("the apply has finished")
+	}
+	for _, command := range []string{"status web", "status web --watch"} {
+		s.expectSays(s.plugin(notReady, command), "revision 1: Failed", "has stopped without a result.")
+	}
+}
+
 // killed runs a command whose provider is killed after its n-th write, and reports whether it was:
 // without so many writes the command ends well.
 func (s *story) killed(k *killer, n int, command string) bool {

@@ -47,6 +47,7 @@ func TestFormats(t *testing.T) {
 			}
 			f := newFixture(t, u, format)
 			f.restore()
+			f.expectOperable()
 			f.continueWith(u.provider, f.components())
 		})
 	}

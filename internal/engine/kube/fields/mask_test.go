@@ -1,0 +1,44 @@
+package fields
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+)
+
+func parsed(t *testing.T, text string) map[string]any {
+	t.Helper()
+	var content map[string]any
+	if err := yaml.Unmarshal([]byte(text), &content); err != nil {
+		t.Fatal(err)
+	}
+	return content
+}
+
+func TestShow(t *testing.T) {
+	long := strings.Repeat("x", foldLimit+1)
+	for name, c := range map[string]struct {
+		manifest, secret string
+		ignored          []string
+		want             string
+	}{
+		"the data of a Secret is always masked":  {`{apiVersion: v1, kind: Secret, data: {a: b}}`, "/none", nil, `{apiVersion: v1, kind: Secret, data: {a: "(sensitive, v1)"}}`},
+		"a secret map is masked as a whole":      {`{spec: {a: {b: c}, d: e}}`, "/spec/a", nil, `{spec: {a: "(sensitive, v1)", d: e}}`},
+		"a long secret leaves no digest":         {`{a: ` + long + `}`, "/a", nil, `{a: "(sensitive, v1)"}`},
+		"a long text is folded":                  {`{a: ` + long + `}`, "/none", nil, `{a: "` + Fold(long) + `"}`},
+		"a text that looks like a mask is, too":  {`{a: "(sensitive, v1)"}`, "/none", nil, `{a: "` + Fold(Mask(1)) + `"}`},
+		"an ignored secret has not even a count": {`{spec: {a: b}}`, "/spec/a", []string{"/spec"}, `{spec: "` + IgnoredMask + `"}`},
+	} {
+		obj := &unstructured.Unstructured{Object: parsed(t, c.manifest)}
+		text, err := Show(obj, map[string]bool{c.secret: false}, c.ignored, func(string) string { return Mask(1) })
+		if diff := cmp.Diff(parsed(t, c.want), parsed(t, text)); diff != "" || err != nil {
+			t.Errorf("%s: %v\n%s", name, err, diff)
+		}
+		if diff := cmp.Diff(obj.Object, Fill(parsed(t, text), parsed(t, c.manifest), c.ignored)); diff != "" {
+			t.Errorf("%s: filling in does not restore the object:\n%s", name, diff)
+		}
+	}
+}

@@ -1,0 +1,83 @@
+package moves
+
+import (
+	"runtime"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/hint"
+)
+
+var (
+	settings = object.ID{Kind: "ConfigMap", Namespace: "shop", Name: "settings"}
+	web, api = component.NewOwner("here", "shop", "web"), component.NewOwner("here", "shop", "api")
+	distant  = component.NewOwner("there", "shop", "api")
+)
+
+func TestWhoGetsALostObject(t *testing.T) {
+	for name, c := range map[string]struct {
+		gainer    component.Owner
+		destroyed bool
+		getter    string
+		lost      bool
+	}{
+		"the component itself does not count":          {gainer: web, lost: true},
+		"an object of another cluster is another one":  {gainer: distant, destroyed: true, lost: true},
+		"an update tells the other plan of its loss":   {gainer: api, getter: api.ID, lost: true},
+		"a destroyed component leaves it to the other": {gainer: api, destroyed: true, getter: api.ID},
+	} {
+		tracker, at := New(), ObjectOf(web, settings)
+		tracker.Gain(ObjectOf(c.gainer, settings), c.gainer.ID)
+		getter := tracker.Lose(at, Loss{Owner: web.ID, Destroyed: c.destroyed})
+		if _, lost := tracker.Loser(at); getter != c.getter || lost != c.lost {
+			t.Errorf("%s: the getter is %q, and lost is %v", name, getter, lost)
+		}
+	}
+}
+
+func TestTheFirstCreatorAndAVainLookupAreRemembered(t *testing.T) {
+	tracker, at := New(), ObjectOf(web, settings)
+	if first, second := tracker.Create(at, web.ID), tracker.Create(at, api.ID); first != web.ID || second != web.ID {
+		t.Errorf("the first creator is %q, and then %q", first, second)
+	}
+	if getter := tracker.Seek(at, api.ID); getter != "" || tracker.Seeker(at) != api.ID {
+		t.Errorf("before the gain, the getter is %q, and the seeker %q", getter, tracker.Seeker(at))
+	}
+	if tracker.Gain(at, web.ID); tracker.Seek(at, api.ID) != web.ID {
+		t.Error("a lookup after the gain does not find it")
+	}
+}
+
+func TestProcessesOfARunShareTheirMoves(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("journals only exist on Linux")
+	}
+	dir, at := t.TempDir(), ObjectOf(web, settings)
+	gaining, losing := New(), New()
+	gaining.Journal, losing.Journal = hint.OpenJournal(dir, "run"), hint.OpenJournal(dir, "run")
+	defer gaining.StopSharing()
+	defer losing.StopSharing()
+	gaining.Gain(at, api.ID)
+	if getter := losing.Lose(at, Loss{Owner: web.ID, Destroyed: true}); getter != api.ID {
+		t.Errorf("the getter is %q", getter)
+	}
+	if loss, lost := gaining.Loser(at); lost {
+		t.Errorf("the object stays, but the other process knows of %+v", loss)
+	}
+}
+
+func TestAwaitPlansEndsWithTheLastPlanOrAtItsLimit(t *testing.T) {
+	for planning, want := range map[time.Duration]time.Duration{time.Second: time.Second, time.Minute: awaitLimit} {
+		synctest.Test(t, func(t *testing.T) {
+			tracker, start := New(), time.Now()
+			tracker.BeginPlan(api.ID)
+			defer time.AfterFunc(planning, func() { tracker.EndPlan(api.ID) }).Stop()
+			if tracker.AwaitPlans(t.Context()); time.Since(start) != want {
+				t.Errorf("waited %s for a plan of %s", time.Since(start), planning)
+			}
+		})
+	}
+}

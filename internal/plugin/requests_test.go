@@ -145,7 +145,7 @@ func TestWatchDoesNotPoll(t *testing.T) {
 	awaitRunningPod(t, admin, namespace)
 	var requests [2]int64
 	var watches sync.WaitGroup
-	for i, timeout := range []time.Duration{time.Second, 12 * time.Second} {
+	for i, timeout := range []time.Duration{3 * time.Second, 12 * time.Second} {
 		p, out, count := counted(t, kubeconfig, namespace)
 		watches.Go(func() {
 			if err := p.Status(t.Context(), "web", StatusOptions{Watch: true, Timeout: timeout}); !errors.Is(err, ErrNotReady) {

@@ -98,7 +98,7 @@ func (s *story) pluginCommand(args string) *exec.Cmd {
 		s.Fatal(err)
 	}
 	cmd := exec.CommandContext(s.ctx, filepath.Join(s.world.dir, "kubectl-component"), append([]string{"-n", s.namespace}, strings.Fields(s.place(args))...)...)
-	cmd.Env = []string{"KUBECONFIG=" + s.kubeconfig, "HOME=" + s.path, "TERM=xterm"}
+	cmd.Env = []string{"KUBECONFIG=" + s.kubeconfig, "HOME=" + s.path, "TERM=xterm", "GORACE=" + os.Getenv("GORACE")}
 	return cmd
 }
 

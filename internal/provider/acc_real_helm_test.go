@@ -160,6 +160,30 @@ func TestAccTakeoverKeepsGeneratedFields(t *testing.T) {
 	}
 }
 
+// Helm merges secret values into those of the release, and a chart need not put them into a Secret.
+func TestAccMovedReleaseKeepsItsSecretValues(t *testing.T) {
+	const entry = `[{ name = "licence", value = "Hidden-42" }]`
+	for name, c := range map[string]struct{ release, component string }{
+		"set_sensitive": {"set_sensitive = " + entry, "set_sensitive = " + entry},
+		"set_wo":        {"set_wo = " + entry + "\nset_wo_revision = 1", "values_wo = { licence = \"Hidden-42\" }\nvalues_wo_revision = 1"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newStory(t, "movedsecret")
+			s.file("chart/Chart.yaml", `{apiVersion: v2, name: licensed, version: 1.0.0}`)
+			s.file("chart/templates/settings.yaml", `{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {licence: "{{ .Values.licence }}"}}`)
+			s.helmRelease()
+			s.replace("main.tf", "wait ", c.release+"\nwait ")
+			s.terraform(0, approved...)
+			s.chart(c.component)
+			s.file("moved.tf", movedRelease)
+			s.expectSilent(s.apply(), "Hidden-42")
+			if licence, revision := s.field("ConfigMap/NAMESPACE/settings", "data", "licence"), s.web().Revision; licence != "Hidden-42" || revision != 1 {
+				t.Errorf("revision %d has the licence %v", revision, licence)
+			}
+		})
+	}
+}
+
 // ownMarks are the fields that name an owner, or that the cluster counts up.
 var ownMarks = regexp.MustCompile(`terraform-provider-component/|meta\.helm\.sh/|\.labels\.app\.kubernetes\.io/managed-by|/revision$|template\.generation$|\.annotations\.(pv|volume)\.`)
 

@@ -56,6 +56,7 @@ func moveState(ctx context.Context, req resource.MoveStateRequest, resp *resourc
 			Value *string `json:"-" tfsdk:"value"`
 			Type  *string `json:"-" tfsdk:"type"`
 		} `json:"set_sensitive"`
+		SetWORevision *int64 `json:"set_wo_revision"`
 	}
 	if req.SourceRawState == nil || json.Unmarshal(req.SourceRawState.JSON, &source) != nil || source.Name == "" {
 		resp.Diagnostics.AddError("The state of the Helm release cannot be read", "The state does not contain the name of the release. Remove the moved block, and import the release with the ID helm:NAMESPACE/RELEASE.")
@@ -67,8 +68,9 @@ func moveState(ctx context.Context, req resource.MoveStateRequest, resp *resourc
 	}
 	writePrivate(ctx, resp.TargetPrivate, memoryKey, record.Memory{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}}, &resp.Diagnostics)
 	setNames(ctx, &resp.TargetState, id, &resp.Diagnostics)
+	// These two attributes tell the following read that the values of the release contain secrets.
+	resp.Diagnostics.Append(resp.TargetState.SetAttribute(ctx, path.Root("values_wo_revision"), source.SetWORevision)...)
 	if len(source.SetSensitive) > 0 {
-		// The names tell the following read that the values of the release contain secrets.
 		resp.Diagnostics.Append(resp.TargetState.SetAttribute(ctx, path.Root(component.SetSensitiveInput), source.SetSensitive)...)
 	}
 	setIdentity(ctx, resp.TargetIdentity, id, &resp.Diagnostics)

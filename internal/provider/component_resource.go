@@ -133,8 +133,8 @@ func (r *componentResource) Read(ctx context.Context, req resource.ReadRequest, 
 	imported := state.Source.IsNull()
 	resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 	if imported {
-		if len(state.SetSensitive.Elements()) > 0 {
-			// Helm has merged them into the values of the release, which the plan would print.
+		if len(state.SetSensitive.Elements()) > 0 || !state.ValuesWORevision.IsNull() {
+			// Helm has merged these secrets into the values of the release, which the plan would print.
 			delete(refreshed.Inputs, "values")
 		}
 		restore(ctx, componentSchema(), &resp.State, refreshed.Inputs, &resp.Diagnostics)

@@ -17,6 +17,9 @@ import (
 // firstFormatWithTests is the first one whose records have the test hooks.
 const firstFormatWithTests = 8
 
+// partOfSecret is a word of the sensitive value in the fixtures.
+const partOfSecret = "really"
+
 // expectOperable uses the plugin and the action component_test before any apply has migrated the records.
 func (f fixture) expectOperable() {
 	config, err := clientcmd.BuildConfigFromFlags("", f.kubeconfig)
@@ -29,7 +32,7 @@ func (f fixture) expectOperable() {
 	p.Access.Connect(connection)
 	expect := func(err error, want string) {
 		f.t.Helper()
-		if said := strings.Join(strings.Fields(out.String()), " "); err != nil || !strings.Contains(said, want) || strings.Contains(said, "really") {
+		if said := strings.Join(strings.Fields(out.String()), " "); err != nil || !strings.Contains(said, want) || strings.Contains(said, partOfSecret) {
 			f.t.Errorf("want %q and no secret; got %v\n%s", want, err, &out)
 		}
 		out.Reset()

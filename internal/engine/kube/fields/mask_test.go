@@ -25,12 +25,12 @@ func TestShow(t *testing.T) {
 		ignored          []string
 		want             string
 	}{
-		"the data of a Secret is always masked":  {`{apiVersion: v1, kind: Secret, data: {a: b}}`, "/none", nil, `{apiVersion: v1, kind: Secret, data: {a: "(sensitive, v1)"}}`},
-		"a secret map is masked as a whole":      {`{spec: {a: {b: c}, d: e}}`, "/spec/a", nil, `{spec: {a: "(sensitive, v1)", d: e}}`},
-		"a long secret leaves no digest":         {`{a: ` + long + `}`, "/a", nil, `{a: "(sensitive, v1)"}`},
-		"a long text is folded":                  {`{a: ` + long + `}`, "/none", nil, `{a: "` + Fold(long) + `"}`},
-		"a text that looks like a mask is, too":  {`{a: "(sensitive, v1)"}`, "/none", nil, `{a: "` + Fold(Mask(1)) + `"}`},
-		"an ignored secret has not even a count": {`{spec: {a: b}}`, "/spec/a", []string{"/spec"}, `{spec: "` + IgnoredMask + `"}`},
+		"the data of a Secret is always masked":   {`{apiVersion: v1, kind: Secret, data: {a: b}}`, "/none", nil, `{apiVersion: v1, kind: Secret, data: {a: "(sensitive, v1)"}}`},
+		"a secret map is masked as a whole":       {`{spec: {a: {b: c}, d: e}}`, "/spec/a", nil, `{spec: {a: "(sensitive, v1)", d: e}}`},
+		"a long secret leaves no digest":          {`{a: ` + long + `}`, "/a", nil, `{a: "(sensitive, v1)"}`},
+		"a long text is folded":                   {`{a: ` + long + `}`, "/none", nil, `{a: "` + Fold(long) + `"}`},
+		"a text that looks like a mask is folded": {`{a: "(sensitive, v1)"}`, "/none", nil, `{a: "` + Fold(Mask(1)) + `"}`},
+		"an ignored secret shows no version":      {`{spec: {a: b}}`, "/spec/a", []string{"/spec"}, `{spec: "` + IgnoredMask + `"}`},
 	} {
 		obj := &unstructured.Unstructured{Object: parsed(t, c.manifest)}
 		text, err := Show(obj, map[string]bool{c.secret: false}, c.ignored, func(string) string { return Mask(1) })

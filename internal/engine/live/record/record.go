@@ -82,6 +82,8 @@ type Record struct {
 	KeptFields []component.KeptField `json:"keptFields,omitempty"`
 	// ReleaseValues identifies the values of the Helm release that this record stands for.
 	ReleaseValues string `json:"-"`
+	// ReleaseInput holds those values themselves, so that the plan can mask them. They may be secret.
+	ReleaseInput map[string]any `json:"-"`
 	// Regenerated is the attribute regenerate for which values were generated last.
 	Regenerated map[string]string `json:"regenerated,omitempty"`
 

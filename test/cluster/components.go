@@ -13,6 +13,7 @@ func apiServerArgs(f files, etcdURL string, port string) []string {
 		// The server only has a loopback address, which is not allowed in an Endpoints object.
 		"--endpoint-reconciler-type=none",
 		"--service-cluster-ip-range=10.96.0.0/16",
+		"--egress-selector-config-file=" + f.egressConfig,
 		"--authorization-mode=Node,RBAC",
 		"--allow-privileged=true",
 		"--client-ca-file=" + f.caCert,

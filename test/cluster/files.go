@@ -18,6 +18,7 @@ type files struct {
 	accountKey            string // signs the tokens of service accounts
 	kubeconfig            string // of the administrator
 	schedulerConfig       string
+	egressConfig          string
 	auditPolicy, auditLog string
 }
 
@@ -42,7 +43,7 @@ rules:
 const auditExtension = "cluster.test/audit-log"
 
 // writeFiles writes certificates and configuration for a cluster with the given URL into dir.
-func writeFiles(dir, serverURL, extenderURL string) (files, error) {
+func writeFiles(dir, serverURL, extenderURL, egressURL string) (files, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return files{}, err
 	}
@@ -72,7 +73,7 @@ func writeFiles(dir, serverURL, extenderURL string) (files, error) {
 		caCert: at("ca.crt"), caKey: at("ca.key"),
 		serverCert: at("server.crt"), serverKey: at("server.key"),
 		accountKey: at("service-account.key"),
-		kubeconfig: at("admin.kubeconfig"), schedulerConfig: at("scheduler.yaml"),
+		kubeconfig: at("admin.kubeconfig"), schedulerConfig: at("scheduler.yaml"), egressConfig: at("egress.yaml"),
 		auditPolicy: at("audit.yaml"), auditLog: auditLog,
 	}
 	for path, data := range map[string][]byte{
@@ -80,7 +81,7 @@ func writeFiles(dir, serverURL, extenderURL string) (files, error) {
 		f.serverCert: server.certPEM, f.serverKey: server.privPEM,
 		f.accountKey: accountKey,
 		f.kubeconfig: kubeconfig, f.schedulerConfig: schedulerConfig(f.kubeconfig, extenderURL),
-		f.auditPolicy: []byte(auditPolicy),
+		f.auditPolicy: []byte(auditPolicy), f.egressConfig: egressConfig(f, egressURL),
 	} {
 		if err := os.WriteFile(path, data, 0o600); err != nil {
 			return files{}, err

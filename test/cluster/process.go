@@ -50,7 +50,7 @@ func (p *processes) start(name string, args []string) error {
 		return err
 	}
 	defer log.Close() //nolint:errcheck // the component has its own descriptor
-	cmd.Env = append([]string{lazyCollector}, os.Environ()...)
+	cmd.Env = append([]string{lazyCollector}, withoutProxies(os.Environ())...)
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.ExtraFiles = []*os.File{p.pipe[0]}
 	// In its own process group, a component does not get the signal of Ctrl-C in a terminal.

@@ -2,8 +2,10 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -27,6 +29,7 @@ type cluster struct {
 	temp     bool // dir is deleted when the cluster ends
 	etcd     *embed.Etcd
 	extender *http.Server
+	egress   *http.Server
 	port     *os.File // holds the port of the API server
 	procs    *processes
 }
@@ -111,10 +114,15 @@ func (c *cluster) launch(ctx context.Context, opts options) error {
 	if c.extender, extenderURL, err = startExtender(); err != nil {
 		return err
 	}
-	f, err := writeFiles(filepath.Join(c.dir, "files"), "https://127.0.0.1:"+port, extenderURL)
+	egress, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return err
 	}
+	f, err := writeFiles(filepath.Join(c.dir, "files"), "https://127.0.0.1:"+port, extenderURL, "https://"+egress.Addr().String())
+	if err != nil {
+		return errors.Join(err, egress.Close())
+	}
+	c.egress = serveEgress(egress, f)
 	if c.etcd, etcdURL, err = startEtcd(ctx, filepath.Join(c.dir, "etcd"), filepath.Join(c.dir, "logs", "etcd.log")); err != nil {
 		return err
 	}
@@ -179,6 +187,9 @@ func (c *cluster) stop() {
 	}
 	if c.extender != nil {
 		_ = c.extender.Close()
+	}
+	if c.egress != nil {
+		_ = c.egress.Close()
 	}
 	if c.port != nil {
 		_ = c.port.Close()

@@ -45,7 +45,11 @@ func MatchesAny(patterns []TypePattern, gk schema.GroupKind) bool {
 
 // Matches reports whether the pattern matches a kind.
 func (p TypePattern) Matches(gk schema.GroupKind) bool {
+	return p.MatchesGroup(gk.Group) && (p.kind == "*" || p.kind == gk.Kind)
+}
+
+// MatchesGroup reports whether the pattern can match kinds of an API group.
+func (p TypePattern) MatchesGroup(group string) bool {
 	suffix, wild := strings.CutPrefix(p.group, "*")
-	group := gk.Group == p.group || wild && strings.HasSuffix(gk.Group, suffix)
-	return group && (p.kind == "*" || p.kind == gk.Kind)
+	return group == p.group || wild && strings.HasSuffix(group, suffix)
 }

@@ -52,7 +52,7 @@ func (b *Budget) Repeat(ctx context.Context, patience cluster.Patience, write fu
 	var told cluster.Reason
 	return cluster.Repeat(untilDeadline, patience, func() (*unstructured.Unstructured, error) {
 		written, err := write()
-		if reason := cluster.ReasonOf(err); err != nil && reason != told && (reason == cluster.Unreachable || reason == cluster.Webhook) {
+		if reason := cluster.ReasonOf(err); err != nil && reason != told && (cluster.IsOutage(err) || reason == cluster.Webhook) {
 			told = reason
 			b.sink.Emit(ctx, progress.Retrying(err))
 		}
@@ -60,7 +60,7 @@ func (b *Budget) Repeat(ctx context.Context, patience cluster.Patience, write fu
 	})
 }
 
-// Outlast retries a request during an outage of the API server.
+// Outlast retries a request during an outage of the API server, which includes transient errors.
 func (b *Budget) Outlast(ctx context.Context, request func() error) error {
 	_, err := b.Repeat(ctx, cluster.Patience{cluster.Unreachable: b.access.Outage}, func() (*unstructured.Unstructured, error) {
 		return nil, request()

@@ -3,11 +3,15 @@ package retry
 import (
 	"context"
 	"errors"
+	"net/url"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 )
@@ -18,6 +22,8 @@ func TestOutlast(t *testing.T) {
 		requests int
 	}{
 		"an outage is retried":         {syscall.ECONNREFUSED, 3},
+		"a 503 of a proxy is retried":  {apierrors.NewServiceUnavailable("no healthy upstream"), 3},
+		"a failed login is not":        {&url.Error{Err: &cluster.LoginError{}}, 1},
 		"another error is not retried": {errors.New("denied"), 1},
 	} {
 		requests, events := 0, 0

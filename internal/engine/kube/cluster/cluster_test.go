@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -405,16 +406,21 @@ spec: {group: broken.example, version: v1, groupPriorityMinimum: 1000, versionPr
 	if versions, err := p.Catalog.APIVersions(ctx); err != nil || len(versions) == 0 {
 		t.Errorf("the versions of the cluster: got %d, %v", len(versions), err)
 	}
-	if types, err := p.Catalog.DeletableTypes(ctx, func(object.Type) bool { return true }); err != nil || len(types) == 0 {
-		t.Errorf("the types of the cluster: got %d, %v", len(types), err)
+	if types, err := p.Catalog.DeletableTypes(ctx, AllGroups); !IsUnreadable(err) || !strings.Contains(err.Error(), "broken.example/v1") {
+		t.Errorf("the types of all groups: got %d, %v", len(types), err)
+	}
+	others := func(gv schema.GroupVersion) bool { return gv != broken.GroupVersion() }
+	if types, err := p.Catalog.DeletableTypes(ctx, others); err != nil || len(types) == 0 {
+		t.Errorf("the types of the other groups: got %d, %v", len(types), err)
 	}
 }
 
 // The statuses of the control plane stand for all computed objects: they can only be read.
 func TestComputedTypesAreNotDeletable(t *testing.T) {
 	t.Parallel()
-	types, err := newPlace(t).Catalog.DeletableTypes(t.Context(), func(served object.Type) bool {
-		return served.GVK.Group == "" && (served.GVK.Kind == "ComponentStatus" || served.GVK.Kind == "ConfigMap")
+	types, err := newPlace(t).Catalog.DeletableTypes(t.Context(), func(gv schema.GroupVersion) bool { return gv.Group == "" })
+	types = slices.DeleteFunc(types, func(served object.Type) bool {
+		return served.GVK.Kind != "ComponentStatus" && served.GVK.Kind != "ConfigMap"
 	})
 	if err != nil || len(types) != 1 || types[0].GVK.Kind != "ConfigMap" {
 		t.Errorf("got %v, %v, want only ConfigMaps", types, err)

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"bytes"
 	"io"
 	"net/http"
 	"time"
@@ -30,13 +31,9 @@ const discoveryAttempts = 4
 func (t repeated) RoundTrip(request *http.Request) (*http.Response, error) {
 	pace := backoff()
 	for attempt := 1; ; attempt++ {
-		response, err := t.next.RoundTrip(request)
+		response, err := whole(t.next.RoundTrip(request)) //nolint:bodyclose // whole closes it
 		if attempt == discoveryAttempts || !isPassing(response, err, attempt) {
 			return response, err
-		}
-		if response != nil {
-			_, _ = io.Copy(io.Discard, response.Body) // so that the connection can be used again
-			_ = response.Body.Close()
 		}
 		select {
 		case <-request.Context().Done():
@@ -44,6 +41,20 @@ func (t repeated) RoundTrip(request *http.Request) (*http.Response, error) {
 		case <-time.After(pace.Step()):
 		}
 	}
+}
+
+// whole reads the body of a response into memory, so that a broken stream is an error of the request.
+func whole(response *http.Response, err error) (*http.Response, error) {
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close()
+	content, err := io.ReadAll(response.Body)
+	if err != nil {
+		return nil, err
+	}
+	response.Body = io.NopCloser(bytes.NewReader(content))
+	return response, nil
 }
 
 // isPassing reports whether repeating a reading request may give another answer.

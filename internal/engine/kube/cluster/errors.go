@@ -37,13 +37,13 @@ const (
 	Forbidden Reason = "Forbidden"
 	// Denied means that an admission policy, a webhook or a quota rejects the object.
 	Denied Reason = "Denied"
-	// Unauthorized means that the API server rejects the credentials.
+	// Unauthorized means that there are no credentials, or that the API server rejects them.
 	Unauthorized Reason = "Unauthorized"
 	// Invalid means that the API server cannot accept the object as it is written.
 	Invalid Reason = "Invalid"
-	// Unreachable means that the API server does not answer.
+	// Unreachable means that a request was sent, and that nothing has answered it.
 	Unreachable Reason = "Unreachable"
-	// Transient means that the request may succeed if it is repeated.
+	// Transient means that a server has answered, but that the request may succeed if it is repeated.
 	Transient Reason = "Transient"
 	// Webhook means that an admission webhook or a conversion webhook does not answer.
 	Webhook Reason = "Webhook"
@@ -52,8 +52,8 @@ const (
 )
 
 // ReasonOf classifies the error of an API call. The status code alone is not enough. Server-side
-// apply reports schema errors as 500 without a reason. A failing webhook is a 500 with the reason
-// InternalError, and an unknown group is a 404 without a Status.
+// apply reports schema errors as 500 without a reason, as the storage does its failures. A failing
+// webhook is a 500 with the reason InternalError, and an unknown group is a 404 without a Status.
 func ReasonOf(err error) Reason {
 	var notServed *NotServedError
 	if asNotServed(err, &notServed) {
@@ -61,6 +61,9 @@ func ReasonOf(err error) Reason {
 	}
 	if errors.Is(err, ErrSilent) || IsConversionFailure(err) {
 		return Webhook
+	}
+	if _, failed := errors.AsType[*LoginError](err); failed {
+		return Unauthorized
 	}
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
@@ -70,7 +73,7 @@ func ReasonOf(err error) Reason {
 	case http.StatusNotFound:
 		return reasonOf404(s)
 	case http.StatusConflict:
-		return Conflict
+		return reasonOf409(err, s)
 	case http.StatusUnauthorized:
 		return Unauthorized
 	case http.StatusForbidden:
@@ -95,12 +98,38 @@ func reasonOfTransport(err error) Reason {
 		return Unreachable
 	case err == nil, errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return Other
+	case saysAny(err.Error(), brokenStreamWords):
+		return Transient
+	case refusedLogin.MatchString(err.Error()):
+		return Unauthorized
 	case utilnet.IsConnectionRefused(err), utilnet.IsConnectionReset(err), utilnet.IsProbableEOF(err),
 		utilnet.IsHTTP2ConnectionLost(err), errors.Is(err, io.ErrUnexpectedEOF), errors.As(err, &netErr):
 		return Unreachable
 	default:
 		return Other
 	}
+}
+
+// brokenStreamWords say that a server has ended an HTTP/2 stream. The types of these errors differ
+// between the implementations of HTTP/2, and some are private.
+var brokenStreamWords = []string{"stream error: stream ID", "GOAWAY"}
+
+// refusedLogin matches the errors of a server that rejects the client's certificate in the TLS handshake,
+// and of a proxy that rejects the password.
+var refusedLogin = regexp.MustCompile(`remote error: tls: [a-z ]*certificate|Proxy Authentication Required`)
+
+func saysAny(text string, phrases []string) bool {
+	return slices.ContainsFunc(phrases, func(words string) bool { return strings.Contains(text, words) })
+}
+
+func reasonOf409(err error, s metav1.Status) Reason {
+	if deniedByAdmission(s) {
+		return Denied
+	}
+	if _, elsewhere := errors.AsType[conflictElsewhere](err); elsewhere {
+		return Transient
+	}
+	return Conflict
 }
 
 func reasonOf404(s metav1.Status) Reason {
@@ -162,12 +191,29 @@ func reasonOf500(s metav1.Status) Reason {
 	switch {
 	case strings.Contains(s.Message, "failed calling webhook"):
 		return Webhook
-	case s.Reason == metav1.StatusReasonInternalError, s.Reason == metav1.StatusReasonServerTimeout,
-		s.Reason == metav1.StatusReasonTimeout, strings.Contains(s.Message, "etcdserver:"):
+	case saysAny(s.Message, tooLargeWords):
+		return TooLarge
+	case s.Reason != metav1.StatusReasonUnknown:
 		return Transient
-	default:
+	case deniedByAdmission(s):
+		return Denied
+	case saysAny(s.Message, schemaWords):
 		return Invalid
+	default:
+		return Transient
 	}
+}
+
+// tooLargeWords are the phrases with which etcd and its client refuse a large object.
+var tooLargeWords = []string{"etcdserver: request is too large", "trying to send message larger than max"}
+
+// schemaWords are the phrases with which the API server says that an object does not fit its schema. Most
+// are those of server-side apply, in k8s.io/apimachinery/pkg/util/managedfields and structured-merge-diff.
+var schemaWords = []string{
+	"failed to create typed ", "failed to convert ", "failed to create manager for existing fields", "failed to update ManagedFields",
+	"failed to decode managed fields", "failed to merge config", "failed to get field set", "failed to prune fields",
+	"failed to compare objects", "field not declared in schema", "unable to convert unstructured object", "cannot be handled as a ",
+	"resourceVersion should not be set on objects to be created",
 }
 
 // IsGone reports whether an error says that the object does not exist.
@@ -178,6 +224,13 @@ func IsGone(err error) bool {
 // IsUnreachable reports whether an error says that the API server does not answer.
 func IsUnreachable(err error) bool { return ReasonOf(err) == Unreachable }
 
+// IsOutage reports whether an error can come from an API server that restarts. Without a proxy, nothing
+// answers then. Behind a proxy, or without its storage, the answer is a transient error.
+func IsOutage(err error) bool {
+	reason := ReasonOf(err)
+	return reason == Unreachable || reason == Transient && !IsUndiscovered(err)
+}
+
 // IsImmutable reports whether the server rejected a change because the field cannot be changed on
 // an existing object.
 func IsImmutable(err error) bool {
@@ -185,8 +238,7 @@ func IsImmutable(err error) bool {
 	if !errors.As(err, &status) || status.Status().Code != http.StatusUnprocessableEntity {
 		return false
 	}
-	text := status.Status().Message
-	return slices.ContainsFunc(immutableWords, func(words string) bool { return strings.Contains(text, words) })
+	return saysAny(status.Status().Message, immutableWords)
 }
 
 // immutableWords are the phrases with which API servers say that a field cannot be changed.

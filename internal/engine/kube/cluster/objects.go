@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/dynamic"
@@ -36,46 +37,53 @@ func (c *Cluster) List(ctx context.Context, t object.Type, namespace, selector s
 }
 
 func (c *Cluster) list(ctx context.Context, t object.Type, namespace, selector string) ([]unstructured.Unstructured, error) {
-	var all []unstructured.Unstructured
-	options := metav1.ListOptions{LabelSelector: selector, Limit: pageSize}
-	for {
-		page, err := retry(ctx, func() (*unstructured.UnstructuredList, error) {
-			return c.resource(t, namespace).List(ctx, options)
-		})
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, page.Items...)
-		if options.Continue = page.GetContinue(); options.Continue == "" {
-			return all, nil
-		}
-	}
+	return allPages(ctx, selector, c.resource(t, namespace).List, func(page *unstructured.UnstructuredList) []unstructured.Unstructured {
+		return page.Items
+	})
 }
 
 // ListMetadata is like [Cluster.List] but reads only the metadata.
 func (c *Cluster) ListMetadata(ctx context.Context, t object.Type, namespace, selector string) ([]metav1.PartialObjectMetadata, error) {
-	var all []metav1.PartialObjectMetadata
+	client := c.metadata.Resource(t.Resource).Namespace(namespace)
+	return allPages(ctx, selector, client.List, func(page *metav1.PartialObjectMetadataList) []metav1.PartialObjectMetadata {
+		return page.Items
+	})
+}
+
+// allPages returns all items of a list, or none. It starts again if the API server has dropped the
+// version that the former pages came from.
+func allPages[Page metav1.ListInterface, Item any](
+	ctx context.Context, selector string, list func(context.Context, metav1.ListOptions) (Page, error), items func(Page) []Item,
+) ([]Item, error) {
+	var all []Item
 	options := metav1.ListOptions{LabelSelector: selector, Limit: pageSize}
-	for {
-		page, err := retry(ctx, func() (*metav1.PartialObjectMetadataList, error) {
-			return c.metadata.Resource(t.Resource).Namespace(namespace).List(ctx, options)
-		})
+	for starts := 1; ; {
+		page, err := retry(ctx, func() (Page, error) { return list(ctx, options) })
+		if apierrors.IsResourceExpired(err) && starts < listStarts {
+			all, options.Continue = nil, ""
+			starts++
+			continue
+		}
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, page.Items...)
+		all = append(all, items(page)...)
 		if options.Continue = page.GetContinue(); options.Continue == "" {
 			return all, nil
 		}
 	}
 }
 
-// pageSize is the number of objects that one LIST request asks for.
-const pageSize = 500
+const (
+	// pageSize is the number of objects that one LIST request asks for.
+	pageSize = 500
+	// listStarts is how often a list begins with its first page.
+	listStarts = 3
+)
 
 func (c *Cluster) resource(t object.Type, namespace string) dynamic.ResourceInterface {
 	if !t.Namespaced {
-		return c.dynamic.Resource(t.Resource)
+		return typedClient{c.dynamic.Resource(t.Resource), t}
 	}
-	return c.dynamic.Resource(t.Resource).Namespace(namespace)
+	return typedClient{c.dynamic.Resource(t.Resource).Namespace(namespace), t}
 }

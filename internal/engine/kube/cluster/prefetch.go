@@ -1,9 +1,7 @@
 package cluster
 
 import (
-	"bytes"
 	"context"
-	"io"
 	"net/http"
 	"strings"
 	"sync"
@@ -82,14 +80,6 @@ func (t *paired) askAhead(request *http.Request) {
 	t.mu.Unlock()
 	go func() {
 		defer close(ahead.done)
-		response, err := t.next.RoundTrip(second)
-		if err != nil {
-			ahead.err = err
-			return
-		}
-		defer response.Body.Close()
-		content, err := io.ReadAll(response.Body)
-		response.Body = io.NopCloser(bytes.NewReader(content))
-		ahead.response, ahead.err = response, err
+		ahead.response, ahead.err = whole(t.next.RoundTrip(second)) //nolint:bodyclose // whole closes it
 	}()
 }

@@ -63,8 +63,15 @@ func retryAfter(err error) (time.Duration, bool) {
 }
 
 // Patience says with which errors a request is repeated, and for how long after the first error of
-// each reason.
+// each reason. The time for [Unreachable] also holds for [Transient], because an outage shows as either.
 type Patience map[Reason]time.Duration
+
+func (p Patience) with(reason Reason) time.Duration {
+	if reason == Transient {
+		return max(p[Transient], p[Unreachable])
+	}
+	return p[reason]
+}
 
 // UntilDeadline is the patience that ends only with the context.
 const UntilDeadline time.Duration = math.MaxInt64
@@ -84,7 +91,7 @@ func Repeat[T any](ctx context.Context, patience Patience, request func() (T, er
 		if since[reason].IsZero() {
 			since[reason] = time.Now()
 		}
-		if time.Since(since[reason]) >= patience[reason] {
+		if time.Since(since[reason]) >= patience.with(reason) {
 			return answer, err
 		}
 		select {

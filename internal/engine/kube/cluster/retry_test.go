@@ -55,6 +55,17 @@ func failed(code int32, reason metav1.StatusReason, message string) func(http.Re
 	}
 }
 
+// conflict answers that an object has changed.
+func conflict(resource, name string) func(http.ResponseWriter) {
+	return func(w http.ResponseWriter) {
+		status := apierrors.NewConflict(schema.GroupResource{Resource: resource}, name, errors.New("modified")).ErrStatus
+		status.TypeMeta = metav1.TypeMeta{Kind: "Status", APIVersion: "v1"}
+		w.Header().Set("Content-Type", "application/json")
+		w.WriteHeader(http.StatusConflict)
+		_ = json.NewEncoder(w).Encode(status) // the client would see it
+	}
+}
+
 // plain answers without a Status, as a proxy or an overloaded server does.
 func plain(code int, header ...string) func(http.ResponseWriter) {
 	return func(w http.ResponseWriter) {
@@ -88,7 +99,16 @@ func TestWhatIsRepeated(t *testing.T) {
 		"a gateway in between":              {[]func(http.ResponseWriter){plain(502), plain(504), found}, 3, ""},
 		"a connection that breaks":          {[]func(http.ResponseWriter){dropped, dropped, found}, 3, ""},
 		"a connection that always breaks":   {[]func(http.ResponseWriter){dropped}, 4, Unreachable},
-		"a 500 without a reason":            {[]func(http.ResponseWriter){failed(500, "", "failed to create typed patch object")}, 1, Invalid},
+		"a schema error":                    {[]func(http.ResponseWriter){failed(500, "", "failed to create typed patch object")}, 1, Invalid},
+		"a 500 of the storage":              {[]func(http.ResponseWriter){failed(500, "", "rpc error: database is locked"), found}, 2, ""},
+		"an object too large for etcd":      {[]func(http.ResponseWriter){failed(500, "", "etcdserver: request is too large")}, 1, TooLarge},
+		"a webhook that denies with 500":    {[]func(http.ResponseWriter){failed(500, "", `admission webhook "w" denied the request`)}, 1, Denied},
+		"a webhook that denies with 409":    {[]func(http.ResponseWriter){failed(409, "", `admission webhook "w" denied the request`)}, 1, Denied},
+		"a conflict about the resource":     {[]func(http.ResponseWriter){conflict("configmaps", "x")}, 1, Conflict},
+		"a conflict about the kind":         {[]func(http.ResponseWriter){conflict("ConfigMap", "x")}, 1, Conflict},
+		"a conflict about its stored form":  {[]func(http.ResponseWriter){conflict("storedmaps", "x")}, 1, Conflict},
+		"a conflict about another object":   {[]func(http.ResponseWriter){conflict("budgets", "team"), found}, 2, ""},
+		"a conflict about a quota":          {[]func(http.ResponseWriter){conflict("resourcequotas", "x"), found}, 2, ""},
 		"an invalid object":                 {[]func(http.ResponseWriter){failed(422, metav1.StatusReasonInvalid, "no")}, 1, Invalid},
 		"a conflict":                        {[]func(http.ResponseWriter){failed(409, metav1.StatusReasonConflict, "no")}, 1, Conflict},
 		"a missing right":                   {[]func(http.ResponseWriter){failed(403, metav1.StatusReasonForbidden, `User "x" cannot get`)}, 1, Forbidden},

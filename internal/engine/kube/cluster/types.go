@@ -10,7 +10,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/discovery/cached/memory"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -26,8 +25,8 @@ func (c *Catalog) TypeFor(ctx context.Context, gvk schema.GroupVersionKind) (obj
 	if !meta.IsNoMatchError(err) {
 		return object.Type{}, fmt.Errorf("discovering %s: %w", gvk.GroupKind(), err)
 	}
-	if err := c.undiscovered(ctx, gvk.GroupVersion()); err != nil {
-		return object.Type{}, err
+	if found, ok, err := c.unmapped(ctx, gvk); ok || err != nil {
+		return found, err
 	}
 	notServed := &NotServedError{GVK: gvk}
 	if all, err := c.mapper.RESTMappingsWithContext(ctx, gvk.GroupKind()); err == nil {
@@ -55,14 +54,24 @@ func (e *NotServedError) Error() string {
 
 func asNotServed(err error, target **NotServedError) bool { return errors.As(err, target) }
 
-// undiscovered returns an error if the API server behind a group-version does not answer. What the
-// group serves is unknown then, which is different from nothing.
-func (c *Catalog) undiscovered(ctx context.Context, gv schema.GroupVersion) error {
-	_, err := c.cached.ServerResourcesForGroupVersionWithContext(ctx, gv.String())
-	if err == nil || errors.Is(err, memory.ErrCacheNotFound) || apierrors.IsNotFound(err) {
-		return nil
+// unmapped looks for a kind that the mapper lacks, because the mapper leaves out each group whose
+// discovery has failed. It returns an error if the group still does not answer. What the group serves is
+// unknown then, which is different from nothing.
+func (c *Catalog) unmapped(ctx context.Context, gvk schema.GroupVersionKind) (found object.Type, ok bool, err error) {
+	gv := gvk.GroupVersion()
+	list, err := c.cached.ServerResourcesForGroupVersionWithContext(ctx, gv.String())
+	if errors.Is(err, memory.ErrCacheNotFound) || apierrors.IsNotFound(err) {
+		return found, false, nil
 	}
-	return fmt.Errorf("the API server that serves %s %w: %w", gv, errUndiscovered, err)
+	if err != nil {
+		return found, false, undiscovered(gv, err)
+	}
+	for _, resource := range list.APIResources {
+		if resource.Kind == gvk.Kind && !strings.Contains(resource.Name, "/") {
+			return object.Type{GVK: gvk, Resource: gv.WithResource(resource.Name), Namespaced: resource.Namespaced}, true, nil
+		}
+	}
+	return found, false, nil
 }
 
 func typeOf(mapping *meta.RESTMapping) object.Type {
@@ -114,27 +123,3 @@ func (c *Catalog) MissingVerbs(ctx context.Context, t object.Type) ([]string, er
 // lastingVerbs are the verbs that objects need in order to last. Some kinds are only questions to
 // the API server, such as access reviews: they can be created, but are not stored.
 var lastingVerbs = []string{"get", "list", "watch", "patch", "delete"}
-
-// DeletableTypes returns the types that choose selects, each in one version, if their objects can be
-// listed and deleted. Objects of other types, such as metrics, are computed. It leaves out groups
-// whose API server does not answer.
-func (c *Catalog) DeletableTypes(ctx context.Context, choose func(object.Type) bool) ([]object.Type, error) {
-	lists, err := discovery.ServerPreferredResourcesWithContext(ctx, c.cached)
-	if err != nil && !discovery.IsGroupDiscoveryFailedError(err) {
-		return nil, err
-	}
-	var types []object.Type
-	for _, list := range lists {
-		gv, err := schema.ParseGroupVersion(list.GroupVersion)
-		if err != nil {
-			return nil, err
-		}
-		for _, resource := range list.APIResources {
-			served := object.Type{GVK: gv.WithKind(resource.Kind), Resource: gv.WithResource(resource.Name), Namespaced: resource.Namespaced}
-			if slices.Contains(resource.Verbs, "list") && slices.Contains(resource.Verbs, "delete") && choose(served) {
-				types = append(types, served)
-			}
-		}
-	}
-	return types, nil
-}

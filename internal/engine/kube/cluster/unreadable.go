@@ -14,10 +14,13 @@ var ErrSilent = errors.New("the API server did not answer for this kind")
 // errUndiscovered says that an aggregated API server does not tell its types.
 var errUndiscovered = errors.New("does not answer")
 
+// IsUndiscovered reports whether an error says that the types of an API group are not known.
+func IsUndiscovered(err error) bool { return errors.Is(err, errUndiscovered) }
+
 // IsUnreadable reports whether an error says that the API server works, but cannot serve one type now.
 func IsUnreadable(err error) bool {
 	reason := ReasonOf(err)
-	return reason == Webhook || reason == Transient || reason == Other && errors.Is(err, errUndiscovered)
+	return reason == Webhook || reason == Transient || reason == Other && IsUndiscovered(err)
 }
 
 // IsConversionFailure reports whether an error says that the conversion webhook of a type has failed.

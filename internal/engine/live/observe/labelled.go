@@ -2,6 +2,7 @@ package observe
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -11,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -18,11 +20,11 @@ import (
 )
 
 // FindLabelled finds the objects of an owner by their label, among all types that the user may
-// list.
+// list. It fails if another type cannot be read, because the component would forget its objects.
 func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner) ([]record.Item, error) {
-	types, err := s.Own().Catalog.DeletableTypes(ctx, func(object.Type) bool { return true })
+	types, err := s.Own().Catalog.DeletableTypes(ctx, cluster.AllGroups)
 	if err != nil {
-		return nil, s.ConnectionError(err)
+		return nil, unsearched(s, err)
 	}
 	var mu sync.Mutex
 	var items []record.Item
@@ -33,9 +35,9 @@ func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner)
 	for _, served := range types {
 		for _, selector := range s.Marks().Selectors(owner) {
 			group.Go(func() error {
-				list, err := s.Own().ListMetadata(ctx, served, "", selector)
-				if cluster.ReasonOf(err) == cluster.Unreachable {
-					return s.ConnectionError(err)
+				list, err := s.Own().ListStored(ctx, served, "", selector)
+				if reason := cluster.ReasonOf(err); err != nil && reason != cluster.Forbidden && reason != cluster.Denied {
+					return unsearched(s, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))
 				}
 				mu.Lock()
 				defer mu.Unlock()
@@ -51,6 +53,16 @@ func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner)
 	err = group.Wait()
 	slices.SortFunc(items, func(a, b record.Item) int { return strings.Compare(a.Key, b.Key) })
 	return items, err
+}
+
+// unsearched returns the error of a search that could not read all types.
+func unsearched(s *session.Access, err error) error {
+	if !cluster.IsUnreadable(err) {
+		return s.ConnectionError(err)
+	}
+	return fault.ComponentErrorf("The objects of the component cannot be found",
+		"The component has no record, so the provider has to search all types for its label. This failed: %w. "+
+			"Run the same command again when the API server can list all types.", err)
 }
 
 // isOwned reports whether an object belongs to a component. Controllers copy the labels of their

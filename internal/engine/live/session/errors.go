@@ -14,9 +14,14 @@ import (
 
 // ConnectionError adds advice to an error if the API server cannot be used at all.
 func (s *Access) ConnectionError(err error) error {
+	if login, failed := errors.AsType[*cluster.LoginError](err); failed {
+		return &fault.ComponentError{Title: "The login to the " + s.clusterName() + " failed", Err: &fault.AbortedError{
+			Err: failedLogin{login}, Advice: "Log in again, or correct the credentials in the connection settings of the provider.",
+		}}
+	}
 	switch cluster.ReasonOf(err) {
 	case cluster.Unreachable:
-		return &fault.ComponentError{Title: "The " + s.clusterName() + " cannot be reached", Err: &fault.AbortedError{Err: withoutHint{err}, Advice: "Check the connection settings of the provider and the network."}}
+		return &fault.ComponentError{Title: "The " + s.clusterName() + " cannot be reached", Err: &fault.AbortedError{Err: err, Advice: "Check the connection settings of the provider and the network."}}
 	case cluster.Unauthorized:
 		return &fault.ComponentError{Title: "The " + s.clusterName() + " rejected the credentials", Err: &fault.AbortedError{Err: err, Advice: "The token or certificate is invalid or has expired. To renew credentials automatically, use an exec plugin, or a file that another program updates."}}
 	case cluster.Forbidden:
@@ -33,16 +38,18 @@ func (s *Access) ConnectionError(err error) error {
 	return err
 }
 
-// withoutHint is an error without the hint about credential plugins that client-go adds to some errors,
-// and leaves out of later ones.
-type withoutHint struct{ error }
+// failedLogin quotes the credential plugin. It leaves out the request, which was never sent.
+type failedLogin struct{ *cluster.LoginError }
 
-func (e withoutHint) Error() string {
-	text, _, _ := strings.Cut(e.error.Error(), "\n\nIt looks like you are trying to use a client-go credential plugin")
-	return text
+func (e failedLogin) Error() string {
+	text := "the provider got no credentials: " + e.Cause
+	if len(e.Output) == 0 {
+		return text
+	}
+	return text + ". The credential plugin printed:\n  " + strings.Join(e.Output, "\n  ")
 }
 
-func (e withoutHint) Unwrap() error { return e.error }
+func (e failedLogin) Unwrap() error { return e.LoginError }
 
 // ServerText returns what the API server said about an object, without secrets.
 func (s *Access) ServerText(id object.ID, err error) string {

@@ -2,6 +2,8 @@ package gate
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -56,19 +58,16 @@ func (g Safeguard) foreignInstances(ctx context.Context, removal *record.Removal
 	// All served versions have the same objects.
 	types := slices.Collect(maps.Values(crd.DefinedTypes([]object.Manifest{{Object: definition}})))
 	if len(types) == 0 {
-		return nil, nil
+		return nil, g.unknown(removal.Item.ID.String()+" has instances", errors.New("it serves no version"), "Serve one of its versions again.")
 	}
 	return g.foreignOf(ctx, types[0])
 }
 
 // foreignAggregated lists the foreign objects of the types of an APIService.
 func (g Safeguard) foreignAggregated(ctx context.Context, removal *record.Removal) ([]string, error) {
-	// The API server requires this name.
-	version, group, _ := strings.Cut(removal.Item.ID.Name, ".")
-	gv := schema.GroupVersion{Group: group, Version: version}
-	types, err := g.access.Own().Catalog.DeletableTypes(ctx, func(t object.Type) bool { return t.GVK.GroupVersion() == gv })
+	types, err := g.typesIn(ctx, func(gv schema.GroupVersion) bool { return apiServiceOf(gv) == removal.Item.ID })
 	if err != nil {
-		return nil, g.access.ConnectionError(err)
+		return nil, g.unchecked(removal.Item.ID.String()+" serves objects", err)
 	}
 	var foreign []string
 	for _, served := range types {
@@ -83,10 +82,26 @@ func (g Safeguard) foreignAggregated(ctx context.Context, removal *record.Remova
 	return foreign, nil
 }
 
+// apiServiceOf returns the APIService of a group. The API server requires this name.
+func apiServiceOf(gv schema.GroupVersion) object.ID {
+	return object.ID{Group: object.APIServiceKind.Group, Kind: object.APIServiceKind.Kind, Name: gv.Version + "." + gv.Group}
+}
+
+// typesIn returns the deletable types of some groups, and fails if one of them does not answer. The
+// exception is an API that the deletion itself may have stopped, after the first check had passed.
+func (g Safeguard) typesIn(ctx context.Context, selected func(schema.GroupVersion) bool) ([]object.Type, error) {
+	catalog := g.access.Own().Catalog
+	types, err := catalog.DeletableTypes(ctx, selected)
+	if cluster.IsUndiscovered(err) && (g.begun || g.resumed) {
+		return catalog.DeletableTypes(ctx, func(gv schema.GroupVersion) bool { return selected(gv) && !g.deleted[apiServiceOf(gv)] })
+	}
+	return types, err
+}
+
 // foreignOf lists the foreign objects of a type.
 func (g Safeguard) foreignOf(ctx context.Context, served object.Type) ([]string, error) {
-	list, err := g.access.Own().ListMetadata(ctx, served, "", "")
-	if err != nil && cluster.ReasonOf(err) != cluster.NotServed {
+	list, err := g.access.Own().ListStored(ctx, served, "", "")
+	if err != nil {
 		return nil, g.unchecked(object.ShortKind(served.GVK.GroupKind())+" has other instances", err)
 	}
 	var foreign []string
@@ -101,21 +116,35 @@ func (g Safeguard) foreignOf(ctx context.Context, served object.Type) ([]string,
 // unchecked returns the error about a check that was not possible, because objects could not be
 // listed.
 func (g Safeguard) unchecked(question string, err error) error {
-	if cluster.ReasonOf(err) != cluster.Forbidden {
+	switch reason := cluster.ReasonOf(err); {
+	case reason == cluster.Forbidden:
+		return fault.ComponentErrorf("Missing permission", "The provider cannot check whether %s: %w. %s %s", question, err, g.outcome(), skipAdvice)
+	case reason == cluster.Unreachable, reason == cluster.Unauthorized, cluster.IsConversionFailure(err), errors.Is(err, context.Canceled),
+		errors.Is(err, context.DeadlineExceeded):
 		return g.access.ConnectionError(err)
+	case cluster.IsUndiscovered(err):
+		return g.unknown(question, err, "Repair that API server, or delete its APIService.")
 	}
-	return fault.ComponentErrorf("Missing permission", "The provider cannot check whether %s: %w. Nothing was deleted. "+
-		"To delete without this check, set skip_safeguards = true.", question, err)
+	return g.unknown(question, err, "Run the same command again when the API server can list the objects.")
 }
+
+// unknown returns the refusal of a deletion for which the cluster does not say what else it would delete.
+func (g Safeguard) unknown(question string, cause error, advice string) error {
+	return fault.ComponentErrorf(g.title, "The provider cannot check whether %s: %w. %s %s %s", question, cause, g.outcome(), advice, skipAdvice)
+}
+
+const skipAdvice = "To delete without this check, set skip_safeguards = true."
 
 // foreignContent lists the foreign objects in a Namespace. Objects that Kubernetes itself creates
 // do not count, nor do those of owners in the same Namespace.
 func (g Safeguard) foreignContent(ctx context.Context, namespace string) ([]string, error) {
 	e := g.access
-	types, err := e.Own().Catalog.DeletableTypes(ctx, func(t object.Type) bool { return t.Namespaced })
+	question := "namespace " + namespace + " contains other objects"
+	types, err := g.typesIn(ctx, cluster.AllGroups)
 	if err != nil {
-		return nil, e.ConnectionError(err)
+		return nil, g.unchecked(question, err)
 	}
+	types = slices.DeleteFunc(types, func(t object.Type) bool { return !t.Namespaced })
 	inside := map[schema.GroupKind]bool{}
 	for _, served := range types {
 		inside[served.GVK.GroupKind()] = true
@@ -128,12 +157,9 @@ func (g Safeguard) foreignContent(ctx context.Context, namespace string) ([]stri
 	group.SetLimit(e.Options.Workers)
 	for _, served := range types {
 		group.Go(func() error {
-			list, err := e.Own().ListMetadata(ctx, served, namespace, "")
-			if reason := cluster.ReasonOf(err); err != nil && (reason == cluster.NotServed || reason == cluster.NotFound || reason == cluster.Invalid) {
-				return nil
-			}
+			list, err := e.Own().ListStored(ctx, served, namespace, "")
 			if err != nil {
-				return g.unchecked("namespace "+namespace+" contains other objects", err)
+				return g.unchecked(question, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))
 			}
 			mu.Lock()
 			defer mu.Unlock()

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -39,6 +40,8 @@ type Safeguard struct {
 	off bool
 	// begun reports whether objects of the component may already be deleted.
 	begun bool
+	// resumed reports whether an earlier run has begun the deletion.
+	resumed bool
 }
 
 // UnderWay returns the safeguard for checks after the first deletion.
@@ -50,7 +53,7 @@ func (g Safeguard) UnderWay() Safeguard {
 // NewDeletionSafeguard returns the safeguard for the deletion of a whole component.
 func NewDeletionSafeguard(s *session.Access, peers *session.Peers, owner component.Owner, c component.Component, rec *record.Record) Safeguard {
 	return Safeguard{access: s, moves: peers.Moves, owner: owner, component: c, title: fmt.Sprintf("Component %s cannot be deleted yet", c), deleted: map[object.ID]bool{},
-		types: component.ParseTypePatterns(rec.ManagedTypes), off: c.SkipSafeguards}
+		types: component.ParseTypePatterns(rec.ManagedTypes), off: c.SkipSafeguards, resumed: rec.Phase == record.Deleting}
 }
 
 // NewSafeguard returns the safeguard for objects that leave their component during an apply.
@@ -171,11 +174,16 @@ const keepAdvice = "To keep the namespace or type with its objects, annotate it 
 func (g Safeguard) CheckAll(ctx context.Context, removals []*record.Removal) error {
 	var findings []string
 	if len(g.types) > 0 && !g.off {
-		types, err := g.access.Own().Catalog.DeletableTypes(ctx, func(t object.Type) bool { return component.MatchesAny(g.types, t.GVK.GroupKind()) })
+		types, err := g.typesIn(ctx, func(gv schema.GroupVersion) bool {
+			return slices.ContainsFunc(g.types, func(pattern component.TypePattern) bool { return pattern.MatchesGroup(gv.Group) })
+		})
 		if err != nil {
-			return g.access.ConnectionError(err)
+			return g.unchecked("the additional managed types have other instances", err)
 		}
 		for _, served := range types {
+			if !component.MatchesAny(g.types, served.GVK.GroupKind()) {
+				continue
+			}
 			foreign, err := g.foreignOf(ctx, served)
 			if err != nil {
 				return err
@@ -221,13 +229,17 @@ func (g Safeguard) refusal(findings []string) error {
 	if len(findings) == 0 {
 		return nil
 	}
-	outcome := "Nothing was deleted."
-	if g.begun {
-		outcome = "Other objects of the component may already be deleted."
-	}
 	return &fault.ComponentError{
 		Title: g.title,
 		Err: errors.New(" " + fault.Counted(len(findings), "type or namespace is", "types or namespaces are") + " still in use. The deletion would also delete these objects:\n" +
-			strings.Join(findings, "\n") + "\n " + keepAdvice + " " + outcome),
+			strings.Join(findings, "\n") + "\n " + keepAdvice + " " + g.outcome()),
 	}
+}
+
+// outcome says what has happened before a refusal.
+func (g Safeguard) outcome() string {
+	if g.begun {
+		return "Other objects of the component may already be deleted."
+	}
+	return "Nothing was deleted."
 }

@@ -1,0 +1,85 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/discovery"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// Callers of these functions act on what they do not find. So each answer is complete, or an error.
+
+// AllGroups selects all groups for [Catalog.DeletableTypes].
+func AllGroups(schema.GroupVersion) bool { return true }
+
+// DeletableTypes returns the types of the selected groups, each in one version, if their objects can be
+// listed and deleted. Objects of other types, such as metrics, are computed. It does not use the cache,
+// and fails if a selected group does not answer.
+func (c *Catalog) DeletableTypes(ctx context.Context, selected func(schema.GroupVersion) bool) ([]object.Type, error) {
+	lists, err := discovery.ServerPreferredResourcesWithContext(ctx, c.discovery)
+	if failed, partial := discovery.GroupDiscoveryFailedErrorGroups(err); partial {
+		err = firstFailure(failed, selected)
+	}
+	if err != nil {
+		return nil, err
+	}
+	var types []object.Type
+	for _, list := range lists {
+		gv, err := schema.ParseGroupVersion(list.GroupVersion)
+		if err != nil {
+			return nil, err
+		}
+		for _, resource := range list.APIResources {
+			if slices.Contains(resource.Verbs, "list") && slices.Contains(resource.Verbs, "delete") && selected(gv) {
+				types = append(types, object.Type{GVK: gv.WithKind(resource.Kind), Resource: gv.WithResource(resource.Name), Namespaced: resource.Namespaced})
+			}
+		}
+	}
+	return types, nil
+}
+
+// firstFailure returns the error of the first selected group that may have deletable types.
+func firstFailure(failed map[schema.GroupVersion]error, selected func(schema.GroupVersion) bool) error {
+	var unknown []schema.GroupVersion
+	for gv, err := range failed {
+		if selected(gv) && !slices.Contains(metricsGroups, gv.Group) && !apierrors.IsNotFound(err) {
+			unknown = append(unknown, gv)
+		}
+	}
+	if len(unknown) == 0 {
+		return nil
+	}
+	first := slices.MinFunc(unknown, func(a, b schema.GroupVersion) int { return strings.Compare(a.String(), b.String()) })
+	return undiscovered(first, failed[first])
+}
+
+// metricsGroups are the aggregated APIs that Kubernetes defines as read-only.
+var metricsGroups = []string{"metrics.k8s.io", "custom.metrics.k8s.io", "external.metrics.k8s.io"}
+
+// undiscovered returns the error about a group whose types are not known.
+func undiscovered(gv schema.GroupVersion, cause error) error {
+	return &undiscoveredError{fmt.Errorf("the API server that serves %s %w: %w", gv, errUndiscovered, cause)}
+}
+
+// undiscoveredError makes one problem of an error with two causes.
+type undiscoveredError struct{ error }
+
+func (e *undiscoveredError) Unwrap() error { return e.error }
+
+// ListStored is like [Cluster.ListMetadata] for a type that was served a moment ago. The list is also
+// empty if a custom type no longer exists, or if the API server cannot list objects of the type at all.
+func (c *Cluster) ListStored(ctx context.Context, t object.Type, namespace, selector string) ([]metav1.PartialObjectMetadata, error) {
+	list, err := c.ListMetadata(ctx, t, namespace, selector)
+	// A built-in type does not disappear, so its 404 is the answer of a proxy.
+	if apierrors.IsMethodNotSupported(err) || apierrors.IsNotFound(err) && !object.IsBuiltin(t.Resource.Group) {
+		return nil, nil
+	}
+	return list, err
+}

@@ -1,0 +1,69 @@
+package cluster
+
+import (
+	"context"
+	"net/http"
+	"strings"
+	"sync/atomic"
+
+	"k8s.io/client-go/rest"
+)
+
+// LoginError says that a request was not sent, because there were no credentials for it. It says nothing
+// about the cluster, so it does not wrap its cause, which can be a network error of an identity provider.
+type LoginError struct {
+	// Cause is what client-go says.
+	Cause string
+	// Output are the last lines that the credential plugin has printed to stderr, without credentials.
+	Output []string
+}
+
+func (e *LoginError) Error() string { return e.Cause }
+
+// newHTTPClient returns the client for a configuration. If it cannot get credentials, its requests fail
+// with a [*LoginError].
+func newHTTPClient(config *rest.Config) (*http.Client, error) {
+	config = rest.CopyConfig(config)
+	// client-go puts the transports that get credentials around this one.
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return sending{next} })
+	transport, err := rest.TransportFor(config)
+	if err != nil {
+		return nil, err
+	}
+	return &http.Client{Transport: loggingIn{next: transport, plugin: &credentialPlugin{config: config}}, Timeout: config.Timeout}, nil
+}
+
+// sentKey is the key of the flag that [sending] sets for [loggingIn].
+type sentKey struct{}
+
+// sending is a transport that notes that a request has got its credentials.
+type sending struct{ next http.RoundTripper }
+
+// RoundTrip implements [http.RoundTripper].
+func (t sending) RoundTrip(request *http.Request) (*http.Response, error) {
+	if sent, ok := request.Context().Value(sentKey{}).(*atomic.Bool); ok {
+		sent.Store(true)
+	}
+	return t.next.RoundTrip(request)
+}
+
+// loggingIn is a transport that explains the failure of a request which has not reached [sending].
+type loggingIn struct {
+	next   http.RoundTripper
+	plugin *credentialPlugin
+}
+
+// RoundTrip implements [http.RoundTripper].
+func (t loggingIn) RoundTrip(request *http.Request) (*http.Response, error) {
+	ctx, sent := request.Context(), new(atomic.Bool)
+	response, err := t.next.RoundTrip(request.WithContext(context.WithValue(ctx, sentKey{}, sent)))
+	if err == nil || sent.Load() || ctx.Err() != nil {
+		return response, err
+	}
+	// Further lines are a general hint about plugins, or the whole answer of an identity provider.
+	cause, _, _ := strings.Cut(strings.TrimPrefix(err.Error(), "getting credentials: "), "\n")
+	if strings.HasPrefix(cause, "decoding stdout") {
+		cause = "the output of the credential plugin is not a valid ExecCredential" // The decoder quotes the output.
+	}
+	return nil, &LoginError{Cause: t.plugin.mask(strings.TrimPrefix(cause, "exec: ")), Output: t.plugin.complaint(ctx)}
+}

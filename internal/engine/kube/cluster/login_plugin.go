@@ -1,0 +1,127 @@
+package cluster
+
+import (
+	"context"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+	"sync"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	authentication "k8s.io/client-go/pkg/apis/clientauthentication/v1"
+	"k8s.io/client-go/rest"
+
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// client-go connects a credential plugin to the stderr of the process, which Terraform does not show,
+// and has no option to change that. So the provider runs a failed plugin once more to read its stderr.
+
+// credentialPlugin explains the failures of the exec plugin of a configuration, if it has one.
+type credentialPlugin struct {
+	config *rest.Config
+
+	mu sync.Mutex
+	// lines are the complaint of the last run, which ended at the given time.
+	lines []string
+	ended time.Time
+}
+
+const (
+	// complaintLasts is how long all failed requests share the output of one run.
+	complaintLasts = time.Minute
+	// pluginLimit ends a plugin that waits for a person.
+	pluginLimit = 10 * time.Second
+	// complaintLines and complaintWidth limit what an error quotes.
+	complaintLines, complaintWidth = 10, 500
+)
+
+// complaint returns the last lines that the plugin prints to stderr.
+func (p *credentialPlugin) complaint(ctx context.Context) []string {
+	if p.config.ExecProvider == nil {
+		return nil
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if time.Since(p.ended) < complaintLasts {
+		return p.lines
+	}
+	var lines []string
+	for line := range strings.Lines(p.mask(p.run(ctx))) {
+		if letters := []rune(strings.TrimSpace(line)); len(letters) > complaintWidth {
+			// Later masking finds only whole secrets, so no word is cut.
+			lines = append(lines, string(letters[:complaintWidth])[:strings.LastIndex(string(letters[:complaintWidth]), " ")+1]+"…")
+		} else if len(letters) > 0 {
+			lines = append(lines, string(letters))
+		}
+	}
+	p.lines, p.ended = lines[max(0, len(lines)-complaintLines):], time.Now()
+	return p.lines
+}
+
+// run runs the plugin as client-go does without a terminal, and returns its stderr.
+func (p *credentialPlugin) run(ctx context.Context) string {
+	ctx, cancel := context.WithTimeout(ctx, pluginLimit)
+	defer cancel()
+	var stderr strings.Builder
+	command := exec.CommandContext(ctx, p.config.ExecProvider.Command, p.config.ExecProvider.Args...)
+	command.Env, command.Stderr, command.WaitDelay = append(p.environment(), "KUBERNETES_EXEC_INFO="+p.request()), &stderr, time.Second
+	_ = command.Run() // client-go has reported the exit code.
+	return stderr.String()
+}
+
+func (p *credentialPlugin) environment() []string {
+	all := os.Environ()
+	for _, variable := range p.config.ExecProvider.Env {
+		all = append(all, variable.Name+"="+variable.Value)
+	}
+	return all
+}
+
+// request returns the ExecCredential that a plugin gets. Its versions have the same fields.
+func (p *credentialPlugin) request() string {
+	request := authentication.ExecCredential{TypeMeta: metav1.TypeMeta{Kind: "ExecCredential", APIVersion: p.config.ExecProvider.APIVersion}}
+	if cluster, err := rest.ConfigToExecCluster(p.config); err == nil && p.config.ExecProvider.ProvideClusterInfo {
+		request.Spec.Cluster = &authentication.Cluster{}
+		_ = authentication.Convert_clientauthentication_Cluster_To_v1_Cluster(cluster, request.Spec.Cluster, nil) // It only copies fields.
+	}
+	text, _ := json.Marshal(request) // The type has no values that JSON lacks.
+	return string(text)
+}
+
+// mask returns a text without the credentials that the plugin was given, and without what looks like one.
+func (p *credentialPlugin) mask(text string) string {
+	var given redact.Redactor
+	if plugin := p.config.ExecProvider; plugin != nil {
+		settings := p.environment()
+		for i, argument := range plugin.Args {
+			if i+1 < len(plugin.Args) && strings.HasPrefix(argument, "-") && !strings.Contains(argument, "=") {
+				argument += "=" + plugin.Args[i+1]
+			}
+			settings = append(settings, argument)
+		}
+		for _, setting := range settings {
+			// PWD is the working directory.
+			if name, value, _ := strings.Cut(setting, "="); redact.IsCredential(name) && name != "PWD" {
+				given.Add([]any{value})
+			}
+		}
+	}
+	text = tokenLike.ReplaceAllLiteralString(given.Clean(text), redact.Redacted)
+	return assignment.ReplaceAllStringFunc(text, func(found string) string {
+		if parts := assignment.FindStringSubmatch(found); redact.IsCredential(parts[1]) {
+			return parts[1] + parts[2] + redact.Redacted
+		}
+		return found
+	})
+}
+
+var (
+	// tokenLike matches PEM blocks, authorization headers, JSON web tokens, and long runs of base64.
+	tokenLike = regexp.MustCompile(`-----BEGIN [A-Z ]+-----[^-]*(-----END [A-Z ]+-----)?|\b(Bearer|Basic) [\w.~+/=-]{12,}|eyJ[\w.=-]{12,}|[\w+=-]{40,}`)
+	// assignment matches name=value, and a member of a JSON object.
+	assignment = regexp.MustCompile(`([\w.-]+)(=|": ?")[^\s"&?]+`)
+)

@@ -20,8 +20,8 @@ import (
 type Needed map[object.ID]string
 
 // AskPods finds out which of the objects are named by unfinished pods that descend from the ancestors. It
-// lists the pods of each namespace once, and the owners only of pods that name one of the objects. With an
-// error, the answer is incomplete.
+// lists the pods of each namespace once, and the owners only of pods that name one of the objects. If it
+// cannot list the owners, each pod with an owner counts. If it cannot list the pods, the answer is incomplete.
 func AskPods(ctx context.Context, s *session.Access, ancestors map[object.ID]*unstructured.Unstructured, ids []object.ID) (Needed, error) {
 	asked, namespaces := map[object.ID]bool{}, map[string]bool{}
 	for _, id := range ids {
@@ -37,21 +37,25 @@ func AskPods(ctx context.Context, s *session.Access, ancestors map[object.ID]*un
 		for i := range pods {
 			owners = append(owners, family.enter(&pods[i])...)
 		}
-		failures = append(failures, err, family.readOwners(ctx, s.Own(), namespace, owners))
-		maps.Copy(needed, family.neededBy(pods, ancestors, asked))
+		unread := family.readOwners(ctx, s.Own(), namespace, owners)
+		failures = append(failures, err, unread)
+		maps.Copy(needed, family.neededBy(pods, ancestors, asked, unread != nil))
 	}
 	return needed, errors.Join(failures...)
 }
 
-// neededBy returns what those pods need that descend from one of the ancestors.
-func (f *Descendants) neededBy(pods []unstructured.Unstructured, ancestors map[object.ID]*unstructured.Unstructured, asked map[object.ID]bool) Needed {
+// neededBy returns what those pods need that descend from one of the ancestors. With gaps in the family,
+// any pod with an owner may.
+func (f *Descendants) neededBy(
+	pods []unstructured.Unstructured, ancestors map[object.ID]*unstructured.Unstructured, asked map[object.ID]bool, gaps bool,
+) Needed {
 	uids := map[types.UID]bool{}
 	for _, ancestor := range ancestors {
 		uids[ancestor.GetUID()] = true
 	}
 	needed := Needed{}
 	for i := range pods {
-		if !f.isBelowAny(pods[i].GetUID(), uids) {
+		if mayDescend := gaps && len(pods[i].GetOwnerReferences()) > 0; !mayDescend && !f.isBelowAny(pods[i].GetUID(), uids) {
 			continue
 		}
 		for _, id := range needsOf(&pods[i], asked) {

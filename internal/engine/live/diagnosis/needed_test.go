@@ -33,7 +33,12 @@ func TestWhichPodsNeedAnObject(t *testing.T) {
 		cron.SetUID("cron")
 		family := Descendants{parents: map[types.UID][]types.UID{"job": {"cron"}}}
 		family.enter(&pod)
-		needed := family.neededBy([]unstructured.Unstructured{pod}, map[object.ID]*unstructured.Unstructured{{}: &cron}, map[object.ID]bool{account: true})
+		pods, ancestors := []unstructured.Unstructured{pod}, map[object.ID]*unstructured.Unstructured{{}: &cron}
+		unsure := family.neededBy(pods, ancestors, map[object.ID]bool{account: true}, true)
+		if want := c.want || name == "a pod of another workload"; want != (len(unsure) > 0) {
+			t.Errorf("%s, if its owners cannot be listed: got %v", name, unsure)
+		}
+		needed := family.neededBy(pods, ancestors, map[object.ID]bool{account: true}, false)
 		if got := len(needed) > 0; got != c.want || got && needed[account] != "p" {
 			t.Errorf("%s: got %v", name, needed)
 		}

@@ -82,9 +82,11 @@ func (c *connection) unknown(cluster string) []string {
 func (c *connection) known(cluster string) bool { return len(c.unknown(cluster)) == 0 }
 
 // skips reports whether an error means that a cluster does not answer, and on_unreachable allows to
-// keep its components as they are in state.
+// keep its components as they are in state. The server of a source can fail with the same network
+// error, but only the cluster aborts an operation.
 func (c *connection) skips(err error) bool {
-	return err != nil && c.settings.OnUnreachable != unreachableIsError && cluster.IsUnreachable(err)
+	aborted, ok := errors.AsType[*fault.AbortedError](err)
+	return ok && c.settings.OnUnreachable != unreachableIsError && cluster.IsUnreachable(aborted)
 }
 
 // forgets reports whether, in addition, on_unreachable allows to remove components from state

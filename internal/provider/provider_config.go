@@ -154,7 +154,7 @@ func providerSchema() schema.Schema {
 				MarkdownDescription: "What to do when an API server does not answer. `error` fails the plan. `skip` shows a warning, and leaves the " +
 					"components of this cluster as they are in the state. You can then still plan and apply components of other clusters. `forget` does the " +
 					"same, and lets you remove components from the state without the cluster. Use it for a cluster that no longer exists. To create or update a " +
-					"component, the provider always needs its cluster. Default: `error`.",
+					"component, the provider always needs its cluster. A failed login is always an error. Default: `error`.",
 				Validators: []validator.String{stringvalidator.OneOf(unreachableIsError, unreachableIsSkipped, unreachableForgets)},
 			},
 			"plan_details": schema.StringAttribute{

@@ -1,0 +1,30 @@
+package provider
+
+import (
+	"net/url"
+	"syscall"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+)
+
+func TestOnlyASilentClusterIsForgotten(t *testing.T) {
+	t.Parallel()
+	access, refused := session.New(session.Options{}), &url.Error{Op: "Get", Err: syscall.ECONNREFUSED}
+	for name, c := range map[string]struct {
+		err  error
+		want bool
+	}{
+		"the cluster does not answer":            {access.ConnectionError(refused), true},
+		"the server of a source does not answer": {&fault.InputError{Field: "source", Err: refused}, false},
+		"the login fails":                        {access.ConnectionError(&url.Error{Op: "Get", Err: &cluster.LoginError{}}), false},
+		"nothing fails":                          {nil, false},
+	} {
+		forgetful := &connection{settings: &settings{OnUnreachable: unreachableForgets}}
+		if got := forgetful.forgets(c.err); got != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
 // Plan compares a component with prior state and with the cluster. It changes nothing. It returns
@@ -70,7 +71,8 @@ func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior re
 		planned.Released[removal.Item.Key] = moves.ComponentOf(getter)
 		removal.Stays(record.TakenOverBy(moves.ComponentOf(getter)))
 	}
-	planned.Data, warnings = notice.DeletionWarnings(id.String(), removals, prior)
+	losses := preview.RemovalLosses(&prior, removals)
+	planned.Named, warnings = losses.Named(), notice.DeletionWarnings(id.String(), removals, losses, &prior)
 	if warning, ok := gate.KeptWithinWarning(id.String(), removals); ok {
 		warnings = append(warnings, warning)
 	}

@@ -95,7 +95,7 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	if lost {
 		refreshed.withoutRecord(id, prior)
 	}
-	refreshed.Memory.Wanted = r.Wanted
+	refreshed.Memory.Wanted, refreshed.Memory.Holders = r.Wanted, r.Holders
 	return refreshed, nil
 }
 

@@ -64,8 +64,11 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	if diags.HasError() {
 		return resp
 	}
-	if planned == nil {
+	if planned == nil || planned != unplanned && !planned.NothingToDo && !planned.Suspended && plan.Changes.IsUnknown() {
+		// The apply renders or checks the objects for the first time.
 		addWarnings(diags, dataWarnings(component, prior))
+	}
+	if planned == nil {
 		return resp
 	}
 	if planned.NothingToDo || planned == unplanned {

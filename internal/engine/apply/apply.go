@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/ledger"
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply/prune"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/restore"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
@@ -33,7 +34,7 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 	if err := refuseStale(p, approved); err != nil {
 		return &Result{}, err
 	}
-	s := planner.Access
+	s, ctx := planner.Access, cluster.Approve(ctx, p.Named)
 	r := &runner{planner: planner, access: s, ledger: ledger.Open(s, p), sink: s.Sink(p.Component.Identity()), events: record.NewEvents(s, p.Store), exports: map[string]string{}}
 	r.sink = r.sink.With(r.warnOfDeletedPod)
 	if !p.NothingToDo {
@@ -71,6 +72,7 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 	}
 	err = r.handle(ctx, fault.OrInterrupted(ctx, err))
 	failure := r.finish(ctx, err)
+	r.warnings = append(r.warnings, r.spared.Warnings(p.Component.Identity())...)
 	result := r.result()
 	if warnings := excused(p.Component.OnNotReady, err); warnings != nil {
 		// Terraform requires the planned values. The next refresh reads the real ones.
@@ -117,6 +119,7 @@ type runner struct {
 	// exports are the exported values that are known by now.
 	exports  map[string]string
 	warnings []fault.Warning
+	spared   prune.Spared
 }
 
 // follow makes a plan the current one.
@@ -129,6 +132,7 @@ func (r *runner) follow(p *plan.Plan) {
 			return p.Circumstances().Situation(r.access, change, ownership)
 		},
 	}, r.ledger)
+	r.rollout.remover.Spared = &r.spared
 }
 
 // suspend records that the component is suspended, and changes nothing else.

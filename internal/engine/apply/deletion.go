@@ -45,7 +45,7 @@ type Deletion struct {
 // Delete deletes the objects of a component, then its record. If the cluster has no record, it uses
 // the inventory in state.
 func Delete(ctx context.Context, s *session.Access, peers *session.Peers, request Deletion, here record.Found) ([]fault.Warning, error) {
-	ctx, lease, err := record.NewLease(s, request.Identity).Hold(ctx)
+	ctx, lease, err := record.NewLease(s, request.Identity).Hold(cluster.Approve(ctx, request.named()))
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +60,7 @@ func Delete(ctx context.Context, s *session.Access, peers *session.Peers, reques
 	}
 	d.ledger = ledger.New(s, here.Store, here.Record, here.Owner)
 	err = fault.OrInterrupted(ctx, d.run(ctx))
-	return d.warnings, err
+	return append(d.warnings, d.kept.Warnings(request.Identity)...), err
 }
 
 // deletion carries out the steps that delete one component.
@@ -79,6 +79,8 @@ type deletion struct {
 	warnings []fault.Warning
 	// spared are the objects whose data stays; see [deletion.spare].
 	spared []object.ID
+	// kept lists all data that has stayed.
+	kept prune.Spared
 }
 
 // run deletes the component, unless others depend on it or a safeguard refuses.
@@ -167,9 +169,11 @@ func (d *deletion) prepare(ctx context.Context) error {
 		d.sink.Emit(ctx, progress.Blocked(gate.ReasonBlocked, fault.Headline(err)))
 		return err
 	}
-	d.warnings = append(d.warnings, kept...)
+	for _, line := range kept {
+		d.kept.Add(line)
+	}
 	d.ledger.Enter(record.Deleting, record.ReasonDeleting)
-	d.remover = prune.Remover{Access: d.access, Sink: d.sink, Owner: d.owner, Guard: guard, Timeout: d.Timeout}
+	d.remover = prune.Remover{Access: d.access, Sink: d.sink, Owner: d.owner, Guard: guard, Timeout: d.Timeout, Spared: &d.kept}
 	if d.recorded {
 		d.remover.Announce = d.ledger.Deleting
 	}

@@ -47,7 +47,7 @@ func newRollout(w *write.Writer, l *ledger.Ledger) *rollout {
 	return &rollout{
 		access: w.Access, component: w.Component, ledger: l, budget: w.Budget, sink: w.Sink, writer: w,
 		waiter:  &wait.Waiter{Access: w.Access, Component: id, Owner: owner, Budget: w.Budget, Sink: w.Sink},
-		remover: prune.Remover{Access: w.Access, Sink: w.Sink, Owner: owner, Guard: w.Guard, Timeout: w.Component.ReadyTimeout},
+		remover: prune.Remover{Access: w.Access, Sink: w.Sink, Owner: owner, Guard: w.Guard, Timeout: w.Component.ReadyTimeout, Spared: &prune.Spared{}},
 	}
 }
 

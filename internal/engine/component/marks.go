@@ -86,6 +86,21 @@ func (m Marks) StoppedAt(live metav1.Object) (before string, ok bool) {
 	return before, ok
 }
 
+// SuspendRetention marks a stopped StatefulSet with the policy whenScaled that others have given it.
+func (m Marks) SuspendRetention(obj *unstructured.Unstructured, policy string) {
+	annotations := obj.GetAnnotations()
+	annotations[m.retention()] = policy
+	obj.SetAnnotations(annotations)
+}
+
+// RetentionBefore returns the policy of [Marks.SuspendRetention]; empty if there is none.
+func (m Marks) RetentionBefore(live metav1.Object) string {
+	return live.GetAnnotations()[m.retention()]
+}
+
+// OfStop returns the keys of the annotations that a stop adds.
+func (m Marks) OfStop() []string { return []string{m.stopped(), m.retention()} }
+
 // OwnerOf returns the owner of an object. This may also be a component of component-operator, from
 // which objects are not taken away.
 func (m Marks) OwnerOf(live metav1.Object) LiveOwner {
@@ -112,7 +127,7 @@ func controllerOf(live metav1.Object) string {
 
 // Keys returns the keys of all marks.
 func (m Marks) Keys() (labels, annotations []string) {
-	return []string{m.Owner()}, []string{m.Owner(), m.Digest(), m.adopted(), m.stopped()}
+	return []string{m.Owner()}, []string{m.Owner(), m.Digest(), m.adopted(), m.stopped(), m.retention()}
 }
 
 // Owner returns the key of the label and of the annotation that name the owner.
@@ -126,3 +141,6 @@ func (m Marks) adopted() string { return m.Prefix + "/adopted" }
 
 // stopped returns the key of the annotation on objects of stopped components.
 func (m Marks) stopped() string { return m.Prefix + "/stopped" }
+
+// retention returns the key of the annotation that keeps the policy whenScaled during a stop.
+func (m Marks) retention() string { return m.Prefix + "/stopped-when-scaled" }

@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
 )
@@ -146,9 +146,7 @@ func (p UpdatePolicy) IsServerSide() bool { return p.Overrides() || p == UpdateS
 
 // HoldsContent reports whether deleting an object of this kind also deletes objects or data of others.
 // The component-wide update policy Recreate does not apply to such objects.
-func HoldsContent(kind schema.GroupKind) bool { return slices.Contains(holdingContent, kind) }
+func HoldsContent(kind schema.GroupKind) bool { return loss.IsData(kind) }
 
 // holdingContent are the kinds of [HoldsContent].
-var holdingContent = []schema.GroupKind{
-	{Kind: "Namespace"}, {Kind: "PersistentVolume"}, {Kind: "PersistentVolumeClaim"}, crd.Kind,
-}
+var holdingContent = loss.DataKinds

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
 )
@@ -61,6 +62,9 @@ func (w *Want) Stop(daemonSets bool) *Want {
 		stopped.Before = object.LeafText(before)
 	}
 	object.PutValueAt(stopped.Object.Object, field.Pointer, runtime.DeepCopyJSONValue(field.Off))
+	if loss.RulesOf(w.Object.Object).DeletesSurplusClaims() {
+		loss.WhenScaled.Set(stopped.Object.Object, loss.Retain)
+	}
 	stopped.Ignored = without(stopped.Object.Object, w.Ignored, field.Pointer)
 	// Conditions of the user are about running pods.
 	stopped.Policies.Hints = status.Hints{}

@@ -23,6 +23,10 @@ func (r *Remover) takeBack(ctx context.Context, removal *record.Removal) error {
 		return prepared.Send(ctx)
 	}, cluster.Conflict, cluster.Webhook, cluster.Transient)
 	switch id, reason := removal.Item.ID, cluster.ReasonOf(err); {
+	case cluster.IsUnnamed(err) && removal.Restores:
+		r.Spared.Add(removal.Item.Key + "   keeps the patched values, because the former ones would delete data")
+		removal.Restores = false
+		return r.takeBack(ctx, removal)
 	case err == nil, reason == cluster.NotFound, reason == cluster.NamespaceMissing, reason == cluster.NotServed:
 		r.gone(removal)
 		return nil

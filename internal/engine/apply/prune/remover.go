@@ -33,6 +33,8 @@ type Remover struct {
 	Guard  gate.Safeguard
 	// Timeout is how long the deletion may take. Messages name it.
 	Timeout time.Duration
+	// Spared gets the data that stays because the plan has not named it.
+	Spared *Spared
 	// Announce is called before each stage, so that the record can list its objects; nil for no call.
 	Announce func(context.Context, []*record.Removal) error
 
@@ -89,11 +91,7 @@ func (r *Remover) stage(ctx context.Context, stage []*record.Removal, more bool)
 		}
 		group.Go(func() error {
 			if r.Guard.Leaves(removal) {
-				err := observe.RemoveMarks(groupCtx, r.Access, obj, r.Owner, removal.Spared && !removal.Item.Adopted)
-				if err == nil {
-					r.gone(removal)
-				}
-				return err
+				return r.release(groupCtx, removal, obj)
 			}
 			dependents := cluster.Background
 			if more && object.ControlsPods(removal.Item.ID.GroupKind()) {
@@ -116,6 +114,15 @@ func (r *Remover) stage(ctx context.Context, stage []*record.Removal, more bool)
 		return err
 	}
 	return r.awaitDeletions(ctx, waiting)
+}
+
+// release lets an object leave the component without deleting it.
+func (r *Remover) release(ctx context.Context, removal *record.Removal, live *unstructured.Unstructured) error {
+	err := observe.RemoveMarks(ctx, r.Access, live, r.Owner, removal.Spared && !removal.Item.Adopted)
+	if err == nil {
+		r.gone(removal)
+	}
+	return err
 }
 
 // BringsTypes reports whether an object is a CRD or an APIService, which add types to the API
@@ -147,17 +154,21 @@ func (r *Remover) remove(ctx context.Context, removal *record.Removal, live *uns
 	if err != nil {
 		return nil, r.Access.ConnectionError(err)
 	}
-	if removal.Spared {
-		if err := KeepClaims(ctx, r.Access, served, live, r.deadline); err != nil && !cluster.IsGone(err) {
+	err = r.delete(ctx, served, live, dependents)
+	if cluster.IsUnnamed(err) && id.GroupKind() == object.StatefulSetKind {
+		if err = r.SpareClaims(ctx, served, live, r.deadline); err == nil {
+			err = r.delete(ctx, served, live, dependents)
+		} else if !cluster.IsGone(err) {
 			return nil, err
 		}
+	} else if cluster.IsUnnamed(err) {
+		removal.Spare()
+		r.Spared.Add(removal.Item.Key)
+		return nil, r.release(ctx, removal, live)
 	}
-	retryCtx, cancel := context.WithDeadline(ctx, r.deadline)
-	defer cancel()
-	_, err = cluster.Eventually(retryCtx, func() (struct{}, error) {
-		return struct{}{}, observe.DeleteOwned(retryCtx, r.Access, served, live, r.Owner, dependents)
-	}, cluster.Webhook, cluster.Transient)
 	switch reason := cluster.ReasonOf(err); {
+	case cluster.IsUnnamed(err):
+		return nil, err
 	case err == nil:
 		return &terminatingObject{removal: removal, served: served, uid: live.GetUID(), last: live}, nil
 	case reason == cluster.NotFound, reason == cluster.NamespaceMissing, reason == cluster.NotServed, reason == cluster.Conflict:
@@ -169,6 +180,15 @@ func (r *Remover) remove(ctx context.Context, removal *record.Removal, live *uns
 	default:
 		return nil, &fault.ObjectError{ID: id, Title: "Object cannot be deleted", Err: &fault.ServerError{Text: r.Access.ServerText(id, err), Cause: err}}
 	}
+}
+
+func (r *Remover) delete(ctx context.Context, served object.Type, live *unstructured.Unstructured, dependents cluster.Propagation) error {
+	ctx, cancel := context.WithDeadline(ctx, r.deadline)
+	defer cancel()
+	_, err := cluster.Eventually(ctx, func() (struct{}, error) {
+		return struct{}{}, observe.DeleteOwned(ctx, r.Access, served, live, r.Owner, dependents)
+	}, cluster.Webhook, cluster.Transient)
+	return err
 }
 
 // awaitDeletions watches all objects of a stage until they no longer exist. An object that was

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -14,36 +13,49 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 )
 
-// KeepClaims detaches the volume claims of a StatefulSet before it is deleted, so that its successor
-// can take them over. With whenDeleted: Delete, Kubernetes would delete them with the StatefulSet.
+// SpareClaims is [KeepClaims] for a StatefulSet whose claims the plan has not named.
+func (r *Remover) SpareClaims(ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time) error {
+	r.Spared.Add("the volume claims of " + object.IDOf(live).String())
+	return KeepClaims(ctx, r.Access, served, live, deadline)
+}
+
+// KeepClaims detaches the volume claims of a StatefulSet, so that Kubernetes does not delete them with it.
 // It ignores all other objects.
 func KeepClaims(ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, deadline time.Time) error {
 	id := object.IDOf(live)
-	if id.GroupKind() != object.StatefulSetKind || !object.DeletesClaims(live.Object) {
+	if id.GroupKind() != object.StatefulSetKind {
 		return nil
 	}
-	if err := s.Cluster.SetField(ctx, served, live, "Retain", "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"); err != nil {
+	uid := live.GetUID()
+	live, err := s.Get(ctx, served, id)
+	if err != nil || live == nil || live.GetUID() != uid {
 		return err
+	}
+	holder, err := s.Cluster.Holder(ctx, live)
+	if err != nil || len(loss.Of(holder, nil)) == 0 {
+		return err
+	}
+	if holder.Rules.DeletesClaims() {
+		if err := s.Cluster.SetField(ctx, served, live, loss.Retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"); err != nil {
+			return err
+		}
 	}
 	if err := awaitObserved(ctx, s, served, id, deadline); err != nil {
 		return err
 	}
-	claims, err := s.Cluster.Catalog.AnyTypeFor(ctx, corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim"))
-	if err != nil {
-		return err
-	}
-	found, err := s.Cluster.List(ctx, claims, id.Namespace, "")
+	found, err := s.Cluster.List(ctx, cluster.ClaimType, id.Namespace, "")
 	if err != nil {
 		return err
 	}
 	for i := range found {
 		// The controller releases only the claims of running Pods.
 		if left := withoutOwner(found[i].GetOwnerReferences(), live.GetUID()); len(left) < len(found[i].GetOwnerReferences()) {
-			if err := s.Cluster.SetField(ctx, claims, &found[i], left, "metadata", "ownerReferences"); err != nil && !cluster.IsGone(err) {
+			if err := s.Cluster.SetField(ctx, cluster.ClaimType, &found[i], left, "metadata", "ownerReferences"); err != nil && !cluster.IsGone(err) {
 				return err
 			}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -45,15 +46,15 @@ func (r *Rollback) deleteAdded(ctx context.Context, chosen func(object.ID) bool)
 	passwords := r.passwordsOfVolumes(live)
 	byID := map[object.ID]*addedObject{}
 	var plain, holders []*record.Removal
+	var created loss.Named
 	for _, o := range r.outcome.added {
 		if o.deleted || o.stays != "" || live[o.item.ID] == nil || !chosen(o.item.ID) {
 			continue
 		}
 		o.exists = true
 		removal := record.RemovalOf(o.item, false)
-		removal.Spared = o.item.ID.GroupKind() == object.StatefulSetKind
 		switch kind := o.item.ID.GroupKind(); {
-		case kind == object.ClaimKind:
+		case kind == object.ClaimKind, kind == object.VolumeKind:
 			o.stays = "it may contain data"
 		case slices.Contains(passwords, o.item.ID):
 			o.stays = "it may contain the password for a volume that stays"
@@ -63,23 +64,29 @@ func (r *Rollback) deleteAdded(ctx context.Context, chosen func(object.ID) bool)
 			o.stays = removal.Why
 		case component.HoldsContent(kind), kind == object.APIServiceKind:
 			holders = append(holders, removal)
+			created = append(created, loss.Data{ID: o.item.ID, UID: live[o.item.ID].GetUID()})
 		default:
 			plain = append(plain, removal)
 		}
 		byID[o.item.ID] = o
 	}
-	return r.removeAdded(ctx, plain, holders, byID)
+	return r.removeAdded(ctx, plain, holders, created, byID)
 }
 
-// removeAdded deletes the plain objects together, and then each object that holds others.
-func (r *Rollback) removeAdded(ctx context.Context, plain, holders []*record.Removal, byID map[object.ID]*addedObject) error {
+// removeAdded deletes the plain objects together, and then each object that holds others. No plan has named
+// the latter, but the update itself has created them.
+func (r *Rollback) removeAdded(ctx context.Context, plain, holders []*record.Removal, created loss.Named, byID map[object.ID]*addedObject) error {
 	gone := func(removal *record.Removal) { byID[removal.Item.ID].deleted = true }
 	// A safeguard may refuse to delete a type or a namespace. The rollback still deletes the rest.
 	groups := [][]*record.Removal{plain}
 	for _, holder := range holders {
 		groups = append(groups, []*record.Removal{holder})
 	}
-	for _, group := range groups {
+	for i, group := range groups {
+		if i == 1 {
+			// Not earlier, because a Namespace covers the claims of StatefulSets.
+			ctx = cluster.Approve(ctx, created)
+		}
 		err := r.Remover.Run(ctx, group, r.Budget.Deadline(), gone)
 		if err != nil && (ctx.Err() != nil || cluster.IsUnreachable(err)) {
 			return err

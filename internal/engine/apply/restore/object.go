@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
@@ -28,6 +29,9 @@ type Result struct {
 	// Grown reports whether the object is a volume claim that the update has enlarged. It keeps its
 	// size.
 	Grown bool
+	// Retains reports whether the object has got the policy Retain, because its former content would have
+	// destroyed data.
+	Retains bool
 }
 
 // Object restores an object that still exists. It can be repeated after an interruption. If the
@@ -41,7 +45,13 @@ func Object(ctx context.Context, s *session.Access, served object.Type, original
 		return result, fmt.Errorf("comparing it with its previous content: %w", err)
 	}
 	if operations := operationsFor(live, changes.content); len(operations) > 0 {
-		if result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operations); err != nil {
+		result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operations)
+		if cluster.IsUnnamed(err) {
+			loss.Keep(served.GVK.GroupKind(), changes.content)
+			result.Retains = true
+			result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operationsFor(live, changes.content))
+		}
+		if err != nil {
 			return result, err
 		}
 		result.Changed = true

@@ -26,6 +26,8 @@ type Cluster struct {
 	metadata metadata.Interface
 	core     rest.Interface
 	throttle *throttle
+	// own is the connection with the provider's own identity; nil if it is this one.
+	own *Cluster
 
 	mu sync.Mutex
 	// id is the identity of the cluster; empty until it is read.
@@ -36,7 +38,10 @@ type Cluster struct {
 
 // AsManager returns the same connection for writes under the name of another field manager.
 func (c *Cluster) AsManager(fieldManager string) *Cluster {
-	return &Cluster{Catalog: c.Catalog, fieldManager: fieldManager, config: c.config, dynamic: c.dynamic, metadata: c.metadata, core: c.core, throttle: c.throttle}
+	return &Cluster{
+		Catalog: c.Catalog, fieldManager: fieldManager, config: c.config, dynamic: c.dynamic, metadata: c.metadata, core: c.core,
+		throttle: c.throttle, own: c.own,
+	}
 }
 
 // New returns a connection. It does not send a request yet.
@@ -87,7 +92,7 @@ func (c *Cluster) As(user string) (*Cluster, error) {
 	}
 	actor := &Cluster{
 		fieldManager: c.fieldManager, config: config,
-		Catalog: c.Catalog, core: c.core, throttle: c.throttle,
+		Catalog: c.Catalog, core: c.core, throttle: c.throttle, own: c,
 	}
 	if actor.dynamic, err = newDynamic(config, client); err != nil {
 		return nil, err

@@ -1,9 +1,9 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -40,21 +40,53 @@ func (c *Cluster) SetManagers(ctx context.Context, t object.Type, live *unstruct
 	return c.PatchUnchanged(ctx, t, live, []Operation{{Op: "add", Path: "/metadata/managedFields", Value: entries}})
 }
 
-// Release gives up a field that this provider has just applied. Later applies that do not contain the
-// field leave it as it is. Other changes since then are accepted.
+// Release is [Cluster.Disown] for one field.
 func (c *Cluster) Release(ctx context.Context, t object.Type, live *unstructured.Unstructured, pointer string) (*unstructured.Unstructured, error) {
-	i := slices.IndexFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Manager == c.fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.Subresource == ""
-	})
-	if i < 0 {
-		return live, nil
+	return c.Disown(ctx, t, live, []string{pointer}, nil)
+}
+
+// Disown gives up fields that this provider has just applied, and removes annotations. Later applies that do
+// not contain the fields leave them as they are. Other changes since then are accepted.
+func (c *Cluster) Disown(ctx context.Context, t object.Type, live *unstructured.Unstructured, pointers, annotations []string) (*unstructured.Unstructured, error) {
+	for attempt := 1; ; attempt++ {
+		released, err := c.disown(ctx, t, live, pointers, annotations)
+		if err == nil || ReasonOf(err) != Conflict || attempt == pinAttempts {
+			return released, err
+		}
+		current, readErr := c.current(ctx, t, live.GetNamespace(), live.GetName())
+		if readErr != nil || current.GetUID() != live.GetUID() {
+			return nil, cmp.Or(readErr, err)
+		}
+		live = current
 	}
-	entry := fmt.Sprintf("/metadata/managedFields/%d", i)
-	return c.patch(ctx, t, live, []Operation{
-		{Op: "test", Path: "/metadata/uid", Value: live.GetUID()},
-		{Op: "test", Path: entry + "/manager", Value: c.fieldManager}, {Op: "test", Path: entry + "/operation", Value: metav1.ManagedFieldsOperationApply},
-		{Op: "remove", Path: entry + "/fieldsV1" + strings.ReplaceAll(pointer, "/", "/f:")},
-	})
+}
+
+func (c *Cluster) disown(ctx context.Context, t object.Type, live *unstructured.Unstructured, pointers, annotations []string) (*unstructured.Unstructured, error) {
+	released := fieldpath.NewSet()
+	for _, pointer := range pointers {
+		var path fieldpath.Path
+		for _, name := range strings.Split(pointer, "/")[1:] {
+			path = append(path, fieldpath.FieldNameElement(name))
+		}
+		released.Insert(path)
+	}
+	entries := live.GetManagedFields()
+	for i, entry := range entries {
+		if entry.Manager == c.fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.Subresource == "" {
+			own, err := FieldsOf(entry)
+			if err != nil {
+				return nil, err
+			}
+			entries[i] = WithFields(entry, own.Difference(released))
+		}
+	}
+	operations := []Operation{{Op: "add", Path: "/metadata/managedFields", Value: entries}}
+	for _, key := range annotations {
+		if _, has := live.GetAnnotations()[key]; has {
+			operations = append(operations, Operation{Op: "remove", Path: "/metadata/annotations/" + object.EscapePointer(key)})
+		}
+	}
+	return c.PatchUnchanged(ctx, t, live, operations)
 }
 
 // split divides the entries that takes selects: the part to transfer gets the name of a manager

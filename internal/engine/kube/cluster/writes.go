@@ -42,12 +42,17 @@ func (c *Cluster) Apply(ctx context.Context, t object.Type, obj *unstructured.Un
 }
 
 func (c *Cluster) apply(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
-	body, err := json.Marshal(obj.Object)
-	if err != nil {
-		return nil, err
-	}
-	options := metav1.PatchOptions{FieldManager: c.fieldManager, Force: ptr.To(true), DryRun: mode.dryRun()}
-	return retry(ctx, func() (*unstructured.Unstructured, error) {
+	return c.write(ctx, t, mode, func(mode Mode, version string) (*unstructured.Unstructured, error) {
+		sent := obj
+		if version != "" && obj.GetResourceVersion() == "" {
+			sent = obj.DeepCopy()
+			sent.SetResourceVersion(version)
+		}
+		body, err := json.Marshal(sent.Object)
+		if err != nil {
+			return nil, err
+		}
+		options := metav1.PatchOptions{FieldManager: c.fieldManager, Force: ptr.To(true), DryRun: mode.dryRun()}
 		return c.resource(t, obj.GetNamespace()).Patch(writing(ctx, obj), obj.GetName(), types.ApplyPatchType, body, options)
 	})
 }
@@ -58,16 +63,16 @@ const CreateOnly = "1"
 
 // Create creates an object. It fails if the object exists.
 func (c *Cluster) Create(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
-	options := metav1.CreateOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-	return retry(ctx, func() (*unstructured.Unstructured, error) {
+	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
+		options := metav1.CreateOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
 		return c.resource(t, obj.GetNamespace()).Create(writing(ctx, obj), obj, options)
 	})
 }
 
 // Replace replaces the live object. The resourceVersion of obj is a precondition.
 func (c *Cluster) Replace(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
-	options := metav1.UpdateOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-	return retry(ctx, func() (*unstructured.Unstructured, error) {
+	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
+		options := metav1.UpdateOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
 		return c.resource(t, obj.GetNamespace()).Update(writing(ctx, obj), obj, options)
 	})
 }
@@ -119,14 +124,6 @@ func (c *Cluster) DeleteUnchanged(ctx context.Context, t object.Type, live *unst
 	return c.delete(ctx, t, live.GetNamespace(), live.GetName(), dependents, &metav1.Preconditions{UID: &uid, ResourceVersion: &version})
 }
 
-func (c *Cluster) delete(ctx context.Context, t object.Type, namespace, name string, dependents Propagation, conditions *metav1.Preconditions) error {
-	options := metav1.DeleteOptions{PropagationPolicy: &dependents, Preconditions: conditions}
-	_, err := retry(ctx, func() (struct{}, error) {
-		return struct{}{}, c.resource(t, namespace).Delete(ctx, name, options)
-	})
-	return err
-}
-
 // SetMetadata sets labels and annotations of an object, and removes those whose value is nil. It
 // fails if the object has changed since it was read.
 func (c *Cluster) SetMetadata(ctx context.Context, t object.Type, live *unstructured.Unstructured, labels, annotations map[string]any, mode Mode) (*unstructured.Unstructured, error) {
@@ -141,8 +138,8 @@ func (c *Cluster) Merge(ctx context.Context, t object.Type, live *unstructured.U
 	if err != nil {
 		return nil, err
 	}
-	options := metav1.PatchOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-	return retry(ctx, func() (*unstructured.Unstructured, error) {
+	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
+		options := metav1.PatchOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
 		return c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), types.MergePatchType, patch, options)
 	})
 }
@@ -174,7 +171,8 @@ func (c *Cluster) patch(ctx context.Context, t object.Type, live *unstructured.U
 	if err != nil {
 		return nil, err
 	}
-	return retry(ctx, func() (*unstructured.Unstructured, error) {
-		return c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), types.JSONPatchType, patch, metav1.PatchOptions{FieldManager: c.fieldManager})
+	return c.write(ctx, t, Persist, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
+		options := metav1.PatchOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
+		return c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), types.JSONPatchType, patch, options)
 	})
 }

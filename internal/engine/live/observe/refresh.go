@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/moves"
@@ -42,6 +43,8 @@ type Refresher struct {
 	// Changes are the last changes of the objects, by key. For drifted objects they name the
 	// fields.
 	Changes map[string]string
+	// Holders are the objects that can hold data, by key.
+	Holders map[string]loss.Snapshot
 	// failed are the keys of failed Jobs.
 	failed map[string]bool
 	// absent are the keys of the hooks that do not exist.
@@ -66,6 +69,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	ReadMarks(r.Access, r.Record.Inventory, live)
 	r.Wanted = wantedElsewhere(r.Moves, r.Owner, r.Record.Inventory, live)
 	r.shown, r.hashes, r.Changes, r.failed = map[string]string{}, map[string]string{}, map[string]string{}, map[string]bool{}
+	r.Holders = map[string]loss.Snapshot{}
 	for _, key := range r.Record.Awaited {
 		r.Changes[key] = record.ChangeAwaited
 	}
@@ -81,6 +85,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 		item := &r.Record.Inventory[i]
 		r.helmFields[item.Key] = hasHelmFields(r.Access, live[item.ID])
 		group.Go(func() error { return r.refresh(ctx, item, live[item.ID]) })
+		group.Go(func() error { return r.noteHolder(ctx, item, live[item.ID]) })
 	}
 	return r.shown, r.hashes, group.Wait()
 }

@@ -31,6 +31,9 @@ func (r *Refresher) findUnwanted(ctx context.Context) error {
 		r.Changes[unwanted.Key] = record.ChangeAbsent
 		if live != nil && live.GetDeletionTimestamp() == nil {
 			r.Changes[unwanted.Key] = record.ChangePresent
+			if err := r.noteHolder(ctx, item, live); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -60,6 +61,8 @@ type Memory struct {
 	PendingHooks []string `json:"pendingHooks,omitempty"`
 	// Inventory lists the objects, in case the record is lost.
 	Inventory []MemoryItem `json:"inventory,omitempty"`
+	// Holders are the objects that can hold data, by key, as the last refresh has seen them. An apply drops them.
+	Holders map[string]loss.Snapshot `json:"holders,omitempty"`
 	// Namespaces are those that the provider has created without a manifest.
 	Namespaces []string `json:"namespaces,omitempty"`
 }

@@ -2,7 +2,6 @@ package record
 
 import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // The strictest delete policy wins. An object stays if the component says Orphan now, or said so at
@@ -15,8 +14,7 @@ type Removal struct {
 	Orphan bool
 	// Why says why it stays.
 	Why string
-	// Spared means that the data of the object stays, because no plan has named it; see
-	// [Removal.Spare].
+	// Spared means that the object stays because no plan has named its data; see [Removal.Spare].
 	Spared bool
 	// Restores means that the object stays, and that the component takes back its patch.
 	Restores bool
@@ -63,19 +61,10 @@ func (r *Record) Removals() []*Removal {
 	return removals
 }
 
-// MayLoseData reports whether the removal deletes an object of a kind that can hold data.
-func (r *Removal) MayLoseData() bool {
-	kind := r.Item.ID.GroupKind()
-	return !r.Orphan && !r.Item.Done() && (component.HoldsContent(kind) || kind == object.StatefulSetKind)
-}
-
-// Spare keeps the data of the object. A StatefulSet is deleted without its claims. Any other object
-// stays in the cluster, and the next component that contains it takes it over as its own.
+// Spare keeps an object because of its data. The next component that contains it takes it over as its own.
 func (r *Removal) Spare() {
 	r.Spared = true
-	if r.Item.ID.GroupKind() != object.StatefulSetKind {
-		r.Stays("it may contain data")
-	}
+	r.Stays("it may contain data")
 }
 
 // TakenOverBy returns the reason why an object stays in the cluster that another component takes

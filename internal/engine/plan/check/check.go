@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/hint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -51,6 +52,8 @@ type Result struct {
 	decide.ChangeSet
 	// Unwanted are the objects that the apply deletes after the prune.
 	Unwanted []Unwanted
+	// Named is the data that the warnings name. The apply destroys no other.
+	Named    loss.Named
 	Warnings []fault.Warning
 	// AdoptionWarnings name the objects that the component adopts, or releases with their data. An
 	// apply repeats them, because the approved plan may not have known its objects.
@@ -75,12 +78,15 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	unwanted, err := k.findUnwanted(ctx, req)
+	losses := req.Losses()
+	named := losses.Named()
+	unwanted, err := k.findUnwanted(ctx, req, named)
 	if err != nil {
 		return Result{}, err
 	}
-	r := Result{ChangeSet: found.ChangeSet, Unwanted: unwanted.deleted, AbsentNamespaces: found.absent}
+	r := Result{ChangeSet: found.ChangeSet, Unwanted: unwanted.deleted, Named: named, AbsentNamespaces: found.absent}
 	r.Removals = removalsOf(s, req.Preview, r.Changes, found.live)
+	SpareUnnamed(r.Removals, found.live, named)
 	unread := func(removal *record.Removal) bool { return found.unreadable[removal.Item.ID.GroupKind()] != nil }
 	existing := slices.DeleteFunc(slices.Clone(r.Removals), func(removal *record.Removal) bool {
 		return found.live[removal.Item.ID] == nil && !unread(removal) && !removal.Item.Patch
@@ -89,6 +95,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	problems := slices.Concat(found.problems, unwanted.problems, checkLosses(k.Peers.Moves, req.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply))
 	leaving := slices.Concat(r.Removals, RemovalsOf(r.Unwanted))
 	guard := gate.NewSafeguard(s, k.Peers, req.Owner, req.Component, leaving)
+	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named)...)
 	problems = append(problems, guard.Check(ctx, leaving), guard.CheckRecreated(ctx, r.Changes))
 
 	notices := slices.Concat(found.notices, notice.Shared(r.Changes), notice.Unchecked(r.Changes), notice.Server(s, r.Changes, heard),
@@ -100,7 +107,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	if err != nil {
 		return r, err
 	}
-	last := slices.Concat(notice.Removals(existing, req.Shown()), unwanted.notices, notice.Inherited(r.Changes))
+	last := slices.Concat(notice.Losses(losses), notice.Removals(existing, req.Prior), unwanted.notices, notice.Inherited(r.Changes))
 	if !req.Options.Apply {
 		last = append(last, notice.MissingRights(ctx, s, id, req.Record, r.ChangeSet)...)
 	}

@@ -85,20 +85,20 @@ func removalsOf(s *session.Access, p preview.Preview, changes []*decide.Change, 
 		removals = append(removals, removal)
 	}
 	if p.Prior == nil && p.Record != nil {
-		spareData(removals, p.Record.Generated, objects)
+		sparePasswords(removals, p.Record.Generated, objects)
 	}
 	return removals
 }
 
-// spareData keeps the data that a create would prune, and its passwords. The approved plan of a create
-// may have known neither the former objects nor the new ones.
-func spareData(removals []*record.Removal, values render.Generated, live observe.LiveObjects) {
+// sparePasswords keeps the passwords of the data that a create would prune. A create names no data, because
+// its approved plan may have known neither the former objects nor the new ones.
+func sparePasswords(removals []*record.Removal, values render.Generated, live observe.LiveObjects) {
 	var passwords []object.ID
 	if slices.ContainsFunc(removals, func(removal *record.Removal) bool { return object.HasVolumes(removal.Item.ID.GroupKind()) }) {
 		passwords = generated.Secrets(values, live)
 	}
 	for _, removal := range removals {
-		if removal.MayLoseData() || !removal.Orphan && slices.Contains(passwords, removal.Item.ID) {
+		if !removal.Orphan && slices.Contains(passwords, removal.Item.ID) {
 			removal.Spare()
 		}
 	}

@@ -187,5 +187,5 @@ func (x examiner) checkOpen(ctx context.Context, change *decide.Change) ([]notic
 	if change.Action == decide.Keep && !change.Policies.Reconcile.WritesOnce() {
 		change.Action = decide.Update // Its content may be another one.
 	}
-	return append(notice.Adoption(ctx, x.access, x.owners.Record, change, nil, situation.Ownership, true), notice.Emptied(change)...), nil
+	return notice.Adoption(ctx, x.access, x.owners.Record, change, nil, situation.Ownership, true), nil
 }

@@ -27,6 +27,9 @@ func (t trial) writesNothing(change *decide.Change, predicted *unstructured.Unst
 	if change.Action != decide.Update || change.Live.GetDeletionTimestamp() != nil || !change.Policies.Update.IsServerSide() || len(send.ManagersToTakeOver(t.access, change)) > 0 {
 		return false
 	}
+	if _, marked := t.access.Marks().StoppedAt(change.Live); marked && !change.Stopped {
+		return false // An interrupted start has left the marks of the stop.
+	}
 	key := t.dryRunKey(change, string(change.Live.GetUID()))
 	if key != "" {
 		key += " writes nothing to " + change.Live.GetResourceVersion()

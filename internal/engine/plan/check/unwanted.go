@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -44,7 +45,7 @@ type unwantedFindings struct {
 }
 
 // findUnwanted reads the objects that must be absent, if the planned values announce their deletion.
-func (k Checker) findUnwanted(ctx context.Context, req Request) (f unwantedFindings, err error) {
+func (k Checker) findUnwanted(ctx context.Context, req Request, named loss.Named) (f unwantedFindings, err error) {
 	wants, unserved, err := observe.Resolve(ctx, k.Access, req.Component, req.AnnouncedAbsent())
 	if err != nil {
 		return f, err
@@ -67,13 +68,19 @@ func (k Checker) findUnwanted(ctx context.Context, req Request) (f unwantedFindi
 			f.problems = append(f.problems, err)
 			continue
 		}
-		data := component.HoldsContent(want.ID.GroupKind()) || want.ID.GroupKind() == object.StatefulSetKind && object.DeletesClaims(live.Object)
-		if data && (req.Prior == nil || req.Prior.Changes[want.Key] != record.ChangePresent) {
-			// The object may have appeared after the approved plan, which then has not named it.
+		holder, err := k.Access.Cluster.Holder(ctx, live)
+		if err != nil {
+			return f, k.Access.ConnectionError(err)
+		}
+		lost := loss.Of(holder, nil)
+		if len(named.Lacks(lost)) > 0 && (loss.IsData(want.ID.GroupKind()) || holder.Rules.DeletesClaims()) {
+			// The object has appeared or changed after the refresh.
 			f.notices = append(f.notices, notice.UnwantedStays(want.ID)...)
 			continue
 		}
-		f.deleted, f.notices = append(f.deleted, Unwanted{removal, want.Type, live}), append(f.notices, notice.Unwanted(want.ID, data)...)
+		if f.deleted = append(f.deleted, Unwanted{removal, want.Type, live}); !loss.IsData(want.ID.GroupKind()) {
+			f.notices = append(f.notices, notice.Unwanted(want.ID)...)
+		}
 	}
 	return f, nil
 }

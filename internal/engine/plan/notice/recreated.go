@@ -37,14 +37,6 @@ func whyRecreated(s decide.Situation) string {
 	}
 }
 
-// Emptied names an object that loses its data because it is recreated.
-func Emptied(change *decide.Change) []Notice {
-	if change.Action != decide.Recreate || !component.HoldsContent(change.ID.GroupKind()) {
-		return nil
-	}
-	return noticeOf(topicEmptied, dataLine(change.ID))
-}
-
 // Claims says what happens to the claims of a StatefulSet whose templates get other sizes.
 func Claims(claims []send.Claim) []Notice {
 	var notices []Notice
@@ -57,3 +49,6 @@ func Claims(claims []send.Claim) []Notice {
 	}
 	return notices
 }
+
+// Emptied returns nothing; see [Losses].
+func Emptied(*decide.Change) []Notice { return nil }

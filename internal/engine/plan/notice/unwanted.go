@@ -3,12 +3,7 @@ package notice
 import "github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 
 // Unwanted announces the deletion of an object with the reconcile policy absent.
-func Unwanted(id object.ID, holdsData bool) []Notice {
-	if holdsData {
-		return noticeOf(topicDataDeleted, dataLine(id))
-	}
-	return noticeOf(topicUnwanted, " "+id.String())
-}
+func Unwanted(id object.ID) []Notice { return noticeOf(topicUnwanted, " "+id.String()) }
 
 // UnwantedStays says that an object with the reconcile policy absent outlives this apply.
 func UnwantedStays(id object.ID) []Notice {

@@ -70,6 +70,9 @@ const (
 	topicResumed
 	topicRightMissing
 	topicDataDeleted
+	topicDataPurged
+	topicDataReclaimed
+	topicDataAtRisk
 	topicStays
 	topicInherited
 )
@@ -284,6 +287,23 @@ var wordings = [...]wording{
 		closing:  ` Kubernetes also deletes the volumes, unless their reclaim policy is Retain. To keep the data, first apply delete_policy = "Orphan", or the annotation delete-policy: orphan.`,
 		complete: true,
 	},
+	topicDataPurged: {
+		title:    deletedWithData,
+		closing:  " The apply deletes each object when the waves up to its purge-order are ready. To keep the data, remove that annotation.",
+		complete: true,
+	},
+	topicDataReclaimed: {
+		title:    deletedWithData,
+		closing:  reclaimed,
+		complete: true,
+	},
+	topicDataAtRisk: {
+		title: func(component string, n int) string {
+			return objectsOf(component, n) + " may be deleted with " + fault.Plural(n, "its", "their") + " data"
+		},
+		closing:  " The manifests are known only at apply." + reclaimed,
+		complete: true,
+	},
 	topicStays: {
 		title: func(component string, n int) string {
 			return objectsOf(component, n) + " will stay in the cluster"
@@ -298,6 +318,10 @@ var wordings = [...]wording{
 		complete: true,
 	},
 }
+
+// reclaimed explains how a write destroys data.
+const reclaimed = " With whenScaled: Delete, Kubernetes deletes the claims of the replicas that a StatefulSet loses. " +
+	"With the reclaim policy Delete, it deletes a volume that has no claim. To keep the data, first apply the policy Retain."
 
 // willRestart returns the title of every warning that announces a restart.
 func willRestart(component string, n int) string {

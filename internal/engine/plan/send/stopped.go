@@ -1,10 +1,14 @@
 package send
 
 import (
+	"context"
+
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 )
@@ -15,21 +19,80 @@ import (
 func turn(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
 	before, stopped := s.Marks().StoppedAt(change.Live)
 	switch {
-	case change.Stopped && stopped:
-		s.Marks().Stop(obj, before)
 	case change.Stopped:
-		field, _ := component.SwitchOf(change.ID.GroupKind())
-		value, _ := object.ValueAt(change.Live.Object, field.Pointer)
-		s.Marks().Stop(obj, object.LeafText(value))
-	case stopped:
-		field, value, decided := change.Resumes(before)
-		if decided {
-			return
+		if !stopped {
+			field, _ := component.SwitchOf(change.ID.GroupKind())
+			value, _ := object.ValueAt(change.Live.Object, field.Pointer)
+			before = object.LeafText(value)
 		}
+		s.Marks().Stop(obj, before)
+		retainClaims(s, change, obj)
+	case stopped:
+		start(s, change, obj, before)
+	}
+}
+
+// retainClaims keeps Kubernetes from deleting the claims of a StatefulSet that is stopped. If others have set
+// the policy, a mark keeps it for the start.
+func retainClaims(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
+	live := observe.SnapshotOf(s, change.Live, change.Action == decide.Adopt)
+	if !live.Rules.DeletesSurplusClaims() && s.Marks().RetentionBefore(change.Live) == "" {
+		return
+	}
+	running := *change.Want
+	if running.Stopped = false; decide.RulesAfter(live, &running).DeletesSurplusClaims() {
+		s.Marks().SuspendRetention(obj, loss.Delete)
+	}
+	loss.WhenScaled.Set(obj.Object, loss.Retain)
+}
+
+// start gives an object the values from before the stop. It keeps the marks of the stop until [GiveBack],
+// so that a later update does not reset these values if the apply is interrupted in between.
+func start(s *session.Access, change *decide.Change, obj *unstructured.Unstructured, before string) {
+	if field, value, decided := change.Resumes(before); !decided {
 		if object.PutValueAt(obj.Object, field.Pointer, value); value == nil {
 			obj.Object, _ = object.Without(obj.Object, []string{field.Pointer}).(map[string]any)
 		}
 	}
+	policy := resumedRetention(s, change)
+	if policy != "" {
+		loss.WhenScaled.Set(obj.Object, policy)
+	}
+	if change.Policies.Update.IsServerSide() && len(resumedFields(s, change)) > 0 {
+		if s.Marks().Stop(obj, before); policy != "" {
+			s.Marks().SuspendRetention(obj, policy)
+		}
+	}
+}
+
+// resumedRetention returns the policy whenScaled that a start restores; empty if there is none.
+func resumedRetention(s *session.Access, change *decide.Change) string {
+	decided := loss.RulesOf(change.Object.Object)[loss.WhenScaled] != "" && !decide.Ignores(change.Want, loss.WhenScaled)
+	if change.Stopped || decided {
+		return ""
+	}
+	return s.Marks().RetentionBefore(change.Live)
+}
+
+// resumedFields returns the pointers to the fields that a start restores.
+func resumedFields(s *session.Access, change *decide.Change) (pointers []string) {
+	if pointer, value := Resumed(s, change); value != nil {
+		pointers = append(pointers, pointer)
+	}
+	if resumedRetention(s, change) != "" {
+		pointers = append(pointers, string(loss.WhenScaled))
+	}
+	return pointers
+}
+
+// GiveBack completes the server-side apply that has started an object. It leaves the restored fields to
+// others again.
+func GiveBack(ctx context.Context, s *session.Access, change *decide.Change, written *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	pointers := resumedFields(s, change)
+	if len(pointers) == 0 {
+		return written, nil
+	}
+	return s.Cluster.Disown(ctx, change.Type, written, pointers, s.Marks().OfStop())
 }
 
 // Resumed returns the field of a stopped object that an update sets as it was before, and leaves to

@@ -2,13 +2,11 @@ package send
 
 import (
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
@@ -43,22 +41,8 @@ func TakenFields(change *decide.Change, takes func(metav1.ManagedFieldsEntry) bo
 // TakesOver returns a function that reports whether the component takes over the fields of a
 // manager before an apply.
 func TakesOver(s *session.Access, change *decide.Change) func(metav1.ManagedFieldsEntry) bool {
-	override := change.Policies.Update.Overrides()
 	return func(entry metav1.ManagedFieldsEntry) bool {
-		switch {
-		case entry.Subresource != "", change.KeepsContent():
-			return false
-		case entry.Manager == s.Options.FieldManager:
-			return override && entry.Operation == metav1.ManagedFieldsOperationUpdate
-		case change.Action == decide.Adopt && hasPrefix(entry.Manager, append([]string{object.OperatorPrefix}, s.Options.AdoptedFieldManagers...)):
-			// This also removes the marks of component-operator.
-			return true
-		case observe.IsEmbeddedHelm(s, entry):
-			// An update also completes a takeover that has missed these fields.
-			return true
-		default:
-			return override && hasPrefix(entry.Manager, s.Options.ReclaimedFieldManagers)
-		}
+		return !change.KeepsContent() && observe.IsTakenOver(s, entry, change.Policies.Update.Overrides(), change.Action == decide.Adopt)
 	}
 }
 
@@ -76,8 +60,4 @@ func ManagersToTakeOver(s *session.Access, change *decide.Change) []string {
 		}
 	}
 	return managers
-}
-
-func hasPrefix(text string, prefixes []string) bool {
-	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(text, prefix) })
 }

@@ -1,0 +1,38 @@
+package prune
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+)
+
+// Spared lists the data that stays in the cluster because the plan has not named it. It is safe for
+// concurrent use.
+type Spared struct {
+	mu    sync.Mutex
+	lines []string
+}
+
+// Add adds a line about some data.
+func (s *Spared) Add(data string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.lines = append(s.lines, " "+data)
+}
+
+// Warnings returns a warning with the list, unless that is empty.
+func (s *Spared) Warnings(id component.Identity) []fault.Warning {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if len(s.lines) == 0 {
+		return nil
+	}
+	return []fault.Warning{{
+		Title: fmt.Sprintf("The data of component %s stays in the cluster", id),
+		Lines: append(slices.Compact(slices.Sorted(slices.Values(s.lines))), " The provider deletes data only if the plan has named it. "+
+			"A new component takes over the objects that it contains. Delete the others when you no longer need them."),
+	}}
+}

@@ -1,0 +1,150 @@
+package loss
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// Holder is what [Of] needs to know about a live object.
+type Holder struct {
+	ID  object.ID `json:"id"`
+	UID types.UID `json:"uid,omitempty"`
+	// Gone means that the object does not exist, or is being deleted.
+	Gone  bool  `json:"gone,omitempty"`
+	Rules Rules `json:"rules,omitempty"`
+	// Released means that a volume has lost its claim, whose UID is Claim.
+	Released bool      `json:"released,omitempty"`
+	Claim    types.UID `json:"claim,omitempty"`
+	// Claims are those of a StatefulSet.
+	Claims []Claim `json:"claims,omitempty"`
+}
+
+// Claim is a claim that a StatefulSet has created from one of its templates.
+type Claim struct {
+	Name    string    `json:"name"`
+	UID     types.UID `json:"uid,omitempty"`
+	Ordinal int       `json:"ordinal"`
+	// Owned means that the claim has an owner reference to the StatefulSet.
+	Owned bool `json:"owned,omitempty"`
+	// Surplus means that the claim still has a pod, although the StatefulSet no longer has that replica.
+	Surplus bool `json:"surplus,omitempty"`
+}
+
+// HolderOf returns the holder for a live object, without the claims of a StatefulSet.
+func HolderOf(live *unstructured.Unstructured) Holder {
+	holder := Holder{ID: object.IDOf(live), UID: live.GetUID(), Gone: live.GetDeletionTimestamp() != nil, Rules: RulesOf(live.Object)}
+	phase, _, _ := unstructured.NestedString(live.Object, "status", "phase")
+	if holder.ID.GroupKind() == object.VolumeKind && (phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)) {
+		claim, _, _ := unstructured.NestedString(live.Object, "spec", "claimRef", "uid")
+		holder.Released, holder.Claim = true, types.UID(claim)
+	}
+	return holder
+}
+
+// ClaimPrefixes returns how the names of the claims of a StatefulSet begin, such as "data-db-".
+func ClaimPrefixes(set *unstructured.Unstructured) []string {
+	var prefixes []string
+	for _, pointer := range object.Expand(set.Object, "/spec/volumeClaimTemplates/*/metadata/name") {
+		name, _ := object.ValueAt(set.Object, pointer)
+		prefixes = append(prefixes, fmt.Sprintf("%v-%s-", name, set.GetName()))
+	}
+	return prefixes
+}
+
+// FindClaims picks the claims of a StatefulSet from those of its namespace. It leaves out the claims
+// that Kubernetes deletes anyway.
+func (h *Holder) FindClaims(prefixes []string, claims []metav1.PartialObjectMetadata) {
+	for i := range claims {
+		claim := &claims[i]
+		ownedByPod := slices.ContainsFunc(claim.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == object.PodKind.Kind })
+		for _, prefix := range prefixes {
+			if ordinal, ok := ordinalIn(claim.Name, prefix); ok && claim.DeletionTimestamp == nil && !ownedByPod {
+				h.Claims = append(h.Claims, Claim{Name: claim.Name, UID: claim.UID, Ordinal: ordinal, Owned: h.owns(claim)})
+			}
+		}
+	}
+}
+
+// AssumeClaims gives a StatefulSet the claims of its replicas, if the real ones cannot be read.
+func (h *Holder) AssumeClaims(prefixes []string) {
+	first, end := h.Rules.ordinals()
+	for _, prefix := range prefixes {
+		for ordinal := first; ordinal < end; ordinal++ {
+			h.Claims = append(h.Claims, Claim{Name: prefix + strconv.Itoa(ordinal), Ordinal: ordinal})
+		}
+	}
+}
+
+// HasFormerReplicas reports whether a StatefulSet has claims of replicas that it no longer has.
+func (h *Holder) HasFormerReplicas() bool {
+	return slices.ContainsFunc(h.Claims, func(claim Claim) bool { return !h.Rules.hasReplica(claim.Ordinal) })
+}
+
+// FindPods notes the former replicas that still have a pod which the StatefulSet controls or would adopt.
+func (h *Holder) FindPods(pods []metav1.PartialObjectMetadata) {
+	var ordinals []int
+	for i := range pods {
+		pod := &pods[i]
+		adoptable := metav1.GetControllerOf(pod) == nil && pod.DeletionTimestamp == nil
+		if ordinal, ok := ordinalIn(pod.Name, h.ID.Name+"-"); ok && (adoptable || h.owns(pod)) {
+			ordinals = append(ordinals, ordinal)
+		}
+	}
+	for i, claim := range h.Claims {
+		h.Claims[i].Surplus = !h.Rules.hasReplica(claim.Ordinal) && slices.Contains(ordinals, claim.Ordinal)
+	}
+}
+
+// AssumePods gives all former replicas a pod, if the pods cannot be read and the StatefulSet has too many.
+func (h *Holder) AssumePods(live *unstructured.Unstructured) {
+	first, end := h.Rules.ordinals()
+	pods, _, _ := unstructured.NestedInt64(live.Object, "status", "replicas")
+	for i, claim := range h.Claims {
+		h.Claims[i].Surplus = !h.Rules.hasReplica(claim.Ordinal) && pods > int64(end-first)
+	}
+}
+
+func (h *Holder) owns(dependent metav1.Object) bool {
+	return slices.ContainsFunc(dependent.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == h.UID })
+}
+
+// runs reports whether a claim has a pod, or can get one at any time. The controller of a StatefulSet
+// applies the retention policy only to such claims.
+func (h *Holder) runs(claim Claim) bool { return claim.Surplus || h.Rules.hasReplica(claim.Ordinal) }
+
+func (h *Holder) claims(chosen func(Claim) bool) []Data {
+	var all []Data
+	for _, claim := range h.Claims {
+		if chosen(claim) {
+			all = append(all, Data{ID: object.ID{Kind: object.ClaimKind.Kind, Namespace: h.ID.Namespace, Name: claim.Name}, UID: claim.UID})
+		}
+	}
+	return all
+}
+
+func ordinalIn(name, prefix string) (int, bool) {
+	digits, found := strings.CutPrefix(name, prefix)
+	ordinal, err := strconv.Atoi(digits)
+	return ordinal, found && err == nil && ordinal >= 0 && strconv.Itoa(ordinal) == digits
+}
+
+// Snapshot is a holder as a refresh has seen it, with all that a plan needs to predict its rules.
+type Snapshot struct {
+	Holder
+	// Merged and Overridden are the fields that lose their value if the manifest does not set them:
+	// with the update policy ssa-merge, and with ssa-override.
+	Merged     []Field `json:"merged,omitempty"`
+	Overridden []Field `json:"overridden,omitempty"`
+	// Former are the values that come back when a stopped object starts, or a patch is taken back. An
+	// empty value stands for the default.
+	Former Rules `json:"former,omitempty"`
+}

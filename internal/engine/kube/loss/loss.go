@@ -1,0 +1,69 @@
+// Package loss says which data a request destroys, and which data a plan has named. It sends no
+// request, so plans and applies use the same rules.
+package loss
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// Data is an object whose deletion destroys data: a claim, a volume, a Namespace or a CRD.
+type Data struct {
+	ID object.ID `json:"id"`
+	// UID is empty if only the name is known.
+	UID types.UID `json:"uid,omitempty"`
+	// Claim is the claim that a released volume was bound to, if a write destroys the volume.
+	Claim types.UID `json:"claim,omitempty"`
+}
+
+// DataKinds are the kinds whose deletion always deletes data or objects of others.
+var DataKinds = []schema.GroupKind{object.NamespaceKind, crd.Kind, object.VolumeKind, object.ClaimKind}
+
+// IsData reports whether a kind is one of the [DataKinds].
+func IsData(kind schema.GroupKind) bool { return slices.Contains(DataKinds, kind) }
+
+// IsHolder reports whether a request for an object of a kind can destroy data.
+func IsHolder(kind schema.GroupKind) bool { return IsData(kind) || kind == object.StatefulSetKind }
+
+// Of returns the data that a request destroys. after are the rules of the object after the request;
+// nil for a deletion.
+func Of(live Holder, after Rules) []Data {
+	switch kind := live.ID.GroupKind(); {
+	case live.Gone && after == nil:
+		return nil
+	case kind == object.StatefulSetKind && after == nil:
+		// A claim without a pod keeps its owner reference when the policy changes to Retain.
+		return live.claims(func(claim Claim) bool { return claim.Owned || live.Rules.DeletesClaims() && live.runs(claim) })
+	case kind == object.StatefulSetKind && after.DeletesSurplusClaims():
+		return live.claims(func(claim Claim) bool {
+			doomed := live.Rules.DeletesSurplusClaims() && !live.Rules.hasReplica(claim.Ordinal)
+			return live.runs(claim) && !doomed && !after.hasReplica(claim.Ordinal)
+		})
+	case IsData(kind) && after == nil:
+		return []Data{{ID: live.ID, UID: live.UID}}
+	case live.Released && after.Reclaims() && !live.Rules.Reclaims():
+		return []Data{{ID: live.ID, UID: live.UID, Claim: live.Claim}}
+	}
+	return nil
+}
+
+// Named is the data that a plan names.
+type Named []Data
+
+// Covers reports whether data is named. A Namespace covers its claims, and a claim its volume. A newer
+// object with the same name is other data.
+func (n Named) Covers(data Data) bool {
+	return slices.ContainsFunc(n, func(named Data) bool {
+		same := named.ID == data.ID && (named.UID == data.UID || named.UID == "" || data.UID == "")
+		inside := named.ID.GroupKind() == object.NamespaceKind && named.ID.Name == data.ID.Namespace
+		return same || inside || data.Claim != "" && data.Claim == named.UID
+	})
+}
+
+// Lacks returns the data that is not named.
+func (n Named) Lacks(lost []Data) []Data { return slices.DeleteFunc(slices.Clone(lost), n.Covers) }

@@ -1,0 +1,87 @@
+package loss
+
+import (
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// Field is the JSON pointer to a field that decides whether Kubernetes deletes data.
+type Field string
+
+// The fields of StatefulSets, and the one of volumes.
+const (
+	Replicas      Field = "/spec/replicas"
+	FirstOrdinal  Field = "/spec/ordinals/start"
+	WhenScaled    Field = "/spec/persistentVolumeClaimRetentionPolicy/whenScaled"
+	WhenDeleted   Field = "/spec/persistentVolumeClaimRetentionPolicy/whenDeleted"
+	ReclaimPolicy Field = "/spec/persistentVolumeReclaimPolicy"
+)
+
+// The values of retention and reclaim policies. Retain is the default of all of them.
+const (
+	Retain = "Retain"
+	Delete = "Delete"
+)
+
+// HasRules reports whether a write to an object of a kind can destroy data.
+func HasRules(kind schema.GroupKind) bool {
+	return kind == object.StatefulSetKind || kind == object.VolumeKind
+}
+
+// Rules are the values of the fields that an object sets.
+type Rules map[Field]string
+
+// RulesOf returns the rules of an object. They are never nil.
+func RulesOf(content map[string]any) Rules {
+	rules := Rules{}
+	for _, field := range []Field{Replicas, FirstOrdinal, WhenScaled, WhenDeleted, ReclaimPolicy} {
+		if value, _ := object.ValueAt(content, string(field)); value != nil {
+			rules[field] = object.LeafText(value)
+		}
+	}
+	return rules
+}
+
+// DeletesClaims reports whether Kubernetes deletes the claims of a StatefulSet together with it.
+func (r Rules) DeletesClaims() bool { return r[WhenDeleted] == Delete }
+
+// DeletesSurplusClaims reports whether Kubernetes deletes the claims of the replicas that a StatefulSet loses.
+func (r Rules) DeletesSurplusClaims() bool { return r[WhenScaled] == Delete }
+
+// Reclaims reports whether Kubernetes deletes or empties a volume that has lost its claim.
+func (r Rules) Reclaims() bool { return r[ReclaimPolicy] == Delete || r[ReclaimPolicy] == "Recycle" }
+
+// ordinals returns the first ordinal of the replicas, and the one after the last.
+func (r Rules) ordinals() (first, end int) {
+	first, _ = strconv.Atoi(r[FirstOrdinal])
+	replicas, err := strconv.Atoi(r[Replicas])
+	if err != nil {
+		replicas = 1
+	}
+	return first, first + replicas
+}
+
+func (r Rules) hasReplica(ordinal int) bool {
+	first, end := r.ordinals()
+	return first <= ordinal && ordinal < end
+}
+
+// Keep changes an object so that writing it destroys no data.
+func Keep(kind schema.GroupKind, content map[string]any) {
+	field := WhenScaled
+	if kind == object.VolumeKind {
+		field = ReclaimPolicy
+	}
+	field.Set(content, Retain)
+}
+
+// Set gives a policy of an object a value.
+func (f Field) Set(content map[string]any, policy string) {
+	// This fails only for an object that the API server refuses anyway.
+	_ = unstructured.SetNestedField(content, policy, strings.Split(string(f), "/")[1:]...)
+}

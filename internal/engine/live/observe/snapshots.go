@@ -1,0 +1,127 @@
+package observe
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/patch"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/moves"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+)
+
+// IsTakenOver reports whether an update takes over the fields of a manager. overrides is what its update
+// policy says, and adopts means that it adopts the object.
+func IsTakenOver(s *session.Access, entry metav1.ManagedFieldsEntry, overrides, adopts bool) bool {
+	hasPrefix := func(prefixes ...string) bool {
+		return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(entry.Manager, prefix) })
+	}
+	switch {
+	case entry.Subresource != "":
+		return false
+	case entry.Manager == s.Options.FieldManager:
+		return overrides && entry.Operation == metav1.ManagedFieldsOperationUpdate
+	case adopts && (hasPrefix(object.OperatorPrefix) || hasPrefix(s.Options.AdoptedFieldManagers...)):
+		// This also removes the marks of component-operator.
+		return true
+	case IsEmbeddedHelm(s, entry):
+		// An update also completes a takeover that has missed these fields.
+		return true
+	default:
+		return overrides && hasPrefix(s.Options.ReclaimedFieldManagers...)
+	}
+}
+
+// SnapshotOf returns the snapshot of a live object, without the claims of a StatefulSet. adopts means that
+// the next update adopts the object.
+func SnapshotOf(s *session.Access, live *unstructured.Unstructured, adopts bool) loss.Snapshot {
+	snapshot := loss.Snapshot{Holder: loss.HolderOf(live)}
+	if !loss.HasRules(snapshot.ID.GroupKind()) {
+		return snapshot
+	}
+	snapshot.Merged, snapshot.Overridden = droppedFields(s, live, false, adopts), droppedFields(s, live, true, adopts)
+	if before, stopped := s.Marks().StoppedAt(live); stopped {
+		snapshot.Former = loss.Rules{loss.Replicas: before}
+		if policy := s.Marks().RetentionBefore(live); policy != "" {
+			snapshot.Former[loss.WhenScaled] = policy
+		}
+	}
+	return snapshot
+}
+
+// PatchedSnapshotOf is [SnapshotOf] for an object that an owner patches. undo is nil before the first patch.
+func PatchedSnapshotOf(live *unstructured.Unstructured, owner component.Owner, undo *patch.Undo) (loss.Snapshot, error) {
+	snapshot := loss.Snapshot{Holder: loss.HolderOf(live), Former: loss.Rules{}}
+	restored, err := patch.Change(live, component.PatchManager(moves.ComponentOf(owner.ID)), undo, patch.Patch{})
+	if err != nil {
+		return snapshot, err
+	}
+	for field := range snapshot.Rules {
+		snapshot.Former[field] = ""
+	}
+	for field, value := range loss.RulesOf(restored.Object.Object) {
+		snapshot.Former[field] = value
+	}
+	return snapshot, nil
+}
+
+// droppedFields returns the fields that only the provider manages once it has taken over those of others.
+func droppedFields(s *session.Access, live *unstructured.Unstructured, overrides, adopts bool) []loss.Field {
+	ours, others := fieldpath.NewSet(), fieldpath.NewSet()
+	for _, entry := range live.GetManagedFields() {
+		set, err := cluster.FieldsOf(entry)
+		applied := entry.Manager == s.Options.FieldManager && entry.Operation == metav1.ManagedFieldsOperationApply
+		switch {
+		case err != nil: // The update reports it.
+		case applied, IsTakenOver(s, entry, overrides, adopts):
+			ours = ours.Union(set)
+		default:
+			others = others.Union(set)
+		}
+	}
+	var dropped []loss.Field
+	for field := range loss.RulesOf(live.Object) {
+		if path := fields.PathOf(string(field)); ours.Has(path) && !others.Has(path) {
+			dropped = append(dropped, field)
+		}
+	}
+	slices.Sort(dropped)
+	return dropped
+}
+
+// noteHolder stores the snapshot of an object that can hold data. live is nil if it does not exist.
+func (r *Refresher) noteHolder(ctx context.Context, item *record.Item, live *unstructured.Unstructured) (err error) {
+	if !loss.IsHolder(item.ID.GroupKind()) {
+		return nil
+	}
+	if live == nil && item.Patch {
+		if live, err = GetItem(ctx, r.Access, item); err != nil {
+			return err
+		}
+	}
+	snapshot := loss.Snapshot{Holder: loss.Holder{ID: item.ID, Gone: true}}
+	switch {
+	case live == nil:
+	case item.Patch:
+		snapshot, err = PatchedSnapshotOf(live, r.Owner, item.Undo)
+	default:
+		snapshot = SnapshotOf(r.Access, live, record.TakingOver(r.Record))
+	}
+	if err == nil && (snapshot.Rules.DeletesClaims() || snapshot.Rules.DeletesSurplusClaims()) {
+		snapshot.Holder, err = r.Access.Cluster.Holder(ctx, live)
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.Holders[item.Key] = snapshot
+	return r.Access.ConnectionError(err)
+}

@@ -1,0 +1,59 @@
+package decide
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+)
+
+// RulesAfter predicts the rules of an object after its update. A plan cannot use a dry run for that: the
+// answer could change before Terraform plans again, and approve what nobody has seen.
+func RulesAfter(live loss.Snapshot, want *component.Want) loss.Rules {
+	var dropped []loss.Field
+	switch policy := want.Policies.Update; {
+	case policy == component.UpdateReplace:
+		dropped = slices.Collect(maps.Keys(live.Rules))
+	case policy.Overrides():
+		dropped = live.Overridden
+	case policy == component.UpdateSSAMerge:
+		dropped = live.Merged
+	}
+	after := loss.Rules{}
+	for field, value := range live.Rules {
+		if !slices.Contains(dropped, field) || Ignores(want, field) {
+			after[field] = value
+		}
+	}
+	maps.Copy(after, live.Former)
+	for field, value := range loss.RulesOf(want.Object.Object) {
+		if !Ignores(want, field) {
+			after[field] = value
+		}
+	}
+	if want.Stopped {
+		after[loss.WhenScaled] = loss.Retain
+	}
+	return after
+}
+
+// RulesRestored returns the rules of an object after its patch is taken back.
+func RulesRestored(live loss.Snapshot) loss.Rules {
+	after := loss.Rules{}
+	maps.Copy(after, live.Rules)
+	maps.Copy(after, live.Former)
+	return after
+}
+
+// Ignores reports whether an object leaves a field to others.
+func Ignores(want *component.Want, field loss.Field) bool {
+	names := strings.Split(string(field), "/")
+	return slices.ContainsFunc(want.Ignored, func(pattern string) bool {
+		tokens := strings.Split(pattern, "/")
+		return len(tokens) <= len(names) && slices.EqualFunc(tokens, names[:len(tokens)], func(token, name string) bool {
+			return token == name || token == "*"
+		})
+	})
+}

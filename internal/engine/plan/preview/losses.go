@@ -1,0 +1,175 @@
+package preview
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
+)
+
+// Loss is data that a plan names, so that its apply may destroy it.
+type Loss struct {
+	loss.Data
+	// Holder is the object whose request destroys the data.
+	Holder object.ID
+	Cause  Cause
+}
+
+// Cause is the kind of request that destroys data.
+type Cause int
+
+// The causes. MayUpdate is an update whose content is known only at apply.
+const (
+	Deletion Cause = iota
+	Recreation
+	Purge
+	Update
+	MayUpdate
+)
+
+// Losses are all data that a plan names. Like planned values, they depend only on the configuration and
+// on prior state. So Terraform's second plan names nothing that the approved one has not.
+type Losses []Loss
+
+// Named returns the data.
+func (l Losses) Named() loss.Named {
+	named := make(loss.Named, len(l))
+	for i := range l {
+		named[i] = l[i].Data
+	}
+	return named
+}
+
+// lossesOf returns the data that a request destroys. after is nil for a deletion.
+//
+// It names the claims of a StatefulSet only if its policy was Delete at the refresh. Otherwise, every plan
+// with unknown manifests would have to name the claims of every StatefulSet.
+func lossesOf(live loss.Snapshot, after loss.Rules, cause Cause) Losses {
+	deletes := after == nil && live.Rules.DeletesClaims() || after != nil && live.Rules.DeletesSurplusClaims()
+	if live.Gone || live.ID.GroupKind() == object.StatefulSetKind && !deletes {
+		return nil
+	}
+	var losses Losses
+	for _, data := range loss.Of(live.Holder, after) {
+		losses = append(losses, Loss{Data: data, Holder: live.ID, Cause: cause})
+	}
+	return losses
+}
+
+// worstRules destroy all that a write can destroy.
+var worstRules = loss.Rules{loss.Replicas: "0", loss.WhenScaled: loss.Delete, loss.ReclaimPolicy: loss.Delete}
+
+// SnapshotOf returns an object as the last refresh has seen it. If there was none since the last apply, the
+// object is taken to be as state shows it.
+func SnapshotOf(prior *record.Prior, key string, id object.ID) loss.Snapshot {
+	if seen, found := prior.Memory.Holders[key]; found {
+		return seen
+	}
+	if !loss.IsHolder(id.GroupKind()) {
+		return loss.Snapshot{Holder: loss.Holder{ID: id}}
+	}
+	content, _ := object.DecodeCanonical(prior.Objects[key]) // State has no text of a postponed object.
+	holder := loss.Holder{ID: id, Rules: loss.RulesOf(content), Gone: content == nil && prior.Changes[key] == ""}
+	holder.AssumeClaims(loss.ClaimPrefixes(&unstructured.Unstructured{Object: content}))
+	return loss.Snapshot{Holder: holder}
+}
+
+// RemovalLosses returns the data that is destroyed when objects leave their component.
+func RemovalLosses(prior *record.Prior, removals []*record.Removal) Losses {
+	var losses Losses
+	for _, removal := range removals {
+		live := SnapshotOf(prior, removal.Item.Key, removal.Item.ID)
+		switch {
+		case removal.Restores:
+			losses = append(losses, lossesOf(live, decide.RulesRestored(live), Update)...)
+		case !removal.Orphan:
+			losses = append(losses, lossesOf(live, nil, Deletion)...)
+		}
+	}
+	return losses
+}
+
+// removalsOf returns what a prune would do with each object that can hold data.
+func removalsOf(prior *record.Prior, policy component.DeletePolicy) []*record.Removal {
+	var removals []*record.Removal
+	for _, remembered := range prior.Memory.Inventory {
+		item, err := remembered.Item()
+		if err == nil && loss.IsHolder(item.ID.GroupKind()) && prior.Memory.Wanted[item.Key] == "" {
+			removals = append(removals, record.RemovalOf(decide.UnderPolicy(item, policy), false))
+		}
+	}
+	return removals
+}
+
+// Losses returns the data that the apply destroys.
+func (p Preview) Losses() Losses {
+	prior, wanted := p.Prior, map[string]bool{}
+	if prior == nil {
+		prior = &record.Prior{}
+	}
+	var losses Losses
+	for _, want := range p.Rendered.Wants {
+		wanted[want.Key] = true
+		if loss.IsHolder(want.ID.GroupKind()) {
+			losses = append(losses, p.lossesOfWant(prior, want)...)
+		}
+	}
+	for _, want := range p.AnnouncedAbsent() {
+		if live, seen := prior.Memory.Holders[want.Key]; seen {
+			losses = append(losses, lossesOf(live, nil, Deletion)...)
+		}
+	}
+	return append(losses, RemovalLosses(prior, slices.DeleteFunc(removalsOf(prior, p.Component.Defaults.Delete), func(r *record.Removal) bool {
+		return wanted[r.Item.Key] || p.Planned.Retains(r.Item.Key) || p.Rendered.Awaits(r.Item.Key)
+	}))...)
+}
+
+// Announces reports whether the planned values say that an object is written.
+func (p Preview) Announces(key string) bool {
+	return p.Prior == nil || p.Planned.Undecided[key] ||
+		p.Prior.Objects[key] != p.Planned.Objects[key] || p.Prior.Changes[key] != p.Planned.Changes[key]
+}
+
+func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want) (losses Losses) {
+	live := SnapshotOf(prior, want.Key, want.ID)
+	writes := p.Announces(want.Key) && (want.Hook == nil || p.Planned.Hooks.Written[want.Key])
+	if want.Policies.PurgeOrder != nil {
+		if writes && loss.IsData(want.ID.GroupKind()) {
+			// The apply itself may create the object.
+			return Losses{{Data: loss.Data{ID: want.ID}, Holder: want.ID, Cause: Purge}}
+		}
+		losses = lossesOf(live, nil, Purge)
+	}
+	switch recreates := want.Policies.Update == component.UpdateRecreate; {
+	case !writes, recreates && !loss.IsData(want.ID.GroupKind()): // A recreated StatefulSet keeps its claims.
+		return losses
+	case recreates:
+		return lossesOf(live, nil, Recreation)
+	case p.Open[want.Key] && !want.Stopped:
+		return append(losses, lossesOf(live, worstRules, MayUpdate)...)
+	}
+	return append(losses, lossesOf(live, decide.RulesAfter(live, want), Update)...)
+}
+
+// PossibleLosses returns the data that an apply may destroy, if its manifests are not known yet.
+func PossibleLosses(prior *record.Prior, policy component.DeletePolicy) Losses {
+	items := prior.Memory.Items()
+	removals := removalsOf(prior, policy)
+	var losses Losses
+	for _, removal := range removals {
+		losses = append(losses, lossesOf(SnapshotOf(prior, removal.Item.Key, removal.Item.ID), worstRules, MayUpdate)...)
+	}
+	for key, live := range prior.Memory.Holders {
+		if prior.Changes[key] == record.ChangePresent {
+			losses = append(losses, lossesOf(live, nil, Deletion)...)
+		}
+	}
+	return append(RemovalLosses(prior, slices.DeleteFunc(removals, func(r *record.Removal) bool {
+		return r.Item.Postponed && !items[r.Item.Key].Unread
+	})), losses...)
+}

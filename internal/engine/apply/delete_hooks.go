@@ -9,7 +9,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/write"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -23,7 +22,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/send"
 )
 
@@ -39,9 +37,8 @@ func (d *deletion) runHooks(ctx context.Context, event string) error {
 	if slices.Contains(rec.HooksDone, event) {
 		return nil
 	}
-	c := component.Component{Namespace: d.Identity.Namespace, Name: d.Identity.Name, Handling: component.Handling{ReadyTimeout: d.Timeout}}
-	c.TargetNamespace, _ = rec.Inputs["target_namespace"].(string)
-	changes, err := d.hookChanges(ctx, c, event)
+	writer := d.writer()
+	changes, err := d.hookChanges(ctx, writer.Component, event)
 	if err != nil || len(changes) == 0 {
 		return err
 	}
@@ -50,10 +47,8 @@ func (d *deletion) runHooks(ctx context.Context, event string) error {
 		return err
 	}
 	d.sink.Emit(ctx, progress.Entered(record.ReasonDeleting, fault.Counted(len(changes), event+" hook", event+" hooks")))
-	hooks := newRollout(&write.Writer{
-		Access: d.access, Peers: d.peers, Component: c, Author: send.Author{Owner: d.owner, Record: rec}, Budget: retry.Start(d.access, d.sink, d.Timeout), Sink: d.sink,
-		Guard: gate.NewSafeguard(d.access, d.peers, d.owner, c, nil), Webhooks: write.HasWebhooks(changes), Situation: d.situation,
-	}, d.ledger)
+	writer.Webhooks = write.HasWebhooks(changes)
+	hooks := newRollout(writer, d.ledger)
 	for _, step := range schedule.Rollout(schedule.Work{Changes: changes}) {
 		if err := hooks.do(ctx, step); err != nil {
 			if notReady, ok := errors.AsType[*fault.NotReadyError](err); ok {

@@ -17,7 +17,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/send"
 )
 
-// Ledger changes and stores the record. Its methods for single objects are safe for concurrent use.
+// Ledger changes and stores the record. [Ledger.Save], [Ledger.Persist] and the methods for single objects
+// are safe for concurrent use.
 type Ledger struct {
 	access *session.Access
 	store  *record.Store
@@ -51,11 +52,18 @@ func New(s *session.Access, store *record.Store, rec *record.Record, owner compo
 func (l *Ledger) Record() *record.Record { return l.record }
 
 // Save writes the record.
-func (l *Ledger) Save(ctx context.Context) error { return l.store.Save(ctx, l.record) }
+func (l *Ledger) Save(ctx context.Context) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.store.Save(ctx, l.record)
+}
 
 // Persist writes the record, and retries that during an outage of the API server.
 func (l *Ledger) Persist(ctx context.Context, budget *retry.Budget) error {
-	return budget.Outlast(ctx, func() error { return l.Save(ctx) })
+	// Each attempt must send the same content, so that the store recognises a write whose answer was lost.
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return budget.Outlast(ctx, func() error { return l.store.Save(ctx, l.record) })
 }
 
 // Enter sets the phase of the component.
@@ -91,6 +99,7 @@ func (l *Ledger) CountError() { l.record.Counts.Errors++ }
 
 // Restore replaces the record with the result of a rollback.
 func (l *Ledger) Restore(rec *record.Record) {
+	rec.Successors = l.record.Successors
 	rec.Counts, rec.History = l.record.Counts, l.record.HistoryWith(record.ReasonRolledBack, l.access.Now())
 	l.record = rec
 	l.Enter(rec.Phase, rec.Reason)

@@ -179,7 +179,7 @@ func (r *Rollback) restore(ctx context.Context, o *formerObject, live *unstructu
 	if runsToEnd(before) {
 		return r.endJob(ctx, o, live)
 	}
-	return r.recreateFormer(ctx, o, live)
+	return r.restoreReplaced(ctx, o, live)
 }
 
 func (r *Rollback) isOurs(obj *unstructured.Unstructured) bool {

@@ -79,6 +79,13 @@ func (r *Rollback) undo(ctx context.Context, cause error) error {
 		return err
 	}
 	left := r.restoreAll(ctx, r.outcome.former)
+	var unrestored []object.ID
+	for _, o := range left {
+		unrestored = append(unrestored, o.change.ID)
+	}
+	if err := r.Writer.ResumeAll(ctx, unrestored...); err != nil {
+		return err
+	}
 	// An added object may use the port or the address of a former one.
 	if err := r.deleteAdded(ctx, func(object.ID) bool { return true }); err != nil {
 		return err

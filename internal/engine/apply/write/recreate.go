@@ -25,10 +25,12 @@ func (w *Writer) recreate(ctx context.Context, change *decide.Change) (*unstruct
 	if send.KeepsPods(change) {
 		return w.succeed(ctx, change)
 	}
-	if err := prune.KeepClaims(ctx, w.Access, change.Type, change.Live, w.Budget.Deadline()); err != nil {
+	if err := w.repeat(ctx, change, func() error {
+		return prune.KeepClaims(ctx, w.Access, change.Type, change.Live, w.Budget.Deadline())
+	}); err != nil {
 		return nil, err
 	}
-	if err := w.delete(ctx, change, cluster.Background); err != nil {
+	if err := w.delete(ctx, change); err != nil {
 		return nil, err
 	}
 	change.Live, change.Action = nil, decide.Create
@@ -36,8 +38,10 @@ func (w *Writer) recreate(ctx context.Context, change *decide.Change) (*unstruct
 }
 
 // delete deletes the live object of a change, and waits until it is gone.
-func (w *Writer) delete(ctx context.Context, change *decide.Change, dependents cluster.Propagation) error {
-	err := observe.DeleteOwned(ctx, w.Access, change.Type, change.Live, w.Author.Owner, dependents)
+func (w *Writer) delete(ctx context.Context, change *decide.Change) error {
+	err := w.repeat(ctx, change, func() error {
+		return observe.DeleteOwned(ctx, w.Access, change.Type, change.Live, w.Author.Owner, cluster.Background)
+	})
 	if err != nil && !cluster.IsGone(err) {
 		return err
 	}
@@ -50,36 +54,23 @@ func (w *Writer) enlargeClaims(ctx context.Context, change *decide.Change) error
 	if change.Policies.Update == component.UpdateRecreate {
 		return nil
 	}
-	claims, err := send.ResizedClaims(ctx, w.Access, change)
-	if err != nil {
+	var claims []send.Claim
+	if err := w.repeat(ctx, change, func() (err error) {
+		claims, err = send.ResizedClaims(ctx, w.Access, change)
+		return err
+	}); err != nil {
 		return err
 	}
 	for _, claim := range claims {
-		if _, err := w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
-			return nil, claim.Enlarge(ctx, w.Access, cluster.Persist)
-		}); err != nil && !cluster.IsGone(err) {
+		if err := w.repeat(ctx, change, func() error { return claim.Enlarge(ctx, w.Access, cluster.Persist) }); err != nil && !cluster.IsGone(err) {
 			return err
 		}
 	}
 	return nil
 }
 
-// succeed replaces a StatefulSet by one that adopts its pods.
-func (w *Writer) succeed(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
-	updated, err := w.update(ctx, send.MutablePart(w.Access, change))
-	if err != nil {
-		return nil, err
-	}
-	change.Live, change.Action = updated, decide.Update
-	if err := w.delete(ctx, change, cluster.Orphan); err != nil {
-		return nil, err
-	}
-	created, err := w.Budget.Repeat(ctx, w.patienceAfterDeletion(change), func() (*unstructured.Unstructured, error) {
-		return w.Access.Cluster.Create(ctx, change.Type, send.Successor(w.Access, change, updated), cluster.Persist)
-	})
-	if err != nil {
-		return nil, err
-	}
-	// The create has made this provider the manager of all fields.
-	return created, w.Access.Cluster.SetField(ctx, change.Type, created, updated.GetManagedFields(), "metadata", "managedFields")
+// repeat retries requests about an object with the same patience as its write.
+func (w *Writer) repeat(ctx context.Context, change *decide.Change, requests func() error) error {
+	_, err := w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) { return nil, requests() })
+	return err
 }

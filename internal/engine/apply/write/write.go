@@ -1,5 +1,6 @@
 // Package write sends objects to the API server. A [Writer] takes one change, and returns the live
-// object. It neither waits until the object is ready nor changes the record.
+// object. It does not wait until the object is ready. It stores in the record only what a request
+// would destroy: the former values of a patch, and a StatefulSet that is recreated.
 package write
 
 import (
@@ -38,6 +39,8 @@ type Writer struct {
 	Situation func(*decide.Change, component.Ownership) decide.Situation
 	// Webhooks means that the component contains webhooks; see [HasWebhooks].
 	Webhooks bool
+	// Successors keeps a StatefulSet while it is recreated.
+	Successors SuccessorLog
 }
 
 // Apply carries out a change, and returns the live object; nil if there is none. If the cluster
@@ -50,6 +53,12 @@ func (w *Writer) Apply(ctx context.Context, change *decide.Change) (*unstructure
 		change.Same = false
 		if err := w.decideAgain(ctx, change); err != nil {
 			return nil, err
+		}
+	}
+	if change.Action == decide.Keep || change.Action == decide.Await {
+		// For all other actions, [Writer.Once] does this.
+		if err := w.Resume(ctx, change); err != nil {
+			return nil, w.writeError(change, err)
 		}
 	}
 	switch change.Action {
@@ -98,6 +107,9 @@ func (w *Writer) write(ctx context.Context, change *decide.Change) (*unstructure
 // Once writes an object without deciding again. If the object is being deleted, it first waits for
 // the end of the deletion.
 func (w *Writer) Once(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
+	if err := w.Resume(ctx, change); err != nil {
+		return nil, err
+	}
 	if change.Live != nil && change.Live.GetDeletionTimestamp() != nil {
 		if err := w.awaitDeletion(ctx, change); err != nil {
 			return nil, err

@@ -10,7 +10,7 @@ import (
 
 // SchemaVersion is the format in which the provider writes records, backups, blueprints and private
 // state. It reads all earlier formats, and refuses later ones.
-const SchemaVersion = 8
+const SchemaVersion = 9
 
 // migrations convert a record to the format that is their index, from the format before it. A format
 // needs no function if it only adds fields whose zero values are right for older records.
@@ -22,6 +22,7 @@ var migrations = [SchemaVersion + 1]func(*Record){
 	6: nil, // adds counts of applies, conditions of failure, and objects that must exist or be absent
 	7: nil, // adds patches, with the former values of their fields
 	8: toFormat8,
+	9: nil, // adds the successors of StatefulSets
 }
 
 // toFormat2 keys the digests, and notes that objects and manifests have the former prefix.

@@ -10,8 +10,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Record is what the provider knows about one component. Only Hooks, Tests, Generated and [Item.Undo] may
-// contain secret values: Planned is masked, and hashes are keyed with Key.
+// Record is what the provider knows about one component. Only Hooks, Tests, Generated, Successors and
+// [Item.Undo] may contain secret values: Planned is masked, and hashes are keyed with Key.
 type Record struct {
 	Schema    int    `json:"schema"`
 	Namespace string `json:"namespace"`
@@ -95,6 +95,8 @@ type Record struct {
 	Intended map[string]string `json:"intended,omitempty"`
 
 	Inventory []Item `json:"inventory"`
+	// Successors are the StatefulSets whose recreation has begun and not ended.
+	Successors []Successor `json:"successors,omitempty"`
 	// Namespaces are those that the provider has created without a manifest. They are never deleted.
 	Namespaces []string `json:"namespaces,omitempty"`
 	// Exports are the exported fields of live objects, by name.

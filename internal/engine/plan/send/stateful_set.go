@@ -68,7 +68,7 @@ func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
 // MutablePart returns the update of a StatefulSet that leaves its inheritable fields as they are.
 func MutablePart(s *session.Access, change *decide.Change) *decide.Change {
 	update := asUpdate(s, change)
-	copyInheritable(change.Live, update.Object)
+	update.Object = WithInheritable(update.Object, change.Live)
 	return update
 }
 
@@ -87,7 +87,9 @@ func WithoutGrowth(s *session.Access, change *decide.Change) *decide.Change {
 	return update
 }
 
-func copyInheritable(from, to *unstructured.Unstructured) {
+// WithInheritable returns a copy of a StatefulSet with the inheritable fields of another one.
+func WithInheritable(set, from *unstructured.Unstructured) *unstructured.Unstructured {
+	to := set.DeepCopy()
 	for _, pointer := range inheritable {
 		if value, has := object.ValueAt(from.Object, pointer); has {
 			object.PutValueAt(to.Object, pointer, runtime.DeepCopyJSONValue(value))
@@ -95,14 +97,5 @@ func copyInheritable(from, to *unstructured.Unstructured) {
 			to.Object, _ = object.Without(to.Object, []string{pointer}).(map[string]any)
 		}
 	}
-}
-
-// Successor returns the StatefulSet that replaces an updated one. It has the fields of others, too:
-// without the replicas of an autoscaler or the annotation of a restart, pods would stop.
-func Successor(s *session.Access, change *decide.Change, updated *unstructured.Unstructured) *unstructured.Unstructured {
-	next := updated.DeepCopy()
-	object.DropServerFields(next)
-	copyInheritable(change.Object, next)
-	s.Marks().SetDigest(next, change.Digest)
-	return next
+	return to
 }

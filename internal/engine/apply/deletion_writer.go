@@ -1,0 +1,26 @@
+package apply
+
+import (
+	"context"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply/write"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/send"
+)
+
+// writer returns a writer for the few objects that a deletion writes. Its budget begins now.
+func (d *deletion) writer() *write.Writer {
+	rec := d.ledger.Record()
+	c := component.Component{Namespace: d.Identity.Namespace, Name: d.Identity.Name, Handling: component.Handling{ReadyTimeout: d.Timeout}}
+	c.TargetNamespace, _ = rec.Inputs["target_namespace"].(string)
+	return &write.Writer{
+		Access: d.access, Peers: d.peers, Component: c, Author: send.Author{Owner: d.owner, Record: rec}, Sink: d.sink, Successors: d.ledger,
+		Budget: retry.Start(d.access, d.sink, d.Timeout), Guard: gate.NewSafeguard(d.access, d.peers, d.owner, c, nil), Situation: d.situation,
+	}
+}
+
+// resumeStatefulSets finishes the recreations that an apply has left unfinished, so that their pods are
+// deleted with the component.
+func (d *deletion) resumeStatefulSets(ctx context.Context) error { return d.writer().ResumeAll(ctx) }

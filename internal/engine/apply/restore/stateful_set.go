@@ -1,0 +1,36 @@
+package restore
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/send"
+)
+
+// restoreReplaced restores an object that the update has deleted. live is what the update has created
+// instead; nil if that does not exist.
+//
+// A StatefulSet whose pods have stayed is restored in place as far as possible, with the fields of others
+// and their managers. It is recreated only if an immutable field still differs then.
+func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *unstructured.Unstructured) error {
+	change := &decide.Change{Want: o.change.Want, Live: live}
+	if err := r.Writer.Resume(ctx, change); err != nil {
+		return err
+	}
+	if live = change.Live; live == nil || live.GetDeletionTimestamp() != nil || !send.KeepsPods(change) {
+		return r.recreateFormer(ctx, o, live)
+	}
+	mutable := formerObject{original: o.original, change: o.change, live: live}
+	mutable.original.Object = send.WithInheritable(o.original.Object, live)
+	if err := r.restoreContent(ctx, &mutable, live); err != nil {
+		return err
+	}
+	if !equality.Semantic.DeepEqual(mutable.original.Object, o.original.Object) {
+		return r.recreateFormer(ctx, o, mutable.live)
+	}
+	o.live, o.recreated = mutable.live, true
+	return nil
+}

@@ -1,0 +1,250 @@
+package write
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/send"
+)
+
+// A StatefulSet whose pods stay is recreated with three requests: the deletion, the create, and the
+// return of its fields to their managers. The record holds the successor during all three. Whoever
+// comes to the StatefulSet next, in this run or a later one, first sends the remaining requests.
+
+// SuccessorLog keeps the StatefulSets that replace others. It must be safe for concurrent use.
+type SuccessorLog interface {
+	// Recreating returns the StatefulSets that have a successor.
+	Recreating() []object.ID
+	// SuccessorOf returns nil for an object that has none.
+	SuccessorOf(object.ID) *unstructured.Unstructured
+	SetSuccessor(object.ID, *unstructured.Unstructured)
+	Persist(context.Context, *retry.Budget) error
+}
+
+// succeed replaces a StatefulSet by one that adopts its pods.
+func (w *Writer) succeed(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
+	updated, err := w.update(ctx, send.MutablePart(w.Access, change))
+	if err != nil {
+		return nil, err
+	}
+	change.Live, change.Action = updated, decide.Update
+	successor, err := w.deletePredecessor(ctx, change)
+	if err != nil {
+		return nil, err
+	}
+	if err := w.awaitDeletion(ctx, change); err != nil {
+		return nil, err
+	}
+	created, err := w.createSuccessor(ctx, change, successor)
+	if err != nil {
+		return nil, err
+	}
+	return w.endSuccession(ctx, change, successor, created)
+}
+
+// deletePredecessor deletes a StatefulSet without its pods, and returns its successor. It deletes only a
+// version whose successor is in the record, so that no change of others is lost.
+func (w *Writer) deletePredecessor(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
+	var stored *unstructured.Unstructured
+	live := change.Live
+	_, err := w.amidChanges(ctx, change, func() (*unstructured.Unstructured, error) {
+		if successor := send.Successor(w.Access, change, live); !equality.Semantic.DeepEqual(successor, stored) {
+			if err := w.storeSuccessor(ctx, change, successor); err != nil {
+				return nil, err
+			}
+			stored = successor
+		}
+		err := w.Access.Cluster.DeleteUnchanged(ctx, change.Type, live, cluster.Orphan)
+		if cluster.ReasonOf(err) != cluster.Conflict {
+			return nil, err
+		}
+		current, readErr := w.Access.Get(ctx, change.Type, change.ID)
+		switch {
+		case readErr != nil:
+			return nil, readErr
+		case current == nil, current.GetUID() == live.GetUID() && current.GetDeletionTimestamp() != nil:
+			return nil, nil // Only the answer was lost.
+		case current.GetUID() != live.GetUID(), !w.owns(current):
+			return nil, send.ChangedHands(change, decide.Update)
+		}
+		live = current
+		return nil, err
+	})
+	if cluster.IsGone(err) {
+		return stored, nil
+	}
+	return stored, err
+}
+
+// createSuccessor creates the successor of a StatefulSet that no longer exists.
+func (w *Writer) createSuccessor(ctx context.Context, change *decide.Change, successor *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	return w.Budget.Repeat(ctx, w.patienceAfterDeletion(change), func() (*unstructured.Unstructured, error) {
+		created, err := send.CreateSuccessor(ctx, w.Access, change.Type, successor)
+		if cluster.ReasonOf(err) != cluster.Conflict {
+			return created, err
+		}
+		live, readErr := w.Access.Get(ctx, change.Type, change.ID)
+		switch {
+		case readErr != nil:
+			return nil, readErr
+		case live == nil:
+			return nil, err
+		case !w.owns(live):
+			return nil, send.ChangedHands(change, decide.Create)
+		}
+		return live, nil // Only the answer was lost.
+	})
+}
+
+// endSuccession returns the fields of a StatefulSet to their managers, and removes its successor from
+// the record.
+func (w *Writer) endSuccession(ctx context.Context, change *decide.Change, successor, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	managed, err := w.amidChanges(ctx, change, func() (*unstructured.Unstructured, error) {
+		managed, err := send.ReturnFields(ctx, w.Access, change.Type, successor, live)
+		if cluster.ReasonOf(err) != cluster.Conflict {
+			return managed, err
+		}
+		current, readErr := w.Access.Cluster.Get(ctx, change.Type, change.ID.Namespace, change.ID.Name)
+		if readErr != nil {
+			return nil, readErr
+		}
+		live = current
+		return nil, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return managed, w.storeSuccessor(ctx, change, nil)
+}
+
+// conflictGrace is how long a request may conflict with the controller of a StatefulSet, which writes the
+// status several times after each change.
+const conflictGrace = 10 * time.Second
+
+// amidChanges repeats a write that requires the version of a StatefulSet. After the deadline, it still
+// repeats it after conflicts.
+func (w *Writer) amidChanges(ctx context.Context, change *decide.Change, write func() (*unstructured.Unstructured, error)) (*unstructured.Unstructured, error) {
+	return w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
+		return cluster.Repeat(ctx, cluster.Patience{cluster.Conflict: conflictGrace}, write)
+	})
+}
+
+// storeSuccessor writes the successor of a StatefulSet to the record. nil removes it.
+func (w *Writer) storeSuccessor(ctx context.Context, change *decide.Change, successor *unstructured.Unstructured) error {
+	w.Successors.SetSuccessor(change.ID, successor)
+	if err := w.Successors.Persist(ctx, w.Budget); err != nil {
+		// A conflict of the record is not one of the object, and must not be repeated.
+		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Recreation cannot be recorded", Err: errors.New(err.Error()),
+			Advice: "Run terraform apply again. It continues with the StatefulSet."}
+	}
+	return nil
+}
+
+func (w *Writer) owns(live *unstructured.Unstructured) bool {
+	return w.Access.Marks().OwnerOf(live).Hash == w.Author.Owner.Hash
+}
+
+// Resume finishes an interrupted recreation of the StatefulSet of a change. The change then has the live
+// object, and updates it if that is another one than before. Resume ignores all other objects.
+func (w *Writer) Resume(ctx context.Context, change *decide.Change) error {
+	if w.Successors == nil {
+		return nil
+	}
+	successor := w.Successors.SuccessorOf(change.ID)
+	if successor == nil {
+		return nil
+	}
+	live, err := w.finishSuccession(ctx, change, successor)
+	if err != nil {
+		return err
+	}
+	switch replaced := live != nil && (change.Live == nil || change.Live.GetUID() != live.GetUID()); {
+	case change.Action == decide.Await:
+	case live == nil:
+		change.Action = decide.Create
+	case replaced && !w.owns(live):
+		return send.ChangedHands(change, change.Action)
+	case replaced:
+		// The plan has found no StatefulSet to compare with, so it has allowed any value in immutable fields.
+		change.Action, change.Immutable = decide.Update, true
+	}
+	change.Live = live
+	return send.FindIgnored(ctx, w.Access, change)
+}
+
+// ResumeAll finishes the interrupted recreations of all StatefulSets, except the given ones. Call it before
+// objects are removed: without its StatefulSet, nothing would delete a pod.
+func (w *Writer) ResumeAll(ctx context.Context, except ...object.ID) error {
+	if w.Successors == nil {
+		return nil
+	}
+	for _, id := range w.Successors.Recreating() {
+		if slices.Contains(except, id) {
+			continue
+		}
+		successor := w.Successors.SuccessorOf(id)
+		change := &decide.Change{Want: &component.Want{ID: id, Object: successor}}
+		err := w.Budget.Outlast(ctx, func() (err error) {
+			change.Type, err = w.Access.Cluster.Catalog.AnyTypeFor(ctx, successor.GroupVersionKind())
+			return err
+		})
+		if err == nil {
+			_, err = w.finishSuccession(ctx, change, successor)
+		}
+		if err != nil {
+			return w.writeError(change, err)
+		}
+	}
+	return nil
+}
+
+// finishSuccession sends the requests that an interrupted recreation has not sent, and returns the live
+// object. It returns nil if the pods are deleted with their Namespace.
+func (w *Writer) finishSuccession(ctx context.Context, change *decide.Change, successor *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	live, err := w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
+		return w.Access.Get(ctx, change.Type, change.ID)
+	})
+	switch {
+	case err != nil:
+		return nil, err
+	case live == nil:
+	case live.GetUID() != successor.GetUID():
+		return w.endSuccession(ctx, change, successor, live)
+	case live.GetDeletionTimestamp() == nil:
+		// The deletion was never carried out.
+		return live, w.storeSuccessor(ctx, change, nil)
+	default:
+		if err := w.awaitDeletion(ctx, &decide.Change{Want: change.Want, Live: live}); err != nil {
+			return nil, err
+		}
+	}
+	revised := send.RevisedSuccessor(change, successor)
+	if err := w.enlargeClaims(ctx, &decide.Change{Want: &component.Want{ID: change.ID, Object: revised}, Live: successor}); err != nil {
+		return nil, err
+	}
+	created, err := w.createSuccessor(ctx, change, revised)
+	switch cluster.ReasonOf(err) {
+	case cluster.NamespaceMissing, cluster.NamespaceTerminating:
+		return nil, w.storeSuccessor(ctx, change, nil)
+	case cluster.Denied, cluster.Invalid:
+		return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "StatefulSet cannot be recreated",
+			Err:    fmt.Errorf("an apply has deleted it without its pods, and the API server refuses its successor: %s", w.Access.ServerText(change.ID, err)),
+			Advice: "Correct the cause, or create a StatefulSet with this name yourself. Then run the same command again."}
+	}
+	if err != nil {
+		return nil, err
+	}
+	return w.endSuccession(ctx, change, successor, created)
+}

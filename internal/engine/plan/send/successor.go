@@ -1,0 +1,95 @@
+package send
+
+import (
+	"context"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
+)
+
+// successorManager creates successors. A create makes its manager the only one of all fields, so this name
+// tells which fields still have to be returned.
+const successorManager = object.AnnotationPrefix + "/successor"
+
+// Successor returns the StatefulSet that replaces an updated one. It has the fields of others, too:
+// without the replicas of an autoscaler or the annotation of a restart, pods would stop. It also has the
+// UID and the field managers of the updated one.
+func Successor(s *session.Access, change *decide.Change, updated *unstructured.Unstructured) *unstructured.Unstructured {
+	next := WithInheritable(updated, change.Object)
+	object.DropServerFields(next)
+	s.Marks().SetDigest(next, change.Digest)
+	next.SetUID(updated.GetUID())
+	next.SetManagedFields(slices.DeleteFunc(updated.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return entry.Subresource == "status"
+	}))
+	return next
+}
+
+// RevisedSuccessor returns a stored successor with the inheritable fields that a change asks for now, if its
+// pods can stay. So a change that the API server has refused can be reverted.
+func RevisedSuccessor(change *decide.Change, successor *unstructured.Unstructured) *unstructured.Unstructured {
+	if change.IsOthers() || !KeepsPods(&decide.Change{Want: change.Want, Live: successor}) {
+		return successor
+	}
+	return WithInheritable(successor, change.Object)
+}
+
+// CreateSuccessor creates the result of [Successor]. Call [ReturnFields] afterwards.
+func CreateSuccessor(ctx context.Context, s *session.Access, served object.Type, successor *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	obj := successor.DeepCopy()
+	object.DropServerFields(obj)
+	return s.Cluster.AsManager(successorManager).Create(ctx, served, obj, cluster.Persist)
+}
+
+// ReturnFields gives the fields of a created successor back to their managers. It writes nothing if that
+// has happened already, and fails with a conflict if the object has changed since it was read.
+func ReturnFields(ctx context.Context, s *session.Access, served object.Type, successor, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	if !slices.ContainsFunc(live.GetManagedFields(), isOfSuccessor) {
+		return live, nil
+	}
+	entries, err := returnedManagers(successor.GetManagedFields(), live.GetManagedFields())
+	if err != nil {
+		return nil, err
+	}
+	return s.Cluster.SetManagers(ctx, served, live, entries)
+}
+
+func isOfSuccessor(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == successorManager }
+
+// returnedManagers replaces the manager that has created a successor with the former managers. A field
+// that somebody has changed since the create stays with its new manager.
+func returnedManagers(former, live []metav1.ManagedFieldsEntry) ([]metav1.ManagedFieldsEntry, error) {
+	entries := slices.DeleteFunc(slices.Clone(live), isOfSuccessor)
+	written, err := cluster.FieldsOf(entries...)
+	if err != nil {
+		return nil, err
+	}
+	unchanged, err := cluster.FieldsOf(live[slices.IndexFunc(live, isOfSuccessor)])
+	if err != nil {
+		return nil, err
+	}
+	taken := written.Difference(unchanged)
+	for _, entry := range former {
+		fields, err := cluster.FieldsOf(entry)
+		if err != nil {
+			return nil, err
+		}
+		fields = fields.Difference(taken)
+		if at := slices.IndexFunc(entries, func(e metav1.ManagedFieldsEntry) bool { return cluster.IsSameManager(e, entry) }); at >= 0 {
+			since, err := cluster.FieldsOf(entries[at])
+			if err != nil {
+				return nil, err
+			}
+			entries[at] = cluster.WithFields(entries[at], fields.Union(since))
+		} else if !fields.Empty() {
+			entries = append(entries, cluster.WithFields(entry, fields))
+		}
+	}
+	return entries, nil
+}

@@ -1,0 +1,301 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
+)
+
+const scaledSet = "StatefulSet.apps/db"
+
+// scaledDatabase is a StatefulSet that leaves its replicas to others, and loses the claims of removed pods.
+func scaledDatabase(size string) string {
+	return `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {serviceName: db, selector: {matchLabels: {app: db}},
+  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "db:1"}]}},
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: NAMESPACE, accessModes: [ReadWriteOnce], resources: {requests: {storage: ` + size + `}}}}]}}`
+}
+
+// succession is a story about a StatefulSet that an autoscaler has scaled up, and whose claims are to grow.
+type succession struct {
+	*story
+	// before are the UIDs of its pods and claims, and the fields of the autoscaler.
+	before map[string]string
+}
+
+func newSuccession(t *testing.T) succession {
+	t.Helper()
+	r := newRig(t)
+	r.growingClass(true)
+	s := succession{story: r.story("c", scaledDatabase("1Gi"))}
+	s.mustApply()
+	r.editAs("autoscaler", scaledSet, `{"spec": {"replicas": 2}}`)
+	r.eventually("the second pod", func() bool { return r.field(scaledSet, "status.readyReplicas") == int64(2) })
+	s.before = s.lasting()
+	s.write(scaledDatabase("2Gi"))
+	s.unannounced = []string{r.place("StatefulSet.apps/NAMESPACE/db")} // Only a warning can say that it is recreated.
+	return s
+}
+
+// lasting returns what a recreation must not change.
+func (s succession) lasting() map[string]string {
+	s.Helper()
+	found := map[string]string{"replicas": fmt.Sprint(s.field(scaledSet, "spec.replicas"))}
+	for _, id := range []string{"Pod/db-0", "Pod/db-1", "PersistentVolumeClaim/data-db-0", "PersistentVolumeClaim/data-db-1"} {
+		if live := s.live(id); live != nil && live.GetDeletionTimestamp() == nil {
+			found[id] = string(live.GetUID())
+		}
+	}
+	for _, entry := range s.mustLive(scaledSet).GetManagedFields() {
+		switch {
+		case entry.Subresource == "status":
+		case entry.Manager == s.engine.access.Options.FieldManager:
+			found[entry.Manager+" "+string(entry.Operation)] = ""
+		default:
+			found[entry.Manager] = string(entry.FieldsV1.GetRawBytes())
+		}
+	}
+	return found
+}
+
+// wantSurvived checks that the recreation has ended with a given size of the claim template.
+func (s succession) wantSurvived(size string) {
+	s.Helper()
+	s.compare(s.before, s.lasting())
+	if templates := fmt.Sprint(s.field(scaledSet, "spec.volumeClaimTemplates")); !strings.Contains(templates, "storage:"+size) {
+		s.Errorf("the claim template does not have %s: %s", size, templates)
+	}
+	if left := s.record().Successors; len(left) > 0 {
+		s.Errorf("the record still has %d successors", len(left))
+	}
+}
+
+// killedAfter is an apply whose process ends after a request. It reports whether that request was sent.
+func (s succession) killedAfter(last func(request) bool) bool {
+	s.Helper()
+	before := *s.prior
+	before.Objects, before.Changes = maps.Clone(before.Objects), maps.Clone(before.Changes)
+	approved := s.mustPlan().Planned.Objects
+	ctx, kill := context.WithCancel(s.Context())
+	defer kill()
+	s.wire.ended = kill
+	s.wire.refuseAfter(last)
+	_, err := s.execute(ctx, approved)
+	died := s.wire.died()
+	if err != nil && !died {
+		s.Fatal(err)
+	}
+	s.wire.refuseAfter(nil)
+	s.prior, s.engine = &before, s.newEngine(Options{}, nil)
+	return died
+}
+
+// killedBefore is an apply whose process ends instead of sending a request.
+func (s succession) killedBefore(next func(request) bool) {
+	s.Helper()
+	var reached atomic.Bool
+	s.engine = s.newEngine(Options{}, func(config *rest.Config) {
+		config.Wrap(func(transport http.RoundTripper) http.RoundTripper { return deadEnd{transport, &reached} })
+	})
+	if !s.killedAfter(func(q request) bool { return next(q) && !reached.Swap(true) }) {
+		s.Fatal("the apply has not come to the request")
+	}
+}
+
+// deadEnd lets no request through once it is reached.
+type deadEnd struct {
+	next    http.RoundTripper
+	reached *atomic.Bool
+}
+
+func (d deadEnd) RoundTrip(req *http.Request) (*http.Response, error) {
+	if d.reached.Load() {
+		return nil, syscall.ECONNREFUSED
+	}
+	return d.next.RoundTrip(req)
+}
+
+// nth holds for the n-th request that a condition holds for.
+func nth(n int, condition func(request) bool) func(request) bool {
+	var count atomic.Int64
+	return func(q request) bool { return condition(q) && count.Add(1) == int64(n) }
+}
+
+// recreates holds for the writes of a StatefulSet, of its claims and of the record.
+func recreates(q request) bool { return q.writes() && !strings.HasSuffix(q.path, "/events") }
+
+// atEachWrite runs a story for each write of a recreation, until it says that there was no such write.
+// A short run takes only the writes of the StatefulSet.
+func atEachWrite(t *testing.T, run func(s succession, chosen func(request) bool) bool) {
+	t.Helper()
+	testneed.Acceptance(t)
+	writes := writesTo("statefulsets/db")
+	if testneed.IsLong() {
+		writes = recreates
+	}
+	for n, sent := 1, true; sent && !t.Failed(); n++ {
+		sent = false
+		t.Run(fmt.Sprint("write ", n), func(t *testing.T) { sent = run(newSuccession(t), nth(n, writes)) })
+	}
+}
+
+func TestARecreatedStatefulSetSurvivesAKill(t *testing.T) {
+	t.Parallel()
+	atEachWrite(t, func(s succession, chosen func(request) bool) bool {
+		died := s.killedAfter(chosen)
+		s.mustApply()
+		s.wantSurvived("2Gi")
+		return died
+	})
+}
+
+// All answers are lost for a second, so the request is repeated although it has succeeded.
+func TestARecreatedStatefulSetSurvivesAnOutage(t *testing.T) {
+	t.Parallel()
+	atEachWrite(t, func(s succession, chosen func(request) bool) bool {
+		var since atomic.Pointer[time.Time]
+		s.engine.access.Outage = patience
+		s.wire.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
+			q := request{req.Method, req.URL.Path, req.URL.RawQuery}
+			if chosen(q) {
+				since.Store(new(time.Now()))
+			}
+			if began := since.Load(); began == nil || time.Since(*began) > time.Second {
+				return resp, nil
+			}
+			return nil, errors.Join(syscall.ECONNREFUSED, resp.Body.Close())
+		}
+		s.mustApply()
+		s.wantSurvived("2Gi")
+		return since.Load() != nil
+	})
+}
+
+func TestTheConfigurationChangesWhileAStatefulSetIsMissing(t *testing.T) {
+	t.Parallel()
+	podsGo := func(s succession) {
+		s.eventually("the pods are deleted", func() bool { return s.live("Pod/db-0") == nil && s.live("Pod/db-1") == nil })
+		s.compare(s.before["PersistentVolumeClaim/data-db-1"], string(s.mustLive("PersistentVolumeClaim/data-db-1").GetUID()))
+	}
+	for name, next := range map[string]func(succession){
+		"it is reverted": func(s succession) {
+			s.write(scaledDatabase("1Gi"))
+			s.mustApply()
+			s.wantSurvived("1Gi")
+		},
+		"it grows further, and gets a label": func(s succession) {
+			s.write(strings.Replace(scaledDatabase("3Gi"), "{name: db}", "{name: db, labels: {new: label}}", 1))
+			s.mustApply()
+			s.wantSurvived("3Gi")
+			s.wantFields(map[string]any{"PersistentVolumeClaim/data-db-1 spec.resources.requests.storage": "3Gi", scaledSet + " metadata.labels.new": "label"})
+		},
+		"the next update is rolled back": func(s succession) {
+			s.component.OnNotReady = component.NotReadyRollsBack
+			s.write(scaledDatabase("2Gi") + failingLater)
+			_, err := s.apply()
+			s.wantError(err, "was rolled back")
+			s.wantSurvived("2Gi")
+		},
+		"it is pruned": func(s succession) {
+			s.write(settings)
+			s.mustApply()
+			podsGo(s)
+		},
+		"it is destroyed": func(s succession) {
+			s.mustDestroy()
+			podsGo(s)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newSuccession(t)
+			s.killedBefore(createsSet)
+			next(s)
+		})
+	}
+}
+
+// failingLater is a Job that fails in a later wave.
+const failingLater = `
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: check, annotations: {terraform-provider-component/apply-order: "1"}}
+spec: {backoffLimit: 0, template: {metadata: {annotations: {cluster.test/fail: exit}}, spec: {restartPolicy: Never, containers: [{name: c, image: "check:1"}]}}}
+`
+
+func TestARollbackKeepsTheReplicasOfARecreatedStatefulSet(t *testing.T) {
+	t.Parallel()
+	t.Run("the update has taken the replicas", func(t *testing.T) {
+		t.Parallel()
+		s := newSuccession(t)
+		s.component.OnNotReady = component.NotReadyRollsBack
+		s.write(strings.Replace(scaledDatabase("2Gi"), "serviceName: db", "serviceName: db, replicas: 2", 1) + failingLater)
+		_, err := s.apply()
+		s.wantError(err, "was rolled back", "its claims keep their size")
+		s.wantSurvived("1Gi")
+	})
+
+	t.Run("the update is interrupted before the create", func(t *testing.T) {
+		t.Parallel()
+		s := newSuccession(t)
+		s.component.OnNotReady = component.NotReadyRollsBack
+		approved := s.mustPlan().Planned.Objects
+		ctx, interrupt := context.WithCancel(s.Context())
+		defer interrupt()
+		s.wire.onceBefore(createsSet, interrupt)
+		_, err := s.execute(ctx, approved)
+		s.wantError(err, "was rolled back")
+		s.wantSurvived("1Gi")
+	})
+
+	t.Run("the rollback is killed before the create", func(t *testing.T) {
+		t.Parallel()
+		s := newSuccession(t)
+		s.component.OnNotReady = component.NotReadyRollsBack
+		s.write(scaledDatabase("2Gi") + failingLater)
+		s.killedBefore(nth(2, createsSet))
+		s.write(scaledDatabase("1Gi"))
+		s.mustApply()
+		s.wantSurvived("1Gi")
+	})
+}
+
+func createsSet(q request) bool { return q.method == http.MethodPost && writesTo("statefulsets/db")(q) }
+
+// Others may change a StatefulSet between any two requests of its recreation.
+func TestARecreationKeepsConcurrentChanges(t *testing.T) {
+	t.Parallel()
+	for name, moment := range map[string]func() func(request) bool{
+		"before the deletion": func() func(request) bool {
+			return func(q request) bool { return q.method == http.MethodDelete && writesTo("statefulsets/db")(q) }
+		},
+		"after the create": func() func(request) bool {
+			var created atomic.Bool
+			return func(q request) bool { return writesTo("statefulsets/db")(q) && created.Swap(createsSet(q)) }
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newSuccession(t)
+			s.wire.onceBefore(moment(), func() { s.editAs("tuner", scaledSet, `{"spec": {"minReadySeconds": 1}}`) })
+			if _, err := s.apply(); err != nil {
+				t.Fatal(err)
+			}
+			s.before["tuner"] = `{"f:spec":{"f:minReadySeconds":{}}}`
+			s.wantSurvived("2Gi")
+			s.wantFields(map[string]any{scaledSet + " spec.minReadySeconds": int64(1)})
+		})
+	}
+}

@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -30,8 +31,8 @@ import (
 // writes them. A changed hook increases the revision. If a hook cannot run, skip_delete_hooks skips
 // it.
 
-// runHooks applies the hooks of an event, unless an earlier run has done so. All of them have to be
-// ready within the timeout. Hooks become objects of the component, and are deleted with it.
+// runHooks applies the hooks of an event that no earlier run has finished. All of them have to be ready
+// within the timeout. Hooks become objects of the component, and are deleted with it.
 func (d *deletion) runHooks(ctx context.Context, event string) error {
 	rec := d.ledger.Record()
 	if slices.Contains(rec.HooksDone, event) {
@@ -43,7 +44,8 @@ func (d *deletion) runHooks(ctx context.Context, event string) error {
 		return err
 	}
 	d.ledger.Expect(changes)
-	if err := d.ledger.Save(ctx); err != nil {
+	d.ledger.BeginEvent(event)
+	if err := d.ledger.Persist(ctx, writer.Budget); err != nil {
 		return err
 	}
 	d.sink.Emit(ctx, progress.Entered(record.ReasonDeleting, fault.Counted(len(changes), event+" hook", event+" hooks")))
@@ -57,8 +59,7 @@ func (d *deletion) runHooks(ctx context.Context, event string) error {
 			return err
 		}
 	}
-	d.ledger.HooksRan(event)
-	return d.ledger.Save(ctx)
+	return nil
 }
 
 // isHookOf reports whether an object is a hook of an event. If it stays in the cluster, it keeps its
@@ -75,10 +76,9 @@ func (d *deletion) isHookOf(event string, id object.ID) bool {
 
 // situation describes a hook and its live object.
 func (d *deletion) situation(change *decide.Change, ownership component.Ownership) decide.Situation {
-	s := decide.Situation{Ownership: ownership, Policies: change.Policies, Digest: change.Digest, Now: d.access.Now()}
-	if change.Action == decide.Create && change.Live != nil {
-		// Only the answer to the create may have been lost.
-		s.LiveDigest = change.Live.GetAnnotations()[d.access.Marks().Digest()]
+	s := decide.Situation{Ownership: ownership, Policies: change.Policies, Digest: change.Digest, Rerun: true, Now: d.access.Now()}
+	if live := change.Live; live != nil {
+		s.LiveDigest, s.Failed, s.Terminating = d.access.Marks().DigestOf(live), diagnosis.HasFailed(live), live.GetDeletionTimestamp() != nil
 	}
 	return s
 }
@@ -86,9 +86,10 @@ func (d *deletion) situation(change *decide.Change, ownership component.Ownershi
 // hookChanges decides about the hooks of an event, and returns all problems at once.
 func (d *deletion) hookChanges(ctx context.Context, c component.Component, event string) ([]*decide.Change, error) {
 	var wants []*component.Want
+	finished := map[string]bool{}
 	for _, hook := range d.ledger.Record().Hooks {
 		if hook.Event == event {
-			wants = append(wants, wantOfHook(d.access, hook, d.ledger.Record().Key))
+			wants, finished[hook.Key] = append(wants, wantOfHook(d.access, hook, d.ledger.Record())), hook.Progress == record.HookFinished
 		}
 	}
 	resolved, unserved, err := observe.Resolve(ctx, d.access, c, wants)
@@ -101,6 +102,11 @@ func (d *deletion) hookChanges(ctx context.Context, c component.Component, event
 	for _, want := range resolved {
 		if unserved[want.ID] != nil {
 			skipped = append(skipped, fmt.Sprintf(" %s   the cluster no longer serves its kind", want.ID))
+			continue
+		}
+		if finished[want.Key] {
+			// No step writes it, but the end of its event may delete it.
+			changes = append(changes, &decide.Change{Want: want, Action: decide.Keep, Event: event})
 			continue
 		}
 		change, err := d.hookChange(ctx, c, want, event)
@@ -136,8 +142,6 @@ func (d *deletion) hookChange(ctx context.Context, c component.Component, want *
 		return nil, err
 	}
 	change := &decide.Change{Want: want, Live: live, Rerun: true, Event: event, Recorded: d.ledger.Record().Find(want.ID)}
-	// A hook always runs: the result of an earlier run, or of an install hook of the same name, does
-	// not count.
 	change.Action = decide.On(d.situation(change, ownership))
 	if change.Action == decide.Refuse {
 		return nil, send.OwnerError(d.access, change, ownership)
@@ -146,15 +150,18 @@ func (d *deletion) hookChange(ctx context.Context, c component.Component, want *
 }
 
 // wantOfHook returns the object of a hook that the record keeps.
-func wantOfHook(s *session.Access, hook record.Hook, key []byte) *component.Want {
+func wantOfHook(s *session.Access, hook record.Hook, rec *record.Record) *component.Want {
 	obj := &unstructured.Unstructured{Object: hook.Object}
 	// Invalid annotations were refused when the hook was recorded.
 	policies, _ := component.PoliciesOf(obj, s.Options.AnnotationPrefix, component.Defaults{
 		Adoption: component.AdoptIfUnowned, Update: component.UpdateSSAOverride, Delete: component.DeleteDelete,
 	})
 	digest, _ := object.DigestOf(obj)
-	id := object.IDOf(obj)
-	return &component.Want{Key: hook.Key, ID: id, Object: obj, Policies: policies, Hook: render.DeletionHook(obj, policies), Digest: record.StampWith(key, digest), Content: digest}
+	return &component.Want{
+		Key: hook.Key, ID: object.IDOf(obj), Object: obj, Policies: policies, Hook: render.DeletionHook(obj, policies), Content: digest,
+		// The digest tells this object from those of other events, and of deletions before the last apply.
+		Digest: fmt.Sprintf("%s.%s.%d", record.StampWith(rec.Key, digest), hook.Event, rec.Applies),
+	}
 }
 
 // lostHooks returns a warning about hooks that cannot run, because the record that contained them no

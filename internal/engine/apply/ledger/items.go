@@ -101,6 +101,7 @@ func (l *Ledger) Ready(change *decide.Change) {
 	defer l.mu.Unlock()
 	item := l.item(change.ID)
 	l.finish(record.HookStep(change.Event, change.Key))
+	l.advance(change, record.HookFinished)
 	if item == nil || item.Phase == record.Completed || change.IsTwin() {
 		return
 	}

@@ -29,14 +29,20 @@ func Deletion(namespace string, hooks []record.Hook) []Step {
 		steps = append(steps, Step{Kind: RunHooks, Event: render.PreDelete})
 	}
 	var hosts []object.ID
+	begun := false
 	for _, hook := range hooks {
 		if hook.Event == render.PostDelete {
 			obj := unstructured.Unstructured{Object: hook.Object}
 			hosts = append(hosts, object.ID{Kind: "Namespace", Name: obj.GetNamespace()})
+			begun = begun || hook.Progress != ""
 		}
 	}
+	// Once these hooks have begun, the other objects are gone, and the step would delete the hooks.
+	if len(hosts) > 0 && !begun {
+		steps = append(steps, Step{Kind: DeleteExcept, IDs: append(hosts, home), Event: render.PostDelete})
+	}
 	if len(hosts) > 0 {
-		steps = append(steps, Step{Kind: DeleteExcept, IDs: append(hosts, home), Event: render.PostDelete}, Step{Kind: RunHooks, Event: render.PostDelete})
+		steps = append(steps, Step{Kind: RunHooks, Event: render.PostDelete})
 	}
 	return append(steps, Step{Kind: DeleteExcept, IDs: []object.ID{home}}, Step{Kind: DeleteRecord}, Step{Kind: DeleteExcept})
 }

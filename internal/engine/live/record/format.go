@@ -22,7 +22,7 @@ var migrations = [SchemaVersion + 1]func(*Record){
 	6: nil, // adds counts of applies, conditions of failure, and objects that must exist or be absent
 	7: nil, // adds patches, with the former values of their fields
 	8: toFormat8,
-	9: nil, // adds the successors of StatefulSets
+	9: nil, // adds the successors of StatefulSets, and the progress of delete hooks
 }
 
 // toFormat2 keys the digests, and notes that objects and manifests have the former prefix.

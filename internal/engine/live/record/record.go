@@ -294,4 +294,15 @@ type Hook struct {
 	Event  string         `json:"event"`
 	Key    string         `json:"key"`
 	Object map[string]any `json:"object"`
+	// Progress is empty until a deletion comes to the event. An apply resets it.
+	Progress HookProgress `json:"progress,omitempty"`
 }
+
+// HookProgress says how far a deletion has come with a hook.
+type HookProgress string
+
+// A hook is due until it has finished. The digest on its object tells whether it has started.
+const (
+	HookDue      HookProgress = "Due"
+	HookFinished HookProgress = "Finished"
+)

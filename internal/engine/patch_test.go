@@ -176,6 +176,27 @@ func TestARollbackTakesBackAPatch(t *testing.T) {
 	r.wantFields(map[string]any{"ConfigMap/dns data.ttl": "30"})
 }
 
+func TestOnlyTheBackupHasTheValuesOfAPatch(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.create(theirAgent)
+	login := func(value string) string {
+		return agentPatch(`nodeSelector: null, containers: [{name: agent, env: [{name: LOGIN, value: ` + value + `}]}]`)
+	}
+	s := r.chartStory("c", login(`"{{ .Values.login }}"`))
+	s.component.OnNotReady, s.component.WriteOnly = component.NotReadyRollsBack, map[string]any{"login": "first-password"}
+	s.mustApply()
+	before := r.substanceOf("Deployment.apps/agent")
+
+	s.template(login("other") + failingLater)
+	_, err := s.apply()
+	r.wantError(err, "was rolled back", "Deployment.apps/NAMESPACE/agent")
+	r.compare(before[:3], r.substanceOf("Deployment.apps/agent")[:3])
+	if stored, err := json.Marshal(s.record()); err != nil || strings.Contains(string(stored), "first-password") {
+		t.Errorf("the record has the write-only value: %s, %v", stored, err)
+	}
+}
+
 func TestFormerValuesOfASecretStaySecret(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)

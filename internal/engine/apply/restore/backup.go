@@ -75,6 +75,9 @@ func (b *Backup) save(ctx context.Context, p *plan.Plan, changes []*decide.Chang
 		if writes(change) && !change.Unread && !p.IsUnresolved(change.Key) && !backup.Has(change.Key) {
 			backup.Originals = append(backup.Originals, b.original(change))
 		}
+		if err := b.savePatch(ctx, p.Owner, change, backup); err != nil {
+			return err
+		}
 	}
 	if err := b.budget.Outlast(ctx, func() error { return b.store.Save(ctx, backup) }); err != nil {
 		return err

@@ -6,26 +6,64 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	kjson "k8s.io/apimachinery/pkg/util/json"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/send"
 )
+
+// The values of a patch may be secret, so the record does not have them. A backup reads them from the
+// patched object.
+
+// savePatch adds the patch to a backup that a change is about to replace.
+func (b *Backup) savePatch(ctx context.Context, owner component.Owner, change *decide.Change, backup *record.Backup) error {
+	before := backup.Record.Find(change.ID)
+	if change.Action != decide.Patch || change.Unread || before == nil || before.Undo == nil || backup.Patches[before.Key] != nil {
+		return nil
+	}
+	content, _, err := livePatch(ctx, b.access, b.budget, owner, before)
+	if err != nil {
+		return err
+	}
+	if backup.Patches == nil {
+		backup.Patches = map[string]json.RawMessage{}
+	}
+	backup.Patches[before.Key] = content
+	return nil
+}
+
+// livePatch returns the patch that an object has now, which is null for none.
+func livePatch(ctx context.Context, s *session.Access, budget *retry.Budget, owner component.Owner, item *record.Item) (_ json.RawMessage, exists bool, _ error) {
+	patience := cluster.Patience{cluster.Webhook: cluster.UntilDeadline, cluster.Transient: cluster.UntilDeadline, cluster.Unreachable: s.Outage}
+	live, err := budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) { return observe.GetItem(ctx, s, item) })
+	var content map[string]any
+	if err == nil && live != nil {
+		content, err = send.AppliedPatch(owner, live, item.Undo)
+	}
+	if err != nil {
+		return nil, false, err
+	}
+	text, err := json.Marshal(content)
+	return text, live != nil, err
+}
 
 // restorePatches gives each patched object the patch from before the update, or none.
 func (r *Rollback) restorePatches(ctx context.Context) error {
 	for _, item := range r.Ledger.Record().Inventory {
-		var former json.RawMessage
-		if before := r.Backup.Record.Find(item.ID); before != nil && before.Undo != nil {
-			former = before.Undo.Content
+		content, differs, err := r.formerPatch(ctx, &item)
+		if err != nil {
+			return err
 		}
-		if item.Undo == nil || bytes.Equal(item.Undo.Content, former) && former != nil {
+		if !differs {
 			continue
-		}
-		var content map[string]any
-		if former != nil && kjson.Unmarshal(former, &content) != nil {
-			return fmt.Errorf("%s: its previous patch cannot be read", item.ID)
 		}
 		served, err := r.Access.Cluster.Catalog.AnyTypeFor(ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind))
 		if err != nil {
@@ -40,4 +78,24 @@ func (r *Rollback) restorePatches(ctx context.Context) error {
 		want.Object, r.outcome.patched = o.live, append(r.outcome.patched, o)
 	}
 	return nil
+}
+
+// formerPatch returns the patch that an object had before the update, and whether it has another one now.
+func (r *Rollback) formerPatch(ctx context.Context, item *record.Item) (content map[string]any, differs bool, _ error) {
+	before := r.Backup.Record.Find(item.ID)
+	if item.Undo == nil || before == nil || before.Undo == nil {
+		return nil, item.Undo != nil, nil
+	}
+	former := r.Backup.Patches[before.Key]
+	if former == nil {
+		return nil, false, nil
+	}
+	current, exists, err := livePatch(ctx, r.Access, r.Budget, r.Owner, item)
+	if err != nil || !exists || bytes.Equal(current, former) {
+		return nil, false, err
+	}
+	if kjson.Unmarshal(former, &content) != nil {
+		return nil, false, fmt.Errorf("%s: its previous patch cannot be read", item.ID)
+	}
+	return content, true, nil
 }

@@ -24,7 +24,7 @@ import (
 type Undo struct {
 	// UID identifies the patched object. Its successor has no field of the patch.
 	UID types.UID `json:"uid"`
-	// Content is the patch itself, which a rollback applies again.
+	// Content is the patch itself. Only records up to format 8 have it, and their migration removes it.
 	Content json.RawMessage `json:"content,omitempty"`
 	Fields  []Field         `json:"fields,omitempty"`
 }
@@ -91,14 +91,11 @@ func Change(live *unstructured.Unstructured, manager string, previous *Undo, nex
 		return slices.ContainsFunc(r.Undo.Fields, func(field Field) bool { return slices.Equal(field.Path, old.Path) })
 	})
 	if next.Content != nil {
-		if r.Undo.Content, err = json.Marshal(next.Content); err != nil {
-			return r, err
-		}
 		if base.Object, err = next.ApplyTo(base.Object); err != nil {
 			return r, err
 		}
 	}
-	r.Pending = &Undo{UID: r.Undo.UID, Content: r.Undo.Content, Fields: slices.Concat(r.returned, r.Undo.Fields)}
+	r.Pending = &Undo{UID: r.Undo.UID, Fields: slices.Concat(r.returned, r.Undo.Fields)}
 	r.Object = base
 	r.Object.SetManagedFields(live.GetManagedFields())
 	return r, nil

@@ -74,6 +74,29 @@ func TestPatchesAreTakenBack(t *testing.T) {
 	}
 }
 
+func TestThePatchIsReadFromItsObject(t *testing.T) {
+	const stored = `{"uid":"u","fields":[{"path":["f:spec","f:size"]}, {"path":["f:spec","f:taken"]}, {"path":["f:spec","f:omitted"]},
+{"path":["f:spec","f:map","f:gone"],"removes":true}, {"path":["f:spec","f:back"],"removes":true},
+{"path":["f:spec","f:env","k:{\"name\":\"B\"}","f:value"]}]}`
+	var undo Undo
+	if err := json.Unmarshal([]byte(stored), &undo); err != nil {
+		t.Fatal(err)
+	}
+	live := &unstructured.Unstructured{Object: parse(t, `{apiVersion: v1, kind: K, metadata: {name: x, uid: u, managedFields: [
+  {manager: ours, operation: Apply, fieldsV1: {"f:spec": {"f:size": {}, "f:omitted": {}, "f:env": {'k:{"name":"B"}': {"f:value": {}}}}}},
+  {manager: theirs, operation: Update, fieldsV1: {"f:spec": {"f:taken": {}, "f:back": {}}}}]},
+  spec: {size: big, taken: x, back: x, other: x, env: [{name: A, value: a}, {name: B, value: b, more: x}]}}`)}
+	got, err := Applied(live, "ours", &undo)
+	want := parse(t, `{apiVersion: v1, kind: K, metadata: {name: x}, spec: {size: big, omitted: null, map: {gone: null}, env: [{name: B, value: b}]}}`)
+	if diff := cmp.Diff(want, got); err != nil || diff != "" {
+		t.Error(err, diff)
+	}
+	live.SetUID("successor")
+	if got, err := Applied(live, "ours", &undo); got != nil || err != nil {
+		t.Errorf("another object has the patch %v, %v", got, err)
+	}
+}
+
 func TestOverlap(t *testing.T) {
 	for name, test := range map[string]struct {
 		own, others string

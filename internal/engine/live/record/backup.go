@@ -2,6 +2,7 @@ package record
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -24,6 +25,8 @@ type Backup struct {
 	Changes map[string]string `json:"changes,omitempty"`
 	// Originals are the objects that the update writes.
 	Originals []Original `json:"originals"`
+	// Patches are the contents of the patches that the update replaces, by key.
+	Patches map[string]json.RawMessage `json:"patches,omitempty"`
 
 	ProviderVersion string `json:"providerVersion,omitempty"`
 }

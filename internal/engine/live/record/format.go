@@ -22,7 +22,7 @@ var migrations = [SchemaVersion + 1]func(*Record){
 	6: nil, // adds counts of applies, conditions of failure, and objects that must exist or be absent
 	7: nil, // adds patches, with the former values of their fields
 	8: toFormat8,
-	9: nil, // adds the successors of StatefulSets, and the progress of delete hooks
+	9: toFormat9,
 }
 
 // toFormat2 keys the digests, and notes that objects and manifests have the former prefix.
@@ -37,6 +37,16 @@ func toFormat2(r *Record) {
 // toFormat8 assumes secret inputs, because earlier formats do not tell. The history, the merged values
 // and the tests follow with the next apply.
 func toFormat8(r *Record) { r.SecretInputs = true }
+
+// toFormat9 drops the contents of patches, which may be secret. The format also adds the successors of
+// StatefulSets, and the progress of single delete hooks.
+func toFormat9(r *Record) {
+	for _, item := range r.Inventory {
+		if item.Undo != nil {
+			item.Undo.Content = nil
+		}
+	}
+}
 
 // KeepsTestsAndValues reports whether a record contains [Record.Tests] and [Record.Values].
 func (r *Record) KeepsTestsAndValues() bool { return r.MigratedFrom == 0 || r.MigratedFrom >= 8 }
@@ -102,10 +112,24 @@ func (r *Record) migrate() {
 
 func (b *Backup) migrate() {
 	if b.Record != nil {
+		if b.Schema < 9 {
+			b.Patches = patchesOf(b.Record)
+		}
 		b.Record.Schema = b.Schema
 		b.Record.migrate()
 	}
 	b.Schema = SchemaVersion
+}
+
+// patchesOf returns the contents of the patches in a record before format 9.
+func patchesOf(r *Record) map[string]json.RawMessage {
+	patches := map[string]json.RawMessage{}
+	for _, item := range r.Inventory {
+		if item.Undo != nil && item.Undo.Content != nil {
+			patches[item.Key] = item.Undo.Content
+		}
+	}
+	return patches
 }
 
 // Blueprints and their versions are the same in all formats.

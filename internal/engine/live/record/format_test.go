@@ -98,6 +98,23 @@ func TestBackupMigratesItsRecord(t *testing.T) {
 	}
 }
 
+func TestPatchesOfFormat8MoveToTheBackup(t *testing.T) {
+	const content = `{"data":{"login":"secret"}}`
+	const stored = `{"schema": 8, "inventory": [{"key": "ConfigMap/a/b", "undo": {"uid": "u", "content": ` + content + `,
+"fields": [{"path": ["f:data", "f:login"], "existed": 2, "value": "former"}]}}]}`
+	var rec Record
+	var backup Backup
+	if err := errors.Join(Decode([]byte(stored), &rec), Decode([]byte(`{"schema": 8, "record": `+stored+`}`), &backup)); err != nil {
+		t.Fatal(err)
+	}
+	if text, err := json.Marshal(rec); err != nil || strings.Contains(string(text), `"secret"`) || !strings.Contains(string(text), `"former"`) {
+		t.Errorf("want only the former value in the record; got %s, %v", text, err)
+	}
+	if got := string(backup.Patches["ConfigMap/a/b"]); got != content {
+		t.Errorf("the backup has the patch %s", got)
+	}
+}
+
 func TestNewerFormatIsRefused(t *testing.T) {
 	text := fmt.Appendf(nil, `{"schema": %d, "inventory": "of another type"}`, SchemaVersion+1)
 	for name, err := range map[string]error{

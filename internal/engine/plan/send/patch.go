@@ -54,6 +54,11 @@ func PreparePatch(ctx context.Context, s *session.Access, owner component.Owner,
 	return p, err
 }
 
+// AppliedPatch returns the content of the patch that an owner has in a live object; nil if it has none.
+func AppliedPatch(owner component.Owner, live *unstructured.Unstructured, undo *patch.Undo) (map[string]any, error) {
+	return patch.Applied(live, component.PatchManager(moves.ComponentOf(owner.ID)), undo)
+}
+
 // Try returns what the API server would make of the object.
 func (p Patch) Try(ctx context.Context) (*unstructured.Unstructured, error) {
 	return observe.DryRunReplace(ctx, p.access, p.served, p.Object.DeepCopy())

@@ -1,0 +1,88 @@
+package patch
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+)
+
+// Applied returns the content of the patch that a manager has in a live object; nil if it has none. It
+// leaves out the fields that others have set since. undo may be nil.
+func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[string]any, error) {
+	if undo == nil || undo.UID != live.GetUID() {
+		return nil, nil
+	}
+	own, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager != manager })...)
+	if err != nil {
+		return nil, err
+	}
+	var paths []fieldpath.Path
+	for _, field := range undo.Fields {
+		path, err := field.path()
+		if err != nil {
+			return nil, err
+		}
+		if _, exists := fields.At(live.Object, path); field.Removes && !exists || !field.Removes && fields.Reaches(own, path) {
+			paths = append(paths, path)
+		}
+	}
+	if len(paths) == 0 {
+		return nil, nil
+	}
+	for path := range fields.Identity.Leaves().All() {
+		if _, exists := fields.At(live.Object, path); exists {
+			paths = append(paths, path.Copy())
+		}
+	}
+	content, _ := pick(live.Object, paths).(map[string]any)
+	return content, nil
+}
+
+// pick returns a copy of the parts of a value that some paths lead to. A missing field is null, and a list
+// item keeps its keys.
+func pick(value any, paths []fieldpath.Path) any {
+	if slices.ContainsFunc(paths, func(path fieldpath.Path) bool { return len(path) == 0 }) {
+		return runtime.DeepCopyJSONValue(value)
+	}
+	if paths[0][0].FieldName == nil {
+		list, _ := value.([]any)
+		return pickItems(list, paths)
+	}
+	below := map[string][]fieldpath.Path{}
+	for _, path := range paths {
+		below[*path[0].FieldName] = append(below[*path[0].FieldName], path[1:])
+	}
+	entries, _ := value.(map[string]any)
+	picked := map[string]any{}
+	for name, rest := range below {
+		picked[name] = pick(entries[name], rest)
+	}
+	return picked
+}
+
+func pickItems(list []any, paths []fieldpath.Path) []any {
+	picked := []any{}
+	for _, item := range list {
+		var rest []fieldpath.Path
+		for _, path := range paths {
+			if _, matches := fields.At([]any{item}, path[:1]); !matches {
+				continue
+			}
+			if rest = append(rest, path[1:]); path[0].Key != nil {
+				for _, key := range *path[0].Key {
+					rest = append(rest, fieldpath.MakePathOrDie(key.Name))
+				}
+			}
+		}
+		if len(rest) > 0 {
+			picked = append(picked, pick(item, rest))
+		}
+	}
+	return picked
+}

@@ -11,7 +11,9 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/hint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/send"
 )
 
@@ -114,6 +116,26 @@ func TestTwoComponentsPatchOneObject(t *testing.T) {
 	b.wantNothingToDo()
 	b.mustDestroy()
 	r.compare(before, r.field("Deployment.apps/agent", "spec"))
+}
+
+// Terraform plans a replacement with create_before_destroy once more, without the replaced instance. An
+// error of that plan would leave this instance deposed.
+func TestARenameBeforeTheDeletionFailsOnlyInTheCreate(t *testing.T) {
+	t.Parallel()
+	r := newRigWith(t, Options{Hints: hint.OpenFor(t.TempDir(), "state")})
+	r.create(theirConfig)
+	former := r.story("former", configPatch("", `ttl: "5"`))
+	former.mustApply()
+	renamed := r.story("renamed", configPatch("", `ttl: "5"`))
+	for _, options := range []plan.Options{{Replaces: &former.prior.Memory}, {}} {
+		if _, err := r.newEngine(r.options, nil).Plan(t.Context(), renamed.component, nil, options); err != nil {
+			t.Fatal(err)
+		}
+	}
+	renamed.engine = r.newEngine(r.options, nil)
+	_, err := renamed.execute(t.Context(), nil)
+	r.wantError(err, "Two components set the same field", "create_before_destroy")
+	former.wantNothingToDo()
 }
 
 func TestAPatchWaitsForItsObject(t *testing.T) {

@@ -114,16 +114,29 @@ func (x examiner) checkRivals(change *decide.Change, asked *fieldpath.Set) error
 	}
 	for _, owner := range slices.Sorted(maps.Keys(rivals)) {
 		// A long name is shortened in the name of its manager.
-		if component.PatchManager(owner) == component.PatchManager(own) || x.owners.options.leaves(strings.TrimSuffix(x.owners.Owner.ID, own)+owner) {
+		if component.PatchManager(owner) == component.PatchManager(own) {
 			continue
 		}
-		if both := patch.Overlap(asked, rivals[owner]); !both.Empty() {
+		if both := patch.Overlap(asked, rivals[owner]); !both.Empty() && !x.replaces(strings.TrimSuffix(x.owners.Owner.ID, own)+owner) {
 			return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Two components set the same field",
 				Err:    fmt.Errorf("component %s also sets %s", owner, fault.Listed(display.ViewOf(x.access.Marks(), change).Names(both, change.Object))),
 				Advice: "Remove the field from one of the two components. To move it, apply its removal first. A component with patches cannot be renamed with create_before_destroy."}
 		}
 	}
 	return nil
+}
+
+// replaces reports whether the plan may assume that the component of another owner is deleted first.
+//
+// With create_before_destroy, it is not. Then the create must fail, and not the plan that Terraform repeats
+// before it. Only after an error in the create does Terraform restore the replaced instance.
+func (x examiner) replaces(other string) bool {
+	o := x.owners
+	if o.options.leaves(other) {
+		o.Hints.Replace(o.Owner.ID, other)
+		return true
+	}
+	return o.Prior == nil && !o.options.Apply && o.Hints.Replaces(o.Owner.ID, other)
 }
 
 // settersOf returns the fields that components set in the live object of a change, by component. The owner

@@ -3,11 +3,7 @@ package record
 import (
 	"context"
 	"encoding/json"
-	"fmt"
-	"regexp"
-	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -94,22 +90,4 @@ func (s *BackupStore) Save(ctx context.Context, backup *Backup) error {
 
 // Delete deletes the backup, also the parts of one that was never completed. It is not an error if
 // there is none.
-func (s *BackupStore) Delete(ctx context.Context) error {
-	list, err := s.cluster.ListMetadata(ctx, SecretType, s.namespace, managedByLabel+"="+managedBy)
-	if cluster.ReasonOf(err) == cluster.Forbidden {
-		return s.removeUnread(ctx)
-	}
-	if err != nil {
-		return fmt.Errorf("searching for the %s: %w", s, err)
-	}
-	part := regexp.MustCompile("^" + regexp.QuoteMeta(s.name) + "(--[0-9a-f]{8}-[0-9]+)?$")
-	for _, secret := range list {
-		if part.MatchString(secret.Name) && secret.Name != s.name {
-			s.chunks = append(s.chunks, secret.Name)
-		}
-	}
-	if !slices.ContainsFunc(list, func(secret metav1.PartialObjectMetadata) bool { return part.MatchString(secret.Name) }) {
-		return nil
-	}
-	return s.remove(ctx)
-}
+func (s *BackupStore) Delete(ctx context.Context) error { return s.removeAll(ctx) }

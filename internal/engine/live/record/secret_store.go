@@ -2,6 +2,7 @@ package record
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"crypto/sha256"
@@ -12,6 +13,7 @@ import (
 	"fmt"
 	"io"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -37,9 +39,9 @@ type secretStore struct {
 	resourceVersion string
 	uid             types.UID
 	chunks          []string
-	// unanswered is the data of a write without an answer, for example because the run was
-	// interrupted. The write may have succeeded.
-	unanswered any
+	// unanswered is the data of the writes that have failed since the last success, for example because
+	// the run was interrupted. One of them may have succeeded.
+	unanswered []any
 }
 
 // document is the content of a Secret with its metadata.
@@ -145,9 +147,9 @@ func (s *secretStore) save(ctx context.Context, doc document) error {
 	if err != nil && cluster.ReasonOf(err) == cluster.Conflict {
 		written, err = s.settle(ctx, secret, chunks, err)
 	}
-	if err != nil && ctx.Err() != nil {
-		s.unanswered, err = secret.Object["data"], context.Cause(ctx)
-		s.chunks = append(s.chunks, chunks...)
+	if err != nil && (ctx.Err() != nil || cluster.ReasonOf(err) != cluster.Conflict) {
+		s.unanswered, s.chunks = append(s.unanswered, secret.Object["data"]), append(s.chunks, chunks...)
+		err = cmp.Or(context.Cause(ctx), err)
 	}
 	if err != nil {
 		return fmt.Errorf("writing the %s: %w", s, err)
@@ -209,7 +211,7 @@ func (s *secretStore) settle(ctx context.Context, secret *unstructured.Unstructu
 	if reflect.DeepEqual(live.Object["data"], secret.Object["data"]) {
 		return live, nil
 	}
-	if s.unanswered != nil && reflect.DeepEqual(live.Object["data"], s.unanswered) {
+	if slices.ContainsFunc(s.unanswered, func(data any) bool { return reflect.DeepEqual(live.Object["data"], data) }) {
 		s.resourceVersion = live.GetResourceVersion()
 		return s.put(ctx, secret)
 	}
@@ -243,6 +245,32 @@ func (s *secretStore) remove(ctx context.Context) error {
 	}
 	s.resourceVersion, s.chunks = "", nil
 	return nil
+}
+
+// removeAll deletes a document without loading it, and the chunks that unfinished writes have left. Without
+// permission to list Secrets, it misses those.
+func (s *secretStore) removeAll(ctx context.Context) error {
+	list, err := s.cluster.ListMetadata(ctx, SecretType, s.namespace, managedByLabel+"="+managedBy)
+	if cluster.ReasonOf(err) == cluster.Forbidden {
+		return s.removeUnread(ctx)
+	}
+	if err != nil {
+		return fmt.Errorf("searching for the %s: %w", s, err)
+	}
+	chunk, found := regexp.MustCompile("^"+regexp.QuoteMeta(s.name)+"--[0-9a-f]{8}-[0-9]+$"), false
+	s.chunks = nil
+	for _, secret := range list {
+		found = found || secret.Name == s.name
+		// The record of another component can have such a name, but only a record has a phase.
+		if chunk.MatchString(secret.Name) && secret.Annotations[phaseAnnotation] == "" {
+			s.chunks = append(s.chunks, secret.Name)
+		}
+	}
+	if !found && len(s.chunks) == 0 {
+		s.resourceVersion = ""
+		return nil
+	}
+	return s.remove(ctx)
 }
 
 // removeUnread deletes a document without loading it, so that it can be damaged.

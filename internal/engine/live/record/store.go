@@ -49,8 +49,9 @@ func (s *Store) Save(ctx context.Context, rec *Record) error {
 // expects an answer quickly.
 const LastWriteTimeout = 5 * time.Second
 
-// Delete deletes the record. It is not an error if the record or its namespace is gone.
-func (s *Store) Delete(ctx context.Context) error { return s.remove(ctx) }
+// Delete deletes the record, also the parts of unfinished writes. It is not an error if the record or its
+// namespace is gone.
+func (s *Store) Delete(ctx context.Context) error { return s.removeAll(ctx) }
 
 // Reference returns a reference to the Secret, for events. It has no UID until the record was read
 // or written.

@@ -259,6 +259,28 @@ func TestLargeRecordIsSplit(t *testing.T) {
 	}
 }
 
+func TestDeleteFindsThePartsOfUnfinishedWrites(t *testing.T) {
+	t.Parallel()
+	c := connect(t, nil)
+	ns := namespace(t, c)
+	const namesake = "web--0123abcd-1"
+	store := NewStore(c, ns, "web")
+	if err := errors.Join(store.Save(t.Context(), large(ns, chunkSize+1000)), NewStore(c, ns, namesake).Save(t.Context(), full(ns))); err != nil {
+		t.Fatal(err)
+	}
+	// A write that is killed before it comes to the first Secret.
+	killed := document{labels: map[string]string{managedByLabel: managedBy}}
+	if _, _, err := NewStore(c, ns, "web").saveChunks(t.Context(), killed, make([]byte, chunkSize+1)); err != nil {
+		t.Fatal(err)
+	}
+	if err := store.Delete(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff([]string{SecretName(namesake)}, names(secretsIn(t, c, ns))); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func TestSplitRecordIsSavedAgainUnchanged(t *testing.T) {
 	t.Parallel()
 	c := connect(t, nil)

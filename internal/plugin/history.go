@@ -33,6 +33,7 @@ func (p *Plugin) History(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
+	p.noteKilled(ctx, rec)
 	entries := rec.History
 	if rec.Phase == record.Processing || len(entries) == 0 {
 		entries = rec.HistoryWith(rec.Reason, rec.Updated)

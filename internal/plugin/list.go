@@ -69,6 +69,7 @@ func (p *Plugin) summaries(ctx context.Context) ([]summary, error) {
 	}
 	alike := map[string][]*record.Record{}
 	for _, rec := range records {
+		p.noteKilled(ctx, rec)
 		settings := fmt.Sprintf("%#v", rec.Settings)
 		alike[settings] = append(alike[settings], rec)
 	}

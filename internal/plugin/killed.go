@@ -1,0 +1,18 @@
+package plugin
+
+import (
+	"context"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// noteKilled marks a record in memory as interrupted if its run has stopped without a result. Only the
+// Lease can tell, so a run without one counts as running.
+func (p *Plugin) noteKilled(ctx context.Context, rec *record.Record) {
+	if rec.Phase == record.Ready || rec.Phase == record.Error || rec.Reason == record.StatusSuspended {
+		return
+	}
+	if _, stale, err := record.NewLease(p.Access, rec.Identity()).Peek(ctx); err == nil && stale {
+		rec.Reason = record.ReasonInterrupted
+	}
+}

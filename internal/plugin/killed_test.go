@@ -1,0 +1,51 @@
+package plugin
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/testcluster"
+)
+
+func TestAKilledApplyDoesNotCountAsRunning(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		renewed       time.Duration
+		state, result string
+	}{
+		"its Lease is renewed":  {0, "Processing", "Applying"},
+		"its Lease has expired": {time.Hour, "Interrupted", "Interrupted"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p, out, _ := counted(t, testcluster.Kubeconfig(t), "")
+			p.Namespace = newNamespace(t, p.Access)
+			rec := &record.Record{Namespace: p.Namespace, Name: "web", Phase: record.Processing, Reason: record.ReasonApplying}
+			lease := &unstructured.Unstructured{}
+			err := yaml.Unmarshal(fmt.Appendf(nil, `{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {namespace: %s, name: component.web},
+spec: {holderIdentity: elsewhere, renewTime: %q}}`, p.Namespace, time.Now().Add(-test.renewed).UTC().Format(metav1.RFC3339Micro)), lease)
+			if err == nil {
+				_, err = p.Access.Cluster.Create(t.Context(), cluster.LeaseType, lease, cluster.Persist)
+			}
+			if err := errors.Join(err, record.NewStore(p.Access.Cluster, p.Namespace, "web").Save(t.Context(), rec)); err != nil {
+				t.Fatal(err)
+			}
+			if err := p.List(t.Context()); err != nil || !strings.Contains(out.String(), test.state) {
+				t.Errorf("want the state %s; got %v\n%s", test.state, err, out)
+			}
+			out.Reset()
+			if err := p.History(t.Context(), "web"); err != nil || !strings.Contains(out.String(), test.result) {
+				t.Errorf("want the result %s; got %v\n%s", test.result, err, out)
+			}
+		})
+	}
+}

@@ -153,7 +153,8 @@ func (w *Writer) update(ctx context.Context, change *decide.Change) (*unstructur
 			return w.Access.Cluster.Replace(ctx, change.Type, cluster.Replacement(obj, change.Live), cluster.Persist)
 		})
 	}
-	taken, err := w.Budget.Repeat(ctx, cluster.Patience{cluster.Webhook: w.patience(change)[cluster.Webhook]}, func() (*unstructured.Unstructured, error) {
+	patience := cluster.Patience{cluster.Webhook: w.patience(change)[cluster.Webhook], cluster.Unreachable: w.Access.Outage}
+	taken, err := w.Budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) {
 		return w.Access.Cluster.TakeOver(ctx, change.Type, change.Live, send.TakesOver(w.Access, change), change.IgnoredFields)
 	})
 	if err != nil {

@@ -205,8 +205,11 @@ func (s *secretStore) put(ctx context.Context, secret *unstructured.Unstructured
 // settle deletes the chunks of the refused document.
 func (s *secretStore) settle(ctx context.Context, secret *unstructured.Unstructured, chunks []string, conflict error) (*unstructured.Unstructured, error) {
 	live, err := s.cluster.Get(ctx, SecretType, s.namespace, secret.GetName())
-	if err != nil {
+	if cluster.IsGone(err) {
 		return nil, conflict
+	}
+	if err != nil {
+		return nil, err
 	}
 	if reflect.DeepEqual(live.Object["data"], secret.Object["data"]) {
 		return live, nil

@@ -163,10 +163,12 @@ func (w *Writer) update(ctx context.Context, change *decide.Change) (*unstructur
 	written, err := w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
 		return send.Merge(ctx, w.Access, change, obj, taken)
 	})
-	if pointer, value := send.Resumed(w.Access, change); err == nil && value != nil {
-		return w.Access.Cluster.Release(ctx, change.Type, written, pointer)
+	if err != nil {
+		return nil, err
 	}
-	return written, err
+	return w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
+		return send.GiveBack(ctx, w.Access, change, written)
+	})
 }
 
 // decideAgain reads an object that has changed since the last attempt to write it, and decides

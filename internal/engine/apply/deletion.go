@@ -116,7 +116,7 @@ func (d *deletion) steps(ctx context.Context) error {
 	end := d.deadline()
 	for _, step := range schedule.Deletion(d.Identity.Namespace, hooks) {
 		for err := d.do(ctx, step); err != nil; err = d.do(ctx, step) {
-			if !cluster.IsUnreachable(err) || d.access.Now().After(end) || retry.AwaitServer(ctx, d.access, d.Identity) != nil {
+			if !cluster.IsOutage(err) || d.access.Now().After(end) || retry.AwaitServer(ctx, d.access, d.Identity) != nil {
 				return err
 			}
 		}

@@ -50,7 +50,7 @@ func New(config *rest.Config, fieldManager string) (*Cluster, error) {
 	config.WarningHandlerWithContext = warningHandler{}
 	throttle := &throttle{}
 	throttle.watch(config)
-	client, err := rest.HTTPClientFor(config)
+	client, err := newHTTPClient(config)
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +86,7 @@ func New(config *rest.Config, fieldManager string) (*Cluster, error) {
 func (c *Cluster) As(user string) (*Cluster, error) {
 	config := rest.CopyConfig(c.config)
 	config.Impersonate = rest.ImpersonationConfig{UserName: user}
-	client, err := rest.HTTPClientFor(config)
+	client, err := newHTTPClient(config)
 	if err != nil {
 		return nil, err
 	}

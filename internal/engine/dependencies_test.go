@@ -207,7 +207,7 @@ func TestDependents(t *testing.T) {
 		var group errgroup.Group
 		for _, s := range stories {
 			group.Go(func() error {
-				_, err := s.engine.Delete(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+				_, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 				return err
 			})
 		}
@@ -229,7 +229,7 @@ func TestDependents(t *testing.T) {
 		s.mustApply()
 		s.refresh()
 		s.engine = r.inNamespaceOnly()
-		warnings, err := s.engine.Delete(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+		warnings, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -271,7 +271,7 @@ func TestThrottledUntilTheTimeIsOver(t *testing.T) {
 			g.throttle(c.kind)
 			ctx, cancel := context.WithTimeout(t.Context(), c.limit)
 			defer cancel()
-			_, err = s.engine.Apply(ctx, plan, nil)
+			_, err = s.runApply(ctx, plan, nil)
 			r.wantError(err, c.title, "The API server is throttling requests", "429 Too Many Requests")
 		})
 	}

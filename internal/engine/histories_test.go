@@ -37,6 +37,7 @@ func TestOwnershipInRandomHistories(t *testing.T) {
 	seeds := testneed.Seeds(500, 1, 2, 3, 4, 5, 6, 7, 8)
 	shared := newRig(t)
 	config := shared.config()
+	config.UserAgent = cluster.UserAgent
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return mortal{next} })
 	connection, err := cluster.New(config, session.DefaultFieldManager)
 	if err != nil {
@@ -179,7 +180,9 @@ func newHistory(t *testing.T, shared *rig, connection *cluster.Cluster, seed uin
 	}
 	h.process()
 	for _, name := range []string{"a", "b", "c"} {
-		h.members = append(h.members, &member{story: r.story(name+suffix, ""), inventory: map[string]bool{}})
+		m := &member{story: r.story(name+suffix, ""), inventory: map[string]bool{}}
+		m.claims = []string{"p1" + suffix, "p2" + suffix}
+		h.members = append(h.members, m)
 	}
 	return h
 }
@@ -378,7 +381,7 @@ func (h *history) runOnce(orderly bool, intents []*intent) (died bool) {
 			h.check(nil)
 			return false
 		}
-		approved[i] = plan.Planned.Objects
+		approved[i], i.approved = plan.Planned.Objects, i.approve(plan.Warnings)
 	}
 	h.process()
 	for _, at := range h.random.Perm(len(intents)) {
@@ -462,6 +465,7 @@ func (h *history) apply(i *intent, approved map[string]string, run []*intent) bo
 	// may it see what becomes of the component.
 	e, before, component := i.engine, i.prior, i.component
 	var result *apply.Result
+	data := i.watchData(approved)
 	died := h.dies(func(ctx context.Context) error {
 		plan, err := e.Plan(ctx, component, before, plan.Options{Apply: true})
 		if err != nil {
@@ -470,6 +474,7 @@ func (h *history) apply(i *intent, approved map[string]string, run []*intent) bo
 		result, err = e.Apply(ctx, plan, approved)
 		return err
 	})
+	data.ExpectNamed(h.T, i.approved)
 	if !died && !h.Failed() {
 		i.prior = &record.Prior{State: result.State, Memory: stored(h.T, result.Memory)}
 	}
@@ -616,10 +621,12 @@ func (h *history) destroy(m *member) {
 	nothing := &intent{member: m}
 	goes := h.leaving(nothing, nil)
 	e, deletion := m.engine, Deletion{Identity: m.identity(), Prior: *m.prior, Timeout: patience, Approved: m.planDelete()}
+	data := m.watchData(nil)
 	died := h.dies(func(ctx context.Context) error {
 		_, err := e.Delete(ctx, deletion)
 		return err
 	})
+	data.ExpectNamed(h.T, m.approvedDeletion)
 	h.check(goes)
 	if died {
 		if h.random.IntN(2) == 0 && !h.Failed() {

@@ -27,7 +27,7 @@ func TestOneWriter(t *testing.T) {
 		go func() {
 			plan, err := first.engine.Plan(ctx, first.component, nil, plan.Options{Apply: true})
 			if err == nil {
-				_, err = first.engine.Apply(ctx, plan, nil)
+				_, err = first.runApply(ctx, plan, nil)
 			}
 			ended <- err
 		}()

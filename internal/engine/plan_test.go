@@ -205,10 +205,10 @@ func TestADestroyedComponentReleasesWhatMoves(t *testing.T) {
 			run(t, a, b)
 			a.refresh()
 			approved := b.mustPlan().Planned.Objects
-			released, _ := a.engine.PlanDelete(t.Context(), a.identity(), *a.prior)
+			released := a.planDelete()
 			run(t, a, b)
 			destroy := func() {
-				if _, err := a.engine.Delete(t.Context(), Deletion{Identity: a.identity(), Prior: *a.prior, Timeout: patience, Approved: released}); err != nil {
+				if _, err := a.runDeletion(t.Context(), Deletion{Identity: a.identity(), Prior: *a.prior, Timeout: patience, Approved: released}); err != nil {
 					t.Fatal(err)
 				}
 			}

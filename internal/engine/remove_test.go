@@ -745,13 +745,13 @@ func TestDeletionsThatAreNotOurs(t *testing.T) {
 
 	other := *s.prior
 	other.Memory.Instance = "another"
-	warnings, err := r.engine.Delete(t.Context(), Deletion{Identity: s.identity(), Prior: other, Timeout: patience})
+	warnings, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: other, Timeout: patience})
 	if err != nil || !strings.Contains(text(warnings), "Its objects remain") {
 		t.Errorf("another instance: got %v, %s", err, text(warnings))
 	}
 	nobody := *s.prior
 	nobody.Memory = record.Memory{}
-	_, err = r.engine.Delete(t.Context(), Deletion{Identity: s.identity(), Prior: nobody, Timeout: patience})
+	_, err = s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: nobody, Timeout: patience})
 	r.wantError(err, "The component cannot be deleted", "terraform state rm")
 	if diff := cmp.Diff(before, r.versions("ConfigMap/one", "ConfigMap/two", "Secret/component.c")); diff != "" {
 		t.Error(diff)
@@ -792,14 +792,14 @@ func TestAnInterruptedDeletionGoesOn(t *testing.T) {
 		at = time.Now()
 		cancel()
 	})
-	_, err := r.engine.Delete(ctx, Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+	_, err := s.runDeletion(ctx, Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 	r.wantError(err, "The operation was interrupted")
 	if took := time.Since(at); took > promptly {
 		t.Errorf("it took %v to stop", took)
 	}
 	// With a block timeouts.
 	for _, limited := range []func() context.Context{r.outOfTimeAtWatch, r.outOfTimeAfterWatch} {
-		_, err = r.engine.Delete(limited(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+		_, err = s.runDeletion(limited(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 		r.wantError(err, "The operation took too long", "Object is still terminating after ", "ConfigMap/NAMESPACE/one: it still has the finalizer example.org/hold")
 	}
 	r.edit("ConfigMap/one", `{"metadata": {"finalizers": null}}`)

@@ -182,7 +182,7 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 			s := r.story("c", old)
 			s.mustApply()
 			s.refresh()
-			_, err := s.engine.Delete(dies(r), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()})
+			_, err := s.runDeletion(dies(r), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()})
 			died := err != nil
 			if died && !r.wire.died() {
 				t.Errorf("it fails by itself: %v", err)

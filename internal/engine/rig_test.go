@@ -36,6 +36,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 )
 
@@ -65,20 +66,29 @@ type rig struct {
 
 func newRig(t *testing.T) *rig { return newRigWith(t, Options{}) }
 
-func newRigWith(t *testing.T, options Options) *rig {
+func newRigWith(t *testing.T, options Options) *rig { return newRigIn(t, "", options) }
+
+// newRigIn makes a rig in the cluster of a kubeconfig, or else in the shared one.
+func newRigIn(t *testing.T, kubeconfig string, options Options) *rig {
 	t.Helper()
-	r := &rig{T: t, options: options, wire: &wire{}, namespace: fmt.Sprintf("%s-%08x", slug(t.Name()), rand.Uint32())}
+	r := &rig{T: t, kubeconfig: kubeconfig, options: options, wire: &wire{}, namespace: fmt.Sprintf("%s-%08x", slug(t.Name()), rand.Uint32())}
 	r.engine = r.newEngine(options, nil)
 	var err error
 	if r.others, err = cluster.New(r.config(), "kubectl-edit"); err != nil {
 		t.Fatal(err)
 	}
-	namespace := r.parse("{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE}}")[0]
-	if _, err := r.others.Create(t.Context(), r.typeOf(namespace), namespace, cluster.Persist); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { testcluster.Vacate(t, r.others.Dynamic(), r.namespace) })
+	r.makeNamespace()
 	return r
+}
+
+// makeNamespace creates the namespace of the rig, and vacates it at the end of the test.
+func (r *rig) makeNamespace() {
+	r.Helper()
+	namespace := r.parse("{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE}}")[0]
+	if _, err := r.others.Create(r.Context(), r.typeOf(namespace), namespace, cluster.Persist); err != nil {
+		r.Fatal(err)
+	}
+	r.Cleanup(func() { testcluster.Vacate(r.T, r.others.Dynamic(), r.namespace) })
 }
 
 var notSlug = regexp.MustCompile(`[^a-z0-9]+`)
@@ -488,6 +498,12 @@ type story struct {
 	prior     *record.Prior
 	// unannounced are objects of which no plan can say what the next apply does.
 	unannounced []string
+	// approved and approvedDeletion are the data that the last plan and the last plan of a destroy have named.
+	approved, approvedDeletion testcluster.Approval
+	// claims are the names of the story's claims if other stories run in its namespace at the same time.
+	claims []string
+	// lost is the data that the last apply or destroy has deleted.
+	lost []testcluster.Loss
 }
 
 // story begins with a component that was never applied.
@@ -549,7 +565,39 @@ func stored(t *testing.T, memory record.Memory) record.Memory {
 func (s *story) plan() (*plan.Plan, error) {
 	s.Helper()
 	s.refresh()
-	return s.engine.Plan(s.Context(), s.component, s.prior, plan.Options{})
+	planned, err := s.engine.Plan(s.Context(), s.component, s.prior, plan.Options{})
+	if err == nil {
+		s.approved = s.approve(planned.Warnings)
+	}
+	return planned, err
+}
+
+// approve is the consent of a user who has read the warnings of a plan.
+func (s *story) approve(warnings []fault.Warning) testcluster.Approval {
+	s.Helper()
+	return testcluster.Approve(s.T, s.kubeconfigFile(), printed(warnings))
+}
+
+// printed is the text of warnings in the output of Terraform.
+func printed(warnings []fault.Warning) string {
+	var out strings.Builder
+	for _, warning := range warnings {
+		out.WriteString("Warning: " + text([]fault.Warning{warning}))
+	}
+	return out.String()
+}
+
+// watchData begins the check that an apply or a destroy deletes only data that its plan has named. planned
+// are the objects of the apply.
+func (s *story) watchData(planned map[string]string) *testcluster.DataWatch {
+	s.Helper()
+	keys := slices.Collect(maps.Keys(planned))
+	if s.prior != nil {
+		keys = slices.AppendSeq(slices.AppendSeq(keys, maps.Keys(s.prior.Objects)), maps.Keys(s.prior.Changes))
+	}
+	return testcluster.WatchData(s.T, testcluster.Scope{
+		Kubeconfig: s.kubeconfigFile(), Namespace: s.namespace, Mentions: strings.Join(keys, " "), Claims: s.claims,
+	})
 }
 
 // mustPlan is a plan without an error.
@@ -591,6 +639,21 @@ func (s *story) execute(ctx context.Context, approved map[string]string) (*apply
 	return s.run(ctx, plan, approved)
 }
 
+// runApply applies a plan. It deletes only data that the last plan of the story has named.
+func (s *story) runApply(ctx context.Context, plan *plan.Plan, approved map[string]string) (*apply.Result, error) {
+	s.Helper()
+	named := s.approved
+	if approved == nil && s.prior != nil {
+		// The approved plan did not know the manifests.
+		blind, _ := notice.DataWarning(s.prior, s.component)
+		named = named.And(testcluster.Named(printed([]fault.Warning{blind})))
+	}
+	data := s.watchData(plan.Planned.Objects)
+	result, err := s.engine.Apply(ctx, plan, approved)
+	s.lost = data.ExpectNamed(s.T, named)
+	return result, err
+}
+
 // run applies a plan. Unless that fails, what was written is what the plan has announced.
 func (s *story) run(ctx context.Context, plan *plan.Plan, approved map[string]string) (*apply.Result, error) {
 	s.Helper()
@@ -599,7 +662,7 @@ func (s *story) run(ctx context.Context, plan *plan.Plan, approved map[string]st
 	if s.prior != nil {
 		before = *s.prior
 	}
-	result, err := s.engine.Apply(ctx, plan, approved)
+	result, err := s.runApply(ctx, plan, approved)
 	if err == nil && len(result.Warnings) == 0 {
 		announced := testcluster.Announced(before.Changes, result.Changes, before.Objects, result.Objects)
 		audit.ExpectAnnounced(s.T, before.Changes, announced, s.unannounced...)
@@ -645,7 +708,7 @@ func (s *story) destroy() error {
 	if s.prior == nil {
 		return nil
 	}
-	_, err := s.engine.Delete(s.Context(), Deletion{
+	_, err := s.runDeletion(s.Context(), Deletion{
 		Identity: s.identity(), Prior: *s.prior, Timeout: s.component.ReadyTimeout, SkipSafeguards: s.component.SkipSafeguards,
 		SkipDeleteHooks: s.component.SkipDeleteHooks, Approved: s.planDelete(),
 	})
@@ -655,9 +718,24 @@ func (s *story) destroy() error {
 	return err
 }
 
+// runDeletion deletes the component. It deletes only data that the last plan of a destroy has named, and
+// none if the request has no plan.
+func (s *story) runDeletion(ctx context.Context, request Deletion) ([]fault.Warning, error) {
+	s.Helper()
+	var named testcluster.Approval
+	if request.Approved != nil {
+		named = s.approvedDeletion
+	}
+	data := s.watchData(request.Prior.Objects)
+	warnings, err := s.engine.Delete(ctx, request)
+	s.lost = data.ExpectNamed(s.T, named)
+	return warnings, err
+}
+
 // planDelete is terraform plan -destroy.
 func (s *story) planDelete() *DeletionPlan {
-	planned, _ := s.engine.PlanDelete(s.Context(), s.identity(), *s.prior)
+	planned, warnings := s.engine.PlanDelete(s.Context(), s.identity(), *s.prior)
+	s.approvedDeletion = s.approve(warnings)
 	return planned
 }
 

@@ -40,6 +40,7 @@ func (s *story) at(kubeconfig string) *story {
 		s.Fatal(err)
 	}
 	there.world = &elsewhere
+	s.data.include(kubeconfig)
 	return &there
 }
 

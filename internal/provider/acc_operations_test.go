@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
 )
 
 // operatedChart has a generated password, a migration, a Deployment and tests. Its pods print the
@@ -114,10 +113,7 @@ func (s *story) withActions() {
 			return
 		}
 	}
-	var err error
-	if s.dir, err = tfcli.New(s.path, testneed.Program(s.T, "terraform-current"), s.world.dir); err != nil {
-		s.Fatal(err)
-	}
+	s.useCLI(testneed.Program(s.T, "terraform-current"))
 }
 
 // action configures an action on the component NAMESPACE/web. It has the name "it".

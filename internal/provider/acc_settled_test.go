@@ -19,9 +19,12 @@ import (
 // applies, it asserts an empty plan by itself. At the end all is destroyed.
 func (s *story) steps(steps ...resource.TestStep) {
 	s.Helper()
+	warnings := &plannedWarnings{}
 	resource.Test(s.T, resource.TestCase{
 		ProtoV6ProviderFactories: map[string]func() (tfprotov6.ProviderServer, error){
-			"component": func() (tfprotov6.ProviderServer, error) { return provider.Server("test", &provider.Ending{})(), nil },
+			"component": func() (tfprotov6.ProviderServer, error) {
+				return &observedServer{ProviderServer: provider.Server("test", &provider.Ending{})(), data: s.data, warnings: warnings}, nil
+			},
 		},
 		Steps: steps,
 		CheckDestroy: func(*terraform.State) error {

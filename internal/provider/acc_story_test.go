@@ -150,6 +150,7 @@ type story struct {
 	last                     *lastPlan
 	// unannounced are objects of which no plan can say what an apply does.
 	unannounced []string
+	data        *dataPromise
 }
 
 // lastPlan is what Terraform planned last for the configuration in a folder. It is empty
@@ -178,10 +179,8 @@ func newStory(t *testing.T, name string) *story {
 	// All suffixes have the same length, so that what Terraform prints is laid out alike.
 	s.suffix = fmt.Sprintf("-%06x", rand.IntN(1<<24))
 	s.namespace, s.group = name+s.suffix, name+s.suffix+".example"
-	var err error
-	if s.dir, err = tfcli.New(s.path, w.terraform, w.dir); err != nil {
-		t.Fatal(err)
-	}
+	s.data = &dataPromise{T: t, namespace: s.namespace, kubeconfigs: []string{w.kubeconfig}}
+	s.useCLI(w.terraform)
 	s.provider(`config_path = "KUBECONFIG"`)
 	t.Cleanup(s.leave)
 	return s
@@ -192,12 +191,20 @@ func (s *story) another() *story {
 	s.Helper()
 	other := *s
 	other.path = s.TempDir()
-	var err error
-	if other.dir, err = tfcli.New(other.path, s.world.terraform, s.world.dir); err != nil {
-		s.Fatal(err)
-	}
+	other.useCLI(s.world.terraform)
 	other.provider(`config_path = "KUBECONFIG"`)
 	return &other
+}
+
+// useCLI lets a program run the commands of the story. Each apply and destroy deletes only data that its
+// plan has named.
+func (s *story) useCLI(program string) {
+	s.Helper()
+	dir, err := tfcli.New(s.path, program, s.world.dir)
+	if err != nil {
+		s.Fatal(err)
+	}
+	s.dir = dir.ObservedBy(s.data.observer(s.path))
 }
 
 // onOneMachine lets all further commands share their home, for what needs a hint or a cache.

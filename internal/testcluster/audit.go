@@ -2,6 +2,7 @@ package testcluster
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -49,6 +50,8 @@ type Audit struct {
 	path   string
 	offset int64
 	client rest.Interface
+	// only is a text that all lines of interest contain. The other lines are not parsed.
+	only []byte
 }
 
 // OpenAudit opens the audit log of the cluster in a kubeconfig. Only clusters of this package have
@@ -174,6 +177,9 @@ func (a *Audit) read(marker string) (writes []Write, found bool, err error) {
 			return nil, false, err
 		}
 		a.offset += int64(len(line))
+		if !bytes.Contains(line, a.only) && !bytes.Contains(line, []byte(marker)) {
+			continue
+		}
 		write, err := parseWrite(line)
 		if err != nil {
 			return nil, false, fmt.Errorf("%s: %w", a.path, err)

@@ -28,7 +28,12 @@ type Dir struct {
 	overrides map[string]string
 	// listener also gets the standard output, while the command runs; nil for none.
 	listener io.Writer
+	// observer sees all commands; nil for none.
+	observer Observer
 }
+
+// An Observer is called before a command starts. It returns the function that gets the result.
+type Observer func(args []string) (ended func(Result))
 
 // Result is what a command said.
 type Result struct {
@@ -125,6 +130,13 @@ func (d *Dir) Telling(listener io.Writer) *Dir {
 	return &same
 }
 
+// ObservedBy returns the same directory for commands that an observer sees.
+func (d *Dir) ObservedBy(observer Observer) *Dir {
+	same := *d
+	same.observer = observer
+	return &same
+}
+
 // Run runs one command of the CLI. A command that ends with another exit code than 0 is no error:
 // the caller knows which codes it expects.
 func (d *Dir) Run(ctx context.Context, args ...string) (Result, error) {
@@ -165,8 +177,13 @@ func (d *Dir) run(cmd *exec.Cmd) (Result, error) {
 	if d.listener != nil {
 		cmd.Stdout = io.MultiWriter(&stdout, d.listener)
 	}
+	ended := func(Result) {}
+	if d.observer != nil {
+		ended = d.observer(cmd.Args[1:])
+	}
 	err = cmd.Run()
 	result := Result{Stdout: stdout.String(), Stderr: stderr.String(), ExitCode: cmd.ProcessState.ExitCode()}
+	ended(result)
 	var exit *exec.ExitError
 	if errors.As(err, &exit) {
 		err = nil

@@ -1,0 +1,135 @@
+package loss
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
+)
+
+var (
+	setID    = object.ID{Group: "apps", Kind: "StatefulSet", Namespace: "shop", Name: "db"}
+	claimID  = object.ID{Kind: "PersistentVolumeClaim", Namespace: "shop", Name: "data"}
+	volumeID = object.ID{Kind: "PersistentVolume", Name: "disk"}
+)
+
+// set returns a StatefulSet with four claims. change may describe the last one.
+func set(rules Rules, change func(*Claim)) Holder {
+	holder := Holder{ID: setID, UID: "set", Rules: rules}
+	for ordinal := range 4 {
+		holder.Claims = append(holder.Claims, Claim{Name: strconv.Itoa(ordinal), Ordinal: ordinal})
+	}
+	if change != nil {
+		change(&holder.Claims[3])
+	}
+	return holder
+}
+
+func names(lost []Data) string {
+	var all []string
+	for _, data := range lost {
+		all = append(all, data.ID.Name)
+	}
+	return strings.Join(all, " ")
+}
+
+func TestOf(t *testing.T) {
+	three, scaling := Rules{Replicas: "3"}, Rules{Replicas: "3", WhenScaled: Delete}
+	owned, surplus := func(c *Claim) { c.Owned = true }, func(c *Claim) { c.Surplus = true }
+	for name, test := range map[string]struct {
+		live  Holder
+		after Rules
+		want  string
+	}{
+		"a claim is deleted":                      {Holder{ID: claimID}, nil, "data"},
+		"a claim is written":                      {Holder{ID: claimID}, Rules{}, ""},
+		"a claim is being deleted already":        {Holder{ID: claimID, Gone: true}, nil, ""},
+		"a ConfigMap is deleted":                  {Holder{ID: object.ID{Kind: "ConfigMap", Name: "x"}}, nil, ""},
+		"a StatefulSet retains its claims":        {set(scaling, nil), nil, ""},
+		"a StatefulSet takes its claims with it":  {set(Rules{Replicas: "3", WhenDeleted: Delete}, nil), nil, "0 1 2"},
+		"an owner reference outlives the policy":  {set(three, owned), nil, "3"},
+		"fewer replicas retain their claims":      {set(scaling, nil), Rules{Replicas: "0"}, ""},
+		"fewer replicas lose their claims":        {set(scaling, nil), Rules{Replicas: "2", WhenScaled: Delete}, "2"},
+		"replicas fall back to one":               {set(scaling, nil), Rules{WhenScaled: Delete}, "1 2"},
+		"the first ordinal moves":                 {set(scaling, nil), Rules{Replicas: "3", FirstOrdinal: "1", WhenScaled: Delete}, "0"},
+		"the policy comes with fewer replicas":    {set(three, nil), Rules{Replicas: "2", WhenScaled: Delete}, "2"},
+		"the policy comes after the pods":         {set(three, nil), scaling, ""},
+		"the policy comes while a pod terminates": {set(three, surplus), scaling, "3"},
+		"others have doomed the claim":            {set(scaling, surplus), scaling, ""},
+		"a released volume is reclaimed":          {Holder{ID: volumeID, Released: true}, Rules{ReclaimPolicy: Delete}, "disk"},
+		"a released volume is recycled":           {Holder{ID: volumeID, Released: true}, Rules{ReclaimPolicy: "Recycle"}, "disk"},
+		"a bound volume gets the policy":          {Holder{ID: volumeID}, Rules{ReclaimPolicy: Delete}, ""},
+	} {
+		if got := names(Of(test.live, test.after)); got != test.want {
+			t.Errorf("%s: the request destroys %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func TestAWriteThatKeepsDestroysNothing(t *testing.T) {
+	for _, seed := range testneed.Seeds(100, 1, 2, 3) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		draw := func() map[string]any {
+			content := map[string]any{"spec": map[string]any{"replicas": random.Int64N(5), "ordinals": map[string]any{"start": random.Int64N(2)}}}
+			WhenScaled.Set(content, []string{Retain, Delete}[random.IntN(2)])
+			return content
+		}
+		for range 100 {
+			live, after := set(RulesOf(draw()), func(c *Claim) { c.Surplus = random.IntN(2) == 0 }), draw()
+			if lost := Of(live, live.Rules); len(lost) > 0 {
+				t.Errorf("seed %d: writing %v again destroys %s", seed, live.Rules, names(lost))
+			}
+			Keep(object.StatefulSetKind, after)
+			if lost := Of(live, RulesOf(after)); len(lost) > 0 {
+				t.Errorf("seed %d: changing %v to %v destroys %s", seed, live.Rules, after, names(lost))
+			}
+		}
+	}
+}
+
+func TestCovers(t *testing.T) {
+	claim := Data{ID: claimID, UID: "first"}
+	for name, test := range map[string]struct {
+		named, lost Data
+		want        bool
+	}{
+		"the same claim":                 {claim, claim, true},
+		"a newer claim of the same name": {claim, Data{ID: claimID, UID: "second"}, false},
+		"a claim that only has a name":   {Data{ID: claimID}, claim, true},
+		"a claim in the Namespace":       {Data{ID: object.ID{Kind: "Namespace", Name: "shop"}}, claim, true},
+		"a claim in another Namespace":   {Data{ID: object.ID{Kind: "Namespace", Name: "bank"}}, claim, false},
+		"the volume of the claim":        {claim, Data{ID: volumeID, Claim: "first"}, true},
+		"another volume":                 {Data{ID: claimID}, Data{ID: volumeID}, false},
+	} {
+		if got := (Named{test.named}).Covers(test.lost); got != test.want {
+			t.Errorf("%s: covered is %t", name, got)
+		}
+	}
+}
+
+func TestFindClaimsAndPods(t *testing.T) {
+	named := func(name string, owners ...metav1.OwnerReference) metav1.PartialObjectMetadata {
+		return metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: name, OwnerReferences: owners}}
+	}
+	own, former := metav1.OwnerReference{UID: "set", Controller: new(true)}, metav1.OwnerReference{UID: "former", Controller: new(true)}
+	holder := Holder{ID: setID, UID: "set", Rules: Rules{}}
+	holder.FindClaims([]string{"data-db-"}, slices.Concat(
+		[]metav1.PartialObjectMetadata{named("data-db-0", own), named("data-db-1"), named("data-db-2"), named("data-db-3")},
+		[]metav1.PartialObjectMetadata{named("data-db-4", metav1.OwnerReference{Kind: "Pod"}), named("data-db-01"), named("data-db-copy-0")},
+	))
+	holder.FindPods([]metav1.PartialObjectMetadata{named("db-0", own), named("db-1", own), named("db-2"), named("db-3", former)})
+	want := []Claim{
+		{Name: "data-db-0", Owned: true}, {Name: "data-db-1", Ordinal: 1, Surplus: true},
+		{Name: "data-db-2", Ordinal: 2, Surplus: true}, {Name: "data-db-3", Ordinal: 3},
+	}
+	if diff := cmp.Diff(want, holder.Claims); diff != "" {
+		t.Error(diff)
+	}
+}

@@ -246,9 +246,9 @@ func TestADestroyNamesTheClaimsOfAStatefulSet(t *testing.T) {
 		if refreshed {
 			s.refresh()
 		}
-		approved, warnings := s.engine.PlanDelete(t.Context(), s.identity(), *s.prior)
+		_, warnings := s.engine.PlanDelete(t.Context(), s.identity(), *s.prior)
 		r.wantMentions(text(warnings), "2 objects", "NAMESPACE/data-db-0   of", "NAMESPACE/data-db-1   of")
-		_, err = s.engine.Delete(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Approved: approved, Timeout: patience})
+		_, err = s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
 		r.must(err)
 		r.compare("", r.lastingClaims())
 	}
@@ -260,7 +260,7 @@ func TestADestroyKeepsTheClaimOfItsHook(t *testing.T) {
 	backup := strings.Replace(volumeClaim, "name: data", "name: backup, annotations: {helm.sh/hook: pre-delete, helm.sh/hook-weight: '-1'}", 1)
 	s := r.chartStory("c", settings+"---\n"+backup+hookJob("dump", "pre-delete", ""))
 	s.mustApply()
-	warnings, err := s.engine.Delete(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
+	warnings, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
 	r.must(err)
 	r.wantMentions(text(warnings), "stays in the cluster\n PersistentVolumeClaim/NAMESPACE/backup")
 	r.compare("backup", r.lastingClaims())
@@ -276,6 +276,7 @@ func TestAPurgeNamesItsClaim(t *testing.T) {
 		}
 		purged := strings.Replace(volumeClaim, "name: data", "name: data, annotations: {terraform-provider-component/purge-order: '0'}", 1)
 		s.write(purged)
+		s.unannounced = []string{r.place("PersistentVolumeClaim/NAMESPACE/data")} // It is updated, and then deleted.
 		r.wantMentions(text(s.mustPlan().Warnings), "deleted with its data\n PersistentVolumeClaim/NAMESPACE/data\n", "purge-order")
 		s.mustApply()
 		r.compare("", r.lastingClaims())

@@ -14,7 +14,7 @@ import (
 // deleteUnplanned is the delete half of a replacement. It returns the warnings.
 func (s *story) deleteUnplanned() string {
 	s.Helper()
-	warnings, err := s.engine.Delete(s.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+	warnings, err := s.runDeletion(s.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 	s.must(err)
 	s.prior = nil
 	return text(warnings)
@@ -95,7 +95,7 @@ func TestADeletionKeepsDataThatCameAfterItsPlan(t *testing.T) {
 	request := Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience}
 	s.write(volumeClaim + "\n---\n" + strings.Replace(volumeClaim, "name: data", "name: late", 1))
 	s.mustApply()
-	warnings, err := s.engine.Delete(t.Context(), request)
+	warnings, err := s.runDeletion(t.Context(), request)
 	r.must(err)
 	r.wantMentions(text(warnings), "PersistentVolumeClaim/NAMESPACE/late")
 	if r.live("PersistentVolumeClaim/data") != nil || r.live("PersistentVolumeClaim/late") == nil {

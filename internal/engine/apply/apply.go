@@ -127,7 +127,8 @@ func (r *runner) follow(p *plan.Plan) {
 	r.plan = p
 	r.rollout = newRollout(&write.Writer{
 		Access: r.access, Peers: r.planner.Peers, Component: p.Component, Author: send.AuthorOf(p.Found), Budget: r.budget, Sink: r.sink,
-		Guard: gate.NewSafeguard(r.access, r.planner.Peers, p.Owner, p.Component, p.Removals), Webhooks: write.HasWebhooks(p.Changes),
+		Successors: r.ledger,
+		Guard:      gate.NewSafeguard(r.access, r.planner.Peers, p.Owner, p.Component, p.Removals), Webhooks: write.HasWebhooks(p.Changes),
 		Situation: func(change *decide.Change, ownership component.Ownership) decide.Situation {
 			return p.Circumstances().Situation(r.access, change, ownership)
 		},
@@ -231,6 +232,9 @@ func (r *runner) adopts(id object.ID) bool {
 
 // prune deletes the objects that are no longer in the manifests.
 func (r *runner) prune(ctx context.Context) error {
+	if err := r.rollout.writer.ResumeAll(ctx); err != nil {
+		return err
+	}
 	removals, err := r.postponeNeeded(ctx)
 	if err != nil {
 		return err

@@ -93,6 +93,9 @@ func (d *deletion) run(ctx context.Context) error {
 		if err := takeWhole(ctx, d.access, d.ledger, d.owner); err != nil {
 			return err
 		}
+		if err := d.resumeStatefulSets(ctx); err != nil {
+			return d.withdraw(ctx, &before, err)
+		}
 	}
 	if err := d.prepare(ctx); err != nil {
 		if record.TakingOver(&before) {

@@ -76,7 +76,7 @@ func (c *Cluster) write(ctx context.Context, t object.Type, mode Mode, send send
 		var version string
 		if mode == Persist && loss.HasRules(t.GVK.GroupKind()) {
 			var err error
-			if version, err = c.checkWrite(ctx, t, send); err != nil {
+			if version, err = checkWrite(ctx, c, t, send); err != nil {
 				return nil, err
 			}
 		}
@@ -89,7 +89,7 @@ func (c *Cluster) write(ctx context.Context, t object.Type, mode Mode, send send
 
 // checkWrite refuses a write that would destroy data. Only a dry run knows the result of a merge, and of
 // admission. It returns the resourceVersion on which the answer depends; empty if it depends on none.
-func (c *Cluster) checkWrite(ctx context.Context, t object.Type, send sender) (version string, err error) {
+func checkWrite(ctx context.Context, c *Cluster, t object.Type, send sender) (version string, err error) {
 	written, err := retry(ctx, func() (*unstructured.Unstructured, error) { return send(DryRun, "") })
 	if err != nil {
 		return "", err
@@ -98,7 +98,7 @@ func (c *Cluster) checkWrite(ctx context.Context, t object.Type, send sender) (v
 	if !after.DeletesSurplusClaims() && !after.Reclaims() {
 		return "", nil
 	}
-	live, err := c.current(ctx, t, written.GetNamespace(), written.GetName())
+	live, err := readAgain(ctx, c, t, written.GetNamespace(), written.GetName())
 	if IsGone(err) {
 		// A new StatefulSet adopts the pods that a former one has left.
 		live, err = written.DeepCopy(), nil
@@ -117,7 +117,7 @@ func (c *Cluster) checkWrite(ctx context.Context, t object.Type, send sender) (v
 // delete sends a deletion, unless it would destroy data that is not approved. Every deletion passes here.
 func (c *Cluster) delete(ctx context.Context, t object.Type, namespace, name string, dependents Propagation, conditions *metav1.Preconditions) error {
 	if kind := t.GVK.GroupKind(); loss.IsData(kind) || loss.IsHolder(kind) && dependents != Orphan {
-		live, err := c.current(ctx, t, namespace, name)
+		live, err := readAgain(ctx, c, t, namespace, name)
 		if err != nil {
 			return err
 		}
@@ -126,7 +126,7 @@ func (c *Cluster) delete(ctx context.Context, t object.Type, namespace, name str
 		}
 		// The API server refuses to delete another object.
 		if *conditions.UID == live.GetUID() {
-			if err := c.checkDeletion(ctx, live); err != nil {
+			if err := checkDeletion(ctx, c, live); err != nil {
 				return err
 			}
 		}
@@ -138,7 +138,7 @@ func (c *Cluster) delete(ctx context.Context, t object.Type, namespace, name str
 	return err
 }
 
-func (c *Cluster) checkDeletion(ctx context.Context, live *unstructured.Unstructured) error {
+func checkDeletion(ctx context.Context, c *Cluster, live *unstructured.Unstructured) error {
 	holder, err := c.Holder(ctx, live)
 	if err != nil {
 		return err
@@ -146,8 +146,8 @@ func (c *Cluster) checkDeletion(ctx context.Context, live *unstructured.Unstruct
 	return Refusal(holder, nil, approved(ctx))
 }
 
-// current reads an object. Unlike [Cluster.Get], it never reuses an earlier answer.
-func (c *Cluster) current(ctx context.Context, t object.Type, namespace, name string) (*unstructured.Unstructured, error) {
+// readAgain reads an object. Unlike [Cluster.Get], it never reuses an earlier answer.
+func readAgain(ctx context.Context, c *Cluster, t object.Type, namespace, name string) (*unstructured.Unstructured, error) {
 	return retry(ctx, func() (*unstructured.Unstructured, error) {
 		return c.resource(t, namespace).Get(ctx, name, metav1.GetOptions{})
 	})

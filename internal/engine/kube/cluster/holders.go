@@ -18,14 +18,14 @@ func (c *Cluster) Holder(ctx context.Context, live *unstructured.Unstructured) (
 	if len(prefixes) == 0 {
 		return holder, nil
 	}
-	claims, allowed, err := c.listIfAllowed(ctx, ClaimType, live.GetNamespace())
+	claims, allowed, err := listIfAllowed(ctx, c, ClaimType, live.GetNamespace())
 	if holder.FindClaims(prefixes, claims); !allowed {
 		holder.AssumeClaims(prefixes)
 	}
 	if err != nil || !holder.HasFormerReplicas() {
 		return holder, err
 	}
-	pods, allowed, err := c.listIfAllowed(ctx, PodType, live.GetNamespace())
+	pods, allowed, err := listIfAllowed(ctx, c, PodType, live.GetNamespace())
 	if holder.FindPods(pods); !allowed {
 		holder.AssumePods(live)
 	}
@@ -33,7 +33,7 @@ func (c *Cluster) Holder(ctx context.Context, live *unstructured.Unstructured) (
 }
 
 // listIfAllowed lists objects as the provider's own user, like the safeguards.
-func (c *Cluster) listIfAllowed(ctx context.Context, t object.Type, namespace string) (_ []metav1.PartialObjectMetadata, allowed bool, _ error) {
+func listIfAllowed(ctx context.Context, c *Cluster, t object.Type, namespace string) (_ []metav1.PartialObjectMetadata, allowed bool, _ error) {
 	if c.own != nil {
 		c = c.own
 	}

@@ -40,20 +40,15 @@ func (c *Cluster) SetManagers(ctx context.Context, t object.Type, live *unstruct
 	return c.PatchUnchanged(ctx, t, live, []Operation{{Op: "add", Path: "/metadata/managedFields", Value: entries}})
 }
 
-// Release is [Cluster.Disown] for one field.
-func (c *Cluster) Release(ctx context.Context, t object.Type, live *unstructured.Unstructured, pointer string) (*unstructured.Unstructured, error) {
-	return c.Disown(ctx, t, live, []string{pointer}, nil)
-}
-
 // Disown gives up fields that this provider has just applied, and removes annotations. Later applies that do
 // not contain the fields leave them as they are. Other changes since then are accepted.
 func (c *Cluster) Disown(ctx context.Context, t object.Type, live *unstructured.Unstructured, pointers, annotations []string) (*unstructured.Unstructured, error) {
 	for attempt := 1; ; attempt++ {
-		released, err := c.disown(ctx, t, live, pointers, annotations)
+		released, err := disown(ctx, c, t, live, pointers, annotations)
 		if err == nil || ReasonOf(err) != Conflict || attempt == pinAttempts {
 			return released, err
 		}
-		current, readErr := c.current(ctx, t, live.GetNamespace(), live.GetName())
+		current, readErr := readAgain(ctx, c, t, live.GetNamespace(), live.GetName())
 		if readErr != nil || current.GetUID() != live.GetUID() {
 			return nil, cmp.Or(readErr, err)
 		}
@@ -61,7 +56,7 @@ func (c *Cluster) Disown(ctx context.Context, t object.Type, live *unstructured.
 	}
 }
 
-func (c *Cluster) disown(ctx context.Context, t object.Type, live *unstructured.Unstructured, pointers, annotations []string) (*unstructured.Unstructured, error) {
+func disown(ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured, pointers, annotations []string) (*unstructured.Unstructured, error) {
 	released := fieldpath.NewSet()
 	for _, pointer := range pointers {
 		var path fieldpath.Path

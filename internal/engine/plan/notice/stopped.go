@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
@@ -44,12 +45,12 @@ func Resumed(s *session.Access, change *decide.Change) []Notice {
 	return noticeOf(topicResumed, fmt.Sprintf(" %s   %s: %v", change.ID, display.FieldNames([]string{pointer}), value))
 }
 
-// withoutSwitch returns fields of a live object without the one that stops and starts it. Whoever set
-// that field before gets it back.
+// withoutSwitch returns fields of a live object without those that a stop and a start change. Whoever set
+// these fields before gets them back.
 func withoutSwitch(s *session.Access, change *decide.Change, set *fieldpath.Set) *fieldpath.Set {
 	field, has := component.SwitchOf(change.ID.GroupKind())
 	if _, stopped := s.Marks().StoppedAt(change.Live); !has || !stopped && !change.Stopped {
 		return set
 	}
-	return set.Difference(fieldpath.NewSet(fields.PathOf(field.Pointer)))
+	return set.Difference(fieldpath.NewSet(fields.PathOf(field.Pointer), fields.PathOf(string(loss.WhenScaled))))
 }

@@ -85,12 +85,17 @@ func UnknownAnnotations(annotations map[string]string, prefix string) []string {
 	return unknown
 }
 
+// settableAnnotations are the names that manifests can set.
+var settableAnnotations = []string{
+	"adoption-policy", "reconcile-policy", "update-policy", "delete-policy", "apply-order", "delete-order", "purge-order",
+	"reapply-interval", "ready-timeout", "status-hint", "ready-when", "failed-when", disableSubstitution,
+}
+
+const disableSubstitution = "disableSubstitution"
+
 // knownAnnotations are the names with a meaning. The last four are set by the provider and removed
 // from manifests.
-var knownAnnotations = []string{
-	"adoption-policy", "reconcile-policy", "update-policy", "delete-policy", "apply-order", "delete-order", "purge-order",
-	"reapply-interval", "ready-timeout", "status-hint", "ready-when", "failed-when", "disableSubstitution", "owner-id", "digest", "adopted", "stopped",
-}
+var knownAnnotations = append(slices.Clone(settableAnnotations), "owner-id", "digest", "adopted", "stopped")
 
 type annotationReader struct {
 	annotations map[string]string

@@ -77,7 +77,7 @@ func (r *Renderer) Render(ctx context.Context, c component.Component, in *inputs
 	if err := errors.Join(err, invalid); err != nil {
 		return rendered, err
 	}
-	rendered.Unused = slices.Concat(output.Unused, artifact.Notes)
+	rendered.Unused = slices.Concat(output.Unused, artifact.Notes, bareAnnotationNotes(rendered, s.Options.AnnotationPrefix))
 	rendered.Notes = append(rendered.Notes, rendered.Unused...)
 	rendered.Artifact = component.Artifact{URL: object.StripCredentials(artifact.URL), Digest: artifact.Digest, Revision: artifact.Revision}
 	rendered.ChartInfo = output.ChartInfo
@@ -97,7 +97,7 @@ type Rendered struct {
 	Unwanted []*component.Want
 	Artifact component.Artifact
 	Notes    []string
-	// Unused are those notes that name files which are not deployed.
+	// Unused are those notes that name files which are not deployed, and annotations without their prefix.
 	Unused []string
 	// Hooks run when the component is deleted, or share their ID with one of the Wants.
 	Hooks []EventHook

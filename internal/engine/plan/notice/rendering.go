@@ -16,7 +16,8 @@ import (
 // Source passes on what the rendering says about the source.
 func Source(rendered *desired.Rendered) []Notice { return sourceNotices(rendered.Notes) }
 
-// Unused names the files that are not deployed. Without it, an empty plan would suggest that they are.
+// Unused names the files and annotations that have no effect. Without it, an empty plan would suggest that
+// they have one.
 func Unused(rendered *desired.Rendered) []Notice { return sourceNotices(rendered.Unused) }
 
 func sourceNotices(notes []string) []Notice {

@@ -1,0 +1,14 @@
+package engine
+
+import "testing"
+
+func TestAnAnnotationWithoutItsPrefixGetsAWarning(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: keep, annotations: {delete-policy: orphan}}}")
+	const warning = "ConfigMap/NAMESPACE/keep: the annotation delete-policy has no effect without its prefix. " +
+		"Write terraform-provider-component/delete-policy"
+	s.wantWarnings(warning)
+	s.mustApply()
+	s.wantNothingToDo()
+	s.wantWarnings(warning)
+}

@@ -1,6 +1,9 @@
 package provider
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
@@ -18,21 +21,23 @@ import (
 
 // sourceAttribute returns the attribute source, with an entry for each kind of source.
 func sourceAttribute() schema.Attribute {
+	kinds := map[string]schema.Attribute{
+		"files":      filesAttribute(),
+		"directory":  directoryAttribute(),
+		"helm_chart": chartAttribute(),
+		"http":       httpAttribute(),
+		"oci":        ociAttribute(),
+		"git":        gitAttribute(),
+		"blueprint":  blueprintAttribute(),
+		"bucket":     bucketAttribute(),
+		"flux":       fluxAttribute(),
+	}
+	oneKind := oneChild{among: slices.Sorted(maps.Keys(kinds))}
 	return schema.SingleNestedAttribute{
 		Required:            true,
 		MarkdownDescription: "Source of the manifests. Set exactly one of the keys. See [Sources](../guides/sources.md), also for credentials.",
-		Validators:          []validator.Object{oneChild{}},
-		Attributes: map[string]schema.Attribute{
-			"files":      filesAttribute(),
-			"directory":  directoryAttribute(),
-			"helm_chart": chartAttribute(),
-			"http":       httpAttribute(),
-			"oci":        ociAttribute(),
-			"git":        gitAttribute(),
-			"blueprint":  blueprintAttribute(),
-			"bucket":     bucketAttribute(),
-			"flux":       fluxAttribute(),
-		},
+		Validators:          []validator.Object{oneKind},
+		Attributes:          withMisplacedKeys(kinds),
 	}
 }
 

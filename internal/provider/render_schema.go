@@ -72,7 +72,10 @@ func readAttribute(attribute resource.Attribute) schema.Attribute {
 func readAttributes(attributes map[string]resource.Attribute) map[string]schema.Attribute {
 	read := make(map[string]schema.Attribute, len(attributes))
 	for name, attribute := range attributes {
-		read[name] = readAttribute(attribute)
+		// Terraform prints the whole configuration of a data source that it reads at apply.
+		if !isMisplaced(attribute) {
+			read[name] = readAttribute(attribute)
+		}
 	}
 	return read
 }

@@ -138,8 +138,11 @@ func (s *server) ReadResource(ctx context.Context, req *tfprotov6.ReadResourceRe
 // PlanResourceChange implements [tfprotov6.ProviderServer].
 func (s *server) PlanResourceChange(ctx context.Context, req *tfprotov6.PlanResourceChangeRequest) (*tfprotov6.PlanResourceChangeResponse, error) {
 	req.PriorPrivate = upgradePrivate(req.PriorPrivate)
+	ctx, dropped := noticeDropped(ctx)
 	resp, err := s.inner.PlanResourceChange(ctx, req)
 	if resp != nil {
+		// Only with this flag does Terraform accept a plan without the misplaced keys of source.
+		resp.UnsafeToUseLegacyTypeSystem = dropped.Load() //nolint:staticcheck // the protocol has no other way
 		s.clean(resp.Diagnostics)
 	}
 	return resp, err

@@ -1,0 +1,122 @@
+package provider
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync/atomic"
+
+	"github.com/hashicorp/terraform-plugin-framework/attr"
+	"github.com/hashicorp/terraform-plugin-framework/path"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema/planmodifier"
+	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+)
+
+// Terraform drops unknown keys of source before the provider sees them. So the schema declares those that
+// other tools have there, only to warn about them. They accept any value, and are planned as null.
+// So they reach neither a plan nor the state. Write-only attributes would need Terraform 1.11, and every
+// create would print them, even if they are not set.
+
+// misplacedKey is a key that has no effect in source.
+type misplacedKey struct {
+	// advice says what to write instead.
+	advice string
+	// beside means that the resource has an attribute of the same name.
+	beside bool
+}
+
+// misplacedKeys returns the misplaced keys of a kind of source, or of source itself if kind is empty.
+func misplacedKeys(kind string) map[string]misplacedKey {
+	keys := map[string]misplacedKey{
+		"path":   {"Set `path` beside `source`, not inside it.", true},
+		"values": {"Set `values` beside `source`, not inside it.", true},
+	}
+	switch kind {
+	case "helm_chart":
+		delete(keys, "path")
+		keys["chart"] = misplacedKey{advice: "Set `name` for a chart in a repository, or `path` for a local chart."}
+	case "git":
+		keys["ref"] = misplacedKey{advice: "Set `branch`, `tag`, `commit` or `version` instead."}
+	case "oci":
+		keys["ref"] = misplacedKey{advice: "Set `digest`, `tag` or `version` instead."}
+	}
+	return keys
+}
+
+// withMisplacedKeys adds the misplaced keys to the kinds of source, and beside them.
+func withMisplacedKeys(kinds map[string]schema.Attribute) map[string]schema.Attribute {
+	declare := func(kind string, attributes map[string]schema.Attribute) {
+		for name, key := range misplacedKeys(kind) {
+			attributes[name] = schema.DynamicAttribute{
+				Optional: true, MarkdownDescription: "Has no effect. " + key.advice,
+				Validators: []validator.Dynamic{key}, PlanModifiers: []planmodifier.Dynamic{key},
+			}
+		}
+	}
+	for kind, attribute := range kinds {
+		if nested, ok := attribute.(schema.SingleNestedAttribute); ok {
+			declare(kind, nested.Attributes)
+		}
+	}
+	declare("", kinds)
+	return kinds
+}
+
+// Description describes a valid value.
+func (misplacedKey) Description(context.Context) string { return "The key is not set." }
+
+// MarkdownDescription describes a valid value.
+func (k misplacedKey) MarkdownDescription(ctx context.Context) string { return k.Description(ctx) }
+
+// ValidateDynamic warns about a key that is set. The warning has no path, because Terraform would print
+// that line with its values.
+func (k misplacedKey) ValidateDynamic(ctx context.Context, req validator.DynamicRequest, resp *validator.DynamicResponse) {
+	given := req.ConfigValue
+	if given.IsNull() || given.IsUnderlyingValueNull() || given.IsUnknown() || given.IsUnderlyingValueUnknown() {
+		return
+	}
+	last, _ := req.Path.Steps().LastStep()
+	name, advice := last.String(), k.advice
+	if k.beside {
+		var right attr.Value
+		resp.Diagnostics.Append(req.Config.GetAttribute(ctx, path.Root(name), &right)...)
+		if resp.Diagnostics.HasError() || mayRepeat(right, given) {
+			return
+		}
+		advice += fmt.Sprintf("\n\n  source = { ... }\n  %-6s = ...\n\nThat can change what the component deploys, so check the next plan.", name)
+	}
+	resp.Diagnostics.AddWarning(req.Path.String()+" has no effect", advice)
+}
+
+// mayRepeat reports whether an attribute has the value of a misplaced key, or may get it. That happens if
+// one object of the configuration provides both source and the attribute.
+func mayRepeat(right attr.Value, given types.Dynamic) bool {
+	return right.IsUnknown() || right.Equal(given) || right.Equal(given.UnderlyingValue())
+}
+
+// PlanModifyDynamic drops the value of a key.
+func (misplacedKey) PlanModifyDynamic(ctx context.Context, req planmodifier.DynamicRequest, resp *planmodifier.DynamicResponse) {
+	resp.PlanValue = types.DynamicNull()
+	if dropped, ok := ctx.Value(droppedKey{}).(*atomic.Bool); ok && !req.ConfigValue.IsNull() {
+		dropped.Store(true)
+	}
+}
+
+type droppedKey struct{}
+
+// noticeDropped returns a context for a plan, and a flag that says whether the plan has dropped a value.
+func noticeDropped(ctx context.Context) (context.Context, *atomic.Bool) {
+	dropped := new(atomic.Bool)
+	return context.WithValue(ctx, droppedKey{}, dropped), dropped
+}
+
+// isMisplaced reports whether an attribute is a misplaced key.
+func isMisplaced(attribute schema.Attribute) bool {
+	dynamic, _ := attribute.(schema.DynamicAttribute)
+	return slices.ContainsFunc(dynamic.Validators, func(v validator.Dynamic) bool {
+		_, is := v.(misplacedKey)
+		return is
+	})
+}

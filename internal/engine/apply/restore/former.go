@@ -194,6 +194,9 @@ func (r *Rollback) restoreContent(ctx context.Context, o *formerObject, live *un
 		if result.Changed {
 			o.live = result.Live
 		}
+		if result.Retains {
+			o.differs = "it has got the policy Retain instead of Delete, so that its data stays"
+		}
 		if result.Grown {
 			o.differs = "it keeps its new size, because volumes cannot shrink"
 		}

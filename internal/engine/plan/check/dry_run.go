@@ -227,7 +227,7 @@ func (t trial) tryChange(ctx context.Context, change *decide.Change, situation d
 	}
 	return slices.Concat(
 		notice.Resumed(t.access, change), notice.Adoption(ctx, t.access, t.base.Record, change, predicted, situation.Ownership, false), effects, reset,
-		notice.FieldsLost(ctx, t.access, change), notice.Recreated(change, situation), notice.Emptied(change),
+		notice.FieldsLost(ctx, t.access, change), notice.Recreated(change, situation),
 	), err
 }
 

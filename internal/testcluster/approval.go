@@ -33,8 +33,8 @@ func Named(printed string) Approval {
 var (
 	// decoration matches the colours and the frame of a warning.
 	decoration = regexp.MustCompile(`(?m)^(\x1b\[[0-9;]*m)*│(\x1b\[[0-9;]*m)* ?|\x1b\[[0-9;]*m`)
-	lossTitle  = regexp.MustCompile(`^Warning: .* (will be deleted with (its|their) data|will be deleted and recreated|may lose data)\s*$`)
-	dataLine   = regexp.MustCompile(`^ ((?:PersistentVolumeClaim|PersistentVolume|Namespace|StatefulSet\.apps)/\S+)`)
+	lossTitle  = regexp.MustCompile(`^Warning: .* (be deleted with (its|their) data|will be deleted and recreated|may lose data)\s*$`)
+	dataLine   = regexp.MustCompile(`^ ((?:PersistentVolumeClaim|PersistentVolume|Namespace)/\S+)`)
 )
 
 // Approve is like [Named] for a plan that was just made. The approval holds for the claims and volumes
@@ -74,11 +74,6 @@ func (a Approval) covers(key string, uid types.UID) bool {
 	parts := strings.Split(key, "/")
 	if parts[0] != claimKind {
 		return false
-	}
-	for named := range a.named {
-		if set, ok := strings.CutPrefix(named, "StatefulSet.apps/"+parts[1]+"/"); ok && isClaimOf(parts[2], set) {
-			return true
-		}
 	}
 	_, ok := a.named["Namespace/"+parts[1]]
 	return ok

@@ -37,9 +37,10 @@ func TestNamed(t *testing.T) {
 			"\x1b[33m│\x1b[0m \x1b[0m\x1b[1m\x1b[33mWarning: \x1b[0m\x1b[1mComponent a/b may lose data\x1b[0m\n\x1b[33m│\x1b[0m \x1b[0m " + claim + "\n",
 			[]string{claim},
 		},
-		"what stays is not named":    {lossWarning + "Warning: 1 object of component shop/db will stay in the cluster\n " + claim + "\n", nil},
-		"an error names nothing":     {lossWarning + "Error: Component shop/db may lose data\n " + claim + "\n", nil},
-		"the changes are no warning": {"  - \"" + claim + "\" = \"deleted\"\n " + claim + "\n", nil},
+		"what stays is not named":      {lossWarning + "Warning: 1 object of component shop/db will stay in the cluster\n " + claim + "\n", nil},
+		"a StatefulSet names no claim": {lossWarning + " StatefulSet.apps/shop/db\n", nil},
+		"an error names nothing":       {lossWarning + "Error: Component shop/db may lose data\n " + claim + "\n", nil},
+		"the changes are no warning":   {"  - \"" + claim + "\" = \"deleted\"\n " + claim + "\n", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if diff := cmp.Diff(test.want, slices.Sorted(maps.Keys(Named(test.printed).named))); diff != "" {

@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -88,9 +89,9 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	}
 	refreshed.Memory.KeepInstance(prior.Memory)
 	refreshed.Memory.Live, refreshed.Memory.Lost = hashes, lost
-	refreshed.Memory.Reads, refreshed.Memory.Blueprint, refreshed.Memory.Pin, refreshed.Warnings = reads, blueprint, pin, moved
+	refreshed.Memory.Reads, refreshed.Memory.Blueprint, refreshed.Memory.Pin = reads, blueprint, pin
 	refreshed.Memory.Renewed = generated.Due(rec.Generated, rec.KeptFields, e.access.Now())
-	refreshed.Warnings = append(refreshed.Warnings, r.Unreadable.Warnings(e.access, id, record.Applied(rec.Inventory))...)
+	refreshed.Warnings = slices.Concat(moved, r.Warnings, r.Unreadable.Warnings(e.access, id, record.Applied(rec.Inventory)))
 	r.Note(refreshed.Memory.Inventory)
 	if lost {
 		refreshed.withoutRecord(id, prior)

@@ -172,9 +172,7 @@ func (d *deletion) prepare(ctx context.Context) error {
 		d.sink.Emit(ctx, progress.Blocked(gate.ReasonBlocked, fault.Headline(err)))
 		return err
 	}
-	for _, line := range kept {
-		d.kept.Add(line)
-	}
+	d.kept.Add(kept...)
 	d.ledger.Enter(record.Deleting, record.ReasonDeleting)
 	d.remover = prune.Remover{Access: d.access, Sink: d.sink, Owner: d.owner, Guard: guard, Timeout: d.Timeout, Spared: &d.kept}
 	if d.recorded {

@@ -5,7 +5,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 )
@@ -24,7 +23,9 @@ func (r *runner) deleteUnwanted(ctx context.Context) error {
 		}
 		id := unwanted.Removal.Item.ID
 		r.sink.Emit(ctx, progress.Deleting([]string{unwanted.Removal.Item.Key}, nil))
-		if err := r.deleteAsPlanned(ctx, unwanted); cluster.IsUnnamed(err) {
+		deadline := r.access.Now().Add(r.plan.Component.ReadyTimeout)
+		err := r.rollout.remover.DeleteSparing(ctx, unwanted.Type, unwanted.Live, deadline, func() error { return r.deleteAsPlanned(ctx, unwanted) })
+		if cluster.IsUnnamed(err) {
 			r.spared.Add(unwanted.Removal.Item.Key)
 		} else if err != nil && !cluster.IsGone(err) {
 			return &fault.ObjectError{ID: id, Title: "Object cannot be deleted", Err: &fault.ServerError{Text: r.access.ServerText(id, err), Cause: err}}
@@ -43,12 +44,6 @@ func (r *runner) deleteAsPlanned(ctx context.Context, unwanted check.Unwanted) e
 			return err
 		}
 		err = r.access.Cluster.DeleteUnchanged(ctx, unwanted.Type, live, cluster.Background)
-		if cluster.IsUnnamed(err) && unwanted.Removal.Item.ID.GroupKind() == object.StatefulSetKind && attempt < cluster.ConflictAttempts {
-			if err := r.rollout.remover.SpareClaims(ctx, unwanted.Type, live, r.access.Now().Add(r.plan.Component.ReadyTimeout)); err != nil {
-				return err
-			}
-			continue
-		}
 		if err == nil || cluster.ReasonOf(err) != cluster.Conflict || attempt == cluster.ConflictAttempts {
 			return err
 		}

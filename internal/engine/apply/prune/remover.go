@@ -17,6 +17,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/progress"
@@ -154,20 +155,14 @@ func (r *Remover) remove(ctx context.Context, removal *record.Removal, live *uns
 	if err != nil {
 		return nil, r.Access.ConnectionError(err)
 	}
-	err = r.delete(ctx, served, live, dependents)
-	if cluster.IsUnnamed(err) && id.GroupKind() == object.StatefulSetKind {
-		if err = r.SpareClaims(ctx, served, live, r.deadline); err == nil {
-			err = r.delete(ctx, served, live, dependents)
-		} else if !cluster.IsGone(err) {
-			return nil, err
-		}
-	} else if cluster.IsUnnamed(err) {
+	err = r.DeleteSparing(ctx, served, live, r.deadline, func() error { return r.delete(ctx, served, live, dependents) })
+	_, explained := errors.AsType[*fault.ObjectError](err)
+	switch reason := cluster.ReasonOf(err); {
+	case cluster.IsUnnamed(err) && loss.IsData(id.GroupKind()):
 		removal.Spare()
 		r.Spared.Add(removal.Item.Key)
 		return nil, r.release(ctx, removal, live)
-	}
-	switch reason := cluster.ReasonOf(err); {
-	case cluster.IsUnnamed(err):
+	case explained:
 		return nil, err
 	case err == nil:
 		return &terminatingObject{removal: removal, served: served, uid: live.GetUID(), last: live}, nil

@@ -16,11 +16,13 @@ type Spared struct {
 	lines []string
 }
 
-// Add adds a line about some data.
-func (s *Spared) Add(data string) {
+// Add adds a line for each piece of data.
+func (s *Spared) Add(data ...string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.lines = append(s.lines, " "+data)
+	for _, line := range data {
+		s.lines = append(s.lines, " "+line)
+	}
 }
 
 // Warnings returns a warning with the list, unless that is empty.

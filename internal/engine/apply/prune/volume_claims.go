@@ -18,37 +18,70 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 )
 
-// SpareClaims is [KeepClaims] for a StatefulSet whose claims the plan has not named.
-func (r *Remover) SpareClaims(ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time) error {
-	r.Spared.Add("the volume claims of " + object.IDOf(live).String())
-	return KeepClaims(ctx, r.Access, served, live, deadline)
+// DeleteSparing sends the deletion of an object. If that is refused because of the claims of a StatefulSet, it
+// detaches them, sends the deletion again, and then deletes the claims that the plan has named.
+func (r *Remover) DeleteSparing(ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time, send func() error) error {
+	id := object.IDOf(live)
+	refusal := send()
+	if !cluster.IsUnnamed(refusal) || id.GroupKind() != object.StatefulSetKind {
+		return refusal
+	}
+	claims, err := detachClaims(ctx, r.Access, served, live, deadline)
+	if err != nil {
+		return err
+	}
+	if err := send(); err != nil {
+		return err
+	}
+	var kept []string
+	for _, claim := range claims {
+		if err := r.Access.Cluster.Delete(ctx, cluster.ClaimType, id.Namespace, claim.ID.Name, claim.UID); err != nil && !cluster.IsGone(err) {
+			kept = append(kept, claim.ID.String()+"   of "+id.String())
+		}
+	}
+	if len(kept) == len(claims) {
+		kept = []string{"the volume claims of " + id.String()}
+	}
+	r.Spared.Add(kept...)
+	return nil
 }
 
 // KeepClaims detaches the volume claims of a StatefulSet, so that Kubernetes does not delete them with it.
 // It ignores all other objects.
 func KeepClaims(ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, deadline time.Time) error {
-	id := object.IDOf(live)
-	if id.GroupKind() != object.StatefulSetKind {
+	if object.IDOf(live).GroupKind() != object.StatefulSetKind {
 		return nil
 	}
-	uid := live.GetUID()
+	_, err := detachClaims(ctx, s, served, live, deadline)
+	return err
+}
+
+// detachClaims returns the claims that would have been deleted with a StatefulSet.
+func detachClaims(ctx context.Context, s *session.Access, served object.Type, set *unstructured.Unstructured, deadline time.Time) ([]loss.Data, error) {
+	id := object.IDOf(set)
 	live, err := s.Get(ctx, served, id)
-	if err != nil || live == nil || live.GetUID() != uid {
-		return err
+	if err != nil || live == nil || live.GetUID() != set.GetUID() {
+		return nil, err
 	}
 	holder, err := s.Cluster.Holder(ctx, live)
-	if err != nil || len(loss.Of(holder, nil)) == 0 {
-		return err
+	claims := loss.Of(holder, nil)
+	if err != nil || len(claims) == 0 {
+		return nil, err
 	}
 	if holder.Rules.DeletesClaims() {
 		if err := s.Cluster.SetField(ctx, served, live, loss.Retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	if err := awaitObserved(ctx, s, served, id, deadline); err != nil {
-		return err
+		return nil, err
 	}
-	found, err := s.Cluster.List(ctx, cluster.ClaimType, id.Namespace, "")
+	return claims, removeOwner(ctx, s, live)
+}
+
+// removeOwner removes the owner references to a StatefulSet from its claims.
+func removeOwner(ctx context.Context, s *session.Access, live *unstructured.Unstructured) error {
+	found, err := s.Cluster.List(ctx, cluster.ClaimType, live.GetNamespace(), "")
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
@@ -45,6 +46,8 @@ type Refresher struct {
 	Changes map[string]string
 	// Holders are the objects that can hold data, by key.
 	Holders map[string]loss.Snapshot
+	// Warnings are about the live objects.
+	Warnings []fault.Warning
 	// failed are the keys of failed Jobs.
 	failed map[string]bool
 	// absent are the keys of the hooks that do not exist.
@@ -69,7 +72,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	ReadMarks(r.Access, r.Record.Inventory, live)
 	r.Wanted = wantedElsewhere(r.Moves, r.Owner, r.Record.Inventory, live)
 	r.shown, r.hashes, r.Changes, r.failed = map[string]string{}, map[string]string{}, map[string]string{}, map[string]bool{}
-	r.Holders = map[string]loss.Snapshot{}
+	r.Holders, r.Warnings = map[string]loss.Snapshot{}, unreadyWarnings(r.Access, r.Record, live)
 	for _, key := range r.Record.Awaited {
 		r.Changes[key] = record.ChangeAwaited
 	}

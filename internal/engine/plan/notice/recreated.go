@@ -49,6 +49,3 @@ func Claims(claims []send.Claim) []Notice {
 	}
 	return notices
 }
-
-// Emptied returns nothing; see [Losses].
-func Emptied(*decide.Change) []Notice { return nil }

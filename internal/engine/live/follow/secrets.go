@@ -1,80 +1,18 @@
 package follow
 
 import (
-	"encoding/json"
-	"slices"
-	"strings"
-
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
-	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
-
-// masks tells the redactor the secrets of a component that the cluster has: the data of Secrets, other
-// masked fields, and generated values. An apply also knows the secret inputs themselves; see
-// [record.Record.SecretInputs].
-type masks struct {
-	seen map[string]bool
-}
 
 // NoteSecrets makes sure that no message contains a secret of a record or of its live objects.
 func NoteSecrets(s *session.Access, rec *record.Record, live observe.LiveObjects) {
-	new(masks).note(s, rec, live)
+	note(new(report.Masks), s, rec, live)
 }
 
-func (m *masks) note(s *session.Access, rec *record.Record, live observe.LiveObjects) {
-	if m.seen == nil {
-		m.seen = map[string]bool{}
-	}
-	// A mask in the place of a state would only give the value away.
-	s.Secrets.Allow(rec.Namespace, rec.Name, string(rec.Phase), rec.Reason, string(Running), string(Ready), string(Failed), string(status.InProgress), podCompleted)
-	for _, word := range health.Words {
-		s.Secrets.Allow(string(word))
-	}
-	s.Secrets.AddChoices(redact.Credentials(map[string]any(rec.Inputs)))
-	add := func(leaf any) any {
-		if text, ok := leaf.(string); ok && !m.seen[text] {
-			if m.seen[text] = true; !isPublic(rec, text) {
-				s.Secrets.AddChoices(text)
-			}
-		}
-		return leaf
-	}
-	for _, value := range rec.Generated {
-		var content any
-		if json.Unmarshal(value.Value, &content) == nil && !isInName(rec, content) {
-			object.MapLeaves(content, add)
-		}
-	}
-	for _, item := range rec.Inventory {
-		s.Secrets.Allow(item.ID.Name, item.ID.Namespace)
-		obj := live[item.ID]
-		if obj == nil {
-			continue
-		}
-		for _, text := range object.SecretData(obj) {
-			add(text)
-		}
-		for pointer := range rec.Leaves[item.Key] {
-			value, _ := object.ValueAt(obj.Object, pointer)
-			object.MapLeaves(value, add)
-		}
-	}
-}
-
-// isPublic reports whether plans show a text anyway, as the value of a field.
-func isPublic(rec *record.Record, text string) bool {
-	quoted, err := object.EncodeCanonical(text)
-	return err == nil && slices.ContainsFunc(rec.Inventory, func(item record.Item) bool { return strings.Contains(item.Planned, ":"+quoted) })
-}
-
-// isInName reports whether a generated value is a part of the name of an object.
-func isInName(rec *record.Record, value any) bool {
-	text := strings.ToLower(object.LeafText(value))
-	return slices.ContainsFunc(rec.Inventory, func(item record.Item) bool { return strings.Contains(item.ID.Name, text) }) ||
-		slices.ContainsFunc(rec.Tests, func(test record.Hook) bool { return strings.Contains(test.Key, text) })
+func note(masks *report.Masks, s *session.Access, rec *record.Record, live observe.LiveObjects) {
+	s.Secrets.Allow(string(Running))
+	masks.Note(s.Secrets, rec, live)
 }

@@ -67,7 +67,7 @@ type watcher struct {
 	observer Observer
 	mirrors  *mirrors
 	logs     *logs
-	masks    masks
+	masks    report.Masks
 	// troubled are the last states of the pods that did not become ready, by name.
 	troubled map[string]string
 	// first is the record at the beginning. version is the resource version of the current one.
@@ -100,7 +100,7 @@ func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
-	w.masks.note(s, w.record, live)
+	note(&w.masks, s, w.record, live)
 	family := w.mirrors.family(ctx, live)
 	about, err := report.OfLive(ctx, s, w.record, live, family)
 	if err != nil {

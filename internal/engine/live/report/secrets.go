@@ -1,0 +1,75 @@
+package report
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// Masks tells a redactor the secrets of a component that the cluster has: the data of Secrets, other
+// masked fields, and generated values. An apply also knows the secret inputs themselves; see
+// [record.Record.SecretInputs].
+type Masks struct {
+	seen map[string]bool
+}
+
+// Note adds the secrets of a record and of its live objects. It skips those of earlier calls.
+func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.LiveObjects) {
+	if m.seen == nil {
+		m.seen = map[string]bool{}
+	}
+	// A mask in the place of a state would only give the value away.
+	secrets.Allow(rec.Namespace, rec.Name, string(rec.Phase), rec.Reason, string(status.Ready), string(status.Failed), string(status.InProgress), stateCompleted)
+	for _, word := range health.Words {
+		secrets.Allow(string(word))
+	}
+	secrets.AddChoices(redact.Credentials(map[string]any(rec.Inputs)))
+	add := func(leaf any) any {
+		if text, ok := leaf.(string); ok && !m.seen[text] {
+			if m.seen[text] = true; !isPublic(rec, text) {
+				secrets.AddChoices(text)
+			}
+		}
+		return leaf
+	}
+	for _, value := range rec.Generated {
+		var content any
+		if json.Unmarshal(value.Value, &content) == nil && !isInName(rec, content) {
+			object.MapLeaves(content, add)
+		}
+	}
+	for _, item := range rec.Inventory {
+		secrets.Allow(item.ID.Name, item.ID.Namespace)
+		obj := live[item.ID]
+		if obj == nil {
+			continue
+		}
+		for _, text := range object.SecretData(obj) {
+			add(text)
+		}
+		for pointer := range rec.Leaves[item.Key] {
+			value, _ := object.ValueAt(obj.Object, pointer)
+			object.MapLeaves(value, add)
+		}
+	}
+}
+
+// isPublic reports whether plans show a text anyway, as the value of a field.
+func isPublic(rec *record.Record, text string) bool {
+	quoted, err := object.EncodeCanonical(text)
+	return err == nil && slices.ContainsFunc(rec.Inventory, func(item record.Item) bool { return strings.Contains(item.Planned, ":"+quoted) })
+}
+
+// isInName reports whether a generated value is a part of the name of an object.
+func isInName(rec *record.Record, value any) bool {
+	text := strings.ToLower(object.LeafText(value))
+	return slices.ContainsFunc(rec.Inventory, func(item record.Item) bool { return strings.Contains(item.ID.Name, text) }) ||
+		slices.ContainsFunc(rec.Tests, func(test record.Hook) bool { return strings.Contains(test.Key, text) })
+}

@@ -26,6 +26,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // Test runs the test hooks of a chart one at a time, until one fails. It deletes all objects that it has
@@ -46,7 +47,7 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 		return nil, fault.OrUnstarted(ctx, err)
 	}
 	follow.NoteSecrets(o.Access, rec, live)
-	run := &testRun{Operator: o, budget: retry.Start(o.Access, progress.Sink{}, o.Timeout)}
+	run := &testRun{Operator: o, budget: retry.Start(o.Access, progress.Sink{}, o.Timeout), parts: report.SecretParts(rec, live)}
 	defer func() { warnings = run.cleanUp(ctx) }()
 	for _, test := range rec.Tests {
 		if err := run.hook(ctx, &unstructured.Unstructured{Object: test.Object}); ctx.Err() != nil {
@@ -68,6 +69,7 @@ type testRun struct {
 	budget  *retry.Budget
 	created []*component.Want
 	passed  int
+	parts   redact.Parts
 }
 
 // hook creates one object, and waits for it if it is a Pod or a Job.
@@ -181,7 +183,8 @@ func (r *testRun) await(ctx context.Context, test *component.Want) error {
 		return err
 	}
 	return withLogAdvice(&fault.NotReadyError{
-		Component: r.Record.Identity().String(), Waited: r.budget.Elapsed(), Failed: target.HasFailed(), Hooks: render.Test, Lines: wait.Explain(ctx, r.Access, []*wait.Target{target}),
+		Component: r.Record.Identity().String(), Waited: r.budget.Elapsed(), Failed: target.HasFailed(), Hooks: render.Test,
+		Lines: r.parts.RedactLines(wait.Explain(ctx, r.Access, []*wait.Target{target})),
 	}, r.Access.HidesLogs())
 }
 

@@ -102,7 +102,7 @@ func (s *Snapshot) Diagnosis(ctx context.Context) []string {
 		}
 		unready = append(unready, about)
 	}
-	return diagnosis.Explain(ctx, s.access, unready)
+	return s.Report.SecretParts.RedactLines(diagnosis.Explain(ctx, s.access, unready))
 }
 
 // Err returns nil if the component is ready, and otherwise the error of an apply that has waited as long.

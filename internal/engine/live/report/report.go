@@ -20,6 +20,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // Report is the current state of a component.
@@ -37,6 +38,8 @@ type Report struct {
 	Health  health.Word
 	Message string
 	Objects []ObjectReport
+	// SecretParts masks further texts from the cluster like the messages of this report.
+	SecretParts redact.Parts
 }
 
 // ObjectReport is the current state of an object of a component.
@@ -87,10 +90,10 @@ func ReadLive(ctx context.Context, s *session.Access, rec *record.Record, owner 
 }
 
 // OfLive returns the report about objects that were read already. family contains their pods; nil to
-// read those that matter.
+// read those that matter. The access must know the secrets of the objects; see [Masks].
 func OfLive(ctx context.Context, s *session.Access, rec *record.Record, live observe.LiveObjects, family *diagnosis.Descendants) (*Report, error) {
 	reporter := newReporter(s, live, 0)
-	reporter.pods[""], reporter.wide = family, family != nil
+	reporter.pods[""], reporter.wide, reporter.noted = family, family != nil, true
 	return reporter.report(ctx, rec, rec.Owner())
 }
 
@@ -153,6 +156,8 @@ type reporter struct {
 	wide bool
 	// others are the objects that were read one by one; nil for those that do not exist.
 	others observe.LiveObjects
+	// noted means that the access already masks the secrets of the live objects.
+	noted bool
 }
 
 func newReporter(s *session.Access, live observe.LiveObjects, grace time.Duration) *reporter {
@@ -183,8 +188,24 @@ func (r *reporter) report(ctx context.Context, rec *record.Record, owner compone
 		report.Objects = append(report.Objects, about)
 	}
 	slices.SortFunc(report.Objects, func(a, b ObjectReport) int { return strings.Compare(a.Key, b.Key) })
+	r.mask(report, rec)
 	report.judge(health.OfRecord(rec))
 	return report, nil
+}
+
+// mask removes the secrets of a component from the messages of its objects. It leaves the access as it
+// is, because the secrets of one component can be ordinary words in the plan of another.
+func (r *reporter) mask(report *Report, rec *record.Record) {
+	secrets := redact.New()
+	if !r.noted {
+		new(Masks).Note(secrets, rec, r.live)
+	}
+	report.SecretParts = SecretParts(rec, r.live)
+	for i, about := range report.Objects {
+		if about.Live != nil {
+			report.Objects[i].Message = report.SecretParts.Redact(secrets.Clean(about.Message))
+		}
+	}
 }
 
 // judge sets the health of a component from what its record says and from its objects.

@@ -25,11 +25,7 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 	if m.seen == nil {
 		m.seen = map[string]bool{}
 	}
-	// A mask in the place of a state would only give the value away.
-	secrets.Allow(rec.Namespace, rec.Name, string(rec.Phase), rec.Reason, string(status.Ready), string(status.Failed), string(status.InProgress), stateCompleted)
-	for _, word := range health.Words {
-		secrets.Allow(string(word))
-	}
+	secrets.Allow(publicWords(rec)...)
 	secrets.AddChoices(redact.Credentials(map[string]any(rec.Inputs)))
 	add := func(leaf any) any {
 		if text, ok := leaf.(string); ok && !m.seen[text] {
@@ -47,18 +43,58 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 	}
 	for _, item := range rec.Inventory {
 		secrets.Allow(item.ID.Name, item.ID.Namespace)
+	}
+	for _, text := range maskedTexts(rec, live) {
+		add(text)
+	}
+}
+
+// maskedTexts returns the live texts of the fields that plans mask.
+func maskedTexts(rec *record.Record, live observe.LiveObjects) []string {
+	var texts []string
+	for _, item := range rec.Inventory {
 		obj := live[item.ID]
 		if obj == nil {
 			continue
 		}
-		for _, text := range object.SecretData(obj) {
-			add(text)
-		}
+		texts = append(texts, object.SecretData(obj)...)
 		for pointer := range rec.Leaves[item.Key] {
 			value, _ := object.ValueAt(obj.Object, pointer)
-			object.MapLeaves(value, add)
+			object.MapLeaves(value, func(leaf any) any {
+				if text, ok := leaf.(string); ok {
+					texts = append(texts, text)
+				}
+				return leaf
+			})
 		}
 	}
+	return texts
+}
+
+// SecretParts returns what texts from the cluster must not quote, besides whole fields. Any part of a
+// masked field can be a secret input, and the record does not say which.
+func SecretParts(rec *record.Record, live observe.LiveObjects) redact.Parts {
+	if !rec.SecretInputs {
+		return redact.Parts{}
+	}
+	public := publicWords(rec)
+	for _, item := range rec.Inventory {
+		public = append(public, item.ID.String(), item.Planned)
+	}
+	return redact.PartsOf(maskedTexts(rec, live), public)
+}
+
+// publicWords returns the names and states of a component. A mask in their place would only give the
+// value away.
+func publicWords(rec *record.Record) []string {
+	words := []string{
+		rec.Namespace, rec.Name, string(rec.Phase), rec.Reason,
+		string(status.Ready), string(status.Failed), string(status.InProgress), stateCompleted,
+	}
+	for _, word := range health.Words {
+		words = append(words, string(word))
+	}
+	return words
 }
 
 // isPublic reports whether plans show a text anyway, as the value of a field.

@@ -1,0 +1,88 @@
+package redact
+
+import (
+	"regexp"
+	"strings"
+	"unicode/utf8"
+)
+
+// Parts masks what a text has in common with fields that contain a secret at an unknown place. For
+// example, a field is "Bearer TOKEN", and a message quotes only the token. The zero value masks nothing.
+type Parts struct {
+	fields, public string
+}
+
+// PartsOf returns the parts of some fields, without those that also occur in public texts.
+func PartsOf(fields, public []string) Parts {
+	return Parts{fields: strings.Join(fields, "\n"), public: strings.Join(public, "\n")}
+}
+
+var (
+	unspaced   = regexp.MustCompile(`\S+`)
+	words      = regexp.MustCompile(`[A-Za-z0-9]+`)
+	punctuated = regexp.MustCompile(`[A-Za-z0-9]\S*[A-Za-z0-9]`)
+)
+
+// Redact masks each word of the fields, and each run of [partLength] characters without white space.
+func (p Parts) Redact(text string) string {
+	if p.fields == "" {
+		return text
+	}
+	pieces := strings.Split(text, Redacted)
+	for i, piece := range pieces {
+		pieces[i] = unspaced.ReplaceAllStringFunc(piece, p.redactToken)
+	}
+	return strings.Join(pieces, Redacted)
+}
+
+// RedactLines is [Parts.Redact] for several texts.
+func (p Parts) RedactLines(lines []string) []string {
+	var masked []string
+	for _, line := range lines {
+		masked = append(masked, p.Redact(line))
+	}
+	return masked
+}
+
+// redactToken masks a text without white space, from its first secret word to its last one.
+func (p Parts) redactToken(token string) string {
+	start, end := len(token), 0
+	for at := 0; at+partLength <= len(token); at++ {
+		if run := token[at : at+partLength]; strings.Contains(p.fields, run) && !strings.Contains(p.public, run) {
+			start, end = min(start, at), at+partLength
+		}
+	}
+	for _, at := range append(words.FindAllStringIndex(token, -1), punctuated.FindAllStringIndex(token, -1)...) {
+		word := token[at[0]:at[1]]
+		if len(word) >= shortest && !isCommon(word) && hasWord(p.fields, word) && !hasWord(p.public, word) {
+			start, end = min(start, at[0]), max(end, at[1])
+		}
+	}
+	if end == 0 {
+		return token
+	}
+	for start > 0 && isInWord(token[start]) && isInWord(token[start-1]) {
+		start--
+	}
+	for end < len(token) && isInWord(token[end-1]) && isInWord(token[end]) {
+		end++
+	}
+	return token[:start] + Redacted + token[end:]
+}
+
+// isInWord includes the bytes of characters beyond ASCII, so that a mask never splits one.
+func isInWord(c byte) bool { return isAlphanumeric(c) || c >= utf8.RuneSelf }
+
+// hasWord reports whether a word occurs in a text with no letter or digit beside it.
+func hasWord(text, word string) bool {
+	for at := 0; ; at++ {
+		next := strings.Index(text[at:], word)
+		if next < 0 {
+			return false
+		}
+		at += next
+		if end := at + len(word); (at == 0 || !isAlphanumeric(text[at-1])) && (end == len(text) || !isAlphanumeric(text[end])) {
+			return true
+		}
+	}
+}

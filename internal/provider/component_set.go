@@ -1,6 +1,8 @@
 package provider
 
 import (
+	"context"
+	"fmt"
 	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework-validators/listvalidator"
@@ -10,6 +12,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 )
 
 // setModel contains the attributes that set single values, in the shape of helm_release.
@@ -27,10 +30,10 @@ func setAttributes() map[string]schema.Attribute {
 			"`literal` reads the value as YAML, and `name` as one key instead of a path. Default: `auto`.",
 		Validators: []validator.String{stringvalidator.OneOf(string(component.AssignAuto), string(component.AssignString), string(component.AssignLiteral))},
 	}
-	entries := func(description string, attributes map[string]schema.Attribute) schema.Attribute {
+	entries := func(description string, attributes map[string]schema.Attribute, checks ...validator.Object) schema.Attribute {
 		attributes["name"] = schema.StringAttribute{Required: true, MarkdownDescription: "Path of the value, such as `image.tag` or `hosts[0].name`."}
 		return schema.ListNestedAttribute{
-			Optional: true, MarkdownDescription: description, NestedObject: schema.NestedAttributeObject{Attributes: attributes},
+			Optional: true, MarkdownDescription: description, NestedObject: schema.NestedAttributeObject{Attributes: attributes, Validators: checks},
 			Validators: []validator.List{listvalidator.NoNullValues()},
 		}
 	}
@@ -44,7 +47,26 @@ func setAttributes() map[string]schema.Attribute {
 		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. `objects` "+
 			"[masks](../guides/values-and-secrets.md#what-is-masked) what derives from them. Terraform keeps them in its state.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Required: true, Sensitive: true, MarkdownDescription: syntax}, "type": kind,
-		}),
+		}, wholeSecret{}),
+	}
+}
+
+// wholeSecret warns about an entry of set_sensitive whose value Helm splits. A plan cannot show that.
+type wholeSecret struct{}
+
+// Description describes a valid entry.
+func (wholeSecret) Description(context.Context) string { return "Commas in the value are escaped." }
+
+// MarkdownDescription describes a valid entry.
+func (v wholeSecret) MarkdownDescription(ctx context.Context) string { return v.Description(ctx) }
+
+// ValidateObject warns without quoting the value.
+func (wholeSecret) ValidateObject(_ context.Context, req validator.ObjectRequest, resp *validator.ObjectResponse) {
+	if a := assignmentOf(req.ConfigValue); len(inputs.StrayKeys(a)) > 0 {
+		// With the path of the attribute, Terraform would print its line of the configuration.
+		resp.Diagnostics.AddWarning("A comma ends a value of set_sensitive", fmt.Sprintf(
+			`Helm reads the value of %q only up to its first comma, and the rest as further assignments. `+
+				`To keep commas, escape them with replace(value, ",", "\\,"), or use sensitive_values.`, a.Name))
 	}
 }
 
@@ -58,15 +80,19 @@ func assignmentsOf(attribute string, entries types.List) []component.Assignment 
 	var all []component.Assignment
 	for i, element := range entries.Elements() {
 		entry, _ := element.(types.Object)
-		a := component.Assignment{
-			Attribute: attribute, Index: i, Name: textIn(entry, "name"), Value: textIn(entry, "value"), Type: component.AssignmentType(textIn(entry, "type")),
-		}
-		if items, isList := entry.Attributes()["value"].(types.List); isList {
-			a.Value = helmList(items)
-		}
+		a := assignmentOf(entry)
+		a.Attribute, a.Index = attribute, i
 		all = append(all, a)
 	}
 	return all
+}
+
+func assignmentOf(entry types.Object) component.Assignment {
+	a := component.Assignment{Name: textIn(entry, "name"), Value: textIn(entry, "value"), Type: component.AssignmentType(textIn(entry, "type"))}
+	if items, isList := entry.Attributes()["value"].(types.List); isList {
+		a.Value = helmList(items)
+	}
+	return a
 }
 
 // helmList writes a list as {a,b}. Like helm_release, it skips null items and escapes nothing.

@@ -61,6 +61,9 @@ func valuesIn(text string) (map[string]any, error) {
 	const advice = "write yamlencode({ password = var.password }), or use a file with file(\"secrets.yaml\")"
 	value, err := object.DecodeValue([]byte(text))
 	if err != nil {
+		if err := object.CheckAliases([]byte(text)); err != nil {
+			return nil, fmt.Errorf("the text cannot be read: %w", err)
+		}
 		where := ""
 		if line := lineOfError.FindString(err.Error()); line != "" {
 			where = " (" + line + ")"

@@ -65,6 +65,9 @@ var syntaxError = regexp.MustCompile(`^yaml: ((?:line \d+: )?(?:did not find|cou
 func valuesFile(text string) (map[string]any, error) {
 	value, err := object.DecodeValue([]byte(text))
 	if err != nil {
+		if err := object.CheckAliases([]byte(text)); err != nil {
+			return nil, fmt.Errorf("the text cannot be read: %w", err)
+		}
 		reason := cmp.Or(lineOfError.FindString(err.Error()), "check its anchors, tags, keys and numbers")
 		if match := syntaxError.FindStringSubmatch(err.Error()); match != nil {
 			reason = match[1]

@@ -49,3 +49,13 @@ func TestInvalidValuesTexts(t *testing.T) {
 		}
 	}
 }
+
+func TestValuesBeyondTheLimitForAliases(t *testing.T) {
+	t.Parallel()
+	text := "a: &a " + strings.Repeat("hidden", 20_000) + "\nb: [" + strings.Repeat("*a, ", 100) + "]"
+	for attribute, read := range map[string]func(string) (map[string]any, error){"values": valuesFile, "sensitive_values": valuesIn} {
+		if _, err := read(text); err == nil || !strings.Contains(err.Error(), "aliases") || strings.Contains(err.Error(), "hidden") {
+			t.Errorf("%s: got %v", attribute, err)
+		}
+	}
+}

@@ -77,6 +77,9 @@ func (r *Reader) Read(ctx context.Context, c component.Component) (*Set, error) 
 		return nil, err
 	}
 	r.Access.Secrets.Add(in.Sensitive)
+	for _, a := range c.SetSensitive {
+		r.Access.Secrets.AddChoices(StrayKeys(a))
+	}
 	r.Access.Secrets.AddChoices(redact.Credentials(in.Values))
 	return in, nil
 }

@@ -64,6 +64,42 @@ func Assigned(assignments []component.Assignment) []any {
 	return all
 }
 
+// StrayKeys returns the keys that an assignment sets besides its name. Helm reads the value "a,b=c" as
+// two assignments, so these keys are parts of the value.
+func StrayKeys(a component.Assignment) []string {
+	if a.Type == component.AssignLiteral {
+		return nil
+	}
+	named := a
+	named.Value = "value"
+	return keysBeyond(layer{assignment: &a}.own(), layer{assignment: &named}.own())
+}
+
+// keysBeyond returns the keys of a value that another one does not have at the same place.
+func keysBeyond(value, other any) []string {
+	var keys []string
+	switch v := value.(type) {
+	case map[string]any:
+		known, _ := other.(map[string]any)
+		for key, item := range v {
+			if _, ok := known[key]; !ok {
+				keys = append(keys, key)
+			}
+			keys = append(keys, keysBeyond(item, known[key])...)
+		}
+	case []any:
+		known, _ := other.([]any)
+		for i, item := range v {
+			var counterpart any
+			if i < len(known) {
+				counterpart = known[i]
+			}
+			keys = append(keys, keysBeyond(item, counterpart)...)
+		}
+	}
+	return keys
+}
+
 func (l layer) isSecret() bool    { return l.secret && len(l.own()) > 0 }
 func (l layer) isWriteOnly() bool { return l.writeOnly && len(l.values) > 0 }
 func (l layer) isHidden() bool    { return l.isSecret() || l.isWriteOnly() }

@@ -1,6 +1,7 @@
 package inputs
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -75,6 +76,23 @@ func TestInvalidAssignments(t *testing.T) {
 		err := new(Set).merge(layersOf(component.Content{Set: assignments("image=web", entry)}))
 		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "set[1]") || strings.Contains(err.Error(), "hidden") {
 			t.Errorf("%s: got %v, want %q", entry, err, want)
+		}
+	}
+}
+
+func TestStrayKeys(t *testing.T) {
+	t.Parallel()
+	for entry, want := range map[string]string{
+		"db.password=plain":          "",
+		`db.password=one\,two=`:      "",
+		"hosts={one,two}":            "",
+		"db.password=one,two=":       "two",
+		"db.password=one,db.two=3":   "two",
+		"env[0].value=one,two.six=3": "six two",
+		"env[0].value=a,env[1].b=3":  "b",
+	} {
+		if got := strings.Join(slices.Sorted(slices.Values(StrayKeys(assignments(entry)[0]))), " "); got != want {
+			t.Errorf("%s: got %q, want %q", entry, got, want)
 		}
 	}
 }

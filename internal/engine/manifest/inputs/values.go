@@ -66,6 +66,9 @@ func valuesText(ref component.Reference, data map[string][]byte) ([]byte, error)
 func decodeValues(ref component.Reference, text []byte) (map[string]any, error) {
 	value, err := object.DecodeValue(text)
 	if err != nil {
+		if err := object.CheckAliases(text); err != nil {
+			return nil, fmt.Errorf("%s cannot be read: %w", ref, err)
+		}
 		if ref.Kind == object.SecretKind.Kind {
 			return nil, fmt.Errorf("%s is not valid YAML. The message of the parser is not shown, because it may contain secrets", ref)
 		}

@@ -46,6 +46,7 @@ func recordOfRelease(ctx context.Context, s *session.Access, id component.Identi
 		Installed: found.Deployed(), Install: found.Revision == 1, Chart: true,
 		Artifact: record.Artifact{Revision: found.ChartVersion}, Inputs: inputsOfRelease(found, wants),
 		Leaves: shown.Leaves, Intended: shown.Intended, Release: ref, ReleaseValues: desired.ValuesDigest(found.Values),
+		ReleaseInput: found.Values,
 	}
 	for _, hook := range rendered.Hooks {
 		if !hook.IsTwin() {
@@ -96,8 +97,7 @@ func itemOfRelease(want *component.Want, stamps record.Stamper, shown string) re
 }
 
 // inputsOfRelease returns the chart and the values of a release as attributes of a component. It
-// leaves out values that occur in a Secret of the release: state would keep them, and plans would
-// show them although the configuration has them in sensitive_values.
+// leaves out values that occur in a Secret of the release, because state would keep them.
 func inputsOfRelease(found *release.Release, wants []*component.Want) map[string]any {
 	inputs := map[string]any{component.SourceInput: map[string]any{"helm_chart": map[string]any{"name": found.Chart, "version": found.ChartVersion}}}
 	var secrets strings.Builder

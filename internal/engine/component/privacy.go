@@ -11,6 +11,8 @@ type Hidden struct {
 	// Texts finds secrets among the inputs of configuration and state; nil for none. It knows nothing
 	// else, because Terraform refuses details that differ when it plans again.
 	Texts *redact.Redactor
+	// Released finds the values of the Helm release that the plan takes over; nil for none.
+	Released *redact.Redactor
 	// AllValues means that plans name fields without their values.
 	AllValues bool
 }
@@ -18,8 +20,12 @@ type Hidden struct {
 // Privacy returns what plans do not print of the object with a key.
 func (c Component) Privacy(key string) diff.Privacy {
 	privacy := diff.Privacy{Pointers: c.SensitiveFields.Of(key), NoValues: c.Hidden.AllValues}
-	if c.Hidden.Texts != nil {
-		privacy.IsSecret = c.Hidden.Texts.Finds
+	if c.Hidden.Texts != nil || c.Hidden.Released != nil {
+		privacy.IsSecret = c.Hidden.finds
 	}
 	return privacy
+}
+
+func (h Hidden) finds(text string) bool {
+	return h.Texts != nil && h.Texts.Finds(text) || h.Released != nil && h.Released.Finds(text)
 }

@@ -18,6 +18,7 @@ import (
 // the running apply has read.
 func (pl Planner) preview(ctx context.Context, req desired.Request, found map[string]string) (v preview.Preview, err error) {
 	v.Request = req
+	v.Component.Hidden.Released = v.ReleasedValues()
 	if v.Capabilities, err = planCapabilities(ctx, pl.Access, v.Prior); err != nil {
 		return v, err
 	}

@@ -46,7 +46,24 @@ func TakeoverWarning(p preview.Preview) []fault.Warning {
 	if !p.Record.Installed && record.IsRelease(p.Record) {
 		lines = append(lines, " Helm has not finished the release: it failed, or Helm is still working on it. Before you apply, wait until Helm has finished. Hooks run again.")
 	}
-	return []fault.Warning{{Title: fmt.Sprintf("The Helm release %s/%s will be taken over by component %s", of.Namespace, of.Name, p.Component), Lines: lines}}
+	title := fmt.Sprintf("The Helm release %s/%s will be taken over by component %s", of.Namespace, of.Name, p.Component)
+	return append([]fault.Warning{{Title: title, Lines: lines}}, droppedValues(p)...)
+}
+
+// droppedValues returns a warning if the release has values, and the component has none.
+func droppedValues(p preview.Preview) []fault.Warning {
+	if len(p.Record.ReleaseInput) == 0 || len(p.Inputs.Values) > 0 {
+		return nil
+	}
+	of := p.Record.Release
+	return []fault.Warning{{
+		Title: fmt.Sprintf("Component %s drops the values of its Helm release", p.Component),
+		Lines: []string{
+			" The release has values, but the configuration gives none. The apply deploys the source without them.",
+			" To keep them, copy them into values or sensitive_values before you apply. This command prints them:",
+			fmt.Sprintf("   helm get values %s --namespace %s --output yaml", of.Name, of.Namespace),
+		},
+	}}
 }
 
 // rollouts says which workloads replace their pods because of this plan. Helm does not record generated

@@ -2,11 +2,13 @@ package preview
 
 import (
 	"maps"
+	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // takes counts the objects that still belong to a Helm release.
@@ -15,6 +17,18 @@ func (d *describer) takes() int {
 		return 0
 	}
 	return len(d.Record.Inventory)
+}
+
+// ReleasedValues returns the values of the Helm release that the plan takes over, or nil. Helm does not
+// say which of them are sensitive, so the plan prints none.
+func (p Preview) ReleasedValues() *redact.Redactor {
+	if !record.IsRelease(p.Record) {
+		return nil
+	}
+	values := redact.New()
+	values.AddChoices(p.Record.ReleaseInput)
+	values.Allow(p.Component.Namespace, p.Component.Name)
+	return values
 }
 
 // MaskAlike returns prior state with the masks of the component, where the values are equal. Helm
@@ -55,6 +69,7 @@ func maskedAs(text string, want *component.Want, masked string) (string, error) 
 	}
 	unmasked := fields.Folded(want.Object.Object)
 	for pointer := range want.Secrets {
+		pointer = foldAround(unmasked, pointer)
 		value, shown := object.ValueAt(content, pointer)
 		wanted, _ := object.ValueAt(unmasked, pointer)
 		if mask, ok := object.ValueAt(like, pointer); ok && shown && object.LeafText(value) == object.LeafText(wanted) {
@@ -62,4 +77,15 @@ func maskedAs(text string, want *component.Want, masked string) (string, error) 
 		}
 	}
 	return object.EncodeForState(content)
+}
+
+// foldAround returns the pointer to the fold that contains a field, such as the schema of a CRD. The
+// digest of a fold changes with the masks inside. For any other field, it returns the given pointer.
+func foldAround(folded map[string]any, pointer string) string {
+	for outer := pointer; outer != ""; outer = outer[:max(strings.LastIndex(outer, "/"), 0)] {
+		if value, _ := object.ValueAt(folded, outer); fields.IsMasked(value) {
+			return outer
+		}
+	}
+	return pointer
 }

@@ -36,3 +36,25 @@ func TestANewMaskIsNoChangeOfARelease(t *testing.T) {
 		}
 	}
 }
+
+func TestAMaskInASchemaIsNoChangeOfARelease(t *testing.T) {
+	show := func(login, kind string, secrets map[string]bool) (*component.Want, string) {
+		schema := map[string]any{"openAPIV3Schema": map[string]any{"default": login, "type": kind}}
+		want := &component.Want{Secrets: secrets, Object: &unstructured.Unstructured{Object: map[string]any{
+			"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+			"spec": map[string]any{"versions": []any{map[string]any{"schema": schema}}},
+		}}}
+		text, _, err := display.Masker{}.Show("things", want)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return want, text
+	}
+	want, planned := show("one", "string", map[string]bool{"/spec/versions/0/schema/openAPIV3Schema/default": false})
+	for released, same := range map[[2]string]bool{{"one", "string"}: true, {"two", "string"}: false, {"one", "object"}: false} {
+		_, shown := show(released[0], released[1], nil)
+		if got, err := maskedAs(shown, want, planned); err != nil || (got == planned) != same {
+			t.Errorf("%v: the release has %s, and the plan %s; want them equal: %v; %v", released, got, planned, same, err)
+		}
+	}
+}

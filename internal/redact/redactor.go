@@ -9,6 +9,9 @@ import (
 // Redacted replaces sensitive values.
 const Redacted = "(sensitive)"
 
+// ReleaseValue begins the placeholder that the state has instead of a value of a Helm release.
+const ReleaseValue = "(Helm value "
+
 // Redactor removes sensitive values from texts. It finds them in every form in which templates,
 // parsers, servers and programs usually print them; see [formsOf]. It is safe for concurrent use.
 // The zero value knows no sensitive value.

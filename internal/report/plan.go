@@ -97,6 +97,7 @@ type attributes struct {
 	Changes         map[string]string   `json:"changes"`
 	Objects         map[string]string   `json:"objects"`
 	SensitiveFields map[string][]string `json:"sensitive_fields"`
+	Status          string              `json:"status"`
 }
 
 // Read reads the output of "terraform show -json PLAN".
@@ -162,6 +163,8 @@ func (r resourceChange) component(resource Resource, secrets []any, noValues boo
 	default:
 		own := redact.New()
 		own.AddChoices(secrets)
+		// The report cannot look for a password if the plan has only its placeholder.
+		noValues = noValues || hasPlaceholder(secretInputs(r.Change.After, r.Change.AfterSensitive))
 		c.Objects = r.objects(before, after, diff.Privacy{IsSecret: own.Finds, NoValues: noValues})
 		for i := range c.Objects {
 			c.Objects[i].redactNames(own)
@@ -238,6 +241,8 @@ func (r resourceChange) object(id string, before, after attributes, privacy diff
 	}
 	if stays && !r.hides(id) {
 		privacy.Pointers = append(before.sensitivePointers(id), after.sensitivePointers(id)...)
+		// The objects of a Helm release contain its values, and the plan does not say which are secret.
+		privacy.NoValues = privacy.NoValues || existed && before.Status == "HelmRelease"
 		o.Fields = changedFields(before.Objects[id], after.Objects[id], privacy)
 	}
 	if !existed {

@@ -2,6 +2,7 @@ package report
 
 import (
 	"encoding/json"
+	"fmt"
 	"path"
 	"regexp"
 	"slices"
@@ -21,10 +22,16 @@ func (r resourceChange) secrets() []any {
 func secretInputs(state json.RawMessage, marks any) []any {
 	value, _ := decoded(string(state))
 	inputs, _ := value.(map[string]any)
-	// The attribute "objects" is always marked, only to keep plans short.
+	// These attributes are always marked, only to keep plans short. The provider masks the secrets in them.
 	delete(inputs, "objects")
+	delete(inputs, "chart_notes")
 	postBuild, _ := inputs["post_build"].(map[string]any)
 	return append(marked(inputs, marks), redact.Credentials([]any{layers(inputs["values"]), inputs["set"], inputs["set_list"], postBuild["substitute"]}))
+}
+
+// hasPlaceholder reports whether one of some secrets stands for a value of a Helm release.
+func hasPlaceholder(secrets []any) bool {
+	return strings.Contains(fmt.Sprint(secrets), redact.ReleaseValue)
 }
 
 // layers returns the attribute "values" as a list of objects. Each can be written as a text in YAML.

@@ -95,3 +95,25 @@ func TestPlanDetailsOfTheProvider(t *testing.T) {
 		}
 	}
 }
+
+func TestValuesOfAReleaseAreHidden(t *testing.T) {
+	for name, c := range map[string]struct {
+		inputs   string
+		inBefore bool
+	}{
+		"the plan takes over a release":      {"status: HelmRelease", true},
+		"a password is only its placeholder": {`values: {password: "(Helm value password)"}`, false},
+	} {
+		got := described(reportOf(t, `"url":"app:Zq81xLw7@db"`, c.inputs, "", "", c.inBefore).Components[0])
+		if !strings.Contains(got, ".url") || strings.Contains(got, "Zq81") {
+			t.Errorf("%s: expected the field without its value:\n%s", name, got)
+		}
+	}
+}
+
+func TestNotesAreNoSecretInputs(t *testing.T) {
+	r := reportOf(t, `"url":"https://shop.example/"`, `chart_notes: "Open\n  https://shop.example/\n"`, "chart_notes: true", "", false)
+	if got := described(r.Components[0]); !strings.Contains(got, "https://shop.example/") {
+		t.Errorf("the report hides the address:\n%s", got)
+	}
+}

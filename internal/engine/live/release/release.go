@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	helm "helm.sh/helm/v3/pkg/release"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -43,6 +44,8 @@ type Release struct {
 	CRDs     []string
 	// Key is derived from the whole content, so that only those who can read the release know it.
 	Key []byte
+	// ByTerraform means that a helm_release has written one of the revisions.
+	ByTerraform bool
 }
 
 // String returns "namespace/name".
@@ -59,7 +62,8 @@ func (r *Release) Uninstalled() bool {
 
 // Find reads the newest revision of a release. It returns nil if there is none.
 func Find(ctx context.Context, c *cluster.Cluster, namespace, name string) (*Release, error) {
-	secret, err := newest(ctx, c, namespace, name)
+	history, err := secretsOf(ctx, c, namespace, name)
+	secret := newest(history)
 	if err != nil || secret == nil {
 		return nil, err
 	}
@@ -67,7 +71,18 @@ func Find(ctx context.Context, c *cluster.Cluster, namespace, name string) (*Rel
 	if err != nil {
 		return nil, fmt.Errorf("the Helm release %s/%s cannot be read: %w", namespace, name, err)
 	}
-	return of(found)
+	r, err := of(found)
+	if err == nil {
+		r.ByTerraform = slices.ContainsFunc(history, func(revision unstructured.Unstructured) bool { return ByTerraform(&revision) })
+	}
+	return r, err
+}
+
+// ByTerraform reports whether the Helm provider for Terraform has written an object.
+func ByTerraform(obj *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(obj.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return strings.HasPrefix(entry.Manager, "terraform-provider-helm")
+	})
 }
 
 // Names lists the releases in a namespace.

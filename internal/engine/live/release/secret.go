@@ -35,8 +35,8 @@ const maxContent = 256 << 20
 // revisions returns the label selector for the Secrets of a release.
 func revisions(name string) string { return "owner=helm,name=" + name }
 
-// newest returns the Secret of the newest revision; nil if there is none.
-func newest(ctx context.Context, c *cluster.Cluster, namespace, name string) (*unstructured.Unstructured, error) {
+// secretsOf returns the Secrets of all revisions.
+func secretsOf(ctx context.Context, c *cluster.Cluster, namespace, name string) ([]unstructured.Unstructured, error) {
 	list, err := c.List(ctx, secrets, namespace, revisions(name))
 	if reason := cluster.ReasonOf(err); err != nil && (reason == cluster.NotFound || reason == cluster.NamespaceMissing) {
 		return nil, nil
@@ -44,6 +44,11 @@ func newest(ctx context.Context, c *cluster.Cluster, namespace, name string) (*u
 	if err != nil {
 		return nil, fmt.Errorf("reading the Helm release %s/%s: %w", namespace, name, err)
 	}
+	return list, nil
+}
+
+// newest returns the Secret of the newest revision; nil if there is none.
+func newest(list []unstructured.Unstructured) *unstructured.Unstructured {
 	var last *unstructured.Unstructured
 	highest := -1
 	for i := range list {
@@ -52,7 +57,7 @@ func newest(ctx context.Context, c *cluster.Cluster, namespace, name string) (*u
 			last, highest = &list[i], version
 		}
 	}
-	return last, nil
+	return last
 }
 
 // decode reads the revision in a Secret. Its errors do not quote the content.

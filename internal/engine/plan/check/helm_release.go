@@ -2,6 +2,7 @@ package check
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -52,30 +53,42 @@ func (o *owners) installedRelease(ctx context.Context, change *decide.Change) (s
 
 // releaseProblems returns one error for each installed Helm release that has objects of the plan.
 func releaseProblems(c component.Component, changes []*decide.Change) []error {
-	objects := map[string][]string{}
+	objects, byTerraform := map[string][]string{}, map[string]bool{}
 	for _, change := range changes {
 		if change.HelmRelease != "" {
 			objects[change.HelmRelease] = append(objects[change.HelmRelease], change.ID.String())
+			byTerraform[change.HelmRelease] = byTerraform[change.HelmRelease] || release.ByTerraform(change.Live)
 		}
 	}
 	var problems []error
 	for _, of := range slices.Sorted(maps.Keys(objects)) {
 		slices.Sort(objects[of])
-		problems = append(problems, releaseProblem(c, of, objects[of]))
+		problems = append(problems, releaseProblem(c, of, objects[of], byTerraform[of]))
 	}
 	return problems
 }
 
-func releaseProblem(c component.Component, of string, objects []string) error {
+// releaseProblem says how to take over a release. For a release of Terraform, it advises neither a plain
+// import nor an adoption: both leave the helm_release in the state, and its destroy deletes the objects.
+func releaseProblem(c component.Component, of string, objects []string, byTerraform bool) error {
+	const title = "Objects belong to a Helm release"
 	namespace, name, _ := strings.Cut(of, "/")
 	id := component.Identity{Cluster: c.Cluster, Namespace: namespace, Name: name}
-	advice := "To take over the release, import it"
+	problem := fmt.Sprintf("Component %s contains objects of the installed Helm release %s: %s.", c, of, fault.Listed(objects))
+	advice := "To take over the release,"
 	if id != c.Identity() {
-		advice = "To take over the release, give the component the same namespace and name, and import it"
+		advice += " give the component the same namespace and name, and"
 	}
-	return fault.ComponentErrorf("Objects belong to a Helm release",
-		"Component %s contains objects of the installed Helm release %s: %s. \"helm uninstall\" would delete them. %s:\n"+
+	if byTerraform {
+		return fault.ComponentErrorf(title,
+			"%s Terraform has installed the release, and destroying its helm_release would delete them. %s add a moved block:\n"+
+				"  moved {\n    from = helm_release.NAME\n    to   = component.NAME\n  }\n"+
+				"If the helm_release is in another state, or in none, follow the guide \"From helm_release\".",
+			problem, advice)
+	}
+	return fault.ComponentErrorf(title,
+		"%s \"helm uninstall\" would delete them. %s use a moved block if a helm_release manages it. Otherwise, import it:\n"+
 			"  terraform import component.NAME helm:%s\n"+
 			"To take over only these objects, set adoption_policy = \"Always\".",
-		c, of, fault.Listed(objects), advice, id)
+		problem, advice, id)
 }

@@ -61,7 +61,9 @@ func describeOwner(s *session.Access, change *decide.Change, ownership component
 	if managers := managersOf(change.Live); len(managers) > 0 {
 		owner += "; fields set by " + strings.Join(managers, ", ")
 	}
-	if of := release.Of(change.Live.GetAnnotations()); of != "" {
+	if of := release.Of(change.Live.GetAnnotations()); of != "" && release.ByTerraform(change.Live) {
+		owner += "; part of the Helm release " + of + " (destroying its helm_release deletes the object, so use a moved block)"
+	} else if of != "" {
 		owner += "; part of the Helm release " + of + " (to take over the whole release, import helm:" + of + ")"
 	}
 	if component.HoldsContent(change.ID.GroupKind()) && !change.Policies.DeleteExplicit {

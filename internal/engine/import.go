@@ -54,24 +54,27 @@ func (e *Engine) Components(ctx context.Context, namespace string) ([]component.
 }
 
 // ImportRelease is [Engine.Import] for a Helm release that becomes a component with the same
-// namespace and name.
-func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (record.Memory, error) {
+// namespace and name. If a killed apply has begun or finished the takeover, it imports the component.
+// byTerraform reports whether a helm_release has installed or upgraded the release.
+func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (memory record.Memory, byTerraform bool, err error) {
 	here, err := record.Find(ctx, e.access, id)
 	if err != nil {
-		return record.Memory{}, err
-	}
-	if here.Record != nil {
-		return record.Memory{}, fault.ComponentErrorf("The component already exists",
-			"Component %s is already in the cluster, so it cannot be imported as a Helm release. Import it without the prefix \"helm:\".", id)
+		return record.Memory{}, false, err
 	}
 	found, err := release.Find(ctx, e.access.Own(), id.Namespace, id.Name)
 	if err != nil {
-		return record.Memory{}, e.access.ConnectionError(err)
+		return record.Memory{}, false, e.access.ConnectionError(err)
 	}
-	if found == nil || found.Uninstalled() {
-		return record.Memory{}, nothingToImport(ctx, e.access, id)
+	installed := found != nil && !found.Uninstalled()
+	switch {
+	case here.Record == nil && !installed:
+		err = nothingToImport(ctx, e.access, id)
+	case here.Record != nil && installed && !record.TakingOver(here.Record):
+		err = fault.ComponentErrorf("The component already exists",
+			"Component %s is already in the cluster, so it cannot be imported as a Helm release. Import it without the prefix \"helm:\".", id)
 	}
-	return record.Memory{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}}, nil
+	// The Lease of a killed apply can still look valid. As after a move, the next apply finds out whether it is.
+	return record.Memory{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}}, installed && found.ByTerraform, err
 }
 
 // nothingToImport returns an error that lists what can be imported instead.

@@ -169,6 +169,12 @@ func TestAccHelmReleaseOfARepository(t *testing.T) {
 	s.apply()
 	s.expectSame(objects)
 	s.expectSettled()
+	s.expectSays(s.refused("-replace=component.web"), "A placeholder in values has no value")
+	s.replace("main.tf", `"(Helm value text)"`, `"hi"`)
+	s.expectSays(s.apply(), "1 changed")
+	if revision := s.web().Revision; revision != 1 {
+		t.Errorf("the values that the placeholders stand for begin revision %d", revision)
+	}
 	s.replace("main.tf", `"1.0.0"`, `"~1"`)
 	s.expectSays(s.plan(), `"1.0.0" -> "1.1.0"`)
 	s.apply()

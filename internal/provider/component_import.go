@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
 // fromHelm is the prefix of import IDs that take over a Helm release.
@@ -47,18 +48,44 @@ func (r *componentResource) ImportState(ctx context.Context, req resource.Import
 	if e == nil {
 		return
 	}
-	find := e.Import
+	var memory record.Memory
+	var byTerraform bool
+	var err error
 	if id.helm {
-		find = e.ImportRelease
+		memory, byTerraform, err = e.ImportRelease(ctx, id.Identity)
+	} else {
+		memory, err = e.Import(ctx, id.Identity)
 	}
-	memory, err := find(ctx, id.Identity)
 	addError(&resp.Diagnostics, err)
 	if resp.Diagnostics.HasError() {
 		return
 	}
 	writePrivate(ctx, resp.Private, memoryKey, memory, &resp.Diagnostics)
+	if byTerraform {
+		writePrivate(ctx, resp.Private, byTerraformKey, true, &resp.Diagnostics)
+	}
 	setNames(ctx, &resp.State, id.Identity, &resp.Diagnostics)
 	setIdentity(ctx, resp.Identity, id.Identity, &resp.Diagnostics)
+}
+
+// byTerraformKey is in the private state of an imported release that a helm_release has installed.
+const byTerraformKey = "byTerraform"
+
+// warnOfHelmRelease warns from the import of such a release until its takeover. The provider cannot see
+// whether the same plan destroys the helm_release.
+func warnOfHelmRelease(ctx context.Context, state componentModel, private privateStore, diags *diag.Diagnostics) {
+	if !readPrivate(ctx, private, byTerraformKey, new(bool), diags) {
+		return
+	}
+	if state.Status.ValueString() != record.StatusHelmRelease {
+		diags.Append(private.SetKey(ctx, byTerraformKey, nil)...)
+		return
+	}
+	diags.AddWarning("A helm_release can uninstall the imported release "+state.ID.ValueString(),
+		"Terraform has installed this release. If a state still has its helm_release, destroying that resource would uninstall the release "+
+			"and delete its objects. Do not apply a plan that destroys it.\n\n"+
+			"Use a moved block from the helm_release to the component instead of the import. "+
+			"If you have already imported the release, forget the helm_release with a removed block that sets destroy = false.")
 }
 
 // requestedID returns what a request imports, by ID or by identity. forms describes valid IDs in

@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
+	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -14,12 +15,13 @@ import (
 )
 
 var (
-	_ resource.Resource                = (*componentResource)(nil)
-	_ resource.ResourceWithConfigure   = (*componentResource)(nil)
-	_ resource.ResourceWithModifyPlan  = (*componentResource)(nil)
-	_ resource.ResourceWithImportState = (*componentResource)(nil)
-	_ resource.ResourceWithIdentity    = (*componentResource)(nil)
-	_ resource.ResourceWithMoveState   = (*componentResource)(nil)
+	_ resource.Resource                   = (*componentResource)(nil)
+	_ resource.ResourceWithConfigure      = (*componentResource)(nil)
+	_ resource.ResourceWithModifyPlan     = (*componentResource)(nil)
+	_ resource.ResourceWithImportState    = (*componentResource)(nil)
+	_ resource.ResourceWithIdentity       = (*componentResource)(nil)
+	_ resource.ResourceWithMoveState      = (*componentResource)(nil)
+	_ resource.ResourceWithValidateConfig = (*componentResource)(nil)
 )
 
 // componentResource is the resource component.
@@ -50,12 +52,20 @@ func (r *componentResource) engineFor(ctx context.Context, m componentModel, dia
 	return actor
 }
 
+// ValidateConfig checks the values as they are configured. A plan only sees what ignore_changes leaves of them.
+func (r *componentResource) ValidateConfig(ctx context.Context, req resource.ValidateConfigRequest, resp *resource.ValidateConfigResponse) {
+	var values types.Dynamic
+	resp.Diagnostics.Append(req.Config.GetAttribute(ctx, path.Root("values"), &values)...)
+	warnOfPlaceholders(values, &resp.Diagnostics)
+}
+
 // ModifyPlan plans the computed attributes, and decides whether the component is replaced.
 func (r *componentResource) ModifyPlan(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
 	request := planRequest{private: resp.Private}
 	resp.Diagnostics.Append(req.State.Get(ctx, &request.state)...)
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &request.proposed)...)
 	request.writeOnly = writeOnlyValues(ctx, req.Config, &resp.Diagnostics)
+	hideAgain := revealReleaseValues(ctx, request.proposed, request.state, resp.Private, &resp.Diagnostics)
 	if r.connection == nil || resp.Diagnostics.HasError() {
 		return
 	}
@@ -64,6 +74,7 @@ func (r *componentResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		resp.RequiresReplace.Append(path.Root(name))
 	}
 	if response.planned != nil {
+		hideAgain(response.planned)
 		resp.Diagnostics.Append(resp.Plan.Set(ctx, response.planned)...)
 		if !resp.Plan.Raw.Equal(req.State.Raw) {
 			r.connection.unapplied.Store(response.planned.identity(), true)
@@ -97,7 +108,15 @@ func (r *componentResource) Update(ctx context.Context, req resource.UpdateReque
 		return
 	}
 	setIdentity(ctx, resp.Identity, request.planned.identity(), &resp.Diagnostics)
+	former := request.state.Values
+	hideAgain := revealReleaseValues(ctx, request.planned, request.state, resp.Private, &resp.Diagnostics)
+	if resp.Diagnostics.HasError() {
+		return
+	}
 	state := r.apply(ctx, request, &resp.Diagnostics)
+	hideAgain(request.planned)
+	request.state.Values = former
+	forgetReleaseValues(ctx, state, resp.Private, &resp.Diagnostics)
 	resp.Diagnostics.Append(resp.State.Set(ctx, state)...)
 }
 
@@ -122,6 +141,8 @@ func (r *componentResource) Read(ctx context.Context, req resource.ReadRequest, 
 	if state.isNameless() || resp.Diagnostics.HasError() {
 		return
 	}
+	imported := state.Source.IsNull()
+	ofRelease := imported && readMemory(ctx, resp.Private, &resp.Diagnostics).Release != nil
 	refreshed := r.refresh(ctx, &state, resp.Private, &resp.Diagnostics)
 	if refreshed == nil {
 		return
@@ -130,15 +151,18 @@ func (r *componentResource) Read(ctx context.Context, req resource.ReadRequest, 
 		resp.State.RemoveResource(ctx)
 		return
 	}
-	imported := state.Source.IsNull()
 	resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 	if imported {
 		if len(state.SetSensitive.Elements()) > 0 || !state.ValuesWORevision.IsNull() {
-			// Helm has merged these secrets into the values of the release, which the plan would print.
+			// Helm has merged these secrets into the values of the release, and the state must not keep them.
 			delete(refreshed.Inputs, "values")
+		}
+		if ofRelease {
+			hideReleaseValues(ctx, refreshed.Inputs, resp.Private, &resp.Diagnostics)
 		}
 		restore(ctx, componentSchema(), &resp.State, refreshed.Inputs, &resp.Diagnostics)
 	}
+	warnOfHelmRelease(ctx, state, resp.Private, &resp.Diagnostics)
 }
 
 // refresh compares state with the live objects, and updates it. It returns nil if the state stays as

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 // A run that has not applied a component does not know its secret inputs, and a status can quote them.
@@ -27,7 +25,7 @@ spec:
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: pin}, stringData: {pin: Hn55tRe3}}
 `)
-	s.component.Sensitive, s.component.Wait = map[string]any{"login": "Zq81xLw7"}, component.WaitApplied
+	s.component.Sensitive = map[string]any{"login": "Zq81xLw7"}
 	s.mustApply()
 	r.edit("Link.GROUP/NAMESPACE/feed",
 		`{"status": {"conditions": [{"type": "Ready", "status": "False", "message": "invalid token Zq81xLw7 or SG41NXRSZTM="}]}}`)

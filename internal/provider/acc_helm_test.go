@@ -166,7 +166,7 @@ func TestAccHelmReleaseOfARepository(t *testing.T) {
 	s.file("main.tf", regexp.MustCompile(`repository( *)= null`).ReplaceAllString(string(generated), fmt.Sprintf("repository$1= %q", server.URL)))
 	objects := s.uids("ConfigMap/NAMESPACE/page")
 	s.golden("helm-takeover-repository", strings.ReplaceAll(s.plan(), server.URL, "https://charts.example.com"))
-	s.apply()
+	s.terraform(0, approved...)
 	s.expectSame(objects)
 	s.expectSettled()
 	s.expectSays(s.refused("-replace=component.web"), "A placeholder in values has no value")
@@ -265,7 +265,7 @@ func TestAccHelmReleaseIsNotAdoptedInParts(t *testing.T) {
 	s.install(filepath.Join(s.path, "chart"), "web", nil)
 	s.chart()
 	said := s.refused()
-	s.expectSays(said, "Objects belong to a Helm release", "terraform import component.NAME helm:NAMESPACE/web")
+	s.expectSays(said, "Objects belong to a Helm release", "add a moved block")
 	if problems := strings.Count(said, "Error:"); problems != 1 {
 		t.Errorf("the plan has %d errors for one release:\n%s", problems, said)
 	}

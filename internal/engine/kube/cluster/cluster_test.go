@@ -93,7 +93,7 @@ func (p *place) create(manifest string) *unstructured.Unstructured {
 	if !served.Namespaced {
 		p.Cleanup(func() {
 			ctx := context.WithoutCancel(p.Context())
-			if err := p.Delete(ctx, served, "", obj.GetName(), ""); err != nil && ReasonOf(err) != NotFound {
+			if err := p.resource(served, "").Delete(ctx, obj.GetName(), metav1.DeleteOptions{}); err != nil && ReasonOf(err) != NotFound {
 				p.Error(err)
 			}
 		})

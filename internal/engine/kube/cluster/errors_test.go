@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 
@@ -137,7 +138,7 @@ func TestReasonOfServerErrors(t *testing.T) {
 			func(p *place) error {
 				held := p.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: held, finalizers: [example.org/hold]}}")
 				served, _ := p.object("{apiVersion: v1, kind: Namespace, metadata: {name: x}}")
-				if err := p.Delete(p.Context(), served, "", p.namespace, ""); err != nil {
+				if err := p.resource(served, "").Delete(p.Context(), p.namespace, metav1.DeleteOptions{}); err != nil {
 					return err
 				}
 				err := p.eventually(NamespaceTerminating, func() error { return p.apply(configMap) })

@@ -65,6 +65,9 @@ func ReasonOf(err error) Reason {
 	if _, failed := errors.AsType[*LoginError](err); failed {
 		return Unauthorized
 	}
+	if _, unrelated := errors.AsType[unrelatedError](err); unrelated {
+		return Transient
+	}
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return reasonOfTransport(err)
@@ -73,7 +76,7 @@ func ReasonOf(err error) Reason {
 	case http.StatusNotFound:
 		return reasonOf404(s)
 	case http.StatusConflict:
-		return reasonOf409(err, s)
+		return reasonOf409(s)
 	case http.StatusUnauthorized:
 		return Unauthorized
 	case http.StatusForbidden:
@@ -122,12 +125,9 @@ func saysAny(text string, phrases []string) bool {
 	return slices.ContainsFunc(phrases, func(words string) bool { return strings.Contains(text, words) })
 }
 
-func reasonOf409(err error, s metav1.Status) Reason {
+func reasonOf409(s metav1.Status) Reason {
 	if deniedByAdmission(s) {
 		return Denied
-	}
-	if _, elsewhere := errors.AsType[conflictElsewhere](err); elsewhere {
-		return Transient
 	}
 	return Conflict
 }

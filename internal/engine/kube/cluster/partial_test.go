@@ -57,6 +57,7 @@ func TestAListIsWholeOrFails(t *testing.T) {
 	}{
 		"a page fails once":          {steps{page("a", "next"), failed(500, "", "database is locked"), page("b", "")}, []string{"a", "b"}, Other},
 		"a stream breaks":            {steps{page("a", "next"), resetStream, resetBody, page("b", "")}, []string{"a", "b"}, Other},
+		"a proxy has no route":       {steps{plain(404), page("a", "")}, []string{"a"}, Other},
 		"the first page has expired": {steps{page("a", "next"), expired, page("c", "")}, []string{"c"}, Other},
 		"each list expires":          {steps{page("a", "next"), expired}, nil, Other},
 		"each stream breaks":         {steps{page("a", "next"), resetStream}, nil, Transient},

@@ -96,6 +96,7 @@ func TestWhatIsRepeated(t *testing.T) {
 		"a 500 with a reason":               {[]func(http.ResponseWriter){failed(500, metav1.StatusReasonInternalError, "etcd"), found}, 2, ""},
 		"a change of the etcd leader":       {[]func(http.ResponseWriter){failed(500, "", "etcdserver: leader changed"), found}, 2, ""},
 		"service unavailable":               {[]func(http.ResponseWriter){plain(503), found}, 2, ""},
+		"a proxy without a route":           {[]func(http.ResponseWriter){plain(404), found}, 2, ""},
 		"a gateway in between":              {[]func(http.ResponseWriter){plain(502), plain(504), found}, 3, ""},
 		"a connection that breaks":          {[]func(http.ResponseWriter){dropped, dropped, found}, 3, ""},
 		"a connection that always breaks":   {[]func(http.ResponseWriter){dropped}, 4, Unreachable},

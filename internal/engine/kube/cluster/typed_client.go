@@ -14,16 +14,27 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// conflictElsewhere is a conflict that is not about the object of the request. For example, admission
-// updates the status of a quota, and can lose a race for it.
-type conflictElsewhere struct{ error }
+// unrelatedError is an answer that is not about the object or the type of the request. For example,
+// admission can lose a race for the status of a quota. Its reason is [Transient].
+type unrelatedError struct{ error }
 
-func (e conflictElsewhere) Unwrap() error { return e.error }
+func (e unrelatedError) Unwrap() error { return e.error }
 
-// typedClient is the client for one type. Its writes tell a [conflictElsewhere] from other conflicts.
+// typedClient is the client for one type. It knows what a request is about, so it can tell an
+// [unrelatedError] from other errors.
 type typedClient struct {
 	dynamic.ResourceInterface
 	served object.Type
+}
+
+func (c typedClient) Get(ctx context.Context, name string, options metav1.GetOptions, sub ...string) (*unstructured.Unstructured, error) {
+	found, err := c.ResourceInterface.Get(ctx, name, options, sub...)
+	return found, c.locate(err, name)
+}
+
+func (c typedClient) List(ctx context.Context, options metav1.ListOptions) (*unstructured.UnstructuredList, error) {
+	found, err := c.ResourceInterface.List(ctx, options)
+	return found, c.locate(err, "")
 }
 
 func (c typedClient) Create(
@@ -51,19 +62,30 @@ func (c typedClient) Delete(ctx context.Context, name string, options metav1.Del
 	return c.locate(c.ResourceInterface.Delete(ctx, name, options, sub...), name)
 }
 
-// locate marks a conflict that is not about the object with the given name. The API server names either
-// the resource or the kind. An aggregated API may store an object as another type, but keeps its name.
+// locate marks an answer that is not about the object with the given name.
 func (c typedClient) locate(err error, name string) error {
-	answer, ok := errors.AsType[*apierrors.StatusError](err)
-	if !ok || answer.ErrStatus.Reason != metav1.StatusReasonConflict || answer.ErrStatus.Details == nil {
-		return err
+	if answer, ok := errors.AsType[*apierrors.StatusError](err); ok && (c.isOtherConflict(answer.ErrStatus, name) || c.isMisrouted(err)) {
+		return unrelatedError{err}
 	}
-	about := answer.ErrStatus.Details
-	if about.Kind == "" || about.Kind == c.served.Resource.Resource || about.Kind == c.served.GVK.Kind {
-		return err
+	return err
+}
+
+// isOtherConflict reports whether a conflict is about another object. The API server names either the
+// resource or the kind. An aggregated API may store an object as another type, but keeps its name.
+func (c typedClient) isOtherConflict(s metav1.Status, name string) bool {
+	if s.Reason != metav1.StatusReasonConflict || s.Details == nil {
+		return false
 	}
-	if about.Name == name && !strings.HasSuffix(about.Kind, "resourcequotas") {
-		return err
+	kind := s.Details.Kind
+	if kind == "" || kind == c.served.Resource.Resource || kind == c.served.GVK.Kind {
+		return false
 	}
-	return conflictElsewhere{err}
+	return s.Details.Name != name || strings.HasSuffix(kind, "resourcequotas")
+}
+
+// isMisrouted reports whether a 404 comes from a proxy that has no route to the API server. Such an answer
+// is no Status, and a stable type of Kubernetes itself does not disappear.
+func (c typedClient) isMisrouted(err error) bool {
+	stable := c.served.Resource.Version == "v1" && object.IsBuiltin(c.served.Resource.Group)
+	return stable && apierrors.IsNotFound(err) && apierrors.IsUnexpectedServerError(err)
 }

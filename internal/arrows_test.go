@@ -54,7 +54,7 @@ var stages = map[string]string{
 	"plan/diagram":             "kube/object component",
 	"plan/gate":                "fault kube/cluster component live/session live/record kube/crd kube/object live/moves live/observe plan/decide",
 	"live/observe":             "kube/loss kube/patch kube/object kube/fields live/status fault kube/cluster kube/crd live/release component live/moves live/session live/diagnosis live/record",
-	"live/report":              "kube/cluster live/status component live/session live/diagnosis live/record live/health live/observe",
+	"live/report":              "kube/object kube/cluster live/status component live/session live/diagnosis live/record live/health live/observe",
 	"live/follow":              "component fault kube/cluster kube/crd kube/object live/diagnosis live/health live/observe live/record live/report live/session live/status",
 	"operate":                  "apply/retry apply/wait component fault kube/cluster kube/object live/diagnosis live/follow live/observe live/progress live/record live/report live/session live/status manifest/render plan/decide",
 	"manifest/inputs":          "kube/object live/status fault kube/cluster manifest/decrypt manifest/postbuild manifest/source manifest/render component manifest/sandbox live/session live/record manifest/blueprint live/progress",

@@ -15,6 +15,8 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
@@ -165,10 +167,12 @@ func TestARecreatedStatefulSetSurvivesAnOutage(t *testing.T) {
 	t.Parallel()
 	atEachWrite(t, func(s succession, chosen func(request) bool) bool {
 		var since atomic.Pointer[time.Time]
+		first := nth(1, recreates)
 		s.engine.access.Outage = patience
 		s.wire.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
 			q := request{req.Method, req.URL.Path, req.URL.RawQuery}
-			if chosen(q) {
+			// An apply waits for an outage only after its first write.
+			if !first(q) && chosen(q) {
 				since.Store(new(time.Now()))
 			}
 			if began := since.Load(); began == nil || time.Since(*began) > time.Second {
@@ -297,5 +301,55 @@ func TestARecreationKeepsConcurrentChanges(t *testing.T) {
 			s.wantSurvived("2Gi")
 			s.wantFields(map[string]any{scaledSet + " spec.minReadySeconds": int64(1)})
 		})
+	}
+}
+
+// The killed apply had the approval to delete the claim of the second pod, but the next one has not.
+func TestASuccessorSparesTheClaimsOfSurplusPods(t *testing.T) {
+	t.Parallel()
+	s := newSuccession(t)
+	s.killedBefore(createsSet)
+	store := record.NewStore(s.others, s.namespace, "c")
+	rec, err := store.Load(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	// The controller of this cluster removes a pod too quickly to kill a real scale-down in time.
+	object.SetValueAt(rec.Successors[0].Object.Object, "/spec/replicas", int64(1))
+	if err := store.Save(t.Context(), rec); err != nil {
+		t.Fatal(err)
+	}
+	s.mustDestroy()
+	s.eventually("the pods are deleted", func() bool { return s.live("Pod/db-0") == nil && s.live("Pod/db-1") == nil })
+	if claim := s.live("PersistentVolumeClaim/data-db-1"); claim == nil || claim.GetDeletionTimestamp() != nil {
+		t.Error("the claim of the surplus pod was deleted")
+	}
+}
+
+// With update-policy: recreate, the first request only changes whenDeleted. The claim without a pod still
+// belongs to the StatefulSet then.
+func TestAKilledRecreationKeepsClaimsWithoutPods(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.growingClass(true)
+	set := strings.NewReplacer("whenScaled", "whenDeleted", "{name: db}", "{name: db, annotations: {terraform-provider-component/update-policy: recreate}}").Replace(scaledDatabase("1Gi"))
+	const spare = "PersistentVolumeClaim/data-db-1"
+	s := succession{story: r.story("c", set)}
+	s.mustApply()
+	r.editAs("autoscaler", scaledSet, `{"spec": {"replicas": 2}}`)
+	r.eventually("the second pod", func() bool {
+		return r.field(scaledSet, "status.readyReplicas") == int64(2) && len(r.mustLive(spare).GetOwnerReferences()) > 0
+	})
+	r.editAs("autoscaler", scaledSet, `{"spec": {"replicas": 1}}`)
+	r.eventually("the second pod is deleted", func() bool { return r.live("Pod/db-1") == nil })
+
+	s.write(strings.Replace(set, "db:1", "db:2", 1))
+	s.killedAfter(writesTo("statefulsets/db"))
+	r.wantFields(map[string]any{scaledSet + " spec.persistentVolumeClaimRetentionPolicy.whenDeleted": "Retain"})
+	former := r.mustLive(scaledSet).GetUID()
+	s.mustApply()
+	claim := r.mustLive(spare)
+	if claim.GetDeletionTimestamp() != nil || strings.Contains(fmt.Sprint(claim.GetOwnerReferences()), string(former)) {
+		t.Errorf("the claim is deleted with the former StatefulSet: %v", claim.Object["metadata"])
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
@@ -44,7 +45,14 @@ func RevisedSuccessor(change *decide.Change, successor *unstructured.Unstructure
 func CreateSuccessor(ctx context.Context, s *session.Access, served object.Type, successor *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	obj := successor.DeepCopy()
 	object.DropServerFields(obj)
-	return s.Cluster.AsManager(successorManager).Create(ctx, served, obj, cluster.Persist)
+	creator := s.Cluster.AsManager(successorManager)
+	created, err := creator.Create(ctx, served, obj, cluster.Persist)
+	if !cluster.IsUnnamed(err) {
+		return created, err
+	}
+	// It would adopt surplus pods and delete their claims. No plan can name those while it is missing.
+	loss.Keep(object.StatefulSetKind, obj.Object)
+	return creator.Create(ctx, served, obj, cluster.Persist)
 }
 
 // ReturnFields gives the fields of a created successor back to their managers. It writes nothing if that

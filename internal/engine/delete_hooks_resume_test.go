@@ -54,7 +54,7 @@ func TestAKilledDeletionRunsEachHookOnce(t *testing.T) {
 			defer kill()
 			r.wire.ended = kill
 			r.wire.refuseAfter(nth(2, createsJob))
-			if _, err := s.engine.Delete(ctx, Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()}); err == nil {
+			if _, err := s.runDeletion(ctx, Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()}); err == nil {
 				t.Fatal("the deletion was not interrupted")
 			}
 			r.wire.refuseAfter(nil)

@@ -44,13 +44,13 @@ func (d *deletion) runHooks(ctx context.Context, event string) error {
 		return err
 	}
 	d.ledger.Expect(changes)
-	d.ledger.BeginEvent(event)
 	if err := d.ledger.Persist(ctx, writer.Budget); err != nil {
 		return err
 	}
 	d.sink.Emit(ctx, progress.Entered(record.ReasonDeleting, fault.Counted(len(changes), event+" hook", event+" hooks")))
 	writer.Webhooks = write.HasWebhooks(changes)
 	hooks := newRollout(writer, d.ledger)
+	hooks.remover.Spared = &d.kept
 	for _, step := range schedule.Rollout(schedule.Work{Changes: changes}) {
 		if err := hooks.do(ctx, step); err != nil {
 			if notReady, ok := errors.AsType[*fault.NotReadyError](err); ok {

@@ -32,9 +32,12 @@ func (l *Ledger) item(id object.ID) *record.Item {
 	return nil
 }
 
-// Expect adds objects to the inventory that a deletion is about to apply.
+// Expect enters the hooks that a deletion is about to apply, and adds their objects to the inventory.
 func (l *Ledger) Expect(changes []*decide.Change) {
 	for _, change := range changes {
+		if !change.IsIdle() {
+			l.record.AdvanceHook(change.Event, change.Key, record.HookDue)
+		}
 		delete(l.removed, change.ID)
 		if l.item(change.ID) == nil {
 			item := record.ItemOf(change.Want)
@@ -100,8 +103,8 @@ func (l *Ledger) Ready(change *decide.Change) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	item := l.item(change.ID)
-	l.finish(record.HookStep(change.Event, change.Key))
-	l.advance(change, record.HookFinished)
+	l.record.HookRun.Finish(record.HookStep(change.Event, change.Key))
+	l.record.AdvanceHook(change.Event, change.Key, record.HookFinished)
 	if item == nil || item.Phase == record.Completed || change.IsTwin() {
 		return
 	}

@@ -107,8 +107,8 @@ func writes(change *decide.Change) bool {
 // original returns what a backup keeps of an object.
 func (b *Backup) original(change *decide.Change) record.Original {
 	original := record.Original{Key: change.Key}
-	if successor := b.ledger.SuccessorOf(change.ID); successor != nil && (change.Live == nil || change.Live.GetUID() != successor.GetUID() ||
-		change.Live.GetDeletionTimestamp() != nil) {
+	successor, live := b.ledger.Successors()[change.ID], change.Live
+	if successor != nil && (live == nil || live.GetUID() != successor.GetUID() || live.GetDeletionTimestamp() != nil) {
 		// An earlier run has deleted the StatefulSet, and only the record has its fields with their managers.
 		resumed := *change
 		resumed.Live, change = successor, &resumed

@@ -25,10 +25,8 @@ import (
 
 // SuccessorLog keeps the StatefulSets that replace others. It must be safe for concurrent use.
 type SuccessorLog interface {
-	// Recreating returns the StatefulSets that have a successor.
-	Recreating() []object.ID
-	// SuccessorOf returns nil for an object that has none.
-	SuccessorOf(object.ID) *unstructured.Unstructured
+	Successors() map[object.ID]*unstructured.Unstructured
+	// SetSuccessor removes the successor if it gets nil.
 	SetSuccessor(object.ID, *unstructured.Unstructured)
 	Persist(context.Context, *retry.Budget) error
 }
@@ -159,10 +157,7 @@ func (w *Writer) owns(live *unstructured.Unstructured) bool {
 // Resume finishes an interrupted recreation of the StatefulSet of a change. The change then has the live
 // object, and updates it if that is another one than before. Resume ignores all other objects.
 func (w *Writer) Resume(ctx context.Context, change *decide.Change) error {
-	if w.Successors == nil {
-		return nil
-	}
-	successor := w.Successors.SuccessorOf(change.ID)
+	successor := w.Successors.Successors()[change.ID]
 	if successor == nil {
 		return nil
 	}
@@ -187,14 +182,10 @@ func (w *Writer) Resume(ctx context.Context, change *decide.Change) error {
 // ResumeAll finishes the interrupted recreations of all StatefulSets, except the given ones. Call it before
 // objects are removed: without its StatefulSet, nothing would delete a pod.
 func (w *Writer) ResumeAll(ctx context.Context, except ...object.ID) error {
-	if w.Successors == nil {
-		return nil
-	}
-	for _, id := range w.Successors.Recreating() {
+	for id, successor := range w.Successors.Successors() {
 		if slices.Contains(except, id) {
 			continue
 		}
-		successor := w.Successors.SuccessorOf(id)
 		change := &decide.Change{Want: &component.Want{ID: id, Object: successor}}
 		err := w.Budget.Outlast(ctx, func() (err error) {
 			change.Type, err = w.Access.Cluster.Catalog.AnyTypeFor(ctx, successor.GroupVersionKind())

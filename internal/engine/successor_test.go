@@ -278,13 +278,15 @@ func TestARollbackKeepsTheReplicasOfARecreatedStatefulSet(t *testing.T) {
 
 func createsSet(q request) bool { return q.method == http.MethodPost && writesTo("statefulsets/db")(q) }
 
+func deletesSet(q request) bool {
+	return q.method == http.MethodDelete && writesTo("statefulsets/db")(q)
+}
+
 // Others may change a StatefulSet between any two requests of its recreation.
 func TestARecreationKeepsConcurrentChanges(t *testing.T) {
 	t.Parallel()
 	for name, moment := range map[string]func() func(request) bool{
-		"before the deletion": func() func(request) bool {
-			return func(q request) bool { return q.method == http.MethodDelete && writesTo("statefulsets/db")(q) }
-		},
+		"before the deletion": func() func(request) bool { return deletesSet },
 		"after the create": func() func(request) bool {
 			var created atomic.Bool
 			return func(q request) bool { return writesTo("statefulsets/db")(q) && created.Swap(createsSet(q)) }
@@ -352,4 +354,15 @@ func TestAKilledRecreationKeepsClaimsWithoutPods(t *testing.T) {
 	if claim.GetDeletionTimestamp() != nil || strings.Contains(fmt.Sprint(claim.GetOwnerReferences()), string(former)) {
 		t.Errorf("the claim is deleted with the former StatefulSet: %v", claim.Object["metadata"])
 	}
+}
+
+func TestOnlyTheSuccessorGetsANewPolicyToDeleteClaims(t *testing.T) {
+	t.Parallel()
+	s := newSuccession(t)
+	const policy = scaledSet + " spec.persistentVolumeClaimRetentionPolicy.whenDeleted"
+	s.write(strings.Replace(scaledDatabase("2Gi"), "whenScaled: Delete", "whenScaled: Delete, whenDeleted: Delete", 1))
+	s.wire.onceBefore(deletesSet, func() { s.wantFields(map[string]any{policy: "Retain"}) })
+	s.mustApply()
+	s.wantSurvived("2Gi")
+	s.wantFields(map[string]any{policy: "Delete"})
 }

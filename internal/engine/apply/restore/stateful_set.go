@@ -14,7 +14,7 @@ import (
 // instead; nil if that does not exist.
 //
 // A StatefulSet whose pods have stayed is restored in place as far as possible, with the fields of others
-// and their managers. It is recreated only if an immutable field still differs then.
+// and their managers. It is recreated only if it still differs then.
 func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *unstructured.Unstructured) error {
 	change := &decide.Change{Want: o.change.Want, Live: live}
 	if err := r.Writer.Resume(ctx, change); err != nil {
@@ -24,7 +24,7 @@ func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *u
 		return r.recreateFormer(ctx, o, live)
 	}
 	mutable := formerObject{original: o.original, change: o.change, live: live}
-	mutable.original.Object = send.WithInheritable(o.original.Object, live)
+	mutable.original.Object = send.Predecessor(o.original.Object, live)
 	if err := r.restoreContent(ctx, &mutable, live); err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
@@ -68,7 +69,7 @@ func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
 // MutablePart returns the update of a StatefulSet that leaves its inheritable fields as they are.
 func MutablePart(s *session.Access, change *decide.Change) *decide.Change {
 	update := asUpdate(s, change)
-	update.Object = WithInheritable(update.Object, change.Live)
+	update.Object = Predecessor(update.Object, change.Live)
 	return update
 }
 
@@ -87,8 +88,19 @@ func WithoutGrowth(s *session.Access, change *decide.Change) *decide.Change {
 	return update
 }
 
-// WithInheritable returns a copy of a StatefulSet with the inheritable fields of another one.
-func WithInheritable(set, from *unstructured.Unstructured) *unstructured.Unstructured {
+// Predecessor returns what a live StatefulSet gets of a wanted one before it is replaced. That excludes a new
+// whenDeleted: Delete. Its controller would still be adding owner references to the claims when the deletion
+// has removed them, and Kubernetes would delete those claims.
+func Predecessor(wanted, live *unstructured.Unstructured) *unstructured.Unstructured {
+	obj := withInheritable(wanted, live)
+	if loss.RulesOf(obj.Object).DeletesClaims() && !loss.RulesOf(live.Object).DeletesClaims() {
+		loss.WhenDeleted.Set(obj.Object, loss.Retain)
+	}
+	return obj
+}
+
+// withInheritable returns a copy of a StatefulSet with the inheritable fields of another one.
+func withInheritable(set, from *unstructured.Unstructured) *unstructured.Unstructured {
 	to := set.DeepCopy()
 	for _, pointer := range inheritable {
 		if value, has := object.ValueAt(from.Object, pointer); has {

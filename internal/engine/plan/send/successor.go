@@ -22,7 +22,10 @@ const successorManager = object.AnnotationPrefix + "/successor"
 // without the replicas of an autoscaler or the annotation of a restart, pods would stop. It also has the
 // UID and the field managers of the updated one.
 func Successor(s *session.Access, change *decide.Change, updated *unstructured.Unstructured) *unstructured.Unstructured {
-	next := WithInheritable(updated, change.Object)
+	next := withInheritable(updated, change.Object)
+	if loss.RulesOf(change.WithoutIgnored(change.Object.Object)).DeletesClaims() {
+		loss.WhenDeleted.Set(next.Object, loss.Delete) // [Predecessor] has held it back.
+	}
 	object.DropServerFields(next)
 	s.Marks().SetDigest(next, change.Digest)
 	next.SetUID(updated.GetUID())
@@ -38,7 +41,7 @@ func RevisedSuccessor(change *decide.Change, successor *unstructured.Unstructure
 	if change.IsOthers() || !KeepsPods(&decide.Change{Want: change.Want, Live: successor}) {
 		return successor
 	}
-	return WithInheritable(successor, change.Object)
+	return withInheritable(successor, change.Object)
 }
 
 // CreateSuccessor creates the result of [Successor]. Call [ReturnFields] afterwards.

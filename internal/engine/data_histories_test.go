@@ -1,0 +1,335 @@
+package engine
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/hint"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/testcluster"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
+)
+
+// TestDataInRandomHistories plays random histories of a component with a StatefulSet, a claim and a hook. It
+// is stopped, scaled, enlarged, pruned, purged, rolled back and destroyed. Others change its replicas and
+// retention policies, and any request can meet a kill, Ctrl-C or a 500.
+//
+//   - Only data that the plan has named is deleted.
+//   - A stop or a start never costs a volume of the StatefulSet.
+//   - After a failure, the next command succeeds, and the plan after it is empty.
+//   - Replicas that the manifest leaves to others survive.
+//
+// COMPONENT_TEST_SEED plays one history again.
+func TestDataInRandomHistories(t *testing.T) {
+	t.Parallel()
+	seeds := testneed.Seeds(200, 1, 5, 18, 20)
+	// The cluster is the test's own, because its default storage class has to allow growth.
+	shared := newRigIn(t, testcluster.Start(t), Options{})
+	shared.edit("StorageClass.storage.k8s.io/standard", `{"allowVolumeExpansion": true}`)
+	config := shared.config()
+	config.UserAgent = cluster.UserAgent
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return unlucky{next} })
+	connection, err := cluster.New(config, session.DefaultFieldManager)
+	shared.must(err)
+	var mu sync.Mutex
+	totals := map[string]int{}
+	t.Cleanup(func() { t.Logf("%d histories: %v", len(seeds), totals) })
+	for _, seed := range seeds {
+		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
+			t.Parallel()
+			r := &rig{T: t, wire: shared.wire, others: shared.others, kubeconfig: shared.kubeconfig, namespace: fmt.Sprintf("data-%d", seed)}
+			r.makeNamespace()
+			h := &databaseHistory{story: r.story("db", ""), connection: connection, dir: t.TempDir(), count: func(what string) {
+				mu.Lock()
+				defer mu.Unlock()
+				totals[what]++
+			}}
+			h.play(seed)
+		})
+	}
+}
+
+const historySet = "StatefulSet.apps/db"
+
+// databaseHistory is one random history.
+type databaseHistory struct {
+	*story
+	connection *cluster.Cluster
+	// dir has the files that one process leaves for the next.
+	dir string
+	// applied is the configuration of the last successful apply.
+	applied databaseConfig
+	// theirs are the replicas that others have set and that must survive; 0 for none.
+	theirs int64
+	count  func(what string)
+	log    []string
+}
+
+func (h *databaseHistory) note(format string, args ...any) {
+	h.log = append(h.log, fmt.Sprintf(format, args...))
+}
+
+func (h *databaseHistory) play(seed uint64) {
+	defer func() {
+		if h.Failed() {
+			h.Logf("play it again with COMPONENT_TEST_SEED=%d; its steps:\n%s", seed, strings.Join(h.log, "\n"))
+		}
+	}()
+	h.component.ReadyTimeout, h.component.MissingNamespaces = time.Minute, component.DoNotCreateMissingNamespaces
+	for i, step := range drawDatabaseSteps(seed) {
+		h.note("%d. %s", i+1, step)
+		if h.step(step); h.Failed() {
+			return
+		}
+	}
+}
+
+// step runs a command. If the step explains its failure, it runs again undisturbed.
+func (h *databaseHistory) step(step databaseStep) {
+	if step.policy != "" && h.live(historySet) != nil {
+		policy, err := yaml.YAMLToJSON([]byte("{" + step.policy + "}"))
+		h.must(err)
+		h.editAs(step.manager, historySet, `{"spec": {"persistentVolumeClaimRetentionPolicy": `+string(policy)+`}}`)
+		h.settle()
+	}
+	if step.scale > 0 {
+		h.scaleByOthers(step, func(int64) int64 { return int64(step.scale) })
+	}
+	disturbed, err := h.commandOrAdvice(step)
+	if err != nil && disturbed && !h.Failed() {
+		h.note("   it fails, and runs again: %s", strings.Join(strings.Fields(full(err)), " "))
+		h.count("repeated")
+		again := databaseStep{config: step.config, destroys: step.destroys}
+		if step.reverts {
+			again.config = h.applied
+			again.config.size = step.config.size
+		}
+		step = again
+		_, err = h.commandOrAdvice(step)
+	}
+	if err == nil && step.late > 0 && step.config.replicas > 0 && !step.destroys && !h.Failed() {
+		// The replicas have drifted after the refresh, so only the next plan may know.
+		_, err = h.commandOrAdvice(databaseStep{config: step.config})
+	}
+	if err != nil && !h.Failed() {
+		h.Errorf("the command fails: %s", full(err))
+	}
+	if h.Failed() || step.destroys {
+		return
+	}
+	h.applied = step.config
+	h.process()
+	h.wantNothingToDo()
+	if h.theirs > 0 && !step.config.stopped {
+		if now := h.field(historySet, "spec.replicas"); now != h.theirs {
+			h.Errorf("the StatefulSet has %v replicas instead of the %d that others have set", now, h.theirs)
+		}
+		h.count("replicas of others")
+	}
+}
+
+// scaleByOthers changes the replicas of a running StatefulSet as an autoscaler does, and reports whether it did.
+func (h *databaseHistory) scaleByOthers(step databaseStep, to func(now int64) int64) bool {
+	set := h.live(historySet)
+	if set == nil {
+		return false
+	}
+	now, _, _ := unstructured.NestedInt64(set.Object, "spec", "replicas")
+	if now == 0 || to(now) == now {
+		return false
+	}
+	h.scale(historySet, fmt.Sprint(to(now)))
+	if h.theirs = 0; step.config.replicas == 0 {
+		h.theirs = to(now)
+	}
+	h.settle()
+	return true
+}
+
+// process begins a new process of the provider.
+func (h *databaseHistory) process() {
+	h.engine = Offline(Options{Hints: hint.OpenFor(h.dir, "state"), Settings: session.Options{ReclaimedFieldManagers: []string{"kubectl"}}})
+	h.engine.access.Cluster = h.connection
+}
+
+// commandOrAdvice runs a command. The provider refuses one change that both turns on whenScaled: Delete and
+// lowers the replicas. The user then sets the policy first, as the error advises.
+func (h *databaseHistory) commandOrAdvice(step databaseStep) (disturbed bool, err error) {
+	disturbed, err = h.command(step)
+	if err == nil || disturbed || !strings.Contains(full(err), "Data would be deleted without approval") ||
+		!strings.Contains(step.config.policy, "whenScaled: Delete") || step.config.stopped || h.live(historySet) == nil ||
+		h.field(historySet, "spec.persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete" {
+		return disturbed, err
+	}
+	h.note("   it is refused, so the user sets whenScaled: Delete first")
+	h.count("refused")
+	h.edit(historySet, `{"spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}`)
+	h.settle()
+	return h.command(step)
+}
+
+// command plans a step and applies the plan. disturbed reports whether the step gives it a reason to fail.
+func (h *databaseHistory) command(step databaseStep) (disturbed bool, err error) {
+	h.template(step.config.template(step.rollsBack))
+	h.component.Stopped, h.component.OnNotReady = step.config.stopped, component.NotReadyIsError
+	if step.rollsBack {
+		h.component.OnNotReady = component.NotReadyRollsBack
+	}
+	h.process()
+	run, err := h.planStep(step)
+	late := run != nil && step.late > 0 && h.scaleByOthers(step, func(now int64) int64 { return now + int64(step.late) })
+	if step.destroys || step.config.pruned || step.config.replicas > 0 {
+		h.theirs = 0
+	}
+	if run == nil {
+		return false, err
+	}
+
+	if h.process(); step.mishap.kills() {
+		h.engine.access.Outage = 0
+	}
+	ctx, cancel := context.WithCancel(h.Context())
+	defer cancel()
+	p := &unluckyProcess{mishap: step.mishap, cancel: cancel}
+	before := h.prior
+	h.lost = nil
+	wasStopped := h.live(historySet) != nil && h.field(historySet, "spec.replicas") == int64(0)
+	err = run(context.WithValue(ctx, unluckyKey{}, p))
+	hit := p.hitAt()
+	if hit != "" {
+		h.note("   the mishap is at %s", hit)
+		h.count(string(step.mishap.kind) + " a request")
+		// All processes are this one, so nothing shows that the holder of the Lease has ended.
+		if lease := "Lease.coordination.k8s.io/component.db"; h.live(lease) != nil {
+			h.remove(lease)
+		}
+	}
+	if hit != "" && step.mishap.kills() {
+		h.prior, err = before, context.Canceled
+	}
+	if err != nil && before == nil {
+		// Terraform repeats the create of a tainted resource.
+		h.prior = nil
+	}
+	if err == nil && step.rollsBack {
+		h.Error("the apply succeeds without its last wave")
+	}
+	if h.checkLosses(step, wasStopped); !h.Failed() {
+		h.settle()
+	}
+	return hit != "" || late || step.rollsBack, err
+}
+
+// planStep is terraform plan -out. It returns the function that applies the plan; nil if there is no plan.
+func (h *databaseHistory) planStep(step databaseStep) (func(context.Context) error, error) {
+	if step.destroys {
+		if h.refresh(); h.prior == nil {
+			return nil, nil
+		}
+		request := Deletion{Identity: h.identity(), Prior: *h.prior, Timeout: h.component.ReadyTimeout, Approved: throughJSON(h.rig, h.planDelete())}
+		return func(ctx context.Context) error {
+			_, err := h.runDeletion(ctx, request)
+			if err == nil {
+				h.prior = nil
+			}
+			return err
+		}, nil
+	}
+	approved, err := h.plan()
+	if err != nil || approved.NothingToDo {
+		return nil, err
+	}
+	return func(ctx context.Context) error {
+		again, err := h.engine.Plan(ctx, h.component, h.prior, plan.Options{Apply: true})
+		if err != nil {
+			return err
+		}
+		result, err := h.runApply(ctx, again, approved.Planned.Objects)
+		if result.Started {
+			h.prior = &record.Prior{State: result.State, Memory: stored(h.T, result.Memory)}
+		}
+		return err
+	}, nil
+}
+
+// throughJSON returns what private state keeps of the plan of a deletion.
+func throughJSON(r *rig, planned *DeletionPlan) (read *DeletionPlan) {
+	text, err := json.Marshal(planned)
+	r.must(err)
+	r.must(json.Unmarshal(text, &read))
+	return read
+}
+
+// checkLosses fails if a stop or a start has cost a claim of the StatefulSet, even one that the plan has named.
+func (h *databaseHistory) checkLosses(step databaseStep, wasStopped bool) {
+	switches := (step.config.stopped || wasStopped) && !step.config.pruned && !step.destroys
+	for _, loss := range h.lost {
+		h.note("   %s is lost", loss.Key)
+		h.count("lost claims")
+		if switches && strings.Contains(loss.Key, "/data-db-") {
+			h.Errorf("a stop or a start has cost %s: %s", loss.Key, loss.Why)
+		}
+	}
+}
+
+// settle waits until the StatefulSet has its pods, and until all claims are bound or gone.
+func (h *databaseHistory) settle() {
+	h.Helper()
+	var busy string
+	if wait.PollUntilContextTimeout(h.Context(), 100*time.Millisecond, h.component.ReadyTimeout, true, func(context.Context) (bool, error) {
+		busy = h.unsettled()
+		return busy == "", nil
+	}) != nil {
+		h.Fatalf("the cluster does not settle: %s", busy)
+	}
+}
+
+// unsettled says what the controllers are still working on; empty if nothing.
+func (h *databaseHistory) unsettled() string {
+	set := h.live(historySet)
+	if set != nil && !hasItsPods(set) {
+		return fmt.Sprintf("the StatefulSet has the status %v", set.Object["status"])
+	}
+	claims := h.others.Dynamic().Resource(corev1.SchemeGroupVersion.WithResource("persistentvolumeclaims"))
+	list, err := claims.Namespace(h.namespace).List(h.Context(), metav1.ListOptions{})
+	h.must(err)
+	for _, claim := range list.Items {
+		phase, _, _ := unstructured.NestedString(claim.Object, "status", "phase")
+		if phase != string(corev1.ClaimBound) || claim.GetDeletionTimestamp() != nil {
+			return fmt.Sprintf("the claim %s is %s, with the deletion time %v", claim.GetName(), phase, claim.GetDeletionTimestamp())
+		}
+		for _, owner := range claim.GetOwnerReferences() {
+			if set == nil || owner.UID != set.GetUID() {
+				return fmt.Sprintf("the claim %s belongs to %s %s", claim.GetName(), owner.Kind, owner.Name)
+			}
+		}
+	}
+	return ""
+}
+
+func hasItsPods(set *unstructured.Unstructured) bool {
+	number := func(path ...string) int64 {
+		n, _, _ := unstructured.NestedInt64(set.Object, path...)
+		return n
+	}
+	want := number("spec", "replicas")
+	return set.GetDeletionTimestamp() == nil && number("status", "observedGeneration") == set.GetGeneration() &&
+		number("status", "replicas") == want && number("status", "readyReplicas") == want && number("status", "updatedReplicas") == want
+}

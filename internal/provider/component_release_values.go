@@ -126,7 +126,9 @@ func hideReleaseValues(ctx context.Context, inputs map[string]any, private priva
 
 // revealReleaseValues replaces the placeholders in a planned model, which may be nil, and in a state with
 // the same values. It returns the function that puts them back into the planned model or a copy of it.
-func revealReleaseValues(ctx context.Context, planned, state *componentModel, private privateReader, diags *diag.Diagnostics) func(*componentModel) {
+func revealReleaseValues(
+	ctx context.Context, planned, state *componentModel, private privateReader, diags *diag.Diagnostics,
+) func(*componentModel) {
 	if planned == nil || !hasPlaceholder(planned.Values) {
 		return func(*componentModel) {}
 	}
@@ -139,7 +141,8 @@ func revealReleaseValues(ctx context.Context, planned, state *componentModel, pr
 	planned.Values, _ = hidden.reveal(ctx, given).(types.Dynamic)
 	if hasPlaceholder(planned.Values) {
 		diags.AddAttributeError(path.Root("values"), "A placeholder in values has no value",
-			"A placeholder only works in the resource that has imported the Helm release, and not inside a longer text. "+replacePlaceholders)
+			"A placeholder only works in the resource that has imported the Helm release, and not inside a longer text. "+
+				replacePlaceholders)
 	}
 	if state != nil && state.Values.Equal(given) {
 		state.Values = planned.Values
@@ -161,6 +164,7 @@ const replacePlaceholders = `Replace each placeholder with its value. "helm get 
 func warnOfPlaceholders(values types.Dynamic, diags *diag.Diagnostics) {
 	if hasPlaceholder(values) {
 		diags.AddAttributeWarning(path.Root("values"), "The values contain placeholders of a Helm release",
-			"The component deploys the values that they stand for, but it cannot be created again from this configuration. "+replacePlaceholders)
+			"The component deploys the values that they stand for, but it cannot be created again from this configuration. "+
+				replacePlaceholders)
 	}
 }

@@ -53,7 +53,8 @@ func (p *credentialPlugin) complaint(ctx context.Context) []string {
 	for line := range strings.Lines(p.mask(p.run(ctx))) {
 		if letters := []rune(strings.TrimSpace(line)); len(letters) > complaintWidth {
 			// Later masking finds only whole secrets, so no word is cut.
-			lines = append(lines, string(letters[:complaintWidth])[:strings.LastIndex(string(letters[:complaintWidth]), " ")+1]+"…")
+			start := string(letters[:complaintWidth])
+			lines = append(lines, start[:strings.LastIndex(start, " ")+1]+"…")
 		} else if len(letters) > 0 {
 			lines = append(lines, string(letters))
 		}
@@ -121,7 +122,8 @@ func (p *credentialPlugin) mask(text string) string {
 
 var (
 	// tokenLike matches PEM blocks, authorization headers, JSON web tokens, and long runs of base64.
-	tokenLike = regexp.MustCompile(`-----BEGIN [A-Z ]+-----[^-]*(-----END [A-Z ]+-----)?|\b(Bearer|Basic) [\w.~+/=-]{12,}|eyJ[\w.=-]{12,}|[\w+=-]{40,}`)
+	tokenLike = regexp.MustCompile(`-----BEGIN [A-Z ]+-----[^-]*(-----END [A-Z ]+-----)?` +
+		`|\b(Bearer|Basic) [\w.~+/=-]{12,}|eyJ[\w.=-]{12,}|[\w+=-]{40,}`)
 	// assignment matches name=value, and a member of a JSON object.
 	assignment = regexp.MustCompile(`([\w.-]+)(=|": ?")[^\s"&?]+`)
 )

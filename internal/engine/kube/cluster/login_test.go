@@ -91,7 +91,9 @@ func TestWhoDoesNotAnswerDecides(t *testing.T) {
 
 func TestALoginCanFailBeforeHTTP(t *testing.T) {
 	t.Parallel()
-	for _, text := range []string{"remote error: tls: expired certificate", "remote error: tls: certificate required", "Proxy Authentication Required"} {
+	for _, text := range []string{
+		"remote error: tls: expired certificate", "remote error: tls: certificate required", "Proxy Authentication Required",
+	} {
 		if got := ReasonOf(&url.Error{Op: "Get", Err: errors.New(text)}); got != Unauthorized {
 			t.Errorf("%s: got %s", text, got)
 		}

@@ -25,7 +25,8 @@ func document(text string) func(http.ResponseWriter) {
 }
 
 func page(name, next string) func(http.ResponseWriter) {
-	return document(fmt.Sprintf(`{"apiVersion": "v1", "kind": "ConfigMapList", "metadata": {"continue": %q}, "items": [{"metadata": {"name": %q}}]}`, next, name))
+	const list = `{"apiVersion": "v1", "kind": "ConfigMapList", "metadata": {"continue": %q}, "items": [{"metadata": {"name": %q}}]}`
+	return document(fmt.Sprintf(list, next, name))
 }
 
 // resetStream ends an HTTP/2 stream before the answer, and resetBody in the middle of it.

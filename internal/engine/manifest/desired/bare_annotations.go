@@ -25,7 +25,8 @@ func bareAnnotationNotes(rendered *Rendered, prefix string) []string {
 	var notes []string
 	for _, name := range slices.Sorted(maps.Keys(objects)) {
 		keys := slices.Compact(slices.Sorted(slices.Values(objects[name])))
-		notes = append(notes, fmt.Sprintf("%s: the annotation %s has no effect without its prefix. Write %s/%s", fault.Listed(keys), name, prefix, name))
+		notes = append(notes, fmt.Sprintf("%s: the annotation %s has no effect without its prefix. Write %s/%s",
+			fault.Listed(keys), name, prefix, name))
 	}
 	return notes
 }

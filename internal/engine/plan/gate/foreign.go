@@ -118,7 +118,8 @@ func (g Safeguard) foreignOf(ctx context.Context, served object.Type) ([]string,
 func (g Safeguard) unchecked(question string, err error) error {
 	switch reason := cluster.ReasonOf(err); {
 	case reason == cluster.Forbidden:
-		return fault.ComponentErrorf("Missing permission", "The provider cannot check whether %s: %w. %s %s", question, err, g.outcome(), skipAdvice)
+		return fault.ComponentErrorf("Missing permission", "The provider cannot check whether %s: %w. %s %s",
+			question, err, g.outcome(), skipAdvice)
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized, cluster.IsConversionFailure(err), errors.Is(err, context.Canceled),
 		errors.Is(err, context.DeadlineExceeded):
 		return g.access.ConnectionError(err)
@@ -130,7 +131,8 @@ func (g Safeguard) unchecked(question string, err error) error {
 
 // unknown returns the refusal of a deletion for which the cluster does not say what else it would delete.
 func (g Safeguard) unknown(question string, cause error, advice string) error {
-	return fault.ComponentErrorf(g.title, "The provider cannot check whether %s: %w. %s %s %s", question, cause, g.outcome(), advice, skipAdvice)
+	return fault.ComponentErrorf(g.title, "The provider cannot check whether %s: %w. %s %s %s",
+		question, cause, g.outcome(), advice, skipAdvice)
 }
 
 const skipAdvice = "To delete without this check, set skip_safeguards = true."

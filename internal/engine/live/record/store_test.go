@@ -21,6 +21,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/tools/clientcmd"
 
@@ -67,7 +68,7 @@ func namespace(t *testing.T, c *cluster.Cluster) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		if err := c.Delete(context.WithoutCancel(t.Context()), namespaces, "", ns.GetName(), ""); err != nil {
+		if err := c.Dynamic().Resource(namespaces.Resource).Delete(context.WithoutCancel(t.Context()), ns.GetName(), metav1.DeleteOptions{}); err != nil {
 			t.Error(err)
 		}
 	})

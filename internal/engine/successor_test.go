@@ -311,16 +311,8 @@ func TestASuccessorSparesTheClaimsOfSurplusPods(t *testing.T) {
 	t.Parallel()
 	s := newSuccession(t)
 	s.killedBefore(createsSet)
-	store := record.NewStore(s.others, s.namespace, "c")
-	rec, err := store.Load(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
 	// The controller of this cluster removes a pod too quickly to kill a real scale-down in time.
-	object.SetValueAt(rec.Successors[0].Object.Object, "/spec/replicas", int64(1))
-	if err := store.Save(t.Context(), rec); err != nil {
-		t.Fatal(err)
-	}
+	s.storeReplicas(1)
 	s.mustDestroy()
 	s.eventually("the pods are deleted", func() bool { return s.live("Pod/db-0") == nil && s.live("Pod/db-1") == nil })
 	if claim := s.live("PersistentVolumeClaim/data-db-1"); claim == nil || claim.GetDeletionTimestamp() != nil {
@@ -365,4 +357,33 @@ func TestOnlyTheSuccessorGetsANewPolicyToDeleteClaims(t *testing.T) {
 	s.mustApply()
 	s.wantSurvived("2Gi")
 	s.wantFields(map[string]any{policy: "Delete"})
+}
+
+// storeReplicas changes the successor in the record.
+func (s succession) storeReplicas(replicas int64) {
+	s.Helper()
+	store := record.NewStore(s.others, s.namespace, "c")
+	rec, err := store.Load(s.Context())
+	if err == nil {
+		object.SetValueAt(rec.Successors[0].Object.Object, "/spec/replicas", replicas)
+		err = store.Save(s.Context(), rec)
+	}
+	if err != nil {
+		s.Fatal(err)
+	}
+}
+
+func TestARefusedSuccessorCanBeCreatedByHand(t *testing.T) {
+	t.Parallel()
+	s := newSuccession(t)
+	s.killedBefore(createsSet)
+	s.storeReplicas(-1)
+	_, err := s.apply()
+	s.wantError(err, "StatefulSet cannot be recreated", "spec.replicas", "create a StatefulSet with this name yourself")
+
+	s.create(strings.Replace(scaledDatabase("2Gi"), "serviceName: db", "serviceName: db, replicas: 2", 1))
+	s.write(strings.Replace(scaledDatabase("2Gi"), "serviceName: db", "serviceName: db, replicas: 2", 1))
+	s.mustApply()
+	s.compare(s.before["Pod/db-1"], s.lasting()["Pod/db-1"])
+	s.compare(0, len(s.record().Successors))
 }

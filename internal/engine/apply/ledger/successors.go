@@ -31,7 +31,9 @@ func (l *Ledger) Successors() map[object.ID]*unstructured.Unstructured {
 func (l *Ledger) SetSuccessor(id object.ID, obj *unstructured.Unstructured) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.record.Successors = slices.DeleteFunc(slices.Clone(l.record.Successors), func(old record.Successor) bool { return object.IDOf(old.Object) == id })
+	l.record.Successors = slices.DeleteFunc(slices.Clone(l.record.Successors), func(old record.Successor) bool {
+		return object.IDOf(old.Object) == id
+	})
 	if obj == nil {
 		return
 	}

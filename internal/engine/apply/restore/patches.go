@@ -41,8 +41,10 @@ func (b *Backup) savePatch(ctx context.Context, owner component.Owner, change *d
 }
 
 // livePatch returns the patch that an object has now, which is null for none.
-func livePatch(ctx context.Context, s *session.Access, budget *retry.Budget, owner component.Owner, item *record.Item) (_ json.RawMessage, exists bool, _ error) {
-	patience := cluster.Patience{cluster.Webhook: cluster.UntilDeadline, cluster.Transient: cluster.UntilDeadline, cluster.Unreachable: s.Outage}
+func livePatch(
+	ctx context.Context, s *session.Access, budget *retry.Budget, owner component.Owner, item *record.Item,
+) (_ json.RawMessage, exists bool, _ error) {
+	patience := cluster.Patience{cluster.Webhook: cluster.UntilDeadline, cluster.Unreachable: s.Outage}
 	live, err := budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) { return observe.GetItem(ctx, s, item) })
 	var content map[string]any
 	if err == nil && live != nil {

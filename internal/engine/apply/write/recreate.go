@@ -62,7 +62,8 @@ func (w *Writer) enlargeClaims(ctx context.Context, change *decide.Change) error
 		return err
 	}
 	for _, claim := range claims {
-		if err := w.repeat(ctx, change, func() error { return claim.Enlarge(ctx, w.Access, cluster.Persist) }); err != nil && !cluster.IsGone(err) {
+		err := w.repeat(ctx, change, func() error { return claim.Enlarge(ctx, w.Access, cluster.Persist) })
+		if err != nil && !cluster.IsGone(err) {
 			return err
 		}
 	}

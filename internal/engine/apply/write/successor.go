@@ -87,7 +87,9 @@ func (w *Writer) deletePredecessor(ctx context.Context, change *decide.Change) (
 }
 
 // createSuccessor creates the successor of a StatefulSet that no longer exists.
-func (w *Writer) createSuccessor(ctx context.Context, change *decide.Change, successor *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func (w *Writer) createSuccessor(
+	ctx context.Context, change *decide.Change, successor *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
 	return w.Budget.Repeat(ctx, w.patienceAfterDeletion(change), func() (*unstructured.Unstructured, error) {
 		created, err := send.CreateSuccessor(ctx, w.Access, change.Type, successor)
 		if cluster.ReasonOf(err) != cluster.Conflict {
@@ -108,7 +110,9 @@ func (w *Writer) createSuccessor(ctx context.Context, change *decide.Change, suc
 
 // endSuccession returns the fields of a StatefulSet to their managers, and removes its successor from
 // the record.
-func (w *Writer) endSuccession(ctx context.Context, change *decide.Change, successor, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func (w *Writer) endSuccession(
+	ctx context.Context, change *decide.Change, successor, live *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
 	managed, err := w.amidChanges(ctx, change, func() (*unstructured.Unstructured, error) {
 		managed, err := send.ReturnFields(ctx, w.Access, change.Type, successor, live)
 		if cluster.ReasonOf(err) != cluster.Conflict {
@@ -133,7 +137,9 @@ const conflictGrace = 10 * time.Second
 
 // amidChanges repeats a write that requires the version of a StatefulSet. After the deadline, it still
 // repeats it after conflicts.
-func (w *Writer) amidChanges(ctx context.Context, change *decide.Change, write func() (*unstructured.Unstructured, error)) (*unstructured.Unstructured, error) {
+func (w *Writer) amidChanges(
+	ctx context.Context, change *decide.Change, write func() (*unstructured.Unstructured, error),
+) (*unstructured.Unstructured, error) {
 	return w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
 		return cluster.Repeat(ctx, cluster.Patience{cluster.Conflict: conflictGrace}, write)
 	})
@@ -203,7 +209,9 @@ func (w *Writer) ResumeAll(ctx context.Context, except ...object.ID) error {
 
 // finishSuccession sends the requests that an interrupted recreation has not sent, and returns the live
 // object. It returns nil if the pods are deleted with their Namespace.
-func (w *Writer) finishSuccession(ctx context.Context, change *decide.Change, successor *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func (w *Writer) finishSuccession(
+	ctx context.Context, change *decide.Change, successor *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
 	live, err := w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
 		return w.Access.Get(ctx, change.Type, change.ID)
 	})
@@ -231,7 +239,8 @@ func (w *Writer) finishSuccession(ctx context.Context, change *decide.Change, su
 		return nil, w.storeSuccessor(ctx, change, nil)
 	case cluster.Denied, cluster.Invalid:
 		return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "StatefulSet cannot be recreated",
-			Err:    fmt.Errorf("an apply has deleted it without its pods, and the API server refuses its successor: %s", w.Access.ServerText(change.ID, err)),
+			Err: fmt.Errorf("an apply has deleted it without its pods, and the API server refuses its successor: %s",
+				w.Access.ServerText(change.ID, err)),
 			Advice: "Correct the cause, or create a StatefulSet with this name yourself. Then run the same command again."}
 	}
 	if err != nil {

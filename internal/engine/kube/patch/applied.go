@@ -18,7 +18,9 @@ func Applied(live *unstructured.Unstructured, manager string, undo *Undo) (map[s
 	if undo == nil || undo.UID != live.GetUID() {
 		return nil, nil
 	}
-	own, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager != manager })...)
+	own, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return entry.Manager != manager
+	})...)
 	if err != nil {
 		return nil, err
 	}

@@ -45,7 +45,9 @@ func RevisedSuccessor(change *decide.Change, successor *unstructured.Unstructure
 }
 
 // CreateSuccessor creates the result of [Successor]. Call [ReturnFields] afterwards.
-func CreateSuccessor(ctx context.Context, s *session.Access, served object.Type, successor *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func CreateSuccessor(
+	ctx context.Context, s *session.Access, served object.Type, successor *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
 	obj := successor.DeepCopy()
 	object.DropServerFields(obj)
 	creator := s.Cluster.AsManager(successorManager)
@@ -60,7 +62,9 @@ func CreateSuccessor(ctx context.Context, s *session.Access, served object.Type,
 
 // ReturnFields gives the fields of a created successor back to their managers. It writes nothing if that
 // has happened already, and fails with a conflict if the object has changed since it was read.
-func ReturnFields(ctx context.Context, s *session.Access, served object.Type, successor, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func ReturnFields(
+	ctx context.Context, s *session.Access, served object.Type, successor, live *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
 	if !slices.ContainsFunc(live.GetManagedFields(), isOfSuccessor) {
 		return live, nil
 	}

@@ -39,7 +39,7 @@ import (
 // COMPONENT_TEST_SEED plays one history again.
 func TestDataInRandomHistories(t *testing.T) {
 	t.Parallel()
-	seeds := testneed.Seeds(200, 1, 5, 18, 20)
+	seeds := testneed.Seeds(200, 1, 5, 9, 18, 20)
 	// The cluster is the test's own, because its default storage class has to allow growth.
 	shared := newRigIn(t, testcluster.Start(t), Options{})
 	shared.edit("StorageClass.storage.k8s.io/standard", `{"allowVolumeExpansion": true}`)
@@ -54,7 +54,8 @@ func TestDataInRandomHistories(t *testing.T) {
 	for _, seed := range seeds {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
-			r := &rig{T: t, wire: shared.wire, others: shared.others, kubeconfig: shared.kubeconfig, namespace: fmt.Sprintf("data-%d", seed)}
+			namespace := fmt.Sprintf("data-%d", seed)
+			r := &rig{T: t, wire: shared.wire, others: shared.others, kubeconfig: shared.kubeconfig, namespace: namespace}
 			r.makeNamespace()
 			h := &databaseHistory{story: r.story("db", ""), connection: connection, dir: t.TempDir(), count: func(what string) {
 				mu.Lock()
@@ -243,7 +244,8 @@ func (h *databaseHistory) planStep(step databaseStep) (func(context.Context) err
 		if h.refresh(); h.prior == nil {
 			return nil, nil
 		}
-		request := Deletion{Identity: h.identity(), Prior: *h.prior, Timeout: h.component.ReadyTimeout, Approved: throughJSON(h.rig, h.planDelete())}
+		approved := throughJSON(h.rig, h.planDelete())
+		request := Deletion{Identity: h.identity(), Prior: *h.prior, Timeout: h.component.ReadyTimeout, Approved: approved}
 		return func(ctx context.Context) error {
 			_, err := h.runDeletion(ctx, request)
 			if err == nil {

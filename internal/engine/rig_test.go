@@ -71,7 +71,8 @@ func newRigWith(t *testing.T, options Options) *rig { return newRigIn(t, "", opt
 // newRigIn makes a rig in the cluster of a kubeconfig, or else in the shared one.
 func newRigIn(t *testing.T, kubeconfig string, options Options) *rig {
 	t.Helper()
-	r := &rig{T: t, kubeconfig: kubeconfig, options: options, wire: &wire{}, namespace: fmt.Sprintf("%s-%08x", slug(t.Name()), rand.Uint32())}
+	namespace := fmt.Sprintf("%s-%08x", slug(t.Name()), rand.Uint32())
+	r := &rig{T: t, kubeconfig: kubeconfig, options: options, wire: &wire{}, namespace: namespace}
 	r.engine = r.newEngine(options, nil)
 	var err error
 	if r.others, err = cluster.New(r.config(), "kubectl-edit"); err != nil {

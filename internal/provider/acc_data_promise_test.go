@@ -52,7 +52,8 @@ func (p *dataPromise) clusters() []string {
 func (p *dataPromise) watch(mentions string) func(approved func(string) testcluster.Approval) {
 	watches := map[string]*testcluster.DataWatch{}
 	for _, kubeconfig := range p.clusters() {
-		watches[kubeconfig] = testcluster.WatchData(p.T, testcluster.Scope{Kubeconfig: kubeconfig, Namespace: p.namespace, Mentions: mentions})
+		scope := testcluster.Scope{Kubeconfig: kubeconfig, Namespace: p.namespace, Mentions: mentions}
+		watches[kubeconfig] = testcluster.WatchData(p.T, scope)
 	}
 	return func(approved func(string) testcluster.Approval) {
 		for kubeconfig, watch := range watches {

@@ -188,7 +188,8 @@ func (log requests) creation(key string) int {
 func (log requests) deletesNew(key string, seen bool) bool {
 	created := log.creation(key)
 	return slices.ContainsFunc(log[created+1:], func(write Write) bool {
-		all := write.Verb == "deletecollection" && write.Resource == claims.Resource && strings.HasPrefix(key, claimKey(write.Namespace, ""))
+		here := write.Resource == claims.Resource && strings.HasPrefix(key, claimKey(write.Namespace, ""))
+		all := write.Verb == "deletecollection" && here
 		deletes := write.Verb == "delete" && write.isOn(key)
 		return created >= 0 && (deletes || all) || !seen && deletes && write.UserAgent == provider
 	})
@@ -212,7 +213,8 @@ func (log requests) blamesOthers(key string, owners []string) bool {
 		}
 		ours := write.UserAgent == provider
 		set := strings.TrimSuffix(write.Resource, "/scale") == "statefulsets.apps" && isClaimOf(name, write.Name)
-		if write.Verb == "delete" && (set || write.isOn(key) || write.Resource == namespaces.Resource || slices.Contains(owners, write.Name)) {
+		holder := set || write.Resource == namespaces.Resource || slices.Contains(owners, write.Name)
+		if write.Verb == "delete" && (holder || write.isOn(key)) {
 			return !ours
 		}
 		theirSet, ourSet = theirSet || set && !ours, ourSet || set && ours

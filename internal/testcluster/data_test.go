@@ -30,14 +30,18 @@ func TestNamed(t *testing.T) {
 		printed string
 		want    []string
 	}{
-		"a line begins with the key": {lossWarning + " " + claim + "   of Namespace/other\n Namespace/shop\n", []string{"Namespace/shop", claim}},
-		"the manifests are unknown":  {"Warning: Component shop/db may lose data\n PersistentVolume/v\n", []string{"PersistentVolume/v"}},
-		"a claim is recreated":       {"Warning: 1 object of component a/b will be deleted and recreated\n " + claim + "\n", []string{claim}},
+		"a line begins with the key": {
+			lossWarning + " " + claim + "   of Namespace/other\n Namespace/shop\n", []string{"Namespace/shop", claim},
+		},
+		"the manifests are unknown": {"Warning: Component shop/db may lose data\n PersistentVolume/v\n", []string{"PersistentVolume/v"}},
+		"a claim is recreated":      {"Warning: 1 object will be deleted and recreated\n " + claim + "\n", []string{claim}},
+		"variables are unknown":     {"Warning: 1 object may be deleted with its data\n " + claim + "\n", []string{claim}},
 		"colours and frames do not matter": {
-			"\x1b[33m│\x1b[0m \x1b[0m\x1b[1m\x1b[33mWarning: \x1b[0m\x1b[1mComponent a/b may lose data\x1b[0m\n\x1b[33m│\x1b[0m \x1b[0m " + claim + "\n",
+			"\x1b[33m│\x1b[0m \x1b[0m\x1b[1m\x1b[33mWarning: \x1b[0m\x1b[1mComponent a/b may lose data\x1b[0m\n" +
+				"\x1b[33m│\x1b[0m \x1b[0m " + claim + "\n",
 			[]string{claim},
 		},
-		"what stays is not named":      {lossWarning + "Warning: 1 object of component shop/db will stay in the cluster\n " + claim + "\n", nil},
+		"what stays is not named":      {lossWarning + "Warning: 1 object will stay in the cluster\n " + claim + "\n", nil},
 		"a StatefulSet names no claim": {lossWarning + " StatefulSet.apps/shop/db\n", nil},
 		"an error names nothing":       {lossWarning + "Error: Component shop/db may lose data\n " + claim + "\n", nil},
 		"the changes are no warning":   {"  - \"" + claim + "\" = \"deleted\"\n " + claim + "\n", nil},

@@ -190,7 +190,9 @@ const longestChain = 8
 
 // collected reads an object, and says why it is deleted or will be deleted as garbage. The reason is
 // empty if the object stays.
-func (r reader) collected(resource schema.GroupVersionResource, namespace, name string, depth int) (*unstructured.Unstructured, string, error) {
+func (r reader) collected(
+	resource schema.GroupVersionResource, namespace, name string, depth int,
+) (*unstructured.Unstructured, string, error) {
 	obj, err := r.get(resource, namespace, name)
 	for obj != nil {
 		if obj.GetDeletionTimestamp() != nil {

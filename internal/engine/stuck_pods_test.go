@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
 // databaseOf returns a StatefulSet with one pod. An image that begins with "typo" does not exist.

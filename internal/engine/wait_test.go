@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
 )
 
 const unreadyPod = `{apiVersion: v1, kind: Pod, metadata: {name: p, annotations: {cluster.test/fail: not-ready}}, spec: {containers: [{name: c, image: app}]}}`

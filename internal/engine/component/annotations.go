@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/cli-utils/pkg/object/dependson"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
 // PoliciesOf returns the policies of an object, which its annotations may change (CONTRACT.md,

@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
 func TestRulesByKind(t *testing.T) {

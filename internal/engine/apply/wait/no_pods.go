@@ -12,9 +12,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/progress"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 )
 

@@ -3,7 +3,7 @@ package wait
 import (
 	"fmt"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
 // ruleLines name the built-in rule by which a custom resource is not ready, and say how to override it.

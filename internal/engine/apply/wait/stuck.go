@@ -1,7 +1,7 @@
 package wait
 
 import (
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"slices"
 	"strconv"
 	"strings"

@@ -5,7 +5,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
 // Pod is a pod of an object, with its state in a word or two.

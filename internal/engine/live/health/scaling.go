@@ -1,7 +1,7 @@
 package health
 
 import (
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"slices"
 	"time"
 

@@ -3,7 +3,7 @@ package session
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
 // Hints returns the hints of a live object together with the provider's rules for its kind. A stopped

@@ -14,9 +14,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/operate"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // Operation says who works on a component between its applies.

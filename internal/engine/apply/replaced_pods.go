@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/progress"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
 // warnOfDeletedPod is a [progress.Subscriber]. No plan announces the deletion of a stuck pod, so the

@@ -5,8 +5,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
 // deleteUnwanted requests the deletion of the objects with the reconcile policy absent. It does not wait

@@ -9,7 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // Storage says where a blueprint is kept. The values are those of the attribute storage.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // chooseFields notes which fields of an object are left to others, and which are sensitive.

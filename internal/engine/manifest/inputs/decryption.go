@@ -6,8 +6,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/decrypt"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // readKeys reads the keys for encrypted files.

@@ -2,8 +2,8 @@ package notice
 
 import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // Server passes on the warnings of the API server. It leaves out those about objects that were tried

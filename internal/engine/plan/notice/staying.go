@@ -7,9 +7,9 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/session"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // Staying lists the fields that keep their live values although the manifest has dropped them. It also

@@ -7,7 +7,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/hint"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 )
 
 // Tracker knows which objects the components of a run gain and lose. All sessions of a run share

@@ -8,7 +8,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/hint"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 )
 
 var (

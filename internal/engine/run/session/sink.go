@@ -2,7 +2,7 @@ package session
 
 import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/progress"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
 // Sink returns the sink for the progress of a component. The provider's log subscribes to it.

@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/moves"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
 
 // Peers is what the components of one run and one cluster know about each other. The zero value is

@@ -53,7 +53,7 @@ func TestBrokenReferences(t *testing.T) {
 		`[why](DESIGN.md#missing)`:                    true,
 		`[why](#missing)`:                             true,
 		`[why](missing)`:                              true,
-		"see `engine/plan/decide`":                    false,
+		"see `engine/change/decide`":                  false,
 		"see `test/cluster`":                          false,
 		"see `engine/missing.go`":                     true,
 	} {
@@ -74,7 +74,7 @@ var (
 	reference = regexp.MustCompile(`([*\w./-]*\w\.md)\b(\.\w+)?(?:, (?:"([^"]+)"|(sections? \d+)))?`)
 	link      = regexp.MustCompile(`\]\(([^)#\s]*)(?:#([^)\s]+))?\)`)
 	heading   = regexp.MustCompile(`(?m)^#+ (.+)$`)
-	// path is a file or a folder of the provider, such as `engine/plan/decide`.
+	// path is a file or a folder of the provider, such as `engine/change/decide`.
 	path   = regexp.MustCompile("`((?:engine|provider|internal|examples|scripts|test|tools)/[\\w/.-]+)`")
 	noSlug = regexp.MustCompile(`[^\p{L}\p{N} _-]`)
 )

@@ -5,9 +5,9 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/write"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/send"
 )
 
 // writer returns a writer for the few objects that a deletion writes. Its budget begins now.

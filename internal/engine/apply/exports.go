@@ -8,10 +8,10 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/wait"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 )
 
 // replan plans the remaining waves again, because the exported values that their objects read are

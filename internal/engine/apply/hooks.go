@@ -8,11 +8,11 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/wait"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 

@@ -3,10 +3,10 @@ package plan
 import (
 	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 

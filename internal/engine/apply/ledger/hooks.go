@@ -3,8 +3,8 @@ package ledger
 import (
 	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 )
 
 // EndEvent enters that nothing is left to do for the hooks of an event.

@@ -3,9 +3,9 @@ package schedule
 import (
 	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 )
 
 // event contains the hooks of one event in their order.

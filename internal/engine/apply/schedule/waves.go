@@ -7,9 +7,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/order"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 )
 
 // The stages of a wave. Each one is written after the one before.

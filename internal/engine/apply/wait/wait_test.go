@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/cli-utils/pkg/kstatus/polling/event"
 	kobject "sigs.k8s.io/cli-utils/pkg/object"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 )
 
 var job = object.ID{Group: "batch", Kind: "Job", Namespace: "n", Name: "j"}

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 

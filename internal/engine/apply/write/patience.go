@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 )
 
 // settlingGrace is how long the API server may take to serve a type or its new fields after the

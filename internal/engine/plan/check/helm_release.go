@@ -8,12 +8,12 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 )
 
 // helmReleases remembers for one plan which Helm releases are installed.

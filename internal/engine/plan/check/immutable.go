@@ -3,10 +3,10 @@ package check
 import (
 	"context"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/send"
 )
 
 // tryImmutable tries to recreate an object whose update the API server has refused because of an

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/send"
 )
 
 // A shared definition appears in the plan like any other object, because planned values cannot

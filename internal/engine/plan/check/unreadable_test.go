@@ -3,9 +3,9 @@ package check
 import (
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
 )
 
 func TestPresumedAction(t *testing.T) {

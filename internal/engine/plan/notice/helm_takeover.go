@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 

@@ -1,7 +1,7 @@
 package notice
 
 import (
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 

@@ -3,8 +3,8 @@ package notice
 import (
 	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/display"
 )
 
 // Notice is something that a plan reports about one object, beyond the difference of its manifest.

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"strings"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 )
 
 // Whether a new object is created or adopted is the one planned value that depends on live objects.

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"maps"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/display"
 )
 
 // The planned objects of a suspended component are those of the state, so the plan is empty. A

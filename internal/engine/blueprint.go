@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/dependency"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 )
 
 // CheckBlueprint checks a blueprint and returns the digest of its files, and warnings. It returns
@@ -132,7 +132,7 @@ func (e *Engine) DeleteBlueprint(ctx context.Context, id component.Identity, sta
 	var warnings []fault.Warning
 	moved, err := e.blueprints.IsAlsoElsewhere(ctx, id, prior.Storage)
 	if err == nil && !moved {
-		warnings, err = gate.AwaitUsers(ctx, e.access, id)
+		warnings, err = dependency.AwaitUsers(ctx, e.access, id)
 	}
 	if err != nil {
 		return warnings, err

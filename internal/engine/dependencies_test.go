@@ -12,9 +12,9 @@ import (
 	"golang.org/x/sync/errgroup"
 	"k8s.io/client-go/rest"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/dependency"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 )
 
 func (r *rig) identity(name string) component.Identity {
@@ -83,7 +83,7 @@ func TestDependencies(t *testing.T) {
 			return err
 		})
 		r.eventually("the second one waits", func() bool {
-			return r.header("second").Phase == record.Pending && r.header("second").Reason == gate.ReasonDependencies
+			return r.header("second").Phase == record.Pending && r.header("second").Reason == dependency.ReasonDependencies
 		})
 		if r.live("ConfigMap/second") != nil {
 			t.Error("it did not wait")

@@ -3,12 +3,12 @@ package engine
 import (
 	"context"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
@@ -73,7 +73,7 @@ func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior re
 	}
 	losses := preview.RemovalLosses(&prior, removals)
 	planned.Named, warnings = losses.Named(), notice.DeletionWarnings(id.String(), removals, losses, &prior)
-	if warning, ok := gate.KeptWithinWarning(id.String(), removals); ok {
+	if warning, ok := safeguard.KeptWithinWarning(id.String(), removals); ok {
 		warnings = append(warnings, warning)
 	}
 	return planned, warnings

@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/write"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -22,7 +23,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -128,7 +128,7 @@ func (r *runner) follow(p *plan.Plan) {
 	r.rollout = newRollout(&write.Writer{
 		Access: r.access, Peers: r.planner.Peers, Component: p.Component, Author: send.AuthorOf(p.Found), Budget: r.budget, Sink: r.sink,
 		Successors: r.ledger,
-		Guard:      gate.NewSafeguard(r.access, r.planner.Peers, p.Owner, p.Component, p.Removals), Webhooks: write.HasWebhooks(p.Changes),
+		Guard:      safeguard.NewSafeguard(r.access, r.planner.Peers, p.Owner, p.Component, p.Removals), Webhooks: write.HasWebhooks(p.Changes),
 		Situation: func(change *decide.Change, ownership component.Ownership) decide.Situation {
 			return p.Circumstances().Situation(r.access, change, ownership)
 		},

@@ -11,13 +11,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/prune"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/dependency"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -144,8 +145,8 @@ func (d *deletion) do(ctx context.Context, step schedule.Step) error {
 // awaitDependents waits for the deletion of components that depend on this one. It fails if one of
 // them is not being deleted.
 func (d *deletion) awaitDependents(ctx context.Context) (err error) {
-	d.warnings, err = gate.AwaitDependents(ctx, d.access, d.Identity, d.deadline(), func(names string) error {
-		return d.postpone(ctx, gate.ReasonDependents, "other components depend on it: "+names)
+	d.warnings, err = dependency.AwaitDependents(ctx, d.access, d.Identity, d.deadline(), func(names string) error {
+		return d.postpone(ctx, dependency.ReasonDependents, "other components depend on it: "+names)
 	})
 	return err
 }
@@ -160,16 +161,16 @@ func (d *deletion) prepare(ctx context.Context) error {
 	observe.ReadMarks(d.access, d.ledger.Record().Inventory, live)
 	kept := d.spare(live)
 	removals := d.removals(nil)
-	strayed, err := gate.Relabelled(ctx, d.access, d.owner, d.Identity.String(), removals, live)
+	strayed, err := safeguard.Relabelled(ctx, d.access, d.owner, d.Identity.String(), removals, live)
 	if err != nil {
 		return err
 	}
 	d.warnings = append(d.warnings, strayed...)
 	c := component.Component{Namespace: d.Identity.Namespace, Name: d.Identity.Name, Handling: component.Handling{SkipSafeguards: d.SkipSafeguards}}
-	guard := gate.NewDeletionSafeguard(d.access, d.peers, d.owner, c, d.ledger.Record())
+	guard := safeguard.NewDeletionSafeguard(d.access, d.peers, d.owner, c, d.ledger.Record())
 	guard.Expect(removals)
 	if err := guard.CheckAll(ctx, removals); err != nil {
-		d.sink.Emit(ctx, progress.Blocked(gate.ReasonBlocked, fault.Headline(err)))
+		d.sink.Emit(ctx, progress.Blocked(safeguard.ReasonBlocked, fault.Headline(err)))
 		return err
 	}
 	d.kept.Add(kept...)

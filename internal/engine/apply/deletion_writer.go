@@ -5,9 +5,9 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/write"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 )
 
 // writer returns a writer for the few objects that a deletion writes. Its budget begins now.
@@ -17,7 +17,7 @@ func (d *deletion) writer() *write.Writer {
 	c.TargetNamespace, _ = rec.Inputs["target_namespace"].(string)
 	return &write.Writer{
 		Access: d.access, Peers: d.peers, Component: c, Author: send.Author{Owner: d.owner, Record: rec}, Sink: d.sink, Successors: d.ledger,
-		Budget: retry.Start(d.access, d.sink, d.Timeout), Guard: gate.NewSafeguard(d.access, d.peers, d.owner, c, nil), Situation: d.situation,
+		Budget: retry.Start(d.access, d.sink, d.Timeout), Guard: safeguard.NewSafeguard(d.access, d.peers, d.owner, c, nil), Situation: d.situation,
 	}
 }
 

@@ -4,10 +4,10 @@ import (
 	"context"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/dependency"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 )
 
 // awaitDependencies waits until all dependencies and prerequisites are ready, for at most the
@@ -18,15 +18,15 @@ func (r *runner) awaitDependencies(ctx context.Context) error {
 	if len(c.Dependencies) == 0 {
 		return nil
 	}
-	headers, err := gate.Headers(ctx, r.access, c.Dependencies)
+	headers, err := dependency.Headers(ctx, r.access, c.Dependencies)
 	if err != nil {
 		return err
 	}
-	lines := gate.Unready(c.Dependencies, headers)
+	lines := dependency.Unready(c.Dependencies, headers)
 	if len(lines) == 0 {
 		return nil
 	}
-	if err := r.enter(ctx, record.Pending, gate.ReasonDependencies, "waiting for "+strings.Join(lines, "; ")); err != nil {
+	if err := r.enter(ctx, record.Pending, dependency.ReasonDependencies, "waiting for "+strings.Join(lines, "; ")); err != nil {
 		return err
 	}
 	if err := r.awaitReady(ctx, c); err != nil {
@@ -35,10 +35,10 @@ func (r *runner) awaitDependencies(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if headers, err = gate.Headers(ctx, r.access, c.Dependencies); err != nil {
+	if headers, err = dependency.Headers(ctx, r.access, c.Dependencies); err != nil {
 		return err
 	}
-	if lines = gate.Unready(c.Dependencies, headers); len(lines) > 0 {
+	if lines = dependency.Unready(c.Dependencies, headers); len(lines) > 0 {
 		return fault.ComponentErrorf("Dependencies are not ready",
 			" Component %s waited %s for other components:\n   %s\n Nothing was applied. Apply these components first, or find out why they are not ready.",
 			c, fault.ShortDuration(c.ReadyTimeout), strings.Join(lines, "\n   "))
@@ -55,10 +55,10 @@ func (r *runner) awaitReady(ctx context.Context, c component.Component) error {
 	var circle error
 	for _, dependency := range c.Dependencies {
 		for over := false; !over && waitCtx.Err() == nil; {
-			look, end := context.WithTimeout(waitCtx, gate.CyclePause)
+			look, end := context.WithTimeout(waitCtx, dependency.CyclePause)
 			_ = record.AwaitHeaders(look, r.access.Own(), dependency.Namespace, func(headers []record.Header) bool {
-				circle = gate.RefuseCycle(waitCtx, r.access, r.planner.Peers, c)
-				over = circle != nil || len(gate.Unready([]component.Identity{dependency}, headers)) == 0
+				circle = dependency.RefuseCycle(waitCtx, r.access, r.planner.Peers, c)
+				over = circle != nil || len(dependency.Unready([]component.Identity{dependency}, headers)) == 0
 				return over
 			})
 			end()

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/cli-utils/pkg/kstatus/polling/event"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -21,7 +22,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -31,7 +31,7 @@ type Remover struct {
 	Access *session.Access
 	Sink   progress.Sink
 	Owner  component.Owner
-	Guard  gate.Safeguard
+	Guard  safeguard.Safeguard
 	// Timeout is how long the deletion may take. Messages name it.
 	Timeout time.Duration
 	// Spared gets the data that stays because the plan has not named it.

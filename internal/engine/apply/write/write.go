@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -20,7 +21,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -34,7 +34,7 @@ type Writer struct {
 	Budget    *retry.Budget
 	Sink      progress.Sink
 	// Guard refuses to recreate a type or a Namespace that others use.
-	Guard gate.Safeguard
+	Guard safeguard.Safeguard
 	// Situation describes an object that has changed since the plan, for a new decision.
 	Situation func(*decide.Change, component.Ownership) decide.Situation
 	// Webhooks means that the component contains webhooks; see [HasWebhooks].

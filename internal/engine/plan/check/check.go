@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -19,7 +20,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
@@ -94,7 +94,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	r.AdoptionWarnings = notice.Warnings(name, append(notice.Adoptions(found.notices), notice.Spared(existing)...))
 	problems := slices.Concat(found.problems, unwanted.problems, checkLosses(k.Peers.Moves, req.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply))
 	leaving := slices.Concat(r.Removals, RemovalsOf(r.Unwanted))
-	guard := gate.NewSafeguard(s, k.Peers, req.Owner, req.Component, leaving)
+	guard := safeguard.NewSafeguard(s, k.Peers, req.Owner, req.Component, leaving)
 	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named)...)
 	problems = append(problems, guard.Check(ctx, leaving), guard.CheckRecreated(ctx, r.Changes))
 
@@ -103,7 +103,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 		notice.KeptInState(req.Preview), req.Awaited.Notices, notice.KeepsRunning(req.Set), checkRestores(ctx, s, req.Preview, r.Removals))
 	r.Warnings = slices.Concat(notice.TakeoverWarning(req.Preview), notice.LooseWarning(req.Component), notice.Warnings(name, notices),
 		notice.LookupWarnings(k.Peers.Moves, name, req.Owner, r.Changes, req.Rendered.Missed))
-	strayed, err := gate.Relabelled(ctx, s, req.Owner, name, slices.DeleteFunc(slices.Clone(r.Removals), unread), found.live)
+	strayed, err := safeguard.Relabelled(ctx, s, req.Owner, name, slices.DeleteFunc(slices.Clone(r.Removals), unread), found.live)
 	if err != nil {
 		return r, err
 	}

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/dependency"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/gate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -20,7 +20,7 @@ func (k Checker) RefuseCycle(ctx context.Context, p preview.Preview) error {
 	if p.Record != nil && slices.Equal(c.DependencyNames(), p.Record.Dependencies) {
 		return nil
 	}
-	return gate.RefuseCycle(ctx, k.Access, k.Peers, c)
+	return dependency.RefuseCycle(ctx, k.Access, k.Peers, c)
 }
 
 // Dependencies returns a warning about the dependencies that are not ready, because the apply
@@ -29,11 +29,11 @@ func Dependencies(ctx context.Context, s *session.Access, c component.Component,
 	if len(needs) == 0 {
 		return nil, nil
 	}
-	headers, err := gate.Headers(ctx, s, needs)
+	headers, err := dependency.Headers(ctx, s, needs)
 	if err != nil {
 		return nil, err
 	}
-	if lines := gate.Unready(needs, headers); len(lines) > 0 {
+	if lines := dependency.Unready(needs, headers); len(lines) > 0 {
 		for i := range lines {
 			lines[i] = " " + lines[i]
 		}

@@ -1,4 +1,4 @@
-package gate
+package dependency
 
 import (
 	"context"
@@ -14,7 +14,6 @@ import (
 const (
 	ReasonDependencies = "WaitingForDependencies"
 	ReasonDependents   = "WaitingForDependents"
-	ReasonBlocked      = "Blocked"
 )
 
 // Unready returns a line for each of the given components that is not Ready. It says what the

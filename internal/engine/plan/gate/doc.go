@@ -1,4 +1,0 @@
-// Package gate holds operations back until other components allow them: an apply waits for its
-// dependencies, and a deletion for its dependents. It also finds components that would wait for
-// each other. A [Safeguard] refuses to delete types and Namespaces that others still use.
-package gate

@@ -47,7 +47,6 @@ var stages = map[string]string{
 	"run/session":              "kube/status kube/object fault kube/cluster component run/moves run/progress",
 	"live/diagnosis":           "kube/object kube/status fault kube/cluster kube/crd run/session",
 	"live/record":              "kube/loss kube/patch kube/object fault kube/cluster component run/session run/progress",
-	"live/health":              "kube/object kube/status live/record",
 	"manifest/blueprint":       "run/hint kube/object fault kube/cluster manifest/source component run/session live/record",
 	"change/decide":            "kube/loss kube/object component live/record",
 	"change/display":           "kube/object kube/fields fault component live/record change/decide",
@@ -55,9 +54,9 @@ var stages = map[string]string{
 	"change/dependency":        "fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
 	"change/safeguard":         "fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
 	"live/observe":             "kube/loss kube/patch kube/object kube/fields kube/status fault kube/cluster kube/crd live/release component run/moves run/session live/diagnosis live/record",
-	"live/report":              "kube/object kube/cluster kube/status component run/session live/diagnosis live/record live/health live/observe",
-	"live/follow":              "component fault kube/cluster kube/crd kube/object live/diagnosis live/health live/observe live/record live/report run/session kube/status",
-	"operate":                  "apply/retry apply/wait component fault kube/cluster kube/object live/diagnosis live/follow live/observe run/progress live/record live/report run/session kube/status manifest/render change/decide",
+	"live/health":              "kube/object kube/cluster kube/status component run/session live/diagnosis live/record live/observe",
+	"live/follow":              "component fault kube/cluster kube/crd kube/object live/diagnosis live/health live/observe live/record run/session kube/status",
+	"operate":                  "apply/retry apply/wait component fault kube/cluster kube/object live/diagnosis live/follow live/observe run/progress live/record live/health run/session kube/status manifest/render change/decide",
 	"manifest/inputs":          "kube/object kube/status fault kube/cluster manifest/decrypt manifest/postbuild manifest/source manifest/render component manifest/sandbox run/session live/record manifest/blueprint run/progress",
 	"apply/prune":              "kube/loss change/send kube/object fault kube/cluster kube/crd kube/order component run/session live/diagnosis live/record live/observe change/dependency change/safeguard run/progress",
 	"apply/restore":            "kube/loss kube/object kube/cluster run/session live/record live/observe apply/ledger apply/prune apply/retry apply/schedule apply/wait apply/write component fault run/progress plan change/decide change/send manifest/generated",
@@ -77,8 +76,8 @@ var stages = map[string]string{
 
 // verbs and terraform are what the engine itself and the provider may import.
 const (
-	verbs     = "operate live/follow run/hint kube/object fault kube/cluster manifest/source live/release manifest/render manifest/generated component manifest/sandbox run/moves run/session live/record live/report manifest/blueprint change/display change/dependency change/safeguard live/observe manifest/inputs manifest/desired plan apply plan/check plan/notice plan/preview"
-	terraform = "operate live/follow run/hint kube/object fault kube/cluster manifest/source component run/moves run/session live/record live/health live/report manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
+	verbs     = "operate live/follow run/hint kube/object fault kube/cluster manifest/source live/release manifest/render manifest/generated component manifest/sandbox run/moves run/session live/record live/health manifest/blueprint change/display change/dependency change/safeguard live/observe manifest/inputs manifest/desired plan apply plan/check plan/notice plan/preview"
+	terraform = "operate live/follow run/hint kube/object fault kube/cluster manifest/source component run/moves run/session live/record live/health manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
 )
 
 // shared are the packages that the engine and the report have in common. They import neither.
@@ -92,7 +91,7 @@ func allArrows() map[string][]string {
 		"main":                 {"internal/provider"},
 		"internal/provider":    append(inEngine(terraform), "internal/engine"),
 		"internal/engine":      inEngine(verbs),
-		"internal/plugin":      inEngine("component fault kube/object live/follow live/health live/record live/report run/session"),
+		"internal/plugin":      inEngine("component fault kube/object live/follow live/health live/record run/session"),
 		"internal/testcluster": {"internal/testneed"},
 		"internal/testcorpus":  {"internal/testneed"},
 		"internal/testneed":    {},

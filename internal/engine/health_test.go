@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 )
 
 // Manifests of a component NAME.
@@ -135,7 +134,7 @@ func TestHealthDuringAnApply(t *testing.T) {
 	r := newRig(t)
 	s := r.story("c", pods("web", 1))
 	for _, want := range []health.Word{health.Creating, health.Updating} {
-		var during *report.Report
+		var during *health.Report
 		r.wire.onceBefore(writesTo("deployments/web"), func() {
 			var err error
 			if during, err = r.engine.Report(t.Context(), s.identity(), 0); err != nil {

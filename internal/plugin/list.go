@@ -9,7 +9,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 )
 
 // summary is a component in a list.
@@ -26,7 +25,7 @@ type summary struct {
 	Updated      time.Time   `json:"updated"`
 }
 
-func summaryOf(rec *record.Record, about *report.Report) summary {
+func summaryOf(rec *record.Record, about *health.Report) summary {
 	s := summary{
 		Namespace: rec.Namespace, Name: rec.Name, State: about.Status, Reason: about.Reason, Health: about.Health, Revision: rec.Revision,
 		AppVersion: rec.ChartInfo.AppVersion, Updated: rec.Updated.Truncate(time.Second),
@@ -75,7 +74,7 @@ func (p *Plugin) summaries(ctx context.Context) ([]summary, error) {
 	}
 	all := make([]summary, len(records))
 	for _, group := range alike {
-		reports, err := report.OfRecords(ctx, follow.AccessFor(p.Access, group[0]), group, 0)
+		reports, err := health.OfRecords(ctx, follow.AccessFor(p.Access, group[0]), group, 0)
 		if err != nil {
 			return nil, err
 		}

@@ -7,8 +7,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -22,8 +22,8 @@ func offline() (*Plugin, *strings.Builder) {
 }
 
 func rolling(pods ...follow.Pod) *follow.Snapshot {
-	return &follow.Snapshot{Record: &record.Record{Revision: 2}, Report: &report.Report{Component: "a/web", Status: "Processing"}, Groups: []follow.Group{{
-		Title: "wave 1 of 1", Objects: []follow.Object{{Done: true}, {ObjectReport: report.ObjectReport{Key: "Job", State: "InProgress", Message: indiscreet}, Pods: pods}},
+	return &follow.Snapshot{Record: &record.Record{Revision: 2}, Report: &health.Report{Component: "a/web", Status: "Processing"}, Groups: []follow.Group{{
+		Title: "wave 1 of 1", Objects: []follow.Object{{Done: true}, {ObjectReport: health.ObjectReport{Key: "Job", State: "InProgress", Message: indiscreet}, Pods: pods}},
 	}}}
 }
 

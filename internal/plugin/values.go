@@ -6,8 +6,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 )
 
 // Values prints the merged values of the last apply, without the defaults of the chart.
@@ -45,7 +45,7 @@ func (p *Plugin) formerValues(ctx context.Context, rec *record.Record) (map[stri
 	if !isObject && rec.Inputs["values"] != nil || rec.Inputs["set"] != nil || rec.Inputs["values_from"] != nil {
 		return nil, follow.NotRecorded(rec, "values")
 	}
-	live, err := report.ReadLive(ctx, p.Access, rec, rec.Owner())
+	live, err := health.ReadLive(ctx, p.Access, rec, rec.Owner())
 	if err != nil {
 		return nil, err
 	}

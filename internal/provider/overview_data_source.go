@@ -12,7 +12,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 )
 
 var _ datasource.DataSourceWithConfigure = (*overviewDataSource)(nil)
@@ -93,12 +92,12 @@ func (d *overviewDataSource) Read(ctx context.Context, req datasource.ReadReques
 
 // enter sets the attributes from reports. The most urgent report decides the health of all
 // components.
-func (m *overviewModel) enter(reports []*report.Report) {
+func (m *overviewModel) enter(reports []*health.Report) {
 	m.Components = map[string]string{}
 	for _, one := range reports {
 		m.Components[one.Component] = string(one.Health)
 	}
-	worst := report.Worst(reports)
+	worst := health.Worst(reports)
 	if worst == nil {
 		m.Ready, m.Message = types.BoolValue(false), types.StringValue("no component exists")
 		return

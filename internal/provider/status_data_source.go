@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 )
 
 var _ datasource.DataSourceWithConfigure = (*statusDataSource)(nil)
@@ -125,7 +125,7 @@ func (d *statusDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 }
 
 // enter sets the attributes from a report.
-func (m *statusModel) enter(report *report.Report) {
+func (m *statusModel) enter(report *health.Report) {
 	element := types.ObjectType{AttrTypes: objectStatusTypes()}
 	m.Exists, m.Ready = types.BoolValue(report.Exists), types.BoolValue(false)
 	m.Objects, m.Unready = types.MapNull(element), types.MapNull(types.StringType)

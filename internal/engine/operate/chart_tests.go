@@ -22,8 +22,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
@@ -42,12 +42,12 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 	if len(rec.Tests) == 0 {
 		return []fault.Warning{{Title: fmt.Sprintf("Component %s has no tests", rec.Identity()), Lines: []string{" Its source has no Helm hook for the event test."}}}, nil
 	}
-	live, err := report.ReadLive(ctx, o.Access.Self(), rec, rec.Owner())
+	live, err := health.ReadLive(ctx, o.Access.Self(), rec, rec.Owner())
 	if err != nil {
 		return nil, fault.OrUnstarted(ctx, err)
 	}
 	follow.NoteSecrets(o.Access, rec, live)
-	run := &testRun{Operator: o, budget: retry.Start(o.Access, progress.Sink{}, o.Timeout), parts: report.SecretParts(rec, live)}
+	run := &testRun{Operator: o, budget: retry.Start(o.Access, progress.Sink{}, o.Timeout), parts: health.SecretParts(rec, live)}
 	defer func() { warnings = run.cleanUp(ctx) }()
 	for _, test := range rec.Tests {
 		if err := run.hook(ctx, &unstructured.Unstructured{Object: test.Object}); ctx.Err() != nil {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 )
 
 // LogLine is a masked line in the log of a container.
@@ -53,7 +53,7 @@ func (l *logs) read(ctx context.Context, now *Snapshot, pod Pod, container strin
 		}
 	}
 	// The watches may not have seen the newest Secrets yet.
-	live, err := report.ReadLive(ctx, now.access, now.Record, now.Record.Owner())
+	live, err := health.ReadLive(ctx, now.access, now.Record, now.Record.Owner())
 	if err == nil {
 		NoteSecrets(now.access, now.Record, live)
 		err = diagnosis.ReadLog(ctx, now.access, pod.live, container, true, send)

@@ -9,8 +9,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -62,12 +62,12 @@ func Read(ctx context.Context, s *session.Access, rec *record.Record) (*Snapshot
 }
 
 func read(ctx context.Context, s *session.Access, rec, first *record.Record, held lease) (*Snapshot, error) {
-	live, err := report.ReadLive(ctx, s, rec, rec.Owner())
+	live, err := health.ReadLive(ctx, s, rec, rec.Owner())
 	if err != nil {
 		return nil, err
 	}
 	NoteSecrets(s, rec, live)
-	about, err := report.OfLive(ctx, s, rec, live, nil)
+	about, err := health.OfLive(ctx, s, rec, live, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -1,18 +1,18 @@
 package follow
 
 import (
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // NoteSecrets makes sure that no message contains a secret of a record or of its live objects.
 func NoteSecrets(s *session.Access, rec *record.Record, live observe.LiveObjects) {
-	note(new(report.Masks), s, rec, live)
+	note(new(health.Masks), s, rec, live)
 }
 
-func note(masks *report.Masks, s *session.Access, rec *record.Record, live observe.LiveObjects) {
+func note(masks *health.Masks, s *session.Access, rec *record.Record, live observe.LiveObjects) {
 	s.Secrets.Allow(string(Running))
 	masks.Note(s.Secrets, rec, live)
 }

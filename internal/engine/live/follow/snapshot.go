@@ -10,14 +10,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // Snapshot is a component at one point in time.
 type Snapshot struct {
 	Record *record.Record
-	Report *report.Report
+	Report *health.Report
 	// Groups contain the objects in the order in which they are applied.
 	Groups []Group
 	Result Result
@@ -65,7 +64,7 @@ func (g Group) Done() int {
 
 // Object is the state of one object in a rollout.
 type Object struct {
-	report.ObjectReport
+	health.ObjectReport
 	// Done means that it needs nothing more. Scheduled means that the apply has not written it yet.
 	Done, Scheduled bool
 	Pods            []Pod
@@ -112,7 +111,7 @@ const (
 )
 
 // groupsOf sorts the objects of a report by the time at which an apply handles them.
-func groupsOf(rec *record.Record, about *report.Report, marks component.Marks, family *diagnosis.Descendants) []Group {
+func groupsOf(rec *record.Record, about *health.Report, marks component.Marks, family *diagnosis.Descendants) []Group {
 	objects := make([]Object, len(about.Objects))
 	for i, reported := range about.Objects {
 		objects[i] = objectOf(rec, reported, marks, family)
@@ -150,7 +149,7 @@ func (p position) compare(other position) int {
 
 func positionOf(rec *record.Record, o Object) position {
 	switch {
-	case o.Phase == report.PhaseAwaited:
+	case o.Phase == health.PhaseAwaited:
 		return position{stage: 1, title: awaitedTitle}
 	case isLeaving(rec, o.Item):
 		return position{stage: 2, title: deletedTitle}
@@ -164,10 +163,10 @@ func isLeaving(rec *record.Record, item *record.Item) bool {
 	return rec.Phase == record.Deleting || item.Phase == record.DeletionScheduled || item.Phase == record.ItemDeleting
 }
 
-func objectOf(rec *record.Record, reported report.ObjectReport, marks component.Marks, family *diagnosis.Descendants) Object {
+func objectOf(rec *record.Record, reported health.ObjectReport, marks component.Marks, family *diagnosis.Descendants) Object {
 	o, item := Object{ObjectReport: reported}, reported.Item
 	switch {
-	case reported.Phase != report.PhaseAwaited && isLeaving(rec, item):
+	case reported.Phase != health.PhaseAwaited && isLeaving(rec, item):
 		if o.Done = o.Live == nil || item.Shared; o.Done {
 			o.State, o.Message = "Removed", ""
 		} else if o.Live.GetDeletionTimestamp() == nil {
@@ -186,7 +185,7 @@ func objectOf(rec *record.Record, reported report.ObjectReport, marks component.
 
 // isUnwritten reports whether an object is still that of the former revision. An apply only saves the
 // record after each wave, so the digest on the object has to tell.
-func isUnwritten(item *record.Item, reported report.ObjectReport, marks component.Marks) bool {
+func isUnwritten(item *record.Item, reported health.ObjectReport, marks component.Marks) bool {
 	if item.Phase != record.Scheduled {
 		return false
 	}

@@ -10,16 +10,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 )
 
 var marks = component.Marks{Prefix: "test"}
 
 // reported returns an object whose recorded digest is "old". digest is that of the live object; empty
 // if there is none.
-func reported(key string, item record.Item, digest, state string) report.ObjectReport {
+func reported(key string, item record.Item, digest, state string) health.ObjectReport {
 	item.Digest = "old"
-	about := report.ObjectReport{Key: key, Item: &item, State: state, Health: health.Updating}
+	about := health.ObjectReport{Key: key, Item: &item, State: state, Health: health.Updating}
 	if state == "Ready" {
 		about.Health = ""
 	}
@@ -31,7 +30,7 @@ func reported(key string, item record.Item, digest, state string) report.ObjectR
 }
 
 func snapshotOf(rec record.Record, objects ...report.ObjectReport) *Snapshot {
-	about := &report.Report{Component: "shop/web", Status: string(rec.Phase), Objects: objects}
+	about := &health.Report{Component: "shop/web", Status: string(rec.Phase), Objects: objects}
 	return &Snapshot{Record: &rec, Report: about, Groups: groupsOf(&rec, about, marks, nil), Result: Running}
 }
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/report"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -67,7 +67,7 @@ type watcher struct {
 	observer Observer
 	mirrors  *mirrors
 	logs     *logs
-	masks    report.Masks
+	masks    health.Masks
 	// troubled are the last states of the pods that did not become ready, by name.
 	troubled map[string]string
 	// first is the record at the beginning. version is the resource version of the current one.
@@ -102,7 +102,7 @@ func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
 	}
 	note(&w.masks, s, w.record, live)
 	family := w.mirrors.family(ctx, live)
-	about, err := report.OfLive(ctx, s, w.record, live, family)
+	about, err := health.OfLive(ctx, s, w.record, live, family)
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +169,7 @@ func (w *watcher) confirmed(ctx context.Context) (*Snapshot, error) {
 		return nil, err
 	}
 	if !exists {
-		return &Snapshot{access: w.access, Record: w.record, Report: &report.Report{Component: w.record.Identity().String()}, Result: Deleted}, nil
+		return &Snapshot{access: w.access, Record: w.record, Report: &health.Report{Component: w.record.Identity().String()}, Result: Deleted}, nil
 	}
 	return read(ctx, w.access, w.record, w.first, held)
 }

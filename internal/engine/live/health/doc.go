@@ -1,6 +1,6 @@
-// Package health says in one word how a component is (CONTRACT.md, "Health"). It does not read the
-// cluster.
+// Package health reads the current state of components, and says in one word how they are (CONTRACT.md,
+// "Health").
 //
-// Begin with [Words]: the health of a component is the first of them that its record or one of its
-// objects has.
+// Begin with [Read] and [ReadAll]. The health of a component is the first of the [Words] that its record or
+// one of its objects has.
 package health

@@ -1,4 +1,4 @@
-package report
+package health
 
 import (
 	"context"
@@ -6,7 +6,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
@@ -28,7 +27,7 @@ func (r *reporter) reportOnAwaited(ctx context.Context, rec *record.Record, awai
 	case err != nil:
 		return about, err
 	case live == nil:
-		about.State, about.Message, about.Health = stateMissing, "it does not exist", health.OfUnready(rec, item, nil, "")
+		about.State, about.Message, about.Health = stateMissing, "it does not exist", OfUnready(rec, item, nil, "")
 	default:
 		// Invalid hints were refused before the apply.
 		hints, _ := status.ParseHints(awaited.StatusHint)

@@ -1,6 +1,4 @@
-// Package report reads the current state of components, for people and checks. Begin with [Read] and
-// [ReadAll].
-package report
+package health
 
 import (
 	"cmp"
@@ -16,7 +14,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -35,7 +32,7 @@ type Report struct {
 	Revision int64
 	Updated  time.Time
 	// Health is the state in one word. Message names the cause of a problem; empty if all is well.
-	Health  health.Word
+	Health  Word
 	Message string
 	Objects []ObjectReport
 	// SecretParts masks further texts from the cluster like the messages of this report.
@@ -51,7 +48,7 @@ type ObjectReport struct {
 	State   string
 	Message string
 	// Health is what the object contributes to the health of the component.
-	Health health.Word
+	Health Word
 	// Item is the entry in the record. Live is nil if the object does not exist.
 	Item *record.Item
 	Live *unstructured.Unstructured
@@ -189,7 +186,7 @@ func (r *reporter) report(ctx context.Context, rec *record.Record, owner compone
 	}
 	slices.SortFunc(report.Objects, func(a, b ObjectReport) int { return strings.Compare(a.Key, b.Key) })
 	r.mask(report, rec)
-	report.judge(health.OfRecord(rec))
+	report.judge(OfRecord(rec))
 	return report, nil
 }
 
@@ -209,7 +206,7 @@ func (r *reporter) mask(report *Report, rec *record.Record) {
 }
 
 // judge sets the health of a component from what its record says and from its objects.
-func (r *Report) judge(recorded health.Word) {
+func (r *Report) judge(recorded Word) {
 	for _, about := range r.Objects {
 		if about.Health.Worse(r.Health) {
 			r.Health, r.Message = about.Health, about.Key+": "+about.State+": "+about.Message
@@ -221,7 +218,7 @@ func (r *Report) judge(recorded health.Word) {
 	if r.Health.Good() {
 		r.Message = ""
 	}
-	r.Health = cmp.Or(r.Health, health.Healthy)
+	r.Health = cmp.Or(r.Health, Healthy)
 }
 
 // reportOn returns the state of one object.
@@ -235,14 +232,14 @@ func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *recor
 	case err != nil:
 		return about, err
 	case live == nil && (item.Done() || leftover):
-		about.State, about.Message, about.Health = stateCompleted, "it has completed and no longer exists", health.Completed
+		about.State, about.Message, about.Health = stateCompleted, "it has completed and no longer exists", Completed
 		return about, nil
 	case live == nil:
 		about.State, about.Message = stateMissing, "it no longer exists"
 		if item.Planned == "" {
 			about.Message = "it has not been applied yet"
 		}
-		about.Health = health.OfUnready(rec, item, nil, "")
+		about.Health = OfUnready(rec, item, nil, "")
 		return about, nil
 	}
 	// Invalid annotations were refused before the object was applied.
@@ -286,19 +283,19 @@ func (r *reporter) get(ctx context.Context, item *record.Item) (*unstructured.Un
 }
 
 // healthOf returns the health of an object that exists.
-func (r *reporter) healthOf(ctx context.Context, rec *record.Record, item *record.Item, live *unstructured.Unstructured, state status.State) health.Word {
+func (r *reporter) healthOf(ctx context.Context, rec *record.Record, item *record.Item, live *unstructured.Unstructured, state status.State) Word {
 	if state == status.Ready {
-		return health.OfReady(live)
+		return OfReady(live)
 	}
-	if state == status.InProgress && health.IsScaling(item, live, func() []*corev1.Pod { return r.family(ctx, live).PodsOf(live.GetUID()) }, r.access.Now()) {
-		return health.Scaling
+	if state == status.InProgress && IsScaling(item, live, func() []*corev1.Pod { return r.family(ctx, live).PodsOf(live.GetUID()) }, r.access.Now()) {
+		return Scaling
 	}
-	word := health.OfUnready(rec, item, live, state)
-	if r.grace == 0 || word != health.Down && word != health.Degraded {
+	word := OfUnready(rec, item, live, state)
+	if r.grace == 0 || word != Down && word != Degraded {
 		return word
 	}
 	if since := r.unreadySince(ctx, live); !since.IsZero() && r.access.Now().Sub(since) < r.grace {
-		return health.OfReady(live)
+		return OfReady(live)
 	}
 	return word
 }

@@ -1,4 +1,4 @@
-package report
+package health
 
 import (
 	"fmt"
@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -61,7 +60,7 @@ func TestReportOfAComponent(t *testing.T) {
 
 func TestTheMostUrgentComponentCounts(t *testing.T) {
 	var reports []*Report
-	for i, word := range []health.Word{health.Completed, health.Stopped, health.Healthy, health.Suspended, health.Creating, health.Updating, health.Degraded, health.Failed, health.Down} {
+	for i, word := range []Word{Completed, Stopped, Healthy, Suspended, Creating, Updating, Degraded, Failed, Down} {
 		reports = slices.Insert(reports, (i+1)/2, &Report{Health: word})
 		if got := Worst(reports).Health; got != word {
 			t.Errorf("got %s, want %s", got, word)

@@ -1,4 +1,4 @@
-package report
+package health
 
 import (
 	"encoding/json"
@@ -7,7 +7,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
@@ -91,7 +90,7 @@ func publicWords(rec *record.Record) []string {
 		rec.Namespace, rec.Name, string(rec.Phase), rec.Reason,
 		string(status.Ready), string(status.Failed), string(status.InProgress), stateCompleted,
 	}
-	for _, word := range health.Words {
+	for _, word := range Words {
 		words = append(words, string(word))
 	}
 	return words

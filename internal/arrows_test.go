@@ -41,6 +41,8 @@ var stages = map[string]string{
 	"manifest/generated":       "component kube/object manifest/render manifest/render/generate",
 	"component":                "kube/loss kube/object kube/status kube/crd",
 	"manifest/sandbox":         "kube/object manifest/postbuild manifest/render/template manifest/render",
+	"run":                      "",
+	"run/replacements":         "",
 	"run/hint":                 "",
 	"run/moves":                "kube/object component run/hint",
 	"run/progress":             "fault",
@@ -62,10 +64,10 @@ var stages = map[string]string{
 	"apply/restore":            "kube/loss kube/object kube/cluster run/session live/record live/observe apply/ledger apply/prune apply/retry apply/schedule apply/wait apply/write component fault run/progress plan change/decide change/send manifest/generated",
 	"manifest/desired":         "kube/object kube/fields fault kube/crd manifest/source manifest/render manifest/generated component manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster",
 	"change/send":              "kube/loss run/moves kube/patch kube/fields kube/object fault kube/cluster component run/session live/record change/decide change/display live/observe",
-	"plan/check":               "kube/loss kube/patch kube/fields change/display run/hint component fault kube/cluster kube/crd kube/object kube/order live/diagnosis run/moves live/observe live/record live/release run/session kube/status manifest/blueprint manifest/desired manifest/generated manifest/inputs manifest/postbuild manifest/render change/decide change/dependency change/safeguard plan/notice plan/preview change/send",
+	"plan/check":               "run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault kube/cluster kube/crd kube/object kube/order live/diagnosis run/moves live/observe live/record live/release run/session kube/status manifest/blueprint manifest/desired manifest/generated manifest/inputs manifest/postbuild manifest/render change/decide change/dependency change/safeguard plan/notice plan/preview change/send",
 	"plan/notice":              "kube/loss component fault kube/cluster kube/crd kube/fields kube/object live/diagnosis run/moves live/observe live/record live/release run/session manifest/desired manifest/generated change/decide change/display plan/preview change/send",
 	"plan/preview":             "kube/loss component fault kube/fields kube/object live/observe live/record manifest/desired change/decide change/display kube/crd",
-	"plan":                     "kube/object component run/session live/record live/observe manifest/inputs manifest/desired plan/check plan/notice plan/preview change/decide",
+	"plan":                     "run/replacements kube/object component run/session live/record live/observe manifest/inputs manifest/desired plan/check plan/notice plan/preview change/decide",
 	"apply/retry":              "component kube/cluster run/progress live/record run/session",
 	"apply/schedule":           "kube/crd kube/object kube/order run/progress live/record manifest/render change/decide component",
 	"apply/write":              "kube/patch apply/retry component fault kube/cluster kube/crd kube/object live/diagnosis live/observe run/progress run/session change/decide change/dependency change/safeguard change/send apply/prune plan/check",
@@ -77,7 +79,7 @@ var stages = map[string]string{
 // verbs and terraform are what the engine itself and the provider may import.
 const (
 	verbs     = "operate live/follow run/hint kube/object fault kube/cluster manifest/source live/release manifest/render manifest/generated component manifest/sandbox run/moves run/session live/record live/health manifest/blueprint change/display change/dependency change/safeguard live/observe manifest/inputs manifest/desired plan apply plan/check plan/notice plan/preview"
-	terraform = "operate live/follow run/hint kube/object fault kube/cluster manifest/source component run/moves run/session live/record live/health manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
+	terraform = "run/replacements operate live/follow run/hint kube/object fault kube/cluster manifest/source component run/moves run/session live/record live/health manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
 )
 
 // shared are the packages that the engine and the report have in common. They import neither.

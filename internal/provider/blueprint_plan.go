@@ -48,7 +48,7 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		addWarnings(&resp.Diagnostics, e.BlueprintReplaced(ctx, state.identity()))
 	}
 	options := blueprint.PlanOptions{Prior: prior, Leaves: func() bool {
-		return r.connection.leaving.includes(ctx, leavingBlueprint(plan, blueprint.Memory{}).Owner)
+		return r.connection.replacements.IsReplaced(ctx, blueprintInstance(plan, blueprint.Memory{}).Owner)
 	}}
 	digest, warnings, err := e.CheckBlueprint(ctx, plan.blueprint(), options)
 	addWarnings(&resp.Diagnostics, warnings)
@@ -72,7 +72,7 @@ func (r *blueprintResource) priorOf(ctx context.Context, req resource.ModifyPlan
 	}
 	diags.Append(req.State.Get(ctx, &state)...)
 	memory := readBlueprintMemory(ctx, req.Private, state, diags)
-	if r.connection.contradicts(leavingBlueprint(state, memory), req.Plan.Raw.IsNull()) {
+	if r.connection.replacements.Planned(blueprintInstance(state, memory), req.Plan.Raw.IsNull()) {
 		diags.AddError("The blueprint already exists", managedTwice("blueprint "+state.ID.ValueString()))
 	}
 	return &memory, state

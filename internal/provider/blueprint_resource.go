@@ -10,8 +10,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 )
 
 var (
@@ -126,7 +126,7 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 	imported := state.Files.IsNull()
 	state.setContent(found.Files, found.Digest)
 	writePrivate(ctx, resp.Private, memoryKey, found.Memory, &resp.Diagnostics)
-	r.connection.leaving.saw(leavingBlueprint(state, found.Memory))
+	r.connection.replacements.Refreshed(blueprintInstance(state, found.Memory))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 	if imported {
 		restore(ctx, blueprintSchema(), &resp.State, found.Inputs, &resp.Diagnostics)
@@ -182,7 +182,7 @@ func readBlueprintMemory(ctx context.Context, private privateReader, state bluep
 	return memory
 }
 
-// leavingBlueprint returns a blueprint in the form that [leaving] uses.
-func leavingBlueprint(m blueprintModel, memory blueprint.Memory) record.Memory {
-	return record.Memory{Instance: memory.Instance, Owner: "blueprint " + m.identity().String()}
+// blueprintInstance returns the instance of a blueprint.
+func blueprintInstance(m blueprintModel, memory blueprint.Memory) replacements.Instance {
+	return replacements.Instance{ID: memory.Instance, Owner: "blueprint " + m.identity().String()}
 }

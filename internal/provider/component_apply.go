@@ -35,7 +35,7 @@ type applyRequest struct {
 // state, which is nil for a create.
 func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *diag.Diagnostics) *componentModel {
 	if req.state == nil {
-		r.connection.created.Store(true)
+		r.connection.replacements.Creating()
 	}
 	r.connection.unapplied.Delete(req.planned.identity())
 	prior, limit := r.applyOptions(ctx, req, diags)

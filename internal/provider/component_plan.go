@@ -19,12 +19,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 )
 
 // plan plans all computed values. Terraform calls it at plan and again at apply, and fails if the
 // values differ. So they only depend on configuration, state and private state.
 func (r *componentResource) plan(ctx context.Context, req planRequest, diags *diag.Diagnostics) planResponse {
-	if req.state != nil && r.connection.contradicts(readMemory(ctx, req.private, diags), req.proposed == nil) {
+	if req.state != nil && r.connection.replacements.Planned(instanceOf(readMemory(ctx, req.private, diags)), req.proposed == nil) {
 		diags.AddError("The component already exists", managedTwice("component "+req.state.ID.ValueString()))
 		return planResponse{}
 	}
@@ -81,6 +82,11 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	return resp
 }
 
+// instanceOf returns the instance that has a private state.
+func instanceOf(memory record.Memory) replacements.Instance {
+	return replacements.Instance{ID: memory.Instance, Owner: memory.Owner}
+}
+
 // renamed returns the attributes whose change replaces the component. A resource that was moved from
 // another provider has no name yet.
 func (m *componentModel) renamed(state componentModel) []string {
@@ -110,7 +116,7 @@ func managedTwice(what string) string {
 // With create_before_destroy, Terraform plans the deletion of the deposed instance during the apply,
 // after the create. Nobody approves that plan, so it passes on nothing.
 func (r *componentResource) planDelete(ctx context.Context, req planRequest, diags *diag.Diagnostics) {
-	if req.state == nil || req.state.isNameless() || r.connection.created.Load() {
+	if req.state == nil || req.state.isNameless() || r.connection.replacements.HasCreated() {
 		return
 	}
 	cluster := req.state.Cluster.ValueString()
@@ -152,8 +158,8 @@ func (r *componentResource) priorOf(ctx context.Context, req planRequest, p comp
 	}
 	consent := component.AdoptionPolicy(p.AdoptionPolicy.ValueString()) == component.AdoptAlways
 	return nil, plan.Options{
-		Leaves: func(owner string) bool { return r.connection.leaving.includes(ctx, owner) },
-		Claim:  func(owner string) plan.Fate { return r.connection.leaving.claim(owner, consent) },
+		Leaves: func(owner string) bool { return r.connection.replacements.IsReplaced(ctx, owner) },
+		Claim:  func(owner string) replacements.Disposition { return r.connection.replacements.Claim(owner, consent) },
 	}
 }
 

@@ -194,7 +194,7 @@ func (r *componentResource) refresh(ctx context.Context, state *componentModel, 
 	}
 	state.setState(refreshed.State)
 	writePrivate(ctx, private, memoryKey, refreshed.Memory, diags)
-	r.connection.leaving.saw(refreshed.Memory)
+	r.connection.replacements.Refreshed(instanceOf(refreshed.Memory))
 	return refreshed
 }
 

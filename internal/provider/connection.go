@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
@@ -22,6 +21,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
@@ -33,12 +33,10 @@ type connection struct {
 	// destroying means that Terraform will destroy the configuration, and only uses the plan for
 	// that.
 	destroying bool
-	// created means that Terraform has requested a create, so it is applying an approved plan.
-	created atomic.Bool
 	// unapplied are the components for which this process has planned a change, but not applied it.
 	unapplied session.Map[component.Identity, bool]
-	// leaving tracks the instances that a create replaces.
-	leaving *leaving
+	// replacements tracks the instances that a create replaces.
+	replacements *replacements.Tracker
 	// moves tracks the objects that move between components.
 	moves *moves.Tracker
 	// ending runs before the process exits.

@@ -53,12 +53,12 @@ func (r *runner) awaitReady(ctx context.Context, c component.Component) error {
 	waitCtx, cancel := context.WithDeadline(ctx, r.budget.Deadline())
 	defer cancel()
 	var circle error
-	for _, dependency := range c.Dependencies {
+	for _, needed := range c.Dependencies {
 		for over := false; !over && waitCtx.Err() == nil; {
 			look, end := context.WithTimeout(waitCtx, dependency.CyclePause)
-			_ = record.AwaitHeaders(look, r.access.Own(), dependency.Namespace, func(headers []record.Header) bool {
+			_ = record.AwaitHeaders(look, r.access.Own(), needed.Namespace, func(headers []record.Header) bool {
 				circle = dependency.RefuseCycle(waitCtx, r.access, r.planner.Peers, c)
-				over = circle != nil || len(dependency.Unready([]component.Identity{dependency}, headers)) == 0
+				over = circle != nil || len(dependency.Unready([]component.Identity{needed}, headers)) == 0
 				return over
 			})
 			end()

@@ -48,13 +48,3 @@ func (p *Plan) hasFormerMarks(marks component.Marks) bool {
 	}
 	return slices.ContainsFunc(p.Changes, func(c *decide.Change) bool { return c.Live != nil && marks.HasFormer(c.Live) })
 }
-
-// Fate is what a run does with an existing component.
-type Fate = check.Fate
-
-// The fates.
-const (
-	Unseen   = check.Unseen
-	Replaced = check.Replaced
-	Managed  = check.Managed
-)

@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 )
 
 // An unreadable manifest does not end the plan. The provider checks all other manifests, also in
@@ -58,14 +59,14 @@ func (pl Planner) Plan(ctx context.Context, c component.Component, base record.B
 // checked adds what depends on the cluster to a preview. It does not look at the objects if the
 // component is suspended, or if there is nothing to do.
 func (pl Planner) checked(ctx context.Context, v preview.Preview, options Options) (*Plan, error) {
-	p, fate := unchecked(v), options.FateOf(v.Baseline)
+	p, disposition := unchecked(v), options.DispositionOf(v.Baseline)
 	if options.Replaces != nil {
 		pl.Hints.Replace(p.Owner.ID, options.Replaces.Owner)
 	}
-	if p.Replaced = fate == check.Replaced; p.Replaced {
+	if p.Replaced = disposition == replacements.Replaced; p.Replaced {
 		pl.Hints.Replace(p.Owner.ID, p.Owner.ID)
 	}
-	existing, exists := pl.Existing(p.Preview, options, fate)
+	existing, exists := pl.Existing(p.Preview, options, disposition)
 	if p.Suspended {
 		p.Warnings = append(p.Warnings, existing...)
 		return p, exists

@@ -29,7 +29,7 @@ func reported(key string, item record.Item, digest, state string) health.ObjectR
 	return about
 }
 
-func snapshotOf(rec record.Record, objects ...report.ObjectReport) *Snapshot {
+func snapshotOf(rec record.Record, objects ...health.ObjectReport) *Snapshot {
 	about := &health.Report{Component: "shop/web", Status: string(rec.Phase), Objects: objects}
 	return &Snapshot{Record: &rec, Report: about, Groups: groupsOf(&rec, about, marks, nil), Result: Running}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -43,13 +44,13 @@ func checker() Checker {
 func TestCreateOverARecord(t *testing.T) {
 	for name, c := range map[string]struct {
 		rec              *record.Record
-		fate             Fate
+		disposition      replacements.Disposition
 		refusal, warning string
 	}{
 		"no record":                      {},
 		"a ready component":              {rec: &record.Record{Installed: true, Phase: record.Ready}, refusal: "terraform import"},
 		"its last update did not finish": {rec: &record.Record{Installed: true, Phase: record.Processing}, refusal: "terraform import"},
-		"the create replaces it":         {rec: &record.Record{Installed: true, Phase: record.Ready}, fate: Replaced},
+		"the create replaces it":         {rec: &record.Record{Installed: true, Phase: record.Ready}, disposition: replacements.Replaced},
 		"it was never ready":             {rec: &record.Record{Phase: record.Processing}, warning: "nothing is destroyed"},
 		"its deletion did not finish":    {rec: &record.Record{Installed: true, Phase: record.Deleting}, warning: "will be resumed"},
 		"it has applied other objects":   {rec: &record.Record{Inventory: []record.Item{{Key: "Pod/n/former", Planned: "{}"}}}, warning: "Pod/n/former"},
@@ -57,7 +58,7 @@ func TestCreateOverARecord(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var p preview.Preview
 			p.Record = c.rec
-			warnings, err := checker().Existing(p, Options{Apply: true}, c.fate)
+			warnings, err := checker().Existing(p, Options{Apply: true}, c.disposition)
 			wantText(t, textOf(err), c.refusal)
 			wantText(t, strings.Trim(fmt.Sprint(warnings), "[]"), c.warning)
 		})
@@ -142,14 +143,14 @@ func TestCreateOverACompleteComponent(t *testing.T) {
 	replacing := func(hints *hint.Folder) { hints.Replace(owner.ID, owner.ID) }
 	for name, c := range map[string]struct {
 		options          Options
-		fate             Fate
+		disposition      replacements.Disposition
 		adoption         component.AdoptionPolicy
 		before           func(*hint.Folder)
 		warning, refusal string
 	}{
 		"a plan cannot tell whose it is":        {warning: "so the apply will fail"},
 		"a rename to its name is refused early": {options: Options{Replaces: &record.Memory{}}, refusal: "already in the cluster"},
-		"another resource manages it":           {fate: Managed, adoption: component.AdoptAlways, before: replacing, refusal: "add a moved block"},
+		"another resource manages it":           {disposition: replacements.Managed, adoption: component.AdoptAlways, before: replacing, refusal: "add a moved block"},
 		"the plan on this machine replaced it":  {options: Options{Apply: true}, before: replacing},
 		"the configuration consents":            {options: Options{Apply: true}, adoption: component.AdoptAlways, warning: "will be taken over"},
 		"its create was killed":                 {options: Options{Apply: true}, before: func(hints *hint.Folder) { hints.Create("1") }, warning: "will be resumed"},
@@ -161,7 +162,7 @@ func TestCreateOverACompleteComponent(t *testing.T) {
 			}
 			var p preview.Preview
 			p.Owner, p.Record, p.Component.Defaults.Adoption = owner, &record.Record{OwnerID: owner.ID, Instance: "1", Installed: true}, c.adoption
-			warnings, err := k.Existing(p, c.options, c.fate)
+			warnings, err := k.Existing(p, c.options, c.disposition)
 			wantText(t, append(warnings, fault.Warning{})[0].Title, c.warning)
 			wantText(t, textOf(err), c.refusal)
 		})

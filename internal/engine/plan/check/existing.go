@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 )
 
 // Existing decides about a create that finds a component under its name (CONTRACT.md, "Existing
@@ -17,12 +18,12 @@ import (
 // A plan only warns if it cannot tell who manages that component. With create_before_destroy, the plan
 // that Terraform repeats at apply looks the same. After an error there, the replaced instance would stay
 // deposed, but after an error in the create, Terraform restores it.
-func (k Checker) Existing(p preview.Preview, options Options, fate Fate) ([]fault.Warning, error) {
+func (k Checker) Existing(p preview.Preview, options Options, disposition replacements.Disposition) ([]fault.Warning, error) {
 	rec := p.Record
 	switch {
-	case rec == nil, fate == Replaced, p.Prior != nil && (!p.Moved() || rec.Instance == p.Prior.Memory.Instance):
+	case rec == nil, disposition == replacements.Replaced, p.Prior != nil && (!p.Moved() || rec.Instance == p.Prior.Memory.Instance):
 		return nil, nil
-	case fate == Managed:
+	case disposition == replacements.Managed:
 		return nil, ExistsError(p.Component, rec)
 	case k.resumes(rec):
 		return []fault.Warning{resumption(p)}, nil

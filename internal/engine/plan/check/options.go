@@ -2,6 +2,7 @@ package check
 
 import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 )
 
 // Options say under which circumstances a plan is made. Terraform repeats a plan right before it
@@ -16,7 +17,7 @@ type Options struct {
 	Leaves func(owner string) bool
 	// Claim says what the run does with an existing component that a create finds under its own
 	// name. It may be nil.
-	Claim func(owner string) Fate
+	Claim func(owner string) replacements.Disposition
 	// Unchecked says that the handling of objects is not known yet, so that the plan consists of
 	// the planned values only.
 	Unchecked bool
@@ -27,34 +28,21 @@ type Options struct {
 	Approved map[string]string
 }
 
-// Fate is what a run does with an existing component.
-type Fate int
-
-// The fates.
-const (
-	// Unseen means that no resource of the run is known to manage the component.
-	Unseen Fate = iota
-	// Replaced means that the component is deleted before the create, or right after it.
-	Replaced
-	// Managed means that another resource of the run manages the component.
-	Managed
-)
-
 // leaves reports whether the component of another owner is deleted before this create.
 func (o Options) leaves(owner string) bool {
 	return o.Replaces != nil && o.Replaces.Owner == owner || o.Leaves != nil && o.Leaves(owner)
 }
 
-// FateOf returns what the run does with the component that a create finds under its name. A tainted
+// DispositionOf returns what the run does with the component that a create finds under its name. A tainted
 // component that was never ready is not replaced: the create resumes it.
-func (o Options) FateOf(base record.Baseline) Fate {
+func (o Options) DispositionOf(base record.Baseline) replacements.Disposition {
 	switch {
 	case base.Prior != nil || base.Record == nil:
-		return Unseen
+		return replacements.Unclaimed
 	case o.Replaces != nil && o.Replaces.Instance == base.Record.Instance:
-		return Replaced
+		return replacements.Replaced
 	case o.Claim != nil && record.IsComplete(base.Record):
 		return o.Claim(base.Record.OwnerID)
 	}
-	return Unseen
+	return replacements.Unclaimed
 }

@@ -1,0 +1,164 @@
+// Package replacements finds the resource instances that a run replaces. Begin with [Tracker].
+package replacements
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// Instance is a resource instance in Terraform's state.
+type Instance struct {
+	// ID is empty if private state has none.
+	ID string
+	// Owner identifies its component or blueprint.
+	Owner string
+}
+
+// Disposition is what a run does with an existing component.
+type Disposition int
+
+// The dispositions.
+const (
+	// Unclaimed means that no resource of the run is known to manage the component.
+	Unclaimed Disposition = iota
+	// Replaced means that the component is deleted before the create, or right after it.
+	Replaced
+	// Managed means that another resource of the run manages the component.
+	Managed
+)
+
+// grace is how long the plan of a create waits for the plan of the instance that owns one of its
+// objects. After that, it assumes that the instance is tainted, and replaced under another name. If
+// this is wrong, the plan fails ([Tracker.Planned]).
+const grace = time.Second
+
+// Tracker finds tainted instances, which are replaced in this run. Terraform reads a tainted
+// resource, and then plans its replacement as a simple create, without state and private state. So
+// an instance is replaced if it was read, but neither an update nor a deletion is planned for it.
+// Terraform reads a resource that is no longer in the configuration once more after it has planned
+// the deletion. At apply, Terraform reads nothing, and replaced instances are already deleted.
+type Tracker struct {
+	created atomic.Bool
+
+	mu     sync.Mutex
+	owners map[string]string // by instance
+	// stays contains the instances with a planned update or deletion.
+	stays map[string]bool
+	// updated and deleted contain the owners of these instances.
+	updated, deleted map[string]bool
+	// claimed contains the owners whose component a create expects to get. The value says whether the
+	// configuration allows it to take over a component that is deleted in the same run.
+	claimed map[string]bool
+	decided chan struct{} // closed at the next decision about an instance
+}
+
+// NewTracker returns the tracker of one run.
+func NewTracker() *Tracker {
+	return &Tracker{
+		owners: map[string]string{}, stays: map[string]bool{}, updated: map[string]bool{}, deleted: map[string]bool{}, claimed: map[string]bool{},
+		decided: make(chan struct{}),
+	}
+}
+
+// Creating notes that Terraform has requested a create.
+func (t *Tracker) Creating() { t.created.Store(true) }
+
+// HasCreated reports whether Terraform has requested a create, so that it is applying an approved plan. A
+// deletion that it plans now may be that of a deposed instance, which nobody approves.
+func (t *Tracker) HasCreated() bool { return t.created.Load() }
+
+// Refreshed notes that Terraform has read an instance. If it then plans neither an update nor a
+// deletion, the instance is tainted, and a create will replace it.
+func (t *Tracker) Refreshed(instance Instance) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if instance.ID != "" && !t.stays[instance.ID] {
+		t.owners[instance.ID] = instance.Owner
+	}
+}
+
+// Planned notes that an update or a deletion of an instance is planned, so that no create
+// replaces it. It reports whether a create was already planned as its replacement. Then two
+// resources have the same identity, and the plan must fail. During an apply, they are a deposed
+// instance and its successor, which is no contradiction.
+func (t *Tracker) Planned(instance Instance, deleted bool) (contradicts bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	delete(t.owners, instance.ID)
+	t.stays[instance.ID] = true
+	if deleted {
+		t.deleted[instance.Owner] = true
+	} else {
+		t.updated[instance.Owner] = true
+	}
+	close(t.decided)
+	t.decided = make(chan struct{})
+	return t.dispositionOf(instance.Owner) == Managed && !t.HasCreated()
+}
+
+// Claim notes that a create has found a component under its name, and returns what is known about
+// that. It need not wait, because a later plan of the other instance fails if the answer was wrong.
+func (t *Tracker) Claim(owner string, consent bool) Disposition {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.claimed[owner] = consent
+	return t.dispositionOf(owner)
+}
+
+// dispositionOf returns what happens to a claimed component. A planned deletion is either that of a resource
+// with another address, or that of a deposed instance. Only consent lets a create go on in both cases.
+func (t *Tracker) dispositionOf(owner string) Disposition {
+	consent, claimed := t.claimed[owner]
+	switch {
+	case claimed && t.has(owner):
+		return Replaced
+	case claimed && (t.updated[owner] || t.deleted[owner] && !consent):
+		return Managed
+	}
+	return Unclaimed
+}
+
+// IsReplaced reports whether an owner's instance is replaced. Terraform plans instances in any order,
+// so IsReplaced waits for the plan of an instance that was read.
+func (t *Tracker) IsReplaced(ctx context.Context, owner string) bool {
+	ctx, cancel := context.WithTimeout(ctx, grace)
+	defer cancel()
+	for {
+		found, decided := t.find(owner)
+		if !found {
+			return false
+		}
+		select {
+		case <-decided:
+		case <-ctx.Done():
+			return t.replace(owner)
+		}
+	}
+}
+
+func (t *Tracker) find(owner string) (found bool, decided <-chan struct{}) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.has(owner), t.decided
+}
+
+// replace marks an owner as replaced, unless its last instance has been planned in the meantime.
+func (t *Tracker) replace(owner string) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.has(owner) {
+		t.claimed[owner] = false
+	}
+	return t.has(owner)
+}
+
+func (t *Tracker) has(owner string) bool {
+	for _, read := range t.owners {
+		if read == owner {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,97 @@
+package replacements
+
+import (
+	"context"
+	"slices"
+	"testing"
+)
+
+func TestIsReplaced(t *testing.T) {
+	web := Instance{ID: "1", Owner: "shop/web"}
+	heir := Instance{ID: "2", Owner: "shop/web"}
+	tests := map[string]struct {
+		before func(l *Tracker)
+		want   bool
+	}{
+		"an owner that was not read stays": {func(*Tracker) {}, false},
+		"an owner without an instance stays": {func(l *Tracker) {
+			l.Refreshed(Instance{Owner: "shop/web"})
+		}, false},
+		"an owner that was read, and of which nothing is planned, leaves": {func(l *Tracker) {
+			l.Refreshed(web)
+		}, true},
+		"an owner of which something is planned stays": {func(l *Tracker) {
+			l.Refreshed(web)
+			l.Planned(web, false)
+		}, false},
+		"an owner that is read after its deletion was planned stays": {func(l *Tracker) {
+			l.Planned(web, false)
+			l.Refreshed(web)
+		}, false},
+		"an owner of which something else is planned leaves": {func(l *Tracker) {
+			l.Refreshed(web)
+			l.Planned(heir, false)
+		}, true},
+	}
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			l := NewTracker()
+			test.before(l)
+			// The grace is over: it is there for Terraform.
+			ctx, cancel := context.WithCancel(t.Context())
+			cancel()
+			if got := l.IsReplaced(ctx, "shop/web"); got != test.want {
+				t.Errorf("got %v", got)
+			}
+		})
+	}
+	t.Run("an owner of which something is planned a moment later stays", func(t *testing.T) {
+		l := NewTracker()
+		l.Refreshed(web)
+		answer := make(chan bool)
+		go func() { answer <- l.IsReplaced(t.Context(), "shop/web") }()
+		l.Planned(heir, false)
+		if l.Planned(web, false) {
+			t.Error("a create has counted on its replacement")
+		}
+		if <-answer {
+			t.Error("it leaves")
+		}
+	})
+	t.Run("a plan that comes too late contradicts the create", func(t *testing.T) {
+		l := NewTracker()
+		l.Refreshed(web)
+		l.Refreshed(heir)
+		ctx, cancel := context.WithCancel(t.Context())
+		cancel()
+		l.IsReplaced(ctx, "shop/web")
+		if l.Planned(heir, false) {
+			t.Error("one of two instances may be the one that is replaced")
+		}
+		if !l.Planned(web, false) {
+			t.Error("nobody is told that the component is not replaced")
+		}
+	})
+}
+
+// Terraform plans a create and the instance that has its component in any order.
+func TestAClaimIsRefusedInAnyOrder(t *testing.T) {
+	web := Instance{ID: "1", Owner: "shop/web"}
+	for name, c := range map[string]struct{ deleted, consent, refused bool }{
+		"another resource keeps the component":              {refused: true},
+		"consent does not take it from another resource":    {consent: true, refused: true},
+		"the resource has another address":                  {deleted: true, refused: true},
+		"consent takes it from an instance that is deleted": {deleted: true, consent: true},
+	} {
+		for position := range 3 {
+			l, refused := NewTracker(), false
+			steps := []func(){func() { l.Refreshed(web) }, func() { refused = l.Planned(web, c.deleted) || refused }}
+			for _, step := range slices.Insert(steps, position, func() { refused = l.Claim(web.Owner, c.consent) == Managed || refused }) {
+				step()
+			}
+			if refused != c.refused {
+				t.Errorf("%s, with the create at position %d: refused is %v", name, position, refused)
+			}
+		}
+	}
+}

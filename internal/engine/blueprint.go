@@ -43,7 +43,7 @@ func (e *Engine) CheckBlueprint(ctx context.Context, b blueprint.Blueprint, plan
 // ApplyBlueprint stores a version of a blueprint and makes it the current one. If there are more
 // versions than the blueprint keeps, it deletes previous ones that no component uses. prior is nil
 // for a create.
-func (e *Engine) ApplyBlueprint(ctx context.Context, b blueprint.Blueprint, prior *blueprint.Memory) (*blueprint.State, []fault.Warning, error) {
+func (e *Engine) ApplyBlueprint(ctx context.Context, b blueprint.Blueprint, prior *blueprint.Private) (*blueprint.State, []fault.Warning, error) {
 	digest, _, err := e.CheckBlueprint(ctx, b, blueprint.PlanOptions{Prior: prior})
 	if err != nil {
 		return nil, nil, err
@@ -70,13 +70,13 @@ func (e *Engine) ApplyBlueprint(ctx context.Context, b blueprint.Blueprint, prio
 	if err := blueprint.Save(ctx, e.access, o); err != nil {
 		return nil, nil, err
 	}
-	state := &blueprint.State{Files: b.Files, Digest: digest, Inputs: b.Inputs, Memory: blueprint.Memory{Instance: o.Record.Instance, ClusterID: o.ClusterID, Storage: b.Storage}}
+	state := &blueprint.State{Files: b.Files, Digest: digest, Inputs: b.Inputs, Private: blueprint.Private{Instance: o.Record.Instance, ClusterID: o.ClusterID, Storage: b.Storage}}
 	warnings, err := blueprint.CollectVersions(ctx, e.access, o, b)
 	return state, warnings, err
 }
 
 // ReadBlueprint reads a blueprint. It changes nothing.
-func (e *Engine) ReadBlueprint(ctx context.Context, id component.Identity, prior blueprint.Memory) (*blueprint.State, error) {
+func (e *Engine) ReadBlueprint(ctx context.Context, id component.Identity, prior blueprint.Private) (*blueprint.State, error) {
 	o, err := e.blueprints.Find(ctx, id, prior.Storage)
 	if err != nil {
 		return nil, err
@@ -101,7 +101,7 @@ func (e *Engine) ReadBlueprint(ctx context.Context, id component.Identity, prior
 		digest = ""
 	}
 	return &blueprint.State{
-		Files: files, Digest: digest, Inputs: o.Record.Inputs, Memory: blueprint.Memory{Instance: prior.Instance, ClusterID: o.ClusterID},
+		Files: files, Digest: digest, Inputs: o.Record.Inputs, Private: blueprint.Private{Instance: prior.Instance, ClusterID: o.ClusterID},
 	}, nil
 }
 
@@ -110,7 +110,7 @@ func (e *Engine) ReadBlueprint(ctx context.Context, id component.Identity, prior
 // that belongs to another resource instance. The state of a tainted instance has no private part,
 // so its digest has to identify the blueprint.
 func (e *Engine) DeleteBlueprint(ctx context.Context, id component.Identity, state blueprint.State) ([]fault.Warning, error) {
-	prior := state.Memory
+	prior := state.Private
 	o, err := e.blueprints.Find(ctx, id, prior.Storage)
 	if err != nil {
 		return nil, err

@@ -19,7 +19,7 @@ func (r *rig) blueprint(files map[string]string) blueprint.Blueprint {
 	return blueprint.Blueprint{Identity: r.identity("web"), Files: files, HistoryLimit: 10}
 }
 
-func (r *rig) mustStore(e *Engine, b blueprint.Blueprint, prior *blueprint.Memory) *blueprint.State {
+func (r *rig) mustStore(e *Engine, b blueprint.Blueprint, prior *blueprint.Private) *blueprint.State {
 	r.Helper()
 	state, _, err := e.ApplyBlueprint(r.Context(), b, prior)
 	if err != nil {
@@ -62,7 +62,7 @@ func TestABlueprintThatIsLarge(t *testing.T) {
 	if names := r.blueprintSecrets(); len(names) < 4 {
 		t.Errorf("it is in %v", names)
 	}
-	read, err := r.engine.ReadBlueprint(t.Context(), b.Identity, stored.Memory)
+	read, err := r.engine.ReadBlueprint(t.Context(), b.Identity, stored.Private)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,8 +95,8 @@ func TestABlueprintGoesBack(t *testing.T) {
 	r := newRig(t)
 	one, two := map[string]string{"a": "1"}, map[string]string{"a": "2"}
 	first := r.mustStore(r.engine, r.blueprint(one), nil)
-	r.mustStore(r.engine, r.blueprint(two), &first.Memory)
-	again := r.mustStore(r.engine, r.blueprint(one), &first.Memory)
+	r.mustStore(r.engine, r.blueprint(two), &first.Private)
+	again := r.mustStore(r.engine, r.blueprint(one), &first.Private)
 	if again.Digest != first.Digest {
 		t.Errorf("the digest is %s, want %s", again.Digest, first.Digest)
 	}
@@ -116,7 +116,7 @@ func TestABlueprintThatNoStateHas(t *testing.T) {
 	r.wantError(err, "The blueprint already exists")
 
 	next := process("ours")
-	if r.mustStore(next, b, nil).Memory.Instance == stored.Memory.Instance {
+	if r.mustStore(next, b, nil).Private.Instance == stored.Private.Instance {
 		t.Error("the instance is that of the forgotten create")
 	}
 	next.hints.Close()
@@ -134,7 +134,7 @@ func TestABlueprintWithoutRightsElsewhere(t *testing.T) {
 	stored := r.mustStore(e, b, nil)
 	for i := range 3 {
 		b.Files = map[string]string{"a": fmt.Sprint(i + 1)}
-		_, warnings, err := e.ApplyBlueprint(t.Context(), b, &stored.Memory)
+		_, warnings, err := e.ApplyBlueprint(t.Context(), b, &stored.Private)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -166,7 +166,7 @@ func TestABlueprintIsHeld(t *testing.T) {
 	}
 	defer lease.Release(t.Context())
 	r.eventually("the lease is renewed", func() bool {
-		_, _, err = r.engine.ApplyBlueprint(t.Context(), b, &stored.Memory)
+		_, _, err = r.engine.ApplyBlueprint(t.Context(), b, &stored.Private)
 		return err != nil
 	})
 	r.wantError(err, "Another run is changing the blueprint", "blueprint NAMESPACE/web has been locked by")

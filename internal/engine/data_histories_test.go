@@ -265,7 +265,7 @@ func (h *databaseHistory) planStep(step databaseStep) (func(context.Context) err
 		}
 		result, err := h.runApply(ctx, again, approved.Planned.Objects)
 		if result.Started {
-			h.prior = &record.Prior{State: result.State, Memory: stored(h.T, result.Memory)}
+			h.prior = &record.Prior{State: result.State, Private: stored(h.T, result.Private)}
 		}
 		return err
 	}, nil

@@ -121,9 +121,9 @@ func TestARefreshKeepsTheIDOfItsInstance(t *testing.T) {
 	r := newRig(t)
 	s := r.story("c", configMap("x"))
 	s.mustApply()
-	s.prior.Memory.Instance = "deposed"
+	s.prior.Private.Instance = "deposed"
 	s.refresh()
-	r.compare("deposed", s.prior.Memory.Instance)
+	r.compare("deposed", s.prior.Private.Instance)
 	_, warnings := s.engine.PlanDelete(t.Context(), s.identity(), *s.prior)
 	r.wantMentions(text(warnings), "will not be deleted")
 	s.mustDestroy()

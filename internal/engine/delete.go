@@ -35,9 +35,9 @@ const (
 // verdictOn decides about a request to delete a component (CONTRACT.md, "Delete requests"). rec is
 // nil if the component has no record in the cluster.
 func verdictOn(d Deletion, rec *record.Record) Verdict {
-	own := d.Prior.Memory.Instance
+	own := d.Prior.Private.Instance
 	switch {
-	case d.Prior.Memory.Superseded, own != "" && rec != nil && rec.Instance != own:
+	case d.Prior.Private.Superseded, own != "" && rec != nil && rec.Instance != own:
 		return LeaveToOther
 	case own != "":
 		return Proceed
@@ -69,8 +69,8 @@ func (e *Engine) Delete(ctx context.Context, request Deletion) ([]fault.Warning,
 	if err != nil {
 		return nil, err
 	}
-	if request.Prior.Memory.IsElsewhere(here.ClusterID) {
-		return nil, anotherCluster(e.access, request.Identity, request.Prior.Memory.ClusterID, here.ClusterID, "Nothing was deleted.")
+	if request.Prior.Private.IsElsewhere(here.ClusterID) {
+		return nil, anotherCluster(e.access, request.Identity, request.Prior.Private.ClusterID, here.ClusterID, "Nothing was deleted.")
 	}
 	id := request.Identity
 	switch verdictOn(request, here.Record) {

@@ -157,7 +157,7 @@ func TestVerdictOnADelete(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := Deletion{Identity: self, Planned: c.planned}
-			d.Prior = record.Prior{State: record.State{Objects: c.objects, Status: c.status}, Memory: record.Memory{Instance: c.instance}}
+			d.Prior = record.Prior{State: record.State{Objects: c.objects, Status: c.status}, Private: record.Private{Instance: c.instance}}
 			if diff := cmp.Diff(c.want, verdictOn(d, c.record)); diff != "" {
 				t.Error(diff)
 			}

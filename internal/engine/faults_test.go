@@ -212,7 +212,7 @@ func (s *story) isWhole() string {
 	if err != nil {
 		return full(err)
 	}
-	s.prior = &record.Prior{State: found.State, Memory: stored(s.T, found.Memory)}
+	s.prior = &record.Prior{State: found.State, Private: stored(s.T, found.Private)}
 	plan, err := s.engine.Plan(s.Context(), s.component, s.prior, plan.Options{})
 	switch {
 	case err != nil:

@@ -12,10 +12,10 @@ import (
 // release and has no record yet, findFor creates the record from the release.
 func findFor(ctx context.Context, s *session.Access, id component.Identity, prior *record.Prior) (record.Found, error) {
 	f, err := record.Find(ctx, s, id)
-	if err == nil && f.Record == nil && prior != nil && prior.Memory.Release != nil {
-		f.Record, err = recordOfRelease(ctx, s, id, f.Owner, prior.Memory.Release)
-		if f.Record != nil && prior.Memory.Instance != "" {
-			f.Record.Instance = prior.Memory.Instance
+	if err == nil && f.Record == nil && prior != nil && prior.Private.Release != nil {
+		f.Record, err = recordOfRelease(ctx, s, id, f.Owner, prior.Private.Release)
+		if f.Record != nil && prior.Private.Instance != "" {
+			f.Record.Instance = prior.Private.Instance
 		}
 	}
 	return f, err

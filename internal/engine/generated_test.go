@@ -178,7 +178,7 @@ func TestGeneratedValues(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.prior.Memory = memory
+	s.prior.Private = memory
 	s.wantNothingToDo()
 	r.remove("Secret/component.web")
 	s.mustApply()

@@ -422,7 +422,7 @@ func (m *member) find(h *history) {
 	if err != nil {
 		h.Fatal(err)
 	}
-	m.prior = &record.Prior{Memory: stored(h.T, memory)}
+	m.prior = &record.Prior{Private: stored(h.T, memory)}
 	m.refresh()
 }
 
@@ -476,7 +476,7 @@ func (h *history) apply(i *intent, approved map[string]string, run []*intent) bo
 	})
 	data.ExpectNamed(h.T, i.approved)
 	if !died && !h.Failed() {
-		i.prior = &record.Prior{State: result.State, Memory: stored(h.T, result.Memory)}
+		i.prior = &record.Prior{State: result.State, Private: stored(h.T, result.Private)}
 	}
 	goes := h.leaving(i, run)
 	stayed := slices.Contains(slices.Collect(maps.Values(i.inventory)), true)
@@ -654,7 +654,7 @@ func (h *history) loseRecord(m *member) {
 	// What a killed run has created is in no state.
 	known := map[string]bool{}
 	if m.prior != nil {
-		for _, item := range m.prior.Memory.Inventory {
+		for _, item := range m.prior.Private.Inventory {
 			known[item.Key] = true
 		}
 	}

@@ -18,24 +18,24 @@ import (
 // Import finds a component that is not in state, and returns what private state has to keep until
 // the next refresh. This is empty if the component has a record. If only its labelled objects are
 // left, it is their inventory. Import changes nothing.
-func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Memory, error) {
+func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Private, error) {
 	here, err := record.Find(ctx, e.access, id)
 	if err != nil {
-		return record.Memory{}, err
+		return record.Private{}, err
 	}
 	if here.Record != nil {
-		return record.Memory{}, record.NewLease(e.access, id).HeldNow(ctx)
+		return record.Private{}, record.NewLease(e.access, id).HeldNow(ctx)
 	}
 	items, err := observe.FindLabelled(ctx, e.access, here.Owner)
 	if err != nil {
-		return record.Memory{}, err
+		return record.Private{}, err
 	}
 	if len(items) == 0 {
-		return record.Memory{}, nothingToImport(ctx, e.access, id)
+		return record.Private{}, nothingToImport(ctx, e.access, id)
 	}
-	memory := record.Memory{Instance: string(uuid.NewUUID()), ClusterID: here.ClusterID, Owner: here.Owner.ID, Lost: true}
+	memory := record.Private{Instance: string(uuid.NewUUID()), ClusterID: here.ClusterID, Owner: here.Owner.ID, Lost: true}
 	rec := &record.Record{Inventory: items}
-	memory.Inventory = record.MemoryOf(rec, here.ClusterID).Inventory
+	memory.Inventory = record.PrivateOf(rec, here.ClusterID).Inventory
 	return memory, nil
 }
 
@@ -56,14 +56,14 @@ func (e *Engine) Components(ctx context.Context, namespace string) ([]component.
 // ImportRelease is [Engine.Import] for a Helm release that becomes a component with the same
 // namespace and name. If a killed apply has begun or finished the takeover, it imports the component.
 // byTerraform reports whether a helm_release has installed or upgraded the release.
-func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (memory record.Memory, byTerraform bool, err error) {
+func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (memory record.Private, byTerraform bool, err error) {
 	here, err := record.Find(ctx, e.access, id)
 	if err != nil {
-		return record.Memory{}, false, err
+		return record.Private{}, false, err
 	}
 	found, err := release.Find(ctx, e.access.Own(), id.Namespace, id.Name)
 	if err != nil {
-		return record.Memory{}, false, e.access.ConnectionError(err)
+		return record.Private{}, false, e.access.ConnectionError(err)
 	}
 	installed := found != nil && !found.Uninstalled()
 	switch {
@@ -74,7 +74,7 @@ func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (memo
 			"Component %s is already in the cluster, so it cannot be imported as a Helm release. Import it without the prefix \"helm:\".", id)
 	}
 	// The Lease of a killed apply can still look valid. As after a move, the next apply finds out whether it is.
-	return record.Memory{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}}, installed && found.ByTerraform, err
+	return record.Private{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}}, installed && found.ByTerraform, err
 }
 
 // nothingToImport returns an error that lists what can be imported instead.

@@ -148,7 +148,7 @@ func TestTheRecordKeepsNoSecretValue(t *testing.T) {
 	s.component.WriteOnly, s.component.WriteOnlyRevision = map[string]any{"b": "write-only-text"}, 3
 	result := s.mustApply()
 	for name, text := range map[string]string{
-		"the record": object.LeafText(unstructuredOf(t, s.record())), "private state": object.LeafText(unstructuredOf(t, result.Memory)), "state": strings.Join(values(result.Objects), ""),
+		"the record": object.LeafText(unstructuredOf(t, s.record())), "private state": object.LeafText(unstructuredOf(t, result.Private)), "state": strings.Join(values(result.Objects), ""),
 	} {
 		for _, secret := range []string{"sensitive-text", "write-only-text"} {
 			if strings.Contains(text, secret) || strings.Contains(text, base64.StdEncoding.EncodeToString([]byte(secret))) {

@@ -27,22 +27,22 @@ func anotherCluster(s *session.Access, id component.Identity, known, now, done s
 // objects. It returns nil if the record was copied from the previous cluster, because this cluster
 // then has the component, too.
 func refreshElsewhere(s *session.Access, id component.Identity, prior record.Prior, rec *record.Record, clusterID string) *Refreshed {
-	former := prior.Memory.ClusterID
+	former := prior.Private.ClusterID
 	if !s.Options.AllowClusterChange {
 		return &Refreshed{
-			State: prior.State, Memory: prior.Memory,
+			State: prior.State, Private: prior.Private,
 			Warnings: []fault.Warning{{
 				Title: fmt.Sprintf("Component %s/%s was not refreshed", id.Namespace, id.Name),
 				Lines: []string{fmt.Sprintf(" It is in the cluster with ID %s, but the provider points to the cluster with ID %s. The state was not changed.", former, clusterID)},
 			}},
 		}
 	}
-	if rec != nil && rec.Instance == prior.Memory.Instance {
+	if rec != nil && rec.Instance == prior.Private.Instance {
 		return nil
 	}
 	return &Refreshed{
-		State:  record.State{Objects: map[string]string{}, Changes: map[string]string{}, Status: record.StatusClusterChanged, Artifact: prior.Artifact, ChartInfo: prior.ChartInfo},
-		Memory: record.Memory{Instance: prior.Memory.Instance, ClusterID: clusterID, Install: true},
+		State:   record.State{Objects: map[string]string{}, Changes: map[string]string{}, Status: record.StatusClusterChanged, Artifact: prior.Artifact, ChartInfo: prior.ChartInfo},
+		Private: record.Private{Instance: prior.Private.Instance, ClusterID: clusterID, Install: true},
 		Warnings: []fault.Warning{{
 			Title: fmt.Sprintf("Component %s/%s will move to a different cluster", id.Namespace, id.Name),
 			Lines: []string{fmt.Sprintf(" It was in the cluster with ID %s, but the provider now points to the cluster with ID %s (allow_cluster_change).", former, clusterID),

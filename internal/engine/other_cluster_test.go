@@ -26,7 +26,7 @@ func TestAnotherClusterUnderTheSameName(t *testing.T) {
 	r := newRig(t)
 	s := r.story("c", twoMaps)
 	s.mustApply()
-	before, id := *s.prior, s.prior.Memory.ClusterID
+	before, id := *s.prior, s.prior.Private.ClusterID
 	s.elsewhere(Options{})
 	_, err := s.plan()
 	r.wantError(err, "The provider points to a different cluster", id, "another-cluster", "allow_cluster_change", "Nothing was changed")
@@ -70,7 +70,7 @@ func TestTheOtherClusterHasSuchAComponent(t *testing.T) {
 	there.elsewhere(Options{})
 	there.mustApply()
 	s := r.story("c", twoMaps)
-	s.prior = &record.Prior{State: record.State{Objects: maps.Clone(there.prior.Objects), Status: component.StatusReady, Revision: 7}, Memory: record.Memory{Instance: "former", ClusterID: "former-cluster"}}
+	s.prior = &record.Prior{State: record.State{Objects: maps.Clone(there.prior.Objects), Status: component.StatusReady, Revision: 7}, Private: record.Private{Instance: "former", ClusterID: "former-cluster"}}
 	s.elsewhere(Options{Settings: session.Options{AllowClusterChange: true}})
 	_, err := s.plan()
 	r.wantError(err, "The component already exists", "import")

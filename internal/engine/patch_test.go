@@ -127,7 +127,7 @@ func TestARenameBeforeTheDeletionFailsOnlyInTheCreate(t *testing.T) {
 	former := r.story("former", configPatch("", `ttl: "5"`))
 	former.mustApply()
 	renamed := r.story("renamed", configPatch("", `ttl: "5"`))
-	for _, options := range []plan.Options{{Replaces: &former.prior.Memory}, {}} {
+	for _, options := range []plan.Options{{Replaces: &former.prior.Private}, {}} {
 		if _, err := r.newEngine(r.options, nil).Plan(t.Context(), renamed.component, nil, options); err != nil {
 			t.Fatal(err)
 		}
@@ -228,7 +228,7 @@ func TestFormerValuesOfASecretStaySecret(t *testing.T) {
 	seen := text(s.mustPlan().Warnings)
 	result := s.mustApply()
 	r.wantFields(map[string]any{"Secret/login data": map[string]any{"password": base64.StdEncoding.EncodeToString([]byte("our-password"))}})
-	memory, _ := json.Marshal(result.Memory)
+	memory, _ := json.Marshal(result.Private)
 	r.edit("Secret/login", `{"stringData": {"token": "their-token"}}`)
 	s.refresh()
 	r.compare("drifted: .data.token", s.prior.Changes[r.place("Secret/NAMESPACE/login")])

@@ -30,9 +30,9 @@ func TestSticky(t *testing.T) {
 		},
 		"a blueprint": func(s *story) func(string) {
 			s.component.Source, s.component.Blueprint = nil, &component.BlueprintRef{Namespace: s.namespace, Name: "web"}
-			var memory *blueprint.Memory
+			var memory *blueprint.Private
 			return func(text string) {
-				memory = &s.mustStore(s.engine, s.blueprint(map[string]string{"a.yaml": text}), memory).Memory
+				memory = &s.mustStore(s.engine, s.blueprint(map[string]string{"a.yaml": text}), memory).Private
 			}
 		},
 	} {

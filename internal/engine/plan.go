@@ -32,8 +32,8 @@ func (e *Engine) Plan(ctx context.Context, c component.Component, prior *record.
 	if err != nil {
 		return nil, err
 	}
-	if prior != nil && prior.Memory.IsElsewhere(here.ClusterID) {
-		return nil, anotherCluster(s, c.Identity(), prior.Memory.ClusterID, here.ClusterID, "Nothing was changed.")
+	if prior != nil && prior.Private.IsElsewhere(here.ClusterID) {
+		return nil, anotherCluster(s, c.Identity(), prior.Private.ClusterID, here.ClusterID, "Nothing was changed.")
 	}
 	if options.Apply {
 		e.peers.Moves.StopSharing()
@@ -49,17 +49,17 @@ func (e *Engine) Plan(ctx context.Context, c component.Component, prior *record.
 // PlanDelete plans the deletion of a component. The warnings name the objects that are deleted with
 // their data, and those that remain in the cluster. It sends no request.
 func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior record.Prior) (planned *DeletionPlan, warnings []fault.Warning) {
-	owner := component.Owner{ID: prior.Memory.Owner}
+	owner := component.Owner{ID: prior.Private.Owner}
 	planned = &DeletionPlan{Released: map[string]string{}}
 	e.peers.Moves.EndPlan(owner.ID)
-	if prior.Memory.Superseded {
+	if prior.Private.Superseded {
 		return planned, []fault.Warning{{
 			Title: "Component " + id.String() + " will not be deleted",
 			Lines: []string{" Another instance of the resource has taken over the component. Terraform only removes this instance from the state."},
 		}}
 	}
 	e.peers.Moves.AwaitPlans(ctx)
-	removals := record.FromMemory(id, owner, prior).Removals()
+	removals := record.FromPrivate(id, owner, prior).Removals()
 	for _, removal := range removals {
 		if removal.Orphan {
 			continue

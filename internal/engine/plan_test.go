@@ -294,7 +294,7 @@ func TestAPlanSeesWhatHasAppearedSinceTheLastOne(t *testing.T) {
 
 // The plan of a destruction says which objects are deleted with data, and which stay.
 func TestThePlanOfADestructionSaysWhatBecomesOfData(t *testing.T) {
-	prior := record.Prior{Memory: record.Memory{Owner: "shop/db"}, State: record.State{Objects: map[string]string{
+	prior := record.Prior{Private: record.Private{Owner: "shop/db"}, State: record.State{Objects: map[string]string{
 		"StatefulSet.apps/shop/db":    `{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Delete"}}}`,
 		"StatefulSet.apps/shop/cache": `{"spec":{"volumeClaimTemplates":[{"metadata":{"name":"data"}}]}}`,
 	}}}
@@ -302,7 +302,7 @@ func TestThePlanOfADestructionSaysWhatBecomesOfData(t *testing.T) {
 		"PersistentVolumeClaim/shop/data": component.DeleteDelete, "PersistentVolumeClaim/shop/kept": component.DeleteOrphan, "ConfigMap/shop/settings": component.DeleteDelete,
 		"StatefulSet.apps/shop/db": component.DeleteDelete, "StatefulSet.apps/shop/cache": component.DeleteDelete, "CustomResourceDefinition.apiextensions.k8s.io/widgets.example.org": component.DeleteOrphan,
 	} {
-		prior.Memory.Inventory = append(prior.Memory.Inventory, record.MemoryItem{Key: id, ID: id, Traits: record.Traits{DeletePolicy: policy}})
+		prior.Private.Inventory = append(prior.Private.Inventory, record.PrivateItem{Key: id, ID: id, Traits: record.Traits{DeletePolicy: policy}})
 	}
 	_, warnings := Offline(Options{}).PlanDelete(t.Context(), component.Identity{Namespace: "shop", Name: "db"}, prior)
 	want := `2 objects of component shop/db will be deleted with their data

@@ -21,7 +21,7 @@ type Refreshed struct {
 	// Gone reports whether neither the record nor any object exists.
 	Gone bool
 	record.State
-	Memory   record.Memory
+	Private  record.Private
 	Warnings []fault.Warning
 	// Inputs are the attributes in the record, for a state that has none yet.
 	Inputs map[string]any
@@ -40,14 +40,14 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 		return nil, err
 	}
 	rec, owner, clusterID := here.Record, here.Owner, here.ClusterID
-	if prior.Memory.IsElsewhere(clusterID) {
+	if prior.Private.IsElsewhere(clusterID) {
 		if elsewhere := refreshElsewhere(e.access, id, prior, rec, clusterID); elsewhere != nil {
 			return elsewhere, nil
 		}
 	}
 	lost := rec == nil
 	if lost {
-		rec = record.FromMemory(id, owner, prior)
+		rec = record.FromPrivate(id, owner, prior)
 		if prior.Objects == nil {
 			// An import found the objects by their label.
 			if err := observe.FillPlanned(ctx, e.access, owner, rec); err != nil {
@@ -68,7 +68,7 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	}
 	pin, moved := e.inputs.RefreshPin(ctx, prior, rec)
 	e.peers.Moves.BeginPlan(owner.ID)
-	r := &observe.Refresher{Access: e.access, Moves: e.peers.Moves, Owner: owner, Record: rec, Renewed: prior.Memory.Live}
+	r := &observe.Refresher{Access: e.access, Moves: e.peers.Moves, Owner: owner, Record: rec, Renewed: prior.Private.Live}
 	objects, hashes, err := r.Objects(ctx)
 	if err != nil {
 		return nil, err
@@ -78,25 +78,25 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 		return &Refreshed{Gone: true}, nil
 	}
 	refreshed := &Refreshed{
-		State:  record.State{Objects: objects, Changes: r.Changes, Status: record.StatusOf(rec), Revision: rec.Revision, Artifact: component.Artifact(rec.Artifact), ChartInfo: rec.ChartInfo},
-		Memory: record.MemoryOf(rec, clusterID), Inputs: rec.Inputs, Summary: rec.Summary,
+		State:   record.State{Objects: objects, Changes: r.Changes, Status: record.StatusOf(rec), Revision: rec.Revision, Artifact: component.Artifact(rec.Artifact), ChartInfo: rec.ChartInfo},
+		Private: record.PrivateOf(rec, clusterID), Inputs: rec.Inputs, Summary: rec.Summary,
 	}
 	if refreshed.Exports, err = exportsOf(ctx, e.access, rec, prior.Exports); err != nil {
 		return nil, err
 	}
-	if refreshed.Memory.Capabilities, err = capabilitiesFor(ctx, e.access, rec); err != nil {
+	if refreshed.Private.Capabilities, err = capabilitiesFor(ctx, e.access, rec); err != nil {
 		return nil, err
 	}
-	refreshed.Memory.KeepInstance(prior.Memory)
-	refreshed.Memory.Live, refreshed.Memory.Lost = hashes, lost
-	refreshed.Memory.Reads, refreshed.Memory.Blueprint, refreshed.Memory.Pin = reads, blueprint, pin
-	refreshed.Memory.Renewed = generated.Due(rec.Generated, rec.KeptFields, e.access.Now())
+	refreshed.Private.KeepInstance(prior.Private)
+	refreshed.Private.Live, refreshed.Private.Lost = hashes, lost
+	refreshed.Private.Reads, refreshed.Private.Blueprint, refreshed.Private.Pin = reads, blueprint, pin
+	refreshed.Private.Renewed = generated.Due(rec.Generated, rec.KeptFields, e.access.Now())
 	refreshed.Warnings = slices.Concat(moved, r.Warnings, r.Unreadable.Warnings(e.access, id, record.Applied(rec.Inventory)))
-	r.Note(refreshed.Memory.Inventory)
+	r.Note(refreshed.Private.Inventory)
 	if lost {
 		refreshed.withoutRecord(id, prior)
 	}
-	refreshed.Memory.Wanted, refreshed.Memory.Holders = r.Wanted, r.Holders
+	refreshed.Private.Wanted, refreshed.Private.Holders = r.Wanted, r.Holders
 	return refreshed, nil
 }
 
@@ -104,9 +104,9 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 func (r *Refreshed) withoutRecord(id component.Identity, prior record.Prior) {
 	r.Exports, r.ChartInfo = prior.Exports, prior.ChartInfo
 	r.Status, r.Artifact = observe.StatusWithoutRecord(prior.Status), prior.Artifact
-	inventory, pin := r.Memory.Inventory, r.Memory.Pin
-	r.Memory = prior.Memory
-	r.Memory.Inventory, r.Memory.Pin, r.Memory.Lost = inventory, pin, true
+	inventory, pin := r.Private.Inventory, r.Private.Pin
+	r.Private = prior.Private
+	r.Private.Inventory, r.Private.Pin, r.Private.Lost = inventory, pin, true
 	r.Warnings = append(r.Warnings, fault.Warning{
 		Title: fmt.Sprintf("The record of component %s/%s no longer exists", id.Namespace, id.Name),
 		Lines: []string{fmt.Sprintf("Secret/%s/%s does not exist. The next apply recreates it.", id.Namespace, record.SecretName(id.Name))},

@@ -243,7 +243,7 @@ func TestObjectsAreReadOneByOneWithoutTheRightToList(t *testing.T) {
 {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: getter}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: getter}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
 `)
 	e := r.newEngine(Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
-	e.access.Cluster.UseID(s.prior.Memory.ClusterID)
+	e.access.Cluster.UseID(s.prior.Private.ClusterID)
 	r.eventually("the right is in force", func() bool {
 		_, err := record.OpenStore(e.access, r.namespace, "c").Load(t.Context())
 		return err == nil

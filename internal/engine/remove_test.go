@@ -744,13 +744,13 @@ func TestDeletionsThatAreNotOurs(t *testing.T) {
 	before := r.versions("ConfigMap/one", "ConfigMap/two", "Secret/component.c")
 
 	other := *s.prior
-	other.Memory.Instance = "another"
+	other.Private.Instance = "another"
 	warnings, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: other, Timeout: patience})
 	if err != nil || !strings.Contains(text(warnings), "Its objects remain") {
 		t.Errorf("another instance: got %v, %s", err, text(warnings))
 	}
 	nobody := *s.prior
-	nobody.Memory = record.Memory{}
+	nobody.Private = record.Private{}
 	_, err = s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: nobody, Timeout: patience})
 	r.wantError(err, "The component cannot be deleted", "terraform state rm")
 	if diff := cmp.Diff(before, r.versions("ConfigMap/one", "ConfigMap/two", "Secret/component.c")); diff != "" {

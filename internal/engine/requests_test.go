@@ -286,7 +286,7 @@ func TestTheRecordOfAComponent(t *testing.T) {
 		t.Errorf("there are %d records", secrets)
 	}
 	rec := s.record()
-	if rec.Phase != record.Ready || !rec.Installed || rec.Revision != 1 || rec.Instance == "" || rec.Instance != s.prior.Memory.Instance {
+	if rec.Phase != record.Ready || !rec.Installed || rec.Revision != 1 || rec.Instance == "" || rec.Instance != s.prior.Private.Instance {
 		t.Errorf("got %+v", rec)
 	}
 	for _, item := range rec.Inventory {

@@ -541,7 +541,7 @@ func (s *story) refresh() {
 		s.prior = nil
 		return
 	}
-	s.prior = &record.Prior{State: found.State, Memory: stored(s.T, found.Memory)}
+	s.prior = &record.Prior{State: found.State, Private: stored(s.T, found.Private)}
 }
 
 func (s *story) identity() component.Identity {
@@ -549,13 +549,13 @@ func (s *story) identity() component.Identity {
 }
 
 // stored sends what private state keeps through JSON, as Terraform does.
-func stored(t *testing.T, memory record.Memory) record.Memory {
+func stored(t *testing.T, memory record.Private) record.Private {
 	t.Helper()
 	text, err := json.Marshal(memory)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var read record.Memory
+	var read record.Private
 	if err := json.Unmarshal(text, &read); err != nil {
 		t.Fatal(err)
 	}
@@ -669,7 +669,7 @@ func (s *story) run(ctx context.Context, plan *plan.Plan, approved map[string]st
 		audit.ExpectAnnounced(s.T, before.Changes, announced, s.unannounced...)
 	}
 	if result.Started {
-		s.prior = &record.Prior{State: result.State, Memory: stored(s.T, result.Memory)}
+		s.prior = &record.Prior{State: result.State, Private: stored(s.T, result.Private)}
 		s.prior.Objects, s.prior.Changes = maps.Clone(result.Objects), maps.Clone(result.Changes)
 	}
 	return result, err

@@ -78,7 +78,7 @@ func TestAVolumeClaimThatExistedBeforeIsNeverDeleted(t *testing.T) {
 			if err != nil {
 				s.Fatal(err)
 			}
-			s.prior = &record.Prior{Memory: stored(s.T, memory)}
+			s.prior = &record.Prior{Private: stored(s.T, memory)}
 			s.refresh()
 			s.mustApply()
 		},

@@ -37,7 +37,7 @@ func (l *blueprintList) List(ctx context.Context, req list.ListRequest, stream *
 
 // fill adds the attributes of a blueprint to a result, as an import does.
 func (l *blueprintList) fill(ctx context.Context, e *engine.Engine, id component.Identity, result *list.ListResult) {
-	found, err := e.ReadBlueprint(ctx, id, blueprint.Memory{})
+	found, err := e.ReadBlueprint(ctx, id, blueprint.Private{})
 	if err != nil || found.Gone {
 		addError(&result.Diagnostics, err)
 		return

@@ -48,7 +48,7 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		addWarnings(&resp.Diagnostics, e.BlueprintReplaced(ctx, state.identity()))
 	}
 	options := blueprint.PlanOptions{Prior: prior, Leaves: func() bool {
-		return r.connection.replacements.IsReplaced(ctx, blueprintInstance(plan, blueprint.Memory{}).Owner)
+		return r.connection.replacements.IsReplaced(ctx, blueprintInstance(plan, blueprint.Private{}).Owner)
 	}}
 	digest, warnings, err := e.CheckBlueprint(ctx, plan.blueprint(), options)
 	addWarnings(&resp.Diagnostics, warnings)
@@ -65,13 +65,13 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 }
 
 // priorOf reads state and private state, and notes that the instance is planned.
-func (r *blueprintResource) priorOf(ctx context.Context, req resource.ModifyPlanRequest, diags *diag.Diagnostics) (*blueprint.Memory, blueprintModel) {
+func (r *blueprintResource) priorOf(ctx context.Context, req resource.ModifyPlanRequest, diags *diag.Diagnostics) (*blueprint.Private, blueprintModel) {
 	var state blueprintModel
 	if req.State.Raw.IsNull() {
 		return nil, state
 	}
 	diags.Append(req.State.Get(ctx, &state)...)
-	memory := readBlueprintMemory(ctx, req.Private, state, diags)
+	memory := readBlueprintPrivate(ctx, req.Private, state, diags)
 	if r.connection.replacements.Planned(blueprintInstance(state, memory), req.Plan.Raw.IsNull()) {
 		diags.AddError("The blueprint already exists", managedTwice("blueprint "+state.ID.ValueString()))
 	}

@@ -77,12 +77,12 @@ func (r *blueprintResource) Update(ctx context.Context, req resource.UpdateReque
 	var plan blueprintModel
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &plan)...)
 	setIdentity(ctx, resp.Identity, plan.identity(), &resp.Diagnostics)
-	memory := readBlueprintMemory(ctx, req.Private, plan, &resp.Diagnostics)
+	memory := readBlueprintPrivate(ctx, req.Private, plan, &resp.Diagnostics)
 	r.apply(ctx, plan, &memory, &resp.State, resp.Private, &resp.Diagnostics)
 }
 
 // apply creates or updates a blueprint. prior is nil for a create.
-func (r *blueprintResource) apply(ctx context.Context, plan blueprintModel, prior *blueprint.Memory, state *tfsdk.State, private privateWriter, diags *diag.Diagnostics) {
+func (r *blueprintResource) apply(ctx context.Context, plan blueprintModel, prior *blueprint.Private, state *tfsdk.State, private privateWriter, diags *diag.Diagnostics) {
 	e := r.engineOfKnown(ctx, plan.Cluster.ValueString(), "stored", diags)
 	if diags.HasError() {
 		return
@@ -95,7 +95,7 @@ func (r *blueprintResource) apply(ctx context.Context, plan blueprintModel, prio
 	}
 	plan.setID()
 	plan.setContent(stored.Files, stored.Digest)
-	writePrivate(ctx, private, memoryKey, stored.Memory, diags)
+	writePrivate(ctx, private, privateKey, stored.Private, diags)
 	diags.Append(state.Set(ctx, &plan)...)
 }
 
@@ -105,7 +105,7 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 	var state blueprintModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
 	setIdentity(ctx, resp.Identity, state.identity(), &resp.Diagnostics)
-	memory := readBlueprintMemory(ctx, req.Private, state, &resp.Diagnostics)
+	memory := readBlueprintPrivate(ctx, req.Private, state, &resp.Diagnostics)
 	e := r.engine(ctx, state.Cluster.ValueString(), &resp.Diagnostics)
 	if resp.Diagnostics.HasError() || !r.connection.known(state.Cluster.ValueString()) {
 		return
@@ -125,8 +125,8 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 	}
 	imported := state.Files.IsNull()
 	state.setContent(found.Files, found.Digest)
-	writePrivate(ctx, resp.Private, memoryKey, found.Memory, &resp.Diagnostics)
-	r.connection.replacements.Refreshed(blueprintInstance(state, found.Memory))
+	writePrivate(ctx, resp.Private, privateKey, found.Private, &resp.Diagnostics)
+	r.connection.replacements.Refreshed(blueprintInstance(state, found.Private))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 	if imported {
 		restore(ctx, blueprintSchema(), &resp.State, found.Inputs, &resp.Diagnostics)
@@ -137,12 +137,12 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 func (r *blueprintResource) Delete(ctx context.Context, req resource.DeleteRequest, resp *resource.DeleteResponse) {
 	var state blueprintModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
-	memory := readBlueprintMemory(ctx, req.Private, state, &resp.Diagnostics)
+	memory := readBlueprintPrivate(ctx, req.Private, state, &resp.Diagnostics)
 	e := r.engineOfKnown(ctx, state.Cluster.ValueString(), "deleted", &resp.Diagnostics)
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	warnings, err := e.DeleteBlueprint(ctx, state.identity(), blueprint.State{Digest: state.Digest.ValueString(), Memory: memory})
+	warnings, err := e.DeleteBlueprint(ctx, state.identity(), blueprint.State{Digest: state.Digest.ValueString(), Private: memory})
 	addWarnings(&resp.Diagnostics, warnings)
 	if r.connection.forgets(err) {
 		resp.Diagnostics.AddWarning("Blueprint "+state.ID.ValueString()+" was only removed from state", onlyForgotten(err))
@@ -171,11 +171,11 @@ func (r *blueprintResource) ImportState(ctx context.Context, req resource.Import
 	setIdentity(ctx, resp.Identity, id.Identity, &resp.Diagnostics)
 }
 
-// readBlueprintMemory returns what private state contains about a blueprint, with the storage from
+// readBlueprintPrivate returns what private state contains about a blueprint, with the storage from
 // its state. During an import, the storage is not known yet.
-func readBlueprintMemory(ctx context.Context, private privateReader, state blueprintModel, diags *diag.Diagnostics) blueprint.Memory {
-	var memory blueprint.Memory
-	readPrivate(ctx, private, memoryKey, &memory, diags)
+func readBlueprintPrivate(ctx context.Context, private privateReader, state blueprintModel, diags *diag.Diagnostics) blueprint.Private {
+	var memory blueprint.Private
+	readPrivate(ctx, private, privateKey, &memory, diags)
 	if !state.Files.IsNull() {
 		memory.Storage = state.storage()
 	}
@@ -183,6 +183,6 @@ func readBlueprintMemory(ctx context.Context, private privateReader, state bluep
 }
 
 // blueprintInstance returns the instance of a blueprint.
-func blueprintInstance(m blueprintModel, memory blueprint.Memory) replacements.Instance {
+func blueprintInstance(m blueprintModel, memory blueprint.Private) replacements.Instance {
 	return replacements.Instance{ID: memory.Instance, Owner: "blueprint " + m.identity().String()}
 }

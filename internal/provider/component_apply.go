@@ -75,7 +75,7 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 		}
 		state.ID = types.StringValue(component.String())
 		state.setState(result.State)
-		writePrivate(context.WithoutCancel(ctx), req.private, memoryKey, result.Memory, diags)
+		writePrivate(context.WithoutCancel(ctx), req.private, privateKey, result.Private, diags)
 		// The approved plan may not have known the objects, and thus not have announced adoptions.
 		addWarnings(diags, plan.AdoptionWarnings)
 	}
@@ -105,7 +105,7 @@ func (r *componentResource) applyOptions(ctx context.Context, req applyRequest, 
 	limit, problems := limitOf(ctx, 0)
 	diags.Append(problems...)
 	if req.state != nil && !req.state.isNameless() {
-		known := req.state.prior(readMemory(ctx, req.private, diags))
+		known := req.state.prior(readComponentPrivate(ctx, req.private, diags))
 		prior = &known
 	}
 	return prior, limit

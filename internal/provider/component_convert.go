@@ -192,8 +192,8 @@ func (m *componentModel) setState(state record.State) {
 }
 
 // prior returns what state and private state contain about the component.
-func (m componentModel) prior(memory record.Memory) record.Prior {
-	return record.Prior{Memory: memory, State: record.State{
+func (m componentModel) prior(memory record.Private) record.Prior {
+	return record.Prior{Private: memory, State: record.State{
 		Objects: knownTexts(m.Objects), Changes: knownTexts(m.Changes), Exports: m.knownExports(), Revision: m.Revision.ValueInt64(), Status: m.Status.ValueString(),
 		ChartInfo: m.chartInfo(), Artifact: m.artifact(),
 	}}

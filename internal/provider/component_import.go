@@ -48,7 +48,7 @@ func (r *componentResource) ImportState(ctx context.Context, req resource.Import
 	if e == nil {
 		return
 	}
-	var memory record.Memory
+	var memory record.Private
 	var byTerraform bool
 	var err error
 	if id.helm {
@@ -60,7 +60,7 @@ func (r *componentResource) ImportState(ctx context.Context, req resource.Import
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	writePrivate(ctx, resp.Private, memoryKey, memory, &resp.Diagnostics)
+	writePrivate(ctx, resp.Private, privateKey, memory, &resp.Diagnostics)
 	if byTerraform {
 		writePrivate(ctx, resp.Private, byTerraformKey, true, &resp.Diagnostics)
 	}

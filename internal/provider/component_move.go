@@ -44,7 +44,7 @@ func moveState(ctx context.Context, req resource.MoveStateRequest, resp *resourc
 	}
 	resp.TargetState.Raw = tftypes.NewValue(resp.TargetState.Schema.Type().TerraformType(ctx), nil)
 	if req.SourceTypeName != "helm_release" {
-		writePrivate(ctx, resp.TargetPrivate, memoryKey, record.Memory{}, &resp.Diagnostics)
+		writePrivate(ctx, resp.TargetPrivate, privateKey, record.Private{}, &resp.Diagnostics)
 		setNothing(ctx, resp)
 		return
 	}
@@ -66,7 +66,7 @@ func moveState(ctx context.Context, req resource.MoveStateRequest, resp *resourc
 	if id.Namespace == "" {
 		id.Namespace = "default"
 	}
-	writePrivate(ctx, resp.TargetPrivate, memoryKey, record.Memory{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}}, &resp.Diagnostics)
+	writePrivate(ctx, resp.TargetPrivate, privateKey, record.Private{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}}, &resp.Diagnostics)
 	setNames(ctx, &resp.TargetState, id, &resp.Diagnostics)
 	// These two attributes tell the following read that the values of the release contain secrets.
 	resp.Diagnostics.Append(resp.TargetState.SetAttribute(ctx, path.Root("values_wo_revision"), source.SetWORevision)...)

@@ -25,7 +25,7 @@ import (
 // plan plans all computed values. Terraform calls it at plan and again at apply, and fails if the
 // values differ. So they only depend on configuration, state and private state.
 func (r *componentResource) plan(ctx context.Context, req planRequest, diags *diag.Diagnostics) planResponse {
-	if req.state != nil && r.connection.replacements.Planned(instanceOf(readMemory(ctx, req.private, diags)), req.proposed == nil) {
+	if req.state != nil && r.connection.replacements.Planned(instanceOf(readComponentPrivate(ctx, req.private, diags)), req.proposed == nil) {
 		diags.AddError("The component already exists", managedTwice("component "+req.state.ID.ValueString()))
 		return planResponse{}
 	}
@@ -83,7 +83,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 }
 
 // instanceOf returns the instance that has a private state.
-func instanceOf(memory record.Memory) replacements.Instance {
+func instanceOf(memory record.Private) replacements.Instance {
 	return replacements.Instance{ID: memory.Instance, Owner: memory.Owner}
 }
 
@@ -125,7 +125,7 @@ func (r *componentResource) planDelete(ctx context.Context, req planRequest, dia
 		// The state is enough for this plan. The deletion reports the error if it persists.
 		e = engine.Offline(r.connection.options(cluster))
 	}
-	prior := req.state.prior(readMemory(ctx, req.private, diags))
+	prior := req.state.prior(readComponentPrivate(ctx, req.private, diags))
 	planned, warnings := e.PlanDelete(ctx, req.state.identity(), prior)
 	addWarnings(diags, warnings)
 	writePrivate(ctx, req.private, deletionKey, planned, diags)
@@ -135,7 +135,7 @@ func (r *componentResource) planDelete(ctx context.Context, req planRequest, dia
 // its private state belongs to the replaced instance, and only says which objects the create can
 // take over.
 func (r *componentResource) priorOf(ctx context.Context, req planRequest, p componentModel, diags *diag.Diagnostics) (*record.Prior, plan.Options) {
-	memory := readMemory(ctx, req.private, diags)
+	memory := readComponentPrivate(ctx, req.private, diags)
 	if state := req.state; state != nil {
 		if state.isNameless() {
 			return nil, plan.Options{}

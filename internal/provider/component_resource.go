@@ -142,7 +142,7 @@ func (r *componentResource) Read(ctx context.Context, req resource.ReadRequest, 
 		return
 	}
 	imported := state.Source.IsNull()
-	ofRelease := imported && readMemory(ctx, resp.Private, &resp.Diagnostics).Release != nil
+	ofRelease := imported && readComponentPrivate(ctx, resp.Private, &resp.Diagnostics).Release != nil
 	refreshed := r.refresh(ctx, &state, resp.Private, &resp.Diagnostics)
 	if refreshed == nil {
 		return
@@ -169,7 +169,7 @@ func (r *componentResource) Read(ctx context.Context, req resource.ReadRequest, 
 // it is, because of an error or because the provider's configuration is not known.
 func (r *componentResource) refresh(ctx context.Context, state *componentModel, private privateStore, diags *diag.Diagnostics) *engine.Refreshed {
 	e := r.engineFor(ctx, *state, diags)
-	memory := readMemory(ctx, private, diags)
+	memory := readComponentPrivate(ctx, private, diags)
 	if diags.HasError() || !r.connection.known(state.Cluster.ValueString()) {
 		return nil
 	}
@@ -193,8 +193,8 @@ func (r *componentResource) refresh(ctx context.Context, state *componentModel, 
 		state.Summary = textOrNull(refreshed.Summary)
 	}
 	state.setState(refreshed.State)
-	writePrivate(ctx, private, memoryKey, refreshed.Memory, diags)
-	r.connection.replacements.Refreshed(instanceOf(refreshed.Memory))
+	writePrivate(ctx, private, privateKey, refreshed.Private, diags)
+	r.connection.replacements.Refreshed(instanceOf(refreshed.Private))
 	return refreshed
 }
 
@@ -224,7 +224,7 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 		return
 	}
 	r.connection.hide(state)
-	memory := readMemory(ctx, private, diags)
+	memory := readComponentPrivate(ctx, private, diags)
 	planned := readPlanned(ctx, private, diags)
 	checkSuccessor := r.successorCheck(ctx, state.identity(), private, diags)
 	var approved *engine.DeletionPlan

@@ -79,8 +79,8 @@ func TestPrivateStateOfReleasesOpens(t *testing.T) {
 		if err := json.Unmarshal(upgradePrivate(storedShop(t, format).Private), &private); err != nil {
 			t.Fatal(err)
 		}
-		var memory record.Memory
-		if err := json.Unmarshal(private[memoryKey], &memory); err != nil {
+		var memory record.Private
+		if err := json.Unmarshal(private[privateKey], &memory); err != nil {
 			t.Fatal(err)
 		}
 		if memory.Instance == "" || memory.ClusterID != "fixture" || len(memory.Inventory) != 9 || memory.FormerPolicies != former {

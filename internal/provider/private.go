@@ -16,8 +16,8 @@ import (
 
 // Keys of Terraform's private state.
 const (
-	// memoryKey contains a [record.Memory] or a [blueprint.Memory].
-	memoryKey = "memory"
+	// privateKey contains a [record.Private] or a [blueprint.Private].
+	privateKey = "memory"
 	// plannedKey contains the identity of a component whose creation is planned. When Terraform
 	// replaces a tainted component, the deletion gets nothing else (CONTRACT.md, "Delete
 	// requests").
@@ -44,9 +44,9 @@ type privateStore interface {
 	privateWriter
 }
 
-func readMemory(ctx context.Context, private privateReader, diags *diag.Diagnostics) record.Memory {
-	var memory record.Memory
-	readPrivate(ctx, private, memoryKey, &memory, diags)
+func readComponentPrivate(ctx context.Context, private privateReader, diags *diag.Diagnostics) record.Private {
+	var memory record.Private
+	readPrivate(ctx, private, privateKey, &memory, diags)
 	return memory
 }
 

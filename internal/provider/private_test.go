@@ -53,7 +53,7 @@ func TestCompressedPrivateStateOpens(t *testing.T) {
 	const memory = `{"instance":"4f1c"}`
 	for request, private := range privateAfter(t, compressedPrivate(t, `{"memory":`+memory+`,"planned":{}}`)) {
 		var entries map[string][]byte
-		if err := json.Unmarshal(private, &entries); err != nil || string(entries[memoryKey]) != memory {
+		if err := json.Unmarshal(private, &entries); err != nil || string(entries[privateKey]) != memory {
 			t.Errorf("after the %s, private state is %q: %v", request, private, err)
 		}
 		if _, kept := entries[plannedKey]; kept == (request == "deletion") {
@@ -82,7 +82,7 @@ func (p privateText) GetKey(context.Context, string) ([]byte, diag.Diagnostics) 
 func TestInvalidPrivateState(t *testing.T) {
 	t.Parallel()
 	var diags diag.Diagnostics
-	if memory := readMemory(t.Context(), privateText("[]"), &diags); !diags.HasError() {
+	if memory := readComponentPrivate(t.Context(), privateText("[]"), &diags); !diags.HasError() {
 		t.Errorf("a list is accepted as %v", memory)
 	}
 }

@@ -167,7 +167,7 @@ func wantOfHook(s *session.Access, hook record.Hook, rec *record.Record) *compon
 // lostHooks returns a warning about hooks that cannot run, because the record that contained them no
 // longer exists.
 func lostHooks(d Deletion) []fault.Warning {
-	hooks := desired.HookDigests(d.Prior.Memory.Intended)
+	hooks := desired.HookDigests(d.Prior.Private.Intended)
 	if len(hooks) == 0 || d.SkipDeleteHooks {
 		return nil
 	}

@@ -57,7 +57,7 @@ func Delete(ctx context.Context, s *session.Access, peers *session.Peers, reques
 	if d.recorded {
 		d.sink = d.sink.With(events.Write)
 	} else {
-		d.warnings, here.Record = lostHooks(request), record.FromMemory(request.Identity, here.Owner, request.Prior)
+		d.warnings, here.Record = lostHooks(request), record.FromPrivate(request.Identity, here.Owner, request.Prior)
 	}
 	d.ledger = ledger.New(s, here.Store, here.Record, here.Owner)
 	err = fault.OrInterrupted(ctx, d.run(ctx))

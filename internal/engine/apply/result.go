@@ -16,7 +16,7 @@ type Result struct {
 	// the same.
 	Started bool
 	record.State
-	Memory record.Memory
+	Private record.Private
 	// RolledBack reports whether the apply was rolled back. The attributes in the configuration then
 	// belong to the failed update, and state keeps the previous ones.
 	RolledBack bool
@@ -44,11 +44,11 @@ func excused(policy component.NotReadyPolicy, err error) []fault.Warning {
 
 func (r *runner) result() *Result {
 	p, reached := r.plan, r.ledger.Reached()
-	memory := r.ledger.Memory(p.ClusterID, p.Capabilities)
+	memory := r.ledger.Private(p.ClusterID, p.Capabilities)
 	if r.rolledBack != nil {
 		state := r.rolledBack.State(r.ledger.Record())
 		state.Exports = p.Prior.Exports
-		return &Result{Started: true, RolledBack: true, State: state, Memory: memory, Warnings: r.warnings}
+		return &Result{Started: true, RolledBack: true, State: state, Private: memory, Warnings: r.warnings}
 	}
 	objects, changes := map[string]string{}, map[string]string{}
 	if p.Prior != nil {
@@ -74,5 +74,5 @@ func (r *runner) result() *Result {
 	if !p.Suspended {
 		state.Exports = r.exports
 	}
-	return &Result{Started: true, State: state, Memory: memory, Warnings: r.warnings}
+	return &Result{Started: true, State: state, Private: memory, Warnings: r.warnings}
 }

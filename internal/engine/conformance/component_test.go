@@ -137,18 +137,18 @@ func (c *componentOf) refresh(ctx context.Context) error {
 		c.prior = nil
 		return nil
 	}
-	return c.remember(record.Prior{State: found.State, Memory: found.Memory})
+	return c.remember(record.Prior{State: found.State, Private: found.Private})
 }
 
 // remember keeps state. Private state goes through JSON, as in Terraform.
 func (c *componentOf) remember(prior record.Prior) error {
-	text, err := json.Marshal(prior.Memory)
+	text, err := json.Marshal(prior.Private)
 	if err != nil {
 		return err
 	}
-	prior.Memory = record.Memory{}
+	prior.Private = record.Private{}
 	c.prior = &prior
-	return json.Unmarshal(text, &c.prior.Memory)
+	return json.Unmarshal(text, &c.prior.Private)
 }
 
 // plan is terraform plan.
@@ -196,7 +196,7 @@ func (c *componentOf) execute(ctx context.Context, timeout string, approved map[
 	if !done.Started {
 		return "", err
 	}
-	keep := c.remember(record.Prior{State: done.State, Memory: done.Memory})
+	keep := c.remember(record.Prior{State: done.State, Private: done.Private})
 	if err == nil {
 		err = keep
 	}

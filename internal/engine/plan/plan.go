@@ -35,7 +35,7 @@ func unchecked(v preview.Preview) *Plan {
 	p := &Plan{Preview: v, Suspended: v.Component.Suspend}
 	if p.Suspended {
 		p.Planned, p.Warnings = v.Planned.Suspend(v.Component, v.Prior)
-		p.NothingToDo = v.Prior != nil && v.Prior.Status == record.StatusSuspended && !v.Prior.Memory.Lost
+		p.NothingToDo = v.Prior != nil && v.Prior.Status == record.StatusSuspended && !v.Prior.Private.Lost
 	}
 	return p
 }

@@ -26,10 +26,10 @@ func (pl Planner) preview(ctx context.Context, req desired.Request, found map[st
 	v.Release = desired.ReleaseState{Revision: 1, Capabilities: desired.VisibleCapabilities(v.Component, v.Capabilities)}
 	if v.Prior != nil {
 		v.Release.SourceDigest = v.Prior.Artifact.Digest
-		v.Release.Revision, v.Release.Installed = max(v.Prior.Revision, 1), !v.Prior.Memory.Install
-		v.Release.FormerPolicies = v.Prior.Memory.FormerPolicies
+		v.Release.Revision, v.Release.Installed = max(v.Prior.Revision, 1), !v.Prior.Private.Install
+		v.Release.FormerPolicies = v.Prior.Private.FormerPolicies
 	}
-	if v, err = pl.revision(ctx, v, found); err == nil && v.Prior != nil && v.Prior.Memory.Intended != nil {
+	if v, err = pl.revision(ctx, v, found); err == nil && v.Prior != nil && v.Prior.Private.Intended != nil {
 		v, err = pl.sameOrNext(ctx, v, found)
 	}
 	if err == nil {
@@ -57,7 +57,7 @@ func (pl Planner) sameOrNext(ctx context.Context, v preview.Preview, found map[s
 		return v, nil
 	}
 	next := v
-	next.Release.Revision, next.Release.Installed = v.Release.Revision+1, v.Prior.Memory.Installed
+	next.Release.Revision, next.Release.Installed = v.Release.Revision+1, v.Prior.Private.Installed
 	next, err := pl.revision(ctx, next, found)
 	if same && err == nil && v.MayCountInputs() {
 		if maps.Equal(v.Planned.Intended, next.Planned.Intended) {
@@ -95,7 +95,7 @@ func (pl Planner) revision(ctx context.Context, v preview.Preview, found map[str
 
 // PrefetchCapabilities starts to read what a plan has to know about the cluster.
 func PrefetchCapabilities(ctx context.Context, s *session.Access, prior *record.Prior) {
-	if prior == nil || !prior.Memory.Capabilities.Known() {
+	if prior == nil || !prior.Private.Capabilities.Known() {
 		s.Own().Catalog.PrefetchVersion(ctx)
 	}
 }
@@ -103,8 +103,8 @@ func PrefetchCapabilities(ctx context.Context, s *session.Access, prior *record.
 // planCapabilities returns what the cluster offers to charts: as prior state remembers it, or as
 // it is now.
 func planCapabilities(ctx context.Context, s *session.Access, prior *record.Prior) (component.Capabilities, error) {
-	if prior != nil && prior.Memory.Capabilities.Known() {
-		return prior.Memory.Capabilities, nil
+	if prior != nil && prior.Private.Capabilities.Known() {
+		return prior.Private.Capabilities, nil
 	}
 	if s.Cluster == nil {
 		return component.Capabilities{}, nil

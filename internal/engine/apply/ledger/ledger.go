@@ -130,9 +130,9 @@ func (l *Ledger) NoteNamespace(name string, created bool) {
 	}
 }
 
-// Memory returns the part of the record that private state keeps.
-func (l *Ledger) Memory(clusterID string, capabilities component.Capabilities) record.Memory {
-	memory := record.MemoryOf(l.record, clusterID)
+// Private returns the part of the record that private state keeps.
+func (l *Ledger) Private(clusterID string, capabilities component.Capabilities) record.Private {
+	memory := record.PrivateOf(l.record, clusterID)
 	for i := range memory.Inventory {
 		memory.Inventory[i].Unread = l.unread[memory.Inventory[i].Key]
 	}

@@ -23,7 +23,7 @@ func Open(s *session.Access, p *plan.Plan) *Ledger {
 		Key: p.HashKey(), Namespace: p.Component.Namespace, Name: p.Component.Name, Revision: p.Planned.Revision, Install: !p.Release.Installed,
 	}
 	if p.Prior != nil {
-		rec.Instance, rec.Namespaces = p.Prior.Memory.Instance, p.Prior.Memory.Namespaces
+		rec.Instance, rec.Namespaces = p.Prior.Private.Instance, p.Prior.Private.Namespaces
 	}
 	if p.Record != nil {
 		copied := *p.Record

@@ -384,7 +384,7 @@ func (r *Refresher) notePostponed(item *record.Item) {
 }
 
 // Note enters failed Jobs, unread configuration and fields of Helm into private state.
-func (r *Refresher) Note(items []record.MemoryItem) {
+func (r *Refresher) Note(items []record.PrivateItem) {
 	for i := range items {
 		items[i].Failed, items[i].Unread = r.failed[items[i].Key], r.unread[items[i].Key]
 		items[i].Absent = r.absent[items[i].Key]

@@ -31,7 +31,7 @@ func (b Baseline) Inventory() []Item {
 	case b.Record != nil:
 		return b.Record.Inventory
 	case b.Prior != nil:
-		return FromMemory(component.Identity{}, b.Owner, *b.Prior).Inventory
+		return FromPrivate(component.Identity{}, b.Owner, *b.Prior).Inventory
 	}
 	return nil
 }

@@ -136,29 +136,29 @@ func patchesOf(r *Record) map[string]json.RawMessage {
 func (b *Blueprint) migrate()      { b.Schema = SchemaVersion }
 func (v *versionContent) migrate() { v.Schema = SchemaVersion }
 
-// storedMemory is a [Memory] with the number of its format, which is missing before format 5.
-type storedMemory struct {
+// storedPrivate is a [Private] with the number of its format, which is missing before format 5.
+type storedPrivate struct {
 	Schema int `json:"schema"`
-	memoryFields
+	privateFields
 }
 
-// memoryFields is a [Memory] without its methods.
-type memoryFields Memory
+// privateFields is a [Private] without its methods.
+type privateFields Private
 
 // MarshalJSON writes the current format.
-func (m Memory) MarshalJSON() ([]byte, error) {
-	return json.Marshal(storedMemory{SchemaVersion, memoryFields(m)})
+func (m Private) MarshalJSON() ([]byte, error) {
+	return json.Marshal(storedPrivate{SchemaVersion, privateFields(m)})
 }
 
 // UnmarshalJSON reads the same formats as [Decode].
-func (m *Memory) UnmarshalJSON(text []byte) error {
-	var stored storedMemory
+func (m *Private) UnmarshalJSON(text []byte) error {
+	var stored storedPrivate
 	err := Decode(text, &stored)
-	*m = Memory(stored.memoryFields)
+	*m = Private(stored.privateFields)
 	return err
 }
 
-func (m *storedMemory) migrate() {
+func (m *storedPrivate) migrate() {
 	// Format 1 applied objects without counting the applies. A refresh reads the answer from the
 	// record, so this only matters without one.
 	if m.Schema == 0 && m.Applies == 0 && m.Intended != nil && m.Release == nil {

@@ -119,7 +119,7 @@ func TestNewerFormatIsRefused(t *testing.T) {
 	text := fmt.Appendf(nil, `{"schema": %d, "inventory": "of another type"}`, SchemaVersion+1)
 	for name, err := range map[string]error{
 		"record": Decode(text, &Record{}), "backup": Decode(text, &Backup{}), "blueprint": Decode(text, &Blueprint{}),
-		"private state": json.Unmarshal(text, &Memory{}),
+		"private state": json.Unmarshal(text, &Private{}),
 	} {
 		if _, newer := errors.AsType[*NewerError](err); !newer {
 			t.Errorf("%s: %v", name, err)

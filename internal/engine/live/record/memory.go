@@ -8,9 +8,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Memory is what the provider keeps in Terraform's private state. It contains digests, keyed hashes
+// Private is what the provider keeps in Terraform's private state. It contains digests, keyed hashes
 // and names, but nothing of a Secret.
-type Memory struct {
+type Private struct {
 	// Instance identifies the resource instance. A record of another instance must not be deleted.
 	Instance  string `json:"instance,omitempty"`
 	ClusterID string `json:"cluster,omitempty"`
@@ -60,16 +60,16 @@ type Memory struct {
 	// PendingHooks are those of [HookRun], in case the record is lost.
 	PendingHooks []string `json:"pendingHooks,omitempty"`
 	// Inventory lists the objects, in case the record is lost.
-	Inventory []MemoryItem `json:"inventory,omitempty"`
+	Inventory []PrivateItem `json:"inventory,omitempty"`
 	// Holders are the objects that can hold data, by key, as the last refresh has seen them. An apply drops them.
 	Holders map[string]loss.Snapshot `json:"holders,omitempty"`
 	// Namespaces are those that the provider has created without a manifest.
 	Namespaces []string `json:"namespaces,omitempty"`
 }
 
-// MemoryOf returns what private state keeps of a record.
-func MemoryOf(rec *Record, clusterID string) Memory {
-	memory := Memory{
+// PrivateOf returns what private state keeps of a record.
+func PrivateOf(rec *Record, clusterID string) Private {
+	memory := Private{
 		Instance: rec.Instance, ClusterID: clusterID, Owner: rec.OwnerID, Installed: rec.Installed, Install: rec.Install, PendingHooks: rec.HookRun.Pending, FormerPolicies: rec.FormerPolicies,
 		Applies: rec.Applies, Release: rec.Release, Intended: rec.Intended, Leaves: rec.Leaves, Reads: rec.Reads, Live: map[string]string{}, Awaited: rec.Awaited, Pin: (*component.Pin)(rec.Pin), Namespaces: rec.Namespaces,
 	}
@@ -78,13 +78,13 @@ func MemoryOf(rec *Record, clusterID string) Memory {
 	}
 	for _, item := range rec.Inventory {
 		memory.Live[item.Key] = item.Live
-		memory.Inventory = append(memory.Inventory, MemoryItem{Key: item.Key, ID: item.ID.String(), Traits: item.Traits, Once: item.Digest == OnceDigest})
+		memory.Inventory = append(memory.Inventory, PrivateItem{Key: item.Key, ID: item.ID.String(), Traits: item.Traits, Once: item.Digest == OnceDigest})
 	}
 	return memory
 }
 
-// MemoryItem is one object of the inventory in private state.
-type MemoryItem struct {
+// PrivateItem is one object of the inventory in private state.
+type PrivateItem struct {
 	Key string `json:"key"`
 	ID  string `json:"id"`
 	Traits
@@ -102,7 +102,7 @@ type MemoryItem struct {
 }
 
 // Item returns the item of the inventory as far as private state knows it.
-func (m MemoryItem) Item() (Item, error) {
+func (m PrivateItem) Item() (Item, error) {
 	id, err := object.ParseID(m.ID)
 	item := Item{Key: m.Key, ID: id, Traits: m.Traits}
 	if m.Once {
@@ -112,8 +112,8 @@ func (m MemoryItem) Item() (Item, error) {
 }
 
 // Items returns the objects of the inventory by key.
-func (m Memory) Items() map[string]MemoryItem {
-	items := make(map[string]MemoryItem, len(m.Inventory))
+func (m Private) Items() map[string]PrivateItem {
+	items := make(map[string]PrivateItem, len(m.Inventory))
 	for _, item := range m.Inventory {
 		items[item.Key] = item
 	}
@@ -121,7 +121,7 @@ func (m Memory) Items() map[string]MemoryItem {
 }
 
 // Failed returns the keys of the objects that had failed at the last refresh.
-func (m Memory) Failed() map[string]bool {
+func (m Private) Failed() map[string]bool {
 	failed := map[string]bool{}
 	for _, item := range m.Inventory {
 		if item.Failed {
@@ -133,23 +133,23 @@ func (m Memory) Failed() map[string]bool {
 
 // KeepInstance restores the ID that private state had before a refresh. With the ID from the record,
 // a deposed instance would delete the component of its successor.
-func (m *Memory) KeepInstance(before Memory) {
+func (m *Private) KeepInstance(before Private) {
 	if before.Instance != "" && before.Instance != m.Instance {
 		m.Instance, m.Superseded = before.Instance, true
 	}
 }
 
 // IsElsewhere reports whether the component was applied to another cluster.
-func (m Memory) IsElsewhere(clusterID string) bool {
+func (m Private) IsElsewhere(clusterID string) bool {
 	return m.ClusterID != "" && m.ClusterID != clusterID
 }
 
-// FromMemory returns a record that replaces a lost one.
-func FromMemory(id component.Identity, owner component.Owner, prior Prior) *Record {
-	rec := &Record{Namespace: id.Namespace, Name: id.Name, OwnerID: owner.ID, Instance: prior.Memory.Instance, Revision: prior.Revision, Awaited: prior.Memory.Awaited, Pin: (*Pin)(prior.Memory.Pin), Namespaces: prior.Memory.Namespaces}
-	for _, remembered := range prior.Memory.Inventory {
+// FromPrivate returns a record that replaces a lost one.
+func FromPrivate(id component.Identity, owner component.Owner, prior Prior) *Record {
+	rec := &Record{Namespace: id.Namespace, Name: id.Name, OwnerID: owner.ID, Instance: prior.Private.Instance, Revision: prior.Revision, Awaited: prior.Private.Awaited, Pin: (*Pin)(prior.Private.Pin), Namespaces: prior.Private.Namespaces}
+	for _, remembered := range prior.Private.Inventory {
 		if item, err := remembered.Item(); err == nil {
-			item.Planned, item.Live = prior.Objects[item.Key], prior.Memory.Live[item.Key]
+			item.Planned, item.Live = prior.Objects[item.Key], prior.Private.Live[item.Key]
 			rec.Inventory = append(rec.Inventory, item)
 		}
 	}
@@ -174,7 +174,7 @@ type State struct {
 // the component and on this.
 type Prior struct {
 	State
-	Memory Memory
+	Private Private
 	// Source is where the files came from. A refresh uses it to find out whether its reference now
 	// stands for something else. Sticky is how long a component that is not ready keeps the
 	// revision it started with; zero for not at all.

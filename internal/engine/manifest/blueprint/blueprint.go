@@ -14,8 +14,8 @@ type Blueprint struct {
 	Inputs map[string]any
 }
 
-// Memory is what Terraform's private state keeps of a blueprint.
-type Memory struct {
+// Private is what Terraform's private state keeps of a blueprint.
+type Private struct {
 	Instance  string `json:"instance,omitempty"`
 	ClusterID string `json:"cluster,omitempty"`
 	// Storage is where the blueprint is kept according to state; empty if that is unknown.
@@ -25,17 +25,17 @@ type Memory struct {
 // State is a blueprint as it exists in the cluster.
 type State struct {
 	// Gone means that the blueprint does not exist.
-	Gone   bool
-	Files  map[string]string
-	Digest string
-	Inputs map[string]any
-	Memory Memory
+	Gone    bool
+	Files   map[string]string
+	Digest  string
+	Inputs  map[string]any
+	Private Private
 }
 
 // PlanOptions describe the circumstances of a plan.
 type PlanOptions struct {
 	// Prior is the content of private state; nil if the blueprint is created.
-	Prior *Memory
+	Prior *Private
 	// Leaves reports whether the existing blueprint is deleted before this one is created.
 	Leaves func() bool
 }

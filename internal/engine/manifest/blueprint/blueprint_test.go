@@ -69,7 +69,7 @@ func TestTheCurrentVersionComesFirst(t *testing.T) {
 	for applied, want := range map[string]string{"a": "a", "a a": "a", "a b c": "c b a", "a b c a": "a c b"} {
 		var opened Opened
 		for _, digest := range strings.Fields(applied) {
-			SetCurrent(session.New(session.Options{}), &opened, Blueprint{}, digest, &Memory{})
+			SetCurrent(session.New(session.Options{}), &opened, Blueprint{}, digest, &Private{})
 		}
 		var got []string
 		for _, version := range opened.Record.Versions {

@@ -55,7 +55,7 @@ func (l *Library) Find(ctx context.Context, id component.Identity, storage Stora
 
 // Open is like [Library.Find], but for writing: it returns an error if the blueprint belongs to another
 // resource instance or another cluster.
-func (l *Library) Open(ctx context.Context, id component.Identity, storage Storage, prior *Memory) (Opened, error) {
+func (l *Library) Open(ctx context.Context, id component.Identity, storage Storage, prior *Private) (Opened, error) {
 	o, err := l.Find(ctx, id, storage)
 	switch {
 	case err != nil:
@@ -77,7 +77,7 @@ func (l *Library) Open(ctx context.Context, id component.Identity, storage Stora
 }
 
 // SetCurrent makes a version the current one, without writing it yet.
-func SetCurrent(s *session.Access, o *Opened, b Blueprint, digest string, prior *Memory) {
+func SetCurrent(s *session.Access, o *Opened, b Blueprint, digest string, prior *Private) {
 	if o.Record == nil {
 		o.Record = &record.Blueprint{Namespace: b.Namespace, Name: b.Name, Instance: string(uuid.NewUUID())}
 	}

@@ -75,7 +75,7 @@ func (req Request) renewal(rendered *Rendered) *Renewal {
 		return nil
 	}
 	stored := req.Record.Generated
-	ids := slices.DeleteFunc(slices.Clone(req.Prior.Memory.Renewed), func(id string) bool { _, known := stored[id]; return !known })
+	ids := slices.DeleteFunc(slices.Clone(req.Prior.Private.Renewed), func(id string) bool { _, known := stored[id]; return !known })
 	renewal := &Renewal{Fields: map[object.ID][]string{}}
 	for pattern, mark := range req.Component.Regenerate {
 		if req.Record.Regenerated[pattern] == mark {

@@ -78,10 +78,10 @@ func (r Rendered) WithHooksFor(req Request) *Rendered {
 // isPast reports whether a hook is only for an installation that has finished. A missing hook runs again
 // if the record is lost, or if a deletion that was given up has removed it.
 func isPast(hook *component.Want, base record.Baseline) bool {
-	if base.Prior == nil || !base.Prior.Memory.Installed || !hook.Policies.Reconcile.WritesOnce() {
+	if base.Prior == nil || !base.Prior.Private.Installed || !hook.Policies.Reconcile.WritesOnce() {
 		return false
 	}
-	_, recorded := base.Prior.Memory.Items()[hook.Key]
+	_, recorded := base.Prior.Private.Items()[hook.Key]
 	return base.Prior.Objects[hook.Key] != "" || !recorded
 }
 

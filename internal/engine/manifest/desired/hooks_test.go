@@ -22,9 +22,9 @@ func TestInstallHooks(t *testing.T) {
 	} {
 		var req Request
 		req.Component.SkipHooks = c.skip
-		req.Prior = &record.Prior{State: record.State{Objects: map[string]string{"init": c.shown}}, Memory: record.Memory{Installed: c.installed}}
+		req.Prior = &record.Prior{State: record.State{Objects: map[string]string{"init": c.shown}}, Private: record.Private{Installed: c.installed}}
 		if c.recorded {
-			req.Prior.Memory.Inventory = []record.MemoryItem{{Key: "init"}}
+			req.Prior.Private.Inventory = []record.PrivateItem{{Key: "init"}}
 		}
 		hook := &component.Want{Key: "init", Hook: &object.Hook{}, Policies: component.Policies{Reconcile: component.ReconcileOnce}}
 		got := "omitted"

@@ -20,8 +20,8 @@ func (r *Reader) pinBlueprint(ctx context.Context, c component.Component, prior 
 	}
 	pinned := *c.Blueprint
 	c.Blueprint, c.FollowsBlueprint = &pinned, true
-	if prior != nil && prior.Memory.Blueprint != nil {
-		seen := *prior.Memory.Blueprint
+	if prior != nil && prior.Private.Blueprint != nil {
+		seen := *prior.Private.Blueprint
 		if seen.Namespace == pinned.Namespace && seen.Name == pinned.Name {
 			pinned.Digest = seen.Digest
 			return c, nil

@@ -79,10 +79,10 @@ func (r *Reader) RefreshPin(ctx context.Context, prior record.Prior, rec *record
 
 // pinOf returns what the last refresh found for a reference; nil if there was none for it.
 func pinOf(prior *record.Prior, reference source.Reference) *source.Pin {
-	if prior == nil || prior.Memory.Pin == nil || prior.Memory.Pin.Reference != reference.Name {
+	if prior == nil || prior.Private.Pin == nil || prior.Private.Pin.Reference != reference.Name {
 		return nil
 	}
-	return prior.Memory.Pin
+	return prior.Private.Pin
 }
 
 // startedWith returns the revision that the component was applied with; nil if that was for another

@@ -19,7 +19,7 @@ func (in *Set) RefuseStale(c component.Component, base record.Baseline) error {
 	}
 	var changed []string
 	for name, hash := range in.Hashes(base.Record.Key) {
-		if before := base.Prior.Memory.Reads[name]; before != "" && before != hash {
+		if before := base.Prior.Private.Reads[name]; before != "" && before != hash {
 			changed = append(changed, name)
 		}
 	}

@@ -149,7 +149,7 @@ func TestCreateOverACompleteComponent(t *testing.T) {
 		warning, refusal string
 	}{
 		"a plan cannot tell whose it is":        {warning: "so the apply will fail"},
-		"a rename to its name is refused early": {options: Options{Replaces: &record.Memory{}}, refusal: "already in the cluster"},
+		"a rename to its name is refused early": {options: Options{Replaces: &record.Private{}}, refusal: "already in the cluster"},
 		"another resource manages it":           {disposition: replacements.Managed, adoption: component.AdoptAlways, before: replacing, refusal: "add a moved block"},
 		"the plan on this machine replaced it":  {options: Options{Apply: true}, before: replacing},
 		"the configuration consents":            {options: Options{Apply: true}, adoption: component.AdoptAlways, warning: "will be taken over"},

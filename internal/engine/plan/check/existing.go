@@ -21,7 +21,7 @@ import (
 func (k Checker) Existing(p preview.Preview, options Options, disposition replacements.Disposition) ([]fault.Warning, error) {
 	rec := p.Record
 	switch {
-	case rec == nil, disposition == replacements.Replaced, p.Prior != nil && (!p.Moved() || rec.Instance == p.Prior.Memory.Instance):
+	case rec == nil, disposition == replacements.Replaced, p.Prior != nil && (!p.Moved() || rec.Instance == p.Prior.Private.Instance):
 		return nil, nil
 	case disposition == replacements.Managed:
 		return nil, ExistsError(p.Component, rec)

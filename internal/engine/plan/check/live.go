@@ -45,9 +45,9 @@ func changesOf(p preview.Preview, wants []*component.Want, live observe.LiveObje
 			recorded[p.Record.Inventory[i].ID] = &p.Record.Inventory[i]
 		}
 	}
-	var remembered map[string]record.MemoryItem
+	var remembered map[string]record.PrivateItem
 	if p.Prior != nil {
-		remembered = p.Prior.Memory.Items()
+		remembered = p.Prior.Private.Items()
 	}
 	unchanged := p.UnchangedSinceUpgrade()
 	changes := make([]*decide.Change, len(wants))
@@ -76,8 +76,8 @@ func removalsOf(s *session.Access, p preview.Preview, changes []*decide.Change, 
 			observe.ReadMark(s, &item, live)
 		}
 		removal := record.RemovalOf(decide.UnderPolicy(item, p.Component.Defaults.Delete), false)
-		if p.Prior != nil && p.Prior.Memory.Wanted[item.Key] != "" {
-			removal.Stays(record.TakenOverBy(p.Prior.Memory.Wanted[item.Key]))
+		if p.Prior != nil && p.Prior.Private.Wanted[item.Key] != "" {
+			removal.Stays(record.TakenOverBy(p.Prior.Private.Wanted[item.Key]))
 		}
 		if p.Rendered.Awaits(item.Key) {
 			removal.Stays("the component only waits for it now")

@@ -10,7 +10,7 @@ import (
 type Options struct {
 	// Replaces is the memory of the instance that this create replaces, if that is known. Its
 	// objects and its record do not prevent the create.
-	Replaces *record.Memory
+	Replaces *record.Private
 	// Leaves reports whether the component of another owner is deleted in the same run. It covers
 	// tainted instances, because Terraform does not tell that a create replaces one. It may be
 	// nil.

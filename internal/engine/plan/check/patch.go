@@ -172,7 +172,7 @@ func (x examiner) switchesPatch(change *decide.Change) bool {
 		return change.Recorded.Patch != change.IsPatch()
 	}
 	// Private state has the answer if the record is lost.
-	return x.owners.Prior != nil && x.owners.Record == nil && slices.ContainsFunc(x.owners.Prior.Memory.Inventory, func(item record.MemoryItem) bool {
+	return x.owners.Prior != nil && x.owners.Record == nil && slices.ContainsFunc(x.owners.Prior.Private.Inventory, func(item record.PrivateItem) bool {
 		return item.Key == change.Key && item.Patch != change.IsPatch()
 	})
 }

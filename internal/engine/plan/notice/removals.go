@@ -22,7 +22,7 @@ import (
 // objects and namespaces stay in the cluster.
 func DeletionWarnings(component string, removals []*record.Removal, losses preview.Losses, prior *record.Prior) []fault.Warning {
 	var stay []string
-	for _, name := range prior.Memory.Namespaces {
+	for _, name := range prior.Private.Namespaces {
 		id := object.ID{Kind: object.NamespaceKind.Kind, Name: name}
 		if !slices.ContainsFunc(removals, func(removal *record.Removal) bool { return removal.Item.ID == id }) {
 			stay = append(stay, " "+id.String()+"   created by the provider because it did not exist")
@@ -91,7 +91,7 @@ func ReplacementWarning(id component.Identity, prior record.Prior) fault.Warning
 		" A change of the name or namespace replaces the component. Its " + fault.Counted(len(prior.Objects), "object is", "objects are") + " deleted first, except for objects with data.",
 		" Then the objects of the new component are created.",
 	}
-	if slices.ContainsFunc(prior.Memory.Inventory, func(item record.MemoryItem) bool { return item.Patch }) {
+	if slices.ContainsFunc(prior.Private.Inventory, func(item record.PrivateItem) bool { return item.Patch }) {
 		lines = append(lines, " Patched objects are not deleted. They get their former values back until the new component patches them.")
 	}
 	if len(kept) > 0 {

@@ -174,7 +174,7 @@ type describer struct {
 func (d *describer) describe() {
 	d.Planned.Apply = 1
 	if d.Prior != nil {
-		d.Planned.Apply = d.Prior.Memory.Applies + 1
+		d.Planned.Apply = d.Prior.Private.Applies + 1
 	}
 	d.keepHooks()
 	d.Planned.Hooks = d.hookHistory().plan(d.Rendered.Steps(), d.Component.Stopped)
@@ -184,7 +184,7 @@ func (d *describer) describe() {
 		return
 	}
 	// Failed Jobs and postponed deletions are no reason for an apply, but every apply takes care of them.
-	failed := d.Prior.Memory.Failed()
+	failed := d.Prior.Private.Failed()
 	if d.Component.Stopped {
 		failed = nil
 	}
@@ -202,7 +202,7 @@ func (d *describer) announceChanges(repeated map[string]bool) {
 		prior = *d.Prior
 	}
 	counts := map[verb]int{}
-	recorded, remembered := d.recordedItems(), prior.Memory.Items()
+	recorded, remembered := d.recordedItems(), prior.Private.Items()
 	for _, want := range d.Rendered.Wants {
 		key := want.Key
 		seen := d.outlookOf(want, recorded[key], remembered[key], repeated[key])
@@ -238,7 +238,7 @@ func (d *describer) announceChanges(repeated map[string]bool) {
 }
 
 // outlookOf returns what is known about an object. failed means that it is a failed Job that may run again.
-func (d *describer) outlookOf(want *component.Want, item *record.Item, remembered record.MemoryItem, failed bool) outlook {
+func (d *describer) outlookOf(want *component.Want, item *record.Item, remembered record.PrivateItem, failed bool) outlook {
 	key := want.Key
 	seen := outlook{
 		before: d.Shown()[key], after: d.Planned.Objects[key], kind: want.ID.Kind, mayRecreate: want.MayBeRecreated(), patch: want.IsPatch(),
@@ -263,7 +263,7 @@ func (d *describer) outlookOf(want *component.Want, item *record.Item, remembere
 
 // CompletesTakeover reports whether an object is applied because Helm still manages some of its fields.
 // Until then, a field that leaves the chart would stay in the object.
-func CompletesTakeover(want *component.Want, item record.MemoryItem) bool {
+func CompletesTakeover(want *component.Want, item record.PrivateItem) bool {
 	return item.HelmFields && want.Policies.Update.IsServerSide() && !want.Policies.Reconcile.WritesOnce() && !observe.IgnoresReleaseName(want.Ignored)
 }
 
@@ -320,7 +320,7 @@ func (d *describer) leaving() (deleted, left int) {
 			deleted++
 		}
 	}
-	for key, item := range d.Prior.Memory.Items() {
+	for key, item := range d.Prior.Private.Items() {
 		if item.Postponed && !d.has(key) && !isAmong(d.Planned.Postponed, key) {
 			deleted++
 		}
@@ -332,9 +332,9 @@ func (d *describer) leaving() (deleted, left int) {
 // component.
 func OrphansOf(prior *record.Prior, policy component.DeletePolicy) map[string]bool {
 	orphans := map[string]bool{}
-	for _, remembered := range prior.Memory.Inventory {
+	for _, remembered := range prior.Private.Inventory {
 		if item, err := remembered.Item(); err == nil {
-			orphans[item.Key] = record.RemovalOf(decide.UnderPolicy(item, policy), false).Orphan || prior.Memory.Wanted[item.Key] != ""
+			orphans[item.Key] = record.RemovalOf(decide.UnderPolicy(item, policy), false).Orphan || prior.Private.Wanted[item.Key] != ""
 		}
 	}
 	return orphans

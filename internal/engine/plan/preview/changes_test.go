@@ -89,7 +89,7 @@ func TestChangesOfAPlan(t *testing.T) {
 	before := map[string]string{"stays": "{}", "changes": "{}", "fails": "{}", "goes": "{}"}
 	after := map[string]string{"stays": "{}", "changes": `{"a":1}`, "fails": "{}", "new": "{}"}
 	texts := map[string]string{"stays": "created (1)", "changes": "updated (2)", "fails": "created (1)", "goes": "created (2)"}
-	memory := record.Memory{Applies: 3, Inventory: []record.MemoryItem{{Key: "fails", ID: "Job.batch/x/fails", Failed: true}}}
+	memory := record.Private{Applies: 3, Inventory: []record.PrivateItem{{Key: "fails", ID: "Job.batch/x/fails", Failed: true}}}
 	for name, c := range map[string]struct {
 		plan    *describer
 		want    map[string]string
@@ -103,7 +103,7 @@ func TestChangesOfAPlan(t *testing.T) {
 		"nothing, though a Job has failed": {
 			&describer{
 				Planned: Planned{State: record.State{Objects: map[string]string{"fails": "{}"}}}, Rendered: &desired.Rendered{Wants: []*component.Want{fails}},
-				Baseline: record.Baseline{Prior: &record.Prior{State: record.State{Objects: map[string]string{"fails": "{}"}, Changes: map[string]string{"fails": "created (1)"}}, Memory: record.Memory{Inventory: memory.Inventory}}},
+				Baseline: record.Baseline{Prior: &record.Prior{State: record.State{Objects: map[string]string{"fails": "{}"}, Changes: map[string]string{"fails": "created (1)"}}, Private: record.Private{Inventory: memory.Inventory}}},
 			},
 			map[string]string{"fails": "created (1)"},
 			"nothing to change",
@@ -111,7 +111,7 @@ func TestChangesOfAPlan(t *testing.T) {
 		"some of each": {
 			&describer{
 				Planned: Planned{State: record.State{Objects: after}}, Rendered: &desired.Rendered{Wants: []*component.Want{stays, changes, fails, wantOf("new", job)}},
-				Baseline: record.Baseline{Prior: &record.Prior{State: record.State{Objects: before, Changes: texts}, Memory: memory}},
+				Baseline: record.Baseline{Prior: &record.Prior{State: record.State{Objects: before, Changes: texts}, Private: memory}},
 			},
 			map[string]string{"stays": "created (1)", "changes": "updated (4): .a", "fails": "ran again (4)", "new": "created (4)"},
 			"1 to create, 1 to update, 1 to delete, 1 to run again",

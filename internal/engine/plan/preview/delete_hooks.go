@@ -28,7 +28,7 @@ func (p Planned) hooksDiffer(base record.Baseline) int {
 	if base.Prior == nil {
 		return 0
 	}
-	before, after := desired.HookDigests(base.Prior.Memory.Intended), desired.HookDigests(p.Intended)
+	before, after := desired.HookDigests(base.Prior.Private.Intended), desired.HookDigests(p.Intended)
 	differ := 0
 	for key, digest := range after {
 		if before[key] != digest {

@@ -35,7 +35,7 @@ func (p Preview) ReleasedValues() *redact.Redactor {
 // does not say which values are sensitive, and a new mask is not a change of the object.
 func (p Preview) MaskAlike() (*record.Prior, error) {
 	prior := *p.Prior
-	prior.Objects, prior.Memory.Intended = maps.Clone(prior.Objects), maps.Clone(prior.Memory.Intended)
+	prior.Objects, prior.Private.Intended = maps.Clone(prior.Objects), maps.Clone(prior.Private.Intended)
 	applied := p.Record.Keys()
 	for _, want := range p.Rendered.Wants {
 		item := applied[want.Key]
@@ -46,7 +46,7 @@ func (p Preview) MaskAlike() (*record.Prior, error) {
 		if err != nil {
 			return nil, err
 		}
-		prior.Memory.Intended[want.Key] = object.ShortDigest(intended)
+		prior.Private.Intended[want.Key] = object.ShortDigest(intended)
 		if shown := prior.Objects[want.Key]; shown != "" {
 			if prior.Objects[want.Key], err = maskedAs(shown, want, p.Planned.Objects[want.Key]); err != nil {
 				return nil, err

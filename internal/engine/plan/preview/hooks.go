@@ -30,7 +30,7 @@ type hookHistory struct {
 	planned    map[string]string
 	stamper    record.Stamper
 	items      map[string]*record.Item
-	remembered map[string]record.MemoryItem
+	remembered map[string]record.PrivateItem
 	pending    []string
 	// begins means that the apply is a new installation or upgrade, and does not continue one.
 	begins    bool
@@ -40,7 +40,7 @@ type hookHistory struct {
 func (d *describer) hookHistory() hookHistory {
 	h := hookHistory{Baseline: d.Baseline, planned: d.Planned.Objects, stamper: d.stamper, items: d.recordedItems(), begins: true}
 	if prior := d.Prior; prior != nil {
-		h.remembered, h.pending, h.installed = prior.Memory.Items(), prior.Memory.PendingHooks, prior.Memory.Installed
+		h.remembered, h.pending, h.installed = prior.Private.Items(), prior.Private.PendingHooks, prior.Private.Installed
 		h.begins = d.Planned.Revision > prior.Revision
 	}
 	if rec := d.Record; rec != nil {
@@ -150,5 +150,5 @@ func (p Preview) IsRecordedRevision() bool {
 // MayUpgrade reports whether the inputs of a chart change for the first time since its installation.
 // The recorded revision does not contain the hooks of an upgrade.
 func (p Preview) MayUpgrade() bool {
-	return p.Rendered.Chart && p.Prior.Memory.Install && p.Prior.Memory.Installed && p.Record != nil && p.Generation() != p.Record.HookRun.Generation
+	return p.Rendered.Chart && p.Prior.Private.Install && p.Prior.Private.Installed && p.Record != nil && p.Generation() != p.Record.HookRun.Generation
 }

@@ -21,8 +21,8 @@ func (p Planned) WithLeftOut(base record.Baseline) Planned {
 	p.Objects, p.Intended = maps.Clone(p.Objects), maps.Clone(p.Intended)
 	for _, item := range base.Inventory() {
 		_, rendered := p.Objects[item.Key]
-		intended, known := base.Prior.Memory.Intended[item.Key]
-		if rendered || !known || !item.Purged() && !lingers(item, base.Prior.Memory) || base.Prior.Objects[item.Key] == "" {
+		intended, known := base.Prior.Private.Intended[item.Key]
+		if rendered || !known || !item.Purged() && !lingers(item, base.Prior.Private) || base.Prior.Objects[item.Key] == "" {
 			continue
 		}
 		p.Objects[item.Key], p.Intended[item.Key] = base.Prior.Objects[item.Key], intended
@@ -33,7 +33,7 @@ func (p Planned) WithLeftOut(base record.Baseline) Planned {
 
 // lingers reports whether an object stays when the chart no longer renders it. Helm never prunes hooks,
 // and charts rely on that.
-func lingers(item record.Item, memory record.Memory) bool {
+func lingers(item record.Item, memory record.Private) bool {
 	return item.Hook && (!item.DeleteExplicit || item.DeletePolicy != component.DeleteDelete) && memory.Wanted[item.Key] == ""
 }
 
@@ -43,10 +43,10 @@ func (d *describer) keepHooks() {
 	if d.Prior != nil {
 		prior = *d.Prior
 	}
-	p, remembered := &d.Planned, prior.Memory.Items()
+	p, remembered := &d.Planned, prior.Private.Items()
 	p.Objects = maps.Clone(p.Objects)
 	for _, item := range d.Inventory() {
-		if !lingers(item, prior.Memory) || d.has(item.Key) {
+		if !lingers(item, prior.Private) || d.has(item.Key) {
 			continue
 		}
 		// A hook that no longer exists is no reason for an apply. The next revision forgets it.

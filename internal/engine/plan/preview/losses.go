@@ -67,7 +67,7 @@ var worstRules = loss.Rules{loss.Replicas: "0", loss.WhenScaled: loss.Delete, lo
 // SnapshotOf returns an object as the last refresh has seen it. If there was none since the last apply, the
 // object is taken to be as state shows it.
 func SnapshotOf(prior *record.Prior, key string, id object.ID) loss.Snapshot {
-	if seen, found := prior.Memory.Holders[key]; found {
+	if seen, found := prior.Private.Holders[key]; found {
 		return seen
 	}
 	if !loss.IsHolder(id.GroupKind()) {
@@ -97,9 +97,9 @@ func RemovalLosses(prior *record.Prior, removals []*record.Removal) Losses {
 // removalsOf returns what a prune would do with each object that can hold data.
 func removalsOf(prior *record.Prior, policy component.DeletePolicy) []*record.Removal {
 	var removals []*record.Removal
-	for _, remembered := range prior.Memory.Inventory {
+	for _, remembered := range prior.Private.Inventory {
 		item, err := remembered.Item()
-		if err == nil && loss.IsHolder(item.ID.GroupKind()) && prior.Memory.Wanted[item.Key] == "" {
+		if err == nil && loss.IsHolder(item.ID.GroupKind()) && prior.Private.Wanted[item.Key] == "" {
 			removals = append(removals, record.RemovalOf(decide.UnderPolicy(item, policy), false))
 		}
 	}
@@ -120,7 +120,7 @@ func (p Preview) Losses() Losses {
 		}
 	}
 	for _, want := range p.AnnouncedAbsent() {
-		if live, seen := prior.Memory.Holders[want.Key]; seen {
+		if live, seen := prior.Private.Holders[want.Key]; seen {
 			losses = append(losses, lossesOf(live, nil, Deletion)...)
 		}
 	}
@@ -158,13 +158,13 @@ func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want) (losses
 
 // PossibleLosses returns the data that an apply may destroy, if its manifests are not known yet.
 func PossibleLosses(prior *record.Prior, policy component.DeletePolicy) Losses {
-	items := prior.Memory.Items()
+	items := prior.Private.Items()
 	removals := removalsOf(prior, policy)
 	var losses Losses
 	for _, removal := range removals {
 		losses = append(losses, lossesOf(SnapshotOf(prior, removal.Item.Key, removal.Item.ID), worstRules, MayUpdate)...)
 	}
-	for key, live := range prior.Memory.Holders {
+	for key, live := range prior.Private.Holders {
 		if prior.Changes[key] == record.ChangePresent {
 			losses = append(losses, lossesOf(live, nil, Deletion)...)
 		}

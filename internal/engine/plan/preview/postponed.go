@@ -25,7 +25,7 @@ func (d *describer) postpone() {
 	if d.Prior == nil {
 		return
 	}
-	remembered, orphans := d.Prior.Memory.Items(), OrphansOf(d.Prior, d.Component.Defaults.Delete)
+	remembered, orphans := d.Prior.Private.Items(), OrphansOf(d.Prior, d.Component.Defaults.Delete)
 	for _, item := range d.Inventory() {
 		if item.Done() || orphans[item.Key] || d.has(item.Key) {
 			continue
@@ -43,7 +43,7 @@ func (d *describer) deletePostponed() bool {
 	if d.Prior == nil {
 		return false
 	}
-	remembered, before := d.Prior.Memory.Items(), len(d.Planned.Postponed)
+	remembered, before := d.Prior.Private.Items(), len(d.Planned.Postponed)
 	d.Planned.Postponed = slices.DeleteFunc(d.Planned.Postponed, func(item record.Item) bool { return remembered[item.Key].Unread })
 	return len(d.Planned.Postponed) < before
 }

@@ -30,7 +30,7 @@ func (p Preview) Needs() []component.Identity {
 	if p.Component.Stopped && p.Prior != nil {
 		return nil
 	}
-	if p.Record != nil && p.Record.Installed || p.Prior != nil && p.Prior.Memory.Installed {
+	if p.Record != nil && p.Record.Installed || p.Prior != nil && p.Prior.Private.Installed {
 		return p.Component.Dependencies
 	}
 	return slices.Concat(p.Component.Dependencies, p.Component.Prerequisites)
@@ -45,6 +45,6 @@ func (p Preview) AsksCluster() bool {
 
 // IsSettled reports whether prior state already has everything that this plan would change.
 func (p Planned) IsSettled(base record.Baseline) bool {
-	return base.Prior.Status == p.Status && !base.Prior.Memory.Lost && len(p.Unknown)+len(p.OpenExports) == 0 && maps.Equal(base.Prior.Exports, p.Exports) &&
+	return base.Prior.Status == p.Status && !base.Prior.Private.Lost && len(p.Unknown)+len(p.OpenExports) == 0 && maps.Equal(base.Prior.Exports, p.Exports) &&
 		maps.Equal(base.Prior.Objects, p.Objects) && maps.Equal(base.Prior.Changes, p.Changes) && p.forgets(base)+p.hooksDiffer(base) == 0
 }

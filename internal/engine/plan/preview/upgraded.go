@@ -29,7 +29,7 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 // IntendedBefore returns the digests of the recorded revision, as this version of the provider
 // would have computed them.
 func (p Preview) IntendedBefore() map[string]string {
-	intended := maps.Clone(p.Prior.Memory.Intended)
+	intended := maps.Clone(p.Prior.Private.Intended)
 	for key := range p.UnchangedSinceUpgrade() {
 		// Any other digest is that of a failed apply, which has not reached the object.
 		if intended[key] == object.ShortDigest(p.Prior.Objects[key]) || intended[key] == string(component.UnstableContent) {

@@ -84,7 +84,7 @@ func Of(req desired.Request, set desired.Set) (Planned, error) {
 		masks.Key = req.Record.Key
 	}
 	if req.Prior != nil {
-		masks.Before = req.Prior.Memory.Leaves
+		masks.Before = req.Prior.Private.Leaves
 	}
 	p, err := ValuesOf(set.Rendered, req.Release.Revision, req.Prior, masks)
 	if err == nil && set.Running != nil {
@@ -136,9 +136,9 @@ func ValuesOf(rendered *desired.Rendered, revision int64, prior *record.Prior, m
 		if p.Unknown[want.Key] {
 			p.Intended[want.Key] = string(want.Unstable)
 		}
-		if settled != "" && prior.Memory.Intended[want.Key] != "" {
+		if settled != "" && prior.Private.Intended[want.Key] != "" {
 			// An object that is not applied again does not begin a new revision.
-			p.Intended[want.Key] = prior.Memory.Intended[want.Key]
+			p.Intended[want.Key] = prior.Private.Intended[want.Key]
 		}
 		if leaves != nil {
 			p.Leaves[want.Key] = leaves
@@ -168,7 +168,7 @@ func ValuesOf(rendered *desired.Rendered, revision int64, prior *record.Prior, m
 func createdOnce(prior *record.Prior) map[string]bool {
 	once := map[string]bool{}
 	if prior != nil {
-		for _, item := range prior.Memory.Inventory {
+		for _, item := range prior.Private.Inventory {
 			once[item.Key] = item.Once
 		}
 	}

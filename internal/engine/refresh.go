@@ -96,7 +96,7 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	if lost {
 		refreshed.withoutRecord(id, prior)
 	}
-	refreshed.Private.Wanted, refreshed.Private.Holders = r.Wanted, r.Holders
+	refreshed.Private.MovesTo, refreshed.Private.Holders = r.MovesTo, r.Holders
 	return refreshed, nil
 }
 

@@ -36,11 +36,11 @@ type Refresher struct {
 	Unreadable Unreadable
 
 	mu sync.Mutex
-	// Wanted are the live objects that other components will have: the component, by the key of the
+	// MovesTo are the live objects that other components will have: the component, by the key of the
 	// object.
-	Wanted map[string]string
-	shown  map[string]string
-	hashes map[string]string
+	MovesTo map[string]string
+	shown   map[string]string
+	hashes  map[string]string
 	// Changes are the last changes of the objects, by key. For drifted objects they name the
 	// fields.
 	Changes map[string]string
@@ -70,7 +70,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 		return nil, nil, err
 	}
 	ReadMarks(r.Access, r.Record.Inventory, live)
-	r.Wanted = wantedElsewhere(r.Moves, r.Owner, r.Record.Inventory, live)
+	r.MovesTo = wantedElsewhere(r.Moves, r.Owner, r.Record.Inventory, live)
 	r.shown, r.hashes, r.Changes, r.failed = map[string]string{}, map[string]string{}, map[string]string{}, map[string]bool{}
 	r.Holders, r.Warnings = map[string]loss.Snapshot{}, unreadyWarnings(r.Access, r.Record, live)
 	for _, key := range r.Record.Awaited {

@@ -29,9 +29,9 @@ type Private struct {
 	// Superseded means that a refresh found the record of another instance, which has taken over the
 	// component.
 	Superseded bool `json:"superseded,omitempty"`
-	// Wanted are the objects that will move to other components of the run: the component, by the
+	// MovesTo are the objects that will move to other components of the run: the component, by the
 	// key of the object.
-	Wanted map[string]string `json:"wanted,omitempty"`
+	MovesTo map[string]string `json:"wanted,omitempty"`
 	// Intended are digests of the planned objects of the current revision.
 	Intended map[string]string `json:"intended,omitempty"`
 	// Leaves count the changes of masked values.

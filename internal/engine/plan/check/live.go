@@ -76,8 +76,8 @@ func removalsOf(s *session.Access, p preview.Preview, changes []*decide.Change, 
 			observe.ReadMark(s, &item, live)
 		}
 		removal := record.RemovalOf(decide.UnderPolicy(item, p.Component.Defaults.Delete), false)
-		if p.Prior != nil && p.Prior.Private.Wanted[item.Key] != "" {
-			removal.Stays(record.TakenOverBy(p.Prior.Private.Wanted[item.Key]))
+		if p.Prior != nil && p.Prior.Private.MovesTo[item.Key] != "" {
+			removal.Stays(record.TakenOverBy(p.Prior.Private.MovesTo[item.Key]))
 		}
 		if p.Rendered.Awaits(item.Key) {
 			removal.Stays("the component only waits for it now")

@@ -334,7 +334,7 @@ func OrphansOf(prior *record.Prior, policy component.DeletePolicy) map[string]bo
 	orphans := map[string]bool{}
 	for _, remembered := range prior.Private.Inventory {
 		if item, err := remembered.Item(); err == nil {
-			orphans[item.Key] = record.RemovalOf(decide.UnderPolicy(item, policy), false).Orphan || prior.Private.Wanted[item.Key] != ""
+			orphans[item.Key] = record.RemovalOf(decide.UnderPolicy(item, policy), false).Orphan || prior.Private.MovesTo[item.Key] != ""
 		}
 	}
 	return orphans

@@ -99,7 +99,7 @@ func removalsOf(prior *record.Prior, policy component.DeletePolicy) []*record.Re
 	var removals []*record.Removal
 	for _, remembered := range prior.Private.Inventory {
 		item, err := remembered.Item()
-		if err == nil && loss.IsHolder(item.ID.GroupKind()) && prior.Private.Wanted[item.Key] == "" {
+		if err == nil && loss.IsHolder(item.ID.GroupKind()) && prior.Private.MovesTo[item.Key] == "" {
 			removals = append(removals, record.RemovalOf(decide.UnderPolicy(item, policy), false))
 		}
 	}

@@ -45,7 +45,7 @@ func recordOfRelease(ctx context.Context, s *session.Access, id component.Identi
 		Phase: record.Pending, Reason: record.StatusHelmRelease, Revision: int64(found.Revision), Generation: 1, HookRun: record.HookRun{Generation: 1},
 		Installed: found.Deployed(), Install: found.Revision == 1, Chart: true,
 		Artifact: record.Artifact{Revision: found.ChartVersion}, Inputs: inputsOfRelease(found, wants),
-		Leaves: shown.Leaves, Intended: shown.Intended, Release: ref, ReleaseValues: desired.ValuesDigest(found.Values),
+		MaskedValues: shown.MaskedValues, Intended: shown.Intended, Release: ref, ReleaseValues: desired.ValuesDigest(found.Values),
 		ReleaseInput: found.Values,
 	}
 	for _, hook := range rendered.Hooks {

@@ -181,7 +181,7 @@ func (l *Ledger) Pruned(removal *record.Removal) {
 	defer l.mu.Unlock()
 	l.removed[removal.Item.ID] = true
 	l.record.Inventory = slices.DeleteFunc(l.record.Inventory, func(item record.Item) bool { return item.ID == removal.Item.ID })
-	delete(l.record.Leaves, removal.Item.Key)
+	delete(l.record.MaskedValues, removal.Item.Key)
 }
 
 // IsRemoved reports whether this operation has deleted or released an object.

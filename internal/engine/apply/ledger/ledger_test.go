@@ -19,8 +19,8 @@ var settings = object.ID{Kind: "ConfigMap", Namespace: "n", Name: "settings"}
 // ledgerOf returns a ledger with one object.
 func ledgerOf(phase record.ItemPhase) *Ledger {
 	rec := &record.Record{
-		Inventory: []record.Item{{Key: "settings", ID: settings, Phase: phase, Digest: "old", Live: "hash"}},
-		Leaves:    map[string]map[string]record.Leaf{"settings": {}},
+		Inventory:    []record.Item{{Key: "settings", ID: settings, Phase: phase, Digest: "old", Live: "hash"}},
+		MaskedValues: map[string]map[string]record.MaskedValue{"settings": {}},
 	}
 	return New(session.New(session.Options{}), nil, rec, component.Owner{})
 }
@@ -68,7 +68,7 @@ func TestOnlyReadyObjectsArePurged(t *testing.T) {
 func TestPruned(t *testing.T) {
 	l := ledgerOf(record.ItemReady)
 	l.Pruned(l.Record().Removals()[0])
-	if rec := l.Record(); len(rec.Inventory)+len(rec.Leaves) > 0 || !l.IsRemoved(settings) {
+	if rec := l.Record(); len(rec.Inventory)+len(rec.MaskedValues) > 0 || !l.IsRemoved(settings) {
 		t.Errorf("the record still has the object: %+v", rec)
 	}
 }

@@ -90,7 +90,7 @@ func (l *Ledger) Plan(p *plan.Plan) {
 		}
 	}
 	rec.Revision, rec.Install = p.Planned.Revision, !p.Release.Installed
-	rec.Intended, rec.Leaves = p.Planned.AppliedDigests(), leaves(p, rec.Key)
+	rec.Intended, rec.MaskedValues = p.Planned.AppliedDigests(), leaves(p, rec.Key)
 	rec.Generated, rec.KeptFields, rec.Regenerated = p.GeneratedValues(), p.KeptFields, p.Component.Regenerate
 	rec.MigratedFrom = 0
 	rec.Inventory, rec.ChartName, rec.ChartInfo = items, p.Rendered.ChartName, p.Planned.ChartInfo
@@ -100,16 +100,16 @@ func (l *Ledger) Plan(p *plan.Plan) {
 
 // leaves returns the planned fields with their hashes. The plan cannot compute them for a new
 // component, which has no key for hashes yet.
-func leaves(p *plan.Plan, key []byte) map[string]map[string]record.Leaf {
+func leaves(p *plan.Plan, key []byte) map[string]map[string]record.MaskedValue {
 	masks := display.Masker{Key: key, Revision: p.Component.WriteOnlyRevision}
-	all := map[string]map[string]record.Leaf{}
+	all := map[string]map[string]record.MaskedValue{}
 	enter := func(name string, want *component.Want) {
 		_, hashed, err := masks.Show(name, want)
 		if err != nil || hashed == nil {
 			return
 		}
 		for pointer, leaf := range hashed {
-			hashed[pointer] = record.Leaf{Version: p.Planned.Leaves[name][pointer].Version, Hash: leaf.Hash}
+			hashed[pointer] = record.MaskedValue{Version: p.Planned.MaskedValues[name][pointer].Version, Hash: leaf.Hash}
 		}
 		all[name] = hashed
 	}
@@ -127,7 +127,7 @@ func leaves(p *plan.Plan, key []byte) map[string]map[string]record.Leaf {
 
 // noteSent stores the hashes of masked fields that are sent with a different value than in the
 // manifest.
-func noteSent(leaves map[string]record.Leaf, sent map[string]any, key []byte) {
+func noteSent(leaves map[string]record.MaskedValue, sent map[string]any, key []byte) {
 	for pointer, leaf := range leaves {
 		value, ok := object.ValueAt(sent, pointer)
 		if hash := object.KeyedHash(key, object.LeafText(value)); ok && hash != leaf.Hash {

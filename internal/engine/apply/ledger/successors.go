@@ -39,7 +39,7 @@ func (l *Ledger) SetSuccessor(id object.ID, obj *unstructured.Unstructured) {
 	}
 	successor := record.Successor{Object: obj}
 	if item := l.item(id); item != nil {
-		successor.Masked = slices.Sorted(maps.Keys(l.record.Leaves[item.Key]))
+		successor.Masked = slices.Sorted(maps.Keys(l.record.MaskedValues[item.Key]))
 	}
 	l.record.Successors = append(l.record.Successors, successor)
 }

@@ -136,7 +136,7 @@ func (b *Backup) hideFormerSecrets(backup *record.Backup) {
 			continue
 		}
 		b.access.Secrets.AddChoices(object.SecretData(original.Object))
-		for pointer := range backup.Record.Leaves[original.Key] {
+		for pointer := range backup.Record.MaskedValues[original.Key] {
 			if value, has := object.ValueAt(original.Object.Object, pointer); has {
 				b.access.Secrets.AddChoices(value)
 			}

@@ -43,7 +43,7 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	rec.Applies, rec.Holder, rec.ProviderVersion, rec.HasBackup = failed.Applies, failed.Holder, failed.ProviderVersion, true
 	rec.Namespaces, rec.Generated = failed.Namespaces, generated.Restored(rec.Generated, failed.Generated)
 	rec.KeptFields = generated.RestoredFields(rec.KeptFields, failed.KeptFields)
-	rec.Inventory, rec.Leaves = slices.Clone(rec.Inventory), cloned(rec.Leaves)
+	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloned(rec.MaskedValues)
 	for _, o := range r.former {
 		if item := rec.Find(o.change.ID); o.ended && item != nil {
 			// Its absence is expected.
@@ -78,7 +78,7 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 func (r *Outcome) unfinishedRecord(failed *record.Record) *record.Record {
 	rec := *failed
 	rec.Phase, rec.Reason = record.Error, record.ReasonRollingBack
-	rec.Inventory, rec.Leaves = slices.Clone(rec.Inventory), cloned(rec.Leaves)
+	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloned(rec.MaskedValues)
 	for _, o := range r.former {
 		if o.settled && !o.ended {
 			copyItem(r.backup.Record, &rec, o.original.Key)
@@ -87,9 +87,9 @@ func (r *Outcome) unfinishedRecord(failed *record.Record) *record.Record {
 	return &rec
 }
 
-func cloned(leaves map[string]map[string]record.Leaf) map[string]map[string]record.Leaf {
+func cloned(leaves map[string]map[string]record.MaskedValue) map[string]map[string]record.MaskedValue {
 	if leaves == nil {
-		return map[string]map[string]record.Leaf{}
+		return map[string]map[string]record.MaskedValue{}
 	}
 	return maps.Clone(leaves)
 }
@@ -101,9 +101,9 @@ func copyItem(from, to *record.Record, key string) {
 		return
 	}
 	to.Inventory = append(slices.DeleteFunc(to.Inventory, func(old record.Item) bool { return old.ID == item.ID }), *item)
-	delete(to.Leaves, key)
-	if leaves := from.Leaves[key]; leaves != nil {
-		to.Leaves[key] = leaves
+	delete(to.MaskedValues, key)
+	if leaves := from.MaskedValues[key]; leaves != nil {
+		to.MaskedValues[key] = leaves
 	}
 }
 

@@ -12,7 +12,7 @@ type Masker struct {
 	// Key is the key of the record. It is empty if there is no record yet.
 	Key []byte
 	// Before holds the leaves of the last apply. It is nil for a create.
-	Before map[string]map[string]record.Leaf
+	Before map[string]map[string]record.MaskedValue
 	// Revision is the revision of the write-only values.
 	Revision int64
 }
@@ -22,8 +22,8 @@ type Masker struct {
 //
 // For values that derive from write-only ones, the plan only shows that there is a new revision.
 // For fields that ignore_fields leaves to others, it shows no value.
-func (m Masker) Show(key string, want *component.Want) (string, map[string]record.Leaf, error) {
-	var leaves map[string]record.Leaf
+func (m Masker) Show(key string, want *component.Want) (string, map[string]record.MaskedValue, error) {
+	var leaves map[string]record.MaskedValue
 	text, err := fields.Show(want.Object, want.Secrets, want.Ignored, func(pointer string) string {
 		value, _ := object.ValueAt(want.Object.Object, pointer)
 		leaf := m.number(m.Before[key][pointer], object.LeafText(value))
@@ -32,7 +32,7 @@ func (m Masker) Show(key string, want *component.Want) (string, map[string]recor
 			leaf.Version, text = int(m.Revision), fields.WriteOnlyMask(m.Revision)
 		}
 		if leaves == nil {
-			leaves = map[string]record.Leaf{}
+			leaves = map[string]record.MaskedValue{}
 		}
 		leaves[pointer] = leaf
 		return text
@@ -42,8 +42,8 @@ func (m Masker) Show(key string, want *component.Want) (string, map[string]recor
 
 // number returns the leaf of a masked value, with a higher version if the value has changed.
 // Without a key or a former hash, the value counts as unchanged.
-func (m Masker) number(before record.Leaf, text string) record.Leaf {
-	leaf := record.Leaf{Version: max(before.Version, 1), Hash: object.KeyedHash(m.Key, text)}
+func (m Masker) number(before record.MaskedValue, text string) record.MaskedValue {
+	leaf := record.MaskedValue{Version: max(before.Version, 1), Hash: object.KeyedHash(m.Key, text)}
 	if before.Hash != "" && leaf.Hash != "" && before.Hash != leaf.Hash {
 		leaf.Version++
 	}

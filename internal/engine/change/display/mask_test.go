@@ -49,7 +49,7 @@ func shown(t *testing.T, steps ...map[string]string) map[string]any {
 		if err != nil {
 			t.Fatal(err)
 		}
-		m.Before = map[string]map[string]record.Leaf{secretKey: leaves}
+		m.Before = map[string]map[string]record.MaskedValue{secretKey: leaves}
 		content = decoded(t, text)
 	}
 	data, _ := content["data"].(map[string]any)
@@ -111,10 +111,10 @@ func TestMasksWithoutAKey(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(map[string]record.Leaf{"/data/a": {Version: 1}}, leaves); diff != "" {
+	if diff := cmp.Diff(map[string]record.MaskedValue{"/data/a": {Version: 1}}, leaves); diff != "" {
 		t.Error(diff)
 	}
-	m := Masker{Key: []byte("key"), Before: map[string]map[string]record.Leaf{secretKey: leaves}}
+	m := Masker{Key: []byte("key"), Before: map[string]map[string]record.MaskedValue{secretKey: leaves}}
 	second, _, err := m.Show(secretKey, &component.Want{Object: secretOf(map[string]string{"a": "2"})})
 	if err != nil {
 		t.Fatal(err)

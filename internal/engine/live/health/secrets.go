@@ -57,7 +57,7 @@ func maskedTexts(rec *record.Record, live observe.LiveObjects) []string {
 			continue
 		}
 		texts = append(texts, object.SecretData(obj)...)
-		for pointer := range rec.Leaves[item.Key] {
+		for pointer := range rec.MaskedValues[item.Key] {
 			value, _ := object.ValueAt(obj.Object, pointer)
 			object.MapLeaves(value, func(leaf any) any {
 				if text, ok := leaf.(string); ok {

@@ -197,7 +197,7 @@ func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstru
 // examine finds out whether an object whose hash has changed has really drifted. It returns the
 // text to show, and whether that is the planned one.
 func (r *Refresher) examine(ctx context.Context, item *record.Item, planned map[string]any, projected *Projection, live *unstructured.Unstructured) (string, bool, error) {
-	drifted := r.driftedLeaves(item, live)
+	drifted := r.driftedValues(item, live)
 	if item.Digest == record.OnceDigest {
 		// The next plan copies what state shows here, and a mask would only say that the value has
 		// changed.
@@ -288,11 +288,11 @@ func blankLost(content map[string]any) {
 	}
 }
 
-// driftedLeaves returns the texts to show for masked and folded values that have drifted, by JSON
+// driftedValues returns the texts to show for masked and folded values that have drifted, by JSON
 // pointer.
-func (r *Refresher) driftedLeaves(item *record.Item, live *unstructured.Unstructured) map[string]string {
+func (r *Refresher) driftedValues(item *record.Item, live *unstructured.Unstructured) map[string]string {
 	drifted := map[string]string{}
-	for pointer, leaf := range r.Record.Leaves[item.Key] {
+	for pointer, leaf := range r.Record.MaskedValues[item.Key] {
 		if _, ok := r.changed(live, pointer, cmp.Or(leaf.Sent, leaf.Hash)); ok {
 			drifted[pointer] = fields.DriftedMask
 		}
@@ -317,7 +317,7 @@ func (r *Refresher) changed(live *unstructured.Unstructured, pointer, hash strin
 // they may have another position in a list.
 func (r *Refresher) coverKnown(item *record.Item, content any) {
 	known := map[string]bool{}
-	for _, leaf := range r.Record.Leaves[item.Key] {
+	for _, leaf := range r.Record.MaskedValues[item.Key] {
 		known[leaf.Hash] = leaf.Hash != ""
 	}
 	if len(known) == 0 {

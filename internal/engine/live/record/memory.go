@@ -34,8 +34,8 @@ type Private struct {
 	MovesTo map[string]string `json:"wanted,omitempty"`
 	// Intended are digests of the planned objects of the current revision.
 	Intended map[string]string `json:"intended,omitempty"`
-	// Leaves count the changes of masked values.
-	Leaves map[string]map[string]Leaf `json:"leaves,omitempty"`
+	// MaskedValues count the changes of masked values.
+	MaskedValues map[string]map[string]MaskedValue `json:"leaves,omitempty"`
 	// Reads are keyed hashes of the Secrets and ConfigMaps with inputs of the component, as they were
 	// last read.
 	Reads map[string]string `json:"reads,omitempty"`
@@ -71,7 +71,7 @@ type Private struct {
 func PrivateOf(rec *Record, clusterID string) Private {
 	memory := Private{
 		Instance: rec.Instance, ClusterID: clusterID, Owner: rec.OwnerID, Installed: rec.Installed, Install: rec.Install, PendingHooks: rec.HookRun.Pending, FormerPolicies: rec.FormerPolicies,
-		Applies: rec.Applies, Release: rec.Release, Intended: rec.Intended, Leaves: rec.Leaves, Reads: rec.Reads, Live: map[string]string{}, Awaited: rec.Awaited, Pin: (*component.Pin)(rec.Pin), Namespaces: rec.Namespaces,
+		Applies: rec.Applies, Release: rec.Release, Intended: rec.Intended, MaskedValues: rec.MaskedValues, Reads: rec.Reads, Live: map[string]string{}, Awaited: rec.Awaited, Pin: (*component.Pin)(rec.Pin), Namespaces: rec.Namespaces,
 	}
 	if use := rec.Blueprint; use != nil && use.Follows {
 		memory.Blueprint = &component.BlueprintRef{Namespace: use.Namespace, Name: use.Name, Digest: use.Digest}

@@ -89,8 +89,8 @@ type Record struct {
 
 	// Key is the key of all hashes. It never leaves the cluster.
 	Key []byte `json:"key"`
-	// Leaves are the masked values, by object and JSON pointer.
-	Leaves map[string]map[string]Leaf `json:"leaves,omitempty"`
+	// MaskedValues are the masked values, by object and JSON pointer.
+	MaskedValues map[string]map[string]MaskedValue `json:"leaves,omitempty"`
 	// Intended are digests of the planned objects of this revision.
 	Intended map[string]string `json:"intended,omitempty"`
 
@@ -279,8 +279,8 @@ type Export struct {
 	Field      string    `json:"field"`
 }
 
-// Leaf is a masked value. Version counts its changes, Hash is keyed.
-type Leaf struct {
+// MaskedValue is a masked value. Version counts its changes, Hash is keyed.
+type MaskedValue struct {
 	Version int    `json:"v,omitempty"`
 	Hash    string `json:"h"`
 	// Sent is the keyed hash of what the cluster got, if that is not the value of the manifest.

@@ -104,7 +104,7 @@ func (p Preview) RecordedInputs() map[string]any {
 	for _, text := range written {
 		size += len(fmt.Sprint(text))
 	}
-	if size <= maxRecordedFiles && len(p.Planned.Leaves) == 0 {
+	if size <= maxRecordedFiles && len(p.Planned.MaskedValues) == 0 {
 		return p.Component.Inputs
 	}
 	kept := maps.Clone(p.Component.Inputs)

@@ -27,8 +27,8 @@ type Planned struct {
 	Unknown map[string]bool
 	// Open says that even the names of the objects depend on such values.
 	Open bool
-	// Leaves holds the masked values of each object, by JSON pointer.
-	Leaves map[string]map[string]record.Leaf
+	// MaskedValues holds the masked values of each object, by JSON pointer.
+	MaskedValues map[string]map[string]record.MaskedValue
 	// Intended holds a digest of what the manifest of each object says. A new revision begins when
 	// it changes.
 	Intended map[string]string
@@ -84,7 +84,7 @@ func Of(req desired.Request, set desired.Set) (Planned, error) {
 		masks.Key = req.Record.Key
 	}
 	if req.Prior != nil {
-		masks.Before = req.Prior.Private.Leaves
+		masks.Before = req.Prior.Private.MaskedValues
 	}
 	p, err := ValuesOf(set.Rendered, req.Release.Revision, req.Prior, masks)
 	if err == nil && set.Running != nil {
@@ -107,11 +107,11 @@ func ValuesOf(rendered *desired.Rendered, revision int64, prior *record.Prior, m
 		State: record.State{
 			Objects: make(map[string]string, len(rendered.Wants)), Revision: revision, Artifact: rendered.Artifact, ChartInfo: rendered.ChartInfo,
 		},
-		Unknown:  map[string]bool{},
-		Leaves:   map[string]map[string]record.Leaf{},
-		Intended: make(map[string]string, len(rendered.Wants)),
-		digests:  make(map[string]string, len(rendered.Wants)),
-		Kept:     map[string]string{},
+		Unknown:      map[string]bool{},
+		MaskedValues: map[string]map[string]record.MaskedValue{},
+		Intended:     make(map[string]string, len(rendered.Wants)),
+		digests:      make(map[string]string, len(rendered.Wants)),
+		Kept:         map[string]string{},
 	}
 	size := 0
 	once := createdOnce(prior)
@@ -141,7 +141,7 @@ func ValuesOf(rendered *desired.Rendered, revision int64, prior *record.Prior, m
 			p.Intended[want.Key] = prior.Private.Intended[want.Key]
 		}
 		if leaves != nil {
-			p.Leaves[want.Key] = leaves
+			p.MaskedValues[want.Key] = leaves
 		}
 		size += len(text)
 	}
@@ -152,7 +152,7 @@ func ValuesOf(rendered *desired.Rendered, revision int64, prior *record.Prior, m
 		}
 		p.Intended[hook.InventoryKey()] = object.ShortDigest(text)
 		if leaves != nil {
-			p.Leaves[hook.InventoryKey()] = leaves
+			p.MaskedValues[hook.InventoryKey()] = leaves
 		}
 	}
 	if size > maxObjects {

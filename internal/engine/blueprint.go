@@ -32,7 +32,7 @@ func (e *Engine) CheckBlueprint(ctx context.Context, b blueprint.Blueprint, plan
 	if e.access.Cluster != nil {
 		o, err := e.blueprints.Open(ctx, b.Identity, b.Storage, plan.Prior)
 		exists := plan.Prior == nil && o.Record != nil
-		if err != nil && !(exists && plan.Leaves != nil && plan.Leaves()) {
+		if err != nil && !(exists && plan.IsReplaced != nil && plan.IsReplaced()) {
 			return "", nil, err
 		}
 	}

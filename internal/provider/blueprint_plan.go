@@ -47,7 +47,7 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		prior = nil
 		addWarnings(&resp.Diagnostics, e.BlueprintReplaced(ctx, state.identity()))
 	}
-	options := blueprint.PlanOptions{Prior: prior, Leaves: func() bool {
+	options := blueprint.PlanOptions{Prior: prior, IsReplaced: func() bool {
 		return r.connection.replacements.IsReplaced(ctx, blueprintInstance(plan, blueprint.Private{}).Owner)
 	}}
 	digest, warnings, err := e.CheckBlueprint(ctx, plan.blueprint(), options)

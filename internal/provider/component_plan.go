@@ -158,8 +158,8 @@ func (r *componentResource) priorOf(ctx context.Context, req planRequest, p comp
 	}
 	consent := component.AdoptionPolicy(p.AdoptionPolicy.ValueString()) == component.AdoptAlways
 	return nil, plan.Options{
-		Leaves: func(owner string) bool { return r.connection.replacements.IsReplaced(ctx, owner) },
-		Claim:  func(owner string) replacements.Disposition { return r.connection.replacements.Claim(owner, consent) },
+		IsReplaced: func(owner string) bool { return r.connection.replacements.IsReplaced(ctx, owner) },
+		Claim:      func(owner string) replacements.Disposition { return r.connection.replacements.Claim(owner, consent) },
 	}
 }
 

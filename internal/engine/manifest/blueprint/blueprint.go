@@ -36,6 +36,6 @@ type State struct {
 type PlanOptions struct {
 	// Prior is the content of private state; nil if the blueprint is created.
 	Prior *Private
-	// Leaves reports whether the existing blueprint is deleted before this one is created.
-	Leaves func() bool
+	// IsReplaced reports whether the existing blueprint is deleted before this one is created.
+	IsReplaced func() bool
 }

@@ -11,10 +11,10 @@ type Options struct {
 	// Replaces is the memory of the instance that this create replaces, if that is known. Its
 	// objects and its record do not prevent the create.
 	Replaces *record.Private
-	// Leaves reports whether the component of another owner is deleted in the same run. It covers
+	// IsReplaced reports whether the component of another owner is deleted in the same run. It covers
 	// tainted instances, because Terraform does not tell that a create replaces one. It may be
 	// nil.
-	Leaves func(owner string) bool
+	IsReplaced func(owner string) bool
 	// Claim says what the run does with an existing component that a create finds under its own
 	// name. It may be nil.
 	Claim func(owner string) replacements.Disposition
@@ -28,9 +28,9 @@ type Options struct {
 	Approved map[string]string
 }
 
-// leaves reports whether the component of another owner is deleted before this create.
-func (o Options) leaves(owner string) bool {
-	return o.Replaces != nil && o.Replaces.Owner == owner || o.Leaves != nil && o.Leaves(owner)
+// replaces reports whether the component of another owner is deleted before this create.
+func (o Options) replaces(owner string) bool {
+	return o.Replaces != nil && o.Replaces.Owner == owner || o.IsReplaced != nil && o.IsReplaced(owner)
 }
 
 // DispositionOf returns what the run does with the component that a create finds under its name. A tainted

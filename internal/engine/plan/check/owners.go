@@ -83,7 +83,7 @@ func (o *owners) ownershipIn(ctx context.Context, change *decide.Change) (compon
 // is deleted before the create, unless it holds data.
 func (o *owners) goesBefore(change *decide.Change, ownership component.Ownership) bool {
 	if ownership == component.Foreign {
-		return o.options.leaves(o.Access.Marks().OwnerOf(change.Live).ID)
+		return o.options.replaces(o.Access.Marks().OwnerOf(change.Live).ID)
 	}
 	return ownership == component.Ours && o.replaced
 }

@@ -132,7 +132,7 @@ func (x examiner) checkRivals(change *decide.Change, asked *fieldpath.Set) error
 // before it. Only after an error in the create does Terraform restore the replaced instance.
 func (x examiner) replaces(other string) bool {
 	o := x.owners
-	if o.options.leaves(other) {
+	if o.options.replaces(other) {
 		o.Hints.Replace(o.Owner.ID, other)
 		return true
 	}

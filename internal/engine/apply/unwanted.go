@@ -18,7 +18,7 @@ func (r *runner) deleteUnwanted(ctx context.Context) error {
 		return err
 	}
 	for _, unwanted := range r.plan.Unwanted {
-		if guard.Leaves(unwanted.Removal) {
+		if guard.Keeps(unwanted.Removal) {
 			continue
 		}
 		id := unwanted.Removal.Item.ID

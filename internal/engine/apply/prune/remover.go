@@ -91,7 +91,7 @@ func (r *Remover) stage(ctx context.Context, stage []*record.Removal, more bool)
 			continue
 		}
 		group.Go(func() error {
-			if r.Guard.Leaves(removal) {
+			if r.Guard.Keeps(removal) {
 				return r.release(groupCtx, removal, obj)
 			}
 			dependents := cluster.Background

@@ -67,7 +67,7 @@ func NewSafeguard(s *session.Access, peers *session.Peers, owner component.Owner
 // Expect adds objects that the component deletes.
 func (g Safeguard) Expect(removals []*record.Removal) {
 	for _, removal := range removals {
-		if !g.Leaves(removal) {
+		if !g.Keeps(removal) {
 			g.deleted[removal.Item.ID] = true
 		}
 	}
@@ -85,8 +85,8 @@ func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change)
 	return g.Check(ctx, recreated)
 }
 
-// Leaves reports whether an object that leaves its component stays in the cluster.
-func (g Safeguard) Leaves(removal *record.Removal) bool {
+// Keeps reports whether an object that leaves its component stays in the cluster.
+func (g Safeguard) Keeps(removal *record.Removal) bool {
 	return removal.Orphan || g.moves.Gainer(moves.ObjectOf(g.owner, removal.Item.ID), g.owner.ID) != ""
 }
 

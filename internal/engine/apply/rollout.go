@@ -86,7 +86,7 @@ func (r *rollout) do(ctx context.Context, step schedule.Step) error {
 // write applies objects in parallel. Objects whose types were not served when the plan was made are
 // applied last, because the others may install these types.
 func (r *rollout) write(ctx context.Context, changes []*decide.Change) error {
-	open, served := split(changes, func(change *decide.Change) bool { return lacksType(change) && !change.Unread })
+	open, served := split(changes, func(change *decide.Change) bool { return lacksType(change) && !change.Unreadable })
 	if err := r.applyAll(ctx, served); err != nil || len(open) == 0 {
 		return err
 	}
@@ -175,7 +175,7 @@ func (r *rollout) apply(ctx context.Context, change *decide.Change) (*wait.Targe
 
 // send carries out a change, and returns the live object; nil if there is none.
 func (r *rollout) send(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
-	if change.Action == decide.Patch && !change.Unread {
+	if change.Action == decide.Patch && !change.Unreadable {
 		return r.writer.Patch(ctx, change, send.PatchContent(r.access, change), r.ledger)
 	}
 	return r.writer.Apply(ctx, change)

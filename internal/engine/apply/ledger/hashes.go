@@ -27,7 +27,7 @@ func (l *Ledger) TakeHashes(ctx context.Context, unseen map[object.ID]bool) erro
 	if err != nil {
 		return err
 	}
-	l.unread = observe.UnreadConfig(l.record.Inventory, live)
+	l.unused = observe.UnusedConfig(l.record.Inventory, live)
 	for i := range l.record.Inventory {
 		item := &l.record.Inventory[i]
 		if live[item.ID] == nil || item.Planned == "" || item.Live != "" || unseen[item.ID] {

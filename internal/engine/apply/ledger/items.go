@@ -77,7 +77,7 @@ func (l *Ledger) Applied(change *decide.Change, live *unstructured.Unstructured)
 	}
 	item.Ignored = object.ExpandAll(change.Object.Object, change.Ignored)
 	item.Shared = change.IsOthers()
-	if change.Action == decide.Keep && change.Live == nil && !change.Unread {
+	if change.Action == decide.Keep && change.Live == nil && !change.Unreadable {
 		// The object has done its work, and does not need to exist.
 		item.Phase = record.Completed
 	}

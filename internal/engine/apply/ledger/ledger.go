@@ -36,8 +36,8 @@ type Ledger struct {
 	waited bool
 	// positions says where the inventory has each object. Only item uses it.
 	positions map[object.ID]int
-	// unread are the keys of the ConfigMaps and Secrets that no pod reads at the end.
-	unread map[string]bool
+	// unused are the keys of the ConfigMaps and Secrets that no pod reads at the end.
+	unused map[string]bool
 }
 
 // New returns a ledger that changes rec in place.
@@ -134,7 +134,7 @@ func (l *Ledger) NoteNamespace(name string, created bool) {
 func (l *Ledger) Private(clusterID string, capabilities component.Capabilities) record.Private {
 	memory := record.PrivateOf(l.record, clusterID)
 	for i := range memory.Inventory {
-		memory.Inventory[i].Unread = l.unread[memory.Inventory[i].Key]
+		memory.Inventory[i].Unused = l.unused[memory.Inventory[i].Key]
 	}
 	if l.record.Chart {
 		memory.Capabilities = capabilities

@@ -153,7 +153,7 @@ func inventory(s *session.Access, p *plan.Plan) []record.Item {
 			item.Digest = ""
 		}
 		item.Adopted, item.Shared = send.ExistedBefore(s, send.AuthorOf(p.Found), change), change.IsOthers()
-		if change.Unread && change.Recorded != nil {
+		if change.Unreadable && change.Recorded != nil {
 			item.Adopted = change.Recorded.Adopted
 		}
 		if change.IsIdle() {

@@ -27,7 +27,7 @@ type Backup struct {
 // NewBackup returns the backup of an apply, which is not stored yet. If the apply needs a backup, the
 // first write of the record announces it.
 func NewBackup(s *session.Access, p *plan.Plan, l *ledger.Ledger, budget *retry.Budget) *Backup {
-	if rollsBack(p) && slices.ContainsFunc(p.Changes, func(c *decide.Change) bool { return writes(c) || c.Unread || c.Action == decide.Patch }) {
+	if rollsBack(p) && slices.ContainsFunc(p.Changes, func(c *decide.Change) bool { return writes(c) || c.Unreadable || c.Action == decide.Patch }) {
 		l.SetBackup(true)
 	}
 	return &Backup{access: s, ledger: l, budget: budget, store: record.OpenBackup(s, p.Component.Namespace, p.Component.Name)}
@@ -72,7 +72,7 @@ func (b *Backup) Extend(ctx context.Context, p *plan.Plan, changes []*decide.Cha
 // save adds the objects to a backup that the apply will write, and stores it.
 func (b *Backup) save(ctx context.Context, p *plan.Plan, changes []*decide.Change, backup *record.Backup) error {
 	for _, change := range changes {
-		if writes(change) && !change.Unread && !p.IsUnresolved(change.Key) && !backup.Has(change.Key) {
+		if writes(change) && !change.Unreadable && !p.IsUnresolved(change.Key) && !backup.Has(change.Key) {
 			backup.Originals = append(backup.Originals, b.original(change))
 		}
 		if err := b.savePatch(ctx, p.Owner, change, backup); err != nil {

@@ -26,7 +26,7 @@ import (
 // savePatch adds the patch to a backup that a change is about to replace.
 func (b *Backup) savePatch(ctx context.Context, owner component.Owner, change *decide.Change, backup *record.Backup) error {
 	before := backup.Record.Find(change.ID)
-	if change.Action != decide.Patch || change.Unread || before == nil || before.Undo == nil || backup.Patches[before.Key] != nil {
+	if change.Action != decide.Patch || change.Unreadable || before == nil || before.Undo == nil || backup.Patches[before.Key] != nil {
 		return nil
 	}
 	content, _, err := livePatch(ctx, b.access, b.budget, owner, before)

@@ -19,7 +19,7 @@ func changesIn(t *testing.T, manifests []string) []*decide.Change {
 	var changes []*decide.Change
 	for _, manifest := range found {
 		id := object.IDOf(manifest.Object)
-		change := &decide.Change{Want: &component.Want{ID: id, Object: manifest.Object, Managed: id.Name == "instance", Stopped: id.Name == "stopped"}, Unread: id.Name == "unread"}
+		change := &decide.Change{Want: &component.Want{ID: id, Object: manifest.Object, Managed: id.Name == "instance", Stopped: id.Name == "stopped"}, Unreadable: id.Name == "unread"}
 		if id.Name == "awaited" {
 			change.Action = decide.Await
 		}

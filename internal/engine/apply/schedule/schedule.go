@@ -179,7 +179,7 @@ func (b *builder) addBatches(batches [][]*decide.Change) {
 		if len(needed) > 0 {
 			b.steps = append(b.steps, Step{Kind: AwaitNeeded, Wave: b.wave, IDs: needed})
 		}
-		b.addFor(Read, batch, isUnread)
+		b.addFor(Read, batch, isUnreadable)
 		b.add(Write, batch...)
 		written = append(written, batch...)
 		defines := slices.ContainsFunc(batch, func(c *decide.Change) bool { return c.ID.GroupKind() == crd.Kind })
@@ -192,4 +192,4 @@ func (b *builder) addBatches(batches [][]*decide.Change) {
 	}
 }
 
-func isUnread(change *decide.Change) bool { return change.Unread }
+func isUnreadable(change *decide.Change) bool { return change.Unreadable }

@@ -105,7 +105,7 @@ func nodesOf(changes []*decide.Change) []order.Node {
 
 // ComesLate reports whether an object is written after the workloads of its wave, because its type may
 // need them. So it is with managed instances, and with objects that the plan could not read.
-func ComesLate(change *decide.Change) bool { return change.Managed || change.Unread }
+func ComesLate(change *decide.Change) bool { return change.Managed || change.Unreadable }
 
 // IsWebhook reports whether an object can refuse the writes of others.
 func IsWebhook(id object.ID) bool { return order.RankOf(id.GroupKind()) == order.RankLast }

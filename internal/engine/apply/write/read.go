@@ -15,13 +15,13 @@ import (
 // object that the component would have to adopt.
 func (w *Writer) Read(ctx context.Context, change *decide.Change) error {
 	if change.IsPatch() {
-		change.Unread, change.Action = false, decide.Patch // [Writer.Patch] reads the object.
+		change.Unreadable, change.Action = false, decide.Patch // [Writer.Patch] reads the object.
 		return nil
 	}
 	if err := w.decideAgain(ctx, change); err != nil {
 		return err
 	}
-	change.Unread = false
+	change.Unreadable = false
 	return nil
 }
 

@@ -46,7 +46,7 @@ type Writer struct {
 // Apply carries out a change, and returns the live object; nil if there is none. If the cluster
 // calls for another action than the planned one, Apply enters that action into the change.
 func (w *Writer) Apply(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
-	if change.Unread {
+	if change.Unreadable {
 		return nil, nil // Only objects that need no write stay unread; see [Writer.Read].
 	}
 	if change.Rerun && change.Action != decide.Adopt && !change.IsOthers() {

@@ -33,9 +33,9 @@ type Change struct {
 	// Unchecked says why the API server could not try the object at plan. It is empty if there
 	// was nothing to try, or if it could.
 	Unchecked string
-	// Unread says that the type of the object could not be read at plan. The action is only what the
+	// Unreadable says that the type of the object could not be read at plan. The action is only what the
 	// record suggests, until the apply has read the object and decided again.
-	Unread bool
+	Unreadable bool
 	// Evolving says that the type of the object changes in the same run, so that the API
 	// server could not try the object at plan.
 	Evolving bool

@@ -81,7 +81,7 @@ func ChangedHands(change *decide.Change, planned decide.Action) error {
 	if planned == decide.Create {
 		title, text = "Object was created after the plan", "it did not exist when the plan was created, but exists now"
 	}
-	if change.Unread {
+	if change.Unreadable {
 		title, text = "Object does not belong to the component", "the plan could not read it, so it has not announced an adoption"
 	}
 	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: title, Err: errors.New(text),

@@ -52,8 +52,8 @@ type Refresher struct {
 	failed map[string]bool
 	// absent are the keys of the hooks that do not exist.
 	absent map[string]bool
-	// unread are the keys of the objects that no pod needs any more.
-	unread map[string]bool
+	// unused are the keys of the objects that no pod needs any more.
+	unused map[string]bool
 	// helmFields are the keys of the objects with fields that Helm still manages.
 	helmFields map[string]bool
 }
@@ -80,7 +80,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 		return nil, nil, err
 	}
 	r.absent = map[string]bool{}
-	r.unread = unreadOf(ctx, r.Access, r.Record.Inventory, live)
+	r.unused = unusedOf(ctx, r.Access, r.Record.Inventory, live)
 	r.helmFields = map[string]bool{}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(r.Access.Options.Workers)
@@ -386,7 +386,7 @@ func (r *Refresher) notePostponed(item *record.Item) {
 // Note enters failed Jobs, unread configuration and fields of Helm into private state.
 func (r *Refresher) Note(items []record.PrivateItem) {
 	for i := range items {
-		items[i].Failed, items[i].Unread = r.failed[items[i].Key], r.unread[items[i].Key]
+		items[i].Failed, items[i].Unused = r.failed[items[i].Key], r.unused[items[i].Key]
 		items[i].Absent = r.absent[items[i].Key]
 		items[i].HelmFields = r.helmFields[items[i].Key]
 	}

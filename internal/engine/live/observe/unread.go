@@ -12,10 +12,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// unreadOf returns the keys of the objects that no pod of the component needs. It asks the pods only about
+// unusedOf returns the keys of the objects that no pod of the component needs. It asks the pods only about
 // postponed objects, so that other refreshes send no request.
-func unreadOf(ctx context.Context, s *session.Access, items []record.Item, live LiveObjects) map[string]bool {
-	unread, templates := UnreadConfig(items, live), neededByTemplates(live)
+func unusedOf(ctx context.Context, s *session.Access, items []record.Item, live LiveObjects) map[string]bool {
+	unread, templates := UnusedConfig(items, live), neededByTemplates(live)
 	var postponed []object.ID
 	for _, item := range items {
 		if item.Postponed {
@@ -34,9 +34,9 @@ func unreadOf(ctx context.Context, s *session.Access, items []record.Item, live 
 	return unread
 }
 
-// UnreadConfig returns the keys of the ConfigMaps and Secrets that no pod of the component reads, as far as
+// UnusedConfig returns the keys of the ConfigMaps and Secrets that no pod of the component reads, as far as
 // the workloads tell. In a namespace where a workload still has former pods, any of them may be read.
-func UnreadConfig(items []record.Item, live LiveObjects) map[string]bool {
+func UnusedConfig(items []record.Item, live LiveObjects) map[string]bool {
 	read, changing := neededByTemplates(live), map[string]bool{}
 	for id, obj := range live {
 		if _, isWorkload, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "template", "spec"); isWorkload && status.HasFormerPods(obj) {

@@ -96,9 +96,9 @@ type PrivateItem struct {
 	HelmFields bool `json:"helmFields,omitempty"`
 	// Absent means that the object is a hook which did not exist at the last refresh.
 	Absent bool `json:"absent,omitempty"`
-	// Unread means that the object is a ConfigMap, a Secret or a postponed object which no pod of the
+	// Unused means that the object is a ConfigMap, a Secret or a postponed object which no pod of the
 	// component needed any more at the last refresh or apply.
-	Unread bool `json:"unread,omitempty"`
+	Unused bool `json:"unread,omitempty"`
 }
 
 // Item returns the item of the inventory as far as private state knows it.

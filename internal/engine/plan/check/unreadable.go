@@ -34,7 +34,7 @@ func (x examiner) ifReadable(ctx context.Context, change *decide.Change, check f
 	if !observe.IsUnreadable(change.ID.GroupKind(), err) {
 		return notices, err
 	}
-	change.Unread, change.Live, change.Action = true, nil, presumed(change)
+	change.Unreadable, change.Live, change.Action = true, nil, presumed(change)
 	change.Unchecked = "its kind cannot be read now: " + x.access.ServerText(change.ID, err)
 	return nil, nil
 }

@@ -170,6 +170,6 @@ func PossibleLosses(prior *record.Prior, policy component.DeletePolicy) Losses {
 		}
 	}
 	return append(RemovalLosses(prior, slices.DeleteFunc(removals, func(r *record.Removal) bool {
-		return r.Item.Postponed && !items[r.Item.Key].Unread
+		return r.Item.Postponed && !items[r.Item.Key].Unused
 	})), losses...)
 }

@@ -31,7 +31,7 @@ func (d *describer) postpone() {
 			continue
 		}
 		known := remembered[item.Key]
-		if known.Postponed || object.IsConfig(item.ID) && d.Prior.Objects[item.Key] != "" && !known.Unread && d.keepsFormerPods(item.ID.Namespace) {
+		if known.Postponed || object.IsConfig(item.ID) && d.Prior.Objects[item.Key] != "" && !known.Unused && d.keepsFormerPods(item.ID.Namespace) {
 			d.Planned.Postponed = append(d.Planned.Postponed, item)
 		}
 	}
@@ -44,7 +44,7 @@ func (d *describer) deletePostponed() bool {
 		return false
 	}
 	remembered, before := d.Prior.Private.Items(), len(d.Planned.Postponed)
-	d.Planned.Postponed = slices.DeleteFunc(d.Planned.Postponed, func(item record.Item) bool { return remembered[item.Key].Unread })
+	d.Planned.Postponed = slices.DeleteFunc(d.Planned.Postponed, func(item record.Item) bool { return remembered[item.Key].Unused })
 	return len(d.Planned.Postponed) < before
 }
 

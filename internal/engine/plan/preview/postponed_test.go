@@ -29,12 +29,12 @@ func TestConfigurationOfRunningPods(t *testing.T) {
 		summary string
 	}{
 		"pods may read it":                       {applied, record.PrivateItem{}, created, true, "kept for running pods (4)", "1 to create"},
-		"no pod reads it":                        {applied, record.PrivateItem{Unread: true}, created, true, "", "1 to create, 1 to delete"},
+		"no pod reads it":                        {applied, record.PrivateItem{Unused: true}, created, true, "", "1 to create, 1 to delete"},
 		"the apply waits for the new pods":       {component.Handling{}, record.PrivateItem{}, created, true, "", "1 to create, 1 to delete"},
 		"its policy keeps it":                    {applied, record.PrivateItem{Traits: traits(false, component.DeleteOrphan)}, created, true, "", "1 to create, 1 to leave in the cluster"},
 		"it was kept, and pods may read it":      {applied, record.PrivateItem{Traits: traits(true, "")}, kept, true, kept, "1 to create"},
-		"it was kept, and no pod reads it":       {applied, record.PrivateItem{Traits: traits(true, ""), Unread: true}, kept, true, "", "1 to create, 1 to delete"},
-		"its deletion is no reason for a change": {applied, record.PrivateItem{Traits: traits(true, ""), Unread: true}, kept, false, kept, "nothing to change"},
+		"it was kept, and no pod reads it":       {applied, record.PrivateItem{Traits: traits(true, ""), Unused: true}, kept, true, "", "1 to create, 1 to delete"},
+		"its deletion is no reason for a change": {applied, record.PrivateItem{Traits: traits(true, ""), Unused: true}, kept, false, kept, "nothing to change"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.item.Key, c.item.ID = key, key

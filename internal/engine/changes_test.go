@@ -31,7 +31,7 @@ func TestChangesDoNotDependOnTheClock(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		maps.DeleteFunc(plan.Planned.Changes, func(key, _ string) bool { return plan.Planned.Undecided[key] })
+		maps.DeleteFunc(plan.Planned.Changes, func(key, _ string) bool { return plan.Planned.UnknownChange[key] })
 		return &plan.Planned
 	}
 	created := plan(nil)

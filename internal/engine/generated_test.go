@@ -136,7 +136,7 @@ func TestGeneratedValues(t *testing.T) {
 	var open []string
 	for _, id := range []string{"Secret/login", "ConfigMap/app", "Secret/own", "ConfigMap/user", "Secret/tls", "ConfigMap/ca", "ConfigMap/size"} {
 		kind, name, _ := strings.Cut(id, "/")
-		if first.Planned.Unknown[kind+"/"+r.namespace+"/"+name] {
+		if first.Planned.UnknownContent[kind+"/"+r.namespace+"/"+name] {
 			open = append(open, id)
 		}
 	}
@@ -159,8 +159,8 @@ func TestGeneratedValues(t *testing.T) {
 
 	s.component.Values = map[string]any{"size": int64(2)}
 	plan := s.mustPlan()
-	if len(plan.Planned.Unknown) > 0 || plan.Planned.Summary != "1 to update" {
-		t.Errorf("another value: %s, and %v are not known", plan.Planned.Summary, plan.Planned.Unknown)
+	if len(plan.Planned.UnknownContent) > 0 || plan.Planned.Summary != "1 to update" {
+		t.Errorf("another value: %s, and %v are not known", plan.Planned.Summary, plan.Planned.UnknownContent)
 	}
 	s.mustApply()
 	r.compare("", changed(values, r.contents()))

@@ -256,10 +256,10 @@ func (m *componentModel) planID() {
 func (m *componentModel) setPlanned(p preview.Planned) {
 	m.setState(p.State)
 	m.chartModel = plannedChart(p.ChartInfo)
-	m.Objects, m.Changes = plannedTexts(p, p.Objects, p.Unknown), plannedTexts(p, p.Changes, p.Undecided, p.Unsure)
+	m.Objects, m.Changes = plannedTexts(p, p.Objects, p.UnknownContent), plannedTexts(p, p.Changes, p.UnknownChange, p.Unsure)
 	m.Exports = m.exportsOf(p.Exports, types.StringUnknown())
 	m.Summary = types.StringValue(p.Summary)
-	if slices.ContainsFunc(p.Keys(), func(key string) bool { return p.Open || p.Undecided[key] }) {
+	if slices.ContainsFunc(p.Keys(), func(key string) bool { return p.UnknownNames || p.UnknownChange[key] }) {
 		m.Summary = types.StringUnknown()
 	}
 }
@@ -267,7 +267,7 @@ func (m *componentModel) setPlanned(p preview.Planned) {
 // plannedTexts returns an attribute with a text for each object of a plan. Texts that are known
 // only at apply are unknown.
 func plannedTexts(p preview.Planned, texts map[string]string, unknown ...map[string]bool) types.Map {
-	if p.Open {
+	if p.UnknownNames {
 		return types.MapUnknown(types.StringType)
 	}
 	elements := textsValue(texts).Elements()

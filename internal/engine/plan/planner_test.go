@@ -77,7 +77,7 @@ func TestRevisions(t *testing.T) {
 			}
 			before := fmt.Sprint(wanted, *prior)
 			p := planOffline(t, wanted, prior)
-			if diff := cmp.Diff(c.want, fmt.Sprintf("%d %s %v %s", p.Revision, p.Status, slices.Sorted(maps.Keys(p.Unknown)), p.Summary)); diff != "" {
+			if diff := cmp.Diff(c.want, fmt.Sprintf("%d %s %v %s", p.Revision, p.Status, slices.Sorted(maps.Keys(p.UnknownContent)), p.Summary)); diff != "" {
 				t.Error(diff)
 			}
 			if fmt.Sprint(wanted, *prior) != before {

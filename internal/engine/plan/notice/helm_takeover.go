@@ -73,7 +73,7 @@ func rollouts(p preview.Preview) string {
 	for _, want := range p.Rendered.Wants {
 		after := p.Planned.Objects[want.Key]
 		changed := fields.Changed(p.Shown()[want.Key], after)
-		if p.Planned.Unknown[want.Key] {
+		if p.Planned.UnknownContent[want.Key] {
 			for _, pointer := range want.UnstableFields {
 				changed = append(changed, display.FieldNames([]string{pointer}))
 			}

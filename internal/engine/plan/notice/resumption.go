@@ -11,7 +11,7 @@ func Corrections(p preview.Preview) []string {
 	var blocks [][]string
 	for _, item := range p.Record.Inventory {
 		planned, stays := p.Planned.Objects[item.Key]
-		if !stays || item.Planned == "" || item.Planned == planned || p.Planned.Unknown[item.Key] {
+		if !stays || item.Planned == "" || item.Planned == planned || p.Planned.UnknownContent[item.Key] {
 			continue
 		}
 		lines := display.PendingChanges(map[string]string{item.Key: item.Planned}, map[string]string{item.Key: planned}, nil, p.Component.Privacy)

@@ -16,7 +16,7 @@ func TestCorrections(t *testing.T) {
 		{Key: "corrected", Planned: before}, {Key: "same", Planned: after}, {Key: "never applied"}, {Key: "unknown", Planned: before}, {Key: "removed", Planned: before},
 	}}
 	p.Planned.Objects = map[string]string{"corrected": after, "same": after, "never applied": after, "unknown": after}
-	p.Planned.Unknown = map[string]bool{"unknown": true}
+	p.Planned.UnknownContent = map[string]bool{"unknown": true}
 	if diff := cmp.Diff([]string{" The apply changes these fields:", " ~ corrected", `     .image: "web:1" -> "web:2"`}, Corrections(p)); diff != "" {
 		t.Error(diff)
 	}

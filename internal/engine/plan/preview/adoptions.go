@@ -53,6 +53,6 @@ func (p Planned) isNew(key string) bool {
 // KnownChanges returns the entries of the attribute "changes" that the plan is sure of.
 func (p Planned) KnownChanges() map[string]string {
 	known := maps.Clone(p.Changes)
-	maps.DeleteFunc(known, func(key, _ string) bool { return p.Undecided[key] || p.Unsure[key] })
+	maps.DeleteFunc(known, func(key, _ string) bool { return p.UnknownChange[key] || p.Unsure[key] })
 	return known
 }

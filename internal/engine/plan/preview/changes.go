@@ -31,7 +31,7 @@ func (p Preview) Details(manifests bool) (text string, known bool) {
 		before = p.Prior.Objects
 	}
 	known = len(p.Component.Unresolved) == 0 || !slices.ContainsFunc(p.Unresolved(), func(key string) bool { return manifests || before[key] != "" })
-	text = display.Details(before, p.Planned.Objects, p.Planned.Unknown, manifests, p.Component.Privacy)
+	text = display.Details(before, p.Planned.Objects, p.Planned.UnknownContent, manifests, p.Component.Privacy)
 	if hooks := p.hookDetails(); hooks != "" {
 		// Unknown variables may turn out to be unchanged.
 		text, known = text+hooks, known && (len(p.Component.Unresolved) == 0 || p.Prior == nil)
@@ -196,7 +196,7 @@ func (d *describer) describe() {
 // announceChanges does the work of [Describe]. repeated holds the keys of the failed
 // Jobs that the apply runs again.
 func (d *describer) announceChanges(repeated map[string]bool) {
-	d.Planned.Changes, d.Planned.Undecided, d.Planned.Restarts = map[string]string{}, map[string]bool{}, map[string]Restart{}
+	d.Planned.Changes, d.Planned.UnknownChange, d.Planned.Restarts = map[string]string{}, map[string]bool{}, map[string]Restart{}
 	var prior record.Prior
 	if d.Prior != nil {
 		prior = *d.Prior
@@ -212,7 +212,7 @@ func (d *describer) announceChanges(repeated map[string]bool) {
 			d.Planned.Changes[key] = seen.text(d.Planned.Apply)
 			d.Planned.Restarts[key], _ = seen.restart()
 		}
-		d.Planned.Undecided[key] = seen.before != "" && d.isOpen(want, seen)
+		d.Planned.UnknownChange[key] = seen.before != "" && d.isOpen(want, seen)
 		counts[countedAs(seen)]++
 	}
 	for _, want := range d.Rendered.Awaited {
@@ -270,7 +270,7 @@ func CompletesTakeover(want *component.Want, item record.PrivateItem) bool {
 // isOpen reports whether what happens to an object that exists is known only at apply.
 func (d *describer) isOpen(want *component.Want, seen outlook) bool {
 	dependsOnComponent := want.Policies.Reconcile == component.ReconcileOnObjectOrComponentChange || seen.due
-	return d.Planned.Unknown[want.Key] || len(d.Component.Unresolved) > 0 && dependsOnComponent
+	return d.Planned.UnknownContent[want.Key] || len(d.Component.Unresolved) > 0 && dependsOnComponent
 }
 
 // recordedItems returns the inventory of the record by key.

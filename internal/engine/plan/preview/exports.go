@@ -48,5 +48,5 @@ func (p Preview) replacesObject(key string) bool {
 		return true
 	}
 	want := p.Rendered.Wants[i]
-	return (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated()) && (before != p.Planned.Objects[key] || p.Planned.Unknown[key])
+	return (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated()) && (before != p.Planned.Objects[key] || p.Planned.UnknownContent[key])
 }

@@ -131,7 +131,7 @@ func (p Preview) Losses() Losses {
 
 // Announces reports whether the planned values say that an object is written.
 func (p Preview) Announces(key string) bool {
-	return p.Prior == nil || p.Planned.Undecided[key] ||
+	return p.Prior == nil || p.Planned.UnknownChange[key] ||
 		p.Prior.Objects[key] != p.Planned.Objects[key] || p.Prior.Changes[key] != p.Planned.Changes[key]
 }
 

@@ -19,13 +19,13 @@ func (p Planned) Suspend(c component.Component, prior *record.Prior) (_ Planned,
 	if prior != nil {
 		before = *prior
 	}
-	pending := display.PendingChanges(before.Objects, p.Objects, p.Unknown, c.Privacy)
+	pending := display.PendingChanges(before.Objects, p.Objects, p.UnknownContent, c.Privacy)
 	summary := "suspended"
 	if len(pending) > 0 {
 		summary += ": " + p.Summary
 		warnings = append(warnings, fault.Warning{Title: fmt.Sprintf("Component %s is suspended: %s", c, p.Summary), Lines: pending})
 	}
-	p = Planned{State: before.State, Unknown: map[string]bool{}, MaskedValues: before.Private.MaskedValues, Intended: before.Private.Intended, Summary: summary}
+	p = Planned{State: before.State, UnknownContent: map[string]bool{}, MaskedValues: before.Private.MaskedValues, Intended: before.Private.Intended, Summary: summary}
 	p.Objects, p.Changes = maps.Clone(before.Objects), maps.Clone(before.Changes)
 	p.Revision, p.Status = max(before.Revision, 1), record.StatusSuspended
 	return p, warnings

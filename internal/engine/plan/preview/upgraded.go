@@ -19,7 +19,7 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 	for _, want := range p.Rendered.Wants {
 		item := recorded[want.Key]
 		// The digest of a hook continues with its step.
-		if item != nil && !p.Planned.Unknown[want.Key] && item.Planned == p.Prior.Objects[want.Key] && strings.HasPrefix(item.Digest, stamper.Stamp(want)) {
+		if item != nil && !p.Planned.UnknownContent[want.Key] && item.Planned == p.Prior.Objects[want.Key] && strings.HasPrefix(item.Digest, stamper.Stamp(want)) {
 			unchanged[want.Key] = true
 		}
 	}

@@ -22,11 +22,11 @@ import (
 // fails.
 type Planned struct {
 	record.State
-	// Unknown holds the keys of the objects whose content is known only at apply, because it
+	// UnknownContent holds the keys of the objects whose content is known only at apply, because it
 	// depends on generated values that do not exist yet.
-	Unknown map[string]bool
-	// Open says that even the names of the objects depend on such values.
-	Open bool
+	UnknownContent map[string]bool
+	// UnknownNames says that even the names of the objects depend on such values.
+	UnknownNames bool
 	// MaskedValues holds the masked values of each object, by JSON pointer.
 	MaskedValues map[string]map[string]record.MaskedValue
 	// Intended holds a digest of what the manifest of each object says. A new revision begins when
@@ -37,8 +37,8 @@ type Planned struct {
 	// Kept holds the manifests of the objects that were created once and stay as they are, in the
 	// form of Objects.
 	Kept map[string]string
-	// Undecided holds the keys of the objects of which Changes are known only at apply.
-	Undecided map[string]bool
+	// UnknownChange holds the keys of the objects of which Changes are known only at apply.
+	UnknownChange map[string]bool
 	// Restarts holds what Changes announce about the pods of each object.
 	Restarts map[string]Restart
 	// Unsure holds the keys of the new objects that the apply either creates or adopts.
@@ -62,7 +62,7 @@ type Planned struct {
 // AppliedDigests returns Intended as it is after the apply, when all objects are known.
 func (p Planned) AppliedDigests() map[string]string {
 	digests := maps.Clone(p.Intended)
-	for key, unknown := range p.Unknown {
+	for key, unknown := range p.UnknownContent {
 		if unknown {
 			digests[key] = p.digests[key]
 		}
@@ -96,7 +96,7 @@ func Of(req desired.Request, set desired.Set) (Planned, error) {
 	}
 	p.Status, p.Exports, p.OpenExports = req.Component.GoodStatus(), req.Component.Exported, req.Component.OpenExports()
 	for _, key := range set.Unresolved() {
-		p.Unknown[key], p.Intended[key] = true, "unresolved"
+		p.UnknownContent[key], p.Intended[key] = true, "unresolved"
 	}
 	return p, err
 }
@@ -107,11 +107,11 @@ func ValuesOf(rendered *desired.Rendered, revision int64, prior *record.Prior, m
 		State: record.State{
 			Objects: make(map[string]string, len(rendered.Wants)), Revision: revision, Artifact: rendered.Artifact, ChartInfo: rendered.ChartInfo,
 		},
-		Unknown:      map[string]bool{},
-		MaskedValues: map[string]map[string]record.MaskedValue{},
-		Intended:     make(map[string]string, len(rendered.Wants)),
-		digests:      make(map[string]string, len(rendered.Wants)),
-		Kept:         map[string]string{},
+		UnknownContent: map[string]bool{},
+		MaskedValues:   map[string]map[string]record.MaskedValue{},
+		Intended:       make(map[string]string, len(rendered.Wants)),
+		digests:        make(map[string]string, len(rendered.Wants)),
+		Kept:           map[string]string{},
 	}
 	size := 0
 	once := createdOnce(prior)
@@ -127,13 +127,13 @@ func ValuesOf(rendered *desired.Rendered, revision int64, prior *record.Prior, m
 			}
 			text, leaves = settled, masks.Before[want.Key]
 		} else if want.Unstable != "" {
-			p.Unknown[want.Key] = true
-			p.Open = p.Open || want.Unstable == component.UnstableIdentity
+			p.UnknownContent[want.Key] = true
+			p.UnknownNames = p.UnknownNames || want.Unstable == component.UnstableIdentity
 		}
 		p.Objects[want.Key] = text
 		p.digests[want.Key] = object.ShortDigest(text)
 		p.Intended[want.Key] = p.digests[want.Key]
-		if p.Unknown[want.Key] {
+		if p.UnknownContent[want.Key] {
 			p.Intended[want.Key] = string(want.Unstable)
 		}
 		if settled != "" && prior.Private.Intended[want.Key] != "" {

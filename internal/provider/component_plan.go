@@ -256,7 +256,7 @@ func (m *componentModel) planID() {
 func (m *componentModel) setPlanned(p preview.Planned) {
 	m.setState(p.State)
 	m.chartModel = plannedChart(p.ChartInfo)
-	m.Objects, m.Changes = plannedTexts(p, p.Objects, p.UnknownContent), plannedTexts(p, p.Changes, p.UnknownChange, p.Unsure)
+	m.Objects, m.Changes = plannedTexts(p, p.Objects, p.UnknownContent), plannedTexts(p, p.Changes, p.UnknownChange, p.CreateOrAdopt)
 	m.Exports = m.exportsOf(p.Exports, types.StringUnknown())
 	m.Summary = types.StringValue(p.Summary)
 	if slices.ContainsFunc(p.Keys(), func(key string) bool { return p.UnknownNames || p.UnknownChange[key] }) {

@@ -45,8 +45,8 @@ type Change struct {
 	Immutable bool
 	// Inherited says that this component takes over the object from the component that it replaces.
 	Inherited bool
-	// Unsure says that the plan cannot tell whether the apply creates the object or adopts it.
-	Unsure bool
+	// CreateOrAdopt says that the plan cannot tell whether the apply creates the object or adopts it.
+	CreateOrAdopt bool
 	// HelmRelease is the installed Helm release that the object belongs to. The object may not be
 	// adopted without the release.
 	HelmRelease string

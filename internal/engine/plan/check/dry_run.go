@@ -141,7 +141,7 @@ func (t trial) dryRunKey(change *decide.Change, target string) string {
 // returns the live object instead if one exists after all.
 func (t trial) tryCreate(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, []notice.Notice, error) {
 	if t.absent.Has(change.ID.Namespace) {
-		change.Unsure = object.ComesWithNamespace(change.ID.Kind, change.ID.Name)
+		change.CreateOrAdopt = object.ComesWithNamespace(change.ID.Kind, change.ID.Name)
 		return nil, nil, t.tryInOtherNamespace(ctx, change)
 	}
 	key, tried := t.dryRunKey(change, ""), ""
@@ -185,7 +185,7 @@ func (t trial) findRefused(ctx context.Context, change *decide.Change, refusal e
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return nil, err
 	case err != nil:
-		change.Unsure = true
+		change.CreateOrAdopt = true
 		change.Unchecked = strings.TrimSpace(change.Unchecked) + " (whether it already exists is not known)"
 	}
 	return live, nil

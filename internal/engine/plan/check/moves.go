@@ -65,7 +65,7 @@ func (o *owners) checkCreate(change *decide.Change) error {
 	}
 	at := moves.ObjectOf(o.Owner, change.ID)
 	if change.Policies.Adoption == component.AdoptAlways && o.Peers.Moves.Gainer(at, o.Owner.ID) != "" {
-		change.Unsure = true // The other component may create it first.
+		change.CreateOrAdopt = true // The other component may create it first.
 	}
 	if change.ID.GroupKind() == crd.Kind || change.Policies.PurgeOrder != nil || change.Policies.Adoption == component.AdoptAlways ||
 		change.Policies.Reconcile == component.ReconcileIfAbsent {

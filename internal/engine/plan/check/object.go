@@ -163,13 +163,13 @@ func (x examiner) checkExisting(ctx context.Context, change *decide.Change) ([]n
 // server cannot try it, but the plan announces whether it is created or adopted.
 func (x examiner) checkOpen(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	if change.ID.GroupKind() == crd.Kind {
-		change.Unsure = true
+		change.CreateOrAdopt = true
 		return nil, nil // Its content decides whether the component can share it.
 	}
 	if change.Live == nil && !x.trial.absent.Has(change.ID.Namespace) {
 		live, err := x.access.Get(ctx, change.Type, change.ID)
 		if cluster.ReasonOf(err) == cluster.Forbidden {
-			change.Unsure = true
+			change.CreateOrAdopt = true
 			return nil, nil // The apply reports it.
 		}
 		if err != nil {

@@ -40,7 +40,7 @@ func (o *owners) decideExisting(ctx context.Context, change *decide.Change) (dec
 		o.Hints.Replace(o.Owner.ID, o.Access.Marks().OwnerOf(change.Live).ID)
 	}
 	// The object may be gone when the apply gets to it, or it may have lost its owner.
-	change.Unsure = replaced || ownership == component.Ours && meetsComplete(o.Baseline) ||
+	change.CreateOrAdopt = replaced || ownership == component.Ours && meetsComplete(o.Baseline) ||
 		ownership != component.Ours && change.Live != nil && change.Live.GetDeletionTimestamp() != nil
 	if replaced && !component.HoldsContent(change.ID.GroupKind()) {
 		change.Action, change.Live = decide.Create, nil

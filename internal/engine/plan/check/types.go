@@ -53,7 +53,7 @@ func checkUnserved(peers *session.Peers, c component.Component, change *decide.C
 		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Unknown kind", Err: notServed}
 	}
 	// Whoever provides the kind may also create the object.
-	change.Action, change.Unchecked, change.Unsure = decide.Create, notServed.Error(), true
+	change.Action, change.Unchecked, change.CreateOrAdopt = decide.Create, notServed.Error(), true
 	return withoutOperator(peers, c, change, notServed)
 }
 

@@ -18,7 +18,7 @@ func IsCreation(entry string) bool { return strings.HasPrefix(entry, string(verb
 // WithAdoptions returns the planned values with the entries of the objects that are adopted. approved
 // are the known entries of the plan that is being applied, which stay as they are.
 func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]string) Planned {
-	p.Changes, p.Unsure = maps.Clone(p.Changes), map[string]bool{}
+	p.Changes, p.CreateOrAdopt = maps.Clone(p.Changes), map[string]bool{}
 	for _, change := range changes {
 		if !p.isNew(change.Key) {
 			continue
@@ -31,16 +31,16 @@ func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]str
 		if change.Action == decide.Adopt && (change.Live == nil || change.Live.GetDeletionTimestamp() == nil) {
 			p.Changes[change.Key] = fmt.Sprintf("%s (%d)", verbAdopted, p.Apply)
 		}
-		p.Unsure[change.Key] = change.Unsure
+		p.CreateOrAdopt[change.Key] = change.CreateOrAdopt
 	}
 	return p
 }
 
 // WithoutCluster returns the planned values of a plan that cannot look for existing objects.
 func (p Planned) WithoutCluster() Planned {
-	p.Unsure = map[string]bool{}
+	p.CreateOrAdopt = map[string]bool{}
 	for key := range p.Changes {
-		p.Unsure[key] = p.isNew(key)
+		p.CreateOrAdopt[key] = p.isNew(key)
 	}
 	return p
 }
@@ -53,6 +53,6 @@ func (p Planned) isNew(key string) bool {
 // KnownChanges returns the entries of the attribute "changes" that the plan is sure of.
 func (p Planned) KnownChanges() map[string]string {
 	known := maps.Clone(p.Changes)
-	maps.DeleteFunc(known, func(key, _ string) bool { return p.UnknownChange[key] || p.Unsure[key] })
+	maps.DeleteFunc(known, func(key, _ string) bool { return p.UnknownChange[key] || p.CreateOrAdopt[key] })
 	return known
 }

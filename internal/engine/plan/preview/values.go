@@ -41,8 +41,8 @@ type Planned struct {
 	UnknownChange map[string]bool
 	// Restarts holds what Changes announce about the pods of each object.
 	Restarts map[string]Restart
-	// Unsure holds the keys of the new objects that the apply either creates or adopts.
-	Unsure map[string]bool
+	// CreateOrAdopt holds the keys of the new objects that the apply either creates or adopts.
+	CreateOrAdopt map[string]bool
 	// OpenExports holds the names of the exported values that are known only at apply.
 	OpenExports []string
 	// LeftOut are purged objects that the source no longer renders. They stay in the record until the

@@ -76,5 +76,5 @@ func (r *Renderer) renderUnresolved(ctx context.Context, req Request) (Set, erro
 		}
 		open[want.Key] = digest != want.Digest
 	}
-	return Set{Rendered: first, Open: open}, nil
+	return Set{Rendered: first, UsesUnknown: open}, nil
 }

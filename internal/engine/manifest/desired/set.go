@@ -27,8 +27,8 @@ type Set struct {
 	Rendered *Rendered
 	// Running are the objects of a stopped component as its manifests have them; nil for others.
 	Running *Rendered
-	// Open tells, for each object by key, whether it depends on unknown variables or exports.
-	Open map[string]bool
+	// UsesUnknown tells, for each object by key, whether it depends on unknown variables or exports.
+	UsesUnknown map[string]bool
 	// Renewed are the stored values that the apply replaces by new ones; nil if it replaces none.
 	Renewed render.Generated
 	// KeptFields are the fields that keep their texts from a takeover. Doubtful are the new ones among
@@ -54,23 +54,23 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 		noteSecrets(r.Inputs.Access, set.Rendered)
 	}
 	set.Rendered = set.Rendered.WithHooksFor(req).withRepeatedJobs(req, r.Inputs.Access.Options.AnnotationPrefix)
-	if len(set.Open) > 0 {
+	if len(set.UsesUnknown) > 0 {
 		open := map[string]bool{}
 		for _, want := range set.Rendered.Wants {
-			open[want.Key] = set.Open[want.Key] && !want.IsDormant()
+			open[want.Key] = set.UsesUnknown[want.Key] && !want.IsDormant()
 		}
-		set.Open = open
+		set.UsesUnknown = open
 	}
 	if c.Stopped {
 		set.Running, set.Rendered = set.Rendered, set.Rendered.Stopped(c.StopDaemonSets)
 	}
-	if set.Open == nil {
-		set.Open = map[string]bool{}
+	if set.UsesUnknown == nil {
+		set.UsesUnknown = map[string]bool{}
 	}
 	for _, name := range c.OpenExports() {
 		for _, want := range set.Rendered.Wants {
 			if slices.Contains(want.Reads, name) && !want.IsDormant() {
-				set.Open[want.Key] = true
+				set.UsesUnknown[want.Key] = true
 			}
 		}
 	}
@@ -91,8 +91,8 @@ func (s Set) GeneratedValues() render.Generated {
 // known yet.
 func (s Set) Unresolved() []string {
 	var keys []string
-	for _, key := range slices.Sorted(maps.Keys(s.Open)) {
-		if s.Open[key] {
+	for _, key := range slices.Sorted(maps.Keys(s.UsesUnknown)) {
+		if s.UsesUnknown[key] {
 			keys = append(keys, key)
 		}
 	}
@@ -100,7 +100,7 @@ func (s Set) Unresolved() []string {
 }
 
 // IsUnresolved reports whether the content of an object depends on values that are not known yet.
-func (s Set) IsUnresolved(key string) bool { return s.Open[key] }
+func (s Set) IsUnresolved(key string) bool { return s.UsesUnknown[key] }
 
 // Awaits reports whether the component only waits for an object.
 func (r *Rendered) Awaits(key string) bool {

@@ -173,7 +173,7 @@ func (k Checker) examine(ctx context.Context, req Request) (f findings, err erro
 			access: s, peers: k.Peers, passed: k.DryRuns, base: req.Baseline,
 			absent: f.absent, wants: req.Rendered.Wants, missingNamespaces: c.MissingNamespaces, restarts: req.Planned.Restarts,
 		},
-	}.checkAll(ctx, f.Changes, unserved, req.Open, req.Done)
+	}.checkAll(ctx, f.Changes, unserved, req.UsesUnknown, req.Done)
 	f.notices, f.problems = slices.Concat(restarting, notices), slices.Concat(problems, releaseProblems(c, f.Changes), outOfOrder)
 	return f, err
 }

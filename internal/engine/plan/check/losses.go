@@ -16,7 +16,7 @@ import (
 // apply would refuse these writes, too, but only after it has changed other objects.
 func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, named loss.Named) (problems []error) {
 	for _, change := range changes {
-		if change.Live == nil || !loss.IsHolder(change.ID.GroupKind()) || req.Open[change.Key] || req.Done[change.ID] || change.KeepsContent() {
+		if change.Live == nil || !loss.IsHolder(change.ID.GroupKind()) || req.UsesUnknown[change.Key] || req.Done[change.ID] || change.KeepsContent() {
 			continue
 		}
 		err := refuseLoss(ctx, s, req, change, named)

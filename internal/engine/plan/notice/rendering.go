@@ -36,7 +36,7 @@ func Unstable(set desired.Set, planned preview.Planned, rec *record.Record) []No
 	}
 	var lines []string
 	for _, want := range set.Rendered.Wants {
-		if planned.UnknownContent[want.Key] && !set.Open[want.Key] {
+		if planned.UnknownContent[want.Key] && !set.UsesUnknown[want.Key] {
 			lines = append(lines, fmt.Sprintf(" %s   %s", want.Key, display.FieldNames(want.UnstableFields)))
 		}
 	}

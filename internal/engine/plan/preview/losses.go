@@ -150,7 +150,7 @@ func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want) (losses
 		return losses
 	case recreates:
 		return lossesOf(live, nil, Recreation)
-	case p.Open[want.Key] && !want.Stopped:
+	case p.UsesUnknown[want.Key] && !want.Stopped:
 		return append(losses, lossesOf(live, worstRules, MayUpdate)...)
 	}
 	return append(losses, lossesOf(live, decide.RulesAfter(live, want), Update)...)

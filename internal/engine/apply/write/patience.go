@@ -29,10 +29,10 @@ func (w *Writer) patience(change *decide.Change) cluster.Patience {
 		// The component itself installs the type.
 		patience[cluster.NotServed] = cluster.UntilDeadline
 	}
-	if change.Evolving {
+	if change.CRDChanges {
 		patience[cluster.Invalid] = settlingGrace
 	}
-	if change.CuredBy != nil {
+	if change.NeedsFirst != nil {
 		// Admission reads the other object from a cache.
 		patience[cluster.Denied] = settlingGrace
 	}

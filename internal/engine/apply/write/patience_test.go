@@ -29,7 +29,7 @@ func TestPatience(t *testing.T) {
 		"a changed type may settle":                 {evolving: true, reason: cluster.Invalid, want: settlingGrace},
 	} {
 		w := Writer{Access: s, Peers: &session.Peers{}, Webhooks: c.webhooks}
-		if got := w.patience(&decide.Change{Want: &component.Want{Managed: c.managed}, Evolving: c.evolving})[c.reason]; got != c.want {
+		if got := w.patience(&decide.Change{Want: &component.Want{Managed: c.managed}, CRDChanges: c.evolving})[c.reason]; got != c.want {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}

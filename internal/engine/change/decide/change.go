@@ -36,11 +36,11 @@ type Change struct {
 	// Unreadable says that the type of the object could not be read at plan. The action is only what the
 	// record suggests, until the apply has read the object and decided again.
 	Unreadable bool
-	// Evolving says that the type of the object changes in the same run, so that the API
+	// CRDChanges says that the type of the object changes in the same run, so that the API
 	// server could not try the object at plan.
-	Evolving bool
-	// CuredBy is the object whose earlier write is likely to cure a refusal of the dry run; nil for none.
-	CuredBy *object.ID
+	CRDChanges bool
+	// NeedsFirst is the object whose earlier write is likely to cure a refusal of the dry run; nil for none.
+	NeedsFirst *object.ID
 	// Immutable says that the object is recreated because the API server refuses its update.
 	Immutable bool
 	// Inherited says that this component takes over the object from the component that it replaces.

@@ -102,8 +102,8 @@ func (t trial) judgeRefusal(change *decide.Change, err error) error {
 	if t.awaitsType(change, err) {
 		return nil
 	}
-	if change.CuredBy != nil {
-		change.Unchecked = fmt.Sprintf("it needs %s, which the apply writes first", change.CuredBy)
+	if change.NeedsFirst != nil {
+		change.Unchecked = fmt.Sprintf("it needs %s, which the apply writes first", change.NeedsFirst)
 		return nil
 	}
 	if problem, ok := errors.AsType[*fault.ObjectError](err); ok {
@@ -181,7 +181,7 @@ func (t trial) findRefused(ctx context.Context, change *decide.Change, refusal e
 	live, err := t.access.Get(ctx, change.Type, change.ID)
 	switch reason := cluster.ReasonOf(err); {
 	case live != nil:
-		change.Unchecked, change.Evolving = "", false
+		change.Unchecked, change.CRDChanges = "", false
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return nil, err
 	case err != nil:
@@ -237,7 +237,7 @@ func (t trial) awaitsType(change *decide.Change, err error) bool {
 	if _, evolves := t.peers.ChangingTypes.Load(change.ID.GroupKind()); !evolves || cluster.ReasonOf(err) != cluster.Invalid {
 		return false
 	}
-	change.Evolving = true
+	change.CRDChanges = true
 	change.Unchecked = "its CRD changes in the same run, and the current CRD does not allow the object: " + t.access.ServerText(change.ID, err)
 	return true
 }

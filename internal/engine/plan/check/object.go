@@ -56,10 +56,10 @@ func (x examiner) checkAll(ctx context.Context, changes []*decide.Change, unserv
 		if err := group.Wait(); err != nil {
 			return nil, nil, err
 		}
-		noteEvolving(x.owners.Peers, changes)
+		noteCRDChanges(x.owners.Peers, changes)
 	}
 	for i, change := range changes {
-		if change.CuredBy = explain(problems[i], change, changes, x.live); change.CuredBy == nil {
+		if change.NeedsFirst = explain(problems[i], change, changes, x.live); change.NeedsFirst == nil {
 			continue
 		}
 		if found[i], problems[i] = x.check(ctx, change, nil, false); problems[i] != nil && !isOfObject(problems[i]) {

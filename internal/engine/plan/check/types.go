@@ -57,9 +57,9 @@ func checkUnserved(peers *session.Peers, c component.Component, change *decide.C
 	return withoutOperator(peers, c, change, notServed)
 }
 
-// noteEvolving remembers the types that the run changes. Their instances, in this component and in
+// noteCRDChanges remembers the types that the run changes. Their instances, in this component and in
 // those planned later, cannot be tried yet.
-func noteEvolving(peers *session.Peers, changes []*decide.Change) {
+func noteCRDChanges(peers *session.Peers, changes []*decide.Change) {
 	for _, change := range changes {
 		if change.ID.GroupKind() != crd.Kind || change.SharedWith != "" || change.IsPatch() {
 			continue

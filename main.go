@@ -28,7 +28,7 @@ func main() {
 	// Helm writes warnings to the standard logger, and they can contain secret values. Terraform
 	// would copy them to its log.
 	log.SetOutput(io.Discard)
-	var ending provider.Ending
+	var ending provider.Shutdown
 	var options []tf6server.ServeOpt
 	if *debugged {
 		options = append(options, tf6server.WithManagedDebug())

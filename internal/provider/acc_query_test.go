@@ -20,7 +20,7 @@ type querier struct {
 
 func (s *story) querier() *querier {
 	s.Helper()
-	server := provider.Server("test", &provider.Ending{})()
+	server := provider.Server("test", &provider.Shutdown{})()
 	q := &querier{story: s, server: server, lists: server.(tfprotov6.ListResourceServer)}
 	var err error
 	if q.schema, err = server.GetProviderSchema(s.ctx, &tfprotov6.GetProviderSchemaRequest{}); err != nil {

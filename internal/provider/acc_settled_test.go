@@ -23,7 +23,7 @@ func (s *story) steps(steps ...resource.TestStep) {
 	resource.Test(s.T, resource.TestCase{
 		ProtoV6ProviderFactories: map[string]func() (tfprotov6.ProviderServer, error){
 			"component": func() (tfprotov6.ProviderServer, error) {
-				return &observedServer{ProviderServer: provider.Server("test", &provider.Ending{})(), data: s.data, warnings: warnings}, nil
+				return &observedServer{ProviderServer: provider.Server("test", &provider.Shutdown{})(), data: s.data, warnings: warnings}, nil
 			},
 		},
 		Steps: steps,

@@ -69,7 +69,7 @@ func (a *componentAction) invoke(ctx context.Context, m actionModel, account typ
 	// After Ctrl-C, Terraform closes the provider without waiting for the action, which has to clean up.
 	running, done := context.WithCancel(context.WithoutCancel(ctx))
 	defer done()
-	a.connection.ending.then(func(ctx context.Context) {
+	a.connection.shutdown.OnExit(func(ctx context.Context) {
 		select {
 		case <-running.Done():
 		case <-ctx.Done():

@@ -109,7 +109,7 @@ func (s surface) String() string {
 // schemaSurface returns what the provider tells Terraform about itself.
 func schemaSurface(t *testing.T) surface {
 	t.Helper()
-	server := provider.Server("test", &provider.Ending{})()
+	server := provider.Server("test", &provider.Shutdown{})()
 	all, err := server.GetProviderSchema(t.Context(), &tfprotov6.GetProviderSchemaRequest{})
 	if err != nil {
 		t.Fatal(err)

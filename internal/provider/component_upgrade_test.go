@@ -39,7 +39,7 @@ func storedShop(t *testing.T, format int) storedInstance {
 
 func (i storedInstance) upgrade(t *testing.T) *tfprotov6.UpgradeResourceStateResponse {
 	t.Helper()
-	resp, err := Server("test", &Ending{})().UpgradeResourceState(t.Context(), &tfprotov6.UpgradeResourceStateRequest{
+	resp, err := Server("test", &Shutdown{})().UpgradeResourceState(t.Context(), &tfprotov6.UpgradeResourceStateRequest{
 		TypeName: "component", Version: i.Version, RawState: &tfprotov6.RawState{JSON: i.Attributes},
 	})
 	if err != nil {

@@ -39,8 +39,8 @@ type connection struct {
 	replacements *replacements.Tracker
 	// moves tracks the objects that move between components.
 	moves *moves.Tracker
-	// ending runs before the process exits.
-	ending *Ending
+	// shutdown runs before the process exits.
+	shutdown *Shutdown
 	// hints are what earlier commands have left for this state.
 	hints *hint.Folder
 	// secrets masks secret values in messages.

@@ -10,21 +10,21 @@ import (
 // needs to exit.
 const endingTime = 1500 * time.Millisecond
 
-// Ending contains the last steps of a provider, after Terraform has received all its answers.
-type Ending struct {
+// Shutdown contains the last steps of a provider, after Terraform has received all its answers.
+type Shutdown struct {
 	mu    sync.Mutex
 	steps []func(context.Context)
 }
 
-// then adds a step.
-func (e *Ending) then(step func(context.Context)) {
+// OnExit adds a step.
+func (e *Shutdown) OnExit(step func(context.Context)) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.steps = append(e.steps, step)
 }
 
 // Run runs all steps at the same time.
-func (e *Ending) Run(ctx context.Context) {
+func (e *Shutdown) Run(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, endingTime)
 	defer cancel()
 	e.mu.Lock()

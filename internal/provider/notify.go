@@ -62,7 +62,7 @@ func (c *connection) notify(ctx context.Context, id component.Identity, end outc
 			c.log(posting, "The event about component "+id.String()+" was not sent: "+err.Error())
 		}
 	}()
-	c.ending.then(func(ctx context.Context) {
+	c.shutdown.OnExit(func(ctx context.Context) {
 		select {
 		case <-posted:
 		case <-ctx.Done():

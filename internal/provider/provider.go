@@ -37,12 +37,12 @@ var (
 
 type componentProvider struct {
 	version string
-	ending  *Ending
+	ending  *Shutdown
 	// secrets masks secret values in messages.
 	secrets *redact.Redactor
 }
 
-func newProvider(version string, ending *Ending) *componentProvider {
+func newProvider(version string, ending *Shutdown) *componentProvider {
 	return &componentProvider{version: version, ending: ending, secrets: redact.New()}
 }
 
@@ -87,13 +87,13 @@ func (p *componentProvider) Configure(ctx context.Context, req provider.Configur
 		// Terraform plans all resources of this provider in a later round.
 		resp.Deferred = &provider.Deferred{Reason: provider.DeferredReasonProviderConfigUnknown}
 	}
-	shared := &connection{settings: have, replacements: replacements.NewTracker(), ending: p.ending, hints: hint.Open(cacheDir("hints")), sources: newSourceCache(), secrets: p.secrets}
+	shared := &connection{settings: have, replacements: replacements.NewTracker(), shutdown: p.ending, hints: hint.Open(cacheDir("hints")), sources: newSourceCache(), secrets: p.secrets}
 	// If everything is destroyed, no object can move to another component.
 	if shared.destroying = hint.IsDestroying(); !shared.destroying {
 		shared.moves = moves.New()
 		shared.moves.Journal = shared.hints.Journal()
 	}
-	p.ending.then(func(context.Context) { shared.hints.Close() })
+	p.ending.OnExit(func(context.Context) { shared.hints.Close() })
 	shared.secrets.Add(have.secrets())
 	resp.ResourceData = shared
 	resp.DataSourceData = shared

@@ -108,7 +108,7 @@ func TestValidateClusters(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var resp provider.ValidateConfigResponse
 			req := provider.ValidateConfigRequest{Config: providerConfig(t, attributes{"cluster": test.clusters})}
-			newProvider("test", &Ending{}).ValidateConfig(t.Context(), req, &resp)
+			newProvider("test", &Shutdown{}).ValidateConfig(t.Context(), req, &resp)
 			var have []path.Path
 			for _, d := range resp.Diagnostics.Errors() {
 				have = append(have, d.(interface{ Path() path.Path }).Path())

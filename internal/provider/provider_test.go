@@ -73,7 +73,7 @@ func providerConfig(t *testing.T, config attributes) tfsdk.Config {
 }
 
 func TestProviderSchema(t *testing.T) {
-	server := Server("test", &Ending{})()
+	server := Server("test", &Shutdown{})()
 	response, err := server.GetProviderSchema(t.Context(), &tfprotov6.GetProviderSchemaRequest{})
 	if err != nil {
 		t.Fatal(err)
@@ -98,7 +98,7 @@ func TestProviderSchema(t *testing.T) {
 // Nothing is dialled and no file is read: what is configured here exists
 // nowhere.
 func TestConfigure(t *testing.T) {
-	p := newProvider("1.2.3", &Ending{})
+	p := newProvider("1.2.3", &Shutdown{})
 	tests := map[string]struct {
 		config attributes
 		want   []string
@@ -142,7 +142,7 @@ func TestAnUnknownClusterIsDeferred(t *testing.T) {
 			req := provider.ConfigureRequest{Config: providerConfig(t, c.config)}
 			req.ClientCapabilities.DeferralAllowed = c.allowed
 			var resp provider.ConfigureResponse
-			newProvider("test", &Ending{}).Configure(t.Context(), req, &resp)
+			newProvider("test", &Shutdown{}).Configure(t.Context(), req, &resp)
 			if resp.Diagnostics.HasError() || (resp.Deferred != nil) != c.deferred {
 				t.Errorf("deferred: %v, diagnostics: %v", resp.Deferred, resp.Diagnostics)
 			}
@@ -186,7 +186,7 @@ func TestValidateConfig(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var resp provider.ValidateConfigResponse
 			req := provider.ValidateConfigRequest{Config: providerConfig(t, attributes{"kubernetes": test.kubernetes})}
-			newProvider("test", &Ending{}).ValidateConfig(t.Context(), req, &resp)
+			newProvider("test", &Shutdown{}).ValidateConfig(t.Context(), req, &resp)
 			var have []path.Path
 			for _, d := range resp.Diagnostics.Errors() {
 				have = append(have, d.(interface{ Path() path.Path }).Path())
@@ -252,7 +252,7 @@ func terraform(t *testing.T, config string, wants map[string]string) {
 	said := false
 	testresource.UnitTest(t, testresource.TestCase{
 		ProtoV6ProviderFactories: map[string]func() (tfprotov6.ProviderServer, error){
-			"component": providerserver.NewProtocol6WithError(&validatingProvider{*newProvider("test", &Ending{})}),
+			"component": providerserver.NewProtocol6WithError(&validatingProvider{*newProvider("test", &Shutdown{})}),
 		},
 		ErrorCheck: func(err error) error {
 			said = true

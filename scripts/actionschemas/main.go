@@ -32,7 +32,7 @@ func run(ctx context.Context) error {
 	if err := json.NewDecoder(os.Stdin).Decode(&schemas); err != nil {
 		return err
 	}
-	own, err := provider.Server("", &provider.Ending{})().GetProviderSchema(ctx, &tfprotov6.GetProviderSchemaRequest{})
+	own, err := provider.Server("", &provider.Shutdown{})().GetProviderSchema(ctx, &tfprotov6.GetProviderSchemaRequest{})
 	if err != nil {
 		return err
 	}

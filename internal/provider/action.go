@@ -18,7 +18,7 @@ import (
 
 // componentAction is the common part of the actions.
 type componentAction struct {
-	connection *connection
+	connection *providerData
 }
 
 // actionModel contains the attributes of all actions.
@@ -32,7 +32,7 @@ type actionModel struct {
 
 // Configure stores the connection of the provider.
 func (a *componentAction) Configure(_ context.Context, req action.ConfigureRequest, resp *action.ConfigureResponse) {
-	a.connection = connectionOf(req.ProviderData, &resp.Diagnostics)
+	a.connection = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // actionSchema returns a schema with the attributes of all actions, and some more.

@@ -16,11 +16,11 @@ import (
 
 // ModifyPlan plans and checks files, digest and version.
 func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
-	if r.connection == nil {
+	if r.data == nil {
 		return
 	}
 	prior, state := r.priorOf(ctx, req, &resp.Diagnostics)
-	if req.Plan.Raw.IsNull() || r.connection.destroying {
+	if req.Plan.Raw.IsNull() || r.data.destroying {
 		return
 	}
 	var plan blueprintModel
@@ -48,11 +48,11 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		addWarnings(&resp.Diagnostics, e.BlueprintReplaced(ctx, state.identity()))
 	}
 	options := blueprint.PlanOptions{Prior: prior, IsReplaced: func() bool {
-		return r.connection.replacements.IsReplaced(ctx, blueprintInstance(plan, blueprint.Private{}).Owner)
+		return r.data.replacements.IsReplaced(ctx, blueprintInstance(plan, blueprint.Private{}).Owner)
 	}}
 	digest, warnings, err := e.CheckBlueprint(ctx, plan.blueprint(), options)
 	addWarnings(&resp.Diagnostics, warnings)
-	if prior != nil && r.connection.skips(err) {
+	if prior != nil && r.data.skips(err) {
 		resp.Diagnostics.AddWarning("Blueprint "+plan.ID.ValueString()+" was not planned", notPlanned)
 		return
 	}
@@ -72,7 +72,7 @@ func (r *blueprintResource) priorOf(ctx context.Context, req resource.ModifyPlan
 	}
 	diags.Append(req.State.Get(ctx, &state)...)
 	memory := readBlueprintPrivate(ctx, req.Private, state, diags)
-	if r.connection.replacements.Planned(blueprintInstance(state, memory), req.Plan.Raw.IsNull()) {
+	if r.data.replacements.Planned(blueprintInstance(state, memory), req.Plan.Raw.IsNull()) {
 		diags.AddError("The blueprint already exists", managedTwice("blueprint "+state.ID.ValueString()))
 	}
 	return &memory, state

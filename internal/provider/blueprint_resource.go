@@ -107,11 +107,11 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 	setIdentity(ctx, resp.Identity, state.identity(), &resp.Diagnostics)
 	memory := readBlueprintPrivate(ctx, req.Private, state, &resp.Diagnostics)
 	e := r.engine(ctx, state.Cluster.ValueString(), &resp.Diagnostics)
-	if resp.Diagnostics.HasError() || !r.connection.known(state.Cluster.ValueString()) {
+	if resp.Diagnostics.HasError() || !r.data.known(state.Cluster.ValueString()) {
 		return
 	}
 	found, err := e.ReadBlueprint(ctx, state.identity(), memory)
-	if r.connection.skips(err) {
+	if r.data.skips(err) {
 		resp.Diagnostics.AddWarning("Blueprint "+state.ID.ValueString()+" was not refreshed", notRefreshed(err))
 		return
 	}
@@ -126,7 +126,7 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 	imported := state.Files.IsNull()
 	state.setContent(found.Files, found.Digest)
 	writePrivate(ctx, resp.Private, privateKey, found.Private, &resp.Diagnostics)
-	r.connection.replacements.Refreshed(blueprintInstance(state, found.Private))
+	r.data.replacements.Refreshed(blueprintInstance(state, found.Private))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 	if imported {
 		restore(ctx, blueprintSchema(), &resp.State, found.Inputs, &resp.Diagnostics)
@@ -144,7 +144,7 @@ func (r *blueprintResource) Delete(ctx context.Context, req resource.DeleteReque
 	}
 	warnings, err := e.DeleteBlueprint(ctx, state.identity(), blueprint.State{Digest: state.Digest.ValueString(), Private: memory})
 	addWarnings(&resp.Diagnostics, warnings)
-	if r.connection.forgets(err) {
+	if r.data.forgets(err) {
 		resp.Diagnostics.AddWarning("Blueprint "+state.ID.ValueString()+" was only removed from state", onlyForgotten(err))
 		return
 	}

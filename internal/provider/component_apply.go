@@ -35,17 +35,17 @@ type applyRequest struct {
 // state, which is nil for a create.
 func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *diag.Diagnostics) *componentModel {
 	if req.state == nil {
-		r.connection.replacements.Creating()
+		r.data.replacements.Creating()
 	}
-	r.connection.unapplied.Delete(req.planned.identity())
+	r.data.unapplied.Delete(req.planned.identity())
 	prior, limit := r.applyOptions(ctx, req, diags)
 	e := r.engineFor(ctx, *req.planned, diags)
 	if e == nil {
 		return req.state
 	}
 	component, unknown := r.component(ctx, *req.planned, req.writeOnly, diags)
-	component.Hidden = r.connection.hide(req.planned, req.state)
-	if len(unknown) > 0 || !r.connection.known(req.planned.Cluster.ValueString()) {
+	component.Hidden = r.data.hide(req.planned, req.state)
+	if len(unknown) > 0 || !r.data.known(req.planned.Cluster.ValueString()) {
 		diags.AddError("Inputs are still unknown", "Terraform has started to apply the component before all its inputs were known.")
 	}
 	if diags.HasError() {
@@ -82,7 +82,7 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 	addWarnings(diags, result.Warnings)
 	addError(diags, fault.OrUnstarted(ctx, err))
 	if result.Started && !plan.NothingToDo {
-		r.connection.notify(ctx, component.Identity(), outcome{applying, plan.Planned.Summary, result.Artifact.Revision, err})
+		r.data.notify(ctx, component.Identity(), outcome{applying, plan.Planned.Summary, result.Artifact.Revision, err})
 	}
 	return state
 }

@@ -14,7 +14,7 @@ import (
 // The models are its configuration and its state. Either can be nil.
 //
 // Terraform does not tell a provider which values are sensitive, so their keys have to.
-func (c *connection) hide(models ...*componentModel) component.Hidden {
+func (c *providerData) hide(models ...*componentModel) component.Hidden {
 	secrets := redact.New()
 	for _, m := range models {
 		if m == nil {

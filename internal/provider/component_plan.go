@@ -25,7 +25,7 @@ import (
 // plan plans all computed values. Terraform calls it at plan and again at apply, and fails if the
 // values differ. So they only depend on configuration, state and private state.
 func (r *componentResource) plan(ctx context.Context, req planRequest, diags *diag.Diagnostics) planResponse {
-	if req.state != nil && r.connection.replacements.Planned(instanceOf(readComponentPrivate(ctx, req.private, diags)), req.proposed == nil) {
+	if req.state != nil && r.data.replacements.Planned(instanceOf(readComponentPrivate(ctx, req.private, diags)), req.proposed == nil) {
 		diags.AddError("The component already exists", managedTwice("component "+req.state.ID.ValueString()))
 		return planResponse{}
 	}
@@ -42,7 +42,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	}
 	plan.planID()
 	plan.setUnknown()
-	if r.connection.destroying {
+	if r.data.destroying {
 		return resp
 	}
 	prior, options := r.priorOf(ctx, req, plan, diags)
@@ -50,7 +50,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 		return resp
 	}
 	component, unknown := r.component(ctx, plan, req.writeOnly, diags)
-	component.Hidden, resp.templates = r.connection.hide(&plan, req.state), component.HasValues()
+	component.Hidden, resp.templates = r.data.hide(&plan, req.state), component.HasValues()
 	if diags.HasError() {
 		return resp
 	}
@@ -116,14 +116,14 @@ func managedTwice(what string) string {
 // With create_before_destroy, Terraform plans the deletion of the deposed instance during the apply,
 // after the create. Nobody approves that plan, so it passes on nothing.
 func (r *componentResource) planDelete(ctx context.Context, req planRequest, diags *diag.Diagnostics) {
-	if req.state == nil || req.state.isNameless() || r.connection.replacements.HasCreated() {
+	if req.state == nil || req.state.isNameless() || r.data.replacements.HasCreated() {
 		return
 	}
 	cluster := req.state.Cluster.ValueString()
-	e, err := r.connection.engineOf(ctx, cluster)
+	e, err := r.data.engineOf(ctx, cluster)
 	if err != nil {
 		// The state is enough for this plan. The deletion reports the error if it persists.
-		e = engine.Offline(r.connection.options(cluster))
+		e = engine.Offline(r.data.options(cluster))
 	}
 	prior := req.state.prior(readComponentPrivate(ctx, req.private, diags))
 	planned, warnings := e.PlanDelete(ctx, req.state.identity(), prior)
@@ -158,16 +158,16 @@ func (r *componentResource) priorOf(ctx context.Context, req planRequest, p comp
 	}
 	consent := component.AdoptionPolicy(p.AdoptionPolicy.ValueString()) == component.AdoptAlways
 	return nil, plan.Options{
-		IsReplaced: func(owner string) bool { return r.connection.replacements.IsReplaced(ctx, owner) },
-		Claim:      func(owner string) replacements.Disposition { return r.connection.replacements.Claim(owner, consent) },
+		IsReplaced: func(owner string) bool { return r.data.replacements.IsReplaced(ctx, owner) },
+		Claim:      func(owner string) replacements.Disposition { return r.data.replacements.Claim(owner, consent) },
 	}
 }
 
 // component converts a model for the engine, and adds the settings of the provider.
 func (r *componentResource) component(ctx context.Context, m componentModel, writeOnly types.Dynamic, diags *diag.Diagnostics) (component.Component, []string) {
 	c, unknown := m.component(ctx, writeOnly, diags)
-	c.ServiceAccount = r.connection.serviceAccount(m)
-	open := r.connection.giveAccess(&c, m.credentials(diags))
+	c.ServiceAccount = r.data.serviceAccount(m)
+	open := r.data.giveAccess(&c, m.credentials(diags))
 	return c, append(unknown, open...)
 }
 
@@ -178,7 +178,7 @@ var unplanned = &plan.Plan{}
 // engine, or nil if an input does not exist yet. Then nothing is known about the objects.
 func (r *componentResource) planComponent(ctx context.Context, c component.Component, prior *record.Prior, options plan.Options, plan *componentModel, diags *diag.Diagnostics) *plan.Plan {
 	cluster := plan.Cluster.ValueString()
-	if _, err := r.connection.engineOf(ctx, cluster); len(missingInputs(err)) > 0 {
+	if _, err := r.data.engineOf(ctx, cluster); len(missingInputs(err)) > 0 {
 		addWarnings(diags, []fault.Warning{missingWarning(c, missingInputs(err))})
 		return nil
 	}
@@ -199,7 +199,7 @@ func (r *componentResource) planComponent(ctx context.Context, c component.Compo
 		addWarnings(diags, []fault.Warning{missingWarning(c, missing)})
 		return nil
 	}
-	if prior != nil && r.connection.skips(err) {
+	if prior != nil && r.data.skips(err) {
 		// Terraform plans the configuration before it destroys, too.
 		diags.AddWarning("Component "+c.String()+" was not planned",
 			notPlanned)
@@ -214,7 +214,7 @@ func (r *componentResource) planComponent(ctx context.Context, c component.Compo
 		return planned
 	}
 	plan.setPlanned(planned.Planned)
-	addWarnings(diags, plan.setDetails(planned, r.connection.settings.PlanDetails))
+	addWarnings(diags, plan.setDetails(planned, r.data.settings.PlanDetails))
 	if c.OnNotReady == component.NotReadyIsWarning || plan.Wait.IsUnknown() || plan.OnNotReady.IsUnknown() {
 		// The apply can also succeed with another status.
 		plan.Status = types.StringUnknown()
@@ -227,10 +227,10 @@ func (r *componentResource) planComponent(ctx context.Context, c component.Compo
 		addWarnings(diags, []fault.Warning{unresolvedWarning(c, planned.Planned.OpenExports, open)})
 		plan.Revision = types.Int64Unknown()
 	}
-	if r.connection.known(cluster) {
+	if r.data.known(cluster) {
 		return planned
 	}
-	addWarnings(diags, []fault.Warning{offlineWarning(c, r.connection.unknown(cluster))})
+	addWarnings(diags, []fault.Warning{offlineWarning(c, r.data.unknown(cluster))})
 	plan.Status = types.StringUnknown()
 	if prior != nil || planned.AsksCluster() {
 		plan.setUnknown()

@@ -47,7 +47,7 @@ func (r *componentResource) engineFor(ctx context.Context, m componentModel, dia
 	if e == nil {
 		return nil
 	}
-	actor, err := e.As(m.Namespace.ValueString(), r.connection.serviceAccount(m))
+	actor, err := e.As(m.Namespace.ValueString(), r.data.serviceAccount(m))
 	addError(diags, err)
 	return actor
 }
@@ -66,7 +66,7 @@ func (r *componentResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &request.proposed)...)
 	request.writeOnly = writeOnlyValues(ctx, req.Config, &resp.Diagnostics)
 	hideAgain := revealReleaseValues(ctx, request.proposed, request.state, resp.Private, &resp.Diagnostics)
-	if r.connection == nil || resp.Diagnostics.HasError() {
+	if r.data == nil || resp.Diagnostics.HasError() {
 		return
 	}
 	response := r.plan(ctx, request, &resp.Diagnostics)
@@ -77,7 +77,7 @@ func (r *componentResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		hideAgain(response.planned)
 		resp.Diagnostics.Append(resp.Plan.Set(ctx, response.planned)...)
 		if !resp.Plan.Raw.Equal(req.State.Raw) {
-			r.connection.unapplied.Store(response.planned.identity(), true)
+			r.data.unapplied.Store(response.planned.identity(), true)
 		}
 	}
 	if response.planned != nil && request.state == nil && !response.planned.ID.IsUnknown() {
@@ -170,14 +170,14 @@ func (r *componentResource) Read(ctx context.Context, req resource.ReadRequest, 
 func (r *componentResource) refresh(ctx context.Context, state *componentModel, private privateStore, diags *diag.Diagnostics) *engine.Refreshed {
 	e := r.engineFor(ctx, *state, diags)
 	memory := readComponentPrivate(ctx, private, diags)
-	if diags.HasError() || !r.connection.known(state.Cluster.ValueString()) {
+	if diags.HasError() || !r.data.known(state.Cluster.ValueString()) {
 		return nil
 	}
 	prior := state.prior(memory)
-	r.connection.hide(state)
+	r.data.hide(state)
 	prior.Source, prior.Sticky = r.sourceOf(ctx, *state)
 	refreshed, err := e.Refresh(ctx, state.identity(), prior)
-	if r.connection.skips(err) {
+	if r.data.skips(err) {
 		diags.AddWarning("Component "+state.ID.ValueString()+" was not refreshed", notRefreshed(err))
 		return nil
 	}
@@ -194,7 +194,7 @@ func (r *componentResource) refresh(ctx context.Context, state *componentModel, 
 	}
 	state.setState(refreshed.State)
 	writePrivate(ctx, private, privateKey, refreshed.Private, diags)
-	r.connection.replacements.Refreshed(instanceOf(refreshed.Private))
+	r.data.replacements.Refreshed(instanceOf(refreshed.Private))
 	return refreshed
 }
 
@@ -203,7 +203,7 @@ func (r *componentResource) refresh(ctx context.Context, state *componentModel, 
 func (r *componentResource) sourceOf(ctx context.Context, state componentModel) (source.Source, time.Duration) {
 	given, unknown := state.source(ctx)
 	// The files in the state may no longer exist. The plan checks those in the configuration.
-	from, open := r.connection.accessible(given.files, state.credentials(&diag.Diagnostics{}))
+	from, open := r.data.accessible(given.files, state.credentials(&diag.Diagnostics{}))
 	if len(unknown) > 0 || len(open) > 0 {
 		return nil, 0
 	}
@@ -223,14 +223,14 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 	if e == nil {
 		return
 	}
-	r.connection.hide(state)
+	r.data.hide(state)
 	memory := readComponentPrivate(ctx, private, diags)
 	planned := readPlanned(ctx, private, diags)
 	checkSuccessor := r.successorCheck(ctx, state.identity(), private, diags)
 	var approved *engine.DeletionPlan
 	readPrivate(ctx, private, deletionKey, &approved, diags)
-	if !r.connection.known(state.Cluster.ValueString()) {
-		r.connection.addUnknown(diags, state.Cluster.ValueString(), "The component cannot be deleted")
+	if !r.data.known(state.Cluster.ValueString()) {
+		r.data.addUnknown(diags, state.Cluster.ValueString(), "The component cannot be deleted")
 	}
 	limit, problems := state.Timeouts.Delete(ctx, 0)
 	diags.Append(problems...)
@@ -245,10 +245,10 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 		SkipDeleteHooks: state.SkipDeleteHooks.ValueBool(), Approved: approved, CheckSuccessor: checkSuccessor,
 	})
 	addWarnings(diags, warnings)
-	if r.connection.forgets(err) {
+	if r.data.forgets(err) {
 		diags.AddWarning("Component "+state.ID.ValueString()+" was only removed from state", onlyForgotten(err))
 		return
 	}
 	addError(diags, fault.OrUnstarted(ctx, err))
-	r.connection.notify(ctx, state.identity(), outcome{operation: deleting, summary: "its objects were deleted", err: err})
+	r.data.notify(ctx, state.identity(), outcome{operation: deleting, summary: "its objects were deleted", err: err})
 }

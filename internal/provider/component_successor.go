@@ -72,7 +72,7 @@ func (r *componentResource) successorCheck(ctx context.Context, replaced compone
 	if diags.HasError() {
 		return nil
 	}
-	if _, err := r.connection.engineOf(ctx, m.Cluster.ValueString()); len(missingInputs(err)) > 0 || !r.connection.known(m.Cluster.ValueString()) {
+	if _, err := r.data.engineOf(ctx, m.Cluster.ValueString()); len(missingInputs(err)) > 0 || !r.data.known(m.Cluster.ValueString()) {
 		return nil
 	}
 	e := r.engineFor(ctx, m, diags)

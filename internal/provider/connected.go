@@ -11,21 +11,21 @@ import (
 
 // connected is the common part of resources that use a cluster of the provider.
 type connected struct {
-	connection *connection
+	data *providerData
 }
 
 // Configure stores the connection of the provider.
 func (r *connected) Configure(_ context.Context, req resource.ConfigureRequest, resp *resource.ConfigureResponse) {
-	r.connection = connectionOf(req.ProviderData, &resp.Diagnostics)
+	r.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // engine returns the engine of a cluster. After an error, it returns nil.
 func (r *connected) engine(ctx context.Context, cluster string, diags *diag.Diagnostics) *engine.Engine {
-	if r.connection == nil {
+	if r.data == nil {
 		diags.AddError("The provider is not configured", "Terraform has used the resource before it configured the provider.")
 		return nil
 	}
-	e, err := r.connection.engineOf(ctx, cluster)
+	e, err := r.data.engineOf(ctx, cluster)
 	addConfigErrors(diags, err)
 	return e
 }
@@ -34,8 +34,8 @@ func (r *connected) engine(ctx context.Context, cluster string, diags *diag.Diag
 // nothing can be "imported" or "deleted", for example.
 func (r *connected) engineOfKnown(ctx context.Context, cluster, doing string, diags *diag.Diagnostics) *engine.Engine {
 	e := r.engine(ctx, cluster, diags)
-	if e != nil && !r.connection.known(cluster) {
-		r.connection.addUnknown(diags, cluster, "Nothing can be "+doing)
+	if e != nil && !r.data.known(cluster) {
+		r.data.addUnknown(diags, cluster, "Nothing can be "+doing)
 	}
 	if diags.HasError() {
 		return nil

@@ -26,9 +26,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// connection is what resources and data sources get from Configure. They share one engine for each
+// providerData is what resources and data sources get from Configure. They share one engine for each
 // cluster, which is created when it is first needed.
-type connection struct {
+type providerData struct {
 	settings *settings
 	// destroying means that Terraform will destroy the configuration, and only uses the plan for
 	// that.
@@ -52,9 +52,9 @@ type connection struct {
 	engines map[string]*engine.Engine
 }
 
-// connectionOf returns the connection that the provider has configured, or nil before that.
-func connectionOf(data any, diags *diag.Diagnostics) *connection {
-	shared, ok := data.(*connection)
+// providerDataOf returns the connection that the provider has configured, or nil before that.
+func providerDataOf(data any, diags *diag.Diagnostics) *providerData {
+	shared, ok := data.(*providerData)
 	if data != nil && !ok {
 		diags.AddError("Unexpected provider data", fmt.Sprintf("Expected a connection, got %T.", data))
 	}
@@ -62,7 +62,7 @@ func connectionOf(data any, diags *diag.Diagnostics) *connection {
 }
 
 // unknown returns the names of the options of a cluster that are not known yet.
-func (c *connection) unknown(cluster string) []string {
+func (c *providerData) unknown(cluster string) []string {
 	if cluster == "" {
 		return c.settings.Unknown
 	}
@@ -77,25 +77,25 @@ func (c *connection) unknown(cluster string) []string {
 }
 
 // known reports whether the configuration of a cluster is known yet.
-func (c *connection) known(cluster string) bool { return len(c.unknown(cluster)) == 0 }
+func (c *providerData) known(cluster string) bool { return len(c.unknown(cluster)) == 0 }
 
 // skips reports whether an error means that a cluster does not answer, and on_unreachable allows to
 // keep its components as they are in state. The server of a source can fail with the same network
 // error, but only the cluster aborts an operation.
-func (c *connection) skips(err error) bool {
+func (c *providerData) skips(err error) bool {
 	aborted, ok := errors.AsType[*fault.AbortedError](err)
 	return ok && c.settings.OnUnreachable != unreachableIsError && cluster.IsUnreachable(aborted)
 }
 
 // forgets reports whether, in addition, on_unreachable allows to remove components from state
 // without their cluster.
-func (c *connection) forgets(err error) bool {
+func (c *providerData) forgets(err error) bool {
 	return c.skips(err) && c.settings.OnUnreachable == unreachableForgets
 }
 
 // engineOf returns the engine of a cluster. An empty name means the main cluster. While the options
 // of the cluster are not known, the engine can only render.
-func (c *connection) engineOf(ctx context.Context, cluster string) (*engine.Engine, error) {
+func (c *providerData) engineOf(ctx context.Context, cluster string) (*engine.Engine, error) {
 	if cluster != "" {
 		if _, ok := c.settings.Clusters[cluster]; !ok {
 			return nil, c.noSuchCluster(cluster)
@@ -119,13 +119,13 @@ func (c *connection) engineOf(ctx context.Context, cluster string) (*engine.Engi
 	return c.engines[cluster], nil
 }
 
-func (c *connection) made(cluster string) *engine.Engine {
+func (c *providerData) made(cluster string) *engine.Engine {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.engines[cluster]
 }
 
-func (c *connection) newEngine(ctx context.Context, cluster string) (*engine.Engine, error) {
+func (c *providerData) newEngine(ctx context.Context, cluster string) (*engine.Engine, error) {
 	options := c.options(cluster)
 	if !c.known(cluster) {
 		return engine.Offline(options), nil
@@ -152,12 +152,12 @@ func (c *connection) newEngine(ctx context.Context, cluster string) (*engine.Eng
 
 // serviceAccount returns the service account that applies a component. It is empty for the
 // provider's own user.
-func (c *connection) serviceAccount(m componentModel) string {
+func (c *providerData) serviceAccount(m componentModel) string {
 	return stringOr(m.ServiceAccountName, c.settings.DefaultServiceAccount)
 }
 
 // noSuchCluster returns an error that lists the existing clusters.
-func (c *connection) noSuchCluster(cluster string) error {
+func (c *providerData) noSuchCluster(cluster string) error {
 	const advice = "Add a block cluster with this name, or remove the attribute cluster to use the main cluster."
 	title := fmt.Sprintf("The provider has no cluster %q", cluster)
 	if len(c.settings.Clusters) == 0 {
@@ -167,13 +167,13 @@ func (c *connection) noSuchCluster(cluster string) error {
 }
 
 // addUnknown reports what is impossible because options of a cluster are known only at apply.
-func (c *connection) addUnknown(diags *diag.Diagnostics, cluster, impossible string) {
+func (c *providerData) addUnknown(diags *diag.Diagnostics, cluster, impossible string) {
 	diags.AddError("The cluster is not known yet", fmt.Sprintf("%s before these options of the provider are known: %s. First apply the resources that they depend on.",
 		impossible, strings.Join(c.unknown(cluster), ", ")))
 }
 
 // options returns the options for the engine of a cluster.
-func (c *connection) options(cluster string) engine.Options {
+func (c *providerData) options(cluster string) engine.Options {
 	options := engine.Options{Moves: c.moves, Hints: c.hints, CacheDir: cacheDir(""), Sources: c.sources, Settings: session.Options{
 		ClusterName:            cluster,
 		Secrets:                c.secrets,

@@ -22,7 +22,7 @@ func TestOnlyASilentClusterIsForgotten(t *testing.T) {
 		"the login fails":                        {access.ConnectionError(&url.Error{Op: "Get", Err: &cluster.LoginError{}}), false},
 		"nothing fails":                          {nil, false},
 	} {
-		forgetful := &connection{settings: &settings{OnUnreachable: unreachableForgets}}
+		forgetful := &providerData{settings: &settings{OnUnreachable: unreachableForgets}}
 		if got := forgetful.forgets(c.err); got != c.want {
 			t.Errorf("%s: got %v", name, got)
 		}

@@ -47,7 +47,7 @@ const eventGroup = "terraform-provider-component"
 
 // notify sends an event about a component to events_address. It returns immediately, and only logs
 // errors. Before the provider exits, it waits for unsent events.
-func (c *connection) notify(ctx context.Context, id component.Identity, end outcome) {
+func (c *providerData) notify(ctx context.Context, id component.Identity, end outcome) {
 	if c.settings.EventsAddress == "" {
 		return
 	}

@@ -18,7 +18,7 @@ var _ datasource.DataSourceWithConfigure = (*overviewDataSource)(nil)
 
 // overviewDataSource is the data source component_overview.
 type overviewDataSource struct {
-	connection *connection
+	connection *providerData
 }
 
 func newOverviewDataSource() datasource.DataSource { return &overviewDataSource{} }
@@ -67,7 +67,7 @@ func (d *overviewDataSource) Schema(_ context.Context, _ datasource.SchemaReques
 
 // Configure stores the connection of the provider.
 func (d *overviewDataSource) Configure(_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse) {
-	d.connection = connectionOf(req.ProviderData, &resp.Diagnostics)
+	d.connection = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // Read determines the health of the components.
@@ -140,7 +140,7 @@ func graceOf(attribute types.String) time.Duration {
 
 // engineOfData returns the engine with which a data source reads a cluster. After an error, it
 // returns nil.
-func engineOfData(ctx context.Context, connection *connection, cluster string, diags *diag.Diagnostics) *engine.Engine {
+func engineOfData(ctx context.Context, connection *providerData, cluster string, diags *diag.Diagnostics) *engine.Engine {
 	if !connection.known(cluster) {
 		connection.addUnknown(diags, cluster, "The data source cannot be read")
 		return nil

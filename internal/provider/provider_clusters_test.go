@@ -64,7 +64,7 @@ func TestWhatIsUnknownAboutACluster(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := &connection{settings: settingsFrom(t, test.config, nil)}
+			c := &providerData{settings: settingsFrom(t, test.config, nil)}
 			for cluster, want := range test.want {
 				if have := strings.Join(c.unknown(cluster), " "); have != want {
 					t.Errorf("of %q unknown is %q, want %q", cluster, have, want)
@@ -76,12 +76,12 @@ func TestWhatIsUnknownAboutACluster(t *testing.T) {
 
 // The error about an unknown cluster lists the existing ones.
 func TestNoSuchCluster(t *testing.T) {
-	c := &connection{settings: settingsFrom(t, attributes{"cluster": []any{attributes{"name": "eu", "host": "h"}, attributes{"name": "us", "host": "h"}}}, nil)}
+	c := &providerData{settings: settingsFrom(t, attributes{"cluster": []any{attributes{"name": "eu", "host": "h"}, attributes{"name": "us", "host": "h"}}}, nil)}
 	_, err := c.engineOf(t.Context(), "ue")
 	if err == nil || !strings.Contains(err.Error(), `blocks for these clusters: eu, us.`) {
 		t.Errorf("the error is %v", err)
 	}
-	c = &connection{settings: settingsFrom(t, attributes{}, nil)}
+	c = &providerData{settings: settingsFrom(t, attributes{}, nil)}
 	if _, err = c.engineOf(t.Context(), "eu"); err == nil || !strings.Contains(err.Error(), "no block cluster.") {
 		t.Errorf("the error is %v", err)
 	}

@@ -108,7 +108,7 @@ func (m providerModel) registries(ctx context.Context) (all source.Registries, u
 
 // accessible adds the credentials of the provider and those of the resource to a source on a
 // server. unknown names missing inputs.
-func (c *connection) accessible(from source.Source, own source.Registry) (accessible source.Source, unknown []string) {
+func (c *providerData) accessible(from source.Source, own source.Registry) (accessible source.Source, unknown []string) {
 	c.secrets.Add(source.Registries{own}.Secrets())
 	fetched, isFetched := from.(source.Fetched)
 	if !isFetched {
@@ -124,7 +124,7 @@ const registryBlocks = "the blocks registry of the provider"
 
 // giveAccess adds credentials to the source of a component, and to the charts that it refers to. Those
 // of the resource are only for the source.
-func (c *connection) giveAccess(to *component.Component, own source.Registry) (unknown []string) {
+func (c *providerData) giveAccess(to *component.Component, own source.Registry) (unknown []string) {
 	to.Source, unknown = c.accessible(to.Source, own)
 	if to.Charts == nil {
 		return unknown

@@ -115,7 +115,7 @@ func TestConfigure(t *testing.T) {
 			if resp.Diagnostics.HasError() {
 				t.Fatal(resp.Diagnostics)
 			}
-			have := resp.ResourceData.(*connection).settings
+			have := resp.ResourceData.(*providerData).settings
 			if have.Version != "1.2.3" || resp.DataSourceData != resp.ResourceData {
 				t.Errorf("handed over: %+v", have)
 			}

@@ -19,7 +19,7 @@ var _ datasource.DataSourceWithConfigure = (*renderDataSource)(nil)
 
 // renderDataSource is the data source component_render.
 type renderDataSource struct {
-	connection *connection
+	connection *providerData
 }
 
 func newRenderDataSource() datasource.DataSource { return &renderDataSource{} }
@@ -47,7 +47,7 @@ func (d *renderDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 
 // Configure stores the connection of the provider.
 func (d *renderDataSource) Configure(_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse) {
-	d.connection = connectionOf(req.ProviderData, &resp.Diagnostics)
+	d.connection = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // Read renders the objects.
@@ -94,7 +94,7 @@ func componentOf(model renderModel) componentModel {
 
 // renderer returns an engine that renders a component. It uses a cluster only if inputs of the
 // component are there.
-func (c *connection) renderer(ctx context.Context, component component.Component) (*engine.Engine, error) {
+func (c *providerData) renderer(ctx context.Context, component component.Component) (*engine.Engine, error) {
 	if engine.ReadsCluster(component) {
 		return c.engineOf(ctx, component.Cluster)
 	}

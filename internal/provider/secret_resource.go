@@ -18,7 +18,7 @@ var _ ephemeral.EphemeralResourceWithConfigure = (*secretResource)(nil)
 
 // secretResource is the ephemeral resource component_secret.
 type secretResource struct {
-	connection *connection
+	connection *providerData
 }
 
 func newSecretResource() ephemeral.EphemeralResource { return &secretResource{} }
@@ -56,7 +56,7 @@ func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, re
 
 // Configure stores the connection of the provider.
 func (r *secretResource) Configure(_ context.Context, req ephemeral.ConfigureRequest, resp *ephemeral.ConfigureResponse) {
-	r.connection = connectionOf(req.ProviderData, &resp.Diagnostics)
+	r.connection = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // Open reads the value. Terraform also calls it during the plan that creates the component.

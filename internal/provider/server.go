@@ -47,7 +47,7 @@ func (s *server) clean(diagnostics []*tfprotov6.Diagnostic) {
 
 // log writes a line to the log of the provider. Nothing else may write to it, because log masks
 // secrets.
-func (c *connection) log(ctx context.Context, message string) {
+func (c *providerData) log(ctx context.Context, message string) {
 	tflog.Info(ctx, c.secrets.Clean(message))
 }
 

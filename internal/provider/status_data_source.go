@@ -18,7 +18,7 @@ var _ datasource.DataSourceWithConfigure = (*statusDataSource)(nil)
 
 // statusDataSource is the data source component_status.
 type statusDataSource struct {
-	connection *connection
+	connection *providerData
 }
 
 func newStatusDataSource() datasource.DataSource { return &statusDataSource{} }
@@ -99,7 +99,7 @@ func (d *statusDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 
 // Configure stores the connection of the provider.
 func (d *statusDataSource) Configure(_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse) {
-	d.connection = connectionOf(req.ProviderData, &resp.Diagnostics)
+	d.connection = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // Read determines the status of the component.

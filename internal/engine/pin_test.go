@@ -93,7 +93,7 @@ func TestACreateReadsTheCurrentSource(t *testing.T) {
 	}))
 	t.Cleanup(server.Close)
 	s := r.story("c", "")
-	s.component.Source = source.HTTP{URL: server.URL + "/a.yaml", Access: source.Access{Cache: r.engine.inputs.Cache}}
+	s.component.Source = source.HTTP{URL: server.URL + "/a.yaml", Access: source.Downloader{Cache: r.engine.inputs.Cache}}
 	abandoned := s.mustPlan().Planned.Artifact
 	if err := s.engine.CheckSuccessor(t.Context(), s.component, s.identity(), abandoned); err != nil {
 		t.Error(err)

@@ -69,7 +69,7 @@ func (m componentModel) component(ctx context.Context, writeOnly types.Dynamic, 
 		},
 	}
 	if given.dependencyUpdate || m.DependencyUpdate.ValueBool() {
-		c.Charts = source.Access{}
+		c.Charts = source.Downloader{}
 	}
 	c.Set, c.SetSensitive = m.assignments()
 	for _, name := range texts(m.Dependencies) {

@@ -117,7 +117,7 @@ func (c *providerData) accessible(from source.Source, own source.Registry) (acce
 	if c.settings.RegistriesUnknown {
 		return from, []string{registryBlocks}
 	}
-	return fetched.With(source.Access{Registries: withCredentials(c.settings.Registries, own, from), Cache: c.sources}), nil
+	return fetched.With(source.Downloader{Registries: withCredentials(c.settings.Registries, own, from), Cache: c.sources}), nil
 }
 
 const registryBlocks = "the blocks registry of the provider"
@@ -132,6 +132,6 @@ func (c *providerData) giveAccess(to *component.Component, own source.Registry) 
 	if c.settings.RegistriesUnknown {
 		return []string{registryBlocks}
 	}
-	to.Charts = source.Access{Registries: c.settings.Registries, Cache: c.sources}
+	to.Charts = source.Downloader{Registries: c.settings.Registries, Cache: c.sources}
 	return unknown
 }

@@ -10,9 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Access is an action that needs a permission: a verb on the objects of a type, in a namespace if
+// Permission is an action that needs a permission: a verb on the objects of a type, in a namespace if
 // the type has one. If Name is set, it is about that object only.
-type Access struct {
+type Permission struct {
 	Verb            string
 	Type            object.Type
 	Namespace, Name string
@@ -20,7 +20,7 @@ type Access struct {
 
 // May reports whether the user of the connection has a permission. It asks the API server with a
 // SelfSubjectAccessReview.
-func (c *Cluster) May(ctx context.Context, access Access) (bool, error) {
+func (c *Cluster) May(ctx context.Context, access Permission) (bool, error) {
 	review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
 		ResourceAttributes: &authorizationv1.ResourceAttributes{
 			Verb: access.Verb, Namespace: access.Namespace, Name: access.Name, Group: access.Type.Resource.Group,

@@ -10,7 +10,7 @@ import (
 
 // IsAllowed reports whether the user has a permission, or whether that is unknown. It remembers
 // permissions that the user has, but not missing ones, because they may be granted later.
-func IsAllowed(ctx context.Context, s *session.Access, access cluster.Access) bool {
+func IsAllowed(ctx context.Context, s *session.Access, access cluster.Permission) bool {
 	if _, known := s.Known.Granted.Load(access); known {
 		return true
 	}
@@ -24,7 +24,7 @@ func IsAllowed(ctx context.Context, s *session.Access, access cluster.Access) bo
 // CheckImpersonation returns an error if the provider's user has no permission to impersonate the
 // service account. Every request would fail.
 func CheckImpersonation(ctx context.Context, s *session.Access) error {
-	impersonate := cluster.Access{Verb: "impersonate", Type: cluster.ServiceAccountType, Namespace: s.Account.Namespace, Name: s.Account.Name}
+	impersonate := cluster.Permission{Verb: "impersonate", Type: cluster.ServiceAccountType, Namespace: s.Account.Namespace, Name: s.Account.Name}
 	if s.Account.Name == "" || IsAllowed(ctx, s.Self(), impersonate) {
 		return nil
 	}

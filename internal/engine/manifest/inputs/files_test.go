@@ -140,7 +140,7 @@ func TestChartsOfAKustomizationAreFetched(t *testing.T) {
 	}
 	server := httptest.NewServer(http.FileServer(http.Dir(folder)))
 	defer server.Close()
-	for _, c := range []component.Component{{}, {Charts: source.Access{}}} {
+	for _, c := range []component.Component{{}, {Charts: source.Downloader{}}} {
 		in := &Set{Source: source.Files{"kustomization.yaml": "helmCharts: [{name: db, version: 1.0.0, repo: '" + server.URL + "'}]"}}
 		used, err := Files(t.Context(), c, in, "")
 		if err != nil {

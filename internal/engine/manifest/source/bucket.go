@@ -29,7 +29,7 @@ type Bucket struct {
 	Prefix string
 	// Region is the region of the bucket; empty to ask the server.
 	Region string
-	Access Access
+	Access Downloader
 	pin    Pin
 }
 
@@ -54,7 +54,7 @@ func (b Bucket) folder() string {
 }
 
 // With returns the bucket with settings for servers.
-func (b Bucket) With(access Access) Source {
+func (b Bucket) With(access Downloader) Source {
 	b.Access = access
 	return b
 }

@@ -54,8 +54,8 @@ func TestBucket(t *testing.T) {
 	authority := string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: encrypted.Certificate().Raw}))
 
 	all := []string{"app.yaml", "web/more/more.yaml", "web/web.yaml", "website/other.yaml"}
-	known := func(url, user string) Access {
-		return Access{Registries: Registries{{URL: url, Username: user, Password: "a-password", Token: "a-token"}}}
+	known := func(url, user string) Downloader {
+		return Downloader{Registries: Registries{{URL: url, Username: user, Password: "a-password", Token: "a-token"}}}
 	}
 	for name, test := range map[string]struct {
 		bucket Bucket
@@ -65,7 +65,7 @@ func TestBucket(t *testing.T) {
 		"all of it":                  {Bucket{Endpoint: plain.URL, Name: bucket.Name}, all, nil},
 		"a folder":                   {Bucket{Endpoint: plain.URL + "/", Name: bucket.Name, Prefix: "/web"}, []string{"more/more.yaml", "web.yaml"}, nil},
 		"with an access key":         {Bucket{Endpoint: guarded.URL, Name: bucket.Name, Access: known(guarded.URL+"/manifests", "me")}, all, nil},
-		"with an authority":          {Bucket{Endpoint: encrypted.URL, Name: bucket.Name, Access: Access{Registries: Registries{{URL: encrypted.URL, CACertificate: authority}}}}, all, nil},
+		"with an authority":          {Bucket{Endpoint: encrypted.URL, Name: bucket.Name, Access: Downloader{Registries: Registries{{URL: encrypted.URL, CACertificate: authority}}}}, all, nil},
 		"without an access key":      {Bucket{Endpoint: guarded.URL, Name: bucket.Name}, nil, []string{"403", "Set username (access key)"}},
 		"with a wrong access key":    {Bucket{Endpoint: guarded.URL, Name: bucket.Name, Access: known(guarded.URL, "you")}, nil, []string{"403 InvalidAccessKeyId"}},
 		"without an authority":       {Bucket{Endpoint: encrypted.URL, Name: bucket.Name}, nil, []string{"certificate signed by unknown authority"}},
@@ -134,7 +134,7 @@ func filesIn(t *testing.T, files fs.FS) []string {
 func TestBucketThatMoves(t *testing.T) {
 	files := bucketOf(t, "", map[string]string{"a.yaml": "a: 1"})
 	server := serving(t, httptest.NewServer, files)
-	from := Bucket{Endpoint: server.URL, Name: bucket.Name, Access: Access{Cache: NewCache(t.TempDir())}}
+	from := Bucket{Endpoint: server.URL, Name: bucket.Name, Access: Downloader{Cache: NewCache(t.TempDir())}}
 	first, err := from.Resolve(t.Context())
 	if err != nil {
 		t.Fatal(err)

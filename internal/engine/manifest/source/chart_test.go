@@ -186,7 +186,7 @@ func TestMultipliedMetadata(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantError(t, loadAll(t, HelmChart{Path: folder}), "Chart.yaml", "aliases")
-	_, err := complete(t.Context(), Directory{folder}, ".", Access{})
+	_, err := complete(t.Context(), Directory{folder}, ".", Downloader{})
 	wantError(t, err, "Chart.yaml", "aliases")
 }
 

@@ -30,7 +30,7 @@ const (
 
 // cosigned returns an error if none of the keys has signed an artifact of a registry. It does not
 // use a transparency log, because the key alone determines who is trusted.
-func (a Access) cosigned(ctx context.Context, address, digest, keyText string) error {
+func (a Downloader) cosigned(ctx context.Context, address, digest, keyText string) error {
 	keys, err := cosignKeys(keyText)
 	if err != nil {
 		return fmt.Errorf("cosign_key: %w", err)

@@ -83,7 +83,7 @@ func TestCosign(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			at := address + "/app"
 			packed := tarred(t, tar.Header{Name: "a.yaml", Linkname: name})
-			from := OCI{URL: at, Digest: pushed(t, at, known, ociLayer{"application/vnd.x.tar+gzip", "", packed}), Verify: Verify{CosignKey: test.key}, Access: Access{Registries: known}}
+			from := OCI{URL: at, Digest: pushed(t, at, known, ociLayer{"application/vnd.x.tar+gzip", "", packed}), Verify: Verify{CosignKey: test.key}, Access: Downloader{Registries: known}}
 			sign(t, known, at, from.Digest, test.signatures...)
 			_, err := from.Load(t.Context())
 			if test.want != "" {
@@ -100,7 +100,7 @@ func TestCosignOfWhatIsKept(t *testing.T) {
 	server, address, known := openRegistry(t, nil)
 	address += "/app"
 	keys := signers(t)
-	from := OCI{URL: address, Digest: pushed(t, address, known, ociLayer{"text/yaml", "a.yaml", []byte("a")}), Access: Access{Registries: known, Cache: NewCache(t.TempDir())}}
+	from := OCI{URL: address, Digest: pushed(t, address, known, ociLayer{"text/yaml", "a.yaml", []byte("a")}), Access: Downloader{Registries: known, Cache: NewCache(t.TempDir())}}
 	load := func(verify Verify) error {
 		// As another process would.
 		artifacts.Clear()
@@ -136,7 +136,7 @@ func TestCosignWithoutReferrers(t *testing.T) {
 		})
 	})
 	key := signers(t)["ECDSA"]
-	from := OCI{URL: address + "/app", Verify: Verify{CosignKey: publicKey(t, key)}, Access: Access{Registries: known}}
+	from := OCI{URL: address + "/app", Verify: Verify{CosignKey: publicKey(t, key)}, Access: Downloader{Registries: known}}
 	from.Digest = tagged(t, from.URL, known, "one")
 	_, err := from.Load(t.Context())
 	wantError(t, err, "the artifact is not signed")
@@ -150,7 +150,7 @@ func TestCosignOfAChart(t *testing.T) {
 	_, address, known := openRegistry(t, nil)
 	push(t, address+"/charts", "1.0.0")
 	key := signers(t)["ECDSA"]
-	chart := RepositoryChart{Repository: address + "/charts", Name: "page", Version: "1.0.0", Verify: Verify{CosignKey: publicKey(t, key)}, Access: Access{Registries: known}}
+	chart := RepositoryChart{Repository: address + "/charts", Name: "page", Version: "1.0.0", Verify: Verify{CosignKey: publicKey(t, key)}, Access: Downloader{Registries: known}}
 	expectChart(t.Context(), t, chart, "the artifact is not signed")
 	sign(t, known, chart.address(), resolved(t, chart).Digest, registry.Signature{Signer: key})
 	expectChart(t.Context(), t, chart, "")

@@ -216,7 +216,7 @@ func (s *Selection) locate(ctx context.Context, folder string, want chart.Depend
 
 // FetchChart downloads the highest version of a chart in a range. A process resolves each range once,
 // because a plan selects its files several times.
-func (a Access) FetchChart(ctx context.Context, repository, name, version string) (*Artifact, error) {
+func (a Downloader) FetchChart(ctx context.Context, repository, name, version string) (*Artifact, error) {
 	address, err := repositoryURL(repository)
 	if err != nil {
 		return nil, err

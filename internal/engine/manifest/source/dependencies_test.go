@@ -65,7 +65,7 @@ func TestDependencyUpdate(t *testing.T) {
 	t.Setenv("HOME", t.TempDir())
 	load := func(t *testing.T, folder string) (map[string]string, *Artifact) {
 		t.Helper()
-		artifact, err := complete(t.Context(), HelmChart{Path: folder}, ".", Access{})
+		artifact, err := complete(t.Context(), HelmChart{Path: folder}, ".", Downloader{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -100,7 +100,7 @@ func TestDependencyUpdate(t *testing.T) {
 		url := repository(t, library("1.1.0"), library("1.9.0"))
 		lock := "dependencies:\n- {name: lib, repository: \"" + url + "\", version: 1.1.0}\ndigest: sha256:0\ngenerated: \"2026-01-01T00:00:00Z\"\n"
 		stale := map[string]string{"Chart.yaml": dependent(url, "^2.0.0")["Chart.yaml"], "Chart.lock": lock}
-		_, err := complete(t.Context(), HelmChart{Path: write(t, stale)}, ".", Access{})
+		_, err := complete(t.Context(), HelmChart{Path: write(t, stale)}, ".", Downloader{})
 		wantError(t, err, "Chart.lock is out of sync")
 		same := dependent(url, "^1.0.0")
 		same["Chart.lock"] = lock
@@ -153,9 +153,9 @@ func TestDependencyUpdate(t *testing.T) {
 		}))
 		t.Cleanup(guarded.Close)
 		chart := HelmChart{Path: write(t, dependent(guarded.URL, "^1.0.0"))}
-		_, err = complete(t.Context(), chart, ".", Access{})
+		_, err = complete(t.Context(), chart, ".", Downloader{})
 		wantError(t, err, "the dependency lib of chart", "401", "block registry")
-		access := Access{Registries: Registries{{URL: guarded.URL, Username: "ali", Password: "open sesame", PassCredentials: true}}}
+		access := Downloader{Registries: Registries{{URL: guarded.URL, Username: "ali", Password: "open sesame", PassCredentials: true}}}
 		if _, err := complete(t.Context(), chart, ".", access); err != nil {
 			t.Error(err)
 		}
@@ -173,25 +173,25 @@ func TestDependencyUpdate(t *testing.T) {
 			<-asked
 			cancel()
 		}()
-		_, err := complete(ctx, HelmChart{Path: write(t, dependent(silent.URL, "^1.0.0"))}, ".", Access{})
+		_, err := complete(ctx, HelmChart{Path: write(t, dependent(silent.URL, "^1.0.0"))}, ".", Downloader{})
 		if !errors.Is(err, context.Canceled) {
 			t.Errorf("got %v", err)
 		}
 	})
 
 	t.Run("what cannot be fetched is an error", func(t *testing.T) {
-		_, err := complete(t.Context(), HelmChart{Path: write(t, dependent("http://127.0.0.1:1", "^1.0.0"))}, ".", Access{})
+		_, err := complete(t.Context(), HelmChart{Path: write(t, dependent("http://127.0.0.1:1", "^1.0.0"))}, ".", Downloader{})
 		wantError(t, err, "the dependency lib of chart", "cannot be fetched", "127.0.0.1:1")
 		url := repository(t, library("1.1.0"))
-		_, err = complete(t.Context(), HelmChart{Path: write(t, dependent(url, "^3.0.0"))}, ".", Access{})
+		_, err = complete(t.Context(), HelmChart{Path: write(t, dependent(url, "^3.0.0"))}, ".", Downloader{})
 		wantError(t, err, "the dependency lib of chart", "1.1.0")
-		_, err = complete(t.Context(), HelmChart{Path: write(t, dependent("@nowhere", "^3.0.0"))}, ".", Access{})
+		_, err = complete(t.Context(), HelmChart{Path: write(t, dependent("@nowhere", "^3.0.0"))}, ".", Downloader{})
 		wantError(t, err, "the repository @nowhere is unknown on this machine")
 	})
 }
 
 // complete returns the chart in a folder of a source, with its dependencies.
-func complete(ctx context.Context, from Source, folder string, access Access) (*Artifact, error) {
+func complete(ctx context.Context, from Source, folder string, access Downloader) (*Artifact, error) {
 	artifact, err := from.Load(ctx)
 	if err != nil {
 		return nil, err
@@ -245,7 +245,7 @@ func TestDependenciesAreThoseOfHelm(t *testing.T) {
 			}
 			maps.DeleteFunc(texts, func(name, _ string) bool { return isBelow(name, "app/charts") })
 			texts["app/charts/"+name] = string(stale)
-			built, err := complete(t.Context(), Files(texts), "app", Access{})
+			built, err := complete(t.Context(), Files(texts), "app", Downloader{})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -261,7 +261,7 @@ func TestDependenciesAreThoseOfHelm(t *testing.T) {
 func TestDependenciesStayInsideTheSource(t *testing.T) {
 	outside := write(t, library("1.0.0"))
 	for _, target := range []string{outside, "../" + filepath.Base(outside)} {
-		_, err := complete(t.Context(), Directory{write(t, dependent("file://"+target, "1.0.0"))}, ".", Access{})
+		_, err := complete(t.Context(), Directory{write(t, dependent("file://"+target, "1.0.0"))}, ".", Downloader{})
 		wantError(t, err, "is outside the source")
 	}
 }
@@ -279,10 +279,10 @@ func TestWhenHelmignoreApplies(t *testing.T) {
 	files := serving(t, httptest.NewServer, http.FileServer(http.Dir(folder)))
 	checkout := zipped(t, zipEntry{name: "app/Chart.yaml", content: chartYAML}, zipEntry{name: "app/init.sh", content: "init"}, zipEntry{name: "app/.helmignore", content: "*.sh"})
 	for address, want := range map[string]string{files.URL + "/app-1.2.3.tgz": "init", served(t, checkout): ""} {
-		if built, err := complete(t.Context(), HTTP{URL: address}, "app", Access{}); err != nil || read(t, built)["app/init.sh"] != want {
+		if built, err := complete(t.Context(), HTTP{URL: address}, "app", Downloader{}); err != nil || read(t, built)["app/init.sh"] != want {
 			t.Errorf("%s: want %q, error %v", address, want, err)
 		}
 	}
-	_, err = complete(t.Context(), Files{"Chart.yaml": chartYAML, ".helmignore": "a/**"}, ".", Access{})
+	_, err = complete(t.Context(), Files{"Chart.yaml": chartYAML, ".helmignore": "a/**"}, ".", Downloader{})
 	wantError(t, err, ".helmignore: double-star (**) syntax is not supported")
 }

@@ -30,7 +30,7 @@ type Git struct {
 	Branch, Tag, Commit, Version string
 	// Submodules means that submodules are downloaded, too. Otherwise, their folders are empty.
 	Submodules bool
-	Access     Access
+	Access     Downloader
 	pin        Pin
 }
 
@@ -45,7 +45,7 @@ func (g Git) String() string {
 }
 
 // With returns the source with settings for servers.
-func (g Git) With(access Access) Source {
+func (g Git) With(access Downloader) Source {
 	g.Access = access
 	return g
 }

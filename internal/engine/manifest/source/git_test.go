@@ -124,7 +124,7 @@ func TestGitReferenceMoves(t *testing.T) {
 func TestGitCache(t *testing.T) {
 	server, first, _ := shop(t)
 	web := httptest.NewServer(server)
-	commit := Git{URL: web.URL + "/" + shopRepository, Commit: first, Access: Access{Cache: NewCache(t.TempDir())}}
+	commit := Git{URL: web.URL + "/" + shopRepository, Commit: first, Access: Downloader{Cache: NewCache(t.TempDir())}}
 	fetched, err := commit.Load(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -244,7 +244,7 @@ func expectGit(t *testing.T, source Git, registries Registries, want string) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	cache := t.TempDir()
-	source.Access = Access{Registries: registries, Cache: NewCache(cache)}
+	source.Access = Downloader{Registries: registries, Cache: NewCache(cache)}
 	forget()
 	artifact, err := source.Load(ctx)
 	if want == "" {
@@ -282,7 +282,7 @@ func count(t *testing.T, objects *gitPack, kind plumbing.ObjectType) int {
 
 func TestDamagedPackIsFetchedAgain(t *testing.T) {
 	server, _, second := shop(t)
-	commit := Git{URL: overHTTP(t, server), Commit: second, Access: Access{Cache: NewCache(t.TempDir())}}
+	commit := Git{URL: overHTTP(t, server), Commit: second, Access: Downloader{Cache: NewCache(t.TempDir())}}
 	for _, damaged := range []string{"", "PACK and something else"} {
 		if err := os.WriteFile(commit.Access.Cache.file("git pack "+commit.URL+"@"+second), []byte(damaged), 0o600); err != nil {
 			t.Fatal(err)

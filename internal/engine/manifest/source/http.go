@@ -19,7 +19,7 @@ type HTTP struct {
 	// DigestHeader is the name of a response header that changes with the content. RevisionHeader
 	// is the name of the header with the revision for users. The default of both is ETag.
 	DigestHeader, RevisionHeader string
-	Access                       Access
+	Access                       Downloader
 	pin                          Pin
 }
 
@@ -74,7 +74,7 @@ func (h HTTP) fetch(ctx context.Context) ([]byte, error) {
 }
 
 // With returns the download with settings for servers.
-func (h HTTP) With(access Access) Source {
+func (h HTTP) With(access Downloader) Source {
 	h.Access = access
 	return h
 }

@@ -141,7 +141,7 @@ func TestMovingHTTPFailures(t *testing.T) {
 		source HTTP
 		want   string
 	}{
-		"a wrong password":           {HTTP{URL: guarded, Access: Access{Registries: Registries{{URL: guarded, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
+		"a wrong password":           {HTTP{URL: guarded, Access: Downloader{Registries: Registries{{URL: guarded, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
 		"an unknown authority":       {HTTP{URL: encrypted.URL}, "unknown authority"},
 		"a download that breaks off": {HTTP{URL: broken}, "ended after 3 bytes"},
 		"no answer":                  {HTTP{URL: silence(t)}, "deadline exceeded"},
@@ -168,7 +168,7 @@ func TestHeaders(t *testing.T) {
 	}
 	elsewhere := note("elsewhere", &changing{content: "kind: X"})
 	address := note("here", http.RedirectHandler(elsewhere, http.StatusFound))
-	from := HTTP{URL: address, Headers: map[string]string{"Accept": "text/yaml"}, Access: Access{Registries: Registries{{URL: address, Headers: map[string]string{"Private-Token": "a-secret"}}}}}
+	from := HTTP{URL: address, Headers: map[string]string{"Accept": "text/yaml"}, Access: Downloader{Registries: Registries{{URL: address, Headers: map[string]string{"Private-Token": "a-secret"}}}}}
 	if _, err := from.Load(t.Context()); err != nil {
 		t.Fatal(err)
 	}

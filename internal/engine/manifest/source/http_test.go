@@ -112,7 +112,7 @@ func TestHTTPFailures(t *testing.T) {
 	}{
 		"another content":            {HTTP{URL: served(t, []byte("other")), Digest: digestOf(content)}, "the file has changed: expected digest " + digestOf(content) + ", got " + digestOf([]byte("other")) + ". To use the new file, set digest to " + digestOf([]byte("other"))},
 		"without a password":         {HTTP{URL: guarded.URL, Digest: digestOf(content)}, "401 Unauthorized"},
-		"with a wrong password":      {HTTP{URL: guarded.URL, Digest: digestOf(content), Access: Access{Registries: Registries{{URL: guarded.URL, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
+		"with a wrong password":      {HTTP{URL: guarded.URL, Digest: digestOf(content), Access: Downloader{Registries: Registries{{URL: guarded.URL, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
 		"an unknown authority":       {HTTP{URL: encrypted.URL, Digest: digestOf(content)}, "unknown authority"},
 		"a download that breaks off": {HTTP{URL: broken.URL, Digest: digestOf(content)}, "ended after 7 bytes"},
 		"a large one":                {HTTP{URL: large.URL, Digest: digestOf(content)}, "larger than 256 MiB"},

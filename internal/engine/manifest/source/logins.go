@@ -41,7 +41,7 @@ func helmRepositories() []*repo.Entry {
 
 // withHelmLogin adds the password that Helm has for exactly this repository, unless the provider has
 // its own credentials for it.
-func (a Access) withHelmLogin(repository string) Access {
+func (a Downloader) withHelmLogin(repository string) Downloader {
 	known := a.For(repository)
 	if known.hasLogin() {
 		return a

@@ -38,7 +38,7 @@ func TestLoginsOfHelm(t *testing.T) {
 	run(t, ".", "helm3", "registry", "login", hosts[0], "-u", "me", "-p", "a-password", "--plain-http")
 	run(t, ".", "helm3", "repo", "add", "team", urls[0]+"/", "--username", "me", "--password", "a-password")
 	load := func(repository, user string) error {
-		access := Access{Registries: Registries{{URL: repository, PlainHTTP: true, Username: user, Password: user}}}
+		access := Downloader{Registries: Registries{{URL: repository, PlainHTTP: true, Username: user, Password: user}}}
 		_, err := RepositoryChart{Repository: repository, Name: "page", Version: "1.0.0", Access: access}.Load(t.Context())
 		return err
 	}

@@ -52,11 +52,11 @@ func lost(p Pin, err error) error {
 type Fetched interface {
 	Source
 	// With returns the source with settings for servers.
-	With(access Access) Source
+	With(access Downloader) Source
 }
 
-// Access contains settings for downloads.
-type Access struct {
+// Downloader contains settings for downloads.
+type Downloader struct {
 	// Registries are the settings for servers in the provider's configuration.
 	Registries
 	// Cache stores downloads; nil for no cache.
@@ -65,7 +65,7 @@ type Access struct {
 
 // current returns the current content of a URL. If the content is cached, the server is only asked
 // whether it has changed (RFC 9110, section 13.1.2). So the credentials are checked each time.
-func (a Access) current(ctx context.Context, address, origin string, limit int64) ([]byte, error) {
+func (a Downloader) current(ctx context.Context, address, origin string, limit int64) ([]byte, error) {
 	key := "url " + address
 	stored, _ := a.Cache.Get(key)
 	tag, known, _ := bytes.Cut(stored, []byte("\n"))
@@ -86,7 +86,7 @@ func (a Access) current(ctx context.Context, address, origin string, limit int64
 
 // kept returns the content for a key, from the cache or from fetch. The content of a key never
 // changes.
-func (a Access) kept(key string, fetch func() ([]byte, error)) ([]byte, error) {
+func (a Downloader) kept(key string, fetch func() ([]byte, error)) ([]byte, error) {
 	if content, ok := a.Cache.Get(key); ok {
 		return content, nil
 	}
@@ -97,9 +97,9 @@ func (a Access) kept(key string, fetch func() ([]byte, error)) ([]byte, error) {
 	return content, err
 }
 
-// keptFiles is like [Access.kept], but for sources without an archive. The cache stores all files
+// keptFiles is like [Downloader.kept], but for sources without an archive. The cache stores all files
 // together.
-func (a Access) keptFiles(key string, fetch func() (map[string][]byte, error)) (map[string][]byte, error) {
+func (a Downloader) keptFiles(key string, fetch func() (map[string][]byte, error)) (map[string][]byte, error) {
 	packed, err := a.kept(key, func() ([]byte, error) {
 		files, err := fetch()
 		if err != nil {

@@ -90,7 +90,7 @@ func TestCacheSavesRequests(t *testing.T) {
 			_, _ = w.Write(given.Body.Bytes())
 		})
 	})
-	access := Access{Cache: NewCache(t.TempDir())}
+	access := Downloader{Cache: NewCache(t.TempDir())}
 	for range 3 {
 		chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: access}
 		pin, err := chart.Resolve(t.Context())

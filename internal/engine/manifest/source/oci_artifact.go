@@ -18,12 +18,12 @@ type OCI struct {
 	// MediaType is the media type of the layers to use; empty for all.
 	MediaType string
 	Verify    Verify
-	Access    Access
+	Access    Downloader
 	pin       Pin
 }
 
 // With returns the artifact with settings for servers.
-func (o OCI) With(access Access) Source {
+func (o OCI) With(access Downloader) Source {
 	o.Access = access
 	return o
 }

@@ -70,9 +70,9 @@ func TestOCI(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			source := OCI{URL: address, Digest: pushed(t, address, known, test.layers...)}
-			artifact, err := source.With(Access{Registries: known}).Load(t.Context())
+			artifact, err := source.With(Downloader{Registries: known}).Load(t.Context())
 			if test.fails != "" {
-				wantError(t, loadAll(t, source.With(Access{Registries: known})), test.fails)
+				wantError(t, loadAll(t, source.With(Downloader{Registries: known})), test.fails)
 				return
 			}
 			if err != nil {
@@ -87,11 +87,11 @@ func TestOCI(t *testing.T) {
 		source OCI
 		want   string
 	}{
-		"a digest that is not":     {OCI{URL: address, Digest: digestOf([]byte("x")), Access: Access{Registries: known}}, "does not have this version"},
-		"without a password":       {OCI{URL: address, Digest: digestOf([]byte("y")), Access: Access{Registries: Registries{{URL: address, PlainHTTP: true}}}}, "401 Unauthorized"},
-		"with a wrong password":    {OCI{URL: address, Tag: "latest", Access: Access{Registries: Registries{{URL: address, PlainHTTP: true, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
-		"a repository that is not": {OCI{URL: address + "/none", Digest: digestOf([]byte("x")), Access: Access{Registries: known}}, "has no such repository"},
-		"nobody there":             {OCI{URL: "oci://127.0.0.1:1/a", Digest: digestOf([]byte("x")), Access: Access{Registries: Registries{{URL: "oci://127.0.0.1:1", PlainHTTP: true}}}}, "connection refused"},
+		"a digest that is not":     {OCI{URL: address, Digest: digestOf([]byte("x")), Access: Downloader{Registries: known}}, "does not have this version"},
+		"without a password":       {OCI{URL: address, Digest: digestOf([]byte("y")), Access: Downloader{Registries: Registries{{URL: address, PlainHTTP: true}}}}, "401 Unauthorized"},
+		"with a wrong password":    {OCI{URL: address, Tag: "latest", Access: Downloader{Registries: Registries{{URL: address, PlainHTTP: true, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
+		"a repository that is not": {OCI{URL: address + "/none", Digest: digestOf([]byte("x")), Access: Downloader{Registries: known}}, "has no such repository"},
+		"nobody there":             {OCI{URL: "oci://127.0.0.1:1/a", Digest: digestOf([]byte("x")), Access: Downloader{Registries: Registries{{URL: "oci://127.0.0.1:1", PlainHTTP: true}}}}, "connection refused"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := test.source.Load(t.Context())
@@ -119,7 +119,7 @@ func TestOCIShowsNoSignedURL(t *testing.T) {
 	address := "oci://" + strings.TrimPrefix(server.URL, "http://") + "/app"
 	known := Registries{{URL: address, PlainHTTP: true}}
 	digest := pushed(t, address, known, ociLayer{"application/yaml", "a.yaml", []byte("a")})
-	_, err := OCI{URL: address, Digest: digest, Access: Access{Registries: known}}.Load(t.Context())
+	_, err := OCI{URL: address, Digest: digest, Access: Downloader{Registries: known}}.Load(t.Context())
 	if err == nil || !strings.Contains(err.Error(), "403 Forbidden") || strings.Contains(err.Error(), "a-secret") {
 		t.Errorf("the error is %v", err)
 	}
@@ -129,7 +129,7 @@ func TestFoldersAndFilesOfORAS(t *testing.T) {
 	_, address, known := openRegistry(t, nil)
 	want := map[string]string{"base/a.yaml": "a", "prod/b.yaml": "b", "extra.yaml": "c"}
 	run(t, write(t, want), "oras", "push", "--plain-http", strings.TrimPrefix(address, ociScheme)+"/app:1", "base", "prod", "extra.yaml", "base/a.yaml")
-	artifact, err := OCI{URL: address + "/app", Tag: "1", Access: Access{Registries: known}}.Load(t.Context())
+	artifact, err := OCI{URL: address + "/app", Tag: "1", Access: Downloader{Registries: known}}.Load(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

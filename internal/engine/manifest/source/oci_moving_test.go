@@ -63,7 +63,7 @@ func TestMovingOCI(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			server, address, known := openRegistry(t, nil)
 			from := test.source
-			from.URL, from.Access = address+"/app", Access{Registries: known, Cache: NewCache(t.TempDir())}
+			from.URL, from.Access = address+"/app", Downloader{Registries: known, Cache: NewCache(t.TempDir())}
 			one := tagged(t, from.URL, known, "one", "v1.0.0", "latest")
 			pin := resolved(t, from)
 			if diff := cmp.Diff(Pin{Reference: from.Reference().Name, Revision: test.first + "@" + one, Digest: one}, pin); diff != "" || from.Reference().Loose != test.loose {
@@ -124,13 +124,13 @@ func TestOCIFailures(t *testing.T) {
 		source OCI
 		want   string
 	}{
-		"another content":            {OCI{URL: other + "/app", Tag: "latest", Access: Access{Registries: otherKnown}}, "mismatched digest"},
-		"a download that breaks off": {OCI{URL: broken + "/app", Tag: "latest", Access: Access{Registries: brokenKnown}}, "unexpected EOF"},
+		"another content":            {OCI{URL: other + "/app", Tag: "latest", Access: Downloader{Registries: otherKnown}}, "mismatched digest"},
+		"a download that breaks off": {OCI{URL: broken + "/app", Tag: "latest", Access: Downloader{Registries: brokenKnown}}, "unexpected EOF"},
 		"an unknown authority":       {OCI{URL: ociScheme + strings.TrimPrefix(encrypted.URL, "https://") + "/app", Tag: "latest"}, "unknown authority"},
-		"no answer":                  {OCI{URL: silent + "/app", Tag: "latest", Access: Access{Registries: Registries{{URL: silent, PlainHTTP: true}}}}, "deadline exceeded"},
-		"a tag that is not":          {OCI{URL: plain + "/app", Tag: "old", Access: Access{Registries: known}}, "does not have this version; it has: latest"},
-		"a range without a version":  {OCI{URL: plain + "/app", Version: "1.x", Access: Access{Registries: known}}, `no version matches the range "1.x". Existing versions: latest`},
-		"what a plan was made of":    {OCI{URL: plain + "/app", Tag: "latest", Access: Access{Registries: known}, pin: gone}, "The plan used " + gone.Revision + ", which is not cached on this machine"},
+		"no answer":                  {OCI{URL: silent + "/app", Tag: "latest", Access: Downloader{Registries: Registries{{URL: silent, PlainHTTP: true}}}}, "deadline exceeded"},
+		"a tag that is not":          {OCI{URL: plain + "/app", Tag: "old", Access: Downloader{Registries: known}}, "does not have this version; it has: latest"},
+		"a range without a version":  {OCI{URL: plain + "/app", Version: "1.x", Access: Downloader{Registries: known}}, `no version matches the range "1.x". Existing versions: latest`},
+		"what a plan was made of":    {OCI{URL: plain + "/app", Tag: "latest", Access: Downloader{Registries: known}, pin: gone}, "The plan used " + gone.Revision + ", which is not cached on this machine"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
@@ -149,7 +149,7 @@ func TestLayerOfAnArtifact(t *testing.T) {
 	digest := pushed(t, address+"/app", known,
 		ociLayer{"application/vnd.a.tar+gzip", "", packed("a")}, ociLayer{"application/vnd.b.tar+gzip", "", packed("b")}, ociLayer{"application/vnd.c", "", packed("c")})
 	for mediaType, want := range map[string]string{"application/vnd.a.tar+gzip": "a", "application/vnd.b.tar+gzip": "b", "application/vnd.c": "c"} {
-		artifact, err := OCI{URL: address + "/app", Digest: digest, MediaType: mediaType, Access: Access{Registries: known}}.Load(t.Context())
+		artifact, err := OCI{URL: address + "/app", Digest: digest, MediaType: mediaType, Access: Downloader{Registries: known}}.Load(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -157,6 +157,6 @@ func TestLayerOfAnArtifact(t *testing.T) {
 			t.Errorf("%s: %s", mediaType, diff)
 		}
 	}
-	_, err := OCI{URL: address + "/app", Digest: digest, MediaType: "application/vnd.d", Access: Access{Registries: known}}.Load(t.Context())
+	_, err := OCI{URL: address + "/app", Digest: digest, MediaType: "application/vnd.d", Access: Downloader{Registries: known}}.Load(t.Context())
 	wantError(t, err, "the artifact has no layer of type application/vnd.d. Existing types: application/vnd.a.tar+gzip, application/vnd.b.tar+gzip, application/vnd.c")
 }

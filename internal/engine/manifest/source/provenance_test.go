@@ -86,7 +86,7 @@ func TestProvenance(t *testing.T) {
 			}
 			server := httptest.NewServer(http.FileServer(http.Dir(folder)))
 			t.Cleanup(server.Close)
-			chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: Access{Cache: NewCache(t.TempDir())}}
+			chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: Downloader{Cache: NewCache(t.TempDir())}}
 			expectChart(t.Context(), t, chart, "")
 			// The archive is kept now, and its signature is looked at all the same.
 			chart.Verify.Keyring = test.keyring
@@ -127,7 +127,7 @@ func TestProvenanceInARegistry(t *testing.T) {
 		t.Fatal(err)
 	}
 	push(t, address+"/unsigned", "1.0.0")
-	chart := RepositoryChart{Repository: address + "/charts", Name: "page", Version: "1.0.0", Verify: Verify{Keyring: public}, Access: Access{Registries: known}}
+	chart := RepositoryChart{Repository: address + "/charts", Name: "page", Version: "1.0.0", Verify: Verify{Keyring: public}, Access: Downloader{Registries: known}}
 	expectChart(t.Context(), t, chart, "")
 	chart.Repository = address + "/unsigned"
 	expectChart(t.Context(), t, chart, "the registry has no provenance file for it")

@@ -18,7 +18,7 @@ func TestCredentialsDoNotFollowARedirect(t *testing.T) {
 	server := httptest.NewServer(asksForPassword(http.RedirectHandler(elsewhere.URL, http.StatusFound)))
 	t.Cleanup(server.Close)
 	known := Registries{{URL: server.URL, Username: "me", Password: "a-password", Headers: map[string]string{"X-Token": "a-token"}}}
-	if _, err := (HTTP{URL: server.URL, Access: Access{Registries: known}}).Load(t.Context()); err != nil || !asked {
+	if _, err := (HTTP{URL: server.URL, Access: Downloader{Registries: known}}).Load(t.Context()); err != nil || !asked {
 		t.Fatalf("the file was not fetched: %v", err)
 	}
 	if shown {

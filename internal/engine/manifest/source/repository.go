@@ -28,7 +28,7 @@ type RepositoryChart struct {
 	// Version is a version or a range of versions, which selects the highest one.
 	Version string
 	Verify  Verify
-	Access  Access
+	Access  Downloader
 	pin     Pin
 }
 
@@ -38,7 +38,7 @@ func (c RepositoryChart) String() string {
 }
 
 // With returns the chart with settings for servers.
-func (c RepositoryChart) With(access Access) Source {
+func (c RepositoryChart) With(access Downloader) Source {
 	c.Access = access
 	return c
 }

@@ -48,7 +48,7 @@ func (c RepositoryChart) layerOf(ctx context.Context, mediaType string) ([]byte,
 }
 
 // layerAt pulls a layer of "oci://host/path:tag" or "oci://host/path@digest".
-func (a Access) layerAt(ctx context.Context, address, mediaType string) ([]byte, error) {
+func (a Downloader) layerAt(ctx context.Context, address, mediaType string) ([]byte, error) {
 	at, err := registry.ParseReference(strings.ReplaceAll(strings.TrimPrefix(address, ociScheme), "+", "_"))
 	if err != nil {
 		return nil, fmt.Errorf("the URL is not a valid OCI reference: %w", err)

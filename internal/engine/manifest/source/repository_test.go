@@ -211,7 +211,7 @@ func TestChartWithAClientCertificate(t *testing.T) {
 		server.StartTLS()
 		return server
 	}, nil)
-	chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: Access{Registries: Registries{{URL: server.URL, Insecure: true}}}}
+	chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: server.URL, Insecure: true}}}}
 	expectChart(t.Context(), t, chart, "certificate required")
 	chart.Access.Registries[0].ClientCertificate, chart.Access.Registries[0].ClientKey = certificate, string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key}))
 	expectChart(t.Context(), t, chart, "")
@@ -230,7 +230,7 @@ func TestCredentialsStayWithTheirHost(t *testing.T) {
 			index := "apiVersion: v1\nentries:\n  page:\n  - {name: page, version: 1.0.0, urls: [" + elsewhere.URL + "/page.tgz]}\n"
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, index) }))
 			t.Cleanup(server.Close)
-			chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: Access{Registries: Registries{{URL: server.URL, Username: "me", Password: "a-password", PassCredentials: pass}}}}
+			chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: server.URL, Username: "me", Password: "a-password", PassCredentials: pass}}}}
 			expectChart(t.Context(), t, chart, "404 Not Found")
 			if seen != pass {
 				t.Errorf("the other host saw credentials: %v", seen)
@@ -257,18 +257,18 @@ func TestChartOfARegistry(t *testing.T) {
 		chart RepositoryChart
 		want  string
 	}{
-		"a version":              {RepositoryChart{Repository: at(open), Name: "page", Version: "1.0.0", Access: Access{Registries: plain}}, ""},
-		"a version with a build": {RepositoryChart{Repository: at(open), Name: "page", Version: "1.1.0+build", Access: Access{Registries: plain}}, ""},
-		"with a password":        {RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Access{Registries: plain}}, ""},
-		"without a password":     {RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Access{Registries: Registries{{URL: at(guarded), PlainHTTP: true}}}}, "401 Unauthorized. Set username"},
+		"a version":              {RepositoryChart{Repository: at(open), Name: "page", Version: "1.0.0", Access: Downloader{Registries: plain}}, ""},
+		"a version with a build": {RepositoryChart{Repository: at(open), Name: "page", Version: "1.1.0+build", Access: Downloader{Registries: plain}}, ""},
+		"with a password":        {RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Downloader{Registries: plain}}, ""},
+		"without a password":     {RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true}}}}, "401 Unauthorized. Set username"},
 		"with a wrong password": {
-			RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Access{Registries: Registries{{URL: at(guarded), PlainHTTP: true, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized",
+			RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized",
 		},
 		"with a password and a token": {
-			RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Access{Registries: Registries{{URL: at(guarded), PlainHTTP: true, Username: "me", Password: "a-password", Token: "a-token"}}}}, "both username and token",
+			RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true, Username: "me", Password: "a-password", Token: "a-token"}}}}, "both username and token",
 		},
-		"a version that is not": {RepositoryChart{Repository: at(open), Name: "page", Version: "2.0.0", Access: Access{Registries: plain}}, "does not have this version; it has: 1.0.0, 1.1.0_build"},
-		"a chart that is not":   {RepositoryChart{Repository: at(open), Name: "book", Version: "1.0.0", Access: Access{Registries: plain}}, "has no such repository"},
+		"a version that is not": {RepositoryChart{Repository: at(open), Name: "page", Version: "2.0.0", Access: Downloader{Registries: plain}}, "does not have this version; it has: 1.0.0, 1.1.0_build"},
+		"a chart that is not":   {RepositoryChart{Repository: at(open), Name: "book", Version: "1.0.0", Access: Downloader{Registries: plain}}, "has no such repository"},
 		"without TLS":           {RepositoryChart{Repository: at(open), Name: "page", Version: "1.0.0"}, "does not use TLS"},
 		"no reference":          {RepositoryChart{Repository: "oci://UPPER CASE", Name: "page", Version: "1.0.0"}, "not a valid OCI reference"},
 	} {

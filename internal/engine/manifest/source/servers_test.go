@@ -85,7 +85,7 @@ func TestTokensAreKept(t *testing.T) {
 	tagged(t, address+"/app", known, "a", "1.0.0")
 	tokens.Clear()
 	logins.Store(0)
-	if _, err := (OCI{URL: address + "/app", Version: "1.x", Access: Access{Registries: known}}).Load(t.Context()); err != nil || logins.Load() != 1 {
+	if _, err := (OCI{URL: address + "/app", Version: "1.x", Access: Downloader{Registries: known}}).Load(t.Context()); err != nil || logins.Load() != 1 {
 		t.Errorf("%d logins, %v", logins.Load(), err)
 	}
 }
@@ -114,7 +114,7 @@ func TestIndexPointsElsewhere(t *testing.T) {
 	index := served(t, fmt.Appendf(nil, `{apiVersion: v1, entries: {page: [
 		{name: page, version: 1.1.0+build, urls: ["%s/charts/page:1.1.0+build"]},
 		{name: page, version: 1.0.0, urls: ["%s/page-1.0.0.tgz"]}]}}`, address, guarded.URL))
-	chart := RepositoryChart{Repository: index, Name: "page", Access: Access{Registries: known}}
+	chart := RepositoryChart{Repository: index, Name: "page", Access: Downloader{Registries: known}}
 	for _, chart.Version = range []string{"1.0.0", "1.1.0+build"} {
 		artifact, err := chart.Load(t.Context())
 		if err != nil || read(t, artifact)["templates/page.yaml"] != "version: "+chart.Version {
@@ -147,7 +147,7 @@ func withoutTypes(next http.Handler) http.Handler {
 
 func TestSignatureOfRealCosign(t *testing.T) {
 	server, address, known := openRegistry(t, withoutTypes)
-	from := OCI{URL: address + "/app", Digest: tagged(t, address+"/app", known, "a"), Access: Access{Registries: known}}
+	from := OCI{URL: address + "/app", Digest: tagged(t, address+"/app", known, "a"), Access: Downloader{Registries: known}}
 	folder := t.TempDir()
 	// No request may reach a public service.
 	for name, value := range map[string]string{"HOME": folder, "COSIGN_PASSWORD": "", "TUF_MIRROR": server.URL, "HTTPS_PROXY": server.URL} {

@@ -30,7 +30,7 @@ type Verify struct {
 
 // mayBeUnsigned returns an error if a registry requires signatures, but the source has no keys.
 // Terraform ignores misspelt attributes of a source, and would silently omit the check.
-func (a Access) mayBeUnsigned(address string, verify Verify) error {
+func (a Downloader) mayBeUnsigned(address string, verify Verify) error {
 	if verify != (Verify{}) || !a.For(address).RequireSignature {
 		return nil
 	}

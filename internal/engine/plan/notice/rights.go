@@ -21,7 +21,7 @@ import (
 
 // need is a permission that the apply requires and that no dry-run tests.
 type need struct {
-	cluster.Access
+	cluster.Permission
 	// names are the objects that need the permission. A role may be limited to them.
 	names []string
 	// provider says that the provider's own user needs the permission, not the service account.
@@ -73,7 +73,7 @@ func lacks(ctx context.Context, s *session.Access, n need) string {
 }
 
 // describeAccess returns a permission in words, such as "delete configmaps in namespace x".
-func describeAccess(access cluster.Access) string {
+func describeAccess(access cluster.Permission) string {
 	text := access.Verb + " " + access.Type.Resource.GroupResource().String()
 	if access.Namespace != "" {
 		text += " in namespace " + access.Namespace
@@ -84,10 +84,10 @@ func describeAccess(access cluster.Access) string {
 // needsOf returns the permissions that the apply requires, each of them once. They are needed to write the
 // record, and to delete objects that leave the component or are recreated.
 func needsOf(ctx context.Context, s *session.Access, ofRecord need, set decide.ChangeSet) []need {
-	ids := map[cluster.Access][]object.ID{}
+	ids := map[cluster.Permission][]object.ID{}
 	for _, change := range set.Changes {
 		if change.Action == decide.Recreate {
-			access := cluster.Access{Verb: "delete", Type: change.Type, Namespace: change.ID.Namespace}
+			access := cluster.Permission{Verb: "delete", Type: change.Type, Namespace: change.ID.Namespace}
 			ids[access] = append(ids[access], change.ID)
 		}
 	}
@@ -97,7 +97,7 @@ func needsOf(ctx context.Context, s *session.Access, ofRecord need, set decide.C
 		if removal.Orphan || err != nil {
 			continue
 		}
-		access := cluster.Access{Verb: "delete", Type: served, Namespace: item.ID.Namespace}
+		access := cluster.Permission{Verb: "delete", Type: served, Namespace: item.ID.Namespace}
 		ids[access] = append(ids[access], item.ID)
 	}
 	needs := []need{ofRecord}
@@ -122,7 +122,7 @@ func needOfRecord(id component.Identity, rec *record.Record) need {
 		verb = "update"
 	}
 	return need{
-		Access:   cluster.Access{Verb: verb, Type: record.SecretType, Namespace: id.Namespace},
+		Access:   cluster.Permission{Verb: verb, Type: record.SecretType, Namespace: id.Namespace},
 		names:    recordNames(rec, id.Name),
 		provider: true, purpose: fmt.Sprintf("write the record of the component (Secret/%s/%s)", id.Namespace, record.SecretName(id.Name)),
 	}

@@ -37,7 +37,7 @@ type Access struct {
 // Facts are what a user has found out about a cluster during the run.
 type Facts struct {
 	// Granted are the permissions that the user has.
-	Granted Map[cluster.Access, bool]
+	Granted Map[cluster.Permission, bool]
 	// BindsLate says which storage classes bind a claim only when a pod uses it.
 	BindsLate Map[string, bool]
 	// DeclaresConditions says which custom types have conditions. Only [Access.Self] has them.

@@ -37,13 +37,13 @@ func PoliciesOf(obj *unstructured.Unstructured, prefix string, defaults Defaults
 	}
 	p.PurgeOrder = r.order("purge-order")
 	p.DependsOn = r.dependsOn()
-	p.Hints = r.hints("status-hint")
-	p.Hints.ReadyWhen, p.Hints.FailedWhen = r.condition("ready-when"), r.condition("failed-when")
-	p.DeleteFailed, p.Hints.RunsOnce = hookPolicies(obj)
+	p.StatusHints = r.hints("status-hint")
+	p.StatusHints.ReadyWhen, p.StatusHints.FailedWhen = r.condition("ready-when"), r.condition("failed-when")
+	p.DeleteFailed, p.StatusHints.RunsOnce = hookPolicies(obj)
 	if obj.GroupVersionKind().GroupKind() == object.JobKind {
-		p.Hints.Suspended, _, _ = unstructured.NestedBool(obj.Object, "spec", "suspend")
+		p.StatusHints.Suspended, _, _ = unstructured.NestedBool(obj.Object, "spec", "suspend")
 	}
-	if p.Update == UpdatePatch && (p.Reconcile != ReconcileOnObjectChange || p.PurgeOrder != nil || p.Hints.RunsOnce) {
+	if p.Update == UpdatePatch && (p.Reconcile != ReconcileOnObjectChange || p.PurgeOrder != nil || p.StatusHints.RunsOnce) {
 		r.problems = append(r.problems, errors.New("an object with update-policy: patch cannot be a Helm hook, or have a reconcile-policy or purge-order. Remove one of the annotations"))
 	}
 	return p, r.problems

@@ -82,7 +82,7 @@ func TestOtherAnnotations(t *testing.T) {
 	want := Policies{
 		Adoption: AdoptIfUnowned, Reconcile: ReconcileOnObjectChange, Update: UpdateSSAOverride, Delete: DeleteDelete, DeleteExplicit: true,
 		ApplyOrder: -32768, DeleteOrder: 32767, PurgeOrder: &purge, ReapplyInterval: 90 * time.Minute,
-		Hints: status.Hints{HasObservedGeneration: true, HasReadyCondition: true, Conditions: []string{"A", "B"}},
+		StatusHints: status.Hints{HasObservedGeneration: true, HasReadyCondition: true, Conditions: []string{"A", "B"}},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

@@ -29,7 +29,7 @@ type Policies struct {
 	// ReadyTimeout is how long the object may take to become ready after it was applied; zero for
 	// the limit of the component.
 	ReadyTimeout time.Duration
-	Hints        status.Hints
+	StatusHints  status.Hints
 	// DeleteFailed marks a Helm hook that is deleted if it fails.
 	DeleteFailed bool
 }

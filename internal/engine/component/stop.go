@@ -53,7 +53,7 @@ func SwitchOf(kind schema.GroupKind) (field Switch, ok bool) {
 // creation, because nothing would start them again. DaemonSets are only stopped on request.
 func (w *Want) Stop(daemonSets bool) *Want {
 	field, ok := SwitchOf(w.ID.GroupKind())
-	if !ok || w.IsPatch() || w.Policies.Hints.RunsOnce || w.Policies.Reconcile.WritesOnce() || w.ID.GroupKind() == object.DaemonSetKind && !daemonSets {
+	if !ok || w.IsPatch() || w.Policies.StatusHints.RunsOnce || w.Policies.Reconcile.WritesOnce() || w.ID.GroupKind() == object.DaemonSetKind && !daemonSets {
 		return w
 	}
 	stopped := *w
@@ -67,7 +67,7 @@ func (w *Want) Stop(daemonSets bool) *Want {
 	}
 	stopped.Ignored = without(stopped.Object.Object, w.Ignored, field.Pointer)
 	// Conditions of the user are about running pods.
-	stopped.Policies.Hints = status.Hints{}
+	stopped.Policies.StatusHints = status.Hints{}
 	return &stopped
 }
 

@@ -166,7 +166,7 @@ func (r *testRun) refused(id object.ID, err error) error {
 // await waits for the end of a test, and shows its logs.
 func (r *testRun) await(ctx context.Context, test *component.Want) error {
 	started := r.Access.Now()
-	test.Policies.Hints = status.Hints{RunsOnce: true}
+	test.Policies.StatusHints = status.Hints{RunsOnce: true}
 	waiter := &wait.Waiter{Access: r.Access, Component: r.Record.Identity(), Owner: r.Record.Owner(), Budget: r.budget}
 	// The object has no marks, so it is awaited like one of somebody else.
 	target, _ := waiter.Target(ctx, &decide.Change{Want: test, Action: decide.Await}, test.Object)

@@ -51,7 +51,7 @@ func (r *Rollback) formerObject(ctx context.Context, original record.Original) (
 	item := r.itemOf(original.Key)
 	if before := r.Backup.Record.Find(object.IDOf(original.Object)); before != nil {
 		// The conditions may come from the component, and not from annotations.
-		policies.Hints.ReadyWhen, policies.Hints.FailedWhen = before.ReadyWhen, before.FailedWhen
+		policies.StatusHints.ReadyWhen, policies.StatusHints.FailedWhen = before.ReadyWhen, before.FailedWhen
 	}
 	want := &component.Want{
 		Key: original.Key, ID: object.IDOf(original.Object), Type: served, Object: original.Object, Policies: policies,

@@ -72,7 +72,7 @@ func (r *Rollback) restorePatches(ctx context.Context) error {
 			return err
 		}
 		want := &component.Want{Key: item.Key, ID: item.ID, Type: served, Policies: component.Policies{Update: component.UpdatePatch}}
-		want.Policies.Hints.ReadyWhen, want.Policies.Hints.FailedWhen = item.ReadyWhen, item.FailedWhen
+		want.Policies.StatusHints.ReadyWhen, want.Policies.StatusHints.FailedWhen = item.ReadyWhen, item.FailedWhen
 		o := &formerObject{change: &decide.Change{Want: want, Action: decide.Patch}}
 		if o.live, err = r.Writer.Patch(ctx, o.change, content, r.Ledger); err != nil {
 			return err

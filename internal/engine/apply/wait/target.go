@@ -46,7 +46,7 @@ func (w *Waiter) Target(ctx context.Context, change *decide.Change, live *unstru
 	if own := change.Policies.ReadyTimeout; own > 0 {
 		t.Deadline = w.Access.Now().Add(own)
 	}
-	if t.hints = w.Access.Hints(cmp.Or(live, change.Object), change.Policies.Hints); live == nil {
+	if t.hints = w.Access.Hints(cmp.Or(live, change.Object), change.Policies.StatusHints); live == nil {
 		return t, nil
 	}
 	if !t.isOthers() {
@@ -77,13 +77,13 @@ func Required(c component.Component, change *decide.Change) bool {
 	if change.SharedWith != "" || c.Stopped && change.ID.GroupKind() == object.APIServiceKind {
 		return false
 	}
-	needed := prune.BringsTypes(change.ID) || change.Policies.PurgeOrder != nil || change.Policies.Hints.RunsOnce
+	needed := prune.BringsTypes(change.ID) || change.Policies.PurgeOrder != nil || change.Policies.StatusHints.RunsOnce
 	return needed || c.Wait != component.WaitApplied && (!c.Stopped || change.Stopped)
 }
 
 // RequiredOfHook reports whether the next hook waits until this one is ready. Helm waits only for Jobs
 // and Pods, so other objects may need later hooks. Types and conditions of the user count as well.
 func RequiredOfHook(hook *decide.Change) bool {
-	hints := hook.Policies.Hints
+	hints := hook.Policies.StatusHints
 	return hook.IsTask() || prune.BringsTypes(hook.ID) || hints.HasReadyWhen() || hints.HasReadyCondition || hints.HasObservedGeneration || len(hints.Conditions) > 0
 }

@@ -244,11 +244,11 @@ func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *recor
 	}
 	// Invalid annotations were refused before the object was applied.
 	policies, _ := component.PoliciesOf(live, r.access.Options.AnnotationPrefix, component.Defaults{})
-	policies.Hints.ReadyWhen, policies.Hints.FailedWhen = item.ReadyWhen, item.FailedWhen
-	if policies.Hints.BindsLate, err = diagnosis.BindsLate(ctx, r.access, live); err != nil {
+	policies.StatusHints.ReadyWhen, policies.StatusHints.FailedWhen = item.ReadyWhen, item.FailedWhen
+	if policies.StatusHints.BindsLate, err = diagnosis.BindsLate(ctx, r.access, live); err != nil {
 		return about, err
 	}
-	result := r.access.Readiness(live, policies.Hints)
+	result := r.access.Readiness(live, policies.StatusHints)
 	// Terraform stores the message in its state.
 	about.State, about.Message = string(result.State), r.access.Clean(result.Message)
 	if !leftover || result.State == status.Ready {

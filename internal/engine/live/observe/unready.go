@@ -26,8 +26,8 @@ func unreadyWarnings(s *session.Access, rec *record.Record, live LiveObjects) []
 		}
 		// Invalid annotations were refused before the object was applied.
 		policies, _ := component.PoliciesOf(obj, s.Options.AnnotationPrefix, component.Defaults{})
-		policies.Hints.ReadyWhen, policies.Hints.FailedWhen = item.ReadyWhen, item.FailedWhen
-		if s.Readiness(obj, policies.Hints).State != status.Ready {
+		policies.StatusHints.ReadyWhen, policies.StatusHints.FailedWhen = item.ReadyWhen, item.FailedWhen
+		if s.Readiness(obj, policies.StatusHints).State != status.Ready {
 			lines = append(lines, " "+item.Key)
 		}
 	}

@@ -86,7 +86,7 @@ func ItemOf(want *component.Want) Item {
 			DeleteOrder: want.Policies.DeleteOrder, DependsOn: want.Policies.DependsOn, DeletePolicy: want.Policies.Delete, DeleteExplicit: want.Policies.DeleteExplicit,
 		},
 		ApplyOrder: want.Policies.ApplyOrder, PurgeOrder: want.Policies.PurgeOrder, Expires: expires(want.Object), Digest: want.Digest,
-		ReadyWhen: want.Policies.Hints.ReadyWhen, FailedWhen: want.Policies.Hints.FailedWhen,
+		ReadyWhen: want.Policies.StatusHints.ReadyWhen, FailedWhen: want.Policies.StatusHints.FailedWhen,
 	}
 }
 

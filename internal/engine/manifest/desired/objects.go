@@ -68,7 +68,7 @@ func newWant(s *session.Access, c component.Component, manifest object.Manifest,
 	if manifest.UnlessExists && want.Hook == nil && policies.Reconcile == component.ReconcileOnObjectChange {
 		want.UnlessExists, want.Policies.Reconcile = true, component.ReconcileOnce
 	}
-	hints := &want.Policies.Hints
+	hints := &want.Policies.StatusHints
 	hints.ReadyWhen, hints.FailedWhen = cmp.Or(hints.ReadyWhen, c.ReadyWhen.Of(want.Key)), cmp.Or(hints.FailedWhen, c.FailedWhen.AnyOf(want.Key))
 	hints.Provider = s.Options.Readiness.For(id.GroupKind())
 	var problems []error

@@ -38,7 +38,7 @@ func ReadAwaited(ctx context.Context, s *session.Access, c component.Component, 
 		}
 		if change.Live != nil {
 			found.Notices = append(found.Notices, notice.Kept(ctx, s, change)...)
-			result := s.Readiness(change.Live, want.Policies.Hints)
+			result := s.Readiness(change.Live, want.Policies.StatusHints)
 			if missing = s.Clean(result.Message); result.State == status.Ready {
 				continue
 			}

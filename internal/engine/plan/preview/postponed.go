@@ -70,5 +70,5 @@ func updatesLater(want *component.Want) bool {
 	paused, _, _ := unstructured.NestedBool(spec, "paused")
 	strategy, _, _ := unstructured.NestedString(spec, "updateStrategy", "type")
 	partition, _, _ := unstructured.NestedInt64(spec, "updateStrategy", "rollingUpdate", "partition")
-	return paused || strategy == "OnDelete" || partition > 0 || want.Policies.Hints.HasReadyWhen()
+	return paused || strategy == "OnDelete" || partition > 0 || want.Policies.StatusHints.HasReadyWhen()
 }

@@ -254,7 +254,7 @@ func lookedUpLeaves(ctx context.Context, in Input, out *Output, seen *lookedUp) 
 	if len(seen.secrets()) == 0 {
 		return nil
 	}
-	hidden := &standIn{in: in, out: out, hidden: in.Values, lookups: seen}
+	hidden := &placeholderSearch{in: in, out: out, hidden: in.Values, lookups: seen}
 	found := hidden.differing(ctx)
 	out.Notes = append(out.Notes, hidden.notes()...)
 	return found

@@ -13,11 +13,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// hushed removes secret values from the messages of an error. Templates, schemas and parsers quote
+// redactError removes secret values from the messages of an error. Templates, schemas and parsers quote
 // invalid values, completely or in part. So the source is rendered again with placeholders: the
 // parts of a message that differ then derive from secret values. In addition, the values themselves
 // are removed.
-func (in Input) hushed(ctx context.Context, err error, seen *lookedUp) error {
+func (in Input) redactError(ctx context.Context, err error, seen *lookedUp) error {
 	if err == nil {
 		return nil
 	}

@@ -183,7 +183,7 @@ func (r *Renderer) Render(ctx context.Context, in Input) (*Output, error) {
 	}
 	advise := out == nil && in.needsHelm4(ctx, err)
 	seen.close()
-	if err = in.hushed(ctx, err, seen); advise {
+	if err = in.redactError(ctx, err, seen); advise {
 		err = withHelm4Advice(err)
 	}
 	if out != nil {

@@ -22,10 +22,10 @@ type Alternative struct {
 // They are the fields that differ in the rendering of the alternative.
 func secretLeaves(ctx context.Context, in Input, out *Output) (found []map[object.ID][]string, problems []error) {
 	for i, alternative := range in.Alternatives {
-		hidden := &standIn{in: in, out: out, hidden: alternative.Values, alternative: i + 1}
+		hidden := &placeholderSearch{in: in, out: out, hidden: alternative.Values, alternative: i + 1}
 		found = append(found, hidden.differing(ctx))
 		if i == 0 {
-			problems = hidden.tellingNames()
+			problems = hidden.secretNames()
 			out.Notes = append(out.Notes, hidden.notes()...)
 		}
 	}

@@ -23,10 +23,10 @@ import (
 // objects a source has.
 const maxTrials = 24
 
-// standIn renders a source with placeholders for secret values. A source may fail with them or
+// placeholderSearch renders a source with placeholders for secret values. A source may fail with them or
 // return other objects, because a schema only allows some values, or a template depends on one. In
 // this case, only these values are not replaced.
-type standIn struct {
+type placeholderSearch struct {
 	in Input
 	// out is the result for the real input.
 	out *Output
@@ -48,7 +48,7 @@ type standIn struct {
 // differing returns the fields that change with placeholders. For values that could not be
 // replaced, and for objects that were never rendered, it searches for the values themselves. It also
 // masks the notes of a chart.
-func (s *standIn) differing(ctx context.Context) map[object.ID][]string {
+func (s *placeholderSearch) differing(ctx context.Context) map[object.ID][]string {
 	s.settle(ctx)
 	found := differences(s.out, s.closest)
 	known := idsOf(s.closest)
@@ -79,7 +79,7 @@ func (s *standIn) differing(ctx context.Context) map[object.ID][]string {
 }
 
 // values returns the secret values that have placeholders, by pointer.
-func (s *standIn) values() map[string]any {
+func (s *placeholderSearch) values() map[string]any {
 	values := map[string]any{}
 	for _, pointer := range changedLeaves(s.in.Values, s.hidden, "") {
 		values[pointer], _ = object.ValueAt(s.in.Values, pointer)
@@ -94,7 +94,7 @@ func (s *standIn) values() map[string]any {
 
 // unchanged returns the secret values that are equal to their placeholders, because no character in
 // them can be replaced. An example is the schedule "* * * * *".
-func (s *standIn) unchanged() []any {
+func (s *placeholderSearch) unchanged() []any {
 	var same []any
 	note := func(leaf any) any {
 		if Placeholder(leaf) == leaf {
@@ -113,7 +113,7 @@ func (s *standIn) unchanged() []any {
 }
 
 // settle finds a minimal set of values that cannot be replaced. It finds each by binary search.
-func (s *standIn) settle(ctx context.Context) {
+func (s *placeholderSearch) settle(ctx context.Context) {
 	s.closest, s.telling = &Output{}, map[object.ID]bool{}
 	err := s.try(ctx, nil)
 	if err == nil || s.isFirst() {
@@ -147,7 +147,7 @@ func (s *standIn) settle(ctx context.Context) {
 
 // isFirst reports whether templates have not found their own Secrets yet, but will find them in the
 // next rendering. They may behave differently then.
-func (s *standIn) isFirst() bool { return s.lookups != nil && s.lookups.hasOwn() }
+func (s *placeholderSearch) isFirst() bool { return s.lookups != nil && s.lookups.hasOwn() }
 
 // named returns 1 if the message of an error contains the last key of a pointer, and 0 otherwise.
 func named(err error, pointer string) int {
@@ -161,7 +161,7 @@ func named(err error, pointer string) int {
 var errOtherObjects = errors.New("other objects come out")
 
 // try renders with some of the real values. It returns an error if objects are missing.
-func (s *standIn) try(ctx context.Context, staying []string) error {
+func (s *placeholderSearch) try(ctx context.Context, staying []string) error {
 	s.trials++
 	shown := map[string]bool{}
 	for _, pointer := range staying {
@@ -193,7 +193,7 @@ func (s *standIn) try(ctx context.Context, staying []string) error {
 
 // missingIn returns the objects that another rendering does not have. It ignores objects with
 // random names.
-func (s *standIn) missingIn(rendered *Output) []object.Manifest {
+func (s *placeholderSearch) missingIn(rendered *Output) []object.Manifest {
 	has := idsOf(rendered)
 	return slices.DeleteFunc(allManifests(s.out), func(manifest object.Manifest) bool {
 		return has[manifest.ID()] || s.out.Unstable[manifest.ID()] == component.UnstableIdentity
@@ -210,7 +210,7 @@ func idsOf(out *Output) map[object.ID]bool {
 
 // noteTelling records the missing objects for which the rendering has others with placeholders in
 // their names.
-func (s *standIn) noteTelling(rendered *Output, missing []object.Manifest) {
+func (s *placeholderSearch) noteTelling(rendered *Output, missing []object.Manifest) {
 	placeholders := redact.New()
 	var swaps []swap
 	for _, pointer := range changedLeaves(s.in.Values, s.hidden, "") {
@@ -269,9 +269,9 @@ func swapped(id, other object.ID, swaps []swap) bool {
 	return name == rest
 }
 
-// tellingNames returns the errors for objects whose names derive from a secret value, because names
+// secretNames returns the errors for objects whose names derive from a secret value, because names
 // cannot be masked.
-func (s *standIn) tellingNames() []error {
+func (s *placeholderSearch) secretNames() []error {
 	var problems []error
 	for _, manifest := range allManifests(s.out) {
 		if id := manifest.ID(); s.telling[id] {
@@ -284,7 +284,7 @@ func (s *standIn) tellingNames() []error {
 }
 
 // notes returns notes about values that may not be masked everywhere.
-func (s *standIn) notes() []string {
+func (s *placeholderSearch) notes() []string {
 	if s.isFirst() {
 		return nil
 	}

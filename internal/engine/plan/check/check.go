@@ -163,13 +163,13 @@ func (k Checker) examine(ctx context.Context, req Request) (f findings, err erro
 	if err != nil {
 		return f, err
 	}
-	notices, problems, err := examiner{
+	notices, problems, err := objectChecker{
 		access: s, planned: req.Planned, unreadable: f.unreadable, live: f.live,
 		owners: &owners{
 			Checker: k, Circumstances: Circumstances{Baseline: req.Baseline, Stopped: c.Stopped, NothingToDo: req.NothingToDo},
 			component: c, options: req.Options, replaced: req.Replaced,
 		},
-		trial: trial{
+		dryRunner: dryRunner{
 			access: s, peers: k.Peers, passed: k.DryRuns, base: req.Baseline,
 			absent: f.absent, wants: req.Rendered.Wants, missingNamespaces: c.MissingNamespaces, restarts: req.Planned.Restarts,
 		},

@@ -132,7 +132,7 @@ func TestRefusedDryRuns(t *testing.T) {
 			if c.typeChanges {
 				k.Peers.ChangingTypes.Store(id.GroupKind(), true)
 			}
-			wantText(t, textOf(trial{access: k.Access, peers: k.Peers}.judgeRefusal(change, c.answer)), c.refusal)
+			wantText(t, textOf(dryRunner{access: k.Access, peers: k.Peers}.judgeRefusal(change, c.answer)), c.refusal)
 			wantText(t, change.Unchecked, c.unchecked)
 		})
 	}

@@ -31,8 +31,8 @@ import (
 // The first create learns from the dry run which objects exist. An apply with resourceVersion: "1"
 // returns 409 for an existing object, and the provider reads only those.
 
-// trial lets the API server try the changes of one component.
-type trial struct {
+// dryRunner lets the API server try the changes of one component.
+type dryRunner struct {
 	access *session.Access
 	peers  *session.Peers
 	passed *DryRunCache
@@ -50,7 +50,7 @@ type trial struct {
 // would become. That is not known if the same change passed a short while ago. passed is false if
 // the server refuses the change, although the apply may cure that. Such an answer must not be
 // remembered: the next plan has to get it again.
-func (t trial) dryRun(ctx context.Context, change *decide.Change) (found send.Prediction, passed bool, err error) {
+func (t dryRunner) dryRun(ctx context.Context, change *decide.Change) (found send.Prediction, passed bool, err error) {
 	if change.Action != decide.Adopt && t.passed.Knows(t.updateKey(change)) {
 		return found, true, nil
 	}
@@ -66,19 +66,19 @@ func (t trial) dryRun(ctx context.Context, change *decide.Change) (found send.Pr
 
 // dryRunPassed remembers that the API server accepts a change of an existing object. Call it only
 // if there are no notices about the change: the next plan has to repeat them.
-func (t trial) dryRunPassed(change *decide.Change) {
+func (t dryRunner) dryRunPassed(change *decide.Change) {
 	t.passed.Add(t.updateKey(change))
 }
 
 // updateKey identifies the dry-run of a change of the live object as it is now.
-func (t trial) updateKey(change *decide.Change) string {
+func (t dryRunner) updateKey(change *decide.Change) string {
 	return t.dryRunKey(change, string(change.Live.GetUID())+"/"+change.Live.GetResourceVersion())
 }
 
 // judgeRefusal returns what the refusal of a dry-run means: an error of the object or of the
 // connection, or nil if the apply may cure it. In that case the change says why the object is
 // unchecked.
-func (t trial) judgeRefusal(change *decide.Change, err error) error {
+func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 	switch cluster.ReasonOf(err) {
 	case cluster.Unreachable, cluster.Unauthorized:
 		return t.access.ConnectionError(err)
@@ -118,7 +118,7 @@ func namespaceMissing(name string) string {
 
 // bringsNamespace reports whether the namespace is an object of the component, or is created for
 // it.
-func (t trial) bringsNamespace(name string) bool {
+func (t dryRunner) bringsNamespace(name string) bool {
 	if t.missingNamespaces != component.DoNotCreateMissingNamespaces {
 		return true
 	}
@@ -133,13 +133,13 @@ func (t trial) bringsNamespace(name string) bool {
 // dryRunKey identifies a dry-run. It is empty if dry-runs cannot be remembered. target says on
 // what the change was tried: the UID of the live object, the namespace that was used instead of
 // the own one, or nothing for a plain create.
-func (t trial) dryRunKey(change *decide.Change, target string) string {
+func (t dryRunner) dryRunKey(change *decide.Change, target string) string {
 	return t.passed.Key(t.base.ClusterID, t.access.Account.User(), t.base.Owner.ID, target, change.ID.String(), change.Object.GetAPIVersion(), change.Content+change.Created)
 }
 
 // tryCreate lets the API server try to create an object that the component does not have. It
 // returns the live object instead if one exists after all.
-func (t trial) tryCreate(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, []notice.Notice, error) {
+func (t dryRunner) tryCreate(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, []notice.Notice, error) {
 	if t.absent.Has(change.ID.Namespace) {
 		change.CreateOrAdopt = object.ComesWithNamespace(change.ID.Kind, change.ID.Name)
 		return nil, nil, t.tryInOtherNamespace(ctx, change)
@@ -174,7 +174,7 @@ func (t trial) tryCreate(ctx context.Context, change *decide.Change) (*unstructu
 
 // findRefused reads an object whose create the API server did not try, because such a refusal does not
 // tell whether the object exists. It returns nil if it finds none.
-func (t trial) findRefused(ctx context.Context, change *decide.Change, refusal error) (*unstructured.Unstructured, error) {
+func (t dryRunner) findRefused(ctx context.Context, change *decide.Change, refusal error) (*unstructured.Unstructured, error) {
 	if err := t.judgeRefusal(change, refusal); err != nil || change.Unchecked == "" {
 		return nil, err
 	}
@@ -193,7 +193,7 @@ func (t trial) findRefused(ctx context.Context, change *decide.Change, refusal e
 
 // tryChange lets the API server try a change of a live object. The action becomes Keep if the
 // change would write nothing.
-func (t trial) tryChange(ctx context.Context, change *decide.Change, situation decide.Situation) ([]notice.Notice, error) {
+func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situation decide.Situation) ([]notice.Notice, error) {
 	if err := send.FindIgnored(ctx, t.access, change); err != nil {
 		return nil, err
 	}
@@ -233,7 +233,7 @@ func (t trial) tryChange(ctx context.Context, change *decide.Change, situation d
 
 // awaitsType reports whether the API server refuses an object only because its type changes in the
 // same run. The new type may allow the object, so the change gets marked as unchecked.
-func (t trial) awaitsType(change *decide.Change, err error) bool {
+func (t dryRunner) awaitsType(change *decide.Change, err error) bool {
 	if _, evolves := t.peers.ChangingTypes.Load(change.ID.GroupKind()); !evolves || cluster.ReasonOf(err) != cluster.Invalid {
 		return false
 	}

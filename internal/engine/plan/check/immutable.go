@@ -11,7 +11,7 @@ import (
 
 // tryImmutable tries to recreate an object whose update the API server has refused because of an
 // immutable field. That needs the policy recreate-if-immutable, unless only claim templates grow.
-func (t trial) tryImmutable(ctx context.Context, change *decide.Change, refusal error) (send.Prediction, error) {
+func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refusal error) (send.Prediction, error) {
 	by := send.AuthorOf(t.base.Found)
 	var first *decide.Change
 	switch {
@@ -37,7 +37,7 @@ func (t trial) tryImmutable(ctx context.Context, change *decide.Change, refusal 
 }
 
 // tryClaims lets the API server try to enlarge the claims of a StatefulSet that is recreated.
-func (t trial) tryClaims(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+func (t dryRunner) tryClaims(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	if change.Action != decide.Recreate {
 		return nil, nil
 	}

@@ -19,11 +19,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// examiner takes each object through the decision and the dry-run.
-type examiner struct {
+// objectChecker takes each object through the decision and the dry-run.
+type objectChecker struct {
 	access     *session.Access
 	owners     *owners
-	trial      trial
+	dryRunner  dryRunner
 	planned    preview.Planned
 	unreadable observe.Unreadable
 	// live are the objects that the component has now.
@@ -32,7 +32,7 @@ type examiner struct {
 
 // checkAll sets the actions of the changes, and returns the problems of single objects. open are the
 // keys of the objects whose content is known only at apply.
-func (x examiner) checkAll(ctx context.Context, changes []*decide.Change, unserved map[object.ID]*cluster.NotServedError, open map[string]bool, done map[object.ID]bool) (_ []notice.Notice, problems []error, _ error) {
+func (x objectChecker) checkAll(ctx context.Context, changes []*decide.Change, unserved map[object.ID]*cluster.NotServedError, open map[string]bool, done map[object.ID]bool) (_ []notice.Notice, problems []error, _ error) {
 	problems = make([]error, len(changes))
 	found := make([][]notice.Notice, len(changes))
 	// Types come first: a changed type decides which instances are valid.
@@ -70,7 +70,7 @@ func (x examiner) checkAll(ctx context.Context, changes []*decide.Change, unserv
 }
 
 // check chooses the check for one object. notServed is nil if the cluster has its type.
-func (x examiner) check(ctx context.Context, change *decide.Change, notServed *cluster.NotServedError, open bool) ([]notice.Notice, error) {
+func (x objectChecker) check(ctx context.Context, change *decide.Change, notServed *cluster.NotServedError, open bool) ([]notice.Notice, error) {
 	switch {
 	case x.switchesPatch(change):
 		return nil, switchError(change)
@@ -100,7 +100,7 @@ func isOfObject(err error) bool {
 // [fault.ObjectError] for a problem of the object. Any other error ends the plan.
 //
 // An object that is deleted or replaced in the meantime is read and decided about again.
-func (x examiner) checkChange(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+func (x objectChecker) checkChange(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	if err := checkVerbs(ctx, x.access, change); err != nil {
 		return nil, err
 	}
@@ -117,13 +117,13 @@ func (x examiner) checkChange(ctx context.Context, change *decide.Change) ([]not
 	}
 }
 
-func (x examiner) checkOnce(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+func (x objectChecker) checkOnce(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	var notices []notice.Notice
 	var err error
 	absent := change.Live == nil && !decide.Completed(x.owners.Situation(x.access, change, component.Absent))
 	if absent {
 		change.Action = decide.Create
-		change.Live, notices, err = x.trial.tryCreate(ctx, change)
+		change.Live, notices, err = x.dryRunner.tryCreate(ctx, change)
 	}
 	notices = append(notices, notice.TypeDeleted(change)...)
 	if err != nil {
@@ -136,9 +136,9 @@ func (x examiner) checkOnce(ctx context.Context, change *decide.Change) ([]notic
 	return append(notices, more...), err
 }
 
-// checkExisting does the work of [examiner.checkChange] for an object that exists, or that the component
+// checkExisting does the work of [objectChecker.checkChange] for an object that exists, or that the component
 // has completed.
-func (x examiner) checkExisting(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	situation, err := x.owners.decideExisting(ctx, change)
 	if err == nil && change.Action == decide.Keep && situation.Terminating {
 		change.Live = nil // It is done, and need not exist.
@@ -155,18 +155,18 @@ func (x examiner) checkExisting(ctx context.Context, change *decide.Change) ([]n
 	if err := x.checkPatched(ctx, change); err != nil {
 		return notices, err
 	}
-	more, err := x.trial.tryChange(ctx, change, situation)
+	more, err := x.dryRunner.tryChange(ctx, change, situation)
 	return append(notices, more...), err
 }
 
-// checkOpen does the work of [examiner.checkChange] for an object whose content is known only at apply. The API
+// checkOpen does the work of [objectChecker.checkChange] for an object whose content is known only at apply. The API
 // server cannot try it, but the plan announces whether it is created or adopted.
-func (x examiner) checkOpen(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+func (x objectChecker) checkOpen(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	if change.ID.GroupKind() == crd.Kind {
 		change.CreateOrAdopt = true
 		return nil, nil // Its content decides whether the component can share it.
 	}
-	if change.Live == nil && !x.trial.absent.Has(change.ID.Namespace) {
+	if change.Live == nil && !x.dryRunner.absent.Has(change.ID.Namespace) {
 		live, err := x.access.Get(ctx, change.Type, change.ID)
 		if cluster.ReasonOf(err) == cluster.Forbidden {
 			change.CreateOrAdopt = true

@@ -29,9 +29,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// checkPatch does the work of [examiner.checkChange] for a patch. open says that its content is known only
+// checkPatch does the work of [objectChecker.checkChange] for a patch. open says that its content is known only
 // at apply.
-func (x examiner) checkPatch(ctx context.Context, change *decide.Change, open bool) ([]notice.Notice, error) {
+func (x objectChecker) checkPatch(ctx context.Context, change *decide.Change, open bool) ([]notice.Notice, error) {
 	live, err := x.access.Get(ctx, change.Type, change.ID)
 	missing, ownership := "it does not exist", component.Unowned
 	switch {
@@ -74,13 +74,13 @@ func (x examiner) checkPatch(ctx context.Context, change *decide.Change, open bo
 	}
 	predicted, err := prepared.Try(ctx)
 	if err != nil {
-		return nil, x.trial.judgeRefusal(change, err)
+		return nil, x.dryRunner.judgeRefusal(change, err)
 	}
 	return notice.Patched(ctx, x.access, change, predicted), nil
 }
 
 // checkPatched refuses a whole object with fields that another component patches.
-func (x examiner) checkPatched(ctx context.Context, change *decide.Change) error {
+func (x objectChecker) checkPatched(ctx context.Context, change *decide.Change) error {
 	_, patched := x.owners.Peers.Patches.Load(change.ID)
 	if !patched && !slices.ContainsFunc(change.Live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		_, ok := component.PatchOwner(entry.Manager)
@@ -101,7 +101,7 @@ func (x examiner) checkPatched(ctx context.Context, change *decide.Change) error
 }
 
 // checkRivals refuses fields that another component sets, in the cluster or in this run.
-func (x examiner) checkRivals(change *decide.Change, asked *fieldpath.Set) error {
+func (x objectChecker) checkRivals(change *decide.Change, asked *fieldpath.Set) error {
 	own := moves.ComponentOf(x.owners.Owner.ID)
 	rivals, err := settersOf(x.access, change)
 	if err != nil {
@@ -130,7 +130,7 @@ func (x examiner) checkRivals(change *decide.Change, asked *fieldpath.Set) error
 //
 // With create_before_destroy, it is not. Then the create must fail, and not the plan that Terraform repeats
 // before it. Only after an error in the create does Terraform restore the replaced instance.
-func (x examiner) replaces(other string) bool {
+func (x objectChecker) replaces(other string) bool {
 	o := x.owners
 	if o.options.replaces(other) {
 		o.Hints.Replace(o.Owner.ID, other)
@@ -164,7 +164,7 @@ func settersOf(s *session.Access, change *decide.Change) (map[string]*fieldpath.
 }
 
 // switchesPatch reports whether an object of the component becomes a patch, or a patch an object.
-func (x examiner) switchesPatch(change *decide.Change) bool {
+func (x objectChecker) switchesPatch(change *decide.Change) bool {
 	if x.owners.replaced {
 		return false
 	}

@@ -60,7 +60,7 @@ func MissingNamespaces(ctx context.Context, s *session.Access, changes []*decide
 // tryInOtherNamespace lets the API server try to create an object in [trialNamespace], because
 // its own namespace does not exist yet. Only problems of the object itself count: the rights,
 // the policies and the other objects there say nothing about its own namespace.
-func (t trial) tryInOtherNamespace(ctx context.Context, change *decide.Change) error {
+func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Change) error {
 	if !t.bringsNamespace(change.ID.Namespace) {
 		change.Unchecked = namespaceMissing(change.ID.Namespace)
 	}

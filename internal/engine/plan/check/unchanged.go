@@ -20,7 +20,7 @@ import (
 // written: Deployments count a changed annotation as a new generation. Objects with the reconcile
 // policy on-object-or-component-change are always written. predicted is the answer of the
 // dry-run, or nil if the dry-run passed a short while ago.
-func (t trial) writesNothing(change *decide.Change, predicted *unstructured.Unstructured) bool {
+func (t dryRunner) writesNothing(change *decide.Change, predicted *unstructured.Unstructured) bool {
 	if change.Policies.Reconcile == component.ReconcileOnObjectOrComponentChange {
 		return false
 	}
@@ -49,7 +49,7 @@ func (t trial) writesNothing(change *decide.Change, predicted *unstructured.Unst
 // necessary if the record is lost, and with it the key of the digest on the object. Otherwise, a
 // finished Job would run again and objects with update-policy replace would be written. All other
 // objects are compared later anyway.
-func (t trial) isUnchanged(ctx context.Context, change *decide.Change) bool {
+func (t dryRunner) isUnchanged(ctx context.Context, change *decide.Change) bool {
 	lost := change.Recorded == nil && !record.IsStampedWith(t.base.HashKey(), change.Live.GetAnnotations()[t.access.Marks().Digest()])
 	rewritten := change.Action == decide.Recreate || change.Action == decide.Update && change.Policies.Update == component.UpdateReplace
 	if !lost || !rewritten || change.Drifted || diagnosis.HasFailed(change.Live) || change.Live.GetDeletionTimestamp() != nil {

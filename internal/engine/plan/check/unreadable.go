@@ -23,7 +23,7 @@ import (
 const checkLimit = 45 * time.Second
 
 // ifReadable checks an object, or leaves that to the apply if its type cannot be read now.
-func (x examiner) ifReadable(ctx context.Context, change *decide.Change, check func(context.Context, *decide.Change) ([]notice.Notice, error)) (notices []notice.Notice, _ error) {
+func (x objectChecker) ifReadable(ctx context.Context, change *decide.Change, check func(context.Context, *decide.Change) ([]notice.Notice, error)) (notices []notice.Notice, _ error) {
 	err := x.unreadable[change.ID.GroupKind()]
 	if err == nil {
 		err = observe.Within(ctx, x.access, change.Object.GroupVersionKind(), checkLimit, func(ctx context.Context) (err error) {

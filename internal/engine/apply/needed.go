@@ -47,7 +47,7 @@ func (r *runner) askPods(ctx context.Context) (needed diagnosis.Needed, err erro
 	for i, item := range items {
 		ids[i] = item.ID
 	}
-	err = r.budget.Outlast(ctx, func() (err error) {
+	err = r.budget.RetryOutage(ctx, func() (err error) {
 		needed, err = diagnosis.AskPods(ctx, r.access, r.ledger.Live(), ids)
 		for _, problem := range object.Problems(err) {
 			if reason := cluster.ReasonOf(problem); reason != cluster.Forbidden && reason != cluster.Webhook {

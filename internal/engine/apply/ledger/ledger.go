@@ -63,7 +63,7 @@ func (l *Ledger) Persist(ctx context.Context, budget *retry.Budget) error {
 	// Each attempt must send the same content, so that the store recognises a write whose answer was lost.
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return budget.Outlast(ctx, func() error { return l.store.Save(ctx, l.record) })
+	return budget.RetryOutage(ctx, func() error { return l.store.Save(ctx, l.record) })
 }
 
 // Enter sets the phase of the component.

@@ -36,7 +36,7 @@ func (r *Rollback) deleteAdded(ctx context.Context, chosen func(object.ID) bool)
 	}
 	// The conversion webhook of a restored operator may not answer yet.
 	var live observe.LiveObjects
-	_, err := r.Budget.Repeat(ctx, cluster.Patience{cluster.Webhook: cluster.UntilDeadline}, func() (_ *unstructured.Unstructured, err error) {
+	_, err := r.Budget.Repeat(ctx, cluster.RetryPolicy{cluster.Webhook: cluster.UntilDeadline}, func() (_ *unstructured.Unstructured, err error) {
 		live, err = observe.ListOwned(ctx, r.Access, r.Owner, items)
 		return nil, err
 	})

@@ -79,7 +79,7 @@ func (b *Backup) save(ctx context.Context, p *plan.Plan, changes []*decide.Chang
 			return err
 		}
 	}
-	if err := b.budget.Outlast(ctx, func() error { return b.store.Save(ctx, backup) }); err != nil {
+	if err := b.budget.RetryOutage(ctx, func() error { return b.store.Save(ctx, backup) }); err != nil {
 		return err
 	}
 	b.hideFormerSecrets(backup)
@@ -152,7 +152,7 @@ func (b *Backup) Discard(ctx context.Context) error {
 		return nil
 	}
 	store := record.OpenBackup(b.access, rec.Namespace, rec.Name)
-	if err := b.budget.Outlast(ctx, func() error { return store.Delete(ctx) }); err != nil {
+	if err := b.budget.RetryOutage(ctx, func() error { return store.Delete(ctx) }); err != nil {
 		return err
 	}
 	b.ledger.SetBackup(false)

@@ -44,7 +44,7 @@ func (b *Backup) savePatch(ctx context.Context, owner component.Owner, change *d
 func livePatch(
 	ctx context.Context, s *session.Access, budget *retry.Budget, owner component.Owner, item *record.Item,
 ) (_ json.RawMessage, exists bool, _ error) {
-	patience := cluster.Patience{cluster.Webhook: cluster.UntilDeadline, cluster.Unreachable: s.Outage}
+	patience := cluster.RetryPolicy{cluster.Webhook: cluster.UntilDeadline, cluster.Unreachable: s.Outage}
 	live, err := budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) { return observe.GetItem(ctx, s, item) })
 	var content map[string]any
 	if err == nil && live != nil {

@@ -46,7 +46,7 @@ func (b *Budget) Elapsed() time.Duration {
 // Repeat retries a write until it succeeds, until the patience with its error is over, or until the
 // deadline. Only an apply that has begun waits for an API server that does not answer. Before that,
 // a wrong address is an error at once.
-func (b *Budget) Repeat(ctx context.Context, patience cluster.Patience, write func() (*unstructured.Unstructured, error)) (*unstructured.Unstructured, error) {
+func (b *Budget) Repeat(ctx context.Context, patience cluster.RetryPolicy, write func() (*unstructured.Unstructured, error)) (*unstructured.Unstructured, error) {
 	untilDeadline, cancel := context.WithDeadline(ctx, b.deadline)
 	defer cancel()
 	var told cluster.Reason
@@ -60,9 +60,9 @@ func (b *Budget) Repeat(ctx context.Context, patience cluster.Patience, write fu
 	})
 }
 
-// Outlast retries a request during an outage of the API server, which includes transient errors.
-func (b *Budget) Outlast(ctx context.Context, request func() error) error {
-	_, err := b.Repeat(ctx, cluster.Patience{cluster.Unreachable: b.access.Outage}, func() (*unstructured.Unstructured, error) {
+// RetryOutage retries a request during an outage of the API server, which includes transient errors.
+func (b *Budget) RetryOutage(ctx context.Context, request func() error) error {
+	_, err := b.Repeat(ctx, cluster.RetryPolicy{cluster.Unreachable: b.access.Outage}, func() (*unstructured.Unstructured, error) {
 		return nil, request()
 	})
 	return b.access.ConnectionError(err)

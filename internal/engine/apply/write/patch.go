@@ -26,7 +26,7 @@ type PatchLog interface {
 // Patch waits until an object of somebody else exists, and sets its fields. It stores their former values
 // before it writes. Without content, it takes back the previous patch. It is not safe for concurrent use.
 func (w *Writer) Patch(ctx context.Context, change *decide.Change, content map[string]any, log PatchLog) (*unstructured.Unstructured, error) {
-	patience := w.patience(change)
+	patience := w.retryPolicy(change)
 	patience[cluster.Conflict] = cluster.UntilDeadline
 	if content != nil {
 		patience[cluster.NotFound], patience[cluster.NamespaceMissing] = cluster.UntilDeadline, cluster.UntilDeadline

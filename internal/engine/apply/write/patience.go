@@ -13,11 +13,11 @@ import (
 // definition has changed.
 const settlingGrace = 5 * time.Second
 
-// patience returns how long to retry the write of an object, for each temporary error. For example,
+// retryPolicy returns how long to retry the write of an object, for each temporary error. For example,
 // a webhook answers a little later than its pods are ready, and the API server serves a type a
 // little later than its definition exists.
-func (w *Writer) patience(change *decide.Change) cluster.Patience {
-	patience := cluster.Patience{
+func (w *Writer) retryPolicy(change *decide.Change) cluster.RetryPolicy {
+	patience := cluster.RetryPolicy{
 		cluster.Webhook: w.Access.WebhookGrace, cluster.Transient: cluster.UntilDeadline,
 		cluster.NotServed: settlingGrace, cluster.Unreachable: w.Access.Outage,
 	}
@@ -43,9 +43,9 @@ func (w *Writer) patience(change *decide.Change) cluster.Patience {
 // 30 seconds when the types of the cluster change.
 const quotaGrace = 45 * time.Second
 
-// patienceAfterDeletion returns how long to retry the create of an object that was just deleted.
-func (w *Writer) patienceAfterDeletion(change *decide.Change) cluster.Patience {
-	patience := w.patience(change)
+// retryPolicyAfterDeletion returns how long to retry the create of an object that was just deleted.
+func (w *Writer) retryPolicyAfterDeletion(change *decide.Change) cluster.RetryPolicy {
+	patience := w.retryPolicy(change)
 	patience[cluster.Denied] = quotaGrace
 	return patience
 }

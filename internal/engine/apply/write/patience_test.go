@@ -29,7 +29,7 @@ func TestPatience(t *testing.T) {
 		"a changed type may settle":                 {evolving: true, reason: cluster.Invalid, want: settlingGrace},
 	} {
 		w := Writer{Access: s, Peers: &session.Peers{}, Webhooks: c.webhooks}
-		if got := w.patience(&decide.Change{Want: &component.Want{Managed: c.managed}, CRDChanges: c.evolving})[c.reason]; got != c.want {
+		if got := w.retryPolicy(&decide.Change{Want: &component.Want{Managed: c.managed}, CRDChanges: c.evolving})[c.reason]; got != c.want {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}
@@ -38,7 +38,7 @@ func TestPatience(t *testing.T) {
 func TestARecreatedObjectWaitsForItsQuota(t *testing.T) {
 	w, change := &Writer{Access: session.New(session.Options{}), Peers: &session.Peers{}}, &decide.Change{Want: &component.Want{}}
 	full := cluster.ReasonOf(apierrors.NewForbidden(schema.GroupResource{Resource: "services"}, "s", errors.New("exceeded quota: one-service, requested: services=1")))
-	if first, again := w.patience(change)[full], w.patienceAfterDeletion(change)[full]; first != 0 || again != quotaGrace {
+	if first, again := w.retryPolicy(change)[full], w.retryPolicyAfterDeletion(change)[full]; first != 0 || again != quotaGrace {
 		t.Errorf("a create waits %v, and one after a deletion %v", first, again)
 	}
 }

@@ -30,7 +30,7 @@ func (w *Writer) get(ctx context.Context, change *decide.Change) (*unstructured.
 	if object.IsBuiltin(change.ID.Group) {
 		return w.Access.Get(ctx, change.Type, change.ID)
 	}
-	live, err := w.Budget.Repeat(ctx, w.patience(change), func() (live *unstructured.Unstructured, err error) {
+	live, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (live *unstructured.Unstructured, err error) {
 		err = observe.Within(ctx, w.Access, change.Type.GVK, w.Access.Silence, func(ctx context.Context) error {
 			live, err = w.Access.Get(ctx, change.Type, change.ID)
 			return err

@@ -34,7 +34,7 @@ func (w *Writer) recreate(ctx context.Context, change *decide.Change) (*unstruct
 		return nil, err
 	}
 	change.Live, change.Action = nil, decide.Create
-	return w.create(ctx, change, w.patienceAfterDeletion(change))
+	return w.create(ctx, change, w.retryPolicyAfterDeletion(change))
 }
 
 // delete deletes the live object of a change, and waits until it is gone.
@@ -72,6 +72,6 @@ func (w *Writer) enlargeClaims(ctx context.Context, change *decide.Change) error
 
 // repeat retries requests about an object with the same patience as its write.
 func (w *Writer) repeat(ctx context.Context, change *decide.Change, requests func() error) error {
-	_, err := w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) { return nil, requests() })
+	_, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) { return nil, requests() })
 	return err
 }

@@ -90,7 +90,7 @@ func (w *Writer) deletePredecessor(ctx context.Context, change *decide.Change) (
 func (w *Writer) createSuccessor(
 	ctx context.Context, change *decide.Change, successor *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {
-	return w.Budget.Repeat(ctx, w.patienceAfterDeletion(change), func() (*unstructured.Unstructured, error) {
+	return w.Budget.Repeat(ctx, w.retryPolicyAfterDeletion(change), func() (*unstructured.Unstructured, error) {
 		created, err := send.CreateSuccessor(ctx, w.Access, change.Type, successor)
 		if cluster.ReasonOf(err) != cluster.Conflict {
 			return created, err
@@ -140,8 +140,8 @@ const conflictGrace = 10 * time.Second
 func (w *Writer) amidChanges(
 	ctx context.Context, change *decide.Change, write func() (*unstructured.Unstructured, error),
 ) (*unstructured.Unstructured, error) {
-	return w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
-		return cluster.Repeat(ctx, cluster.Patience{cluster.Conflict: conflictGrace}, write)
+	return w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
+		return cluster.Repeat(ctx, cluster.RetryPolicy{cluster.Conflict: conflictGrace}, write)
 	})
 }
 
@@ -193,7 +193,7 @@ func (w *Writer) ResumeAll(ctx context.Context, except ...object.ID) error {
 			continue
 		}
 		change := &decide.Change{Want: &component.Want{ID: id, Object: successor}}
-		err := w.Budget.Outlast(ctx, func() (err error) {
+		err := w.Budget.RetryOutage(ctx, func() (err error) {
 			change.Type, err = w.Access.Cluster.Catalog.AnyTypeFor(ctx, successor.GroupVersionKind())
 			return err
 		})
@@ -212,7 +212,7 @@ func (w *Writer) ResumeAll(ctx context.Context, except ...object.ID) error {
 func (w *Writer) finishSuccession(
 	ctx context.Context, change *decide.Change, successor *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {
-	live, err := w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
+	live, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
 		return w.Access.Get(ctx, change.Type, change.ID)
 	})
 	switch {

@@ -118,7 +118,7 @@ func (w *Writer) Once(ctx context.Context, change *decide.Change) (*unstructured
 	}
 	switch change.Action {
 	case decide.Create:
-		return w.create(ctx, change, w.patience(change))
+		return w.create(ctx, change, w.retryPolicy(change))
 	case decide.Recreate:
 		return w.recreate(ctx, change)
 	}
@@ -130,7 +130,7 @@ func (w *Writer) Once(ctx context.Context, change *decide.Change) (*unstructured
 }
 
 // create creates an object. It never overwrites an existing one.
-func (w *Writer) create(ctx context.Context, change *decide.Change, patience cluster.Patience) (*unstructured.Unstructured, error) {
+func (w *Writer) create(ctx context.Context, change *decide.Change, patience cluster.RetryPolicy) (*unstructured.Unstructured, error) {
 	obj := w.Access.Marks().Put(change.Want, w.Author.Owner)
 	return w.Budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) {
 		return send.Create(ctx, w.Access, change, obj, cluster.Persist)
@@ -140,7 +140,7 @@ func (w *Writer) create(ctx context.Context, change *decide.Change, patience clu
 // update changes an object according to its update policy.
 func (w *Writer) update(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
 	if change.KeepsContent() {
-		return w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
+		return w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
 			return send.MarkOnly(ctx, w.Access, w.Author, change, cluster.Persist)
 		})
 	}
@@ -149,24 +149,24 @@ func (w *Writer) update(ctx context.Context, change *decide.Change) (*unstructur
 		return nil, err
 	}
 	if change.Policies.Update == component.UpdateReplace {
-		return w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
+		return w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
 			return w.Access.Cluster.Replace(ctx, change.Type, cluster.Replacement(obj, change.Live), cluster.Persist)
 		})
 	}
-	patience := cluster.Patience{cluster.Webhook: w.patience(change)[cluster.Webhook], cluster.Unreachable: w.Access.Outage}
+	patience := cluster.RetryPolicy{cluster.Webhook: w.retryPolicy(change)[cluster.Webhook], cluster.Unreachable: w.Access.Outage}
 	taken, err := w.Budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) {
 		return w.Access.Cluster.TakeOver(ctx, change.Type, change.Live, send.TakesOver(w.Access, change), change.IgnoredFields)
 	})
 	if err != nil {
 		return nil, err
 	}
-	written, err := w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
+	written, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
 		return send.Merge(ctx, w.Access, change, obj, taken)
 	})
 	if err != nil {
 		return nil, err
 	}
-	return w.Budget.Repeat(ctx, w.patience(change), func() (*unstructured.Unstructured, error) {
+	return w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
 		return send.GiveBack(ctx, w.Access, change, written)
 	})
 }

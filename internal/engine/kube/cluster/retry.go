@@ -62,11 +62,11 @@ func retryAfter(err error) (time.Duration, bool) {
 	return time.Duration(seconds) * time.Second, ok
 }
 
-// Patience says with which errors a request is repeated, and for how long after the first error of
+// RetryPolicy says with which errors a request is repeated, and for how long after the first error of
 // each reason. The time for [Unreachable] also holds for [Transient], because an outage shows as either.
-type Patience map[Reason]time.Duration
+type RetryPolicy map[Reason]time.Duration
 
-func (p Patience) with(reason Reason) time.Duration {
+func (p RetryPolicy) with(reason Reason) time.Duration {
 	if reason == Transient {
 		return max(p[Transient], p[Unreachable])
 	}
@@ -78,7 +78,7 @@ const UntilDeadline time.Duration = math.MaxInt64
 
 // Repeat repeats a request as long as patience allows, and returns the last answer. It stops when
 // the context ends.
-func Repeat[T any](ctx context.Context, patience Patience, request func() (T, error)) (T, error) {
+func Repeat[T any](ctx context.Context, patience RetryPolicy, request func() (T, error)) (T, error) {
 	pace := backoff()
 	pace.Steps = 1 << 20
 	since := map[Reason]time.Time{}
@@ -105,7 +105,7 @@ func Repeat[T any](ctx context.Context, patience Patience, request func() (T, er
 // Eventually is [Repeat] for errors that may last until the context ends: the kind of a
 // new CRD is not served immediately.
 func Eventually[T any](ctx context.Context, request func() (T, error), reasons ...Reason) (T, error) {
-	patience := Patience{}
+	patience := RetryPolicy{}
 	for _, reason := range reasons {
 		patience[reason] = UntilDeadline
 	}

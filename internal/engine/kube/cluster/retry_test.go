@@ -228,7 +228,7 @@ func TestPatienceEndsForEachReason(t *testing.T) {
 	busy := apierrors.NewTooManyRequests("busy", 0)
 	start := time.Now()
 	calls := 0
-	_, err := Repeat(t.Context(), Patience{Transient: UntilDeadline, NotServed: 500 * time.Millisecond}, func() (struct{}, error) {
+	_, err := Repeat(t.Context(), RetryPolicy{Transient: UntilDeadline, NotServed: 500 * time.Millisecond}, func() (struct{}, error) {
 		if calls++; time.Since(start) < time.Second {
 			return struct{}{}, busy
 		}

@@ -66,7 +66,7 @@ var stages = map[string]string{
 	"change/send":              "kube/loss run/moves kube/patch kube/fields kube/object fault kube/cluster component run/session live/record change/decide change/display live/observe",
 	"plan/check":               "run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault kube/cluster kube/crd kube/object kube/order live/diagnosis run/moves live/observe live/record live/release run/session kube/status manifest/blueprint manifest/desired manifest/generated manifest/inputs manifest/postbuild manifest/render change/decide change/dependency change/safeguard plan/notice plan/preview change/send",
 	"plan/notice":              "kube/loss component fault kube/cluster kube/crd kube/fields kube/object live/diagnosis run/moves live/observe live/record live/release run/session manifest/desired manifest/generated change/decide change/display plan/preview change/send",
-	"plan/preview":             "kube/loss component fault kube/fields kube/object live/observe live/record manifest/desired change/decide change/display kube/crd",
+	"plan/preview":             "manifest/inputs kube/loss component fault kube/fields kube/object live/observe live/record manifest/desired change/decide change/display kube/crd",
 	"plan":                     "run/replacements kube/object component run/session live/record live/observe manifest/inputs manifest/desired plan/check plan/notice plan/preview change/decide",
 	"apply/retry":              "component kube/cluster run/progress live/record run/session",
 	"apply/schedule":           "kube/crd kube/object kube/order run/progress live/record manifest/render change/decide component",

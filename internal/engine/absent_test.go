@@ -19,17 +19,17 @@ func TestAbsentObjects(t *testing.T) {
 	}
 	r.create(configMap("old"))
 	s := r.story("c", configMap("mine")+"\n---\n"+under("absent", configMap("old")))
-	r.wantWarnings(s.mustPlan().Warnings, "will delete 1 object that must be absent\n ConfigMap/NAMESPACE/old")
+	r.wantWarnings(s.mustPlan().Checked.Warnings, "will delete 1 object that must be absent\n ConfigMap/NAMESPACE/old")
 	s.mustApply()
 	wantGone("ConfigMap/old")
 
 	// It returns after the plan, so only the next one announces it.
-	approved := s.mustPlan().Planned.Objects
+	approved := s.mustPlan().Preview.Planned.Objects
 	r.create(configMap("old"))
 	_, err := s.execute(t.Context(), approved)
 	r.must(err)
 	r.mustLive("ConfigMap/old")
-	planned, key := s.mustPlan().Planned, r.place("ConfigMap/NAMESPACE/old")
+	planned, key := s.mustPlan().Preview.Planned, r.place("ConfigMap/NAMESPACE/old")
 	r.compare([]string{"present", "kept absent", "1 to delete"}, []string{s.prior.Changes[key], planned.Changes[key], planned.Summary})
 
 	s.component.Defaults.Adoption = component.AdoptNever
@@ -54,10 +54,10 @@ func TestAbsentObjects(t *testing.T) {
 	_, err = s.plan()
 	r.wantError(err, "it existed before the component", "delete-policy: delete")
 	s.write(strings.Replace(under("absent", claim), "annotations: {", "annotations: {terraform-provider-component/delete-policy: delete, ", 1))
-	r.wantWarnings(s.mustPlan().Warnings, "the next plan announces its deletion")
+	r.wantWarnings(s.mustPlan().Checked.Warnings, "the next plan announces its deletion")
 	_, err = s.apply()
 	r.must(err)
-	r.wantWarnings(s.mustPlan().Warnings, "will be deleted with its data\n PersistentVolumeClaim/NAMESPACE/data")
+	r.wantWarnings(s.mustPlan().Checked.Warnings, "will be deleted with its data\n PersistentVolumeClaim/NAMESPACE/data")
 	s.mustApply()
 	wantGone("PersistentVolumeClaim/data")
 }

@@ -13,10 +13,10 @@ import (
 // that the user has approved, by key; nil if they are not known. The result is correct even if
 // Apply returns an error.
 func (e *Engine) Apply(ctx context.Context, p *plan.Plan, approved map[string]string) (*apply.Result, error) {
-	defer e.reads.forget(p.Component.Identity())
-	e.peers.Applied.Store(p.Component.Identity().Key(), !p.Suspended)
+	defer e.reads.forget(p.Preview.Component.Identity())
+	e.peers.Applied.Store(p.Preview.Component.Identity().Key(), !p.Suspended)
 	ctx, heard := cluster.CollectWarnings(ctx)
 	result, err := apply.Run(ctx, e.planner(), p, approved)
-	result.Warnings = append(result.Warnings, notice.Warnings(p.Component.String(), notice.Server(e.access, p.Changes, heard))...)
+	result.Warnings = append(result.Warnings, notice.Warnings(p.Preview.Component.String(), notice.Server(e.access, p.Checked.Changes, heard))...)
 	return result, err
 }

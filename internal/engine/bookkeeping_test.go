@@ -59,13 +59,13 @@ func TestBookkeepingOfThousands(t *testing.T) {
 
 	s.write(manifests(3000, "w"))
 	plan := s.mustPlan()
-	if plan.Planned.Summary != "1 to update" || len(plan.Warnings) > 0 {
-		t.Errorf("the plan is %q:\n%s", plan.Planned.Summary, text(plan.Warnings))
+	if plan.Preview.Planned.Summary != "1 to update" || len(plan.Checked.Warnings) > 0 {
+		t.Errorf("the plan is %q:\n%s", plan.Preview.Planned.Summary, text(plan.Checked.Warnings))
 	}
 	s.mustApply()
 	s.write(manifests(1500, "w"))
-	if plan := s.mustPlan(); plan.Planned.Summary != "1500 to delete" {
-		t.Errorf("the plan is %q", plan.Planned.Summary)
+	if plan := s.mustPlan(); plan.Preview.Planned.Summary != "1500 to delete" {
+		t.Errorf("the plan is %q", plan.Preview.Planned.Summary)
 	}
 	s.mustApply()
 	fits()

@@ -31,8 +31,8 @@ func TestChangesDoNotDependOnTheClock(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		maps.DeleteFunc(plan.Planned.Changes, func(key, _ string) bool { return plan.Planned.UnknownChange[key] })
-		return &plan.Planned
+		maps.DeleteFunc(plan.Preview.Planned.Changes, func(key, _ string) bool { return plan.Preview.Planned.UnknownChange[key] })
+		return &plan.Preview.Planned
 	}
 	created := plan(nil)
 	prior := &record.Prior{State: record.State{Objects: created.Objects, Changes: created.Changes, Revision: 1, Status: component.StatusReady}, Private: record.Private{Intended: created.Intended}}

@@ -99,7 +99,7 @@ func TestWarningsAtPlan(t *testing.T) {
 		_, err := record.OpenStore(s.engine.access, r.namespace, "c").Load(t.Context())
 		return err == nil
 	})
-	warnings := text(s.mustPlan().Warnings)
+	warnings := text(s.mustPlan().Checked.Warnings)
 	for _, part := range []string{
 		"4 objects of component NAMESPACE/c could not be checked", "Namespace/NAMESPACE-mine: ",
 		"Widget.GROUP/unserved: the cluster does not serve the kind Widget of GROUP/v1",
@@ -123,7 +123,7 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 		options, first := Options{CacheDir: s.TempDir()}, ""
 		for i := range 2 {
 			s.engine = process(options)
-			said := text(s.mustPlan().Warnings)
+			said := text(s.mustPlan().Checked.Warnings)
 			if !strings.Contains(said, "1 object of component "+s.namespace+"/c could not be checked") || !strings.Contains(said, says) {
 				s.Errorf("plan %d does not say %q:\n%s", i+1, says, said)
 			}
@@ -138,7 +138,7 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 		r := newRig(t)
 		r.create(deadWebhook)
 		s := r.story("c", onlyX)
-		r.eventually("the webhook is asked", func() bool { return strings.Contains(text(s.mustPlan().Warnings), "failed calling webhook") })
+		r.eventually("the webhook is asked", func() bool { return strings.Contains(text(s.mustPlan().Checked.Warnings), "failed calling webhook") })
 		saysTwice(s, "down.example.org", func(options Options) *Engine { return r.newEngine(options, nil) })
 	})
 	t.Run("a right is missing", func(t *testing.T) {
@@ -194,7 +194,7 @@ func TestAKindThatComesLater(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
 		s := r.story("c", instance)
-		approved := s.mustPlan().Planned.Objects
+		approved := s.mustPlan().Preview.Planned.Objects
 		created := false
 		r.wire.onceBefore(writesTo("secrets/component.c"), func() {
 			crd, _, _ := strings.Cut(crdAndInstance, "---")
@@ -260,8 +260,8 @@ func TestATypeAndItsInstanceInOneApply(t *testing.T) {
 		r := newRig(t)
 		crd, rest, _ := strings.Cut(crdAndInstance, "---")
 		s := r.story("c", rest+"\n---\n"+crd)
-		if plan := s.mustPlan(); len(plan.Planned.Objects) != 3 || len(plan.Warnings) > 0 {
-			t.Errorf("the plan shows %v and says\n%s", plan.Planned.Keys(), text(plan.Warnings))
+		if plan := s.mustPlan(); len(plan.Preview.Planned.Objects) != 3 || len(plan.Checked.Warnings) > 0 {
+			t.Errorf("the plan shows %v and says\n%s", plan.Preview.Planned.Keys(), text(plan.Checked.Warnings))
 		}
 		s.mustApply()
 		s.mustDestroy()
@@ -279,8 +279,8 @@ func TestANamespaceAndItsContentInOneApply(t *testing.T) {
 ---
 {apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-fresh}}
 `)
-	if plan := s.mustPlan(); len(plan.Planned.Objects) != 3 || len(plan.Warnings) > 0 {
-		t.Errorf("the plan shows %v and says\n%s", plan.Planned.Keys(), text(plan.Warnings))
+	if plan := s.mustPlan(); len(plan.Preview.Planned.Objects) != 3 || len(plan.Checked.Warnings) > 0 {
+		t.Errorf("the plan shows %v and says\n%s", plan.Preview.Planned.Keys(), text(plan.Checked.Warnings))
 	}
 	s.mustApply()
 	s.mustDestroy()
@@ -310,7 +310,7 @@ func TestAPlanWithoutACluster(t *testing.T) {
 	online := s.mustPlan()
 	s.engine = Offline(Options{})
 	offline := s.mustPlan()
-	if diff := cmp.Diff(online.Planned.Objects, offline.Planned.Objects); diff != "" {
+	if diff := cmp.Diff(online.Preview.Planned.Objects, offline.Preview.Planned.Objects); diff != "" {
 		t.Errorf("the plan depends on the cluster:\n%s", diff)
 	}
 }
@@ -335,7 +335,7 @@ func TestWhatIsTooLargeIsRefusedAtPlan(t *testing.T) {
 	s.write(strings.TrimPrefix(large("fits", 400_000), "\n---\n"))
 	s.mustApply()
 	s.write(strings.Replace(strings.TrimPrefix(large("fits", 400_000), "\n---\n"), "xx}", "xy}", 1))
-	if shown := s.mustPlan().Planned.Objects[r.place("ConfigMap/NAMESPACE/fits")]; len(shown) > 1000 {
+	if shown := s.mustPlan().Preview.Planned.Objects[r.place("ConfigMap/NAMESPACE/fits")]; len(shown) > 1000 {
 		t.Errorf("the plan shows %d bytes", len(shown))
 	}
 	s.mustApply()

@@ -28,7 +28,7 @@ spec:
 `)
 	s.component.Export = map[string]component.Export{"address": {Object: r.place("Service/NAMESPACE/web"), Field: "/status/loadBalancer/ingress/0/ip"}}
 	s.component.PostBuild = &component.PostBuild{ConfigHash: true}
-	r.compare([]string{r.place("ConfigMap/NAMESPACE/settings"), r.place("Deployment.apps/NAMESPACE/web")}, s.mustPlan().Unresolved())
+	r.compare([]string{r.place("ConfigMap/NAMESPACE/settings"), r.place("Deployment.apps/NAMESPACE/web")}, s.mustPlan().Preview.Desired.Unresolved())
 	s.mustApply()
 	address := s.prior.Exports["address"]
 	annotations, _ := r.field("Deployment.apps/web", "spec.template.metadata.annotations").(map[string]any)
@@ -121,11 +121,11 @@ func TestALostRecordDoesNotRestartPods(t *testing.T) {
 	// If the Secret changes while there is no record, the plan cannot show that as a change of fields.
 	const restarts = "1 object of component NAMESPACE/c will restart its pods"
 	r.remove("Secret/component.c")
-	if said := text(s.mustPlan().Warnings); strings.Contains(said, r.place(restarts)) {
+	if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, r.place(restarts)) {
 		t.Errorf("the plan announces a restart without need:\n%s", said)
 	}
 	s.login("5555", 2)
-	if said := text(s.mustPlan().Warnings); !strings.Contains(said, r.place(restarts)) {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, r.place(restarts)) {
 		t.Errorf("the plan does not announce the restart:\n%s", said)
 	}
 	s.unannounced = []string{r.place("Secret/NAMESPACE/login"), r.place("Deployment.apps/NAMESPACE/web")}

@@ -222,7 +222,7 @@ func (s *story) loosen(r *rig) string {
 		return reasonOf(err)
 	}
 	var patches []component.Patch
-	for _, want := range plan.Rendered.Wants {
+	for _, want := range plan.Preview.Desired.Rendered.Wants {
 		if patch := loosening(want.Object); patch != "" {
 			patches = append(patches, component.Patch{Patch: patch, Target: &component.PatchTarget{Kind: want.ID.Kind, Name: regexp.QuoteMeta(want.ID.Name)}})
 		}
@@ -233,10 +233,10 @@ func (s *story) loosen(r *rig) string {
 	if err != nil {
 		return reasonOf(err)
 	}
-	if said := text(plan.Warnings); strings.Contains(said, "will differ from") {
+	if said := text(plan.Checked.Warnings); strings.Contains(said, "will differ from") {
 		s.Errorf("the plan sees what is not so:\n%s", said)
 	}
-	for _, change := range plan.Changes {
+	for _, change := range plan.Checked.Changes {
 		if strings.Contains(change.Unchecked, "does not serve") {
 			r.bringType(s.engine, change.Object)
 		}
@@ -330,13 +330,13 @@ func (s *story) upgrades() {
 	before := s.substances()
 	plan := s.mustPlan()
 	shown := map[string]bool{}
-	for key, text := range plan.Planned.Objects {
+	for key, text := range plan.Preview.Planned.Objects {
 		if s.prior.Objects[key] != text {
 			shown[key] = true
 		}
 	}
 	for key := range s.prior.Objects {
-		if _, stays := plan.Planned.Objects[key]; !stays {
+		if _, stays := plan.Preview.Planned.Objects[key]; !stays {
 			shown[key] = true
 		}
 	}

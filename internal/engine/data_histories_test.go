@@ -263,7 +263,7 @@ func (h *databaseHistory) planStep(step databaseStep) (func(context.Context) err
 		if err != nil {
 			return err
 		}
-		result, err := h.runApply(ctx, again, approved.Planned.Objects)
+		result, err := h.runApply(ctx, again, approved.Preview.Planned.Objects)
 		if result.Started {
 			h.prior = &record.Prior{State: result.State, Private: stored(h.T, result.Private)}
 		}

@@ -79,7 +79,7 @@ func TestAStopKeepsTheClaims(t *testing.T) {
 				r.editAs("operator", dbSet, `{"spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}`)
 			}
 			s.component.Stopped = true
-			if said := text(s.mustPlan().Warnings); said != "" {
+			if said := text(s.mustPlan().Checked.Warnings); said != "" {
 				t.Errorf("the plan of the stop warns:\n%s", said)
 			}
 			s.switchTo(component.StatusStopped)
@@ -127,7 +127,7 @@ func TestFewerReplicasNameTheirClaims(t *testing.T) {
 			s := r.story("c", dbWith("replicas: 2, "+deletesScaled))
 			s.mustApply()
 			s.write(dbWith(after + deletesScaled))
-			r.wantMentions(text(s.mustPlan().Warnings),
+			r.wantMentions(text(s.mustPlan().Checked.Warnings),
 				"1 object of component NAMESPACE/c will be deleted with its data\n PersistentVolumeClaim/NAMESPACE/data-db-1   of StatefulSet.apps/NAMESPACE/db\n")
 			s.mustApply()
 			r.awaitReplicas(1)
@@ -145,7 +145,7 @@ func TestAScaleUpAfterThePlanIsNotApproved(t *testing.T) {
 			s := r.story("c", dbWith("replicas: 2, "+deletesScaled))
 			s.mustApply()
 			s.write(dbWith("replicas: 1, " + deletesScaled))
-			approved := s.mustPlan().Planned.Objects
+			approved := s.mustPlan().Preview.Planned.Objects
 			second, err := s.engine.Plan(t.Context(), s.component, s.prior, plan.Options{Apply: true})
 			r.must(err)
 			r.scale(dbSet, "3")
@@ -157,7 +157,7 @@ func TestAScaleUpAfterThePlanIsNotApproved(t *testing.T) {
 			}
 			r.wantError(err, "Data would be deleted without approval", "data of PersistentVolumeClaim/NAMESPACE/data-db-2, which", "terraform plan again")
 			r.compare(int64(3), r.field(dbSet, "spec.replicas"))
-			r.wantMentions(text(s.mustPlan().Warnings), "data-db-1", "data-db-2")
+			r.wantMentions(text(s.mustPlan().Checked.Warnings), "data-db-1", "data-db-2")
 			s.mustApply()
 		})
 	}
@@ -208,10 +208,10 @@ func TestAPruneFollowsTheLivePolicy(t *testing.T) {
 			if want == "" {
 				saved = s.mustPlan()
 			}
-			said := text(saved.Warnings)
+			said := text(saved.Checked.Warnings)
 			r.compare(want == "", strings.Contains(said, "deleted with its data"))
 			r.compare(want != "", strings.Contains(said, "will stay in the cluster"))
-			result, err := s.execute(t.Context(), saved.Planned.Objects)
+			result, err := s.execute(t.Context(), saved.Preview.Planned.Objects)
 			r.must(err)
 			r.compare(want, r.lastingClaims())
 			r.compare(want != "", strings.Contains(text(result.Warnings), "the volume claims of StatefulSet"))
@@ -277,11 +277,11 @@ func TestAPurgeNamesItsClaim(t *testing.T) {
 		purged := strings.Replace(volumeClaim, "name: data", "name: data, annotations: {terraform-provider-component/purge-order: '0'}", 1)
 		s.write(purged)
 		s.unannounced = []string{r.place("PersistentVolumeClaim/NAMESPACE/data")} // It is updated, and then deleted.
-		r.wantMentions(text(s.mustPlan().Warnings), "deleted with its data\n PersistentVolumeClaim/NAMESPACE/data\n", "purge-order")
+		r.wantMentions(text(s.mustPlan().Checked.Warnings), "deleted with its data\n PersistentVolumeClaim/NAMESPACE/data\n", "purge-order")
 		s.mustApply()
 		r.compare("", r.lastingClaims())
 		s.write(purged + "\n---\n" + configMap("x"))
-		r.compare("", text(s.mustPlan().Warnings))
+		r.compare("", text(s.mustPlan().Checked.Warnings))
 	}
 }
 
@@ -324,12 +324,12 @@ func TestANewerClaimOfTheSameNameStays(t *testing.T) {
 	_, err := s.apply()
 	r.must(err)
 	saved := s.mustPlan()
-	r.wantMentions(text(saved.Warnings), "deleted with its data\n PersistentVolumeClaim/NAMESPACE/data")
+	r.wantMentions(text(saved.Checked.Warnings), "deleted with its data\n PersistentVolumeClaim/NAMESPACE/data")
 	r.remove("PersistentVolumeClaim/data")
 	r.eventually("the claim is gone", func() bool { return r.live("PersistentVolumeClaim/data") == nil })
 	r.create(volumeClaim)
 	s.unannounced = []string{r.place("PersistentVolumeClaim/NAMESPACE/data")}
-	_, err = s.execute(t.Context(), saved.Planned.Objects)
+	_, err = s.execute(t.Context(), saved.Preview.Planned.Objects)
 	r.must(err)
 	r.compare("data", r.lastingClaims())
 }

@@ -113,7 +113,7 @@ func TestRecreatingAClaimMentionsItsData(t *testing.T) {
 	_, err := s.plan()
 	r.wantError(err, "would delete its data", "Revert the field")
 	s.write(strings.Replace(shared, "name: data", "name: data, annotations: {terraform-provider-component/update-policy: recreate}", 1))
-	r.wantMentions(text(s.mustPlan().Warnings), "will be deleted with its data\n PersistentVolumeClaim/NAMESPACE/data")
+	r.wantMentions(text(s.mustPlan().Checked.Warnings), "will be deleted with its data\n PersistentVolumeClaim/NAMESPACE/data")
 }
 
 func TestARefreshKeepsTheIDOfItsInstance(t *testing.T) {
@@ -154,8 +154,8 @@ func TestAPlanWithoutDryRunsReadsTheObjects(t *testing.T) {
 	s := r.story("c", "{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: from-manifest}}\n---\n"+configMap("x"))
 	s.engine = r.inNamespaceOnly()
 	r.edit("Role.rbac.authorization.k8s.io/all", `{"rules": [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["get", "list"]}]}`)
-	r.eventually("the account can only read Secrets", func() bool { return strings.Contains(text(s.mustPlan().Warnings), "could not be checked") })
-	said := text(s.mustPlan().Warnings)
+	r.eventually("the account can only read Secrets", func() bool { return strings.Contains(text(s.mustPlan().Checked.Warnings), "could not be checked") })
+	said := text(s.mustPlan().Checked.Warnings)
 	r.wantMentions(said, "1 existing object will be adopted", ".data.password", "whether it already exists is not known")
 	if wrong := regexp.MustCompile(`no difference|in-use|aW4tdXNl|from-manifest`).FindString(said); wrong != "" {
 		t.Errorf("the plan says %q:\n%s", wrong, said)
@@ -190,7 +190,7 @@ func TestFieldsOfAnEmbeddedHelmAreTakenOver(t *testing.T) {
 			}
 			r.editAs("controller", "ConfigMap/x", `{"data": {"theirs": "1"}}`)
 			r.editAs(test.manager, "ConfigMap/x", `{"metadata": {"annotations": {"meta.helm.sh/release-name": "old"}}, "data": {"removed": "1"}}`)
-			r.compare(!test.stays, strings.Contains(text(s.mustPlan().Warnings), ".data.removed"))
+			r.compare(!test.stays, strings.Contains(text(s.mustPlan().Checked.Warnings), ".data.removed"))
 			s.mustApply()
 			r.compare(test.stays, r.field("ConfigMap/x", "data.removed") != nil)
 			r.compare("1", r.field("ConfigMap/x", "data.theirs"))

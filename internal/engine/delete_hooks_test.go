@@ -137,8 +137,8 @@ func TestDeleteHooksAreKept(t *testing.T) {
 		} {
 			s.template(template)
 			plan := s.mustPlan()
-			if plan.NothingToDo || plan.Planned.Summary != "1 to keep for the deletion" {
-				t.Errorf("the plan says %q", plan.Planned.Summary)
+			if plan.NothingToDo || plan.Preview.Planned.Summary != "1 to keep for the deletion" {
+				t.Errorf("the plan says %q", plan.Preview.Planned.Summary)
 			}
 			s.mustApply()
 		}

@@ -74,12 +74,12 @@ func TestDependencies(t *testing.T) {
 		first, second := r.story("first", configMap("first")), r.story("second", configMap("second"))
 		second.component.Dependencies = []component.Identity{r.identity("first")}
 		plan := second.mustPlan()
-		if said := text(plan.Warnings); !strings.Contains(said, r.place("will wait for 1 dependency")) || !strings.Contains(said, r.place("NAMESPACE/first: it does not exist")) {
+		if said := text(plan.Checked.Warnings); !strings.Contains(said, r.place("will wait for 1 dependency")) || !strings.Contains(said, r.place("NAMESPACE/first: it does not exist")) {
 			t.Errorf("the plan says %q", said)
 		}
 		var group errgroup.Group
 		group.Go(func() error {
-			_, err := second.run(t.Context(), plan, plan.Planned.Objects)
+			_, err := second.run(t.Context(), plan, plan.Preview.Planned.Objects)
 			return err
 		})
 		r.eventually("the second one waits", func() bool {
@@ -94,7 +94,7 @@ func TestDependencies(t *testing.T) {
 		}
 		r.mustLive("ConfigMap/second")
 		second.wantNothingToDo()
-		if said := text(second.mustPlan().Warnings); said != "" {
+		if said := text(second.mustPlan().Checked.Warnings); said != "" {
 			t.Errorf("the plan says %q", said)
 		}
 	})
@@ -140,7 +140,7 @@ func TestDependencies(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		var group errgroup.Group
 		group.Go(func() error {
-			_, err := s.run(ctx, plan, plan.Planned.Objects)
+			_, err := s.run(ctx, plan, plan.Preview.Planned.Objects)
 			return err
 		})
 		r.eventually("it waits", func() bool { return r.header("c").Phase == record.Pending })
@@ -245,7 +245,7 @@ func TestPrerequisites(t *testing.T) {
 	r := newRig(t)
 	s, database := r.story("c", configMap("x")), r.story("database", strings.Replace(podOfOthers, ", annotations: {cluster.test/fail: not-ready}", "", 1))
 	s.component.Prerequisites = []component.Identity{r.identity("database")}
-	if said := text(s.mustPlan().Warnings); !strings.Contains(said, r.place("NAMESPACE/database: it does not exist")) {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, r.place("NAMESPACE/database: it does not exist")) {
 		t.Errorf("the plan says %q", said)
 	}
 	s.component.ReadyTimeout = 100 * time.Millisecond

@@ -13,7 +13,7 @@ import (
 // wantWarnings checks that the warnings of the next plan say all of these.
 func (s *story) wantWarnings(says ...string) {
 	s.Helper()
-	said := text(s.mustPlan().Warnings)
+	said := text(s.mustPlan().Checked.Warnings)
 	for _, part := range says {
 		if !strings.Contains(said, s.place(part)) {
 			s.Errorf("the warnings do not say %q:\n%s", s.place(part), said)

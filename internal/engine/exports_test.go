@@ -96,8 +96,8 @@ func TestValuesFlowFromLiveObjects(t *testing.T) {
 	s := r.story("c", shopWithDatabase)
 	s.component.Export = addressOf(r)
 	plan := s.mustPlan()
-	r.compare([]string{r.place("Deployment.apps/NAMESPACE/app"), r.place("Secret/NAMESPACE/url")}, plan.Unresolved())
-	r.compare([]string{"address"}, plan.Planned.OpenExports)
+	r.compare([]string{r.place("Deployment.apps/NAMESPACE/app"), r.place("Secret/NAMESPACE/url")}, plan.Preview.Desired.Unresolved())
+	r.compare([]string{"address"}, plan.Preview.Planned.OpenExports)
 
 	s.component.ReadyTimeout = 10 * time.Second
 	_, err := s.apply()
@@ -119,12 +119,12 @@ func TestValuesFlowFromLiveObjects(t *testing.T) {
 	// Another address shows in the plan, with what it changes.
 	r.edit("Database.GROUP/db", `{"status": {"address": "10.0.0.2"}}`)
 	plan = s.mustPlan()
-	if shown := plan.Planned.Objects[r.place("Deployment.apps/NAMESPACE/app")]; plan.NothingToDo || !strings.Contains(shown, "10.0.0.2") {
+	if shown := plan.Preview.Planned.Objects[r.place("Deployment.apps/NAMESPACE/app")]; plan.NothingToDo || !strings.Contains(shown, "10.0.0.2") {
 		t.Errorf("the plan shows %s", shown)
 	}
 	// It changes once more before the apply.
 	r.edit("Database.GROUP/db", `{"status": {"address": "10.0.0.3"}}`)
-	_, err = s.execute(t.Context(), plan.Planned.Objects)
+	_, err = s.execute(t.Context(), plan.Preview.Planned.Objects)
 	r.wantError(err, "The plan is stale", `The exported value address (/status/address of Database.GROUP/NAMESPACE/db) has changed from "10.0.0.2" to "10.0.0.3"`)
 	r.compare("10.0.0.1", host())
 	s.mustApply()
@@ -154,7 +154,7 @@ data: {ip: "${ip{{ . }}}", checksum: {{ include (print $.Template.BasePath "/sec
 		s.component.Regenerate = map[string]string{"Secret/*/login": strconv.Itoa(i)}
 		// The second time, the certificates are about to expire, too.
 		s.engine.access.Now = func() time.Time { return time.Now().Add(time.Duration(i) * 17 * time.Hour) }
-		if said := text(s.mustPlan().Warnings); strings.Contains(said, "genSignedCert") != (i == 1) {
+		if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, "genSignedCert") != (i == 1) {
 			t.Errorf("plan %d says %s", i, said)
 		}
 		s.engine.access.Now = time.Now

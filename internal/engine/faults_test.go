@@ -144,7 +144,7 @@ func (r *rig) firstApply(g *faultyGate) outcome {
 	if err != nil {
 		return outcome{story: s, err: err}
 	}
-	result, err := s.execute(s.Context(), plan.Planned.Objects)
+	result, err := s.execute(s.Context(), plan.Preview.Planned.Objects)
 	return outcome{story: s, started: result.Started, err: err}
 }
 
@@ -218,13 +218,13 @@ func (s *story) isWhole() string {
 	case err != nil:
 		return full(err)
 	case !plan.NothingToDo:
-		return fmt.Sprintf("the plan is not empty: status %s, %s", s.prior.Status, plan.Planned.Summary)
-	case len(found.Objects) != 40 || len(plan.Record.Inventory) != 40:
-		return fmt.Sprintf("there are %d objects, and %d in the inventory", len(found.Objects), len(plan.Record.Inventory))
+		return fmt.Sprintf("the plan is not empty: status %s, %s", s.prior.Status, plan.Preview.Planned.Summary)
+	case len(found.Objects) != 40 || len(plan.Preview.Baseline.Record.Inventory) != 40:
+		return fmt.Sprintf("there are %d objects, and %d in the inventory", len(found.Objects), len(plan.Preview.Baseline.Record.Inventory))
 	case found.Revision != 1:
 		return fmt.Sprintf("it is revision %d", found.Revision)
 	}
-	live, err := observe.ListOwned(s.Context(), s.engine.access, plan.Owner, plan.Record.Inventory)
+	live, err := observe.ListOwned(s.Context(), s.engine.access, plan.Preview.Baseline.Owner, plan.Preview.Baseline.Record.Inventory)
 	if err != nil || len(live) != 40 {
 		return fmt.Sprintf("%d objects carry our label: %v", len(live), err)
 	}

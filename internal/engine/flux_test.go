@@ -48,20 +48,20 @@ func TestFluxSourceThatMoves(t *testing.T) {
 	}
 	publish("main@sha1:1", "one")
 	plan := s.mustPlan()
-	if said := text(plan.Warnings); !strings.Contains(said, "is not pinned") {
+	if said := text(plan.Checked.Warnings); !strings.Contains(said, "is not pinned") {
 		t.Errorf("the first plan says:\n%s", said)
 	}
 	// It moves, and the former archive goes, before the apply.
 	controller.Forget()
 	publish("main@sha1:2", "two")
-	result, err := s.execute(t.Context(), plan.Planned.Objects)
+	result, err := s.execute(t.Context(), plan.Preview.Planned.Objects)
 	r.must(err)
 	r.compare("main@sha1:1", result.Artifact.Revision)
 	r.wantFields(map[string]any{"ConfigMap/web data.text": "one"})
 
 	plan = s.mustPlan()
-	if plan.NothingToDo || plan.Planned.Artifact.Revision != "main@sha1:2" {
-		t.Errorf("after it has moved the plan is: %s, %+v", plan.Planned.Summary, plan.Planned.Artifact)
+	if plan.NothingToDo || plan.Preview.Planned.Artifact.Revision != "main@sha1:2" {
+		t.Errorf("after it has moved the plan is: %s, %+v", plan.Preview.Planned.Summary, plan.Preview.Planned.Artifact)
 	}
 	s.mustApply()
 	r.wantFields(map[string]any{"ConfigMap/web data.text": "two"})

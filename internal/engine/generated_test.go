@@ -136,12 +136,12 @@ func TestGeneratedValues(t *testing.T) {
 	var open []string
 	for _, id := range []string{"Secret/login", "ConfigMap/app", "Secret/own", "ConfigMap/user", "Secret/tls", "ConfigMap/ca", "ConfigMap/size"} {
 		kind, name, _ := strings.Cut(id, "/")
-		if first.Planned.UnknownContent[kind+"/"+r.namespace+"/"+name] {
+		if first.Preview.Planned.UnknownContent[kind+"/"+r.namespace+"/"+name] {
 			open = append(open, id)
 		}
 	}
 	r.compare("Secret/login ConfigMap/app Secret/own ConfigMap/user Secret/tls ConfigMap/ca", strings.Join(open, " "))
-	if said := text(first.Warnings); !strings.Contains(said, "6 objects of component "+r.namespace+"/web will get generated values") {
+	if said := text(first.Checked.Warnings); !strings.Contains(said, "6 objects of component "+r.namespace+"/web will get generated values") {
 		t.Errorf("the plan says %s", said)
 	}
 
@@ -159,16 +159,16 @@ func TestGeneratedValues(t *testing.T) {
 
 	s.component.Values = map[string]any{"size": int64(2)}
 	plan := s.mustPlan()
-	if len(plan.Planned.UnknownContent) > 0 || plan.Planned.Summary != "1 to update" {
-		t.Errorf("another value: %s, and %v are not known", plan.Planned.Summary, plan.Planned.UnknownContent)
+	if len(plan.Preview.Planned.UnknownContent) > 0 || plan.Preview.Planned.Summary != "1 to update" {
+		t.Errorf("another value: %s, and %v are not known", plan.Preview.Planned.Summary, plan.Preview.Planned.UnknownContent)
 	}
 	s.mustApply()
 	r.compare("", changed(values, r.contents()))
 
 	r.remove("Secret/login")
 	r.remove("Secret/own")
-	if plan := s.mustPlan(); actions(plan)["ConfigMap/"+r.namespace+"/user"] != decide.Keep || plan.Planned.Summary != "2 to create" {
-		t.Errorf("deleted Secrets: %s, %v", plan.Planned.Summary, actions(plan))
+	if plan := s.mustPlan(); actions(plan)["ConfigMap/"+r.namespace+"/user"] != decide.Keep || plan.Preview.Planned.Summary != "2 to create" {
+		t.Errorf("deleted Secrets: %s, %v", plan.Preview.Planned.Summary, actions(plan))
 	}
 	s.mustApply()
 	r.compare("", changed(values, r.contents()))
@@ -185,7 +185,7 @@ func TestGeneratedValues(t *testing.T) {
 	r.compare("", changed(values, r.contents()))
 
 	s.component.Regenerate = map[string]string{"Secret/*/own": "1"}
-	if said := text(s.mustPlan().Warnings); !strings.Contains(said, "1 generated value of component "+r.namespace+"/web will be replaced\n templates/own.yaml") {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "1 generated value of component "+r.namespace+"/web will be replaced\n templates/own.yaml") {
 		t.Errorf("the plan says %s", said)
 	}
 	s.mustApply()
@@ -213,13 +213,13 @@ func TestGeneratedCertificatesAreRenewed(t *testing.T) {
 	s.engine.access.Now = func() time.Time { return time.Now().Add(17 * time.Hour) }
 	plan := s.mustPlan()
 	s.engine.access.Now = time.Now
-	said := text(plan.Warnings)
+	said := text(plan.Checked.Warnings)
 	for _, part := range []string{"2 generated values of component " + r.namespace + "/web will be replaced", "genCA", "genSignedCert", "expires " + before.NotAfter.UTC().Format("2006-01-02")} {
 		if !strings.Contains(said, part) {
 			t.Errorf("the plan does not say %q: %s", part, said)
 		}
 	}
-	r.compare("2 to update", plan.Planned.Summary)
+	r.compare("2 to update", plan.Preview.Planned.Summary)
 	if _, err := s.execute(t.Context(), nil); err != nil {
 		t.Fatal(err)
 	}
@@ -252,7 +252,7 @@ func TestGeneratedValuesOfAKilledApply(t *testing.T) {
 			}
 			s.prior = nil
 			s.engine = r.newEngine(Options{}, nil)
-			if said := text(s.mustPlan().Warnings); strings.Contains(said, "generated values") {
+			if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, "generated values") {
 				t.Errorf("the plan announces new values, although the stored ones are used again: %s", said)
 			}
 			s.mustApply()

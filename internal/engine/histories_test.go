@@ -381,7 +381,7 @@ func (h *history) runOnce(orderly bool, intents []*intent) (died bool) {
 			h.check(nil)
 			return false
 		}
-		approved[i], i.approved = plan.Planned.Objects, i.approve(plan.Warnings)
+		approved[i], i.approved = plan.Preview.Planned.Objects, i.approve(plan.Checked.Warnings)
 	}
 	h.process()
 	for _, at := range h.random.Perm(len(intents)) {

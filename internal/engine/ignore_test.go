@@ -66,10 +66,10 @@ func TestIgnoredFieldsKeepTheirLiveValue(t *testing.T) {
 				s.wantNothingToDo()
 				s.write(strings.Replace(test.manifest, "CHANGES", "two", 1))
 				plan := s.mustPlan()
-				if said := text(plan.Warnings); said != "" {
+				if said := text(plan.Checked.Warnings); said != "" {
 					t.Errorf("the plan warns:\n%s", said)
 				}
-				if diff := cmp.Diff("1 to update", plan.Planned.Summary); diff != "" {
+				if diff := cmp.Diff("1 to update", plan.Preview.Planned.Summary); diff != "" {
 					t.Error(diff)
 				}
 				s.mustApply()

@@ -74,7 +74,7 @@ func TestValuesOfTheCluster(t *testing.T) {
 	}
 	s.component.ValuesFrom = []component.Reference{ref("ConfigMap", "base", ""), ref("ConfigMap", "base", "binary"), ref("Secret", "secret", "")}
 	p := s.mustPlan()
-	if text := p.Planned.Objects["ConfigMap/"+r.namespace+"/out"]; !strings.Contains(text, `"a":"binary","b":"(sensitive, v1)"`) {
+	if text := p.Preview.Planned.Objects["ConfigMap/"+r.namespace+"/out"]; !strings.Contains(text, `"a":"binary","b":"(sensitive, v1)"`) {
 		t.Errorf("the plan shows %s", text)
 	}
 	s.mustApply()
@@ -85,7 +85,7 @@ func TestValuesOfTheCluster(t *testing.T) {
 	// A reference that goes and one that changes are planned from what is there now.
 	r.edit("Secret/secret", `{"stringData": {"values": "b: other-value"}}`)
 	p = s.mustPlan()
-	if text := p.Planned.Objects["ConfigMap/"+r.namespace+"/out"]; !strings.Contains(text, `"b":"(sensitive, v2)"`) {
+	if text := p.Preview.Planned.Objects["ConfigMap/"+r.namespace+"/out"]; !strings.Contains(text, `"b":"(sensitive, v2)"`) {
 		t.Errorf("the plan shows %s", text)
 	}
 	// Without a refresh in between, a change is seen as one that nobody approved.

@@ -100,7 +100,7 @@ data:
 	own, foreign := r.place(" Service/NAMESPACE/own   component NAMESPACE/reader creates it"), r.place(" ConfigMap/NAMESPACE/other   component NAMESPACE/other creates it")
 	for name, order := range map[string][]*story{"the reader first": {reader, other}, "the reader last": {other, reader}} {
 		run(t, reader, other)
-		said := text(order[0].mustPlan().Warnings) + text(order[1].mustPlan().Warnings)
+		said := text(order[0].mustPlan().Checked.Warnings) + text(order[1].mustPlan().Checked.Warnings)
 		if !strings.Contains(said, r.place("Templates of component NAMESPACE/reader look up")) || strings.Count(said, own) != 1 || strings.Count(said, foreign) != 1 || strings.Contains(said, "nobody") {
 			t.Errorf("%s:\n%s", name, said)
 		}
@@ -109,7 +109,7 @@ data:
 	if _, err := reader.apply(); err != nil {
 		t.Fatal(err)
 	}
-	if said := text(reader.mustPlan().Warnings); strings.Contains(said, "look up") {
+	if said := text(reader.mustPlan().Checked.Warnings); strings.Contains(said, "look up") {
 		t.Errorf("everything exists, but the plan says:\n%s", said)
 	}
 }

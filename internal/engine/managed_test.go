@@ -38,7 +38,7 @@ func TestAdditionalManagedTypes(t *testing.T) {
 {apiVersion: GROUP/v1, kind: Gadget, metadata: {name: ours, namespace: NAMESPACE}}
 `)
 	s.component.AdditionalManagedTypes = []string{"*." + r.namespace + ".example"}
-	if said := text(s.mustPlan().Warnings); said != "" {
+	if said := text(s.mustPlan().Checked.Warnings); said != "" {
 		t.Errorf("the plan of types that the component brings itself says %q", said)
 	}
 	// The operator makes its CRD when it runs.
@@ -88,10 +88,10 @@ func TestTypesOfAnAPIService(t *testing.T) {
 {apiVersion: GROUP/v1, kind: Gadget, metadata: {name: x, namespace: NAMESPACE}}
 `)
 	plan := s.mustPlan()
-	if said := text(plan.Warnings); said != "" {
+	if said := text(plan.Checked.Warnings); said != "" {
 		t.Errorf("the plan says %q", said)
 	}
-	waves := schedule.Waves(plan.Changes)
+	waves := schedule.Waves(plan.Checked.Changes)
 	if len(waves) != 1 || len(waves[0].Stages) != 2 || waves[0].Stages[1][0][0].ID.Kind != "Gadget" {
 		t.Errorf("the waves are %+v", waves)
 	}

@@ -35,7 +35,7 @@ func TestPruningAsksThePods(t *testing.T) {
 	// The pod starts after the plan, which announces the deletion.
 	version("b")
 	r.wire.clear()
-	approved := s.mustPlan().Planned
+	approved := s.mustPlan().Preview.Planned
 	r.compare([]string(nil), r.wire.all(listsPods))
 	r.create(fmt.Sprintf(`{apiVersion: batch/v1, kind: Job, metadata: {name: tonight, ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: report, uid: %s}]}, spec: {template: %s}}`,
 		r.mustLive("CronJob.batch/report").GetUID(), strings.ReplaceAll(nightlyPod, "VERSION", "a")))
@@ -68,7 +68,7 @@ func TestPruningAsksThePods(t *testing.T) {
 	blind, _ := notice.DataWarning(s.prior, s.component)
 	r.wantMentions(strings.Join(blind.Lines, "\n"), "PersistentVolumeClaim/NAMESPACE/a")
 	s.write(strings.ReplaceAll(nightlyReport, "VERSION", "c") + "\n---\n" + onlyX)
-	r.wantWarnings(s.mustPlan().Warnings, "deleted with", "PersistentVolumeClaim/NAMESPACE/a")
+	r.wantWarnings(s.mustPlan().Checked.Warnings, "deleted with", "PersistentVolumeClaim/NAMESPACE/a")
 	s.mustApply()
 	for _, kind := range []string{"ConfigMap", "ServiceAccount", "PersistentVolumeClaim"} {
 		if r.live(kind+"/a") != nil {

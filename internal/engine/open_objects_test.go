@@ -33,7 +33,7 @@ func TestOpenObjectsAreAnnounced(t *testing.T) {
 	open()
 	s.component.Defaults.Adoption = component.AdoptIfUnowned
 	approved := s.mustPlan()
-	said := text(approved.Warnings)
+	said := text(approved.Checked.Warnings)
 	for _, part := range []string{"1 existing object will be adopted", "ConfigMap/NAMESPACE/theirs   no owner; fields set by kubectl-edit; changes known after apply"} {
 		if !strings.Contains(said, r.place(part)) {
 			t.Errorf("the plan does not say %q:\n%s", r.place(part), said)
@@ -43,7 +43,7 @@ func TestOpenObjectsAreAnnounced(t *testing.T) {
 	// Nobody has approved the adoption of an object that the plan was to create.
 	r.create(configMap("ours"))
 	known()
-	_, err = s.engine.Plan(t.Context(), s.component, nil, plan.Options{Apply: true, Approved: approved.Planned.KnownChanges()})
+	_, err = s.engine.Plan(t.Context(), s.component, nil, plan.Options{Apply: true, Approved: approved.Preview.Planned.KnownChanges()})
 	r.wantError(err, "Object was created after the plan", "ConfigMap/NAMESPACE/ours")
 	r.remove("ConfigMap/ours")
 	known()
@@ -65,7 +65,7 @@ func TestAdoptionOfAnObjectThatReadsAnExport(t *testing.T) {
 	_, err := s.plan()
 	r.wantError(err, "Object already exists", "ConfigMap/NAMESPACE/theirs")
 	s.component.Defaults.Adoption = component.AdoptIfUnowned
-	if said := text(s.mustPlan().Warnings); !strings.Contains(said, "1 existing object will be adopted") {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "1 existing object will be adopted") {
 		t.Errorf("the plan says:\n%s", said)
 	}
 	s.mustApply()

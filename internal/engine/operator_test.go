@@ -110,7 +110,7 @@ func (r *rig) blueprintAsObject() {
 	plan, err := s.engine.Plan(r.Context(), s.component, s.prior, plan.Options{})
 	r.must(err)
 	if !plan.NothingToDo {
-		r.Errorf("the plan has files that the refresh did not see: %s", plan.Planned.Summary)
+		r.Errorf("the plan has files that the refresh did not see: %s", plan.Preview.Planned.Summary)
 	}
 	s.mustApply()
 	r.wantFields(map[string]any{"ConfigMap/web data.text": "two", "Blueprint.core.cs.sap.com/web metadata.labels": map[string]any{"a": "b"}})
@@ -187,7 +187,7 @@ func TestWithoutComponentOperator(t *testing.T) {
 	_, err := s.plan()
 	r.wantError(err, "component-operator is not installed: Component.core.cs.sap.com/inner, from files", "Install component-operator first", `api_versions = ["core.cs.sap.com/v1alpha1"]`)
 	s.component.APIVersions = []string{"core.cs.sap.com/v1alpha1"}
-	if said := text(s.mustPlan().Warnings); !strings.Contains(said, "could not be checked") {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "could not be checked") {
 		t.Errorf("the plan says:\n%s", said)
 	}
 

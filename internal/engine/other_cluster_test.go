@@ -52,8 +52,8 @@ func TestTheChangeOfTheClusterIsAllowed(t *testing.T) {
 	r.wantError(err, "The provider points to a different cluster", "Run terraform plan without -refresh=false")
 
 	plan := s.mustPlan()
-	if plan.Planned.Summary != "2 to create" || !slices.Equal(slices.Sorted(maps.Values(actions(plan))), []decide.Action{decide.Adopt, decide.Adopt}) {
-		t.Errorf("the plan is %s, %v", plan.Planned.Summary, actions(plan))
+	if plan.Preview.Planned.Summary != "2 to create" || !slices.Equal(slices.Sorted(maps.Values(actions(plan))), []decide.Action{decide.Adopt, decide.Adopt}) {
+		t.Errorf("the plan is %s, %v", plan.Preview.Planned.Summary, actions(plan))
 	}
 	s.mustApply()
 	if owner := r.mustLive("ConfigMap/one").GetAnnotations()[s.engine.access.Marks().Owner()]; !strings.Contains(owner, "/another-cluster/") {

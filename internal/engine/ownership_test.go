@@ -74,7 +74,7 @@ func TestAnObjectGoesFromOneComponentToAnother(t *testing.T) {
 
 	b := r.story("b", "{apiVersion: v1, kind: ConfigMap, metadata: {name: two, annotations: {terraform-provider-component/adoption-policy: always}}, data: {k: b}}")
 	plan := b.mustPlan()
-	warnings := text(plan.Warnings)
+	warnings := text(plan.Checked.Warnings)
 	for _, part := range []string{"1 existing object will be adopted", "owned by component NAMESPACE/a", `.data.k: "1" -> "b"`} {
 		if !strings.Contains(warnings, r.place(part)) {
 			t.Errorf("the plan does not say %q:\n%s", part, warnings)
@@ -142,7 +142,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: reg
 		before := uids(r)
 		s := r.story("c", strings.Replace(existing, "{name: one, labels: {app: web}}", "{name: one, labels: {app: shop}}", 1))
 		plan := s.mustPlan()
-		warnings := text(plan.Warnings)
+		warnings := text(plan.Checked.Warnings)
 		for _, part := range []string{
 			"3 existing objects will be adopted", `.metadata.labels.app: "web" -> "shop"`,
 			"ConfigMap/NAMESPACE/two   no owner; fields set by kubectl-edit; no difference",
@@ -167,7 +167,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: reg
 		obj := r.create("{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {password: plain-visible-pw, same: equal-pw}}")[0]
 		r.edit("Secret/s", `{"metadata": {"annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{\"stringData\":{\"password\":\"plain-visible-pw\"}}"}}}`)
 		s := r.story("c", "{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {password: other-pw, same: equal-pw}}")
-		warnings := text(s.mustPlan().Warnings)
+		warnings := text(s.mustPlan().Checked.Warnings)
 		if !strings.Contains(warnings, ".data.password: (sensitive) -> (sensitive)") || strings.Contains(warnings, ".data.same") {
 			t.Errorf("the plan does not show which value changes:\n%s", warnings)
 		}
@@ -194,7 +194,7 @@ func TestOwnersThatAreGoneCountAsNone(t *testing.T) {
 		uid := r.mustLive("ConfigMap/one").GetUID()
 		r.remove("Secret/component.a")
 		b := r.story("b", twoMaps)
-		warnings := text(b.mustPlan().Warnings)
+		warnings := text(b.mustPlan().Checked.Warnings)
 		if !strings.Contains(warnings, r.place("owned by component NAMESPACE/a")) {
 			t.Errorf("the plan does not name the former owner:\n%s", warnings)
 		}
@@ -226,7 +226,7 @@ func TestOwnersThatAreGoneCountAsNone(t *testing.T) {
 			r := newRig(t)
 			obj := r.create(ownedMap(owner(r)))[0]
 			s := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: mine}}")
-			if warnings := text(s.mustPlan().Warnings); !strings.Contains(warnings, "owned by component") {
+			if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, "owned by component") {
 				t.Errorf("the plan does not name the former owner:\n%s", warnings)
 			}
 			s.mustApply()
@@ -305,7 +305,7 @@ func TestATypeThatLostItsLabelIsNotGone(t *testing.T) {
 	s.mustApply()
 	defer s.mustDestroy()
 	r.edit("CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP", `{"metadata": {"labels": null}}`)
-	said := text(s.mustPlan().Warnings)
+	said := text(s.mustPlan().Checked.Warnings)
 	if !strings.Contains(said, "will be adopted") || strings.Contains(said, "deleted outside Terraform") {
 		t.Errorf("the plan says:\n%s", said)
 	}
@@ -330,7 +330,7 @@ func TestFieldsOfFormerToolsAreTakenOverAtAdoption(t *testing.T) {
 			r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: theirs}}")
 			r.editAs(c.manager, "ConfigMap/x", `{"data": {"extra": "theirs"}}`)
 			s := r.story("c", manifest)
-			warnings := text(s.mustPlan().Warnings)
+			warnings := text(s.mustPlan().Checked.Warnings)
 			if shown := strings.Contains(warnings, `.data.extra: "theirs"`); shown != (c.want == nil) {
 				t.Errorf("the plan shows what goes: %v\n%s", shown, warnings)
 			}
@@ -345,7 +345,7 @@ func TestFieldsOfFormerToolsAreTakenOverAtAdoption(t *testing.T) {
 		r.apply("kustomize-controller", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: theirs, extra: theirs}}")
 		r.apply("other-tool", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {other: theirs}}")
 		s := r.story("c", manifest)
-		if warnings := text(s.mustPlan().Warnings); !strings.Contains(warnings, `.data.extra: "theirs"`) || strings.Contains(warnings, ".data.other") {
+		if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, `.data.extra: "theirs"`) || strings.Contains(warnings, ".data.other") {
 			t.Errorf("the plan shows another thing than what goes:\n%s", warnings)
 		}
 		s.mustApply()

@@ -225,7 +225,7 @@ func TestFormerValuesOfASecretStaySecret(t *testing.T) {
 	r.create(`{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: their-password, token: their-token}}`)
 	before := r.field("Secret/login", "data")
 	s := r.story("c", `{apiVersion: v1, kind: Secret, metadata: {name: login, annotations: {`+patchPolicy+`}}, stringData: {password: our-password, token: null}}`)
-	seen := text(s.mustPlan().Warnings)
+	seen := text(s.mustPlan().Checked.Warnings)
 	result := s.mustApply()
 	r.wantFields(map[string]any{"Secret/login data": map[string]any{"password": base64.StdEncoding.EncodeToString([]byte("our-password"))}})
 	memory, _ := json.Marshal(result.Private)
@@ -235,7 +235,7 @@ func TestFormerValuesOfASecretStaySecret(t *testing.T) {
 	seen += fmt.Sprint(result.State, string(memory), s.prior.State)
 	s.mustApply()
 	s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}")
-	seen += text(s.mustPlan().Warnings)
+	seen += text(s.mustPlan().Checked.Warnings)
 	s.mustApply()
 	r.compare(before, r.field("Secret/login", "data"))
 	for _, secret := range []string{"their-password", "their-token", "our-password"} {

@@ -59,7 +59,7 @@ func (s *story) sticks(publish func(content string)) {
 	expect := func(value string) {
 		s.Helper()
 		publish("{apiVersion: v1, kind: ConfigMap, metadata: {name: later}, data: {k: moved}}")
-		if shown := s.mustPlan().Planned.Objects[s.place("ConfigMap/NAMESPACE/later")]; !strings.Contains(shown, `"k":"`+value+`"`) {
+		if shown := s.mustPlan().Preview.Planned.Objects[s.place("ConfigMap/NAMESPACE/later")]; !strings.Contains(shown, `"k":"`+value+`"`) {
 			s.Errorf("with sticky = %v the plan has %s, want %s", s.component.Sticky, shown, value)
 		}
 	}
@@ -94,7 +94,7 @@ func TestACreateReadsTheCurrentSource(t *testing.T) {
 	t.Cleanup(server.Close)
 	s := r.story("c", "")
 	s.component.Source = source.HTTP{URL: server.URL + "/a.yaml", Access: source.Downloader{Cache: r.engine.inputs.Cache}}
-	abandoned := s.mustPlan().Planned.Artifact
+	abandoned := s.mustPlan().Preview.Planned.Artifact
 	if err := s.engine.CheckSuccessor(t.Context(), s.component, s.identity(), abandoned); err != nil {
 		t.Error(err)
 	}

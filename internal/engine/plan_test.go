@@ -65,15 +65,15 @@ func TestAnObjectThatMovesIsReleased(t *testing.T) {
 			a.write(mapOfA)
 			b.write(mapOfB + volumeClaim)
 			run(t, a, b)
-			approvedB := b.mustPlan().Planned.Objects
+			approvedB := b.mustPlan().Preview.Planned.Objects
 			planA := a.mustPlan()
-			if want := "1 to leave in the cluster"; planA.Planned.Summary != want {
-				t.Errorf("the plan of a says %q, want %q", planA.Planned.Summary, want)
+			if want := "1 to leave in the cluster"; planA.Preview.Planned.Summary != want {
+				t.Errorf("the plan of a says %q, want %q", planA.Preview.Planned.Summary, want)
 			}
 			run(t, a, b)
 			apply := map[string]func(){
 				"a": func() {
-					if _, err := a.execute(t.Context(), planA.Planned.Objects); err != nil {
+					if _, err := a.execute(t.Context(), planA.Preview.Planned.Objects); err != nil {
 						t.Fatal(err)
 					}
 				},
@@ -204,7 +204,7 @@ func TestADestroyedComponentReleasesWhatMoves(t *testing.T) {
 			b.write(mapOfB + volumeClaim)
 			run(t, a, b)
 			a.refresh()
-			approved := b.mustPlan().Planned.Objects
+			approved := b.mustPlan().Preview.Planned.Objects
 			released := a.planDelete()
 			run(t, a, b)
 			destroy := func() {
@@ -267,7 +267,7 @@ func TestAPlanSeesWhatHasAppearedSinceTheLastOne(t *testing.T) {
 	dir := t.TempDir()
 	s := r.story("c", onlyX)
 	s.process(dir)
-	before := s.mustPlan().Planned
+	before := s.mustPlan().Preview.Planned
 	r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {mine: v}}")
 
 	// The plan was approved before the object was there.
@@ -283,10 +283,10 @@ func TestAPlanSeesWhatHasAppearedSinceTheLastOne(t *testing.T) {
 	s.process(dir)
 	s.component.Defaults.Adoption = component.AdoptIfUnowned
 	after := s.mustPlan()
-	r.wantMentions(text(after.Warnings), "1 existing object will be adopted")
-	r.compare(map[string]string{r.place("ConfigMap/NAMESPACE/x"): "adopted (1)"}, after.Planned.KnownChanges())
+	r.wantMentions(text(after.Checked.Warnings), "1 existing object will be adopted")
+	r.compare(map[string]string{r.place("ConfigMap/NAMESPACE/x"): "adopted (1)"}, after.Preview.Planned.KnownChanges())
 	s.process(dir)
-	if _, err := s.execute(t.Context(), after.Planned.Objects); err != nil {
+	if _, err := s.execute(t.Context(), after.Preview.Planned.Objects); err != nil {
 		t.Fatal(err)
 	}
 	s.wantNothingToDo()

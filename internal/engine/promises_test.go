@@ -129,7 +129,7 @@ func TestPlanChangesNothing(t *testing.T) {
 	if got := r.wire.all(writes); len(got) > 0 {
 		t.Errorf("refresh and plan of an update write: %v", got)
 	}
-	if plan.Planned.Summary == "nothing to change" {
+	if plan.Preview.Planned.Summary == "nothing to change" {
 		t.Errorf("the plan sees nothing")
 	}
 	after := r.versions(slices.Collect(maps.Keys(before))...)
@@ -148,14 +148,14 @@ func TestApplyDoesWhatThePlanSaysOrFails(t *testing.T) {
 		r := newRig(t)
 		s := r.story("c", mixture)
 		plan := s.mustPlan()
-		if diff := cmp.Diff("8 to create", plan.Planned.Summary); diff != "" {
+		if diff := cmp.Diff("8 to create", plan.Preview.Planned.Summary); diff != "" {
 			t.Error(diff)
 		}
-		result, err := s.execute(t.Context(), plan.Planned.Objects)
+		result, err := s.execute(t.Context(), plan.Preview.Planned.Objects)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if diff := cmp.Diff(plan.Planned.Objects, result.Objects); diff != "" {
+		if diff := cmp.Diff(plan.Preview.Planned.Objects, result.Objects); diff != "" {
 			t.Error(diff)
 		}
 		r.wantFields(map[string]any{
@@ -168,7 +168,7 @@ func TestApplyDoesWhatThePlanSaysOrFails(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
 		s := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: '1'}}")
-		approved := s.mustPlan().Planned.Objects
+		approved := s.mustPlan().Preview.Planned.Objects
 		s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: '2'}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
 		r.wire.clear()
 		result, err := s.execute(t.Context(), approved)
@@ -182,7 +182,7 @@ func TestApplyDoesWhatThePlanSaysOrFails(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
 		s := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
-		approved := s.mustPlan().Planned.Objects
+		approved := s.mustPlan().Preview.Planned.Objects
 		s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}")
 		_, err := s.execute(t.Context(), approved)
 		r.wantError(err, "The plan is stale", "since the plan: ConfigMap/NAMESPACE/other (")
@@ -201,7 +201,7 @@ func TestApplyDoesWhatThePlanSaysOrFails(t *testing.T) {
 		other := *s
 		other.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: '3'}}")
 		other.mustApply()
-		result, err := s.run(t.Context(), plan, plan.Planned.Objects)
+		result, err := s.run(t.Context(), plan, plan.Preview.Planned.Objects)
 		r.wantError(err, "Another run is changing the component", "Nothing was applied")
 		if result.Started {
 			t.Error("it says that it started")
@@ -364,7 +364,7 @@ func TestTheInventoryIsTrueAlsoOnError(t *testing.T) {
 		s.mustApply()
 		before := maps.Clone(s.prior.Objects)
 		s.write(strings.ReplaceAll(two, "VALUE", "new"))
-		planned := s.mustPlan().Planned.Objects
+		planned := s.mustPlan().Preview.Planned.Objects
 		r.wire.onceBefore(writesTo("configmaps/two"), func() {
 			r.remove("ConfigMap/two")
 			r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: two}, data: {whose: somebody's}}")
@@ -452,7 +452,7 @@ spec: {containers: [{name: c, image: registry.example/app:1}]}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: later, annotations: {terraform-provider-component/apply-order: "1"}}}
 `)
-		approved := s.mustPlan().Planned.Objects
+		approved := s.mustPlan().Preview.Planned.Objects
 		ctx, cancel := context.WithCancel(t.Context())
 		cancelled := make(chan time.Time, 1)
 		go func() {
@@ -488,7 +488,7 @@ spec: {containers: [{name: c, image: registry.example/app:1}]}
 		t.Parallel()
 		r := newRig(t)
 		s := r.story("c", threeWaves)
-		approved := s.mustPlan().Planned.Objects
+		approved := s.mustPlan().Preview.Planned.Objects
 		ctx, cancel := context.WithCancel(t.Context())
 		r.wire.onceBefore(writesTo("configmaps/two"), cancel)
 		result, err := s.execute(ctx, approved)
@@ -499,10 +499,10 @@ spec: {containers: [{name: c, image: registry.example/app:1}]}
 		one := r.mustLive("ConfigMap/one").GetUID()
 		s.prior = nil
 		plan := s.mustPlan()
-		if got := text(plan.Warnings); !strings.Contains(got, "will be resumed") || !strings.Contains(got, "process") {
+		if got := text(plan.Checked.Warnings); !strings.Contains(got, "will be resumed") || !strings.Contains(got, "process") {
 			t.Errorf("the plan does not say that it resumes, and after whom:\n%s", got)
 		}
-		if _, err := s.execute(t.Context(), plan.Planned.Objects); err != nil {
+		if _, err := s.execute(t.Context(), plan.Preview.Planned.Objects); err != nil {
 			t.Fatal(err)
 		}
 		s.wantNothingToDo()

@@ -79,7 +79,7 @@ func TestPurgedObjects(t *testing.T) {
 			t.Errorf("the Job was written or deleted %d times although it did not change", got)
 		}
 		s.write(migration("2", purge))
-		if diff := cmp.Diff("1 to update, 1 to delete", s.mustPlan().Planned.Summary); diff != "" {
+		if diff := cmp.Diff("1 to update, 1 to delete", s.mustPlan().Preview.Planned.Summary); diff != "" {
 			t.Error(diff)
 		}
 		s.mustApply()
@@ -121,7 +121,7 @@ func TestPurgedObjects(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
 		s := r.story("c", migration("1", `terraform-provider-component/purge-order: "0"`))
-		approved := s.mustPlan().Planned.Objects
+		approved := s.mustPlan().Preview.Planned.Objects
 		r.wire.refuseAfter(func(q request) bool { return q.method == "DELETE" && strings.HasSuffix(q.path, "/jobs/migrate") })
 		if _, err := s.execute(t.Context(), approved); err == nil {
 			t.Fatal("the apply was not stopped")
@@ -165,7 +165,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: "re
 
 	// Drift alone does not change the revision either.
 	r.edit("ConfigMap/size", `{"data": {"size": "7"}}`)
-	r.compare("1 to update", s.mustPlan().Planned.Summary)
+	r.compare("1 to update", s.mustPlan().Preview.Planned.Summary)
 	s.mustApply()
 	r.compare(int64(1), s.prior.Revision)
 	r.compare(record.Completed, s.phase("Job", "certify"))

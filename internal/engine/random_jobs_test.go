@@ -21,7 +21,7 @@ func TestJobsWithRandomNames(t *testing.T) {
 	}
 	s.wantNothingToDo()
 	s.component.Inputs = map[string]any{"values": map[string]any{"size": "2"}}
-	r.compare("2 to run again", s.mustPlan().Planned.Summary)
+	r.compare("2 to run again", s.mustPlan().Preview.Planned.Summary)
 	for key, change := range s.mustApply().Changes {
 		if strings.HasPrefix(change, "ran again") == strings.HasSuffix(key, "/plain") {
 			t.Errorf("%s: %s", key, change)

@@ -32,7 +32,7 @@ func TestNothingIsReadTwice(t *testing.T) {
 	}
 
 	r.wire.clear()
-	_, err = s.execute(t.Context(), planned.Planned.Objects)
+	_, err = s.execute(t.Context(), planned.Preview.Planned.Objects)
 	r.must(err)
 	written := false
 	again := r.wire.all(func(q request) bool {

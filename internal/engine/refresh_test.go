@@ -22,7 +22,7 @@ func TestDriftBetweenPlanAndApplyIsNotForgotten(t *testing.T) {
 	s := r.story("c", twoMaps)
 	s.mustApply()
 	s.write(strings.Replace(twoMaps, `"1"`, `"2"`, 1))
-	approved := s.mustPlan().Planned.Objects
+	approved := s.mustPlan().Preview.Planned.Objects
 	r.edit("ConfigMap/two", `{"data": {"k": "by hand"}}`)
 	if _, err := s.execute(t.Context(), approved); err != nil {
 		t.Fatal(err)
@@ -57,7 +57,7 @@ func TestAnObjectThatVanishesAfterThePlanIsMissed(t *testing.T) {
 	s := r.story("c", twoMaps)
 	s.mustApply()
 	s.write(strings.Replace(twoMaps, `"1"`, `"2"`, 1))
-	approved := s.mustPlan().Planned.Objects
+	approved := s.mustPlan().Preview.Planned.Objects
 	r.remove("ConfigMap/two")
 	s.unannounced = []string{r.place("ConfigMap/NAMESPACE/two")}
 	if _, err := s.execute(t.Context(), approved); err != nil {
@@ -75,7 +75,7 @@ func TestAnObjectThatVanishesAfterThePlanIsMissed(t *testing.T) {
 	if _, err := s.run(t.Context(), plan, nil); err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff("1 to create", s.mustPlan().Planned.Summary); diff != "" {
+	if diff := cmp.Diff("1 to create", s.mustPlan().Preview.Planned.Summary); diff != "" {
 		t.Error(diff)
 	}
 	s.mustApply()
@@ -221,7 +221,7 @@ func TestAComponentThatExistsIsNotCreatedAgain(t *testing.T) {
 	r := newRig(t)
 	r.story("c", twoMaps).mustApply()
 	other := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
-	r.wantMentions(text(other.mustPlan().Warnings), "already exists, so the apply will fail")
+	r.wantMentions(text(other.mustPlan().Checked.Warnings), "already exists, so the apply will fail")
 	_, err := other.apply()
 	r.wantError(err, "The component already exists", "Component NAMESPACE/c is already in the cluster (revision 1, 2 objects)",
 		"moved", "terraform import component.NAME NAMESPACE/c")

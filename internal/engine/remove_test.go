@@ -152,7 +152,7 @@ kind: Pod
 metadata: {name: p, annotations: {cluster.test/fail: not-ready}}
 spec: {containers: [{name: c, image: registry.example/app:1}]}
 `)
-	if diff := cmp.Diff("1 to create, 3 to delete", s.mustPlan().Planned.Summary); diff != "" {
+	if diff := cmp.Diff("1 to create, 3 to delete", s.mustPlan().Preview.Planned.Summary); diff != "" {
 		t.Error(diff)
 	}
 	s.component.ReadyTimeout = 2 * time.Second
@@ -505,7 +505,7 @@ func TestNamespacesAndTypesInUseAreNotRecreated(t *testing.T) {
 	says := []string{"cannot be removed yet", "CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP", "Namespace/NAMESPACE-adopted", "Namespace/NAMESPACE-more", "theirs"}
 	_, err := s.plan()
 	r.wantError(err, says...)
-	_, err = s.execute(t.Context(), approved.Planned.Objects)
+	_, err = s.execute(t.Context(), approved.Preview.Planned.Objects)
 	r.wantError(err, says...)
 	for _, id := range []string{"Widget.GROUP/theirs", "ConfigMap/NAMESPACE-adopted/theirs", "ConfigMap/NAMESPACE-more/theirs"} {
 		r.mustLive(id)
@@ -692,14 +692,14 @@ func TestMissingNamespaces(t *testing.T) {
 	s := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: NAMESPACE-more}}")
 	r.leaves(r.named("Namespace/NAMESPACE-more"))
 	s.component.MissingNamespaces = component.DoNotCreateMissingNamespaces
-	if warnings := text(s.mustPlan().Warnings); !strings.Contains(warnings, r.place(`namespace "NAMESPACE-more" does not exist`)) {
+	if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, r.place(`namespace "NAMESPACE-more" does not exist`)) {
 		t.Errorf("the plan does not name the namespace:\n%s", warnings)
 	}
 	_, err := s.apply()
 	r.wantError(err, "Namespace does not exist", `namespace "NAMESPACE-more" does not exist`)
 
 	s.component.MissingNamespaces = component.CreateMissingNamespaces
-	if warnings := text(s.mustPlan().Warnings); strings.Contains(warnings, "does not exist") {
+	if warnings := text(s.mustPlan().Checked.Warnings); strings.Contains(warnings, "does not exist") {
 		t.Errorf("the plan warns of what the apply creates:\n%s", warnings)
 	}
 	s.mustApply()
@@ -724,10 +724,10 @@ func TestATypeThatIsGoneIsNoObstacle(t *testing.T) {
 		return err != nil
 	})
 	plan := s.mustPlan()
-	if diff := cmp.Diff("2 to create", plan.Planned.Summary); diff != "" {
+	if diff := cmp.Diff("2 to create", plan.Preview.Planned.Summary); diff != "" {
 		t.Error(diff)
 	}
-	if said := text(plan.Warnings); !strings.Contains(said, "was deleted outside Terraform") {
+	if said := text(plan.Checked.Warnings); !strings.Contains(said, "was deleted outside Terraform") {
 		t.Errorf("the plan does not say that the type is gone:\n%s", said)
 	}
 	s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}")

@@ -39,7 +39,7 @@ spec:
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: p}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1024Mi}}}}
 ---
 {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: b}, spec: {minAvailable: 1, selector: {matchLabels: {a: b}}}}
-`).mustPlan().Warnings)
+`).mustPlan().Checked.Warnings)
 	if strings.Contains(said, "will differ from") {
 		t.Errorf("the plan says:\n%s", said)
 	}

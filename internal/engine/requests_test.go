@@ -63,7 +63,7 @@ func TestReadsGoByList(t *testing.T) {
 	// One object changes: one dry-run, one write and the record.
 	s.write(strings.Replace(sixty(r), "{name: x-0,", "{name: x-0, labels: {a: b},", 1))
 	r.wire.clear()
-	approved := s.mustPlan().Planned.Objects
+	approved := s.mustPlan().Preview.Planned.Objects
 	if got := r.wire.all(request.dryRun); len(got) != 1 {
 		t.Errorf("the plan of one change tries %v", got)
 	}
@@ -135,7 +135,7 @@ func TestPassedDryRunsAreRemembered(t *testing.T) {
 	}
 	process()
 	r.wire.clear()
-	approved := s.mustPlan().Planned.Objects
+	approved := s.mustPlan().Preview.Planned.Objects
 	if got := dryRuns(); got != 0 {
 		t.Errorf("the second plan makes %d dry-runs", got)
 	}

@@ -128,7 +128,7 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 			r := newRig(t)
 			s, cache := r.story("c", old), t.TempDir()
 			s.engine = r.newEngine(Options{Hints: hint.OpenFor(cache, "state")}, nil)
-			approved := s.mustPlan().Planned.Objects
+			approved := s.mustPlan().Preview.Planned.Objects
 			_, err := s.execute(dies(r), approved)
 			died := err != nil
 			if died && !r.wire.died() {
@@ -155,7 +155,7 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 			s.mustApply()
 			before := *s.prior
 			s.write(young)
-			approved := s.mustPlan().Planned.Objects
+			approved := s.mustPlan().Preview.Planned.Objects
 			_, err := s.execute(dies(r), approved)
 			died := err != nil
 			if died && !r.wire.died() {

@@ -568,7 +568,7 @@ func (s *story) plan() (*plan.Plan, error) {
 	s.refresh()
 	planned, err := s.engine.Plan(s.Context(), s.component, s.prior, plan.Options{})
 	if err == nil {
-		s.approved = s.approve(planned.Warnings)
+		s.approved = s.approve(planned.Checked.Warnings)
 	}
 	return planned, err
 }
@@ -619,7 +619,7 @@ func (s *story) apply() (*apply.Result, error) {
 	if err != nil {
 		return &apply.Result{}, err
 	}
-	return s.execute(s.Context(), plan.Planned.Objects)
+	return s.execute(s.Context(), plan.Preview.Planned.Objects)
 }
 
 // applySoon is an apply that has to end soon, however long it may wait for objects.
@@ -627,7 +627,7 @@ func (s *story) applySoon() (*apply.Result, error) {
 	s.Helper()
 	ctx, cancel := context.WithTimeout(s.Context(), patience)
 	defer cancel()
-	return s.execute(ctx, s.mustPlan().Planned.Objects)
+	return s.execute(ctx, s.mustPlan().Preview.Planned.Objects)
 }
 
 // execute applies what was approved, as Create and Update of the provider do.
@@ -649,7 +649,7 @@ func (s *story) runApply(ctx context.Context, plan *plan.Plan, approved map[stri
 		blind, _ := notice.DataWarning(s.prior, s.component)
 		named = named.And(testcluster.Named(printed([]fault.Warning{blind})))
 	}
-	data := s.watchData(plan.Planned.Objects)
+	data := s.watchData(plan.Preview.Planned.Objects)
 	result, err := s.engine.Apply(ctx, plan, approved)
 	s.lost = data.ExpectNamed(s.T, named)
 	return result, err
@@ -696,8 +696,8 @@ func (s *story) wantNothingToDo() {
 	if plan.NothingToDo {
 		return
 	}
-	s.Errorf("the plan is not empty: status %s, %s", s.prior.Status, plan.Planned.Summary)
-	if diff := cmp.Diff(s.prior.Objects, plan.Planned.Objects); diff != "" {
+	s.Errorf("the plan is not empty: status %s, %s", s.prior.Status, plan.Preview.Planned.Summary)
+	if diff := cmp.Diff(s.prior.Objects, plan.Preview.Planned.Objects); diff != "" {
 		s.Error(diff)
 	}
 }
@@ -751,7 +751,7 @@ func (s *story) mustDestroy() {
 // actions is what a plan decided about each object.
 func actions(plan *plan.Plan) map[string]decide.Action {
 	all := map[string]decide.Action{}
-	for _, change := range plan.Changes {
+	for _, change := range plan.Checked.Changes {
 		all[change.Key] = change.Action
 	}
 	return all

@@ -49,7 +49,7 @@ func TestRightsThatThePlanNames(t *testing.T) {
 				if err != nil {
 					return false
 				}
-				said = text(plan.Warnings)
+				said = text(plan.Checked.Warnings)
 				return true
 			})
 			for _, part := range test.want {

@@ -111,7 +111,7 @@ func TestRollback(t *testing.T) {
 
 	s.write(twentyObjects("broken"))
 	s.component.ReadyTimeout = promptly
-	planned := s.mustPlan().Planned.Summary
+	planned := s.mustPlan().Preview.Planned.Summary
 	result, err := s.apply()
 	r.wantError(err, "Component NAMESPACE/c is not ready after", "Component NAMESPACE/c was rolled back", "ImagePullBackOff", "ConfigMap/NAMESPACE/m0-0", "ConfigMap/NAMESPACE/added")
 	r.compare(before, s.contents())
@@ -122,7 +122,7 @@ func TestRollback(t *testing.T) {
 	if result.Status != component.StatusReady || result.Revision != state.Revision {
 		t.Errorf("the component is %s, revision %d", result.Status, result.Revision)
 	}
-	if again := s.mustPlan().Planned.Summary; again != planned {
+	if again := s.mustPlan().Preview.Planned.Summary; again != planned {
 		t.Errorf("the plan is %q, and was %q", again, planned)
 	}
 	if r.live("ConfigMap/added") != nil {
@@ -199,7 +199,7 @@ func TestRollbackThatDiesAfterAnyWrite(t *testing.T) {
 			before, state := s.restorable(), *s.prior
 
 			s.write(upgraded("broken"))
-			approved := s.mustPlan().Planned.Objects
+			approved := s.mustPlan().Preview.Planned.Objects
 			r.wire.dieAfter(n)
 			// A dead process does not wait.
 			s.component.ReadyTimeout = promptly
@@ -330,7 +330,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: app
 	delete(before, hook)
 
 	s.write(manifests("new"))
-	approved := s.mustPlan().Planned.Objects
+	approved := s.mustPlan().Preview.Planned.Objects
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	r.wire.onceBefore(writesTo("deployments/web"), cancel)
@@ -341,7 +341,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: app
 	if result.Status != record.ReasonInterrupted {
 		t.Errorf("the component is %s", result.Status)
 	}
-	if said := s.mustPlan().Planned.Changes[hook]; !strings.HasPrefix(said, "ran again") {
+	if said := s.mustPlan().Preview.Planned.Changes[hook]; !strings.HasPrefix(said, "ran again") {
 		t.Errorf("the plan says about the hook: %q", said)
 	}
 	s.mustApply()

@@ -34,7 +34,7 @@ func TestADefinitionIsSharedByAComponentWithAnUnreadableRecord(t *testing.T) {
 	r.leaves(r.parse(strings.Replace(toolType, "MORE", "", 1))[0])
 	a.mustApply()
 	r.edit("Secret/component.a", `{"data": {"record": "ZGFtYWdlZA=="}}`)
-	if said := text(b.mustPlan().Warnings); !strings.Contains(said, r.place("belongs to component NAMESPACE/a")) {
+	if said := text(b.mustPlan().Checked.Warnings); !strings.Contains(said, r.place("belongs to component NAMESPACE/a")) {
 		t.Errorf("the plan says %q", said)
 	}
 	b.mustApply()
@@ -61,7 +61,7 @@ func TestADefinitionIsShared(t *testing.T) {
 	}
 	b.wantNothingToDo()
 	// It is there when c is planned.
-	if said := text(c.mustPlan().Warnings); !strings.Contains(said, r.place("will use 1 existing CRD without adopting it\n "+id+"   belongs to component NAMESPACE/a")) {
+	if said := text(c.mustPlan().Checked.Warnings); !strings.Contains(said, r.place("will use 1 existing CRD without adopting it\n "+id+"   belongs to component NAMESPACE/a")) {
 		t.Errorf("the plan says %q", said)
 	}
 	c.mustApply()
@@ -88,7 +88,7 @@ func TestADefinitionIsShared(t *testing.T) {
 	a.mustDestroy()
 	b.wantNothingToDo()
 	b.write(tools(weight+", height: {type: integer}", "b"))
-	if said := text(b.mustPlan().Warnings); !strings.Contains(said, "1 existing object will be adopted") {
+	if said := text(b.mustPlan().Checked.Warnings); !strings.Contains(said, "1 existing object will be adopted") {
 		t.Errorf("the plan says %q", said)
 	}
 	b.mustApply()

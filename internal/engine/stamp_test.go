@@ -23,7 +23,7 @@ stringData: {pin: "4711"}
 	plan := s.mustPlan()
 	s.mustApply()
 	has := r.mustLive("Secret/s").GetAnnotations()[r.engine.access.Marks().Digest()]
-	for _, change := range plan.Changes {
+	for _, change := range plan.Checked.Changes {
 		if has == "" || strings.Contains(has, change.Content) || strings.Contains(has, change.Content[:16]) {
 			t.Errorf("the object has the digest %q, and its content %q", has, change.Content)
 		}
@@ -100,7 +100,7 @@ spec:
 	s.mustApply()
 	r.editAs("kubectl-set", "Deployment.apps/d", `{"spec":{"template":{"spec":{"containers":[{"name":"c","image":"registry.example/web:1","env":[{"name":"P","value":"rotated-password"},{"name":"Q","value":"added-password"}]}]}}}}`)
 	s.refresh()
-	warnings := fmt.Sprint(s.mustPlan().Warnings)
+	warnings := fmt.Sprint(s.mustPlan().Checked.Warnings)
 	if strings.Contains(warnings, "password") || !strings.Contains(warnings, `env`) {
 		t.Errorf("the warnings are %s", warnings)
 	}

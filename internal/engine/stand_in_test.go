@@ -76,7 +76,7 @@ spec: {policyName: NAMESPACE, validationActions: [Deny]}
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: x, namespace: NAMESPACE-new, annotations: {terraform-provider-component/apply-order: "-1"}}}
 `)
-		if warnings := s.mustPlan().Warnings; len(warnings) > 0 {
+		if warnings := s.mustPlan().Checked.Warnings; len(warnings) > 0 {
 			t.Error(text(warnings))
 		}
 		s.mustApply()

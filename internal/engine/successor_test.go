@@ -88,7 +88,7 @@ func (s succession) killedAfter(last func(request) bool) bool {
 	s.Helper()
 	before := *s.prior
 	before.Objects, before.Changes = maps.Clone(before.Objects), maps.Clone(before.Changes)
-	approved := s.mustPlan().Planned.Objects
+	approved := s.mustPlan().Preview.Planned.Objects
 	ctx, kill := context.WithCancel(s.Context())
 	defer kill()
 	s.wire.ended = kill
@@ -255,7 +255,7 @@ func TestARollbackKeepsTheReplicasOfARecreatedStatefulSet(t *testing.T) {
 		t.Parallel()
 		s := newSuccession(t)
 		s.component.OnNotReady = component.NotReadyRollsBack
-		approved := s.mustPlan().Planned.Objects
+		approved := s.mustPlan().Preview.Planned.Objects
 		ctx, interrupt := context.WithCancel(s.Context())
 		defer interrupt()
 		s.wire.onceBefore(createsSet, interrupt)

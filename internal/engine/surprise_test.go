@@ -51,7 +51,7 @@ func TestAResumedInstallationNamesWhatItPrunes(t *testing.T) {
 		t.Fatal("the create does not fail")
 	}
 	again := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: y}}")
-	said := text(again.mustPlan().Warnings)
+	said := text(again.mustPlan().Checked.Warnings)
 	for _, part := range []string{"will be resumed", "The apply prunes them", "   ConfigMap/NAMESPACE/x", "   Deployment.apps/NAMESPACE/d"} {
 		if !strings.Contains(said, r.place(part)) {
 			t.Errorf("the plan does not say %q:\n%s", r.place(part), said)
@@ -73,13 +73,13 @@ func TestAnApplyAdoptsNothingThatThePlanShowedAsOurs(t *testing.T) {
 	s := r.story("c", onlyX)
 	s.mustApply()
 	s.write(strings.ReplaceAll(onlyX, "k: v", "k: w"))
-	approved := s.mustPlan().Planned.Objects
+	approved := s.mustPlan().Preview.Planned.Objects
 	r.remove("ConfigMap/x")
 	r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {foreign: v}}")
 	_, err := s.execute(t.Context(), approved)
 	r.wantError(err, "Object no longer belongs to the component", "ConfigMap/NAMESPACE/x", "The object was not changed")
 	// A new plan announces it.
-	if said := text(s.mustPlan().Warnings); !strings.Contains(said, "1 existing object will be adopted") {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "1 existing object will be adopted") {
 		t.Errorf("the plan does not announce the adoption:\n%s", said)
 	}
 	s.mustApply()
@@ -98,7 +98,7 @@ func TestAnObjectThatChangesDuringThePlanIsLookedAtAgain(t *testing.T) {
 		written = true
 		r.edit("Service/s", `{"metadata":{"annotations":{"other.example/seen":"now"}}}`)
 	})
-	said := text(r.story("c", service).mustPlan().Warnings)
+	said := text(r.story("c", service).mustPlan().Checked.Warnings)
 	if !written {
 		t.Error("nobody wrote to the object in between")
 	}
@@ -155,7 +155,7 @@ func TestWhatGoesFromAMaskedMapIsNamed(t *testing.T) {
 	s.mustApply()
 	r.edit("ConfigMap/x", `{"data":{"theirs":"S3cret"}}`)
 	s.write(strings.ReplaceAll(onlyX, "k: v", "k: w"))
-	said := text(s.mustPlan().Warnings)
+	said := text(s.mustPlan().Checked.Warnings)
 	if !strings.Contains(said, ".data.theirs: (sensitive) -> (removed)") || strings.Contains(said, "S3cret") {
 		t.Errorf("the plan says:\n%s", said)
 	}

@@ -100,10 +100,10 @@ func TestSuspendedChanges(t *testing.T) {
 {apiVersion: v1, kind: ConfigMap, metadata: {name: added}}
 `)
 	plan := s.mustPlan()
-	if plan.Planned.Status != record.StatusSuspended || plan.Planned.Revision != 1 {
-		t.Errorf("planned are status %s and revision %d", plan.Planned.Status, plan.Planned.Revision)
+	if plan.Preview.Planned.Status != record.StatusSuspended || plan.Preview.Planned.Revision != 1 {
+		t.Errorf("planned are status %s and revision %d", plan.Preview.Planned.Status, plan.Preview.Planned.Revision)
 	}
-	if diff := cmp.Diff(s.prior.Objects, plan.Planned.Objects); diff != "" {
+	if diff := cmp.Diff(s.prior.Objects, plan.Preview.Planned.Objects); diff != "" {
 		t.Error(diff)
 	}
 	want := r.place(`Component NAMESPACE/c is suspended: 1 to create, 2 to update, 1 to delete
@@ -114,10 +114,10 @@ func TestSuspendedChanges(t *testing.T) {
  ~ Secret/NAMESPACE/kept
      .data.k: "(sensitive, v1)" -> "(sensitive, v2)"
 `)
-	if diff := cmp.Diff(want, text(plan.Warnings)); diff != "" {
+	if diff := cmp.Diff(want, text(plan.Checked.Warnings)); diff != "" {
 		t.Error(diff)
 	}
-	if _, err := s.run(t.Context(), plan, plan.Planned.Objects); err != nil {
+	if _, err := s.run(t.Context(), plan, plan.Preview.Planned.Objects); err != nil {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(before, r.versions("ConfigMap/kept", "Secret/kept", "ConfigMap/dropped")); diff != "" {
@@ -131,7 +131,7 @@ func TestSuspendedChanges(t *testing.T) {
 	// What somebody else changes meanwhile is left, too.
 	r.edit("ConfigMap/kept", `{"data": {"k": "theirs"}}`)
 	s.wantNothingToDo()
-	if said := text(s.mustPlan().Warnings); !strings.Contains(said, `.data.k: "theirs" -> "new"`) {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, `.data.k: "theirs" -> "new"`) {
 		t.Errorf("it says %q", said)
 	}
 

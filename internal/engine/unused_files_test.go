@@ -14,7 +14,7 @@ func TestEmptyPlanNamesUnusedFiles(t *testing.T) {
 	s := newRig(t).story("app", manifest)
 	s.component.Source = source.Files{"a.yaml": manifest, "other": manifest}
 	s.mustApply()
-	if said := fmt.Sprint(s.mustPlan().Warnings); !strings.Contains(said, `files["other"] is not deployed`) {
+	if said := fmt.Sprint(s.mustPlan().Checked.Warnings); !strings.Contains(said, `files["other"] is not deployed`) {
 		t.Errorf("the plan says %s", said)
 	}
 }

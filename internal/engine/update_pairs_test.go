@@ -150,7 +150,7 @@ func playPairs(r *rig, pairs []drawnPair) {
 	_, refusal := s.plan()
 	s.write(manifests(func(p drawnPair) string { return followAdvice(p, refusal) }))
 	planned := s.mustPlan()
-	for _, change := range planned.Changes {
+	for _, change := range planned.Checked.Changes {
 		if change.Same {
 			s.unannounced = append(s.unannounced, change.Key) // Another spelling of a value needs no write.
 		}
@@ -173,10 +173,10 @@ func playPairs(r *rig, pairs []drawnPair) {
 		key := p.kind + "/" + r.namespace + "/" + p.name
 		restarted := len(before[p.name]) > 0 && !slices.ContainsFunc(before[p.name], func(uid types.UID) bool { return slices.Contains(after[p.name], uid) })
 		if announcesRestart(planned, key) != restarted || len(before[p.name]) == 0 {
-			r.Errorf("%s: pods %v, then %v. The plan says %q\n%s\nfirst:  %s\nsecond: %s", p.id(), before[p.name], after[p.name], planned.Planned.Changes[key], text(planned.Warnings), p.a, p.b)
+			r.Errorf("%s: pods %v, then %v. The plan says %q\n%s\nfirst:  %s\nsecond: %s", p.id(), before[p.name], after[p.name], planned.Preview.Planned.Changes[key], text(planned.Checked.Warnings), p.a, p.b)
 		}
 	}
-	if said := text(planned.Warnings); strings.Contains(said, "will keep values") {
+	if said := text(planned.Checked.Warnings); strings.Contains(said, "will keep values") {
 		r.Errorf("the plan says that a change does not arrive:\n%s", said)
 	}
 }
@@ -197,7 +197,7 @@ func followAdvice(p drawnPair, refusal error) string {
 
 // announcesRestart reports whether a plan, with its warnings, says that the pods of a workload are replaced.
 func announcesRestart(p *plan.Plan, key string) bool {
-	for _, warning := range p.Warnings {
+	for _, warning := range p.Checked.Warnings {
 		at := slices.IndexFunc(warning.Lines, func(line string) bool { return strings.HasPrefix(line+" ", " "+key+" ") })
 		switch {
 		case at < 0:
@@ -207,7 +207,7 @@ func announcesRestart(p *plan.Plan, key string) bool {
 			return false
 		}
 	}
-	return strings.Contains(p.Planned.Changes[key], "; restarts ") || strings.Contains(p.Planned.Changes[key], "; may restart ")
+	return strings.Contains(p.Preview.Planned.Changes[key], "; restarts ") || strings.Contains(p.Preview.Planned.Changes[key], "; may restart ")
 }
 
 // runningPods returns the pods that are not being deleted, by their label app.

@@ -37,7 +37,7 @@ func TestUpdatePolicies(t *testing.T) {
 		// What is not ours alone makes no plan.
 		s.wantNothingToDo()
 		s.write(strings.ReplaceAll(manifest, "ours", "changed"))
-		warnings := text(s.mustPlan().Warnings)
+		warnings := text(s.mustPlan().Checked.Warnings)
 		for _, part := range []string{"ConfigMap/NAMESPACE/x   set by kubectl-edit", `.data.extra: "by hand"`, `.metadata.labels.by: "hand"`, "ssa-merge"} {
 			if !strings.Contains(warnings, r.place(part)) {
 				t.Errorf("the plan does not say %q:\n%s", part, warnings)
@@ -60,7 +60,7 @@ func TestUpdatePolicies(t *testing.T) {
 		s.write(strings.ReplaceAll(manifest, "replicas: 1", "replicas: 2"))
 		want := r.place(" Deployment.apps/NAMESPACE/d   set by kubectl-edit, not in the manifest:\n") +
 			`     .spec.template.spec.containers[name="c"].env[name="LOG"]: {"name":"LOG","value":"debug"} -> (removed)` + "\n"
-		if said := text(s.mustPlan().Warnings); !strings.Contains(said, want) || strings.Contains(said, "URL") {
+		if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, want) || strings.Contains(said, "URL") {
 			t.Errorf("the plan says\n%s\nwant\n%s", said, want)
 		}
 	})
@@ -72,7 +72,7 @@ func TestUpdatePolicies(t *testing.T) {
 		// kubectl has set the empty "resources", too.
 		r.create(manifest)
 		s := r.story("c", strings.ReplaceAll(manifest, `app:1"`, `app:1", resources: {limits: {cpu: 150m}}`))
-		said := text(s.mustPlan().Warnings)
+		said := text(s.mustPlan().Checked.Warnings)
 		if !strings.Contains(said, `resources: (none) -> {"limits":{"cpu":"150m"}}`) && !strings.Contains(said, `limits.cpu: (none) -> "150m"`) {
 			t.Errorf("the plan does not show what the adoption changes:\n%s", said)
 		}
@@ -90,7 +90,7 @@ func TestUpdatePolicies(t *testing.T) {
 		r.apply("kubectl", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {extra: by hand}}")
 		s.wantNothingToDo()
 		s.write(strings.ReplaceAll(manifest, "ours", "changed"))
-		if warnings := text(s.mustPlan().Warnings); !strings.Contains(warnings, `.data.extra: "by hand"`) {
+		if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, `.data.extra: "by hand"`) {
 			t.Errorf("the plan does not show what goes:\n%s", warnings)
 		}
 		s.mustApply()
@@ -105,7 +105,7 @@ func TestUpdatePolicies(t *testing.T) {
 		s.mustApply()
 		r.editAs("some-controller", "ConfigMap/x", `{"data": {"extra": "by a controller"}}`)
 		s.write(strings.ReplaceAll(manifest, "ours", "changed"))
-		if warnings := text(s.mustPlan().Warnings); warnings != "" {
+		if warnings := text(s.mustPlan().Checked.Warnings); warnings != "" {
 			t.Errorf("the plan warns:\n%s", warnings)
 		}
 		s.mustApply()
@@ -120,7 +120,7 @@ func TestUpdatePolicies(t *testing.T) {
 		s.mustApply()
 		r.edit("ConfigMap/x", `{"data": {"k": "by hand", "extra": "by hand"}}`)
 		s.write(strings.ReplaceAll(manifest, "ours", "changed"))
-		warnings := text(s.mustPlan().Warnings)
+		warnings := text(s.mustPlan().Checked.Warnings)
 		if !strings.Contains(warnings, "set by kubectl-edit:\n     .data.k\n") || strings.Contains(warnings, "extra") {
 			t.Errorf("the plan does not name what is taken back, and that alone:\n%s", warnings)
 		}
@@ -200,7 +200,7 @@ func TestUpdatePolicies(t *testing.T) {
 				t.Errorf("%s: %v", policy, err)
 				continue
 			}
-			if diff := cmp.Diff("1 to update", plan.Planned.Summary); diff != "" {
+			if diff := cmp.Diff("1 to update", plan.Preview.Planned.Summary); diff != "" {
 				t.Errorf("%s: %s", policy, diff)
 			}
 			s.mustApply()
@@ -302,7 +302,7 @@ func TestAnotherVersionOfAGroupIsTheSameObject(t *testing.T) {
 	uid := r.mustLive("HorizontalPodAutoscaler.autoscaling/h").GetUID()
 	s.write(`{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h}, spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: d}}}`)
 	plan := s.mustPlan()
-	if diff := cmp.Diff("1 to update", plan.Planned.Summary); diff != "" {
+	if diff := cmp.Diff("1 to update", plan.Preview.Planned.Summary); diff != "" {
 		t.Error(diff)
 	}
 	s.mustApply()
@@ -353,7 +353,7 @@ func TestAVersionThatIsGoneDoesNotHideItsObjects(t *testing.T) {
 		r, s := start(t)
 		uid := r.mustLive("Gadget.GROUP/g").GetUID()
 		s.write("{apiVersion: GROUP/v1, kind: Gadget, metadata: {name: g}, spec: {size: 2}}")
-		if diff := cmp.Diff("1 to update", s.mustPlan().Planned.Summary); diff != "" {
+		if diff := cmp.Diff("1 to update", s.mustPlan().Preview.Planned.Summary); diff != "" {
 			t.Error(diff)
 		}
 		s.mustApply()
@@ -410,14 +410,14 @@ func wantKept(s *story, says ...string) {
 	s.Helper()
 	for range 2 {
 		plan := s.mustPlan()
-		said := text(plan.Warnings)
+		said := text(plan.Checked.Warnings)
 		for _, part := range append(slices.Clone(says), "1 object of component NAMESPACE/c will not be updated to match its manifest") {
 			if !strings.Contains(said, s.place(part)) {
 				s.Errorf("the plan does not say %q:\n%s", s.place(part), said)
 			}
 		}
 		if !plan.NothingToDo {
-			s.Errorf("the plan is not empty: %s", plan.Planned.Summary)
+			s.Errorf("the plan is not empty: %s", plan.Preview.Planned.Summary)
 		}
 	}
 }
@@ -430,7 +430,7 @@ func TestOnceObjectsThatExistAreAdoptedAsTheyAre(t *testing.T) {
 	const topic = "{apiVersion: v1, kind: ConfigMap, metadata: {name: topic, annotations: {terraform-provider-component/reconcile-policy: once}}, data: {partitions: '6'}}"
 	r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: topic}, data: {partitions: '9', theirs: x}}")
 	s := r.story("c", topic)
-	said := text(s.mustPlan().Warnings)
+	said := text(s.mustPlan().Checked.Warnings)
 	for _, part := range []string{"1 existing object will be adopted", "1 object of component NAMESPACE/c will not be updated to match its manifest", `.data.partitions: "9" -> "6"`} {
 		if !strings.Contains(said, r.place(part)) {
 			t.Errorf("the plan does not say %q:\n%s", r.place(part), said)

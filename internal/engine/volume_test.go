@@ -154,7 +154,7 @@ func TestObjectsOfAControllerAreRefused(t *testing.T) {
 	r.wantError(err, "Object belongs to a controller: ConfigMap/NAMESPACE/owned", "the controller of ConfigMap boss", `adoption_policy = "Always"`)
 
 	s.component.Defaults.Adoption = component.AdoptAlways
-	if said := text(s.mustPlan().Warnings); !strings.Contains(said, "owned by the controller of ConfigMap boss") {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "owned by the controller of ConfigMap boss") {
 		t.Errorf("the plan does not name the controller:\n%s", said)
 	}
 	s.mustApply()
@@ -178,8 +178,8 @@ func TestAnObjectStaysWhenTheComponentSaysSoInTheSameApply(t *testing.T) {
 	s.component.Defaults.Delete = component.DeleteOrphan
 	s.write(stays)
 	plan := s.mustPlan()
-	if want := "1 to delete, 1 to leave in the cluster"; plan.Planned.Summary != want {
-		t.Errorf("the plan says %q, want %q", plan.Planned.Summary, want)
+	if want := "1 to delete, 1 to leave in the cluster"; plan.Preview.Planned.Summary != want {
+		t.Errorf("the plan says %q, want %q", plan.Preview.Planned.Summary, want)
 	}
 	s.mustApply()
 	if r.live("ConfigMap/leaves") == nil || r.live("ConfigMap/goes") != nil {

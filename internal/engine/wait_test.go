@@ -183,8 +183,8 @@ func TestNotReadyIsAWarning(t *testing.T) {
 		t.Errorf("state has %d objects and is %s", len(result.Objects), result.Status)
 	}
 	plan := s.mustPlan()
-	if plan.NothingToDo || plan.Planned.Summary != "1 to create" {
-		t.Errorf("the next plan says %q", plan.Planned.Summary)
+	if plan.NothingToDo || plan.Preview.Planned.Summary != "1 to create" {
+		t.Errorf("the next plan says %q", plan.Preview.Planned.Summary)
 	}
 	r.edit("Pod/p", `{"metadata":{"annotations":{"cluster.test/fail":null}}}`)
 	s.component.ReadyTimeout = patience

@@ -42,7 +42,7 @@ func TestCreateNeverOverwrites(t *testing.T) {
 				t.Errorf("Terraform keeps %v", result.Objects)
 			}
 			// The next plan says what the error promises.
-			if warnings := text(s.mustPlan().Warnings); !strings.Contains(warnings, "1 existing object") {
+			if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, "1 existing object") {
 				t.Errorf("the next plan does not say that it would adopt the object:\n%s", warnings)
 			}
 		})
@@ -57,7 +57,7 @@ func TestCreateNeverOverwrites(t *testing.T) {
 		})
 		_, err := s.apply()
 		r.wantError(err, "Object was created after the plan")
-		if warnings := text(s.mustPlan().Warnings); !strings.Contains(warnings, "1 existing object") {
+		if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, "1 existing object") {
 			t.Errorf("the next plan does not say that it would adopt the object:\n%s", warnings)
 		}
 	})
@@ -69,7 +69,7 @@ func TestCreateNeverOverwrites(t *testing.T) {
 		s.mustApply()
 		r.remove("ConfigMap/x")
 		r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: theirs}}")
-		if warnings := text(s.mustPlan().Warnings); !strings.Contains(warnings, "1 existing object will be adopted") || !strings.Contains(warnings, `.data.k: "theirs" -> "ours"`) {
+		if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, "1 existing object will be adopted") || !strings.Contains(warnings, `.data.k: "theirs" -> "ours"`) {
 			t.Errorf("the plan does not say that it would adopt the object:\n%s", warnings)
 		}
 	})
@@ -316,7 +316,7 @@ func TestTerminatingObjectsAreWaitedForAndCreatedAnew(t *testing.T) {
 		r.create(held)
 		vanish(r, "ConfigMap/x")
 		s := r.story("c", held)
-		approved := s.mustPlan().Planned.Objects
+		approved := s.mustPlan().Preview.Planned.Objects
 		ctx, cancel := context.WithCancel(t.Context())
 		var at time.Time
 		r.wire.onceBefore(func(q request) bool { return strings.Contains(q.query, "watch=true") }, func() {
@@ -354,7 +354,7 @@ func TestAWebhookThatDoesNotAnswerYetIsWaitedFor(t *testing.T) {
 	r := newRig(t)
 	r.create(deadWebhook)
 	s := r.story("c", twoMaps)
-	r.eventually("the webhook is asked", func() bool { return strings.Contains(text(s.mustPlan().Warnings), "failed calling webhook") })
+	r.eventually("the webhook is asked", func() bool { return strings.Contains(text(s.mustPlan().Checked.Warnings), "failed calling webhook") })
 	s.engine.access.WebhookGrace = 0
 	s.component.ReadyTimeout = time.Hour
 	_, err := s.applySoon()

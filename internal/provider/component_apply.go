@@ -71,28 +71,28 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 			state.Details = types.StringNull()
 		}
 		if state.Summary.IsUnknown() {
-			state.Summary = types.StringValue(plan.Planned.Summary)
+			state.Summary = types.StringValue(plan.Preview.Planned.Summary)
 		}
 		state.ID = types.StringValue(component.String())
 		state.setState(result.State)
 		writePrivate(context.WithoutCancel(ctx), req.private, privateKey, result.Private, diags)
 		// The approved plan may not have known the objects, and thus not have announced adoptions.
-		addWarnings(diags, plan.AdoptionWarnings)
+		addWarnings(diags, plan.Checked.AdoptionWarnings)
 	}
 	addWarnings(diags, result.Warnings)
 	addError(diags, fault.OrUnstarted(ctx, err))
 	if result.Started && !plan.NothingToDo {
-		r.data.notify(ctx, component.Identity(), outcome{applying, plan.Planned.Summary, result.Artifact.Revision, err})
+		r.data.notify(ctx, component.Identity(), outcome{applying, plan.Preview.Planned.Summary, result.Artifact.Revision, err})
 	}
 	return state
 }
 
 // refuseOtherSource returns an error if a reference has moved since Terraform repeated the plan.
 func refuseOtherSource(c component.Component, approved component.Artifact, now *plan.Plan) error {
-	if now.NothingToDo || now.Component.Pin == nil || approved.Digest == "" {
+	if now.NothingToDo || now.Preview.Component.Pin == nil || approved.Digest == "" {
 		return nil
 	}
-	return engine.RefuseMoved(c, approved, now.Planned.Artifact)
+	return engine.RefuseMoved(c, approved, now.Preview.Planned.Artifact)
 }
 
 // applyOptions returns what is known about the component before an apply, and how long the apply may

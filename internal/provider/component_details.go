@@ -44,11 +44,11 @@ func forgetDetails(req *tfprotov6.UpgradeResourceStateRequest) {
 // setDetails sets the details of a plan. If they are known only at apply, it returns a warning with
 // the changes that are known already.
 func (m *componentModel) setDetails(planned *plan.Plan, option string) []fault.Warning {
-	text, known := planned.Details(option == detailsOfManifests)
+	text, known := planned.Preview.Details(option == detailsOfManifests)
 	if known && option != "" {
 		m.Details = textOrNull(text)
 		return nil
 	}
 	m.Details = types.StringUnknown()
-	return detailsWarning(planned.Component, text)
+	return detailsWarning(planned.Preview.Component, text)
 }

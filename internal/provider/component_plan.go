@@ -77,7 +77,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	}
 	if planned.NothingToDo && !plan.equal(req.state) {
 		// Terraform updates other attributes anyway, so the artifact can be updated, too.
-		plan.Artifact, plan.chartModel = artifactValue(planned.Planned.Artifact), plannedChart(planned.Planned.ChartInfo)
+		plan.Artifact, plan.chartModel = artifactValue(planned.Preview.Planned.Artifact), plannedChart(planned.Preview.Planned.ChartInfo)
 	}
 	return resp
 }
@@ -209,11 +209,11 @@ func (r *componentResource) planComponent(ctx context.Context, c component.Compo
 		addError(diags, err)
 		return nil
 	}
-	addWarnings(diags, planned.Warnings)
+	addWarnings(diags, planned.Checked.Warnings)
 	if planned.NothingToDo {
 		return planned
 	}
-	plan.setPlanned(planned.Planned)
+	plan.setPlanned(planned.Preview.Planned)
 	addWarnings(diags, plan.setDetails(planned, r.data.settings.PlanDetails))
 	if c.OnNotReady == component.NotReadyIsWarning || plan.Wait.IsUnknown() || plan.OnNotReady.IsUnknown() {
 		// The apply can also succeed with another status.
@@ -223,8 +223,8 @@ func (r *componentResource) planComponent(ctx context.Context, c component.Compo
 		addWarnings(diags, []fault.Warning{settingsWarning(c, settings)})
 		plan.Changes, plan.Summary = types.MapUnknown(types.StringType), types.StringUnknown()
 	}
-	if open := planned.Unresolved(); len(open) > 0 {
-		addWarnings(diags, []fault.Warning{unresolvedWarning(c, planned.Planned.OpenExports, open)})
+	if open := planned.Preview.Desired.Unresolved(); len(open) > 0 {
+		addWarnings(diags, []fault.Warning{unresolvedWarning(c, planned.Preview.Planned.OpenExports, open)})
 		plan.Revision = types.Int64Unknown()
 	}
 	if r.data.known(cluster) {
@@ -232,7 +232,7 @@ func (r *componentResource) planComponent(ctx context.Context, c component.Compo
 	}
 	addWarnings(diags, []fault.Warning{offlineWarning(c, r.data.unknown(cluster))})
 	plan.Status = types.StringUnknown()
-	if prior != nil || planned.AsksCluster() {
+	if prior != nil || planned.Preview.AsksCluster() {
 		plan.setUnknown()
 	}
 	return planned

@@ -34,18 +34,18 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 	if err := refuseStale(p, approved); err != nil {
 		return &Result{}, err
 	}
-	s, ctx := planner.Access, cluster.Approve(ctx, p.Named)
-	r := &runner{planner: planner, access: s, ledger: ledger.Open(s, p), sink: s.Sink(p.Component.Identity()), events: record.NewEvents(s, p.Store), exports: map[string]string{}}
+	s, ctx := planner.Access, cluster.Approve(ctx, p.Checked.Named)
+	r := &runner{planner: planner, access: s, ledger: ledger.Open(s, p), sink: s.Sink(p.Preview.Component.Identity()), events: record.NewEvents(s, p.Preview.Baseline.Store), exports: map[string]string{}}
 	r.sink = r.sink.With(r.warnOfDeletedPod)
 	if !p.NothingToDo {
 		r.sink = r.sink.With(r.events.Write)
 	}
 	defer r.events.Wait()
-	if p.Prior == nil {
+	if p.Preview.Baseline.Prior == nil {
 		planner.Hints.Create(r.ledger.Record().Instance)
-		defer planner.Hints.Replaced(p.Owner.ID)
+		defer planner.Hints.Replaced(p.Preview.Baseline.Owner.ID)
 	}
-	r.budget = retry.Start(s, r.sink, p.Component.ReadyTimeout)
+	r.budget = retry.Start(s, r.sink, p.Preview.Component.ReadyTimeout)
 	r.follow(p)
 	if p.Suspended {
 		return r.suspend(ctx)
@@ -64,43 +64,43 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 		return &Result{}, err
 	}
 	observe.PrefetchSchemas(ctx, s, r.ledger.Record().Inventory)
-	r.sink.Emit(ctx, progress.Entered(record.ReasonApplying, fmt.Sprintf("revision %d: %s", p.Planned.Revision, p.Planned.Summary)))
+	r.sink.Emit(ctx, progress.Entered(record.ReasonApplying, fmt.Sprintf("revision %d: %s", p.Preview.Planned.Revision, p.Preview.Planned.Summary)))
 	if err = r.awaitDependencies(ctx); err == nil {
 		err = r.run(ctx)
-	} else if p.Prior != nil && p.Record != nil && !record.IsRelease(p.Record) && !errors.Is(context.Cause(ctx), fault.ErrLostLease) {
-		return &Result{}, r.withdraw(ctx, p.Record, fault.OrUnstarted(ctx, err))
+	} else if p.Preview.Baseline.Prior != nil && p.Preview.Baseline.Record != nil && !record.IsRelease(p.Preview.Baseline.Record) && !errors.Is(context.Cause(ctx), fault.ErrLostLease) {
+		return &Result{}, r.withdraw(ctx, p.Preview.Baseline.Record, fault.OrUnstarted(ctx, err))
 	}
 	err = r.handle(ctx, fault.OrInterrupted(ctx, err))
 	failure := r.finish(ctx, err)
-	r.warnings = append(r.warnings, r.spared.Warnings(p.Component.Identity())...)
+	r.warnings = append(r.warnings, r.spared.Warnings(p.Preview.Component.Identity())...)
 	result := r.result()
-	if warnings := excused(p.Component.OnNotReady, err); warnings != nil {
+	if warnings := excused(p.Preview.Component.OnNotReady, err); warnings != nil {
 		// Terraform requires the planned values. The next refresh reads the real ones.
-		result.Objects, result.Changes, result.Warnings, err = r.plan.Planned.Objects, r.plan.Planned.Changes, append(warnings, result.Warnings...), nil
+		result.Objects, result.Changes, result.Warnings, err = r.plan.Preview.Planned.Objects, r.plan.Preview.Planned.Changes, append(warnings, result.Warnings...), nil
 	}
 	return result, fault.Midway(errors.Join(err, s.Throttled(ctx, err), failure))
 }
 
 // refuseStale returns an error if the objects of a plan are not the approved ones.
 func refuseStale(plan *plan.Plan, approved map[string]string) error {
-	if approved == nil || maps.Equal(approved, plan.Planned.Objects) {
+	if approved == nil || maps.Equal(approved, plan.Preview.Planned.Objects) {
 		return nil
 	}
 	var changed []string
-	for _, key := range plan.Planned.Keys() {
-		if approved[key] != plan.Planned.Objects[key] {
+	for _, key := range plan.Preview.Planned.Keys() {
+		if approved[key] != plan.Preview.Planned.Objects[key] {
 			changed = append(changed, key)
 		}
 	}
 	for key := range approved {
-		if _, ok := plan.Planned.Objects[key]; !ok {
+		if _, ok := plan.Preview.Planned.Objects[key]; !ok {
 			changed = append(changed, key)
 		}
 	}
 	slices.Sort(changed)
 	return fault.ComponentErrorf("The plan is stale",
 		"These rendered objects have changed since the plan: %s (source %s, digest %s). Nothing was applied. Run terraform plan again.",
-		fault.Listed(changed), plan.Planned.Artifact.URL, plan.Planned.Artifact.Digest)
+		fault.Listed(changed), plan.Preview.Planned.Artifact.URL, plan.Preview.Planned.Artifact.Digest)
 }
 
 // runner carries out the steps of one plan.
@@ -126,9 +126,9 @@ type runner struct {
 func (r *runner) follow(p *plan.Plan) {
 	r.plan = p
 	r.rollout = newRollout(&write.Writer{
-		Access: r.access, Peers: r.planner.Peers, Component: p.Component, Author: send.AuthorOf(p.Found), Budget: r.budget, Sink: r.sink,
+		Access: r.access, Peers: r.planner.Peers, Component: p.Preview.Component, Author: send.AuthorOf(p.Preview.Baseline.Found), Budget: r.budget, Sink: r.sink,
 		Successors: r.ledger,
-		Guard:      safeguard.NewSafeguard(r.access, r.planner.Peers, p.Owner, p.Component, p.Removals), Webhooks: write.HasWebhooks(p.Changes),
+		Guard:      safeguard.NewSafeguard(r.access, r.planner.Peers, p.Preview.Baseline.Owner, p.Preview.Component, p.Checked.Removals), Webhooks: write.HasWebhooks(p.Checked.Changes),
 		Situation: func(change *decide.Change, ownership component.Ownership) decide.Situation {
 			return p.Circumstances().Situation(r.access, change, ownership)
 		},
@@ -152,7 +152,7 @@ func (r *runner) claim(ctx context.Context) (context.Context, *record.Lease, err
 	if r.plan.NothingToDo {
 		return ctx, nil, nil
 	}
-	return record.NewLease(r.access, r.plan.Component.Identity()).Hold(ctx)
+	return record.NewLease(r.access, r.plan.Preview.Component.Identity()).Hold(ctx)
 }
 
 // begin writes the record for the first time. It fails if another run has changed the record since
@@ -161,7 +161,7 @@ func (r *runner) begin(ctx context.Context) error {
 	err := r.ledger.Save(ctx)
 	if cluster.ReasonOf(err) == cluster.Conflict && err != nil {
 		return fault.ComponentErrorf("Another run is changing the component",
-			"Another run has changed the record of component %s: %w. Nothing was applied. Run terraform plan again when the other run is over.", r.plan.Component, err)
+			"Another run has changed the record of component %s: %w. Nothing was applied. Run terraform plan again when the other run is over.", r.plan.Preview.Component, err)
 	}
 	return r.access.ConnectionError(err)
 }
@@ -184,11 +184,11 @@ func (r *runner) run(ctx context.Context) error {
 
 // workOf returns the part of a plan that decides the order of the steps.
 func workOf(p *plan.Plan) schedule.Work {
-	work := schedule.Work{Changes: slices.Concat(withHookSteps(p), p.Awaited), Unresolved: map[string]bool{}, Exporting: map[string]bool{}}
+	work := schedule.Work{Changes: slices.Concat(withHookSteps(p), p.Checked.Awaited), Unresolved: map[string]bool{}, Exporting: map[string]bool{}}
 	for _, change := range work.Changes {
-		work.Unresolved[change.Key] = p.IsUnresolved(change.Key)
+		work.Unresolved[change.Key] = p.Preview.Desired.IsUnresolved(change.Key)
 	}
-	for _, export := range p.Component.Export {
+	for _, export := range p.Preview.Component.Export {
 		work.Exporting[export.Object] = true
 	}
 	return work
@@ -202,7 +202,7 @@ func (r *runner) do(ctx context.Context, step schedule.Step) error {
 	case schedule.CreateNamespaces:
 		return r.ensureNamespaces(ctx)
 	case schedule.SupersedeRelease:
-		return supersede(ctx, r.access, r.ledger.Record(), r.plan.Owner, r.adopts)
+		return supersede(ctx, r.access, r.ledger.Record(), r.plan.Preview.Baseline.Owner, r.adopts)
 	case schedule.Replan:
 		return r.replan(ctx)
 	case schedule.Read:
@@ -227,7 +227,7 @@ func (r *runner) do(ctx context.Context, step schedule.Step) error {
 
 // adopts reports whether the plan adopts an object. Its write also marks it as ours.
 func (r *runner) adopts(id object.ID) bool {
-	return slices.ContainsFunc(r.plan.Changes, func(c *decide.Change) bool { return c.ID == id && c.Action == decide.Adopt })
+	return slices.ContainsFunc(r.plan.Checked.Changes, func(c *decide.Change) bool { return c.ID == id && c.Action == decide.Adopt })
 }
 
 // prune deletes the objects that are no longer in the manifests.
@@ -244,7 +244,7 @@ func (r *runner) prune(ctx context.Context) error {
 		return err
 	}
 	remover.Announce = r.ledger.Deleting
-	return remover.Run(ctx, removals, r.access.Now().Add(r.plan.Component.ReadyTimeout), r.ledger.Pruned)
+	return remover.Run(ctx, removals, r.access.Now().Add(r.plan.Preview.Component.ReadyTimeout), r.ledger.Pruned)
 }
 
 // enter saves a new phase of the component, and reports it.

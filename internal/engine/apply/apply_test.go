@@ -31,7 +31,7 @@ func TestExcused(t *testing.T) {
 
 func TestRefuseStale(t *testing.T) {
 	var p plan.Plan
-	p.Planned.Objects = map[string]string{"a": "1"}
+	p.Preview.Planned.Objects = map[string]string{"a": "1"}
 	for name, c := range map[string]struct {
 		approved map[string]string
 		stale    string

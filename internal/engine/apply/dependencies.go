@@ -13,8 +13,8 @@ import (
 // awaitDependencies waits until all dependencies and prerequisites are ready, for at most the
 // ready_timeout of the component. Afterwards, that time starts again for the component itself.
 func (r *runner) awaitDependencies(ctx context.Context) error {
-	c := r.plan.Component
-	c.Dependencies = r.plan.Needs()
+	c := r.plan.Preview.Component
+	c.Dependencies = r.plan.Preview.Needs()
 	if len(c.Dependencies) == 0 {
 		return nil
 	}

@@ -23,14 +23,14 @@ func (r *runner) replan(ctx context.Context) error {
 		return err
 	}
 	applied := map[object.ID]*decide.Change{}
-	for _, change := range r.plan.Changes {
+	for _, change := range r.plan.Checked.Changes {
 		if reached[change.ID] {
 			applied[change.ID] = change
 		}
 	}
-	for i, change := range next.Changes {
+	for i, change := range next.Checked.Changes {
 		if known := applied[change.ID]; known != nil {
-			next.Changes[i] = known
+			next.Checked.Changes[i] = known
 		}
 	}
 	r.follow(next)
@@ -38,13 +38,13 @@ func (r *runner) replan(ctx context.Context) error {
 	if err := r.ledger.Persist(ctx, r.budget); err != nil {
 		return err
 	}
-	return r.backup.Extend(ctx, next, next.Changes)
+	return r.backup.Extend(ctx, next, next.Checked.Changes)
 }
 
 // readExports reads the exported fields of the objects of a wave that is ready. It waits until the
 // fields exist, for at most the ready_timeout of the component.
 func (r *runner) readExports(ctx context.Context, changes []*decide.Change) error {
-	exports := r.plan.Component.Export
+	exports := r.plan.Preview.Component.Export
 	for _, name := range slices.Sorted(maps.Keys(exports)) {
 		for _, change := range changes {
 			if change.Key != exports[name].Object {
@@ -53,7 +53,7 @@ func (r *runner) readExports(ctx context.Context, changes []*decide.Change) erro
 			value, err := r.rollout.waiter.Export(ctx, name, exports[name], change)
 			if errors.Is(err, wait.ErrNotReady) {
 				missing := fmt.Sprintf(" The exported value %s does not exist: %s has no %s.", name, change.Key, exports[name].Field)
-				return &fault.NotReadyError{Component: r.plan.Component.String(), Waited: r.budget.Elapsed(), Lines: []string{missing}}
+				return &fault.NotReadyError{Component: r.plan.Preview.Component.String(), Waited: r.budget.Elapsed(), Lines: []string{missing}}
 			}
 			if err != nil {
 				return err
@@ -72,20 +72,20 @@ func (r *runner) readExports(ctx context.Context, changes []*decide.Change) erro
 // an error if an object reads the value. Otherwise it keeps the planned value, as Terraform
 // requires, and adds a warning.
 func (r *runner) enterExport(name, value string) error {
-	planned, known := r.plan.Planned.Exports[name]
+	planned, known := r.plan.Preview.Planned.Exports[name]
 	if !known || planned == value {
 		r.exports[name] = value
 		return nil
 	}
-	where := r.plan.Component.Export[name]
-	if slices.ContainsFunc(r.plan.Rendered.Wants, func(want *component.Want) bool { return slices.Contains(want.Reads, name) }) {
+	where := r.plan.Preview.Component.Export[name]
+	if slices.ContainsFunc(r.plan.Preview.Desired.Rendered.Wants, func(want *component.Want) bool { return slices.Contains(want.Reads, name) }) {
 		return fault.ComponentErrorf("The plan is stale",
 			"The exported value %s (%s of %s) has changed from %q to %q since the plan. Objects that use it were not applied. Run terraform plan again.",
 			name, where.Field, where.Object, planned, value)
 	}
 	r.exports[name] = planned
 	r.warnings = append(r.warnings, fault.Warning{
-		Title: fmt.Sprintf("An exported value of component %s has changed since the plan", r.plan.Component),
+		Title: fmt.Sprintf("An exported value of component %s has changed since the plan", r.plan.Preview.Component),
 		Lines: []string{fmt.Sprintf(" %s: %q -> %q. This run still uses the planned value. The next plan shows the new value.", name, planned, value)},
 	})
 	return nil

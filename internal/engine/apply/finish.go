@@ -17,18 +17,18 @@ import (
 func (r *runner) handle(ctx context.Context, cause error) error {
 	if cause == nil || r.backup.Content() == nil {
 		if notReady, ok := errors.AsType[*fault.NotReadyError](cause); ok {
-			notReady.Lines = append(notReady.Lines, applyAdvice(r.plan.Prior == nil && r.plan.Component.OnNotReady != component.NotReadyIsWarning)...)
+			notReady.Lines = append(notReady.Lines, applyAdvice(r.plan.Preview.Baseline.Prior == nil && r.plan.Preview.Component.OnNotReady != component.NotReadyIsWarning)...)
 		}
 		return cause
 	}
 	rollback := restore.Rollback{
-		Access: r.access, Component: r.plan.Component, Owner: r.plan.Owner, Backup: r.backup.Content(), Ledger: r.ledger,
+		Access: r.access, Component: r.plan.Preview.Component, Owner: r.plan.Preview.Baseline.Owner, Backup: r.backup.Content(), Ledger: r.ledger,
 		Writer: r.rollout.writer, Waiter: r.rollout.waiter, Remover: r.rollout.remover, Budget: r.budget, Sink: r.sink,
 	}
 	if r.rolledBack = rollback.Run(ctx, cause); r.rolledBack == nil {
 		return cause
 	}
-	return errors.Join(cause, r.rolledBack.Report(r.access, r.plan.Component.String()))
+	return errors.Join(cause, r.rolledBack.Report(r.access, r.plan.Preview.Component.String()))
 }
 
 // finish writes the final record of an apply. failure is nil if the apply succeeded.
@@ -39,7 +39,7 @@ func (r *runner) finish(ctx context.Context, failure error) error {
 	if err := r.ledger.TakeHashes(ctx, r.keptUnseen()); err != nil {
 		return errors.Join(err, r.finishFailed(ctx, err))
 	}
-	r.ledger.Succeed(r.plan.Component)
+	r.ledger.Succeed(r.plan.Preview.Component)
 	if err := r.ledger.Persist(ctx, r.budget); err != nil {
 		return err
 	}
@@ -75,8 +75,8 @@ func (r *runner) finishFailed(ctx context.Context, failure error) error {
 // so that the next refresh compares the two.
 func (r *runner) keptUnseen() map[object.ID]bool {
 	unseen := map[object.ID]bool{}
-	for _, change := range r.plan.Changes {
-		if r.plan.Planned.KeepsUnseen(change) {
+	for _, change := range r.plan.Checked.Changes {
+		if r.plan.Preview.Planned.KeepsUnseen(change) {
 			unseen[change.ID] = true
 		}
 	}

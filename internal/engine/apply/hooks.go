@@ -18,9 +18,9 @@ import (
 
 // withHookSteps returns the changes of a plan, with one change for each step of a hook.
 func withHookSteps(p *plan.Plan) []*decide.Change {
-	hooks, stamper := p.Planned.Hooks, p.Stamper()
+	hooks, stamper := p.Preview.Planned.Hooks, p.Preview.Stamper()
 	var changes []*decide.Change
-	for _, planned := range p.Changes {
+	for _, planned := range p.Checked.Changes {
 		if planned.Hook == nil && !planned.Rerun {
 			changes = append(changes, planned)
 			continue
@@ -37,7 +37,7 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 				want.Type = object.Type{}
 			}
 			// The digest tells the object of this step from those of earlier ones.
-			want.Digest = fmt.Sprintf("%s.%s.%d", stamper.Stamp(hook.Want), hook.Event, p.Planned.Revision)
+			want.Digest = fmt.Sprintf("%s.%s.%d", stamper.Stamp(hook.Want), hook.Event, p.Preview.Planned.Revision)
 			want.Policies.ApplyOrder = hook.Policies.ApplyOrder
 			step.Want, step.Event, step.Rerun, step.Action, step.Drifted = &want, hook.Event, hooks.IsDue(hook), action, false
 			if step.Rerun && action == decide.Adopt {

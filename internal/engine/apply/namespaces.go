@@ -15,11 +15,11 @@ import (
 // ensureRecordNamespace creates the Namespace of the record if it does not exist. If the component
 // has a manifest for this Namespace, it is created from that.
 func (r *runner) ensureRecordNamespace(ctx context.Context) error {
-	if r.plan.Record != nil && !record.IsRelease(r.plan.Record) {
+	if r.plan.Preview.Baseline.Record != nil && !record.IsRelease(r.plan.Preview.Baseline.Record) {
 		return nil // the record is in it
 	}
-	name := r.plan.Component.Namespace
-	for _, change := range r.plan.Changes {
+	name := r.plan.Preview.Component.Namespace
+	for _, change := range r.plan.Checked.Changes {
 		if change.ID.GroupKind() == object.NamespaceKind && change.ID.Name == name && change.Action == decide.Create {
 			_, err := r.rollout.writer.Apply(ctx, change)
 			if err == nil {
@@ -31,7 +31,7 @@ func (r *runner) ensureRecordNamespace(ctx context.Context) error {
 		}
 	}
 	ensure := observe.EnsureNamespace
-	if r.plan.AbsentNamespaces.Has(name) {
+	if r.plan.Checked.AbsentNamespaces.Has(name) {
 		ensure = observe.CreateNamespace
 	}
 	created, err := ensure(ctx, r.access.Self(), name)
@@ -42,17 +42,17 @@ func (r *runner) ensureRecordNamespace(ctx context.Context) error {
 // ensureNamespaces creates missing Namespaces for which the component has no manifest. They are not
 // in the inventory, and are never deleted.
 func (r *runner) ensureNamespaces(ctx context.Context) error {
-	if r.plan.Component.MissingNamespaces == component.DoNotCreateMissingNamespaces {
+	if r.plan.Preview.Component.MissingNamespaces == component.DoNotCreateMissingNamespaces {
 		return nil
 	}
 	var wants []*component.Want
-	for _, change := range r.plan.Changes {
+	for _, change := range r.plan.Checked.Changes {
 		if !change.IsPatch() {
 			wants = append(wants, change.Want)
 		}
 	}
 	for _, name := range desired.ExternalNamespaces(wants) {
-		if name == r.plan.Component.Namespace {
+		if name == r.plan.Preview.Component.Namespace {
 			continue // the record is in it
 		}
 		created, err := observe.EnsureNamespace(ctx, r.access, name)

@@ -23,16 +23,16 @@ func (r *runner) postponeNeeded(ctx context.Context) ([]*record.Removal, error) 
 	if err != nil {
 		return nil, err
 	}
-	kept, others := split(r.plan.Removals, func(removal *record.Removal) bool { return needed[removal.Item.ID] != "" })
+	kept, others := split(r.plan.Checked.Removals, func(removal *record.Removal) bool { return needed[removal.Item.ID] != "" })
 	var lines []string
 	for _, removal := range kept {
-		r.ledger.Postpone(removal, r.plan.Planned.Apply)
+		r.ledger.Postpone(removal, r.plan.Preview.Planned.Apply)
 		lines = append(lines, fmt.Sprintf(" %s   needed by pod %s", removal.Item.Key, needed[removal.Item.ID]))
 	}
 	if len(lines) > 0 {
 		slices.Sort(lines)
 		r.warnings = append(r.warnings, fault.Warning{
-			Title: fmt.Sprintf("Component %s keeps %s for running pods", r.plan.Component, fault.Counted(len(kept), "object", "objects")),
+			Title: fmt.Sprintf("Component %s keeps %s for running pods", r.plan.Preview.Component, fault.Counted(len(kept), "object", "objects")),
 			Lines: append(lines, "", " When no pod needs such an object any more, the next apply deletes it."),
 		})
 	}
@@ -42,7 +42,7 @@ func (r *runner) postponeNeeded(ctx context.Context) ([]*record.Removal, error) 
 // askPods returns the existing objects that leave the component although its pods need them. Pods count only
 // if they and their owners can be listed, which takes permissions and may take a conversion webhook.
 func (r *runner) askPods(ctx context.Context) (needed diagnosis.Needed, err error) {
-	items := postponable(r.plan.Removals, r.plan.Changes)
+	items := postponable(r.plan.Checked.Removals, r.plan.Checked.Changes)
 	ids := make([]object.ID, len(items))
 	for i, item := range items {
 		ids[i] = item.ID
@@ -59,7 +59,7 @@ func (r *runner) askPods(ctx context.Context) (needed diagnosis.Needed, err erro
 	if err != nil || len(needed) == 0 {
 		return nil, err
 	}
-	live, err := observe.ListOwned(ctx, r.access, r.plan.Owner, items)
+	live, err := observe.ListOwned(ctx, r.access, r.plan.Preview.Baseline.Owner, items)
 	for id := range needed {
 		if live[id] == nil || live[id].GetDeletionTimestamp() != nil {
 			delete(needed, id)

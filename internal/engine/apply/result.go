@@ -44,32 +44,32 @@ func excused(policy component.NotReadyPolicy, err error) []fault.Warning {
 
 func (r *runner) result() *Result {
 	p, reached := r.plan, r.ledger.Reached()
-	memory := r.ledger.Private(p.ClusterID, p.Capabilities)
+	memory := r.ledger.Private(p.Preview.Baseline.ClusterID, p.Preview.Capabilities)
 	if r.rolledBack != nil {
 		state := r.rolledBack.State(r.ledger.Record())
-		state.Exports = p.Prior.Exports
+		state.Exports = p.Preview.Baseline.Prior.Exports
 		return &Result{Started: true, RolledBack: true, State: state, Private: memory, Warnings: r.warnings}
 	}
 	objects, changes := map[string]string{}, map[string]string{}
-	if p.Prior != nil {
-		maps.Copy(objects, p.Prior.Objects)
-		maps.Copy(changes, p.Prior.Changes)
+	if p.Preview.Baseline.Prior != nil {
+		maps.Copy(objects, p.Preview.Baseline.Prior.Objects)
+		maps.Copy(changes, p.Preview.Baseline.Prior.Changes)
 	}
-	for _, change := range p.Changes {
+	for _, change := range p.Checked.Changes {
 		if reached[change.ID] {
-			objects[change.Key], changes[change.Key] = p.Planned.Objects[change.Key], p.Planned.Changes[change.Key]
+			objects[change.Key], changes[change.Key] = p.Preview.Planned.Objects[change.Key], p.Preview.Planned.Changes[change.Key]
 		}
 	}
-	for _, removal := range p.Removals {
+	for _, removal := range p.Checked.Removals {
 		if r.ledger.IsRemoved(removal.Item.ID) {
 			delete(objects, removal.Item.Key)
 			delete(changes, removal.Item.Key)
 		}
 	}
 	if r.ledger.Record().Phase == record.Ready {
-		objects, changes = p.Planned.Objects, p.Planned.Changes
+		objects, changes = p.Preview.Planned.Objects, p.Preview.Planned.Changes
 	}
-	state := p.Planned.State
+	state := p.Preview.Planned.State
 	state.Objects, state.Changes, state.Status = objects, changes, record.StatusOf(r.ledger.Record())
 	if !p.Suspended {
 		state.Exports = r.exports

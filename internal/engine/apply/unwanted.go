@@ -12,18 +12,18 @@ import (
 // deleteUnwanted requests the deletion of the objects with the reconcile policy absent. It does not wait
 // for their finalizers.
 func (r *runner) deleteUnwanted(ctx context.Context) error {
-	guard, removals := r.rollout.remover.Guard.UnderWay(), check.RemovalsOf(r.plan.Unwanted)
+	guard, removals := r.rollout.remover.Guard.UnderWay(), check.RemovalsOf(r.plan.Checked.Unwanted)
 	guard.Expect(removals)
 	if err := guard.Check(ctx, removals); err != nil {
 		return err
 	}
-	for _, unwanted := range r.plan.Unwanted {
+	for _, unwanted := range r.plan.Checked.Unwanted {
 		if guard.Keeps(unwanted.Removal) {
 			continue
 		}
 		id := unwanted.Removal.Item.ID
 		r.sink.Emit(ctx, progress.Deleting([]string{unwanted.Removal.Item.Key}, nil))
-		deadline := r.access.Now().Add(r.plan.Component.ReadyTimeout)
+		deadline := r.access.Now().Add(r.plan.Preview.Component.ReadyTimeout)
 		err := r.rollout.remover.DeleteSparing(ctx, unwanted.Type, unwanted.Live, deadline, func() error { return r.deleteAsPlanned(ctx, unwanted) })
 		if cluster.IsUnnamed(err) {
 			r.spared.Add(unwanted.Removal.Item.Key)

@@ -171,11 +171,11 @@ func (c *componentOf) apply(ctx context.Context, timeout string) result {
 		return result{planned: true, err: err}
 	}
 	c.w.log.planned(c.name)
-	r := result{warnings: plan.Warnings, summary: plan.Planned.Summary, status: plan.Planned.Status}
+	r := result{warnings: plan.Checked.Warnings, summary: plan.Preview.Planned.Summary, status: plan.Preview.Planned.Status}
 	if plan.NothingToDo && c.applied == textOf(c.attrs) {
 		return r
 	}
-	r.status, r.err = c.execute(ctx, timeout, plan.Planned.Objects)
+	r.status, r.err = c.execute(ctx, timeout, plan.Preview.Planned.Objects)
 	if r.err == nil {
 		c.applied = textOf(c.attrs)
 	}
@@ -232,14 +232,14 @@ func (c *componentOf) again(ctx context.Context) error {
 		return fmt.Errorf("the second plan fails: %w", err)
 	}
 	if !plan.NothingToDo {
-		return fmt.Errorf("the second plan is not empty: %s, status %s:\n%s", plan.Planned.Summary, c.prior.Status, diffOf(c.prior.Objects, plan.Planned.Objects))
+		return fmt.Errorf("the second plan is not empty: %s, status %s:\n%s", plan.Preview.Planned.Summary, c.prior.Status, diffOf(c.prior.Objects, plan.Preview.Planned.Objects))
 	}
 	if strings.Contains(c.attrs.Manifests, "reapply-interval") {
 		// It may be due again by now.
 		return nil
 	}
 	before := len(c.w.proxy.since(0))
-	if _, err := c.execute(ctx, "", plan.Planned.Objects); err != nil {
+	if _, err := c.execute(ctx, "", plan.Preview.Planned.Objects); err != nil {
 		return fmt.Errorf("the second apply fails: %w", err)
 	}
 	if writes := c.w.proxy.since(before); len(writes) > 0 {

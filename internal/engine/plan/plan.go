@@ -12,8 +12,9 @@ import (
 
 // Plan is what an apply will do.
 type Plan struct {
-	preview.Preview
-	check.Result
+	// Preview is what Terraform shows, and Checked what the cluster has said about it.
+	Preview preview.Preview
+	Checked check.Result
 	// NothingToDo says that objects and state are already as they should be.
 	NothingToDo bool
 	// Suspended says that the apply writes nothing but the record.
@@ -27,15 +28,15 @@ type Options = check.Options
 
 // Circumstances returns what the apply needs to decide about an object again.
 func (p *Plan) Circumstances() check.Circumstances {
-	return check.Circumstances{Baseline: p.Baseline, Stopped: p.Component.Stopped, NothingToDo: p.NothingToDo}
+	return check.Circumstances{Baseline: p.Preview.Baseline, Stopped: p.Preview.Component.Stopped, NothingToDo: p.NothingToDo}
 }
 
 // unchecked returns a plan that consists of the planned values only.
 func unchecked(v preview.Preview) *Plan {
 	p := &Plan{Preview: v, Suspended: v.Component.Suspend}
 	if p.Suspended {
-		p.Planned, p.Warnings = v.Planned.Suspend(v.Component, v.Prior)
-		p.NothingToDo = v.Prior != nil && v.Prior.Status == record.StatusSuspended && !v.Prior.Private.Lost
+		p.Preview.Planned, p.Checked.Warnings = v.Planned.Suspend(v.Component, v.Baseline.Prior)
+		p.NothingToDo = v.Baseline.Prior != nil && v.Baseline.Prior.Status == record.StatusSuspended && !v.Baseline.Prior.Private.Lost
 	}
 	return p
 }
@@ -43,8 +44,8 @@ func unchecked(v preview.Preview) *Plan {
 // hasFormerMarks reports whether objects of the component may have the marks of record format 1.
 // If the record is lost, the live objects tell. Those that leave the component are not among them.
 func (p *Plan) hasFormerMarks(marks component.Marks) bool {
-	if p.Record != nil && p.Record.FormerMarks || p.Record == nil && len(p.Removals) > 0 {
+	if p.Preview.Baseline.Record != nil && p.Preview.Baseline.Record.FormerMarks || p.Preview.Baseline.Record == nil && len(p.Checked.Removals) > 0 {
 		return true
 	}
-	return slices.ContainsFunc(p.Changes, func(c *decide.Change) bool { return c.Live != nil && marks.HasFormer(c.Live) })
+	return slices.ContainsFunc(p.Checked.Changes, func(c *decide.Change) bool { return c.Live != nil && marks.HasFormer(c.Live) })
 }

@@ -61,34 +61,34 @@ func (pl Planner) Plan(ctx context.Context, c component.Component, base record.B
 func (pl Planner) checked(ctx context.Context, v preview.Preview, options Options) (*Plan, error) {
 	p, disposition := unchecked(v), options.DispositionOf(v.Baseline)
 	if options.Replaces != nil {
-		pl.Hints.Replace(p.Owner.ID, options.Replaces.Owner)
+		pl.Hints.Replace(p.Preview.Baseline.Owner.ID, options.Replaces.Owner)
 	}
 	if p.Replaced = disposition == replacements.Replaced; p.Replaced {
-		pl.Hints.Replace(p.Owner.ID, p.Owner.ID)
+		pl.Hints.Replace(p.Preview.Baseline.Owner.ID, p.Preview.Baseline.Owner.ID)
 	}
 	existing, exists := pl.Existing(p.Preview, options, disposition)
 	if p.Suspended {
-		p.Warnings = append(p.Warnings, existing...)
+		p.Checked.Warnings = append(p.Checked.Warnings, existing...)
 		return p, exists
 	}
-	if p.Prior != nil && p.Planned.IsSettled(p.Baseline) {
+	if p.Preview.Baseline.Prior != nil && p.Preview.Planned.IsSettled(p.Preview.Baseline) {
 		// The manifests may now contain what somebody changed in the cluster before. State keeps its
 		// revision, even if the apply writes the record.
-		p.NothingToDo, p.Planned.Revision = true, p.Prior.Revision
+		p.NothingToDo, p.Preview.Planned.Revision = true, p.Preview.Baseline.Prior.Revision
 	}
-	awaited, err := check.ReadAwaited(ctx, pl.Access, p.Component, p.Rendered, p.NothingToDo)
-	if p.Awaited = awaited.Changes; err != nil {
+	awaited, err := check.ReadAwaited(ctx, pl.Access, p.Preview.Component, p.Preview.Desired.Rendered, p.NothingToDo)
+	if p.Checked.Awaited = awaited.Changes; err != nil {
 		return p, err
 	}
 	if p.NothingToDo && !options.Apply {
-		p.Warnings = notice.Warnings(p.Component.String(), slices.Concat(notice.KeptInState(p.Preview), notice.Unused(p.Rendered), awaited.Notices))
+		p.Checked.Warnings = notice.Warnings(p.Preview.Component.String(), slices.Concat(notice.KeptInState(p.Preview), notice.Unused(p.Preview.Desired.Rendered), awaited.Notices))
 		return p, nil
 	}
-	waits, unread := check.Dependencies(ctx, pl.Access, p.Component, p.Needs())
-	p.Result, err = pl.Run(ctx, check.Request{Preview: p.Preview, Options: options, Awaited: awaited, NothingToDo: p.NothingToDo, Replaced: p.Replaced})
-	p.Planned = p.Planned.WithAdoptions(p.Changes, options.Approved)
-	p.Owner.FormerMarks = p.hasFormerMarks(pl.Access.Marks())
-	p.Warnings = slices.Concat(existing, waits, p.Warnings)
+	waits, unread := check.Dependencies(ctx, pl.Access, p.Preview.Component, p.Preview.Needs())
+	p.Checked, err = pl.Run(ctx, check.Request{Preview: p.Preview, Options: options, Awaited: awaited, NothingToDo: p.NothingToDo, Replaced: p.Replaced})
+	p.Preview.Planned = p.Preview.Planned.WithAdoptions(p.Checked.Changes, options.Approved)
+	p.Preview.Baseline.Owner.FormerMarks = p.hasFormerMarks(pl.Access.Marks())
+	p.Checked.Warnings = slices.Concat(existing, waits, p.Checked.Warnings)
 	return p, errors.Join(exists, unread, err)
 }
 
@@ -114,20 +114,20 @@ func (pl Planner) Offline(ctx context.Context, c component.Component, prior *rec
 // Continue plans the rest of an apply with the exported values that it has found. done are the objects
 // that are applied already. They stay as they were planned.
 func (pl Planner) Continue(ctx context.Context, p *Plan, rec *record.Record, found map[string]string, done map[object.ID]bool) (*Plan, error) {
-	req := p.Request
+	req := p.Preview.Request()
 	req.Record, req.Continued = rec, true
 	v, err := pl.preview(ctx, req, found)
 	if err != nil {
 		return nil, err
 	}
-	approved := p.Planned.KnownChanges()
+	approved := p.Preview.Planned.KnownChanges()
 	for key, text := range approved {
 		if _, stays := v.Planned.Changes[key]; stays {
 			v.Planned.Changes[key] = text
 		}
 	}
-	awaited, unread := check.ReadAwaited(ctx, pl.Access, v.Component, v.Rendered, false)
+	awaited, unread := check.ReadAwaited(ctx, pl.Access, v.Component, v.Desired.Rendered, false)
 	result, err := pl.Run(ctx, check.Request{Preview: v, Options: Options{Apply: true, Approved: approved}, Awaited: awaited, Replaced: p.Replaced, Done: done})
 	v.Planned = v.Planned.WithAdoptions(result.Changes, approved)
-	return &Plan{Preview: v, Result: result, Replaced: p.Replaced}, errors.Join(unread, err)
+	return &Plan{Preview: v, Checked: result, Replaced: p.Replaced}, errors.Join(unread, err)
 }

@@ -40,7 +40,7 @@ func planOffline(t *testing.T, c component.Component, prior *record.Prior) previ
 	if err != nil {
 		t.Fatal(err)
 	}
-	return p.Planned
+	return p.Preview.Planned
 }
 
 // applied returns the state after the first apply of [web].

@@ -17,19 +17,19 @@ import (
 // differ from those of that revision, it renders the next one. found are the exported values that
 // the running apply has read.
 func (pl Planner) preview(ctx context.Context, req desired.Request, found map[string]string) (v preview.Preview, err error) {
-	v.Request = req
+	v = preview.New(req)
 	v.Component.Hidden.Released = v.ReleasedValues()
-	if v.Capabilities, err = planCapabilities(ctx, pl.Access, v.Prior); err != nil {
+	if v.Capabilities, err = planCapabilities(ctx, pl.Access, v.Baseline.Prior); err != nil {
 		return v, err
 	}
-	v.Component.Exported = preview.KnownExports(v.Component, v.Prior, found)
+	v.Component.Exported = preview.KnownExports(v.Component, v.Baseline.Prior, found)
 	v.Release = desired.ReleaseState{Revision: 1, Capabilities: desired.VisibleCapabilities(v.Component, v.Capabilities)}
-	if v.Prior != nil {
-		v.Release.SourceDigest = v.Prior.Artifact.Digest
-		v.Release.Revision, v.Release.Installed = max(v.Prior.Revision, 1), !v.Prior.Private.Install
-		v.Release.FormerPolicies = v.Prior.Private.FormerPolicies
+	if v.Baseline.Prior != nil {
+		v.Release.SourceDigest = v.Baseline.Prior.Artifact.Digest
+		v.Release.Revision, v.Release.Installed = max(v.Baseline.Prior.Revision, 1), !v.Baseline.Prior.Private.Install
+		v.Release.FormerPolicies = v.Baseline.Prior.Private.FormerPolicies
 	}
-	if v, err = pl.revision(ctx, v, found); err == nil && v.Prior != nil && v.Prior.Private.Intended != nil {
+	if v, err = pl.revision(ctx, v, found); err == nil && v.Baseline.Prior != nil && v.Baseline.Prior.Private.Intended != nil {
 		v, err = pl.sameOrNext(ctx, v, found)
 	}
 	if err == nil {
@@ -42,14 +42,14 @@ func (pl Planner) preview(ctx context.Context, req desired.Request, found map[st
 // manifests have changed, or if changed inputs make the hooks of an upgrade run. Changed inputs also begin
 // a revision if templates print its number.
 func (pl Planner) sameOrNext(ctx context.Context, v preview.Preview, found map[string]string) (preview.Preview, error) {
-	if record.IsRelease(v.Record) {
+	if record.IsRelease(v.Baseline.Record) {
 		masked, err := v.MaskAlike()
 		if err != nil {
 			return v, err
 		}
-		v.Prior = masked
+		v.Baseline.Prior = masked
 	}
-	if v.Rendered.Chart { // Other manifests contain what their author wants.
+	if v.Desired.Rendered.Chart { // Other manifests contain what their author wants.
 		v.Planned = v.Planned.WithLeftOut(v.Baseline)
 	}
 	same := v.IsRecordedRevision()
@@ -57,7 +57,7 @@ func (pl Planner) sameOrNext(ctx context.Context, v preview.Preview, found map[s
 		return v, nil
 	}
 	next := v
-	next.Release.Revision, next.Release.Installed = v.Release.Revision+1, v.Prior.Private.Installed
+	next.Release.Revision, next.Release.Installed = v.Release.Revision+1, v.Baseline.Prior.Private.Installed
 	next, err := pl.revision(ctx, next, found)
 	if same && err == nil && v.MayCountInputs() {
 		if maps.Equal(v.Planned.Intended, next.Planned.Intended) {
@@ -65,7 +65,7 @@ func (pl Planner) sameOrNext(ctx context.Context, v preview.Preview, found map[s
 		}
 		return next, nil
 	}
-	if same && err == nil && len(slices.DeleteFunc(next.Rendered.Steps(), desired.EventHook.IsDormant)) == 0 {
+	if same && err == nil && len(slices.DeleteFunc(next.Desired.Rendered.Steps(), desired.EventHook.IsDormant)) == 0 {
 		return v, nil
 	}
 	return next, err
@@ -75,14 +75,14 @@ func (pl Planner) sameOrNext(ctx context.Context, v preview.Preview, found map[s
 // if exported values turn out to be unknown.
 func (pl Planner) revision(ctx context.Context, v preview.Preview, found map[string]string) (preview.Preview, error) {
 	for {
-		set, err := pl.Renderer.Build(ctx, v.Request)
+		set, err := pl.Renderer.Build(ctx, v.Request())
 		if set.Renewed == nil {
-			set.Renewed = v.Renewed
+			set.Renewed = v.Desired.Renewed
 		}
-		if v.Set = set; err != nil {
+		if v.Desired = set; err != nil {
 			return v, err
 		}
-		if v.Planned, err = preview.Of(v.Request, set); err != nil {
+		if v.Planned, err = preview.Of(v.Request(), set); err != nil {
 			return v, err
 		}
 		lasting := v.LastingExports(found)

@@ -20,39 +20,39 @@ import (
 // the configuration.
 func Open(s *session.Access, p *plan.Plan) *Ledger {
 	rec := &record.Record{
-		Key: p.HashKey(), Namespace: p.Component.Namespace, Name: p.Component.Name, Revision: p.Planned.Revision, Install: !p.Release.Installed,
+		Key: p.Preview.Baseline.HashKey(), Namespace: p.Preview.Component.Namespace, Name: p.Preview.Component.Name, Revision: p.Preview.Planned.Revision, Install: !p.Preview.Release.Installed,
 	}
-	if p.Prior != nil {
-		rec.Instance, rec.Namespaces = p.Prior.Private.Instance, p.Prior.Private.Namespaces
+	if p.Preview.Baseline.Prior != nil {
+		rec.Instance, rec.Namespaces = p.Preview.Baseline.Prior.Private.Instance, p.Preview.Baseline.Prior.Private.Namespaces
 	}
-	if p.Record != nil {
-		copied := *p.Record
+	if p.Preview.Baseline.Record != nil {
+		copied := *p.Preview.Baseline.Record
 		rec = &copied
 		if rec.Phase == record.Processing && !record.IsRelease(rec) {
 			// The last apply was killed.
 			rec.History = rec.HistoryWith(record.ReasonInterrupted, rec.Updated)
 		}
 	}
-	if rec.Instance == "" || p.Prior == nil {
+	if rec.Instance == "" || p.Preview.Baseline.Prior == nil {
 		rec.Instance = string(uuid.NewUUID())
 	}
-	rec.OwnerID, rec.Holder, rec.ProviderVersion, rec.Updated = p.Owner.ID, record.Holder(), s.Options.Version, s.Now().UTC()
-	rec.Generation, rec.Chart, rec.Inputs = p.Generation(), p.Rendered.Chart, p.RecordedInputs()
-	rec.Reads, rec.References = p.Inputs.Hashes(rec.Key), record.ReferencesOf(p.Component)
-	rec.Sensitive = p.Component.SensitiveHash(rec.Key)
-	rec.Hooks, rec.HooksDone = p.KeptHooks(), nil
-	rec.FormerMarks, rec.FormerPolicies = p.Owner.FormerMarks, p.Release.FormerPolicies
+	rec.OwnerID, rec.Holder, rec.ProviderVersion, rec.Updated = p.Preview.Baseline.Owner.ID, record.Holder(), s.Options.Version, s.Now().UTC()
+	rec.Generation, rec.Chart, rec.Inputs = p.Preview.Generation(), p.Preview.Desired.Rendered.Chart, p.Preview.RecordedInputs()
+	rec.Reads, rec.References = p.Preview.Inputs.Hashes(rec.Key), record.ReferencesOf(p.Preview.Component)
+	rec.Sensitive = p.Preview.Component.SensitiveHash(rec.Key)
+	rec.Hooks, rec.HooksDone = p.Preview.KeptHooks(), nil
+	rec.FormerMarks, rec.FormerPolicies = p.Preview.Baseline.Owner.FormerMarks, p.Preview.Release.FormerPolicies
 	if !p.NothingToDo {
-		rec.Summary = p.Planned.Summary
+		rec.Summary = p.Preview.Planned.Summary
 	}
 	rules := s.Options.Readiness
 	rec.Settings = record.Settings{AnnotationPrefix: s.Options.AnnotationPrefix, ReadyWhen: rules.ReadyWhen, FailedWhen: rules.FailedWhen, KstatusOnly: rules.KstatusOnly}
 	rec.Awaited = nil
-	for _, want := range p.Rendered.Awaited {
+	for _, want := range p.Preview.Desired.Rendered.Awaited {
 		rec.Awaited = append(rec.Awaited, want.Key)
 	}
-	rec.Dependencies, rec.ManagedTypes = p.Component.DependencyNames(), p.Component.AdditionalManagedTypes
-	return New(s, p.Store, rec, p.Owner)
+	rec.Dependencies, rec.ManagedTypes = p.Preview.Component.DependencyNames(), p.Preview.Component.AdditionalManagedTypes
+	return New(s, p.Preview.Baseline.Store, rec, p.Preview.Baseline.Owner)
 }
 
 // Start prepares the record for the first write. Its inventory contains both the previous and the new
@@ -60,18 +60,18 @@ func Open(s *session.Access, p *plan.Plan) *Ledger {
 func (l *Ledger) Start(p *plan.Plan) {
 	l.Enter(record.Processing, record.ReasonApplying)
 	rec := l.record
-	rec.Artifact, rec.Applies = record.Artifact(p.Planned.Artifact), p.Planned.Apply
-	rec.Blueprint = record.BlueprintUseOf(p.Component.Blueprint, p.Component.FollowsBlueprint)
-	rec.Pin = (*record.Pin)(p.Component.Pin)
-	rec.HookRun = record.HookRun{Generation: rec.Generation, Pending: slices.Clone(p.Planned.Hooks.Pending)}
+	rec.Artifact, rec.Applies = record.Artifact(p.Preview.Planned.Artifact), p.Preview.Planned.Apply
+	rec.Blueprint = record.BlueprintUseOf(p.Preview.Component.Blueprint, p.Preview.Component.FollowsBlueprint)
+	rec.Pin = (*record.Pin)(p.Preview.Component.Pin)
+	rec.HookRun = record.HookRun{Generation: rec.Generation, Pending: slices.Clone(p.Preview.Planned.Hooks.Pending)}
 	prefix := l.access.Options.AnnotationPrefix
-	rec.Needed, rec.Unwanted = record.UnmanagedOf(p.Rendered.Awaited, p.Component, prefix), record.UnmanagedOf(p.Rendered.Unwanted, p.Component, prefix)
+	rec.Needed, rec.Unwanted = record.UnmanagedOf(p.Preview.Desired.Rendered.Awaited, p.Preview.Component, prefix), record.UnmanagedOf(p.Preview.Desired.Rendered.Unwanted, p.Preview.Component, prefix)
 	if !p.NothingToDo {
 		rec.Counts.Applies++
 	}
 	rec.Exports = map[string]record.Export{}
-	for _, change := range slices.Concat(p.Changes, p.Awaited) {
-		for name, export := range p.Component.Export {
+	for _, change := range slices.Concat(p.Checked.Changes, p.Checked.Awaited) {
+		for name, export := range p.Preview.Component.Export {
 			if export.Object == change.Key {
 				l.Exported(name, export.Field, change)
 			}
@@ -82,26 +82,26 @@ func (l *Ledger) Start(p *plan.Plan) {
 
 // Plan enters the planned revision and its objects. Objects that are already applied keep their entries.
 func (l *Ledger) Plan(p *plan.Plan) {
-	l.planned, l.author = p.Planned.State, send.AuthorOf(p.Found)
+	l.planned, l.author = p.Preview.Planned.State, send.AuthorOf(p.Preview.Baseline.Found)
 	rec, items := l.record, inventory(l.access, p)
 	for i, item := range items {
 		if l.reached[item.ID] && l.item(item.ID) != nil {
 			items[i] = *l.item(item.ID)
 		}
 	}
-	rec.Revision, rec.Install = p.Planned.Revision, !p.Release.Installed
-	rec.Intended, rec.MaskedValues = p.Planned.AppliedDigests(), leaves(p, rec.Key)
-	rec.Generated, rec.KeptFields, rec.Regenerated = p.GeneratedValues(), p.KeptFields, p.Component.Regenerate
+	rec.Revision, rec.Install = p.Preview.Planned.Revision, !p.Preview.Release.Installed
+	rec.Intended, rec.MaskedValues = p.Preview.Planned.AppliedDigests(), leaves(p, rec.Key)
+	rec.Generated, rec.KeptFields, rec.Regenerated = p.Preview.Desired.GeneratedValues(), p.Preview.Desired.KeptFields, p.Preview.Component.Regenerate
 	rec.MigratedFrom = 0
-	rec.Inventory, rec.ChartName, rec.ChartInfo = items, p.Rendered.ChartName, p.Planned.ChartInfo
-	rec.Values, rec.Tests = p.Inputs.PublicValues(l.access.Secrets), p.KeptTests()
-	rec.SecretInputs = p.Inputs.HasSecrets() || p.Component.Decryption != nil || p.Rendered.LookedUp
+	rec.Inventory, rec.ChartName, rec.ChartInfo = items, p.Preview.Desired.Rendered.ChartName, p.Preview.Planned.ChartInfo
+	rec.Values, rec.Tests = p.Preview.Inputs.PublicValues(l.access.Secrets), p.Preview.KeptTests()
+	rec.SecretInputs = p.Preview.Inputs.HasSecrets() || p.Preview.Component.Decryption != nil || p.Preview.Desired.Rendered.LookedUp
 }
 
 // leaves returns the planned fields with their hashes. The plan cannot compute them for a new
 // component, which has no key for hashes yet.
 func leaves(p *plan.Plan, key []byte) map[string]map[string]record.MaskedValue {
-	masks := display.Masker{Key: key, Revision: p.Component.WriteOnlyRevision}
+	masks := display.Masker{Key: key, Revision: p.Preview.Component.WriteOnlyRevision}
 	all := map[string]map[string]record.MaskedValue{}
 	enter := func(name string, want *component.Want) {
 		_, hashed, err := masks.Show(name, want)
@@ -109,17 +109,17 @@ func leaves(p *plan.Plan, key []byte) map[string]map[string]record.MaskedValue {
 			return
 		}
 		for pointer, leaf := range hashed {
-			hashed[pointer] = record.MaskedValue{Version: p.Planned.MaskedValues[name][pointer].Version, Hash: leaf.Hash}
+			hashed[pointer] = record.MaskedValue{Version: p.Preview.Planned.MaskedValues[name][pointer].Version, Hash: leaf.Hash}
 		}
 		all[name] = hashed
 	}
-	for _, want := range p.Rendered.Wants {
+	for _, want := range p.Preview.Desired.Rendered.Wants {
 		enter(want.Key, want)
 	}
-	for _, hook := range p.Rendered.Hooks {
+	for _, hook := range p.Preview.Desired.Rendered.Hooks {
 		enter(hook.InventoryKey(), hook.Want)
 	}
-	for _, change := range p.Changes {
+	for _, change := range p.Checked.Changes {
 		noteSent(all[change.Key], change.Object.Object, key)
 	}
 	return all
@@ -140,7 +140,7 @@ func noteSent(leaves map[string]record.MaskedValue, sent map[string]any, key []b
 // inventory returns the entries of all objects that this apply writes, keeps or deletes.
 func inventory(s *session.Access, p *plan.Plan) []record.Item {
 	var items []record.Item
-	for _, change := range p.Changes {
+	for _, change := range p.Checked.Changes {
 		item := record.ItemOf(change.Want)
 		item.Phase = record.Scheduled
 		if old := change.Recorded; old != nil {
@@ -152,13 +152,13 @@ func inventory(s *session.Access, p *plan.Plan) []record.Item {
 		} else {
 			item.Digest = ""
 		}
-		item.Adopted, item.Shared = send.ExistedBefore(s, send.AuthorOf(p.Found), change), change.IsOthers()
+		item.Adopted, item.Shared = send.ExistedBefore(s, send.AuthorOf(p.Preview.Baseline.Found), change), change.IsOthers()
 		if change.Unreadable && change.Recorded != nil {
 			item.Adopted = change.Recorded.Adopted
 		}
 		if change.IsIdle() {
 			// No step enters this object.
-			item.Planned, item.Changed = p.Planned.Objects[change.Key], p.Planned.Changes[change.Key]
+			item.Planned, item.Changed = p.Preview.Planned.Objects[change.Key], p.Preview.Planned.Changes[change.Key]
 			if old := change.Recorded; old != nil {
 				item.Adopted, item.Shared = old.Adopted, old.Shared
 			} else {
@@ -167,14 +167,14 @@ func inventory(s *session.Access, p *plan.Plan) []record.Item {
 		}
 		items = append(items, item)
 	}
-	for _, removal := range p.Removals {
+	for _, removal := range p.Checked.Removals {
 		item := removal.Item
 		item.Phase = record.DeletionScheduled
 		items = append(items, item)
 	}
-	for _, item := range p.Planned.Postponed {
-		item.Postponed, item.Changed = true, cmp.Or(p.Planned.Changes[item.Key], item.Changed)
+	for _, item := range p.Preview.Planned.Postponed {
+		item.Postponed, item.Changed = true, cmp.Or(p.Preview.Planned.Changes[item.Key], item.Changed)
 		items = append(items, item)
 	}
-	return append(items, p.Planned.LeftOut...)
+	return append(items, p.Preview.Planned.LeftOut...)
 }

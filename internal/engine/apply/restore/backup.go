@@ -27,10 +27,10 @@ type Backup struct {
 // NewBackup returns the backup of an apply, which is not stored yet. If the apply needs a backup, the
 // first write of the record announces it.
 func NewBackup(s *session.Access, p *plan.Plan, l *ledger.Ledger, budget *retry.Budget) *Backup {
-	if rollsBack(p) && slices.ContainsFunc(p.Changes, func(c *decide.Change) bool { return writes(c) || c.Unreadable || c.Action == decide.Patch }) {
+	if rollsBack(p) && slices.ContainsFunc(p.Checked.Changes, func(c *decide.Change) bool { return writes(c) || c.Unreadable || c.Action == decide.Patch }) {
 		l.SetBackup(true)
 	}
-	return &Backup{access: s, ledger: l, budget: budget, store: record.OpenBackup(s, p.Component.Namespace, p.Component.Name)}
+	return &Backup{access: s, ledger: l, budget: budget, store: record.OpenBackup(s, p.Preview.Component.Namespace, p.Preview.Component.Name)}
 }
 
 // Content returns what a rollback restores; nil if the apply is not rolled back.
@@ -40,8 +40,8 @@ func (b *Backup) Content() *record.Backup { return b.content }
 // has no state to return to. The apply that takes over a Helm release cannot be rolled back,
 // because it changes the records of Helm first.
 func rollsBack(p *plan.Plan) bool {
-	return p.Component.OnNotReady == component.NotReadyRollsBack && p.Prior != nil && p.Prior.Status != record.StatusClusterChanged &&
-		p.Record != nil && p.Record.Installed && !record.TakingOver(p.Record)
+	return p.Preview.Component.OnNotReady == component.NotReadyRollsBack && p.Preview.Baseline.Prior != nil && p.Preview.Baseline.Prior.Status != record.StatusClusterChanged &&
+		p.Preview.Baseline.Record != nil && p.Preview.Baseline.Record.Installed && !record.TakingOver(p.Preview.Baseline.Record)
 }
 
 // Take stores the objects that the apply changes, before it changes the first one. If an earlier
@@ -58,7 +58,7 @@ func (b *Backup) Take(ctx context.Context, p *plan.Plan) error {
 	if err != nil {
 		return b.access.ConnectionError(err)
 	}
-	return b.save(ctx, p, p.Changes, backup)
+	return b.save(ctx, p, p.Checked.Changes, backup)
 }
 
 // Extend adds the objects to the backup whose changes were decided during the apply.
@@ -72,10 +72,10 @@ func (b *Backup) Extend(ctx context.Context, p *plan.Plan, changes []*decide.Cha
 // save adds the objects to a backup that the apply will write, and stores it.
 func (b *Backup) save(ctx context.Context, p *plan.Plan, changes []*decide.Change, backup *record.Backup) error {
 	for _, change := range changes {
-		if writes(change) && !change.Unreadable && !p.IsUnresolved(change.Key) && !backup.Has(change.Key) {
+		if writes(change) && !change.Unreadable && !p.Preview.Desired.IsUnresolved(change.Key) && !backup.Has(change.Key) {
 			backup.Originals = append(backup.Originals, b.original(change))
 		}
-		if err := b.savePatch(ctx, p.Owner, change, backup); err != nil {
+		if err := b.savePatch(ctx, p.Preview.Baseline.Owner, change, backup); err != nil {
 			return err
 		}
 	}
@@ -90,13 +90,13 @@ func (b *Backup) save(ctx context.Context, p *plan.Plan, changes []*decide.Chang
 // unfinished returns the backup of an earlier run that was killed, or a new one. A backup
 // beside the record of a component that is Ready is left over, and not used.
 func (b *Backup) unfinished(ctx context.Context, p *plan.Plan) (*record.Backup, error) {
-	if p.Record.HasBackup {
+	if p.Preview.Baseline.Record.HasBackup {
 		backup, err := b.store.Load(ctx)
-		if err != nil || backup != nil && p.Record.Phase != record.Ready {
+		if err != nil || backup != nil && p.Preview.Baseline.Record.Phase != record.Ready {
 			return backup, err
 		}
 	}
-	return &record.Backup{Record: p.Record, Objects: p.Prior.Objects, Changes: p.Prior.Changes}, nil
+	return &record.Backup{Record: p.Preview.Baseline.Record, Objects: p.Preview.Baseline.Prior.Objects, Changes: p.Preview.Baseline.Prior.Changes}, nil
 }
 
 // writes reports whether an apply may write an object.

@@ -36,7 +36,7 @@ type Checker struct {
 
 // Request is a preview to check.
 type Request struct {
-	preview.Preview
+	Preview preview.Preview
 	Options Options
 	Awaited Awaited
 	// NothingToDo says that objects and state are already as they should be.
@@ -67,10 +67,10 @@ type Result struct {
 // It returns an error only for problems that no other resource of the same run can solve.
 // Everything else is a warning.
 func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
-	s, id, name := k.Access, req.Component.Identity(), req.Component.String()
+	s, id, name := k.Access, req.Preview.Component.Identity(), req.Preview.Component.String()
 	var rights sync.WaitGroup
 	if !req.Options.Apply {
-		rights.Go(func() { notice.PrefetchRights(ctx, s, id, req.Record) })
+		rights.Go(func() { notice.PrefetchRights(ctx, s, id, req.Preview.Baseline.Record) })
 	}
 	listening, heard := cluster.CollectWarnings(ctx)
 	found, err := k.examine(listening, req)
@@ -78,7 +78,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	losses := req.Losses()
+	losses := req.Preview.Losses()
 	named := losses.Named()
 	unwanted, err := k.findUnwanted(ctx, req, named)
 	if err != nil {
@@ -92,24 +92,24 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 		return found.live[removal.Item.ID] == nil && !unread(removal) && !removal.Item.Patch
 	})
 	r.AdoptionWarnings = notice.Warnings(name, append(notice.Adoptions(found.notices), notice.Spared(existing)...))
-	problems := slices.Concat(found.problems, unwanted.problems, checkLosses(k.Peers.Moves, req.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply))
+	problems := slices.Concat(found.problems, unwanted.problems, checkLosses(k.Peers.Moves, req.Preview.Baseline.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply))
 	leaving := slices.Concat(r.Removals, RemovalsOf(r.Unwanted))
-	guard := safeguard.NewSafeguard(s, k.Peers, req.Owner, req.Component, leaving)
+	guard := safeguard.NewSafeguard(s, k.Peers, req.Preview.Baseline.Owner, req.Preview.Component, leaving)
 	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named)...)
 	problems = append(problems, guard.Check(ctx, leaving), guard.CheckRecreated(ctx, r.Changes))
 
 	notices := slices.Concat(found.notices, notice.Shared(r.Changes), notice.Unchecked(r.Changes), notice.Server(s, r.Changes, heard),
-		notice.Unstable(req.Set, req.Planned, req.Record), notice.Renewed(req.Set, req.Record), notice.GeneratedFields(req.Set), notice.Source(req.Rendered),
-		notice.KeptInState(req.Preview), req.Awaited.Notices, notice.KeepsRunning(req.Set), checkRestores(ctx, s, req.Preview, r.Removals))
-	r.Warnings = slices.Concat(notice.TakeoverWarning(req.Preview), notice.LooseWarning(req.Component), notice.Warnings(name, notices),
-		notice.LookupWarnings(k.Peers.Moves, name, req.Owner, r.Changes, req.Rendered.Missed))
-	strayed, err := safeguard.Relabelled(ctx, s, req.Owner, name, slices.DeleteFunc(slices.Clone(r.Removals), unread), found.live)
+		notice.Unstable(req.Preview.Desired, req.Preview.Planned, req.Preview.Baseline.Record), notice.Renewed(req.Preview.Desired, req.Preview.Baseline.Record), notice.GeneratedFields(req.Preview.Desired), notice.Source(req.Preview.Desired.Rendered),
+		notice.KeptInState(req.Preview), req.Awaited.Notices, notice.KeepsRunning(req.Preview.Desired), checkRestores(ctx, s, req.Preview, r.Removals))
+	r.Warnings = slices.Concat(notice.TakeoverWarning(req.Preview), notice.LooseWarning(req.Preview.Component), notice.Warnings(name, notices),
+		notice.LookupWarnings(k.Peers.Moves, name, req.Preview.Baseline.Owner, r.Changes, req.Preview.Desired.Rendered.Missed))
+	strayed, err := safeguard.Relabelled(ctx, s, req.Preview.Baseline.Owner, name, slices.DeleteFunc(slices.Clone(r.Removals), unread), found.live)
 	if err != nil {
 		return r, err
 	}
-	last := slices.Concat(notice.Losses(losses), notice.Removals(existing, req.Prior), unwanted.notices, notice.Inherited(r.Changes))
+	last := slices.Concat(notice.Losses(losses), notice.Removals(existing, req.Preview.Baseline.Prior), unwanted.notices, notice.Inherited(r.Changes))
 	if !req.Options.Apply {
-		last = append(last, notice.MissingRights(ctx, s, id, req.Record, r.ChangeSet)...)
+		last = append(last, notice.MissingRights(ctx, s, id, req.Preview.Baseline.Record, r.ChangeSet)...)
 	}
 	r.Warnings = slices.Concat(r.Warnings, strayed, notice.Warnings(name, last))
 	k.DryRuns.Save()
@@ -119,7 +119,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 // ValidObjects looks for further problems of a component that has invalid objects, so that the user
 // gets all of them at once. It does not check removals: they are unknown until all objects are valid.
 func (k Checker) ValidObjects(ctx context.Context, req Request) error {
-	if req.Rendered == nil || req.Component.Suspend {
+	if req.Preview.Desired.Rendered == nil || req.Preview.Component.Suspend {
 		return nil
 	}
 	found, err := k.examine(ctx, req)
@@ -143,14 +143,14 @@ type findings struct {
 }
 
 func (k Checker) examine(ctx context.Context, req Request) (f findings, err error) {
-	s, c := k.Access, req.Component
+	s, c := k.Access, req.Preview.Component
 	wants, unserved, undiscovered, err := resolve(ctx, s, req.Preview)
 	if err != nil {
 		return f, err
 	}
-	f.wants = req.Stamper().Stamped(wants)
-	noteGains(k.Peers.Moves, req.Found, f.wants)
-	if f.live, f.unreadable, err = observeComponent(ctx, s, req.Baseline, f.wants); err != nil {
+	f.wants = req.Preview.Stamper().Stamped(wants)
+	noteGains(k.Peers.Moves, req.Preview.Baseline.Found, f.wants)
+	if f.live, f.unreadable, err = observeComponent(ctx, s, req.Preview.Baseline, f.wants); err != nil {
 		return f, err
 	}
 	maps.Copy(f.unreadable, undiscovered)
@@ -159,21 +159,21 @@ func (k Checker) examine(ctx context.Context, req Request) (f findings, err erro
 	if f.absent, err = MissingNamespaces(ctx, s.Self(), f.Changes); err != nil {
 		return f, err
 	}
-	outOfOrder, err := checkDependsOn(ctx, s, req.Rendered, &f.ChangeSet)
+	outOfOrder, err := checkDependsOn(ctx, s, req.Preview.Desired.Rendered, &f.ChangeSet)
 	if err != nil {
 		return f, err
 	}
 	notices, problems, err := objectChecker{
-		access: s, planned: req.Planned, unreadable: f.unreadable, live: f.live,
+		access: s, planned: req.Preview.Planned, unreadable: f.unreadable, live: f.live,
 		owners: &owners{
-			Checker: k, Circumstances: Circumstances{Baseline: req.Baseline, Stopped: c.Stopped, NothingToDo: req.NothingToDo},
+			Checker: k, Circumstances: Circumstances{Baseline: req.Preview.Baseline, Stopped: c.Stopped, NothingToDo: req.NothingToDo},
 			component: c, options: req.Options, replaced: req.Replaced,
 		},
 		dryRunner: dryRunner{
-			access: s, peers: k.Peers, passed: k.DryRuns, base: req.Baseline,
-			absent: f.absent, wants: req.Rendered.Wants, missingNamespaces: c.MissingNamespaces, restarts: req.Planned.Restarts,
+			access: s, peers: k.Peers, passed: k.DryRuns, base: req.Preview.Baseline,
+			absent: f.absent, wants: req.Preview.Desired.Rendered.Wants, missingNamespaces: c.MissingNamespaces, restarts: req.Preview.Planned.Restarts,
 		},
-	}.checkAll(ctx, f.Changes, unserved, req.UsesUnknown, req.Done)
+	}.checkAll(ctx, f.Changes, unserved, req.Preview.Desired.UsesUnknown, req.Done)
 	f.notices, f.problems = slices.Concat(restarting, notices), slices.Concat(problems, releaseProblems(c, f.Changes), outOfOrder)
 	return f, err
 }

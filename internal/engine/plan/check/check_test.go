@@ -57,7 +57,7 @@ func TestCreateOverARecord(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var p preview.Preview
-			p.Record = c.rec
+			p.Baseline.Record = c.rec
 			warnings, err := checker().Existing(p, Options{Apply: true}, c.disposition)
 			wantText(t, textOf(err), c.refusal)
 			wantText(t, strings.Trim(fmt.Sprint(warnings), "[]"), c.warning)
@@ -161,7 +161,7 @@ func TestCreateOverACompleteComponent(t *testing.T) {
 				c.before(hint.OpenFor(cache, "state"))
 			}
 			var p preview.Preview
-			p.Owner, p.Record, p.Component.Defaults.Adoption = owner, &record.Record{OwnerID: owner.ID, Instance: "1", Installed: true}, c.adoption
+			p.Baseline.Owner, p.Baseline.Record, p.Component.Defaults.Adoption = owner, &record.Record{OwnerID: owner.ID, Instance: "1", Installed: true}, c.adoption
 			warnings, err := k.Existing(p, c.options, c.disposition)
 			wantText(t, append(warnings, fault.Warning{})[0].Title, c.warning)
 			wantText(t, textOf(err), c.refusal)

@@ -17,7 +17,7 @@ func (k Checker) RefuseCycle(ctx context.Context, p preview.Preview) error {
 	c := p.Component
 	c.Dependencies = p.Needs()
 	k.Peers.Dependencies.Store(c.Identity().Key(), c.DependencyNames())
-	if p.Record != nil && slices.Equal(c.DependencyNames(), p.Record.Dependencies) {
+	if p.Baseline.Record != nil && slices.Equal(c.DependencyNames(), p.Baseline.Record.Dependencies) {
 		return nil
 	}
 	return dependency.RefuseCycle(ctx, k.Access, k.Peers, c)

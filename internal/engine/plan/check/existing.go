@@ -19,17 +19,17 @@ import (
 // that Terraform repeats at apply looks the same. After an error there, the replaced instance would stay
 // deposed, but after an error in the create, Terraform restores it.
 func (k Checker) Existing(p preview.Preview, options Options, disposition replacements.Disposition) ([]fault.Warning, error) {
-	rec := p.Record
+	rec := p.Baseline.Record
 	switch {
-	case rec == nil, disposition == replacements.Replaced, p.Prior != nil && (!p.Moved() || rec.Instance == p.Prior.Private.Instance):
+	case rec == nil, disposition == replacements.Replaced, p.Baseline.Prior != nil && (!p.Baseline.Moved() || rec.Instance == p.Baseline.Prior.Private.Instance):
 		return nil, nil
 	case disposition == replacements.Managed:
 		return nil, ExistsError(p.Component, rec)
 	case k.resumes(rec):
 		return []fault.Warning{resumption(p)}, nil
-	case p.Prior != nil:
+	case p.Baseline.Prior != nil:
 		return nil, ExistsError(p.Component, rec)
-	case k.Hints.Replaces(p.Owner.ID, rec.OwnerID):
+	case k.Hints.Replaces(p.Baseline.Owner.ID, rec.OwnerID):
 		return nil, nil
 	case p.Component.Defaults.Adoption == component.AdoptAlways:
 		return []fault.Warning{{
@@ -77,7 +77,7 @@ func meetsComplete(base record.Baseline) bool {
 
 // resumption returns the warning that the create resumes an unfinished installation.
 func resumption(p preview.Preview) fault.Warning {
-	rec := p.Record
+	rec := p.Baseline.Record
 	lines := []string{fmt.Sprintf(" Its last status was %s (%s), recorded %s%s.", rec.Phase, rec.Reason, rec.Updated.Format("2006-01-02 15:04:05 MST"), record.HeldBy(rec))}
 	if record.IsComplete(rec) {
 		lines = append(lines, " The installation was complete, but its process ended before Terraform could save that in its state.")

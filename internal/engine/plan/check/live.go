@@ -40,19 +40,19 @@ func observeComponent(ctx context.Context, s *session.Access, base record.Baseli
 // decided later.
 func changesOf(p preview.Preview, wants []*component.Want, live observe.LiveObjects) []*decide.Change {
 	recorded := map[object.ID]*record.Item{}
-	if p.Record != nil {
-		for i := range p.Record.Inventory {
-			recorded[p.Record.Inventory[i].ID] = &p.Record.Inventory[i]
+	if p.Baseline.Record != nil {
+		for i := range p.Baseline.Record.Inventory {
+			recorded[p.Baseline.Record.Inventory[i].ID] = &p.Baseline.Record.Inventory[i]
 		}
 	}
 	var remembered map[string]record.PrivateItem
-	if p.Prior != nil {
-		remembered = p.Prior.Private.Items()
+	if p.Baseline.Prior != nil {
+		remembered = p.Baseline.Prior.Private.Items()
 	}
 	unchanged := p.UnchangedSinceUpgrade()
 	changes := make([]*decide.Change, len(wants))
 	for i, want := range wants {
-		drifted := p.Prior != nil && p.Prior.Objects[want.Key] != p.Planned.Objects[want.Key] && !unchanged[want.Key]
+		drifted := p.Baseline.Prior != nil && p.Baseline.Prior.Objects[want.Key] != p.Planned.Objects[want.Key] && !unchanged[want.Key]
 		changes[i] = &decide.Change{Want: want, Live: live[want.ID], Recorded: recorded[want.ID], Drifted: drifted || preview.CompletesTakeover(want, remembered[want.Key]), Privacy: p.Component.Privacy(want.Key)}
 		if changes[i].Rerun = p.Planned.Hooks.Written[want.Key]; changes[i].IsIdle() {
 			changes[i].Action = decide.Keep
@@ -68,7 +68,7 @@ func removalsOf(s *session.Access, p preview.Preview, changes []*decide.Change, 
 		stays[change.ID] = true
 	}
 	var removals []*record.Removal
-	for _, item := range p.Inventory() {
+	for _, item := range p.Baseline.Inventory() {
 		if stays[item.ID] || p.Planned.Retains(item.Key) {
 			continue
 		}
@@ -76,16 +76,16 @@ func removalsOf(s *session.Access, p preview.Preview, changes []*decide.Change, 
 			observe.ReadMark(s, &item, live)
 		}
 		removal := record.RemovalOf(decide.UnderPolicy(item, p.Component.Defaults.Delete), false)
-		if p.Prior != nil && p.Prior.Private.MovesTo[item.Key] != "" {
-			removal.Stays(record.TakenOverBy(p.Prior.Private.MovesTo[item.Key]))
+		if p.Baseline.Prior != nil && p.Baseline.Prior.Private.MovesTo[item.Key] != "" {
+			removal.Stays(record.TakenOverBy(p.Baseline.Prior.Private.MovesTo[item.Key]))
 		}
-		if p.Rendered.Awaits(item.Key) {
+		if p.Desired.Rendered.Awaits(item.Key) {
 			removal.Stays("the component only waits for it now")
 		}
 		removals = append(removals, removal)
 	}
-	if p.Prior == nil && p.Record != nil {
-		sparePasswords(removals, p.Record.Generated, objects)
+	if p.Baseline.Prior == nil && p.Baseline.Record != nil {
+		sparePasswords(removals, p.Baseline.Record.Generated, objects)
 	}
 	return removals
 }

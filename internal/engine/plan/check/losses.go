@@ -16,11 +16,11 @@ import (
 // apply would refuse these writes, too, but only after it has changed other objects.
 func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, named loss.Named) (problems []error) {
 	for _, change := range changes {
-		if change.Live == nil || !loss.IsHolder(change.ID.GroupKind()) || req.UsesUnknown[change.Key] || req.Done[change.ID] || change.KeepsContent() {
+		if change.Live == nil || !loss.IsHolder(change.ID.GroupKind()) || req.Preview.Desired.UsesUnknown[change.Key] || req.Done[change.ID] || change.KeepsContent() {
 			continue
 		}
 		err := refuseLoss(ctx, s, req, change, named)
-		if cluster.IsUnnamed(err) && change.Action == decide.Update && !req.Announces(change.Key) {
+		if cluster.IsUnnamed(err) && change.Action == decide.Update && !req.Preview.Announces(change.Key) {
 			// Only its reapply interval has passed, which no plan can announce.
 			change.Action, err = decide.Keep, nil
 		}
@@ -42,7 +42,7 @@ func refuseLoss(ctx context.Context, s *session.Access, req Request, change *dec
 		if change.Recorded != nil {
 			undo = change.Recorded.Undo
 		}
-		if live, err = observe.PatchedSnapshotOf(change.Live, req.Owner, undo); err != nil {
+		if live, err = observe.PatchedSnapshotOf(change.Live, req.Preview.Baseline.Owner, undo); err != nil {
 			return nil //nolint:nilerr // The check of the patch has reported it.
 		}
 	case decide.Update, decide.Adopt:

@@ -198,7 +198,7 @@ func checkRestores(ctx context.Context, s *session.Access, p preview.Preview, re
 		if !removal.Restores {
 			continue
 		}
-		prepared, live, err := send.PrepareRemoval(ctx, s, p.Owner, removal)
+		prepared, live, err := send.PrepareRemoval(ctx, s, p.Baseline.Owner, removal)
 		change := &decide.Change{Want: &component.Want{Key: removal.Item.Key, ID: removal.Item.ID}, Live: live, Recorded: &removal.Item, Privacy: p.Component.Privacy(removal.Item.Key)}
 		if err == nil && live != nil {
 			var predicted *unstructured.Unstructured

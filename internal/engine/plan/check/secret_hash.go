@@ -22,12 +22,12 @@ func keySecretHashes(p preview.Preview, changes []*decide.Change, pointer string
 		if !ok {
 			continue
 		}
-		next := any(object.KeyedHash(p.HashKey(), object.LeafText(hash)))
+		next := any(object.KeyedHash(p.Baseline.HashKey(), object.LeafText(hash)))
 		switch former := formerHash(change, pointer); {
 		case former == nil:
 		case sameSecrets(p, changes, change, pointer):
 			next = former
-		case p.Record == nil && preview.ReplacesPods(change.Object.Object, []string{".spec.template.metadata"}):
+		case p.Baseline.Record == nil && preview.ReplacesPods(change.Object.Object, []string{".spec.template.metadata"}):
 			restarting = append(restarting, notice.Restarts(change.ID)...)
 		}
 		keyed := *change.Want
@@ -50,8 +50,8 @@ func formerHash(change *decide.Change, pointer string) any {
 // sameSecrets reports whether the pods of a workload keep their Secrets. Then the workload keeps its
 // hash, too, because that may have the key of a lost record: another hash would restart the pods.
 func sameSecrets(p preview.Preview, changes []*decide.Change, change *decide.Change, pointer string) bool {
-	if p.Record != nil {
-		return p.Prior != nil && shownAt(p.Prior.Objects[change.Key], pointer) == shownAt(p.Planned.Objects[change.Key], pointer)
+	if p.Baseline.Record != nil {
+		return p.Baseline.Prior != nil && shownAt(p.Baseline.Prior.Objects[change.Key], pointer) == shownAt(p.Planned.Objects[change.Key], pointer)
 	}
 	// Without the key, the plan cannot tell whether a masked value has changed.
 	var wanted, live []*unstructured.Unstructured

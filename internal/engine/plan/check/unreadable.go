@@ -57,17 +57,17 @@ func presumed(change *decide.Change) decide.Action {
 // resolve is [observe.Resolve] for the objects of a component. It also returns the kinds whose
 // aggregated API server does not answer. Their objects get no type, and keep their recorded scope.
 func resolve(ctx context.Context, s *session.Access, p preview.Preview) ([]*component.Want, map[object.ID]*cluster.NotServedError, observe.Unreadable, error) {
-	undiscovered := undiscoveredKinds(ctx, s, p.Rendered.Wants)
+	undiscovered := undiscoveredKinds(ctx, s, p.Desired.Rendered.Wants)
 	isUndiscovered := func(want *component.Want) bool { return undiscovered[want.ID.GroupKind()] != nil }
-	wants, unserved, err := observe.Resolve(ctx, s, p.Component, slices.DeleteFunc(slices.Clone(p.Rendered.Wants), isUndiscovered))
+	wants, unserved, err := observe.Resolve(ctx, s, p.Component, slices.DeleteFunc(slices.Clone(p.Desired.Rendered.Wants), isUndiscovered))
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	for i, want := range p.Rendered.Wants {
+	for i, want := range p.Desired.Rendered.Wants {
 		if !isUndiscovered(want) {
 			continue
 		}
-		items := p.Inventory()
+		items := p.Baseline.Inventory()
 		if at := slices.IndexFunc(items, func(item record.Item) bool { return item.Key == want.Key }); at >= 0 {
 			want = observe.WithType(want, object.Type{Namespaced: items[at].ID.Namespace != ""}, items[at].ID.Namespace)
 		}

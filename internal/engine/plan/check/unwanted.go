@@ -46,11 +46,11 @@ type unwantedFindings struct {
 
 // findUnwanted reads the objects that must be absent, if the planned values announce their deletion.
 func (k Checker) findUnwanted(ctx context.Context, req Request, named loss.Named) (f unwantedFindings, err error) {
-	wants, unserved, err := observe.Resolve(ctx, k.Access, req.Component, req.AnnouncedAbsent())
+	wants, unserved, err := observe.Resolve(ctx, k.Access, req.Preview.Component, req.Preview.AnnouncedAbsent())
 	if err != nil {
 		return f, err
 	}
-	o := &owners{Checker: k, Circumstances: Circumstances{Baseline: req.Baseline}, component: req.Component, options: req.Options}
+	o := &owners{Checker: k, Circumstances: Circumstances{Baseline: req.Preview.Baseline}, component: req.Preview.Component, options: req.Options}
 	for _, want := range wants {
 		if unserved[want.ID] != nil {
 			continue

@@ -33,17 +33,17 @@ func withoutMarks(lines []string) []string {
 // TakeoverWarning returns a warning if the component takes over a Helm release. It says what
 // happens to the release.
 func TakeoverWarning(p preview.Preview) []fault.Warning {
-	if !record.TakingOver(p.Record) {
+	if !record.TakingOver(p.Baseline.Record) {
 		return nil
 	}
-	of := p.Record.Release
-	objects := len(p.Record.Inventory)
+	of := p.Baseline.Record.Release
+	objects := len(p.Baseline.Record.Inventory)
 	lines := []string{
 		fmt.Sprintf(" The %s that Helm has recorded %s, except for the changes in this plan. %s",
 			fault.Counted(objects, "object", "objects"), fault.Plural(objects, "stays unchanged", "stay unchanged"), rollouts(p)),
 		fmt.Sprintf(" The apply marks the release as uninstalled. When the component is Ready, the records of the release (Secret/%s/sh.helm.release.v1.%s.*) are deleted.", of.Namespace, of.Name),
 	}
-	if !p.Record.Installed && record.IsRelease(p.Record) {
+	if !p.Baseline.Record.Installed && record.IsRelease(p.Baseline.Record) {
 		lines = append(lines, " Helm has not finished the release: it failed, or Helm is still working on it. Before you apply, wait until Helm has finished. Hooks run again.")
 	}
 	title := fmt.Sprintf("The Helm release %s/%s will be taken over by component %s", of.Namespace, of.Name, p.Component)
@@ -52,10 +52,10 @@ func TakeoverWarning(p preview.Preview) []fault.Warning {
 
 // droppedValues returns a warning if the release has values, and the component has none.
 func droppedValues(p preview.Preview) []fault.Warning {
-	if len(p.Record.ReleaseInput) == 0 || len(p.Inputs.Values) > 0 {
+	if len(p.Baseline.Record.ReleaseInput) == 0 || len(p.Inputs.Values) > 0 {
 		return nil
 	}
-	of := p.Record.Release
+	of := p.Baseline.Record.Release
 	return []fault.Warning{{
 		Title: fmt.Sprintf("Component %s drops the values of its Helm release", p.Component),
 		Lines: []string{
@@ -70,9 +70,9 @@ func droppedValues(p preview.Preview) []fault.Warning {
 // values, so the checksum of such a value can change once.
 func rollouts(p preview.Preview) string {
 	var workloads []string
-	for _, want := range p.Rendered.Wants {
+	for _, want := range p.Desired.Rendered.Wants {
 		after := p.Planned.Objects[want.Key]
-		changed := fields.Changed(p.Shown()[want.Key], after)
+		changed := fields.Changed(p.Baseline.Shown()[want.Key], after)
 		if p.Planned.UnknownContent[want.Key] {
 			for _, pointer := range want.UnstableFields {
 				changed = append(changed, display.FieldNames([]string{pointer}))

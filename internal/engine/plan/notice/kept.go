@@ -54,7 +54,7 @@ func blockOf(id string, lines []string) []string {
 // manifests differ.
 func KeptInState(p preview.Preview) []Notice {
 	wants := map[string]*component.Want{}
-	for _, want := range p.Rendered.Wants {
+	for _, want := range p.Desired.Rendered.Wants {
 		wants[want.Key] = want
 	}
 	var notices []Notice

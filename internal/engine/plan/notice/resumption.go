@@ -9,7 +9,7 @@ import (
 // has already applied. Terraform cannot show them, because it plans a create.
 func Corrections(p preview.Preview) []string {
 	var blocks [][]string
-	for _, item := range p.Record.Inventory {
+	for _, item := range p.Baseline.Record.Inventory {
 		planned, stays := p.Planned.Objects[item.Key]
 		if !stays || item.Planned == "" || item.Planned == planned || p.Planned.UnknownContent[item.Key] {
 			continue

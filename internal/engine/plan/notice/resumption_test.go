@@ -12,7 +12,7 @@ import (
 func TestCorrections(t *testing.T) {
 	const before, after = `{"image":"web:1"}`, `{"image":"web:2"}`
 	var p preview.Preview
-	p.Record = &record.Record{Inventory: []record.Item{
+	p.Baseline.Record = &record.Record{Inventory: []record.Item{
 		{Key: "corrected", Planned: before}, {Key: "same", Planned: after}, {Key: "never applied"}, {Key: "unknown", Planned: before}, {Key: "removed", Planned: before},
 	}}
 	p.Planned.Objects = map[string]string{"corrected": after, "same": after, "never applied": after, "unknown": after}

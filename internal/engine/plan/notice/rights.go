@@ -56,18 +56,18 @@ func MissingRights(ctx context.Context, s *session.Access, id component.Identity
 // lacks describes the permission that the user does not have. The result is empty if the user has it.
 // Permissions for all named objects count as the permission for their type.
 func lacks(ctx context.Context, s *session.Access, n need) string {
-	if observe.IsAllowed(ctx, s, n.Access) {
+	if observe.IsAllowed(ctx, s, n.Permission) {
 		return ""
 	}
 	for _, name := range n.names {
-		one := n.Access
+		one := n.Permission
 		one.Name = name
 		if !observe.IsAllowed(ctx, s, one) {
-			return describeAccess(n.Access)
+			return describeAccess(n.Permission)
 		}
 	}
 	if len(n.names) == 0 {
-		return describeAccess(n.Access)
+		return describeAccess(n.Permission)
 	}
 	return ""
 }
@@ -102,7 +102,7 @@ func needsOf(ctx context.Context, s *session.Access, ofRecord need, set decide.C
 	}
 	needs := []need{ofRecord}
 	for access, of := range ids {
-		n := need{Access: access}
+		n := need{Permission: access}
 		var named []string
 		for _, id := range of {
 			n.names, named = append(n.names, id.Name), append(named, id.String())
@@ -122,9 +122,9 @@ func needOfRecord(id component.Identity, rec *record.Record) need {
 		verb = "update"
 	}
 	return need{
-		Access:   cluster.Permission{Verb: verb, Type: record.SecretType, Namespace: id.Namespace},
-		names:    recordNames(rec, id.Name),
-		provider: true, purpose: fmt.Sprintf("write the record of the component (Secret/%s/%s)", id.Namespace, record.SecretName(id.Name)),
+		Permission: cluster.Permission{Verb: verb, Type: record.SecretType, Namespace: id.Namespace},
+		names:      recordNames(rec, id.Name),
+		provider:   true, purpose: fmt.Sprintf("write the record of the component (Secret/%s/%s)", id.Namespace, record.SecretName(id.Name)),
 	}
 }
 
@@ -139,5 +139,5 @@ func recordNames(rec *record.Record, component string) []string {
 
 // PrefetchRights asks for the permission that every apply needs. [MissingRights] finds the answer.
 func PrefetchRights(ctx context.Context, s *session.Access, id component.Identity, rec *record.Record) {
-	observe.IsAllowed(ctx, s.Self(), needOfRecord(id, rec).Access)
+	observe.IsAllowed(ctx, s.Self(), needOfRecord(id, rec).Permission)
 }

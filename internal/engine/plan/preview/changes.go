@@ -27,14 +27,14 @@ import (
 // at apply. Terraform refuses a text that differs when it plans again.
 func (p Preview) Details(manifests bool) (text string, known bool) {
 	var before map[string]string
-	if p.Prior != nil {
-		before = p.Prior.Objects
+	if p.Baseline.Prior != nil {
+		before = p.Baseline.Prior.Objects
 	}
-	known = len(p.Component.Unresolved) == 0 || !slices.ContainsFunc(p.Unresolved(), func(key string) bool { return manifests || before[key] != "" })
+	known = len(p.Component.Unresolved) == 0 || !slices.ContainsFunc(p.Desired.Unresolved(), func(key string) bool { return manifests || before[key] != "" })
 	text = display.Details(before, p.Planned.Objects, p.Planned.UnknownContent, manifests, p.Component.Privacy)
 	if hooks := p.hookDetails(); hooks != "" {
 		// Unknown variables may turn out to be unchanged.
-		text, known = text+hooks, known && (len(p.Component.Unresolved) == 0 || p.Prior == nil)
+		text, known = text+hooks, known && (len(p.Component.Unresolved) == 0 || p.Baseline.Prior == nil)
 	}
 	// Once a password is known, it hides every field that contains it.
 	return text, known && (text == "" || !slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential))
@@ -155,7 +155,7 @@ func (o outlook) onlyRelabelled(entry string) bool {
 // It depends only on prior state, private state and the record, so that Terraform gets the same texts
 // when it plans again.
 func Describe(p Preview) Planned {
-	d := &describer{Component: p.Component, Baseline: p.Baseline, Rendered: p.Rendered, Planned: p.Planned, stamper: p.Stamper(), unchanged: p.UnchangedSinceUpgrade()}
+	d := &describer{Component: p.Component, Baseline: p.Baseline, Rendered: p.Desired.Rendered, Planned: p.Planned, stamper: p.Stamper(), unchanged: p.UnchangedSinceUpgrade()}
 	d.describe()
 	return d.Planned
 }

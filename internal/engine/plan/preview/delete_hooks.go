@@ -14,7 +14,7 @@ func (p Preview) KeptHooks() []record.Hook {
 		return nil
 	}
 	var kept []record.Hook
-	for _, hook := range p.Rendered.Hooks {
+	for _, hook := range p.Desired.Rendered.Hooks {
 		if !hook.IsTwin() {
 			kept = append(kept, record.Hook{Event: hook.Event, Key: hook.Key, Object: hook.Object.Object})
 		}

@@ -39,14 +39,14 @@ func (p Preview) LastingExports(found map[string]string) map[string]string {
 
 // replacesObject reports whether the apply creates or recreates an object of the component.
 func (p Preview) replacesObject(key string) bool {
-	if p.Rendered.Awaits(key) {
+	if p.Desired.Rendered.Awaits(key) {
 		return false
 	}
-	i := slices.IndexFunc(p.Rendered.Wants, func(want *component.Want) bool { return want.Key == key })
-	before, exists := p.Prior.Objects[key]
+	i := slices.IndexFunc(p.Desired.Rendered.Wants, func(want *component.Want) bool { return want.Key == key })
+	before, exists := p.Baseline.Prior.Objects[key]
 	if i < 0 || !exists {
 		return true
 	}
-	want := p.Rendered.Wants[i]
+	want := p.Desired.Rendered.Wants[i]
 	return (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated()) && (before != p.Planned.Objects[key] || p.Planned.UnknownContent[key])
 }

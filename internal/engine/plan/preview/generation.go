@@ -17,32 +17,32 @@ import (
 // Generation returns the number of the current combination of source and inputs. It grows whenever
 // one of them changes. A new revision of the source with the same files is no change.
 func (p Preview) Generation() int64 {
-	if p.Record == nil {
+	if p.Baseline.Record == nil {
 		return 1
 	}
-	if record.IsRelease(p.Record) {
+	if record.IsRelease(p.Baseline.Record) {
 		// Helm records what was applied, but not the inputs of the component.
-		if p.Planned.Revision > p.Record.Revision {
-			return p.Record.Generation + 1
+		if p.Planned.Revision > p.Baseline.Record.Revision {
+			return p.Baseline.Record.Generation + 1
 		}
-		return p.Record.Generation
+		return p.Baseline.Record.Generation
 	}
-	reads := p.Inputs.Hashes(p.Record.Key)
-	before, _ := object.EncodeCanonical([]any{p.Record.Artifact.URL, p.Record.Artifact.Digest, inputsThatCount(p.Record.Inputs), p.Record.Sensitive, len(p.Record.Reads), p.Record.Reads})
+	reads := p.Inputs.Hashes(p.Baseline.Record.Key)
+	before, _ := object.EncodeCanonical([]any{p.Baseline.Record.Artifact.URL, p.Baseline.Record.Artifact.Digest, inputsThatCount(p.Baseline.Record.Inputs), p.Baseline.Record.Sensitive, len(p.Baseline.Record.Reads), p.Baseline.Record.Reads})
 	after, _ := object.EncodeCanonical([]any{
-		p.Planned.Artifact.URL, p.Planned.Artifact.Digest, inputsThatCount(p.Component.Inputs), p.Component.SensitiveHash(p.Record.Key),
+		p.Planned.Artifact.URL, p.Planned.Artifact.Digest, inputsThatCount(p.Component.Inputs), p.Component.SensitiveHash(p.Baseline.Record.Key),
 		len(reads), reads,
 	})
 	if before != after {
-		return p.Record.Generation + 1
+		return p.Baseline.Record.Generation + 1
 	}
-	return p.Record.Generation
+	return p.Baseline.Record.Generation
 }
 
 // MayCountInputs reports whether the source or an input has changed, and the manifests may be templates
 // that count such changes with componentRevision.
 func (p Preview) MayCountInputs() bool {
-	return !p.Rendered.Chart && p.Record != nil && !record.IsRelease(p.Record) && p.Generation() != p.Record.HookRun.Generation
+	return !p.Desired.Rendered.Chart && p.Baseline.Record != nil && !record.IsRelease(p.Baseline.Record) && p.Generation() != p.Baseline.Record.HookRun.Generation
 }
 
 // uncounted are the inputs that only control whether an apply runs and how long it waits. Changing them

@@ -31,10 +31,10 @@ func TestGeneration(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			key := record.NewKey()
-			p := Preview{Request: desired.Request{
+			p := New(desired.Request{
 				Component: component.Component{Inputs: c.after}, Inputs: &inputs.Set{},
-			}}
-			p.Record = &record.Record{Key: key, Generation: 3, Inputs: c.before, Sensitive: object.KeyedHash(key, object.LeafText(map[string]any(nil)))}
+			})
+			p.Baseline.Record = &record.Record{Key: key, Generation: 3, Inputs: c.before, Sensitive: object.KeyedHash(key, object.LeafText(map[string]any(nil)))}
 			if grown := p.Generation() > 3; grown != c.grows {
 				t.Errorf("the generation is %d", p.Generation())
 			}

@@ -22,11 +22,11 @@ func (d *describer) takes() int {
 // ReleasedValues returns the values of the Helm release that the plan takes over, or nil. Helm does not
 // say which of them are sensitive, so the plan prints none.
 func (p Preview) ReleasedValues() *redact.Redactor {
-	if !record.IsRelease(p.Record) {
+	if !record.IsRelease(p.Baseline.Record) {
 		return nil
 	}
 	values := redact.New()
-	values.AddChoices(p.Record.ReleaseInput)
+	values.AddChoices(p.Baseline.Record.ReleaseInput)
 	values.Allow(p.Component.Namespace, p.Component.Name)
 	return values
 }
@@ -34,10 +34,10 @@ func (p Preview) ReleasedValues() *redact.Redactor {
 // MaskAlike returns prior state with the masks of the component, where the values are equal. Helm
 // does not say which values are sensitive, and a new mask is not a change of the object.
 func (p Preview) MaskAlike() (*record.Prior, error) {
-	prior := *p.Prior
+	prior := *p.Baseline.Prior
 	prior.Objects, prior.Private.Intended = maps.Clone(prior.Objects), maps.Clone(prior.Private.Intended)
-	applied := p.Record.Keys()
-	for _, want := range p.Rendered.Wants {
+	applied := p.Baseline.Record.Keys()
+	for _, want := range p.Desired.Rendered.Wants {
 		item := applied[want.Key]
 		if len(want.Secrets) == 0 || item == nil {
 			continue

@@ -118,8 +118,8 @@ func (h hookHistory) isRunning(step desired.EventHook) bool {
 // not depend on a record that a deletion may remove first.
 func (p Preview) hookDetails() string {
 	steps := slices.DeleteFunc(slices.Clone(p.Planned.Hooks.Steps), func(step desired.EventHook) bool { return !p.Planned.Hooks.IsDue(step) })
-	if p.Prior == nil && !p.Component.Suspend {
-		steps = p.Rendered.Steps()
+	if p.Baseline.Prior == nil && !p.Component.Suspend {
+		steps = p.Desired.Rendered.Steps()
 	}
 	var text strings.Builder
 	for _, step := range steps {
@@ -132,8 +132,8 @@ func (p Preview) hookDetails() string {
 // hooks with generated values do not count: Helm has run them with values that it did not keep.
 func (p Preview) IsRecordedRevision() bool {
 	before, after := maps.Clone(p.IntendedBefore()), maps.Clone(p.Planned.Intended)
-	if record.IsRelease(p.Record) && p.Record.Installed {
-		for _, want := range p.Rendered.Wants {
+	if record.IsRelease(p.Baseline.Record) && p.Baseline.Record.Installed {
+		for _, want := range p.Desired.Rendered.Wants {
 			if want.Hook != nil && want.Unstable != "" {
 				delete(before, want.Key)
 				delete(after, want.Key)
@@ -150,5 +150,5 @@ func (p Preview) IsRecordedRevision() bool {
 // MayUpgrade reports whether the inputs of a chart change for the first time since its installation.
 // The recorded revision does not contain the hooks of an upgrade.
 func (p Preview) MayUpgrade() bool {
-	return p.Rendered.Chart && p.Prior.Private.Install && p.Prior.Private.Installed && p.Record != nil && p.Generation() != p.Record.HookRun.Generation
+	return p.Desired.Rendered.Chart && p.Baseline.Prior.Private.Install && p.Baseline.Prior.Private.Installed && p.Baseline.Record != nil && p.Generation() != p.Baseline.Record.HookRun.Generation
 }

@@ -108,12 +108,12 @@ func removalsOf(prior *record.Prior, policy component.DeletePolicy) []*record.Re
 
 // Losses returns the data that the apply destroys.
 func (p Preview) Losses() Losses {
-	prior, wanted := p.Prior, map[string]bool{}
+	prior, wanted := p.Baseline.Prior, map[string]bool{}
 	if prior == nil {
 		prior = &record.Prior{}
 	}
 	var losses Losses
-	for _, want := range p.Rendered.Wants {
+	for _, want := range p.Desired.Rendered.Wants {
 		wanted[want.Key] = true
 		if loss.IsHolder(want.ID.GroupKind()) {
 			losses = append(losses, p.lossesOfWant(prior, want)...)
@@ -125,14 +125,14 @@ func (p Preview) Losses() Losses {
 		}
 	}
 	return append(losses, RemovalLosses(prior, slices.DeleteFunc(removalsOf(prior, p.Component.Defaults.Delete), func(r *record.Removal) bool {
-		return wanted[r.Item.Key] || p.Planned.Retains(r.Item.Key) || p.Rendered.Awaits(r.Item.Key)
+		return wanted[r.Item.Key] || p.Planned.Retains(r.Item.Key) || p.Desired.Rendered.Awaits(r.Item.Key)
 	}))...)
 }
 
 // Announces reports whether the planned values say that an object is written.
 func (p Preview) Announces(key string) bool {
-	return p.Prior == nil || p.Planned.UnknownChange[key] ||
-		p.Prior.Objects[key] != p.Planned.Objects[key] || p.Prior.Changes[key] != p.Planned.Changes[key]
+	return p.Baseline.Prior == nil || p.Planned.UnknownChange[key] ||
+		p.Baseline.Prior.Objects[key] != p.Planned.Objects[key] || p.Baseline.Prior.Changes[key] != p.Planned.Changes[key]
 }
 
 func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want) (losses Losses) {
@@ -150,7 +150,7 @@ func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want) (losses
 		return losses
 	case recreates:
 		return lossesOf(live, nil, Recreation)
-	case p.UsesUnknown[want.Key] && !want.Stopped:
+	case p.Desired.UsesUnknown[want.Key] && !want.Stopped:
 		return append(losses, lossesOf(live, worstRules, MayUpdate)...)
 	}
 	return append(losses, lossesOf(live, decide.RulesAfter(live, want), Update)...)

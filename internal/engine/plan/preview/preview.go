@@ -7,30 +7,47 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 )
 
 // Preview is the part of a plan that does not depend on live objects: what was rendered, the
 // resulting objects, and what Terraform shows of them.
 type Preview struct {
-	desired.Request
-	desired.Set
+	// These are the fields of the [desired.Request] that was rendered.
+	Component component.Component
+	Baseline  record.Baseline
+	Inputs    *inputs.Set
+	Release   desired.ReleaseState
+	Continued bool
+
+	Desired desired.Set
 	Planned Planned
 	// Capabilities are what the cluster offers to charts.
 	Capabilities component.Capabilities
 }
 
+// New returns the preview for a request that is not rendered yet.
+func New(req desired.Request) Preview {
+	return Preview{Component: req.Component, Baseline: req.Baseline, Inputs: req.Inputs, Release: req.Release, Continued: req.Continued}
+}
+
+// Request returns what was rendered.
+func (p Preview) Request() desired.Request {
+	return desired.Request{Component: p.Component, Baseline: p.Baseline, Inputs: p.Inputs, Release: p.Release, Continued: p.Continued}
+}
+
 // Stamper returns what makes the digests of the objects.
 func (p Preview) Stamper() record.Stamper {
-	return record.Stamper{Key: p.HashKey(), Generation: p.Generation()}
+	return record.Stamper{Key: p.Baseline.HashKey(), Generation: p.Generation()}
 }
 
 // Needs returns the components that must be ready before the apply starts: the dependencies and,
 // until the component was ready once, the prerequisites. To stop a component, none is needed.
 func (p Preview) Needs() []component.Identity {
-	if p.Component.Stopped && p.Prior != nil {
+	if p.Component.Stopped && p.Baseline.Prior != nil {
 		return nil
 	}
-	if p.Record != nil && p.Record.Installed || p.Prior != nil && p.Prior.Private.Installed {
+	if p.Baseline.Record != nil && p.Baseline.Record.Installed || p.Baseline.Prior != nil && p.Baseline.Prior.Private.Installed {
 		return p.Component.Dependencies
 	}
 	return slices.Concat(p.Component.Dependencies, p.Component.Prerequisites)
@@ -40,7 +57,7 @@ func (p Preview) Needs() []component.Identity {
 // objects, and charts can ask for the version and the types of the cluster, unless the component
 // sets them.
 func (p Preview) AsksCluster() bool {
-	return p.Rendered.LookedUp || p.Rendered.Chart && !p.Component.DefinesCapabilities()
+	return p.Desired.Rendered.LookedUp || p.Desired.Rendered.Chart && !p.Component.DefinesCapabilities()
 }
 
 // IsSettled reports whether prior state already has everything that this plan would change.

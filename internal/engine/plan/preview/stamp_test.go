@@ -12,8 +12,8 @@ func TestStampFollowsTheReconcilePolicy(t *testing.T) {
 	t.Parallel()
 	stamps := func(path, digest string, policy component.ReconcilePolicy) string {
 		var plan Preview
-		plan.Record = &record.Record{Key: []byte("key"), Generation: 1, Inputs: map[string]any{"path": "old"}}
-		plan.Record.Sensitive = object.KeyedHash(plan.Record.Key, object.LeafText(plan.Component.Sensitive))
+		plan.Baseline.Record = &record.Record{Key: []byte("key"), Generation: 1, Inputs: map[string]any{"path": "old"}}
+		plan.Baseline.Record.Sensitive = object.KeyedHash(plan.Baseline.Record.Key, object.LeafText(plan.Component.Sensitive))
 		plan.Component.Inputs = map[string]any{"path": path}
 		return plan.Stamper().Stamp(&component.Want{Digest: digest, Policies: component.Policies{Reconcile: policy}})
 	}

@@ -8,7 +8,7 @@ import (
 // KeptTests returns the test hooks that the record keeps, because an action has no source to render.
 func (p Preview) KeptTests() []record.Hook {
 	var kept []record.Hook
-	for _, test := range p.Rendered.Tests {
+	for _, test := range p.Desired.Rendered.Tests {
 		kept = append(kept, record.Hook{Event: "test", Key: object.IDOf(test).String(), Object: test.Object})
 	}
 	return kept

@@ -11,8 +11,8 @@ import (
 // changes: they are new in the component, or the refresh has found them. An apply deletes no others.
 // Objects of the inventory are left to the prune.
 func (p Preview) AnnouncedAbsent() []*component.Want {
-	return slices.DeleteFunc(slices.Clone(p.Rendered.Unwanted), func(want *component.Want) bool {
-		return p.Prior != nil && p.Prior.Changes[want.Key] == record.ChangeAbsent || isAmong(p.Inventory(), want.Key)
+	return slices.DeleteFunc(slices.Clone(p.Desired.Rendered.Unwanted), func(want *component.Want) bool {
+		return p.Baseline.Prior != nil && p.Baseline.Prior.Changes[want.Key] == record.ChangeAbsent || isAmong(p.Baseline.Inventory(), want.Key)
 	})
 }
 

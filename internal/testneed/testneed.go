@@ -18,11 +18,15 @@ const (
 	strictEnv     = "COMPONENT_TEST_STRICT"
 )
 
-// Acceptance skips a test that needs a cluster or the Terraform CLI, unless TF_ACC is set.
+// Acceptance skips a test that needs a cluster or the Terraform CLI, unless TF_ACC is set. It also
+// skips the test if the run selects other tiers. A test that does not call [In] runs in make testacc.
 func Acceptance(tb testing.TB) {
 	tb.Helper()
 	if os.Getenv(acceptanceEnv) == "" {
-		tb.Skip("needs a cluster or the Terraform CLI: run make test, or set " + acceptanceEnv)
+		tb.Skip("needs a cluster or the Terraform CLI: run make testacc, or set " + acceptanceEnv)
+	}
+	if !isSelected(tb) {
+		tb.Skip(OtherTier)
 	}
 }
 

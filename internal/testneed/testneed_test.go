@@ -30,7 +30,7 @@ func TestNeeds(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			for _, variable := range []string{acceptanceEnv, longEnv, strictEnv} {
+			for _, variable := range []string{acceptanceEnv, longEnv, strictEnv, tierEnv} {
 				t.Setenv(variable, "")
 			}
 			t.Setenv(test.set, "1")
@@ -40,6 +40,57 @@ func TestNeeds(t *testing.T) {
 				t.Errorf("got %q, want %q", got.word, test.want)
 			}
 		})
+	}
+}
+
+// named is a test with a name of its own.
+type named struct {
+	outcome
+	name string
+}
+
+func (n *named) Name() string { return n.name }
+
+func TestTiers(t *testing.T) {
+	tests := map[string]struct {
+		own            []Tier
+		selected, want string
+	}{
+		"without a selection every test runs":     {nil, "", ""},
+		"a smoke test runs without a selection":   {[]Tier{Smoke}, "", ""},
+		"a smoke test runs in its tier":           {[]Tier{CLIs, Smoke}, "smoke", ""},
+		"a smoke test is not among the rest":      {[]Tier{CLIs, Smoke}, "rest", "skipped"},
+		"a test without a tier is among the rest": {nil, "rest", ""},
+		"a test for races is among the rest":      {[]Tier{Races}, "rest", ""},
+		"a test without a tier is no smoke test":  {nil, "smoke", "skipped"},
+		"a run selects several tiers":             {[]Tier{LongRaces}, "races,long-races", ""},
+	}
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			t.Setenv(acceptanceEnv, "1")
+			t.Setenv(tierEnv, test.selected)
+			top, sub := &named{outcome{TB: t}, name}, &named{outcome{TB: t}, name + "/subtest"}
+			if test.own != nil {
+				In(top, test.own...)
+			}
+			Acceptance(top)
+			Acceptance(sub)
+			if top.word != test.want || sub.word != test.want {
+				t.Errorf("got %q, and %q in a subtest, want %q", top.word, sub.word, test.want)
+			}
+		})
+	}
+}
+
+// A run of the tier would have skipped the test before it came to name the tier.
+func TestTierThatIsNamedTooLateFails(t *testing.T) {
+	t.Setenv(acceptanceEnv, "1")
+	t.Setenv(tierEnv, "")
+	got := &outcome{TB: t}
+	Acceptance(got)
+	In(got, Smoke)
+	if got.word != "failed" {
+		t.Errorf("got %q, want a failure", got.word)
 	}
 }
 

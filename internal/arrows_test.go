@@ -229,11 +229,12 @@ func importsOf(t *testing.T, file string) []imported {
 // flow lists the parts of the engine in the order in which data flows. A package belongs to the first
 // line that names it or its folder.
 var flow = []string{
-	"kube fault kube/status run/hint",
+	"kube fault run/hint run/replacements",
 	"component",
-	"run/progress run/moves run/session live/record",
+	"run live/record",
 	"manifest",
 	"live",
+	"change",
 	"plan",
 	"apply",
 	"operate",

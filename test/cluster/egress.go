@@ -66,6 +66,10 @@ func tunnel(w http.ResponseWriter, r *http.Request) {
 
 var errNotLoopback = errors.New("connection refused: the local cluster only calls loopback addresses")
 
+// thisMachine stands for 127.0.0.1 in pods and endpoints, which cannot have a loopback address. It is reserved
+// for documentation.
+const thisMachine = "192.0.2.1"
+
 // dialLoopback connects to a loopback address or to localhost. It refuses other names without
 // resolving them, because that would send a request, too.
 func dialLoopback(ctx context.Context, address string) (net.Conn, error) {
@@ -74,7 +78,7 @@ func dialLoopback(ctx context.Context, address string) (net.Conn, error) {
 		return nil, err
 	}
 	var dialer net.Dialer
-	if strings.EqualFold(strings.TrimSuffix(host, "."), "localhost") {
+	if host == thisMachine || strings.EqualFold(strings.TrimSuffix(host, "."), "localhost") {
 		conn, err := dialer.DialContext(ctx, "tcp", net.JoinHostPort("127.0.0.1", port))
 		if err == nil {
 			return conn, nil

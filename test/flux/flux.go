@@ -30,6 +30,9 @@ import (
 
 const group = "source.toolkit.fluxcd.io"
 
+// thisMachine is the address under which the local cluster calls 127.0.0.1.
+const thisMachine = "192.0.2.1"
+
 // served are the kinds that there are. Bucket is not among them, and an older Flux has brought
 // OCIRepository.
 var served = map[string]schema.GroupVersionResource{
@@ -44,9 +47,8 @@ type Controller struct {
 	archives sync.Map
 	// URL is where it serves the archives.
 	URL string
-	// port and address are those of the endpoint behind a Service.
-	port    int
-	address string
+	// port is that of the endpoint behind a Service.
+	port int
 }
 
 // Start brings the types, which stay: other tests use them, too. The controller ends with the test.
@@ -57,33 +59,11 @@ func Start(t *testing.T, client dynamic.Interface) *Controller {
 			t.Fatal(err)
 		}
 	}
-	c := &Controller{client: client, address: ownAddress(t)}
-	listener, err := net.Listen("tcp", c.address+":0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	server := &httptest.Server{Listener: listener, Config: &http.Server{Handler: c}} //nolint:gosec // it lives as long as a test
-	server.Start()
+	c := &Controller{client: client}
+	server := httptest.NewServer(c)
 	t.Cleanup(server.Close)
-	c.URL, c.port = server.URL, listener.Addr().(*net.TCPAddr).Port
+	c.URL, c.port = server.URL, server.Listener.Addr().(*net.TCPAddr).Port
 	return c
-}
-
-// ownAddress is an address of this machine that the API takes for an endpoint: a loopback address
-// is none.
-func ownAddress(t *testing.T) string {
-	t.Helper()
-	addresses, err := net.InterfaceAddrs()
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, address := range addresses {
-		if ip, ok := address.(*net.IPNet); ok && ip.IP.To4() != nil && ip.IP.IsGlobalUnicast() {
-			return ip.IP.String()
-		}
-	}
-	t.Fatalf("this machine has only loopback addresses, and the API server takes none for an endpoint: %v", addresses)
-	return ""
 }
 
 // bring makes a type that takes everything, and waits until it is served.
@@ -133,7 +113,7 @@ func (c *Controller) Service(ctx context.Context, namespace string) (string, err
 	if err != nil {
 		return "", err
 	}
-	pod.Object["status"] = map[string]any{"phase": "Running", "podIP": c.address, "podIPs": []any{map[string]any{"ip": c.address}}}
+	pod.Object["status"] = map[string]any{"phase": "Running", "podIP": thisMachine, "podIPs": []any{map[string]any{"ip": thisMachine}}}
 	if _, err := pods.UpdateStatus(ctx, pod, metav1.UpdateOptions{}); err != nil {
 		return "", err
 	}
@@ -146,7 +126,7 @@ func (c *Controller) Service(ctx context.Context, namespace string) (string, err
 		"metadata": map[string]any{"name": name, "labels": map[string]any{"kubernetes.io/service-name": name}},
 		"ports":    []any{map[string]any{"name": "http", "port": int64(c.port), "protocol": "TCP"}},
 		"endpoints": []any{map[string]any{
-			"addresses": []any{c.address}, "conditions": map[string]any{"ready": true},
+			"addresses": []any{thisMachine}, "conditions": map[string]any{"ready": true},
 			"targetRef": map[string]any{"kind": "Pod", "name": name, "namespace": namespace},
 		}},
 	}

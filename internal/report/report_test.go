@@ -13,7 +13,7 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files instead of comparing with them")
 
-// The plan is a real one: TestAccReport of package provider makes it.
+// The plan is a real one: TestAccReport in test/acceptance makes it.
 func stored(t *testing.T) *Report {
 	t.Helper()
 	plan, err := os.Open("testdata/plan.json")

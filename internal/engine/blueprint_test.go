@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
@@ -19,7 +20,7 @@ func (r *rig) blueprint(files map[string]string) blueprint.Blueprint {
 	return blueprint.Blueprint{Identity: r.identity("web"), Files: files, HistoryLimit: 10}
 }
 
-func (r *rig) mustStore(e *Engine, b blueprint.Blueprint, prior *blueprint.Private) *blueprint.State {
+func (r *rig) mustStore(e *engine.Engine, b blueprint.Blueprint, prior *blueprint.Private) *blueprint.State {
 	r.Helper()
 	state, _, err := e.ApplyBlueprint(r.Context(), b, prior)
 	if err != nil {
@@ -31,7 +32,7 @@ func (r *rig) mustStore(e *Engine, b blueprint.Blueprint, prior *blueprint.Priva
 // blueprintSecrets are the names of the Secrets that hold the blueprint.
 func (r *rig) blueprintSecrets() []string {
 	r.Helper()
-	list, err := r.engine.access.Cluster.ListMetadata(r.Context(), record.SecretType, r.namespace, "app.kubernetes.io/managed-by=terraform-provider-component")
+	list, err := r.engine.Access().Cluster.ListMetadata(r.Context(), record.SecretType, r.namespace, "app.kubernetes.io/managed-by=terraform-provider-component")
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -84,7 +85,7 @@ func TestAVersionIsImmutable(t *testing.T) {
 	stored := r.mustStore(r.engine, r.blueprint(map[string]string{"a": "1"}), nil)
 	secret := r.mustLive("Secret/blueprint." + record.VersionName("web", stored.Digest))
 	secret.Object["data"] = map[string]any{"record": "AAAA"}
-	if _, err := r.engine.access.Cluster.Replace(t.Context(), record.SecretType, secret, cluster.Persist); cluster.ReasonOf(err) != cluster.Invalid {
+	if _, err := r.engine.Access().Cluster.Replace(t.Context(), record.SecretType, secret, cluster.Persist); cluster.ReasonOf(err) != cluster.Invalid {
 		t.Errorf("the answer is %v", err)
 	}
 }
@@ -109,17 +110,20 @@ func TestABlueprintGoesBack(t *testing.T) {
 func TestABlueprintThatNoStateHas(t *testing.T) {
 	t.Parallel()
 	r, cache := newRig(t), t.TempDir()
-	process := func(state string) *Engine { return r.newEngine(Options{Hints: hint.OpenFor(cache, state)}, nil) }
+	process := func(state string) *engine.Engine {
+		return r.newEngine(engine.Options{Hints: hint.OpenFor(cache, state)}, nil)
+	}
 	b := r.blueprint(map[string]string{"a": "1"})
 	stored := r.mustStore(process("ours"), b, nil)
 	_, _, err := process("theirs").ApplyBlueprint(t.Context(), b, nil)
 	r.wantError(err, "The blueprint already exists")
 
-	next := process("ours")
+	hints := hint.OpenFor(cache, "ours")
+	next := r.newEngine(engine.Options{Hints: hints}, nil)
 	if r.mustStore(next, b, nil).Private.Instance == stored.Private.Instance {
 		t.Error("the instance is that of the forgotten create")
 	}
-	next.hints.Close()
+	hints.Close()
 	_, _, err = process("ours").ApplyBlueprint(t.Context(), b, nil)
 	r.wantError(err, "The blueprint already exists")
 }
@@ -160,7 +164,7 @@ func TestABlueprintIsHeld(t *testing.T) {
 	r := newRig(t)
 	b := r.blueprint(map[string]string{"a": "1"})
 	stored := r.mustStore(r.engine, b, nil)
-	_, lease, err := record.NewBlueprintLease(r.engine.access, b.Identity).Hold(t.Context())
+	_, lease, err := record.NewBlueprintLease(r.engine.Access(), b.Identity).Hold(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

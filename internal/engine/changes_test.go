@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"maps"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
@@ -27,7 +28,7 @@ func TestChangesDoNotDependOnTheClock(t *testing.T) {
 	plan := func(prior *record.Prior) *preview.Planned {
 		t.Helper()
 		// An engine keeps what it has rendered.
-		plan, err := Offline(Options{}).Plan(t.Context(), c, prior, plan.Options{})
+		plan, err := engine.Offline(engine.Options{}).Plan(t.Context(), c, prior, plan.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}

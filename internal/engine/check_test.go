@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"slices"
@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/client-go/rest"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -89,14 +90,14 @@ func TestWarningsAtPlan(t *testing.T) {
 {apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-mine}}
 `)
 	s.component.MissingNamespaces = component.DoNotCreateMissingNamespaces
-	id, err := r.engine.access.Cluster.ID(t.Context())
+	id, err := r.engine.Access().Cluster.ID(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.engine = r.newEngine(Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
-	s.engine.access.Cluster.UseID(id)
+	s.engine = r.newEngine(engine.Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
+	s.engine.Access().Cluster.UseID(id)
 	r.eventually("the right is in force", func() bool {
-		_, err := record.OpenStore(s.engine.access, r.namespace, "c").Load(t.Context())
+		_, err := record.OpenStore(s.engine.Access(), r.namespace, "c").Load(t.Context())
 		return err == nil
 	})
 	warnings := text(s.mustPlan().Checked.Warnings)
@@ -118,9 +119,9 @@ func TestWarningsAtPlan(t *testing.T) {
 // because a type changes in the same run, is said by both plans.
 func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 	t.Parallel()
-	saysTwice := func(s *story, says string, process func(Options) *Engine) {
+	saysTwice := func(s *story, says string, process func(engine.Options) *engine.Engine) {
 		s.Helper()
-		options, first := Options{CacheDir: s.TempDir()}, ""
+		options, first := engine.Options{CacheDir: s.TempDir()}, ""
 		for i := range 2 {
 			s.engine = process(options)
 			said := text(s.mustPlan().Checked.Warnings)
@@ -139,7 +140,7 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 		r.create(deadWebhook)
 		s := r.story("c", onlyX)
 		r.eventually("the webhook is asked", func() bool { return strings.Contains(text(s.mustPlan().Checked.Warnings), "failed calling webhook") })
-		saysTwice(s, "down.example.org", func(options Options) *Engine { return r.newEngine(options, nil) })
+		saysTwice(s, "down.example.org", func(options engine.Options) *engine.Engine { return r.newEngine(options, nil) })
 	})
 	t.Run("a right is missing", func(t *testing.T) {
 		t.Parallel()
@@ -151,17 +152,17 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 ---
 {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: reads}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: reads}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
 `)
-		id, err := r.engine.access.Cluster.ID(t.Context())
+		id, err := r.engine.Access().Cluster.ID(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
-		process := func(options Options) *Engine {
+		process := func(options engine.Options) *engine.Engine {
 			e := r.newEngine(options, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
-			e.access.Cluster.UseID(id)
+			e.Access().Cluster.UseID(id)
 			return e
 		}
 		r.eventually("the right is in force", func() bool {
-			_, err := record.OpenStore(process(Options{}).access, r.namespace, "c").Load(t.Context())
+			_, err := record.OpenStore(process(engine.Options{}).Access(), r.namespace, "c").Load(t.Context())
 			return err == nil
 		})
 		s.write(strings.ReplaceAll(onlyX, "k: v", "k: w"))
@@ -179,7 +180,7 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 			s := r.story("c", typed("", "{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}, spec: {size: 1}}"))
 			s.mustApply()
 			s.write(typed(", colour: {type: string}", "{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w, namespace: "+namespace+"}, spec: {size: 1, colour: red}}"))
-			process := func(options Options) *Engine { return r.newEngine(options, nil) }
+			process := func(options engine.Options) *engine.Engine { return r.newEngine(options, nil) }
 			saysTwice(s, "its CRD changes in the same run", process)
 			s.mustApply()
 		})
@@ -220,7 +221,7 @@ func TestAKindThatComesLater(t *testing.T) {
 		r := newRig(t)
 		s := r.story("c", instance)
 		s.write(instance + "\n---\n{apiVersion: GROUP/v1, kind: Widget, metadata: {name: x}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: m}}")
-		s.engine.access.TypesGrace = time.Second
+		s.engine.Access().TypesGrace = time.Second
 		s.component.ReadyTimeout = time.Hour
 		_, err := s.applySoon()
 		r.wantError(err, "Unknown kind", "Widget.GROUP/w", "The same is true of Widget.GROUP/x", "depends_on")
@@ -242,8 +243,8 @@ func TestDuplicatesThatOnlyTheClusterSees(t *testing.T) {
 {apiVersion: GROUP/v1, kind: Gadget, metadata: {name: g, namespace: NAMESPACE}, spec: {size: 2}}
 `)
 	r.eventually("the type is served", func() bool {
-		r.engine.access.Cluster.Catalog.ForgetTypes(t.Context())
-		_, err := r.engine.access.Cluster.Catalog.TypeFor(t.Context(), r.gvk("Gadget", "v1"))
+		r.engine.Access().Cluster.Catalog.ForgetTypes(t.Context())
+		_, err := r.engine.Access().Cluster.Catalog.TypeFor(t.Context(), r.gvk("Gadget", "v1"))
 		return err == nil
 	})
 	_, err := s.plan()
@@ -293,7 +294,7 @@ func TestTheServerIsUnreachableAtPlan(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", twoMaps)
-	s.engine = r.newEngine(Options{}, func(config *rest.Config) { config.Host = "https://127.0.0.1:1" })
+	s.engine = r.newEngine(engine.Options{}, func(config *rest.Config) { config.Host = "https://127.0.0.1:1" })
 	start := time.Now()
 	_, err := s.plan()
 	r.wantError(err, "The cluster cannot be reached", "connection refused", "Nothing was changed")
@@ -308,7 +309,7 @@ func TestAPlanWithoutACluster(t *testing.T) {
 	r := newRig(t)
 	s := r.story("c", mixture)
 	online := s.mustPlan()
-	s.engine = Offline(Options{})
+	s.engine = engine.Offline(engine.Options{})
 	offline := s.mustPlan()
 	if diff := cmp.Diff(online.Preview.Planned.Objects, offline.Preview.Planned.Objects); diff != "" {
 		t.Errorf("the plan depends on the cluster:\n%s", diff)

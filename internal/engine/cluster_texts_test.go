@@ -1,10 +1,12 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 )
 
 // A run that has not applied a component does not know its secret inputs, and a status can quote them.
@@ -30,33 +32,33 @@ spec:
 	r.edit("Link.GROUP/NAMESPACE/feed",
 		`{"status": {"conditions": [{"type": "Ready", "status": "False", "message": "invalid token Zq81xLw7 or SG41NXRSZTM="}]}}`)
 
-	for name, read := range map[string]func(*Engine) (string, error){
-		"the status": func(e *Engine) (string, error) {
+	for name, read := range map[string]func(*engine.Engine) (string, error){
+		"the status": func(e *engine.Engine) (string, error) {
 			report, err := e.Report(t.Context(), s.identity(), 0)
 			if err != nil {
 				return "", err
 			}
 			return report.Message, nil
 		},
-		"the overview": func(e *Engine) (string, error) {
+		"the overview": func(e *engine.Engine) (string, error) {
 			reports, err := e.Overview(t.Context(), s.identity().Namespace, 0)
 			if err != nil {
 				return "", err
 			}
 			return reports[0].Message, nil
 		},
-		"a wait": func(e *Engine) (string, error) {
+		"a wait": func(e *engine.Engine) (string, error) {
 			var said strings.Builder
-			operator, err := e.Operator(t.Context(), Operation{Component: s.identity()})
+			operator, err := e.Operator(t.Context(), engine.Operation{Component: s.identity()})
 			if err != nil {
 				return "", err
 			}
 			operator.Timeout, operator.Say = 3*time.Second, func(line string) { fmt.Fprintln(&said, line) }
 			err = operator.Await(t.Context())
-			return e.access.Clean(said.String() + full(err)), nil
+			return e.Access().Clean(said.String() + full(err)), nil
 		},
 	} {
-		said, err := read(r.newEngine(Options{}, nil))
+		said, err := read(r.newEngine(engine.Options{}, nil))
 		if err != nil || !strings.Contains(said, "invalid token (sensitive) or (sensitive)") || strings.Contains(said, "Zq81") {
 			t.Errorf("%s says %s, %v", name, said, err)
 		}

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"encoding/json"
@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -136,7 +137,7 @@ func TestCorpusApplied(t *testing.T) {
 	builds := corpusBuilds(t)
 	t.Parallel()
 	r := &rig{T: t, wire: &wire{}, kubeconfig: testcluster.Start(t)}
-	r.engine = r.newEngine(Options{}, nil)
+	r.engine = r.newEngine(engine.Options{}, nil)
 	var err error
 	if r.others, err = cluster.New(r.config(), "kubectl-edit"); err != nil {
 		t.Fatal(err)
@@ -246,7 +247,7 @@ func (s *story) loosen(r *rig) string {
 
 // bringType makes a type that takes everything, for the rest of the test: another
 // component would bring it.
-func (r *rig) bringType(e *Engine, instance *unstructured.Unstructured) {
+func (r *rig) bringType(e *engine.Engine, instance *unstructured.Unstructured) {
 	r.Helper()
 	gvk, scope := instance.GroupVersionKind(), "Namespaced"
 	if strings.HasPrefix(gvk.Kind, "Cluster") {
@@ -268,10 +269,10 @@ func (r *rig) bringType(e *Engine, instance *unstructured.Unstructured) {
 spec: {group: %[2]s, scope: %[3]s, names: {kind: %[4]s, plural: %[1]s, singular: %[5]s}, versions: [{storage: true, %[6]s}]}}`, plural, gvk.Group, scope, gvk.Kind, strings.ToLower(gvk.Kind), fmt.Sprintf(open, gvk.Version)))
 	}
 	r.eventually(gvk.Kind+" is served", func() bool {
-		e.access.Cluster.Catalog.ForgetTypes(r.Context())
-		served, err := e.access.Cluster.Catalog.TypeFor(r.Context(), gvk)
+		e.Access().Cluster.Catalog.ForgetTypes(r.Context())
+		served, err := e.Access().Cluster.Catalog.TypeFor(r.Context(), gvk)
 		if err == nil {
-			_, err = e.access.Cluster.List(r.Context(), served, "", "")
+			_, err = e.Access().Cluster.List(r.Context(), served, "", "")
 		}
 		return err == nil
 	})
@@ -361,7 +362,7 @@ func (s *story) inventoried() map[string]*unstructured.Unstructured {
 	s.Helper()
 	found := map[string]*unstructured.Unstructured{}
 	for _, item := range s.record().Inventory {
-		live, err := observe.GetItem(s.Context(), s.engine.access, &item)
+		live, err := observe.GetItem(s.Context(), s.engine.Access(), &item)
 		if err != nil {
 			s.Fatal(err)
 		}
@@ -391,7 +392,7 @@ func (s *story) substances() map[string]string {
 	s.Helper()
 	contents := map[string]string{}
 	for key, live := range s.inventoried() {
-		content := send.Substance(s.engine.access, live)
+		content := send.Substance(s.engine.Access(), live)
 		delete(content, "status")
 		text, err := object.EncodeCanonical(content)
 		if err != nil {
@@ -415,7 +416,7 @@ func (s *story) destroysAll() {
 		if kept[key] {
 			s.removeKept(was)
 		}
-		live, err := observe.GetItem(s.Context(), s.engine.access, &record.Item{ID: object.IDOf(was), Traits: record.Traits{APIVersion: was.GetAPIVersion()}})
+		live, err := observe.GetItem(s.Context(), s.engine.Access(), &record.Item{ID: object.IDOf(was), Traits: record.Traits{APIVersion: was.GetAPIVersion()}})
 		if err != nil || live != nil && live.GetUID() == was.GetUID() {
 			s.Errorf("the destruction left %s: %v", key, err)
 		}
@@ -433,8 +434,8 @@ func (s *story) typesGo(definition *unstructured.Unstructured) {
 	kind, _, _ := unstructured.NestedString(definition.Object, "spec", "names", "kind")
 	version := slices.Sorted(maps.Keys(crd.Versions(definition)))[0]
 	s.eventually(kind+" is no longer served", func() bool {
-		s.engine.access.Cluster.Catalog.ForgetTypes(s.Context())
-		_, err := s.engine.access.Cluster.Catalog.AnyTypeFor(s.Context(), schema.GroupVersionKind{Group: group, Version: version, Kind: kind})
+		s.engine.Access().Cluster.Catalog.ForgetTypes(s.Context())
+		_, err := s.engine.Access().Cluster.Catalog.AnyTypeFor(s.Context(), schema.GroupVersionKind{Group: group, Version: version, Kind: kind})
 		return cluster.ReasonOf(err) == cluster.NotServed
 	})
 }

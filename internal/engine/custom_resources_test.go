@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"strings"
@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -24,18 +25,18 @@ func (r *rig) reportAsOperator(name, status string) {
 // The apply waits for what the operator says about this write. Package status tests the rules.
 func TestCustomResourcesWaitForTheirOperator(t *testing.T) {
 	t.Parallel()
-	r := newRigWith(t, Options{Settings: session.Options{Readiness: component.Readiness{FailedWhen: map[string]string{"Widget.*": "object.status.phase == 'Doomed'"}}}})
+	r := newRigWith(t, engine.Options{Settings: session.Options{Readiness: component.Readiness{FailedWhen: map[string]string{"Widget.*": "object.status.phase == 'Doomed'"}}}})
 	r.create(strings.Replace(widgetsDefinition, "type: object,", "type: object, properties: {status: {type: object, x-kubernetes-preserve-unknown-fields: true, "+
 		"properties: {conditions: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}}}},", 1))
 	const widget = "{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}, spec: {size: 1}}"
 	r.parse(widget) // waits until the type is served
 
 	// Nobody answers, and the object is ready after the grace.
-	r.engine.access.OperatorGrace = 50 * time.Millisecond
+	r.engine.Access().OperatorGrace = 50 * time.Millisecond
 	r.story("silent", strings.Replace(widget, "name: w", "name: silent", 1)).mustApply()
 
 	// The operator answers during the grace, and the rule for the kind ends the wait.
-	r.engine.access.OperatorGrace = patience
+	r.engine.Access().OperatorGrace = patience
 	s := r.story("c", widget)
 	done := make(chan error)
 	go func() {

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -41,7 +42,7 @@ func TestDataInRandomHistories(t *testing.T) {
 	t.Parallel()
 	seeds := testneed.Seeds(200, 1, 5, 9, 18, 20)
 	// The cluster is the test's own, because its default storage class has to allow growth.
-	shared := newRigIn(t, testcluster.Start(t), Options{})
+	shared := newRigIn(t, testcluster.Start(t), engine.Options{})
 	shared.edit("StorageClass.storage.k8s.io/standard", `{"allowVolumeExpansion": true}`)
 	config := shared.config()
 	config.UserAgent = cluster.UserAgent
@@ -166,8 +167,8 @@ func (h *databaseHistory) scaleByOthers(step databaseStep, to func(now int64) in
 
 // process begins a new process of the provider.
 func (h *databaseHistory) process() {
-	h.engine = Offline(Options{Hints: hint.OpenFor(h.dir, "state"), Settings: session.Options{ReclaimedFieldManagers: []string{"kubectl"}}})
-	h.engine.access.Cluster = h.connection
+	h.engine = engine.Offline(engine.Options{Hints: hint.OpenFor(h.dir, "state"), Settings: session.Options{ReclaimedFieldManagers: []string{"kubectl"}}})
+	h.engine.Access().Cluster = h.connection
 }
 
 // commandOrAdvice runs a command. The provider refuses one change that both turns on whenScaled: Delete and
@@ -204,7 +205,7 @@ func (h *databaseHistory) command(step databaseStep) (disturbed bool, err error)
 	}
 
 	if h.process(); step.mishap.kills() {
-		h.engine.access.Outage = 0
+		h.engine.Access().Outage = 0
 	}
 	ctx, cancel := context.WithCancel(h.Context())
 	defer cancel()
@@ -245,7 +246,7 @@ func (h *databaseHistory) planStep(step databaseStep) (func(context.Context) err
 			return nil, nil
 		}
 		approved := throughJSON(h.rig, h.planDelete())
-		request := Deletion{Identity: h.identity(), Prior: *h.prior, Timeout: h.component.ReadyTimeout, Approved: approved}
+		request := engine.Deletion{Identity: h.identity(), Prior: *h.prior, Timeout: h.component.ReadyTimeout, Approved: approved}
 		return func(ctx context.Context) error {
 			_, err := h.runDeletion(ctx, request)
 			if err == nil {
@@ -272,7 +273,7 @@ func (h *databaseHistory) planStep(step databaseStep) (func(context.Context) err
 }
 
 // throughJSON returns what private state keeps of the plan of a deletion.
-func throughJSON(r *rig, planned *DeletionPlan) (read *DeletionPlan) {
+func throughJSON(r *rig, planned *engine.DeletionPlan) (read *engine.DeletionPlan) {
 	text, err := json.Marshal(planned)
 	r.must(err)
 	r.must(json.Unmarshal(text, &read))

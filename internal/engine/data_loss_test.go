@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"slices"
@@ -7,6 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
@@ -248,7 +249,7 @@ func TestADestroyNamesTheClaimsOfAStatefulSet(t *testing.T) {
 		}
 		_, warnings := s.engine.PlanDelete(t.Context(), s.identity(), *s.prior)
 		r.wantMentions(text(warnings), "2 objects", "NAMESPACE/data-db-0   of", "NAMESPACE/data-db-1   of")
-		_, err = s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
+		_, err = s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
 		r.must(err)
 		r.compare("", r.lastingClaims())
 	}
@@ -260,7 +261,7 @@ func TestADestroyKeepsTheClaimOfItsHook(t *testing.T) {
 	backup := strings.Replace(volumeClaim, "name: data", "name: backup, annotations: {helm.sh/hook: pre-delete, helm.sh/hook-weight: '-1'}", 1)
 	s := r.chartStory("c", settings+"---\n"+backup+hookJob("dump", "pre-delete", ""))
 	s.mustApply()
-	warnings, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
+	warnings, err := s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
 	r.must(err)
 	r.wantMentions(text(warnings), "stays in the cluster\n PersistentVolumeClaim/NAMESPACE/backup")
 	r.compare("backup", r.lastingClaims())
@@ -340,7 +341,7 @@ func TestAConnectionRefusesToDestroyData(t *testing.T) {
 	r := newRig(t)
 	set := r.create(dbWith("replicas: 2, persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete},"))[0]
 	r.awaitReplicas(2)
-	c, ctx, sets := r.engine.access.Cluster, t.Context(), r.typeOf(set)
+	c, ctx, sets := r.engine.Access().Cluster, t.Context(), r.typeOf(set)
 	_, merged := c.Merge(ctx, sets, set, map[string]any{"spec": map[string]any{"replicas": 1}}, cluster.Persist)
 	_, applied := c.Apply(ctx, sets, r.parse(dbWith("replicas: 1,"))[0], cluster.Persist)
 	for request, err := range map[string]error{

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"maps"
@@ -6,15 +6,15 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // deleteUnplanned is the delete half of a replacement. It returns the warnings.
 func (s *story) deleteUnplanned() string {
 	s.Helper()
-	warnings, err := s.runDeletion(s.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+	warnings, err := s.runDeletion(s.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 	s.must(err)
 	s.prior = nil
 	return text(warnings)
@@ -92,7 +92,7 @@ func TestADeletionKeepsDataThatCameAfterItsPlan(t *testing.T) {
 	r := newRig(t)
 	s := r.story("c", volumeClaim)
 	s.mustApply()
-	request := Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience}
+	request := engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience}
 	s.write(volumeClaim + "\n---\n" + strings.Replace(volumeClaim, "name: data", "name: late", 1))
 	s.mustApply()
 	warnings, err := s.runDeletion(t.Context(), request)
@@ -182,7 +182,7 @@ func TestFieldsOfAnEmbeddedHelmAreTakenOver(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := newRigWith(t, Options{Settings: test.options})
+			r := newRigWith(t, engine.Options{Settings: test.options})
 			s := r.story("c", configMap("x"))
 			r.create(configMap("x, labels: {made: before}")) // The API server tracks no managers of an empty object.
 			if test.earlier {
@@ -195,13 +195,5 @@ func TestFieldsOfAnEmbeddedHelmAreTakenOver(t *testing.T) {
 			r.compare(test.stays, r.field("ConfigMap/x", "data.removed") != nil)
 			r.compare("1", r.field("ConfigMap/x", "data.theirs"))
 		})
-	}
-}
-
-// A create does not continue a component that was ready once, so the deletion must not leave it.
-func TestATaintedComponentIsDeletedAfterAFailedUpdate(t *testing.T) {
-	id := component.Identity{Namespace: "shop", Name: "db"}
-	if got := verdictOn(Deletion{Identity: id, Planned: &id}, &record.Record{Installed: true, Phase: record.Error}); got != Proceed {
-		t.Errorf("the verdict is %q, want %q", got, Proceed)
 	}
 }

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 )
 
 // creations returns a function that lists the objects which hooks have created since its last call.
@@ -54,14 +56,14 @@ func TestAKilledDeletionRunsEachHookOnce(t *testing.T) {
 			defer kill()
 			r.wire.ended = kill
 			r.wire.refuseAfter(nth(2, createsJob))
-			if _, err := s.runDeletion(ctx, Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()}); err == nil {
+			if _, err := s.runDeletion(ctx, engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()}); err == nil {
 				t.Fatal("the deletion was not interrupted")
 			}
 			r.wire.refuseAfter(nil)
 			r.compare([]string{"backup", "drain"}, created())
 			r.remove("Job.batch/backup") // Only the record says that it has run.
 
-			s.engine = r.newEngine(Options{}, nil)
+			s.engine = r.newEngine(engine.Options{}, nil)
 			s.mustDestroy()
 			r.compare([]string(nil), created())
 			if r.live("Job.batch/drain") != nil {

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"strings"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
@@ -153,7 +154,7 @@ func TestDeleteHooksAreKept(t *testing.T) {
 		r := newRig(t)
 		s := r.chartStory("c", settings+strings.ReplaceAll(hookJob("before", "pre-delete", ""), "{name: before,", "{name: before, namespace: NAMESPACE-gone,"))
 		s.mustApply()
-		warnings, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+		warnings, err := s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 		if err != nil || len(warnings) != 1 || !strings.Contains(warnings[0].Title, "1 pre-delete hook of component") {
 			t.Errorf("warnings %v, error %v", warnings, err)
 		}
@@ -165,7 +166,7 @@ func TestDeleteHooksAreKept(t *testing.T) {
 		s := r.chartStory("c", settings+hookJob("before", "pre-delete", ""))
 		s.mustApply()
 		r.remove("Secret/component.c")
-		warnings, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+		warnings, err := s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 		if err != nil || len(warnings) != 1 || !strings.Contains(strings.Join(warnings[0].Lines, "\n"), "pre-delete Job.batch/"+r.namespace+"/before") {
 			t.Errorf("warnings %v, error %v", warnings, err)
 		}

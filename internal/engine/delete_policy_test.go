@@ -164,3 +164,11 @@ func TestVerdictOnADelete(t *testing.T) {
 		})
 	}
 }
+
+// A create does not continue a component that was ready once, so the deletion must not leave it.
+func TestATaintedComponentIsDeletedAfterAFailedUpdate(t *testing.T) {
+	id := component.Identity{Namespace: "shop", Name: "db"}
+	if got := verdictOn(Deletion{Identity: id, Planned: &id}, &record.Record{Installed: true, Phase: record.Error}); got != Proceed {
+		t.Errorf("the verdict is %q, want %q", got, Proceed)
+	}
+}

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"strings"
@@ -17,7 +17,7 @@ func TestOutage(t *testing.T) {
 		g := r.newGate()
 		s := r.story("c", unreadyPod+laterMap)
 		s.engine = g.engine(r)
-		s.engine.access.Outage = patience
+		s.engine.Access().Outage = patience
 		ended := make(chan error)
 		go func() {
 			_, err := s.apply()
@@ -37,7 +37,7 @@ func TestOutage(t *testing.T) {
 		t.Parallel()
 		r, g, s := behindGate(t)
 		s.mustApply()
-		s.engine.access.Outage = patience
+		s.engine.Access().Outage = patience
 		g.closeAfter(func(line string) bool {
 			return strings.HasPrefix(line, "DELETE") && strings.Contains(line, "configmaps/")
 		})

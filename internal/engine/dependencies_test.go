@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	"k8s.io/client-go/rest"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/dependency"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -38,7 +39,7 @@ func (r *rig) header(name string) record.Header {
 
 // inNamespaceOnly is the engine of somebody who may do everything in the
 // namespace and nothing outside.
-func (r *rig) inNamespaceOnly() *Engine {
+func (r *rig) inNamespaceOnly() *engine.Engine {
 	r.Helper()
 	r.create(`
 {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: all}, rules: [{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]}
@@ -49,14 +50,14 @@ metadata: {name: all}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: all}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: NAMESPACE}]
 `)
-	id, err := r.engine.access.Cluster.ID(r.Context())
+	id, err := r.engine.Access().Cluster.ID(r.Context())
 	if err != nil {
 		r.Fatal(err)
 	}
-	e := r.newEngine(Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
-	e.access.Cluster.UseID(id)
+	e := r.newEngine(engine.Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
+	e.Access().Cluster.UseID(id)
 	r.eventually("the right is in force", func() bool {
-		_, err := record.OpenStore(e.access, r.namespace, "none").Load(r.Context())
+		_, err := record.OpenStore(e.Access(), r.namespace, "none").Load(r.Context())
 		return err == nil
 	})
 	return e
@@ -207,7 +208,7 @@ func TestDependents(t *testing.T) {
 		var group errgroup.Group
 		for _, s := range stories {
 			group.Go(func() error {
-				_, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+				_, err := s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 				return err
 			})
 		}
@@ -229,7 +230,7 @@ func TestDependents(t *testing.T) {
 		s.mustApply()
 		s.refresh()
 		s.engine = r.inNamespaceOnly()
-		warnings, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+		warnings, err := s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -51,14 +52,14 @@ func TestExplainedThroughOwners(t *testing.T) {
 ---
 {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: narrow}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: narrow},
   subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}`)
-	id, err := s.engine.access.Cluster.ID(t.Context())
+	id, err := s.engine.Access().Cluster.ID(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.engine = r.newEngine(Options{Settings: session.Options{ClusterID: id}}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
-	s.engine.access.Cluster.UseID(id)
+	s.engine = r.newEngine(engine.Options{Settings: session.Options{ClusterID: id}}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
+	s.engine.Access().Cluster.UseID(id)
 	r.eventually("the rights are in force", func() bool {
-		_, err := record.OpenStore(s.engine.access, r.namespace, "c").Load(t.Context())
+		_, err := record.OpenStore(s.engine.Access(), r.namespace, "c").Load(t.Context())
 		return err == nil
 	})
 	s.component.ReadyTimeout = time.Second

@@ -102,10 +102,18 @@ func Offline(options Options) *Engine {
 	return shared.with(access)
 }
 
+// Access returns the connection, the settings and the timing that the engine works with. Tests use it
+// to connect an [Offline] engine through their own transport, and to shorten waits. Don't change it
+// while an operation runs.
+func (e *Engine) Access() *session.Access { return e.access }
+
 // with returns an engine for a user of the same cluster.
 func (e *Engine) with(access *session.Access) *Engine {
 	reader := &inputs.Reader{Access: access, Blueprints: e.blueprints, Cache: e.blueprints.Cache}
-	return &Engine{peers: e.peers, dryRuns: e.dryRuns, hints: e.hints, blueprints: e.blueprints, access: access, inputs: reader, renderer: &desired.Renderer{Inputs: reader}}
+	return &Engine{
+		peers: e.peers, dryRuns: e.dryRuns, hints: e.hints, blueprints: e.blueprints,
+		access: access, inputs: reader, renderer: &desired.Renderer{Inputs: reader},
+	}
 }
 
 func (e *Engine) planner() plan.Planner {

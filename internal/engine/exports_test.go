@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
@@ -153,11 +154,11 @@ data: {ip: "${ip{{ . }}}", checksum: {{ include (print $.Template.BasePath "/sec
 		s.component.Values = map[string]any{"size": int64(i + 1), "days": int64(1)}
 		s.component.Regenerate = map[string]string{"Secret/*/login": strconv.Itoa(i)}
 		// The second time, the certificates are about to expire, too.
-		s.engine.access.Now = func() time.Time { return time.Now().Add(time.Duration(i) * 17 * time.Hour) }
+		s.engine.Access().Now = func() time.Time { return time.Now().Add(time.Duration(i) * 17 * time.Hour) }
 		if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, "genSignedCert") != (i == 1) {
 			t.Errorf("plan %d says %s", i, said)
 		}
-		s.engine.access.Now = time.Now
+		s.engine.Access().Now = time.Now
 		if _, err := s.execute(t.Context(), nil); err != nil {
 			t.Fatal(err)
 		}
@@ -202,7 +203,7 @@ func TestAnApplyWithFlowingValuesThatDiesGoesOn(t *testing.T) {
 			}
 			r.wire.refuseAfter(nil)
 			if died {
-				s.prior, s.engine = nil, r.newEngine(Options{}, nil)
+				s.prior, s.engine = nil, r.newEngine(engine.Options{}, nil)
 				s.mustApply()
 			}
 			r.compare(map[string]string{"address": "10.0.0.1"}, s.prior.Exports)

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -224,7 +224,7 @@ func (s *story) isWhole() string {
 	case found.Revision != 1:
 		return fmt.Sprintf("it is revision %d", found.Revision)
 	}
-	live, err := observe.ListOwned(s.Context(), s.engine.access, plan.Preview.Baseline.Owner, plan.Preview.Baseline.Record.Inventory)
+	live, err := observe.ListOwned(s.Context(), s.engine.Access(), plan.Preview.Baseline.Owner, plan.Preview.Baseline.Record.Inventory)
 	if err != nil || len(live) != 40 {
 		return fmt.Sprintf("%d objects carry our label: %v", len(live), err)
 	}

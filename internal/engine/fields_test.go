@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -131,9 +131,9 @@ func TestDriftIsExactlyWhatChanged(t *testing.T) {
 	// The types are there before: their group has a schema from the start.
 	r.create(typedWidgets)
 	r.eventually("the schema of the types is published", func() bool {
-		r.engine.access.Cluster.Catalog.ForgetTypes(t.Context())
+		r.engine.Access().Cluster.Catalog.ForgetTypes(t.Context())
 		widget := r.parse("{apiVersion: GROUP/v1, kind: Widget, metadata: {name: probe}}\n---\n{apiVersion: GROUP/v1, kind: Blob, metadata: {name: probe}}")
-		converter, known, err := r.engine.access.Cluster.Catalog.TypeConverter(t.Context(), widget[0].GroupVersionKind().GroupVersion())
+		converter, known, err := r.engine.Access().Cluster.Catalog.TypeConverter(t.Context(), widget[0].GroupVersionKind().GroupVersion())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
@@ -22,7 +23,7 @@ func saying(text string) map[string]string {
 // fluxStory is a component whose source is an object of Flux, with a controller for it.
 func (r *rig) fluxStory(kind string) (*story, *flux.Controller) {
 	r.Helper()
-	r.engine.inputs.Cache = source.NewCache(r.TempDir())
+	r.engine = r.newEngine(engine.Options{Sources: source.NewCache(r.TempDir())}, nil)
 	controller := flux.Start(r.T, r.others.Dynamic())
 	s := r.story("web", "")
 	s.component.Source = inputs.FluxSource{Kind: kind, Namespace: r.namespace, Name: "app"}

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -17,6 +17,8 @@ import (
 	"time"
 
 	"k8s.io/client-go/rest"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 )
 
 // gate is a proxy between engines and the API server. A test decides what
@@ -78,9 +80,9 @@ func (g *faultyGate) leadTo(r *rig, config *rest.Config) {
 
 // engine is a new engine that reaches the cluster through the gate, as that of a
 // new process.
-func (g *faultyGate) engine(r *rig) *Engine {
+func (g *faultyGate) engine(r *rig) *engine.Engine {
 	r.Helper()
-	return r.newEngine(Options{}, func(config *rest.Config) {
+	return r.newEngine(engine.Options{}, func(config *rest.Config) {
 		*config = rest.Config{Host: g.server.URL, UserAgent: config.UserAgent, QPS: -1, WarningHandler: rest.NoWarnings{}, TLSClientConfig: rest.TLSClientConfig{
 			CAData: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: g.server.Certificate().Raw}),
 		}}

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"crypto/x509"
@@ -12,6 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -210,9 +211,9 @@ func TestGeneratedCertificatesAreRenewed(t *testing.T) {
 	s.settles()
 	values, before := r.contents(), r.wantChain()
 
-	s.engine.access.Now = func() time.Time { return time.Now().Add(17 * time.Hour) }
+	s.engine.Access().Now = func() time.Time { return time.Now().Add(17 * time.Hour) }
 	plan := s.mustPlan()
-	s.engine.access.Now = time.Now
+	s.engine.Access().Now = time.Now
 	said := text(plan.Checked.Warnings)
 	for _, part := range []string{"2 generated values of component " + r.namespace + "/web will be replaced", "genCA", "genSignedCert", "expires " + before.NotAfter.UTC().Format("2006-01-02")} {
 		if !strings.Contains(said, part) {
@@ -251,7 +252,7 @@ func TestGeneratedValuesOfAKilledApply(t *testing.T) {
 				}
 			}
 			s.prior = nil
-			s.engine = r.newEngine(Options{}, nil)
+			s.engine = r.newEngine(engine.Options{}, nil)
 			if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, "generated values") {
 				t.Errorf("the plan announces new values, although the stored ones are used again: %s", said)
 			}
@@ -285,7 +286,7 @@ func TestGeneratedValuesAreTakenOver(t *testing.T) {
 	if diff := cmp.Diff(values, r.contents()); diff != "" {
 		t.Error(diff)
 	}
-	if live := r.mustLive("Secret/login"); r.engine.access.Marks().OwnerOf(live).Hash != component.NewOwner(mustID(r), r.namespace, "second").Hash {
+	if live := r.mustLive("Secret/login"); r.engine.Access().Marks().OwnerOf(live).Hash != component.NewOwner(mustID(r), r.namespace, "second").Hash {
 		t.Error("the Secret was not adopted")
 	}
 }

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -192,8 +193,8 @@ func (h *history) process() {
 	if h.random.IntN(4) == 0 {
 		h.dir = h.TempDir()
 	}
-	e := Offline(Options{CacheDir: h.dir, Moves: moves.New(), Settings: session.Options{ReclaimedFieldManagers: []string{"kubectl"}}})
-	e.access.Outage, e.access.Cluster = 0, h.connection
+	e := engine.Offline(engine.Options{CacheDir: h.dir, Moves: moves.New(), Settings: session.Options{ReclaimedFieldManagers: []string{"kubectl"}}})
+	e.Access().Outage, e.Access().Cluster = 0, h.connection
 	h.engine = e
 	for _, m := range h.members {
 		m.engine = e
@@ -408,7 +409,7 @@ func (m *member) find(h *history) {
 	if m.prior != nil || !m.recorded {
 		return
 	}
-	rec, err := record.OpenStore(m.engine.access, m.namespace, m.component.Name).Load(h.Context())
+	rec, err := record.OpenStore(m.engine.Access(), m.namespace, m.component.Name).Load(h.Context())
 	if err != nil {
 		h.Fatal(err)
 	}
@@ -598,11 +599,11 @@ func (h *history) checkRecords() {
 // labelOn is the component whose label an object has.
 func (h *history) labelOn(live metav1.Object) string {
 	for _, m := range h.members {
-		owner, _, err := record.FindOwner(h.Context(), h.engine.access, h.namespace, m.component.Name)
+		owner, _, err := record.FindOwner(h.Context(), h.engine.Access(), h.namespace, m.component.Name)
 		if err != nil {
 			h.Fatal(err)
 		}
-		if live.GetLabels()[h.engine.access.Marks().Owner()] == owner.Hash {
+		if live.GetLabels()[h.engine.Access().Marks().Owner()] == owner.Hash {
 			return m.component.Name
 		}
 	}
@@ -620,7 +621,7 @@ func (h *history) destroy(m *member) {
 	h.note("%s is destroyed", m.component.Name)
 	nothing := &intent{member: m}
 	goes := h.leaving(nothing, nil)
-	e, deletion := m.engine, Deletion{Identity: m.identity(), Prior: *m.prior, Timeout: patience, Approved: m.planDelete()}
+	e, deletion := m.engine, engine.Deletion{Identity: m.identity(), Prior: *m.prior, Timeout: patience, Approved: m.planDelete()}
 	data := m.watchData(nil)
 	died := h.dies(func(ctx context.Context) error {
 		_, err := e.Delete(ctx, deletion)

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"encoding/base64"
@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
@@ -164,7 +165,7 @@ func TestTheRecordKeepsNoSecretValue(t *testing.T) {
 
 // What an error of the API server quotes is taken out.
 func TestSecretValuesInErrors(t *testing.T) {
-	e := Offline(Options{})
+	e := engine.Offline(engine.Options{})
 	c := component.Component{
 		Namespace: "app", Name: "web",
 		Content: component.Content{
@@ -176,7 +177,7 @@ func TestSecretValuesInErrors(t *testing.T) {
 	if err == nil || strings.Contains(err.Error(), "hidden-text") {
 		t.Errorf("error %v", err)
 	}
-	if got := e.access.Clean(`Invalid value: "hidden-text"`); got != `Invalid value: "(sensitive)"` {
+	if got := e.Access().Clean(`Invalid value: "hidden-text"`); got != `Invalid value: "(sensitive)"` {
 		t.Errorf("redacted: %s", got)
 	}
 }
@@ -196,33 +197,3 @@ func unstructuredOf(t *testing.T, value any) map[string]any {
 }
 
 func values(texts map[string]string) []string { return slices.Collect(maps.Values(texts)) }
-
-// Files are templates if the component has values, even empty ones, and always if they are those of a blueprint.
-func TestWhichFilesAreTemplates(t *testing.T) {
-	files := map[string]string{"a.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {k: '{{ name }}'}}"}
-	digest, err := source.BlueprintDigest(t.Context(), files)
-	if err != nil {
-		t.Fatal(err)
-	}
-	blueprint := component.BlueprintRef{Namespace: "shop", Name: "b", Digest: digest}
-	for name, test := range map[string]struct {
-		component component.Component
-		want      string
-	}{
-		"no values":             {component.Component{Content: component.Content{Source: source.Files(files)}}, `"k":"{{ name }}"`},
-		"values that are empty": {component.Component{Content: component.Content{Source: source.Files(files), Values: map[string]any{}}}, `"k":"web"`},
-		"a blueprint":           {component.Component{Content: component.Content{Blueprint: &blueprint}}, `"k":"web"`},
-	} {
-		e := Offline(Options{})
-		e.blueprints.Announce(blueprint, files)
-		test.component.Namespace, test.component.Name = "shop", "web"
-		rendering, err := e.Render(t.Context(), test.component)
-		if err != nil {
-			t.Errorf("%s: %v", name, err)
-			continue
-		}
-		if shown := rendering.Objects["ConfigMap/shop/a"]; !strings.Contains(shown, test.want) {
-			t.Errorf("%s: the object is %s, want %s in it", name, shown, test.want)
-		}
-	}
-}

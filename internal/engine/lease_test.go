@@ -1,10 +1,11 @@
-package engine
+package engine_test
 
 import (
 	"context"
 	"testing"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
@@ -33,7 +34,7 @@ func TestOneWriter(t *testing.T) {
 		}()
 		r.eventually("the first run waits", func() bool { return r.live("Pod/p") != nil })
 		second := *s
-		second.engine = r.newEngine(Options{}, nil)
+		second.engine = r.newEngine(engine.Options{}, nil)
 		_, err := second.apply()
 		r.wantError(err, "Another run is changing the component", "component NAMESPACE/c has been locked by "+record.Holder(), "When the other run has finished, run the same command again")
 		cancel()

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
@@ -34,12 +35,12 @@ func TestKubeconfigLookups(t *testing.T) {
 			"a.yaml":                 "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: '{{ lookupWithKubeConfig \"v1\" \"Secret\" \"a\" \"b\" \"" + kubeconfig + "\" | toJson }}'}\n",
 		},
 	}}
-	_, err := Offline(Options{}).Render(t.Context(), c)
+	_, err := engine.Offline(engine.Options{}).Render(t.Context(), c)
 	if err == nil || !strings.Contains(err.Error(), "set allow_kubeconfig_lookups = true") || requests.Load() > 0 {
 		t.Errorf("the server got %d requests, and the error is %v", requests.Load(), err)
 	}
 	c.AllowKubeconfigLookups = true
-	if _, err := Offline(Options{}).Render(t.Context(), c); requests.Load() == 0 {
+	if _, err := engine.Offline(engine.Options{}).Render(t.Context(), c); requests.Load() == 0 {
 		t.Errorf("the server got no request although that is allowed: %v", err)
 	}
 }
@@ -49,7 +50,7 @@ func TestMustLookupOfWhatComesLater(t *testing.T) {
 	t.Parallel()
 	var r *rig
 	var come sync.Once
-	r = newRigWith(t, Options{Settings: session.Options{Progress: func(_ context.Context, said string) {
+	r = newRigWith(t, engine.Options{Settings: session.Options{Progress: func(_ context.Context, said string) {
 		if strings.Contains(said, "waiting for Widget that a template looks up") {
 			come.Do(func() {
 				crd, _, _ := strings.Cut(crdAndInstance, "---")

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	compare "cmp"
@@ -110,7 +110,7 @@ func TestForeignObjectsOfAnAPIServiceBlock(t *testing.T) {
 {apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.GROUP}, spec: {group: GROUP, version: v1, groupPriorityMinimum: 1000, versionPriority: 100}}
 `)
 	s.mustApply()
-	r.engine.access.Cluster.Catalog.ForgetTypes(t.Context())
+	r.engine.Access().Cluster.Catalog.ForgetTypes(t.Context())
 	r.wire.clear()
 	r.wantError(s.destroy(), "cannot be deleted yet", "v1.GROUP    1 instance: Gadget NAMESPACE/theirs", "Nothing was deleted")
 	if got := r.wire.all(request.writesObjects); len(got) > 0 {

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"io"
@@ -105,7 +105,7 @@ func TestAnAPIThatDoesNotAnswerMayHaveObjects(t *testing.T) {
 	r.compare(nil, r.field("Namespace/own", "metadata.deletionTimestamp"))
 
 	// A deletion that has begun may have stopped the server itself.
-	rec, err := record.Find(t.Context(), r.engine.access, store.identity())
+	rec, err := record.Find(t.Context(), r.engine.Access(), store.identity())
 	r.must(err)
 	rec.Record.Phase = record.Deleting
 	r.must(rec.Store.Save(t.Context(), rec.Record))
@@ -117,7 +117,7 @@ func TestAnOutageBehindAProxyIsOutlasted(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", twoMaps)
-	s.engine.access.Outage = patience
+	s.engine.Access().Outage = patience
 	outageAfter := func(last func(request) bool) *atomic.Pointer[time.Time] {
 		began := new(atomic.Pointer[time.Time])
 		r.failing(http.StatusServiceUnavailable, func(q request) bool {

@@ -1,9 +1,10 @@
-package engine
+package engine_test
 
 import (
 	"strings"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
@@ -55,7 +56,7 @@ func TestOpenObjectsAreAnnounced(t *testing.T) {
 // An object that reads an exported value is announced, too: the apply plans it only when it has the value.
 func TestAdoptionOfAnObjectThatReadsAnExport(t *testing.T) {
 	t.Parallel()
-	r := newRigWith(t, Options{CacheDir: t.TempDir()})
+	r := newRigWith(t, engine.Options{CacheDir: t.TempDir()})
 	r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs}, data: {ip: old}}")
 	s := r.story("c", `{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 80}]}}
 ---

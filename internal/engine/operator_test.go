@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
@@ -56,7 +57,7 @@ spec: {sourceRef: {blueprint: {name: web}}}
 func newRigInOwnCluster(t *testing.T) *rig {
 	t.Helper()
 	r := &rig{T: t, wire: &wire{}, namespace: "operator", kubeconfig: testcluster.Start(t)}
-	r.engine = r.newEngine(Options{Sources: source.NewCache(t.TempDir())}, nil)
+	r.engine = r.newEngine(engine.Options{Sources: source.NewCache(t.TempDir())}, nil)
 	var err error
 	r.others, err = cluster.New(r.config(), "kubectl-edit")
 	r.must(err)

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"maps"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -16,9 +17,9 @@ import (
 )
 
 // elsewhere is the story as it goes on in what counts as another cluster.
-func (s *story) elsewhere(options Options) {
+func (s *story) elsewhere(options engine.Options) {
 	s.engine = s.newEngine(options, nil)
-	s.engine.access.Cluster.UseID("another-cluster")
+	s.engine.Access().Cluster.UseID("another-cluster")
 }
 
 func TestAnotherClusterUnderTheSameName(t *testing.T) {
@@ -27,7 +28,7 @@ func TestAnotherClusterUnderTheSameName(t *testing.T) {
 	s := r.story("c", twoMaps)
 	s.mustApply()
 	before, id := *s.prior, s.prior.Private.ClusterID
-	s.elsewhere(Options{})
+	s.elsewhere(engine.Options{})
 	_, err := s.plan()
 	r.wantError(err, "The provider points to a different cluster", id, "another-cluster", "allow_cluster_change", "Nothing was changed")
 	if diff := cmp.Diff(before, *s.prior); diff != "" {
@@ -47,7 +48,7 @@ func TestTheChangeOfTheClusterIsAllowed(t *testing.T) {
 	s := r.story("c", twoMaps)
 	s.mustApply()
 	unrefreshed := *s.prior
-	s.elsewhere(Options{Settings: session.Options{AllowClusterChange: true}})
+	s.elsewhere(engine.Options{Settings: session.Options{AllowClusterChange: true}})
 	_, err := s.engine.Plan(t.Context(), s.component, &unrefreshed, plan.Options{})
 	r.wantError(err, "The provider points to a different cluster", "Run terraform plan without -refresh=false")
 
@@ -56,7 +57,7 @@ func TestTheChangeOfTheClusterIsAllowed(t *testing.T) {
 		t.Errorf("the plan is %s, %v", plan.Preview.Planned.Summary, actions(plan))
 	}
 	s.mustApply()
-	if owner := r.mustLive("ConfigMap/one").GetAnnotations()[s.engine.access.Marks().Owner()]; !strings.Contains(owner, "/another-cluster/") {
+	if owner := r.mustLive("ConfigMap/one").GetAnnotations()[s.engine.Access().Marks().Owner()]; !strings.Contains(owner, "/another-cluster/") {
 		t.Errorf("the owner is %s", owner)
 	}
 	s.mustDestroy()
@@ -67,11 +68,11 @@ func TestTheOtherClusterHasSuchAComponent(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	there := r.story("c", twoMaps)
-	there.elsewhere(Options{})
+	there.elsewhere(engine.Options{})
 	there.mustApply()
 	s := r.story("c", twoMaps)
 	s.prior = &record.Prior{State: record.State{Objects: maps.Clone(there.prior.Objects), Status: component.StatusReady, Revision: 7}, Private: record.Private{Instance: "former", ClusterID: "former-cluster"}}
-	s.elsewhere(Options{Settings: session.Options{AllowClusterChange: true}})
+	s.elsewhere(engine.Options{Settings: session.Options{AllowClusterChange: true}})
 	_, err := s.plan()
 	r.wantError(err, "The component already exists", "import")
 }

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"slices"
@@ -264,7 +264,7 @@ func TestOwnersThatAreGoneCountAsNone(t *testing.T) {
 	t.Run("an object of ours that the record does not have needs no policy", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
-		owner, _, err := record.FindOwner(t.Context(), r.engine.access, r.namespace, "c")
+		owner, _, err := record.FindOwner(t.Context(), r.engine.Access(), r.namespace, "c")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"encoding/base64"
@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -122,7 +123,7 @@ func TestTwoComponentsPatchOneObject(t *testing.T) {
 // error of that plan would leave this instance deposed.
 func TestARenameBeforeTheDeletionFailsOnlyInTheCreate(t *testing.T) {
 	t.Parallel()
-	r := newRigWith(t, Options{Hints: hint.OpenFor(t.TempDir(), "state")})
+	r := newRigWith(t, engine.Options{Hints: hint.OpenFor(t.TempDir(), "state")})
 	r.create(theirConfig)
 	former := r.story("former", configPatch("", `ttl: "5"`))
 	former.mustApply()

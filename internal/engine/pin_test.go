@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
@@ -86,14 +87,14 @@ func (s *story) sticks(publish func(content string)) {
 // A create has no revision from a refresh. It uses the current content, whatever an earlier plan saw.
 func TestACreateReadsTheCurrentSource(t *testing.T) {
 	t.Parallel()
-	r := newRigWith(t, Options{Sources: source.NewCache(t.TempDir()), CacheDir: t.TempDir()})
+	r := newRigWith(t, engine.Options{Sources: source.NewCache(t.TempDir()), CacheDir: t.TempDir()})
 	var version atomic.Int64
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = fmt.Fprintf(w, "{apiVersion: v1, kind: ConfigMap, metadata: {name: m}, data: {version: 'v%d'}}", version.Load())
 	}))
 	t.Cleanup(server.Close)
 	s := r.story("c", "")
-	s.component.Source = source.HTTP{URL: server.URL + "/a.yaml", Access: source.Downloader{Cache: r.engine.inputs.Cache}}
+	s.component.Source = source.HTTP{URL: server.URL + "/a.yaml", Access: source.Downloader{Cache: r.options.Sources}}
 	abandoned := s.mustPlan().Preview.Planned.Artifact
 	if err := s.engine.CheckSuccessor(t.Context(), s.component, s.identity(), abandoned); err != nil {
 		t.Error(err)

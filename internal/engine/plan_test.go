@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"strings"
@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
@@ -32,11 +33,13 @@ func twoStories(t *testing.T) (a, b *story, uid types.UID) {
 
 // run gives both components the engine of one process of Terraform, which may be on
 // another machine than the last one.
-func run(t *testing.T, stories ...*story) {
-	engine := stories[0].newEngine(Options{CacheDir: t.TempDir(), Moves: moves.New()}, nil)
+func run(t *testing.T, stories ...*story) *moves.Tracker {
+	tracker := moves.New()
+	shared := stories[0].newEngine(engine.Options{CacheDir: t.TempDir(), Moves: tracker}, nil)
 	for _, s := range stories {
-		s.engine = engine
+		s.engine = shared
 	}
+	return tracker
 }
 
 func (s *story) wantClaim(uid types.UID) {
@@ -45,11 +48,11 @@ func (s *story) wantClaim(uid types.UID) {
 	if live == nil || live.GetUID() != uid || live.GetDeletionTimestamp() != nil {
 		s.Fatal("the volume claim was deleted while it moved")
 	}
-	owner, _, err := record.FindOwner(s.Context(), s.engine.access, s.namespace, s.component.Name)
+	owner, _, err := record.FindOwner(s.Context(), s.engine.Access(), s.namespace, s.component.Name)
 	if err != nil {
 		s.Fatal(err)
 	}
-	if has := s.engine.access.Marks().OwnerOf(live); has.Hash != owner.Hash {
+	if has := s.engine.Access().Marks().OwnerOf(live); has.Hash != owner.Hash {
 		s.Errorf("the claim: %s", has.Describe())
 	}
 }
@@ -103,7 +106,7 @@ func TestAnObjectGoesThereAndBack(t *testing.T) {
 	// Each apply is a process of its own on the same machine.
 	cache := t.TempDir()
 	apply := func(s *story, manifests string) {
-		s.engine = r.newEngine(Options{CacheDir: cache, Moves: moves.New()}, nil)
+		s.engine = r.newEngine(engine.Options{CacheDir: cache, Moves: moves.New()}, nil)
 		s.write(manifests)
 		s.mustApply()
 		s.wantNothingToDo()
@@ -112,7 +115,7 @@ func TestAnObjectGoesThereAndBack(t *testing.T) {
 	apply(b, mapOfB)
 	apply(a, mapOfA)
 	apply(b, onlyX)
-	a.engine = r.newEngine(Options{CacheDir: cache, Moves: moves.New()}, nil)
+	a.engine = r.newEngine(engine.Options{CacheDir: cache, Moves: moves.New()}, nil)
 	a.write(onlyX)
 	_, err := a.plan()
 	r.wantError(err, "ConfigMap/NAMESPACE/x", "NAMESPACE/b")
@@ -181,14 +184,12 @@ func TestAnObjectThatMovesWithoutAnOrderIsRefused(t *testing.T) {
 		b.write(mapOfB + volumeClaim)
 		dir := t.TempDir()
 		for _, s := range []*story{a, b} {
-			run(t, s)
-			s.engine.peers.Moves.Journal = hint.OpenJournal(dir, "run")
+			run(t, s).Journal = hint.OpenJournal(dir, "run")
 		}
 		a.mustPlan()
 		_, err := b.plan()
 		b.wantError(err, says...)
-		run(t, a)
-		a.engine.peers.Moves.Journal = hint.OpenJournal(dir, "another run")
+		run(t, a).Journal = hint.OpenJournal(dir, "another run")
 		a.mustPlan()
 		a.wantClaim(uid)
 	})
@@ -208,7 +209,7 @@ func TestADestroyedComponentReleasesWhatMoves(t *testing.T) {
 			released := a.planDelete()
 			run(t, a, b)
 			destroy := func() {
-				if _, err := a.runDeletion(t.Context(), Deletion{Identity: a.identity(), Prior: *a.prior, Timeout: patience, Approved: released}); err != nil {
+				if _, err := a.runDeletion(t.Context(), engine.Deletion{Identity: a.identity(), Prior: *a.prior, Timeout: patience, Approved: released}); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -248,15 +249,15 @@ func TestAnObjectThatChangesItsOwnerIsNotDeleted(t *testing.T) {
 	b.write(mapOfB + volumeClaim)
 	a.refresh()
 	a.wire.onceBefore(func(q request) bool { return q.method == "DELETE" && strings.HasSuffix(q.path, "/data") }, func() {
-		b.engine = b.newEngine(Options{}, nil)
-		b.engine.access.Cluster = b.others
+		b.engine = b.newEngine(engine.Options{}, nil)
+		b.engine.Access().Cluster = b.others
 		b.unannounced = []string{b.place("PersistentVolumeClaim/NAMESPACE/data")} // the audit log has others write it
 		b.mustApply()
 	})
 	if err := a.destroy(); err != nil {
 		t.Fatal(err)
 	}
-	b.engine = b.newEngine(Options{}, nil)
+	b.engine = b.newEngine(engine.Options{}, nil)
 	b.wantClaim(uid)
 }
 
@@ -304,7 +305,7 @@ func TestThePlanOfADestructionSaysWhatBecomesOfData(t *testing.T) {
 	} {
 		prior.Private.Inventory = append(prior.Private.Inventory, record.PrivateItem{Key: id, ID: id, Traits: record.Traits{DeletePolicy: policy}})
 	}
-	_, warnings := Offline(Options{}).PlanDelete(t.Context(), component.Identity{Namespace: "shop", Name: "db"}, prior)
+	_, warnings := engine.Offline(engine.Options{}).PlanDelete(t.Context(), component.Identity{Namespace: "shop", Name: "db"}, prior)
 	want := `2 objects of component shop/db will be deleted with their data
  PersistentVolumeClaim/shop/data
  StatefulSet.apps/shop/db

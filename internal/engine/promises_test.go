@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -297,11 +297,11 @@ func (s *story) record() *record.Record {
 // owned are the live objects that carry the label of the component.
 func (s *story) owned(rec *record.Record) observe.LiveObjects {
 	s.Helper()
-	owner, _, err := record.FindOwner(s.Context(), s.engine.access, s.component.Namespace, s.component.Name)
+	owner, _, err := record.FindOwner(s.Context(), s.engine.Access(), s.component.Namespace, s.component.Name)
 	if err != nil {
 		s.Fatal(err)
 	}
-	live, err := observe.ListOwned(s.Context(), s.engine.access, owner, rec.Inventory)
+	live, err := observe.ListOwned(s.Context(), s.engine.Access(), owner, rec.Inventory)
 	if err != nil {
 		s.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"maps"
@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/client-go/rest"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
@@ -97,12 +98,12 @@ func TestARefreshThatCannotLookIsAnError(t *testing.T) {
 	reader := func(config *rest.Config) {
 		config.Impersonate.UserName = "system:serviceaccount:" + r.namespace + ":reader"
 	}
-	clusterID, err := r.engine.access.Cluster.ID(t.Context())
+	clusterID, err := r.engine.Access().Cluster.ID(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	r.eventually("the right is in force", func() bool {
-		_, err := record.OpenStore(r.newEngine(Options{}, reader).access, r.namespace, "c").Load(t.Context())
+		_, err := record.OpenStore(r.newEngine(engine.Options{}, reader).Access(), r.namespace, "c").Load(t.Context())
 		return err == nil
 	})
 	for name, c := range map[string]struct {
@@ -126,10 +127,10 @@ func TestARefreshThatCannotLookIsAnError(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			e := r.newEngine(Options{}, c.change)
+			e := r.newEngine(engine.Options{}, c.change)
 			if strings.HasPrefix(name, "no right") {
 				// Whoever may not read kube-system sets the id.
-				e.access.Cluster.UseID(clusterID)
+				e.Access().Cluster.UseID(clusterID)
 			}
 			start := time.Now()
 			found, err := e.Refresh(t.Context(), s.identity(), *s.prior)
@@ -242,10 +243,10 @@ func TestObjectsAreReadOneByOneWithoutTheRightToList(t *testing.T) {
 ---
 {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: getter}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: getter}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
 `)
-	e := r.newEngine(Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
-	e.access.Cluster.UseID(s.prior.Private.ClusterID)
+	e := r.newEngine(engine.Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
+	e.Access().Cluster.UseID(s.prior.Private.ClusterID)
 	r.eventually("the right is in force", func() bool {
-		_, err := record.OpenStore(e.access, r.namespace, "c").Load(t.Context())
+		_, err := record.OpenStore(e.Access(), r.namespace, "c").Load(t.Context())
 		return err == nil
 	})
 	found, err := e.Refresh(t.Context(), s.identity(), *s.prior)

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -612,9 +613,9 @@ func TestASafeguardWithoutRightsRefuses(t *testing.T) {
 ---
 {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: NAMESPACE}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: NAMESPACE}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
 `)
-	s.engine = r.newEngine(Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
+	s.engine = r.newEngine(engine.Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
 	r.eventually("the right is in force", func() bool {
-		_, err := s.engine.access.Cluster.ID(t.Context())
+		_, err := s.engine.Access().Cluster.ID(t.Context())
 		return err == nil
 	})
 	err := s.destroy()
@@ -717,10 +718,10 @@ func TestATypeThatIsGoneIsNoObstacle(t *testing.T) {
 	s := r.story("c", crdAndInstance)
 	s.mustApply()
 	r.remove("CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP")
-	s.engine = r.newEngine(Options{}, nil)
+	s.engine = r.newEngine(engine.Options{}, nil)
 	r.eventually("the type is gone", func() bool {
-		s.engine.access.Cluster.Catalog.ForgetTypes(t.Context())
-		_, err := s.engine.access.Cluster.Catalog.TypeFor(t.Context(), r.gvk("Widget", "v1"))
+		s.engine.Access().Cluster.Catalog.ForgetTypes(t.Context())
+		_, err := s.engine.Access().Cluster.Catalog.TypeFor(t.Context(), r.gvk("Widget", "v1"))
 		return err != nil
 	})
 	plan := s.mustPlan()
@@ -745,13 +746,13 @@ func TestDeletionsThatAreNotOurs(t *testing.T) {
 
 	other := *s.prior
 	other.Private.Instance = "another"
-	warnings, err := s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: other, Timeout: patience})
+	warnings, err := s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: other, Timeout: patience})
 	if err != nil || !strings.Contains(text(warnings), "Its objects remain") {
 		t.Errorf("another instance: got %v, %s", err, text(warnings))
 	}
 	nobody := *s.prior
 	nobody.Private = record.Private{}
-	_, err = s.runDeletion(t.Context(), Deletion{Identity: s.identity(), Prior: nobody, Timeout: patience})
+	_, err = s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: nobody, Timeout: patience})
 	r.wantError(err, "The component cannot be deleted", "terraform state rm")
 	if diff := cmp.Diff(before, r.versions("ConfigMap/one", "ConfigMap/two", "Secret/component.c")); diff != "" {
 		t.Error(diff)
@@ -792,14 +793,14 @@ func TestAnInterruptedDeletionGoesOn(t *testing.T) {
 		at = time.Now()
 		cancel()
 	})
-	_, err := s.runDeletion(ctx, Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+	_, err := s.runDeletion(ctx, engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 	r.wantError(err, "The operation was interrupted")
 	if took := time.Since(at); took > promptly {
 		t.Errorf("it took %v to stop", took)
 	}
 	// With a block timeouts.
 	for _, limited := range []func() context.Context{r.outOfTimeAtWatch, r.outOfTimeAfterWatch} {
-		_, err = s.runDeletion(limited(), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
+		_, err = s.runDeletion(limited(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 		r.wantError(err, "The operation took too long", "Object is still terminating after ", "ConfigMap/NAMESPACE/one: it still has the finalizer example.org/hold")
 	}
 	r.edit("ConfigMap/one", `{"metadata": {"finalizers": null}}`)

@@ -1,10 +1,11 @@
-package engine
+package engine_test
 
 import (
 	"context"
 	"strings"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -14,7 +15,7 @@ func TestProgress(t *testing.T) {
 	r := newRig(t)
 	var lines []string
 	s := r.story("c", unreadyPod+laterMap)
-	s.engine = r.newEngine(Options{Settings: session.Options{Progress: func(_ context.Context, line string) {
+	s.engine = r.newEngine(engine.Options{Settings: session.Options{Progress: func(_ context.Context, line string) {
 		line = strings.ReplaceAll(line, r.namespace, "NAMESPACE")
 		lines = append(lines, elapsedTimes.ReplaceAllString(line, "SECONDS"))
 	}}}, nil)

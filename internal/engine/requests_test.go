@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"encoding/base64"
@@ -13,6 +13,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
@@ -40,7 +41,7 @@ func TestReadsGoByList(t *testing.T) {
 	s.mustApply()
 
 	// Each command of Terraform is a process of its own.
-	s.engine = r.newEngine(Options{}, nil)
+	s.engine = r.newEngine(engine.Options{}, nil)
 	r.wire.clear()
 	s.refresh()
 	all := r.wire.all(func(request) bool { return true })
@@ -126,7 +127,7 @@ func TestPassedDryRunsAreRemembered(t *testing.T) {
 	dryRuns := func() int { return len(r.wire.all(request.dryRun)) }
 	s := r.story("c", twoMaps+"\n---\n{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {password: S3cr3t-Zq9!}}")
 	// Each command of Terraform is a process of its own.
-	process := func() { s.engine = r.newEngine(Options{CacheDir: dir}, nil) }
+	process := func() { s.engine = r.newEngine(engine.Options{CacheDir: dir}, nil) }
 
 	process()
 	s.mustPlan()
@@ -224,7 +225,7 @@ func TestADryRunCacheThatCannotBeUsed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := newRigWith(t, Options{CacheDir: dir(t)})
+			r := newRigWith(t, engine.Options{CacheDir: dir(t)})
 			r.story("c", twoMaps).mustApply()
 		})
 	}

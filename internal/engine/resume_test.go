@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
@@ -127,7 +128,7 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 		each(t, func(t *testing.T, dies func(*rig) context.Context) bool {
 			r := newRig(t)
 			s, cache := r.story("c", old), t.TempDir()
-			s.engine = r.newEngine(Options{Hints: hint.OpenFor(cache, "state")}, nil)
+			s.engine = r.newEngine(engine.Options{Hints: hint.OpenFor(cache, "state")}, nil)
 			approved := s.mustPlan().Preview.Planned.Objects
 			_, err := s.execute(dies(r), approved)
 			died := err != nil
@@ -138,7 +139,7 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 			// Terraform keeps nothing of a process that was killed.
 			if died {
 				s.prior = nil
-				s.engine = r.newEngine(Options{Hints: hint.OpenFor(cache, "state")}, nil)
+				s.engine = r.newEngine(engine.Options{Hints: hint.OpenFor(cache, "state")}, nil)
 				s.mustApply()
 			}
 			ready(s, "old", append(names, "ConfigMap/NAMESPACE/pruned")...)
@@ -164,7 +165,7 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 			r.wire.refuseAfter(nil)
 			if died {
 				s.prior = &before
-				s.engine = r.newEngine(Options{}, nil)
+				s.engine = r.newEngine(engine.Options{}, nil)
 				// The killed run may have written those that change. The Job must not run again.
 				s.unannounced = strings.Fields(s.place(strings.Join(names[2:], " ")))
 				s.mustApply()
@@ -182,14 +183,14 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 			s := r.story("c", old)
 			s.mustApply()
 			s.refresh()
-			_, err := s.runDeletion(dies(r), Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()})
+			_, err := s.runDeletion(dies(r), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()})
 			died := err != nil
 			if died && !r.wire.died() {
 				t.Errorf("it fails by itself: %v", err)
 			}
 			r.wire.refuseAfter(nil)
 			if died {
-				s.engine = r.newEngine(Options{}, nil)
+				s.engine = r.newEngine(engine.Options{}, nil)
 				s.mustDestroy()
 			}
 			for _, id := range append(names, "Secret/component.c", "ConfigMap/NAMESPACE/pruned") {

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -26,6 +26,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -52,7 +53,7 @@ const promptly = 10 * time.Second
 // somebody else who works in the same cluster.
 type rig struct {
 	*testing.T
-	engine *Engine
+	engine *engine.Engine
 	wire   *wire
 	// others is the connection of kubectl and the like.
 	others *cluster.Cluster
@@ -61,15 +62,15 @@ type rig struct {
 	// kubeconfig is that of a cluster of the test's own; empty for the shared one.
 	kubeconfig string
 	// options are those of the first engine.
-	options Options
+	options engine.Options
 }
 
-func newRig(t *testing.T) *rig { return newRigWith(t, Options{}) }
+func newRig(t *testing.T) *rig { return newRigWith(t, engine.Options{}) }
 
-func newRigWith(t *testing.T, options Options) *rig { return newRigIn(t, "", options) }
+func newRigWith(t *testing.T, options engine.Options) *rig { return newRigIn(t, "", options) }
 
 // newRigIn makes a rig in the cluster of a kubeconfig, or else in the shared one.
-func newRigIn(t *testing.T, kubeconfig string, options Options) *rig {
+func newRigIn(t *testing.T, kubeconfig string, options engine.Options) *rig {
 	t.Helper()
 	namespace := fmt.Sprintf("%s-%08x", slug(t.Name()), rand.Uint32())
 	r := &rig{T: t, kubeconfig: kubeconfig, options: options, wire: &wire{}, namespace: namespace}
@@ -121,7 +122,7 @@ func (r *rig) kubeconfigFile() string {
 
 // newEngine makes an engine as the provider does, with its requests on the
 // wire. change, if any, changes how it connects.
-func (r *rig) newEngine(options Options, change func(*rest.Config)) *Engine {
+func (r *rig) newEngine(options engine.Options, change func(*rest.Config)) *engine.Engine {
 	r.Helper()
 	if options.Settings.ReclaimedFieldManagers == nil {
 		options.Settings.ReclaimedFieldManagers = []string{"kubectl"}
@@ -135,12 +136,12 @@ func (r *rig) newEngine(options Options, change func(*rest.Config)) *Engine {
 		change(config)
 	}
 	config.Wrap(r.wire.wrap)
-	e := Offline(options)
+	e := engine.Offline(options)
 	// A run that a test cuts off is one of this process, which lives on.
-	e.access.Outage = 0
-	e.access.Leases = session.LeasePace{Duration: time.Second, Renewal: 300 * time.Millisecond, Look: 50 * time.Millisecond}
+	e.Access().Outage = 0
+	e.Access().Leases = session.LeasePace{Duration: time.Second, Renewal: 300 * time.Millisecond, Look: 50 * time.Millisecond}
 	var err error
-	if e.access.Cluster, err = cluster.New(config, e.access.Options.FieldManager); err != nil {
+	if e.Access().Cluster, err = cluster.New(config, e.Access().Options.FieldManager); err != nil {
 		r.Fatal(err)
 	}
 	return e
@@ -494,7 +495,7 @@ func (r *rig) versions(ids ...string) map[string]string {
 // step.
 type story struct {
 	*rig
-	engine    *Engine
+	engine    *engine.Engine
 	component component.Component
 	prior     *record.Prior
 	// unannounced are objects of which no plan can say what the next apply does.
@@ -709,7 +710,7 @@ func (s *story) destroy() error {
 	if s.prior == nil {
 		return nil
 	}
-	_, err := s.runDeletion(s.Context(), Deletion{
+	_, err := s.runDeletion(s.Context(), engine.Deletion{
 		Identity: s.identity(), Prior: *s.prior, Timeout: s.component.ReadyTimeout, SkipSafeguards: s.component.SkipSafeguards,
 		SkipDeleteHooks: s.component.SkipDeleteHooks, Approved: s.planDelete(),
 	})
@@ -721,7 +722,7 @@ func (s *story) destroy() error {
 
 // runDeletion deletes the component. It deletes only data that the last plan of a destroy has named, and
 // none if the request has no plan.
-func (s *story) runDeletion(ctx context.Context, request Deletion) ([]fault.Warning, error) {
+func (s *story) runDeletion(ctx context.Context, request engine.Deletion) ([]fault.Warning, error) {
 	s.Helper()
 	var named testcluster.Approval
 	if request.Approved != nil {
@@ -734,7 +735,7 @@ func (s *story) runDeletion(ctx context.Context, request Deletion) ([]fault.Warn
 }
 
 // planDelete is terraform plan -destroy.
-func (s *story) planDelete() *DeletionPlan {
+func (s *story) planDelete() *engine.DeletionPlan {
 	planned, warnings := s.engine.PlanDelete(s.Context(), s.identity(), *s.prior)
 	s.approvedDeletion = s.approve(warnings)
 	return planned

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"strings"
@@ -86,7 +86,7 @@ func TestAnAccountKeepsNoRecord(t *testing.T) {
 		t.Errorf("the record is %v", rec)
 	}
 	same, err := r.engine.As(r.namespace, "nobody")
-	if err != nil || same.access != actor.access {
+	if err != nil || same.Access() != actor.Access() {
 		t.Errorf("the account has another session: %v", err)
 	}
 }

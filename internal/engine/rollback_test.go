@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
@@ -212,7 +213,7 @@ func TestRollbackThatDiesAfterAnyWrite(t *testing.T) {
 			}
 			if died {
 				// Terraform keeps nothing of a process that was killed.
-				s.prior, s.engine = &state, r.newEngine(Options{}, nil)
+				s.prior, s.engine = &state, r.newEngine(engine.Options{}, nil)
 			}
 			if n%2 == 0 {
 				_, err := s.apply()

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"encoding/json"
@@ -29,7 +29,7 @@ func TestCredentialsInURLsAreNotKept(t *testing.T) {
 	s.component.Source = source.HTTP{URL: address}
 	s.component.Inputs = map[string]any{"source": map[string]any{"http": map[string]any{"url": address}}}
 	s.mustApply()
-	here, err := record.Find(t.Context(), s.engine.access, s.identity())
+	here, err := record.Find(t.Context(), s.engine.Access(), s.identity())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +42,7 @@ func TestCredentialsInURLsAreNotKept(t *testing.T) {
 	gone = true
 	s.prior = nil
 	s.component.Name = "other"
-	if _, err = s.plan(); err == nil || strings.Contains(s.engine.access.Clean(err.Error()), "t0ken") {
+	if _, err = s.plan(); err == nil || strings.Contains(s.engine.Access().Clean(err.Error()), "t0ken") {
 		t.Errorf("the error is %v", err)
 	}
 }

@@ -1,16 +1,17 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
 func TestWarningsOfTheServer(t *testing.T) {
 	t.Parallel()
-	s := newRigWith(t, Options{CacheDir: t.TempDir()}).story("app", `
+	s := newRigWith(t, engine.Options{CacheDir: t.TempDir()}).story("app", `
 {apiVersion: v1, kind: Endpoints, metadata: {name: old}}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: tls}, type: kubernetes.io/tls, stringData: {tls.crt: no-certificate, tls.key: no-private-key}}

@@ -1,9 +1,10 @@
-package engine
+package engine_test
 
 import (
 	"strings"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
@@ -69,7 +70,7 @@ func TestADefinitionIsShared(t *testing.T) {
 	r.compare(before, r.versions(id))
 
 	// An upgrade needs more than the definition has. This is another run.
-	a.engine = r.newEngine(Options{}, nil)
+	a.engine = r.newEngine(engine.Options{}, nil)
 	b.engine = a.engine
 	b.write(tools(weight, "b"))
 	_, err = b.plan()
@@ -92,7 +93,7 @@ func TestADefinitionIsShared(t *testing.T) {
 		t.Errorf("the plan says %q", said)
 	}
 	b.mustApply()
-	if owner := r.mustLive(id).GetAnnotations()[r.engine.access.Marks().Owner()]; !strings.HasSuffix(owner, "/b") {
+	if owner := r.mustLive(id).GetAnnotations()[r.engine.Access().Marks().Owner()]; !strings.HasSuffix(owner, "/b") {
 		t.Errorf("the definition belongs to %q", owner)
 	}
 	b.mustDestroy()

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -22,7 +22,7 @@ stringData: {pin: "4711"}
 `)
 	plan := s.mustPlan()
 	s.mustApply()
-	has := r.mustLive("Secret/s").GetAnnotations()[r.engine.access.Marks().Digest()]
+	has := r.mustLive("Secret/s").GetAnnotations()[r.engine.Access().Marks().Digest()]
 	for _, change := range plan.Checked.Changes {
 		if has == "" || strings.Contains(has, change.Content) || strings.Contains(has, change.Content[:16]) {
 			t.Errorf("the object has the digest %q, and its content %q", has, change.Content)

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -14,6 +14,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -62,7 +63,7 @@ func (s succession) lasting() map[string]string {
 	for _, entry := range s.mustLive(scaledSet).GetManagedFields() {
 		switch {
 		case entry.Subresource == "status":
-		case entry.Manager == s.engine.access.Options.FieldManager:
+		case entry.Manager == s.engine.Access().Options.FieldManager:
 			found[entry.Manager+" "+string(entry.Operation)] = ""
 		default:
 			found[entry.Manager] = string(entry.FieldsV1.GetRawBytes())
@@ -99,7 +100,7 @@ func (s succession) killedAfter(last func(request) bool) bool {
 		s.Fatal(err)
 	}
 	s.wire.refuseAfter(nil)
-	s.prior, s.engine = &before, s.newEngine(Options{}, nil)
+	s.prior, s.engine = &before, s.newEngine(engine.Options{}, nil)
 	return died
 }
 
@@ -107,7 +108,7 @@ func (s succession) killedAfter(last func(request) bool) bool {
 func (s succession) killedBefore(next func(request) bool) {
 	s.Helper()
 	var reached atomic.Bool
-	s.engine = s.newEngine(Options{}, func(config *rest.Config) {
+	s.engine = s.newEngine(engine.Options{}, func(config *rest.Config) {
 		config.Wrap(func(transport http.RoundTripper) http.RoundTripper { return deadEnd{transport, &reached} })
 	})
 	if !s.killedAfter(func(q request) bool { return next(q) && !reached.Swap(true) }) {
@@ -168,7 +169,7 @@ func TestARecreatedStatefulSetSurvivesAnOutage(t *testing.T) {
 	atEachWrite(t, func(s succession, chosen func(request) bool) bool {
 		var since atomic.Pointer[time.Time]
 		first := nth(1, recreates)
-		s.engine.access.Outage = patience
+		s.engine.Access().Outage = patience
 		s.wire.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
 			q := request{req.Method, req.URL.Path, req.URL.RawQuery}
 			// An apply waits for an outage only after its first write.

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -74,7 +74,7 @@ func (c *converter) manifests(operator string, size int) string {
 func TestAnUnreadableTypeDoesNotBlockItsRepair(t *testing.T) {
 	t.Parallel()
 	r := newRigInOwnCluster(t)
-	r.engine.access.Silence = 2 * time.Second
+	r.engine.Access().Silence = 2 * time.Second
 	t.Run("an aggregated API server is down", func(t *testing.T) { r.in(t).repairAggregatedAPI() })
 	t.Run("a conversion webhook is down", func(t *testing.T) { r.in(t).repairConversion() })
 }
@@ -93,8 +93,8 @@ func (r *rig) repairAggregatedAPI() {
 	uid := r.mustLive("Widget.aggregated.GROUP/w").GetUID()
 	r.edit(api, `{"metadata": {"labels": null}, "spec": {"service": {"namespace": "default", "name": "absent", "port": 443}}}`)
 	r.eventually("the type is unknown", func() bool {
-		s.engine.access.Cluster.Catalog.ForgetTypes(r.Context())
-		_, err := s.engine.access.Cluster.Catalog.TypeFor(r.Context(), schema.GroupVersionKind{Group: r.place("aggregated.GROUP"), Version: "v1", Kind: "Widget"})
+		s.engine.Access().Cluster.Catalog.ForgetTypes(r.Context())
+		_, err := s.engine.Access().Cluster.Catalog.TypeFor(r.Context(), schema.GroupVersionKind{Group: r.place("aggregated.GROUP"), Version: "v1", Kind: "Widget"})
 		return cluster.IsUnreadable(err)
 	})
 	s.wantNothingToDo()

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"slices"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
@@ -340,7 +341,7 @@ func TestAVersionThatIsGoneDoesNotHideItsObjects(t *testing.T) {
 			{"name": "v1alpha1", "served": false, "storage": false, "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}},
 			{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}`)
 		// The next run has no memory of what was served.
-		s.engine = r.newEngine(Options{}, nil)
+		s.engine = r.newEngine(engine.Options{}, nil)
 		r.eventually("v1alpha1 is not served", func() bool {
 			r.others.Catalog.ForgetTypes(t.Context())
 			_, err := r.others.Catalog.TypeFor(t.Context(), r.gvk("Gadget", "v1alpha1"))
@@ -541,7 +542,7 @@ func TestReapplyInterval(t *testing.T) {
 `
 	s := r.story("c", strings.ReplaceAll(three, "VALUE", "one"))
 	s.mustApply()
-	s.engine.access.Now = func() time.Time { return time.Now().Add(2 * time.Hour) }
+	s.engine.Access().Now = func() time.Time { return time.Now().Add(2 * time.Hour) }
 	s.wantNothingToDo()
 	r.edit("ConfigMap/old", `{"data": {"k": "by hand"}}`)
 	r.edit("ConfigMap/young", `{"data": {"k": "by hand"}}`)

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"strings"
@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
@@ -18,7 +19,7 @@ const volumeClaim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {na
 // process gives a story what a new command of Terraform has: an engine of its own,
 // with a new memory of what moves, and the files that the former ones have left.
 func (s *story) process(dir string) {
-	s.engine = s.newEngine(Options{CacheDir: dir, Moves: moves.New()}, nil)
+	s.engine = s.newEngine(engine.Options{CacheDir: dir, Moves: moves.New()}, nil)
 }
 
 // claim creates a volume claim as somebody else, and waits until it is bound.
@@ -42,7 +43,7 @@ func (s *story) dies() error {
 // ourMarks are the labels and annotations that say whose an object is.
 func (r *rig) ourMarks(obj *unstructured.Unstructured) []string {
 	var found []string
-	labels, annotations := r.engine.access.Marks().Keys()
+	labels, annotations := r.engine.Access().Marks().Keys()
 	for _, key := range labels {
 		if _, has := obj.GetLabels()[key]; has {
 			found = append(found, "label "+key)

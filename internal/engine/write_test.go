@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"context"
@@ -12,6 +12,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 )
 
 const oneMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {terraform-provider-component/update-policy: POLICY}}, data: {k: ours}}"
@@ -50,7 +52,7 @@ func TestCreateNeverOverwrites(t *testing.T) {
 
 	t.Run("also when passed dry-runs are remembered", func(t *testing.T) {
 		t.Parallel()
-		r := newRigWith(t, Options{CacheDir: t.TempDir()})
+		r := newRigWith(t, engine.Options{CacheDir: t.TempDir()})
 		s := r.story("c", strings.ReplaceAll(oneMap, "POLICY", "ssa-override"))
 		r.wire.onceBefore(writesTo("configmaps/x"), func() {
 			r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: theirs}}")
@@ -64,7 +66,7 @@ func TestCreateNeverOverwrites(t *testing.T) {
 
 	t.Run("and the plan says so of an object that somebody has put in the place of ours", func(t *testing.T) {
 		t.Parallel()
-		r := newRigWith(t, Options{CacheDir: t.TempDir()})
+		r := newRigWith(t, engine.Options{CacheDir: t.TempDir()})
 		s := r.story("c", strings.ReplaceAll(oneMap, "POLICY", "ssa-override"))
 		s.mustApply()
 		r.remove("ConfigMap/x")
@@ -355,12 +357,12 @@ func TestAWebhookThatDoesNotAnswerYetIsWaitedFor(t *testing.T) {
 	r.create(deadWebhook)
 	s := r.story("c", twoMaps)
 	r.eventually("the webhook is asked", func() bool { return strings.Contains(text(s.mustPlan().Checked.Warnings), "failed calling webhook") })
-	s.engine.access.WebhookGrace = 0
+	s.engine.Access().WebhookGrace = 0
 	s.component.ReadyTimeout = time.Hour
 	_, err := s.applySoon()
 	r.wantError(err, "ConfigMap/NAMESPACE/one", "down.example.org")
 
-	s.engine.access.WebhookGrace = patience
+	s.engine.Access().WebhookGrace = patience
 	var attempts atomic.Int32
 	counted := writesTo("configmaps/one")
 	r.wire.before = func(req *http.Request) {

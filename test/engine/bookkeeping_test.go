@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// B54: the bookkeeping of many objects fits into the objects that hold it.
+// The bookkeeping of many objects fits into the objects that hold it.
 func TestBookkeepingOfThousands(t *testing.T) {
 	testneed.Long(t)
 	t.Parallel()

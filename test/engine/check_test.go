@@ -253,7 +253,7 @@ func TestDuplicatesThatOnlyTheClusterSees(t *testing.T) {
 
 var gadgetsServed = strings.NewReplacer("OLD", "false", "NEW", "true").Replace(gadgets)
 
-// B10: a type and its instance, the instance first, on a cluster that has
+// A type and its instance, the instance first, on a cluster that has
 // neither.
 func TestATypeAndItsInstanceInOneApply(t *testing.T) {
 	t.Parallel()
@@ -269,7 +269,7 @@ func TestATypeAndItsInstanceInOneApply(t *testing.T) {
 	}
 }
 
-// B11: a namespace and its content.
+// A namespace and its content.
 func TestANamespaceAndItsContentInOneApply(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)

@@ -207,7 +207,7 @@ func TestDriftIsExactlyWhatChanged(t *testing.T) {
 			edits:    []edit{{"kubectl-edit", `{"spec": {"ports": [{"name": "a", "port": 80, "targetPort": "web"}, {"name": "b", "port": 81, "targetPort": "web"}]}}`}},
 			want:     []string{`.spec.ports[0].targetPort: 8080 -> "web"`},
 		},
-		"nulls and empty maps of a ConfigMap (B04)": {
+		"nulls and empty maps of a ConfigMap": {
 			manifest: `{apiVersion: v1, kind: ConfigMap, metadata: {name: nulls, annotations: {}, labels: null}, data: {a: "1", b: null}}`,
 			id:       "ConfigMap/NAMESPACE/nulls",
 			edits:    []edit{{"kubectl-edit", `{"data": {"a": "2"}, "metadata": {"labels": {"by": "hand"}}}`}},
@@ -263,7 +263,7 @@ func TestDriftIsExactlyWhatChanged(t *testing.T) {
 				`.spec.set: ["a","b"] -> ["a"]`,
 			},
 		},
-		"a custom resource with a schema: int or string, defaults, nulls and empty maps (B04)": {
+		"a custom resource with a schema: int or string, defaults, nulls and empty maps": {
 			manifest: `{apiVersion: GROUP/v1, kind: Widget, metadata: {name: nothing, namespace: NAMESPACE}, spec: {port: "5", tls: {}, template: null, free: {a: 1000m, list: [{x: 1}, {x: 2}]}}}`,
 			id:       "Widget.GROUP/NAMESPACE/nothing",
 		},

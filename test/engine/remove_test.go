@@ -58,7 +58,7 @@ func TestDeletionGoesInWaves(t *testing.T) {
 	}
 }
 
-// B15 (b): what an instance needs to go stays until it is gone.
+// What an instance needs to go stays until it is gone.
 func TestAWaveOfADeletionWaitsForTheOneBefore(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
@@ -109,7 +109,7 @@ spec:
 	}
 }
 
-// B17: a deletion has ended when the objects are gone.
+// A deletion has ended when the objects are gone.
 func TestADeletionWaitsForFinalizers(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
@@ -630,7 +630,7 @@ func TestAdoptedNamespaces(t *testing.T) {
 	manifest := func(annotations string) string {
 		return "{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-more, annotations: {" + annotations + "}}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: NAMESPACE-more}}"
 	}
-	t.Run("are kept (B40)", func(t *testing.T) {
+	t.Run("are kept", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
 		r.create("{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-more}}")
@@ -711,7 +711,7 @@ func TestMissingNamespaces(t *testing.T) {
 	r.mustLive("Namespace/NAMESPACE-more")
 }
 
-// B15 (c): a type that somebody pulled is gone, with its instances.
+// A type that somebody pulled is gone, with its instances.
 func TestATypeThatIsGoneIsNoObstacle(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)

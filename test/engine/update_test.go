@@ -248,7 +248,7 @@ func TestRestartedAtSurvivesAnUpdate(t *testing.T) {
 	}
 }
 
-// B26: the keys of stringData are as good as those of data.
+// The keys of stringData are as good as those of data.
 func TestKeysOfStringDataLeaveTheSecret(t *testing.T) {
 	t.Parallel()
 	for _, policy := range []string{"ssa-override", "ssa-merge", "replace"} {
@@ -293,7 +293,7 @@ func TestImmutableFieldsAreRefusedAtPlan(t *testing.T) {
 	}
 }
 
-// B14: an object stays the same when it is written in another version.
+// An object stays the same when it is written in another version.
 func TestAnotherVersionOfAGroupIsTheSameObject(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
@@ -329,7 +329,7 @@ spec:
   - {name: v1, served: true, storage: NEW, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
 `
 
-// B14: the version in which an object was applied is not served any more.
+// The version in which an object was applied is not served any more.
 func TestAVersionThatIsGoneDoesNotHideItsObjects(t *testing.T) {
 	t.Parallel()
 	start := func(t *testing.T) (*rig, *story) {

@@ -16,7 +16,7 @@ steps:
           template:
             metadata: {labels: {app: d}}
             spec: {containers: [{name: main, image: "example.invalid/d:1"}]}
-- do: somebody scales, and the image changes (B27)
+- do: somebody scales, and the image changes
   others:
   - {edit: Deployment/d, as: autoscaler, patch: {spec: {replicas: 5}}}
   components:
@@ -35,7 +35,7 @@ steps:
     components: {c: {warnings: [1 object of component NAMESPACE/c was modified outside Terraform, "Deployment.apps/NAMESPACE/d   set by autoscaler:", .spec.replicas]}}
     objects:
       Deployment/d: {owner: c, uid: same, fields: {spec.replicas: 2}}
-- do: the number of replicas leaves the manifest (B28)
+- do: the number of replicas leaves the manifest
   components:
     c:
       manifests: |

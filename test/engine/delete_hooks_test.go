@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // hookJob is a template of a Job that is a hook.
@@ -40,6 +41,7 @@ func (s *story) template(text string) {
 const settings = "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}\n"
 
 func TestDeleteHooks(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	t.Run("post-delete hooks run before their Namespace goes", func(t *testing.T) {
 		t.Parallel()

@@ -16,6 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/dependency"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 func (r *rig) identity(name string) component.Identity {
@@ -68,6 +69,7 @@ func configMap(name string) string {
 }
 
 func TestDependencies(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	t.Run("apply waits until all are ready", func(t *testing.T) {
 		t.Parallel()

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // dependent adds the annotation depends-on to a manifest that has a name and no annotations.
@@ -22,6 +23,7 @@ func dependent(manifest string, needed ...string) string {
 // The objects of a component are created in an order that respects all of their dependencies, and
 // deleted in the reverse order.
 func TestObjectsDependOnObjects(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	r := newRig(t)
 	kinds := []struct{ group, kind, plural, manifest string }{

@@ -92,6 +92,7 @@ func (r *rig) operate(address string) {
 
 // One apply installs a type, an instance and what needs the values that an operator enters there.
 func TestValuesFlowFromLiveObjects(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", shopWithDatabase)

@@ -8,11 +8,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // Whoever wants to change a component that another run changes is refused, and
 // what a run that is gone has left is taken over.
 func TestOneWriter(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	r := newRig(t)
 	leaseOf := func(holder string, renewed time.Time) {
@@ -71,6 +73,7 @@ func TestOneWriter(t *testing.T) {
 
 // A run whose Lease somebody else took stops.
 func TestLostLease(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", unreadyPod+laterMap)

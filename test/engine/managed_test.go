@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const gadgetType = `
@@ -121,6 +122,7 @@ func TestForeignObjectsOfAnAPIServiceBlock(t *testing.T) {
 }
 
 func TestEvents(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", `

@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const (
@@ -60,6 +61,7 @@ func (s *story) wantClaim(uid types.UID) {
 // When the component that gets an object is planned first, as with depends_on, the
 // other one releases it, in whatever order both are applied, and by any process.
 func TestAnObjectThatMovesIsReleased(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	for _, first := range []string{"a", "b"} {
 		t.Run(first+" is applied first", func(t *testing.T) {

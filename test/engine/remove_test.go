@@ -17,6 +17,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // deletions are the DELETE requests so far, by the end of their path.
@@ -41,6 +42,7 @@ func together(names []string, runs ...int) []string {
 }
 
 func TestDeletionGoesInWaves(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", mixture)

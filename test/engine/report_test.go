@@ -7,10 +7,12 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // A log that follows an apply reads like a report.
 func TestProgress(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	r := newRig(t)
 	var lines []string

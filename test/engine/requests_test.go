@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // sixty are 60 objects of 3 kinds in 3 namespaces.
@@ -34,6 +35,7 @@ func objectReads(q request) bool {
 }
 
 func TestReadsGoByList(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	r := newRig(t)
 	r.create("{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-b}}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-c}}")

@@ -99,6 +99,7 @@ func (r *rig) wantNoBackup(component string) {
 // An update whose second wave fails leaves every object as it was, and pods alone that it has not
 // touched. Terraform plans it again.
 func TestRollback(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", twentyObjects("old"))

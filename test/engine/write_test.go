@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const oneMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {terraform-provider-component/update-policy: POLICY}}, data: {k: ours}}"
@@ -194,6 +195,7 @@ func TestAnObjectThatIsAnotherOneBeforeItsUpdateIsNotTouched(t *testing.T) {
 
 // An object that changed while it was written is read and written again.
 func TestConflictsAreDecidedAgain(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	t.Parallel()
 	for name, annotations := range map[string]string{
 		"replace":             "terraform-provider-component/update-policy: replace",

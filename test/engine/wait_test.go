@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"context"
 	"regexp"
 	"strconv"
 	"strings"
@@ -229,45 +230,39 @@ func TestReadyTimeoutOfAnObject(t *testing.T) {
 	})
 }
 
-// A wait that fails for good is reported at once.
+// A failed Job ends the wait. The apply waits neither for its timeout nor for the other objects of the
+// wave. Both take a day here, so the test needs no stopwatch.
 func TestTerminalFailureIsReportedAtOnce(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s := r.story("c", `{apiVersion: batch/v1, kind: Job, metadata: {name: j}, spec: {backoffLimit: 0, template: {metadata: {annotations: {cluster.test/fail: exit, cluster.test/log: "no such table: users"}},
-spec: {restartPolicy: Never, containers: [{name: c, image: app}]}}}}`)
-	ended := make(chan time.Time)
-	go func() {
-		_, err := s.apply()
-		reported := time.Now()
-		r.wantError(err, "Component NAMESPACE/c failed after", "Job.batch/NAMESPACE/j   Failed", "exit code 1, last log lines:\n       no such table: users")
-		ended <- reported
-	}()
-	var knew time.Time
-	r.eventually("the Job has failed", func() bool {
-		job := r.live("Job.batch/j")
-		if job == nil || !strings.Contains(conditionsText(job.Object), "Failed") {
-			return false
-		}
-		knew = time.Now()
-		return true
-	})
-	t.Logf("it was reported %v after the cluster knew", (<-ended).Sub(knew))
+	s := r.story("c", `
+apiVersion: batch/v1
+kind: Job
+metadata: {name: j}
+spec:
+  backoffLimit: 0
+  template:
+    metadata: {annotations: {cluster.test/fail: exit, cluster.test/log: "no such table: users"}}
+    spec: {restartPolicy: Never, containers: [{name: c, image: app}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: slow, annotations: {cluster.test/ready-after: 24h}}
+spec: {containers: [{name: c, image: app}]}
+`)
+	s.component.ReadyTimeout = 24 * time.Hour
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	_, err := s.execute(ctx, s.mustPlan().Preview.Planned.Objects)
+	if ctx.Err() != nil {
+		t.Fatalf("the apply waited until the test interrupted it: %v", err)
+	}
+	r.wantError(err, "Component NAMESPACE/c failed after", "Job.batch/NAMESPACE/j   Failed",
+		"exit code 1, last log lines:\n       no such table: users")
+	r.mustLive("Pod/slow")
 }
 
 var elapsedTimes = regexp.MustCompile(`\b(\d+m)?[0-9.]+m?s\b`)
-
-func conditionsText(content map[string]any) string {
-	status, _ := content["status"].(map[string]any)
-	conditions, _ := status["conditions"].([]any)
-	var out strings.Builder
-	for _, condition := range conditions {
-		if fields, ok := condition.(map[string]any); ok && fields["status"] == "True" {
-			kind, _ := fields["type"].(string)
-			out.WriteString(kind + " ")
-		}
-	}
-	return out.String()
-}
 
 // A Deployment keeps the condition of a failed rollout until the next one makes progress.
 func TestAFailedRolloutCanBeSetBack(t *testing.T) {

@@ -58,6 +58,8 @@ func withMisplacedKeys(kinds map[string]schema.Attribute) map[string]schema.Attr
 	for kind, attribute := range kinds {
 		if nested, ok := attribute.(schema.SingleNestedAttribute); ok {
 			declare(kind, nested.Attributes)
+			nested.PlanModifiers = append(nested.PlanModifiers, mayHaveMisplaced{})
+			kinds[kind] = nested
 		}
 	}
 	declare("", kinds)
@@ -100,6 +102,17 @@ func mayRepeat(right attr.Value, given types.Dynamic) bool {
 func (misplacedKey) PlanModifyDynamic(ctx context.Context, req planmodifier.DynamicRequest, resp *planmodifier.DynamicResponse) {
 	resp.PlanValue = types.DynamicNull()
 	if dropped, ok := ctx.Value(droppedKey{}).(*atomic.Bool); ok && !req.ConfigValue.IsNull() {
+		dropped.Store(true)
+	}
+}
+
+// mayHaveMisplaced treats an unknown object like one with a misplaced key. Terraform may know the type of such
+// a key, and would refuse the plan because that has another type.
+type mayHaveMisplaced struct{ misplacedKey }
+
+// PlanModifyObject notes an unknown object.
+func (mayHaveMisplaced) PlanModifyObject(ctx context.Context, req planmodifier.ObjectRequest, _ *planmodifier.ObjectResponse) {
+	if dropped, ok := ctx.Value(droppedKey{}).(*atomic.Bool); ok && req.ConfigValue.IsUnknown() {
 		dropped.Store(true)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema/planmodifier"
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
@@ -37,6 +38,7 @@ func sourceAttribute() schema.Attribute {
 		Required:            true,
 		MarkdownDescription: "Source of the manifests. Set exactly one of the keys. See [Sources](../guides/sources.md), also for credentials.",
 		Validators:          []validator.Object{oneKind},
+		PlanModifiers:       []planmodifier.Object{mayHaveMisplaced{}},
 		Attributes:          withMisplacedKeys(kinds),
 	}
 }

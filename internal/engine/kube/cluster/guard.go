@@ -30,6 +30,9 @@ func approved(ctx context.Context) loss.Named {
 // errUnnamed is the cause of every [Refusal].
 var errUnnamed = errors.New("which the plan has not named")
 
+// UnnamedTitle is the title of errors about data that the plan has not named.
+const UnnamedTitle = "Data would be deleted without approval"
+
 // IsUnnamed reports whether a request was not sent because it would destroy data.
 func IsUnnamed(err error) bool { return errors.Is(err, errUnnamed) }
 
@@ -58,7 +61,7 @@ func Refusal(live loss.Holder, after loss.Rules, named loss.Named) error {
 	if after != nil {
 		advice = "If the object has changed since the plan, run terraform plan again. " + advice
 	}
-	return &fault.ObjectError{ID: live.ID, Title: "Data would be deleted without approval",
+	return &fault.ObjectError{ID: live.ID, Title: UnnamedTitle,
 		Err: fmt.Errorf("%s would destroy the data of %s, %w", cause, fault.Listed(ids), errUnnamed), Advice: advice}
 }
 

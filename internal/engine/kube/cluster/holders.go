@@ -14,7 +14,7 @@ import (
 // Holder returns what decides about the data of a live object. For a StatefulSet, it reads the claims.
 // Without permission for that, it assumes those of the replicas.
 func (c *Cluster) Holder(ctx context.Context, live *unstructured.Unstructured) (loss.Holder, error) {
-	holder, prefixes := loss.HolderOf(live), loss.ClaimPrefixes(live)
+	holder, prefixes := loss.HolderOf(live), loss.ClaimPrefixes(live.GetName(), live.Object)
 	if len(prefixes) == 0 {
 		return holder, nil
 	}

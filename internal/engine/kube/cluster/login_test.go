@@ -37,6 +37,10 @@ func TestAFailedLoginIsNoUnreachableCluster(t *testing.T) {
 			shellPlugin(`echo "$CLIENT_SECRET $*" >&2; exit 1`, "--password", "from-an-argument", "--user", "alice"),
 			LoginError{exited, []string{"(sensitive) --password (sensitive) --user alice"}},
 		},
+		"credentials in URLs, YAML and Python are masked": {
+			shellPlugin(`printf "%s\n" "https://bob:abc@idp.example/x" "password: abc" "{'client_secret': 'abc'}" "no token: expired" >&2; exit 1`),
+			LoginError{exited, []string{"https://idp.example/x", "password: (sensitive)", "{'client_secret': '(sensitive)'}", "no token: expired"}},
+		},
 		"texts that look like credentials are masked": {
 			shellPlugin(`echo 'eyJhbGciOiJSUzI1NiJ9.e30.c2ln, Bearer 0123456789abcdef, {"refresh_token": "abc"}, /?id=1&api_key=abc' >&2; exit 1`),
 			LoginError{exited, []string{`(sensitive), (sensitive), {"refresh_token": "(sensitive)"}, /?id=1&api_key=(sensitive)`}},

@@ -51,11 +51,11 @@ func HolderOf(live *unstructured.Unstructured) Holder {
 }
 
 // ClaimPrefixes returns how the names of the claims of a StatefulSet begin, such as "data-db-".
-func ClaimPrefixes(set *unstructured.Unstructured) []string {
+func ClaimPrefixes(set string, content map[string]any) []string {
 	var prefixes []string
-	for _, pointer := range object.Expand(set.Object, "/spec/volumeClaimTemplates/*/metadata/name") {
-		name, _ := object.ValueAt(set.Object, pointer)
-		prefixes = append(prefixes, fmt.Sprintf("%v-%s-", name, set.GetName()))
+	for _, pointer := range object.Expand(content, "/spec/volumeClaimTemplates/*/metadata/name") {
+		name, _ := object.ValueAt(content, pointer)
+		prefixes = append(prefixes, fmt.Sprintf("%v-%s-", name, set))
 	}
 	return prefixes
 }
@@ -144,6 +144,8 @@ type Snapshot struct {
 	// with the update policy ssa-merge, and with ssa-override.
 	Merged     []Field `json:"merged,omitempty"`
 	Overridden []Field `json:"overridden,omitempty"`
+	// Disposable means that its annotations let an apply recreate or purge the object.
+	Disposable bool `json:"disposable,omitempty"`
 	// Former are the values that come back when a stopped object starts, or a patch is taken back. An
 	// empty value stands for the default.
 	Former Rules `json:"former,omitempty"`

@@ -45,7 +45,9 @@ func IsTakenOver(s *session.Access, entry metav1.ManagedFieldsEntry, overrides, 
 // SnapshotOf returns the snapshot of a live object, without the claims of a StatefulSet. adopts means that
 // the next update adopts the object.
 func SnapshotOf(s *session.Access, live *unstructured.Unstructured, adopts bool) loss.Snapshot {
-	snapshot := loss.Snapshot{Holder: loss.HolderOf(live)}
+	// Invalid annotations were refused before the object was applied.
+	policies, _ := component.PoliciesOf(live, s.Options.AnnotationPrefix, component.Defaults{})
+	snapshot := loss.Snapshot{Holder: loss.HolderOf(live), Disposable: policies.Update == component.UpdateRecreate || policies.PurgeOrder != nil}
 	if !loss.HasRules(snapshot.ID.GroupKind()) {
 		return snapshot
 	}

@@ -84,7 +84,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	r := Result{ChangeSet: found.ChangeSet, Unwanted: unwanted.deleted, Named: named, AbsentNamespaces: found.absent}
+	r := Result{ChangeSet: found.ChangeSet, Unwanted: unwanted.deleted, Named: slices.Concat(named, purgedNew(req, found.Changes)), AbsentNamespaces: found.absent}
 	r.Removals = removalsOf(s, req.Preview, r.Changes, found.live)
 	SpareUnnamed(r.Removals, found.live, named)
 	unread := func(removal *record.Removal) bool { return found.unreadable[removal.Item.ID.GroupKind()] != nil }
@@ -95,7 +95,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	problems := slices.Concat(found.problems, unwanted.problems, checkLosses(k.Peers.Moves, req.Preview.Baseline.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply))
 	leaving := slices.Concat(r.Removals, RemovalsOf(r.Unwanted))
 	guard := safeguard.NewSafeguard(s, k.Peers, req.Preview.Baseline.Owner, req.Preview.Component, leaving)
-	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named)...)
+	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named, purgedNew(req, r.Changes))...)
 	problems = append(problems, guard.Check(ctx, leaving), guard.CheckRecreated(ctx, r.Changes))
 
 	notices := slices.Concat(found.notices, notice.Shared(r.Changes), notice.Unchecked(r.Changes), notice.Server(s, r.Changes, heard),
@@ -155,6 +155,10 @@ func (k Checker) examine(ctx context.Context, req Request) (f findings, err erro
 	}
 	maps.Copy(f.unreadable, undiscovered)
 	f.Changes, f.Awaited = changesOf(req.Preview, f.wants, f.live), slices.Clone(req.Awaited.Changes)
+	for _, change := range f.Changes {
+		// The hooks of a replaced component count as done, so nothing else notices that their data stays.
+		change.CreateOrAdopt = req.Replaced && change.IsIdle() && loss.IsData(change.ID.GroupKind())
+	}
 	restarting := keySecretHashes(req.Preview, f.Changes, postbuild.SecretHashPointer(s.Options.AnnotationPrefix))
 	if f.absent, err = MissingNamespaces(ctx, s.Self(), f.Changes); err != nil {
 		return f, err

@@ -2,8 +2,10 @@ package check
 
 import (
 	"context"
+	"errors"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/patch"
@@ -12,11 +14,32 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+// purgedNew returns the objects with data that the apply purges after it has created them, or that a failed
+// create has left to be purged.
+func purgedNew(req Request, changes []*decide.Change) (own loss.Named) {
+	for _, change := range changes {
+		left := req.Preview.Baseline.Prior == nil && change.Recorded != nil && change.Recorded.PurgeOrder != nil
+		replaced := change.Action == decide.Recreate || change.Live != nil && change.Live.GetDeletionTimestamp() != nil
+		switch {
+		case change.Policies.PurgeOrder == nil || !loss.IsData(change.ID.GroupKind()):
+		case change.Live == nil, left, replaced && req.Preview.Baseline.Prior != nil:
+			own = append(own, loss.Data{ID: change.ID})
+		}
+	}
+	return own
+}
+
 // refuseLosses returns an error for each write that would destroy data which the plan does not name. The
 // apply would refuse these writes, too, but only after it has changed other objects.
-func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, named loss.Named) (problems []error) {
+func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, named, purged loss.Named) (problems []error) {
 	for _, change := range changes {
-		if change.Live == nil || !loss.IsHolder(change.ID.GroupKind()) || req.Preview.Desired.UsesUnknown[change.Key] || req.Done[change.ID] || change.KeepsContent() {
+		if req.Replaced || change.Live == nil || !loss.IsHolder(change.ID.GroupKind()) {
+			continue // A replacement first releases the data, and then plans again.
+		}
+		if req.Preview.Desired.UsesUnknown[change.Key] || req.Done[change.ID] || change.KeepsContent() {
+			continue
+		}
+		if change.Action != decide.Recreate && purged.Covers(loss.Data{ID: change.ID}) {
 			continue
 		}
 		err := refuseLoss(ctx, s, req, change, named)
@@ -31,12 +54,15 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 
 func refuseLoss(ctx context.Context, s *session.Access, req Request, change *decide.Change, named loss.Named) (err error) {
 	live := observe.SnapshotOf(s, change.Live, change.Action == decide.Adopt)
+	deleted := change.Action == decide.Recreate || change.Policies.PurgeOrder != nil && !change.IsOthers()
+	if deleted && loss.IsData(change.ID.GroupKind()) && len(named.Lacks(loss.Of(live.Holder, nil))) > 0 {
+		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedTitle,
+			Err: errors.New("its annotation update-policy: recreate or purge-order would delete its data. " +
+				"But it is newer than the plan, or not yet part of the component, or its delete policy keeps it"),
+			Advice: "To keep the data, remove the annotation. To delete it, first apply the object as it is, with the annotation " +
+				"delete-policy: delete. Then plan the change again."}
+	}
 	switch change.Action {
-	case decide.Recreate:
-		if loss.IsData(change.ID.GroupKind()) {
-			return cluster.Refusal(live.Holder, nil, named)
-		}
-		return nil // A recreated StatefulSet keeps its claims.
 	case decide.Patch:
 		var undo *patch.Undo
 		if change.Recorded != nil {

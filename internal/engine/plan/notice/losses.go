@@ -15,7 +15,7 @@ import (
 
 var lossTopics = map[preview.Cause]topic{
 	preview.Deletion: topicDataDeleted, preview.Recreation: topicEmptied, preview.Purge: topicDataPurged,
-	preview.Update: topicDataReclaimed, preview.MayUpdate: topicDataAtRisk,
+	preview.PurgeOfNew: topicDataPurged, preview.Update: topicDataReclaimed, preview.MayUpdate: topicDataAtRisk,
 }
 
 // Losses names the data that an apply or a deletion destroys.
@@ -46,25 +46,32 @@ func distinct(losses preview.Losses) preview.Losses {
 // DataWarning returns a warning about the objects with data, for a plan whose manifests are not
 // known yet.
 func DataWarning(p *record.Prior, c component.Component) (fault.Warning, bool) {
-	var lines []string
+	var pruned, written []string
 	for _, lost := range distinct(preview.PossibleLosses(p, c.Defaults.Delete)) {
-		line := " " + lost.ID.String()
-		switch {
-		case lost.Cause == preview.MayUpdate && lost.ID != lost.Holder:
-			line += "   if " + lost.Holder.String() + " gets fewer replicas"
-		case lost.Cause != preview.Deletion && lost.ID == lost.Holder:
-			line += "   if it gets the reclaim policy Delete"
-		case lost.ID != lost.Holder:
-			line += "   of " + lost.Holder.String()
+		switch line, ofSet := " "+lost.ID.String(), lost.ID != lost.Holder; {
+		case lost.Cause == preview.Recreation:
+			written = append(written, line+"   if the annotation update-policy: recreate or purge-order takes effect")
+		case lost.Cause == preview.MayUpdate && ofSet:
+			written = append(written, line+"   if "+lost.Holder.String()+" gets fewer replicas, and keeps whenScaled: Delete")
+		case lost.Cause != preview.Deletion && !ofSet:
+			written = append(written, line+"   if it gets the reclaim policy Delete")
+		case ofSet:
+			pruned = append(pruned, line+"   of "+lost.Holder.String())
 		case p.Changes[lost.ID.String()] == record.ChangePresent:
-			line += "   if it must still be absent"
+			pruned = append(pruned, line+"   if it must still be absent")
+		default:
+			pruned = append(pruned, line)
 		}
-		lines = append(lines, line)
 	}
-	objects := fault.Plural(len(lines), "this object, it is deleted with its", "these objects, they are deleted with their")
-	return fault.Warning{
-		Title: fmt.Sprintf("Component %s may lose data", c),
-		Lines: append(lines, " The manifests are known only at apply. If they no longer contain "+objects+" data. "+
-			"To prevent that, first apply delete_policy = \"Orphan\", or the annotation delete-policy: orphan."),
-	}, len(lines) > 0
+	const unknown = " The manifests are known only at apply. "
+	if len(pruned) > 0 {
+		objects := fault.Plural(len(pruned), "this object, it is deleted with its", "these objects, they are deleted with their")
+		pruned = append(pruned, unknown+"If they no longer contain "+objects+" data. "+
+			"To prevent that, first apply delete_policy = \"Orphan\", or the annotation delete-policy: orphan.")
+	}
+	if len(written) > 0 {
+		written = append(written, unknown+"A delete policy does not protect this data. To keep it, first apply manifests without these settings.")
+	}
+	lines := slices.Concat(pruned, written)
+	return fault.Warning{Title: fmt.Sprintf("Component %s may lose data", c), Lines: lines}, len(lines) > 0
 }

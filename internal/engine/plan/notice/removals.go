@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -57,7 +55,7 @@ func Removals(removals []*record.Removal, prior *record.Prior) []Notice {
 func claimsThatStay(item record.Item, shown string) []string {
 	content, _ := object.DecodeCanonical(shown) // An object that was never applied has no text.
 	var lines []string
-	for _, prefix := range loss.ClaimPrefixes(&unstructured.Unstructured{Object: content}) {
+	for _, prefix := range loss.ClaimPrefixes(item.ID.Name, content) {
 		lines = append(lines, fmt.Sprintf(" PersistentVolumeClaim/%s/%s*   created by %s", item.ID.Namespace, prefix, item.Key))
 	}
 	return lines

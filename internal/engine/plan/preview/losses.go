@@ -3,8 +3,6 @@ package preview
 import (
 	"slices"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
@@ -23,11 +21,13 @@ type Loss struct {
 // Cause is the kind of request that destroys data.
 type Cause int
 
-// The causes. MayUpdate is an update whose content is known only at apply.
+// The causes. MayUpdate is an update whose content is known only at apply. PurgeOfNew is the purge of an
+// object that the refresh has not seen.
 const (
 	Deletion Cause = iota
 	Recreation
 	Purge
+	PurgeOfNew
 	Update
 	MayUpdate
 )
@@ -36,11 +36,12 @@ const (
 // on prior state. So Terraform's second plan names nothing that the approved one has not.
 type Losses []Loss
 
-// Named returns the data.
-func (l Losses) Named() loss.Named {
-	named := make(loss.Named, len(l))
-	for i := range l {
-		named[i] = l[i].Data
+// Named returns the existing data that the apply may destroy.
+func (l Losses) Named() (named loss.Named) {
+	for _, lost := range l {
+		if lost.Cause != PurgeOfNew {
+			named = append(named, lost.Data)
+		}
 	}
 	return named
 }
@@ -74,8 +75,9 @@ func SnapshotOf(prior *record.Prior, key string, id object.ID) loss.Snapshot {
 		return loss.Snapshot{Holder: loss.Holder{ID: id}}
 	}
 	content, _ := object.DecodeCanonical(prior.Objects[key]) // State has no text of a postponed object.
-	holder := loss.Holder{ID: id, Rules: loss.RulesOf(content), Gone: content == nil && prior.Changes[key] == ""}
-	holder.AssumeClaims(loss.ClaimPrefixes(&unstructured.Unstructured{Object: content}))
+	known := slices.ContainsFunc(prior.Private.Inventory, func(item record.PrivateItem) bool { return item.Key == key })
+	holder := loss.Holder{ID: id, Rules: loss.RulesOf(content), Gone: !known}
+	holder.AssumeClaims(loss.ClaimPrefixes(id.Name, content))
 	return loss.Snapshot{Holder: holder}
 }
 
@@ -112,11 +114,12 @@ func (p Preview) Losses() Losses {
 	if prior == nil {
 		prior = &record.Prior{}
 	}
+	kept := OrphansOf(prior, p.Component.Defaults.Delete)
 	var losses Losses
 	for _, want := range p.Desired.Rendered.Wants {
 		wanted[want.Key] = true
 		if loss.IsHolder(want.ID.GroupKind()) {
-			losses = append(losses, p.lossesOfWant(prior, want)...)
+			losses = append(losses, p.lossesOfWant(prior, want, kept[want.Key])...)
 		}
 	}
 	for _, want := range p.AnnouncedAbsent() {
@@ -135,21 +138,26 @@ func (p Preview) Announces(key string) bool {
 		p.Baseline.Prior.Objects[key] != p.Planned.Objects[key] || p.Baseline.Prior.Changes[key] != p.Planned.Changes[key]
 }
 
-func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want) (losses Losses) {
-	live := SnapshotOf(prior, want.Key, want.ID)
+// lossesOfWant returns the data that the requests for one manifest destroy. kept means that a prune would keep
+// the object.
+func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want, kept bool) (losses Losses) {
+	live, isData := SnapshotOf(prior, want.Key, want.ID), loss.IsData(want.ID.GroupKind())
+	_, refreshed := prior.Private.Holders[want.Key]
 	writes := p.Announces(want.Key) && (want.Hook == nil || p.Planned.Hooks.Written[want.Key])
-	if want.Policies.PurgeOrder != nil {
-		if writes && loss.IsData(want.ID.GroupKind()) {
-			// The apply itself may create the object.
-			return Losses{{Data: loss.Data{ID: want.ID}, Holder: want.ID, Cause: Purge}}
-		}
+	// A plan with unknown manifests names a kept object only if it is disposable already.
+	deletable := !kept || live.Disposable
+	switch {
+	case want.Policies.PurgeOrder == nil:
+	case live.Gone && writes && isData:
+		return Losses{{Data: loss.Data{ID: want.ID}, Holder: want.ID, Cause: PurgeOfNew}}
+	case deletable && (writes || refreshed):
 		losses = lossesOf(live, nil, Purge)
 	}
 	switch recreates := want.Policies.Update == component.UpdateRecreate; {
-	case !writes, recreates && !loss.IsData(want.ID.GroupKind()): // A recreated StatefulSet keeps its claims.
+	case !writes, recreates && (!isData || !deletable): // A recreated StatefulSet keeps its claims.
 		return losses
 	case recreates:
-		return lossesOf(live, nil, Recreation)
+		return append(losses, lossesOf(live, nil, Recreation)...)
 	case p.Desired.UsesUnknown[want.Key] && !want.Stopped:
 		return append(losses, lossesOf(live, worstRules, MayUpdate)...)
 	}
@@ -167,6 +175,8 @@ func PossibleLosses(prior *record.Prior, policy component.DeletePolicy) Losses {
 	for key, live := range prior.Private.Holders {
 		if prior.Changes[key] == record.ChangePresent {
 			losses = append(losses, lossesOf(live, nil, Deletion)...)
+		} else if live.Disposable {
+			losses = append(losses, lossesOf(live, nil, Recreation)...)
 		}
 	}
 	return append(RemovalLosses(prior, slices.DeleteFunc(removals, func(r *record.Removal) bool {

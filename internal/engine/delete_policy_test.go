@@ -38,7 +38,9 @@ func lines(text string) string {
 }
 
 func TestDeletePolicyMeetsRemoval(t *testing.T) {
-	policies := []component.DeletePolicy{component.DeleteDelete, component.DeleteOrphan, component.DeleteOrphanOnApply, component.DeleteOrphanOnDelete}
+	policies := []component.DeletePolicy{
+		component.DeleteDelete, component.DeleteOrphan, component.DeleteOrphanOnApply, component.DeleteOrphanOnDelete,
+	}
 	got := grid("delete policy", []string{"delete", "orphan", "orphan-on-apply", "orphan-on-delete"},
 		[]string{"pruned by an apply", "deleted with the component"},
 		func(row, column int) string {
@@ -75,7 +77,9 @@ func TestAdoptedObjectsThatHoldOthersAreKept(t *testing.T) {
 	}
 	got := grid("kind", rows, []string{"created", "adopted", "adopted, delete by its own annotation", "adopted, orphan by its own annotation"},
 		func(row, column int) string {
-			item := record.Item{ID: kinds[row], Traits: record.Traits{DeletePolicy: component.DeleteDelete, Adopted: column > 0, DeleteExplicit: column > 1}}
+			item := record.Item{
+				ID: kinds[row], Traits: record.Traits{DeletePolicy: component.DeleteDelete, Adopted: column > 0, DeleteExplicit: column > 1},
+			}
 			if column == 3 {
 				item.DeletePolicy = component.DeleteOrphan
 			}

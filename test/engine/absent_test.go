@@ -48,7 +48,8 @@ func TestAbsentObjects(t *testing.T) {
 	r.wantError(err, "it is owned by component NAMESPACE/other")
 
 	// Data needs a delete policy of its own, and a plan that has seen the object in a refresh.
-	const claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
+	const claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], " +
+		"resources: {requests: {storage: 1Gi}}}}"
 	r.create(claim)
 	s.write(under("absent", claim))
 	_, err = s.plan()

@@ -32,7 +32,8 @@ func (r *rig) mustStore(e *engine.Engine, b blueprint.Blueprint, prior *blueprin
 // blueprintSecrets are the names of the Secrets that hold the blueprint.
 func (r *rig) blueprintSecrets() []string {
 	r.Helper()
-	list, err := r.engine.Access().Cluster.ListMetadata(r.Context(), record.SecretType, r.namespace, "app.kubernetes.io/managed-by=terraform-provider-component")
+	list, err := r.engine.Access().Cluster.ListMetadata(r.Context(), record.SecretType, r.namespace,
+		"app.kubernetes.io/managed-by=terraform-provider-component")
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -85,7 +86,8 @@ func TestAVersionIsImmutable(t *testing.T) {
 	stored := r.mustStore(r.engine, r.blueprint(map[string]string{"a": "1"}), nil)
 	secret := r.mustLive("Secret/blueprint." + record.VersionName("web", stored.Digest))
 	secret.Object["data"] = map[string]any{"record": "AAAA"}
-	if _, err := r.engine.Access().Cluster.Replace(t.Context(), record.SecretType, secret, cluster.Persist); cluster.ReasonOf(err) != cluster.Invalid {
+	if _, err := r.engine.Access().Cluster.Replace(t.Context(), record.SecretType, secret,
+		cluster.Persist); cluster.ReasonOf(err) != cluster.Invalid {
 		t.Errorf("the answer is %v", err)
 	}
 }

@@ -25,7 +25,9 @@ func TestBookkeepingOfThousands(t *testing.T) {
 			if i == 7 {
 				value = changed
 			}
-			fmt.Fprintf(&out, "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings-%d, namespace: NAMESPACE-%d}, data: {key: %q}}\n---\n", i, i%10, value)
+			fmt.Fprintf(&out,
+				"{apiVersion: v1, kind: ConfigMap, metadata: {name: settings-%d, namespace: NAMESPACE-%d}, data: {key: %q}}\n---\n",
+				i, i%10, value)
 		}
 		return out.String()
 	}

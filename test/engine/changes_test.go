@@ -36,7 +36,10 @@ func TestChangesDoNotDependOnTheClock(t *testing.T) {
 		return &plan.Preview.Planned
 	}
 	created := plan(nil)
-	prior := &record.Prior{State: record.State{Objects: created.Objects, Changes: created.Changes, Revision: 1, Status: component.StatusReady}, Private: record.Private{Intended: created.Intended}}
+	prior := &record.Prior{
+		State:   record.State{Objects: created.Objects, Changes: created.Changes, Revision: 1, Status: component.StatusReady},
+		Private: record.Private{Intended: created.Intended},
+	}
 	first := plan(prior)
 	second := plan(prior)
 	for tries := 0; maps.Equal(first.Objects, second.Objects); tries++ {

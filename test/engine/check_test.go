@@ -57,7 +57,8 @@ func TestRefusalsAtPlan(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
-	r.wantError(err, `files["all.yaml"], document 2`, ".spec.ports", "spec.ports[0].targetPort", "dataa", "Deploymnet", "it serves v1", "may not be more than 1048576 bytes")
+	r.wantError(err, `files["all.yaml"], document 2`, ".spec.ports", "spec.ports[0].targetPort", "dataa", "Deploymnet", "it serves v1",
+		"may not be more than 1048576 bytes")
 	if strings.Contains(full(err), "S3cr3t") || strings.Contains(full(err), "UzNjcjN0") {
 		t.Errorf("the error quotes a Secret:\n%s", full(err))
 	}
@@ -139,7 +140,9 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 		r := newRig(t)
 		r.create(deadWebhook)
 		s := r.story("c", onlyX)
-		r.eventually("the webhook is asked", func() bool { return strings.Contains(text(s.mustPlan().Checked.Warnings), "failed calling webhook") })
+		r.eventually("the webhook is asked", func() bool {
+			return strings.Contains(text(s.mustPlan().Checked.Warnings), "failed calling webhook")
+		})
 		saysTwice(s, "down.example.org", func(options engine.Options) *engine.Engine { return r.newEngine(options, nil) })
 	})
 	t.Run("a right is missing", func(t *testing.T) {
@@ -168,18 +171,23 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 		s.write(strings.ReplaceAll(onlyX, "k: v", "k: w"))
 		saysTwice(s, "cannot patch resource", process)
 	})
-	for name, namespace := range map[string]string{"a type gains a field": "NAMESPACE", "a type gains a field, and the namespace is new": "NAMESPACE-new"} {
+	for name, namespace := range map[string]string{
+		"a type gains a field": "NAMESPACE", "a type gains a field, and the namespace is new": "NAMESPACE-new",
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := newRig(t)
 			typed := func(properties, objects string) string {
-				return "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: widgets.GROUP}, spec: {group: GROUP, scope: Namespaced, " +
-					"names: {kind: Widget, plural: widgets}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, " +
+				return "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: widgets.GROUP}, " +
+					"spec: {group: GROUP, scope: Namespaced, " +
+					"names: {kind: Widget, plural: widgets}, " +
+					"versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, " +
 					"properties: {spec: {type: object, properties: {size: {type: integer}" + properties + "}}}}}}]}}\n---\n" + objects
 			}
 			s := r.story("c", typed("", "{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}, spec: {size: 1}}"))
 			s.mustApply()
-			s.write(typed(", colour: {type: string}", "{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w, namespace: "+namespace+"}, spec: {size: 1, colour: red}}"))
+			s.write(typed(", colour: {type: string}",
+				"{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w, namespace: "+namespace+"}, spec: {size: 1, colour: red}}"))
 			process := func(options engine.Options) *engine.Engine { return r.newEngine(options, nil) }
 			saysTwice(s, "its CRD changes in the same run", process)
 			s.mustApply()
@@ -220,7 +228,8 @@ func TestAKindThatComesLater(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
 		s := r.story("c", instance)
-		s.write(instance + "\n---\n{apiVersion: GROUP/v1, kind: Widget, metadata: {name: x}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: m}}")
+		s.write(instance +
+			"\n---\n{apiVersion: GROUP/v1, kind: Widget, metadata: {name: x}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: m}}")
 		s.engine.Access().TypesGrace = time.Second
 		s.component.ReadyTimeout = time.Hour
 		_, err := s.applySoon()
@@ -324,7 +333,8 @@ func TestWhatIsTooLargeIsRefusedAtPlan(t *testing.T) {
 		return "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + "}, data: {k: " + strings.Repeat("x", bytes) + "}}"
 	}
 	const annotated = "{apiVersion: v1, kind: ConfigMap, metadata: {name: annotated, annotations: {a: ANNOTATION}}}"
-	s := r.story("c", strings.Replace(annotated, "ANNOTATION", strings.Repeat("x", 270_000), 1)+large("fits", 400_000)+large("data", 1_100_000)+large("request", 3_300_000))
+	s := r.story("c", strings.Replace(annotated, "ANNOTATION", strings.Repeat("x", 270_000), 1)+large("fits", 400_000)+
+		large("data", 1_100_000)+large("request", 3_300_000))
 	_, err := s.plan()
 	r.wantError(err,
 		"ConfigMap/NAMESPACE/annotated", "262144",

@@ -26,9 +26,12 @@ spec:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: web, image: x, envFrom: [{configMapRef: {name: settings}}]}]}
 `)
-	s.component.Export = map[string]component.Export{"address": {Object: r.place("Service/NAMESPACE/web"), Field: "/status/loadBalancer/ingress/0/ip"}}
+	s.component.Export = map[string]component.Export{
+		"address": {Object: r.place("Service/NAMESPACE/web"), Field: "/status/loadBalancer/ingress/0/ip"},
+	}
 	s.component.PostBuild = &component.PostBuild{ConfigHash: true}
-	r.compare([]string{r.place("ConfigMap/NAMESPACE/settings"), r.place("Deployment.apps/NAMESPACE/web")}, s.mustPlan().Preview.Desired.Unresolved())
+	r.compare([]string{r.place("ConfigMap/NAMESPACE/settings"), r.place("Deployment.apps/NAMESPACE/web")},
+		s.mustPlan().Preview.Desired.Unresolved())
 	s.mustApply()
 	address := s.prior.Exports["address"]
 	annotations, _ := r.field("Deployment.apps/web", "spec.template.metadata.annotations").(map[string]any)

@@ -225,7 +225,8 @@ func (s *story) loosen(r *rig) string {
 	var patches []component.Patch
 	for _, want := range plan.Preview.Desired.Rendered.Wants {
 		if patch := loosening(want.Object); patch != "" {
-			patches = append(patches, component.Patch{Patch: patch, Target: &component.PatchTarget{Kind: want.ID.Kind, Name: regexp.QuoteMeta(want.ID.Name)}})
+			patches = append(patches,
+				component.Patch{Patch: patch, Target: &component.PatchTarget{Kind: want.ID.Kind, Name: regexp.QuoteMeta(want.ID.Name)}})
 		}
 	}
 	if len(patches) > 0 {
@@ -254,7 +255,8 @@ func (r *rig) bringType(e *engine.Engine, instance *unstructured.Unstructured) {
 		scope = "Cluster"
 	}
 	plural := strings.ToLower(gvk.Kind) + "s"
-	const open = `name: %s, served: true, subresources: {status: {}}, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}`
+	const open = `name: %s, served: true, subresources: {status: {}}, ` +
+		`schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}`
 	id := "CustomResourceDefinition.apiextensions.k8s.io/" + plural + "." + gvk.Group
 	if definition := r.live(id); definition != nil && crd.Versions(definition)[gvk.Version] == nil {
 		patch, err := yaml.YAMLToJSON(fmt.Appendf(nil, `[{op: add, path: /spec/versions/-, value: {storage: false, `+open+`}}]`, gvk.Version))
@@ -265,8 +267,10 @@ func (r *rig) bringType(e *engine.Engine, instance *unstructured.Unstructured) {
 			r.Fatal(err)
 		}
 	} else if definition == nil {
-		r.create(fmt.Sprintf(`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: %[1]s.%[2]s, annotations: {api-approved.kubernetes.io: unapproved}},
-spec: {group: %[2]s, scope: %[3]s, names: {kind: %[4]s, plural: %[1]s, singular: %[5]s}, versions: [{storage: true, %[6]s}]}}`, plural, gvk.Group, scope, gvk.Kind, strings.ToLower(gvk.Kind), fmt.Sprintf(open, gvk.Version)))
+		r.create(fmt.Sprintf(
+			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: %[1]s.%[2]s, annotations: {api-approved.kubernetes.io: unapproved}},
+spec: {group: %[2]s, scope: %[3]s, names: {kind: %[4]s, plural: %[1]s, singular: %[5]s}, versions: [{storage: true, %[6]s}]}}`,
+			plural, gvk.Group, scope, gvk.Kind, strings.ToLower(gvk.Kind), fmt.Sprintf(open, gvk.Version)))
 	}
 	r.eventually(gvk.Kind+" is served", func() bool {
 		e.Access().Cluster.Catalog.ForgetTypes(r.Context())
@@ -286,7 +290,8 @@ func loosening(obj *unstructured.Unstructured) string {
 	}
 	switch obj.GetKind() {
 	case "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration", "APIService":
-		return fmt.Sprintf("{apiVersion: %s, kind: %s, metadata: {name: %q}, $patch: delete}", obj.GetAPIVersion(), obj.GetKind(), obj.GetName())
+		return fmt.Sprintf("{apiVersion: %s, kind: %s, metadata: {name: %q}, $patch: delete}",
+			obj.GetAPIVersion(), obj.GetKind(), obj.GetName())
 	case "Deployment", "StatefulSet":
 		// There is one node.
 		var operations []string
@@ -416,7 +421,8 @@ func (s *story) destroysAll() {
 		if kept[key] {
 			s.removeKept(was)
 		}
-		live, err := observe.GetItem(s.Context(), s.engine.Access(), &record.Item{ID: object.IDOf(was), Traits: record.Traits{APIVersion: was.GetAPIVersion()}})
+		live, err := observe.GetItem(s.Context(), s.engine.Access(),
+			&record.Item{ID: object.IDOf(was), Traits: record.Traits{APIVersion: was.GetAPIVersion()}})
 		if err != nil || live != nil && live.GetUID() == was.GetUID() {
 			s.Errorf("the destruction left %s: %v", key, err)
 		}

@@ -17,7 +17,8 @@ import (
 // reportAsOperator sets the status of a widget as soon as it exists.
 func (r *rig) reportAsOperator(name, status string) {
 	r.eventually("the widget exists", func() bool { return r.live("Widget.GROUP/"+name) != nil })
-	if _, err := r.client(r.named("Widget.GROUP/"+name)).Patch(r.Context(), name, types.MergePatchType, []byte(`{"status": `+status+`}`), metav1.PatchOptions{}, "status"); err != nil {
+	if _, err := r.client(r.named("Widget.GROUP/"+name)).Patch(r.Context(), name, types.MergePatchType, []byte(`{"status": `+status+`}`),
+		metav1.PatchOptions{}, "status"); err != nil {
 		r.Error(err)
 	}
 }
@@ -25,9 +26,15 @@ func (r *rig) reportAsOperator(name, status string) {
 // The apply waits for what the operator says about this write. Package status tests the rules.
 func TestCustomResourcesWaitForTheirOperator(t *testing.T) {
 	t.Parallel()
-	r := newRigWith(t, engine.Options{Settings: session.Options{Readiness: component.Readiness{FailedWhen: map[string]string{"Widget.*": "object.status.phase == 'Doomed'"}}}})
-	r.create(strings.Replace(widgetsDefinition, "type: object,", "type: object, properties: {status: {type: object, x-kubernetes-preserve-unknown-fields: true, "+
-		"properties: {conditions: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}}}},", 1))
+	r := newRigWith(t,
+		engine.Options{
+			Settings: session.Options{
+				Readiness: component.Readiness{FailedWhen: map[string]string{"Widget.*": "object.status.phase == 'Doomed'"}},
+			},
+		})
+	r.create(strings.Replace(widgetsDefinition, "type: object,",
+		"type: object, properties: {status: {type: object, x-kubernetes-preserve-unknown-fields: true, "+
+			"properties: {conditions: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}}}},", 1))
 	const widget = "{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}, spec: {size: 1}}"
 	r.parse(widget) // waits until the type is served
 
@@ -43,14 +50,16 @@ func TestCustomResourcesWaitForTheirOperator(t *testing.T) {
 		_, err := s.apply()
 		done <- err
 	}()
-	r.reportAsOperator("w", `{"phase": "Doomed", "message": "no such size", "conditions": [{"type": "Synced", "status": "True", "observedGeneration": 1}]}`)
+	r.reportAsOperator("w",
+		`{"phase": "Doomed", "message": "no such size", "conditions": [{"type": "Synced", "status": "True", "observedGeneration": 1}]}`)
 	r.wantError(<-done, "Widget.GROUP/NAMESPACE/w   Failed", "no such size")
 
 	// What the operator has said about the former spec makes the correction neither fail nor ready.
 	s.write(strings.Replace(widget, "size: 1", "size: 2", 1))
 	s.component.ReadyTimeout = time.Second
 	_, err := s.apply()
-	r.wantError(err, "InProgress: the object has generation 2, but its condition Synced is about generation 1", "the general rule for generations",
+	r.wantError(err, "InProgress: the object has generation 2, but its condition Synced is about generation 1",
+		"the general rule for generations",
 		`ready_when = { "Widget.GROUP/w" = "true" }`)
 	s.component.ReadyWhen, s.component.ReadyTimeout = component.Conditions{r.place("Widget.GROUP/w"): "true"}, patience
 	s.mustApply()

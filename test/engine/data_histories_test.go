@@ -167,7 +167,9 @@ func (h *databaseHistory) scaleByOthers(step databaseStep, to func(now int64) in
 
 // process begins a new process of the provider.
 func (h *databaseHistory) process() {
-	h.engine = engine.Offline(engine.Options{Hints: hint.OpenFor(h.dir, "state"), Settings: session.Options{ReclaimedFieldManagers: []string{"kubectl"}}})
+	h.engine = engine.Offline(engine.Options{
+		Hints: hint.OpenFor(h.dir, "state"), Settings: session.Options{ReclaimedFieldManagers: []string{"kubectl"}},
+	})
 	h.engine.Access().Cluster = h.connection
 }
 

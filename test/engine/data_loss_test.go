@@ -129,7 +129,8 @@ func TestFewerReplicasNameTheirClaims(t *testing.T) {
 			s.mustApply()
 			s.write(dbWith(after + deletesScaled))
 			r.wantMentions(text(s.mustPlan().Checked.Warnings),
-				"1 object of component NAMESPACE/c will be deleted with its data\n PersistentVolumeClaim/NAMESPACE/data-db-1   of StatefulSet.apps/NAMESPACE/db\n")
+				"1 object of component NAMESPACE/c will be deleted with its data\n"+
+					" PersistentVolumeClaim/NAMESPACE/data-db-1   of StatefulSet.apps/NAMESPACE/db\n")
 			s.mustApply()
 			r.awaitReplicas(1)
 			r.compare("data-db-0", r.lastingClaims())
@@ -156,7 +157,8 @@ func TestAScaleUpAfterThePlanIsNotApproved(t *testing.T) {
 			} else {
 				_, err = s.execute(t.Context(), approved)
 			}
-			r.wantError(err, "Data would be deleted without approval", "data of PersistentVolumeClaim/NAMESPACE/data-db-2, which", "terraform plan again")
+			r.wantError(err, "Data would be deleted without approval", "data of PersistentVolumeClaim/NAMESPACE/data-db-2, which",
+				"terraform plan again")
 			r.compare(int64(3), r.field(dbSet, "spec.replicas"))
 			r.wantMentions(text(s.mustPlan().Checked.Warnings), "data-db-1", "data-db-2")
 			s.mustApply()
@@ -249,7 +251,8 @@ func TestADestroyNamesTheClaimsOfAStatefulSet(t *testing.T) {
 		}
 		_, warnings := s.engine.PlanDelete(t.Context(), s.identity(), *s.prior)
 		r.wantMentions(text(warnings), "2 objects", "NAMESPACE/data-db-0   of", "NAMESPACE/data-db-1   of")
-		_, err = s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
+		_, err = s.runDeletion(t.Context(),
+			engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
 		r.must(err)
 		r.compare("", r.lastingClaims())
 	}
@@ -261,7 +264,8 @@ func TestADestroyKeepsTheClaimOfItsHook(t *testing.T) {
 	backup := strings.Replace(volumeClaim, "name: data", "name: backup, annotations: {helm.sh/hook: pre-delete, helm.sh/hook-weight: '-1'}", 1)
 	s := r.chartStory("c", settings+"---\n"+backup+hookJob("dump", "pre-delete", ""))
 	s.mustApply()
-	warnings, err := s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
+	warnings, err := s.runDeletion(t.Context(),
+		engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience})
 	r.must(err)
 	r.wantMentions(text(warnings), "stays in the cluster\n PersistentVolumeClaim/NAMESPACE/backup")
 	r.compare("backup", r.lastingClaims())
@@ -321,7 +325,8 @@ func TestANewerClaimOfTheSameNameStays(t *testing.T) {
 	r := newRig(t)
 	r.create(volumeClaim)
 	s := r.story("c", strings.Replace(volumeClaim, "name: data",
-		"name: data, annotations: {terraform-provider-component/reconcile-policy: absent, terraform-provider-component/delete-policy: delete}", 1))
+		"name: data, annotations: {terraform-provider-component/reconcile-policy: absent, "+
+			"terraform-provider-component/delete-policy: delete}", 1))
 	_, err := s.apply()
 	r.must(err)
 	saved := s.mustPlan()

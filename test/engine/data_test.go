@@ -137,7 +137,8 @@ func TestARollbackKeepsThePasswordOfANewClaim(t *testing.T) {
 	s.component.OnNotReady, s.component.MissingNamespaces = component.NotReadyRollsBack, component.DoNotCreateMissingNamespaces
 	s.mustApply()
 	database := volumeClaim + "\n---\n" + generating["templates/secret.yaml"]
-	s.template(database + "---\n" + configMap("last, namespace: NAMESPACE-absent, annotations: {terraform-provider-component/apply-order: '1'}"))
+	s.template(database + "---\n" +
+		configMap("last, namespace: NAMESPACE-absent, annotations: {terraform-provider-component/apply-order: '1'}"))
 	_, err := s.execute(t.Context(), nil)
 	r.wantError(err, "was rolled back", "Secret/NAMESPACE/login stays")
 	password := r.field("Secret/login", "data.password")
@@ -154,7 +155,9 @@ func TestAPlanWithoutDryRunsReadsTheObjects(t *testing.T) {
 	s := r.story("c", "{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: from-manifest}}\n---\n"+configMap("x"))
 	s.engine = r.inNamespaceOnly()
 	r.edit("Role.rbac.authorization.k8s.io/all", `{"rules": [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["get", "list"]}]}`)
-	r.eventually("the account can only read Secrets", func() bool { return strings.Contains(text(s.mustPlan().Checked.Warnings), "could not be checked") })
+	r.eventually("the account can only read Secrets", func() bool {
+		return strings.Contains(text(s.mustPlan().Checked.Warnings), "could not be checked")
+	})
 	said := text(s.mustPlan().Checked.Warnings)
 	r.wantMentions(said, "1 existing object will be adopted", ".data.password", "whether it already exists is not known")
 	if wrong := regexp.MustCompile(`no difference|in-use|aW4tdXNl|from-manifest`).FindString(said); wrong != "" {
@@ -177,7 +180,8 @@ func TestFieldsOfAnEmbeddedHelmAreTakenOver(t *testing.T) {
 		"not from kubectl":             {manager: "kubectl-annotate", earlier: true, stays: true},
 		"not without adopted managers": {manager: "any-program", options: session.Options{AdoptedFieldManagers: []string{}}, stays: true},
 		"an ignored annotation is no reason for an apply": {
-			manager: "any-program", options: session.Options{IgnoreAnnotations: []*regexp.Regexp{regexp.MustCompile("helm")}}, earlier: true, stays: true,
+			manager: "any-program", options: session.Options{IgnoreAnnotations: []*regexp.Regexp{regexp.MustCompile("helm")}},
+			earlier: true, stays: true,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -189,7 +193,8 @@ func TestFieldsOfAnEmbeddedHelmAreTakenOver(t *testing.T) {
 				s.mustApply()
 			}
 			r.editAs("controller", "ConfigMap/x", `{"data": {"theirs": "1"}}`)
-			r.editAs(test.manager, "ConfigMap/x", `{"metadata": {"annotations": {"meta.helm.sh/release-name": "old"}}, "data": {"removed": "1"}}`)
+			r.editAs(test.manager, "ConfigMap/x",
+				`{"metadata": {"annotations": {"meta.helm.sh/release-name": "old"}}, "data": {"removed": "1"}}`)
 			r.compare(!test.stays, strings.Contains(text(s.mustPlan().Checked.Warnings), ".data.removed"))
 			s.mustApply()
 			r.compare(test.stays, r.field("ConfigMap/x", "data.removed") != nil)

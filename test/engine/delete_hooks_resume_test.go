@@ -18,7 +18,8 @@ func (r *rig) creations() func() []string {
 	var mu sync.Mutex
 	var names []string
 	r.wire.before = func(req *http.Request) {
-		if q := (request{req.Method, req.URL.Path, req.URL.RawQuery}); !createsJob(q) && (q.method != http.MethodPost || !writesTo("serviceaccounts/")(q)) {
+		if q := (request{req.Method, req.URL.Path, req.URL.RawQuery}); !createsJob(q) &&
+			(q.method != http.MethodPost || !writesTo("serviceaccounts/")(q)) {
 			return
 		}
 		var created metav1.PartialObjectMetadata
@@ -49,14 +50,16 @@ func TestAKilledDeletionRunsEachHookOnce(t *testing.T) {
 		t.Run(event, func(t *testing.T) {
 			t.Parallel()
 			r := newRig(t)
-			s := r.chartStory("c", settings+hookJob("backup", event, `, helm.sh/hook-weight: "1"`)+hookJob("drain", event, `, helm.sh/hook-weight: "2"`))
+			s := r.chartStory("c",
+				settings+hookJob("backup", event, `, helm.sh/hook-weight: "1"`)+hookJob("drain", event, `, helm.sh/hook-weight: "2"`))
 			s.mustApply()
 			created := r.creations()
 			ctx, kill := context.WithCancel(t.Context())
 			defer kill()
 			r.wire.ended = kill
 			r.wire.refuseAfter(nth(2, createsJob))
-			if _, err := s.runDeletion(ctx, engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()}); err == nil {
+			if _, err := s.runDeletion(ctx,
+				engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()}); err == nil {
 				t.Fatal("the deletion was not interrupted")
 			}
 			r.wire.refuseAfter(nil)
@@ -77,8 +80,10 @@ func TestAFailedDeleteHookRunsAgainWithWhatItNeeds(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	const temporary = ", helm.sh/hook-delete-policy: hook-succeeded"
-	failing := strings.ReplaceAll(hookJob("drain", "pre-delete", `, helm.sh/hook-weight: "2"`), "template: {spec", "template: {metadata: {annotations: {cluster.test/fail: exit}}, spec")
-	s := r.chartStory("c", "{apiVersion: v1, kind: ServiceAccount, metadata: {name: hooks, annotations: {helm.sh/hook: pre-delete"+temporary+"}}}"+
+	failing := strings.ReplaceAll(hookJob("drain", "pre-delete", `, helm.sh/hook-weight: "2"`), "template: {spec",
+		"template: {metadata: {annotations: {cluster.test/fail: exit}}, spec")
+	s := r.chartStory("c", "{apiVersion: v1, kind: ServiceAccount, metadata: {name: hooks, annotations: {helm.sh/hook: pre-delete"+
+		temporary+"}}}"+
 		hookJob("backup", "pre-delete", `, helm.sh/hook-weight: "1"`+temporary)+failing+"---\n"+settings)
 	s.mustApply()
 	created := r.creations()

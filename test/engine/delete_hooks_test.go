@@ -64,7 +64,8 @@ func TestDeleteHooks(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
 		s := r.chartStory("c", settings+hookJob("before", "pre-delete", "")+
-			strings.ReplaceAll(hookJob("after", "post-delete", ""), "template: {spec", "template: {metadata: {annotations: {cluster.test/fail: exit}}, spec"))
+			strings.ReplaceAll(hookJob("after", "post-delete", ""), "template: {spec",
+				"template: {metadata: {annotations: {cluster.test/fail: exit}}, spec"))
 		s.mustApply()
 		err := s.destroy()
 		r.wantError(err, "The post-delete hooks of component", "Job.batch/NAMESPACE/after", "skip_delete_hooks = true")
@@ -154,7 +155,8 @@ func TestDeleteHooksAreKept(t *testing.T) {
 	t.Run("a hook in a namespace that is gone is left out with a warning", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
-		s := r.chartStory("c", settings+strings.ReplaceAll(hookJob("before", "pre-delete", ""), "{name: before,", "{name: before, namespace: NAMESPACE-gone,"))
+		s := r.chartStory("c",
+			settings+strings.ReplaceAll(hookJob("before", "pre-delete", ""), "{name: before,", "{name: before, namespace: NAMESPACE-gone,"))
 		s.mustApply()
 		warnings, err := s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 		if err != nil || len(warnings) != 1 || !strings.Contains(warnings[0].Title, "1 pre-delete hook of component") {
@@ -169,7 +171,8 @@ func TestDeleteHooksAreKept(t *testing.T) {
 		s.mustApply()
 		r.remove("Secret/component.c")
 		warnings, err := s.runDeletion(t.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
-		if err != nil || len(warnings) != 1 || !strings.Contains(strings.Join(warnings[0].Lines, "\n"), "pre-delete Job.batch/"+r.namespace+"/before") {
+		if err != nil || len(warnings) != 1 ||
+			!strings.Contains(strings.Join(warnings[0].Lines, "\n"), "pre-delete Job.batch/"+r.namespace+"/before") {
 			t.Errorf("warnings %v, error %v", warnings, err)
 		}
 		if r.live("ConfigMap/settings") != nil {
@@ -182,7 +185,8 @@ func TestDeleteHooksAreKept(t *testing.T) {
 func TestFailedHooksAreClearedAway(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	failing := strings.ReplaceAll(hookJob("migrate", "pre-install,pre-upgrade", `, helm.sh/hook-delete-policy: "before-hook-creation,hook-failed"`),
+	failing := strings.ReplaceAll(hookJob("migrate", "pre-install,pre-upgrade",
+		`, helm.sh/hook-delete-policy: "before-hook-creation,hook-failed"`),
 		"template: {spec", "template: {metadata: {annotations: {cluster.test/fail: exit}}, spec")
 	s := r.chartStory("c", settings+failing)
 	_, err := s.apply()

@@ -77,7 +77,8 @@ func TestDependencies(t *testing.T) {
 		first, second := r.story("first", configMap("first")), r.story("second", configMap("second"))
 		second.component.Dependencies = []component.Identity{r.identity("first")}
 		plan := second.mustPlan()
-		if said := text(plan.Checked.Warnings); !strings.Contains(said, r.place("will wait for 1 dependency")) || !strings.Contains(said, r.place("NAMESPACE/first: it does not exist")) {
+		if said := text(plan.Checked.Warnings); !strings.Contains(said, r.place("will wait for 1 dependency")) ||
+			!strings.Contains(said, r.place("NAMESPACE/first: it does not exist")) {
 			t.Errorf("the plan says %q", said)
 		}
 		var group errgroup.Group
@@ -104,7 +105,9 @@ func TestDependencies(t *testing.T) {
 	t.Run("apply fails naming those that do not come", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
-		broken := r.story("broken", "{apiVersion: v1, kind: Pod, metadata: {name: x, annotations: {cluster.test/fail: not-ready}}, spec: {containers: [{name: x, image: registry.example/app:1}]}}")
+		broken := r.story("broken",
+			"{apiVersion: v1, kind: Pod, metadata: {name: x, annotations: {cluster.test/fail: not-ready}}, "+
+				"spec: {containers: [{name: x, image: registry.example/app:1}]}}")
 		broken.component.ReadyTimeout = 100 * time.Millisecond
 		if _, err := broken.apply(); err == nil {
 			t.Fatal("it became ready")
@@ -113,7 +116,8 @@ func TestDependencies(t *testing.T) {
 		s.component.ReadyTimeout = 100 * time.Millisecond
 		s.component.Dependencies = []component.Identity{r.identity("broken"), {Namespace: r.namespace + "-none", Name: "absent"}}
 		_, err := s.apply()
-		r.wantError(err, "Dependencies are not ready", "waited 100ms", "NAMESPACE/broken: it is Error (ApplyFailed)", "NAMESPACE-none/absent: it does not exist", "Nothing was applied")
+		r.wantError(err, "Dependencies are not ready", "waited 100ms", "NAMESPACE/broken: it is Error (ApplyFailed)",
+			"NAMESPACE-none/absent: it does not exist", "Nothing was applied")
 		if s.prior == nil || s.prior.Status != string(record.Pending) || len(s.prior.Objects) > 0 {
 			t.Errorf("state has %+v", s.prior)
 		}
@@ -218,7 +222,9 @@ func TestDependents(t *testing.T) {
 			t.Fatal(err)
 		}
 		var order []string
-		for _, request := range r.wire.all(func(q request) bool { return q.method == http.MethodDelete && strings.Contains(q.path, "/configmaps/") }) {
+		for _, request := range r.wire.all(func(q request) bool {
+			return q.method == http.MethodDelete && strings.Contains(q.path, "/configmaps/")
+		}) {
 			order = append(order, path.Base(request))
 		}
 		if diff := cmp.Diff([]string{"c", "b", "a"}, order); diff != "" {
@@ -246,7 +252,8 @@ func TestDependents(t *testing.T) {
 func TestPrerequisites(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s, database := r.story("c", configMap("x")), r.story("database", strings.Replace(podOfOthers, ", annotations: {cluster.test/fail: not-ready}", "", 1))
+	s, database := r.story("c", configMap("x")), r.story("database",
+		strings.Replace(podOfOthers, ", annotations: {cluster.test/fail: not-ready}", "", 1))
 	s.component.Prerequisites = []component.Identity{r.identity("database")}
 	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, r.place("NAMESPACE/database: it does not exist")) {
 		t.Errorf("the plan says %q", said)

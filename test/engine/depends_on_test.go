@@ -17,7 +17,8 @@ func dependent(manifest string, needed ...string) string {
 	if len(needed) == 0 {
 		return manifest
 	}
-	return strings.Replace(manifest, "name: ", fmt.Sprintf("annotations: {config.kubernetes.io/depends-on: %q}, name: ", strings.Join(needed, ", ")), 1)
+	return strings.Replace(manifest, "name: ",
+		fmt.Sprintf("annotations: {config.kubernetes.io/depends-on: %q}, name: ", strings.Join(needed, ", ")), 1)
 }
 
 // The objects of a component are created in an order that respects all of their dependencies, and
@@ -31,8 +32,12 @@ func TestObjectsDependOnObjects(t *testing.T) {
 		{"", "Secret", "secrets", "{apiVersion: v1, kind: Secret, metadata: {name: NAME}}"},
 		{"", "ServiceAccount", "serviceaccounts", "{apiVersion: v1, kind: ServiceAccount, metadata: {name: NAME}}"},
 		{"", "Service", "services", "{apiVersion: v1, kind: Service, metadata: {name: NAME}, spec: {ports: [{port: 80}]}}"},
-		{"rbac.authorization.k8s.io", "Role", "roles.rbac.authorization.k8s.io", "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: NAME}, rules: []}"},
-		{"apps", "Deployment", "deployments.apps", `{apiVersion: apps/v1, kind: Deployment, metadata: {name: NAME}, spec: {selector: {matchLabels: {a: NAME}},
+		{
+			"rbac.authorization.k8s.io", "Role", "roles.rbac.authorization.k8s.io",
+			"{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: NAME}, rules: []}",
+		},
+		{"apps", "Deployment", "deployments.apps",
+			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: NAME}, spec: {selector: {matchLabels: {a: NAME}},
 			template: {metadata: {labels: {a: NAME}}, spec: {containers: [{name: c, image: registry.example/app:1}]}}}}`},
 	}
 	const objects = 30
@@ -58,7 +63,8 @@ func TestObjectsDependOnObjects(t *testing.T) {
 	order := func(audit *testcluster.Audit, verb string, code int) map[string]int {
 		at := map[string]int{}
 		for i, write := range audit.Writes(t, func(w testcluster.Write) bool {
-			return w.Namespace == r.namespace && !w.DryRun && w.Code == code && (verb == "" || w.Verb == verb) && slices.Contains(names, w.Resource+"/"+w.Name)
+			return w.Namespace == r.namespace && !w.DryRun && w.Code == code && (verb == "" || w.Verb == verb) &&
+				slices.Contains(names, w.Resource+"/"+w.Name)
 		}) {
 			at[write.Resource+"/"+write.Name] = i
 		}
@@ -92,7 +98,8 @@ func TestObjectsDependOnObjects(t *testing.T) {
 func TestAnObjectWaitsForThoseItDependsOn(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	const pod = "{apiVersion: v1, kind: Pod, metadata: {name: NAME, annotations: {cluster.test/fail: not-ready}}, spec: {containers: [{name: x, image: registry.example/app:1}]}}"
+	const pod = "{apiVersion: v1, kind: Pod, metadata: {name: NAME, annotations: {cluster.test/fail: not-ready}}, " +
+		"spec: {containers: [{name: x, image: registry.example/app:1}]}}"
 	r.create(strings.Replace(pod, "NAME", "theirs", 1))
 	s := r.story("c", strings.Join([]string{
 		strings.Replace(pod, "NAME", "ours", 1), configMap("free"),
@@ -132,7 +139,8 @@ func TestInvalidDependsOn(t *testing.T) {
 		says      []string
 	}{
 		"a cycle": {
-			[]string{dependent(configMap("a"), "/namespaces/NAMESPACE/ConfigMap/b"), dependent(configMap("b"), "/namespaces/NAMESPACE/ConfigMap/a")},
+			[]string{dependent(configMap("a"), "/namespaces/NAMESPACE/ConfigMap/b"), dependent(configMap("b"),
+				"/namespaces/NAMESPACE/ConfigMap/a")},
 			[]string{"Objects depend on each other", "ConfigMap/NAMESPACE/a -> ConfigMap/NAMESPACE/b -> ConfigMap/NAMESPACE/a"},
 		},
 		"an object that does not exist, and a kind": {

@@ -17,7 +17,8 @@ const widgetsDefinition = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomRes
 names: {kind: Widget, plural: widgets, singular: widget}, versions: [{name: v1, served: true, storage: true, subresources: {status: {}},
 schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`
 
-const waitingWidget = `{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w, annotations: {terraform-provider-component/status-hint: has-ready-condition}}}`
+const waitingWidget = `{apiVersion: GROUP/v1, kind: Widget, ` +
+	`metadata: {name: w, annotations: {terraform-provider-component/status-hint: has-ready-condition}}}`
 
 // crashing is a Deployment that an operator makes for a widget.
 const crashing = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: w-server, ownerReferences: [{apiVersion: GROUP/v1, kind: Widget, name: w, uid: %s}]},
@@ -31,7 +32,8 @@ func TestExplainedThroughOwners(t *testing.T) {
 	r := newRig(t)
 	r.create(widgetsDefinition)
 	r.parse(waitingWidget) // waits until the type is served
-	s := r.story("c", waitingWidget+"\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: later, annotations: {terraform-provider-component/apply-order: '1'}}}")
+	s := r.story("c", waitingWidget+
+		"\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: later, annotations: {terraform-provider-component/apply-order: '1'}}}")
 	s.component.ReadyTimeout = 6 * time.Second
 	failed := make(chan error)
 	go func() {
@@ -41,8 +43,10 @@ func TestExplainedThroughOwners(t *testing.T) {
 	r.eventually("the widget is there", func() bool { return r.live("Widget.GROUP/w") != nil })
 	r.create(fmt.Sprintf(crashing, r.mustLive("Widget.GROUP/w").GetUID()))
 	err := <-failed
-	r.wantError(err, "Component NAMESPACE/c is not ready after ", "Wave 1 of 2 (apply-order 0): 0 of 1 object is ready. 1 object of later waves was not applied yet.",
-		"Widget.GROUP/NAMESPACE/w   InProgress", "Pod w-server-", "container server: CrashLoopBackOff, exit code 1", "restarts, last log lines:\n       starting\n       FATAL: DATABASE_URL is not set",
+	r.wantError(err, "Component NAMESPACE/c is not ready after ",
+		"Wave 1 of 2 (apply-order 0): 0 of 1 object is ready. 1 object of later waves was not applied yet.",
+		"Widget.GROUP/NAMESPACE/w   InProgress", "Pod w-server-", "container server: CrashLoopBackOff, exit code 1",
+		"restarts, last log lines:\n       starting\n       FATAL: DATABASE_URL is not set",
 		"Event on Pod w-server-", "BackOff: ")
 
 	// Who may not look at pods and events learns that.
@@ -56,7 +60,9 @@ func TestExplainedThroughOwners(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.engine = r.newEngine(engine.Options{Settings: session.Options{ClusterID: id}}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
+	s.engine = r.newEngine(engine.Options{Settings: session.Options{ClusterID: id}}, func(config *rest.Config) {
+		config.Impersonate.UserName = r.namespace
+	})
 	s.engine.Access().Cluster.UseID(id)
 	r.eventually("the rights are in force", func() bool {
 		_, err := record.OpenStore(s.engine.Access(), r.namespace, "c").Load(t.Context())
@@ -64,7 +70,8 @@ func TestExplainedThroughOwners(t *testing.T) {
 	})
 	s.component.ReadyTimeout = time.Second
 	_, err = s.apply()
-	r.wantError(err, "Widget.GROUP/NAMESPACE/w   InProgress", "The provider has no permission to list the pods and events of namespace NAMESPACE, so their details are missing here.")
+	r.wantError(err, "Widget.GROUP/NAMESPACE/w   InProgress",
+		"The provider has no permission to list the pods and events of namespace NAMESPACE, so their details are missing here.")
 	if strings.Contains(full(err), "container server") {
 		t.Errorf("the pods were read:\n%s", full(err))
 	}

@@ -32,7 +32,9 @@ func TestARemovedFieldGoesInOneRollout(t *testing.T) {
 	r.editAs("injector", "Deployment.apps/web", `{"spec": {"revisionHistoryLimit": 7}}`)
 	s.write(strings.NewReplacer("serviceAccountName: default,", "", "web:1", "web:2").Replace(everydayWeb))
 	s.mustApply()
-	r.wantFields(map[string]any{"Deployment.apps/web spec.template.spec.serviceAccountName": nil, "Deployment.apps/web spec.revisionHistoryLimit": int64(7)})
+	r.wantFields(map[string]any{
+		"Deployment.apps/web spec.template.spec.serviceAccountName": nil, "Deployment.apps/web spec.revisionHistoryLimit": int64(7),
+	})
 	r.compare("2", r.mustLive("Deployment.apps/web").GetAnnotations()["deployment.kubernetes.io/revision"])
 }
 
@@ -72,7 +74,8 @@ func TestAnAdoptionAnnouncesItsRestart(t *testing.T) {
 
 // growingClass returns the name of a storage class with two free volumes, which can grow or not.
 func (r *rig) growingClass(grows bool) string {
-	r.create(fmt.Sprintf("{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: NAMESPACE}, provisioner: none, allowVolumeExpansion: %t}", grows))
+	r.create(fmt.Sprintf(
+		"{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: NAMESPACE}, provisioner: none, allowVolumeExpansion: %t}", grows))
 	for i := range 2 {
 		r.create(fmt.Sprintf(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: NAMESPACE-%d},
   spec: {storageClassName: NAMESPACE, capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /none}}}`, i))
@@ -87,7 +90,8 @@ func TestClaimTemplatesGrow(t *testing.T) {
 	database := func(size string) string {
 		return `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {serviceName: db, selector: {matchLabels: {app: db}},
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "db:1"}]}},
-  volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: ` + class + `, accessModes: [ReadWriteOnce], resources: {requests: {storage: ` + size + `}}}}]}}`
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: ` + class +
+			`, accessModes: [ReadWriteOnce], resources: {requests: {storage: ` + size + `}}}}]}}`
 	}
 	s := r.story("c", database("1Gi"))
 	s.mustApply()
@@ -106,13 +110,17 @@ func TestClaimTemplatesGrow(t *testing.T) {
 	s.mustApply()
 	r.compare(pods, r.runningPods())
 	r.compare(claim, r.mustLive("PersistentVolumeClaim/data-db-0").GetUID())
-	r.wantFields(map[string]any{"PersistentVolumeClaim/data-db-0 spec.resources.requests.storage": "2Gi", "PersistentVolumeClaim/data-db-1 spec.resources.requests.storage": "2Gi"})
+	r.wantFields(map[string]any{
+		"PersistentVolumeClaim/data-db-0 spec.resources.requests.storage": "2Gi",
+		"PersistentVolumeClaim/data-db-1 spec.resources.requests.storage": "2Gi",
+	})
 
 	s.unannounced = nil
 	s.write(database("1Gi"))
 	_, err = s.plan()
 	r.wantError(err, "update-policy: recreate-if-immutable")
-	s.write(strings.Replace(database("1Gi"), "{name: db}", "{name: db, annotations: {terraform-provider-component/update-policy: recreate-if-immutable}}", 1))
+	s.write(strings.Replace(database("1Gi"), "{name: db}",
+		"{name: db, annotations: {terraform-provider-component/update-policy: recreate-if-immutable}}", 1))
 	s.wantWarnings("will keep their size", "data-db-0   2Gi instead of 1Gi")
 	s.mustApply()
 	r.compare(pods, r.runningPods())
@@ -135,7 +143,10 @@ func TestAClaimKeepsWhatTheClusterHasFilledIn(t *testing.T) {
 			s.write(strings.Replace(claim, "one", "two", 1))
 			s.wantWarnings(`.spec.resources.requests.storage: "5Gi" -> "1Gi"`)
 			s.mustApply()
-			r.wantFields(map[string]any{"PersistentVolumeClaim/data spec.resources.requests.storage": "5Gi", "PersistentVolumeClaim/data metadata.labels.release": "two"})
+			r.wantFields(map[string]any{
+				"PersistentVolumeClaim/data spec.resources.requests.storage": "5Gi",
+				"PersistentVolumeClaim/data metadata.labels.release":         "two",
+			})
 			s.write(strings.Replace(claim, "ReadWriteOnce", "ReadWriteMany", 1))
 			_, err := s.plan()
 			r.wantError(err, "spec is immutable after creation", "would delete its data")
@@ -146,9 +157,11 @@ func TestAClaimKeepsWhatTheClusterHasFilledIn(t *testing.T) {
 func TestAnInjectedBundleStays(t *testing.T) {
 	t.Parallel()
 	hook := func(name, bundle string) string {
-		return `{name: ` + name + `.example.com, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {caBundle: "` + bundle + `", url: "https://hook.invalid"}}`
+		return `{name: ` + name + `.example.com, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {caBundle: "` + bundle +
+			`", url: "https://hook.invalid"}}`
 	}
-	const head, id = "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: NAMESPACE}, webhooks: [", "ValidatingWebhookConfiguration.admissionregistration.k8s.io/NAMESPACE"
+	const head = "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: NAMESPACE}, webhooks: ["
+	const id = "ValidatingWebhookConfiguration.admissionregistration.k8s.io/NAMESPACE"
 	for _, policy := range []component.UpdatePolicy{component.UpdateSSAOverride, component.UpdateReplace} {
 		t.Run(string(policy), func(t *testing.T) {
 			t.Parallel()
@@ -177,7 +190,8 @@ func TestADryRunKnowsTheRestOfTheApply(t *testing.T) {
 	const service = "---\n{apiVersion: v1, kind: Service, metadata: {name: %s}, spec: {type: NodePort, ports: [{port: 80, nodePort: %d}]}}"
 	const account = "{apiVersion: v1, kind: ServiceAccount, metadata: {name: tool}}\n"
 	r := newRig(t)
-	s := r.story("c", pod+"{apiVersion: v1, kind: ServiceAccount, metadata: {name: tool, annotations: {terraform-provider-component/apply-order: '1'}}}")
+	s := r.story("c",
+		pod+"{apiVersion: v1, kind: ServiceAccount, metadata: {name: tool, annotations: {terraform-provider-component/apply-order: '1'}}}")
 	_, err := s.plan()
 	r.wantError(err, r.place("concerns ServiceAccount/NAMESPACE/tool"), "lower apply-order")
 

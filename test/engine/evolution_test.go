@@ -25,7 +25,8 @@ spec:
 	s.mustApply()
 	defer s.mustDestroy()
 	s.write(strings.NewReplacer(", color: {type: string}", "",
-		"  - {name: v1alpha1, served: true, storage: false, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}\n", "").Replace(crd))
+		"  - {name: v1alpha1, served: true, storage: false, "+
+			"schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}\n", "").Replace(crd))
 	if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, "is removed") {
 		t.Errorf("nobody loses anything, but the plan says:\n%s", said)
 	}
@@ -33,7 +34,9 @@ spec:
 	for range 2 {
 		// The second plan knows that the dry-run passes.
 		said := text(s.mustPlan().Checked.Warnings)
-		for _, part := range []string{"1 CRD of component", "1 instance: NAMESPACE/w", "version v1alpha1 is removed", "version v1: .spec.color is removed"} {
+		for _, part := range []string{
+			"1 CRD of component", "1 instance: NAMESPACE/w", "version v1alpha1 is removed", "version v1: .spec.color is removed",
+		} {
 			if !strings.Contains(said, r.place(part)) {
 				t.Errorf("the plan does not say %q:\n%s", r.place(part), said)
 			}

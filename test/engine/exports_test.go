@@ -60,7 +60,9 @@ func addressOf(r *rig) map[string]component.Export {
 // operate plays the operator of [shopWithDatabase] until the test ends.
 func (r *rig) operate(address string) {
 	ctx, cancel := context.WithCancel(r.Context())
-	databases := r.others.Dynamic().Resource(schema.GroupVersionResource{Group: r.namespace + ".example", Version: "v1", Resource: "databases"}).Namespace(r.namespace)
+	databases := r.others.Dynamic().Resource(schema.GroupVersionResource{
+		Group: r.namespace + ".example", Version: "v1", Resource: "databases",
+	}).Namespace(r.namespace)
 	secrets := r.others.Dynamic().Resource(schema.GroupVersionResource{Version: "v1", Resource: "secrets"}).Namespace(r.namespace)
 	var over sync.WaitGroup
 	over.Go(func() {
@@ -77,11 +79,13 @@ func (r *rig) operate(address string) {
 				continue
 			}
 			secret := &unstructured.Unstructured{Object: map[string]any{
-				"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": "db-password"}, "stringData": map[string]any{"password": "x"},
+				"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": "db-password"},
+				"stringData": map[string]any{"password": "x"},
 			}}
 			// The next round repeats what fails.
 			_, _ = secrets.Create(ctx, secret, metav1.CreateOptions{})
-			_, _ = databases.Patch(ctx, "db", types.MergePatchType, fmt.Appendf(nil, `{"status": {"address": %q}}`, address), metav1.PatchOptions{FieldManager: "operator"})
+			_, _ = databases.Patch(ctx, "db", types.MergePatchType, fmt.Appendf(nil, `{"status": {"address": %q}}`, address),
+				metav1.PatchOptions{FieldManager: "operator"})
 		}
 	})
 	r.Cleanup(func() {
@@ -121,13 +125,15 @@ func TestValuesFlowFromLiveObjects(t *testing.T) {
 	// Another address shows in the plan, with what it changes.
 	r.edit("Database.GROUP/db", `{"status": {"address": "10.0.0.2"}}`)
 	plan = s.mustPlan()
-	if shown := plan.Preview.Planned.Objects[r.place("Deployment.apps/NAMESPACE/app")]; plan.NothingToDo || !strings.Contains(shown, "10.0.0.2") {
+	if shown := plan.Preview.Planned.Objects[r.place("Deployment.apps/NAMESPACE/app")]; plan.NothingToDo ||
+		!strings.Contains(shown, "10.0.0.2") {
 		t.Errorf("the plan shows %s", shown)
 	}
 	// It changes once more before the apply.
 	r.edit("Database.GROUP/db", `{"status": {"address": "10.0.0.3"}}`)
 	_, err = s.execute(t.Context(), plan.Preview.Planned.Objects)
-	r.wantError(err, "The plan is stale", `The exported value address (/status/address of Database.GROUP/NAMESPACE/db) has changed from "10.0.0.2" to "10.0.0.3"`)
+	r.wantError(err, "The plan is stale",
+		`The exported value address (/status/address of Database.GROUP/NAMESPACE/db) has changed from "10.0.0.2" to "10.0.0.3"`)
 	r.compare("10.0.0.1", host())
 	s.mustApply()
 	r.compare("10.0.0.3", host())
@@ -151,7 +157,9 @@ data: {ip: "${ip{{ . }}}", checksum: {{ include (print $.Template.BasePath "/sec
 	s := r.charted("c", files)
 	s.component.Export = map[string]component.Export{}
 	for i := range 2 {
-		s.component.Export[fmt.Sprintf("ip%d", i)] = component.Export{Object: r.place(fmt.Sprintf("Service/NAMESPACE/s%d", i)), Field: "/spec/clusterIP"}
+		s.component.Export[fmt.Sprintf("ip%d", i)] = component.Export{
+			Object: r.place(fmt.Sprintf("Service/NAMESPACE/s%d", i)), Field: "/spec/clusterIP",
+		}
 		s.component.Values = map[string]any{"size": int64(i + 1), "days": int64(1)}
 		s.component.Regenerate = map[string]string{"Secret/*/login": strconv.Itoa(i)}
 		// The second time, the certificates are about to expire, too.
@@ -173,7 +181,8 @@ data: {ip: "${ip{{ . }}}", checksum: {{ include (print $.Template.BasePath "/sec
 		for n := range i + 1 {
 			reader := fmt.Sprintf("ConfigMap/reader%d", n)
 			r.wantFields(map[string]any{
-				reader + " data.ip": r.field(fmt.Sprintf("Service/s%d", n), "spec.clusterIP"), reader + " data.checksum": r.field("ConfigMap/app", "data.checksum"),
+				reader + " data.ip":       r.field(fmt.Sprintf("Service/s%d", n), "spec.clusterIP"),
+				reader + " data.checksum": r.field("ConfigMap/app", "data.checksum"),
 			})
 		}
 	}
@@ -227,11 +236,26 @@ func TestInvalidExports(t *testing.T) {
 		export    component.Export
 		says      []string
 	}{
-		"an object that does not exist": {configMap("a"), component.Export{Object: id("ConfigMap/NAMESPACE/b"), Field: "/data/k"}, []string{"v: the component has no object ConfigMap/NAMESPACE/b"}},
-		"a field of a Secret":           {configMap("a"), component.Export{Object: id("Secret/NAMESPACE/b"), Field: "/data/k"}, []string{"v: Secret/NAMESPACE/b is a Secret", "secretKeyRef"}},
-		"a name that is taken":          {configMap("a"), component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"}, []string{"v: post_build.substitute has a variable with the same name"}},
-		"a reader in the same wave":     {configMap("a") + "\n---\n" + reader, component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"}, []string{"ConfigMap/NAMESPACE/reader", "it reads ${v}", "Increase its apply-order"}},
-		"a name that depends on it":     {configMap("a") + "\n---\n" + configMap(`"x-${v}"`), component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"}, []string{"contains the exported value v"}},
+		"an object that does not exist": {
+			configMap("a"), component.Export{Object: id("ConfigMap/NAMESPACE/b"), Field: "/data/k"},
+			[]string{"v: the component has no object ConfigMap/NAMESPACE/b"},
+		},
+		"a field of a Secret": {
+			configMap("a"), component.Export{Object: id("Secret/NAMESPACE/b"), Field: "/data/k"},
+			[]string{"v: Secret/NAMESPACE/b is a Secret", "secretKeyRef"},
+		},
+		"a name that is taken": {
+			configMap("a"), component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"},
+			[]string{"v: post_build.substitute has a variable with the same name"},
+		},
+		"a reader in the same wave": {
+			configMap("a") + "\n---\n" + reader, component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"},
+			[]string{"ConfigMap/NAMESPACE/reader", "it reads ${v}", "Increase its apply-order"},
+		},
+		"a name that depends on it": {
+			configMap("a") + "\n---\n" + configMap(`"x-${v}"`), component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"},
+			[]string{"contains the exported value v"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			part := r.in(t)

@@ -32,12 +32,17 @@ func fortyObjects() string {
 			name := fmt.Sprintf("w%d-%d", wave, i)
 			switch {
 			case i == 0 && wave%2 == 0:
-				fmt.Fprintf(&out, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: %s, annotations: {%s}}, spec: {selector: {matchLabels: {app: %[1]s}},
+				fmt.Fprintf(&out,
+					`{apiVersion: apps/v1, kind: Deployment, metadata: {name: %s, annotations: {%s}}, spec: {selector: {matchLabels: {app: %[1]s}},
   template: {metadata: {labels: {app: %[1]s}}, spec: {containers: [{name: app, image: app}]}}}}`, name, order)
 			case i == 0:
-				fmt.Fprintf(&out, `{apiVersion: batch/v1, kind: Job, metadata: {name: %s, annotations: {%s}}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}`, name, order)
+				fmt.Fprintf(&out,
+					`{apiVersion: batch/v1, kind: Job, metadata: {name: %s, annotations: {%s}}, `+
+						`spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}`, name, order)
 			case i == 1:
-				fmt.Fprintf(&out, "{apiVersion: v1, kind: Service, metadata: {name: %s, annotations: {%s}}, spec: {selector: {app: x}, ports: [{port: 80}]}}", name, order)
+				fmt.Fprintf(&out,
+					"{apiVersion: v1, kind: Service, metadata: {name: %s, annotations: {%s}}, "+
+						"spec: {selector: {app: x}, ports: [{port: 80}]}}", name, order)
 			case i == 2:
 				fmt.Fprintf(&out, "{apiVersion: v1, kind: Secret, metadata: {name: %s, annotations: {%s}}, stringData: {k: v}}", name, order)
 			case i == 3:
@@ -196,7 +201,8 @@ func unreadable(err error, f disturbance) string {
 	}
 	text := full(err)
 	// Texts about Secrets are not passed on, and clients of discovery leave them out.
-	said := strings.Contains(text, "an injected fault") || strings.Contains(text, "the server's message is omitted") || strings.Contains(text, "an error on the server")
+	said := strings.Contains(text, "an injected fault") || strings.Contains(text, "the server's message is omitted") ||
+		strings.Contains(text, "an error on the server")
 	if !strings.HasPrefix(f.name, "reset") && !said {
 		return "the error does not say what the server said"
 	}
@@ -233,7 +239,8 @@ func (s *story) isWhole() string {
 			return fmt.Sprintf("%s was written again", object.IDOf(obj))
 		}
 	}
-	sets, err := s.others.Dynamic().Resource(appsv1.SchemeGroupVersion.WithResource("replicasets")).Namespace(s.namespace).List(s.Context(), metav1.ListOptions{})
+	sets, err := s.others.Dynamic().Resource(appsv1.SchemeGroupVersion.WithResource("replicasets")).Namespace(s.namespace).List(
+		s.Context(), metav1.ListOptions{})
 	if err != nil || len(sets.Items) != 2 {
 		return fmt.Sprintf("there are %d ReplicaSets of 2 Deployments: %v", len(sets.Items), err)
 	}
@@ -255,9 +262,12 @@ func TestThrottledUntilTheTimeIsOver(t *testing.T) {
 		manifests, kind, title string
 		limit, readyTimeout    time.Duration
 	}{
-		"while it writes": {"{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}", "/configmaps", "The operation took too long", 8 * time.Second, patience},
+		"while it writes": {
+			"{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}", "/configmaps", "The operation took too long", 8 * time.Second, patience,
+		},
 		"while it waits": {`{apiVersion: apps/v1, kind: Deployment, metadata: {name: a}, spec: {selector: {matchLabels: {app: a}},
-  template: {metadata: {labels: {app: a}}, spec: {containers: [{name: app, image: app}]}}}}`, "/deployments?", "is not ready after", patience, 3 * time.Second},
+  template: {metadata: {labels: {app: a}}, spec: {containers: [{name: app, image: app}]}}}}`, "/deployments?", "is not ready after",
+			patience, 3 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

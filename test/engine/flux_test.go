@@ -72,7 +72,8 @@ func TestFluxSourceThatMoves(t *testing.T) {
 	s.prior.Source = s.component.Source
 	refreshed, err := s.engine.Refresh(t.Context(), s.identity(), *s.prior)
 	r.must(err)
-	if said := text(refreshed.Warnings); !strings.Contains(said, "the branch is gone") || !strings.Contains(said, "still uses revision main@sha1:2") {
+	if said := text(refreshed.Warnings); !strings.Contains(said, "the branch is gone") ||
+		!strings.Contains(said, "still uses revision main@sha1:2") {
 		t.Errorf("the refresh says:\n%s", said)
 	}
 	s.wantNothingToDo()
@@ -100,7 +101,8 @@ func TestTemplatesFindTheArtifactOfFlux(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s, controller := r.fluxStory("GitRepository")
-	artifact := controller.Publish(controller.URL, "main@sha1:1", saying("'{{ component.Status.LastAttemptedRevision }} {{ component.Status.LastAttemptedDigest }}'"))
+	artifact := controller.Publish(controller.URL, "main@sha1:1",
+		saying("'{{ component.Status.LastAttemptedRevision }} {{ component.Status.LastAttemptedDigest }}'"))
 	r.must(controller.Ready(t.Context(), "GitRepository", r.namespace, "app", artifact))
 	s.component.Path, s.component.Values = "deploy", map[string]any{}
 	s.mustApply()
@@ -114,7 +116,8 @@ func TestFluxHelmChart(t *testing.T) {
 	s, controller := r.fluxStory("HelmChart")
 	artifact := controller.Publish(controller.URL, "1.2.3", map[string]string{
 		"page/Chart.yaml": "{apiVersion: v2, name: page, version: 1.2.3}", "page/values.yaml": "text: one\n",
-		"page/templates/web.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\ndata: {text: \"{{ .Values.text }} {{ .Chart.Version }}\"}\n",
+		"page/templates/web.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\n" +
+			"data: {text: \"{{ .Values.text }} {{ .Chart.Version }}\"}\n",
 	})
 	r.must(controller.Ready(t.Context(), "HelmChart", r.namespace, "app", artifact))
 	s.mustApply()
@@ -146,7 +149,8 @@ func TestFluxSourceThatIsNotReady(t *testing.T) {
 	done := make(chan error)
 	r.wire.onceBefore(func(q request) bool { return strings.Contains(q.query, "watch=true") }, func() {
 		go func() {
-			done <- controller.Ready(context.WithoutCancel(t.Context()), "GitRepository", r.namespace, "app", controller.Publish(controller.URL, "main@sha1:1", saying("one")))
+			done <- controller.Ready(context.WithoutCancel(t.Context()), "GitRepository", r.namespace, "app",
+				controller.Publish(controller.URL, "main@sha1:1", saying("one")))
 		}()
 	})
 	_, err = s.execute(t.Context(), nil)

@@ -83,9 +83,10 @@ func (g *faultyGate) leadTo(r *rig, config *rest.Config) {
 func (g *faultyGate) engine(r *rig) *engine.Engine {
 	r.Helper()
 	return r.newEngine(engine.Options{}, func(config *rest.Config) {
-		*config = rest.Config{Host: g.server.URL, UserAgent: config.UserAgent, QPS: -1, WarningHandler: rest.NoWarnings{}, TLSClientConfig: rest.TLSClientConfig{
-			CAData: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: g.server.Certificate().Raw}),
-		}}
+		*config = rest.Config{Host: g.server.URL, UserAgent: config.UserAgent, QPS: -1, WarningHandler: rest.NoWarnings{},
+			TLSClientConfig: rest.TLSClientConfig{
+				CAData: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: g.server.Certificate().Raw}),
+			}}
 	})
 }
 
@@ -183,7 +184,8 @@ func answered(name string, code int, reason string) disturbance {
 			w.Header().Set("Retry-After", "1")
 		}
 		w.WriteHeader(code)
-		_, _ = fmt.Fprintf(w, `{"kind":"Status","apiVersion":"v1","status":"Failure","message":"an injected fault","reason":%q,"code":%d}`, reason, code)
+		_, _ = fmt.Fprintf(w, `{"kind":"Status","apiVersion":"v1","status":"Failure","message":"an injected fault","reason":%q,"code":%d}`,
+			reason, code)
 	}}
 }
 

@@ -135,7 +135,9 @@ func TestGeneratedValues(t *testing.T) {
 
 	first := s.mustPlan()
 	var open []string
-	for _, id := range []string{"Secret/login", "ConfigMap/app", "Secret/own", "ConfigMap/user", "Secret/tls", "ConfigMap/ca", "ConfigMap/size"} {
+	for _, id := range []string{
+		"Secret/login", "ConfigMap/app", "Secret/own", "ConfigMap/user", "Secret/tls", "ConfigMap/ca", "ConfigMap/size",
+	} {
 		kind, name, _ := strings.Cut(id, "/")
 		if first.Preview.Planned.UnknownContent[kind+"/"+r.namespace+"/"+name] {
 			open = append(open, id)
@@ -151,7 +153,9 @@ func TestGeneratedValues(t *testing.T) {
 	values := r.contents()
 	r.wantChain()
 	for id, shown := range s.prior.Objects {
-		for _, secret := range []string{string(object.DataOf(r.mustLive("Secret/login"))["password"]), r.field("ConfigMap/app", "data.checksum").(string)} {
+		for _, secret := range []string{
+			string(object.DataOf(r.mustLive("Secret/login"))["password"]), r.field("ConfigMap/app", "data.checksum").(string),
+		} {
 			if strings.Contains(shown, secret) {
 				t.Errorf("state shows a generated value in %s", id)
 			}
@@ -186,7 +190,8 @@ func TestGeneratedValues(t *testing.T) {
 	r.compare("", changed(values, r.contents()))
 
 	s.component.Regenerate = map[string]string{"Secret/*/own": "1"}
-	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "1 generated value of component "+r.namespace+"/web will be replaced\n templates/own.yaml") {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said,
+		"1 generated value of component "+r.namespace+"/web will be replaced\n templates/own.yaml") {
 		t.Errorf("the plan says %s", said)
 	}
 	s.mustApply()
@@ -215,7 +220,8 @@ func TestGeneratedCertificatesAreRenewed(t *testing.T) {
 	plan := s.mustPlan()
 	s.engine.Access().Now = time.Now
 	said := text(plan.Checked.Warnings)
-	for _, part := range []string{"2 generated values of component " + r.namespace + "/web will be replaced", "genCA", "genSignedCert", "expires " + before.NotAfter.UTC().Format("2006-01-02")} {
+	for _, part := range []string{"2 generated values of component " + r.namespace +
+		"/web will be replaced", "genCA", "genSignedCert", "expires " + before.NotAfter.UTC().Format("2006-01-02")} {
 		if !strings.Contains(said, part) {
 			t.Errorf("the plan does not say %q: %s", part, said)
 		}
@@ -286,7 +292,8 @@ func TestGeneratedValuesAreTakenOver(t *testing.T) {
 	if diff := cmp.Diff(values, r.contents()); diff != "" {
 		t.Error(diff)
 	}
-	if live := r.mustLive("Secret/login"); r.engine.Access().Marks().OwnerOf(live).Hash != component.NewOwner(mustID(r), r.namespace, "second").Hash {
+	if live := r.mustLive("Secret/login"); r.engine.Access().Marks().OwnerOf(live).Hash != component.NewOwner(mustID(r), r.namespace,
+		"second").Hash {
 		t.Error("the Secret was not adopted")
 	}
 }

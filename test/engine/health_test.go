@@ -12,15 +12,18 @@ import (
 
 // Manifests of a component NAME.
 const (
-	healthMap  = "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: NAME}}"
-	healthJob  = "\n---\n{apiVersion: batch/v1, kind: Job, metadata: {name: NAME}, spec: {backoffLimit: 0, template: {metadata: {annotations: {cluster.test/fail: none}}, spec: {restartPolicy: Never, containers: [{name: x, image: app}]}}}}"
-	healthCron = "\n---\n{apiVersion: batch/v1, kind: CronJob, metadata: {name: NAME}, spec: {schedule: 0 0 1 1 *, suspend: true, jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: x, image: app}]}}}}}}"
+	healthMap = "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: NAME}}"
+	healthJob = "\n---\n{apiVersion: batch/v1, kind: Job, metadata: {name: NAME}, spec: {backoffLimit: 0, " +
+		"template: {metadata: {annotations: {cluster.test/fail: none}}, spec: {restartPolicy: Never, containers: [{name: x, image: app}]}}}}"
+	healthCron = "\n---\n{apiVersion: batch/v1, kind: CronJob, metadata: {name: NAME}, spec: {schedule: 0 0 1 1 *, suspend: true, " +
+		"jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: x, image: app}]}}}}}}"
 )
 
 // pods is the manifest of a Deployment. It replaces one pod after the other, without an additional one.
 func pods(name string, replicas int) string {
 	return strings.NewReplacer("WEB", name, "REPLICAS", fmt.Sprint(replicas)).Replace(
-		"\n---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: WEB}, spec: {replicas: REPLICAS, strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}, selector: {matchLabels: {app: WEB}}, " +
+		"\n---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: WEB}, " +
+			"spec: {replicas: REPLICAS, strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}, selector: {matchLabels: {app: WEB}}, " +
 			"template: {metadata: {labels: {app: WEB}, annotations: {cluster.test/fail: none}}, spec: {containers: [{name: x, image: app}]}}}}")
 }
 
@@ -83,9 +86,16 @@ func TestHealth(t *testing.T) {
 	}{
 		"no pods wanted": {pods("NAME", 0) + healthCron + healthJob + healthMap, applied(), health.Stopped, "", ""},
 		"suspended":      {pods("NAME", 1), suspended, health.Suspended, "", ""},
-		"failed apply":   {broken(pods("NAME", 1), "not-ready"), unapplied, health.Failed, "Deployment.apps/NAMESPACE/NAME: InProgress: Available: 0/1", ""},
-		"half the pods":  {pods("NAME", 2), applied(lose("NAME", 1)), health.Degraded, "Deployment.apps/NAMESPACE/NAME: InProgress: ", health.Healthy},
-		"a lost web":     {pods("NAME", 1) + healthMap, applied(func(s *story) { s.remove("Deployment.apps/" + s.component.Name) }), health.Down, "Deployment.apps/NAMESPACE/NAME: Missing: ", ""},
+		"failed apply": {
+			broken(pods("NAME", 1), "not-ready"), unapplied, health.Failed, "Deployment.apps/NAMESPACE/NAME: InProgress: Available: 0/1", "",
+		},
+		"half the pods": {
+			pods("NAME", 2), applied(lose("NAME", 1)), health.Degraded, "Deployment.apps/NAMESPACE/NAME: InProgress: ", health.Healthy,
+		},
+		"a lost web": {
+			pods("NAME", 1) + healthMap, applied(func(s *story) { s.remove("Deployment.apps/" + s.component.Name) }), health.Down,
+			"Deployment.apps/NAMESPACE/NAME: Missing: ", "",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			here := *r
@@ -97,7 +107,9 @@ func TestHealth(t *testing.T) {
 			if err != nil {
 				t.Fatal(full(err))
 			}
-			if report.Health != c.want || !strings.HasPrefix(report.Message, r.place(strings.ReplaceAll(c.says, "NAMESPACE/NAME", "NAMESPACE/"+component))) || report.Health.Good() != (report.Message == "") {
+			if report.Health != c.want ||
+				!strings.HasPrefix(report.Message, r.place(strings.ReplaceAll(c.says, "NAMESPACE/NAME", "NAMESPACE/"+component))) ||
+				report.Health.Good() != (report.Message == "") {
 				t.Errorf("it is %s: %s", report.Health, report.Message)
 			}
 			inGrace[r.namespace+"/"+component] = cmp.Or(c.inGrace, c.want)

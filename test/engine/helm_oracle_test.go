@@ -79,7 +79,8 @@ func (o chartObject) template(version int) string {
 			body = withFailingPods(body)
 		}
 	}
-	return fmt.Sprintf("{{ if %s }}\n---\napiVersion: %s\nkind: %s\nmetadata: {name: %s, annotations: {%s}}\n%s\n{{ end }}\n", o.condition, apiVersion, o.kind, o.name, annotations, body)
+	return fmt.Sprintf("{{ if %s }}\n---\napiVersion: %s\nkind: %s\nmetadata: {name: %s, annotations: {%s}}\n%s\n{{ end }}\n",
+		o.condition, apiVersion, o.kind, o.name, annotations, body)
 }
 
 func oneOf[T any](random *rand.Rand, choices ...T) T { return choices[random.IntN(len(choices))] }
@@ -87,11 +88,16 @@ func oneOf[T any](random *rand.Rand, choices ...T) T { return choices[random.Int
 func randomChart(random *rand.Rand) []chartObject {
 	chart := []chartObject{
 		{kind: "ConfigMap", name: "o-main", condition: "true", last: 3},
-		{kind: "Secret", name: "o-extra", condition: oneOf(random, "true", ".Release.IsInstall"), keep: random.IntN(2) == 0, first: oneOf(random, 1, 1, 2), last: oneOf(random, 2, 3)},
+		{kind: "Secret", name: "o-extra", condition: oneOf(random, "true",
+			".Release.IsInstall"), keep: random.IntN(2) == 0, first: oneOf(random, 1, 1, 2), last: oneOf(random, 2, 3)},
 	}
 	if random.IntN(3) == 0 {
 		events := oneOf(random, "pre-install", "pre-upgrade", "pre-install,pre-upgrade")
-		chart = append(chart, chartObject{kind: "ConfigMap", name: "o-main", condition: "true", last: 3, twin: true, events: events, policy: "before-hook-creation,hook-succeeded"})
+		chart = append(chart,
+			chartObject{
+				kind: "ConfigMap", name: "o-main", condition: "true", last: 3, twin: true, events: events,
+				policy: "before-hook-creation,hook-succeeded",
+			})
 	}
 	for _, n := range random.Perm(9)[:5] {
 		chart = append(chart, randomHook(random, []string{"Job", "ConfigMap", "Secret"}[n%3], fmt.Sprintf("o-%d", n/3)))
@@ -100,12 +106,17 @@ func randomChart(random *rand.Rand) []chartObject {
 }
 
 func randomHook(random *rand.Rand, kind, name string) chartObject {
-	events := []string{"pre-install", "post-install", "pre-upgrade", "post-upgrade", "pre-delete", "post-delete", oneOf(random, "test", "pre-rollback", "crd-install")}
+	events := []string{
+		"pre-install", "post-install", "pre-upgrade", "post-upgrade", "pre-delete", "post-delete",
+		oneOf(random, "test", "pre-rollback", "crd-install"),
+	}
 	random.Shuffle(len(events), func(i, j int) { events[i], events[j] = events[j], events[i] })
 	o := chartObject{
-		kind: kind, name: name, events: strings.Join(events[:1+random.IntN(3)], ","), weight: oneOf(random, 0, 0, 0, -5, 5, 150, 20_000), keep: random.IntN(6) == 0,
+		kind: kind, name: name, events: strings.Join(events[:1+random.IntN(3)], ","), weight: oneOf(random, 0, 0, 0, -5, 5, 150, 20_000),
+		keep: random.IntN(6) == 0,
 		// Difference: with hook-failed alone, Helm fails if the object exists.
-		policy:    oneOf(random, "", "before-hook-creation,hook-failed", "hook-succeeded", "hook-succeeded,hook-failed", "before-hook-creation,hook-succeeded"),
+		policy: oneOf(random, "", "before-hook-creation,hook-failed", "hook-succeeded", "hook-succeeded,hook-failed",
+			"before-hook-creation,hook-succeeded"),
 		condition: oneOf(random, "true", "true", "true", "true", ".Release.IsInstall", ".Release.IsUpgrade"),
 		first:     oneOf(random, 1, 1, 1, 2), last: oneOf(random, 2, 3, 3, 3), failsIn: random.IntN(8),
 	}
@@ -234,7 +245,8 @@ func (o oracle) remaining(r *rig, version int, failed bool) []string {
 		if leftover || unpruned || obj.twin {
 			continue
 		}
-		if live := r.live(strings.Replace(obj.kind, "Job", "Job.batch", 1) + "/" + obj.name); live != nil && live.GetDeletionTimestamp() == nil {
+		if live := r.live(strings.Replace(obj.kind, "Job", "Job.batch", 1) + "/" + obj.name); live != nil &&
+			live.GetDeletionTimestamp() == nil {
 			found = append(found, obj.id()+" "+live.GetAnnotations()["version"])
 		}
 	}

@@ -174,7 +174,8 @@ func newHistory(t *testing.T, shared *rig, connection *cluster.Cluster, seed uin
 	r := &rig{T: t, wire: shared.wire, others: shared.others, namespace: shared.namespace}
 	suffix := fmt.Sprintf("-%d-%04x", seed, rand.Uint32N(1<<16))
 	h := &history{
-		rig: r, random: rand.New(rand.NewPCG(seed, 0)), connection: connection, dir: t.TempDir(), things: map[string]thing{}, counts: map[string]int{},
+		rig: r, random: rand.New(rand.NewPCG(seed, 0)), connection: connection, dir: t.TempDir(), things: map[string]thing{},
+		counts: map[string]int{},
 	}
 	for _, id := range wanted {
 		h.ids = append(h.ids, id+suffix)
@@ -193,7 +194,9 @@ func (h *history) process() {
 	if h.random.IntN(4) == 0 {
 		h.dir = h.TempDir()
 	}
-	e := engine.Offline(engine.Options{CacheDir: h.dir, Moves: moves.New(), Settings: session.Options{ReclaimedFieldManagers: []string{"kubectl"}}})
+	e := engine.Offline(engine.Options{
+		CacheDir: h.dir, Moves: moves.New(), Settings: session.Options{ReclaimedFieldManagers: []string{"kubectl"}},
+	})
 	e.Access().Outage, e.Access().Cluster = 0, h.connection
 	h.engine = e
 	for _, m := range h.members {
@@ -205,7 +208,8 @@ func (h *history) process() {
 func (h *history) play() {
 	defer func() {
 		if h.Failed() {
-			h.Logf("play it again with COMPONENT_TEST_SEED=%s; its steps:\n%s", h.Name()[strings.LastIndex(h.Name(), "/")+1:], strings.Join(h.log, "\n"))
+			h.Logf("play it again with COMPONENT_TEST_SEED=%s; its steps:\n%s",
+				h.Name()[strings.LastIndex(h.Name(), "/")+1:], strings.Join(h.log, "\n"))
 		}
 	}()
 	for !h.Failed() && h.steps() < 10 {

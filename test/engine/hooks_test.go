@@ -20,7 +20,9 @@ func (r *rig) createdDuring(do func()) string {
 	audit := testcluster.OpenAudit(r.T, r.kubeconfigFile())
 	do()
 	var names []string
-	for _, w := range audit.Writes(r.T, func(w testcluster.Write) bool { return w.Namespace == r.namespace && w.UserAgent == cluster.UserAgent }) {
+	for _, w := range audit.Writes(r.T, func(w testcluster.Write) bool {
+		return w.Namespace == r.namespace && w.UserAgent == cluster.UserAgent
+	}) {
 		if w.Code == http.StatusCreated && !w.DryRun && (w.Resource == "jobs.batch" || w.Resource == "configmaps") {
 			names = append(names, w.Name)
 		}
@@ -31,7 +33,8 @@ func (r *rig) createdDuring(do func()) string {
 func TestAnUpgradeContinuesAfterItsLastFinishedHook(t *testing.T) {
 	t.Parallel()
 	const temporary = ", helm.sh/hook-delete-policy: hook-succeeded"
-	first := settings + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: access, annotations: {helm.sh/hook: pre-upgrade" + temporary + "}}}" + hookJob("backup", "pre-upgrade", temporary)
+	first := settings + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: access, annotations: {helm.sh/hook: pre-upgrade" +
+		temporary + "}}}" + hookJob("backup", "pre-upgrade", temporary)
 	r := newRig(t)
 	s := r.chartStory("c", first+hookJob("migrate", "pre-upgrade,post-upgrade", ""))
 	succeeds := func() { s.mustApply() }

@@ -14,10 +14,12 @@ import (
 func TestIgnoredFieldsKeepTheirLiveValue(t *testing.T) {
 	t.Parallel()
 	const (
-		service = "{apiVersion: v1, kind: Service, metadata: {name: x, labels: {a: ours}, annotations: {rest: CHANGES}}, spec: {selector: {a: b}, ports: [{name: http, port: 80}, {name: admin, port: 81}]}}"
-		maps    = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {rest: CHANGES}}, data: {a: ours, b: ours}}"
-		secret  = "{apiVersion: v1, kind: Secret, metadata: {name: x, annotations: {rest: CHANGES}}, stringData: {a: ours, b: ours}}"
-		policy  = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: x, annotations: {rest: CHANGES}}, spec: {podSelector: {}, ingress: [{ports: [{port: 80, protocol: TCP}]}, {ports: [{port: 81, protocol: TCP}]}]}}"
+		service = "{apiVersion: v1, kind: Service, metadata: {name: x, labels: {a: ours}, annotations: {rest: CHANGES}}, " +
+			"spec: {selector: {a: b}, ports: [{name: http, port: 80}, {name: admin, port: 81}]}}"
+		maps   = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {rest: CHANGES}}, data: {a: ours, b: ours}}"
+		secret = "{apiVersion: v1, kind: Secret, metadata: {name: x, annotations: {rest: CHANGES}}, stringData: {a: ours, b: ours}}"
+		policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: x, annotations: {rest: CHANGES}}, " +
+			"spec: {podSelector: {}, ingress: [{ports: [{port: 80, protocol: TCP}]}, {ports: [{port: 81, protocol: TCP}]}]}}"
 	)
 	for name, test := range map[string]struct {
 		manifest, pointer, id, edit string
@@ -25,7 +27,9 @@ func TestIgnoredFieldsKeepTheirLiveValue(t *testing.T) {
 	}{
 		"a list by keys as a whole": {
 			service, "/spec/ports", "Service/x", `{"spec":{"ports":[{"name":"theirs","port":82,"protocol":"TCP","targetPort":82}]}}`,
-			map[string]any{"Service/x spec.ports": []any{map[string]any{"name": "theirs", "port": int64(82), "protocol": "TCP", "targetPort": int64(82)}}},
+			map[string]any{
+				"Service/x spec.ports": []any{map[string]any{"name": "theirs", "port": int64(82), "protocol": "TCP", "targetPort": int64(82)}},
+			},
 		},
 		"a map as a whole": {
 			maps, "/data", "ConfigMap/x", `{"data":{"a":"theirs","b":null,"c":"theirs"}}`,
@@ -48,9 +52,11 @@ func TestIgnoredFieldsKeepTheirLiveValue(t *testing.T) {
 			map[string]any{"Secret/x data": map[string]any{"a": "dGhlaXJz", "b": "b3Vycw=="}},
 		},
 		"a part of a list without keys": {
-			policy, "/spec/ingress/0/ports/0/port", "NetworkPolicy.networking.k8s.io/x", `{"spec":{"ingress":[{"ports":[{"port":90,"protocol":"TCP"}]},{"ports":[{"port":81,"protocol":"TCP"}]}]}}`,
+			policy, "/spec/ingress/0/ports/0/port", "NetworkPolicy.networking.k8s.io/x",
+			`{"spec":{"ingress":[{"ports":[{"port":90,"protocol":"TCP"}]},{"ports":[{"port":81,"protocol":"TCP"}]}]}}`,
 			map[string]any{"NetworkPolicy.networking.k8s.io/x spec.ingress": []any{
-				map[string]any{"ports": []any{map[string]any{"port": int64(90), "protocol": "TCP"}}}, map[string]any{"ports": []any{map[string]any{"port": int64(81), "protocol": "TCP"}}},
+				map[string]any{"ports": []any{map[string]any{"port": int64(90), "protocol": "TCP"}}},
+				map[string]any{"ports": []any{map[string]any{"port": int64(81), "protocol": "TCP"}}},
 			}},
 		},
 	} {

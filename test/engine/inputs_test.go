@@ -21,16 +21,30 @@ import (
 
 func TestInputsAreMerged(t *testing.T) {
 	tests := map[string]struct{ under, over, want map[string]any }{
-		"maps are merged":                   {map[string]any{"m": map[string]any{"a": 1, "b": 1}}, map[string]any{"m": map[string]any{"b": 2}}, map[string]any{"m": map[string]any{"a": 1, "b": 2}}},
-		"lists are replaced":                {map[string]any{"l": []any{1, 2}}, map[string]any{"l": []any{3}}, map[string]any{"l": []any{3}}},
-		"null replaces, and stays null":     {map[string]any{"m": map[string]any{"a": 1}}, map[string]any{"m": nil}, map[string]any{"m": nil}},
-		"a map replaces what is none":       {map[string]any{"m": "text"}, map[string]any{"m": map[string]any{"a": 1}}, map[string]any{"m": map[string]any{"a": 1}}},
-		"an empty map replaces nothing":     {map[string]any{"m": map[string]any{"a": 1}}, map[string]any{"m": map[string]any{}}, map[string]any{"m": map[string]any{"a": 1}}},
-		"nothing changes nothing":           {map[string]any{"a": 1}, nil, map[string]any{"a": 1}},
-		"what is only above is there":       {nil, map[string]any{"a": int64(9007199254740993)}, map[string]any{"a": int64(9007199254740993)}},
-		"a deeper null does not end a map":  {map[string]any{"m": map[string]any{"a": 1, "b": 1}}, map[string]any{"m": map[string]any{"a": nil}}, map[string]any{"m": map[string]any{"a": nil, "b": 1}}},
-		"a text replaces a map":             {map[string]any{"m": map[string]any{"a": 1}}, map[string]any{"m": "text"}, map[string]any{"m": "text"}},
-		"false and zero replace, as values": {map[string]any{"a": true, "b": 1}, map[string]any{"a": false, "b": 0}, map[string]any{"a": false, "b": 0}},
+		"maps are merged": {
+			map[string]any{"m": map[string]any{"a": 1, "b": 1}}, map[string]any{"m": map[string]any{"b": 2}},
+			map[string]any{"m": map[string]any{"a": 1, "b": 2}},
+		},
+		"lists are replaced":            {map[string]any{"l": []any{1, 2}}, map[string]any{"l": []any{3}}, map[string]any{"l": []any{3}}},
+		"null replaces, and stays null": {map[string]any{"m": map[string]any{"a": 1}}, map[string]any{"m": nil}, map[string]any{"m": nil}},
+		"a map replaces what is none": {
+			map[string]any{"m": "text"}, map[string]any{"m": map[string]any{"a": 1}}, map[string]any{"m": map[string]any{"a": 1}},
+		},
+		"an empty map replaces nothing": {
+			map[string]any{"m": map[string]any{"a": 1}}, map[string]any{"m": map[string]any{}}, map[string]any{"m": map[string]any{"a": 1}},
+		},
+		"nothing changes nothing":     {map[string]any{"a": 1}, nil, map[string]any{"a": 1}},
+		"what is only above is there": {nil, map[string]any{"a": int64(9007199254740993)}, map[string]any{"a": int64(9007199254740993)}},
+		"a deeper null does not end a map": {
+			map[string]any{"m": map[string]any{"a": 1, "b": 1}}, map[string]any{"m": map[string]any{"a": nil}},
+			map[string]any{"m": map[string]any{"a": nil, "b": 1}},
+		},
+		"a text replaces a map": {
+			map[string]any{"m": map[string]any{"a": 1}}, map[string]any{"m": "text"}, map[string]any{"m": "text"},
+		},
+		"false and zero replace, as values": {
+			map[string]any{"a": true, "b": 1}, map[string]any{"a": false, "b": 0}, map[string]any{"a": false, "b": 0},
+		},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -61,10 +75,18 @@ func TestValuesOfTheCluster(t *testing.T) {
 		refs  []component.Reference
 		wants []string
 	}{
-		"what does not exist":   {[]component.Reference{ref("Secret", "absent", "")}, []string{"Secret/NAMESPACE/absent, referenced by values_from, does not exist"}},
-		"a key that is missing": {[]component.Reference{ref("ConfigMap", "base", "nope")}, []string{"the key does not exist. Existing keys: bad, binary, broken, values.yml"}},
-		"what is no map":        {[]component.Reference{ref("ConfigMap", "base", "bad")}, []string{"must contain a map of values"}},
-		"all problems together": {[]component.Reference{ref("ConfigMap", "base", "broken"), ref("Secret", "absent", "")}, []string{"is not valid YAML", "does not exist"}},
+		"what does not exist": {
+			[]component.Reference{ref("Secret", "absent", "")}, []string{"Secret/NAMESPACE/absent, referenced by values_from, does not exist"},
+		},
+		"a key that is missing": {
+			[]component.Reference{ref("ConfigMap", "base", "nope")},
+			[]string{"the key does not exist. Existing keys: bad, binary, broken, values.yml"},
+		},
+		"what is no map": {[]component.Reference{ref("ConfigMap", "base", "bad")}, []string{"must contain a map of values"}},
+		"all problems together": {
+			[]component.Reference{ref("ConfigMap", "base", "broken"), ref("Secret", "absent", "")},
+			[]string{"is not valid YAML", "does not exist"},
+		},
 	}
 	for name, test := range tests {
 		t.Run(name, func(_ *testing.T) {
@@ -73,7 +95,9 @@ func TestValuesOfTheCluster(t *testing.T) {
 			r.wantError(err, test.wants...)
 		})
 	}
-	s.component.ValuesFrom = []component.Reference{ref("ConfigMap", "base", ""), ref("ConfigMap", "base", "binary"), ref("Secret", "secret", "")}
+	s.component.ValuesFrom = []component.Reference{
+		ref("ConfigMap", "base", ""), ref("ConfigMap", "base", "binary"), ref("Secret", "secret", ""),
+	}
 	p := s.mustPlan()
 	if text := p.Preview.Planned.Objects["ConfigMap/"+r.namespace+"/out"]; !strings.Contains(text, `"a":"binary","b":"(sensitive, v1)"`) {
 		t.Errorf("the plan shows %s", text)
@@ -149,7 +173,8 @@ func TestTheRecordKeepsNoSecretValue(t *testing.T) {
 	s.component.WriteOnly, s.component.WriteOnlyRevision = map[string]any{"b": "write-only-text"}, 3
 	result := s.mustApply()
 	for name, text := range map[string]string{
-		"the record": object.LeafText(unstructuredOf(t, s.record())), "private state": object.LeafText(unstructuredOf(t, result.Private)), "state": strings.Join(values(result.Objects), ""),
+		"the record": object.LeafText(unstructuredOf(t, s.record())), "private state": object.LeafText(unstructuredOf(t, result.Private)),
+		"state": strings.Join(values(result.Objects), ""),
 	} {
 		for _, secret := range []string{"sensitive-text", "write-only-text"} {
 			if strings.Contains(text, secret) || strings.Contains(text, base64.StdEncoding.EncodeToString([]byte(secret))) {
@@ -157,7 +182,8 @@ func TestTheRecordKeepsNoSecretValue(t *testing.T) {
 			}
 		}
 	}
-	if text := result.Objects["ConfigMap/"+r.namespace+"/out"]; !strings.Contains(text, `"a":"(sensitive, v1)","b":"(write-only, revision 3)"`) {
+	if text := result.Objects["ConfigMap/"+r.namespace+"/out"]; !strings.Contains(text,
+		`"a":"(sensitive, v1)","b":"(write-only, revision 3)"`) {
 		t.Errorf("state shows %s", text)
 	}
 	s.mustDestroy()

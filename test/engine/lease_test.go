@@ -19,7 +19,8 @@ func TestOneWriter(t *testing.T) {
 	r := newRig(t)
 	leaseOf := func(holder string, renewed time.Time) {
 		at := renewed.UTC().Format("2006-01-02T15:04:05.000000Z")
-		r.create(`{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: component.c}, spec: {holderIdentity: "` + holder + `", leaseDurationSeconds: 15, acquireTime: "` + at + `", renewTime: "` + at + `"}}`)
+		r.create(`{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: component.c}, spec: {holderIdentity: "` + holder +
+			`", leaseDurationSeconds: 15, acquireTime: "` + at + `", renewTime: "` + at + `"}}`)
 	}
 	s := r.story("c", unreadyPod+laterMap)
 
@@ -38,7 +39,8 @@ func TestOneWriter(t *testing.T) {
 		second := *s
 		second.engine = r.newEngine(engine.Options{}, nil)
 		_, err := second.apply()
-		r.wantError(err, "Another run is changing the component", "component NAMESPACE/c has been locked by "+record.Holder(), "When the other run has finished, run the same command again")
+		r.wantError(err, "Another run is changing the component", "component NAMESPACE/c has been locked by "+record.Holder(),
+			"When the other run has finished, run the same command again")
 		cancel()
 		if err := <-ended; err == nil {
 			t.Error("the first run ended well")
@@ -53,8 +55,9 @@ func TestOneWriter(t *testing.T) {
 	r.edit("Pod/p", `{"metadata":{"annotations":{"cluster.test/fail":null}}}`)
 	s.prior = nil
 	for name, holder := range map[string]string{
-		"a process of this host that is gone": record.Hostname() + record.ProcessInfix + "999999999" + record.RunInfix + record.ProcessSpace() + "-1",
-		"another host that is gone":           "other, process 7, run 4026531836-1",
+		"a process of this host that is gone": record.Hostname() + record.ProcessInfix + "999999999" + record.RunInfix +
+			record.ProcessSpace() + "-1",
+		"another host that is gone": "other, process 7, run 4026531836-1",
 	} {
 		t.Run(name, func(*testing.T) {
 			s.write(unreadyPod + laterMap + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: another}, data: {k: '" + name + "'}}")

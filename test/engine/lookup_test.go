@@ -32,7 +32,9 @@ func TestKubeconfigLookups(t *testing.T) {
 	c := component.Component{Name: "a", Namespace: "a", Content: component.Content{
 		Source: source.Files{
 			".component-config.yaml": "",
-			"a.yaml":                 "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: '{{ lookupWithKubeConfig \"v1\" \"Secret\" \"a\" \"b\" \"" + kubeconfig + "\" | toJson }}'}\n",
+			"a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: '{{ lookupWithKubeConfig \"v1\" \"Secret\" \"a\" \"b\" \"" +
+				kubeconfig +
+				"\" | toJson }}'}\n",
 		},
 	}}
 	_, err := engine.Offline(engine.Options{}).Render(t.Context(), c)
@@ -59,14 +61,16 @@ func TestMustLookupOfWhatComesLater(t *testing.T) {
 			})
 		}
 	}}})
-	const app = `{apiVersion: v1, kind: ConfigMap, metadata: {name: app}, data: {size: '{{ (mustLookup "GROUP/v1" "Widget" "NAMESPACE" "ours").spec.size }}'}}`
+	const app = `{apiVersion: v1, kind: ConfigMap, metadata: {name: app}, ` +
+		`data: {size: '{{ (mustLookup "GROUP/v1" "Widget" "NAMESPACE" "ours").spec.size }}'}}`
 	s := r.story("c", app)
 	s.component.Values = map[string]any{"a": "b"}
 	_, err := s.plan()
 	if missing := new(fault.MissingInputError); !errors.As(err, &missing) {
 		t.Errorf("the plan fails: %v", err)
 	}
-	r.wantError(err, `files["all.yaml"], line 1: mustLookup: Widget "ours" of GROUP/v1 does not exist in namespace "NAMESPACE". Create it, or add`)
+	r.wantError(err,
+		`files["all.yaml"], line 1: mustLookup: Widget "ours" of GROUP/v1 does not exist in namespace "NAMESPACE". Create it, or add`)
 	if _, err := s.execute(t.Context(), nil); err != nil {
 		t.Fatal(full(err))
 	}
@@ -97,12 +101,16 @@ data:
   nobody: {{ dig "data" "k" "" (lookup "v1" "ConfigMap" "NAMESPACE" "nobody") | quote }}
 `
 	reader, other := r.story("reader", ""), r.story("other", configMap("other"))
-	reader.component.Source = source.HelmChart{Path: r.chart(map[string]string{"Chart.yaml": "{apiVersion: v2, name: reader, version: 1.0.0}", "templates/all.yaml": lookups})}
-	own, foreign := r.place(" Service/NAMESPACE/own   component NAMESPACE/reader creates it"), r.place(" ConfigMap/NAMESPACE/other   component NAMESPACE/other creates it")
+	reader.component.Source = source.HelmChart{
+		Path: r.chart(map[string]string{"Chart.yaml": "{apiVersion: v2, name: reader, version: 1.0.0}", "templates/all.yaml": lookups}),
+	}
+	own, foreign := r.place(" Service/NAMESPACE/own   component NAMESPACE/reader creates it"), r.place(
+		" ConfigMap/NAMESPACE/other   component NAMESPACE/other creates it")
 	for name, order := range map[string][]*story{"the reader first": {reader, other}, "the reader last": {other, reader}} {
 		run(t, reader, other)
 		said := text(order[0].mustPlan().Checked.Warnings) + text(order[1].mustPlan().Checked.Warnings)
-		if !strings.Contains(said, r.place("Templates of component NAMESPACE/reader look up")) || strings.Count(said, own) != 1 || strings.Count(said, foreign) != 1 || strings.Contains(said, "nobody") {
+		if !strings.Contains(said, r.place("Templates of component NAMESPACE/reader look up")) || strings.Count(said, own) != 1 ||
+			strings.Count(said, foreign) != 1 || strings.Contains(said, "nobody") {
 			t.Errorf("%s:\n%s", name, said)
 		}
 	}

@@ -43,7 +43,9 @@ func TestAdditionalManagedTypes(t *testing.T) {
 		t.Errorf("the plan of types that the component brings itself says %q", said)
 	}
 	// The operator makes its CRD when it runs.
-	r.wire.onceBefore(func(q request) bool { return q.writes() && strings.HasSuffix(q.path, "/configmaps/zz-operator") }, func() { r.create(gadgetType) })
+	r.wire.onceBefore(func(q request) bool {
+		return q.writes() && strings.HasSuffix(q.path, "/configmaps/zz-operator")
+	}, func() { r.create(gadgetType) })
 	s.mustApply()
 	written := func(method string) []string {
 		var names []string
@@ -138,7 +140,8 @@ func TestEvents(t *testing.T) {
 	}, r.events(uid)); diff != "" {
 		t.Error(diff)
 	}
-	s.write("{apiVersion: v1, kind: Pod, metadata: {name: x, annotations: {cluster.test/fail: not-ready}}, spec: {containers: [{name: x, image: registry.example/app:1}]}}")
+	s.write("{apiVersion: v1, kind: Pod, metadata: {name: x, annotations: {cluster.test/fail: not-ready}}, " +
+		"spec: {containers: [{name: x, image: registry.example/app:1}]}}")
 	s.component.ReadyTimeout = time.Second
 	if _, err := s.apply(); err == nil {
 		t.Fatal("it became ready")

@@ -18,7 +18,8 @@ const nightlyReport = `
 ---
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: VERSION}, spec: {storageClassName: late, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 ---
-{apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "0 3 1 1 *", suspend: true, jobTemplate: {spec: {template: ` + nightlyPod + `}}}}`
+{apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "0 3 1 1 *", suspend: true, jobTemplate: {spec: {template: ` +
+	nightlyPod + `}}}}`
 
 const nightlyPod = `{metadata: {labels: {app: report}, annotations: {cluster.test/fail: unschedulable}}, spec: {restartPolicy: Never, serviceAccountName: VERSION,
 volumes: [{name: v, persistentVolumeClaim: {claimName: VERSION}}], containers: [{name: c, image: app, envFrom: [{configMapRef: {name: VERSION}}]}]}}`
@@ -37,7 +38,8 @@ func TestPruningAsksThePods(t *testing.T) {
 	r.wire.clear()
 	approved := s.mustPlan().Preview.Planned
 	r.compare([]string(nil), r.wire.all(listsPods))
-	r.create(fmt.Sprintf(`{apiVersion: batch/v1, kind: Job, metadata: {name: tonight, ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: report, uid: %s}]}, spec: {template: %s}}`,
+	r.create(fmt.Sprintf(`{apiVersion: batch/v1, kind: Job, metadata: {name: tonight, `+
+		`ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: report, uid: %s}]}, spec: {template: %s}}`,
 		r.mustLive("CronJob.batch/report").GetUID(), strings.ReplaceAll(nightlyPod, "VERSION", "a")))
 	pods := func() int {
 		list, err := r.others.List(t.Context(), cluster.PodType, r.namespace, "")

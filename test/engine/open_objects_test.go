@@ -35,7 +35,9 @@ func TestOpenObjectsAreAnnounced(t *testing.T) {
 	s.component.Defaults.Adoption = component.AdoptIfUnowned
 	approved := s.mustPlan()
 	said := text(approved.Checked.Warnings)
-	for _, part := range []string{"1 existing object will be adopted", "ConfigMap/NAMESPACE/theirs   no owner; fields set by kubectl-edit; changes known after apply"} {
+	for _, part := range []string{
+		"1 existing object will be adopted", "ConfigMap/NAMESPACE/theirs   no owner; fields set by kubectl-edit; changes known after apply",
+	} {
 		if !strings.Contains(said, r.place(part)) {
 			t.Errorf("the plan does not say %q:\n%s", r.place(part), said)
 		}

@@ -123,7 +123,9 @@ func (r *rig) blueprintAsObject() {
 		_, err := r.engine.DeleteBlueprint(r.Context(), b.Identity, *second)
 		done <- err
 	}()
-	r.eventually("the blueprint is being deleted", func() bool { return r.mustLive("Blueprint.core.cs.sap.com/web").GetDeletionTimestamp() != nil })
+	r.eventually("the blueprint is being deleted", func() bool {
+		return r.mustLive("Blueprint.core.cs.sap.com/web").GetDeletionTimestamp() != nil
+	})
 	r.edit("Blueprint.core.cs.sap.com/web", `{"metadata": {"finalizers": null}}`)
 	r.must(<-done)
 	if r.live("Blueprint.core.cs.sap.com/web") != nil {
@@ -132,7 +134,8 @@ func (r *rig) blueprintAsObject() {
 }
 
 func (r *rig) foreignBlueprint() {
-	r.create(fmt.Sprintf("{apiVersion: core.cs.sap.com/v1alpha1, kind: Blueprint, metadata: {name: web}, spec: {files: {a.yaml: %q}}}", saying("three")["deploy/web.yaml"]))
+	r.create(fmt.Sprintf("{apiVersion: core.cs.sap.com/v1alpha1, kind: Blueprint, metadata: {name: web}, spec: {files: {a.yaml: %q}}}",
+		saying("three")["deploy/web.yaml"]))
 	s := r.story("made", "")
 	s.component.Source, s.component.Blueprint = nil, &component.BlueprintRef{Namespace: r.namespace, Name: "web"}
 	s.mustApply()
@@ -163,7 +166,10 @@ func (r *rig) nestedComponent() {
 	const inner = "Component.core.cs.sap.com/inner"
 	r.eventually("the object is there", func() bool { return r.live(inner) != nil })
 	obj := r.mustLive(inner)
-	obj.Object["status"] = map[string]any{"observedGeneration": obj.GetGeneration(), "conditions": []any{map[string]any{"type": "Ready", "status": "False", "reason": "Processing"}}}
+	obj.Object["status"] = map[string]any{
+		"observedGeneration": obj.GetGeneration(),
+		"conditions":         []any{map[string]any{"type": "Ready", "status": "False", "reason": "Processing"}},
+	}
 	_, err := r.client(obj).UpdateStatus(r.Context(), obj, metav1.UpdateOptions{})
 	r.must(err)
 	select {
@@ -172,7 +178,9 @@ func (r *rig) nestedComponent() {
 	default:
 	}
 	obj = r.mustLive(inner)
-	obj.Object["status"] = map[string]any{"observedGeneration": obj.GetGeneration(), "conditions": []any{map[string]any{"type": "Ready", "status": "True"}}}
+	obj.Object["status"] = map[string]any{
+		"observedGeneration": obj.GetGeneration(), "conditions": []any{map[string]any{"type": "Ready", "status": "True"}},
+	}
 	_, err = r.client(obj).UpdateStatus(r.Context(), obj, metav1.UpdateOptions{})
 	r.must(err)
 	r.must(<-done)
@@ -186,7 +194,8 @@ func TestWithoutComponentOperator(t *testing.T) {
 	r := newRig(t)
 	s := r.story("outer", nested)
 	_, err := s.plan()
-	r.wantError(err, "component-operator is not installed: Component.core.cs.sap.com/inner, from files", "Install component-operator first", `api_versions = ["core.cs.sap.com/v1alpha1"]`)
+	r.wantError(err, "component-operator is not installed: Component.core.cs.sap.com/inner, from files",
+		"Install component-operator first", `api_versions = ["core.cs.sap.com/v1alpha1"]`)
 	s.component.APIVersions = []string{"core.cs.sap.com/v1alpha1"}
 	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "could not be checked") {
 		t.Errorf("the plan says:\n%s", said)

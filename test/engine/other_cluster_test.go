@@ -53,7 +53,8 @@ func TestTheChangeOfTheClusterIsAllowed(t *testing.T) {
 	r.wantError(err, "The provider points to a different cluster", "Run terraform plan without -refresh=false")
 
 	plan := s.mustPlan()
-	if plan.Preview.Planned.Summary != "2 to create" || !slices.Equal(slices.Sorted(maps.Values(actions(plan))), []decide.Action{decide.Adopt, decide.Adopt}) {
+	if plan.Preview.Planned.Summary != "2 to create" ||
+		!slices.Equal(slices.Sorted(maps.Values(actions(plan))), []decide.Action{decide.Adopt, decide.Adopt}) {
 		t.Errorf("the plan is %s, %v", plan.Preview.Planned.Summary, actions(plan))
 	}
 	s.mustApply()
@@ -71,7 +72,10 @@ func TestTheOtherClusterHasSuchAComponent(t *testing.T) {
 	there.elsewhere(engine.Options{})
 	there.mustApply()
 	s := r.story("c", twoMaps)
-	s.prior = &record.Prior{State: record.State{Objects: maps.Clone(there.prior.Objects), Status: component.StatusReady, Revision: 7}, Private: record.Private{Instance: "former", ClusterID: "former-cluster"}}
+	s.prior = &record.Prior{
+		State:   record.State{Objects: maps.Clone(there.prior.Objects), Status: component.StatusReady, Revision: 7},
+		Private: record.Private{Instance: "former", ClusterID: "former-cluster"},
+	}
 	s.elsewhere(engine.Options{Settings: session.Options{AllowClusterChange: true}})
 	_, err := s.plan()
 	r.wantError(err, "The component already exists", "import")

@@ -13,7 +13,8 @@ func under(policy, manifest string) string {
 	return strings.Replace(manifest, "name: ", "annotations: {terraform-provider-component/reconcile-policy: "+policy+"}, name: ", 1)
 }
 
-const podOfOthers = "{apiVersion: v1, kind: Pod, metadata: {name: theirs, annotations: {cluster.test/fail: not-ready}}, spec: {containers: [{name: x, image: registry.example/app:1}]}}"
+const podOfOthers = "{apiVersion: v1, kind: Pod, metadata: {name: theirs, annotations: {cluster.test/fail: not-ready}}, " +
+	"spec: {containers: [{name: x, image: registry.example/app:1}]}}"
 
 // An object with the policy never is waited for, compared with its manifest, and left alone.
 func TestObjectsThatAreOnlyWaitedFor(t *testing.T) {
@@ -21,7 +22,8 @@ func TestObjectsThatAreOnlyWaitedFor(t *testing.T) {
 	r := newRig(t)
 	later := strings.Replace(configMap("later"), "name: ", `annotations: {terraform-provider-component/apply-order: "1"}, name: `, 1)
 	s := r.story("c", under("never", "{apiVersion: v1, kind: Pod, metadata: {name: theirs}, spec: {priorityClassName: high}}")+"\n---\n"+later)
-	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, r.place("Component NAMESPACE/c will wait for 1 object that it does not manage")) ||
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said,
+		r.place("Component NAMESPACE/c will wait for 1 object that it does not manage")) ||
 		!strings.Contains(said, r.place("Pod/NAMESPACE/theirs: it does not exist")) {
 		t.Errorf("the plan says:\n%s", said)
 	}
@@ -41,7 +43,10 @@ func TestObjectsThatAreOnlyWaitedFor(t *testing.T) {
 	r.must(<-done)
 	r.mustLive("ConfigMap/later")
 	s.mustApply()
-	r.compare(map[string]string{r.place("Pod/NAMESPACE/theirs"): "waited for", r.place("ConfigMap/NAMESPACE/later"): s.prior.Changes[r.place("ConfigMap/NAMESPACE/later")]}, s.prior.Changes)
+	r.compare(map[string]string{
+		r.place("Pod/NAMESPACE/theirs"):      "waited for",
+		r.place("ConfigMap/NAMESPACE/later"): s.prior.Changes[r.place("ConfigMap/NAMESPACE/later")],
+	}, s.prior.Changes)
 	if len(s.prior.Objects) != 1 {
 		t.Errorf("state has %v", s.prior.Objects)
 	}
@@ -73,7 +78,8 @@ func TestObjectsThatAreCreatedIfAbsent(t *testing.T) {
 	r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs}, data: {partitions: '3', more: x}}")
 	s := r.story("c", topic("theirs", "6")+"\n---\n"+topic("ours", "6"))
 	s.component.Defaults.Adoption = component.AdoptNever
-	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, `.data.partitions: "3" -> "6"`) || strings.Contains(said, "adopted") {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, `.data.partitions: "3" -> "6"`) ||
+		strings.Contains(said, "adopted") {
 		t.Errorf("the plan says:\n%s", said)
 	}
 	s.mustApply()

@@ -72,7 +72,9 @@ func TestAnObjectGoesFromOneComponentToAnother(t *testing.T) {
 	a.mustApply()
 	uid := r.mustLive("ConfigMap/two").GetUID()
 
-	b := r.story("b", "{apiVersion: v1, kind: ConfigMap, metadata: {name: two, annotations: {terraform-provider-component/adoption-policy: always}}, data: {k: b}}")
+	b := r.story("b",
+		"{apiVersion: v1, kind: ConfigMap, metadata: {name: two, annotations: {terraform-provider-component/adoption-policy: always}}, "+
+			"data: {k: b}}")
 	plan := b.mustPlan()
 	warnings := text(plan.Checked.Warnings)
 	for _, part := range []string{"1 existing object will be adopted", "owned by component NAMESPACE/a", `.data.k: "1" -> "b"`} {
@@ -165,7 +167,9 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: reg
 		t.Parallel()
 		r := newRig(t)
 		obj := r.create("{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {password: plain-visible-pw, same: equal-pw}}")[0]
-		r.edit("Secret/s", `{"metadata": {"annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{\"stringData\":{\"password\":\"plain-visible-pw\"}}"}}}`)
+		r.edit("Secret/s",
+			`{"metadata": {"annotations": {"kubectl.kubernetes.io/last-applied-configuration": `+
+				`"{\"stringData\":{\"password\":\"plain-visible-pw\"}}"}}}`)
 		s := r.story("c", "{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {password: other-pw, same: equal-pw}}")
 		warnings := text(s.mustPlan().Checked.Warnings)
 		if !strings.Contains(warnings, ".data.password: (sensitive) -> (sensitive)") || strings.Contains(warnings, ".data.same") {
@@ -216,7 +220,9 @@ func TestOwnersThatAreGoneCountAsNone(t *testing.T) {
 	})
 
 	for name, owner := range map[string]func(r *rig) component.Owner{
-		"the same component in another cluster": func(r *rig) component.Owner { return component.NewOwner("another-cluster", r.namespace, "c") },
+		"the same component in another cluster": func(r *rig) component.Owner {
+			return component.NewOwner("another-cluster", r.namespace, "c")
+		},
 		"a component in a namespace that does not exist": func(r *rig) component.Owner {
 			return component.NewOwner("another-cluster", r.namespace+"-none", "c")
 		},
@@ -345,7 +351,8 @@ func TestFieldsOfFormerToolsAreTakenOverAtAdoption(t *testing.T) {
 		r.apply("kustomize-controller", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: theirs, extra: theirs}}")
 		r.apply("other-tool", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {other: theirs}}")
 		s := r.story("c", manifest)
-		if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, `.data.extra: "theirs"`) || strings.Contains(warnings, ".data.other") {
+		if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, `.data.extra: "theirs"`) ||
+			strings.Contains(warnings, ".data.other") {
 			t.Errorf("the plan shows another thing than what goes:\n%s", warnings)
 		}
 		s.mustApply()

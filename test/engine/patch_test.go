@@ -20,8 +20,9 @@ import (
 
 const (
 	patchPolicy = "terraform-provider-component/update-policy: patch"
-	theirConfig = `{apiVersion: v1, kind: ConfigMap, metadata: {name: dns, annotations: {default: "true"}}, data: {Corefile: theirs, ttl: "30", cache: "on"}}`
-	theirAgent  = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: agent}, spec: {selector: {matchLabels: {app: agent}},
+	theirConfig = `{apiVersion: v1, kind: ConfigMap, metadata: {name: dns, annotations: {default: "true"}}, data: {Corefile: theirs, ` +
+		`ttl: "30", cache: "on"}}`
+	theirAgent = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: agent}, spec: {selector: {matchLabels: {app: agent}},
   template: {metadata: {labels: {app: agent}}, spec: {nodeSelector: {kubernetes.io/os: linux}, containers: [{name: agent, image: "agent:1", env: [{name: A, value: a}]}]}}}}`
 )
 
@@ -30,7 +31,8 @@ func configPatch(annotations, data string) string {
 }
 
 func agentPatch(pod string) string {
-	return `{apiVersion: apps/v1, kind: Deployment, metadata: {name: agent, annotations: {` + patchPolicy + `}}, spec: {template: {spec: {` + pod + `}}}}`
+	return `{apiVersion: apps/v1, kind: Deployment, metadata: {name: agent, annotations: {` + patchPolicy +
+		`}}, spec: {template: {spec: {` + pod + `}}}}`
 }
 
 // substanceOf returns the content of an object, and the fields of its managers.
@@ -47,12 +49,14 @@ func TestAPatchIsTakenBack(t *testing.T) {
 	r.apply("platform", theirConfig)
 	r.apply("platform", theirAgent)
 	config, agent := r.substanceOf("ConfigMap/dns"), r.substanceOf("Deployment.apps/agent")
-	onAgent := "\n---\n" + agentPatch(`nodeSelector: null, containers: [{name: agent, env: [{name: B, value: b}], resources: {limits: {cpu: 1000m}}}]`)
+	onAgent := "\n---\n" +
+		agentPatch(`nodeSelector: null, containers: [{name: agent, env: [{name: B, value: b}], resources: {limits: {cpu: 1000m}}}]`)
 	s := r.story("c", configPatch(", default: null", `ttl: "5", extra: ours, cache: null`)+onAgent)
 	s.wantWarnings("will patch 2 objects", `.data.ttl: "30" -> "5"`, "Deployment.apps/NAMESPACE/agent   restarts 1 pod")
 	s.mustApply()
 	r.wantFields(map[string]any{
-		"ConfigMap/dns data": map[string]any{"Corefile": "theirs", "ttl": "5", "extra": "ours"}, "ConfigMap/dns metadata.annotations": nil, "ConfigMap/dns metadata.labels": nil,
+		"ConfigMap/dns data": map[string]any{"Corefile": "theirs", "ttl": "5", "extra": "ours"}, "ConfigMap/dns metadata.annotations": nil,
+		"ConfigMap/dns metadata.labels":                         nil,
 		"Deployment.apps/agent spec.template.spec.nodeSelector": nil,
 	})
 
@@ -225,7 +229,8 @@ func TestFormerValuesOfASecretStaySecret(t *testing.T) {
 	r := newRig(t)
 	r.create(`{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: their-password, token: their-token}}`)
 	before := r.field("Secret/login", "data")
-	s := r.story("c", `{apiVersion: v1, kind: Secret, metadata: {name: login, annotations: {`+patchPolicy+`}}, stringData: {password: our-password, token: null}}`)
+	s := r.story("c", `{apiVersion: v1, kind: Secret, metadata: {name: login, annotations: {`+patchPolicy+
+		`}}, stringData: {password: our-password, token: null}}`)
 	seen := text(s.mustPlan().Checked.Warnings)
 	result := s.mustApply()
 	r.wantFields(map[string]any{"Secret/login data": map[string]any{"password": base64.StdEncoding.EncodeToString([]byte("our-password"))}})
@@ -240,7 +245,8 @@ func TestFormerValuesOfASecretStaySecret(t *testing.T) {
 	s.mustApply()
 	r.compare(before, r.field("Secret/login", "data"))
 	for _, secret := range []string{"their-password", "their-token", "our-password"} {
-		if strings.Contains(seen, secret) || strings.Contains(seen, base64.StdEncoding.EncodeToString([]byte(secret))) || !strings.Contains(seen, ".data.password") {
+		if strings.Contains(seen, secret) || strings.Contains(seen, base64.StdEncoding.EncodeToString([]byte(secret))) ||
+			!strings.Contains(seen, ".data.password") {
 			t.Errorf("%s is printed, or its field is not:\n%s", secret, seen)
 		}
 	}
@@ -249,7 +255,8 @@ func TestFormerValuesOfASecretStaySecret(t *testing.T) {
 func TestAPatchKeepsTheOrderOfLists(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.create(strings.Replace(theirAgent, "{name: A, value: a}", "{name: A, value: a}, {name: B, value: b}, {name: D, value: one}, {name: D, value: two}", 1))
+	r.create(strings.Replace(theirAgent, "{name: A, value: a}",
+		"{name: A, value: a}, {name: B, value: b}, {name: D, value: one}, {name: D, value: two}", 1))
 	variables := func() (all string) {
 		env, _ := object.ValueAt(r.mustLive("Deployment.apps/agent").Object, "/spec/template/spec/containers/0/env")
 		for _, variable := range env.([]any) {
@@ -270,7 +277,8 @@ func TestAPatchKeepsTheOrderOfLists(t *testing.T) {
 func TestAPatchComesBeforeThePodsThatNeedIt(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.story("c", `{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, annotations: {`+patchPolicy+`}}, imagePullSecrets: [{name: registry}]}
+	r.story("c", `{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, annotations: {`+patchPolicy+
+		`}}, imagePullSecrets: [{name: registry}]}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: x}}
 ---
@@ -306,11 +314,15 @@ func TestPatchesThatAreRefused(t *testing.T) {
 	r := newRig(t)
 	r.create(theirAgent)
 	for manifest, says := range map[string]string{
-		configPatch(`, default: "null"`, ""):                                                                                                        "kustomize writes instead of null",
-		strings.Replace(configPatch("", ""), "name: dns", "name: dns, labels: null", 1):                                                             "cannot remove all labels",
-		configPatch(", terraform-provider-component/reconcile-policy: once", ""):                                                                    "cannot be a Helm hook, or have a reconcile-policy",
-		agentPatch("containers: [{name: agent, imgae: x}]"):                                                                                         "its lists cannot be merged",
-		strings.Replace(agentPatch(""), "spec: {template: {", "spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, ", 1): "Remove the field from the patch",
+		configPatch(`, default: "null"`,
+			""): "kustomize writes instead of null",
+		strings.Replace(configPatch("", ""), "name: dns", "name: dns, labels: null",
+			1): "cannot remove all labels",
+		configPatch(", terraform-provider-component/reconcile-policy: once",
+			""): "cannot be a Helm hook, or have a reconcile-policy",
+		agentPatch("containers: [{name: agent, imgae: x}]"): "its lists cannot be merged",
+		strings.Replace(agentPatch(""), "spec: {template: {",
+			"spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, ", 1): "Remove the field from the patch",
 	} {
 		_, err := r.story("c", manifest).plan()
 		r.wantError(err, says)

@@ -129,8 +129,10 @@ func TestAnObjectGoesThereAndBack(t *testing.T) {
 // Nothing of what two components create is in the cluster when both are planned.
 func TestTwoPlansThatCreateTheSameObjectAreRefused(t *testing.T) {
 	t.Parallel()
-	const crd, hook = "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: rivals.NAMESPACE.example}, spec: {group: NAMESPACE.example, scope: Namespaced, " +
-		"names: {kind: Rival, plural: rivals}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}\n---\n",
+	const crd, hook = "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: rivals.NAMESPACE.example}, " +
+		"spec: {group: NAMESPACE.example, scope: Namespaced, " +
+		"names: {kind: Rival, plural: rivals}, " +
+		"versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}\n---\n",
 		"{apiVersion: v1, kind: ConfigMap, metadata: {name: step, annotations: {terraform-provider-component/purge-order: '1'}}}\n---\n"
 	r := newRig(t)
 	a, b := r.story("a", r.place(mapOfA+crd+hook)), r.story("b", r.place(mapOfA+mapOfB+crd+hook))
@@ -211,7 +213,8 @@ func TestADestroyedComponentReleasesWhatMoves(t *testing.T) {
 			released := a.planDelete()
 			run(t, a, b)
 			destroy := func() {
-				if _, err := a.runDeletion(t.Context(), engine.Deletion{Identity: a.identity(), Prior: *a.prior, Timeout: patience, Approved: released}); err != nil {
+				if _, err := a.runDeletion(t.Context(),
+					engine.Deletion{Identity: a.identity(), Prior: *a.prior, Timeout: patience, Approved: released}); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -302,10 +305,13 @@ func TestThePlanOfADestructionSaysWhatBecomesOfData(t *testing.T) {
 		"StatefulSet.apps/shop/cache": `{"spec":{"volumeClaimTemplates":[{"metadata":{"name":"data"}}]}}`,
 	}}}
 	for id, policy := range map[string]component.DeletePolicy{
-		"PersistentVolumeClaim/shop/data": component.DeleteDelete, "PersistentVolumeClaim/shop/kept": component.DeleteOrphan, "ConfigMap/shop/settings": component.DeleteDelete,
-		"StatefulSet.apps/shop/db": component.DeleteDelete, "StatefulSet.apps/shop/cache": component.DeleteDelete, "CustomResourceDefinition.apiextensions.k8s.io/widgets.example.org": component.DeleteOrphan,
+		"PersistentVolumeClaim/shop/data": component.DeleteDelete, "PersistentVolumeClaim/shop/kept": component.DeleteOrphan,
+		"ConfigMap/shop/settings":  component.DeleteDelete,
+		"StatefulSet.apps/shop/db": component.DeleteDelete, "StatefulSet.apps/shop/cache": component.DeleteDelete,
+		"CustomResourceDefinition.apiextensions.k8s.io/widgets.example.org": component.DeleteOrphan,
 	} {
-		prior.Private.Inventory = append(prior.Private.Inventory, record.PrivateItem{Key: id, ID: id, Traits: record.Traits{DeletePolicy: policy}})
+		prior.Private.Inventory = append(prior.Private.Inventory,
+			record.PrivateItem{Key: id, ID: id, Traits: record.Traits{DeletePolicy: policy}})
 	}
 	_, warnings := engine.Offline(engine.Options{}).PlanDelete(t.Context(), component.Identity{Namespace: "shop", Name: "db"}, prior)
 	want := `2 objects of component shop/db will be deleted with their data

@@ -13,7 +13,8 @@ import (
 func TestStoppingWaitsUntilThePodsAreGone(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s := r.story("c", strings.Replace(workload("Deployment", "web", ""), "template: {metadata: {", "template: {metadata: {finalizers: [example.com/hold], ", 1))
+	s := r.story("c", strings.Replace(workload("Deployment", "web", ""), "template: {metadata: {",
+		"template: {metadata: {finalizers: [example.com/hold], ", 1))
 	s.mustApply()
 	pods, err := r.others.List(t.Context(), cluster.PodType, r.namespace, "")
 	r.must(err)

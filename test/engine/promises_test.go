@@ -160,7 +160,8 @@ func TestApplyDoesWhatThePlanSaysOrFails(t *testing.T) {
 		}
 		r.wantFields(map[string]any{
 			"ConfigMap/NAMESPACE-more/first data.k": "v", "Widget.GROUP/w spec.cpu": "1000m", "Widget.GROUP/w spec.tls": map[string]any{},
-			"Secret/s data.password": "UzNjcjN0LVpxOSE=", "Service/d metadata.namespace": r.namespace, "Deployment.apps/d spec.replicas": int64(1),
+			"Secret/s data.password": "UzNjcjN0LVpxOSE=", "Service/d metadata.namespace": r.namespace,
+			"Deployment.apps/d spec.replicas": int64(1),
 		})
 	})
 
@@ -169,7 +170,8 @@ func TestApplyDoesWhatThePlanSaysOrFails(t *testing.T) {
 		r := newRig(t)
 		s := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: '1'}}")
 		approved := s.mustPlan().Preview.Planned.Objects
-		s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: '2'}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
+		s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: '2'}}\n---\n" +
+			"{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
 		r.wire.clear()
 		result, err := s.execute(t.Context(), approved)
 		r.wantError(err, "The plan is stale", "ConfigMap/NAMESPACE/other, ConfigMap/NAMESPACE/x", "Nothing was applied")
@@ -181,7 +183,8 @@ func TestApplyDoesWhatThePlanSaysOrFails(t *testing.T) {
 	t.Run("an object that the new source lacks makes the plan stale too", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
-		s := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
+		s := r.story("c",
+			"{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
 		approved := s.mustPlan().Preview.Planned.Objects
 		s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}")
 		_, err := s.execute(t.Context(), approved)
@@ -344,7 +347,8 @@ func TestTheInventoryIsTrueAlsoOnError(t *testing.T) {
 
 		r.remove("ConfigMap/two")
 		s.mustApply()
-		wantInventory(t, s, &apply.Result{State: s.prior.State}, "ConfigMap/NAMESPACE/one", "ConfigMap/NAMESPACE/two", "Secret/NAMESPACE/two", "ConfigMap/NAMESPACE/three")
+		wantInventory(t, s, &apply.Result{State: s.prior.State}, "ConfigMap/NAMESPACE/one", "ConfigMap/NAMESPACE/two",
+			"Secret/NAMESPACE/two", "ConfigMap/NAMESPACE/three")
 		if r.mustLive("ConfigMap/one").GetUID() != one {
 			t.Error("what was applied before was made anew")
 		}
@@ -372,8 +376,9 @@ func TestTheInventoryIsTrueAlsoOnError(t *testing.T) {
 		result, err := s.execute(t.Context(), planned)
 		r.wantError(err, "ConfigMap/NAMESPACE/two")
 		want := map[string]string{
-			r.place("ConfigMap/NAMESPACE/one"): planned[r.place("ConfigMap/NAMESPACE/one")],
-			r.place("ConfigMap/NAMESPACE/two"): before[r.place("ConfigMap/NAMESPACE/two")], r.place("ConfigMap/NAMESPACE/three"): before[r.place("ConfigMap/NAMESPACE/three")],
+			r.place("ConfigMap/NAMESPACE/one"):   planned[r.place("ConfigMap/NAMESPACE/one")],
+			r.place("ConfigMap/NAMESPACE/two"):   before[r.place("ConfigMap/NAMESPACE/two")],
+			r.place("ConfigMap/NAMESPACE/three"): before[r.place("ConfigMap/NAMESPACE/three")],
 		}
 		if diff := cmp.Diff(want, result.Objects); diff != "" {
 			t.Error(diff)

@@ -21,7 +21,8 @@ func TestObjectsAreReadyWhenTheirConditionHolds(t *testing.T) {
 	s.component.ReadyWhen = component.Conditions{"Pod/*/exporter": "true", "ConfigMap/*/gate": "false"}
 	s.component.ReadyTimeout = time.Second
 	_, err := s.apply()
-	r.wantError(err, "ConfigMap/NAMESPACE/gate", "the condition is not met yet: object.?data.?state.orValue('') == 'open'", "1 object of later waves was not applied yet")
+	r.wantError(err, "ConfigMap/NAMESPACE/gate", "the condition is not met yet: object.?data.?state.orValue('') == 'open'",
+		"1 object of later waves was not applied yet")
 	states := func() map[string]string {
 		report, err := s.engine.Report(t.Context(), s.identity(), 0)
 		r.must(err)
@@ -46,10 +47,12 @@ func TestObjectsAreReadyWhenTheirConditionHolds(t *testing.T) {
 	r.edit("ConfigMap/gate", `{"data": {"state": "open"}}`)
 	r.must(<-done)
 	s.wantNothingToDo()
-	r.compare(map[string]string{id: "Ready", r.place("ConfigMap/NAMESPACE/later"): "Ready", r.place("Pod/NAMESPACE/exporter"): "Ready"}, states())
+	r.compare(map[string]string{id: "Ready", r.place("ConfigMap/NAMESPACE/later"): "Ready", r.place("Pod/NAMESPACE/exporter"): "Ready"},
+		states())
 	s.mustDestroy()
 
-	s.write(`{apiVersion: v1, kind: ConfigMap, metadata: {name: gate, annotations: {terraform-provider-component/ready-when: "objct.data.x == 1"}}}`)
+	s.write(`{apiVersion: v1, kind: ConfigMap, ` +
+		`metadata: {name: gate, annotations: {terraform-provider-component/ready-when: "objct.data.x == 1"}}}`)
 	_, err = s.plan()
 	r.wantError(err, "ConfigMap/NAMESPACE/gate", "terraform-provider-component/ready-when: column 1: undeclared reference to 'objct'")
 }

@@ -40,14 +40,19 @@ func TestDriftBetweenPlanAndApplyIsNotForgotten(t *testing.T) {
 func TestAValueThatReadsLikeAMaskDrifts(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s := r.story("c", `{apiVersion: v1, kind: ConfigMap, metadata: {name: one}, data: {a: "(sensitive, v1)", b: "(ignored once created)", c: "(1.0 KiB, sha256:00)"}}`)
+	s := r.story("c",
+		`{apiVersion: v1, kind: ConfigMap, metadata: {name: one}, data: {a: "(sensitive, v1)", b: "(ignored once created)", c: "(1.0 KiB, `+
+			`sha256:00)"}}`)
 	s.mustApply()
 	r.edit("ConfigMap/one", `{"data": {"a": "by hand", "b": "by hand", "c": "by hand"}}`)
 	if drift := s.drift("ConfigMap/NAMESPACE/one"); len(drift) != 3 {
 		t.Errorf("the drift is %q", drift)
 	}
 	s.mustApply()
-	r.wantFields(map[string]any{"ConfigMap/one data.a": "(sensitive, v1)", "ConfigMap/one data.b": "(ignored once created)", "ConfigMap/one data.c": "(1.0 KiB, sha256:00)"})
+	r.wantFields(map[string]any{
+		"ConfigMap/one data.a": "(sensitive, v1)", "ConfigMap/one data.b": "(ignored once created)",
+		"ConfigMap/one data.c": "(1.0 KiB, sha256:00)",
+	})
 }
 
 // An object that somebody deletes after the plan was approved is created by
@@ -160,7 +165,8 @@ func TestRefreshWithoutARecord(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if found.Gone || len(found.Objects) != 2 || !strings.Contains(text(found.Warnings), "Secret/"+r.namespace+"/component.c does not exist") {
+		if found.Gone || len(found.Objects) != 2 ||
+			!strings.Contains(text(found.Warnings), "Secret/"+r.namespace+"/component.c does not exist") {
 			t.Errorf("got %v, %s", found.Objects, text(found.Warnings))
 		}
 		if plan := s.mustPlan(); plan.NothingToDo {
@@ -265,11 +271,13 @@ func TestAVariableThatIsThereTwiceIsShownTwice(t *testing.T) {
 	s := r.story("c", `{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {replicas: 1, selector: {matchLabels: {app: d}},
   template: {metadata: {labels: {app: d}}, spec: {containers: [{name: app, image: app, resources: {requests: {cpu: 1000m}}, env: [{name: A, value: "1"}, {name: B, value: "1"}]}]}}}}`)
 	s.mustApply()
-	r.edit("Deployment.apps/d", `{"spec": {"replicas": 2, "template": {"spec": {"containers": [{"name": "app", "image": "app", "resources": {"requests": {"cpu": "1"}},
+	r.edit("Deployment.apps/d",
+		`{"spec": {"replicas": 2, "template": {"spec": {"containers": [{"name": "app", "image": "app", "resources": {"requests": {"cpu": "1"}},
 		"env": [{"name": "A", "value": "1"}, {"name": "A", "value": "2"}, {"name": "B", "value": "1"}]}]}}}}`)
 	if diff := cmp.Diff([]string{
 		".spec.replicas: 1 -> 2",
-		`.spec.template.spec.containers[0].env: [{"name":"A","value":"1"},{"name":"B","value":"1"}] -> [{"name":"A","value":"1"},{"name":"A","value":"2"},{"name":"B","value":"1"}]`,
+		`.spec.template.spec.containers[0].env: [{"name":"A","value":"1"},{"name":"B","value":"1"}] -> ` +
+			`[{"name":"A","value":"1"},{"name":"A","value":"2"},{"name":"B","value":"1"}]`,
 	}, s.drift("Deployment.apps/NAMESPACE/d")); diff != "" {
 		t.Error(diff)
 	}

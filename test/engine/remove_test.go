@@ -248,11 +248,14 @@ func TestObjectsThatChangedOwnerAreLeftAlone(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := newRig(t)
-			s := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: pruned}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: deleted}}")
+			s := r.story("c",
+				"{apiVersion: v1, kind: ConfigMap, metadata: {name: pruned}}\n"+
+					"---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: deleted}}")
 			s.mustApply()
 			r.edit("ConfigMap/pruned", relabel)
 			r.edit("ConfigMap/deleted", relabel)
-			s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: deleted, annotations: {terraform-provider-component/adoption-policy: never}}}")
+			s.write("{apiVersion: v1, kind: ConfigMap, " +
+				"metadata: {name: deleted, annotations: {terraform-provider-component/adoption-policy: never}}}")
 			s.refresh()
 			if err := s.destroy(); err != nil {
 				t.Fatal(err)
@@ -306,7 +309,8 @@ func TestForeignInstancesBlock(t *testing.T) {
 		foreign(r, 12)
 		r.wire.clear()
 		err := s.destroy()
-		r.wantError(err, "Component NAMESPACE/c cannot be deleted yet", "CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP", "12 instances",
+		r.wantError(err, "Component NAMESPACE/c cannot be deleted yet", "CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP",
+			"12 instances",
 			"NAMESPACE/theirs-00", "NAMESPACE/theirs-09", "and 2 more", "Nothing was deleted")
 		if strings.Contains(full(err), "ours") || strings.Contains(full(err), "theirs-10") {
 			t.Errorf("it names too much:\n%s", full(err))
@@ -352,7 +356,8 @@ func TestForeignInstancesBlock(t *testing.T) {
 	t.Run("not when the type itself is orphaned", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
-		s := r.story("c", strings.Replace(crdAndInstance, "{name: widgets.GROUP}", "{name: widgets.GROUP, annotations: {terraform-provider-component/delete-policy: orphan}}", 1))
+		s := r.story("c", strings.Replace(crdAndInstance, "{name: widgets.GROUP}",
+			"{name: widgets.GROUP, annotations: {terraform-provider-component/delete-policy: orphan}}", 1))
 		s.mustApply()
 		foreign(r, 1)
 		s.mustDestroy()
@@ -422,20 +427,23 @@ func TestAnObjectThatStaysKeepsItsNamespace(t *testing.T) {
 			r.wire.clear()
 			for _, skip := range []bool{false, true} {
 				s.component.SkipSafeguards = skip
-				r.wantError(s.destroy(), "Component NAMESPACE/c cannot be deleted yet", "Namespace/NAMESPACE-more", "PersistentVolumeClaim/", "/data", "delete-policy: orphan", "Nothing was deleted")
+				r.wantError(s.destroy(), "Component NAMESPACE/c cannot be deleted yet", "Namespace/NAMESPACE-more",
+					"PersistentVolumeClaim/", "/data", "delete-policy: orphan", "Nothing was deleted")
 			}
 			if got := r.deletions(); len(got) > 0 {
 				t.Errorf("it deleted %v", got)
 			}
 			_, warnings := s.engine.PlanDelete(t.Context(), s.identity(), *s.prior)
-			if said := text(warnings); !strings.Contains(said, "cannot be destroyed yet") || !strings.Contains(said, r.place("PersistentVolumeClaim/NAMESPACE-more/data")) {
+			if said := text(warnings); !strings.Contains(said, "cannot be destroyed yet") ||
+				!strings.Contains(said, r.place("PersistentVolumeClaim/NAMESPACE-more/data")) {
 				t.Errorf("the plan does not say that the destroy is refused:\n%s", said)
 			}
 			s.component.SkipSafeguards = false
 			s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}")
 			_, err := s.plan()
 			r.wantError(err, "cannot be removed yet", "Namespace/NAMESPACE-more", "PersistentVolumeClaim/data")
-			s.write(strings.Replace(namespace, "-more}", "-more, annotations: {terraform-provider-component/delete-policy: orphan}}", 1) + test.claim)
+			s.write(strings.Replace(namespace, "-more}", "-more, annotations: {terraform-provider-component/delete-policy: orphan}}", 1) +
+				test.claim)
 			s.mustApply()
 			s.mustDestroy()
 			if live := r.mustLive("PersistentVolumeClaim/NAMESPACE-more/data"); live.GetDeletionTimestamp() != nil {
@@ -457,7 +465,8 @@ func TestCopiesAndObjectsOfOwnersOutsideBlock(t *testing.T) {
 {apiVersion: v1, kind: ConfigMap, metadata: {name: ours, namespace: NAMESPACE-more}}
 `)
 	s.mustApply()
-	marks := fmt.Sprintf("labels: {terraform-provider-component/owner-id: %s}", r.mustLive("ConfigMap/NAMESPACE-more/ours").GetLabels()["terraform-provider-component/owner-id"])
+	marks := fmt.Sprintf("labels: {terraform-provider-component/owner-id: %s}",
+		r.mustLive("ConfigMap/NAMESPACE-more/ours").GetLabels()["terraform-provider-component/owner-id"])
 	outside := r.create("{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: NAMESPACE-boss}}")[0]
 	owner := func(kind, name string, uid types.UID) string {
 		return fmt.Sprintf("ownerReferences: [{apiVersion: %s, name: %s, uid: %s}]", kind, name, uid)
@@ -465,13 +474,16 @@ func TestCopiesAndObjectsOfOwnersOutsideBlock(t *testing.T) {
 	r.create(`
 {apiVersion: v1, kind: ConfigMap, metadata: {name: copied, namespace: NAMESPACE-more, ` + marks + `}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: owned-outside, namespace: NAMESPACE-more, ` + owner("rbac.authorization.k8s.io/v1, kind: ClusterRole", outside.GetName(), outside.GetUID()) + `}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: owned-outside, namespace: NAMESPACE-more, ` +
+		owner("rbac.authorization.k8s.io/v1, kind: ClusterRole", outside.GetName(), outside.GetUID()) + `}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: owned-inside, namespace: NAMESPACE-more, ` + owner("v1, kind: ConfigMap", "ours", r.mustLive("ConfigMap/NAMESPACE-more/ours").GetUID()) + `}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: owned-inside, namespace: NAMESPACE-more, ` +
+		owner("v1, kind: ConfigMap", "ours", r.mustLive("ConfigMap/NAMESPACE-more/ours").GetUID()) + `}}
 ---
 {apiVersion: GROUP/v1, kind: Widget, metadata: {name: copied, ` + marks + `}}
 ---
-{apiVersion: GROUP/v1, kind: Widget, metadata: {name: made, ` + owner("GROUP/v1, kind: Widget", "ours", r.mustLive("Widget.GROUP/ours").GetUID()) + `}}
+{apiVersion: GROUP/v1, kind: Widget, metadata: {name: made, ` +
+		owner("GROUP/v1, kind: Widget", "ours", r.mustLive("Widget.GROUP/ours").GetUID()) + `}}
 `)
 	err := s.destroy()
 	r.wantError(err, "2 objects in it: ConfigMap/copied, ConfigMap/owned-outside", "1 instance: NAMESPACE/copied", "Nothing was deleted")
@@ -505,7 +517,10 @@ func TestNamespacesAndTypesInUseAreNotRecreated(t *testing.T) {
 	s.write(manifests("b"))
 	approved := s.mustPlan()
 	r.create(theirs)
-	says := []string{"cannot be removed yet", "CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP", "Namespace/NAMESPACE-adopted", "Namespace/NAMESPACE-more", "theirs"}
+	says := []string{
+		"cannot be removed yet", "CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP", "Namespace/NAMESPACE-adopted",
+		"Namespace/NAMESPACE-more", "theirs",
+	}
 	_, err := s.plan()
 	r.wantError(err, says...)
 	_, err = s.execute(t.Context(), approved.Preview.Planned.Objects)
@@ -630,7 +645,8 @@ func TestASafeguardWithoutRightsRefuses(t *testing.T) {
 func TestAdoptedNamespaces(t *testing.T) {
 	t.Parallel()
 	manifest := func(annotations string) string {
-		return "{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-more, annotations: {" + annotations + "}}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: NAMESPACE-more}}"
+		return "{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-more, annotations: {" + annotations +
+			"}}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: NAMESPACE-more}}"
 	}
 	t.Run("are kept", func(t *testing.T) {
 		t.Parallel()
@@ -675,7 +691,8 @@ func TestAdoptedNamespaces(t *testing.T) {
 func TestAComponentInItsOwnNamespace(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s := r.story("c", "{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-home}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}")
+	s := r.story("c",
+		"{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-home}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}")
 	s.component.Namespace = r.namespace + "-home"
 	s.mustApply()
 	if owner := r.mustLive("Namespace/NAMESPACE-home").GetLabels()["terraform-provider-component/owner-id"]; owner == "" {
@@ -803,7 +820,8 @@ func TestAnInterruptedDeletionGoesOn(t *testing.T) {
 	// With a block timeouts.
 	for _, limited := range []func() context.Context{r.outOfTimeAtWatch, r.outOfTimeAfterWatch} {
 		_, err = s.runDeletion(limited(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
-		r.wantError(err, "The operation took too long", "Object is still terminating after ", "ConfigMap/NAMESPACE/one: it still has the finalizer example.org/hold")
+		r.wantError(err, "The operation took too long", "Object is still terminating after ",
+			"ConfigMap/NAMESPACE/one: it still has the finalizer example.org/hold")
 	}
 	r.edit("ConfigMap/one", `{"metadata": {"finalizers": null}}`)
 	s.mustDestroy()
@@ -816,7 +834,8 @@ func TestAnInterruptedDeletionGoesOn(t *testing.T) {
 func TestAnUpdateThatWaitsForADeletionNamesTheObject(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	const recreated = "{apiVersion: v1, kind: ConfigMap, metadata: {name: held, annotations: {terraform-provider-component/update-policy: recreate}}, data: {k: a}}"
+	const recreated = "{apiVersion: v1, kind: ConfigMap, " +
+		"metadata: {name: held, annotations: {terraform-provider-component/update-policy: recreate}}, data: {k: a}}"
 	s := r.story("c", recreated)
 	s.mustApply()
 	r.edit("ConfigMap/held", `{"metadata": {"finalizers": ["example.org/hold"]}}`)

@@ -38,7 +38,8 @@ func TestReadsGoByList(t *testing.T) {
 	testneed.In(t, testneed.Races)
 	t.Parallel()
 	r := newRig(t)
-	r.create("{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-b}}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-c}}")
+	r.create("{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-b}}\n---\n" +
+		"{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-c}}")
 	s := r.story("c", sixty(r))
 	s.mustApply()
 
@@ -92,7 +93,8 @@ func TestReadsGoByList(t *testing.T) {
 func TestACreateReadsNothingThatDoesNotExist(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.create("{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-b}}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-c}}")
+	r.create("{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-b}}\n---\n" +
+		"{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-c}}")
 	s := r.story("c", sixty(r))
 	r.wire.clear()
 	s.mustPlan()
@@ -157,7 +159,8 @@ func TestPassedDryRunsAreRemembered(t *testing.T) {
 	}
 
 	// A changed object is tried, and so is the same one in place of another.
-	s.write(strings.Replace(twoMaps, `"1"`, `"2"`, 1) + "\n---\n{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {password: another}}")
+	s.write(strings.Replace(twoMaps, `"1"`, `"2"`, 1) +
+		"\n---\n{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {password: another}}")
 	process()
 	r.wire.clear()
 	s.mustPlan()

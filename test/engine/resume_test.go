@@ -183,7 +183,8 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 			s := r.story("c", old)
 			s.mustApply()
 			s.refresh()
-			_, err := s.runDeletion(dies(r), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()})
+			_, err := s.runDeletion(dies(r),
+				engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()})
 			died := err != nil
 			if died && !r.wire.died() {
 				t.Errorf("it fails by itself: %v", err)

@@ -162,7 +162,8 @@ func (q request) String() string { return strings.TrimSuffix(q.method+" "+q.path
 // writes: the request was to change something. The Lease of a run comes and goes
 // with it, and is tested where it matters.
 func (q request) writes() bool {
-	return q.method != http.MethodGet && !strings.Contains(q.path, "/leases") && !strings.Contains(q.query, "dryRun=All") && !strings.HasSuffix(q.path, "/selfsubjectaccessreviews")
+	return q.method != http.MethodGet && !strings.Contains(q.path, "/leases") && !strings.Contains(q.query, "dryRun=All") &&
+		!strings.HasSuffix(q.path, "/selfsubjectaccessreviews")
 }
 
 // writesObjects: it was to change an object of a component, not its record or
@@ -434,7 +435,8 @@ func (r *rig) edit(id, patch string) { r.Helper(); r.editAs("kubectl-edit", id, 
 func (r *rig) editAs(manager, id, patch string) {
 	r.Helper()
 	obj := r.named(id)
-	_, err := r.client(obj).Patch(r.Context(), obj.GetName(), types.MergePatchType, []byte(r.place(patch)), metav1.PatchOptions{FieldManager: manager})
+	_, err := r.client(obj).Patch(r.Context(), obj.GetName(), types.MergePatchType, []byte(r.place(patch)),
+		metav1.PatchOptions{FieldManager: manager})
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -814,5 +816,7 @@ func (r *rig) compare(want, got any) {
 func asObjectError(err error, target **fault.ObjectError) bool { return errors.As(err, target) }
 
 func componentDefaults() component.Defaults {
-	return component.Defaults{Adoption: component.AdoptIfUnowned, Update: component.UpdateSSAOverride, Delete: component.DeleteDelete, ReapplyInterval: time.Hour}
+	return component.Defaults{
+		Adoption: component.AdoptIfUnowned, Update: component.UpdateSSAOverride, Delete: component.DeleteDelete, ReapplyInterval: time.Hour,
+	}
 }

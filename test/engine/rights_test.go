@@ -16,10 +16,19 @@ func TestRightsThatThePlanNames(t *testing.T) {
 		rules string
 		want  []string
 	}{
-		"all of them":             {`{apiGroups: [""], resources: [configmaps], verbs: ["*"]}`, nil},
-		"none to delete":          {`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}`, []string{"Component NAMESPACE/c may lack 1 permission", "delete configmaps in namespace NAMESPACE   needed to delete ConfigMap/NAMESPACE/two"}},
-		"for the very object":     {`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}, {apiGroups: [""], resources: [configmaps], verbs: [delete], resourceNames: [two]}`, nil},
-		"for another object":      {`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}, {apiGroups: [""], resources: [configmaps], verbs: [delete], resourceNames: [one]}`, []string{"Component NAMESPACE/c may lack 1 permission"}},
+		"all of them": {`{apiGroups: [""], resources: [configmaps], verbs: ["*"]}`, nil},
+		"none to delete": {
+			`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}`,
+			[]string{"Component NAMESPACE/c may lack 1 permission", "delete configmaps in namespace NAMESPACE   needed to delete ConfigMap/NAMESPACE/two"},
+		},
+		"for the very object": {
+			`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}, ` +
+				`{apiGroups: [""], resources: [configmaps], verbs: [delete], resourceNames: [two]}`, nil,
+		},
+		"for another object": {
+			`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}, {apiGroups: [""], ` +
+				`resources: [configmaps], verbs: [delete], resourceNames: [one]}`, []string{"Component NAMESPACE/c may lack 1 permission"},
+		},
 		"what is kept needs none": {`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}`, nil},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -31,16 +31,22 @@ func twentyObjects(content string) string {
 	}
 	for wave := range 3 {
 		for i := range 3 {
-			fmt.Fprintf(&out, "{apiVersion: v1, kind: ConfigMap, metadata: {name: m%d-%d, %s}, data: {k: %s}}\n---\n", wave, i, order(wave), content)
+			fmt.Fprintf(&out, "{apiVersion: v1, kind: ConfigMap, metadata: {name: m%d-%d, %s}, data: {k: %s}}\n---\n",
+				wave, i, order(wave), content)
 		}
-		fmt.Fprintf(&out, "{apiVersion: v1, kind: Secret, metadata: {name: s%d, %s}, stringData: {k: hidden-%s}}\n---\n", wave, order(wave), content)
-		fmt.Fprintf(&out, "{apiVersion: v1, kind: Service, metadata: {name: s%d, %s}, spec: {selector: {app: %s}, ports: [{port: 80}]}}\n---\n", wave, order(wave), content)
+		fmt.Fprintf(&out, "{apiVersion: v1, kind: Secret, metadata: {name: s%d, %s}, stringData: {k: hidden-%s}}\n---\n",
+			wave, order(wave), content)
+		fmt.Fprintf(&out,
+			"{apiVersion: v1, kind: Service, metadata: {name: s%d, %s}, spec: {selector: {app: %s}, ports: [{port: 80}]}}\n---\n",
+			wave, order(wave), content)
 		broken := ""
 		if wave == 1 {
 			broken = fails
 		}
-		fmt.Fprintf(&out, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: d%d, %s}, spec: {replicas: 2, selector: {matchLabels: {app: d%[1]d}},
-  template: {metadata: {%[3]slabels: {app: d%[1]d}}, spec: {containers: [{name: app, image: "app:%[4]s"}]}}}}`+"\n---\n", wave, order(wave), broken, content)
+		fmt.Fprintf(&out,
+			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d%d, %s}, spec: {replicas: 2, selector: {matchLabels: {app: d%[1]d}},
+  template: {metadata: {%[3]slabels: {app: d%[1]d}}, spec: {containers: [{name: app, image: "app:%[4]s"}]}}}}`+"\n---\n", wave,
+			order(wave), broken, content)
 	}
 	out.WriteString("{apiVersion: v1, kind: ServiceAccount, metadata: {name: same}}\n---\n")
 	if content == "old" {
@@ -115,7 +121,8 @@ func TestRollback(t *testing.T) {
 	s.component.ReadyTimeout = promptly
 	planned := s.mustPlan().Preview.Planned.Summary
 	result, err := s.apply()
-	r.wantError(err, "Component NAMESPACE/c is not ready after", "Component NAMESPACE/c was rolled back", "ImagePullBackOff", "ConfigMap/NAMESPACE/m0-0", "ConfigMap/NAMESPACE/added")
+	r.wantError(err, "Component NAMESPACE/c is not ready after", "Component NAMESPACE/c was rolled back", "ImagePullBackOff",
+		"ConfigMap/NAMESPACE/m0-0", "ConfigMap/NAMESPACE/added")
 	r.compare(before, s.contents())
 	r.compare(state.Objects, result.Objects)
 	r.compare(failing, r.pods("d1"))
@@ -222,11 +229,14 @@ func TestRollbackThatDiesAfterAnyWrite(t *testing.T) {
 				r.compare(before, s.restorable())
 				r.wantNoBackup("c")
 			}
-			s.unannounced = strings.Fields(s.place("ConfigMap/NAMESPACE/applied Secret/NAMESPACE/applied ConfigMap/NAMESPACE/replaced ConfigMap/NAMESPACE/recreated ConfigMap/NAMESPACE/added"))
+			s.unannounced = strings.Fields(
+				s.place("ConfigMap/NAMESPACE/applied Secret/NAMESPACE/applied ConfigMap/NAMESPACE/replaced ConfigMap/NAMESPACE/recreated " +
+					"ConfigMap/NAMESPACE/added"))
 			s.write(upgraded("new"))
 			s.mustApply()
 			r.wantFields(map[string]any{
-				"ConfigMap/applied data.k": "new", "ConfigMap/replaced data.k": "new", "ConfigMap/recreated data.k": "new", "ConfigMap/later data.k": "new",
+				"ConfigMap/applied data.k": "new", "ConfigMap/replaced data.k": "new", "ConfigMap/recreated data.k": "new",
+				"ConfigMap/later data.k": "new",
 			})
 			r.wantNoBackup("c")
 			s.mustDestroy()
@@ -261,12 +271,14 @@ func TestRollbackAmongOthers(t *testing.T) {
   template: {metadata: {labels: {app: NAME}}, spec: {containers: [{name: app, image: app}]}}}}`)
 	}
 	claim := func(name, size string) string {
-		return fmt.Sprintf("\n---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s}, spec: {accessModes: [ReadWriteOnce], storageClassName: NAMESPACE, resources: {requests: {storage: %s}}}}", name, size)
+		return fmt.Sprintf("\n---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s}, spec: {accessModes: [ReadWriteOnce], "+
+			"storageClassName: NAMESPACE, resources: {requests: {storage: %s}}}}", name, size)
 	}
 	configMap := func(name, value string) string {
 		return fmt.Sprintf("\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, data: {k: %s}}", name, value)
 	}
-	s := r.story("c", deployment("taken", "")+deployment("scaled", "")+claim("grows", "1Gi")+configMap("edited", "old")+configMap("moves", "old")+configMap("frozen", "old"))
+	s := r.story("c", deployment("taken", "")+deployment("scaled", "")+claim("grows", "1Gi")+configMap("edited", "old")+
+		configMap("moves", "old")+configMap("frozen", "old"))
 	s.component.OnNotReady = component.NotReadyRollsBack
 	s.mustApply()
 	r.editAs("autoscaler", "Deployment.apps/taken", `{"spec":{"replicas":3}}`)
@@ -275,8 +287,10 @@ func TestRollbackAmongOthers(t *testing.T) {
 	before := s.contents()
 	adopted := r.mustLive("ConfigMap/adopted")
 
-	s.write(deployment("taken", "replicas: 1,") + strings.Replace(deployment("scaled", ""), "image: app", "image: new", 1) + claim("grows", "2Gi") + claim("added", "1Gi") +
-		configMap("edited", "new") + configMap("moves", "new") + strings.Replace(configMap("frozen", "new"), ", data:", ", immutable: true, data:", 1) + configMap("adopted", "ours") +
+	s.write(deployment("taken", "replicas: 1,") + strings.Replace(deployment("scaled", ""), "image: app", "image: new", 1) +
+		claim("grows", "2Gi") + claim("added", "1Gi") +
+		configMap("edited", "new") + configMap("moves", "new") +
+		strings.Replace(configMap("frozen", "new"), ", data:", ", immutable: true, data:", 1) + configMap("adopted", "ours") +
 		"\n---\n" + widgetsDefinition + "\n---\n{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}}" + failingJob)
 	r.wire.onceBefore(writesTo("jobs/fails"), func() {
 		r.editAs("autoscaler", "Deployment.apps/scaled", `{"spec":{"replicas":4}}`)
@@ -288,7 +302,8 @@ func TestRollbackAmongOthers(t *testing.T) {
 		"ConfigMap/NAMESPACE/moves: it no longer belongs to the component", "ConfigMap/NAMESPACE/frozen: ")
 	r.wantNoBackup("c")
 	r.wantFields(map[string]any{
-		"Deployment.apps/taken spec.replicas": int64(3), "Deployment.apps/scaled spec.replicas": int64(4), "PersistentVolumeClaim/grows spec.resources.requests.storage": "2Gi",
+		"Deployment.apps/taken spec.replicas": int64(3), "Deployment.apps/scaled spec.replicas": int64(4),
+		"PersistentVolumeClaim/grows spec.resources.requests.storage": "2Gi",
 		"ConfigMap/moves data.k": "new", "ConfigMap/frozen data.k": "new",
 	})
 	after := s.contents()
@@ -296,7 +311,8 @@ func TestRollbackAmongOthers(t *testing.T) {
 		r.compare(before[s.place(id)], after[s.place(id)])
 	}
 	given := r.mustLive("ConfigMap/adopted")
-	r.compare([]any{adopted.Object["data"], adopted.GetLabels(), adopted.GetAnnotations(), adopted.GetUID()}, []any{given.Object["data"], given.GetLabels(), given.GetAnnotations(), given.GetUID()})
+	r.compare([]any{adopted.Object["data"], adopted.GetLabels(), adopted.GetAnnotations(), adopted.GetUID()},
+		[]any{given.Object["data"], given.GetLabels(), given.GetAnnotations(), given.GetUID()})
 	r.compare(1, len(given.GetManagedFields()))
 	if r.live("CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP") != nil {
 		t.Error("the new type is left")
@@ -337,7 +353,8 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: app
 	defer cancel()
 	r.wire.onceBefore(writesTo("deployments/web"), cancel)
 	result, err := s.execute(ctx, approved)
-	r.wantError(err, "The operation was interrupted", "Component NAMESPACE/c was rolled back", hook+": the update has replaced it, and it does not run again")
+	r.wantError(err, "The operation was interrupted", "Component NAMESPACE/c was rolled back",
+		hook+": the update has replaced it, and it does not run again")
 	r.compare(before, s.contents())
 	r.wantNoBackup("c")
 	if result.Status != record.ReasonInterrupted {
@@ -363,7 +380,8 @@ func TestRollbackOfTypesAndWebhooks(t *testing.T) {
 names: {kind: Gadget, plural: gadgets, singular: gadget}, versions: [` + versions + "]}}\n---\n"
 	}
 	version := func(name, storage, field string) string {
-		return fmt.Sprintf("{name: %s, served: true, storage: %s, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {%s: {type: string}}}}}}}", name, storage, field)
+		return fmt.Sprintf("{name: %s, served: true, storage: %s, schema: {openAPIV3Schema: {type: object, "+
+			"properties: {spec: {type: object, properties: {%s: {type: string}}}}}}}", name, storage, field)
 	}
 	webhook := func(name, resource string) string {
 		return fmt.Sprintf(`
@@ -373,15 +391,18 @@ names: {kind: Gadget, plural: gadgets, singular: gadget}, versions: [` + version
   rules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [%s]}]}]}`, name, resource)
 	}
 	settings := "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {k: %s}}\n---\n"
-	s := r.story("c", definition(version("v1", "true", "size"))+fmt.Sprintf(settings, "old")+"{apiVersion: GROUP/v1, kind: Gadget, metadata: {name: g}, spec: {size: small}}"+webhook("changed", "endpoints"))
+	s := r.story("c", definition(version("v1", "true", "size"))+fmt.Sprintf(settings, "old")+
+		"{apiVersion: GROUP/v1, kind: Gadget, metadata: {name: g}, spec: {size: small}}"+webhook("changed", "endpoints"))
 	s.component.OnNotReady = component.NotReadyRollsBack
 	s.mustApply()
 	before := s.contents()
 
 	s.write(definition(version("v1", "true", "size")+", "+version("v2", "false", "size")) + fmt.Sprintf(settings, "new") +
-		"{apiVersion: GROUP/v2, kind: Gadget, metadata: {name: g}, spec: {size: large}}" + webhook("changed", "configmaps") + webhook("added", "configmaps") + failingJob)
+		"{apiVersion: GROUP/v2, kind: Gadget, metadata: {name: g}, spec: {size: large}}" + webhook("changed", "configmaps") +
+		webhook("added", "configmaps") + failingJob)
 	_, err := s.apply()
-	r.wantError(err, "Component NAMESPACE/c failed after", "Component NAMESPACE/c was rolled back", "ValidatingWebhookConfiguration.admissionregistration.k8s.io/NAMESPACE-added")
+	r.wantError(err, "Component NAMESPACE/c failed after", "Component NAMESPACE/c was rolled back",
+		"ValidatingWebhookConfiguration.admissionregistration.k8s.io/NAMESPACE-added")
 	r.compare(before, s.contents())
 	r.wantNoBackup("c")
 	s.mustDestroy()
@@ -395,7 +416,8 @@ func TestRollbackOfObjectsThatArePlannedLate(t *testing.T) {
 	r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: adopted}, data: {v: theirs}}")
 	const source = "{apiVersion: v1, kind: ConfigMap, metadata: {name: source, namespace: NAMESPACE}, data: {k: found}}"
 	reader := func(name, value string) string {
-		return fmt.Sprintf("\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, annotations: {terraform-provider-component/apply-order: '1'}}, data: {v: '%s'}}", name, value)
+		return fmt.Sprintf("\n---\n{apiVersion: v1, kind: ConfigMap, "+
+			"metadata: {name: %s, annotations: {terraform-provider-component/apply-order: '1'}}, data: {v: '%s'}}", name, value)
 	}
 	s := r.story("c", source+reader("reader", "old"))
 	s.component.OnNotReady = component.NotReadyRollsBack

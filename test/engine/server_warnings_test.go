@@ -18,7 +18,9 @@ func TestWarningsOfTheServer(t *testing.T) {
 `)
 	// The second plan must not skip the dry runs that have passed with a warning.
 	for i, warnings := range [][]fault.Warning{s.mustPlan().Checked.Warnings, s.mustPlan().Checked.Warnings, s.mustApply().Warnings} {
-		for _, want := range []string{"The API server warns about 2 objects", "/old: v1 Endpoints is deprecated", "/tls: the server's message is omitted"} {
+		for _, want := range []string{
+			"The API server warns about 2 objects", "/old: v1 Endpoints is deprecated", "/tls: the server's message is omitted",
+		} {
 			if strings.Count(fmt.Sprint(warnings), want) != 1 {
 				t.Errorf("step %d: got %v, want %q once", i, warnings, want)
 			}

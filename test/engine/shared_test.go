@@ -23,7 +23,8 @@ spec:
 `
 
 func tools(more, instance string) string {
-	return strings.Replace(toolType, "MORE", more, 1) + "{apiVersion: GROUP/v1, kind: Tool, metadata: {name: " + instance + "}, spec: {size: 1}}"
+	return strings.Replace(toolType, "MORE", more, 1) + "{apiVersion: GROUP/v1, kind: Tool, metadata: {name: " + instance +
+		"}, spec: {size: 1}}"
 }
 
 // The record of another component may be damaged, or from another version of the provider. Its
@@ -62,7 +63,8 @@ func TestADefinitionIsShared(t *testing.T) {
 	}
 	b.wantNothingToDo()
 	// It is there when c is planned.
-	if said := text(c.mustPlan().Checked.Warnings); !strings.Contains(said, r.place("will use 1 existing CRD without adopting it\n "+id+"   belongs to component NAMESPACE/a")) {
+	if said := text(c.mustPlan().Checked.Warnings); !strings.Contains(said,
+		r.place("will use 1 existing CRD without adopting it\n "+id+"   belongs to component NAMESPACE/a")) {
 		t.Errorf("the plan says %q", said)
 	}
 	c.mustApply()
@@ -74,7 +76,8 @@ func TestADefinitionIsShared(t *testing.T) {
 	b.engine = a.engine
 	b.write(tools(weight, "b"))
 	_, err = b.plan()
-	r.wantError(err, "Existing CRD lacks fields or versions", id, "belongs to component NAMESPACE/a", "version v1: .spec.weight is missing", "First update component NAMESPACE/a")
+	r.wantError(err, "Existing CRD lacks fields or versions", id, "belongs to component NAMESPACE/a",
+		"version v1: .spec.weight is missing", "First update component NAMESPACE/a")
 	a.write(tools(weight, "a"))
 	a.mustPlan()
 	if _, err := b.plan(); err != nil {

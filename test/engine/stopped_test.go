@@ -12,7 +12,8 @@ import (
 
 // workload returns a manifest of a kind that creates pods. spec has further fields.
 func workload(kind, name, spec string) string {
-	return "\n---\n{apiVersion: apps/v1, kind: " + kind + ", metadata: {name: " + name + "}, spec: {" + spec + " selector: {matchLabels: {app: " + name + "}}, " +
+	return "\n---\n{apiVersion: apps/v1, kind: " + kind + ", metadata: {name: " + name + "}, spec: {" + spec +
+		" selector: {matchLabels: {app: " + name + "}}, " +
 		"template: {metadata: {labels: {app: " + name + "}}, spec: {containers: [{name: x, image: registry.example/app:1}]}}}}"
 }
 
@@ -21,7 +22,8 @@ func (r *rig) scale(id, replicas string) {
 	r.Helper()
 	obj := r.named(id)
 	patch := []byte(`{"spec": {"replicas": ` + replicas + `}}`)
-	if _, err := r.client(obj).Patch(r.Context(), obj.GetName(), types.MergePatchType, patch, metav1.PatchOptions{FieldManager: "kube-controller-manager"}, "scale"); err != nil {
+	if _, err := r.client(obj).Patch(r.Context(), obj.GetName(), types.MergePatchType, patch,
+		metav1.PatchOptions{FieldManager: "kube-controller-manager"}, "scale"); err != nil {
 		r.Fatal(err)
 	}
 }
@@ -44,17 +46,21 @@ func (s *story) switchTo(status string) {
 func TestStopAndStart(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	const cron = "\n---\n{apiVersion: batch/v1, kind: CronJob, metadata: {name: NAME}, spec: {MORE schedule: '0 3 * * *', jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: x, image: x}]}}}}}}"
-	manifests := workload("Deployment", "fixed", "replicas: 3,") + workload("Deployment", "scaled", "") + workload("Deployment", "ignored", "replicas: 2,") +
-		workload("StatefulSet", "db", "serviceName: db, replicas: 2,") + strings.NewReplacer("NAME", "runs", "MORE", "").Replace(cron) + strings.NewReplacer("NAME", "rests", "MORE", "suspend: true,").Replace(cron)
+	const cron = "\n---\n{apiVersion: batch/v1, kind: CronJob, metadata: {name: NAME}, spec: {MORE schedule: '0 3 * * *', " +
+		"jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: x, image: x}]}}}}}}"
+	manifests := workload("Deployment", "fixed", "replicas: 3,") + workload("Deployment", "scaled", "") +
+		workload("Deployment", "ignored", "replicas: 2,") +
+		workload("StatefulSet", "db", "serviceName: db, replicas: 2,") + strings.NewReplacer("NAME", "runs", "MORE", "").Replace(cron) +
+		strings.NewReplacer("NAME", "rests", "MORE", "suspend: true,").Replace(cron)
 	s := r.story("c", manifests)
 	s.component.IgnoreFields = component.FieldPaths{"Deployment.apps/*/ignored": {"/spec/replicas"}}
 	s.mustApply()
 	r.scale("Deployment.apps/scaled", "5")
 	r.scale("Deployment.apps/ignored", "4")
 	running := map[string]any{
-		"Deployment.apps/fixed spec.replicas": int64(3), "Deployment.apps/scaled spec.replicas": int64(5), "Deployment.apps/ignored spec.replicas": int64(4),
-		"StatefulSet.apps/db spec.replicas": int64(2), "CronJob.batch/runs spec.suspend": false, "CronJob.batch/rests spec.suspend": true,
+		"Deployment.apps/fixed spec.replicas": int64(3), "Deployment.apps/scaled spec.replicas": int64(5),
+		"Deployment.apps/ignored spec.replicas": int64(4),
+		"StatefulSet.apps/db spec.replicas":     int64(2), "CronJob.batch/runs spec.suspend": false, "CronJob.batch/rests spec.suspend": true,
 	}
 	r.wantFields(running)
 
@@ -93,28 +99,38 @@ func TestStopAndStart(t *testing.T) {
 func TestCreatedStopped(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s := r.story("c", configMap("settings")+workload("Deployment", "fixed", "replicas: 3,")+workload("Deployment", "silent", "")+workload("Deployment", "ignored", "replicas: 2,")+workload("DaemonSet", "agent", ""))
+	s := r.story("c", configMap("settings")+workload("Deployment", "fixed", "replicas: 3,")+workload("Deployment", "silent", "")+
+		workload("Deployment", "ignored", "replicas: 2,")+workload("DaemonSet", "agent", ""))
 	s.component.IgnoreFields = component.FieldPaths{"Deployment.apps/*/ignored": {"/spec/replicas"}}
 	s.component.ReadyWhen = component.Conditions{"Deployment.apps/*/*": "object.status.availableReplicas > 0"}
 	s.component.Stopped = true
-	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "/c is stopped, but 1 object will keep its pods") || !strings.Contains(said, "DaemonSet.apps/"+r.namespace+"/agent") {
+	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "/c is stopped, but 1 object will keep its pods") ||
+		!strings.Contains(said, "DaemonSet.apps/"+r.namespace+"/agent") {
 		t.Errorf("the plan says %s", said)
 	}
 	s.switchTo(component.StatusStopped)
 	r.mustLive("ConfigMap/settings")
-	r.wantFields(map[string]any{"Deployment.apps/fixed spec.replicas": int64(0), "Deployment.apps/silent spec.replicas": int64(0), "Deployment.apps/ignored spec.replicas": int64(0)})
+	r.wantFields(map[string]any{
+		"Deployment.apps/fixed spec.replicas": int64(0), "Deployment.apps/silent spec.replicas": int64(0),
+		"Deployment.apps/ignored spec.replicas": int64(0),
+	})
 	s.switchTo(component.StatusReady)
-	r.wantFields(map[string]any{"Deployment.apps/fixed spec.replicas": int64(3), "Deployment.apps/silent spec.replicas": int64(1), "Deployment.apps/ignored spec.replicas": int64(2)})
+	r.wantFields(map[string]any{
+		"Deployment.apps/fixed spec.replicas": int64(3), "Deployment.apps/silent spec.replicas": int64(1),
+		"Deployment.apps/ignored spec.replicas": int64(2),
+	})
 }
 
 // Stopping a component runs no Job, and works if one has failed.
 func TestStopLeavesJobsAlone(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	const job = "\n---\n{apiVersion: batch/v1, kind: Job, metadata: {name: NAME, annotations: {terraform-provider-component/update-policy: recreate, " +
+	const job = "\n---\n{apiVersion: batch/v1, kind: Job, " +
+		"metadata: {name: NAME, annotations: {terraform-provider-component/update-policy: recreate, " +
 		"terraform-provider-component/reconcile-policy: on-object-or-component-change, terraform-provider-component/apply-order: '1'}}, " +
 		"spec: {backoffLimit: 0, template: {metadata: {annotations: {FAIL}}, spec: {restartPolicy: Never, containers: [{name: x, image: x}]}}}}"
-	manifests := workload("Deployment", "web", "") + strings.NewReplacer("NAME", "good", "FAIL", "a: b").Replace(job) + strings.ReplaceAll(job, "NAME", "bad")
+	manifests := workload("Deployment", "web", "") + strings.NewReplacer("NAME", "good", "FAIL", "a: b").Replace(job) +
+		strings.ReplaceAll(job, "NAME", "bad")
 	s := r.story("c", strings.ReplaceAll(manifests, "FAIL", "cluster.test/fail: exit"))
 	if _, err := s.apply(); err == nil {
 		t.Fatal("the component became ready")
@@ -151,6 +167,7 @@ func TestStopDaemonSets(t *testing.T) {
 	})
 	s.switchTo(component.StatusReady)
 	r.wantFields(map[string]any{
-		"DaemonSet.apps/agent" + selector: nil, "DaemonSet.apps/selective" + selector: map[string]any{"disk": "ssd"}, "DaemonSet.apps/patched" + selector: map[string]any{"zone": "a"},
+		"DaemonSet.apps/agent" + selector: nil, "DaemonSet.apps/selective" + selector: map[string]any{"disk": "ssd"},
+		"DaemonSet.apps/patched" + selector: map[string]any{"zone": "a"},
 	})
 }

@@ -27,7 +27,8 @@ const scaledSet = "StatefulSet.apps/db"
 func scaledDatabase(size string) string {
 	return `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {serviceName: db, selector: {matchLabels: {app: db}},
   persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "db:1"}]}},
-  volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: NAMESPACE, accessModes: [ReadWriteOnce], resources: {requests: {storage: ` + size + `}}}}]}}`
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: NAMESPACE, accessModes: [ReadWriteOnce], resources: {requests: {storage: ` +
+		size + `}}}}]}}`
 }
 
 // succession is a story about a StatefulSet that an autoscaler has scaled up, and whose claims are to grow.
@@ -203,7 +204,9 @@ func TestTheConfigurationChangesWhileAStatefulSetIsMissing(t *testing.T) {
 			s.write(strings.Replace(scaledDatabase("3Gi"), "{name: db}", "{name: db, labels: {new: label}}", 1))
 			s.mustApply()
 			s.wantSurvived("3Gi")
-			s.wantFields(map[string]any{"PersistentVolumeClaim/data-db-1 spec.resources.requests.storage": "3Gi", scaledSet + " metadata.labels.new": "label"})
+			s.wantFields(map[string]any{
+				"PersistentVolumeClaim/data-db-1 spec.resources.requests.storage": "3Gi", scaledSet + " metadata.labels.new": "label",
+			})
 		},
 		"the next update is rolled back": func(s succession) {
 			s.component.OnNotReady = component.NotReadyRollsBack
@@ -327,7 +330,8 @@ func TestAKilledRecreationKeepsClaimsWithoutPods(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.growingClass(true)
-	set := strings.NewReplacer("whenScaled", "whenDeleted", "{name: db}", "{name: db, annotations: {terraform-provider-component/update-policy: recreate}}").Replace(scaledDatabase("1Gi"))
+	set := strings.NewReplacer("whenScaled", "whenDeleted", "{name: db}",
+		"{name: db, annotations: {terraform-provider-component/update-policy: recreate}}").Replace(scaledDatabase("1Gi"))
 	const spare = "PersistentVolumeClaim/data-db-1"
 	s := succession{story: r.story("c", set)}
 	s.mustApply()

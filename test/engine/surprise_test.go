@@ -131,7 +131,8 @@ func TestAnObjectThatGoesDuringThePlanIsCreated(t *testing.T) {
 func TestAFinishedJobThatGoesIsDone(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	const job = "{apiVersion: batch/v1, kind: Job, metadata: {name: j}, spec: {ttlSecondsAfterFinished: 3600, template: {spec: {restartPolicy: Never, containers: [{name: c, image: job}]}}}}\n---\n"
+	const job = "{apiVersion: batch/v1, kind: Job, metadata: {name: j}, spec: {ttlSecondsAfterFinished: 3600, " +
+		"template: {spec: {restartPolicy: Never, containers: [{name: c, image: job}]}}}}\n---\n"
 	s := r.story("c", job+onlyX)
 	s.mustApply()
 	r.edit("Job.batch/j", `{"metadata": {"finalizers": ["example.org/hold"]}}`)

@@ -63,7 +63,10 @@ func TestSuspend(t *testing.T) {
 	t.Run("what failed before goes on when it is no longer suspended", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
-		const job = "{apiVersion: batch/v1, kind: Job, metadata: {name: x, annotations: {terraform-provider-component/update-policy: recreate}}, spec: {backoffLimit: 0, template: {metadata: {annotations: {ANNOTATION}}, spec: {restartPolicy: Never, containers: [{name: x, image: registry.example/app:1}]}}}}"
+		const job = "{apiVersion: batch/v1, kind: Job, " +
+			"metadata: {name: x, annotations: {terraform-provider-component/update-policy: recreate}}, " +
+			"spec: {backoffLimit: 0, template: {metadata: {annotations: {ANNOTATION}}, " +
+			"spec: {restartPolicy: Never, containers: [{name: x, image: registry.example/app:1}]}}}}"
 		s := r.story("c", strings.ReplaceAll(job, "ANNOTATION", "cluster.test/fail: exit"))
 		if _, err := s.apply(); err == nil {
 			t.Fatal("it became ready")

@@ -6,7 +6,9 @@ import "testing"
 func TestComponentRevisionCountsInputs(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	counting := r.story("counting", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: counting}\ndata:\n  revision: '{{ componentRevision }}'\n  source: '{{ component.Status.LastAttemptedDigest }}'")
+	counting := r.story("counting",
+		"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: counting}\ndata:\n  revision: '{{ componentRevision }}'\n"+
+			"  source: '{{ component.Status.LastAttemptedDigest }}'")
 	other := r.story("other", configMap("other"))
 	for _, value := range []string{"a", "b", "b"} {
 		for _, s := range []*story{counting, other} {

@@ -48,9 +48,10 @@ func newConverter(t *testing.T) *converter {
 			obj["apiVersion"] = review.Request.DesiredAPIVersion
 		}
 		w.Header().Set("Content-Type", "application/json")
-		_ = json.NewEncoder(w).Encode(map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": "ConversionReview", "response": map[string]any{
-			"uid": review.Request.UID, "result": map[string]any{"status": "Success"}, "convertedObjects": review.Request.Objects,
-		}})
+		_ = json.NewEncoder(w).Encode(map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": "ConversionReview",
+			"response": map[string]any{
+				"uid": review.Request.UID, "result": map[string]any{"status": "Success"}, "convertedObjects": review.Request.Objects,
+			}})
 	}))
 	t.Cleanup(c.Close)
 	return c
@@ -94,7 +95,8 @@ func (r *rig) repairAggregatedAPI() {
 	r.edit(api, `{"metadata": {"labels": null}, "spec": {"service": {"namespace": "default", "name": "absent", "port": 443}}}`)
 	r.eventually("the type is unknown", func() bool {
 		s.engine.Access().Cluster.Catalog.ForgetTypes(r.Context())
-		_, err := s.engine.Access().Cluster.Catalog.TypeFor(r.Context(), schema.GroupVersionKind{Group: r.place("aggregated.GROUP"), Version: "v1", Kind: "Widget"})
+		_, err := s.engine.Access().Cluster.Catalog.TypeFor(r.Context(),
+			schema.GroupVersionKind{Group: r.place("aggregated.GROUP"), Version: "v1", Kind: "Widget"})
 		return cluster.IsUnreadable(err)
 	})
 	s.wantNothingToDo()

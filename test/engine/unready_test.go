@@ -11,7 +11,8 @@ func TestARefreshWarnsOfWorkloadsThatNoApplyHasWaitedFor(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	healthy := workload("Deployment", "web", "")
-	s := r.story("c", strings.Replace(healthy, "template: {metadata: {", "template: {metadata: {annotations: {cluster.test/fail: not-ready}, ", 1))
+	s := r.story("c",
+		strings.Replace(healthy, "template: {metadata: {", "template: {metadata: {annotations: {cluster.test/fail: not-ready}, ", 1))
 	s.component.Wait = component.WaitApplied
 	warnings := func() string {
 		refreshed, err := s.engine.Refresh(t.Context(), s.identity(), *s.prior)

@@ -54,23 +54,27 @@ var drawnKinds = map[string]string{
   <<|, strategy: {}|, strategy: {type: Recreate}|, strategy: {type: Recreate, rollingUpdate: null}|, strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}>>}`,
 	"StatefulSet.apps": `apiVersion: apps/v1, spec: {serviceName: s, selector: {matchLabels: {app: NAME}}, template: POD <<|, podManagementPolicy: OrderedReady|, podManagementPolicy: Parallel>>
   <<|, updateStrategy: {type: OnDelete}|, updateStrategy: {type: RollingUpdate}|, updateStrategy: {rollingUpdate: {partition: 0}}>>}`,
-	"DaemonSet.apps": `apiVersion: apps/v1, spec: {selector: {matchLabels: {app: NAME}}, template: POD <<|, updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 2}}|, updateStrategy: {type: OnDelete}>>}`,
-	"CronJob.batch":  `apiVersion: batch/v1, spec: {schedule: "0 0 29 2 *", <<|concurrencyPolicy: Forbid,>> jobTemplate: {spec: {<<|backoffLimit: 1,>> template: POD}}}`,
-	"Job.batch":      `apiVersion: batch/v1, spec: {<<|backoffLimit: 6,|backoffLimit: 1,>> template: POD}`,
+	"DaemonSet.apps": `apiVersion: apps/v1, spec: {selector: {matchLabels: {app: NAME}}, template: POD <<|, ` +
+		`updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 2}}|, updateStrategy: {type: OnDelete}>>}`,
+	"CronJob.batch": `apiVersion: batch/v1, ` +
+		`spec: {schedule: "0 0 29 2 *", <<|concurrencyPolicy: Forbid,>> jobTemplate: {spec: {<<|backoffLimit: 1,>> template: POD}}}`,
+	"Job.batch": `apiVersion: batch/v1, spec: {<<|backoffLimit: 6,|backoffLimit: 1,>> template: POD}`,
 	"Service": `apiVersion: v1, spec: {<<|type: ClusterIP,|type: NodePort,|type: NodePort, externalTrafficPolicy: Local,>> <<|sessionAffinity: ClientIP,|sessionAffinity: None,>>
   <<|selector: {app: a},|selector: {app: a, b: c},>> ports: <<[{port: 80}]|[{port: 80, targetPort: http}]|[{name: a, port: 80}, {name: b, port: 81}]|[{name: b, port: 81}, {name: a, port: 80}]>>}`,
 	"ConfigMap": `apiVersion: v1 <<|, data: {}|, data: {a: "1"}|, data: {a: "", b: "2"}>> <<|, binaryData: {c: YQ==}>> <<|||, immutable: true>>`,
 	"Secret":    `apiVersion: v1 <<|, type: Opaque|, type: example.com/token>> <<|, data: {a: YQ==}|, stringData: {a: a, b: b}>>`,
 	"RoleBinding.rbac.authorization.k8s.io": `apiVersion: rbac.authorization.k8s.io/v1, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: <<a|a|b>>}
   <<|, subjects: []|, subjects: [{kind: User, name: u}]>>`,
-	"PodDisruptionBudget.policy": `apiVersion: policy/v1, spec: {<<minAvailable: 0|maxUnavailable: 1>>, selector: <<{matchLabels: {app: none}}|{matchExpressions: [{key: none, operator: Exists}]}>>}`,
+	"PodDisruptionBudget.policy": `apiVersion: policy/v1, spec: {<<minAvailable: 0|maxUnavailable: 1>>, ` +
+		`selector: <<{matchLabels: {app: none}}|{matchExpressions: [{key: none, operator: Exists}]}>>}`,
 	"Widget.GROUP": `apiVersion: GROUP/v1, spec: {zone: <<a|a|b>> <<|, size: 1|, size: 2>> <<|, sync: {}|, sync: {prune: true}|, sync: null>> <<|, free: {}|, free: {a: {b: 1}}|, free: {a: {}}|, free: {a: 1}>>
   <<|, parts: []|, parts: [{name: a, count: 1}, {name: b}]|, parts: [{name: b}, {name: a}]>>}`,
 }
 
 // assignedFields are those that the cluster assigns to each object.
 var assignedFields = []string{
-	"/metadata", "/status", "/spec/clusterIP", "/spec/clusterIPs", "/spec/ports/*/nodePort", "/spec/selector/matchLabels/batch.kubernetes.io~1controller-uid",
+	"/metadata", "/status", "/spec/clusterIP", "/spec/clusterIPs", "/spec/ports/*/nodePort",
+	"/spec/selector/matchLabels/batch.kubernetes.io~1controller-uid",
 	"/spec/template/metadata/labels/batch.kubernetes.io~1controller-uid", "/spec/template/metadata/labels/controller-uid",
 	"/spec/template/metadata/labels/batch.kubernetes.io~1job-name", "/spec/template/metadata/labels/job-name",
 }
@@ -79,7 +83,8 @@ var assignedFields = []string{
 // update of a StatefulSet only if the first manifest had no type.
 func withoutAssigned(obj *unstructured.Unstructured) any {
 	const rolling = "/spec/updateStrategy/rollingUpdate"
-	if settings, _ := object.ValueAt(obj.Object, rolling); cmp.Equal(settings, map[string]any{"maxUnavailable": int64(1), "partition": int64(0)}) {
+	if settings, _ := object.ValueAt(obj.Object, rolling); cmp.Equal(settings,
+		map[string]any{"maxUnavailable": int64(1), "partition": int64(0)}) {
 		return object.Without(obj.Object, append([]string{rolling}, assignedFields...))
 	}
 	return object.Without(obj.Object, assignedFields)
@@ -171,9 +176,11 @@ func playPairs(r *rig, pairs []drawnPair) {
 			continue
 		}
 		key := p.kind + "/" + r.namespace + "/" + p.name
-		restarted := len(before[p.name]) > 0 && !slices.ContainsFunc(before[p.name], func(uid types.UID) bool { return slices.Contains(after[p.name], uid) })
+		restarted := len(before[p.name]) > 0 &&
+			!slices.ContainsFunc(before[p.name], func(uid types.UID) bool { return slices.Contains(after[p.name], uid) })
 		if announcesRestart(planned, key) != restarted || len(before[p.name]) == 0 {
-			r.Errorf("%s: pods %v, then %v. The plan says %q\n%s\nfirst:  %s\nsecond: %s", p.id(), before[p.name], after[p.name], planned.Preview.Planned.Changes[key], text(planned.Checked.Warnings), p.a, p.b)
+			r.Errorf("%s: pods %v, then %v. The plan says %q\n%s\nfirst:  %s\nsecond: %s",
+				p.id(), before[p.name], after[p.name], planned.Preview.Planned.Changes[key], text(planned.Checked.Warnings), p.a, p.b)
 		}
 	}
 	if said := text(planned.Checked.Warnings); strings.Contains(said, "will keep values") {
@@ -201,7 +208,8 @@ func announcesRestart(p *plan.Plan, key string) bool {
 		at := slices.IndexFunc(warning.Lines, func(line string) bool { return strings.HasPrefix(line+" ", " "+key+" ") })
 		switch {
 		case at < 0:
-		case strings.Contains(warning.Title, "will restart"), strings.Contains(warning.Title, "recreated") && !strings.Contains(warning.Lines[at], "stay"):
+		case strings.Contains(warning.Title, "will restart"), strings.Contains(warning.Title, "recreated") &&
+			!strings.Contains(warning.Lines[at], "stay"):
 			return true
 		case strings.Contains(warning.Title, "will not restart"):
 			return false

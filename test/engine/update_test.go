@@ -39,7 +39,9 @@ func TestUpdatePolicies(t *testing.T) {
 		s.wantNothingToDo()
 		s.write(strings.ReplaceAll(manifest, "ours", "changed"))
 		warnings := text(s.mustPlan().Checked.Warnings)
-		for _, part := range []string{"ConfigMap/NAMESPACE/x   set by kubectl-edit", `.data.extra: "by hand"`, `.metadata.labels.by: "hand"`, "ssa-merge"} {
+		for _, part := range []string{
+			"ConfigMap/NAMESPACE/x   set by kubectl-edit", `.data.extra: "by hand"`, `.metadata.labels.by: "hand"`, "ssa-merge",
+		} {
 			if !strings.Contains(warnings, r.place(part)) {
 				t.Errorf("the plan does not say %q:\n%s", part, warnings)
 			}
@@ -51,13 +53,16 @@ func TestUpdatePolicies(t *testing.T) {
 	t.Run("the plan names the item of a list that kubectl added, and no other", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
-		manifest := strings.NewReplacer("POLICY", "ssa-override", `app:1"`, `app:1", env: [{name: URL, value: "postgres://db"}]`).Replace(deployed)
+		manifest := strings.NewReplacer("POLICY", "ssa-override", `app:1"`,
+			`app:1", env: [{name: URL, value: "postgres://db"}]`).Replace(deployed)
 		s := r.story("c", manifest)
 		s.component.Wait = component.WaitApplied
 		if _, err := s.apply(); err != nil {
 			t.Fatal(err)
 		}
-		r.edit("Deployment.apps/d", `{"spec": {"template": {"spec": {"containers": [{"name": "c", "image": "registry.example/app:1", "env": [{"name": "URL", "value": "postgres://db"}, {"name": "LOG", "value": "debug"}]}]}}}}`)
+		r.edit("Deployment.apps/d",
+			`{"spec": {"template": {"spec": {"containers": [{"name": "c", "image": "registry.example/app:1", `+
+				`"env": [{"name": "URL", "value": "postgres://db"}, {"name": "LOG", "value": "debug"}]}]}}}}`)
 		s.write(strings.ReplaceAll(manifest, "replicas: 1", "replicas: 2"))
 		want := r.place(" Deployment.apps/NAMESPACE/d   set by kubectl-edit, not in the manifest:\n") +
 			`     .spec.template.spec.containers[name="c"].env[name="LOG"]: {"name":"LOG","value":"debug"} -> (removed)` + "\n"
@@ -74,7 +79,8 @@ func TestUpdatePolicies(t *testing.T) {
 		r.create(manifest)
 		s := r.story("c", strings.ReplaceAll(manifest, `app:1"`, `app:1", resources: {limits: {cpu: 150m}}`))
 		said := text(s.mustPlan().Checked.Warnings)
-		if !strings.Contains(said, `resources: (none) -> {"limits":{"cpu":"150m"}}`) && !strings.Contains(said, `limits.cpu: (none) -> "150m"`) {
+		if !strings.Contains(said, `resources: (none) -> {"limits":{"cpu":"150m"}}`) &&
+			!strings.Contains(said, `limits.cpu: (none) -> "150m"`) {
 			t.Errorf("the plan does not show what the adoption changes:\n%s", said)
 		}
 		if strings.Contains(said, "not in the manifest") {
@@ -136,7 +142,8 @@ func TestUpdatePolicies(t *testing.T) {
 		_, err := s.plan()
 		r.wantError(err, "duplicate entries for key", "update-policy: replace")
 
-		const service = `{apiVersion: v1, kind: Service, metadata: {name: s, annotations: {terraform-provider-component/update-policy: ssa-merge}}, spec: {ports: [{port: 80}]}}`
+		const service = `{apiVersion: v1, kind: Service, ` +
+			`metadata: {name: s, annotations: {terraform-provider-component/update-policy: ssa-merge}}, spec: {ports: [{port: 80}]}}`
 		s = r.story("service", service)
 		s.mustApply()
 		r.edit("Service/s", `{"spec": {"ports": [{"port": 8080}]}}`)
@@ -164,13 +171,15 @@ func TestUpdatePolicies(t *testing.T) {
 		s := r.story("c", strings.ReplaceAll(manifest, "{name: x,", "{name: x, finalizers: [example.org/ours],"))
 		s.mustApply()
 		uid := r.mustLive("ConfigMap/x").GetUID()
-		r.editAs("some-controller", "ConfigMap/x", `{"data": {"extra": "theirs"}, "metadata": {"finalizers": ["example.org/theirs"], "labels": {"by": "controller"}}}`)
+		r.editAs("some-controller", "ConfigMap/x",
+			`{"data": {"extra": "theirs"}, "metadata": {"finalizers": ["example.org/theirs"], "labels": {"by": "controller"}}}`)
 		s.write(strings.ReplaceAll(strings.ReplaceAll(manifest, "{name: x,", "{name: x, finalizers: [example.org/ours],"), "ours}", "changed}"))
 		if _, err := s.apply(); err != nil {
 			t.Fatal(err)
 		}
 		r.wantFields(map[string]any{
-			"ConfigMap/x data.k": "changed", "ConfigMap/x data.extra": nil, "ConfigMap/x metadata.labels.by": nil, "ConfigMap/x metadata.uid": string(uid),
+			"ConfigMap/x data.k": "changed", "ConfigMap/x data.extra": nil, "ConfigMap/x metadata.labels.by": nil,
+			"ConfigMap/x metadata.uid":        string(uid),
 			"ConfigMap/x metadata.finalizers": []any{"example.org/ours", "example.org/theirs"},
 		})
 		r.edit("ConfigMap/x", `{"metadata": {"finalizers": null}}`)
@@ -179,7 +188,8 @@ func TestUpdatePolicies(t *testing.T) {
 	t.Run("replace of a Service keeps its address", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
-		const service = `{apiVersion: v1, kind: Service, metadata: {name: x, annotations: {terraform-provider-component/update-policy: replace}}, spec: {ports: [{port: PORT}]}}`
+		const service = `{apiVersion: v1, kind: Service, ` +
+			`metadata: {name: x, annotations: {terraform-provider-component/update-policy: replace}}, spec: {ports: [{port: PORT}]}}`
 		s := r.story("c", strings.ReplaceAll(service, "PORT", "80"))
 		s.mustApply()
 		address := r.field("Service/x", "spec.clusterIP")
@@ -192,7 +202,8 @@ func TestUpdatePolicies(t *testing.T) {
 		t.Parallel()
 		for _, policy := range []string{"ssa-override", "replace", "recreate"} {
 			r := newRig(t)
-			service := `{apiVersion: v1, kind: Service, metadata: {name: x, annotations: {terraform-provider-component/update-policy: ` + policy + `}}, spec: {ports: [{port: 80}]}}`
+			service := `{apiVersion: v1, kind: Service, metadata: {name: x, annotations: {terraform-provider-component/update-policy: ` +
+				policy + `}}, spec: {ports: [{port: 80}]}}`
 			s := r.story("c", service)
 			s.mustApply()
 			r.edit("Service/x", `{"spec": {"ports": [{"port": 81, "protocol": "TCP", "targetPort": 80}]}}`)
@@ -237,7 +248,8 @@ func TestRestartedAtSurvivesAnUpdate(t *testing.T) {
 	s := r.story("c", manifest)
 	s.mustApply()
 	const restarted = "2026-01-02T03:04:05Z"
-	r.editAs("kubectl-rollout", "Deployment.apps/d", `{"spec": {"template": {"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": "`+restarted+`"}}}}}`)
+	r.editAs("kubectl-rollout", "Deployment.apps/d",
+		`{"spec": {"template": {"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": "`+restarted+`"}}}}}`)
 	r.edit("Deployment.apps/d", `{"spec": {"template": {"metadata": {"annotations": {"by": "hand"}}}}}`)
 	s.wantNothingToDo()
 	s.write(strings.ReplaceAll(manifest, "app:1", "app:2"))
@@ -256,7 +268,8 @@ func TestKeysOfStringDataLeaveTheSecret(t *testing.T) {
 			t.Parallel()
 			r := newRig(t)
 			secret := func(content string) string {
-				return "{apiVersion: v1, kind: Secret, metadata: {name: s, annotations: {terraform-provider-component/update-policy: " + policy + "}}, " + content + "}"
+				return "{apiVersion: v1, kind: Secret, metadata: {name: s, annotations: {terraform-provider-component/update-policy: " +
+					policy + "}}, " + content + "}"
 			}
 			s := r.story("c", secret("stringData: {user: admin, pass: one}"))
 			s.mustApply()
@@ -297,11 +310,14 @@ func TestImmutableFieldsAreRefusedAtPlan(t *testing.T) {
 func TestAnotherVersionOfAGroupIsTheSameObject(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s := r.story("c", `{apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: h}, spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: d}}}`)
+	s := r.story("c",
+		`{apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: h}, `+
+			`spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: d}}}`)
 	s.component.ReadyTimeout = patience
 	s.mustApply()
 	uid := r.mustLive("HorizontalPodAutoscaler.autoscaling/h").GetUID()
-	s.write(`{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h}, spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: d}}}`)
+	s.write(`{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h}, ` +
+		`spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: d}}}`)
 	plan := s.mustPlan()
 	if diff := cmp.Diff("1 to update", plan.Preview.Planned.Summary); diff != "" {
 		t.Error(diff)
@@ -376,7 +392,8 @@ func TestAVersionThatIsGoneDoesNotHideItsObjects(t *testing.T) {
 
 func TestOnceObjects(t *testing.T) {
 	t.Parallel()
-	const once = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {terraform-provider-component/reconcile-policy: once}}, data: {k: VALUE}}"
+	const once = "{apiVersion: v1, kind: ConfigMap, " +
+		"metadata: {name: x, annotations: {terraform-provider-component/reconcile-policy: once}}, data: {k: VALUE}}"
 	r := newRig(t)
 	s := r.story("c", strings.ReplaceAll(once, "VALUE", "first"))
 	s.mustApply()
@@ -428,11 +445,15 @@ func wantKept(s *story, says ...string) {
 func TestOnceObjectsThatExistAreAdoptedAsTheyAre(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	const topic = "{apiVersion: v1, kind: ConfigMap, metadata: {name: topic, annotations: {terraform-provider-component/reconcile-policy: once}}, data: {partitions: '6'}}"
+	const topic = "{apiVersion: v1, kind: ConfigMap, " +
+		"metadata: {name: topic, annotations: {terraform-provider-component/reconcile-policy: once}}, data: {partitions: '6'}}"
 	r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: topic}, data: {partitions: '9', theirs: x}}")
 	s := r.story("c", topic)
 	said := text(s.mustPlan().Checked.Warnings)
-	for _, part := range []string{"1 existing object will be adopted", "1 object of component NAMESPACE/c will not be updated to match its manifest", `.data.partitions: "9" -> "6"`} {
+	for _, part := range []string{
+		"1 existing object will be adopted", "1 object of component NAMESPACE/c will not be updated to match its manifest",
+		`.data.partitions: "9" -> "6"`,
+	} {
 		if !strings.Contains(said, r.place(part)) {
 			t.Errorf("the plan does not say %q:\n%s", r.place(part), said)
 		}
@@ -551,7 +572,10 @@ func TestReapplyInterval(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := map[string]decide.Action{r.place("ConfigMap/NAMESPACE/old"): decide.Update, r.place("ConfigMap/NAMESPACE/young"): decide.Keep, r.place("ConfigMap/NAMESPACE/changed"): decide.Update}
+	want := map[string]decide.Action{
+		r.place("ConfigMap/NAMESPACE/old"): decide.Update, r.place("ConfigMap/NAMESPACE/young"): decide.Keep,
+		r.place("ConfigMap/NAMESPACE/changed"): decide.Update,
+	}
 	if diff := cmp.Diff(want, actions(plan)); diff != "" {
 		t.Error(diff)
 	}
@@ -625,15 +649,19 @@ func TestAnotherStrategy(t *testing.T) {
 	s := r.story("c", workloads)
 	s.mustApply()
 	changed := strings.NewReplacer("{selector: {matchLabels: {app: d}}", "{strategy: {type: Recreate}, selector: {matchLabels: {app: d}}",
-		"{serviceName: x,", "{updateStrategy: {type: OnDelete}, serviceName: x,", "{selector: {matchLabels: {app: a}}", "{updateStrategy: {type: OnDelete}, selector: {matchLabels: {app: a}}").Replace(workloads)
+		"{serviceName: x,", "{updateStrategy: {type: OnDelete}, serviceName: x,", "{selector: {matchLabels: {app: a}}",
+		"{updateStrategy: {type: OnDelete}, selector: {matchLabels: {app: a}}").Replace(workloads)
 	s.write(changed)
 	s.mustApply()
 	r.wantFields(map[string]any{
-		"Deployment.apps/x spec.strategy.type": "Recreate", "StatefulSet.apps/x spec.updateStrategy.type": "OnDelete", "DaemonSet.apps/x spec.updateStrategy.type": "OnDelete",
+		"Deployment.apps/x spec.strategy.type": "Recreate", "StatefulSet.apps/x spec.updateStrategy.type": "OnDelete",
+		"DaemonSet.apps/x spec.updateStrategy.type": "OnDelete",
 	})
 	s.write(workloads)
 	s.mustApply()
-	r.wantFields(map[string]any{"Deployment.apps/x spec.strategy.type": "RollingUpdate", "DaemonSet.apps/x spec.updateStrategy.type": "RollingUpdate"})
+	r.wantFields(map[string]any{
+		"Deployment.apps/x spec.strategy.type": "RollingUpdate", "DaemonSet.apps/x spec.updateStrategy.type": "RollingUpdate",
+	})
 	s.mustDestroy()
 }
 
@@ -653,10 +681,15 @@ spec:
     text: {type: string}, size: {type: integer}, map: {type: object, properties: {a: {type: string}}}, nothing: {type: string, nullable: true},
     list: {type: array, items: {type: object, properties: {a: {type: string}}}}}}}}}}]
 `)
-	s := r.story("c", "{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}, spec: {size: 1, text: null, map: null, nothing: null, list: [{a: null}, {a: x}]}}")
+	s := r.story("c",
+		"{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}, spec: {size: 1, text: null, map: null, nothing: null, "+
+			"list: [{a: null}, {a: x}]}}")
 	s.mustApply()
-	r.wantFields(map[string]any{"Widget.GROUP/w spec": map[string]any{"size": int64(1), "nothing": nil, "list": []any{map[string]any{}, map[string]any{"a": "x"}}}})
-	s.write("{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}, spec: {size: 2, text: null, map: null, nothing: null, list: [{a: null}, {a: x}]}}")
+	r.wantFields(map[string]any{
+		"Widget.GROUP/w spec": map[string]any{"size": int64(1), "nothing": nil, "list": []any{map[string]any{}, map[string]any{"a": "x"}}},
+	})
+	s.write("{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}, spec: {size: 2, text: null, map: null, nothing: null, " +
+		"list: [{a: null}, {a: x}]}}")
 	s.mustApply()
 	s.mustDestroy()
 }

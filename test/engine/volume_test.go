@@ -14,7 +14,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
 
-const volumeClaim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
+const volumeClaim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], " +
+	"resources: {requests: {storage: 1Gi}}}}"
 
 // process gives a story what a new command of Terraform has: an engine of its own,
 // with a new memory of what moves, and the files that the former ones have left.
@@ -149,10 +150,13 @@ func TestObjectsOfAControllerAreRefused(t *testing.T) {
 	r := newRig(t)
 	boss := r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: boss}}")[0]
 	const owned = "{apiVersion: v1, kind: ConfigMap, metadata: {name: owned}, data: {k: ours}}"
-	live := r.create(strings.Replace(owned, "name: owned", "name: owned, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: boss, controller: true, uid: "+string(boss.GetUID())+"}]", 1))[0]
+	live := r.create(strings.Replace(owned, "name: owned",
+		"name: owned, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: boss, controller: true, uid: "+
+			string(boss.GetUID())+"}]", 1))[0]
 	s := r.story("c", owned)
 	_, err := s.plan()
-	r.wantError(err, "Object belongs to a controller: ConfigMap/NAMESPACE/owned", "the controller of ConfigMap boss", `adoption_policy = "Always"`)
+	r.wantError(err, "Object belongs to a controller: ConfigMap/NAMESPACE/owned", "the controller of ConfigMap boss",
+		`adoption_policy = "Always"`)
 
 	s.component.Defaults.Adoption = component.AdoptAlways
 	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "owned by the controller of ConfigMap boss") {

@@ -14,7 +14,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-const unreadyPod = `{apiVersion: v1, kind: Pod, metadata: {name: p, annotations: {cluster.test/fail: not-ready}}, spec: {containers: [{name: c, image: app}]}}`
+const unreadyPod = `{apiVersion: v1, kind: Pod, metadata: {name: p, annotations: {cluster.test/fail: not-ready}}, ` +
+	`spec: {containers: [{name: c, image: app}]}}`
 
 const laterMap = `
 ---
@@ -23,7 +24,9 @@ const laterMap = `
 // A Job that its manifest suspends does not run, so nobody waits for its end.
 func TestASuspendedJobIsReady(t *testing.T) {
 	t.Parallel()
-	s := newRig(t).story("c", "{apiVersion: batch/v1, kind: Job, metadata: {name: later}, spec: {suspend: true, template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}}}")
+	s := newRig(t).story("c",
+		"{apiVersion: batch/v1, kind: Job, metadata: {name: later}, "+
+			"spec: {suspend: true, template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}}}")
 	if result := s.mustApply(); result.Status != component.StatusReady {
 		t.Errorf("status %s", result.Status)
 	}
@@ -69,7 +72,8 @@ spec: {template: {metadata: {annotations: {cluster.test/ready-after: 1s}}, spec:
 	brings.mustDestroy()
 
 	// A Job that fails after the apply does not run again while nothing else changes.
-	fails := r.story("fails", `{apiVersion: batch/v1, kind: Job, metadata: {name: fails, annotations: {terraform-provider-component/update-policy: recreate}}, spec: {backoffLimit: 0,
+	fails := r.story("fails",
+		`{apiVersion: batch/v1, kind: Job, metadata: {name: fails, annotations: {terraform-provider-component/update-policy: recreate}}, spec: {backoffLimit: 0,
 template: {metadata: {annotations: {cluster.test/fail: exit}}, spec: {restartPolicy: Never, containers: [{name: c, image: app}]}}}}`)
 	fails.component.Wait = component.WaitApplied
 	for range 2 {
@@ -152,7 +156,8 @@ func TestPodsThatAreNotReplacedKeepWhatTheyRead(t *testing.T) {
 	s := r.story("c", "")
 	apply := func(settings string) map[string]string {
 		t.Helper()
-		s.write(strings.NewReplacer("WORKLOAD", "StatefulSet", "SETTINGS", settings, "FAIL", "", "REST", "  serviceName: web\n  updateStrategy: {type: OnDelete}\n").Replace(readsConfig))
+		s.write(strings.NewReplacer("WORKLOAD", "StatefulSet", "SETTINGS", settings, "FAIL", "", "REST",
+			"  serviceName: web\n  updateStrategy: {type: OnDelete}\n").Replace(readsConfig))
 		s.mustApply()
 		return s.configs("a", "b", "c")
 	}
@@ -175,7 +180,9 @@ func TestNotReadyIsAWarning(t *testing.T) {
 	if err != nil {
 		t.Fatal(full(err))
 	}
-	for _, part := range []string{"Component NAMESPACE/c is not ready after ", "container c: running, not ready", "1 object of later waves was not applied yet"} {
+	for _, part := range []string{
+		"Component NAMESPACE/c is not ready after ", "container c: running, not ready", "1 object of later waves was not applied yet",
+	} {
 		if said := text(result.Warnings); !strings.Contains(said, r.place(part)) {
 			t.Errorf("the warning does not say %q:\n%s", part, said)
 		}

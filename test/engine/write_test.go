@@ -17,7 +17,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-const oneMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {terraform-provider-component/update-policy: POLICY}}, data: {k: ours}}"
+const oneMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {terraform-provider-component/update-policy: POLICY}}, " +
+	"data: {k: ours}}"
 
 // policies are the update policies as annotations spell them.
 var policies = []string{"ssa-override", "ssa-merge", "replace", "recreate"}
@@ -72,7 +73,8 @@ func TestCreateNeverOverwrites(t *testing.T) {
 		s.mustApply()
 		r.remove("ConfigMap/x")
 		r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {k: theirs}}")
-		if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, "1 existing object will be adopted") || !strings.Contains(warnings, `.data.k: "theirs" -> "ours"`) {
+		if warnings := text(s.mustPlan().Checked.Warnings); !strings.Contains(warnings, "1 existing object will be adopted") ||
+			!strings.Contains(warnings, `.data.k: "theirs" -> "ours"`) {
 			t.Errorf("the plan does not say that it would adopt the object:\n%s", warnings)
 		}
 	})
@@ -205,7 +207,9 @@ func TestConflictsAreDecidedAgain(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := newRig(t)
-			s := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {terraform-provider-component/update-policy: replace}}, data: {k: ours}}")
+			s := r.story("c",
+				"{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {terraform-provider-component/update-policy: replace}}, "+
+					"data: {k: ours}}")
 			s.mustApply()
 			r.edit("ConfigMap/x", `{"data": {"theirs": "1"}}`)
 			s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x, annotations: {" + annotations + "}}, data: {k: changed}}")
@@ -246,7 +250,8 @@ func TestTerminatingObjectsAreWaitedForAndCreatedAnew(t *testing.T) {
 				})) > 0
 			})
 			obj := r.named(id)
-			_, err := r.client(obj).Patch(context.WithoutCancel(t.Context()), obj.GetName(), types.MergePatchType, []byte(`{"metadata": {"finalizers": null}}`), metav1.PatchOptions{FieldManager: "controller"})
+			_, err := r.client(obj).Patch(context.WithoutCancel(t.Context()), obj.GetName(), types.MergePatchType,
+				[]byte(`{"metadata": {"finalizers": null}}`), metav1.PatchOptions{FieldManager: "controller"})
 			if err != nil {
 				t.Error(err)
 			}

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // SOPS adds the libraries of four clouds, which are 41 MiB of the binary. Its own code decides what
@@ -135,7 +136,7 @@ func collect(source fs.FS, names []string, results []result) (*Decrypted, error)
 	out.Values = slices.Compact(out.Values)
 	out.FS = source
 	if len(files) > 0 {
-		out.FS = overlay{source: source, files: files}
+		out.FS = memfs.Overlay(source, files)
 	}
 	return out, nil
 }

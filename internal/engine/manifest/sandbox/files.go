@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // files writes all files of a source, unless the other process already has them.
@@ -55,6 +55,6 @@ func (d *decoder) files() any {
 	}
 	contents := map[string][]byte{}
 	d.value(reflect.ValueOf(&contents).Elem())
-	d.known = template.Files(contents)
+	d.known = memfs.New(contents)
 	return d.known
 }

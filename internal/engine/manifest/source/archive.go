@@ -13,12 +13,14 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // unpack reads a gzipped tar archive into memory. Its entries cannot reach outside (CONTRACT.md,
 // "Sources"). Absolute paths, ".." and exceeded limits are errors. Devices, and links that leave the
 // tree, are errors for whoever opens them.
-func unpack(ctx context.Context, archive io.Reader) (map[string]node, error) {
+func unpack(ctx context.Context, archive io.Reader) (map[string]memfs.Node, error) {
 	buffered := bufio.NewReader(archive)
 	if magic, _ := buffered.Peek(2); string(magic) != "\x1f\x8b" {
 		return nil, errors.New("the file is not a gzipped tar archive (.tgz)")
@@ -89,14 +91,14 @@ func (b *bounded) Read(into []byte) (int, error) {
 type unpacker struct {
 	what  string // for messages
 	tar   *tar.Reader
-	files map[string]node
+	files map[string]memfs.Node
 	links map[string]string // symbolic and hard links: name to target
 	size  int64
 	count int
 }
 
 func newUnpacker(what string) *unpacker {
-	return &unpacker{what: what, files: map[string]node{}, links: map[string]string{}}
+	return &unpacker{what: what, files: map[string]memfs.Node{}, links: map[string]string{}}
 }
 
 // countEntry returns an error if there are too many entries.
@@ -108,14 +110,14 @@ func (u *unpacker) countEntry() error {
 }
 
 // put adds a file in the place of an earlier entry with its name.
-func (u *unpacker) put(name string, file node) {
+func (u *unpacker) put(name string, file memfs.Node) {
 	delete(u.links, name)
 	u.files[name] = file
 }
 
 // refusal returns an entry that cannot be opened.
-func (u *unpacker) refusal(name, reason string) node {
-	return node{refused: fmt.Errorf("%q in %s %s", name, u.what, reason)}
+func (u *unpacker) refusal(name, reason string) memfs.Node {
+	return memfs.Refused(fmt.Errorf("%q in %s %s", name, u.what, reason))
 }
 
 func (u *unpacker) entry(header *tar.Header) error {
@@ -158,7 +160,7 @@ func (u *unpacker) regular(name string, size int64, from io.Reader) error {
 	if err != nil {
 		return fmt.Errorf("the archive cannot be unpacked: %s: %w", name, err)
 	}
-	u.put(name, inMemory(content))
+	u.put(name, memfs.File(content))
 	return nil
 }
 
@@ -191,7 +193,7 @@ func entryName(name string) (string, error) {
 }
 
 // checkTree returns an error if a file in an archive is also a folder.
-func checkTree(files map[string]node) error {
+func checkTree(files map[string]memfs.Node) error {
 	for name := range files {
 		for folder := path.Dir(name); folder != "."; folder = path.Dir(folder) {
 			if _, ok := files[folder]; ok {
@@ -203,8 +205,8 @@ func checkTree(files map[string]node) error {
 }
 
 // withoutBase removes the common top-level folder from the paths of a packaged chart.
-func withoutBase(files map[string]node) (map[string]node, error) {
-	inner := make(map[string]node, len(files))
+func withoutBase(files map[string]memfs.Node) (map[string]memfs.Node, error) {
+	inner := make(map[string]memfs.Node, len(files))
 	base := ""
 	for name, content := range files {
 		folder, rest, ok := strings.Cut(name, "/")
@@ -224,14 +226,12 @@ func withoutBase(files map[string]node) (map[string]node, error) {
 
 // checkFiles returns an error if there are no files. It makes a file unreadable if its name would not
 // be valid in a configuration.
-func checkFiles(files map[string]node) error {
+func checkFiles(files map[string]memfs.Node) error {
 	if len(files) == 0 {
 		return errors.New("the archive is empty")
 	}
 	for _, problem := range NameProblems(slices.Sorted(maps.Keys(files))) {
-		file := files[problem.Name]
-		file.read = func() ([]byte, error) { return nil, fmt.Errorf("%q in the source: %s", problem.Name, problem.Text) }
-		files[problem.Name] = file
+		files[problem.Name] = files[problem.Name].Unreadable(fmt.Errorf("%q in the source: %s", problem.Name, problem.Text))
 	}
 	return nil
 }

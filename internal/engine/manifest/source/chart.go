@@ -16,6 +16,7 @@ import (
 	"helm.sh/helm/v3/pkg/ignore"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // HelmChart is a Helm chart on the machine that runs Terraform: a directory, or an archive from
@@ -61,7 +62,7 @@ func readYAML[T any](files fs.FS, name string) (content T, err error) {
 	return content, nil
 }
 
-func (h HelmChart) read(ctx context.Context) (*node, error) {
+func (h HelmChart) read(ctx context.Context) (*memfs.FS, error) {
 	info, err := os.Stat(h.Path)
 	switch {
 	case h.Path == "":
@@ -87,7 +88,7 @@ func (h HelmChart) read(ctx context.Context) (*node, error) {
 
 // unpackChart reads a packaged chart. Helm applies .helmignore when it packages a chart, but not when
 // it reads the package, so this file is left out.
-func unpackChart(ctx context.Context, archive io.Reader) (map[string]node, error) {
+func unpackChart(ctx context.Context, archive io.Reader) (map[string]memfs.Node, error) {
 	files, err := unpack(ctx, archive)
 	if err != nil {
 		return nil, err
@@ -118,7 +119,7 @@ func chartFiles(from *Artifact, folder string) ([]string, error) {
 	}
 	rules.AddDefaults()
 	// The rules only ask whether something is a folder. A refused link may stand for one.
-	aFile, aFolder := &node{}, treeOf(nil)
+	aFile, aFolder := memfs.File(nil), memfs.Tree(nil)
 	return listFiles(from.FS, folder, func(name string, entry fs.DirEntry) bool {
 		if entry.Type().IsRegular() {
 			return rules.Ignore(relative(folder, name), aFile)

@@ -15,6 +15,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"unicode/utf8"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // Directory is a folder on the machine that runs Terraform.
@@ -31,7 +33,7 @@ func (d Directory) Load(ctx context.Context) (*Artifact, error) {
 }
 
 // openDirectory returns a folder of this machine. It can be listed until ctx ends.
-func openDirectory(ctx context.Context, name string) (*node, error) {
+func openDirectory(ctx context.Context, name string) (*memfs.FS, error) {
 	if name == "" {
 		return nil, errors.New("the path of the directory is empty")
 	}
@@ -45,7 +47,7 @@ func openDirectory(ctx context.Context, name string) (*node, error) {
 		return nil, fmt.Errorf("%q is a file, not a directory", name)
 	}
 	root := (&reader{name: name}).folder(ctx, ".", []fs.FileInfo{info})
-	return &root, ctx.Err()
+	return limited(root), ctx.Err()
 }
 
 // reader reads a directory through [os.Root], which rejects paths that leave the directory, even if a
@@ -57,8 +59,8 @@ type reader struct {
 
 // folder returns a folder that is listed once. above are the folder and those above it, to detect
 // links that would never end.
-func (r *reader) folder(ctx context.Context, folder string, above []fs.FileInfo) node {
-	return node{name: folder, list: sync.OnceValues(func() ([]node, error) {
+func (r *reader) folder(ctx context.Context, folder string, above []fs.FileInfo) memfs.Node {
+	return memfs.LazyFolder(func() ([]memfs.Node, error) {
 		root, err := os.OpenRoot(r.name)
 		if err != nil {
 			return nil, r.problem(folder, err)
@@ -71,20 +73,18 @@ func (r *reader) folder(ctx context.Context, folder string, above []fs.FileInfo)
 		if r.listed.Add(int64(len(entries))) > maxEntries {
 			return nil, tooMany(fmt.Sprintf("directory %q", r.name), maxEntries)
 		}
-		var nodes []node
+		var nodes []memfs.Node
 		for _, entry := range entries {
 			if !isWorkingFile(entry.Name()) {
 				found := r.entry(ctx, root, path.Join(folder, entry.Name()), above)
-				found.name = strings.ToValidUTF8(entry.Name(), "?")
-				nodes = append(nodes, found)
+				nodes = append(nodes, found.Named(strings.ToValidUTF8(entry.Name(), "?")))
 			}
 		}
-		slices.SortFunc(nodes, byName)
 		return nodes, ctx.Err()
-	})}
+	})
 }
 
-func (r *reader) entry(ctx context.Context, root *os.Root, name string, above []fs.FileInfo) node {
+func (r *reader) entry(ctx context.Context, root *os.Root, name string, above []fs.FileInfo) memfs.Node {
 	info, err := root.Stat(name)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -93,7 +93,7 @@ func (r *reader) entry(ctx context.Context, root *os.Root, name string, above []
 	case !utf8.ValidString(name):
 		err = errors.New("the name is not UTF-8")
 	case info.Mode().IsRegular():
-		return node{size: info.Size, read: sync.OnceValues(func() ([]byte, error) { return r.regular(name) })}
+		return memfs.LazyFile(info.Size, sync.OnceValues(func() ([]byte, error) { return r.regular(name) }))
 	case !info.IsDir():
 		err = errors.New("it is not a regular file")
 	case slices.ContainsFunc(above, func(other fs.FileInfo) bool { return os.SameFile(info, other) }):
@@ -101,7 +101,7 @@ func (r *reader) entry(ctx context.Context, root *os.Root, name string, above []
 	default:
 		return r.folder(ctx, name, append(slices.Clip(above), info))
 	}
-	return node{refused: r.problem(name, err)}
+	return memfs.Refused(r.problem(name, err))
 }
 
 // errSavedPlan marks a file that is no part of a source. Only its content shows that.

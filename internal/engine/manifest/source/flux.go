@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/opencontainers/go-digest"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // Archives of Flux are first fetched from the address in the Flux object, which only works inside
@@ -59,7 +61,7 @@ func (f FluxArtifact) Load(ctx context.Context) (*Artifact, error) {
 	})
 }
 
-func (f FluxArtifact) files(ctx context.Context, archive []byte) (map[string]node, error) {
+func (f FluxArtifact) files(ctx context.Context, archive []byte) (map[string]memfs.Node, error) {
 	if f.Chart {
 		return unpackChart(ctx, bytes.NewReader(archive))
 	}

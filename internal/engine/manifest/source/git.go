@@ -13,6 +13,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/protocol/packp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // Git repositories are read with the formats of go-git, but not with its connections. Those read
@@ -139,7 +140,7 @@ func (g Git) key() string {
 }
 
 // fetch downloads the files of the commit.
-func (g Git) fetch(ctx context.Context) (map[string]node, error) {
+func (g Git) fetch(ctx context.Context) (map[string]memfs.Node, error) {
 	u := newUnpacker("the repository")
 	if err := g.checkout(ctx, u, "."); err != nil {
 		return nil, err

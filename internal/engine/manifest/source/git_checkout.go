@@ -91,7 +91,7 @@ func (w *worktree) object(ctx context.Context, name string, entry object.TreeEnt
 	case file.Size() > maxLinkTarget:
 		w.put(name, w.refusal(name, "is a link whose target is too long"))
 	default:
-		target, err := file.read()
+		target, err := file.Content()
 		if err != nil {
 			return err
 		}
@@ -106,7 +106,7 @@ func (w *worktree) readModules(tree *object.Tree, folder string) error {
 	if at < 0 {
 		return nil
 	}
-	text, err := w.objects.file(tree.Entries[at].Hash).read()
+	text, err := w.objects.file(tree.Entries[at].Hash).Content()
 	if err != nil {
 		return err
 	}

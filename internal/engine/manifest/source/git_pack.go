@@ -15,6 +15,8 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/format/idxfile"
 	"github.com/go-git/go-git/v5/plumbing/format/packfile"
 	"github.com/go-git/go-git/v5/plumbing/object"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // gitPack reads single objects from a file. The file contains a pack, its index, and the size of the
@@ -91,8 +93,8 @@ func (p *gitPack) decode(hash plumbing.Hash, into object.Object) error {
 }
 
 // file returns a blob without reading it.
-func (p *gitPack) file(hash plumbing.Hash) node {
-	return node{size: func() int64 { return p.size(hash) }, read: func() ([]byte, error) { return p.read(hash) }}
+func (p *gitPack) file(hash plumbing.Hash) memfs.Node {
+	return memfs.LazyFile(func() int64 { return p.size(hash) }, func() ([]byte, error) { return p.read(hash) })
 }
 
 // size returns 0 for a blob that cannot be read.

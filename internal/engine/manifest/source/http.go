@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"net/url"
 	"path"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // HTTP is a file on a web server: an archive (.tar.gz or .zip), or a single file with manifests.
@@ -35,7 +37,7 @@ func (h HTTP) Load(ctx context.Context) (*Artifact, error) {
 	}
 	return loadOnce(ctx, h.URL+"@"+meant.Digest+" "+meant.Revision, func() (*Artifact, error) {
 		content, err := h.Access.kept(h.contentKey(meant.Digest), func() ([]byte, error) { return h.fetch(ctx) })
-		var files map[string]node
+		var files map[string]memfs.Node
 		if err == nil {
 			files, err = h.files(ctx, content)
 		}
@@ -81,14 +83,14 @@ func (h HTTP) With(access Downloader) Source {
 
 // files unpacks an archive, or returns a single file. It checks all names like those in a
 // configuration.
-func (h HTTP) files(ctx context.Context, content []byte) (files map[string]node, err error) {
+func (h HTTP) files(ctx context.Context, content []byte) (files map[string]memfs.Node, err error) {
 	switch {
 	case bytes.HasPrefix(content, []byte("\x1f\x8b")):
 		files, err = unpack(ctx, bytes.NewReader(content))
 	case bytes.HasPrefix(content, []byte("PK\x03\x04")), bytes.HasPrefix(content, []byte("PK\x05\x06")):
 		files, err = unzip(ctx, content)
 	default:
-		files = map[string]node{h.fileName(): inMemory(content)}
+		files = map[string]memfs.Node{h.fileName(): memfs.File(content)}
 	}
 	if err != nil {
 		return nil, err

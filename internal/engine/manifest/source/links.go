@@ -6,6 +6,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // maxLinks is the maximum number of links that lead to one file, as on Linux. This also limits the
@@ -29,7 +31,7 @@ func (u *unpacker) resolve() error {
 type linked struct {
 	*unpacker
 	// own are the files that are not links.
-	own map[string]node
+	own map[string]memfs.Node
 	// files and links are the sorted names of both.
 	files, links []string
 }
@@ -48,7 +50,7 @@ func (l linked) follow(at, link string, through []string) error {
 	}
 	files, links := below(l.files, target), below(l.links, target)
 	if len(files)+len(links) == 0 {
-		return l.enter(at, inMemory([]byte(l.unpacker.links[link])))
+		return l.enter(at, memfs.File([]byte(l.unpacker.links[link])))
 	}
 	for _, name := range files {
 		if err := l.enter(at+name[len(target):], l.own[name]); err != nil {
@@ -71,7 +73,7 @@ func below(names []string, folder string) []string {
 }
 
 // enter adds a file, if the archive stays within the limits.
-func (l linked) enter(name string, file node) error {
+func (l linked) enter(name string, file memfs.Node) error {
 	l.unpacker.files[name] = file
 	return l.countEntry()
 }
@@ -83,7 +85,7 @@ func (l linked) target(name string) (string, bool) {
 	for hops := 0; len(rest) > 0; {
 		next := path.Join(at, rest[0])
 		rest = rest[1:]
-		if l.own[next].refused != nil {
+		if l.own[next].IsRefused() {
 			return next, true
 		}
 		to, isLink := l.unpacker.links[next]

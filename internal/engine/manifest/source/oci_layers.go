@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // layers collects the files of an OCI artifact.
@@ -78,7 +80,7 @@ func (l *layers) addFile(of ocispec.Descriptor, attached bool) error {
 		l.artifact.Attached = append(l.artifact.Attached, name)
 	}
 	text, err := l.fetch(of)
-	l.put(name, inMemory(text))
+	l.put(name, memfs.File(text))
 	return err
 }
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // Source is the location of a component's files. Each kind has its own file in this package.
@@ -36,3 +37,19 @@ func tooLarge(what string, limit int64) error {
 func tooMany(what string, limit int) error {
 	return fmt.Errorf("%s has more than %d files. Keep other files apart from the manifests", what, limit)
 }
+
+// limited returns a folder as a file system that does not open files above the limit.
+func limited(root memfs.Node) *memfs.FS {
+	return &memfs.FS{Root: root, Admit: func(name string, size int64) error {
+		if size > maxBytes {
+			return tooLarge(name, maxBytes)
+		}
+		return nil
+	}}
+}
+
+// treeOf returns the file system of a source with the given files.
+func treeOf(files map[string]memfs.Node) *memfs.FS { return limited(memfs.Tree(files)) }
+
+// newTree returns the file system of a source with the given contents.
+func newTree(contents map[string][]byte) *memfs.FS { return treeOf(memfs.Files(contents)) }

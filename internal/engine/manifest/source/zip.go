@@ -8,13 +8,15 @@ import (
 	"io"
 	"io/fs"
 	"path"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
 // maxLinkTarget is the maximum length of the target of a symbolic link.
 const maxLinkTarget = 4096
 
 // unzip reads a zip archive into memory. The rules are those of [unpack].
-func unzip(ctx context.Context, archive []byte) (map[string]node, error) {
+func unzip(ctx context.Context, archive []byte) (map[string]memfs.Node, error) {
 	zipped, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
 	if err != nil {
 		return nil, fmt.Errorf("the archive cannot be unpacked: %w", err)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/generate"
 )
 
@@ -124,6 +125,10 @@ func evaluate(ctx context.Context, in Input, groups []*group, session *generate.
 			return nil, err
 		}
 	}
-	result.FS = newTree(result.files, in.Path)
+	contents := make(map[string][]byte, len(result.files))
+	for name, out := range result.files {
+		contents[name] = out.content
+	}
+	result.FS = memfs.New(contents, in.Path)
 	return result, errors.Join(problems...)
 }

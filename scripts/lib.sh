@@ -28,16 +28,12 @@ absolute() {
 # start_progress WHAT COMMAND… shows what the command prints, until stop_progress. A terminal gets one
 # line that changes, and a log a line every 30 seconds. The first seconds are silent.
 start_progress() {
+  progress_name=$1 progress_start=$SECONDS
   (
     set +e
-    shown= next=10 SECONDS=0
-    trap 'if [[ -n $shown ]]; then printf "\r%s: ended after %ds\033[K\n" "$1" "$SECONDS" >&2; fi; exit' TERM
-    while kill -0 $$ 2>/dev/null; do
-      # Unlike a command in the foreground, wait lets the trap run at once.
-      sleep 2 2>/dev/null &
-      wait $!
+    next=10 SECONDS=0
+    while sleep 2 2>/dev/null && kill -0 $$ 2>/dev/null; do
       if [[ -t 2 ]]; then
-        shown=1
         printf '\r%s: %s (%ds)\033[K' "$1" "$("${@:2}")" "$SECONDS" >&2
       elif ((SECONDS >= next)); then
         next=$((SECONDS + 30))
@@ -49,8 +45,14 @@ start_progress() {
 }
 
 stop_progress() {
-  stop_process "${progress:-}"
+  [[ -n ${progress:-} ]] || return 0
+  # A subshell that gets TERM right after its start loses the signal, or runs the EXIT trap of its parent.
+  { kill -KILL "$progress" && wait "$progress"; } 2>/dev/null || true
   progress=
+  local seconds=$((SECONDS - progress_start))
+  if [[ -t 2 ]] && ((seconds >= 2)); then
+    printf '\r%s: ended after %ds\033[K\n' "$progress_name" "$seconds" >&2
+  fi
 }
 
 # stop_process ends a process in the background, if there is one, and waits for it.

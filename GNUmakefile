@@ -26,11 +26,12 @@ test-install: cluster ## Apply a chart after make install in a clone, with Terra
 test-quick: ## Run go test ./... without a cluster, and list what it skips
 	scripts/test quick
 
-test: cluster ## Run the tests with a local cluster and the real Terraform CLI
-	scripts/test
+test: ## Run the unit tests, and the smoke stories with the real Terraform CLI and API server
+	scripts/test smoke
 
-testacc: cluster ## Run the acceptance tests only: provider and examples (TESTARGS='-run …')
-	scripts/test provider -- $(TESTARGS)
+# TESTARGS can also select the smoke stories.
+testacc: cluster ## Run the other acceptance tests: engine, CLI, examples and policies (TESTARGS='-run …')
+	COMPONENT_TEST_TIER=$(if $(TESTARGS),,rest) scripts/test engine provider policies -- $(TESTARGS)
 
 testacc-tofu: cluster ## Run the acceptance tests with OpenTofu, which is built from its Go module
 	cd tools/tofu && ../../scripts/compile OpenTofu ../../bin/tofu -ldflags '-s -w' github.com/opentofu/opentofu/cmd/tofu

@@ -63,6 +63,30 @@ stop_process() {
   fi
 }
 
+# build_cluster builds the cheapest local cluster, and sets COMPONENT_TEST_CLUSTER_BINARY to it. It uses
+# the programs in COMPONENT_TEST_KUBERNETES. Without them, it updates bin/cluster or compiles Kubernetes.
+build_cluster() {
+  local kind=
+  if [[ -n ${COMPONENT_TEST_KUBERNETES:-} ]]; then
+    echo "Using $("$COMPONENT_TEST_KUBERNETES/kube-apiserver" --version) in $COMPONENT_TEST_KUBERNETES."
+    kind=slim
+  elif [[ ! -x $root/bin/cluster ]]; then
+    kind=quick
+  fi
+  "$root/scripts/build-cluster" "$kind"
+  export COMPONENT_TEST_CLUSTER_BINARY=$root/bin/cluster${kind:+-$kind}
+}
+
+# find_kubernetes prints the folder with ready-made programs of Kubernetes. It prints nothing if there are
+# none, or if bin/cluster is built and the caller has not chosen any.
+find_kubernetes() {
+  if [[ -n ${COMPONENT_TEST_KUBERNETES:-} ]]; then
+    echo "$COMPONENT_TEST_KUBERNETES"
+  elif [[ ! -x $root/bin/cluster ]]; then
+    "$root/scripts/ready-made" kubernetes || true
+  fi
+}
+
 # start_cluster FOLDER starts a local cluster in the background, and sets the variable cluster to its
 # process. await_cluster FOLDER waits until FOLDER/kubeconfig works.
 start_cluster() {

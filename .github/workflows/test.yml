@@ -29,6 +29,7 @@ jobs:
         command:
           - make lint
           - make test
+          - make testacc
           - make cluster && scripts/test clis cluster races
           - make test-install release-dry-run test-release
     env:

@@ -17,6 +17,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 func main() {
@@ -163,9 +165,15 @@ func (r *report) add(e event) {
 			r.endPackage(e)
 			return
 		}
+		if e.Action == "skip" && skipReason(r.text(key)) == testneed.OtherTier {
+			e.Action = otherTier
+		}
 		r.end(key, e.Action)
 	}
 }
+
+// otherTier is the result of a test that another suite runs. It is neither counted nor listed.
+const otherTier = "other tier"
 
 func testKey(pkg, test string) string {
 	return pkg + " " + test

@@ -23,6 +23,17 @@ ok   p (1.2s)
 s: 2 passed, 0 failed, 0 skipped
 `,
 		},
+		"a test of another tier is neither counted nor listed": {
+			events: `
+{"Action":"output","Package":"p","Test":"TestA/x","Output":"    a_test.go:1: is in another tier\n"}
+{"Action":"skip","Package":"p","Test":"TestA/x"}
+{"Action":"pass","Package":"p","Test":"TestA"}
+{"Action":"pass","Package":"p"}`,
+			want: `
+ok   p (0.0s)
+s: 0 passed, 0 failed, 0 skipped
+`,
+		},
 		"the output of a failed test is shown, and of its parent": {
 			events: `
 {"Action":"output","Package":"p","Test":"TestA","Output":"parent\n"}

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/live"
 	"k8s.io/client-go/tools/clientcmd"
 )
@@ -141,6 +142,7 @@ resource "component" "web" {
 // One configuration brings a component to three clusters; one more that does not answer is named, and the others are
 // done all the same.
 func TestAccClusters(t *testing.T) {
+	testneed.In(t, testneed.LongRaces)
 	s := newStory(t, "clusters")
 	eu, us := testcluster.Start(t), testcluster.Start(t)
 	text, err := os.ReadFile(us)

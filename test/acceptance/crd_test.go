@@ -68,6 +68,7 @@ resource "component" "c" {
 
 // A cluster has the same chart several times: the definitions in crds/ are shared, and stay.
 func TestAccComponentChartTwice(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	s := newStory(t, "twice")
 	s.files(`
 -- chart/Chart.yaml --

@@ -3,6 +3,8 @@ package acceptance
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const scalingSet = `-- manifests/app.yaml --
@@ -29,6 +31,7 @@ func (s *story) scaleByHand(replicas int64) {
 // Terraform plans again when it applies a saved plan. That plan sees the claim of the new replica, but nobody
 // has approved it.
 func TestAccSavedPlanDeletesNoLaterClaim(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
 	s := newStory(t, "scaled")
 	s.files(scalingSet)
 	s.component()

@@ -2,11 +2,14 @@ package acceptance
 
 import (
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // Three components of which each needs the one before are applied and
 // destroyed at once; Terraform does not know their order.
 func TestAccComponentDependencies(t *testing.T) {
+	testneed.In(t, testneed.LongRaces)
 	s := newStory(t, "dependencies")
 	s.file("main.tf", `
 resource "component" "web" {

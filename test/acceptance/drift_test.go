@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const shop = `
@@ -49,6 +51,7 @@ spec:
 
 // What somebody changed in the cluster is shown field by field, and healed by the next apply.
 func TestAccComponentDrift(t *testing.T) {
+	testneed.In(t, testneed.Smoke)
 	s := newStory(t, "drift")
 	s.files(shop)
 	s.component()

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // held gives an object these finalizers and no others.
@@ -158,6 +160,7 @@ func TestAccComponentUnreachable(t *testing.T) {
 // Two states claim one component: the second one is told how to take it over, or that another run is at
 // work.
 func TestAccComponentTwoStates(t *testing.T) {
+	testneed.In(t, testneed.LongRaces)
 	s := newStory(t, "twostates")
 	s.files(unable)
 	s.component()

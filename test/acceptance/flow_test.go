@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // operateDatabases plays an operator until the test ends: each Database gets an address and a Secret
@@ -49,6 +51,7 @@ func (s *story) operateDatabases() {
 // One apply installs the type of an operator, an instance, and an application in another component that
 // needs the address and the password. Conditions, dependencies and objects of others hold it back.
 func TestAccComponentValuesFlow(t *testing.T) {
+	testneed.In(t, testneed.LongRaces)
 	s := newStory(t, "flow")
 	s.files(`
 -- database/database.yaml --

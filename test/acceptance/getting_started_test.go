@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"helm.sh/helm/v3/pkg/chartutil"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // briefly keeps a plan for the documentation, without warnings.
@@ -24,6 +26,8 @@ func (s *story) completes(said string) {
 
 // TestAccGettingStarted follows the guide "Getting started", whose plans and error come from here.
 func TestAccGettingStarted(t *testing.T) {
+	// It is not in Versions: its plans show a write-only attribute, which older CLIs do not print.
+	testneed.In(t, testneed.Smoke, testneed.CLIs)
 	s := newStory(t, "shop")
 	if _, err := chartutil.Create("shop", s.path); err != nil { // what helm create does
 		t.Fatal(err)

@@ -10,11 +10,14 @@ import (
 	"time"
 
 	"helm.sh/helm/v3/pkg/action"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // A Helm release becomes a component: nothing is recreated, no pod is restarted, hooks do not run, and Helm
 // knows nothing of it afterwards.
 func TestAccHelmRelease(t *testing.T) {
+	testneed.In(t, testneed.Smoke)
 	s := newStory(t, "helm")
 	s.files(shopChart)
 	// Most charts have a checksum of their Secrets, which derives from what is sensitive.

@@ -5,10 +5,13 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // What is in the cluster comes back into a state: the next plan is at most an update in place.
 func TestAccComponentImport(t *testing.T) {
+	testneed.In(t, testneed.Smoke, testneed.CLIs, testneed.Versions)
 	ids := []string{"ConfigMap/NAMESPACE/settings", "Secret/NAMESPACE/password", "Service/NAMESPACE/web", "Deployment.apps/NAMESPACE/web"}
 	forgotten := func(t *testing.T) *story {
 		s := newStory(t, "import")

@@ -78,6 +78,7 @@ const mostWrites = 40
 // A provider that is killed after any of its writes has lost nothing: the same command goes on where
 // it was, and no manual step is needed.
 func TestAccComponentKilledAfterAnyWrite(t *testing.T) {
+	testneed.In(t, testneed.LongRaces)
 	if runtime.GOOS != "linux" {
 		t.Skip("the process of the provider is found in /proc")
 	}

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/live"
 )
 
@@ -48,6 +49,7 @@ func (s *story) takeFrom(from *story, names ...string) {
 // Terraform Cloud plans on one machine and applies on another, with credentials that are made for each.
 // The plan may only read.
 func TestAccTwoMachines(t *testing.T) {
+	testneed.In(t, testneed.Smoke, testneed.CLIs, testneed.Versions, testneed.LongRaces)
 	s := newStory(t, "machines")
 	s.makeNamespace()
 	s.files(shopChart)

@@ -54,6 +54,7 @@ func claimManifest(name string) string {
 // A volume claim goes from one component to another with its data, also with a saved plan that
 // another machine applies.
 func TestAccObjectMoves(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	s := newStory(t, "moves")
 	s.file("objects/data.yaml", claimManifest("data"))
 	claim := "PersistentVolumeClaim/NAMESPACE/data"
@@ -106,6 +107,7 @@ func TestAccObjectMoves(t *testing.T) {
 
 // A component that gets another name keeps its volume claims. Its other objects are recreated.
 func TestAccRenamedComponentKeepsItsData(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
 	s := newStory(t, "keepsdata")
 	s.file("manifests/app.yaml", claimManifest("data")+"\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: plain}}\n")
 	s.component()
@@ -122,6 +124,7 @@ func TestAccRenamedComponentKeepsItsData(t *testing.T) {
 // Components own, adopt, move and lose objects in random order, the provider is killed after any
 // write, and no claim is lost. COMPONENT_TEST_SEED plays one history again.
 func TestAccOwnershipInRandomHistories(t *testing.T) {
+	testneed.In(t, testneed.LongRaces)
 	if runtime.GOOS != "linux" {
 		t.Skip("the process of the provider is found in /proc")
 	}

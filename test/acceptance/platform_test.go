@@ -2,6 +2,8 @@ package acceptance
 
 import (
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // platform is a root module in which everything needs something that another resource brings.
@@ -113,6 +115,7 @@ resource "component" "team" {
 // A whole platform from nothing: one plan shows every object, one apply makes them, one destroy
 // removes them.
 func TestAccComponentPlatformFromNothing(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	s := newStory(t, "platform")
 	s.files(platform)
 	s.golden("platform", s.plan())

@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/tfcli"
 )
 
@@ -184,6 +185,7 @@ func (s *story) release(labels string) {
 }
 
 func TestAccPluginWatchesAnApply(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	s := newStory(t, "watch")
 	s.files(operatedChart)
 	s.pluginCommand("") // The build would take longer than the apply waits.

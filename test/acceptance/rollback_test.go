@@ -3,6 +3,8 @@ package acceptance
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const rollbackManifests = `
@@ -30,6 +32,7 @@ spec:
 // on_not_ready = "rollback": a failed update leaves cluster and state as they were. The plan shows it
 // again, and no secret shows, be it an old or a new one.
 func TestAccComponentRollback(t *testing.T) {
+	testneed.In(t, testneed.Smoke)
 	s := newStory(t, "rollback")
 	s.files(rollbackManifests)
 	s.traced()

@@ -3,6 +3,8 @@ package acceptance
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 const oneMap = "-- manifests/app.yaml --\n{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {owner: first}}\n"
@@ -24,6 +26,7 @@ func (s *story) expectOwner(want string) {
 
 // An apply adopts only what its plan has shown as adopted.
 func TestAccSavedPlanAdoptsWhatItShows(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
 	s := newStory(t, "appeared")
 	s.makeNamespace()
 	s.files(oneMap)
@@ -40,6 +43,7 @@ func TestAccSavedPlanAdoptsWhatItShows(t *testing.T) {
 
 // The hint that a plan leaves for create_before_destroy is of no use to other states on the machine.
 func TestAccSavedPlanOfAnotherState(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
 	s := newStory(t, "abandoned")
 	cache := "XDG_CACHE_HOME=" + t.TempDir()
 	s.dir = s.dir.With(cache)
@@ -61,6 +65,7 @@ func TestAccSavedPlanOfAnotherState(t *testing.T) {
 
 // A replacement deletes nothing if its create is known to fail.
 func TestAccSavedPlanOfAReplacement(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
 	s := newStory(t, "successor")
 	s.files(oneMap)
 	s.component()
@@ -88,6 +93,7 @@ func TestAccSavedPlanOfAReplacement(t *testing.T) {
 // With consent, create_before_destroy needs no hint. It also continues after a repeated plan that has
 // failed, which leaves only a deposed instance in the state.
 func TestAccSavedPlanCreatesFirstWithConsent(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
 	s := newStory(t, "consent")
 	s.files(oneMap)
 	s.component(createFirst, `adoption_policy = "Always"`)

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // leaks lists the forms in which a secret is found in a text.
@@ -67,6 +69,7 @@ data: {LOG_LEVEL: info}
 
 // The content of a Secret is nowhere but in the cluster.
 func TestAccComponentSecretsDoNotLeak(t *testing.T) {
+	testneed.In(t, testneed.Smoke)
 	s := newStory(t, "leak")
 	s.files(passwordManifest)
 	s.component()

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/tfcli"
 )
 
@@ -87,6 +88,7 @@ func TestAccComponentB60FailedCreationIsResumed(t *testing.T) {
 
 // The same with a saved plan, and with an object that left the manifests in between.
 func TestAccComponentFailedCreationIsResumedFromASavedPlan(t *testing.T) {
+	testneed.In(t, testneed.CLIs, testneed.Versions)
 	s := unfinished(t, "resumed")
 	before := s.uids("Secret/NAMESPACE/password", "Deployment.apps/NAMESPACE/web")
 	s.heal()
@@ -233,6 +235,7 @@ func TestAccComponentDeleteRequests(t *testing.T) {
 
 // Ctrl-C ends an apply at once. What was applied is kept, and the next apply goes on.
 func TestAccComponentB60Interrupted(t *testing.T) {
+	testneed.In(t, testneed.Races)
 	s := newStory(t, "interrupt")
 	s.files(unable)
 	s.component()
@@ -259,6 +262,7 @@ func TestAccComponentB60Interrupted(t *testing.T) {
 
 // The timeouts block bounds an operation, and the error says what the time was spent on.
 func TestAccComponentTimeouts(t *testing.T) {
+	testneed.In(t, testneed.LongRaces)
 	s := newStory(t, "timeouts")
 	s.files(unable)
 	s.component("timeouts {\n    create = \"8s\"\n  }")

@@ -4,10 +4,13 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // A wave begins when all objects of the earlier ones are ready.
 func TestAccComponentWaves(t *testing.T) {
+	testneed.In(t, testneed.Smoke)
 	s := newStory(t, "waves")
 	s.files(`
 -- manifests/app.yaml --
@@ -100,6 +103,7 @@ metadata: {name: later, annotations: {terraform-provider-component/apply-order: 
 // What leaves the source is deleted when everything else is ready, by the policy with which it
 // was last applied.
 func TestAccComponentPrune(t *testing.T) {
+	testneed.In(t, testneed.Smoke)
 	s := newStory(t, "prune")
 	s.files(`
 -- manifests/app.yaml --

@@ -32,25 +32,38 @@ import (
 
 var writeFixtures = flag.Bool("write", false, "let the writer of each selected format write its fixture first")
 
-// TestFormats continues from fixtures. A fixture is what an apply of testdata/upgrade has left: the
-// state, the objects, and the decompressed content of the provider's own Secrets.
+// TestCurrentFormat continues from the fixture of the format that the provider writes.
+func TestCurrentFormat(t *testing.T) {
+	testneed.In(t, testneed.Smoke)
+	continueFromFixture(t, newUpgrade(t), record.SchemaVersion)
+}
+
+// TestFormats continues from the fixtures of former formats.
 func TestFormats(t *testing.T) {
 	u := newUpgrade(t)
-	for format := 1; format <= record.SchemaVersion; format++ {
+	for format := 1; format < record.SchemaVersion; format++ {
 		t.Run(strconv.Itoa(format), func(t *testing.T) {
-			if !slices.Contains(releasedFormats, format) && format != record.SchemaVersion && !*writeFixtures {
+			if !slices.Contains(releasedFormats, format) && !*writeFixtures {
 				testneed.Long(t)
 			}
-			t.Parallel()
-			if *writeFixtures {
-				newFixture(t, u, format).write()
-			}
-			f := newFixture(t, u, format)
-			f.restore()
-			f.expectOperable()
-			f.continueWith(u.provider, f.components())
+			continueFromFixture(t, u, format)
 		})
 	}
+}
+
+// continueFromFixture restores a fixture, and continues with the current provider. A fixture is what an
+// apply of testdata/upgrade has left: the state, the objects, and the decompressed content of the
+// provider's own Secrets.
+func continueFromFixture(t *testing.T, u upgrade, format int) {
+	t.Helper()
+	t.Parallel()
+	if *writeFixtures {
+		newFixture(t, u, format).write()
+	}
+	f := newFixture(t, u, format)
+	f.restore()
+	f.expectOperable()
+	f.continueWith(u.provider, f.components())
 }
 
 // Without a record, only the marks on the objects tell that they are of format 1.
@@ -184,7 +197,8 @@ var secrets = schema.GroupVersionResource{Version: "v1", Resource: "secrets"}
 // documents returns the Secrets with records and blueprints in the namespace of the example.
 func (e *example) documents() []unstructured.Unstructured {
 	e.t.Helper()
-	list, err := e.cluster.Dynamic.Resource(secrets).Namespace(e.namespace).List(e.ctx, metav1.ListOptions{FieldSelector: "type=" + manager + "/record"})
+	records := metav1.ListOptions{FieldSelector: "type=" + manager + "/record"}
+	list, err := e.cluster.Dynamic.Resource(secrets).Namespace(e.namespace).List(e.ctx, records)
 	must(e.t, err)
 	return list.Items
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // fixture returns the one file that matches a pattern among those that a provider has written in a
-// format. TestFormats in test/examples writes them.
+// format. TestCurrentFormat in test/examples writes them.
 func fixture(t *testing.T, format int, pattern string) []byte {
 	t.Helper()
 	files, _ := filepath.Glob(fmt.Sprintf("../../../../test/examples/testdata/formats/%d/%s.json", format, pattern))

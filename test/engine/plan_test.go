@@ -301,7 +301,8 @@ func TestAPlanSeesWhatHasAppearedSinceTheLastOne(t *testing.T) {
 // The plan of a destruction says which objects are deleted with data, and which stay.
 func TestThePlanOfADestructionSaysWhatBecomesOfData(t *testing.T) {
 	prior := record.Prior{Private: record.Private{Owner: "shop/db"}, State: record.State{Objects: map[string]string{
-		"StatefulSet.apps/shop/db":    `{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Delete"}}}`,
+		"StatefulSet.apps/shop/db": `{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Delete"},` +
+			`"volumeClaimTemplates":[{"metadata":{"name":"data"}}]}}`,
 		"StatefulSet.apps/shop/cache": `{"spec":{"volumeClaimTemplates":[{"metadata":{"name":"data"}}]}}`,
 	}}}
 	for id, policy := range map[string]component.DeletePolicy{
@@ -316,7 +317,7 @@ func TestThePlanOfADestructionSaysWhatBecomesOfData(t *testing.T) {
 	_, warnings := engine.Offline(engine.Options{}).PlanDelete(t.Context(), component.Identity{Namespace: "shop", Name: "db"}, prior)
 	want := `2 objects of component shop/db will be deleted with their data
  PersistentVolumeClaim/shop/data
- StatefulSet.apps/shop/db
+ PersistentVolumeClaim/shop/data-db-0   of StatefulSet.apps/shop/db
  Kubernetes also deletes the volumes, unless their reclaim policy is Retain. To keep the data, first apply delete_policy = "Orphan", or the annotation delete-policy: orphan.
 3 objects of component shop/db will stay in the cluster
  CustomResourceDefinition.apiextensions.k8s.io/widgets.example.org   its delete policy is Orphan

@@ -1,7 +1,6 @@
 package acceptance
 
 import (
-	"context"
 	"crypto/sha256"
 	"os"
 	"path/filepath"
@@ -9,8 +8,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-
-	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 	"github.com/kubewave/terraform-provider-component/test/tfcli"
@@ -116,43 +113,4 @@ func (p *dataPromise) beforeApply(dir, lastArgument string) func(tfcli.Result) {
 	return func(result tfcli.Result) {
 		check(func(string) testcluster.Approval { return testcluster.Named(result.Stdout) })
 	}
-}
-
-// plannedWarnings are the warnings of all plans since the last apply.
-type plannedWarnings struct {
-	mu   sync.Mutex
-	text string
-}
-
-// observedServer checks the applies of a provider that runs in this process.
-type observedServer struct {
-	tfprotov6.ProviderServer
-	data     *dataPromise
-	warnings *plannedWarnings
-}
-
-func (o *observedServer) PlanResourceChange(
-	ctx context.Context, req *tfprotov6.PlanResourceChangeRequest,
-) (*tfprotov6.PlanResourceChangeResponse, error) {
-	resp, err := o.ProviderServer.PlanResourceChange(ctx, req)
-	if err != nil {
-		return nil, err
-	}
-	o.warnings.mu.Lock()
-	defer o.warnings.mu.Unlock()
-	for _, diagnostic := range resp.Diagnostics {
-		o.warnings.text += "Warning: " + diagnostic.Summary + "\n" + diagnostic.Detail + "\n"
-	}
-	return resp, nil
-}
-
-func (o *observedServer) ApplyResourceChange(
-	ctx context.Context, req *tfprotov6.ApplyResourceChangeRequest,
-) (*tfprotov6.ApplyResourceChangeResponse, error) {
-	o.warnings.mu.Lock()
-	printed := o.warnings.text
-	o.warnings.text = ""
-	o.warnings.mu.Unlock()
-	defer o.data.watch(printed)(func(string) testcluster.Approval { return testcluster.Named(printed) })
-	return o.ProviderServer.ApplyResourceChange(ctx, req)
 }

@@ -7,26 +7,20 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 	"github.com/hashicorp/terraform-plugin-testing/plancheck"
 	"github.com/hashicorp/terraform-plugin-testing/terraform"
 
-	"github.com/kubewave/terraform-provider-component/internal/provider"
+	"github.com/kubewave/terraform-provider-component/test/inprocess"
 )
 
 // steps runs steps of terraform-plugin-testing with the provider in this process. After each that
 // applies, it asserts an empty plan by itself. At the end all is destroyed.
 func (s *story) steps(steps ...resource.TestStep) {
 	s.Helper()
-	warnings := &plannedWarnings{}
 	resource.Test(s.T, resource.TestCase{
-		ProtoV6ProviderFactories: map[string]func() (tfprotov6.ProviderServer, error){
-			"component": func() (tfprotov6.ProviderServer, error) {
-				return &observedServer{ProviderServer: provider.Server("test", &provider.Shutdown{})(), data: s.data, warnings: warnings}, nil
-			},
-		},
-		Steps: steps,
+		ProtoV6ProviderFactories: inprocess.Factories(s.T, s.kubeconfig, s.namespace),
+		Steps:                    steps,
 		CheckDestroy: func(*terraform.State) error {
 			for _, object := range s.owned("web") {
 				s.Errorf("destroy left %s/%s", object.GetKind(), object.GetName())

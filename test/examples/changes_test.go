@@ -6,6 +6,7 @@ import (
 	"maps"
 	"os"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -15,10 +16,14 @@ import (
 // fields that change.
 
 // expectedChanges reads the comments of a change.tfvars that list the changes, one line each, in
-// the signs of a plan:
+// the signs of a diff:
 //
 //	#   ~ Deployment.apps/NAMESPACE/web: spec.replicas, spec.template.spec.containers[0].image
 //	#   + ConfigMap/NAMESPACE/new
+//
+// A line can also quote an update from the attribute changes:
+//
+//	#   "Deployment.apps/NAMESPACE/web" = "updated (2): .spec.replicas"
 func expectedChanges(t *testing.T, path, namespace string) map[string]string {
 	t.Helper()
 	data, err := os.ReadFile(path)
@@ -28,6 +33,10 @@ func expectedChanges(t *testing.T, path, namespace string) map[string]string {
 	changes := map[string]string{}
 	for line := range strings.Lines(string(data)) {
 		rest, ok := strings.CutPrefix(strings.TrimRight(line, "\n"), "#   ")
+		if quoted := quotedUpdate.FindStringSubmatch(strings.ReplaceAll(rest, "NAMESPACE", namespace)); ok && quoted != nil {
+			changes[quoted[1]] = quoted[2]
+			continue
+		}
 		if !ok || !strings.ContainsAny(rest[:1], "+-~") {
 			continue
 		}
@@ -39,6 +48,8 @@ func expectedChanges(t *testing.T, path, namespace string) map[string]string {
 	}
 	return changes
 }
+
+var quotedUpdate = regexp.MustCompile(`^"(.+)" = "(updated .+)"$`)
 
 // objectChanges compares two states of the attribute objects.
 func (e *example) objectChanges(before, after map[string]string) map[string]string {

@@ -150,7 +150,8 @@ func (e *example) terraform(exitCode int, args ...string) string {
 		e.t.Fatalf("terraform %s: %v", args[0], err)
 	}
 	if result.ExitCode != exitCode {
-		e.t.Fatalf("terraform %s: exit code %d, want %d\n%s%s", strings.Join(args, " "), result.ExitCode, exitCode, result.Stdout, result.Stderr)
+		e.t.Fatalf("terraform %s: exit code %d, want %d\n%s%s", strings.Join(args, " "), result.ExitCode, exitCode, result.Stdout,
+			result.Stderr)
 	}
 	return result.Stdout
 }
@@ -288,6 +289,7 @@ func (e *example) plan(args ...string) (changes map[string]string, said string) 
 			Change struct {
 				Before, After struct {
 					Objects map[string]string `json:"objects"`
+					Changes map[string]string `json:"changes"`
 				}
 			} `json:"change"`
 		} `json:"resource_changes"`
@@ -297,6 +299,11 @@ func (e *example) plan(args ...string) (changes map[string]string, said string) 
 	for _, resource := range plan.ResourceChanges {
 		if resource.Type == "component" {
 			maps.Copy(changes, e.objectChanges(resource.Change.Before.Objects, resource.Change.After.Objects))
+			for id, text := range resource.Change.After.Changes {
+				if changes[id] != "" && strings.HasPrefix(e.changes[id], "updated ") {
+					changes[id] = text
+				}
+			}
 		}
 	}
 	return changes, said

@@ -43,7 +43,8 @@ func (s *story) inject() {
 	for _, manifest := range s.manifests(injection) {
 		created := s.create(manifest)
 		resource := s.cluster.Dynamic.Resource(schema.GroupVersionResource{
-			Group: "admissionregistration.k8s.io", Version: "v1", Resource: strings.Replace(strings.ToLower(created.GetKind())+"s", "policys", "policies", 1),
+			Group: "admissionregistration.k8s.io", Version: "v1",
+			Resource: strings.Replace(strings.ToLower(created.GetKind())+"s", "policys", "policies", 1),
 		})
 		s.Cleanup(func() {
 			if err := resource.Delete(context.WithoutCancel(s.ctx), created.GetName(), metav1.DeleteOptions{}); err != nil {
@@ -55,15 +56,16 @@ func (s *story) inject() {
 	n := 0
 	s.eventually("the policy writes into ConfigMaps", func() bool {
 		n++
-		probe := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": fmt.Sprint("probe-", n)}}}
+		probe := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ConfigMap",
+			"metadata": map[string]any{"name": fmt.Sprint("probe-", n)}}}
 		created, err := maps.Create(s.ctx, probe, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 		return err == nil && created.GetAnnotations()["injected"] == "yes"
 	})
 }
 
-// B07: what admission adds is nobody's drift; what it replaces is said at plan, and is no
+// What admission adds is nobody's drift; what it replaces is said at plan, and is no
 // difference later.
-func TestAccComponentB07Injection(t *testing.T) {
+func TestAccComponentInjection(t *testing.T) {
 	s := newStory(t, "injected")
 	s.inject()
 	s.file("manifests/app.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: other}, data: {x: '1'}}\n")
@@ -89,8 +91,8 @@ func TestAccComponentB07Injection(t *testing.T) {
 	s.destroy()
 }
 
-// B08: numbers and texts are passed on as they are, and refused at plan where they are wrong.
-func TestAccComponentB08IntOrString(t *testing.T) {
+// Numbers and texts are passed on as they are, and refused at plan where they are wrong.
+func TestAccComponentIntOrString(t *testing.T) {
 	s := newStory(t, "ports")
 	s.file("manifests/crd.yaml", widgetCRD)
 	s.file("manifests/service.yaml", `
@@ -127,9 +129,9 @@ spec:
 	s.destroy()
 }
 
-// B40: kustomize renames a Namespace after the target namespace. It is adopted, with what others
+// kustomize renames a Namespace after the target namespace. It is adopted, with what others
 // have in it, and kept when it leaves the source.
-func TestAccComponentB40NamespaceTransformer(t *testing.T) {
+func TestAccComponentNamespaceTransformer(t *testing.T) {
 	s := newStory(t, "renames")
 	s.files(`
 -- manifests/kustomization.yaml --
@@ -158,8 +160,8 @@ resources: [ns.yaml, app.yaml]
 	s.expectSame(before)
 }
 
-// B43: a namespace that makes two objects one is an error of a few lines.
-func TestAccComponentB43Collision(t *testing.T) {
+// A namespace that makes two objects one is an error of a few lines.
+func TestAccComponentCollision(t *testing.T) {
 	s := newStory(t, "collides")
 	s.files(`
 -- manifests/kustomization.yaml --

@@ -51,14 +51,14 @@ var adoptableIDs = []string{
 func (s *story) createAdoptable() {
 	s.Helper()
 	s.makeNamespace()
-	for _, manifest := range s.manifests(strings.NewReplacer("tier: front", "tier: old", "LOG_LEVEL: info", "LOG_LEVEL: debug, LEGACY: '1'").
-		Replace(sections(adoptable)["manifests/app.yaml"]) + "\n---" + widgetCRD) {
+	former := strings.NewReplacer("tier: front", "tier: old", "LOG_LEVEL: info", "LOG_LEVEL: debug, LEGACY: '1'")
+	for _, manifest := range s.manifests(former.Replace(sections(adoptable)["manifests/app.yaml"]) + "\n---" + widgetCRD) {
 		s.create(manifest)
 	}
 }
 
 // What exists without an owner is adopted, and stays what it is.
-func TestAccComponentB32EverythingExists(t *testing.T) {
+func TestAccComponentEverythingExists(t *testing.T) {
 	s := newStory(t, "exists")
 	s.createAdoptable()
 	s.files(adoptable)
@@ -85,7 +85,7 @@ func TestAccComponentB32EverythingExists(t *testing.T) {
 
 // Two components cannot have the same object. The refusal names object and owner, and touches
 // nothing.
-func TestAccComponentB31OwnedByAnother(t *testing.T) {
+func TestAccComponentOwnedByAnother(t *testing.T) {
 	s := newStory(t, "claims")
 	const common = `
 -- base/app.yaml --
@@ -99,7 +99,8 @@ kind: ConfigMap
 metadata: {name: common}
 data: {from: base}
 `
-	s.files(common + strings.NewReplacer("-- base/", "-- other/", "from: base", "from: other", "verbs: [get]", "verbs: [list]").Replace(common))
+	s.files(common +
+		strings.NewReplacer("-- base/", "-- other/", "from: base", "from: other", "verbs: [get]", "verbs: [list]").Replace(common))
 	component := func(name, more string) string {
 		return fmt.Sprintf(`
 resource "component" %[1]q {

@@ -199,7 +199,8 @@ func TestAccClusters(t *testing.T) {
 	// Unless the cluster may be skipped: then the others are planned and applied.
 	s.option(`on_unreachable = "skip"`)
 	s.replace("main.tf", "${each.key}-2", "${each.key}-3")
-	s.expectSays(s.terraform(failure, "apply", "-no-color", "-input=false", "-auto-approve"), "was not refreshed", "The cluster us cannot be reached")
+	s.expectSays(s.terraform(failure, "apply", "-no-color", "-input=false", "-auto-approve"), "was not refreshed",
+		"The cluster us cannot be reached")
 	for name, there := range map[string]*story{"main-3": s, "eu-3": s.at(eu), "us": s.at(us)} {
 		if got := there.field("ConfigMap/NAMESPACE/a", "data", "cluster"); got != name {
 			t.Errorf("there is %v, want %s", got, name)
@@ -229,7 +230,7 @@ func TestAccClusterUnknown(t *testing.T) {
 	s.golden("cluster-unknown", problems(s.refused()))
 }
 
-// NOLEAK for the credentials of a provider: none of them is in what is printed, in state, record, saved plan or log.
+// No credential of the provider is printed, or is in the state, the record, a saved plan or the log.
 func TestAccCredentialsOfTheProvider(t *testing.T) {
 	s := newStory(t, "credentials")
 	text, err := os.ReadFile(s.kubeconfig)
@@ -273,13 +274,15 @@ func TestAccCredentialsOfTheProvider(t *testing.T) {
 		said += s.refused()
 	}
 	for where, text := range map[string]string{"what it says": said, "the log": s.logOf(), "the record": s.recordText("web")} {
-		s.expectNoLeak(where, text, append(keys, "t0ken-of-a-cluster", "pr0xy-password", "exec-environ-secret", "t0ken-of-a-registry", "hook-p4th")...)
+		s.expectNoLeak(where, text,
+			append(keys, "t0ken-of-a-cluster", "pr0xy-password", "exec-environ-secret", "t0ken-of-a-registry", "hook-p4th")...)
 	}
 	state, err := os.ReadFile(filepath.Join(s.path, "terraform.tfstate"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.expectNoLeak("the state", string(state), append(keys, "t0ken-of-a-cluster", "pr0xy-password", "exec-environ-secret", "t0ken-of-a-registry", "hook-p4th")...)
+	s.expectNoLeak("the state", string(state),
+		append(keys, "t0ken-of-a-cluster", "pr0xy-password", "exec-environ-secret", "t0ken-of-a-registry", "hook-p4th")...)
 	s.removeFile("more.tf")
 	s.destroy()
 }

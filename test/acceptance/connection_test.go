@@ -15,22 +15,24 @@ var ports = regexp.MustCompile(`127\.0\.0\.1:\d+`)
 // quickly is how soon the user must know that there is no connection; the CLI's own start counts.
 const quickly = 15 * time.Second
 
-// B50: what leads to no cluster is named, and nothing else is dialled instead.
-func TestAccComponentB50NoCluster(t *testing.T) {
+// What leads to no cluster is named, and nothing else is dialled instead.
+func TestAccComponentNoCluster(t *testing.T) {
 	tests := map[string]struct {
 		kubernetes string
 		golden     string
 	}{
-		"nothing is configured":              {``, "no-cluster-nothing"},
-		"options that are null":              {"config_path = null\n    host = null", "no-cluster-nothing"},
-		"options that are empty":             {"config_path = \"\"\n    host = \"\"", "no-cluster-empty"},
-		"a kubeconfig that is not there":     {`config_path = "./nowhere/config"`, "no-cluster-file"},
-		"a context that the file has not":    {"config_path = \"KUBECONFIG\"\n    config_context = \"production\"", "no-cluster-context"},
-		"a file that is no kubeconfig":       {`config_path = "./main.tf"`, "no-cluster-no-kubeconfig"},
-		"a server that does not answer":      {`host = "https://127.0.0.1:UNUSED"`, "no-cluster-unreachable"},
-		"a certificate of somebody else":     {"config_path = \"KUBECONFIG\"\n    tls_server_name = \"elsewhere.example\"", "no-cluster-certificate"},
-		"a token that the server refuses":    {"config_path = \"KUBECONFIG\"\n    token = \"wrong-s3cret-token\"", "no-cluster-token"},
-		"an exec plugin that is not there":   {"config_path = \"KUBECONFIG\"\n    exec {\n      api_version = \"client.authentication.k8s.io/v1\"\n      command = \"no-such-plugin\"\n    }", "no-cluster-exec"},
+		"nothing is configured":           {``, "no-cluster-nothing"},
+		"options that are null":           {"config_path = null\n    host = null", "no-cluster-nothing"},
+		"options that are empty":          {"config_path = \"\"\n    host = \"\"", "no-cluster-empty"},
+		"a kubeconfig that is not there":  {`config_path = "./nowhere/config"`, "no-cluster-file"},
+		"a context that the file has not": {"config_path = \"KUBECONFIG\"\n    config_context = \"production\"", "no-cluster-context"},
+		"a file that is no kubeconfig":    {`config_path = "./main.tf"`, "no-cluster-no-kubeconfig"},
+		"a server that does not answer":   {`host = "https://127.0.0.1:UNUSED"`, "no-cluster-unreachable"},
+		"a certificate of somebody else": {"config_path = \"KUBECONFIG\"\n    tls_server_name = \"elsewhere.example\"",
+			"no-cluster-certificate"},
+		"a token that the server refuses": {"config_path = \"KUBECONFIG\"\n    token = \"wrong-s3cret-token\"", "no-cluster-token"},
+		"an exec plugin that is not there": {"config_path = \"KUBECONFIG\"\n    exec {\n" +
+			"      api_version = \"client.authentication.k8s.io/v1\"\n      command = \"no-such-plugin\"\n    }", "no-cluster-exec"},
 		"a user of the file that has no key": {`config_path = "./user.yaml"`, "no-cluster-user"},
 	}
 	s := newStory(t, "offline")

@@ -36,7 +36,7 @@ const repetitions = 20
 
 // A definition and its instance come in one first apply, also when twenty components bring
 // theirs at the same time.
-func TestAccComponentB10DefinitionAndInstance(t *testing.T) {
+func TestAccComponentDefinitionAndInstance(t *testing.T) {
 	s := newStory(t, "together")
 	s.file("gadget.yaml", gadget)
 	s.file("main.tf", fmt.Sprintf(`
@@ -106,12 +106,13 @@ resource "component" "web" {
 }
 
 // The same again and again, each time with a fresh type and a fresh process.
-func TestAccComponentB10Repeated(t *testing.T) {
+func TestAccComponentDefinitionAndInstanceRepeatedly(t *testing.T) {
 	testneed.Long(t)
 	for i := range repetitions {
 		t.Run(fmt.Sprintf("number %d", i+1), func(t *testing.T) {
 			s := newStory(t, "repeated")
-			s.file("manifests/gadget.yaml", strings.NewReplacer("KIND", "Gadget", "PLURAL", "gadgets", "SINGULAR", "gadget").Replace(gadget))
+			s.file("manifests/gadget.yaml",
+				strings.NewReplacer("KIND", "Gadget", "PLURAL", "gadgets", "SINGULAR", "gadget").Replace(gadget))
 			s.component()
 			s.apply()
 			s.expectExists("Gadget.GROUP/NAMESPACE/g")
@@ -191,9 +192,9 @@ spec: {size: 9}
 	s.expectState(state{Status: "Error", Tainted: true})
 }
 
-// B36: a chart sees the version of the cluster and the types that it brings itself, so that one
+// A chart sees the version of the cluster and the types that it brings itself, so that one
 // apply is enough.
-func TestAccComponentB36Capabilities(t *testing.T) {
+func TestAccComponentCapabilities(t *testing.T) {
 	s := newStory(t, "b36")
 	s.files(strings.Replace(minimalChart, "version: 1.2.3", "version: 1.2.3\nkubeVersion: \">=1.25.0-0\"", 1) + `
 -- chart/crds/widget.yaml --` + widgetCRD + `

@@ -100,8 +100,8 @@ func (s *story) server() string {
 	return fmt.Sprintf("host = %q\n    cluster_ca_certificate = <<-EOT\n%s\n    EOT\n", config.Host, config.CAData)
 }
 
-// B52: a saved plan is applied when its token has been revoked.
-func TestAccComponentB52TokenRevoked(t *testing.T) {
+// A saved plan is applied when its token has been revoked.
+func TestAccComponentTokenRevoked(t *testing.T) {
 	s := newStory(t, "revoked")
 	s.makeNamespace()
 	token := s.deployer("deployer")
@@ -113,15 +113,16 @@ func TestAccComponentB52TokenRevoked(t *testing.T) {
 	s.delete("ServiceAccount/NAMESPACE/deployer")
 	s.awaitRefused(token)
 	said := s.terraform(failure, "apply", "-no-color", "-input=false", "saved.tfplan")
-	s.expectSays(unwrapped(said), "The cluster rejected the credentials", "use an exec plugin, or a file that another program updates", "Nothing was changed")
+	s.expectSays(unwrapped(said), "The cluster rejected the credentials", "use an exec plugin, or a file that another program updates",
+		"Nothing was changed")
 	s.expectGone("ConfigMap/NAMESPACE/settings", "Secret/NAMESPACE/component.web")
 	s.expectNoLeak("the error", said, token)
 	s.expectNoLeak("the log", s.logOf(), token)
 }
 
-// B52: credentials that expire while an apply waits are fetched again. In the long tests they live for 20 seconds, in
+// Credentials that expire while an apply waits are fetched again. In the long tests they live for 20 seconds, in
 // an apply of 90.
-func TestAccComponentB52CredentialsExpire(t *testing.T) {
+func TestAccComponentCredentialsExpire(t *testing.T) {
 	s := newStory(t, "expires")
 	if !testneed.IsLong() {
 		s.credentialsExpire(2*time.Second, 0, 3*time.Second, 2)
@@ -147,7 +148,8 @@ EOT
 	if err := os.Chmod(filepath.Join(s.path, "plugin.sh"), 0o700); err != nil {
 		s.Fatal(err)
 	}
-	s.provider(s.server() + fmt.Sprintf("exec {\n      api_version = \"client.authentication.k8s.io/v1\"\n      command     = %q\n    }", filepath.Join(s.path, "plugin.sh")))
+	s.provider(s.server() + fmt.Sprintf("exec {\n      api_version = \"client.authentication.k8s.io/v1\"\n"+
+		"      command     = %q\n    }", filepath.Join(s.path, "plugin.sh")))
 	s.files(`
 -- manifests/crd.yaml --` + widgetCRD + `
 -- manifests/app.yaml --
@@ -166,7 +168,8 @@ metadata: {name: later, annotations: {terraform-provider-component/apply-order: 
 		content, _ := os.ReadFile(calls)
 		return strings.Count(string(content), "called")
 	}
-	widgets := s.cluster.Dynamic.Resource(schema.GroupVersionResource{Group: s.group, Version: "v1", Resource: "widgets"}).Namespace(s.namespace)
+	widgets := s.cluster.Dynamic.Resource(schema.GroupVersionResource{Group: s.group, Version: "v1", Resource: "widgets"}).
+		Namespace(s.namespace)
 	before := make(chan int, 1)
 	go func() {
 		// The credentials with which the gate was made are no good any more.
@@ -180,7 +183,8 @@ metadata: {name: later, annotations: {terraform-provider-component/apply-order: 
 		})
 		before <- fetched()
 		if err == nil {
-			_, err = widgets.Patch(s.ctx, "gate", types.MergePatchType, []byte(openGate), metav1.PatchOptions{FieldManager: "operator"}, "status")
+			_, err = widgets.Patch(s.ctx, "gate", types.MergePatchType, []byte(openGate),
+				metav1.PatchOptions{FieldManager: "operator"}, "status")
 		}
 		if err != nil {
 			s.Error(err)

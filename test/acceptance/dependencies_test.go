@@ -51,7 +51,8 @@ EOT
 			t.Errorf("%s was created %v before the database was available", id, available.Sub(created.Time))
 		}
 	}
-	s.golden("dependents", problems(s.terraform(failure, "destroy", "-no-color", "-input=false", "-auto-approve", "-target=component.database")))
+	s.golden("dependents",
+		problems(s.terraform(failure, "destroy", "-no-color", "-input=false", "-auto-approve", "-target=component.database")))
 	s.expectExists("Deployment.apps/NAMESPACE/database")
 	s.apply()
 	s.destroy("queue", "database")
@@ -70,7 +71,8 @@ func TestAccComponentDependenciesThatDoNotCome(t *testing.T) {
 	s.component(`dependencies = ["NAMESPACE/web"]`)
 	s.golden("dependencies-circle", s.refused())
 	s.component(`dependencies = ["database", "NAMESPACE/data/base"]`, `additional_managed_types = ["Widget."]`)
-	s.expectSays(s.refused(), `"database" is not the "namespace/name" of a component`, `"NAMESPACE/data/base" is not`, `"Widget." is not "Kind.group"`)
+	s.expectSays(s.refused(), `"database" is not the "namespace/name" of a component`, `"NAMESPACE/data/base" is not`,
+		`"Widget." is not "Kind.group"`)
 	s.component()
 	s.destroy()
 }

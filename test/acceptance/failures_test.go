@@ -53,8 +53,8 @@ func TestAccComponentNotReadyIsAWarning(t *testing.T) {
 	s.destroy()
 }
 
-// B58: the error names what is not ready, why, and nothing else.
-func TestAccComponentB58Unschedulable(t *testing.T) {
+// The error names what is not ready, why, and nothing else.
+func TestAccComponentUnschedulable(t *testing.T) {
 	s := newStory(t, "b58")
 	deployment := func(name, more string) string {
 		return `
@@ -79,7 +79,8 @@ spec:
 	if took := time.Since(started); took < 20*time.Second {
 		t.Errorf("it took %v", took)
 	}
-	s.expectSays(said, "is not ready after 2", "Wave 1 of 1 (apply-order 0): 2 of 3 objects are ready", "Deployment.apps/NAMESPACE/two   InProgress",
+	s.expectSays(said, "is not ready after 2", "Wave 1 of 1 (apply-order 0): 2 of 3 objects are ready",
+		"Deployment.apps/NAMESPACE/two   InProgress",
 		"not scheduled: 0/1 nodes are available: 1 node(s) didn't match Pod's node affinity/selector")
 	for _, no := range []string{"/one", "/three", "context deadline exceeded"} {
 		if strings.Contains(said, no) {
@@ -90,9 +91,9 @@ spec:
 	s.destroy()
 }
 
-// B17: a deletion that hangs says what keeps the objects, also inside a namespace, and goes on when it
+// A deletion that hangs says what keeps the objects, also inside a namespace, and goes on when it
 // is asked for again.
-func TestAccComponentB17HangingDeletion(t *testing.T) {
+func TestAccComponentHangingDeletion(t *testing.T) {
 	s := newStory(t, "hanging")
 	s.files(`
 -- manifests/app.yaml --
@@ -106,7 +107,8 @@ metadata: {name: settings, annotations: {terraform-provider-component/delete-ord
 `)
 	s.component(`ready_timeout = "6s"`)
 	s.apply()
-	for _, manifest := range s.manifests("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: foreign, namespace: NAMESPACE-data, finalizers: [example.org/hold]}\n") {
+	for _, manifest := range s.manifests("apiVersion: v1\nkind: ConfigMap\n" +
+		"metadata: {name: foreign, namespace: NAMESPACE-data, finalizers: [example.org/hold]}\n") {
 		s.create(manifest)
 	}
 	said := s.terraform(failure, "destroy", "-no-color", "-input=false", "-auto-approve")
@@ -144,12 +146,14 @@ func TestAccComponentUnreachable(t *testing.T) {
 	s.expectState(state{Status: "Ready"})
 
 	s.file("provider.tf", strings.Replace(gone, "# more", `on_unreachable = "skip"`, 1))
-	s.expectSays(s.terraform(0, "plan", "-no-color", "-input=false"), "was not refreshed", "was not planned", "connection refused", "No changes.")
+	s.expectSays(s.terraform(0, "plan", "-no-color", "-input=false"), "was not refreshed", "was not planned", "connection refused",
+		"No changes.")
 	s.expectSays(s.terraform(failure, "destroy", "-no-color", "-input=false", "-auto-approve"), "The cluster cannot be reached")
 	s.expectState(state{Status: "Ready"})
 
 	s.file("provider.tf", strings.Replace(gone, "# more", `on_unreachable = "forget"`, 1))
-	s.expectSays(s.terraform(0, "plan", "-no-color", "-input=false"), "was not refreshed", "was not planned", "connection refused", "No changes.")
+	s.expectSays(s.terraform(0, "plan", "-no-color", "-input=false"), "was not refreshed", "was not planned", "connection refused",
+		"No changes.")
 	s.golden("unreachable-forgotten", warnings(s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")))
 	if states := s.states(); len(states) > 0 {
 		t.Errorf("state has %v", states)
@@ -246,7 +250,8 @@ data "component_status" "absent" {
 output "absent" { value = data.component_status.absent }
 `)
 	said := s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve")
-	s.expectSays(unwrapped(said), "Check block assertion failed", "web is Error and Failed: ", "NAMESPACE/web is Failed: ", `Deployment.apps/NAMESPACE/web`, "InProgress: Available: 0/1", "Missing: it has not been applied yet")
+	s.expectSays(unwrapped(said), "Check block assertion failed", "web is Error and Failed: ", "NAMESPACE/web is Failed: ",
+		`Deployment.apps/NAMESPACE/web`, "InProgress: Available: 0/1", "Missing: it has not been applied yet")
 	var absent map[string]any
 	if err := json.Unmarshal([]byte(s.terraform(0, "output", "-json", "absent")), &absent); err != nil {
 		t.Fatal(err)

@@ -18,7 +18,8 @@ import (
 // with a password.
 func (s *story) operateDatabases() {
 	ctx, cancel := context.WithCancel(s.ctx)
-	databases := s.cluster.Dynamic.Resource(schema.GroupVersionResource{Group: s.group, Version: "v1", Resource: "databases"}).Namespace(s.namespace)
+	databases := s.cluster.Dynamic.Resource(schema.GroupVersionResource{Group: s.group, Version: "v1", Resource: "databases"}).
+		Namespace(s.namespace)
 	secrets := s.cluster.Dynamic.Resource(schema.GroupVersionResource{Version: "v1", Resource: "secrets"}).Namespace(s.namespace)
 	var over sync.WaitGroup
 	over.Go(func() {
@@ -35,11 +36,13 @@ func (s *story) operateDatabases() {
 				continue
 			}
 			secret := &unstructured.Unstructured{Object: map[string]any{
-				"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": "db-password"}, "stringData": map[string]any{"password": "x"},
+				"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": "db-password"},
+				"stringData": map[string]any{"password": "x"},
 			}}
 			// The next round repeats what fails.
 			_, _ = secrets.Create(ctx, secret, metav1.CreateOptions{})
-			_, _ = databases.Patch(ctx, "db", types.MergePatchType, []byte(`{"status": {"address": "10.0.0.1"}}`), metav1.PatchOptions{FieldManager: "operator"})
+			_, _ = databases.Patch(ctx, "db", types.MergePatchType, []byte(`{"status": {"address": "10.0.0.1"}}`),
+				metav1.PatchOptions{FieldManager: "operator"})
 		}
 	})
 	s.Cleanup(func() {
@@ -112,7 +115,8 @@ resource "component" "app" {
 }
 `)
 	s.operateDatabases()
-	s.expectSays(s.plan(), `+ "address" = (known after apply)`, "Component NAMESPACE/app will wait for 1 object that it does not manage", "Secret/NAMESPACE/db-password: it does not exist")
+	s.expectSays(s.plan(), `+ "address" = (known after apply)`,
+		"Component NAMESPACE/app will wait for 1 object that it does not manage", "Secret/NAMESPACE/db-password: it does not exist")
 	s.apply()
 	for _, name := range []string{"settings", "inside"} {
 		if host := s.field("ConfigMap/NAMESPACE/"+name, "data", "host"); host != "10.0.0.1" {
@@ -134,7 +138,8 @@ resource "component" "app" {
 	s.replace("app/app.yaml", "/namespaces/NAMESPACE/ConfigMap/settings,", "/namespaces/NAMESPACE/ConfigMap/topic,")
 	s.replace("app/app.yaml", `partitions: "6"`, `partitions: "9"`)
 	s.replace("main.tf", `["NAMESPACE/database"]`, `["NAMESPACE/database", "NAMESPACE/nothing"]`)
-	s.expectSays(s.plan(), "object.status.availableReplicas >= 1", "ConfigMap/topic, ", "1 object of component NAMESPACE/app will not be updated to match its manifest", `.data.partitions: "6" -> "9"`)
+	s.expectSays(s.plan(), "object.status.availableReplicas >= 1", "ConfigMap/topic, ",
+		"1 object of component NAMESPACE/app will not be updated to match its manifest", `.data.partitions: "6" -> "9"`)
 	s.apply()
 	if partitions := s.field("ConfigMap/NAMESPACE/topic", "data", "partitions"); partitions != "6" {
 		t.Errorf("the topic was changed: it has %v partitions", partitions)

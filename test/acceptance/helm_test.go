@@ -21,7 +21,8 @@ func TestAccHelmRelease(t *testing.T) {
 	s := newStory(t, "helm")
 	s.files(shopChart)
 	// Most charts have a checksum of their Secrets, which derives from what is sensitive.
-	s.replace("chart/templates/app.yaml", "metadata: {labels: {app: web}}", "metadata: {labels: {app: web}, annotations: {checksum/password: {{ .Values.password | sha256sum }}}}")
+	s.replace("chart/templates/app.yaml", "metadata: {labels: {app: web}}",
+		"metadata: {labels: {app: web}, annotations: {checksum/password: {{ .Values.password | sha256sum }}}}")
 	s.install(filepath.Join(s.path, "chart"), "web", map[string]any{"level": "warn", "password": "not-in-any-plan"})
 	s.chart(`values = { level = "warn" }`, `sensitive_values = yamlencode({ password = "not-in-any-plan" })`)
 	objects, pods := s.uids(shopIDs...), s.pods()
@@ -42,7 +43,8 @@ func TestAccHelmRelease(t *testing.T) {
 	if left := s.releases(); left > 0 {
 		t.Errorf("%d records of Helm are left", left)
 	}
-	if err := s.upgrade(filepath.Join(s.path, "chart"), "web", nil); err == nil || !strings.Contains(err.Error(), "has no deployed releases") {
+	if err := s.upgrade(filepath.Join(s.path, "chart"), "web", nil); err == nil ||
+		!strings.Contains(err.Error(), "has no deployed releases") {
 		t.Errorf("helm upgrade says: %v", err)
 	}
 	if err := s.uninstall("web"); err == nil || !strings.Contains(err.Error(), "not found") {
@@ -111,7 +113,8 @@ func TestAccHelmReleaseFailed(t *testing.T) {
 	s.files(shopChart)
 	chart := filepath.Join(s.path, "chart")
 	s.install(chart, "web", nil)
-	s.replace("chart/templates/app.yaml", "metadata: {labels: {app: web}}", "metadata: {labels: {app: web}, annotations: {cluster.test/fail: not-ready}}")
+	s.replace("chart/templates/app.yaml", "metadata: {labels: {app: web}}",
+		"metadata: {labels: {app: web}, annotations: {cluster.test/fail: not-ready}}")
 	if err := s.upgrade(chart, "web", nil); err == nil {
 		t.Fatal("the upgrade does not fail")
 	}
@@ -132,7 +135,8 @@ func TestAccHelmReleaseFailed(t *testing.T) {
 func TestAccHelmReleasePending(t *testing.T) {
 	s := newStory(t, "helmpending")
 	s.files(shopChart)
-	s.replace("chart/templates/app.yaml", "metadata: {labels: {app: web}}", "metadata: {labels: {app: web}, annotations: {cluster.test/fail: not-ready}}")
+	s.replace("chart/templates/app.yaml", "metadata: {labels: {app: web}}",
+		"metadata: {labels: {app: web}, annotations: {cluster.test/fail: not-ready}}")
 	chart := filepath.Join(s.path, "chart")
 	s.installHalf(chart, "web", "Deployment.apps/NAMESPACE/web")
 	s.replace("chart/templates/app.yaml", ", annotations: {cluster.test/fail: not-ready}", "")
@@ -166,7 +170,8 @@ func TestAccHelmReleaseOfARepository(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.file("main.tf", regexp.MustCompile(`repository( *)= null`).ReplaceAllString(string(generated), fmt.Sprintf("repository$1= %q", server.URL)))
+	s.file("main.tf",
+		regexp.MustCompile(`repository( *)= null`).ReplaceAllString(string(generated), fmt.Sprintf("repository$1= %q", server.URL)))
 	objects := s.uids("ConfigMap/NAMESPACE/page")
 	s.golden("helm-takeover-repository", strings.ReplaceAll(s.plan(), server.URL, "https://charts.example.com"))
 	s.terraform(0, approved...)
@@ -205,7 +210,8 @@ func halfTaken(t *testing.T, name string) *story {
 	t.Helper()
 	s := newStory(t, name)
 	s.files(shopChart)
-	s.replace("chart/templates/app.yaml", "metadata: {labels: {app: web}}", "metadata: {labels: {app: web}, annotations: {cluster.test/fail: never}}")
+	s.replace("chart/templates/app.yaml", "metadata: {labels: {app: web}}",
+		"metadata: {labels: {app: web}, annotations: {cluster.test/fail: never}}")
 	s.install(filepath.Join(s.path, "chart"), "web", nil)
 	s.replace("chart/templates/app.yaml", "fail: never", "fail: not-ready")
 	s.chart(`ready_timeout = "5s"`)
@@ -215,7 +221,8 @@ func halfTaken(t *testing.T, name string) *story {
 	if s.releases() == 0 {
 		t.Error("the records of Helm are gone")
 	}
-	if err := s.upgrade(filepath.Join(s.path, "chart"), "web", nil); err == nil || !strings.Contains(err.Error(), "has no deployed releases") {
+	if err := s.upgrade(filepath.Join(s.path, "chart"), "web", nil); err == nil ||
+		!strings.Contains(err.Error(), "has no deployed releases") {
 		t.Errorf("helm upgrade says: %v", err)
 	}
 	return s

@@ -133,7 +133,8 @@ func TestAccComponentAllHooks(t *testing.T) {
 
 	s.chart(`values = { replicas = 2 }`)
 	s.apply()
-	line.expect("app created", "pre-upgrade created", "pre-upgrade complete", "app updated 2", "post-upgrade created", "post-upgrade complete", "post-upgrade deleted")
+	line.expect("app created", "pre-upgrade created", "pre-upgrade complete", "app updated 2", "post-upgrade created",
+		"post-upgrade complete", "post-upgrade deleted")
 	before := s.uids("Job.batch/NAMESPACE/pre-upgrade")
 	s.chart(`values = { replicas = 3 }`)
 	s.apply()
@@ -142,7 +143,8 @@ func TestAccComponentAllHooks(t *testing.T) {
 	line.expectNever("pre-delete-first created", "pre-delete-last created", "post-delete created")
 
 	s.destroy()
-	line.expect("pre-delete-first created", "pre-delete-first complete", "pre-delete-last created", "pre-delete-last complete", "app deleted",
+	line.expect("pre-delete-first created", "pre-delete-first complete", "pre-delete-last created", "pre-delete-last complete",
+		"app deleted",
 		"post-delete created", "post-delete complete", "post-delete deleted")
 	line.expectNever("pre-rollback created", "post-rollback created", "test created")
 	for _, name := range []string{"pre-install-first", "pre-upgrade", "pre-delete-last", "post-delete"} {
@@ -212,9 +214,9 @@ spec:
 	line.expect("settings deleted")
 }
 
-// B38: hooks run when they have to, in the order of their weights, and what has succeeded goes
+// Hooks run when they have to, in the order of their weights, and what has succeeded goes
 // only when its whole phase is over.
-func TestAccComponentB38Hooks(t *testing.T) {
+func TestAccComponentHooks(t *testing.T) {
 	s := newStory(t, "b38")
 	s.makeNamespace()
 	s.files(minimalChart + `
@@ -259,7 +261,8 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: "re
 	s.chart()
 	line := s.watch("Job.batch", "Deployment.apps", "ServiceAccount", "Pod")
 	s.apply()
-	line.expect("migrate-account created", "migrate created", "migrate complete", "migrate-account deleted", "app created", "post created", "post complete")
+	line.expect("migrate-account created", "migrate created", "migrate complete", "migrate-account deleted", "app created",
+		"post created", "post complete")
 	line.expectNever("check created", "farewell created")
 	if job, app := s.createdAt("Job.batch/NAMESPACE/migrate"), s.createdAt("Deployment.apps/NAMESPACE/app"); !job.Before(&app) {
 		t.Errorf("the hook was created at %s, the Deployment at %s", job, app)

@@ -33,7 +33,8 @@ func (s *story) scale(id string, replicas int) {
 	s.Helper()
 	resource, name := s.resource(id)
 	patch := fmt.Appendf(nil, `{"spec":{"replicas":%d}}`, replicas)
-	if _, err := resource.Patch(s.ctx, name, types.MergePatchType, patch, metav1.PatchOptions{FieldManager: "kubectl"}, "scale"); err != nil {
+	_, err := resource.Patch(s.ctx, name, types.MergePatchType, patch, metav1.PatchOptions{FieldManager: "kubectl"}, "scale")
+	if err != nil {
 		s.Fatal(err)
 	}
 }
@@ -45,8 +46,8 @@ func (s *story) expectReplicas(want int64) {
 	}
 }
 
-// B27: who else sets replicas is named, and with ignore_fields they are left to it.
-func TestAccComponentB27Autoscaler(t *testing.T) {
+// Who else sets replicas is named, and with ignore_fields they are left to it.
+func TestAccComponentAutoscaler(t *testing.T) {
 	s := newStory(t, "scaled")
 	s.files(scalable)
 	s.component()
@@ -148,8 +149,8 @@ spec:
 	s.destroy()
 }
 
-// B28: a field that leaves the manifest and returns to a default says so.
-func TestAccComponentB28DroppedReplicas(t *testing.T) {
+// A field that leaves the manifest and returns to a default says so.
+func TestAccComponentDroppedReplicas(t *testing.T) {
 	s := newStory(t, "dropped")
 	s.files(scalable)
 	s.component()

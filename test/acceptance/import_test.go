@@ -26,7 +26,8 @@ func TestAccComponentImport(t *testing.T) {
 		before := s.uids(ids...)
 		s.expectSays(s.plan(), "already exists, so the apply will fail", "terraform import component.NAME NAMESPACE/web")
 		said := s.terraform(failure, "import", "-no-color", "-input=false", "component.web", s.place("NAMESPACE/other"))
-		s.expectSays(said, "Component NAMESPACE/other does not exist", "To import a component or Helm release of namespace NAMESPACE, use one of these IDs: NAMESPACE/web")
+		s.expectSays(said, "Component NAMESPACE/other does not exist",
+			"To import a component or Helm release of namespace NAMESPACE, use one of these IDs: NAMESPACE/web")
 		s.terraform(0, "import", "-no-color", "-input=false", "component.web", s.place("NAMESPACE/web"))
 		versions := s.versions()
 		s.expectEmptyPlan()
@@ -37,7 +38,7 @@ func TestAccComponentImport(t *testing.T) {
 		}
 		s.destroy()
 	})
-	t.Run("B33 with a block, an object missing and another one changed", func(t *testing.T) {
+	t.Run("with a block, an object missing and another one changed", func(t *testing.T) {
 		s := forgotten(t)
 		s.delete("ConfigMap/NAMESPACE/spare")
 		s.set("ConfigMap/NAMESPACE/settings", "debug", "data", "LOG_LEVEL")
@@ -51,7 +52,7 @@ func TestAccComponentImport(t *testing.T) {
 		s.expectSame(before)
 		s.expectExists("ConfigMap/NAMESPACE/spare")
 	})
-	t.Run("B33 what kubectl has made is adopted instead", func(t *testing.T) {
+	t.Run("what kubectl has made is adopted instead", func(t *testing.T) {
 		s := newStory(t, "import")
 		s.makeNamespace()
 		for _, manifest := range s.manifests(sections(deployed)["manifests/app.yaml"] + "---" + widgetCRD) {
@@ -63,7 +64,8 @@ func TestAccComponentImport(t *testing.T) {
 		s.file("manifests/crd.yaml", widgetCRD)
 		s.component()
 		said := s.terraform(failure, "import", "-no-color", "-input=false", "component.web", s.place("NAMESPACE/web"))
-		s.expectSays(said, "There is nothing to import", "Objects of other tools need no import, because the component adopts them when you apply it.")
+		s.expectSays(said, "There is nothing to import",
+			"Objects of other tools need no import, because the component adopts them when you apply it.")
 		s.expectSays(s.plan(), "2 existing objects will be adopted", "0 to destroy")
 		s.apply()
 		s.expectSame(before)
@@ -73,10 +75,12 @@ func TestAccComponentImport(t *testing.T) {
 		s.files(shop)
 		s.component()
 		for _, id := range []string{"web", "/web", "shop/", "shop/web/x"} {
-			s.expectSays(s.terraform(failure, "import", "-no-color", "-input=false", "component.web", id), "Invalid import ID", "is not of the form")
+			s.expectSays(s.terraform(failure, "import", "-no-color", "-input=false", "component.web", id), "Invalid import ID",
+				"is not of the form")
 		}
 		said := s.terraform(failure, "import", "-no-color", "-input=false", "component.web", s.place("NAMESPACE/nothing"))
-		s.expectSays(said, "There is nothing to import", "Component NAMESPACE/nothing does not exist in the cluster", "Namespace NAMESPACE contains neither components nor Helm releases.")
+		s.expectSays(said, "There is nothing to import", "Component NAMESPACE/nothing does not exist in the cluster",
+			"Namespace NAMESPACE contains neither components nor Helm releases.")
 	})
 }
 
@@ -154,7 +158,8 @@ resource "component" "web" {
 func TestAccComponentImportEverything(t *testing.T) {
 	s := newStory(t, "everything")
 	s.makeNamespace()
-	s.create(map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "values"}, "data": map[string]any{"values": "greeting: hello"}})
+	s.create(map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "values"},
+		"data": map[string]any{"values": "greeting: hello"}})
 	s.file("main.tf", everything)
 	s.apply()
 	before := s.terraform(0, "state", "show", "-no-color", "component.web")
@@ -163,7 +168,8 @@ func TestAccComponentImportEverything(t *testing.T) {
 	versions := s.versions()
 	s.expectSays(s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve"), "1 imported, 0 added, 0 changed, 0 destroyed")
 	s.expectEmptyPlan()
-	if diff := cmp.Diff(strings.Split(before, "\n"), strings.Split(s.terraform(0, "state", "show", "-no-color", "component.web"), "\n")); diff != "" {
+	if diff := cmp.Diff(strings.Split(before, "\n"),
+		strings.Split(s.terraform(0, "state", "show", "-no-color", "component.web"), "\n")); diff != "" {
 		t.Errorf("state after the import (-before +after):\n%s", diff)
 	}
 	s.expectVersions("the import", versions)

@@ -61,9 +61,9 @@ func (s *story) logOf() string {
 	return string(content)
 }
 
-// B21: a sensitive value is seen in no plan, no log and no error, wherever the chart uses it,
+// A sensitive value is seen in no plan, no log and no error, wherever the chart uses it,
 // and what else changes can be read.
-func TestAccComponentB21SensitiveValues(t *testing.T) {
+func TestAccComponentSensitiveValues(t *testing.T) {
 	s := newStory(t, "sensitive")
 	s.files(secretChart)
 	s.traced()
@@ -99,11 +99,13 @@ func TestAccComponentB21SensitiveValues(t *testing.T) {
 	s.replace("chart/templates/app.yaml", "level: {{ .Values.level | quote }}", `level: {{ fail .Values.db.password }}`)
 	s.expectNoLeak("an error of the chart", s.refused(), secrets...)
 	s.replace("chart/templates/app.yaml", `level: {{ fail .Values.db.password }}`, "level: {{ .Values.level | quote }}")
-	s.replace("chart/templates/app.yaml", "metadata: {name: settings}", `metadata: {name: settings, labels: {secret: "{{ .Values.db.password }}/not-a-label"}}`)
+	s.replace("chart/templates/app.yaml", "metadata: {name: settings}",
+		`metadata: {name: settings, labels: {secret: "{{ .Values.db.password }}/not-a-label"}}`)
 	said = s.refused()
 	s.expectNoLeak("an error of the server", said, secrets...)
 	s.expectSays(said, "ConfigMap/NAMESPACE/settings", "labels")
-	s.replace("chart/templates/app.yaml", `metadata: {name: settings, labels: {secret: "{{ .Values.db.password }}/not-a-label"}}`, "metadata: {name: settings}")
+	s.replace("chart/templates/app.yaml", `metadata: {name: settings, labels: {secret: "{{ .Values.db.password }}/not-a-label"}}`,
+		"metadata: {name: settings}")
 
 	for id, object := range s.web().Objects {
 		s.expectNoLeak(id+" in state", object, secrets...)
@@ -115,8 +117,8 @@ func TestAccComponentB21SensitiveValues(t *testing.T) {
 	}
 }
 
-// B22: what reaches the cluster is the value, never its mask, at every log level.
-func TestAccComponentB22TheMaskIsNotApplied(t *testing.T) {
+// What reaches the cluster is the value, never its mask, at every log level.
+func TestAccComponentTheMaskIsNotApplied(t *testing.T) {
 	for _, level := range []string{"", "DEBUG"} {
 		t.Run("level "+level, func(t *testing.T) {
 			s := newStory(t, "mask")
@@ -279,7 +281,8 @@ data: {{ toJson .Values }}
 // nothing else.
 func TestAccComponentValuesFromTheSameRun(t *testing.T) {
 	s := newStory(t, "values-run")
-	s.files(minimalChart + "\n-- chart/templates/app.yaml --\n{apiVersion: v1, kind: ConfigMap, metadata: {name: out}, data: {a: {{ .Values.a | quote }}}}\n")
+	s.files(minimalChart +
+		"\n-- chart/templates/app.yaml --\n{apiVersion: v1, kind: ConfigMap, metadata: {name: out}, data: {a: {{ .Values.a | quote }}}}\n")
 	s.file("main.tf", `
 resource "component" "first" {
   name      = "first"

@@ -67,7 +67,8 @@ spec:
 
 // dozenIDs are those of the objects that stay.
 var dozenIDs = []string{
-	"ConfigMap/NAMESPACE/dashboard", "ConfigMap/NAMESPACE/features", "ConfigMap/NAMESPACE/routes", "ConfigMap/NAMESPACE/rules", "ConfigMap/NAMESPACE/settings",
+	"ConfigMap/NAMESPACE/dashboard", "ConfigMap/NAMESPACE/features", "ConfigMap/NAMESPACE/routes", "ConfigMap/NAMESPACE/rules",
+	"ConfigMap/NAMESPACE/settings",
 	"Deployment.apps/NAMESPACE/web", "Role.rbac.authorization.k8s.io/NAMESPACE/web", "RoleBinding.rbac.authorization.k8s.io/NAMESPACE/web",
 	"Secret/NAMESPACE/password", "Service/NAMESPACE/web", "ServiceAccount/NAMESPACE/web",
 }

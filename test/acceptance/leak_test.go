@@ -42,7 +42,7 @@ resource "component" "outside" {
 }
 `
 
-// NOLEAK for every channel, over plan, apply, show, state, record, destroy and the log of Terraform at
+// No channel leaks a secret, over plan, apply, show, state, record, destroy and the log of Terraform at
 // its loudest. Terraform itself keeps sensitive_values in its state, and writes that to its log.
 func TestAccComponentNoChannelLeaks(t *testing.T) {
 	s := newStory(t, "channels")
@@ -55,12 +55,16 @@ func TestAccComponentNoChannelLeaks(t *testing.T) {
 	s.files(channels)
 	for name, data := range map[string]string{"values": "from: from-a-Secret-S3cret", "variables": "variable-S3cret"} {
 		key := map[string]string{"values": "values", "variables": "variable"}[name]
-		s.create(map[string]any{"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": name}, "data": map[string]any{key: base64.StdEncoding.EncodeToString([]byte(data))}})
+		s.create(map[string]any{"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": name},
+			"data": map[string]any{key: base64.StdEncoding.EncodeToString([]byte(data))}})
 	}
-	s.create(map[string]any{"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": "keys"}, "data": map[string]any{"id.agekey": base64Of(identity.String())}})
-	s.seal("chart/templates/sealed.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: sealed}\nstringData: {sealed: encrypted-S3cret}\n", identity.Recipient())
+	s.create(map[string]any{"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": "keys"},
+		"data": map[string]any{"id.agekey": base64Of(identity.String())}})
+	s.seal("chart/templates/sealed.yaml",
+		"apiVersion: v1\nkind: Secret\nmetadata: {name: sealed}\nstringData: {sealed: encrypted-S3cret}\n", identity.Recipient())
 	configure := func(sensitive, writeonly, revision string) {
-		s.chart(`sensitive_values = yamlencode({ sensitive = "`+sensitive+`" })`, `values_wo = { writeonly = "`+writeonly+`" }`, `values_wo_revision = `+revision, `
+		s.chart(`sensitive_values = yamlencode({ sensitive = "`+sensitive+`" })`, `values_wo = { writeonly = "`+writeonly+`" }`,
+			`values_wo_revision = `+revision, `
   sensitive_fields = { "ConfigMap/*/derived" = ["/metadata/annotations/example.com~1masked"] }
   values_from {
     kind = "Secret"
@@ -83,7 +87,8 @@ func TestAccComponentNoChannelLeaks(t *testing.T) {
 	s.provider(s.server() + `token = "` + token + `"`)
 	s.traced()
 	secrets := []string{
-		"of-a-Secret-S3cret", "from-a-Secret-S3cret", "sensitive-S3cret", "write-only-S3cret", "variable-S3cret", "of-a-field-S3cret", "encrypted-S3cret",
+		"of-a-Secret-S3cret", "from-a-Secret-S3cret", "sensitive-S3cret", "write-only-S3cret", "variable-S3cret", "of-a-field-S3cret",
+		"encrypted-S3cret",
 		"changed-S3cret", "rewritten-S3cret", "drifted-S3cret", identity.String(), token,
 	}
 	quiet := func(where, said string) {
@@ -93,7 +98,8 @@ func TestAccComponentNoChannelLeaks(t *testing.T) {
 	quiet("the plan", s.plan("-out=saved.tfplan"))
 	quiet("the saved plan", s.terraform(0, "show", "-no-color", "saved.tfplan"))
 	quiet("the apply", s.apply())
-	for id, want := range map[string]string{"ConfigMap/NAMESPACE/derived writeonly": "write-only-S3cret", "ConfigMap/NAMESPACE/derived variable": "variable-S3cret", "ConfigMap/NAMESPACE/derived from": "x-from-a-Secret-S3cret-y"} {
+	for id, want := range map[string]string{"ConfigMap/NAMESPACE/derived writeonly": "write-only-S3cret",
+		"ConfigMap/NAMESPACE/derived variable": "variable-S3cret", "ConfigMap/NAMESPACE/derived from": "x-from-a-Secret-S3cret-y"} {
 		object, key, _ := strings.Cut(id, " ")
 		if got := s.field(object, "data", key); got != want {
 			t.Errorf("%s is %v", id, got)
@@ -141,7 +147,8 @@ resource "component" "web" {
 `)
 	s.apply()
 	said := s.terraform(changes, "plan", "-no-color", "-input=false", "-detailed-exitcode", "-var=n=2")
-	s.expectSays(said, `ConfigMap/NAMESPACE/c-0007: .data.n: "1" -> "2"`, `ConfigMap/NAMESPACE/c-0700: .data.n: "1" -> "2"`, "# (998 unchanged elements hidden)")
+	s.expectSays(said, `ConfigMap/NAMESPACE/c-0007: .data.n: "1" -> "2"`, `ConfigMap/NAMESPACE/c-0700: .data.n: "1" -> "2"`,
+		"# (998 unchanged elements hidden)")
 	if lines := strings.Count(said, "\n"); lines >= 80 {
 		t.Errorf("the plan prints %d lines:\n%s", lines, said)
 	}

@@ -48,7 +48,8 @@ resource "component" "%s" {
 }
 
 func claimManifest(name string) string {
-	return "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: " + name + "}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
+	return "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: " + name +
+		"}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
 }
 
 // A volume claim goes from one component to another with its data, also with a saved plan that
@@ -149,7 +150,8 @@ type terraformHistory struct {
 }
 
 var historyIDs = map[string]string{
-	"existed": "PersistentVolumeClaim/NAMESPACE/existed", "made": "PersistentVolumeClaim/NAMESPACE/made", "plain": "ConfigMap/NAMESPACE/plain",
+	"existed": "PersistentVolumeClaim/NAMESPACE/existed", "made": "PersistentVolumeClaim/NAMESPACE/made",
+	"plain": "ConfigMap/NAMESPACE/plain",
 }
 
 // places returns ids with the namespace of the story.
@@ -227,7 +229,8 @@ func (h *terraformHistory) begin() {
 	h.makeNamespace()
 	h.create(map[string]any{
 		"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": map[string]any{"name": "existed", "namespace": h.namespace},
-		"spec": map[string]any{"accessModes": []any{"ReadWriteOnce"}, "resources": map[string]any{"requests": map[string]any{"storage": "1Gi"}}},
+		"spec": map[string]any{"accessModes": []any{"ReadWriteOnce"},
+			"resources": map[string]any{"requests": map[string]any{"storage": "1Gi"}}},
 	})
 	h.eventually("the claim is bound", func() bool { return h.field(historyIDs["existed"], "status", "phase") == "Bound" })
 	h.known = h.uids(historyIDs["existed"])

@@ -181,7 +181,8 @@ metadata: {name: more}
 `)
 	s.golden("service-account", s.plan())
 	s.expectSays(s.applyFails(), "Missing permission", "ServiceAccount/NAMESPACE/more", `User "system:serviceaccount:NAMESPACE:limited"`)
-	s.replace("rights/rights.yaml", `resources: [configmaps], verbs: [get, list, watch, create, patch]`, `resources: [configmaps, serviceaccounts], verbs: [get, list, watch, create, patch, delete]`)
+	s.replace("rights/rights.yaml", `resources: [configmaps], verbs: [get, list, watch, create, patch]`,
+		`resources: [configmaps, serviceaccounts], verbs: [get, list, watch, create, patch, delete]`)
 	s.apply()
 	s.expectGone("ConfigMap/NAMESPACE/b")
 	s.destroy("rights")

@@ -63,7 +63,8 @@ func (s *story) background(args ...string) (said *transcript, interrupt func(), 
 	ctx, cancel := context.WithCancel(s.ctx)
 	said, *s.last = &transcript{}, lastPlan{}
 	wait = sync.OnceValue(func() tfcli.Result {
-		result, err := s.dir.Telling(said).RunInterrupted(ctx, append([]string{"apply", "-no-color", "-input=false", "-auto-approve"}, args...)...)
+		result, err := s.dir.Telling(said).RunInterrupted(ctx,
+			append([]string{"apply", "-no-color", "-input=false", "-auto-approve"}, args...)...)
 		if err != nil {
 			result.Stderr += err.Error()
 		}
@@ -98,7 +99,8 @@ func (s *story) pluginCommand(args string) *exec.Cmd {
 	if err := buildPlugin(); err != nil {
 		s.Fatal(err)
 	}
-	cmd := exec.CommandContext(s.ctx, filepath.Join(s.world.dir, "kubectl-component"), append([]string{"-n", s.namespace}, strings.Fields(s.place(args))...)...)
+	cmd := exec.CommandContext(s.ctx, filepath.Join(s.world.dir, "kubectl-component"),
+		append([]string{"-n", s.namespace}, strings.Fields(s.place(args))...)...)
 	cmd.Env = []string{"KUBECONFIG=" + s.kubeconfig, "HOME=" + s.path, "TERM=xterm", "GORACE=" + os.Getenv("GORACE")}
 	return cmd
 }
@@ -173,7 +175,8 @@ const (
 // release lets the pods with a label become ready or complete.
 func (s *story) release(labels string) {
 	s.Helper()
-	pods, err := s.cluster.Dynamic.Resource(s.mapping("Pod").Resource).Namespace(s.namespace).List(s.ctx, metav1.ListOptions{LabelSelector: labels})
+	pods, err := s.cluster.Dynamic.Resource(s.mapping("Pod").Resource).Namespace(s.namespace).List(s.ctx,
+		metav1.ListOptions{LabelSelector: labels})
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -193,7 +196,8 @@ func TestAccPluginWatchesAnApply(t *testing.T) {
 	s.chart(`values = { migration = { "cluster.test/fail" = "image-pull", "cluster.test/ready-after" = "3s" }, pods = ` + held + ` }`)
 	_, _, applied := s.background()
 	s.awaitPhase("web", "Processing")
-	plain, terminal, asJSON, cancelled := s.startPlugin("status web --watch"), s.startInTerminal("status web -w"), s.startPlugin("status web -w -o json"), s.startPlugin("status web -w")
+	plain, terminal := s.startPlugin("status web --watch"), s.startInTerminal("status web -w")
+	asJSON, cancelled := s.startPlugin("status web -w -o json"), s.startPlugin("status web -w")
 	for _, p := range []started{plain, terminal, asJSON, cancelled} {
 		s.awaitText(p.said, "ImagePullBackOff")
 	}
@@ -205,11 +209,13 @@ func TestAccPluginWatchesAnApply(t *testing.T) {
 	for _, p := range []started{plain, terminal, asJSON} {
 		s.awaitText(p.said, "Running, not ready")
 	}
-	s.expectSays(s.plugin(notReady, "status web"), "revision 1: Processing (Applying), Creating", "└─ … Deployment.apps/NAMESPACE/web InProgress", "container web: running, not ready")
+	s.expectSays(s.plugin(notReady, "status web"), "revision 1: Processing (Applying), Creating",
+		"└─ … Deployment.apps/NAMESPACE/web InProgress", "container web: running, not ready")
 	s.release("app=web")
 
 	said := plain.ends(0)
-	s.expectSays(said, "/sql | "+maskedLog, "hooks: 2 of 2 done", "Deployment.apps/NAMESPACE/web: pod web-", "wave 1 of 1: 1 of 1 done NAMESPACE/web, revision 1: Ready")
+	s.expectSays(said, "/sql | "+maskedLog, "hooks: 2 of 2 done", "Deployment.apps/NAMESPACE/web: pod web-",
+		"wave 1 of 1: 1 of 1 done NAMESPACE/web, revision 1: Ready")
 	s.expectSilent(said, s.password(), "\x1b")
 	said = terminal.ends(0)
 	s.expectSays(said, "/sql | "+maskedLog, "████████████░░░░░░░░░░░░ 1/2 hooks", "└─ ✓ Deployment.apps/NAMESPACE/web Ready")
@@ -228,7 +234,8 @@ func TestAccPluginWatchesAnApply(t *testing.T) {
 	s.chart(`on_not_ready = "rollback"`, `ready_timeout = "20s"`, `values = { pods = { "cluster.test/fail" = "crash-loop" } }`)
 	_, _, applied = s.background()
 	s.awaitPhase("web", "Processing")
-	s.expectSays(s.plugin(notReady, "status web -w"), "revision 1: Failed", "The apply has failed, and was rolled back. These pods were not ready: web-")
+	s.expectSays(s.plugin(notReady, "status web -w"), "revision 1: Failed",
+		"The apply has failed, and was rolled back. These pods were not ready: web-")
 	applied()
 	s.expectSays(s.plugin(0, "history web"), "Z Ready chart ./chart shop-1.2.0 7.1 3 to create", "Z RolledBack")
 
@@ -248,17 +255,20 @@ func TestAccPluginReads(t *testing.T) {
 	s.files(operatedChart)
 	// The plugin has to find the objects under another prefix.
 	s.replace("provider.tf", "kubernetes {", "annotation_prefix = \"shop.example\"\n  kubernetes {")
-	values := []string{`sensitive_values = jsonencode({ extra = "Hidden-42" })`, `set = [{ name = "tag", value = "v2" }]`, `values = { db = { password = "Plain-77", note = "a\u001b[2Jb" } }`}
+	values := []string{`sensitive_values = jsonencode({ extra = "Hidden-42" })`, `set = [{ name = "tag", value = "v2" }]`,
+		`values = { db = { password = "Plain-77", note = "a\u001b[2Jb" } }`}
 	s.chart(values...)
 	s.terraform(0, "apply", "-auto-approve")
 	s.expectSays(s.plugin(0, "list"), "NAME STATE HEALTH REVISION CHART APP VERSION UPDATED web Ready Healthy 1 shop-1.2.0 7.1 20")
-	s.expectSays(s.plugin(0, "status NAMESPACE/web"), "NAMESPACE/web, revision 1: Ready, Healthy", "├─ hooks: 2 of 2 done", "└─ wave 1 of 1: 1 of 1 done")
+	s.expectSays(s.plugin(0, "status NAMESPACE/web"), "NAMESPACE/web, revision 1: Ready, Healthy", "├─ hooks: 2 of 2 done",
+		"└─ wave 1 of 1: 1 of 1 done")
 	if diff := cmp.Diff("db:\n  note: ab\n  password: (sensitive)\ntag: v2\n", s.plugin(0, "values web")); diff != "" {
 		t.Error(diff)
 	}
 	s.expectSays(s.plugin(0, "values web -o json"), `"tag": "v2"`)
 
-	s.chart(values[0], `ready_timeout = "8s"`, `values = { pods = { "cluster.test/fail" = "crash-loop", "cluster.test/log" = "last words" } }`)
+	s.chart(values[0], `ready_timeout = "8s"`,
+		`values = { pods = { "cluster.test/fail" = "crash-loop", "cluster.test/log" = "last words" } }`)
 	s.applyFails()
 	said := s.plugin(notReady, "status web --watch")
 	s.expectSays(said, "The last run has ended with ApplyFailed.", "exit code 1", "To show them anyway, add --logs.")
@@ -269,7 +279,8 @@ func TestAccPluginReads(t *testing.T) {
 		Revision int
 		Result   string
 	}
-	if err := json.Unmarshal([]byte(s.plugin(0, "history web -o json")), &history); err != nil || len(history) != 2 || history[0].Result != "Ready" || history[1].Revision != 2 || history[1].Result != "ApplyFailed" {
+	if err := json.Unmarshal([]byte(s.plugin(0, "history web -o json")), &history); err != nil || len(history) != 2 ||
+		history[0].Result != "Ready" || history[1].Revision != 2 || history[1].Result != "ApplyFailed" {
 		t.Errorf("got %+v, %v", history, err)
 	}
 

@@ -42,7 +42,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: good}
 `},
-		"B43 an object that occurs twice in two versions": {golden: "refused-duplicate-version", files: `
+		"an object that occurs twice in two versions": {golden: "refused-duplicate-version", files: `
 -- manifests/a.yaml --
 apiVersion: autoscaling/v1
 kind: HorizontalPodAutoscaler
@@ -52,7 +52,7 @@ apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata: {name: web}
 `},
-		"B43 an object that occurs twice, with its namespace and without": {golden: "refused-duplicate", files: `
+		"an object that occurs twice, with its namespace and without": {golden: "refused-duplicate", files: `
 -- manifests/a.yaml --
 apiVersion: v1
 kind: ConfigMap
@@ -66,7 +66,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: settings, namespace: NAMESPACE}
 `},
-		"B45 what identifies an object is missing": {golden: "refused-missing-name", files: `
+		"what identifies an object is missing": {golden: "refused-missing-name", files: `
 -- manifests/app.yaml --
 apiVersion: v1
 kind: ConfigMap
@@ -85,7 +85,7 @@ metadata: {name: no-kind}
 ---
 - apiVersion: v1
 `},
-		"B08 a schema error that only the server sees": {golden: "refused-by-the-server", files: `
+		"a schema error that only the server sees": {golden: "refused-by-the-server", files: `
 -- manifests/app.yaml --
 apiVersion: v1
 kind: Service
@@ -246,7 +246,8 @@ data:
   tag: {{ .Values.tag }}
    mode: x
 `},
-		"values that the chart's schema refuses": {golden: "refused-values", more: `values = { replicas = 70, password = "s3cret-Zq9" }`, files: minimalChart + `
+		"values that the chart's schema refuses": {golden: "refused-values",
+			more: `values = { replicas = 70, password = "s3cret-Zq9" }`, files: minimalChart + `
 -- chart/values.schema.json --
 {"type": "object", "properties": {"replicas": {"type": "integer", "maximum": 10}, "password": {"type": "integer"}}}
 -- chart/templates/app.yaml --
@@ -254,8 +255,9 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: settings}
 `},
-		"a chart that needs another Kubernetes": {golden: "refused-kube-version", files: strings.Replace(minimalChart, "version: 1.2.3", "version: 1.2.3\nkubeVersion: \">=2.0.0\"", 1)},
-		"a chart that is not there":             {golden: "refused-no-chart", files: "-- other/empty --\n"},
+		"a chart that needs another Kubernetes": {golden: "refused-kube-version",
+			files: strings.Replace(minimalChart, "version: 1.2.3", "version: 1.2.3\nkubeVersion: \">=2.0.0\"", 1)},
+		"a chart that is not there": {golden: "refused-no-chart", files: "-- other/empty --\n"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -273,8 +275,8 @@ metadata: {name: settings}
 	}
 }
 
-// B45: a document of a working component gets a typo. The plan names it, and the live object stays.
-func TestAccComponentB45TypoInAWorkingComponent(t *testing.T) {
+// A document of a working component gets a typo. The plan names it, and the live object stays.
+func TestAccComponentTypoInAWorkingComponent(t *testing.T) {
 	s := newStory(t, "typo")
 	s.files(`
 -- manifests/app.yaml --

@@ -43,8 +43,10 @@ func TestAccComponentRollback(t *testing.T) {
 
 	s.replace("manifests/app.yaml", "former-S3cret", "latter-S3cret")
 	s.replace("manifests/app.yaml", "level: info", "level: debug")
-	s.replace("manifests/app.yaml", "metadata: {labels: {app: web}}", "metadata: {labels: {app: web}, annotations: {cluster.test/fail: image-pull}}")
-	s.file("manifests/more.yaml", "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}")
+	s.replace("manifests/app.yaml", "metadata: {labels: {app: web}}",
+		"metadata: {labels: {app: web}, annotations: {cluster.test/fail: image-pull}}")
+	s.file("manifests/more.yaml",
+		"{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}")
 	s.component(`on_not_ready = "rollback"`, `ready_timeout = "8s"`)
 	planned := s.plan()
 	said := s.applyFails()

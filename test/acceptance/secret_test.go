@@ -27,7 +27,7 @@ func leaks(text, secret string) []string {
 	return found
 }
 
-// expectNoLeak is NOLEAK of the cases, for one text.
+// expectNoLeak fails if a text contains a secret.
 func (s *story) expectNoLeak(where, text string, secrets ...string) {
 	s.Helper()
 	for _, secret := range secrets {
@@ -77,7 +77,8 @@ func TestAccComponentSecretsDoNotLeak(t *testing.T) {
 	s.dir = s.dir.With("TF_LOG=TRACE", "TF_LOG_PATH="+filepath.Join(s.path, "trace.log"))
 
 	s.expectNoLeak("the plan", s.plan("-out=saved.tfplan"), secrets...)
-	s.expectNoLeak("the saved plan", s.terraform(0, "show", "-no-color", "saved.tfplan")+s.terraform(0, "show", "-json", "saved.tfplan"), secrets...)
+	s.expectNoLeak("the saved plan",
+		s.terraform(0, "show", "-no-color", "saved.tfplan")+s.terraform(0, "show", "-json", "saved.tfplan"), secrets...)
 	s.expectNoLeak("the apply", s.apply(), secrets...)
 	if value := s.field("Secret/NAMESPACE/password", "data", "password"); value != base64.StdEncoding.EncodeToString([]byte(secrets[0])) {
 		t.Errorf("the Secret holds %v", value)
@@ -109,8 +110,8 @@ func TestAccComponentSecretsDoNotLeak(t *testing.T) {
 	s.expectNoLeakInFiles(secrets...)
 }
 
-// B24: what kubectl apply has left on an object holds its content in clear.
-func TestAccComponentB24LastAppliedAnnotation(t *testing.T) {
+// What kubectl apply has left on an object holds its content in clear.
+func TestAccComponentLastAppliedAnnotation(t *testing.T) {
 	s := newStory(t, "annotated")
 	s.makeNamespace()
 	const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
@@ -140,8 +141,8 @@ stringData: {pw: other-visible-pw}
 	s.expectNoLeakInFiles(secrets...)
 }
 
-// B26: a key that leaves stringData leaves the Secret, and stringData wins over data.
-func TestAccComponentB26StringData(t *testing.T) {
+// A key that leaves stringData leaves the Secret, and stringData wins over data.
+func TestAccComponentStringData(t *testing.T) {
 	s := newStory(t, "stringdata")
 	s.files(`
 -- manifests/app.yaml --

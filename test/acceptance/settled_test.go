@@ -101,7 +101,7 @@ func TestAccComponentSettles(t *testing.T) {
 		files string
 		check func(s *story)
 	}{
-		"B01 quantities that the server spells otherwise": {
+		"quantities that the server spells otherwise": {
 			files: `
 -- app.yaml --
 apiVersion: apps/v1
@@ -132,7 +132,7 @@ spec: {memory: 1000m}
 				}
 			},
 		},
-		"B02 what code generators leave behind": {
+		"what code generators leave behind": {
 			files: `
 -- app.yaml --
 apiVersion: apps/v1
@@ -161,17 +161,19 @@ status:
 `,
 			check: func(s *story) {
 				for _, id := range []string{
-					"Deployment.apps/NAMESPACE/d", "Widget.GROUP/NAMESPACE/w", "CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP",
+					"Deployment.apps/NAMESPACE/d", "Widget.GROUP/NAMESPACE/w",
+					"CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP",
 				} {
 					for _, entry := range s.get(id).GetManagedFields() {
-						if fields := entry.FieldsV1.String(); entry.Manager == manager && regexp.MustCompile(`f:(creationTimestamp|status)"`).MatchString(fields) {
+						if fields := entry.FieldsV1.String(); entry.Manager == manager &&
+							regexp.MustCompile(`f:(creationTimestamp|status)"`).MatchString(fields) {
 							s.Errorf("%s: we own %s", id, fields)
 						}
 					}
 				}
 			},
 		},
-		"B04 nulls and empty maps": {
+		"nulls and empty maps": {
 			files: `
 -- app.yaml --
 apiVersion: v1
@@ -195,7 +197,7 @@ spec: {size: 3, tls: {}, template: null}
 				}
 			},
 		},
-		"B08 an integer or a string": {
+		"an integer or a string": {
 			files: `
 -- app.yaml --
 apiVersion: v1
@@ -217,13 +219,14 @@ spec: {size: "5"}
 -- crd.yaml --
 ` + widgetCRD,
 			check: func(s *story) {
-				number, text := s.field("Widget.GROUP/NAMESPACE/number", "spec", "size"), s.field("Widget.GROUP/NAMESPACE/text", "spec", "size")
+				number := s.field("Widget.GROUP/NAMESPACE/number", "spec", "size")
+				text := s.field("Widget.GROUP/NAMESPACE/text", "spec", "size")
 				if number != int64(5) || text != "5" {
 					s.Errorf("the sizes are %#v and %#v, want 5 and \"5\"", number, text)
 				}
 			},
 		},
-		"B11 a namespace and what is in it": {
+		"a namespace and what is in it": {
 			files: `
 -- app.yaml --
 apiVersion: rbac.authorization.k8s.io/v1
@@ -245,10 +248,12 @@ kind: ConfigMap
 metadata: {name: c, namespace: NAMESPACE-other}
 `,
 			check: func(s *story) {
-				s.expectExists("Role.rbac.authorization.k8s.io/NAMESPACE-fresh/r", "ConfigMap/NAMESPACE-fresh/c", "ConfigMap/NAMESPACE-other/c")
+				s.expectExists("Role.rbac.authorization.k8s.io/NAMESPACE-fresh/r", "ConfigMap/NAMESPACE-fresh/c",
+					"ConfigMap/NAMESPACE-other/c")
 				fresh, other := s.get("Namespace/NAMESPACE-fresh"), s.get("Namespace/NAMESPACE-other")
 				if fresh.GetLabels()[ownerLabel] == "" || other.GetLabels()[ownerLabel] != "" {
-					s.Errorf("the component owns the namespace that it brings, and not the one that was made for it: %v, %v", fresh.GetLabels(), other.GetLabels())
+					s.Errorf("the component owns the namespace that it brings, and not the one that was made for it: %v, %v",
+						fresh.GetLabels(), other.GetLabels())
 				}
 			},
 		},

@@ -406,7 +406,7 @@ func (s *story) expectSamePlan(last lastPlan, said string) {
 	}
 }
 
-// expectEmptyPlan is PLAN0 of the cases.
+// expectEmptyPlan fails if Terraform has anything to do.
 func (s *story) expectEmptyPlan(args ...string) {
 	s.Helper()
 	s.terraform(nothingToDo, append([]string{"plan", "-no-color", "-input=false", "-detailed-exitcode"}, args...)...)
@@ -680,7 +680,8 @@ func (s *story) create(manifest map[string]any) *unstructured.Unstructured {
 	*s.last = lastPlan{}
 	object := &unstructured.Unstructured{Object: manifest}
 	s.placeIn(object.Object)
-	if s.mapping(object.GroupVersionKind().GroupKind().String()).Scope.Name() == meta.RESTScopeNameNamespace && object.GetNamespace() == "" {
+	if s.mapping(object.GroupVersionKind().GroupKind().String()).Scope.Name() == meta.RESTScopeNameNamespace &&
+		object.GetNamespace() == "" {
 		object.SetNamespace(s.namespace)
 	}
 	resource, _ := s.resource(live.ID(object))
@@ -753,7 +754,7 @@ func (s *story) uids(ids ...string) map[string]types.UID {
 	return uids
 }
 
-// expectSame is SAMEUID of the cases.
+// expectSame fails for objects that were deleted and recreated.
 func (s *story) expectSame(before map[string]types.UID) {
 	s.Helper()
 	after := s.uids(slices.Collect(maps.Keys(before))...)
@@ -807,7 +808,7 @@ func unsettled(object unstructured.Unstructured) bool {
 	return settled < 2 || observed != object.GetGeneration()
 }
 
-// expectNoWrites is NOWRITE of the cases: a second apply, and one of an input that changes no
+// expectNoWrites checks that a second apply, and one of an input that changes no
 // object, leave all objects as they are.
 func (s *story) expectNoWrites() {
 	s.Helper()

@@ -42,12 +42,13 @@ data:
   component: {{ printf "%s/%s" component.Namespace component.Name | quote }}
 `
 
-// B46: only what is marked as a template is evaluated, everything else reaches the cluster byte for
+// Only what is marked as a template is evaluated, everything else reaches the cluster byte for
 // byte; what is not defined is an error that names file and line.
-func TestAccComponentB46Templates(t *testing.T) {
+func TestAccComponentTemplates(t *testing.T) {
 	s := newStory(t, "b46")
 	s.makeNamespace()
-	s.create(map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "given"}, "data": map[string]any{"key": "looked-up"}})
+	s.create(map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "given"},
+		"data": map[string]any{"key": "looked-up"}})
 	s.files(templatedSource)
 	s.component(`values = { greeting = "hello" }`)
 	s.apply()
@@ -76,7 +77,8 @@ func TestAccComponentB46Templates(t *testing.T) {
 	s.set("ConfigMap/NAMESPACE/given", "another", "data", "key")
 	s.expectSays(s.plan("-out=saved.tfplan"), `"looked-up" -> "another"`)
 	s.set("ConfigMap/NAMESPACE/given", "a third one", "data", "key")
-	s.expectSays(s.terraform(failure, "apply", "-no-color", "-input=false", "saved.tfplan"), "inconsistent final plan", "ConfigMap/NAMESPACE/app")
+	s.expectSays(s.terraform(failure, "apply", "-no-color", "-input=false", "saved.tfplan"), "inconsistent final plan",
+		"ConfigMap/NAMESPACE/app")
 	s.apply()
 
 	// What is not defined is an error, all of them together, with file and line.

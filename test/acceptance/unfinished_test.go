@@ -69,7 +69,7 @@ func problems(text string) string {
 
 // A creation that failed is resumed by the next apply: Terraform announces a replacement, and
 // nothing is destroyed.
-func TestAccComponentB60FailedCreationIsResumed(t *testing.T) {
+func TestAccComponentFailedCreationIsResumed(t *testing.T) {
 	s := unfinished(t, "resumed")
 	before := s.uids(unableIDs...)
 	s.heal()
@@ -234,7 +234,7 @@ func TestAccComponentDeleteRequests(t *testing.T) {
 }
 
 // Ctrl-C ends an apply at once. What was applied is kept, and the next apply goes on.
-func TestAccComponentB60Interrupted(t *testing.T) {
+func TestAccComponentInterrupted(t *testing.T) {
 	testneed.In(t, testneed.Races)
 	s := newStory(t, "interrupt")
 	s.files(unable)
@@ -249,7 +249,8 @@ func TestAccComponentB60Interrupted(t *testing.T) {
 	s.expectSame(before)
 
 	// The same in an update.
-	s.replace("manifests/app.yaml", "metadata: {labels: {app: web}}", "metadata: {labels: {app: web}, annotations: {cluster.test/fail: not-ready}}")
+	s.replace("manifests/app.yaml", "metadata: {labels: {app: web}}",
+		"metadata: {labels: {app: web}, annotations: {cluster.test/fail: not-ready}}")
 	said = s.interrupted(func() bool {
 		return s.field("Deployment.apps/NAMESPACE/web", "spec", "template", "metadata", "annotations", "cluster.test/fail") != nil
 	})
@@ -313,7 +314,8 @@ func TestAccComponentFailedUpdate(t *testing.T) {
 	s.apply()
 	before := s.uids(unableIDs...)
 
-	s.replace("manifests/app.yaml", "metadata: {labels: {app: web}}", "metadata: {labels: {app: web}, annotations: {cluster.test/fail: crash-loop, cluster.test/log: \"FATAL: DATABASE_URL is not set\"}}")
+	s.replace("manifests/app.yaml", "metadata: {labels: {app: web}}",
+		"metadata: {labels: {app: web}, annotations: {cluster.test/fail: crash-loop, cluster.test/log: \"FATAL: DATABASE_URL is not set\"}}")
 	s.golden("update-not-ready", problems(s.applyFails()))
 	s.expectState(state{Status: "Error"})
 	s.replace("manifests/app.yaml", "cluster.test/fail: crash-loop, ", "")

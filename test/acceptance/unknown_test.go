@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// B47: a value that is known only at apply leaves the objects open, and says so.
-func TestAccComponentB47UnknownValue(t *testing.T) {
+// A value that is known only at apply leaves the objects open, and says so.
+func TestAccComponentUnknownValue(t *testing.T) {
 	s := newStory(t, "unknown")
 	s.files(release)
 	s.file("chart/templates/data.yaml", claimManifest("data"))
@@ -45,18 +45,26 @@ resource "terraform_data" "tag" {
 // Each input on its own may be unknown at the plan of a create.
 func TestAccComponentUnknownInputs(t *testing.T) {
 	tests := map[string]string{
-		"the path of a chart":      `source = { helm_chart = { path = terraform_data.input["chart"].output } }`,
-		"a directory":              `source = { directory = terraform_data.input["manifests"].output }`,
-		"the content of a file":    `source = { files = { "a.yaml" = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: ${terraform_data.input["x"].output}}" } }`,
-		"the map of files":         `source = { files = { (terraform_data.input["a.yaml"].output) = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n" } }`,
-		"the key of a value":       "source = { helm_chart = { path = \"./chart\" } }\n  values = { (terraform_data.input[\"tag\"].output) = \"2.0\" }",
-		"the values as a whole":    "source = { helm_chart = { path = \"./chart\" } }\n  values = jsondecode(terraform_data.input[\"{}\"].output)",
-		"sensitive values":         "source = { helm_chart = { path = \"./chart\" } }\n  sensitive_values = yamlencode({ tag = terraform_data.input[\"2.0\"].output })",
-		"write-only values":        "source = { helm_chart = { path = \"./chart\" } }\n  values_wo = { tag = terraform_data.input[\"2.0\"].output }\n  values_wo_revision = 1",
-		"what values come from":    "source = { helm_chart = { path = \"./chart\" } }\n  values_from {\n    kind = \"Secret\"\n    name = terraform_data.input[\"other\"].output\n    optional = true\n  }",
-		"a variable of post_build": "source = { directory = \"./manifests\" }\n  post_build {\n    substitute = { A = terraform_data.input[\"x\"].output }\n  }",
-		"the target namespace":     "source = { directory = \"./manifests\" }\n  target_namespace = terraform_data.input[\"NAMESPACE-t\"].output",
-		"a policy and a timeout":   "source = { directory = \"./manifests\" }\n  delete_policy = terraform_data.input[\"Delete\"].output\n  ready_timeout = terraform_data.input[\"1m\"].output",
+		"the path of a chart":   `source = { helm_chart = { path = terraform_data.input["chart"].output } }`,
+		"a directory":           `source = { directory = terraform_data.input["manifests"].output }`,
+		"the content of a file": `source = { files = { "a.yaml" = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: ${terraform_data.input["x"].output}}" } }`,
+		"the map of files":      `source = { files = { (terraform_data.input["a.yaml"].output) = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n" } }`,
+		"the key of a value": "source = { helm_chart = { path = \"./chart\" } }\n" +
+			"  values = { (terraform_data.input[\"tag\"].output) = \"2.0\" }",
+		"the values as a whole": "source = { helm_chart = { path = \"./chart\" } }\n" +
+			"  values = jsondecode(terraform_data.input[\"{}\"].output)",
+		"sensitive values": "source = { helm_chart = { path = \"./chart\" } }\n" +
+			"  sensitive_values = yamlencode({ tag = terraform_data.input[\"2.0\"].output })",
+		"write-only values": "source = { helm_chart = { path = \"./chart\" } }\n" +
+			"  values_wo = { tag = terraform_data.input[\"2.0\"].output }\n  values_wo_revision = 1",
+		"what values come from": "source = { helm_chart = { path = \"./chart\" } }\n  values_from {\n    kind = \"Secret\"\n" +
+			"    name = terraform_data.input[\"other\"].output\n    optional = true\n  }",
+		"a variable of post_build": "source = { directory = \"./manifests\" }\n  post_build {\n" +
+			"    substitute = { A = terraform_data.input[\"x\"].output }\n  }",
+		"the target namespace": "source = { directory = \"./manifests\" }\n" +
+			"  target_namespace = terraform_data.input[\"NAMESPACE-t\"].output",
+		"a policy and a timeout": "source = { directory = \"./manifests\" }\n" +
+			"  delete_policy = terraform_data.input[\"Delete\"].output\n  ready_timeout = terraform_data.input[\"1m\"].output",
 		"the limit of a creation":  "source = { directory = \"./manifests\" }\n  timeouts { create = terraform_data.input[\"5m\"].output }",
 		"the name of the resource": "source = { directory = \"./manifests\" }\n  target_name = terraform_data.input[\"other\"].output",
 	}
@@ -81,8 +89,10 @@ resource "terraform_data" "input" {
 	// Each has a namespace of its own, for they bring the same object.
 	resource := func(sentence string) string { return strings.ReplaceAll(sentence, " ", "_") }
 	for i, sentence := range slices.Sorted(maps.Keys(tests)) {
-		component := strings.Replace(webComponent(tests[sentence]), `"component" "web"`, fmt.Sprintf(`"component" %q`, resource(sentence)), 1)
-		s.file(resource(sentence)+".tf", strings.Replace(component, `namespace = "NAMESPACE"`, fmt.Sprintf(`namespace = "NAMESPACE-%d"`, i), 1))
+		component := strings.Replace(webComponent(tests[sentence]), `"component" "web"`,
+			fmt.Sprintf(`"component" %q`, resource(sentence)), 1)
+		s.file(resource(sentence)+".tf",
+			strings.Replace(component, `namespace = "NAMESPACE"`, fmt.Sprintf(`namespace = "NAMESPACE-%d"`, i), 1))
 	}
 	s.plan()
 	s.apply()
@@ -94,8 +104,8 @@ resource "terraform_data" "input" {
 	}
 }
 
-// B49: where the cluster is comes to be known at apply. The plan makes do without.
-func TestAccComponentB49UnknownCluster(t *testing.T) {
+// Where the cluster is comes to be known at apply. The plan makes do without.
+func TestAccComponentUnknownCluster(t *testing.T) {
 	tests := map[string]struct{ kubernetes, golden string }{
 		"the path of the kubeconfig": {golden: "unknown-kubeconfig", kubernetes: `config_path = terraform_data.cluster.output.config_path`},
 		"host and credentials": {golden: "unknown-host", kubernetes: `host = terraform_data.cluster.output.host
@@ -230,7 +240,8 @@ resource "terraform_data" "host" {
 	}
 	// The value turns out to be the same.
 	s.replace("data.tf", `input = "one"`, "input = \"one\"\n  triggers_replace = 1")
-	s.expectSays(s.plan(), "2 objects of component NAMESPACE/web will be known only at apply", "ConfigMap/NAMESPACE/settings", "Secret/NAMESPACE/password")
+	s.expectSays(s.plan(), "2 objects of component NAMESPACE/web will be known only at apply", "ConfigMap/NAMESPACE/settings",
+		"Secret/NAMESPACE/password")
 	s.apply()
 	revision(1)
 	s.replace("data.tf", `input = "one"`, `input = "two"`)
@@ -242,7 +253,8 @@ resource "terraform_data" "host" {
 	s.replace("data.tf", `replace = 1`, `replace = 2`)
 	// The plan cannot say that one of them exists, so the apply does.
 	s.create(s.manifests("{apiVersion: v1, kind: ConfigMap, metadata: {name: other-two}, data: {a: theirs}}")[0])
-	s.expectSays(s.plan(), "The objects of component NAMESPACE/web are not known yet", "post_build.substitute.host", "details = (known after apply)",
+	s.expectSays(s.plan(), "The objects of component NAMESPACE/web are not known yet", "post_build.substitute.host",
+		"details = (known after apply)",
 		"This plan cannot tell which of the objects already exist")
 	s.expectSays(s.apply(), "1 existing object will be adopted by component NAMESPACE/web", "ConfigMap/NAMESPACE/other-two   no owner")
 	s.expectExists("ConfigMap/NAMESPACE/other-two")

@@ -31,9 +31,9 @@ metadata: {name: exact}
 spec: {big: 9007199254740993}
 -- chart/crds/widget.yaml --` + widgetCRD
 
-// B34, B42: numbers and texts reach a chart as they reach it with Helm, whether values come from HCL
+// Numbers and texts reach a chart as they reach it with Helm, whether values come from HCL
 // or from YAML; what a template prints reaches the cluster with all digits.
-func TestAccComponentB34ExactValues(t *testing.T) {
+func TestAccComponentExactValues(t *testing.T) {
 	tests := map[string]string{
 		"HCL": `values = {
     small = 3, retentionMs = 21600000, big = 9007199254740993, bigText = "9007199254740993", fraction = 0.1
@@ -80,8 +80,8 @@ nested: {list: [1, a, true, null], size: 21600000}
 	}
 }
 
-// B04: an HCL null inside values is what a YAML null is.
-func TestAccComponentB04NullInValues(t *testing.T) {
+// An HCL null inside values is what a YAML null is.
+func TestAccComponentNullInValues(t *testing.T) {
 	s := newStory(t, "nulls")
 	s.files(minimalChart + `
 -- chart/templates/app.yaml --
@@ -100,8 +100,8 @@ data: {{ toYaml .Values.data | nindent 2 }}
 	}
 }
 
-// B05: the same files with Windows line ends are the same manifests.
-func TestAccComponentB05WindowsLineEnds(t *testing.T) {
+// The same files with Windows line ends are the same manifests.
+func TestAccComponentWindowsLineEnds(t *testing.T) {
 	s := newStory(t, "windows")
 	archive := sections(minimalChart + `
 -- chart/templates/app.yaml --
@@ -170,9 +170,9 @@ tag: "3"
 	s.apply()
 }
 
-// B01, B08: another spelling of the same quantity is a change of the text, and none of the object;
+// Another spelling of the same quantity is a change of the text, and none of the object;
 // another type is a change of both.
-func TestAccComponentB01AnotherSpelling(t *testing.T) {
+func TestAccComponentAnotherSpelling(t *testing.T) {
 	s := newStory(t, "spelling")
 	s.files(`
 -- manifests/app.yaml --
@@ -210,9 +210,9 @@ spec: {size: 5}
 	s.expectNoWrites()
 }
 
-// B11: where namespaces are not made, one that is missing is a warning at plan and an error at
+// Where namespaces are not made, one that is missing is a warning at plan and an error at
 // apply.
-func TestAccComponentB11MissingNamespace(t *testing.T) {
+func TestAccComponentMissingNamespace(t *testing.T) {
 	s := newStory(t, "missing")
 	s.files(`
 -- manifests/app.yaml --
@@ -230,7 +230,7 @@ metadata: {name: c, namespace: NAMESPACE-other}
 }
 
 // A component whose record lives in a namespace that it brings itself.
-func TestAccComponentB11BringsItsOwnNamespace(t *testing.T) {
+func TestAccComponentBringsItsOwnNamespace(t *testing.T) {
 	s := newStory(t, "own")
 	const files = `
 -- app.yaml --

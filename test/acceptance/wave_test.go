@@ -43,8 +43,10 @@ metadata: {name: with}
 	s.apply()
 	created := func(id string) time.Time { return s.get(id).GetCreationTimestamp().Time }
 	// Server times have whole seconds: what differs by 2 s at least is no coincidence.
-	database, migrate, after := created("Deployment.apps/NAMESPACE/database"), created("Job.batch/NAMESPACE/migrate"), created("ConfigMap/NAMESPACE/after")
-	if available := s.conditionTime("Deployment.apps/NAMESPACE/database", "Available"); migrate.Before(available) || migrate.Sub(database) < 2*time.Second {
+	database, migrate := created("Deployment.apps/NAMESPACE/database"), created("Job.batch/NAMESPACE/migrate")
+	after := created("ConfigMap/NAMESPACE/after")
+	if available := s.conditionTime("Deployment.apps/NAMESPACE/database", "Available"); migrate.Before(available) ||
+		migrate.Sub(database) < 2*time.Second {
 		t.Errorf("the second wave began %v after the first one", migrate.Sub(database))
 	}
 	if completed := s.conditionTime("Job.batch/NAMESPACE/migrate", "Complete"); after.Before(completed) {
@@ -149,20 +151,23 @@ metadata: {name: deleted, annotations: {terraform-provider-component/delete-poli
 
 	// Nothing is pruned as long as what stays is not ready.
 	s.removeFile("manifests/old.yaml")
-	s.replace("manifests/app.yaml", "labels: {app: web}}\n    spec", "labels: {app: web}, annotations: {cluster.test/fail: not-ready}}\n    spec")
+	s.replace("manifests/app.yaml", "labels: {app: web}}\n    spec",
+		"labels: {app: web}, annotations: {cluster.test/fail: not-ready}}\n    spec")
 	s.applyFails()
 	s.expectExists("ConfigMap/NAMESPACE/pruned")
 
 	s.replace("manifests/app.yaml", "cluster.test/fail: not-ready", "a: b")
 	s.golden("prune", s.plan())
-	s.file("manifests/data.yaml", "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}")
+	s.file("manifests/data.yaml", "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, "+
+		"spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}")
 	s.apply()
 	s.expectGone("ConfigMap/NAMESPACE/pruned")
 	s.expectSame(before)
 
 	s.expectSays(s.plan("-destroy"),
 		"1 object of component NAMESPACE/web will be deleted with its data", "PersistentVolumeClaim/NAMESPACE/data",
-		"2 objects of component NAMESPACE/web will stay in the cluster", "Namespace/NAMESPACE created by the provider because it did not exist",
+		"2 objects of component NAMESPACE/web will stay in the cluster",
+		"Namespace/NAMESPACE created by the provider because it did not exist",
 		"ConfigMap/NAMESPACE/orphaned-on-delete its delete policy is OrphanOnDelete")
 	s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
 	s.expectExists("ConfigMap/NAMESPACE/orphaned-on-delete")

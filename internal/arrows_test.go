@@ -84,7 +84,7 @@ const (
 )
 
 // shared are the packages that the engine and the report have in common. They import neither.
-var shared = []string{"internal/diff", "internal/redact"}
+var shared = []string{"internal/diff", "internal/redact", "internal/jsonvalue"}
 
 // arrows names, for each package, the packages of the module that it may import.
 var arrows = allArrows()
@@ -99,9 +99,10 @@ func allArrows() map[string][]string {
 		"internal/testcorpus":  {"internal/testneed"},
 		"internal/testneed":    {},
 		// The report reads what Terraform prints. It is installed without the provider.
-		"internal/report": shared,
-		"internal/diff":   {},
-		"internal/redact": {},
+		"internal/report":    shared,
+		"internal/diff":      {"internal/jsonvalue"},
+		"internal/redact":    {"internal/jsonvalue"},
+		"internal/jsonvalue": {},
 	}
 	for stage, below := range stages {
 		all["internal/engine/"+stage] = inEngine(below)

@@ -3,8 +3,9 @@ package diff
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Privacy says which values of an object are not printed, besides those that are masked already.
@@ -26,9 +27,10 @@ func (p Privacy) Cover(object any) any {
 			patterns[i] = append(patterns[i], unescape.Replace(token))
 		}
 	}
-	return mapLeaves(object, nil, func(at []string, leaf any) any {
+	return jsonvalue.MapAt(object, func(at jsonvalue.Path, leaf any) any {
 		matches := func(pattern []string) bool {
-			return len(pattern) <= len(at) && slices.EqualFunc(pattern, at[:len(pattern)], func(want, token string) bool { return want == "*" || want == token })
+			return len(pattern) <= len(at) &&
+				slices.EqualFunc(pattern, at[:len(pattern)], func(want, token string) bool { return want == "*" || want == token })
 		}
 		if slices.ContainsFunc(patterns, matches) || p.IsSecret != nil && p.IsSecret(fmt.Sprint(leaf)) {
 			return hide(leaf)
@@ -64,7 +66,7 @@ func IsHidden(value any) bool {
 
 // Reveal returns a copy of a value without the effect of [Privacy.Cover]. Never print it.
 func Reveal(value any) any {
-	return mapLeaves(value, nil, func(_ []string, leaf any) any {
+	return jsonvalue.Map(value, func(leaf any) any {
 		if s, ok := leaf.(secret); ok {
 			return s.value
 		}
@@ -77,44 +79,22 @@ func Reveal(value any) any {
 // because items shift in lists. Then only the values that the other side shows stay visible.
 func opposite(value, other any) any {
 	unmatched, shown := map[string]bool{}, map[string]bool{}
-	mapLeaves(other, nil, func(at []string, leaf any) any {
+	for at, leaf := range jsonvalue.Leaves(other) {
 		if IsHidden(leaf) {
-			unmatched[JSON(at)] = true
+			unmatched[at.Pointer()] = true
 		} else {
 			shown[JSON(leaf)] = true
 		}
-		return leaf
-	})
-	mapLeaves(value, nil, func(at []string, leaf any) any {
+	}
+	for at, leaf := range jsonvalue.Leaves(value) {
 		if IsHidden(leaf) {
-			delete(unmatched, JSON(at))
+			delete(unmatched, at.Pointer())
 		}
-		return leaf
-	})
-	return mapLeaves(value, nil, func(_ []string, leaf any) any {
+	}
+	return jsonvalue.Map(value, func(leaf any) any {
 		if len(unmatched) == 0 || shown[JSON(leaf)] {
 			return leaf
 		}
 		return hide(leaf)
 	})
-}
-
-// mapLeaves returns a copy of a value in which a function has replaced everything but maps and lists.
-// The function must not keep at, the keys and indexes that lead to the leaf.
-func mapLeaves(value any, at []string, replace func(at []string, leaf any) any) any {
-	switch v := value.(type) {
-	case map[string]any:
-		copied := make(map[string]any, len(v))
-		for key, item := range v {
-			copied[key] = mapLeaves(item, append(at, key), replace)
-		}
-		return copied
-	case []any:
-		copied := make([]any, len(v))
-		for i, item := range v {
-			copied[i] = mapLeaves(item, append(at, strconv.Itoa(i)), replace)
-		}
-		return copied
-	}
-	return replace(at, value)
 }

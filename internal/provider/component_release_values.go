@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -106,13 +106,8 @@ func (r releaseValues) revealObject(ctx context.Context, items map[string]attr.V
 
 // hasPlaceholder reports whether a value contains the placeholder of a release's value.
 func hasPlaceholder(value attr.Value) bool {
-	found := false
-	object.MapLeaves(new(valueReader).value("", value), func(leaf any) any {
-		text, _ := leaf.(string)
-		found = found || strings.Contains(text, redact.ReleaseValue)
-		return leaf
-	})
-	return found
+	content := new(valueReader).value("", value)
+	return jsonvalue.ContainsText(content, func(text string) bool { return strings.Contains(text, redact.ReleaseValue) })
 }
 
 // hideReleaseValues moves the values among the inputs of a Helm release into private state.

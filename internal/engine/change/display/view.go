@@ -35,7 +35,7 @@ func ViewOf(marks component.Marks, change *decide.Change) View {
 	if change.Recorded != nil {
 		// An object that was never applied has no text, and no masks.
 		recorded, _ := object.DecodeCanonical(change.Recorded.Planned)
-		for _, pointer := range fields.MaskedPointers(recorded, "") {
+		for _, pointer := range fields.MaskedPointers(recorded) {
 			if value, _ := object.ValueAt(recorded, pointer); diff.IsHidden(value) {
 				pointers = append(pointers, pointer)
 			}

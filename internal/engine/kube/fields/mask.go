@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -15,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // DriftedMask replaces a masked value that is different in the cluster from what was applied.
@@ -143,7 +143,7 @@ func isFolded(value any) bool {
 // pointer.
 func FoldedHashes(key []byte, shown, live map[string]any) map[string]string {
 	var hashes map[string]string
-	for _, pointer := range MaskedPointers(shown, "") {
+	for _, pointer := range MaskedPointers(shown) {
 		value, _ := object.ValueAt(shown, pointer)
 		found, ok := object.ValueAt(live, pointer)
 		if !ok || !isFolded(value) {
@@ -158,20 +158,11 @@ func FoldedHashes(key []byte, shown, live map[string]any) map[string]string {
 }
 
 // MaskedPointers returns the pointers to the masked and folded values of a shown object.
-func MaskedPointers(value any, at string) []string {
+func MaskedPointers(value any) []string {
 	var pointers []string
-	switch v := value.(type) {
-	case map[string]any:
-		for key, item := range v {
-			pointers = append(pointers, MaskedPointers(item, at+"/"+object.EscapePointer(key))...)
-		}
-	case []any:
-		for i, item := range v {
-			pointers = append(pointers, MaskedPointers(item, at+"/"+strconv.Itoa(i))...)
-		}
-	default:
-		if IsMasked(value) {
-			pointers = append(pointers, at)
+	for at, leaf := range jsonvalue.Leaves(value) {
+		if IsMasked(leaf) {
+			pointers = append(pointers, at.Pointer())
 		}
 	}
 	return pointers
@@ -182,7 +173,7 @@ func MaskedPointers(value any, at string) []string {
 // their live value, too, or are removed if there is none, so that they never differ.
 func Fill(shown map[string]any, live map[string]any, ignored []string) map[string]any {
 	filled := runtime.DeepCopyJSON(shown)
-	for _, pointer := range MaskedPointers(shown, "") {
+	for _, pointer := range MaskedPointers(shown) {
 		if value, ok := object.ValueAt(live, pointer); ok {
 			object.SetValueAt(filled, pointer, runtime.DeepCopyJSONValue(value))
 		}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // anyToken is the token of a pointer pattern that matches every key of a map and every item of a
@@ -24,14 +26,11 @@ func CheckPointer(pointer string) error {
 }
 
 // A Replacer is slow to build and safe to share.
-var (
-	pointerEscapes   = strings.NewReplacer("~", "~0", "/", "~1")
-	pointerUnescapes = strings.NewReplacer("~1", "/", "~0", "~")
-)
+var pointerUnescapes = strings.NewReplacer("~1", "/", "~0", "~")
 
 // EscapePointer returns a key as a token of a JSON pointer.
 func EscapePointer(key string) string {
-	return pointerEscapes.Replace(key)
+	return jsonvalue.Escape(key)
 }
 
 // UnescapePointer returns the key that a token of a JSON pointer stands for.

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // StripCredentials returns a text without the credentials in its URLs.
@@ -21,17 +23,8 @@ func StripCredentials(text string) string {
 // CredentialsIn returns the credentials in the URLs of a value.
 func CredentialsIn(value any) []string {
 	var all []string
-	switch v := value.(type) {
-	case map[string]any:
-		for _, item := range v {
-			all = append(all, CredentialsIn(item)...)
-		}
-	case []any:
-		for _, item := range v {
-			all = append(all, CredentialsIn(item)...)
-		}
-	case string:
-		for _, address := range addresses.FindAllString(v, -1) {
+	for _, text := range jsonvalue.Texts(value) {
+		for _, address := range addresses.FindAllString(text, -1) {
 			_, secrets := splitAddress(address)
 			all = append(all, secrets...)
 		}

@@ -148,26 +148,6 @@ func LeafText(value any) string {
 	return text
 }
 
-// MapLeaves returns a copy of a value in which each leaf is replaced with the result of a function.
-// Leaves are all values that are neither maps nor lists.
-func MapLeaves(value any, leaf func(any) any) any {
-	switch v := value.(type) {
-	case map[string]any:
-		copied := make(map[string]any, len(v))
-		for key, item := range v {
-			copied[key] = MapLeaves(item, leaf)
-		}
-		return copied
-	case []any:
-		copied := make([]any, len(v))
-		for i, item := range v {
-			copied[i] = MapLeaves(item, leaf)
-		}
-		return copied
-	}
-	return leaf(value)
-}
-
 // UnmarshalYAML reads a YAML text into a struct. Use it for texts that others have written: it
 // refuses those whose aliases would exhaust the memory.
 func UnmarshalYAML(text []byte, into any) error {

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -26,18 +27,19 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 	}
 	secrets.Allow(publicWords(rec)...)
 	secrets.AddChoices(redact.Credentials(map[string]any(rec.Inputs)))
-	add := func(leaf any) any {
-		if text, ok := leaf.(string); ok && !m.seen[text] {
+	add := func(text string) {
+		if !m.seen[text] {
 			if m.seen[text] = true; !isPublic(rec, text) {
 				secrets.AddChoices(text)
 			}
 		}
-		return leaf
 	}
 	for _, value := range rec.Generated {
 		var content any
 		if json.Unmarshal(value.Value, &content) == nil && !isInName(rec, content) {
-			object.MapLeaves(content, add)
+			for _, text := range jsonvalue.Texts(content) {
+				add(text)
+			}
 		}
 	}
 	for _, item := range rec.Inventory {
@@ -59,12 +61,9 @@ func maskedTexts(rec *record.Record, live observe.LiveObjects) []string {
 		texts = append(texts, object.SecretData(obj)...)
 		for pointer := range rec.MaskedValues[item.Key] {
 			value, _ := object.ValueAt(obj.Object, pointer)
-			object.MapLeaves(value, func(leaf any) any {
-				if text, ok := leaf.(string); ok {
-					texts = append(texts, text)
-				}
-				return leaf
-			})
+			for _, text := range jsonvalue.Texts(value) {
+				texts = append(texts, text)
+			}
 		}
 	}
 	return texts

@@ -213,7 +213,7 @@ func (r *Refresher) examine(ctx context.Context, item *record.Item, planned map[
 	if content == nil {
 		content = fields.Fill(planned, live.Object, item.Ignored)
 	}
-	for _, pointer := range fields.MaskedPointers(planned, "") {
+	for _, pointer := range fields.MaskedPointers(planned) {
 		shown, _ := object.ValueAt(planned, pointer)
 		object.SetValueAt(content, pointer, shown)
 	}
@@ -283,7 +283,7 @@ func (r *Refresher) predict(ctx context.Context, item *record.Item, planned map[
 
 // blankLost replaces the masks of values that the live object has lost. Any other value shows that.
 func blankLost(content map[string]any) {
-	for _, pointer := range fields.MaskedPointers(content, "") {
+	for _, pointer := range fields.MaskedPointers(content) {
 		object.SetValueAt(content, pointer, "")
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // fillExports replaces the names of exported values in an object, as far as the values are known, and
@@ -45,7 +46,7 @@ func fillExports(c component.Component, obj *unstructured.Unstructured) (reads [
 			}
 		}
 	}
-	obj.Object, _ = object.MapLeaves(obj.Object, func(leaf any) any {
+	obj.Object, _ = jsonvalue.Map(obj.Object, func(leaf any) any {
 		if text, ok := leaf.(string); ok {
 			return fill(text)
 		}

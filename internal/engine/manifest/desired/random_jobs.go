@@ -31,7 +31,7 @@ func (s *settler) randomJobs(ctx context.Context, out *render.Output) []object.I
 	if err != nil || again == nil {
 		return nil
 	}
-	known := idsOf(again)
+	known := again.IDs()
 	return slices.DeleteFunc(jobs, func(id object.ID) bool { return known[id] && again.Unstable[id] != component.UnstableIdentity })
 }
 

@@ -3,7 +3,6 @@ package desired
 import (
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -11,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // noteSecrets makes sure that no message contains a value that the plan masks. Programs may log
@@ -30,15 +30,17 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 		masked[want] = fields.PointersToMask(want.Object, want.Secrets)
 		for _, pointer := range masked[want] {
 			value, _ := object.ValueAt(want.Object.Object, pointer)
-			eachText(value, nil, func(_ []byte, text string) { hidden[text] = true })
+			for _, text := range jsonvalue.Texts(value) {
+				hidden[text] = true
+			}
 		}
 	}
 	for _, want := range wants {
-		eachText(want.Object.Object, make([]byte, 0, 512), func(at []byte, text string) {
-			if hidden[text] && !fields.IsWithin(string(at), masked[want]) {
+		for at, text := range jsonvalue.Texts(want.Object.Object) {
+			if hidden[text] && !fields.IsWithin(at.Pointer(), masked[want]) {
 				delete(hidden, text)
 			}
-		})
+		}
 	}
 	s.Secrets.AddChoices(slices.Collect(maps.Keys(hidden)))
 }
@@ -52,21 +54,4 @@ func noteGenerated(s *session.Access, rendered *Rendered) {
 			return strings.Contains(want.ID.Name, strings.ToLower(text))
 		})
 	}))
-}
-
-// eachText calls visit for each text of a value, with its JSON pointer. All pointers share one
-// buffer, because definitions have very many texts.
-func eachText(value any, at []byte, visit func(at []byte, text string)) {
-	switch v := value.(type) {
-	case map[string]any:
-		for key, item := range v {
-			eachText(item, append(append(at, '/'), object.EscapePointer(key)...), visit)
-		}
-	case []any:
-		for i, item := range v {
-			eachText(item, strconv.AppendInt(append(at, '/'), int64(i), 10), visit)
-		}
-	case string:
-		visit(at, v)
-	}
 }

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"reflect"
 	"slices"
-	"strconv"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -16,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Renewal specifies the generated values that a rendering replaces by new ones.
@@ -169,37 +168,29 @@ func (s *settler) secretFields(ctx context.Context, out *render.Output) map[obje
 	if err != nil || rendered == nil {
 		rendered = &render.Output{}
 	}
-	found, secret := differences(out, rendered), generated.Without(out.Generated, times)
+	found, secret := render.Differences(out, rendered), generated.Without(out.Generated, times)
 	out.ChartInfo = out.ChartInfo.Masked(rendered.ChartInfo)
-	known := idsOf(rendered)
-	for _, manifest := range allManifests(out) {
+	known := rendered.IDs()
+	for _, manifest := range out.All() {
 		id := manifest.ID()
 		if !known[id] {
 			// It cannot be compared, but the values themselves can be found.
 			found[id] = generated.FieldsOf(secret, manifest.Object)
 		}
-		found[id] = slices.DeleteFunc(found[id], isIdentity)
+		found[id] = slices.DeleteFunc(found[id], namesObject)
 	}
 	return found
 }
 
-// idsOf returns the ids of all objects of a rendering.
-func idsOf(out *render.Output) map[object.ID]bool {
-	ids := map[object.ID]bool{}
-	for _, manifest := range allManifests(out) {
-		ids[manifest.ID()] = true
-	}
-	return ids
-}
-
-// isIdentity reports whether a pointer leads to what identifies an object. That cannot be masked.
-func isIdentity(pointer string) bool {
-	return slices.Contains([]string{"", "/metadata", "/metadata/name", "/metadata/namespace"}, pointer)
+// namesObject reports whether a pointer leads to the name or the namespace of an object, which cannot
+// be masked. A type that derives from a generated value is masked.
+func namesObject(pointer string) bool {
+	return render.IsIdentity(pointer) && pointer != "/apiVersion" && pointer != "/kind"
 }
 
 // addMissing adds the objects that only the other rendering has, and what is secret in them.
 func addMissing(out, other *render.Output) {
-	has := idsOf(out)
+	has := out.IDs()
 	for _, manifest := range other.Manifests {
 		id := manifest.ID()
 		if has[id] {
@@ -237,60 +228,9 @@ func markUnstable(out, first *render.Output) {
 	}
 	maps.Copy(out.Unstable, first.Unstable)
 	maps.Copy(out.UnstableFields, first.UnstableFields)
-	for id, pointers := range differences(out, first) {
-		out.Unstable[id], out.UnstableFields[id] = component.UnstableContent, union(out.UnstableFields[id], pointers)
+	for id, pointers := range render.Differences(out, first) {
+		out.Unstable[id], out.UnstableFields[id] = component.UnstableContent, jsonvalue.Union(out.UnstableFields[id], pointers)
 	}
-}
-
-// differences returns the JSON pointers at which objects of two renderings differ. An object that
-// the other rendering does not have differs as a whole.
-func differences(out, other *render.Output) map[object.ID][]string {
-	found := map[object.ID][]string{}
-	for _, pair := range render.Counterparts(out, other) {
-		if pointers := differing(pair[0].Object.Object, pair[1].Object.Object, ""); len(pointers) > 0 {
-			found[pair[0].ID()] = union(found[pair[0].ID()], pointers)
-		}
-	}
-	return found
-}
-
-// allManifests returns the objects of a rendering with the hooks of a deletion.
-func allManifests(out *render.Output) []object.Manifest {
-	all := slices.Clone(out.Manifests)
-	for _, hook := range out.Hooks {
-		all = append(all, hook.Manifest)
-	}
-	return all
-}
-
-// differing returns the JSON pointers at which two values differ. If their keys or lengths differ,
-// that is the whole map or list.
-func differing(a, b any, at string) []string {
-	var found []string
-	switch v := a.(type) {
-	case map[string]any:
-		w, ok := b.(map[string]any)
-		if !ok || !slices.Equal(slices.Sorted(maps.Keys(v)), slices.Sorted(maps.Keys(w))) {
-			return []string{at}
-		}
-		for key, item := range v {
-			found = append(found, differing(item, w[key], at+"/"+object.EscapePointer(key))...)
-		}
-	case []any:
-		w, ok := b.([]any)
-		if !ok || len(v) != len(w) {
-			return []string{at}
-		}
-		for i, item := range v {
-			found = append(found, differing(item, w[i], at+"/"+strconv.Itoa(i))...)
-		}
-	default:
-		if !reflect.DeepEqual(a, b) {
-			return []string{at}
-		}
-	}
-	slices.Sort(found)
-	return found
 }
 
 // ownerOf returns a function that reports whether a live object belongs to a component. That includes
@@ -329,17 +269,13 @@ func (r Rendered) UnstableSince(before *Rendered) *Rendered {
 		marked := *want
 		if was := known[want.Key]; was == nil {
 			marked.Unstable, marked.UnstableFields = component.UnstableIdentity, []string{"/metadata/name"}
-		} else if fields := union(want.UnstableFields, was.UnstableFields, differing(want.Object.Object, was.Object.Object, "")); len(fields) > 0 {
-			marked.Unstable, marked.UnstableFields = component.UnstableContent, fields
+		} else {
+			changed := jsonvalue.Differences(want.Object.Object, was.Object.Object)
+			if fields := jsonvalue.Union(want.UnstableFields, was.UnstableFields, changed); len(fields) > 0 {
+				marked.Unstable, marked.UnstableFields = component.UnstableContent, fields
+			}
 		}
 		r.Wants[i] = &marked
 	}
 	return &r
-}
-
-// union returns the sorted texts of all lists.
-func union(lists ...[]string) []string {
-	all := slices.Concat(lists...)
-	slices.Sort(all)
-	return slices.Compact(all)
 }

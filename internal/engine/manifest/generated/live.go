@@ -51,7 +51,7 @@ func FromLive(fresh render.Generated, pairs []Pair) render.Generated {
 // read returns the texts of the live object in the place of new values.
 func (p Pair) read(forms map[string]spot) map[spot]string {
 	all := map[spot]string{}
-	eachText(p.Rendered, "", p.Rendered.Object, func(pointer, text string) {
+	eachText(p.Rendered, func(pointer, text string) {
 		if !slices.ContainsFunc(p.Fields, func(field string) bool { return pointer == field || strings.HasPrefix(pointer, field+"/") }) {
 			return
 		}

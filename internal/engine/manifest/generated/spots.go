@@ -4,13 +4,13 @@ import (
 	"encoding/base64"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // spot is a text that contains a part of a value, either in clear or in base64.
@@ -33,7 +33,7 @@ const shortest = 6
 func Holders(values render.Generated, obj *unstructured.Unstructured) []string {
 	var ids []string
 	forms := formsOf(values)
-	eachText(obj, "", obj.Object, func(_, text string) {
+	eachText(obj, func(_, text string) {
 		for _, occurrence := range occurrences(forms, text) {
 			ids = append(ids, occurrence.id)
 		}
@@ -46,7 +46,7 @@ func Holders(values render.Generated, obj *unstructured.Unstructured) []string {
 func FieldsOf(values render.Generated, obj *unstructured.Unstructured) []string {
 	var pointers []string
 	forms := formsOf(values)
-	eachText(obj, "", obj.Object, func(pointer, text string) {
+	eachText(obj, func(pointer, text string) {
 		if len(occurrences(forms, text)) > 0 {
 			pointers = append(pointers, pointer)
 		}
@@ -157,19 +157,12 @@ func shapeOf(value string) string {
 
 // eachText calls visit for each text of an object with its JSON pointer. The data of a Secret is
 // decoded.
-func eachText(obj *unstructured.Unstructured, at string, value any, visit func(pointer, text string)) {
-	switch v := value.(type) {
-	case map[string]any:
-		for key, item := range v {
-			eachText(obj, at+"/"+object.EscapePointer(key), item, visit)
+func eachText(obj *unstructured.Unstructured, visit func(pointer, text string)) {
+	for at, leaf := range jsonvalue.Leaves(obj.Object) {
+		if _, isBool := leaf.(bool); leaf != nil && !isBool {
+			pointer := at.Pointer()
+			visit(pointer, textAt(obj, pointer, leaf))
 		}
-	case []any:
-		for i, item := range v {
-			eachText(obj, at+"/"+strconv.Itoa(i), item, visit)
-		}
-	case nil, bool:
-	default:
-		visit(at, textAt(obj, at, value))
 	}
 }
 

@@ -3,12 +3,12 @@ package inputs
 import (
 	"errors"
 	"slices"
-	"strconv"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // layer is one of the inputs that are merged into the values. It has values or an assignment.
@@ -44,7 +44,11 @@ func (l layer) over(values map[string]any, hide bool) (map[string]any, error) {
 		return values, &fault.InputError{Field: l.assignment.Attribute, Err: err}
 	}
 	if hide {
-		eachLeaf(l.own(), "", func(pointer string, leaf any) { object.SetValueAt(assigned, pointer, render.Placeholder(leaf)) })
+		for at, leaf := range jsonvalue.Leaves(l.own()) {
+			if leaf != nil {
+				object.SetValueAt(assigned, at.Pointer(), render.Placeholder(leaf))
+			}
+		}
 	}
 	return assigned, nil
 }
@@ -161,32 +165,15 @@ func secretsOf(layers []layer) map[string]any {
 func integersOf(layers []layer) ([]string, error) {
 	blanked := slices.Clone(layers)
 	for i, l := range layers {
-		blanked[i].values = object.MapLeaves(l.values, func(any) any { return nil }).(map[string]any)
+		blanked[i].values = jsonvalue.Map(l.values, func(any) any { return nil }).(map[string]any)
 	}
 	assigned, err := stacked(blanked, nil)
 	var pointers []string
-	eachLeaf(assigned, "", func(pointer string, leaf any) {
+	for at, leaf := range jsonvalue.Leaves(assigned) {
 		if _, whole := leaf.(int64); whole {
-			pointers = append(pointers, pointer)
+			pointers = append(pointers, at.Pointer())
 		}
-	})
+	}
 	slices.Sort(pointers)
 	return pointers, err
-}
-
-// eachLeaf visits the leaves of a value that are not null.
-func eachLeaf(value any, at string, visit func(pointer string, leaf any)) {
-	switch v := value.(type) {
-	case nil:
-	case map[string]any:
-		for key, item := range v {
-			eachLeaf(item, at+"/"+object.EscapePointer(key), visit)
-		}
-	case []any:
-		for i, item := range v {
-			eachLeaf(item, at+"/"+strconv.Itoa(i), visit)
-		}
-	default:
-		visit(at, value)
-	}
 }

@@ -4,6 +4,7 @@ import (
 	"reflect"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -14,11 +15,12 @@ func (in *Set) PublicValues(secrets *redact.Redactor) map[string]any {
 		return nil
 	}
 	shown := secrets.Values(in.public)
-	eachLeaf(in.public, "", func(pointer string, leaf any) {
-		if used, _ := object.ValueAt(in.Values, pointer); !reflect.DeepEqual(used, leaf) {
+	for at, leaf := range jsonvalue.Leaves(in.public) {
+		pointer := at.Pointer()
+		if used, _ := object.ValueAt(in.Values, pointer); leaf != nil && !reflect.DeepEqual(used, leaf) {
 			object.SetValueAt(shown, pointer, redact.Redacted)
 		}
-	})
+	}
 	return shown
 }
 

@@ -9,12 +9,13 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Assign returns a copy of values with one assignment applied. Only the whole numbers that charts
 // see as integers become an int64. Errors never quote the value.
 func Assign(values map[string]any, a component.Assignment) (map[string]any, error) {
-	assigned := object.MapLeaves(values, func(leaf any) any { return leaf }).(map[string]any)
+	assigned := jsonvalue.Map(values, func(leaf any) any { return leaf }).(map[string]any)
 	parse := strvals.ParseInto
 	switch a.Type {
 	case component.AssignString:

@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // defaultKubeVersion is the version of the linked Kubernetes libraries. Helm's own default, v1.20,
@@ -115,7 +116,7 @@ type configuredChart struct {
 func configure(in Input, loaded *loadedChart) (*configuredChart, error) {
 	values := in.chartValues()
 	// Templates can tell 1 from 1.0, so the key contains the types.
-	typed := object.MapLeaves(values, func(leaf any) any { return fmt.Sprintf("%T %#[1]v", leaf) })
+	typed := jsonvalue.Map(values, func(leaf any) any { return fmt.Sprintf("%T %#[1]v", leaf) })
 	chart, err := in.renderer.configured.get(valuesKey{loaded, fmt.Sprintf("%q", typed)}, func() (*configuredChart, error) {
 		configured, err := loaded.Configure(values)
 		if err != nil {

@@ -133,8 +133,8 @@ func settles(t *testing.T, in Input, first *Output) error {
 	if diff := cmp.Diff(first.Generated, again.Generated); diff != "" {
 		return fmt.Errorf("generated values (-first +again):\n%s", diff)
 	}
-	before, _ := indexed(allManifests(first))
-	after, _ := indexed(allManifests(again))
+	before, _ := indexed(first.All())
+	after, _ := indexed(again.All())
 	return difference(before, after)
 }
 

@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/generate"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Generated are the values that templates have generated, by the identity of the call. See the
@@ -82,20 +83,9 @@ func callsOf(loaded helmlib.Part, found map[generate.Kind]bool) bool {
 	return evaluated
 }
 
+// valueGenerates reports whether a text among the values would generate something as an argument of tpl.
 func valueGenerates(value any) bool {
-	switch v := value.(type) {
-	case map[string]any:
-		for _, item := range v {
-			if valueGenerates(item) {
-				return true
-			}
-		}
-	case []any:
-		return slices.ContainsFunc(v, valueGenerates)
-	case string:
-		return len(generate.Calls(v, "{{")) > 0
-	}
-	return false
+	return jsonvalue.ContainsText(value, func(text string) bool { return len(generate.Calls(text, "{{")) > 0 })
 }
 
 // rewrite rewrites the templates of a chart and its subcharts.

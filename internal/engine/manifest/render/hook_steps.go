@@ -153,33 +153,3 @@ func (p *placed) add(objects []templated, install bool) {
 		}
 	}
 }
-
-// Counterparts returns each object of a rendering with the same object of another rendering, if that
-// has it. Hooks with the same ID are told apart by their event.
-func Counterparts(out, other *Output) [][2]object.Manifest {
-	type name struct {
-		event string
-		id    object.ID
-	}
-	index := func(out *Output) map[name]object.Manifest {
-		all := map[name]object.Manifest{}
-		for _, manifest := range out.Manifests {
-			all[name{id: manifest.ID()}] = manifest
-		}
-		for _, hook := range out.Hooks {
-			all[name{hook.Event, hook.ID()}] = hook.Manifest
-		}
-		return all
-	}
-	var pairs [][2]object.Manifest
-	others, byID := index(other), map[object.ID]object.Manifest{}
-	for _, manifest := range allManifests(other) {
-		byID[manifest.ID()] = manifest
-	}
-	for key, manifest := range index(out) {
-		if again := cmp.Or(others[key], byID[key.id]); again.Object != nil {
-			pairs = append(pairs, [2]object.Manifest{manifest, again})
-		}
-	}
-	return pairs
-}

@@ -13,13 +13,14 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Placeholder returns a value with the same shape as a secret one, which reveals nothing about it.
 // Texts and numbers keep their length, but every character changes. Booleans and empty values do
 // not change, because templates often use them to decide which objects to create.
 func Placeholder(value any) any {
-	return object.MapLeaves(value, func(leaf any) any {
+	return jsonvalue.Map(value, func(leaf any) any {
 		switch v := leaf.(type) {
 		case string:
 			return placeholderDocument(v)

@@ -3,8 +3,6 @@ package render
 import (
 	"context"
 	"fmt"
-	"reflect"
-	"slices"
 	"strconv"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -39,7 +37,7 @@ func decryptedLeaves(in Input, out *Output) map[object.ID][]string {
 	}
 	found := map[object.ID][]string{}
 	secrets := redact.New(in.Decrypted)
-	for _, manifest := range allManifests(out) {
+	for _, manifest := range out.All() {
 		if pointers := holding(manifest.Object.Object, "", secrets); len(pointers) > 0 {
 			found[manifest.ID()] = pointers
 		}
@@ -53,7 +51,7 @@ func holding(value any, at string, secrets *redact.Redactor) []string {
 	case map[string]any:
 		var found []string
 		for key, item := range v {
-			if secrets.HoldsPart(key) && !isIdentity(at) {
+			if secrets.HoldsPart(key) && !IsIdentity(at) {
 				return []string{at}
 			}
 			found = append(found, holding(item, at+"/"+object.EscapePointer(key), secrets)...)
@@ -68,87 +66,8 @@ func holding(value any, at string, secrets *redact.Redactor) []string {
 	case nil, bool:
 		return nil
 	}
-	if secrets.Holds(fmt.Sprint(value)) && !isIdentity(at) {
+	if secrets.Holds(fmt.Sprint(value)) && !IsIdentity(at) {
 		return []string{at}
 	}
 	return nil
-}
-
-// allManifests returns all objects of a rendering, including the hooks of the deletion.
-func allManifests(out *Output) []object.Manifest {
-	all := slices.Clone(out.Manifests)
-	for _, hook := range out.Hooks {
-		all = append(all, hook.Manifest)
-	}
-	return all
-}
-
-// differences compares the objects that two renderings have in common.
-func differences(out, other *Output) map[object.ID][]string {
-	found := map[object.ID][]string{}
-	for _, pair := range Counterparts(out, other) {
-		if pointers := differing(pair[0].Object.Object, pair[1].Object.Object, ""); len(pointers) > 0 {
-			found[pair[0].ID()] = union(found[pair[0].ID()], pointers)
-		}
-	}
-	return found
-}
-
-// differing returns the pointers at which two values differ. If their keys or lengths differ, this
-// is the whole map or list, because its keys can reveal something.
-func differing(a, b any, at string) []string {
-	switch v := a.(type) {
-	case map[string]any:
-		w, ok := b.(map[string]any)
-		if !ok || !sameKeys(v, w) {
-			break
-		}
-		var found []string
-		for key, item := range v {
-			found = append(found, differing(item, w[key], at+"/"+object.EscapePointer(key))...)
-		}
-		return found
-	case []any:
-		w, ok := b.([]any)
-		if !ok || len(v) != len(w) {
-			break
-		}
-		var found []string
-		for i, item := range v {
-			found = append(found, differing(item, w[i], at+"/"+strconv.Itoa(i))...)
-		}
-		return found
-	default:
-		if reflect.DeepEqual(a, b) {
-			return nil
-		}
-	}
-	if isIdentity(at) {
-		return nil
-	}
-	return []string{at}
-}
-
-// isIdentity reports whether an object would be invalid without the field at a pointer. Secrets in
-// these fields are found by value.
-func isIdentity(pointer string) bool {
-	return slices.Contains([]string{"", "/metadata", "/apiVersion", "/kind", "/metadata/name", "/metadata/namespace"}, pointer)
-}
-
-func sameKeys(a, b map[string]any) bool {
-	if len(a) != len(b) {
-		return false
-	}
-	for key := range a {
-		if _, ok := b[key]; !ok {
-			return false
-		}
-	}
-	return true
-}
-
-func union(first, second []string) []string {
-	all := append(slices.Clone(first), second...)
-	slices.Sort(all)
-	return slices.Compact(all)
 }

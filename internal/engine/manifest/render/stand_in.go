@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -50,8 +51,8 @@ type placeholderSearch struct {
 // masks the notes of a chart.
 func (s *placeholderSearch) differing(ctx context.Context) map[object.ID][]string {
 	s.settle(ctx)
-	found := differences(s.out, s.closest)
-	known := idsOf(s.closest)
+	found := ContentDifferences(s.out, s.closest)
+	known := s.closest.IDs()
 	values := s.values()
 	all, stayed := redact.New(s.in.Sensitive), redact.New()
 	for _, value := range values {
@@ -64,7 +65,7 @@ func (s *placeholderSearch) differing(ctx context.Context) map[object.ID][]strin
 	stayed.AddChoices(unchanged)
 	s.out.ChartInfo = s.out.ChartInfo.Masked(s.closest.ChartInfo)
 	s.out.ChartInfo.Notes = stayed.Redact(s.out.ChartInfo.Notes)
-	for _, manifest := range allManifests(s.out) {
+	for _, manifest := range s.out.All() {
 		id, secrets := manifest.ID(), stayed
 		if !known[id] {
 			secrets = all
@@ -72,7 +73,7 @@ func (s *placeholderSearch) differing(ctx context.Context) map[object.ID][]strin
 			continue // there is nothing to search for
 		}
 		if pointers := holding(manifest.Object.Object, "", secrets); len(pointers) > 0 {
-			found[id] = union(found[id], pointers)
+			found[id] = jsonvalue.Union(found[id], pointers)
 		}
 	}
 	return found
@@ -96,14 +97,15 @@ func (s *placeholderSearch) values() map[string]any {
 // them can be replaced. An example is the schedule "* * * * *".
 func (s *placeholderSearch) unchanged() []any {
 	var same []any
-	note := func(leaf any) any {
+	note := func(leaf any) {
 		if Placeholder(leaf) == leaf {
 			same = append(same, leaf)
 		}
-		return leaf
 	}
 	if s.lookups == nil {
-		object.MapLeaves(s.in.Sensitive, note)
+		for _, leaf := range jsonvalue.Leaves(s.in.Sensitive) {
+			note(leaf)
+		}
 		return same
 	}
 	for _, text := range s.lookups.secrets() {
@@ -194,18 +196,10 @@ func (s *placeholderSearch) try(ctx context.Context, staying []string) error {
 // missingIn returns the objects that another rendering does not have. It ignores objects with
 // random names.
 func (s *placeholderSearch) missingIn(rendered *Output) []object.Manifest {
-	has := idsOf(rendered)
-	return slices.DeleteFunc(allManifests(s.out), func(manifest object.Manifest) bool {
+	has := rendered.IDs()
+	return slices.DeleteFunc(s.out.All(), func(manifest object.Manifest) bool {
 		return has[manifest.ID()] || s.out.Unstable[manifest.ID()] == component.UnstableIdentity
 	})
-}
-
-func idsOf(out *Output) map[object.ID]bool {
-	ids := map[object.ID]bool{}
-	for _, manifest := range allManifests(out) {
-		ids[manifest.ID()] = true
-	}
-	return ids
 }
 
 // noteTelling records the missing objects for which the rendering has others with placeholders in
@@ -220,9 +214,9 @@ func (s *placeholderSearch) noteTelling(rendered *Output, missing []object.Manif
 		swaps = append(swaps, swap{nameOf(secret), nameOf(placeholder)})
 	}
 	slices.SortFunc(swaps, func(a, b swap) int { return cmp.Compare(len(b.secret), len(a.secret)) })
-	had := idsOf(s.out)
+	had := s.out.IDs()
 	kinds, others := map[string]bool{}, map[string][]object.ID{}
-	for id := range idsOf(rendered) {
+	for id := range rendered.IDs() {
 		if had[id] {
 			continue
 		}
@@ -273,7 +267,7 @@ func swapped(id, other object.ID, swaps []swap) bool {
 // cannot be masked.
 func (s *placeholderSearch) secretNames() []error {
 	var problems []error
-	for _, manifest := range allManifests(s.out) {
+	for _, manifest := range s.out.All() {
 		if id := manifest.ID(); s.telling[id] {
 			hidden := object.ID{Group: id.Group, Kind: id.Kind, Name: redact.Redacted}
 			problems = append(problems, &object.Error{ID: hidden, Origin: manifest.Origin, Err: errors.New(

@@ -27,9 +27,9 @@ func (in Input) hasTemplates(folder fs.FS) bool {
 }
 
 // unevaluated removes objects whose names are still templates, and returns an error for each.
-func (o *Output) unevaluated() error {
+func (out *Output) unevaluated() error {
 	var problems []error
-	o.Manifests = slices.DeleteFunc(o.Manifests, func(manifest object.Manifest) bool {
+	out.Manifests = slices.DeleteFunc(out.Manifests, func(manifest object.Manifest) bool {
 		id := manifest.ID()
 		if !strings.Contains(id.Name+id.Namespace, "{{") {
 			return false

@@ -16,7 +16,7 @@ func unstableFields(first, second []object.Manifest) map[object.ID][]string {
 			fields[id] = []string{"/metadata/name"}
 		}
 	}
-	for id, pointers := range differences(&Output{Manifests: first}, &Output{Manifests: second}) {
+	for id, pointers := range ContentDifferences(&Output{Manifests: first}, &Output{Manifests: second}) {
 		fields[id] = pointers
 	}
 	return fields

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"math"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // helmValues returns a copy of the values with the types that Helm uses for a YAML file. All
@@ -17,7 +17,7 @@ func helmValues(values map[string]any) map[string]any {
 	return helmValue(values).(map[string]any)
 }
 
-func helmValue(value any) any { return object.MapLeaves(value, helmLeaf) }
+func helmValue(value any) any { return jsonvalue.Map(value, helmLeaf) }
 
 func helmLeaf(value any) any {
 	switch v := value.(type) {

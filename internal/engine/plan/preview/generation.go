@@ -7,6 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Objects that run again without a change (on-object-or-component-change) are listed in changes, so
@@ -75,7 +76,7 @@ func inputsThatCount(inputs map[string]any) map[string]any {
 
 // withPublicTexts returns a copy of a value with [object.StripCredentials] applied to each text.
 func withPublicTexts(value any) any {
-	return object.MapLeaves(value, func(leaf any) any {
+	return jsonvalue.Map(value, func(leaf any) any {
 		if text, ok := leaf.(string); ok {
 			return object.StripCredentials(text)
 		}

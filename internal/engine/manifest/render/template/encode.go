@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // encodingFunctions returns functions that parse and print YAML and JSON. All of them fail for
@@ -43,23 +44,11 @@ func toYAML(value any) (string, error) {
 
 // fitsYAML returns an error if the YAML library would round a whole number.
 func fitsYAML(value any) error {
-	switch v := value.(type) {
-	case map[string]any:
-		for _, item := range v {
-			if err := fitsYAML(item); err != nil {
-				return err
+	for _, leaf := range jsonvalue.Leaves(value) {
+		if number, ok := leaf.(json.Number); ok {
+			if _, err := strconv.ParseUint(strings.TrimPrefix(number.String(), "-"), 10, 64); errors.Is(err, strconv.ErrRange) {
+				return fmt.Errorf("number %s does not fit into 64 bits: make it a string", number)
 			}
-		}
-	case []any:
-		for _, item := range v {
-			if err := fitsYAML(item); err != nil {
-				return err
-			}
-		}
-	case json.Number:
-		text := v.String()
-		if _, err := strconv.ParseUint(strings.TrimPrefix(text, "-"), 10, 64); errors.Is(err, strconv.ErrRange) {
-			return fmt.Errorf("number %s does not fit into 64 bits: make it a string", text)
 		}
 	}
 	return nil

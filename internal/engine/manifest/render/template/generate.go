@@ -3,10 +3,10 @@ package template
 import (
 	"cmp"
 	"io/fs"
-	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/generate"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // newSession returns the session that generates the values of all groups. It is nil if they call no
@@ -35,19 +35,7 @@ func newSession(in Input, groups []*group, former map[string]string) (*generate.
 
 // valueGenerates reports whether a value would call such a function as an argument of tpl.
 func valueGenerates(value any, left string) bool {
-	switch v := value.(type) {
-	case map[string]any:
-		for _, item := range v {
-			if valueGenerates(item, left) {
-				return true
-			}
-		}
-	case []any:
-		return slices.ContainsFunc(v, func(item any) bool { return valueGenerates(item, left) })
-	case string:
-		return generatesIn(v, left)
-	}
-	return false
+	return jsonvalue.ContainsText(value, func(text string) bool { return generatesIn(text, left) })
 }
 
 func generatesIn(text, left string) bool {

@@ -1,0 +1,55 @@
+package jsonvalue
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+)
+
+// Differences returns the sorted JSON pointers at which two values differ. If their keys or lengths
+// differ, that is the whole map or list, because its keys can reveal something.
+func Differences(a, b any) []string {
+	pointers := new(walker).differences(nil, a, b)
+	slices.Sort(pointers)
+	return pointers
+}
+
+func (w *walker) differences(found []string, a, b any) []string {
+	switch v := a.(type) {
+	case map[string]any:
+		if other, ok := b.(map[string]any); ok && sameKeys(v, other) {
+			for key, item := range v {
+				w.enter(key)
+				found = w.differences(found, item, other[key])
+				w.leave()
+			}
+			return found
+		}
+	case []any:
+		if other, ok := b.([]any); ok && len(v) == len(other) {
+			for i, item := range v {
+				w.enter(strconv.Itoa(i))
+				found = w.differences(found, item, other[i])
+				w.leave()
+			}
+			return found
+		}
+	default:
+		if reflect.DeepEqual(a, b) {
+			return found
+		}
+	}
+	return append(found, w.at.Pointer())
+}
+
+func sameKeys(a, b map[string]any) bool {
+	if len(a) != len(b) {
+		return false
+	}
+	for key := range a {
+		if _, ok := b[key]; !ok {
+			return false
+		}
+	}
+	return true
+}

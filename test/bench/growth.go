@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 )
 
 // growthBudget is how many times as long a chart of ten times the size may take.
@@ -66,7 +67,7 @@ func renderTime(ctx context.Context, in render.Input) (time.Duration, error) {
 	for range 5 {
 		runtime.GC()
 		start := time.Now()
-		if _, err := render.Render(ctx, in); err != nil {
+		if _, err := sensitive.Render(ctx, in); err != nil {
 			return 0, err
 		}
 		times = append(times, time.Since(start))

@@ -1,5 +1,7 @@
 package object
 
+import "errors"
+
 // Problems returns the single errors of a joined one (see [errors.Join]), however deeply they are
 // nested. It returns nothing for nil.
 func Problems(err error) []error {
@@ -15,4 +17,25 @@ func Problems(err error) []error {
 		all = append(all, Problems(part)...)
 	}
 	return all
+}
+
+// MessageOf returns the message of an error, without its object or file.
+func MessageOf(err error) string {
+	var found *Error
+	if errors.As(err, &found) {
+		return found.Err.Error()
+	}
+	return err.Error()
+}
+
+// WithMessage returns an error with another message, about the same object or file.
+func WithMessage(err error, message string) error {
+	if message == MessageOf(err) {
+		return err
+	}
+	var found *Error
+	if errors.As(err, &found) {
+		return &Error{ID: found.ID, Origin: found.Origin, Err: errors.New(message)}
+	}
+	return errors.New(message)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -35,7 +36,7 @@ func layersOf(c component.Content) []layer {
 func (l layer) over(values map[string]any, hide bool) (map[string]any, error) {
 	if l.assignment == nil {
 		if hide {
-			return Merge(values, render.Placeholder(l.values).(map[string]any)), nil
+			return Merge(values, sensitive.Placeholder(l.values).(map[string]any)), nil
 		}
 		return Merge(values, l.values), nil
 	}
@@ -46,7 +47,7 @@ func (l layer) over(values map[string]any, hide bool) (map[string]any, error) {
 	if hide {
 		for at, leaf := range jsonvalue.Leaves(l.own()) {
 			if leaf != nil {
-				object.SetValueAt(assigned, at.Pointer(), render.Placeholder(leaf))
+				object.SetValueAt(assigned, at.Pointer(), sensitive.Placeholder(leaf))
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -49,7 +50,7 @@ func readVariables(ctx context.Context, s *session.Access, c component.Component
 			in.Variables[name], in.hiddenVariables[name] = string(content), string(content)
 			delete(secrets, name)
 			if ref.Kind == object.SecretKind.Kind {
-				in.hiddenVariables[name] = render.Placeholder(string(content)).(string)
+				in.hiddenVariables[name] = sensitive.Placeholder(string(content)).(string)
 				secrets[name] = string(content)
 			}
 		}

@@ -22,8 +22,8 @@ type Renderer struct {
 	documents memo[templateOutput, []document]
 }
 
-// forget ends a rendering, and drops what has not been used for a while.
-func (r *Renderer) forget() {
+// Forget ends the renderings of one input, and drops what has not been used for a while.
+func (r *Renderer) Forget() {
 	r.charts.forget()
 	r.configured.forget()
 	r.tpl.forget()

@@ -35,8 +35,9 @@ func TestRendererForgetsInputs(t *testing.T) {
 		if flip() {
 			in.Integers = []string{"/count"}
 		}
-		want, wantErr := Render(t.Context(), in)
+		want, wantErr := new(Renderer).Render(t.Context(), in)
 		got, err := renderer.Render(t.Context(), in)
+		renderer.Forget()
 		if diff := cmp.Diff(want, got); diff != "" || fmt.Sprint(err) != fmt.Sprint(wantErr) {
 			t.Fatalf("step %d: error %v, want %v (-want +got):\n%s", step, err, wantErr, diff)
 		}

@@ -79,7 +79,7 @@ func (b corpusBuild) checkKustomization(t *testing.T, in Input) error {
 	if err := difference(want, got); err != nil || problems == 0 {
 		return err
 	}
-	_, err = Render(t.Context(), in)
+	_, err = new(Renderer).Render(t.Context(), in)
 	return sameProblems(problems, err)
 }
 
@@ -104,7 +104,7 @@ func (b corpusBuild) checkChart(t *testing.T, in Input) error {
 		all = append(all, templated.Manifest)
 	}
 	got, _ := indexed(all)
-	out, err := Render(t.Context(), in)
+	out, err := new(Renderer).Render(t.Context(), in)
 	if err != nil || problems > 0 {
 		return errors.Join(difference(want, got), sameProblems(problems, err))
 	}
@@ -123,7 +123,7 @@ func (b corpusBuild) checkChart(t *testing.T, in Input) error {
 // settles checks that renderings with the values of the first one are equal to it.
 func settles(t *testing.T, in Input, first *Output) error {
 	in.Generated = first.Generated
-	again, err := Render(t.Context(), in)
+	again, err := new(Renderer).Render(t.Context(), in)
 	if err != nil {
 		return err
 	}
@@ -233,7 +233,7 @@ func (b corpusBuild) checkManifests(t *testing.T, files fs.FS) error {
 			problems = append(problems, fmt.Errorf("%s: %w", file.File, err))
 		}
 	}
-	_, err = Render(t.Context(), Input{FS: files})
+	_, err = new(Renderer).Render(t.Context(), Input{FS: files})
 	return errors.Join(append(problems, sameProblems(refused, err))...)
 }
 

@@ -22,7 +22,7 @@ func BenchmarkPlainCharts(b *testing.B) {
 		}
 		valid := slices.IndexFunc(entry.Builds, func(build corpusBuild) bool { return build.Error == "" })
 		in := entry.Builds[valid].input(b, corpus)
-		if _, err := Render(b.Context(), in); err != nil {
+		if _, err := new(Renderer).Render(b.Context(), in); err != nil {
 			b.Errorf("%s: %v", entry.Name, err)
 		}
 		inputs = append(inputs, in)
@@ -32,7 +32,7 @@ func BenchmarkPlainCharts(b *testing.B) {
 	}
 	for b.Loop() {
 		for _, in := range inputs {
-			if _, err := Render(b.Context(), in); err != nil {
+			if _, err := new(Renderer).Render(b.Context(), in); err != nil {
 				b.Fatal(err)
 			}
 		}

@@ -121,7 +121,7 @@ func (e corpusEntry) check(t *testing.T, corpus string, build corpusBuild, count
 		manifest(t, mustRender(t, build.input(t, corpus)), "ConfigMap/my-map")
 	case build.Error != "":
 		kind = "builds that must fail do, and say why"
-		_, err := Render(t.Context(), build.input(t, corpus))
+		_, err := new(Renderer).Render(t.Context(), build.input(t, corpus))
 		problem = sameFailure(build.Variant, build.Error, err)
 	case e.Kind == "manifests":
 		problem = build.checkManifests(t, os.DirFS(filepath.Join(corpus, "manifests", e.Name, "files")))
@@ -157,7 +157,7 @@ func (b corpusBuild) checkOtherCluster(t *testing.T, corpus string, counts *tall
 		} else {
 			in.IsInstall, in.IsUpgrade = false, true
 		}
-		_, err := Render(t.Context(), in)
+		_, err := new(Renderer).Render(t.Context(), in)
 		problem := sameFailure("", strings.TrimPrefix(want, "fails: "), err)
 		counts.count("builds that must fail do, and say why", problem == nil)
 		if problem != nil {

@@ -30,7 +30,7 @@ func post(ctx context.Context, in Input, manifests []object.Manifest) ([]object.
 	if in.Post == nil {
 		return manifests, nil
 	}
-	changed, err := in.Post(ctx, manifests, in.alternative)
+	changed, err := in.Post(ctx, manifests, in.Alternative)
 	return changed, object.Problems(err)
 }
 

@@ -363,18 +363,10 @@ func TestGeneratedErrors(t *testing.T) {
 		"a wrong argument":        {"\n\n{{ randAlpha \"x\" }}", `template: app/templates/a.yaml:3:13: executing "app/templates/a.yaml" at <"x">: expected integer; found "x"`},
 		"an included template":    {"{{ now }}\n{{ include \"none\" . }}", `template: app/templates/a.yaml:2:3: executing "app/templates/a.yaml" at <include "none" .>: error calling include`},
 		"what does not parse":     {"{{ randAlpha 5 }}\n{{ if }}", `parse error at (app/templates/a.yaml:2): missing value for if`},
-		"only a stored value":     {"{{ $x := randAlpha 10 }}{{ if eq $x .Values.stored }}\n{{ fail (print \"not \" $x) }}{{ end }}", `execution error at (app/templates/a.yaml): not (sensitive)`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := helmChart(t, map[string]string{"templates/a.yaml": test.text})
-			in.Values = map[string]any{"stored": ""}
-			if strings.HasPrefix(name, "only") {
-				in.Generated = mustRender(t, in).Generated
-				for _, value := range in.Generated {
-					in.Values = map[string]any{"stored": strings.Trim(string(value.Value), `"`)}
-				}
-			}
-			_, err := Render(t.Context(), in)
+			_, err := new(Renderer).Render(t.Context(), in)
 			wantProblems(t, err, test.want)
 			if strings.Contains(err.Error(), "_generated") {
 				t.Errorf("the error shows the rewritten template: %v", err)
@@ -459,25 +451,12 @@ func TestGeneratedInFolders(t *testing.T) {
 			}
 		})
 	}
-	_, err := Render(t.Context(), func() Input {
+	_, err := new(Renderer).Render(t.Context(), func() Input {
 		in := files(t, map[string]string{"a.yaml": "a: {{ now }}\nb: {{ randAlpha 1000001 }}"})
 		in.Values = map[string]any{}
 		return in
 	}())
 	wantProblems(t, err, "a.yaml, line 2: randAlpha: 1000001 exceeds the limit of 1000000")
-}
-
-// TestMasksUseTheSameGeneratedValues: what is generated derives from no secret value beside it.
-func TestMasksUseTheSameGeneratedValues(t *testing.T) {
-	in := secretly(t, map[string]string{"templates/a.yaml": configMap("a") + `data: {x: {{ randAlpha 10 }}, v: {{ .Values.password }}, z: {{ htpasswd "a" .Values.password | quote }}}`},
-		nil, map[string]any{"password": "S3cr3t-Zq9!"})
-	out := mustRender(t, in)
-	if diff := cmp.Diff(map[string][]string{"ConfigMap/a": {"/data/v", "/data/z"}}, found(out)); diff != "" {
-		t.Errorf("secret leaves (-want +got):\n%s", diff)
-	}
-	if len(out.Generated) != 2 {
-		t.Errorf("%d generated values", len(out.Generated))
-	}
 }
 
 // TestCorpusUpgrades: a new version of a public chart generates nothing that the old one had.

@@ -62,7 +62,7 @@ func renderChart(ctx context.Context, in Input, folder fs.FS) (*Output, error) {
 		return nil, err
 	}
 	out, invalid := first.output(in)
-	if err := errors.Join(err, invalid); err != nil || in.once || first.repeatable {
+	if err := errors.Join(err, invalid); err != nil || in.ForComparison || first.repeatable {
 		return out, err
 	}
 	again, err := r.again(ctx)

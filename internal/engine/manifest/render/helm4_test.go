@@ -52,30 +52,6 @@ func TestHelm4KeepsGeneratedValues(t *testing.T) {
 	}
 }
 
-func TestHelm4Advice(t *testing.T) {
-	for name, test := range map[string]struct {
-		expression string
-		version    int
-		advised    bool
-	}{
-		"a function of Helm 4":           {`mustToYaml 1`, 0, true},
-		"that function, and a mistake":   {`required "set a" .Values.a | mustToYaml`, 0, true},
-		"a check of the version":         {`or (semverCompare ">=4" .Capabilities.HelmVersion.Version) (fail "too old")`, 0, true},
-		"a function that no version has": {`mustToXml 1`, 0, false},
-		"a missing value":                {`required "set a" .Values.a`, 0, false},
-		"a mistake, with Helm 4":         {`print now .Values.a.b`, 4, false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			in := printing(t, test.expression, "")
-			in.HelmVersion = test.version
-			_, err := Render(t.Context(), in)
-			if err == nil || !strings.HasPrefix(err.Error(), "templates/a.yaml") || strings.Contains(err.Error(), "helm_version = 4") != test.advised {
-				t.Errorf("error %q, want the file, and the advice: %v", err, test.advised)
-			}
-		})
-	}
-}
-
 // TestCorpusWithHelm4 compares public charts with the output of the program, like [TestCorpus].
 func TestCorpusWithHelm4(t *testing.T) {
 	corpus, _ := corpusFolders(t)
@@ -106,7 +82,7 @@ func (b corpusBuild) checkHelm4(t *testing.T, helm, corpus string) {
 		if !found {
 			t.Fatalf("%v: %s", err, &refusal)
 		}
-		_, err := Render(t.Context(), in)
+		_, err := new(Renderer).Render(t.Context(), in)
 		if problem := sameFailure("", reason, err); problem != nil {
 			t.Error(problem)
 		}

@@ -42,24 +42,24 @@ func valuesError(err error) error {
 	return fmt.Errorf("the values cannot be merged with those of the chart: %s", text)
 }
 
-// needsHelm4 reports whether Helm 4 renders a chart that has failed with Helm 3, or at least knows
+// NeedsHelm4 reports whether Helm 4 renders a chart that has failed with Helm 3, or at least knows
 // all of its functions.
-func (in Input) needsHelm4(ctx context.Context, failure error) bool {
+func (r *Renderer) NeedsHelm4(ctx context.Context, in Input, failure error) bool {
 	if failure == nil || in.HelmVersion == 4 || !IsChart(in) {
 		return false
 	}
-	in.HelmVersion, in.once = 4, true
-	_, err := render(ctx, in)
+	in.HelmVersion, in.ForComparison = 4, true
+	_, err := r.Render(ctx, in)
 	return err == nil || unknownFunction.MatchString(failure.Error()) && !unknownFunction.MatchString(err.Error())
 }
 
 var unknownFunction = regexp.MustCompile(`function "\w+" not defined`)
 
-// withHelm4Advice adds the advice to the last problem.
-func withHelm4Advice(err error) error {
+// WithHelm4Advice adds the advice for [Renderer.NeedsHelm4] to the last problem.
+func WithHelm4Advice(err error) error {
 	problems := object.Problems(err)
 	last := len(problems) - 1
-	problems[last] = withMessage(problems[last], messageOf(problems[last])+
+	problems[last] = object.WithMessage(problems[last], object.MessageOf(problems[last])+
 		"\n\nHelm 4 does not report this error. If the chart is written for Helm 4, set helm_version = 4")
 	return errors.Join(problems...)
 }

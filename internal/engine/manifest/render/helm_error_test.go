@@ -95,45 +95,10 @@ func TestChartRefusals(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in := helmChart(t, test.files)
 			in.Values = test.values
-			_, err := Render(t.Context(), in)
+			_, err := new(Renderer).Render(t.Context(), in)
 			wantProblems(t, err, test.want...)
 			if strings.Contains(err.Error(), "s3cr3t") {
 				t.Errorf("the error shows a value: %v", err)
-			}
-		})
-	}
-}
-
-// TestSensitive: a value that is marked sensitive is in no error, whoever
-// quotes it, also in base64.
-func TestSensitive(t *testing.T) {
-	const secret = "S3cr3t-Zq9!"
-	tests := map[string]map[string]string{
-		"a template that fails":             {"templates/a.yaml": `{{ fail (printf "no %s" .Values.db.password) }}`},
-		"a template that fails with base64": {"templates/a.yaml": `{{ fail (.Values.db.password | b64enc) }}`},
-		"a value where a map is expected":   {"templates/a.yaml": `{{ .Values.db.password.x }}{{ index .Values.db.password "x" }}`},
-		"a template in the value":           {"templates/a.yaml": `{{ tpl (print "{{ fail " (.Values.db.password | quote) " }}") . }}`},
-		"rendered YAML that does not parse": {"templates/a.yaml": "a: {{ .Values.db.password }}: x\n"},
-		"a schema of the value":             {"values.schema.json": `{"properties": {"db": {"properties": {"password": {"pattern": "^[0-9]*$"}}}}}`},
-		"a schema of a short value":         {"values.schema.json": `{"properties": {"db": {"properties": {"pin": {"maximum": 1}}}}}`},
-		"a schema of a subchart, by a global": {
-			"charts/sub/Chart.yaml": subchart, "charts/sub/values.schema.json": `{"properties": {"global": {"properties": {"pin": {"maximum": 1}}}}}`,
-		},
-		"a schema of the map around the value": {"values.schema.json": `{"properties": {"db": {"const": {}}}}`},
-	}
-	for name, contents := range tests {
-		t.Run(name, func(t *testing.T) {
-			in := helmChart(t, contents)
-			in.Values = map[string]any{"db": map[string]any{"password": secret, "pin": int64(987), "user": "admin"}, "global": map[string]any{"pin": int64(987)}}
-			in.Sensitive = map[string]any{"db": map[string]any{"password": secret, "pin": int64(987)}, "global": map[string]any{"pin": int64(987)}}
-			_, err := Render(t.Context(), in)
-			if err == nil {
-				t.Fatal("it is rendered")
-			}
-			for _, text := range []string{secret, "UzNjcjN0LVpxOSE=", "987"} {
-				if strings.Contains(err.Error(), text) {
-					t.Errorf("the error shows %q: %v", text, err)
-				}
 			}
 		})
 	}
@@ -146,7 +111,7 @@ func TestSkipSchema(t *testing.T) {
 		"templates/a.yaml":   "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}",
 	})
 	in.SkipSchema = true
-	out, err := Render(t.Context(), in)
+	out, err := new(Renderer).Render(t.Context(), in)
 	if err != nil || len(out.Manifests) != 1 {
 		t.Errorf("got %v, error %v", out, err)
 	}

@@ -106,33 +106,8 @@ func TestRelease(t *testing.T) {
 		t.Errorf("notes (-want +got):\n%s", diff)
 	}
 	in.Lookup = func(string, string, string, string) (map[string]any, error) { return nil, errors.New("forbidden") }
-	_, err := Render(t.Context(), in)
+	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, `lookup of Secret "s" in namespace "shop": forbidden`)
-}
-
-// TestEndlessLookups: the cluster is asked a limited number of questions, and the error says where
-// they come from.
-func TestEndlessLookups(t *testing.T) {
-	t.Parallel()
-	const loop = `{{ range until 100000 }}{{ lookup "v1" "Pod" "a" (print "p" .) }}{{ end }}`
-	for name, contents := range map[string]map[string]string{
-		"a.yaml, line 1":   {".component-config.yaml": "", "a.yaml": loop},
-		"templates/a.yaml": {"Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n", "templates/a.yaml": loop},
-	} {
-		in, asked := files(t, contents), 0
-		in.Lookup = func(string, string, string, string) (map[string]any, error) {
-			asked++
-			return nil, nil
-		}
-		_, err := Render(t.Context(), in)
-		wantProblems(t, err, "look up more than 2000 different objects")
-		if err != nil && !strings.Contains(err.Error(), name) {
-			t.Errorf("the error does not name %s: %v", name, err)
-		}
-		if asked != maxLookups {
-			t.Errorf("%s: the cluster was asked %d times, want %d", name, asked, maxLookups)
-		}
-	}
 }
 
 // TestDefaultKubeVersion keeps the default in step with the libraries.
@@ -216,7 +191,7 @@ func TestDefinitionsOfSubcharts(t *testing.T) {
 		t.Errorf("definitions that are skipped: %v, notes %q", ids(out.Manifests), out.Notes)
 	}
 	in = helmChart(t, map[string]string{"crds/a.yaml": definition("one") + "---\n" + definition("one")})
-	_, err := Render(t.Context(), in)
+	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, "crds/a.yaml, document 2, line 5: the object is also defined in crds/a.yaml, document 1, line 1")
 }
 

@@ -19,7 +19,7 @@ import (
 // Remote files are either rejected or downloaded before.
 func renderKustomization(ctx context.Context, in Input) (*Output, error) {
 	seen, out, err := kustomizationPass(ctx, in, time.Time{})
-	if err != nil || in.once || seen.charts.repeatable {
+	if err != nil || in.ForComparison || seen.charts.repeatable {
 		return out, err
 	}
 	_, again, err := kustomizationPass(ctx, in, otherTime(time.Now()))

@@ -73,10 +73,10 @@ func TestHelmChartsRefusals(t *testing.T) {
 		"{name: app, valuesFile: none.yaml}":         `helmCharts: "none.yaml" does not exist`,
 		"{name: app, valuesMerge: both}":             "must be override, merge or replace",
 	} {
-		_, err := Render(t.Context(), withCharts(t, entry, ""))
+		_, err := new(Renderer).Render(t.Context(), withCharts(t, entry, ""))
 		wantProblems(t, err, want)
 	}
-	_, err := Render(t.Context(), files(t, map[string]string{
+	_, err := new(Renderer).Render(t.Context(), files(t, map[string]string{
 		"kustomization.yaml": "resources: [a, b]", "a/kustomization.yaml": "{namespace: a, resources: [../c]}", "b/kustomization.yaml": "{namespace: b, resources: [../c]}",
 		"c/kustomization.yaml": "helmCharts: [{name: app}]", "c/charts/app/Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}",
 	}))

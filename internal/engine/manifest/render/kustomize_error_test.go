@@ -190,7 +190,7 @@ generators: ["apiVersion: builtin\nkind: SecretGenerator\nmetadata: {name: g}\nf
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			start := time.Now()
-			_, err := Render(t.Context(), files(t, test.files))
+			_, err := new(Renderer).Render(t.Context(), files(t, test.files))
 			wantProblems(t, err, test.want...)
 			text := err.Error()
 			for _, noise := range []string{"s3cr3t", "internal.config.kubernetes.io", "component.source", `{"apiVersion"`} {

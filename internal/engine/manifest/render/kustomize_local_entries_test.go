@@ -31,7 +31,7 @@ func TestNoRepositoryIsCloned(t *testing.T) {
 			}
 			t.Setenv("PATH", bin)
 			contents["a.yaml"], contents["file:/none?ref=v1"] = configMap("a"), configMap("a")
-			_, err := Render(t.Context(), files(t, contents))
+			_, err := new(Renderer).Render(t.Context(), files(t, contents))
 			t.Log(err)
 			if arguments, err := os.ReadFile(ran); err == nil {
 				t.Errorf("kustomize ran git %s", arguments)

@@ -52,7 +52,7 @@ func TestRemoteResources(t *testing.T) {
 		t.Errorf("the server was asked %d times", answers.Load())
 	}
 	in.Fetch = nil
-	_, err := Render(t.Context(), in)
+	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, "is a remote file, which cannot be read during rendering. Copy it into the source, or set allow_remote_bases = true")
 }
 
@@ -74,7 +74,7 @@ patches:
 - path: HOST/a.yaml
 `, "HOST", address)})
 	in.Fetch = source.Fetch
-	_, err := Render(t.Context(), in)
+	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err,
 		`resources: "`+address+`/none.yaml" cannot be read: the server returned 404 Not Found`,
 		address+"/page, document 1, line 1: the document is not a Kubernetes object (not a map)",
@@ -97,6 +97,6 @@ func TestRemoteProblems(t *testing.T) {
 	address, _ := fileServer(t)
 	in := files(t, map[string]string{"kustomization.yaml": "resources: [" + address + "/number.yaml]\n"})
 	in.Fetch = source.Fetch
-	_, err := Render(t.Context(), in)
+	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, "ConfigMap/n, from "+address+`/number.yaml, document 1, line 1: data: the value of "a" must be a string`)
 }

@@ -54,7 +54,7 @@ func TestKustomizeInParallel(t *testing.T) {
 			"kustomization.yaml": fmt.Sprintf("namePrefix: p%d-\nresources: [a.yaml]\nopenapi: {version: v1.21.2}\n", i), "a.yaml": configMap("a"),
 		})
 		group.Go(func() {
-			out, err := Render(t.Context(), in)
+			out, err := new(Renderer).Render(t.Context(), in)
 			if err != nil || out.Manifests[0].ID().Name != fmt.Sprintf("p%d-a", i) {
 				t.Errorf("rendering %d: %v, %v", i, out, err)
 			}

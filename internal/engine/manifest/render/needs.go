@@ -15,7 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
 )
 
-// Needs returns the parts of a source that [Render] reads. It evaluates nothing, and only opens
+// Needs returns the parts of a source that [Renderer.Render] reads. It evaluates nothing, and only opens
 // kustomization files and the settings of templates. It uses FS, Path, Inline and Values of the input.
 func Needs(in Input) (component.SourceNeeds, error) {
 	n := needs{files: in.FS, SourceNeeds: component.SourceNeeds{Folders: []string{in.root()}}}

@@ -93,7 +93,7 @@ func (in Input) decodeOptional(file string) ([]object.Manifest, error) {
 		// Parsers quote their input, and only errors are searched for what derives from secrets.
 		return nil, errors.New("it is not a valid manifest. To see why, rename it to *.yaml")
 	}
-	return nil, errors.New(messageOf(problems[0]))
+	return nil, errors.New(object.MessageOf(problems[0]))
 }
 
 // manifestsInJSON returns the values with apiVersion and kind as YAML documents, because the parser of

@@ -79,7 +79,7 @@ func TestPlainRefusals(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			_, err := Render(t.Context(), files(t, test.files))
+			_, err := new(Renderer).Render(t.Context(), files(t, test.files))
 			wantProblems(t, err, test.want...)
 			if strings.Contains(err.Error(), "s3cr3t") {
 				t.Errorf("the error shows the value of a Secret: %v", err)

@@ -1,6 +1,7 @@
 // Package render turns the files of a component into Kubernetes objects: Helm
 // charts, kustomizations and plain YAML (CONTRACT.md, "Rendering"). It only reads a file system. The
-// caller answers the lookups of templates.
+// caller answers the lookups of templates. Package sensitive calls it, and finds what derives from
+// secrets.
 //
 // The output only depends on [Input], which includes random values and times:
 //
@@ -30,7 +31,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
-	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // LookupFunc reads an object of the cluster or, if name is empty, all objects of a kind as a map
@@ -81,10 +81,8 @@ type Input struct {
 	// alternative is 0 for the real input, and the number of the alternative otherwise, beginning
 	// at 1. Post does not return objects with problems.
 	Post func(ctx context.Context, manifests []object.Manifest, alternative int) ([]object.Manifest, error)
-	// alternative is the rendered alternative. once means that the source is not rendered again to
-	// find unstable objects.
-	alternative int
-	once        bool
+	// Alternative is the number of the alternative that Values belong to; 0 for the real input.
+	Alternative int
 	// ForComparison means that the caller only compares the objects with others. The output does not
 	// say which of them are unstable or secret, and errors are not fit to be shown.
 	ForComparison bool
@@ -127,6 +125,13 @@ type Input struct {
 	renderer   *Renderer
 }
 
+// Alternative is an input with placeholders instead of secret values. Whatever differs in its
+// objects derives from the secret values, such as a checksum, a part of a value, or a value in
+// base64.
+type Alternative struct {
+	Values map[string]any
+}
+
 // Output is the result of a rendering.
 type Output struct {
 	// Manifests are the objects to apply, in the order of their files. They include hooks, whose
@@ -141,7 +146,7 @@ type Output struct {
 	Unstable       map[object.ID]component.Instability
 	UnstableFields map[object.ID][]string
 	// Secrets are the JSON pointers to fields that derive from secret values, for each alternative
-	// of the input.
+	// of the input. Package sensitive sets them, like LookedUp and Decrypted.
 	Secrets []map[object.ID][]string
 	// LookedUp are the JSON pointers to fields that derive from Secrets that templates have looked
 	// up.
@@ -167,37 +172,14 @@ type Output struct {
 // [*object.Error] if the object or the file is known. With problems, it also returns the valid
 // objects, so that callers can find more problems. It returns nil if there are none to continue
 // with.
-func Render(ctx context.Context, in Input) (*Output, error) { return new(Renderer).Render(ctx, in) }
-
-// Render is like the function [Render], but reuses the work of the previous call.
+//
+// Errors and notes can quote secrets. Package sensitive masks them.
 func (r *Renderer) Render(ctx context.Context, in Input) (*Output, error) {
-	defer r.forget()
-	in.renderer, in.once = r, in.ForComparison
+	in.renderer = r
 	if in.AnnotationPrefix == "" {
 		in.AnnotationPrefix = object.AnnotationPrefix
 	}
-	seen := watchLookups(&in)
-	out, err := render(ctx, in)
-	if in.ForComparison {
-		return out, err
-	}
-	advise := out == nil && in.needsHelm4(ctx, err)
-	seen.close()
-	if err = in.redactError(ctx, err, seen); advise {
-		err = withHelm4Advice(err)
-	}
-	if out != nil {
-		// The following renderings search for secrets. They use the same generated values, and do
-		// not store new ones.
-		in.Generated = out.Generated
-		var telling []error
-		out.Secrets, telling = secretLeaves(ctx, in, out)
-		out.LookedUp = lookedUpLeaves(ctx, in, out, seen)
-		out.Decrypted = decryptedLeaves(in, out)
-		out.ChartInfo.Notes = redact.New(in.Decrypted).Redact(out.ChartInfo.Notes)
-		err = errors.Join(append(object.Problems(err), telling...)...)
-	}
-	return out, err
+	return render(ctx, in)
 }
 
 func render(ctx context.Context, in Input) (*Output, error) {

@@ -3,7 +3,9 @@ package render
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -45,7 +47,7 @@ func helmChart(t testing.TB, contents map[string]string) Input {
 
 func mustRender(t testing.TB, in Input) *Output {
 	t.Helper()
-	out, err := Render(t.Context(), in)
+	out, err := new(Renderer).Render(t.Context(), in)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,7 +114,7 @@ func TestPath(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in := files(t, contents)
 			in.Path = test.path
-			out, err := Render(t.Context(), in)
+			out, err := new(Renderer).Render(t.Context(), in)
 			if !strings.HasPrefix(test.want, "ConfigMap") {
 				wantProblems(t, err, strings.TrimPrefix(test.want, "error: "))
 				return
@@ -129,7 +131,7 @@ func TestPath(t *testing.T) {
 func TestPathBesideATopFolder(t *testing.T) {
 	in := files(t, map[string]string{"app-main/deploy/a.yaml": configMap("a"), "app-main/README.md": "x"})
 	in.Path = "deploy"
-	_, err := Render(t.Context(), in)
+	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, `All files of the source are in the folder "app-main"`)
 }
 
@@ -168,10 +170,10 @@ func TestKindOfSource(t *testing.T) {
 	}
 	in := files(t, map[string]string{"sub/a.yaml": configMap("a")})
 	in.Chart = true
-	_, err := Render(t.Context(), in)
+	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, "the source has no Chart.yaml, but helm_chart requires a Helm chart")
 	in.Path = "sub"
-	_, err = Render(t.Context(), in)
+	_, err = new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, `path "sub" of the source has no Chart.yaml`)
 }
 
@@ -259,7 +261,7 @@ func TestCancelled(t *testing.T) {
 		"chart":         {"Chart.yaml": "apiVersion: v2\nname: app\nversion: 1.0.0\n"},
 		"kustomization": {"kustomization.yaml": "resources: [a.yaml]", "a.yaml": configMap("a")},
 	} {
-		if _, err := Render(ctx, files(t, contents)); !errors.Is(err, context.Canceled) {
+		if _, err := new(Renderer).Render(ctx, files(t, contents)); !errors.Is(err, context.Canceled) {
 			t.Errorf("%s: a cancelled rendering gives %v", name, err)
 		}
 	}
@@ -285,4 +287,41 @@ func TestInputIsKept(t *testing.T) {
 	if err != nil || string(after) != string(before) {
 		t.Errorf("values.yaml is now %q (%v)", after, err)
 	}
+}
+
+// Memory grows with the number of objects and no faster, and so does time, which is spent on it.
+func TestManyObjects(t *testing.T) {
+	const object = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x-%s, labels: {app: web}}\ndata: {key: value, other: %s}\n"
+	sources := map[string]func(n int) Input{
+		"a chart": func(n int) Input {
+			in := helmChart(t, map[string]string{"templates/x.yaml": "{{ range $i := until (int .Values.n) }}\n---\n" + fmt.Sprintf(object, "{{ $i }}", `"{{ $i }}"`) + "{{ end }}"})
+			in.Values = map[string]any{"n": int64(n)}
+			return in
+		},
+		"plain manifests": func(n int) Input {
+			contents := map[string]string{}
+			for i := range n {
+				contents[fmt.Sprintf("%d.yaml", i)] = fmt.Sprintf(object, fmt.Sprint(i), `"x"`)
+			}
+			return files(t, contents)
+		},
+	}
+	for name, source := range sources {
+		t.Run(name, func(t *testing.T) {
+			few, many := source(500), source(5000)
+			ratio := allocated(func() { mustRender(t, many) }) / allocated(func() { mustRender(t, few) })
+			if ratio > 13 {
+				t.Errorf("ten times as many objects take %.1f times as much memory", ratio)
+			}
+		})
+	}
+}
+
+// allocated is how many bytes a function allocates.
+func allocated(run func()) float64 {
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	run()
+	runtime.ReadMemStats(&after)
+	return float64(after.TotalAlloc - before.TotalAlloc)
 }

@@ -59,7 +59,7 @@ func TestSavedForms(t *testing.T) {
 	}
 	whole := inUTF16(unicode.LittleEndian, configMap("a"))
 	for _, damaged := range []string{whole[2:], whole[:len(whole)-1], configMap("caf\xe9")} {
-		_, err := Render(t.Context(), files(t, map[string]string{"a.yaml": damaged}))
+		_, err := new(Renderer).Render(t.Context(), files(t, map[string]string{"a.yaml": damaged}))
 		wantProblems(t, err, "UTF-8")
 	}
 }
@@ -67,7 +67,7 @@ func TestSavedForms(t *testing.T) {
 func TestTypingMistakes(t *testing.T) {
 	for text, want := range map[string]string{"a:\n\tb: c\n": "not with tabs", "a:\u00a0b\nc: d\n": "no-break spaces", "```yaml\na: b\n```\n": "Markdown fence"} {
 		for _, name := range []string{"a.yaml", "kustomization.yaml"} {
-			_, err := Render(t.Context(), files(t, map[string]string{name: text}))
+			_, err := new(Renderer).Render(t.Context(), files(t, map[string]string{name: text}))
 			wantProblems(t, err, want)
 		}
 	}

@@ -79,7 +79,7 @@ func renderTemplates(ctx context.Context, in Input) (*Output, error) {
 		return nil, err
 	}
 	out, invalid := in.renderEvaluated(ctx, first, err)
-	if err := errors.Join(err, invalid); err != nil || in.once {
+	if err := errors.Join(err, invalid); err != nil || in.ForComparison {
 		return out, err
 	}
 	again, err := evaluateAgain(ctx, input)

@@ -2,7 +2,6 @@ package render
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -13,7 +12,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // configMapOf is a template of a ConfigMap with some data.
@@ -193,7 +191,7 @@ func TestTemplateProblems(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in := files(t, test.files)
 			in.Values, in.Path = test.values, test.path
-			_, err := Render(t.Context(), in)
+			_, err := new(Renderer).Render(t.Context(), in)
 			wantProblems(t, err, test.want...)
 			if err != nil && strings.Contains(err.Error(), "component.source") {
 				t.Errorf("the error has a path of our own: %v", err)
@@ -238,7 +236,7 @@ func TestQuotedValues(t *testing.T) {
 	t.Run("a JSON patch that rounds", func(t *testing.T) {
 		in := files(t, map[string]string{"b.yaml": custom, "kustomization.yaml": "resources: [b.yaml]\npatches: [{target: {kind: Thing}, patch: '[{\"op\": \"add\", \"path\": \"/spec/a\", \"value\": \"b\"}]'}]\n"})
 		in.Values = values
-		out, err := Render(t.Context(), in)
+		out, err := new(Renderer).Render(t.Context(), in)
 		if err != nil {
 			wantProblems(t, err, "Thing.ex.io/a, from b.yaml, document 1, line 1: .spec.big: kustomize would change 9007199254740993 to 9007199254740992")
 			return
@@ -306,7 +304,7 @@ func TestTemplatesFindTheSource(t *testing.T) {
 	in := files(t, map[string]string{".component-config.yaml": "", "a.yaml": configMapOf("a",
 		"  a: '{{ with component.Status }}{{ .LastAttemptedRevision }} {{ .LastAttemptedDigest }} {{ toJson . }}{{ end }}'\n")})
 	in.Revision, in.SourceRevision, in.SourceDigest = 2, "main@sha1:1", "sha256:2"
-	output, err := Render(t.Context(), in)
+	output, err := new(Renderer).Render(t.Context(), in)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -341,24 +339,8 @@ func TestTemplateInputs(t *testing.T) {
 		t.Errorf("the other cluster was asked %d times", asked)
 	}
 	in.LookupWithKubeConfig = nil
-	_, err := Render(t.Context(), in)
+	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, "a.yaml, line 8: lookupWithKubeConfig: templates cannot read other clusters, because a lookup can send data to any server. If you trust the source, set allow_kubeconfig_lookups = true")
-}
-
-// TestTemplateSecrets: errors hold no sensitive value, and none that a template
-// has read.
-func TestTemplateSecrets(t *testing.T) {
-	in := files(t, map[string]string{"a.yaml": "a: {{ .password }}: b", "b.yaml": "{{ fail .password }}", "c.yaml": "a: {{ readFile \"secret\" }}: b", "secret": "from-a-file"})
-	in.Values = map[string]any{"password": "hunter22"}
-	in.Sensitive = in.Values
-	_, err := Render(t.Context(), in)
-	if len(object.Problems(err)) != 3 || strings.Contains(err.Error(), "hunter22") || strings.Contains(err.Error(), "from-a-file") {
-		t.Errorf("the error is %v", err)
-	}
-	var known *object.Error
-	if !errors.As(err, &known) || known.Origin.Line != 1 {
-		t.Errorf("the error has no line: %v", err)
-	}
 }
 
 // TestOutsideOfTemplates: AllowOutside shows a templated kustomization the rest

@@ -93,7 +93,7 @@ var Warm = sync.OnceFunc(func() {
 	}
 })
 
-// Render calls [render.Render] in a separate process.
+// Render calls [sensitive.Render] in a separate process.
 func Render(ctx context.Context, in Input) (*render.Output, error) { return shared.Render(ctx, in) }
 
 // Pool is a pool of processes that render.

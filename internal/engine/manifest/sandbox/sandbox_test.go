@@ -19,6 +19,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
@@ -90,10 +91,10 @@ func TestSameObjects(t *testing.T) {
 	for name, in := range publicSources(t) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			want, wantErr := render.Render(t.Context(), in)
+			want, wantErr := sensitive.Render(t.Context(), in)
 			if wantErr == nil && len(want.Generated) > 0 {
 				in.Generated = want.Generated
-				want, wantErr = render.Render(t.Context(), in)
+				want, wantErr = sensitive.Render(t.Context(), in)
 			}
 			got, err := Render(t.Context(), Input{Input: in})
 			if (err == nil) != (wantErr == nil) || err != nil && err.Error() != wantErr.Error() {
@@ -295,7 +296,7 @@ func BenchmarkRender(b *testing.B) {
 	in := input(b, map[string]string{"Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n", "templates/a.yaml": configMap("a")})
 	b.Run("here", func(b *testing.B) {
 		for b.Loop() {
-			if _, err := render.Render(b.Context(), in.Input); err != nil {
+			if _, err := sensitive.Render(b.Context(), in.Input); err != nil {
 				b.Fatal(err)
 			}
 		}

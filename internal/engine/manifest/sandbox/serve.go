@@ -15,9 +15,9 @@ import (
 	"strconv"
 	"sync"
 	"time"
-	_ "time/tzdata" // files of the machine cannot be read
+	_ "time/tzdata"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 )
 
 // init turns this process into one that renders, if it was started for that. This happens before
@@ -82,7 +82,7 @@ type server struct {
 	answers  chan []byte
 	calling  sync.Mutex
 	decoder  decoder
-	renderer render.Renderer
+	renderer sensitive.Renderer
 	// keepBelow is the size of the heap from which the renderer is replaced by an empty one.
 	keepBelow uint64
 	// memory runs during a rendering.
@@ -136,7 +136,7 @@ func (s *server) render(text []byte) {
 	// What the renderer keeps must not bring the next source to the limit.
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	if metrics.Read(live); live[0].Value.Uint64() >= s.keepBelow {
-		s.renderer = render.Renderer{}
+		s.renderer = sensitive.Renderer{}
 	}
 }
 

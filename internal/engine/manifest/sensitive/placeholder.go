@@ -1,4 +1,4 @@
-package render
+package sensitive
 
 import (
 	"encoding/base64"

@@ -1,4 +1,4 @@
-package render
+package sensitive
 
 import (
 	"context"
@@ -6,21 +6,17 @@ import (
 	"strconv"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// Alternative is an input with placeholders instead of secret values. Whatever differs in its
-// objects derives from the secret values, such as a checksum, a part of a value, or a value in
-// base64.
-type Alternative struct {
-	Values map[string]any
-}
-
 // secretLeaves returns the fields of objects that derive from secret values, for each alternative.
 // They are the fields that differ in the rendering of the alternative.
-func secretLeaves(ctx context.Context, in Input, out *Output) (found []map[object.ID][]string, problems []error) {
+func (r *Renderer) secretLeaves(
+	ctx context.Context, in render.Input, out *render.Output,
+) (found []map[object.ID][]string, problems []error) {
 	for i, alternative := range in.Alternatives {
-		hidden := &placeholderSearch{in: in, out: out, hidden: alternative.Values, alternative: i + 1}
+		hidden := &placeholderSearch{renderer: &r.plain, in: in, out: out, hidden: alternative.Values, alternative: i + 1}
 		found = append(found, hidden.differing(ctx))
 		if i == 0 {
 			problems = hidden.secretNames()
@@ -31,7 +27,7 @@ func secretLeaves(ctx context.Context, in Input, out *Output) (found []map[objec
 }
 
 // decryptedLeaves returns the fields of objects that contain texts of encrypted files.
-func decryptedLeaves(in Input, out *Output) map[object.ID][]string {
+func decryptedLeaves(in render.Input, out *render.Output) map[object.ID][]string {
 	if len(in.Decrypted) == 0 {
 		return nil
 	}
@@ -51,7 +47,7 @@ func holding(value any, at string, secrets *redact.Redactor) []string {
 	case map[string]any:
 		var found []string
 		for key, item := range v {
-			if secrets.HoldsPart(key) && !IsIdentity(at) {
+			if secrets.HoldsPart(key) && !render.IsIdentity(at) {
 				return []string{at}
 			}
 			found = append(found, holding(item, at+"/"+object.EscapePointer(key), secrets)...)
@@ -66,7 +62,7 @@ func holding(value any, at string, secrets *redact.Redactor) []string {
 	case nil, bool:
 		return nil
 	}
-	if secrets.Holds(fmt.Sprint(value)) && !IsIdentity(at) {
+	if secrets.Holds(fmt.Sprint(value)) && !render.IsIdentity(at) {
 		return []string{at}
 	}
 	return nil

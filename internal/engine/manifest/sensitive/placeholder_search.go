@@ -1,4 +1,4 @@
-package render
+package sensitive
 
 import (
 	"cmp"
@@ -12,13 +12,10 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
-
-// Some sources refuse placeholders or give other objects. The provider then finds the values that
-// cause this by halving the list, with at most 24 more renderings. These values stay real. The
-// provider masks them by searching for their usual forms.
 
 // maxTrials is the maximum number of renderings to find the secret values that determine which
 // objects a source has.
@@ -26,11 +23,13 @@ const maxTrials = 24
 
 // placeholderSearch renders a source with placeholders for secret values. A source may fail with them or
 // return other objects, because a schema only allows some values, or a template depends on one. In
-// this case, only these values are not replaced.
+// this case, the search finds these values by halving the list. They stay real, and are masked
+// wherever one of their usual forms occurs.
 type placeholderSearch struct {
-	in Input
+	renderer *render.Renderer
+	in       render.Input
 	// out is the result for the real input.
-	out *Output
+	out *render.Output
 	// hidden are the values with placeholders.
 	hidden      map[string]any
 	alternative int
@@ -40,7 +39,7 @@ type placeholderSearch struct {
 	trials int
 	// closest is the rendering with the most objects of out. stayed are the pointers of the real
 	// values in it.
-	closest *Output
+	closest *render.Output
 	stayed  []string
 	// telling are objects whose names contain placeholders.
 	telling map[object.ID]bool
@@ -51,7 +50,7 @@ type placeholderSearch struct {
 // masks the notes of a chart.
 func (s *placeholderSearch) differing(ctx context.Context) map[object.ID][]string {
 	s.settle(ctx)
-	found := ContentDifferences(s.out, s.closest)
+	found := render.ContentDifferences(s.out, s.closest)
 	known := s.closest.IDs()
 	values := s.values()
 	all, stayed := redact.New(s.in.Sensitive), redact.New()
@@ -116,7 +115,7 @@ func (s *placeholderSearch) unchanged() []any {
 
 // settle finds a minimal set of values that cannot be replaced. It finds each by binary search.
 func (s *placeholderSearch) settle(ctx context.Context) {
-	s.closest, s.telling = &Output{}, map[object.ID]bool{}
+	s.closest, s.telling = &render.Output{}, map[object.ID]bool{}
 	err := s.try(ctx, nil)
 	if err == nil || s.isFirst() {
 		return
@@ -174,11 +173,11 @@ func (s *placeholderSearch) try(ctx context.Context, staying []string) error {
 	if s.in.Values == nil {
 		other.Values = nil // the files are no templates
 	}
-	other.Alternatives, other.once, other.alternative = nil, true, s.alternative
+	other.Alternatives, other.ForComparison, other.Alternative = nil, true, s.alternative
 	if s.lookups != nil {
 		s.lookups.hide(&other, shown)
 	}
-	rendered, err := render(ctx, other)
+	rendered, err := s.renderer.Render(ctx, other)
 	if rendered == nil {
 		return cmp.Or(err, errOtherObjects)
 	}
@@ -195,7 +194,7 @@ func (s *placeholderSearch) try(ctx context.Context, staying []string) error {
 
 // missingIn returns the objects that another rendering does not have. It ignores objects with
 // random names.
-func (s *placeholderSearch) missingIn(rendered *Output) []object.Manifest {
+func (s *placeholderSearch) missingIn(rendered *render.Output) []object.Manifest {
 	has := rendered.IDs()
 	return slices.DeleteFunc(s.out.All(), func(manifest object.Manifest) bool {
 		return has[manifest.ID()] || s.out.Unstable[manifest.ID()] == component.UnstableIdentity
@@ -204,7 +203,7 @@ func (s *placeholderSearch) missingIn(rendered *Output) []object.Manifest {
 
 // noteTelling records the missing objects for which the rendering has others with placeholders in
 // their names.
-func (s *placeholderSearch) noteTelling(rendered *Output, missing []object.Manifest) {
+func (s *placeholderSearch) noteTelling(rendered *render.Output, missing []object.Manifest) {
 	placeholders := redact.New()
 	var swaps []swap
 	for _, pointer := range changedLeaves(s.in.Values, s.hidden, "") {
@@ -289,7 +288,8 @@ func (s *placeholderSearch) notes() []string {
 		for i, pointer := range s.stayed {
 			names[i] = object.UnescapePointer(strings.ReplaceAll(strings.TrimPrefix(pointer, "/"), "/", "."))
 		}
-		notes = append(notes, fmt.Sprintf("The source only accepts certain values for the sensitive %s. Values that derive from it are masked %s. If it is not secret, set it in values.",
+		notes = append(notes, fmt.Sprintf("The source only accepts certain values for the sensitive %s. "+
+			"Values that derive from it are masked %s. If it is not secret, set it in values.",
 			strings.Join(names, ", "), found))
 	}
 	missing := s.missingIn(s.closest)
@@ -298,7 +298,8 @@ func (s *placeholderSearch) notes() []string {
 			notes = append(notes, fmt.Sprintf("The same applies to %d more objects.", len(missing)-i))
 			break
 		}
-		notes = append(notes, fmt.Sprintf("%s: the source cannot be rendered without its sensitive values. They are masked %s.", manifest.ID(), found))
+		notes = append(notes, fmt.Sprintf("%s: the source cannot be rendered without its sensitive values. They are masked %s.",
+			manifest.ID(), found))
 	}
 	return notes
 }

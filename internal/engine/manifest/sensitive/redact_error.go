@@ -1,4 +1,4 @@
-package render
+package sensitive
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -17,7 +18,7 @@ import (
 // invalid values, completely or in part. So the source is rendered again with placeholders: the
 // parts of a message that differ then derive from secret values. In addition, the values themselves
 // are removed.
-func (in Input) redactError(ctx context.Context, err error, seen *lookedUp) error {
+func (r *Renderer) redactError(ctx context.Context, in render.Input, err error, seen *lookedUp) error {
 	if err == nil {
 		return nil
 	}
@@ -32,55 +33,35 @@ func (in Input) redactError(ctx context.Context, err error, seen *lookedUp) erro
 		}
 	}
 	problems := object.Problems(err)
-	others := in.otherMessages(ctx, seen)
+	others := r.otherMessages(ctx, in, seen)
 	for i, problem := range problems {
-		message := messageOf(problem)
+		message := object.MessageOf(problem)
 		if len(others) > 0 {
 			message = common(message, closestTo(message, others))
 		}
-		problems[i] = withMessage(problem, secrets.Clean(message))
+		problems[i] = object.WithMessage(problem, secrets.Clean(message))
 	}
 	return errors.Join(problems...)
 }
 
 // otherMessages returns the messages of a rendering with placeholders. There are none if nothing is
 // secret, or if the rendering with placeholders succeeds.
-func (in Input) otherMessages(ctx context.Context, seen *lookedUp) []string {
+func (r *Renderer) otherMessages(ctx context.Context, in render.Input, seen *lookedUp) []string {
 	if len(in.Alternatives) == 0 && len(seen.secrets()) == 0 {
 		return nil
 	}
 	other := in
-	other.Alternatives, other.once = nil, true
+	other.Alternatives, other.ForComparison = nil, true
 	if len(in.Alternatives) > 0 {
-		other.Values, other.alternative = in.Alternatives[0].Values, 1
+		other.Values, other.Alternative = in.Alternatives[0].Values, 1
 	}
 	seen.hide(&other, nil)
-	_, err := render(ctx, other)
+	_, err := r.plain.Render(ctx, other)
 	var messages []string
 	for _, problem := range object.Problems(err) {
-		messages = append(messages, messageOf(problem))
+		messages = append(messages, object.MessageOf(problem))
 	}
 	return messages
-}
-
-// messageOf returns the message of an error, without its object or file.
-func messageOf(err error) string {
-	var found *object.Error
-	if errors.As(err, &found) {
-		return found.Err.Error()
-	}
-	return err.Error()
-}
-
-func withMessage(err error, message string) error {
-	if message == messageOf(err) {
-		return err
-	}
-	var found *object.Error
-	if errors.As(err, &found) {
-		return &object.Error{ID: found.ID, Origin: found.Origin, Err: errors.New(message)}
-	}
-	return errors.New(message)
 }
 
 // token matches a word of a message, or a separator.
@@ -142,25 +123,4 @@ func sameForm(message, other string) bool {
 	return slices.EqualFunc(strings.Fields(message), strings.Fields(other), func(a, b string) bool {
 		return utf8.RuneCountInString(a) == utf8.RuneCountInString(b)
 	})
-}
-
-// longText matches a long quoted text in a message of a template engine. It is a whole template, or
-// a whole value.
-var longText = regexp.MustCompile(`"(?:[^"\\]|\\.){161,}"`)
-
-// shorten cuts long quoted texts and long lines of a message.
-func shorten(message string) string {
-	message = longText.ReplaceAllStringFunc(message, func(text string) string {
-		return strings.ToValidUTF8(text[:80], "") + `…"`
-	})
-	lines := strings.Split(message, "\n")
-	for i, line := range lines {
-		if len(line) > 1000 {
-			lines[i] = strings.ToValidUTF8(line[:1000], "") + "…"
-		}
-	}
-	if len(lines) > 40 {
-		lines = append(lines[:40], "…")
-	}
-	return strings.Join(lines, "\n")
 }

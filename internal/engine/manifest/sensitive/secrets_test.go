@@ -1,4 +1,4 @@
-package render
+package sensitive
 
 import (
 	"context"
@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math"
 	"regexp"
-	"runtime"
 	"strings"
 	"testing"
 	"unicode"
@@ -14,10 +13,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
 // secretly makes an input whose values are secret ones, merged over others.
-func secretly(t testing.TB, contents map[string]string, values, sensitive map[string]any) Input {
+func secretly(t testing.TB, contents map[string]string, values, sensitive map[string]any) render.Input {
 	t.Helper()
 	in := helmChart(t, contents)
 	in.Values, in.Sensitive = map[string]any{}, sensitive
@@ -28,12 +28,12 @@ func secretly(t testing.TB, contents map[string]string, values, sensitive map[st
 	for key, value := range sensitive {
 		in.Values[key], hidden[key] = value, Placeholder(value)
 	}
-	in.Alternatives = []Alternative{{Values: hidden}}
+	in.Alternatives = []render.Alternative{{Values: hidden}}
 	return in
 }
 
 // found are the secret pointers by object, of the first alternative.
-func found(out *Output) map[string][]string {
+func found(out *render.Output) map[string][]string {
 	all := map[string][]string{}
 	for id, pointers := range out.Secrets[0] {
 		if len(pointers) > 0 {
@@ -263,41 +263,4 @@ func TestPasses(t *testing.T) {
 			}
 		})
 	}
-}
-
-// Memory grows with the number of objects and no faster, and so does time, which is spent on it.
-func TestManyObjects(t *testing.T) {
-	const object = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x-%s, labels: {app: web}}\ndata: {key: value, other: %s}\n"
-	sources := map[string]func(n int) Input{
-		"a chart": func(n int) Input {
-			in := helmChart(t, map[string]string{"templates/x.yaml": "{{ range $i := until (int .Values.n) }}\n---\n" + fmt.Sprintf(object, "{{ $i }}", `"{{ $i }}"`) + "{{ end }}"})
-			in.Values = map[string]any{"n": int64(n)}
-			return in
-		},
-		"plain manifests": func(n int) Input {
-			contents := map[string]string{}
-			for i := range n {
-				contents[fmt.Sprintf("%d.yaml", i)] = fmt.Sprintf(object, fmt.Sprint(i), `"x"`)
-			}
-			return files(t, contents)
-		},
-	}
-	for name, source := range sources {
-		t.Run(name, func(t *testing.T) {
-			few, many := source(500), source(5000)
-			ratio := allocated(func() { mustRender(t, many) }) / allocated(func() { mustRender(t, few) })
-			if ratio > 13 {
-				t.Errorf("ten times as many objects take %.1f times as much memory", ratio)
-			}
-		})
-	}
-}
-
-// allocated is how many bytes a function allocates.
-func allocated(run func()) float64 {
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	run()
-	runtime.ReadMemStats(&after)
-	return float64(after.TotalAlloc - before.TotalAlloc)
 }

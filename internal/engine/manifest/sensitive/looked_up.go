@@ -1,4 +1,4 @@
-package render
+package sensitive
 
 import (
 	"cmp"
@@ -12,14 +12,15 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
-
-// Data that templates look up in Secrets is secret input. One more rendering answers the lookups
-// from memory, with placeholders. A Secret that the component itself installs counts as found
-// before it exists. Otherwise, the second plan would mask what the first one showed.
 
 // lookedUp answers the lookups of templates and remembers the answers. Values that a template reads
 // from a Secret are secret inputs, and all renderings of an input must see the same cluster.
+//
+// One more rendering answers the lookups from memory, with placeholders. A Secret that the component
+// itself installs counts as found before it exists. Otherwise, the second plan would mask what the
+// first one showed.
 type lookedUp struct {
 	mu      sync.Mutex
 	answers map[question]answer
@@ -70,7 +71,7 @@ type answer struct {
 func (q question) isSecret() bool { return q.gvk.GroupKind() == secretKind.GroupKind() }
 
 // watchLookups makes the lookups of an input use the remembered answers.
-func watchLookups(in *Input) *lookedUp {
+func watchLookups(in *render.Input) *lookedUp {
 	seen := &lookedUp{answers: map[question]answer{}}
 	in.Lookup, in.LocalLookup = seen.remembered("", in.Lookup), seen.remembered(localCluster, in.LocalLookup)
 	if elsewhere := in.LookupWithKubeConfig; elsewhere != nil {
@@ -84,7 +85,7 @@ func watchLookups(in *Input) *lookedUp {
 	return seen
 }
 
-func (l *lookedUp) remembered(where string, ask LookupFunc) LookupFunc {
+func (l *lookedUp) remembered(where string, ask render.LookupFunc) render.LookupFunc {
 	return func(apiVersion, kind, namespace, name string) (map[string]any, error) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
@@ -138,7 +139,7 @@ func pointerTo(secret map[string]any, key string) string {
 // enterOwn adds the Secrets of a rendering that its templates have looked up, but not found. The
 // next rendering will find them. Values that derive from them must be masked now, too. Otherwise,
 // the plan after the apply would not be empty.
-func (l *lookedUp) enterOwn(in Input, out *Output) {
+func (l *lookedUp) enterOwn(in render.Input, out *render.Output) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, manifest := range out.Manifests {
@@ -167,7 +168,7 @@ func (l *lookedUp) hasOwn() bool {
 
 // hide replaces the lookups of an input by lookups of remembered answers. They return placeholders
 // for the data of Secrets, except for the values in shown.
-func (l *lookedUp) hide(in *Input, shown map[string]bool) {
+func (l *lookedUp) hide(in *render.Input, shown map[string]bool) {
 	in.Lookup, in.LocalLookup = l.hidden("", shown), l.hidden(localCluster, shown)
 	if in.LookupWithKubeConfig != nil {
 		in.LookupWithKubeConfig = func(kubeconfig, apiVersion, kind, namespace, name string) (map[string]any, error) {
@@ -176,7 +177,7 @@ func (l *lookedUp) hide(in *Input, shown map[string]bool) {
 	}
 }
 
-func (l *lookedUp) hidden(where string, shown map[string]bool) LookupFunc {
+func (l *lookedUp) hidden(where string, shown map[string]bool) render.LookupFunc {
 	return func(apiVersion, kind, namespace, name string) (map[string]any, error) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
@@ -249,12 +250,12 @@ func hideSecret(secret map[string]any, shown map[string]bool) {
 
 // lookedUpLeaves returns the fields of objects that derive from Secrets that templates have looked
 // up.
-func lookedUpLeaves(ctx context.Context, in Input, out *Output, seen *lookedUp) map[object.ID][]string {
+func (r *Renderer) lookedUpLeaves(ctx context.Context, in render.Input, out *render.Output, seen *lookedUp) map[object.ID][]string {
 	seen.enterOwn(in, out)
 	if len(seen.secrets()) == 0 {
 		return nil
 	}
-	hidden := &placeholderSearch{in: in, out: out, hidden: in.Values, lookups: seen}
+	hidden := &placeholderSearch{renderer: &r.plain, in: in, out: out, hidden: in.Values, lookups: seen}
 	found := hidden.differing(ctx)
 	out.Notes = append(out.Notes, hidden.notes()...)
 	return found

@@ -155,12 +155,9 @@ func (f FluxSource) await(ctx context.Context, live *unstructured.Unstructured, 
 	defer cancel()
 	var problem error
 	_ = f.access.Cluster.AwaitMetadata(waitCtx, served, f.Namespace, "", func([]metav1.PartialObjectMetadata) bool {
-		now, _, err := f.read(waitCtx)
-		if waitCtx.Err() != nil {
-			return true
-		}
-		live, problem = now, err
-		return err != nil || fluxStatus(live).State != status.InProgress
+		// The last call comes after the timeout.
+		live, _, problem = f.read(ctx)
+		return problem != nil || fluxStatus(live).State != status.InProgress
 	})
 	if ctx.Err() != nil {
 		return nil, fault.Interrupted(ctx)

@@ -11,7 +11,6 @@ import (
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/cli-utils/pkg/kstatus/polling/event"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -139,10 +138,14 @@ type terminatingObject struct {
 	served  object.Type
 	uid     types.UID
 	last    *unstructured.Unstructured
+	// seen reports whether the watch has found the object.
+	seen bool
 }
 
 // remove requests the deletion of one object. It returns nil if there is no need to wait.
-func (r *Remover) remove(ctx context.Context, removal *record.Removal, live *unstructured.Unstructured, dependents cluster.Propagation) (*terminatingObject, error) {
+func (r *Remover) remove(
+	ctx context.Context, removal *record.Removal, live *unstructured.Unstructured, dependents cluster.Propagation,
+) (*terminatingObject, error) {
 	id := removal.Item.ID
 	if BringsTypes(id) || id.GroupKind() == object.NamespaceKind {
 		// Others may have used the type or the Namespace in the meantime, and would lose their
@@ -173,7 +176,8 @@ func (r *Remover) remove(ctx context.Context, removal *record.Removal, live *uns
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return nil, r.Access.ConnectionError(err)
 	default:
-		return nil, &fault.ObjectError{ID: id, Title: "Object cannot be deleted", Err: &fault.ServerError{Text: r.Access.ServerText(id, err), Cause: err}}
+		refusal := &fault.ServerError{Text: r.Access.ServerText(id, err), Cause: err}
+		return nil, &fault.ObjectError{ID: id, Title: "Object cannot be deleted", Err: refusal}
 	}
 }
 
@@ -188,33 +192,34 @@ func (r *Remover) delete(ctx context.Context, served object.Type, live *unstruct
 
 // awaitDeletions watches all objects of a stage until they no longer exist. An object that was
 // replaced by another one with the same name counts as deleted. There is one watch for each type.
-// It fails without permission to watch.
+// It fails without permission to list.
 func (r *Remover) awaitDeletions(ctx context.Context, waiting map[object.ID]*terminatingObject) error {
 	if err := r.dropGone(ctx, waiting); err != nil || len(waiting) == 0 {
 		return err
 	}
 	waitCtx, cancel := context.WithDeadline(ctx, r.deadline)
 	defer cancel()
-	ids := make([]object.ID, 0, len(waiting))
-	for id := range waiting {
-		ids = append(ids, id)
+	objects := make([]observe.Watched, 0, len(waiting))
+	for id, leaving := range waiting {
+		objects = append(objects, observe.Watched{ID: id, Version: leaving.served.GVK.Version})
 	}
-	events := observe.Watch(waitCtx, r.Access, r.Owner, ids, nil)
+	events := observe.Watch(waitCtx, r.Access, r.Owner, objects)
 	defer observe.Drain(cancel, events)
 	for e := range events {
 		switch e.Type {
-		case event.ErrorEvent:
-			if waitCtx.Err() != nil {
-				continue
+		case cluster.Refused:
+			if waitCtx.Err() == nil {
+				return r.Access.ConnectionError(fmt.Errorf("watching the deletion of objects: %w", e.Err))
 			}
-			return r.Access.ConnectionError(fmt.Errorf("watching the deletion of objects: %w", e.Error))
-		case event.SyncEvent:
+		case cluster.Synced:
 			// Some objects may have disappeared before the watch started.
-			if err := r.dropGone(waitCtx, waiting); err != nil && waitCtx.Err() == nil {
-				return err
+			for id, leaving := range waiting {
+				if !leaving.seen {
+					r.observe(waiting, id, nil)
+				}
 			}
-		case event.ResourceUpdateEvent:
-			r.observe(waiting, e.Resource)
+		case cluster.Changed, cluster.Deleted:
+			r.observe(waiting, e.ID, e.Object)
 		}
 		if len(waiting) == 0 {
 			return nil
@@ -229,14 +234,14 @@ func (r *Remover) awaitDeletions(ctx context.Context, waiting map[object.ID]*ter
 	return fault.Interrupted(ctx)
 }
 
-// observe enters a change of an object that is being deleted.
-func (r *Remover) observe(waiting map[object.ID]*terminatingObject, seen *event.ResourceStatus) {
-	leaving := waiting[observe.IDOf(seen.Identifier)]
+// observe enters a change of an object that is being deleted. live is nil if it no longer exists.
+func (r *Remover) observe(waiting map[object.ID]*terminatingObject, id object.ID, live *unstructured.Unstructured) {
+	leaving := waiting[id]
 	if leaving == nil {
 		return
 	}
-	if seen.Resource != nil && seen.Resource.GetUID() == leaving.uid {
-		leaving.last = seen.Resource
+	if live != nil && live.GetUID() == leaving.uid {
+		leaving.last, leaving.seen = live, true
 		return
 	}
 	delete(waiting, leaving.removal.Item.ID)

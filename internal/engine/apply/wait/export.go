@@ -4,12 +4,10 @@ import (
 	"context"
 	"fmt"
 
-	"sigs.k8s.io/cli-utils/pkg/kstatus/polling/event"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
@@ -28,14 +26,14 @@ func (w *Waiter) Export(ctx context.Context, name string, export component.Expor
 	}
 	w.Sink.Emit(ctx, progress.Waiting("for the exported value %s: %s has no %s yet", name, export.Object, export.Field))
 	waitCtx, cancel := context.WithDeadline(ctx, w.Budget.Deadline())
-	events := observe.Watch(waitCtx, w.Access, w.Owner, nil, []object.ID{change.ID})
+	events := observe.Watch(waitCtx, w.Access, w.Owner, []observe.Watched{{ID: change.ID, Version: change.Type.GVK.Version, Others: true}})
 	defer observe.Drain(cancel, events)
 	for e := range events {
 		switch {
-		case e.Type == event.ErrorEvent && waitCtx.Err() == nil:
-			return "", w.Access.ConnectionError(fmt.Errorf("watching %s: %w", change.ID, e.Error))
-		case e.Type == event.ResourceUpdateEvent && e.Resource.Resource != nil:
-			if value := export.ValueIn(e.Resource.Resource.Object); value != "" {
+		case e.Type == cluster.Refused && waitCtx.Err() == nil:
+			return "", w.Access.ConnectionError(fmt.Errorf("watching %s: %w", change.ID, e.Err))
+		case e.Type == cluster.Changed:
+			if value := export.ValueIn(e.Object.Object); value != "" {
 				return value, nil
 			}
 		}

@@ -10,12 +10,11 @@ import (
 	"strings"
 	"time"
 
-	"sigs.k8s.io/cli-utils/pkg/kstatus/polling/event"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -60,23 +59,50 @@ func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) 
 		return nil
 	}
 	defer w.keepJobLogs(ctx, targets)()
-	ctx, cancel := context.WithCancel(ctx)
-	events := observe.Watch(ctx, w.Access, w.Owner, idsOf(pending, false), idsOf(pending, true))
-	// The watcher ends only after all of its events were read.
-	defer observe.Drain(cancel, events)
-	return w.follow(ctx, events, pending, options)
+	for len(pending) > 0 {
+		if err := w.watch(ctx, pending, options); err != nil || len(pending) == 0 {
+			return err
+		}
+		if ctx.Err() != nil {
+			return ErrNotReady
+		}
+		if !endGrace(pending) && time.Until(soonest(pending)) <= 0 {
+			return ErrNotReady
+		}
+	}
+	return nil
+}
+
+// watch follows the pending targets until all are ready, or until the first one is due.
+func (w *Waiter) watch(ctx context.Context, pending map[object.ID]*Target, options Options) error {
+	watching, end := context.WithCancelCause(ctx)
+	objects := make([]observe.Watched, 0, len(pending))
+	for id, t := range pending {
+		t.seen = false
+		objects = append(objects, observe.Watched{ID: id, Version: t.Change.Type.GVK.Version, Others: t.isOthers()})
+	}
+	events := observe.Watch(watching, w.Access, w.Owner, objects)
+	defer observe.Drain(func() { end(nil) }, events)
+	return w.follow(ctx, events, func() { end(context.DeadlineExceeded) }, pending, options)
 }
 
 // reportEvery is how often the log lists the objects that an apply waits for.
 const reportEvery = 10 * time.Second
 
-// follow reads the events of a watch until no target is pending.
-func (w *Waiter) follow(ctx context.Context, events <-chan event.Event, pending map[object.ID]*Target, options Options) error {
+// follow reads the events of a watch until no target is pending, or until the watch ends. When the first
+// target is due, it calls timeOut, which ends the watch after a last read.
+func (w *Waiter) follow(
+	ctx context.Context, events <-chan cluster.Event, timeOut func(), pending map[object.ID]*Target, options Options,
+) error {
 	report := time.NewTicker(reportEvery)
 	defer report.Stop()
 	look := time.NewTicker(lookEvery / 2)
 	defer look.Stop()
-	for len(pending) > 0 {
+	for timedOut := false; len(pending) > 0; {
+		var due <-chan time.Time
+		if !timedOut {
+			due = time.After(time.Until(soonest(pending)))
+		}
 		select {
 		case <-report.C:
 			w.Sink.Emit(ctx, progress.Unready(options.Wave, statuses(pending)))
@@ -84,13 +110,12 @@ func (w *Waiter) follow(ctx context.Context, events <-chan event.Event, pending 
 			for _, t := range pending {
 				w.replaceStuck(ctx, t)
 			}
-		case <-time.After(time.Until(soonest(pending))):
-			if !endGrace(pending) {
-				return ErrNotReady
-			}
+		case <-due:
+			timedOut = true
+			timeOut()
 		case e, open := <-events:
 			if !open {
-				return ErrNotReady
+				return nil
 			}
 			if err := w.handle(ctx, e, pending, options); err != nil {
 				return err
@@ -101,19 +126,19 @@ func (w *Waiter) follow(ctx context.Context, events <-chan event.Event, pending 
 }
 
 // handle enters an event into the pending targets, and drops those that are ready.
-func (w *Waiter) handle(ctx context.Context, e event.Event, pending map[object.ID]*Target, options Options) error {
+func (w *Waiter) handle(ctx context.Context, e cluster.Event, pending map[object.ID]*Target, options Options) error {
 	switch e.Type {
-	case event.ErrorEvent:
-		return w.Access.ConnectionError(fmt.Errorf("watching the objects of component %s: %w", w.Component, e.Error))
-	case event.SyncEvent:
+	case cluster.Refused:
+		return w.Access.ConnectionError(fmt.Errorf("watching the objects of component %s: %w", w.Component, e.Err))
+	case cluster.Synced:
 		return w.findUnseen(ctx, pending, options)
 	}
-	t := pending[observe.IDOf(e.Resource.Identifier)]
+	t := pending[e.ID]
 	if t == nil {
 		return nil
 	}
 	t.seen = true
-	switch live := e.Resource.Resource; {
+	switch live := e.Object; {
 	case live != nil:
 		t.see(live)
 		w.replaceStuck(ctx, t)
@@ -134,7 +159,7 @@ func (w *Waiter) handle(ctx context.Context, e event.Event, pending map[object.I
 // findUnseen handles the targets that were deleted between their write and the start of the watch.
 func (w *Waiter) findUnseen(ctx context.Context, pending map[object.ID]*Target, options Options) error {
 	for _, t := range pending {
-		if t.seen || t.isOthers() {
+		if t.seen || t.isOthers() || ctx.Err() != nil {
 			continue
 		}
 		live, err := w.Access.Get(ctx, t.Change.Type, t.Change.ID)
@@ -192,15 +217,4 @@ func soonest(pending map[object.ID]*Target) time.Time {
 		}
 	}
 	return first
-}
-
-// idsOf returns the targets that belong to others, or those of the component.
-func idsOf(pending map[object.ID]*Target, others bool) []object.ID {
-	var ids []object.ID
-	for id, t := range pending {
-		if t.isOthers() == others {
-			ids = append(ids, id)
-		}
-	}
-	return ids
 }

@@ -2,35 +2,33 @@ package wait
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/cli-utils/pkg/kstatus/polling/event"
-	kobject "sigs.k8s.io/cli-utils/pkg/object"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 var job = object.ID{Group: "batch", Kind: "Job", Namespace: "n", Name: "j"}
 
 // watchOf returns a watch that reports the conditions of a Job, and then ends.
-func watchOf(conditions ...string) <-chan event.Event {
-	events := make(chan event.Event, len(conditions))
+func watchOf(conditions ...string) <-chan cluster.Event {
+	events := make(chan cluster.Event, len(conditions))
 	for _, condition := range conditions {
-		seen := &event.ResourceStatus{Identifier: kobject.ObjMetadata{GroupKind: job.GroupKind(), Namespace: job.Namespace, Name: job.Name}}
+		seen := cluster.Event{Type: cluster.Deleted, ID: job}
 		if condition != "deleted" {
-			seen.Resource = &unstructured.Unstructured{Object: map[string]any{
+			seen.Type, seen.Object = cluster.Changed, &unstructured.Unstructured{Object: map[string]any{
 				"apiVersion": "batch/v1", "kind": "Job",
 				"status": map[string]any{"conditions": []any{map[string]any{"type": condition, "status": "True"}}},
 			}}
 		}
-		events <- event.Event{Type: event.ResourceUpdateEvent, Resource: seen}
+		events <- seen
 	}
 	close(events)
 	return events
@@ -47,7 +45,6 @@ func TestFollow(t *testing.T) {
 		"a ready object ends the wait":           {events: "Running Complete"},
 		"a failure ends the wait":                {events: "Failed Complete", err: "not ready"},
 		"a patient wait outlasts a failure":      {events: "Failed Complete", patient: true},
-		"the end of the watch ends the wait":     {events: "Running", err: "not ready"},
 		"a deleted object is recreated":          {events: "deleted Complete", recreated: 1},
 		"an object is recreated three times":     {events: "deleted deleted deleted deleted", recreated: 3, err: "deleted it 4 times"},
 		"an object of others is never recreated": {events: "deleted Complete", action: decide.Await},
@@ -59,24 +56,35 @@ func TestFollow(t *testing.T) {
 				recreated++
 				return target, nil
 			}}
-			err := new(Waiter).follow(t.Context(), watchOf(strings.Fields(c.events)...), map[object.ID]*Target{job: target}, options)
-			if ready := c.err == ""; (err == nil) != ready || target.IsReady() != ready || !strings.Contains(fmt.Sprint(err), c.err) || recreated != c.recreated {
+			err := new(Waiter).follow(t.Context(), watchOf(strings.Fields(c.events)...), nil, map[object.ID]*Target{job: target}, options)
+			ready := c.err == ""
+			if (err == nil) != ready || target.IsReady() != ready || !strings.Contains(fmt.Sprint(err), c.err) || recreated != c.recreated {
 				t.Errorf("got error %v, status %v and %d recreations, want %+v", err, target.Result, recreated, c)
 			}
 		})
 	}
 }
 
-func TestTheFirstDeadlineEndsTheWait(t *testing.T) {
-	pending := map[object.ID]*Target{job: {Deadline: time.Now()}, {}: {Deadline: time.Now().Add(time.Hour)}}
-	if err := new(Waiter).follow(t.Context(), nil, pending, Options{}); !errors.Is(err, ErrNotReady) {
-		t.Errorf("got %v, want %v", err, ErrNotReady)
+func TestTheFirstDeadlineEndsTheWatchAfterALastRead(t *testing.T) {
+	for lastRead, ready := range map[string]bool{"Running": false, "Complete": true} {
+		target := &Target{Change: &decide.Change{Want: &component.Want{ID: job}}, Deadline: time.Now()}
+		pending := map[object.ID]*Target{job: target, {}: {Deadline: time.Now().Add(time.Hour)}}
+		events := make(chan cluster.Event, 1)
+		timeOut := func() {
+			events <- <-watchOf(lastRead)
+			close(events)
+		}
+		err := new(Waiter).follow(t.Context(), events, timeOut, pending, Options{})
+		if err != nil || target.IsReady() != ready || (pending[job] == nil) != ready {
+			t.Errorf("%s: got error %v and status %v", lastRead, err, target.Result)
+		}
 	}
 }
 
 func TestRequired(t *testing.T) {
 	var applied, stopped component.Component
 	applied.Wait, stopped.Stopped = component.WaitApplied, true
+	purged := component.Want{Policies: component.Policies{PurgeOrder: new(0)}}
 	service := object.ID{Group: object.APIServiceKind.Group, Kind: object.APIServiceKind.Kind}
 	for name, c := range map[string]struct {
 		component component.Component
@@ -88,7 +96,7 @@ func TestRequired(t *testing.T) {
 		"no shared definition":             {shared: "other"},
 		"with Applied, no ordinary object": {component: applied},
 		"with Applied, a type":             {component: applied, object: component.Want{ID: service}, want: true},
-		"with Applied, a purged object":    {component: applied, object: component.Want{Policies: component.Policies{PurgeOrder: new(0)}}, want: true},
+		"with Applied, a purged object":    {component: applied, object: purged, want: true},
 		"when stopped, no ordinary object": {component: stopped},
 		"when stopped, no APIService":      {component: stopped, object: component.Want{ID: service}},
 		"when stopped, a stopped workload": {component: stopped, object: component.Want{Stopped: true}, want: true},

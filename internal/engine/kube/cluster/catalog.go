@@ -27,7 +27,8 @@ type Catalog struct {
 
 func newCatalog(client *discovery.DiscoveryClient) *Catalog {
 	cached := memory.NewMemCacheClientWithContext(client)
-	return &Catalog{discovery: client, cached: cached, mapper: restmapper.NewDeferredDiscoveryRESTMapperWithContext(cached), schemas: newSchemas(client)}
+	mapper := restmapper.NewDeferredDiscoveryRESTMapperWithContext(cached)
+	return &Catalog{discovery: client, cached: cached, mapper: mapper, schemas: newSchemas(client)}
 }
 
 // Version returns the version of the API server, such as "v1.37.2".
@@ -77,5 +78,5 @@ func (c *Catalog) ForgetTypes(ctx context.Context) {
 	c.schemas.forget()
 }
 
-// Mapper returns a mapper from kinds to what the cluster serves, for libraries that need one.
+// Mapper returns a mapper from kinds to what the cluster serves, for tests.
 func (c *Catalog) Mapper() meta.RESTMapper { return c.mapper }

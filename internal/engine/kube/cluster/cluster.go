@@ -161,5 +161,5 @@ func (c *Cluster) UseID(id string) {
 	c.id, c.given = id, true
 }
 
-// Dynamic returns the underlying client, for libraries that need one.
+// Dynamic returns the underlying client, with which tests act as other users.
 func (c *Cluster) Dynamic() dynamic.Interface { return c.dynamic }

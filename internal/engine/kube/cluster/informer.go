@@ -2,14 +2,26 @@ package cluster
 
 import (
 	"context"
+	"errors"
+	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/client-go/tools/cache"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+const (
+	// longestSilence is how long an informer trusts a watch that reports nothing.
+	longestSilence = 20 * time.Second
+	// shortestPause and longestPause limit the time between two lists while watches fail.
+	shortestPause, longestPause = 250 * time.Millisecond, 2 * time.Second
+	// lastReadLimit is how long the read after a timeout may take.
+	lastReadLimit = 5 * time.Second
 )
 
 // Selection names objects of one type. An empty field selects all.
@@ -25,37 +37,156 @@ func (s Selection) narrow(options metav1.ListOptions) metav1.ListOptions {
 	return options
 }
 
+// A feed reads the objects of a selection.
+type feed interface {
+	// list returns the current objects, and the resource version at which a watch continues.
+	list(context.Context) ([]metav1.Object, string, error)
+	watch(ctx context.Context, version string) (watch.Interface, error)
+}
+
+// listPage is one answer to a list request.
+type listPage interface {
+	runtime.Object
+	metav1.ListInterface
+}
+
 // watchable is a client for whole objects, or for their metadata.
-type watchable[List runtime.Object] interface {
-	List(context.Context, metav1.ListOptions) (List, error)
+type watchable[Page listPage] interface {
+	List(context.Context, metav1.ListOptions) (Page, error)
 	Watch(context.Context, metav1.ListOptions) (watch.Interface, error)
 }
 
-// newInformer returns an informer for objects of the same Go type as example. It calls changed after each
-// change, from another goroutine.
-func newInformer[List runtime.Object](client watchable[List], selected Selection, example runtime.Object, changed func()) cache.SharedInformer {
-	informer := cache.NewSharedInformer(&cache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
-			return client.List(ctx, selected.narrow(options))
-		},
-		WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
-			return client.Watch(ctx, selected.narrow(options))
-		},
-	}, example, 0)
-	// This only fails for an informer that has stopped.
-	_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
-		AddFunc: func(any) { changed() }, UpdateFunc: func(_, _ any) { changed() }, DeleteFunc: func(any) { changed() },
-	})
-	return informer
+// clientFeed is the feed of one client.
+type clientFeed[Page listPage] struct {
+	client   watchable[Page]
+	selected Selection
 }
 
-// runInformer runs an informer until the context ends. It returns when the informer has read all objects.
-func runInformer(ctx context.Context, informer cache.SharedInformer) error {
-	go informer.RunWithContext(ctx)
-	select {
-	case <-informer.HasSyncedChecker().Done():
-		return nil
-	case <-ctx.Done():
-		return context.Cause(ctx)
+func feedOf[Page listPage](client watchable[Page], selected Selection) feed {
+	return clientFeed[Page]{client, selected}
+}
+
+func (f clientFeed[Page]) list(ctx context.Context) (all []metav1.Object, version string, err error) {
+	all, err = allPages(ctx, f.selected.Labels, func(ctx context.Context, options metav1.ListOptions) (Page, error) {
+		return f.client.List(ctx, f.selected.narrow(options))
+	}, func(page Page) (items []metav1.Object) {
+		version = page.GetResourceVersion()
+		// This only fails for a type without items.
+		_ = meta.EachListItem(page, func(item runtime.Object) error {
+			if obj, ok := item.(metav1.Object); ok {
+				items = append(items, obj)
+			}
+			return nil
+		})
+		return items
+	})
+	return all, version, err
+}
+
+func (f clientFeed[Page]) watch(ctx context.Context, version string) (watch.Interface, error) {
+	return f.client.Watch(ctx, f.selected.narrow(metav1.ListOptions{ResourceVersion: version}))
+}
+
+// An informer reports the changes of some objects. Every wait uses one.
+//
+// It does not trust its watch alone, because proxies refuse watches, hold them back, or drop their
+// bookmarks. So it begins with a list, and lists again when the watch fails, ends or stays silent. The
+// informers of client-go wait for a bookmark, never notice silence, and pause for up to a minute.
+type informer struct {
+	feed feed
+	// changed gets each new version of an object, and the last one of a deleted object.
+	changed func(obj metav1.Object, deleted bool)
+	// listed gets the result of each list, after the changes that the list has found.
+	listed func(error)
+
+	known map[types.NamespacedName]metav1.Object
+	// listing means that known is incomplete, because the changes of a list are being reported.
+	listing bool
+}
+
+// run calls the informer's functions, one at a time, until the context ends. If the cause is
+// [context.DeadlineExceeded], it lists once more, so that nothing times out without a last read.
+func (i *informer) run(ctx context.Context) {
+	for pause := shortestPause; ctx.Err() == nil; pause = min(2*pause, longestPause) {
+		next := time.After(pause)
+		if version, ok := i.list(ctx); ok && ctx.Err() == nil {
+			i.watch(ctx, version)
+		}
+		select {
+		case <-ctx.Done():
+		case <-next:
+		}
 	}
+	if errors.Is(context.Cause(ctx), context.DeadlineExceeded) {
+		last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastReadLimit)
+		defer cancel()
+		i.list(last)
+	}
+}
+
+// list reports how the current objects differ from the known ones.
+func (i *informer) list(ctx context.Context) (version string, ok bool) {
+	all, version, err := i.feed.list(ctx)
+	if err != nil {
+		if ctx.Err() == nil {
+			i.listed(err)
+		}
+		return "", false
+	}
+	missing := i.known
+	i.listing = true
+	i.known = make(map[types.NamespacedName]metav1.Object, len(all))
+	for _, obj := range all {
+		key := keyOf(obj)
+		i.known[key] = obj
+		// Some aggregated APIs have no resource versions.
+		if old := missing[key]; old == nil || obj.GetResourceVersion() == "" || old.GetResourceVersion() != obj.GetResourceVersion() {
+			i.changed(obj, false)
+		}
+		delete(missing, key)
+	}
+	for _, obj := range missing {
+		i.changed(obj, true)
+	}
+	i.listing = false
+	i.listed(nil)
+	return version, true
+}
+
+// watch reports changes until the watch fails, ends or stays silent. The reason does not matter,
+// because the next list either replaces the watch or fails, too.
+func (i *informer) watch(ctx context.Context, version string) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	silence := time.AfterFunc(longestSilence, cancel)
+	defer silence.Stop()
+	stream, err := i.feed.watch(ctx, version)
+	if err != nil {
+		return
+	}
+	defer stream.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case e := <-stream.ResultChan():
+			obj, ok := e.Object.(metav1.Object)
+			switch {
+			case !ok || e.Type == watch.Error:
+				return
+			case e.Type == watch.Bookmark:
+				continue
+			case e.Type == watch.Deleted:
+				delete(i.known, keyOf(obj))
+			default:
+				i.known[keyOf(obj)] = obj
+			}
+			i.changed(obj, e.Type == watch.Deleted)
+			silence.Reset(longestSilence)
+		}
+	}
+}
+
+func keyOf(obj metav1.Object) types.NamespacedName {
+	return types.NamespacedName{Namespace: obj.GetNamespace(), Name: obj.GetName()}
 }

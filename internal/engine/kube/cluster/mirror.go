@@ -2,54 +2,83 @@ package cluster
 
 import (
 	"context"
-	"errors"
-	"sync/atomic"
+	"maps"
+	"slices"
+	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/client-go/tools/cache"
+	"k8s.io/apimachinery/pkg/types"
 )
 
-// Mirror is a copy of some objects that a watch keeps up to date.
+// Mirror is a copy of some objects that an informer keeps up to date.
 type Mirror struct {
-	store   cache.Store
-	refusal atomic.Pointer[error]
+	mu      sync.Mutex
+	objects map[types.NamespacedName]*unstructured.Unstructured
+	refusal error
 }
 
 // Mirror reads objects, and watches them until the context ends. It calls changed after each change,
 // from another goroutine. If the connection breaks later, the watch resumes by itself.
 func (c *Cluster) Mirror(ctx context.Context, selected Selection, changed func()) (*Mirror, error) {
-	informer := newInformer(c.resource(selected.Type, selected.Namespace), selected, &unstructured.Unstructured{}, changed)
-	m := &Mirror{store: informer.GetStore()}
-	ctx, stop := context.WithCancelCause(ctx)
-	// This only fails for an informer that has started.
-	_ = informer.SetWatchErrorHandler(func(_ *cache.Reflector, err error) {
-		if apierrors.IsForbidden(err) || apierrors.IsUnauthorized(err) || !informer.HasSynced() {
-			if answer, ok := errors.AsType[*apierrors.StatusError](err); ok {
-				err = answer // The informer adds the name of a Go type.
-			}
-			m.refusal.Store(&err)
-			stop(err)
+	m := &Mirror{objects: map[types.NamespacedName]*unstructured.Unstructured{}}
+	running, stop := context.WithCancel(context.WithoutCancel(ctx))
+	// Nobody looks at a mirror after its context has ended, so it needs no last read.
+	context.AfterFunc(ctx, stop)
+	synced := make(chan struct{})
+	isSynced := false
+	i := &informer{feed: feedOf(c.resource(selected.Type, selected.Namespace), selected)}
+	i.changed = func(obj metav1.Object, deleted bool) {
+		m.enter(obj, deleted)
+		changed()
+	}
+	i.listed = func(err error) {
+		switch {
+		case err == nil && !isSynced:
+			isSynced = true
+			close(synced)
+		case err != nil && !isSynced, apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
+			m.refuse(err)
+			stop()
 			changed()
 		}
-	})
-	if err := runInformer(ctx, informer); err != nil {
-		return nil, err
 	}
-	return m, nil
+	go i.run(running)
+	select {
+	case <-synced:
+		return m, nil
+	case <-running.Done():
+		if _, err := m.Objects(); err != nil {
+			return nil, err
+		}
+		return nil, context.Cause(ctx)
+	}
 }
 
-// Objects returns the current objects. Don't change them. It fails if the API server has refused the
-// watch.
+func (m *Mirror) enter(obj metav1.Object, deleted bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if whole, ok := obj.(*unstructured.Unstructured); ok && !deleted {
+		m.objects[keyOf(obj)] = whole
+	} else {
+		delete(m.objects, keyOf(obj))
+	}
+}
+
+func (m *Mirror) refuse(err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.refusal = err
+}
+
+// Objects returns the current objects. Don't change them. It fails if the API server has refused to
+// list them.
 func (m *Mirror) Objects() ([]*unstructured.Unstructured, error) {
-	if err := m.refusal.Load(); err != nil {
-		return nil, *err
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.refusal != nil {
+		return nil, m.refusal
 	}
-	var all []*unstructured.Unstructured
-	for _, item := range m.store.List() {
-		if obj, ok := item.(*unstructured.Unstructured); ok {
-			all = append(all, obj)
-		}
-	}
-	return all, nil
+	return slices.Collect(maps.Values(m.objects)), nil
 }

@@ -2,59 +2,133 @@ package cluster
 
 import (
 	"context"
-	"slices"
+	"errors"
+	"sync"
+	"sync/atomic"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/tools/cache"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/watch"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// AwaitMetadata watches the objects that [Cluster.ListMetadata] would return until a condition on
-// all of them holds. It fails if the context ends first.
-func (c *Cluster) AwaitMetadata(ctx context.Context, t object.Type, namespace, selector string, holds func([]metav1.PartialObjectMetadata) bool) error {
-	return c.await(ctx, Selection{Type: t, Namespace: namespace, Labels: selector}, holds)
+// Event is one message of a [Watch].
+type Event struct {
+	Type Report
+	// ID names the object of the types [Changed] and [Deleted].
+	ID object.ID
+	// Object is set for the type [Changed].
+	Object *unstructured.Unstructured
+	// Err is set for the type [Refused].
+	Err error
 }
 
-// AwaitGone watches one object until it is gone, or until another one with the same name has taken
-// its place. It fails when the context ends first.
-func (c *Cluster) AwaitGone(ctx context.Context, t object.Type, namespace, name string, uid types.UID) error {
-	return c.await(ctx, Selection{Type: t, Namespace: namespace, Name: name}, func(found []metav1.PartialObjectMetadata) bool {
-		return !slices.ContainsFunc(found, func(obj metav1.PartialObjectMetadata) bool { return obj.UID == uid })
-	})
+// Report says what an [Event] is about.
+type Report int
+
+const (
+	// Changed reports an object that exists at the start, is new, or has changed.
+	Changed Report = iota
+	// Deleted reports an object that was deleted, or that is no longer selected.
+	Deleted
+	// Synced follows the objects that exist at the start. A watch sends it once.
+	Synced
+	// Refused means that the user has no permission to list the objects.
+	Refused
+)
+
+// Watch reports the selected objects and their changes until the context ends. After a timeout, it reads
+// them once more. Then it closes the channel. Read the channel to its end.
+//
+// Watch only needs the GVK of each type. A type has no objects while the cluster does not serve it.
+func Watch(ctx context.Context, c *Cluster, selections []Selection) <-chan Event {
+	feeds := make([]feed, len(selections))
+	for i, selected := range selections {
+		feeds[i] = emptyIfUnserved{&discoveringFeed{cluster: c, selected: selected}}
+	}
+	return merge(ctx, feeds)
 }
 
-// await watches the selected objects of a type until a condition on all of them holds.
-func (c *Cluster) await(ctx context.Context, selected Selection, holds func([]metav1.PartialObjectMetadata) bool) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	changed := make(chan struct{}, 1)
-	informer := newInformer(c.metadata.Resource(selected.Type.Resource).Namespace(selected.Namespace), selected, &metav1.PartialObjectMetadata{}, func() {
-		select {
-		case changed <- struct{}{}:
-		default:
-		}
-	})
-	if err := runInformer(ctx, informer); err != nil {
-		return err
-	}
-	for !holds(metadataIn(informer.GetStore())) {
-		select {
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case <-changed:
+// merge runs an informer for each feed, and sends the reports of all of them to one channel.
+func merge(ctx context.Context, feeds []feed) <-chan Event {
+	events := make(chan Event)
+	changed := func(obj metav1.Object, deleted bool) {
+		if whole, ok := obj.(*unstructured.Unstructured); ok && deleted {
+			events <- Event{Type: Deleted, ID: object.IDOf(whole)}
+		} else if ok {
+			events <- Event{Type: Changed, ID: object.IDOf(whole), Object: whole}
 		}
 	}
-	return nil
+	var running sync.WaitGroup
+	var synced atomic.Int64
+	for _, objects := range feeds {
+		isSynced := false
+		i := &informer{feed: objects, changed: changed, listed: func(err error) {
+			switch {
+			case apierrors.IsForbidden(err):
+				events <- Event{Type: Refused, Err: err}
+			case err == nil && !isSynced:
+				if isSynced = true; synced.Add(1) == int64(len(feeds)) {
+					events <- Event{Type: Synced}
+				}
+			}
+		}}
+		running.Go(func() { i.run(ctx) })
+	}
+	go func() {
+		running.Wait()
+		close(events)
+	}()
+	return events
 }
 
-func metadataIn(store cache.Store) []metav1.PartialObjectMetadata {
-	var all []metav1.PartialObjectMetadata
-	for _, item := range store.List() {
-		if obj, ok := item.(*metav1.PartialObjectMetadata); ok {
-			all = append(all, *obj)
-		}
-	}
-	return all
+// discoveringFeed finds out before each list how the cluster serves a kind.
+type discoveringFeed struct {
+	cluster  *Cluster
+	selected Selection
+	feed
 }
+
+func (f *discoveringFeed) list(ctx context.Context) ([]metav1.Object, string, error) {
+	all, version, err := f.listAsDiscovered(ctx)
+	if isUnserved(err) {
+		// The type may be newer than the discovery, or may have another version by now.
+		f.cluster.Catalog.ForgetTypes(ctx)
+		return f.listAsDiscovered(ctx)
+	}
+	return all, version, err
+}
+
+func (f *discoveringFeed) listAsDiscovered(ctx context.Context) ([]metav1.Object, string, error) {
+	served, err := f.cluster.Catalog.AnyTypeFor(ctx, f.selected.Type.GVK)
+	if err != nil {
+		return nil, "", err
+	}
+	f.feed = feedOf(f.cluster.resource(served, f.selected.Namespace), f.selected)
+	return f.feed.list(ctx)
+}
+
+// emptyIfUnserved is a feed that has no objects while the cluster does not serve their type.
+type emptyIfUnserved struct{ feed }
+
+func (f emptyIfUnserved) list(ctx context.Context) ([]metav1.Object, string, error) {
+	all, version, err := f.feed.list(ctx)
+	if isUnserved(err) {
+		return nil, unserved, nil
+	}
+	return all, version, err
+}
+
+func (f emptyIfUnserved) watch(ctx context.Context, version string) (watch.Interface, error) {
+	if version == unserved {
+		return nil, errors.New("the cluster does not serve the type")
+	}
+	return f.feed.watch(ctx, version)
+}
+
+// unserved stands for the resource version of a type that the cluster does not serve.
+const unserved = "unserved"
+
+func isUnserved(err error) bool { return err != nil && ReasonOf(err) == NotServed }

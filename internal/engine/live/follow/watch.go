@@ -26,12 +26,14 @@ type Observer struct {
 const settle = 100 * time.Millisecond
 
 // Watch follows a component until the result is final, or until a timeout if that is not zero. It
-// returns the last snapshot. While nothing changes, it sends no request.
+// returns the last snapshot. While nothing changes, it only checks now and then that its watches work.
 func Watch(ctx context.Context, s *session.Access, rec *record.Record, timeout time.Duration, observer Observer) (*Snapshot, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	s = AccessFor(s, rec)
-	w := &watcher{troubled: map[string]string{}, access: s, observer: observer, first: rec, record: rec, mirrors: newMirrors(s), logs: newLogs()}
+	w := &watcher{
+		troubled: map[string]string{}, access: s, observer: observer, first: rec, record: rec, mirrors: newMirrors(s), logs: newLogs(),
+	}
 	var over <-chan time.Time
 	if timeout > 0 {
 		over = time.After(timeout)
@@ -48,8 +50,7 @@ func Watch(ctx context.Context, s *session.Access, rec *record.Record, timeout t
 		case <-settled:
 			look = w.mirrors.changed
 		case <-w.expires:
-			w.expired = true
-			w.mirrors.notify()
+			w.expire(ctx)
 		case <-over:
 			return w.confirm(ctx, true)
 		case <-look:
@@ -75,6 +76,8 @@ type watcher struct {
 	version       string
 	// renewal is the resource version of the Lease. If it stays the same, the Lease expires.
 	renewal string
+	// reread is the version of the Lease when it last seemed to expire.
+	reread  string
 	expires <-chan time.Time
 	expired bool
 }
@@ -157,6 +160,17 @@ func (w *watcher) lease(ctx context.Context) lease {
 	return leaseHeld
 }
 
+// expire marks the Lease as expired, unless a read finds a renewal that the watch has not reported.
+func (w *watcher) expire(ctx context.Context) {
+	live, err := w.access.Own().Get(ctx, cluster.LeaseType, w.record.Namespace, record.SecretName(w.record.Name))
+	if err == nil && live.GetResourceVersion() != w.renewal && live.GetResourceVersion() != w.reread {
+		w.reread, w.expires = live.GetResourceVersion(), time.After(w.access.Leases.Duration)
+		return
+	}
+	w.expired = true
+	w.mirrors.notify()
+}
+
 // confirmed reads the component again, because each watch can be behind the others.
 func (w *watcher) confirmed(ctx context.Context) (*Snapshot, error) {
 	// A run saves the record before it releases the Lease.
@@ -169,7 +183,8 @@ func (w *watcher) confirmed(ctx context.Context) (*Snapshot, error) {
 		return nil, err
 	}
 	if !exists {
-		return &Snapshot{access: w.access, Record: w.record, Report: &health.Report{Component: w.record.Identity().String()}, Result: Deleted}, nil
+		report := &health.Report{Component: w.record.Identity().String()}
+		return &Snapshot{access: w.access, Record: w.record, Report: report, Result: Deleted}, nil
 	}
 	return read(ctx, w.access, w.record, w.first, held)
 }

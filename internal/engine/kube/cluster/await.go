@@ -1,0 +1,82 @@
+package cluster
+
+import (
+	"context"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// AwaitMetadata watches the objects that [Cluster.ListMetadata] would return until a condition on
+// all of them holds. It fails if the context ends first. After a timeout, it reads them once more.
+func (c *Cluster) AwaitMetadata(
+	ctx context.Context, t object.Type, namespace, selector string, holds func([]metav1.PartialObjectMetadata) bool,
+) error {
+	return await(ctx, metadataFeed(c, Selection{Type: t, Namespace: namespace, Labels: selector}), holds)
+}
+
+// AwaitGone watches one object until it is gone, or until another one with the same name has taken
+// its place. It fails when the context ends first.
+func (c *Cluster) AwaitGone(ctx context.Context, t object.Type, namespace, name string, uid types.UID) error {
+	return await(ctx, metadataFeed(c, Selection{Type: t, Namespace: namespace, Name: name}), func(found []metav1.PartialObjectMetadata) bool {
+		return !slices.ContainsFunc(found, func(obj metav1.PartialObjectMetadata) bool { return obj.UID == uid })
+	})
+}
+
+func metadataFeed(c *Cluster, selected Selection) feed {
+	objects := feedOf(c.metadata.Resource(selected.Type.Resource).Namespace(selected.Namespace), selected)
+	if object.IsBuiltin(selected.Type.Resource.Group) {
+		// Such a type does not disappear, so a 404 comes from a proxy and says nothing about the objects.
+		return objects
+	}
+	return emptyIfUnserved{objects}
+}
+
+// await watches objects until a condition on all of them holds. It outlasts every error.
+func await(ctx context.Context, objects feed, holds func([]metav1.PartialObjectMetadata) bool) error {
+	running, cancel := context.WithCancel(ctx)
+	defer cancel()
+	// The condition may send requests. It only gets the newest state, so that it cannot fall behind.
+	newest := make(chan []metav1.PartialObjectMetadata, 1)
+	i := &informer{feed: objects}
+	publish := func() {
+		select {
+		case <-newest:
+		default:
+		}
+		newest <- metadataOf(i.known)
+	}
+	i.changed = func(metav1.Object, bool) {
+		if !i.listing {
+			publish()
+		}
+	}
+	i.listed = func(err error) {
+		if err == nil {
+			publish()
+		}
+	}
+	go func() {
+		defer close(newest)
+		i.run(running)
+	}()
+	for found := range newest {
+		if holds(found) {
+			return nil
+		}
+	}
+	return context.Cause(ctx)
+}
+
+func metadataOf(known map[types.NamespacedName]metav1.Object) []metav1.PartialObjectMetadata {
+	all := make([]metav1.PartialObjectMetadata, 0, len(known))
+	for _, item := range known {
+		if obj, ok := item.(*metav1.PartialObjectMetadata); ok {
+			all = append(all, *obj)
+		}
+	}
+	return all
+}

@@ -786,10 +786,18 @@ func (r *rig) outOfTimeAtWatch() context.Context {
 }
 
 // outOfTimeAfterWatch returns a context that reaches its limit at the first read after a watch has
-// started.
+// started. It ends that watch, so that the read comes soon.
 func (r *rig) outOfTimeAfterWatch() context.Context {
 	ctx, end := context.WithCancelCause(r.Context())
 	var watching atomic.Bool
+	r.wire.mu.Lock()
+	r.wire.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
+		if req.URL.Query().Get("watch") == "true" && ctx.Err() == nil {
+			_ = resp.Body.Close()
+		}
+		return resp, nil
+	}
+	r.wire.mu.Unlock()
 	r.wire.onceBefore(func(q request) bool {
 		if strings.Contains(q.query, "watch=true") {
 			watching.Store(true)

@@ -31,6 +31,7 @@ linters:
         provider:
           files:
             - "**/internal/provider/*.go"
+            - "**/internal/provider/**/*.go"
             - "!**/*_test.go"
           deny:
             - pkg: k8s.io

@@ -43,7 +43,6 @@ var stages = map[string]string{
 	"manifest/generated":       "component kube/object manifest/render manifest/render/generate",
 	"component":                "kube/loss kube/object kube/status kube/crd",
 	"manifest/sandbox":         "kube/object manifest/postbuild manifest/render manifest/memfs manifest/sensitive",
-	"run":                      "",
 	"run/replacements":         "",
 	"run/hint":                 "",
 	"run/moves":                "kube/object component run/hint",
@@ -87,18 +86,27 @@ const (
 // shared are the packages that the engine and the report have in common. They import neither.
 var shared = []string{"internal/diff", "internal/redact", "internal/jsonvalue"}
 
+// providerParts are the packages below the provider, from the ground up.
+var providerParts = []string{
+	"internal/provider/wording", "internal/provider/values", "internal/provider/validate", "internal/provider/config",
+}
+
 // arrows names, for each package, the packages of the module that it may import.
 var arrows = allArrows()
 
 func allArrows() map[string][]string {
 	all := map[string][]string{
-		"main":                 {"internal/provider"},
-		"internal/provider":    append(inEngine(terraform), "internal/engine"),
-		"internal/engine":      inEngine(verbs),
-		"internal/plugin":      inEngine("component fault kube/object live/follow live/health live/record run/session"),
-		"internal/testcluster": {"internal/testneed"},
-		"internal/testcorpus":  {"internal/testneed"},
-		"internal/testneed":    {},
+		"main":                       {"internal/provider"},
+		"internal/provider":          slices.Concat(inEngine(terraform), providerParts, []string{"internal/engine"}),
+		"internal/provider/wording":  {},
+		"internal/provider/values":   inEngine("kube/object manifest/inputs"),
+		"internal/provider/validate": append(inEngine("kube/object component manifest/blueprint manifest/source"), providerParts[:2]...),
+		"internal/provider/config":   append(inEngine("kube/object kube/cluster component manifest/source run/session"), providerParts[:3]...),
+		"internal/engine":            inEngine(verbs),
+		"internal/plugin":            inEngine("component fault kube/object live/follow live/health live/record run/session"),
+		"internal/testcluster":       {"internal/testneed"},
+		"internal/testcorpus":        {"internal/testneed"},
+		"internal/testneed":          {},
 		// The report reads what Terraform prints. It is installed without the provider.
 		"internal/report":    shared,
 		"internal/diff":      {"internal/jsonvalue"},
@@ -122,7 +130,7 @@ func inEngine(names string) []string {
 // fences name packages of others, by prefix, and the only packages that may import them. A package
 // that has a fence of its own prefix is judged by the longest one.
 var fences = map[string][]string{
-	"github.com/hashicorp/terraform-": {"main", "internal/provider"},
+	"github.com/hashicorp/terraform-": append([]string{"main", "internal/provider"}, providerParts...),
 	"k8s.io/":                         belowProvider(),
 	"sigs.k8s.io/":                    belowProvider(),
 	"helm.sh/":                        {"internal/engine/manifest/source", "internal/engine/manifest/render", "internal/engine/manifest/render/helmlib", "internal/engine/live/release"},
@@ -132,10 +140,10 @@ var fences = map[string][]string{
 	"k8s.io/client-go/": {"internal/engine/kube/cluster", "internal/engine/manifest/render", "internal/engine/manifest/render/helmlib", "internal/testcluster"},
 }
 
-// belowProvider returns the packages that know Kubernetes, which is all but the two on top.
+// belowProvider returns the packages that know Kubernetes, which is all but main and the provider.
 func belowProvider() []string {
 	return slices.DeleteFunc(slices.Collect(maps.Keys(arrows)), func(pkg string) bool {
-		return pkg == "main" || pkg == "internal/provider"
+		return pkg == "main" || strings.HasPrefix(pkg, "internal/provider")
 	})
 }
 

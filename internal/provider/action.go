@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/operate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
 // componentAction is the common part of the actions.
@@ -38,10 +39,10 @@ func (a *componentAction) Configure(_ context.Context, req action.ConfigureReque
 // actionSchema returns a schema with the attributes of all actions, and some more.
 func actionSchema(description string, more map[string]schema.Attribute) schema.Schema {
 	attributes := map[string]schema.Attribute{
-		"cluster":   schema.StringAttribute{Optional: true, Validators: []validator.String{clusterName}, MarkdownDescription: "Name of the provider's block `cluster`. Default: the main cluster."},
-		"namespace": schema.StringAttribute{Required: true, Validators: []validator.String{dnsLabel()}, MarkdownDescription: "Namespace of the component."},
-		"name":      schema.StringAttribute{Required: true, Validators: []validator.String{dnsSubdomain(maxNameLength)}, MarkdownDescription: "Name of the component."},
-		"timeout":   schema.StringAttribute{Optional: true, Validators: []validator.String{positiveDuration()}, MarkdownDescription: "Time limit. Default: `" + fault.ShortDuration(defaultReadyTimeout) + "`."},
+		"cluster":   schema.StringAttribute{Optional: true, Validators: []validator.String{validate.ClusterName()}, MarkdownDescription: "Name of the provider's block `cluster`. Default: the main cluster."},
+		"namespace": schema.StringAttribute{Required: true, Validators: []validator.String{validate.DNSLabel()}, MarkdownDescription: "Namespace of the component."},
+		"name":      schema.StringAttribute{Required: true, Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)}, MarkdownDescription: "Name of the component."},
+		"timeout":   schema.StringAttribute{Optional: true, Validators: []validator.String{validate.PositiveDuration()}, MarkdownDescription: "Time limit. Default: `" + fault.ShortDuration(defaultReadyTimeout) + "`."},
 		"show_logs": schema.BoolAttribute{Optional: true, MarkdownDescription: "Shows logs even if they [cannot be masked](../guides/watching.md#logs-and-secrets)."},
 	}
 	maps.Copy(attributes, more)
@@ -51,7 +52,7 @@ func actionSchema(description string, more map[string]schema.Attribute) schema.S
 // accountOfAction returns the attribute service_account_name of the actions that write.
 func accountOfAction() schema.StringAttribute {
 	return schema.StringAttribute{
-		Optional: true, Validators: []validator.String{dnsSubdomain(253)},
+		Optional: true, Validators: []validator.String{validate.DNSSubdomain(253)},
 		MarkdownDescription: "Service account that writes. Default: that of the last apply. Set it if others can edit the Secrets of the namespace.",
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // ModifyPlan plans and checks files, digest and version.
@@ -31,7 +32,7 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		return
 	}
 	plan.setID()
-	if len(unknownOf(ctx, map[string]attr.Value{"files": configured, "directory": plan.Directory, "name": plan.Name, "namespace": plan.Namespace, "cluster": plan.Cluster, "storage": plan.Storage})) > 0 {
+	if len(values.UnknownNames(ctx, map[string]attr.Value{"files": configured, "directory": plan.Directory, "name": plan.Name, "namespace": plan.Namespace, "cluster": plan.Cluster, "storage": plan.Storage})) > 0 {
 		plan.setUnknown(ctx)
 		resp.Diagnostics.Append(resp.Plan.Set(ctx, &plan)...)
 		return
@@ -60,7 +61,7 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	plan.setContent(textsOf(plan.Files), digest)
+	plan.setContent(values.Texts(plan.Files), digest)
 	resp.Diagnostics.Append(resp.Plan.Set(ctx, &plan)...)
 }
 

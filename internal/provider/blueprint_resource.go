@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 var (
@@ -54,7 +55,7 @@ func (r *blueprintResource) ConfigValidators(context.Context) []resource.ConfigV
 func (r *blueprintResource) ValidateConfig(ctx context.Context, req resource.ValidateConfigRequest, resp *resource.ValidateConfigResponse) {
 	var config blueprintModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &config)...)
-	unknown := unknownOf(ctx, map[string]attr.Value{"files": config.Files, "directory": config.Directory})
+	unknown := values.UnknownNames(ctx, map[string]attr.Value{"files": config.Files, "directory": config.Directory})
 	if resp.Diagnostics.HasError() || len(unknown) > 0 || config.Files.IsNull() || config.Directory.IsNull() {
 		return
 	}

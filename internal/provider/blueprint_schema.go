@@ -15,6 +15,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // defaultHistoryLimit is the number of earlier versions that a blueprint keeps.
@@ -47,13 +49,13 @@ func blueprintSchema() schema.Schema {
 				Required:            true,
 				MarkdownDescription: "Name of the blueprint, a DNS subdomain without `--`. If you change it, the blueprint is replaced.",
 				PlanModifiers:       replace,
-				Validators:          []validator.String{blueprintName()},
+				Validators:          []validator.String{validate.BlueprintName()},
 			},
 			"namespace": schema.StringAttribute{
 				Required:            true,
 				MarkdownDescription: "Namespace of the blueprint. The provider creates it if it does not exist. If you change it, the blueprint is replaced.",
 				PlanModifiers:       replace,
-				Validators:          []validator.String{dnsLabel()},
+				Validators:          []validator.String{validate.DNSLabel()},
 			},
 			"cluster": clusterAttribute("blueprint", replace),
 			"files": schema.MapAttribute{
@@ -61,7 +63,7 @@ func blueprintSchema() schema.Schema {
 				MarkdownDescription: "Files of the blueprint, as a map from paths to contents: `{ \"app.yaml\" = file(\"app.yaml\") }`. Paths are " +
 					"relative, and can contain folders. The files can have 10 MiB together. Terraform shows them and keeps them in its state, so use templates " +
 					"or encrypted files for secret values. With `directory`, the provider fills in this attribute.",
-				Validators: []validator.Map{someFiles{}},
+				Validators: []validator.Map{validate.SomeFiles()},
 			},
 			"directory": schema.StringAttribute{
 				Optional: true,
@@ -99,7 +101,7 @@ func (m blueprintModel) identity() component.Identity {
 
 // storage returns where the blueprint is stored.
 func (m blueprintModel) storage() blueprint.Storage {
-	return blueprint.Storage(stringOr(m.Storage, blueprint.Storages[0]))
+	return blueprint.Storage(values.StringOr(m.Storage, blueprint.Storages[0]))
 }
 
 // otherStorage replaces a blueprint if its storage changes. To write out the default is not a
@@ -120,19 +122,8 @@ func (m blueprintModel) blueprint() blueprint.Blueprint {
 		limit = m.HistoryLimit.ValueInt64()
 	}
 	return blueprint.Blueprint{
-		Identity: m.identity(), Storage: m.storage(), Files: textsOf(m.Files), HistoryLimit: int(limit), Inputs: inputsOf(m, blueprintSchema()),
+		Identity: m.identity(), Storage: m.storage(), Files: values.Texts(m.Files), HistoryLimit: int(limit), Inputs: inputsOf(m, blueprintSchema()),
 	}
-}
-
-// textsOf returns the texts of a known map.
-func textsOf(files types.Map) map[string]string {
-	texts := make(map[string]string, len(files.Elements()))
-	for name, element := range files.Elements() {
-		if text, ok := element.(types.String); ok {
-			texts[name] = text.ValueString()
-		}
-	}
-	return texts
 }
 
 // setID sets the ID, which is unknown until the identity is known.
@@ -153,7 +144,7 @@ func (m *blueprintModel) setContent(files map[string]string, digest string) {
 
 // setUnknown plans the attributes that depend on the files as known after apply.
 func (m *blueprintModel) setUnknown(ctx context.Context) {
-	if len(unknownOf(ctx, map[string]attr.Value{"directory": m.Directory})) > 0 {
+	if len(values.UnknownNames(ctx, map[string]attr.Value{"directory": m.Directory})) > 0 {
 		m.Files = types.MapUnknown(types.StringType)
 	}
 	m.Digest, m.Version = types.StringUnknown(), types.StringUnknown()

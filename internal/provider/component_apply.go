@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // on_not_ready = "warn" returns the planned values, because Terraform accepts others only together
@@ -62,7 +63,7 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 		return req.state
 	}
 	state := req.state
-	result, err := e.Apply(ctx, plan, knownTexts(req.planned.Objects))
+	result, err := e.Apply(ctx, plan, values.KnownTexts(req.planned.Objects))
 	if result.Started {
 		if !result.RolledBack || state == nil {
 			state = req.planned

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/attr"
+
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // Every attribute of a component can change its rendered objects, except for those in these lists.
@@ -29,14 +31,14 @@ var (
 // unknownInputs returns the names of unknown attributes that can change the rendered objects. It
 // leaves out attributes that can be unknown in parts.
 func (m componentModel) unknownInputs(ctx context.Context) []string {
-	return unknownOf(ctx, m.without(append(slices.Clone(partlyUnknown), handlingAttributes...)))
+	return values.UnknownNames(ctx, m.without(append(slices.Clone(partlyUnknown), handlingAttributes...)))
 }
 
 // unknownSettings returns the names of unknown attributes that decide how the objects are applied.
 func (m componentModel) unknownSettings(ctx context.Context) []string {
 	settings := attributesOf(reflect.ValueOf(m))
 	maps.DeleteFunc(settings, func(name string, _ attr.Value) bool { return !slices.Contains(handlingAttributes, name) })
-	return unknownOf(ctx, settings)
+	return values.UnknownNames(ctx, settings)
 }
 
 // without returns the attributes that a user can set, except for some.

@@ -13,6 +13,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // decryptionModel is the block decryption.
@@ -43,10 +45,10 @@ func decryptionBlock() schema.Block {
 				MarkdownDescription: "Secret with the keys. Entries `*.agekey` contain age identities, and entries `*.asc` armored PGP private keys.",
 				Attributes: map[string]schema.Attribute{
 					"namespace": schema.StringAttribute{
-						Optional: true, MarkdownDescription: "Namespace of the Secret. Default: the component's namespace.", Validators: []validator.String{dnsLabel()},
+						Optional: true, MarkdownDescription: "Namespace of the Secret. Default: the component's namespace.", Validators: []validator.String{validate.DNSLabel()},
 					},
 					"name": schema.StringAttribute{
-						Optional: true, MarkdownDescription: "Name of the Secret. It is required.", Validators: []validator.String{dnsSubdomain(253)},
+						Optional: true, MarkdownDescription: "Name of the Secret. It is required.", Validators: []validator.String{validate.DNSSubdomain(253)},
 					},
 				},
 			},
@@ -56,17 +58,17 @@ func decryptionBlock() schema.Block {
 
 // decryption reads the block decryption.
 func (m componentModel) decryption(diags *diag.Diagnostics) *component.Decryption {
-	model := objectAs[decryptionModel](m.Decryption)
+	model := values.ObjectAs[decryptionModel](m.Decryption)
 	if model == nil {
 		return nil
 	}
 	decryption := &component.Decryption{Environment: model.Environment.ValueBool()}
-	secret := objectAs[secretModel](model.Secret)
+	secret := values.ObjectAs[secretModel](model.Secret)
 	if secret != nil {
 		if secret.Name.IsNull() {
 			diags.AddAttributeError(path.Root("decryption").AtName("secret"), "Missing name of the Secret", "Set the attribute name in the block secret.")
 		}
-		decryption.Secret = &component.Reference{Kind: "Secret", Namespace: stringOr(secret.Namespace, m.Namespace.ValueString()), Name: secret.Name.ValueString()}
+		decryption.Secret = &component.Reference{Kind: "Secret", Namespace: values.StringOr(secret.Namespace, m.Namespace.ValueString()), Name: secret.Name.ValueString()}
 	}
 	return decryption
 }
@@ -121,7 +123,7 @@ func postBuildBlock() schema.Block {
 				Optional: true, ElementType: types.StringType,
 				MarkdownDescription: "Values of variables. They replace `${NAME}` and `${NAME:-default}` in all objects. A variable without a value and a default " +
 					"is an error. See [Variables](../guides/post-build.md#variables).",
-				Validators: []validator.Map{mapvalidator.KeysAre(pattern(`^[_A-Za-z][_A-Za-z0-9]*$`, "must be a name of letters, digits and underscores"))},
+				Validators: []validator.Map{mapvalidator.KeysAre(validate.Pattern(`^[_A-Za-z][_A-Za-z0-9]*$`, "must be a name of letters, digits and underscores"))},
 			},
 			"config_hash": schema.BoolAttribute{
 				Optional: true,
@@ -187,7 +189,7 @@ func imageBlock() schema.Block {
 
 // postBuild reads the block post_build.
 func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) *component.PostBuild {
-	model := objectAs[postBuildModel](m.PostBuild)
+	model := values.ObjectAs[postBuildModel](m.PostBuild)
 	if model == nil {
 		return nil
 	}
@@ -202,7 +204,7 @@ func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) 
 	}
 	for _, from := range elementsAs[sourceOfVariables](ctx, model.SubstituteFrom, diags) {
 		build.SubstituteFrom = append(build.SubstituteFrom, component.Reference{
-			Kind: from.Kind.ValueString(), Namespace: stringOr(from.Namespace, m.Namespace.ValueString()), Name: from.Name.ValueString(), Optional: from.Optional.ValueBool(),
+			Kind: from.Kind.ValueString(), Namespace: values.StringOr(from.Namespace, m.Namespace.ValueString()), Name: from.Name.ValueString(), Optional: from.Optional.ValueBool(),
 		})
 	}
 	for _, patch := range elementsAs[patchModel](ctx, model.Patches, diags) {
@@ -218,7 +220,7 @@ func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) 
 
 func (p patchModel) patch() component.Patch {
 	patch := component.Patch{Patch: p.Patch.ValueString()}
-	target := objectAs[targetModel](p.Target)
+	target := values.ObjectAs[targetModel](p.Target)
 	if target != nil {
 		patch.Target = &component.PatchTarget{
 			Group: target.Group.ValueString(), Version: target.Version.ValueString(), Kind: target.Kind.ValueString(),

@@ -14,6 +14,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
 // component converts the model for the engine. writeOnly are values that are only in the
@@ -24,26 +26,26 @@ func (m componentModel) component(ctx context.Context, writeOnly types.Dynamic, 
 	given, unknownSource := m.source(ctx)
 	unknown = append(unknown, unknownSource...)
 	read := func(attribute string, value attr.Value) map[string]any {
-		values, open, err := readValues(value)
+		content, open, err := values.Read(value)
 		if err != nil {
-			diags.AddAttributeError(path.Root(attribute), "Invalid "+attribute, sentence(err.Error()))
+			diags.AddAttributeError(path.Root(attribute), "Invalid "+attribute, wording.Sentence(err.Error()))
 		}
 		for _, name := range open {
 			unknown = append(unknown, underValues(attribute, name))
 		}
-		return values
+		return content
 	}
-	values := read("values", m.Values)
+	public := read("values", m.Values)
 	unresolved, unknownBuild := m.unresolvedVariables(ctx)
 	unknown = append(unknown, unknownBuild...)
 	c = component.Component{
 		Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString(),
 		Content: component.Content{
-			Source: given.files, Blueprint: given.blueprint, Path: m.Path.ValueString(), Values: values,
+			Source: given.files, Blueprint: given.blueprint, Path: m.Path.ValueString(), Values: public,
 			SourceRevision: m.SourceRevision.ValueString(), SourceDigest: m.SourceDigest.ValueString(),
 			ValuesFrom: references(ctx, m.ValuesFrom, m.Namespace.ValueString(), diags), Sensitive: read("sensitive_values", m.SensitiveValues),
 			WriteOnly: read("values_wo", writeOnly), WriteOnlyRevision: m.ValuesWORevision.ValueInt64(),
-			Regenerate: knownTexts(m.Regenerate),
+			Regenerate: values.KnownTexts(m.Regenerate),
 			Decryption: m.decryption(diags), PostBuild: m.postBuild(ctx, diags), Unresolved: unresolved,
 			TargetNamespace: m.TargetNamespace.ValueString(), TargetName: m.TargetName.ValueString(), Stopped: m.Stopped.ValueBool(), StopDaemonSets: m.StopDaemonSets.ValueBool(),
 			Defaults: component.Defaults{
@@ -56,7 +58,7 @@ func (m componentModel) component(ctx context.Context, writeOnly types.Dynamic, 
 			HelmVersion: int(m.HelmVersion.ValueInt64()), KubernetesVersion: m.KubernetesVersion.ValueString(), APIVersions: setTexts(m.APIVersions),
 			AdditionalManagedTypes: texts(m.AdditionalManagedTypes),
 			Export:                 exportOf(m.Export),
-			ReadyWhen:              knownTexts(m.ReadyWhen), FailedWhen: knownTexts(m.FailedWhen),
+			ReadyWhen:              values.KnownTexts(m.ReadyWhen), FailedWhen: values.KnownTexts(m.FailedWhen),
 			IgnoreFields: fieldPathsOf(m.IgnoreFields), SensitiveFields: fieldPathsOf(m.SensitiveFields),
 		},
 		Handling: component.Handling{
@@ -99,27 +101,11 @@ func references(ctx context.Context, blocks types.List, namespace string, diags 
 	var all []component.Reference
 	for _, model := range models {
 		all = append(all, component.Reference{
-			Kind: model.Kind.ValueString(), Namespace: stringOr(model.Namespace, namespace), Name: model.Name.ValueString(),
+			Kind: model.Kind.ValueString(), Namespace: values.StringOr(model.Namespace, namespace), Name: model.Name.ValueString(),
 			Key: model.Key.ValueString(), Optional: model.Optional.ValueBool(),
 		})
 	}
 	return all
-}
-
-// unknownOf returns the names of the values that are not completely known.
-func unknownOf(ctx context.Context, inputs map[string]attr.Value) []string {
-	var unknown []string
-	for _, name := range slices.Sorted(maps.Keys(inputs)) {
-		// A map that no configuration has set has no type either, which its conversion needs.
-		if inputs[name].IsNull() {
-			continue
-		}
-		// An element of a set can be unknown, too.
-		if value, err := inputs[name].ToTerraformValue(ctx); err != nil || !value.IsFullyKnown() {
-			unknown = append(unknown, name)
-		}
-	}
-	return unknown
 }
 
 // unresolvedVariables returns the unknown variables of the block post_build. unknown names the other
@@ -133,7 +119,7 @@ func (m componentModel) unresolvedVariables(ctx context.Context) (names, unknown
 	}
 	rest := maps.Clone(m.PostBuild.Attributes())
 	delete(rest, "substitute")
-	for _, name := range unknownOf(ctx, rest) {
+	for _, name := range values.UnknownNames(ctx, rest) {
 		unknown = append(unknown, "post_build."+name)
 	}
 	variables, ok := m.PostBuild.Attributes()["substitute"].(types.Map)
@@ -194,14 +180,14 @@ func (m *componentModel) setState(state record.State) {
 // prior returns what state and private state contain about the component.
 func (m componentModel) prior(memory record.Private) record.Prior {
 	return record.Prior{Private: memory, State: record.State{
-		Objects: knownTexts(m.Objects), Changes: knownTexts(m.Changes), Exports: m.knownExports(), Revision: m.Revision.ValueInt64(), Status: m.Status.ValueString(),
+		Objects: values.KnownTexts(m.Objects), Changes: values.KnownTexts(m.Changes), Exports: m.knownExports(), Revision: m.Revision.ValueInt64(), Status: m.Status.ValueString(),
 		ChartInfo: m.chartInfo(), Artifact: m.artifact(),
 	}}
 }
 
 // artifact returns the attribute artifact. It is empty if that is not known.
 func (m computedModel) artifact() component.Artifact {
-	artifact := objectAs[artifactModel](m.Artifact)
+	artifact := values.ObjectAs[artifactModel](m.Artifact)
 	if artifact == nil {
 		return component.Artifact{}
 	}
@@ -215,22 +201,6 @@ func knownEntries(attribute types.Map) map[string]string {
 		if text, ok := value.(types.String); ok && !text.IsUnknown() {
 			texts[key] = text.ValueString()
 		}
-	}
-	return texts
-}
-
-// knownTexts returns the texts of an attribute, or nil if one of them is unknown.
-func knownTexts(attribute types.Map) map[string]string {
-	if attribute.IsNull() || attribute.IsUnknown() {
-		return nil
-	}
-	texts := make(map[string]string, len(attribute.Elements()))
-	for key, value := range attribute.Elements() {
-		text, ok := value.(types.String)
-		if !ok || text.IsUnknown() {
-			return nil
-		}
-		texts[key] = text.ValueString()
 	}
 	return texts
 }

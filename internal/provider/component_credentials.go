@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -104,4 +105,34 @@ func addressesOf(from source.Source) []string {
 		return []string{from.URL}
 	}
 	return nil
+}
+
+// accessible adds the credentials of the provider and those of the resource to a source on a
+// server. unknown names missing inputs.
+func (c *providerData) accessible(from source.Source, own source.Registry) (accessible source.Source, unknown []string) {
+	c.secrets.Add(source.Registries{own}.Secrets())
+	fetched, isFetched := from.(source.Fetched)
+	if !isFetched {
+		return from, nil
+	}
+	if c.settings.RegistriesUnknown {
+		return from, []string{registryBlocks}
+	}
+	return fetched.With(source.Downloader{Registries: withCredentials(c.settings.Registries, own, from), Cache: c.sources}), nil
+}
+
+const registryBlocks = "the blocks registry of the provider"
+
+// giveAccess adds credentials to the source of a component, and to the charts that it refers to. Those
+// of the resource are only for the source.
+func (c *providerData) giveAccess(to *component.Component, own source.Registry) (unknown []string) {
+	to.Source, unknown = c.accessible(to.Source, own)
+	if to.Charts == nil {
+		return unknown
+	}
+	if c.settings.RegistriesUnknown {
+		return []string{registryBlocks}
+	}
+	to.Charts = source.Downloader{Registries: c.settings.Registries, Cache: c.sources}
+	return unknown
 }

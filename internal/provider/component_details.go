@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 )
 
 // The attribute "details" describes a plan: which fields the apply changes. State has to keep what
@@ -16,13 +17,6 @@ import (
 
 // detailsAttribute is the name of the attribute.
 const detailsAttribute = "details"
-
-// The values of plan_details.
-const (
-	detailsOfFields    = "fields"
-	detailsOfChanges   = "changes"
-	detailsOfManifests = "manifests"
-)
 
 // forgetDetails removes the details from a stored state. Terraform upgrades each state before it
 // refreshes and plans, even if the version of the schema is the same. So it takes this for no change.
@@ -44,7 +38,7 @@ func forgetDetails(req *tfprotov6.UpgradeResourceStateRequest) {
 // setDetails sets the details of a plan. If they are known only at apply, it returns a warning with
 // the changes that are known already.
 func (m *componentModel) setDetails(planned *plan.Plan, option string) []fault.Warning {
-	text, known := planned.Preview.Details(option == detailsOfManifests)
+	text, known := planned.Preview.Details(option == config.DetailsOfManifests)
 	if known && option != "" {
 		m.Details = textOrNull(text)
 		return nil

@@ -1,16 +1,20 @@
 package provider
 
 import (
-	"context"
 	"maps"
 	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/attr"
+	"github.com/hashicorp/terraform-plugin-framework/diag"
+	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
 // exportAttributes returns the attributes for values of live objects.
@@ -25,7 +29,7 @@ func exportAttributes() map[string]schema.Attribute {
 				"object": schema.StringAttribute{Required: true, MarkdownDescription: "Key of the object in `objects`, such as `Service/shop/db`. Secrets are not allowed."},
 				"field":  schema.StringAttribute{Required: true, MarkdownDescription: "JSON pointer to the field, such as `/spec/clusterIP`."},
 			}},
-			Validators: []validator.Map{exportChecks{}},
+			Validators: []validator.Map{exportChecks()},
 		},
 		"exports": schema.MapAttribute{
 			Computed:    true,
@@ -37,27 +41,20 @@ func exportAttributes() map[string]schema.Attribute {
 }
 
 // exportChecks validates the attribute export.
-type exportChecks struct{}
-
-// Description describes a valid value.
-func (exportChecks) Description(context.Context) string {
-	return "The keys are names of variables, and the values are fields of objects."
-}
-
-// MarkdownDescription describes a valid value.
-func (c exportChecks) MarkdownDescription(ctx context.Context) string { return c.Description(ctx) }
-
-// ValidateMap reports each problem at its key.
-func (exportChecks) ValidateMap(_ context.Context, req validator.MapRequest, resp *validator.MapResponse) {
-	exports := exportOf(req.ConfigValue)
-	for _, name := range slices.Sorted(maps.Keys(exports)) {
-		if exports[name].Object == "" || exports[name].Field == "" {
-			continue // not known yet
+// It reports each problem at its key.
+func exportChecks() validator.Map {
+	const description = "The keys are names of variables, and the values are fields of objects."
+	return validate.Map(description, func(at path.Path, value types.Map, diags *diag.Diagnostics) {
+		exports := exportOf(value)
+		for _, name := range slices.Sorted(maps.Keys(exports)) {
+			if exports[name].Object == "" || exports[name].Field == "" {
+				continue // not known yet
+			}
+			if err := component.CheckExport(name, exports[name]); err != nil {
+				diags.AddAttributeError(at.AtMapKey(name), "Invalid export", wording.Sentence(err.Error()))
+			}
 		}
-		if err := component.CheckExport(name, exports[name]); err != nil {
-			resp.Diagnostics.AddAttributeError(req.Path.AtMapKey(name), "Invalid export", sentence(err.Error()))
-		}
-	}
+	})
 }
 
 // exportOf reads the attribute export. It returns nil if there are no exports.
@@ -101,7 +98,7 @@ func (m *componentModel) exportsOf(values map[string]string, otherwise types.Str
 
 // knownExports returns the exported values of a state.
 func (m *componentModel) knownExports() map[string]string {
-	values := knownTexts(m.Exports)
+	values := values.KnownTexts(m.Exports)
 	maps.DeleteFunc(values, func(_, value string) bool { return value == "" })
 	return values
 }

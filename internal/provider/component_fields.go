@@ -1,17 +1,21 @@
 package provider
 
 import (
-	"context"
 	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/attr"
+	"github.com/hashicorp/terraform-plugin-framework/diag"
+	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
 const fieldPathsText = " The keys are [patterns](../guides/shared-objects.md) such as `Deployment.apps/*/web`, and the values are JSON pointers."
@@ -20,14 +24,14 @@ const fieldPathsText = " The keys are [patterns](../guides/shared-objects.md) su
 func fieldAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
 		"ignore_fields": fieldPathsAttribute("Fields that others change, such as `/spec/replicas` with an autoscaler. The provider sets them when it "+
-			"creates an object. After that, it neither compares nor changes them."+fieldPathsText, fieldPaths{leavesIdentity: true}),
+			"creates an object. After that, it neither compares nor changes them."+fieldPathsText, fieldPaths(checkIgnoredField)),
 		"sensitive_fields": fieldPathsAttribute("Fields to mask in `objects` and in all messages, like the data of a Secret. The plan shows "+
 			"`(sensitive, v2)`, and the number grows when the value changes."+
-			fieldPathsText, fieldPaths{}),
+			fieldPathsText, fieldPaths(component.CheckFieldPath)),
 	}
 }
 
-func fieldPathsAttribute(description string, check fieldPaths) schema.Attribute {
+func fieldPathsAttribute(description string, check validator.Map) schema.Attribute {
 	return schema.MapAttribute{
 		Optional:            true,
 		ElementType:         types.ListType{ElemType: types.StringType},
@@ -37,35 +41,26 @@ func fieldPathsAttribute(description string, check fieldPaths) schema.Attribute 
 }
 
 // fieldPaths accepts a map from patterns for IDs to lists of JSON pointers.
-type fieldPaths struct {
-	// leavesIdentity rejects fields that identify an object.
-	leavesIdentity bool
-}
-
-// Description describes a valid value.
-func (fieldPaths) Description(context.Context) string {
-	return "The keys are patterns for IDs, and the values are lists of JSON pointers."
-}
-
-// MarkdownDescription describes a valid value.
-func (f fieldPaths) MarkdownDescription(ctx context.Context) string { return f.Description(ctx) }
-
-// ValidateMap reports each problem at its key.
-func (f fieldPaths) ValidateMap(_ context.Context, req validator.MapRequest, resp *validator.MapResponse) {
-	for _, pattern := range slices.Sorted(maps.Keys(req.ConfigValue.Elements())) {
-		for _, pointer := range pointersOf(req.ConfigValue.Elements()[pattern]) {
-			if err := f.check(pattern, pointer); err != nil {
-				resp.Diagnostics.AddAttributeError(req.Path.AtMapKey(pattern), attributeTitle(req.Path), sentence(err.Error()))
+// It reports each problem at its key.
+func fieldPaths(check func(pattern, pointer string) error) validator.Map {
+	const description = "The keys are patterns for IDs, and the values are lists of JSON pointers."
+	return validate.Map(description, func(at path.Path, value types.Map, diags *diag.Diagnostics) {
+		for _, pattern := range slices.Sorted(maps.Keys(value.Elements())) {
+			for _, pointer := range pointersOf(value.Elements()[pattern]) {
+				if err := check(pattern, pointer); err != nil {
+					diags.AddAttributeError(at.AtMapKey(pattern), wording.InvalidTitle(at), wording.Sentence(err.Error()))
+				}
 			}
 		}
-	}
+	})
 }
 
-func (f fieldPaths) check(pattern, pointer string) error {
+// checkIgnoredField also rejects fields that identify an object.
+func checkIgnoredField(pattern, pointer string) error {
 	if err := component.CheckFieldPath(pattern, pointer); err != nil {
 		return err
 	}
-	if f.leavesIdentity && component.IsIdentifying(pointer) {
+	if component.IsIdentifying(pointer) {
 		return fmt.Errorf("%q contains the identity of an object, which cannot be ignored", pointer)
 	}
 	return nil
@@ -77,7 +72,7 @@ func pointersOf(list attr.Value) []string {
 	if !ok {
 		return nil
 	}
-	return stringsOr(elements, nil)
+	return values.StringsOr(elements, nil)
 }
 
 // readyWhenAttribute returns the attribute with conditions for objects that cannot be annotated.
@@ -88,7 +83,7 @@ func readyWhenAttribute() schema.Attribute {
 		MarkdownDescription: "Conditions in [CEL](https://kubernetes.io/docs/reference/using-api/cel/) that say when objects are ready, such as " +
 			"`object.status.phase == 'Running'`. Use them for objects that you cannot annotate. The keys are patterns, as in `ignore_fields`. If several " +
 			"patterns match, all conditions must be true. With `\"true\"`, the apply does not wait for the object. " + annotationWins,
-		Validators: []validator.Map{conditions{keys: "IDs", check: component.CheckCondition}},
+		Validators: []validator.Map{validate.Conditions("IDs", component.CheckCondition)},
 	}
 }
 
@@ -98,36 +93,7 @@ func failedWhenAttribute() schema.Attribute {
 		ElementType: types.StringType,
 		MarkdownDescription: "Conditions in CEL that say when objects have failed, such as `object.status.phase == 'Rejected'`. The apply then stops " +
 			"waiting. The keys are patterns, as in `ready_when`. If several patterns match, one true condition is enough. " + annotationWins,
-		Validators: []validator.Map{conditions{keys: "IDs", check: component.CheckCondition}},
-	}
-}
-
-// conditions accepts a map from patterns to CEL expressions.
-type conditions struct {
-	// keys says what the patterns stand for.
-	keys  string
-	check func(pattern, expression string) error
-}
-
-// Description describes a valid value.
-func (c conditions) Description(context.Context) string {
-	return "The keys are patterns for " + c.keys + ", and the values are CEL expressions."
-}
-
-// MarkdownDescription describes a valid value.
-func (c conditions) MarkdownDescription(ctx context.Context) string { return c.Description(ctx) }
-
-// ValidateMap reports each problem at its key.
-func (c conditions) ValidateMap(_ context.Context, req validator.MapRequest, resp *validator.MapResponse) {
-	elements := req.ConfigValue.Elements()
-	for _, pattern := range slices.Sorted(maps.Keys(elements)) {
-		expression, ok := elements[pattern].(types.String)
-		if !ok || expression.IsUnknown() {
-			continue
-		}
-		if err := c.check(pattern, expression.ValueString()); err != nil {
-			resp.Diagnostics.AddAttributeError(req.Path.AtMapKey(pattern), "Invalid condition", sentence(err.Error()))
-		}
+		Validators: []validator.Map{validate.Conditions("IDs", component.CheckCondition)},
 	}
 }
 

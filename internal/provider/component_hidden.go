@@ -7,6 +7,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/provider/config"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -21,12 +23,12 @@ func (c *providerData) hide(models ...*componentModel) component.Hidden {
 			continue
 		}
 		// The conversion of the model reports invalid values.
-		values, _, _ := readValues(m.Values)
-		sensitive, _, _ := readValues(m.SensitiveValues)
+		content, _, _ := values.Read(m.Values)
+		sensitive, _, _ := values.Read(m.SensitiveValues)
 		set, setSensitive := m.assignments()
-		guessed := slices.DeleteFunc(redact.Credentials(append(inputs.Assigned(set), values)), func(text string) bool { return text == unknownMarker })
+		guessed := slices.DeleteFunc(redact.Credentials(append(inputs.Assigned(set), content)), func(text string) bool { return text == values.UnknownMarker })
 		variables, _ := m.PostBuild.Attributes()["substitute"].(types.Map)
-		for name, text := range knownTexts(variables) {
+		for name, text := range values.KnownTexts(variables) {
 			if redact.IsCredential(name) {
 				guessed = append(guessed, text)
 			}
@@ -39,5 +41,5 @@ func (c *providerData) hide(models ...*componentModel) component.Hidden {
 		secrets.AddChoices(append(inputs.Assigned(setSensitive), sensitive))
 	}
 	option := c.settings.PlanDetails
-	return component.Hidden{Texts: secrets, AllValues: option == detailsOfFields || option == ""}
+	return component.Hidden{Texts: secrets, AllValues: option == config.DetailsOfFields || option == ""}
 }

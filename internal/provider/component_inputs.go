@@ -16,6 +16,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // One rule decides which inputs the record contains: those that are neither computed nor sensitive
@@ -43,9 +44,8 @@ func inputsOf(model any, s schema.Schema) map[string]any {
 		if !isInput(name, s) {
 			continue
 		}
-		var reader valueReader
-		content := reader.value(name, value)
-		if len(reader.unknown) > 0 || len(reader.errs) > 0 {
+		content, complete := values.Plain(value)
+		if !complete {
 			continue
 		}
 		if _, isDynamic := value.(types.Dynamic); !isDynamic {
@@ -122,7 +122,7 @@ func restore(ctx context.Context, s schema.Schema, state attributeSetter, inputs
 // restored converts a value from a record to the type of its attribute.
 func restored(ctx context.Context, kind attr.Type, content any) (attr.Value, error) {
 	if kind.Equal(types.DynamicType) {
-		_, value, err := valueOf("", content)
+		value, err := values.Attribute(content)
 		return types.DynamicValue(value), err
 	}
 	text, err := json.Marshal(content)

@@ -1,7 +1,6 @@
 package provider
 
 import (
-	"reflect"
 	"time"
 
 	"github.com/hashicorp/terraform-plugin-framework-timeouts/resource/timeouts"
@@ -9,6 +8,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // Defaults of attributes. An attribute that is not set stays null in plan and state, so that
@@ -17,9 +17,6 @@ const (
 	defaultReadyTimeout    = 10 * time.Minute
 	defaultReapplyInterval = 60 * time.Minute
 )
-
-// maxNameLength leaves room for the prefix of the record's name.
-const maxNameLength = 253 - len("component.")
 
 // policyValues lists the accepted values of a policy attribute. The first one is the default.
 func policyValues(attribute string) []string {
@@ -218,23 +215,9 @@ func artifactTypes() map[string]attr.Type {
 	return map[string]attr.Type{"url": types.StringType, "digest": types.StringType, "revision": types.StringType}
 }
 
-// objectAs returns the children of an object attribute, which can be unknown, as the fields of a
-// struct. It returns nil if the object itself is null or unknown.
-func objectAs[T any](object types.Object) *T {
-	if object.IsNull() || object.IsUnknown() {
-		return nil
-	}
-	var model T
-	fields, children := reflect.ValueOf(&model).Elem(), object.Attributes()
-	for i := range fields.NumField() {
-		fields.Field(i).Set(reflect.ValueOf(children[fields.Type().Field(i).Tag.Get("tfsdk")]))
-	}
-	return &model
-}
-
 // policy returns the value of a policy attribute, or its default.
 func policy(attribute string, value types.String) string {
-	return stringOr(value, policyValues(attribute)[0])
+	return values.StringOr(value, policyValues(attribute)[0])
 }
 
 // durationOr returns the value of a duration attribute, or its default.
@@ -244,4 +227,15 @@ func durationOr(value types.String, otherwise time.Duration) time.Duration {
 		return otherwise
 	}
 	return duration
+}
+
+// keepEquivalent keeps the values of the state if they mean the same as the planned ones. Terraform
+// allows that, and the plan shows no change. For example, a map renders the same as an object.
+func (m *componentModel) keepEquivalent(state componentModel) {
+	if values.Same(m.Values, state.Values) {
+		m.Values = state.Values
+	}
+	if values.SameText(m.SensitiveValues, state.SensitiveValues) {
+		m.SensitiveValues = state.SensitiveValues
+	}
 }

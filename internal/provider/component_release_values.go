@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -45,7 +46,7 @@ func (r releaseValues) hide(at string, value any) any {
 	case map[string]any:
 		hidden := make(map[string]any, len(v))
 		for key, item := range v {
-			hidden[key] = r.hide(atKey(at, key), item)
+			hidden[key] = r.hide(values.AtKey(at, key), item)
 		}
 		return hidden
 	case []any:
@@ -75,7 +76,7 @@ func (r releaseValues) reveal(ctx context.Context, value attr.Value) attr.Value 
 		return types.DynamicValue(r.reveal(ctx, v.UnderlyingValue()))
 	case types.String:
 		if hidden, known := r[v.ValueString()]; known {
-			if _, revealed, err := valueOf("", hidden); err == nil {
+			if revealed, err := values.Attribute(hidden); err == nil {
 				return revealed
 			}
 		}
@@ -106,7 +107,7 @@ func (r releaseValues) revealObject(ctx context.Context, items map[string]attr.V
 
 // hasPlaceholder reports whether a value contains the placeholder of a release's value.
 func hasPlaceholder(value attr.Value) bool {
-	content := new(valueReader).value("", value)
+	content, _ := values.Plain(value)
 	return jsonvalue.ContainsText(content, func(text string) bool { return strings.Contains(text, redact.ReleaseValue) })
 }
 

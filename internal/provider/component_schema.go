@@ -19,6 +19,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
 // componentSchema describes the resource component. It has no plan modifiers and defaults, because
@@ -49,25 +51,25 @@ func identityAttributes() map[string]schema.Attribute {
 			Required: true,
 			MarkdownDescription: "Name of the component, a DNS subdomain of at most 243 characters. Together with `namespace`, it identifies the component in " +
 				"the cluster. If you change it, the component is [replaced](#replacement-and-data).",
-			Validators: []validator.String{dnsSubdomain(maxNameLength)},
+			Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
 		},
 		"namespace": schema.StringAttribute{
 			Required: true,
 			MarkdownDescription: "Namespace of the component's record, and of all objects without a namespace. The provider creates it if it does not exist. " +
 				"If you change it, the component is replaced.",
-			Validators: []validator.String{dnsLabel()},
+			Validators: []validator.String{validate.DNSLabel()},
 		},
 		"cluster": clusterAttribute("component", nil),
 		"target_namespace": schema.StringAttribute{
 			Optional: true,
 			MarkdownDescription: "Namespace of objects without a namespace, and Helm's release namespace. If you change it, the objects are created in " +
 				"the new namespace first. The old ones are deleted when the new ones are ready. Default: `namespace`.",
-			Validators: []validator.String{dnsLabel()},
+			Validators: []validator.String{validate.DNSLabel()},
 		},
 		"target_name": schema.StringAttribute{
 			Optional:            true,
 			MarkdownDescription: "Helm's release name, which templates see. Default: `name`.",
-			Validators:          []validator.String{dnsSubdomain(maxNameLength)},
+			Validators:          []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
 		},
 	}
 }
@@ -78,7 +80,7 @@ func clusterAttribute(what string, modifiers []planmodifier.String) schema.Strin
 		Optional:            true,
 		MarkdownDescription: "Name of the provider's block `cluster` for the cluster of the " + what + ". Default: the main cluster, from the block `kubernetes`. If you change it, the " + what + " is replaced.",
 		PlanModifiers:       modifiers,
-		Validators:          []validator.String{clusterName},
+		Validators:          []validator.String{validate.ClusterName()},
 	}
 }
 
@@ -88,7 +90,7 @@ func contentAttributes() map[string]schema.Attribute {
 		"path": schema.StringAttribute{
 			Optional:            true,
 			MarkdownDescription: "Folder inside the source to render, such as `overlays/prod`. Default: the whole source.",
-			Validators:          []validator.String{insidePath()},
+			Validators:          []validator.String{validate.InsidePath()},
 		},
 		"source_revision": schema.StringAttribute{
 			Optional: true,
@@ -99,7 +101,7 @@ func contentAttributes() map[string]schema.Attribute {
 		"source_digest": schema.StringAttribute{
 			Optional:            true,
 			MarkdownDescription: "Expected digest of the files of the source. The plan fails if the source has other files. `artifact.digest` shows the current digest.",
-			Validators:          []validator.String{digestText()},
+			Validators:          []validator.String{validate.Digest()},
 		},
 		"dependency_update": schema.BoolAttribute{
 			Optional: true,
@@ -136,7 +138,7 @@ func contentAttributes() map[string]schema.Attribute {
 			MarkdownDescription: "Values for the chart or the templates: an object, a YAML text, or a list of them, such as `[file(\"values.yaml\")]`. Later " +
 				"entries override earlier ones. With an empty object, `{}`, plain manifests become templates. Terraform keeps the values in its state, and " +
 				"`objects` shows what derives from them. For secret values, use `sensitive_values`.",
-			Validators: []validator.Dynamic{valuesObject{}},
+			Validators: []validator.Dynamic{validate.Values()},
 		},
 		"sensitive_values": schema.StringAttribute{
 			Optional:  true,
@@ -144,14 +146,14 @@ func contentAttributes() map[string]schema.Attribute {
 			MarkdownDescription: "Secret values, as text in YAML or JSON: `yamlencode({ password = var.password })`. They override `values`, `set` and " +
 				"`set_list`. `objects` [masks](../guides/values-and-secrets.md#what-is-masked) what derives from them. Terraform keeps them in its state. To " +
 				"avoid that, use `values_wo`.",
-			Validators: []validator.String{valuesText{}},
+			Validators: []validator.String{validate.SensitiveValues()},
 		},
 		"values_wo": schema.DynamicAttribute{
 			Optional:  true,
 			WriteOnly: true,
 			MarkdownDescription: "Secret values that Terraform stores neither in plans nor in the state. They override all other values. `objects` " +
 				"shows `(write-only, revision N)` for what derives from them. To plan a change, also change `values_wo_revision`. Otherwise the next update applies the new values.",
-			Validators: []validator.Dynamic{valuesObject{}, dynamicvalidator.AlsoRequires(path.MatchRoot("values_wo_revision"))},
+			Validators: []validator.Dynamic{validate.Values(), dynamicvalidator.AlsoRequires(path.MatchRoot("values_wo_revision"))},
 		},
 		"values_wo_revision": schema.Int64Attribute{
 			Optional:            true,
@@ -166,13 +168,13 @@ func contentAttributes() map[string]schema.Attribute {
 func referenceBlock(description, key string) schema.Block {
 	attributes := map[string]schema.Attribute{
 		"kind": schema.StringAttribute{
-			Required: true, MarkdownDescription: "Kind of the object. Accepted values: " + codes(component.ReferenceKinds) + ".",
+			Required: true, MarkdownDescription: "Kind of the object. Accepted values: " + wording.Codes(component.ReferenceKinds) + ".",
 			Validators: []validator.String{stringvalidator.OneOf(component.ReferenceKinds...)},
 		},
 		"namespace": schema.StringAttribute{
-			Optional: true, MarkdownDescription: "Namespace of the object. Default: the component's namespace.", Validators: []validator.String{dnsLabel()},
+			Optional: true, MarkdownDescription: "Namespace of the object. Default: the component's namespace.", Validators: []validator.String{validate.DNSLabel()},
 		},
-		"name":     schema.StringAttribute{Required: true, MarkdownDescription: "Name of the object.", Validators: []validator.String{dnsSubdomain(253)}},
+		"name":     schema.StringAttribute{Required: true, MarkdownDescription: "Name of the object.", Validators: []validator.String{validate.DNSSubdomain(253)}},
 		"optional": schema.BoolAttribute{Optional: true, MarkdownDescription: "If `true`, the object does not have to exist. Default: `false`."},
 	}
 	if key != "" {
@@ -226,34 +228,34 @@ func orderAttributes() map[string]schema.Attribute {
 			MarkdownDescription: "Other components, as `namespace/name`, that must be `Ready` before this one is applied. They can belong to other " +
 				"Terraform states. The apply waits for them for at most `ready_timeout`. A component is deleted before its dependencies. Within one " +
 				"configuration, you can use `depends_on` instead.",
-			Validators: []validator.Set{setvalidator.ValueStringsAre(componentName())},
+			Validators: []validator.Set{setvalidator.ValueStringsAre(validate.ComponentName())},
 		},
 		"prerequisites": schema.SetAttribute{
 			Optional:    true,
 			ElementType: types.StringType,
 			MarkdownDescription: "Other components, as `namespace/name`, that must be `Ready` before this one is installed. After the first successful " +
 				"apply, they no longer matter. They do not affect the order of deletion.",
-			Validators: []validator.Set{setvalidator.ValueStringsAre(componentName())},
+			Validators: []validator.Set{setvalidator.ValueStringsAre(validate.ComponentName())},
 		},
 		"additional_managed_types": schema.SetAttribute{
 			Optional:    true,
 			ElementType: types.StringType,
 			MarkdownDescription: "Types whose CustomResourceDefinitions an operator of the component creates, as `Kind.group`. The kind can be `*`, " +
 				"and the group can be `*` or `*.suffix`. Objects of these types are applied last and deleted first. The component cannot be deleted while others have such objects.",
-			Validators: []validator.Set{setvalidator.ValueStringsAre(typePattern())},
+			Validators: []validator.Set{setvalidator.ValueStringsAre(validate.TypePattern())},
 		},
 		"service_account_name": schema.StringAttribute{
 			Optional: true,
 			MarkdownDescription: "ServiceAccount in `namespace` that reads and writes the objects, with its own permissions only. The provider's user " +
 				"needs permission to impersonate it, and still writes the component's record. Another component of the same run can create the " +
 				"ServiceAccount and its roles. Default: the provider's user.",
-			Validators: []validator.String{dnsSubdomain(253)},
+			Validators: []validator.String{validate.DNSSubdomain(253)},
 		},
 		"kubernetes_version": schema.StringAttribute{
 			Optional: true,
 			MarkdownDescription: "Kubernetes version that templates see, such as `1.33` or `v1.33.2`. Together with `api_versions`, it lets you plan a " +
 				"chart before the cluster exists. Default: the version of the cluster.",
-			Validators: []validator.String{pattern(`^v?[0-9]+\.[0-9]+(\.[0-9]+)?([-+].*)?$`, "must be a version such as 1.33 or v1.33.2")},
+			Validators: []validator.String{validate.Pattern(`^v?[0-9]+\.[0-9]+(\.[0-9]+)?([-+].*)?$`, "must be a version such as 1.33 or v1.33.2")},
 		},
 		"api_versions": schema.SetAttribute{
 			Optional:    true,
@@ -261,7 +263,7 @@ func orderAttributes() map[string]schema.Attribute {
 			MarkdownDescription: "Additional API versions that charts see, such as `monitoring.coreos.com/v1` or " +
 				"`monitoring.coreos.com/v1/ServiceMonitor`. Name the ones that another resource of the same run installs. Charts always see the types of the " +
 				"cluster and of the component itself.",
-			Validators: []validator.Set{setvalidator.ValueStringsAre(pattern(`^[^\s/]+(/[^\s/]+){0,2}$`, "must be an API version such as apps/v1 or apps/v1/Deployment"))},
+			Validators: []validator.Set{setvalidator.ValueStringsAre(validate.Pattern(`^[^\s/]+(/[^\s/]+){0,2}$`, "must be an API version such as apps/v1 or apps/v1/Deployment"))},
 		},
 		"suspend": schema.BoolAttribute{
 			Optional:            true,
@@ -299,7 +301,7 @@ func policyAttribute(name, description string) schema.StringAttribute {
 	accepted := policyValues(name)
 	return schema.StringAttribute{
 		Optional:            true,
-		MarkdownDescription: description + " Accepted values: " + codes(accepted) + ". Default: " + code(accepted[0]) + ".",
+		MarkdownDescription: description + " Accepted values: " + wording.Codes(accepted) + ". Default: " + wording.Code(accepted[0]) + ".",
 		Validators:          []validator.String{stringvalidator.OneOf(accepted...)},
 	}
 }
@@ -307,8 +309,8 @@ func policyAttribute(name, description string) schema.StringAttribute {
 func durationAttribute(otherwise time.Duration, description string) schema.StringAttribute {
 	return schema.StringAttribute{
 		Optional:            true,
-		MarkdownDescription: description + " Write it as a duration, such as `90s` or `1h30m`. Default: " + code(minutes(otherwise)) + ".",
-		Validators:          []validator.String{positiveDuration()},
+		MarkdownDescription: description + " Write it as a duration, such as `90s` or `1h30m`. Default: " + wording.Code(minutes(otherwise)) + ".",
+		Validators:          []validator.String{validate.PositiveDuration()},
 	}
 }
 
@@ -374,7 +376,7 @@ func timeoutsBlock() schema.Block {
 		return schema.StringAttribute{
 			Optional:            true,
 			MarkdownDescription: "Time limit for " + what + ", such as `30m`. By default, there is no limit." + more,
-			Validators:          []validator.String{positiveDuration()},
+			Validators:          []validator.String{validate.PositiveDuration()},
 		}
 	}
 	return schema.SingleNestedBlock{

@@ -12,6 +12,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
+
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
+	"github.com/kubewave/terraform-provider-component/test/tfvalue"
 )
 
 func TestComponentSchema(t *testing.T) {
@@ -53,7 +56,7 @@ func TestComponentSchema(t *testing.T) {
 // The model reads the whole schema, and what is not set has its default.
 func TestComponentModel(t *testing.T) {
 	kind := componentSchema().Type().TerraformType(t.Context())
-	config := tfsdk.Config{Schema: componentSchema(), Raw: raw(t, kind, attributes{
+	config := tfsdk.Config{Schema: componentSchema(), Raw: tfvalue.Raw(t, kind, attributes{
 		"name": "web", "namespace": "shop", "update_policy": "Recreate", "ready_timeout": "90s",
 		"source": attributes{"helm_chart": attributes{"path": "./chart"}},
 	})}
@@ -61,11 +64,11 @@ func TestComponentModel(t *testing.T) {
 	if diags := config.Get(t.Context(), &model); diags.HasError() {
 		t.Fatal(diags)
 	}
-	source := objectAs[sourceModel](model.Source)
+	source := values.ObjectAs[sourceModel](model.Source)
 	if source == nil {
 		t.Fatal("there is no source")
 	}
-	chart := objectAs[helmChartModel](source.HelmChart)
+	chart := values.ObjectAs[helmChartModel](source.HelmChart)
 	if chart.Path.ValueString() != "./chart" {
 		t.Fatal(chart)
 	}

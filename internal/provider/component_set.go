@@ -1,18 +1,20 @@
 package provider
 
 import (
-	"context"
 	"fmt"
 	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework-validators/listvalidator"
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
+	"github.com/hashicorp/terraform-plugin-framework/diag"
+	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
 // setModel contains the attributes that set single values, in the shape of helm_release.
@@ -47,27 +49,22 @@ func setAttributes() map[string]schema.Attribute {
 		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. `objects` "+
 			"[masks](../guides/values-and-secrets.md#what-is-masked) what derives from them. Terraform keeps them in its state.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Required: true, Sensitive: true, MarkdownDescription: syntax}, "type": kind,
-		}, wholeSecret{}),
+		}, wholeSecret()),
 	}
 }
 
 // wholeSecret warns about an entry of set_sensitive whose value Helm splits. A plan cannot show that.
-type wholeSecret struct{}
-
-// Description describes a valid entry.
-func (wholeSecret) Description(context.Context) string { return "Commas in the value are escaped." }
-
-// MarkdownDescription describes a valid entry.
-func (v wholeSecret) MarkdownDescription(ctx context.Context) string { return v.Description(ctx) }
-
-// ValidateObject warns without quoting the value.
-func (wholeSecret) ValidateObject(_ context.Context, req validator.ObjectRequest, resp *validator.ObjectResponse) {
-	if a := assignmentOf(req.ConfigValue); len(inputs.StrayKeys(a)) > 0 {
-		// With the path of the attribute, Terraform would print its line of the configuration.
-		resp.Diagnostics.AddWarning("A comma ends a value of set_sensitive", fmt.Sprintf(
-			`Helm reads the value of %q only up to its first comma, and the rest as further assignments. `+
-				`To keep commas, escape them with replace(value, ",", "\\,"), or use sensitive_values.`, a.Name))
-	}
+// It warns without quoting the value.
+func wholeSecret() validator.Object {
+	const description = "Commas in the value are escaped."
+	return validate.Object(description, func(_ path.Path, value types.Object, diags *diag.Diagnostics) {
+		if a := assignmentOf(value); len(inputs.StrayKeys(a)) > 0 {
+			// With the path of the attribute, Terraform would print its line of the configuration.
+			diags.AddWarning("A comma ends a value of set_sensitive", fmt.Sprintf(
+				`Helm reads the value of %q only up to its first comma, and the rest as further assignments. `+
+					`To keep commas, escape them with replace(value, ",", "\\,"), or use sensitive_values.`, a.Name))
+		}
+	})
 }
 
 // assignments returns the entries of set and set_list, and those of set_sensitive.

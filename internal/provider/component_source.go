@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // givenSource is the child of the attribute source that is set.
@@ -26,7 +27,7 @@ func (m componentModel) source(ctx context.Context) (givenSource, []string) {
 	if m.Source.IsUnknown() {
 		return givenSource{}, []string{"source"}
 	}
-	model := objectAs[sourceModel](m.Source)
+	model := values.ObjectAs[sourceModel](m.Source)
 	if model == nil {
 		return givenSource{}, nil
 	}
@@ -71,7 +72,7 @@ func (m componentModel) source(ctx context.Context) (givenSource, []string) {
 // unknownIn returns the paths of the unknown parts of an object.
 func unknownIn(ctx context.Context, path string, object types.Object) []string {
 	var unknown []string
-	for _, name := range unknownOf(ctx, object.Attributes()) {
+	for _, name := range values.UnknownNames(ctx, object.Attributes()) {
 		unknown = append(unknown, path+"."+name)
 	}
 	return unknown
@@ -92,7 +93,7 @@ func filesSource(files types.Map) (source.Source, []string) {
 }
 
 func chartSource(ctx context.Context, object types.Object) (source.Source, []string) {
-	chart := objectAs[helmChartModel](object)
+	chart := values.ObjectAs[helmChartModel](object)
 	unknown := unknownIn(ctx, "source.helm_chart", object)
 	if chart == nil || len(unknown) > 0 {
 		return nil, unknown
@@ -107,20 +108,20 @@ func chartSource(ctx context.Context, object types.Object) (source.Source, []str
 
 // httpSource reads the attribute source.http.
 func httpSource(ctx context.Context, object types.Object) (source.Source, []string) {
-	file := objectAs[httpModel](object)
+	file := values.ObjectAs[httpModel](object)
 	unknown := unknownIn(ctx, "source.http", object)
 	if file == nil || len(unknown) > 0 {
 		return nil, unknown
 	}
 	return source.HTTP{
-		URL: file.URL.ValueString(), Digest: file.Digest.ValueString(), Headers: textsOf(file.Headers),
+		URL: file.URL.ValueString(), Digest: file.Digest.ValueString(), Headers: values.Texts(file.Headers),
 		DigestHeader: file.DigestHeader.ValueString(), RevisionHeader: file.RevisionHeader.ValueString(),
 	}, nil
 }
 
 // ociSource reads the attribute source.oci.
 func ociSource(ctx context.Context, object types.Object) (source.Source, []string) {
-	artifact := objectAs[ociModel](object)
+	artifact := values.ObjectAs[ociModel](object)
 	unknown := unknownIn(ctx, "source.oci", object)
 	if artifact == nil || len(unknown) > 0 {
 		return nil, unknown
@@ -142,7 +143,7 @@ func verifyOf(object types.Object) source.Verify {
 
 // gitSource reads the attribute source.git.
 func gitSource(ctx context.Context, object types.Object) (source.Source, []string) {
-	repository := objectAs[gitModel](object)
+	repository := values.ObjectAs[gitModel](object)
 	unknown := unknownIn(ctx, "source.git", object)
 	if repository == nil || len(unknown) > 0 {
 		return nil, unknown
@@ -156,19 +157,19 @@ func gitSource(ctx context.Context, object types.Object) (source.Source, []strin
 // blueprintSource reads the attribute source.blueprint. Its default namespace is that of the
 // component.
 func blueprintSource(ctx context.Context, object types.Object, namespace string) (*component.BlueprintRef, []string) {
-	blueprint := objectAs[blueprintSourceModel](object)
+	blueprint := values.ObjectAs[blueprintSourceModel](object)
 	unknown := unknownIn(ctx, "source.blueprint", object)
 	if blueprint == nil || len(unknown) > 0 {
 		return nil, unknown
 	}
 	return &component.BlueprintRef{
-		Namespace: stringOr(blueprint.Namespace, namespace), Name: blueprint.Name.ValueString(), Digest: blueprint.Digest.ValueString(),
+		Namespace: values.StringOr(blueprint.Namespace, namespace), Name: blueprint.Name.ValueString(), Digest: blueprint.Digest.ValueString(),
 	}, nil
 }
 
 // bucketSource reads the attribute source.bucket.
 func bucketSource(ctx context.Context, object types.Object) (source.Source, []string) {
-	bucket := objectAs[bucketModel](object)
+	bucket := values.ObjectAs[bucketModel](object)
 	unknown := unknownIn(ctx, "source.bucket", object)
 	if bucket == nil || len(unknown) > 0 {
 		return nil, unknown
@@ -180,10 +181,10 @@ func bucketSource(ctx context.Context, object types.Object) (source.Source, []st
 
 // fluxSource reads the attribute source.flux. Its default namespace is that of the component.
 func fluxSource(ctx context.Context, object types.Object, namespace string) (source.Source, []string) {
-	flux := objectAs[fluxSourceModel](object)
+	flux := values.ObjectAs[fluxSourceModel](object)
 	unknown := unknownIn(ctx, "source.flux", object)
 	if flux == nil || len(unknown) > 0 {
 		return nil, unknown
 	}
-	return inputs.FluxSource{Kind: flux.Kind.ValueString(), Namespace: stringOr(flux.Namespace, namespace), Name: flux.Name.ValueString()}, nil
+	return inputs.FluxSource{Kind: flux.Kind.ValueString(), Namespace: values.StringOr(flux.Namespace, namespace), Name: flux.Name.ValueString()}, nil
 }

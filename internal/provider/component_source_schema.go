@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
 // source is an object, but require_signature is an attribute of a block. Terraform drops misspelt
@@ -33,7 +34,7 @@ func sourceAttribute() schema.Attribute {
 		"bucket":     bucketAttribute(),
 		"flux":       fluxAttribute(),
 	}
-	oneKind := oneChild{among: slices.Sorted(maps.Keys(kinds))}
+	oneKind := validate.OneChild("", slices.Sorted(maps.Keys(kinds))...)
 	return schema.SingleNestedAttribute{
 		Required:            true,
 		MarkdownDescription: "Source of the manifests. Set exactly one of the keys. See [Sources](../guides/sources.md), also for credentials.",
@@ -49,7 +50,7 @@ func filesAttribute() schema.Attribute {
 		Optional:            true,
 		ElementType:         types.StringType,
 		MarkdownDescription: "Manifests in the configuration, as a map from file names to contents: `{ \"app.yaml\" = file(\"app.yaml\") }`. Names can contain folders.",
-		Validators:          []validator.Map{someFiles{}},
+		Validators:          []validator.Map{validate.SomeFiles()},
 	}
 }
 
@@ -67,7 +68,7 @@ func chartAttribute() schema.Attribute {
 	return schema.SingleNestedAttribute{
 		Optional:            true,
 		MarkdownDescription: "Helm chart. Set either `path`, or `repository`, `name` and `version`.",
-		Validators:          []validator.Object{oneChart{}, signedChart{}},
+		Validators:          []validator.Object{validate.OneChart(), validate.SignedChart()},
 		Attributes: map[string]schema.Attribute{
 			"path": schema.StringAttribute{
 				Optional:            true,
@@ -78,14 +79,14 @@ func chartAttribute() schema.Attribute {
 				Optional: true,
 				MarkdownDescription: "URL of a Helm repository, such as `https://charts.example.com`. For an OCI registry, the part before the name of the chart, " +
 					"such as `oci://registry.example.com/charts`.",
-				Validators: []validator.String{urlText(`^(https?|oci)://[^/\s@]+(/\S*)?$`, "must be a URL that begins with https://, http:// or oci://, without a user name. Set credentials in a block registry of the provider")},
+				Validators: []validator.String{validate.URL(`^(https?|oci)://[^/\s@]+(/\S*)?$`, "must be a URL that begins with https://, http:// or oci://, without a user name. Set credentials in a block registry of the provider")},
 			},
 			"name": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Name of the chart in the repository.", Validators: []validator.String{pattern(`^[A-Za-z0-9][A-Za-z0-9._-]*$`, "must be the name of a chart")},
+				Optional: true, MarkdownDescription: "Name of the chart in the repository.", Validators: []validator.String{validate.Pattern(`^[A-Za-z0-9][A-Za-z0-9._-]*$`, "must be the name of a chart")},
 			},
 			"version": schema.StringAttribute{
 				Optional: true, MarkdownDescription: "Version of the chart, such as `1.2.3`. For a range, such as `~1.2` or `>= 1.2.0, < 2.0.0`, the " +
-					"highest version in it is used.", Validators: []validator.String{versionRange()},
+					"highest version in it is used.", Validators: []validator.String{validate.VersionRange()},
 			},
 			"dependency_update": schema.BoolAttribute{
 				Optional: true,
@@ -100,11 +101,11 @@ func chartAttribute() schema.Attribute {
 			"verify": schema.SingleNestedAttribute{
 				Optional:            true,
 				MarkdownDescription: "Public keys for the signature of the chart. The plan fails if none of them has signed it. Set exactly one of the keys.",
-				Validators:          []validator.Object{oneChild{}},
+				Validators:          []validator.Object{validate.OneChild("")},
 				Attributes: map[string]schema.Attribute{
 					"cosign_key": cosignKeyAttribute(),
 					"keyring": schema.StringAttribute{
-						Optional: true, Validators: []validator.String{keyText("public PGP keys", func(text string) source.Verify { return source.Verify{Keyring: text} })},
+						Optional: true, Validators: []validator.String{validate.Key("public PGP keys", func(text string) source.Verify { return source.Verify{Keyring: text} })},
 						MarkdownDescription: "Armored public PGP keys, as `gpg --armor --export` prints them. One of them must have signed the chart " +
 							"with `helm package --sign`. The provider finds the provenance file in the Helm repository or the OCI registry.",
 					},
@@ -117,7 +118,7 @@ func chartAttribute() schema.Attribute {
 // cosignKeyAttribute returns the attribute for the keys that verify signatures in OCI registries.
 func cosignKeyAttribute() schema.StringAttribute {
 	return schema.StringAttribute{
-		Optional: true, Validators: []validator.String{keyText("public keys", func(text string) source.Verify { return source.Verify{CosignKey: text} })},
+		Optional: true, Validators: []validator.String{validate.Key("public keys", func(text string) source.Verify { return source.Verify{CosignKey: text} })},
 		MarkdownDescription: "PEM-encoded public keys, such as `file(\"cosign.pub\")`. One of them must have signed the artifact with `cosign sign " +
 			"--key`. The provider reads the signature from the registry, and uses no transparency log.",
 	}
@@ -126,22 +127,22 @@ func cosignKeyAttribute() schema.StringAttribute {
 // httpAttribute returns the attribute for a file on a web server.
 func httpAttribute() schema.Attribute {
 	withoutDigest := stringvalidator.ConflictsWith(path.MatchRelative().AtParent().AtName("digest"))
-	header := pattern("^[A-Za-z0-9-]+$", "must be the name of a header")
+	header := validate.Pattern("^[A-Za-z0-9-]+$", "must be the name of a header")
 	return schema.SingleNestedAttribute{
 		Optional:            true,
 		MarkdownDescription: "File on a web server: an archive (`.tar.gz` or `.zip`) or a single file with manifests.",
 		Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the file.",
-				Validators: []validator.String{urlText(`^https?://[^/\s@]+(/\S*)?$`, "must be a URL that begins with https:// or http://, without a user name. Set credentials in a block registry of the provider")},
+				Validators: []validator.String{validate.URL(`^https?://[^/\s@]+(/\S*)?$`, "must be a URL that begins with https:// or http://, without a user name. Set credentials in a block registry of the provider")},
 			},
 			"digest": schema.StringAttribute{
-				Optional: true, Validators: []validator.String{digestText()},
+				Optional: true, Validators: []validator.String{validate.Digest()},
 				MarkdownDescription: "Expected digest of the file: `sha256:` and the 64 digits that `sha256sum` prints. The plan fails if the file has " +
 					"a different one. Without a digest, each plan checks whether the file has changed, and shows what that changes.",
 			},
 			"headers": schema.MapAttribute{
-				Optional: true, ElementType: types.StringType, Validators: []validator.Map{openHeaders{}},
+				Optional: true, ElementType: types.StringType, Validators: []validator.Map{validate.OpenHeaders()},
 				MarkdownDescription: "Headers of the requests, such as `{ Accept = \"application/yaml\" }`. Set secret headers in a block `registry` of the provider.",
 			},
 			"digest_header": schema.StringAttribute{
@@ -163,21 +164,21 @@ func ociAttribute() schema.Attribute {
 		Optional: true,
 		MarkdownDescription: "Artifact in an OCI registry, as `flux push artifact` and `oras push` create it. It contains an archive or single files. Set " +
 			"exactly one of `digest`, `tag` and `version`.",
-		Validators: []validator.Object{oneChild{among: []string{"digest", "tag", "version"}, what: "version"}},
+		Validators: []validator.Object{validate.OneChild("version", "digest", "tag", "version")},
 		Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the artifact without a tag, such as `oci://registry.example.com/team/app`.",
-				Validators: []validator.String{urlText(`^oci://[^/\s@]+/[^\s:@]+$`, "must be oci://HOST/PATH without a tag. Set digest, tag or version instead")},
+				Validators: []validator.String{validate.URL(`^oci://[^/\s@]+/[^\s:@]+$`, "must be oci://HOST/PATH without a tag. Set digest, tag or version instead")},
 			},
 			"digest": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Digest of the artifact's manifest, as the push command prints it.", Validators: []validator.String{digestText()},
+				Optional: true, MarkdownDescription: "Digest of the artifact's manifest, as the push command prints it.", Validators: []validator.String{validate.Digest()},
 			},
 			"tag": schema.StringAttribute{
-				Optional: true, Validators: []validator.String{pattern(`^[A-Za-z0-9_][A-Za-z0-9._-]{0,127}$`, "must be a tag: letters, digits, dots, hyphens and underscores")},
+				Optional: true, Validators: []validator.String{validate.Pattern(`^[A-Za-z0-9_][A-Za-z0-9._-]{0,127}$`, "must be a tag: letters, digits, dots, hyphens and underscores")},
 				MarkdownDescription: "Tag of the artifact, such as `latest`.",
 			},
 			"version": schema.StringAttribute{
-				Optional: true, Validators: []validator.String{versionRange()},
+				Optional: true, Validators: []validator.String{validate.VersionRange()},
 				MarkdownDescription: "Range of versions, such as `~1.2` or `>= 1.2.0, < 2.0.0`. The highest tag in the range is used.",
 			},
 			"media_type": schema.StringAttribute{
@@ -187,7 +188,7 @@ func ociAttribute() schema.Attribute {
 			"verify": schema.SingleNestedAttribute{
 				Optional:            true,
 				MarkdownDescription: "Public keys for the signature of the artifact. The plan fails if none of them has signed it.",
-				Validators:          []validator.Object{oneChild{}},
+				Validators:          []validator.Object{validate.OneChild("")},
 				Attributes:          map[string]schema.Attribute{"cosign_key": cosignKeyAttribute()},
 			},
 		},
@@ -202,17 +203,17 @@ func gitAttribute() schema.Attribute {
 	return schema.SingleNestedAttribute{
 		Optional:            true,
 		MarkdownDescription: "Git repository. Set exactly one of `branch`, `tag`, `commit` and `version`.",
-		Validators:          []validator.Object{oneChild{among: []string{"branch", "tag", "commit", "version"}, what: "revision"}},
+		Validators:          []validator.Object{validate.OneChild("revision", "branch", "tag", "commit", "version")},
 		Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the repository: `https://HOST/PATH`, `ssh://git@HOST/PATH` or `git@HOST:PATH`.",
-				Validators: []validator.String{urlText(`^(https?://[^/\s@]+/\S+|ssh://([^/\s@:]+@)?[^/\s@]+/\S+|[^/\s@:]+@[^/\s@:]+:\S+)$`,
+				Validators: []validator.String{validate.URL(`^(https?://[^/\s@]+/\S+|ssh://([^/\s@:]+@)?[^/\s@]+/\S+|[^/\s@:]+@[^/\s@:]+:\S+)$`,
 					"must be https://HOST/PATH, ssh://git@HOST/PATH or git@HOST:PATH, without a password. Set credentials in a block registry of the provider")},
 			},
-			"branch":  revision("Name of a branch. Its last commit is used.", pattern(gitName, "must be the name of a branch, without refs/heads/")),
-			"tag":     revision("Name of a tag.", pattern(gitName, "must be the name of a tag, without refs/tags/")),
-			"commit":  revision("Commit, with 40 hexadecimal digits. It is the only revision that can never change.", pattern(`^[0-9a-f]{40}$`, "must be a full commit hash of 40 hexadecimal digits")),
-			"version": revision("Range of versions, such as `~1.2` or `>= 1.2.0, < 2.0.0`. The highest tag in the range is used.", versionRange()),
+			"branch":  revision("Name of a branch. Its last commit is used.", validate.Pattern(gitName, "must be the name of a branch, without refs/heads/")),
+			"tag":     revision("Name of a tag.", validate.Pattern(gitName, "must be the name of a tag, without refs/tags/")),
+			"commit":  revision("Commit, with 40 hexadecimal digits. It is the only revision that can never change.", validate.Pattern(`^[0-9a-f]{40}$`, "must be a full commit hash of 40 hexadecimal digits")),
+			"version": revision("Range of versions, such as `~1.2` or `>= 1.2.0, < 2.0.0`. The highest tag in the range is used.", validate.VersionRange()),
 			"submodules": schema.BoolAttribute{
 				Optional: true, MarkdownDescription: "If `true`, the provider also fetches submodules. Default: `false`, so submodules are empty folders.",
 			},
@@ -231,14 +232,14 @@ func blueprintAttribute() schema.Attribute {
 		MarkdownDescription: "Blueprint in the cluster: a resource `component_blueprint`, or an object of component-operator.",
 		Attributes: map[string]schema.Attribute{
 			"namespace": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Namespace of the blueprint. Default: the component's namespace.", Validators: []validator.String{dnsLabel()},
+				Optional: true, MarkdownDescription: "Namespace of the blueprint. Default: the component's namespace.", Validators: []validator.String{validate.DNSLabel()},
 			},
-			"name": schema.StringAttribute{Required: true, MarkdownDescription: "Name of the blueprint.", Validators: []validator.String{blueprintName()}},
+			"name": schema.StringAttribute{Required: true, MarkdownDescription: "Name of the blueprint.", Validators: []validator.String{validate.BlueprintName()}},
 			"digest": schema.StringAttribute{
 				Optional: true,
 				MarkdownDescription: "Digest of the version to use, such as `component_blueprint.web.digest`. With this reference, Terraform also " +
 					"applies the blueprint first. Default: the current version.",
-				Validators: []validator.String{digestText()},
+				Validators: []validator.String{validate.Digest()},
 			},
 		},
 	}
@@ -252,10 +253,10 @@ func bucketAttribute() schema.Attribute {
 		Attributes: map[string]schema.Attribute{
 			"endpoint": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the server, such as `https://s3.eu-central-1.amazonaws.com` or `https://storage.googleapis.com`.",
-				Validators: []validator.String{urlText(`^https?://[^/\s@]+/?$`, "must be https://HOST or http://HOST without a path. Set the name of the bucket in the attribute bucket")},
+				Validators: []validator.String{validate.URL(`^https?://[^/\s@]+/?$`, "must be https://HOST or http://HOST without a path. Set the name of the bucket in the attribute bucket")},
 			},
 			"bucket": schema.StringAttribute{
-				Required: true, MarkdownDescription: "Name of the bucket.", Validators: []validator.String{pattern(`^[A-Za-z0-9][A-Za-z0-9._-]+$`, "must be the name of a bucket")},
+				Required: true, MarkdownDescription: "Name of the bucket.", Validators: []validator.String{validate.Pattern(`^[A-Za-z0-9][A-Za-z0-9._-]+$`, "must be the name of a bucket")},
 			},
 			"prefix": schema.StringAttribute{
 				Optional: true, MarkdownDescription: "Folder inside the bucket, such as `clusters/eu`. Default: the whole bucket.", Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
@@ -279,9 +280,9 @@ func fluxAttribute() schema.Attribute {
 				Validators: []validator.String{stringvalidator.OneOf(inputs.FluxKinds...)},
 			},
 			"namespace": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Namespace of the object. Default: the component's namespace.", Validators: []validator.String{dnsLabel()},
+				Optional: true, MarkdownDescription: "Namespace of the object. Default: the component's namespace.", Validators: []validator.String{validate.DNSLabel()},
 			},
-			"name": schema.StringAttribute{Required: true, MarkdownDescription: "Name of the object.", Validators: []validator.String{dnsSubdomain(253)}},
+			"name": schema.StringAttribute{Required: true, MarkdownDescription: "Name of the object.", Validators: []validator.String{validate.DNSSubdomain(253)}},
 		},
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 type storedInstance struct {
@@ -60,14 +61,14 @@ func TestStateOfEveryFormatOpens(t *testing.T) {
 		if diags := (tfsdk.State{Schema: componentSchema(), Raw: value}).Get(t.Context(), &model); err != nil || diags.HasError() {
 			t.Fatal(err, diags)
 		}
-		if !sameText(model.SensitiveValues, types.StringValue("licence: {key: not <really> secret, seats: 12345678901}")) {
+		if !values.SameText(model.SensitiveValues, types.StringValue("licence: {key: not <really> secret, seats: 12345678901}")) {
 			t.Errorf("format %d has the sensitive values %s", format, model.SensitiveValues)
 		}
 		var want struct{ Objects map[string]string }
 		if err := json.Unmarshal(stored.Attributes, &want); err != nil {
 			t.Fatal(err)
 		}
-		if diff := cmp.Diff(want.Objects, knownTexts(model.Objects)); diff != "" {
+		if diff := cmp.Diff(want.Objects, values.KnownTexts(model.Objects)); diff != "" {
 			t.Errorf("format %d: %s", format, diff)
 		}
 	}

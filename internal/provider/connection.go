@@ -23,13 +23,16 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/provider/config"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // providerData is what resources and data sources get from Configure. They share one engine for each
 // cluster, which is created when it is first needed.
 type providerData struct {
-	settings *settings
+	settings *config.Settings
 	// destroying means that Terraform will destroy the configuration, and only uses the plan for
 	// that.
 	destroying bool
@@ -69,7 +72,7 @@ func (c *providerData) unknown(cluster string) []string {
 	named := c.settings.Clusters[cluster]
 	unknown := slices.Clone(named.Unknown)
 	for _, option := range c.settings.Unknown {
-		if named.Secret != nil || !strings.HasPrefix(option, mainOptions) {
+		if named.Secret != nil || !strings.HasPrefix(option, config.MainOptions) {
 			unknown = append(unknown, option)
 		}
 	}
@@ -84,13 +87,13 @@ func (c *providerData) known(cluster string) bool { return len(c.unknown(cluster
 // error, but only the cluster aborts an operation.
 func (c *providerData) skips(err error) bool {
 	aborted, ok := errors.AsType[*fault.AbortedError](err)
-	return ok && c.settings.OnUnreachable != unreachableIsError && cluster.IsUnreachable(aborted)
+	return ok && c.settings.OnUnreachable != config.UnreachableIsError && cluster.IsUnreachable(aborted)
 }
 
 // forgets reports whether, in addition, on_unreachable allows to remove components from state
 // without their cluster.
 func (c *providerData) forgets(err error) bool {
-	return c.skips(err) && c.settings.OnUnreachable == unreachableForgets
+	return c.skips(err) && c.settings.OnUnreachable == config.UnreachableForgets
 }
 
 // engineOf returns the engine of a cluster. An empty name means the main cluster. While the options
@@ -153,7 +156,7 @@ func (c *providerData) newEngine(ctx context.Context, cluster string) (*engine.E
 // serviceAccount returns the service account that applies a component. It is empty for the
 // provider's own user.
 func (c *providerData) serviceAccount(m componentModel) string {
-	return stringOr(m.ServiceAccountName, c.settings.DefaultServiceAccount)
+	return values.StringOr(m.ServiceAccountName, c.settings.DefaultServiceAccount)
 }
 
 // noSuchCluster returns an error that lists the existing clusters.
@@ -211,13 +214,10 @@ func addConfigErrors(diags *diag.Diagnostics, err error) {
 				"or set one of the environment variables KUBE_CONFIG_PATH, KUBE_CONFIG_PATHS and KUBE_HOST. "+
 				"The provider does not use KUBECONFIG, ~/.kube/config or the service account of a pod unless you name them.")
 		default:
-			diags.AddError(invalidConnection, sentence(problem.Error()))
+			diags.AddError(config.InvalidConnection, wording.Sentence(problem.Error()))
 		}
 	}
 }
-
-// invalidConnection is the title for problems of the options in the block kubernetes.
-const invalidConnection = "Invalid connection settings"
 
 // newSourceCache returns a cache for sources in a folder of [cacheDir].
 func newSourceCache() *source.Cache {

@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 )
 
 func TestOnlyASilentClusterIsForgotten(t *testing.T) {
@@ -22,7 +23,7 @@ func TestOnlyASilentClusterIsForgotten(t *testing.T) {
 		"the login fails":                        {access.ConnectionError(&url.Error{Op: "Get", Err: &cluster.LoginError{}}), false},
 		"nothing fails":                          {nil, false},
 	} {
-		forgetful := &providerData{settings: &settings{OnUnreachable: unreachableForgets}}
+		forgetful := &providerData{settings: &config.Settings{OnUnreachable: config.UnreachableForgets}}
 		if got := forgetful.forgets(c.err); got != c.want {
 			t.Errorf("%s: got %v", name, got)
 		}

@@ -2,7 +2,6 @@ package provider
 
 import (
 	"errors"
-	"regexp"
 	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
 // addError reports an error of the engine, with a diagnostic for each problem.
@@ -32,19 +32,19 @@ func addProblem(diags *diag.Diagnostics, err error) {
 	case errors.As(err, &ofObject):
 		diags.AddError(ofObject.Title, ofObject.Error())
 	case errors.As(err, &component):
-		diags.AddError(component.Title, sentence(component.Error()))
+		diags.AddError(component.Title, wording.Sentence(component.Error()))
 	case errors.As(err, &missing) && missing.Absent != "":
 		diags.AddError("An input does not exist", missing.Error())
 	case errors.As(err, &missing):
 		diags.AddError("An input cannot be read", missing.Error())
 	case errors.As(err, &input):
 		for _, problem := range object.Problems(input.Err) {
-			diags.AddAttributeError(path.Root(input.Field), inputTitle(input.Field), sentence(problem.Error()))
+			diags.AddAttributeError(path.Root(input.Field), inputTitle(input.Field), wording.Sentence(problem.Error()))
 		}
 	case errors.As(err, &source):
-		diags.AddError(sourceTitle(err), sentence(err.Error()))
+		diags.AddError(sourceTitle(err), wording.Sentence(err.Error()))
 	default:
-		diags.AddError("Unexpected error", sentence(err.Error()))
+		diags.AddError("Unexpected error", wording.Sentence(err.Error()))
 	}
 }
 
@@ -75,33 +75,6 @@ func sourceTitle(err error) string {
 	return "The source cannot be rendered"
 }
 
-// attributeTitle returns the title for an invalid value of an attribute. It leaves out keys and
-// indices.
-func attributeTitle(at path.Path) string {
-	var names []string
-	for _, step := range at.Steps() {
-		if name, ok := step.(path.PathStepAttributeName); ok {
-			names = append(names, string(name))
-		}
-	}
-	return "Invalid " + strings.Join(names, ".")
-}
-
-// firstWord matches a word at the beginning of a text. Names and paths have other characters.
-var firstWord = regexp.MustCompile(`^[a-z]+ `)
-
-// sentence returns the text of an error as a sentence. A text of several lines ends with a list,
-// and so without a period.
-func sentence(text string) string {
-	if firstWord.MatchString(text) {
-		text = strings.ToUpper(text[:1]) + text[1:]
-	}
-	if strings.Contains(text, "\n") || strings.HasSuffix(text, ".") {
-		return text
-	}
-	return text + "."
-}
-
 // addWarnings reports warnings of the engine. Their lines begin with a space, so that Terraform
 // does not wrap them.
 func addWarnings(diags *diag.Diagnostics, warnings []fault.Warning) {
@@ -113,7 +86,7 @@ func addWarnings(diags *diag.Diagnostics, warnings []fault.Warning) {
 // firstLine returns the cause of an error, without the advice.
 func firstLine(err error) string {
 	line, _, _ := strings.Cut(err.Error(), "\n")
-	return sentence(line)
+	return wording.Sentence(line)
 }
 
 // notRefreshed returns the text of a warning about a resource whose cluster does not answer.

@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/diagram"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
 // diagramFunction is provider::component::diagram.
@@ -43,7 +44,7 @@ func (diagramFunction) Run(ctx context.Context, req function.RunRequest, resp *f
 	}
 	text, err := diagram.Of(objects)
 	if err != nil {
-		resp.Error = function.NewArgumentFuncError(0, "The argument must be the attribute objects of a component. "+sentence(err.Error()))
+		resp.Error = function.NewArgumentFuncError(0, "The argument must be the attribute objects of a component. "+wording.Sentence(err.Error()))
 		return
 	}
 	resp.Error = resp.Result.Set(ctx, text)

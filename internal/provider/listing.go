@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
 // listQuery is the configuration of a list block.
@@ -24,12 +25,12 @@ func listSchema(what string) schema.Schema {
 		MarkdownDescription: "Lists the " + what + " of the cluster.",
 		Attributes: map[string]schema.Attribute{
 			"cluster": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Name of a block `cluster` of the provider. Default: the main cluster.", Validators: []validator.String{clusterName},
+				Optional: true, MarkdownDescription: "Name of a block `cluster` of the provider. Default: the main cluster.", Validators: []validator.String{validate.ClusterName()},
 			},
 			"namespace": schema.StringAttribute{
 				Optional:            true,
 				MarkdownDescription: "Namespace of the " + what + " to list. Default: all namespaces.",
-				Validators:          []validator.String{dnsLabel()},
+				Validators:          []validator.String{validate.DNSLabel()},
 			},
 		},
 	}

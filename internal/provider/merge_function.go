@@ -7,6 +7,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
 // mergeFunction is provider::component::merge_values.
@@ -40,18 +42,18 @@ func (mergeFunction) Run(ctx context.Context, req function.RunRequest, resp *fun
 	}
 	layers := make([]map[string]any, len(arguments))
 	for i, argument := range arguments {
-		values, _, err := valuesOf(argument)
+		values, _, err := values.Of(argument)
 		if err != nil {
-			resp.Error = function.ConcatFuncErrors(resp.Error, function.NewArgumentFuncError(int64(i), sentence(err.Error())))
+			resp.Error = function.ConcatFuncErrors(resp.Error, function.NewArgumentFuncError(int64(i), wording.Sentence(err.Error())))
 		}
 		layers[i] = values
 	}
 	if resp.Error != nil {
 		return
 	}
-	all, err := dynamicOf(inputs.MergeValues(layers...))
+	all, err := values.Dynamic(inputs.MergeValues(layers...))
 	if err != nil {
-		resp.Error = function.NewFuncError(sentence(err.Error()))
+		resp.Error = function.NewFuncError(wording.Sentence(err.Error()))
 		return
 	}
 	resp.Error = resp.Result.Set(ctx, all)

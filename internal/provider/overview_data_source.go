@@ -12,6 +12,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
 var _ datasource.DataSourceWithConfigure = (*overviewDataSource)(nil)
@@ -48,7 +50,7 @@ func (d *overviewDataSource) Schema(_ context.Context, _ datasource.SchemaReques
 		Attributes: map[string]schema.Attribute{
 			"cluster": clusterOfData(),
 			"namespace": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Namespace of the components. Default: all namespaces.", Validators: []validator.String{dnsLabel()},
+				Optional: true, MarkdownDescription: "Namespace of the components. Default: all namespaces.", Validators: []validator.String{validate.DNSLabel()},
 			},
 			"grace_period": gracePeriod(),
 
@@ -114,13 +116,13 @@ func healthWords() string {
 	for _, word := range health.Words {
 		words = append(words, string(word))
 	}
-	return codes(words)
+	return wording.Codes(words)
 }
 
 // clusterOfData returns the attribute cluster of data sources.
 func clusterOfData() schema.StringAttribute {
 	return schema.StringAttribute{
-		Optional: true, Validators: []validator.String{clusterName},
+		Optional: true, Validators: []validator.String{validate.ClusterName()},
 		MarkdownDescription: "Name of the provider's block `cluster` for the cluster of the component. Default: the main cluster.",
 	}
 }
@@ -128,7 +130,7 @@ func clusterOfData() schema.StringAttribute {
 // gracePeriod returns the attribute grace_period of data sources.
 func gracePeriod() schema.StringAttribute {
 	return schema.StringAttribute{
-		Optional: true, Validators: []validator.String{positiveDuration()},
+		Optional: true, Validators: []validator.String{validate.PositiveDuration()},
 		MarkdownDescription: "How long an object that was ready still counts as ready after it became unready, such as `5m`. Default: not at all.",
 	}
 }

@@ -4,26 +4,20 @@ package provider
 
 import (
 	"context"
-	"errors"
 	"os"
-	"slices"
-	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/action"
 	"github.com/hashicorp/terraform-plugin-framework/datasource"
-	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/ephemeral"
 	"github.com/hashicorp/terraform-plugin-framework/function"
 	"github.com/hashicorp/terraform-plugin-framework/list"
-	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/provider"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
+	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -54,36 +48,25 @@ func (p *componentProvider) Metadata(_ context.Context, _ provider.MetadataReque
 
 // Schema describes the provider's options.
 func (p *componentProvider) Schema(_ context.Context, _ provider.SchemaRequest, resp *provider.SchemaResponse) {
-	resp.Schema = providerSchema()
+	resp.Schema = config.Schema()
 }
 
 // ValidateConfig reports invalid options of the configuration. Problems of environment variables
 // and files are reported when the cluster is needed.
 func (p *componentProvider) ValidateConfig(ctx context.Context, req provider.ValidateConfigRequest, resp *provider.ValidateConfigResponse) {
-	var model providerModel
-	resp.Diagnostics.Append(req.Config.Get(ctx, &model)...)
-	if resp.Diagnostics.HasError() {
-		return
-	}
-	checkClusters(ctx, model, &resp.Diagnostics)
-	have := model.settings(ctx, os.Getenv)
-	if len(have.Unknown) > 0 {
-		return
-	}
-	addOptionErrors(&resp.Diagnostics, kubernetesBlock{model.Kubernetes}, errors.Join(have.ConfigError, have.Cluster.Check()))
+	resp.Diagnostics.Append(config.Validate(ctx, req.Config, os.Getenv)...)
 }
 
 // Configure reads the settings. It does not connect to a cluster, and accepts unknown options.
 // Resources decide what they can do without them.
 func (p *componentProvider) Configure(ctx context.Context, req provider.ConfigureRequest, resp *provider.ConfigureResponse) {
-	var model providerModel
-	resp.Diagnostics.Append(req.Config.Get(ctx, &model)...)
+	have, diags := config.Read(ctx, req.Config, os.Getenv)
+	resp.Diagnostics.Append(diags...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	have := model.settings(ctx, os.Getenv)
 	have.Version = p.version
-	if req.ClientCapabilities.DeferralAllowed && !have.isKnown() {
+	if req.ClientCapabilities.DeferralAllowed && !have.IsKnown() {
 		// Terraform plans all resources of this provider in a later round.
 		resp.Deferred = &provider.Deferred{Reason: provider.DeferredReasonProviderConfigUnknown}
 	}
@@ -94,7 +77,7 @@ func (p *componentProvider) Configure(ctx context.Context, req provider.Configur
 		shared.moves.Journal = shared.hints.Journal()
 	}
 	p.ending.OnExit(func(context.Context) { shared.hints.Close() })
-	shared.secrets.Add(have.secrets())
+	shared.secrets.Add(have.Secrets())
 	resp.ResourceData = shared
 	resp.DataSourceData = shared
 	resp.ListResourceData = shared
@@ -130,26 +113,4 @@ func (p *componentProvider) EphemeralResources(context.Context) []func() ephemer
 // Functions lists the functions.
 func (p *componentProvider) Functions(context.Context) []func() function.Function {
 	return []func() function.Function{newMergeFunction, newDiagramFunction}
-}
-
-// addOptionErrors reports the problems of options that are set in the configuration, each at its
-// attribute.
-func addOptionErrors(diags *diag.Diagnostics, block kubernetesBlock, err error) {
-	for _, problem := range object.Problems(err) {
-		var option *cluster.OptionError
-		if !errors.As(problem, &option) {
-			continue
-		}
-		if at := slices.IndexFunc(option.Options, block.isSet); at >= 0 {
-			diags.AddAttributeError(optionPath(path.Root("kubernetes"), option.Options[at]), invalidConnection, sentence(option.Text))
-		}
-	}
-}
-
-// optionPath returns the path of an option, such as "exec.command", in a block.
-func optionPath(at path.Path, name string) path.Path {
-	for _, step := range strings.Split(name, ".") {
-		at = at.AtName(step)
-	}
-	return at
 }

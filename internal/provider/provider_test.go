@@ -9,67 +9,29 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/terraform-plugin-framework/list"
-	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/provider"
 	"github.com/hashicorp/terraform-plugin-framework/providerserver"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
-	"github.com/hashicorp/terraform-plugin-go/tftypes"
 	testresource "github.com/hashicorp/terraform-plugin-testing/helper/resource"
 
+	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/tfvalue"
 )
 
-// notKnown is the value of an option in tests that is not known until apply.
-type notKnown struct{}
-
-// attributes are a block or an object in tests; what is left out is null.
-type attributes map[string]any
-
-// raw makes a value of a type from a plain one.
-func raw(t *testing.T, kind tftypes.Type, value any) tftypes.Value {
-	t.Helper()
-	switch value := value.(type) {
-	case nil:
-		return tftypes.NewValue(kind, nil)
-	case notKnown:
-		return tftypes.NewValue(kind, tftypes.UnknownValue)
-	case attributes:
-		kinds := kind.(tftypes.Object).AttributeTypes
-		attributes := map[string]tftypes.Value{}
-		for name := range value {
-			if kinds[name] == nil {
-				t.Fatalf("there is no option %q", name)
-			}
-		}
-		for name, kind := range kinds {
-			attributes[name] = raw(t, kind, value[name])
-		}
-		return tftypes.NewValue(kind, attributes)
-	case []any:
-		elements := []tftypes.Value{}
-		for _, element := range value {
-			elements = append(elements, raw(t, kind.(tftypes.List).ElementType, element))
-		}
-		return tftypes.NewValue(kind, elements)
-	case map[string]any:
-		elements := map[string]tftypes.Value{}
-		for name, element := range value {
-			elements[name] = raw(t, kind.(tftypes.Map).ElementType, element)
-		}
-		return tftypes.NewValue(kind, elements)
-	default:
-		return tftypes.NewValue(kind, value)
-	}
-}
+type (
+	attributes = tfvalue.Attributes
+	notKnown   = tfvalue.Unknown
+)
 
 // providerConfig makes a configuration of the provider.
-func providerConfig(t *testing.T, config attributes) tfsdk.Config {
+func providerConfig(t *testing.T, options attributes) tfsdk.Config {
 	t.Helper()
-	schema := providerSchema()
-	return tfsdk.Config{Schema: schema, Raw: raw(t, schema.Type().TerraformType(t.Context()), config)}
+	schema := config.Schema()
+	return tfsdk.Config{Schema: schema, Raw: tfvalue.Raw(t, schema.Type().TerraformType(t.Context()), options)}
 }
 
 func TestProviderSchema(t *testing.T) {
@@ -145,54 +107,6 @@ func TestAnUnknownClusterIsDeferred(t *testing.T) {
 			newProvider("test", &Shutdown{}).Configure(t.Context(), req, &resp)
 			if resp.Diagnostics.HasError() || (resp.Deferred != nil) != c.deferred {
 				t.Errorf("deferred: %v, diagnostics: %v", resp.Deferred, resp.Diagnostics)
-			}
-		})
-	}
-}
-
-// ValidateConfig points at options of the configuration only: an environment
-// that is wrong does not fail what needs no cluster.
-func TestValidateConfig(t *testing.T) {
-	for _, option := range textOptions() {
-		t.Setenv(option.env, "")
-	}
-	t.Setenv("KUBE_CONFIG_PATH", "/a")
-	t.Setenv("KUBE_CONFIG_PATHS", "/b")
-	t.Setenv("KUBE_INSECURE", "perhaps")
-
-	at := func(name string) path.Path { return path.Root("kubernetes").AtName(name) }
-	exec := attributes{"api_version": "client.authentication.k8s.io/v1", "command": "c"}
-	tests := map[string]struct {
-		kubernetes any
-		want       []path.Path
-	}{
-		"no block":                        {nil, nil},
-		"an empty block":                  {attributes{}, nil},
-		"a host":                          {attributes{"host": "https://h"}, nil},
-		"a file that does not exist":      {attributes{"config_path": "/nowhere"}, nil},
-		"options that are set but empty":  {attributes{"host": "", "token": " "}, []path.Path{at("host"), at("token")}},
-		"a list that is empty":            {attributes{"config_paths": []any{}}, []path.Path{at("config_paths")}},
-		"a list of nothing":               {attributes{"config_paths": []any{"/a", ""}}, []path.Path{at("config_paths")}},
-		"config_path and config_paths":    {attributes{"config_path": "/a", "config_paths": []any{"/b"}}, []path.Path{at("config_path")}},
-		"token and exec":                  {attributes{"host": "h", "token": "t", "exec": exec}, []path.Path{at("token")}},
-		"a certificate without a key":     {attributes{"host": "h", "client_certificate": "c"}, []path.Path{at("client_certificate")}},
-		"exec without a command":          {attributes{"host": "h", "exec": attributes{"api_version": "client.authentication.k8s.io/v1"}}, []path.Path{at("exec").AtName("command")}},
-		"a context without a kubeconfig":  {attributes{"host": "h", "config_context": "c"}, []path.Path{at("config_context")}},
-		"a host that is no URL":           {attributes{"host": "https://"}, []path.Path{at("host")}},
-		"what is wrong beside an unknown": {attributes{"host": notKnown{}, "token": ""}, nil},
-		"a block that is unknown":         {notKnown{}, nil},
-	}
-	for name, test := range tests {
-		t.Run(name, func(t *testing.T) {
-			var resp provider.ValidateConfigResponse
-			req := provider.ValidateConfigRequest{Config: providerConfig(t, attributes{"kubernetes": test.kubernetes})}
-			newProvider("test", &Shutdown{}).ValidateConfig(t.Context(), req, &resp)
-			var have []path.Path
-			for _, d := range resp.Diagnostics.Errors() {
-				have = append(have, d.(interface{ Path() path.Path }).Path())
-			}
-			if diff := cmp.Diff(test.want, have); diff != "" {
-				t.Errorf("%s\n%v", diff, resp.Diagnostics)
 			}
 		})
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
 var _ datasource.DataSourceWithConfigure = (*statusDataSource)(nil)
@@ -62,8 +63,8 @@ func (d *statusDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 			"`check` blocks and conditions.",
 		Attributes: map[string]schema.Attribute{
 			"cluster":      clusterOfData(),
-			"namespace":    schema.StringAttribute{Required: true, MarkdownDescription: "Namespace of the component.", Validators: []validator.String{dnsLabel()}},
-			"name":         schema.StringAttribute{Required: true, MarkdownDescription: "Name of the component.", Validators: []validator.String{dnsSubdomain(maxNameLength)}},
+			"namespace":    schema.StringAttribute{Required: true, MarkdownDescription: "Namespace of the component.", Validators: []validator.String{validate.DNSLabel()}},
+			"name":         schema.StringAttribute{Required: true, MarkdownDescription: "Name of the component.", Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)}},
 			"grace_period": gracePeriod(),
 
 			"id": computed("Namespace and name of the component, as `namespace/name` or `cluster:namespace/name`."),

@@ -1,4 +1,4 @@
-package provider
+package values
 
 import (
 	"slices"
@@ -25,11 +25,11 @@ func TestValuesAsTexts(t *testing.T) {
 		"\ufeff---\r\na:\r\n  b: 2  \r\n": `{"a":{"b":2}}`,
 		"a: [0440, 2024-03-01, yes]":      `{"a":[288,"2024-03-01",true]}`,
 	} {
-		if got, _, err := valuesOf(afterFirstText(types.StringValue(text))); err != nil || object.LeafText(got) != want {
+		if got, _, err := Of(afterFirstText(types.StringValue(text))); err != nil || object.LeafText(got) != want {
 			t.Errorf("%q: got %v, %v", text, got, err)
 		}
 	}
-	if _, unknown, err := valuesOf(afterFirstText(types.StringUnknown())); err != nil || !slices.Equal(unknown, []string{"[1]"}) {
+	if _, unknown, err := Of(afterFirstText(types.StringUnknown())); err != nil || !slices.Equal(unknown, []string{"[1]"}) {
 		t.Errorf("the unknown entries are %v, %v", unknown, err)
 	}
 }
@@ -43,7 +43,7 @@ func TestInvalidValuesTexts(t *testing.T) {
 		"a: {{ hidden }}": "keys",
 		"hidden.yaml":     "To use a file",
 	} {
-		_, _, err := valuesOf(afterFirstText(types.StringValue(text)))
+		_, _, err := Of(afterFirstText(types.StringValue(text)))
 		if err == nil || !strings.HasPrefix(err.Error(), "entry [1]: ") || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "hidden") {
 			t.Errorf("%q: got %v, want %q", text, err, want)
 		}
@@ -53,7 +53,7 @@ func TestInvalidValuesTexts(t *testing.T) {
 func TestValuesBeyondTheLimitForAliases(t *testing.T) {
 	t.Parallel()
 	text := "a: &a " + strings.Repeat("hidden", 20_000) + "\nb: [" + strings.Repeat("*a, ", 100) + "]"
-	for attribute, read := range map[string]func(string) (map[string]any, error){"values": valuesFile, "sensitive_values": valuesIn} {
+	for attribute, read := range map[string]func(string) (map[string]any, error){"values": valuesFile, "sensitive_values": ParseSensitive} {
 		if _, err := read(text); err == nil || !strings.Contains(err.Error(), "aliases") || strings.Contains(err.Error(), "hidden") {
 			t.Errorf("%s: got %v", attribute, err)
 		}

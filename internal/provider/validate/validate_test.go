@@ -1,14 +1,12 @@
-package provider
+package validate
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/path"
-	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 )
@@ -20,29 +18,24 @@ func TestTextValidators(t *testing.T) {
 		refused   []string
 	}{
 		"dnsLabel": {
-			dnsLabel(),
+			DNSLabel(),
 			[]string{"a", "0", "shop-1", strings.Repeat("a", 63)},
 			[]string{"", "-a", "a-", "a.b", "A", "a_b", "a\n", strings.Repeat("a", 64)},
 		},
 		"dnsSubdomain": {
-			dnsSubdomain(20),
+			DNSSubdomain(20),
 			[]string{"a", "a.b", "shop-1.example", strings.Repeat("a", 20)},
 			[]string{"", ".a", "a.", "a..b", "a.-b", "Web", "a/b", strings.Repeat("a", 21)},
 		},
 		"positiveDuration": {
-			positiveDuration(),
+			PositiveDuration(),
 			[]string{"1s", "90s", "1h30m", "0.5h", "1ms"},
 			[]string{"", "10", "3 minutes", "0s", "-1m", "1d", "5M"},
 		},
 		"insidePath": {
-			insidePath(),
+			InsidePath(),
 			[]string{"a", "overlays/prod", "./a", "a/", "..a", "a..b"},
 			[]string{"", "/a", "..", "../a", "a/../../b", "a/..", `a\b`},
-		},
-		"policies": {
-			policyAttribute("update_policy", "").Validators[0],
-			[]string{"SsaOverride", "SsaMerge", "Replace", "Recreate"},
-			[]string{"", "ssa-override", "ssaOverride", "Override"},
 		},
 	}
 	for name, test := range tests {
@@ -106,7 +99,7 @@ func TestOneChild(t *testing.T) {
 func oneChildSays(t *testing.T, value types.Object) string {
 	t.Helper()
 	var resp validator.ObjectResponse
-	oneChild{}.ValidateObject(t.Context(), validator.ObjectRequest{Path: path.Root("source"), ConfigValue: value}, &resp)
+	OneChild("").ValidateObject(t.Context(), validator.ObjectRequest{Path: path.Root("source"), ConfigValue: value}, &resp)
 	if !resp.Diagnostics.HasError() {
 		return ""
 	}
@@ -129,29 +122,13 @@ func TestSomeFiles(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var resp validator.MapResponse
 			value := types.MapValueMust(types.StringType, test.files)
-			someFiles{}.ValidateMap(t.Context(), validator.MapRequest{Path: path.Root("files"), ConfigValue: value}, &resp)
+			SomeFiles().ValidateMap(t.Context(), validator.MapRequest{Path: path.Root("files"), ConfigValue: value}, &resp)
 			var have []path.Path
 			for _, d := range resp.Diagnostics {
 				have = append(have, d.(interface{ Path() path.Path }).Path())
 			}
 			if diff := cmp.Diff(test.want, have); diff != "" {
 				t.Errorf("%s\n%v", diff, resp.Diagnostics)
-			}
-		})
-	}
-}
-
-// A URL may be put together from variables, so that its password stands nowhere else on the screen.
-func TestNoURLIsQuoted(t *testing.T) {
-	for kind, name := range map[string]string{"helm_chart": "repository", "http": "url", "oci": "url", "git": "url", "bucket": "endpoint"} {
-		t.Run(kind, func(t *testing.T) {
-			attribute := sourceAttribute().(schema.SingleNestedAttribute).Attributes[kind].(schema.SingleNestedAttribute).Attributes[name].(schema.StringAttribute)
-			var resp validator.StringResponse
-			for _, check := range attribute.Validators {
-				check.ValidateString(t.Context(), validator.StringRequest{Path: path.Root(name), ConfigValue: types.StringValue("https://me:a-password@x.example/a")}, &resp)
-			}
-			if said := fmt.Sprint(resp.Diagnostics); !resp.Diagnostics.HasError() || strings.Contains(said, "a-password") {
-				t.Errorf("it says %s", said)
 			}
 		})
 	}

@@ -1,29 +1,43 @@
-package provider
+package config
 
 import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
+	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/test/tfvalue"
 )
 
-// settingsFrom reads a configuration with an environment.
-func settingsFrom(t *testing.T, config attributes, env map[string]string) *settings {
+type (
+	attributes = tfvalue.Attributes
+	notKnown   = tfvalue.Unknown
+)
+
+// providerConfig makes a configuration of the provider.
+func providerConfig(t *testing.T, config attributes) tfsdk.Config {
 	t.Helper()
-	var model providerModel
-	if diags := providerConfig(t, config).Get(t.Context(), &model); diags.HasError() {
+	schema := Schema()
+	return tfsdk.Config{Schema: schema, Raw: tfvalue.Raw(t, schema.Type().TerraformType(t.Context()), config)}
+}
+
+// settingsFrom reads a configuration with an environment.
+func settingsFrom(t *testing.T, config attributes, env map[string]string) *Settings {
+	t.Helper()
+	have, diags := Read(t.Context(), providerConfig(t, config), func(name string) string { return env[name] })
+	if diags.HasError() {
 		t.Fatal(diags)
 	}
-	return model.settings(t.Context(), func(name string) string { return env[name] })
+	return have
 }
 
 func TestSettingsDefaults(t *testing.T) {
-	want := &settings{
-		OnUnreachable:          unreachableIsError,
-		PlanDetails:            detailsOfChanges,
+	want := &Settings{
+		OnUnreachable:          UnreachableIsError,
+		PlanDetails:            DetailsOfChanges,
 		AnnotationPrefix:       "terraform-provider-component",
 		FieldManager:           "terraform-provider-component",
 		ReclaimedFieldManagers: []string{"kubectl"},
@@ -42,13 +56,13 @@ func TestSettingsTopLevel(t *testing.T) {
 		"reclaimed_field_managers": []any{}, "adopted_field_managers": []any{"helm"},
 		"readiness_rules": "kstatus", "ready_when": map[string]any{"A.b": "true"}, "failed_when": map[string]any{"A.b": "false"},
 	}, nil)
-	want := &settings{
-		OnUnreachable: unreachableIsError, PlanDetails: detailsOfChanges,
+	want := &Settings{
+		OnUnreachable: UnreachableIsError, PlanDetails: DetailsOfChanges,
 		AnnotationPrefix: "example.com", FieldManager: "fm", ClusterID: "blue", MaxConcurrentRequests: 4,
 		ReclaimedFieldManagers: []string{}, AdoptedFieldManagers: []string{"helm"},
 		Readiness: component.Readiness{ReadyWhen: map[string]string{"A.b": "true"}, FailedWhen: map[string]string{"A.b": "false"}, KstatusOnly: true},
 	}
-	if diff := cmp.Diff(want, have, cmpopts.IgnoreFields(settings{}, "Cluster")); diff != "" {
+	if diff := cmp.Diff(want, have, cmpopts.IgnoreFields(Settings{}, "Cluster")); diff != "" {
 		t.Error(diff)
 	}
 }

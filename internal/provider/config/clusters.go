@@ -1,4 +1,4 @@
-package provider
+package config
 
 import (
 	"context"
@@ -17,16 +17,16 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
-// mainOptions is the prefix of the options of the main cluster.
-const mainOptions = "kubernetes."
+// MainOptions is the prefix of the options of the main cluster.
+const MainOptions = "kubernetes."
 
 // kubeconfigKey is the default key of the kubeconfig in a Secret.
 const kubeconfigKey = "kubeconfig"
-
-// clusterName accepts names that an import ID can contain.
-var clusterName = pattern(`^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$`, "must consist of lower-case letters, digits, hyphens and dots, and begin and end with a letter or a digit")
 
 // kubeconfigSecretModel is the block kube_config_secret.
 type kubeconfigSecretModel struct {
@@ -41,7 +41,7 @@ func clustersSchema() schema.ListNestedBlock {
 	attributes["name"] = schema.StringAttribute{
 		Required:            true,
 		MarkdownDescription: "Name of the cluster, for the attribute `cluster` of components (`cluster = \"eu\"`). It is part of their IDs.",
-		Validators:          []validator.String{clusterName},
+		Validators:          []validator.String{validate.ClusterName()},
 	}
 	attributes["cluster_id"] = schema.StringAttribute{
 		Optional: true, MarkdownDescription: "Identity of this cluster, like `cluster_id` of the provider for the main cluster.",
@@ -63,10 +63,10 @@ func kubeconfigSecretSchema() schema.SingleNestedBlock {
 		MarkdownDescription: "Secret in the main cluster with a kubeconfig, as Cluster API creates it. The kubeconfig cannot run programs or refer to " +
 			"files. You cannot combine this block with other options of the connection.",
 		Attributes: map[string]schema.Attribute{
-			"namespace": schema.StringAttribute{Optional: true, MarkdownDescription: "Namespace of the Secret. It is required.", Validators: []validator.String{dnsLabel()}},
-			"name":      schema.StringAttribute{Optional: true, MarkdownDescription: "Name of the Secret. It is required.", Validators: []validator.String{dnsSubdomain(253)}},
+			"namespace": schema.StringAttribute{Optional: true, MarkdownDescription: "Namespace of the Secret. It is required.", Validators: []validator.String{validate.DNSLabel()}},
+			"name":      schema.StringAttribute{Optional: true, MarkdownDescription: "Name of the Secret. It is required.", Validators: []validator.String{validate.DNSSubdomain(253)}},
 			"key": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Key of the entry with the kubeconfig. Default: " + code(kubeconfigKey) + ".", Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
+				Optional: true, MarkdownDescription: "Key of the entry with the kubeconfig. Default: " + wording.Code(kubeconfigKey) + ".", Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
 			},
 		},
 	}
@@ -87,11 +87,11 @@ func (m providerModel) clusters() []clusterBlock {
 }
 
 // clusterSettings reads the blocks cluster. It returns nil if there are none.
-func (m providerModel) clusterSettings(ctx context.Context) map[string]clusterSettings {
-	var all map[string]clusterSettings
+func (m providerModel) clusterSettings(ctx context.Context) map[string]Cluster {
+	var all map[string]Cluster
 	for _, block := range m.clusters() {
 		if all == nil {
-			all = map[string]clusterSettings{}
+			all = map[string]Cluster{}
 		}
 		all[block.name()] = block.settings(ctx)
 	}
@@ -104,8 +104,8 @@ func (b clusterBlock) name() string {
 }
 
 // settings reads the block.
-func (b clusterBlock) settings(ctx context.Context) clusterSettings {
-	have := clusterSettings{Unknown: unknownOf(ctx, b.named())}
+func (b clusterBlock) settings(ctx context.Context) Cluster {
+	have := Cluster{Unknown: values.UnknownNames(ctx, b.named())}
 	if len(have.Unknown) > 0 {
 		return have
 	}
@@ -121,8 +121,8 @@ func (b clusterBlock) settings(ctx context.Context) clusterSettings {
 		}
 		return have
 	}
-	model := objectAs[kubeconfigSecretModel](secret)
-	have.Secret = &component.Reference{Kind: "Secret", Namespace: model.Namespace.ValueString(), Name: model.Name.ValueString(), Key: stringOr(model.Key, kubeconfigKey)}
+	model := values.ObjectAs[kubeconfigSecretModel](secret)
+	have.Secret = &component.Reference{Kind: "Secret", Namespace: model.Namespace.ValueString(), Name: model.Name.ValueString(), Key: values.StringOr(model.Key, kubeconfigKey)}
 	have.ConfigError = errors.Join(have.ConfigError, b.checkSecret(have))
 	return have
 }
@@ -137,7 +137,7 @@ func (b clusterBlock) named() map[string]attr.Value {
 }
 
 // checkSecret returns the problems of the block kube_config_secret.
-func (b clusterBlock) checkSecret(have clusterSettings) error {
+func (b clusterBlock) checkSecret(have Cluster) error {
 	var errs []error
 	if have.Secret.Namespace == "" || have.Secret.Name == "" {
 		errs = append(errs, b.problem("kube_config_secret", "kube_config_secret requires namespace and name"))
@@ -171,7 +171,7 @@ func checkClusters(ctx context.Context, m providerModel, diags *diag.Diagnostics
 			if k := slices.IndexFunc(option.Options, block.isSet); k >= 0 {
 				name = option.Options[k]
 			}
-			diags.AddAttributeError(optionPath(at, name), invalidConnection, sentence(option.Text))
+			diags.AddAttributeError(optionPath(at, name), InvalidConnection, wording.Sentence(option.Text))
 		}
 	}
 }

@@ -1,4 +1,5 @@
-package provider
+// Package config defines the provider block, and reads it together with the environment.
+package config
 
 import (
 	"context"
@@ -14,6 +15,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
 // Defaults of the provider's options.
@@ -25,9 +29,16 @@ const (
 
 // The values of on_unreachable.
 const (
-	unreachableIsError   = "error"
-	unreachableIsSkipped = "skip"
-	unreachableForgets   = "forget"
+	UnreachableIsError   = "error"
+	UnreachableIsSkipped = "skip"
+	UnreachableForgets   = "forget"
+)
+
+// The values of plan_details.
+const (
+	DetailsOfFields    = "fields"
+	DetailsOfChanges   = "changes"
+	DetailsOfManifests = "manifests"
 )
 
 func defaultReclaimedFieldManagers() []string { return []string{"kubectl"} }
@@ -83,7 +94,8 @@ func keysBlock() schema.Block {
 	}
 }
 
-func providerSchema() schema.Schema {
+// Schema describes the provider block.
+func Schema() schema.Schema {
 	notEmpty := stringvalidator.LengthAtLeast(1)
 	managers := []validator.List{listvalidator.NoNullValues(), listvalidator.ValueStringsAre(notEmpty)}
 	return schema.Schema{
@@ -99,26 +111,26 @@ func providerSchema() schema.Schema {
 			"annotation_prefix": schema.StringAttribute{
 				Optional: true,
 				MarkdownDescription: "Prefix of policy annotations, and of the label and annotations that name the owner of an object. It must be a " +
-					"DNS name. If you change it, the provider no longer recognises objects with the old prefix. Policies under `component-operator.cs.sap.com/` always work. Default: " + code(defaultAnnotationPrefix) + ".",
-				Validators: []validator.String{dnsSubdomain(253)},
+					"DNS name. If you change it, the provider no longer recognises objects with the old prefix. Policies under `component-operator.cs.sap.com/` always work. Default: " + wording.Code(defaultAnnotationPrefix) + ".",
+				Validators: []validator.String{validate.DNSSubdomain(253)},
 			},
 			"field_manager": schema.StringAttribute{
 				Optional:            true,
-				MarkdownDescription: "Name of the field manager for server-side apply, with at most 128 characters. Default: " + code(defaultFieldManager) + ".",
+				MarkdownDescription: "Name of the field manager for server-side apply, with at most 128 characters. Default: " + wording.Code(defaultFieldManager) + ".",
 				Validators:          []validator.String{stringvalidator.LengthBetween(1, 128)},
 			},
 			"reclaimed_field_managers": schema.ListAttribute{
 				Optional:    true,
 				ElementType: types.StringType,
 				MarkdownDescription: "Prefixes of field managers whose fields every update takes over. Fields that somebody has set by hand are then " +
-					"removed if the manifest does not contain them. With an empty list, such fields stay. Default: " + codes(defaultReclaimedFieldManagers()) + ".",
+					"removed if the manifest does not contain them. With an empty list, such fields stay. Default: " + wording.Codes(defaultReclaimedFieldManagers()) + ".",
 				Validators: managers,
 			},
 			"adopted_field_managers": schema.ListAttribute{
 				Optional:    true,
 				ElementType: types.StringType,
 				MarkdownDescription: "Names of field managers whose fields are taken over once, when a component adopts an object. Use it for tools " +
-					"that have managed the object before. `helm` includes programs that embed Helm, such as the Helm provider. With an empty list, their fields stay. Default: " + codes(defaultAdoptedFieldManagers()) + ".",
+					"that have managed the object before. `helm` includes programs that embed Helm, such as the Helm provider. With an empty list, their fields stay. Default: " + wording.Codes(defaultAdoptedFieldManagers()) + ".",
 				Validators: managers,
 			},
 			"ignore_annotations": ignoredKeys("annotations"),
@@ -130,7 +142,7 @@ func providerSchema() schema.Schema {
 				Optional: true, Sensitive: true,
 				MarkdownDescription: "URL for events in the format of Flux, such as the address of a notification controller or a webhook. The provider sends an " +
 					"event when a component was applied, has failed, or was deleted. A problem with this URL never fails an apply.",
-				Validators: []validator.String{urlText(`^https?://[^/\s]+`, "must be a URL that begins with http:// or https://")},
+				Validators: []validator.String{validate.URL(`^https?://[^/\s]+`, "must be a URL that begins with http:// or https://")},
 			},
 			"cluster_id": schema.StringAttribute{
 				Optional: true,
@@ -142,7 +154,7 @@ func providerSchema() schema.Schema {
 				Optional: true,
 				MarkdownDescription: "Service account for components without `service_account_name`, in the namespace of each component. The provider " +
 					"impersonates it to read and write their objects. Default: the provider's user.",
-				Validators: []validator.String{dnsSubdomain(253)},
+				Validators: []validator.String{validate.DNSSubdomain(253)},
 			},
 			"allow_cluster_change": schema.BoolAttribute{
 				Optional: true,
@@ -155,13 +167,13 @@ func providerSchema() schema.Schema {
 					"components of this cluster as they are in the state. You can then still plan and apply components of other clusters. `forget` does the " +
 					"same, and lets you remove components from the state without the cluster. Use it for a cluster that no longer exists. To create or update a " +
 					"component, the provider always needs its cluster. A failed login is always an error. Default: `error`.",
-				Validators: []validator.String{stringvalidator.OneOf(unreachableIsError, unreachableIsSkipped, unreachableForgets)},
+				Validators: []validator.String{stringvalidator.OneOf(UnreachableIsError, UnreachableIsSkipped, UnreachableForgets)},
 			},
 			"plan_details": schema.StringAttribute{
 				Optional: true,
 				MarkdownDescription: "What plans show of the objects besides the summary. `changes` (default): the changed fields of existing objects. " +
 					"`manifests`: the manifests of new objects, too. `fields`: only the names of changed fields, without values, in warnings as well.",
-				Validators: []validator.String{stringvalidator.OneOf(detailsOfFields, detailsOfChanges, detailsOfManifests)},
+				Validators: []validator.String{stringvalidator.OneOf(DetailsOfFields, DetailsOfChanges, DetailsOfManifests)},
 			},
 			"max_concurrent_requests": schema.Int64Attribute{
 				Optional: true,
@@ -174,17 +186,17 @@ func providerSchema() schema.Schema {
 }
 
 // settings reads the configuration, and environment variables for options that are not set.
-func (m providerModel) settings(ctx context.Context, getenv func(string) string) *settings {
-	have := &settings{
+func (m providerModel) settings(ctx context.Context, getenv func(string) string) *Settings {
+	have := &Settings{
 		Unknown:                m.unknown(ctx),
 		ClusterID:              m.ClusterID.ValueString(),
 		AllowClusterChange:     m.AllowClusterChange.ValueBool(),
-		OnUnreachable:          stringOr(m.OnUnreachable, unreachableIsError),
-		PlanDetails:            stringOr(m.PlanDetails, detailsOfChanges),
-		AnnotationPrefix:       stringOr(m.AnnotationPrefix, defaultAnnotationPrefix),
-		FieldManager:           stringOr(m.FieldManager, defaultFieldManager),
-		ReclaimedFieldManagers: stringsOr(m.ReclaimedFieldManagers, defaultReclaimedFieldManagers()),
-		AdoptedFieldManagers:   stringsOr(m.AdoptedFieldManagers, defaultAdoptedFieldManagers()),
+		OnUnreachable:          values.StringOr(m.OnUnreachable, UnreachableIsError),
+		PlanDetails:            values.StringOr(m.PlanDetails, DetailsOfChanges),
+		AnnotationPrefix:       values.StringOr(m.AnnotationPrefix, defaultAnnotationPrefix),
+		FieldManager:           values.StringOr(m.FieldManager, defaultFieldManager),
+		ReclaimedFieldManagers: values.StringsOr(m.ReclaimedFieldManagers, defaultReclaimedFieldManagers()),
+		AdoptedFieldManagers:   values.StringsOr(m.AdoptedFieldManagers, defaultAdoptedFieldManagers()),
 		MaxConcurrentRequests:  defaultMaxConcurrentRequests,
 		DefaultServiceAccount:  m.DefaultServiceAccount.ValueString(),
 		IgnoreAnnotations:      expressions(m.IgnoreAnnotations),
@@ -197,8 +209,8 @@ func (m providerModel) settings(ctx context.Context, getenv func(string) string)
 	if n := m.MaxConcurrentRequests; !n.IsNull() && !n.IsUnknown() {
 		have.MaxConcurrentRequests = int(n.ValueInt64())
 	}
-	if keys := objectAs[keysModel](m.Decryption); keys != nil {
-		have.AgeKeys, have.PGPKeys = stringsOr(keys.AgeKeys, nil), stringsOr(keys.PGPKeys, nil)
+	if keys := values.ObjectAs[keysModel](m.Decryption); keys != nil {
+		have.AgeKeys, have.PGPKeys = values.StringsOr(keys.AgeKeys, nil), values.StringsOr(keys.PGPKeys, nil)
 	}
 	if m.PlanDetails.IsUnknown() {
 		have.PlanDetails = ""
@@ -237,7 +249,7 @@ func (m providerModel) unknown(ctx context.Context) []string {
 		options["kubernetes"] = m.Kubernetes
 	}
 	for name, value := range m.Kubernetes.Attributes() {
-		options[mainOptions+name] = value
+		options[MainOptions+name] = value
 	}
 	var unknown []string
 	for name, value := range options {
@@ -256,14 +268,14 @@ func ignoredKeys(what string) schema.ListAttribute {
 		MarkdownDescription: "Regular expressions for the keys of " + what + " that others set on objects, such as a cloud provider or a service mesh. " +
 			"The provider sets them only when it creates an object, if the manifest contains them. After that, it neither changes them nor shows them as " +
 			"drift. An expression matches anywhere in the key, unless it contains `^` and `$`.",
-		Validators: []validator.List{listvalidator.NoNullValues(), listvalidator.ValueStringsAre(regularExpression())},
+		Validators: []validator.List{listvalidator.NoNullValues(), listvalidator.ValueStringsAre(validate.RegularExpression())},
 	}
 }
 
 // expressions returns the regular expressions of a list. The validator has rejected invalid ones.
 func expressions(list types.List) []*regexp.Regexp {
 	var all []*regexp.Regexp
-	for _, text := range stringsOr(list, nil) {
+	for _, text := range values.StringsOr(list, nil) {
 		if expression, err := regexp.Compile(text); err == nil {
 			all = append(all, expression)
 		}
@@ -273,28 +285,5 @@ func expressions(list types.List) []*regexp.Regexp {
 
 // clusterIDText accepts the identity of a cluster.
 func clusterIDText() validator.String {
-	return pattern(`^[^/\s]+$`, "must not contain slashes or white space")
-}
-
-// stringOr returns a text, or a default if the text is null or not known yet.
-func stringOr(value types.String, otherwise string) string {
-	if value.IsNull() || value.IsUnknown() {
-		return otherwise
-	}
-	return value.ValueString()
-}
-
-// stringsOr returns the texts of a list, or a default if the list is null or not known yet. An
-// empty list stays empty.
-func stringsOr(list types.List, otherwise []string) []string {
-	if list.IsNull() || list.IsUnknown() {
-		return otherwise
-	}
-	texts := []string{}
-	for _, element := range list.Elements() {
-		if text, ok := element.(types.String); ok && !text.IsNull() && !text.IsUnknown() {
-			texts = append(texts, text.ValueString())
-		}
-	}
-	return texts
+	return validate.Pattern(`^[^/\s]+$`, "must not contain slashes or white space")
 }

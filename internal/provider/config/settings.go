@@ -1,4 +1,4 @@
-package provider
+package config
 
 import (
 	"regexp"
@@ -8,8 +8,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
-// settings contains the options of the provider.
-type settings struct {
+// Settings contains the options of the provider.
+type Settings struct {
 	// Version is the version of the provider.
 	Version string
 
@@ -22,7 +22,7 @@ type settings struct {
 	// Cluster contains the connection to the main cluster.
 	Cluster cluster.Config
 	// Clusters contains the other clusters by name.
-	Clusters map[string]clusterSettings
+	Clusters map[string]Cluster
 	// Registries contains credentials for servers of sources. RegistriesUnknown means that they are
 	// known only at apply.
 	Registries        source.Registries
@@ -55,8 +55,8 @@ type settings struct {
 	AgeKeys, PGPKeys []string
 }
 
-// clusterSettings is a block cluster.
-type clusterSettings struct {
+// Cluster is a block cluster.
+type Cluster struct {
 	// Unknown names the options that are known only at apply.
 	Unknown []string
 	// ConfigError contains the problems of the options.
@@ -68,8 +68,8 @@ type clusterSettings struct {
 	ID string
 }
 
-// secrets returns the credentials in the configuration.
-func (s *settings) secrets() []any {
+// Secrets returns the credentials in the configuration.
+func (s *Settings) Secrets() []any {
 	var all []any
 	enter := func(texts []string) {
 		for _, text := range texts {
@@ -90,8 +90,8 @@ func (s *settings) secrets() []any {
 	return all
 }
 
-// isKnown reports whether all options are known, also those of the blocks cluster.
-func (s *settings) isKnown() bool {
+// IsKnown reports whether all options are known, also those of the blocks cluster.
+func (s *Settings) IsKnown() bool {
 	for _, named := range s.Clusters {
 		if len(named.Unknown) > 0 {
 			return false

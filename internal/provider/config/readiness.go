@@ -1,4 +1,4 @@
-package provider
+package config
 
 import (
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
@@ -7,6 +7,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // The values of readiness_rules.
@@ -30,11 +32,11 @@ func conditionsByKind(name, meaning string) schema.Attribute {
 		Optional: true, ElementType: types.StringType,
 		MarkdownDescription: "Conditions in CEL that say when objects " + meaning + ", for all components. The keys have the form `Kind.group`. The kind can be `*`, " +
 			"and the group can be `*` or `*.suffix`. An annotation, or `" + name + "` of a component, takes precedence.",
-		Validators: []validator.Map{conditions{keys: "kinds", check: component.CheckKindCondition}},
+		Validators: []validator.Map{validate.Conditions("kinds", component.CheckKindCondition)},
 	}
 }
 
 // readiness reads the options about the readiness of objects.
 func (m providerModel) readiness() component.Readiness {
-	return component.Readiness{ReadyWhen: knownTexts(m.ReadyWhen), FailedWhen: knownTexts(m.FailedWhen), KstatusOnly: m.ReadinessRules.ValueString() == rulesOfKstatus}
+	return component.Readiness{ReadyWhen: values.KnownTexts(m.ReadyWhen), FailedWhen: values.KnownTexts(m.FailedWhen), KstatusOnly: m.ReadinessRules.ValueString() == rulesOfKstatus}
 }

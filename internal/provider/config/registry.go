@@ -1,4 +1,4 @@
-package provider
+package config
 
 import (
 	"context"
@@ -10,8 +10,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // registryModel is a block registry.
@@ -53,7 +54,7 @@ func registriesSchema() schema.ListNestedBlock {
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "Beginning of the source URLs, such as `https://charts.example.com/team`, " +
 					"`oci://registry.example.com` or `ssh://git.example.com`. It matches whole folders only. `ssh://git.example.com` also matches `git@git.example.com:PATH`.",
-				Validators: []validator.String{urlText(`^((https?|oci)://[^/\s@]+|ssh://[^/\s]+)(/\S*)?$`, "must be a URL that begins with https://, http://, oci:// or ssh://, without a user name. Set it in the attribute username")},
+				Validators: []validator.String{validate.URL(`^((https?|oci)://[^/\s@]+|ssh://[^/\s]+)(/\S*)?$`, "must be a URL that begins with https://, http://, oci:// or ssh://, without a user name. Set it in the attribute username")},
 			},
 			"username": text("User name. For a bucket, the access key.", false, beside("password")),
 			"password": text("Password, or a token that is used as a password. For a bucket, the secret key.", true, beside("username")),
@@ -87,7 +88,7 @@ func registriesSchema() schema.ListNestedBlock {
 
 // registries reads the blocks registry. unknown means that at least a part of them is unknown.
 func (m providerModel) registries(ctx context.Context) (all source.Registries, unknown bool) {
-	if len(unknownOf(ctx, map[string]attr.Value{"registry": m.Registries})) > 0 {
+	if len(values.UnknownNames(ctx, map[string]attr.Value{"registry": m.Registries})) > 0 {
 		return nil, true
 	}
 	for _, element := range m.Registries.Elements() {
@@ -95,43 +96,13 @@ func (m providerModel) registries(ctx context.Context) (all source.Registries, u
 		if !isObject {
 			continue
 		}
-		model := objectAs[registryModel](block)
+		model := values.ObjectAs[registryModel](block)
 		all = append(all, source.Registry{
 			URL: model.URL.ValueString(), Username: model.Username.ValueString(), Password: model.Password.ValueString(), Token: model.Token.ValueString(),
 			CACertificate: model.CACertificate.ValueString(), ClientCertificate: model.ClientCertificate.ValueString(), ClientKey: model.ClientKey.ValueString(),
 			SSHPrivateKey: model.SSHPrivateKey.ValueString(), SSHPassphrase: model.SSHPassphrase.ValueString(), SSHKnownHosts: model.SSHKnownHosts.ValueString(),
-			Insecure: model.Insecure.ValueBool(), PlainHTTP: model.PlainHTTP.ValueBool(), PassCredentials: model.PassCredentials.ValueBool(), RequireSignature: model.RequireSignature.ValueBool(), Headers: textsOf(model.Headers),
+			Insecure: model.Insecure.ValueBool(), PlainHTTP: model.PlainHTTP.ValueBool(), PassCredentials: model.PassCredentials.ValueBool(), RequireSignature: model.RequireSignature.ValueBool(), Headers: values.Texts(model.Headers),
 		})
 	}
 	return all, false
-}
-
-// accessible adds the credentials of the provider and those of the resource to a source on a
-// server. unknown names missing inputs.
-func (c *providerData) accessible(from source.Source, own source.Registry) (accessible source.Source, unknown []string) {
-	c.secrets.Add(source.Registries{own}.Secrets())
-	fetched, isFetched := from.(source.Fetched)
-	if !isFetched {
-		return from, nil
-	}
-	if c.settings.RegistriesUnknown {
-		return from, []string{registryBlocks}
-	}
-	return fetched.With(source.Downloader{Registries: withCredentials(c.settings.Registries, own, from), Cache: c.sources}), nil
-}
-
-const registryBlocks = "the blocks registry of the provider"
-
-// giveAccess adds credentials to the source of a component, and to the charts that it refers to. Those
-// of the resource are only for the source.
-func (c *providerData) giveAccess(to *component.Component, own source.Registry) (unknown []string) {
-	to.Source, unknown = c.accessible(to.Source, own)
-	if to.Charts == nil {
-		return unknown
-	}
-	if c.settings.RegistriesUnknown {
-		return []string{registryBlocks}
-	}
-	to.Charts = source.Downloader{Registries: c.settings.Registries, Cache: c.sources}
-	return unknown
 }

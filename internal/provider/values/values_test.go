@@ -1,4 +1,4 @@
-package provider
+package values
 
 import (
 	"bytes"
@@ -84,14 +84,14 @@ func TestValuesOf(t *testing.T) {
 				"whole": types.ObjectUnknown(nil),
 			}),
 			map[string]any{
-				"db": map[string]any{"password": unknownMarker, "user": "u"}, "list": []any{"x", unknownMarker}, "a.b": unknownMarker, "whole": unknownMarker,
+				"db": map[string]any{"password": UnknownMarker, "user": "u"}, "list": []any{"x", UnknownMarker}, "a.b": UnknownMarker, "whole": UnknownMarker,
 			},
 			[]string{`["a.b"]`, "db.password", "list[1]", "whole"},
 		},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			values, unknown, err := valuesOf(test.value)
+			values, unknown, err := Of(test.value)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -122,7 +122,7 @@ func TestValuesOfErrors(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			_, _, err := valuesOf(test.value)
+			_, _, err := Of(test.value)
 			if err == nil {
 				t.Fatal("no error")
 			}
@@ -138,7 +138,7 @@ func TestDynamicOf(t *testing.T) {
 		"text": "1.10", "whole": int64(9007199254740993), "int": 7, "huge": json.Number("123456789012345678901234567890"), "fraction": 0.1,
 		"null": nil, "object": map[string]any{}, "list": []any{"x", nil, true, map[string]any{"a.b": false}},
 	}
-	value, err := dynamicOf(values)
+	value, err := Dynamic(values)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -153,7 +153,7 @@ func TestDynamicOf(t *testing.T) {
 			t.Errorf("%s is %s", name, elements[name])
 		}
 	}
-	back, unknown, err := valuesOf(value)
+	back, unknown, err := Of(value)
 	if err != nil || unknown != nil {
 		t.Fatal(unknown, err)
 	}
@@ -161,7 +161,7 @@ func TestDynamicOf(t *testing.T) {
 	if diff := cmp.Diff(values, back); diff != "" {
 		t.Error(diff)
 	}
-	if null, err := dynamicOf(nil); err != nil || !null.IsNull() {
+	if null, err := Dynamic(nil); err != nil || !null.IsNull() {
 		t.Errorf("nil became %s, %v", null, err)
 	}
 }
@@ -175,7 +175,7 @@ func TestDynamicOfErrors(t *testing.T) {
 		`a[0]: a chan int cannot be converted`:  []any{make(chan int)},
 		`a.b: a complex128 cannot be converted`: map[string]any{"b": 1i},
 	} {
-		if _, err := dynamicOf(map[string]any{"a": v}); err == nil || err.Error() != want {
+		if _, err := Dynamic(map[string]any{"a": v}); err == nil || err.Error() != want {
 			t.Errorf("error %v, want %s", err, want)
 		}
 	}
@@ -197,11 +197,11 @@ func FuzzValues(f *testing.F) {
 		if decoder.Decode(&values) != nil {
 			return
 		}
-		value, err := dynamicOf(values)
+		value, err := Dynamic(values)
 		if err != nil {
 			return
 		}
-		back, unknown, err := valuesOf(value)
+		back, unknown, err := Of(value)
 		if err != nil {
 			return
 		}

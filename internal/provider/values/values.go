@@ -1,4 +1,6 @@
-package provider
+// Package values converts between Terraform's values and Go's: the values of a chart, and plain
+// attributes that may be null or unknown.
+package values
 
 import (
 	"encoding/json"
@@ -18,8 +20,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// unknownMarker replaces unknown values, so that lists keep their length, and objects their keys.
-const unknownMarker = "(known after apply)"
+// UnknownMarker replaces unknown values, so that lists keep their length, and objects their keys.
+const UnknownMarker = "(known after apply)"
 
 // maxNumberBits is the size of the largest accepted number. Without a limit, a short literal such
 // as 1e100000000 would need as many digits as it says.
@@ -28,36 +30,36 @@ const maxNumberBits = 1 << 13
 // numberBits is the precision of Terraform's numbers.
 const numberBits = 512
 
-// valuesOf converts values for rendering. Null becomes a nil map. Whole numbers stay exact: they
+// Of converts values for rendering. Null becomes a nil map. Whole numbers stay exact: they
 // become an int64 or, if they are too large, a json.Number. unknown lists the paths of unknown
-// values ("" for all values), which become [unknownMarker].
-func valuesOf(v types.Dynamic) (values map[string]any, unknown []string, err error) {
+// values ("" for all values), which become [UnknownMarker].
+func Of(v types.Dynamic) (values map[string]any, unknown []string, err error) {
 	var reader valueReader
 	values = reader.layer("", v)
 	return values, reader.unknown, errors.Join(reader.errs...)
 }
 
-// readValues reads values from an object with [valuesOf], or from a text with [valuesIn].
-func readValues(value attr.Value) (values map[string]any, unknown []string, err error) {
+// Read reads values from an object with [Of], or from a text with [ParseSensitive].
+func Read(value attr.Value) (values map[string]any, unknown []string, err error) {
 	text, isText := value.(types.String)
 	switch {
 	case !isText:
 		dynamic, _ := value.(types.Dynamic)
-		return valuesOf(dynamic)
+		return Of(dynamic)
 	case text.IsUnknown():
 		return nil, []string{""}, nil
 	case text.IsNull():
 		return nil, nil, nil
 	}
-	values, err = valuesIn(text.ValueString())
+	values, err = ParseSensitive(text.ValueString())
 	return values, nil, err
 }
 
 var lineOfError = regexp.MustCompile(`\bline \d+\b`)
 
-// valuesIn reads sensitive values from YAML or JSON. Its errors do not quote the text, and so leave
+// ParseSensitive reads sensitive values from YAML or JSON. Its errors do not quote the text, and so leave
 // out the message of the parser.
-func valuesIn(text string) (map[string]any, error) {
+func ParseSensitive(text string) (map[string]any, error) {
 	const advice = "write yamlencode({ password = var.password }), or use a file with file(\"secrets.yaml\")"
 	value, err := object.DecodeValue([]byte(text))
 	if err != nil {
@@ -77,6 +79,14 @@ func valuesIn(text string) (map[string]any, error) {
 	return values, nil
 }
 
+// Plain converts a value of any type like [Of]. complete means that all of it is known and
+// could be converted.
+func Plain(v attr.Value) (content any, complete bool) {
+	var reader valueReader
+	content = reader.value("", v)
+	return content, len(reader.unknown) == 0 && len(reader.errs) == 0
+}
+
 // valueReader converts values, and collects unknown values and errors.
 type valueReader struct {
 	unknown []string
@@ -86,7 +96,7 @@ type valueReader struct {
 func (r *valueReader) value(path string, v attr.Value) any {
 	if v.IsUnknown() {
 		r.unknown = append(r.unknown, path)
-		return unknownMarker
+		return UnknownMarker
 	}
 	if v.IsNull() {
 		return nil
@@ -127,7 +137,7 @@ func (r *valueReader) value(path string, v attr.Value) any {
 func (r *valueReader) mapping(path string, elements map[string]attr.Value) map[string]any {
 	values := make(map[string]any, len(elements))
 	for _, key := range slices.Sorted(maps.Keys(elements)) {
-		values[key] = r.value(atKey(path, key), elements[key])
+		values[key] = r.value(AtKey(path, key), elements[key])
 	}
 	return values
 }
@@ -161,8 +171,8 @@ func plainNumber(number *big.Float) (any, error) {
 
 var plainKey = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_-]*$`)
 
-// atKey returns the path of a child in Terraform's syntax: a.b or a["b.c"].
-func atKey(path, key string) string {
+// AtKey returns the path of a child in Terraform's syntax: a.b or a["b.c"].
+func AtKey(path, key string) string {
 	switch {
 	case !plainKey.MatchString(key):
 		return path + "[" + strconv.Quote(key) + "]"
@@ -193,9 +203,9 @@ func kindOf(v attr.Value) string {
 	}
 }
 
-// dynamicOf is the inverse of [valuesOf]. It returns what Terraform would read from a configuration
+// Dynamic is the inverse of [Of]. It returns what Terraform would read from a configuration
 // with the same values. A nil map becomes null.
-func dynamicOf(values map[string]any) (types.Dynamic, error) {
+func Dynamic(values map[string]any) (types.Dynamic, error) {
 	if values == nil {
 		return types.DynamicNull(), nil
 	}
@@ -204,6 +214,12 @@ func dynamicOf(values map[string]any) (types.Dynamic, error) {
 		return types.DynamicNull(), err
 	}
 	return types.DynamicValue(object), nil
+}
+
+// Attribute is the inverse of [Plain].
+func Attribute(content any) (attr.Value, error) {
+	_, value, err := valueOf("", content)
+	return value, err
 }
 
 func valueOf(path string, v any) (attr.Type, attr.Value, error) {
@@ -250,7 +266,7 @@ func objectOf(path string, values map[string]any) (attr.Type, attr.Value, error)
 	elements := make(map[string]attr.Value, len(values))
 	for _, key := range slices.Sorted(maps.Keys(values)) {
 		var err error
-		if kinds[key], elements[key], err = valueOf(atKey(path, key), values[key]); err != nil {
+		if kinds[key], elements[key], err = valueOf(AtKey(path, key), values[key]); err != nil {
 			return nil, nil, err
 		}
 	}

@@ -1,4 +1,4 @@
-package provider
+package config
 
 import (
 	"errors"
@@ -14,6 +14,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
 // kubernetesBlock is the block kubernetes. It is an object and not a model, because each option can
@@ -183,9 +185,9 @@ func execSchema() schema.SingleNestedBlock {
 
 func fromEnvironment(variable string) string {
 	if variable == "KUBE_CONFIG_PATHS" {
-		return "Environment variable: " + code(variable) + ", a list as in `PATH`."
+		return "Environment variable: " + wording.Code(variable) + ", a list as in `PATH`."
 	}
-	return "Environment variable: " + code(variable) + "."
+	return "Environment variable: " + wording.Code(variable) + "."
 }
 
 // config merges the block with the environment.
@@ -235,7 +237,7 @@ func (b kubernetesBlock) configPaths(config *cluster.Config, getenv func(string)
 		config.ConfigPaths = []string{b.text("config_path")}
 		config.Origins["config_paths"] = "config_path"
 	case b.isSet("config_paths"):
-		config.ConfigPaths = stringsOr(b.option("config_paths").(types.List), nil)
+		config.ConfigPaths = values.StringsOr(b.option("config_paths").(types.List), nil)
 	case b.isSet("host"), b.isSet("config_raw"), b.isTrue("in_cluster"):
 		// A kubeconfig from the environment has credentials for another host.
 	case one != "" && several != "" && one != several:
@@ -283,7 +285,7 @@ func (b kubernetesBlock) exec() *cluster.Exec {
 	exec := &cluster.Exec{
 		APIVersion: attributes["api_version"].(types.String).ValueString(),
 		Command:    attributes["command"].(types.String).ValueString(),
-		Args:       stringsOr(attributes["args"].(types.List), nil),
+		Args:       values.StringsOr(attributes["args"].(types.List), nil),
 		Env:        map[string]string{},
 	}
 	for name, value := range attributes["env"].(types.Map).Elements() {

@@ -1,0 +1,65 @@
+package config
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/terraform-plugin-framework/diag"
+	"github.com/hashicorp/terraform-plugin-framework/path"
+	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
+)
+
+// InvalidConnection is the title for problems of the options in the block kubernetes.
+const InvalidConnection = "Invalid connection settings"
+
+// Read returns the settings of a provider block. Environment variables fill in what it does not set.
+func Read(ctx context.Context, block tfsdk.Config, getenv func(string) string) (*Settings, diag.Diagnostics) {
+	var model providerModel
+	diags := block.Get(ctx, &model)
+	if diags.HasError() {
+		return nil, diags
+	}
+	return model.settings(ctx, getenv), diags
+}
+
+// Validate reports the invalid options of a provider block, but no problems of the environment.
+func Validate(ctx context.Context, block tfsdk.Config, getenv func(string) string) diag.Diagnostics {
+	var model providerModel
+	diags := block.Get(ctx, &model)
+	if diags.HasError() {
+		return diags
+	}
+	checkClusters(ctx, model, &diags)
+	if have := model.settings(ctx, getenv); len(have.Unknown) == 0 {
+		addOptionErrors(&diags, kubernetesBlock{model.Kubernetes}, errors.Join(have.ConfigError, have.Cluster.Check()))
+	}
+	return diags
+}
+
+// addOptionErrors reports the problems of options that are set in the configuration, each at its
+// attribute.
+func addOptionErrors(diags *diag.Diagnostics, block kubernetesBlock, err error) {
+	for _, problem := range object.Problems(err) {
+		var option *cluster.OptionError
+		if !errors.As(problem, &option) {
+			continue
+		}
+		if at := slices.IndexFunc(option.Options, block.isSet); at >= 0 {
+			diags.AddAttributeError(optionPath(path.Root("kubernetes"), option.Options[at]), InvalidConnection, wording.Sentence(option.Text))
+		}
+	}
+}
+
+// optionPath returns the path of an option, such as "exec.command", in a block.
+func optionPath(at path.Path, name string) path.Path {
+	for _, step := range strings.Split(name, ".") {
+		at = at.AtName(step)
+	}
+	return at
+}

@@ -1,0 +1,51 @@
+// Package tfvalue writes Terraform's values in unit tests.
+package tfvalue
+
+import (
+	"testing"
+
+	"github.com/hashicorp/terraform-plugin-go/tftypes"
+)
+
+// Unknown is the value of an option that is not known until apply.
+type Unknown struct{}
+
+// Attributes is a block or an object; what is left out is null.
+type Attributes map[string]any
+
+// Raw makes a value of a type from a plain one.
+func Raw(t *testing.T, kind tftypes.Type, value any) tftypes.Value {
+	t.Helper()
+	switch value := value.(type) {
+	case nil:
+		return tftypes.NewValue(kind, nil)
+	case Unknown:
+		return tftypes.NewValue(kind, tftypes.UnknownValue)
+	case Attributes:
+		kinds := kind.(tftypes.Object).AttributeTypes
+		children := map[string]tftypes.Value{}
+		for name := range value {
+			if kinds[name] == nil {
+				t.Fatalf("there is no option %q", name)
+			}
+		}
+		for name, kind := range kinds {
+			children[name] = Raw(t, kind, value[name])
+		}
+		return tftypes.NewValue(kind, children)
+	case []any:
+		elements := []tftypes.Value{}
+		for _, element := range value {
+			elements = append(elements, Raw(t, kind.(tftypes.List).ElementType, element))
+		}
+		return tftypes.NewValue(kind, elements)
+	case map[string]any:
+		elements := map[string]tftypes.Value{}
+		for name, element := range value {
+			elements[name] = Raw(t, kind.(tftypes.Map).ElementType, element)
+		}
+		return tftypes.NewValue(kind, elements)
+	default:
+		return tftypes.NewValue(kind, value)
+	}
+}

@@ -39,11 +39,24 @@ func (a *componentAction) Configure(_ context.Context, req action.ConfigureReque
 // actionSchema returns a schema with the attributes of all actions, and some more.
 func actionSchema(description string, more map[string]schema.Attribute) schema.Schema {
 	attributes := map[string]schema.Attribute{
-		"cluster":   schema.StringAttribute{Optional: true, Validators: []validator.String{validate.ClusterName()}, MarkdownDescription: "Name of the provider's block `cluster`. Default: the main cluster."},
-		"namespace": schema.StringAttribute{Required: true, Validators: []validator.String{validate.DNSLabel()}, MarkdownDescription: "Namespace of the component."},
-		"name":      schema.StringAttribute{Required: true, Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)}, MarkdownDescription: "Name of the component."},
-		"timeout":   schema.StringAttribute{Optional: true, Validators: []validator.String{validate.PositiveDuration()}, MarkdownDescription: "Time limit. Default: `" + fault.ShortDuration(defaultReadyTimeout) + "`."},
-		"show_logs": schema.BoolAttribute{Optional: true, MarkdownDescription: "Shows logs even if they [cannot be masked](../guides/watching.md#logs-and-secrets)."},
+		"cluster": schema.StringAttribute{
+			Optional: true, Validators: []validator.String{validate.ClusterName()},
+			MarkdownDescription: "Name of the provider's block `cluster`. Default: the main cluster.",
+		},
+		"namespace": schema.StringAttribute{
+			Required: true, Validators: []validator.String{validate.DNSLabel()}, MarkdownDescription: "Namespace of the component.",
+		},
+		"name": schema.StringAttribute{
+			Required: true, Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
+			MarkdownDescription: "Name of the component.",
+		},
+		"timeout": schema.StringAttribute{
+			Optional: true, Validators: []validator.String{validate.PositiveDuration()},
+			MarkdownDescription: "Time limit. Default: `" + fault.ShortDuration(defaultReadyTimeout) + "`.",
+		},
+		"show_logs": schema.BoolAttribute{
+			Optional: true, MarkdownDescription: "Shows logs even if they [cannot be masked](../guides/watching.md#logs-and-secrets).",
+		},
 	}
 	maps.Copy(attributes, more)
 	return schema.Schema{MarkdownDescription: description + " See [Watch, test and restart](../guides/watching.md).", Attributes: attributes}
@@ -53,12 +66,15 @@ func actionSchema(description string, more map[string]schema.Attribute) schema.S
 func accountOfAction() schema.StringAttribute {
 	return schema.StringAttribute{
 		Optional: true, Validators: []validator.String{validate.DNSSubdomain(253)},
-		MarkdownDescription: "Service account that writes. Default: that of the last apply. Set it if others can edit the Secrets of the namespace.",
+		MarkdownDescription: "Service account that writes. Default: that of the last apply. Set it if others can edit the Secrets of the " +
+			"namespace.",
 	}
 }
 
 // invoke runs an operation on a component, and reports its progress and its error.
-func (a *componentAction) invoke(ctx context.Context, m actionModel, account types.String, resp *action.InvokeResponse, operation func(operate.Operator) error) {
+func (a *componentAction) invoke(
+	ctx context.Context, m actionModel, account types.String, resp *action.InvokeResponse, operation func(operate.Operator) error,
+) {
 	if resp.Diagnostics.HasError() {
 		return
 	}
@@ -77,7 +93,8 @@ func (a *componentAction) invoke(ctx context.Context, m actionModel, account typ
 		}
 	})
 	operator, err := e.Operator(ctx, engine.Operation{
-		Component: id, ServiceAccount: account.ValueString(), DefaultServiceAccount: a.connection.settings.DefaultServiceAccount, ShowLogs: m.ShowLogs.ValueBool(),
+		Component: id, ServiceAccount: account.ValueString(), DefaultServiceAccount: a.connection.settings.DefaultServiceAccount,
+		ShowLogs: m.ShowLogs.ValueBool(),
 	})
 	if err == nil {
 		operator.Timeout = durationOr(m.Timeout, defaultReadyTimeout)

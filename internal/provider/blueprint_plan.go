@@ -32,7 +32,10 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		return
 	}
 	plan.setID()
-	if len(values.UnknownNames(ctx, map[string]attr.Value{"files": configured, "directory": plan.Directory, "name": plan.Name, "namespace": plan.Namespace, "cluster": plan.Cluster, "storage": plan.Storage})) > 0 {
+	if len(values.UnknownNames(ctx, map[string]attr.Value{
+		"files": configured, "directory": plan.Directory, "name": plan.Name, "namespace": plan.Namespace, "cluster": plan.Cluster,
+		"storage": plan.Storage,
+	})) > 0 {
 		plan.setUnknown(ctx)
 		resp.Diagnostics.Append(resp.Plan.Set(ctx, &plan)...)
 		return
@@ -66,7 +69,9 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 }
 
 // priorOf reads state and private state, and notes that the instance is planned.
-func (r *blueprintResource) priorOf(ctx context.Context, req resource.ModifyPlanRequest, diags *diag.Diagnostics) (*blueprint.Private, blueprintModel) {
+func (r *blueprintResource) priorOf(
+	ctx context.Context, req resource.ModifyPlanRequest, diags *diag.Diagnostics,
+) (*blueprint.Private, blueprintModel) {
 	var state blueprintModel
 	if req.State.Raw.IsNull() {
 		return nil, state

@@ -61,7 +61,8 @@ func (r *blueprintResource) ValidateConfig(ctx context.Context, req resource.Val
 	}
 	found := directoryFiles(ctx, config.Directory.ValueString(), &resp.Diagnostics)
 	if !resp.Diagnostics.HasError() && !found.Equal(config.Files) {
-		resp.Diagnostics.AddAttributeError(path.Root("files"), "files and directory differ", "The directory contains other files than the attribute files. Remove one of the two attributes.")
+		resp.Diagnostics.AddAttributeError(path.Root("files"), "files and directory differ",
+			"The directory contains other files than the attribute files. Remove one of the two attributes.")
 	}
 }
 
@@ -83,7 +84,9 @@ func (r *blueprintResource) Update(ctx context.Context, req resource.UpdateReque
 }
 
 // apply creates or updates a blueprint. prior is nil for a create.
-func (r *blueprintResource) apply(ctx context.Context, plan blueprintModel, prior *blueprint.Private, state *tfsdk.State, private privateWriter, diags *diag.Diagnostics) {
+func (r *blueprintResource) apply(
+	ctx context.Context, plan blueprintModel, prior *blueprint.Private, state *tfsdk.State, private privateWriter, diags *diag.Diagnostics,
+) {
 	e := r.engineOfKnown(ctx, plan.Cluster.ValueString(), "stored", diags)
 	if diags.HasError() {
 		return

@@ -42,8 +42,9 @@ type blueprintModel struct {
 func blueprintSchema() schema.Schema {
 	replace := []planmodifier.String{stringplanmodifier.RequiresReplace()}
 	return schema.Schema{
-		MarkdownDescription: "Stores a chart, a kustomization or plain manifests in the cluster, so that many components can use them. Components of " +
-			"other configurations can use them, too. Each change of the files creates a new version. A component uses the version that its plan has shown.",
+		MarkdownDescription: "Stores a chart, a kustomization or plain manifests in the cluster, so that many components can use them. " +
+			"Components of other configurations can use them, too. Each change of the files creates a new version. A component uses the " +
+			"version that its plan has shown.",
 		Attributes: map[string]schema.Attribute{
 			"name": schema.StringAttribute{
 				Required:            true,
@@ -52,44 +53,54 @@ func blueprintSchema() schema.Schema {
 				Validators:          []validator.String{validate.BlueprintName()},
 			},
 			"namespace": schema.StringAttribute{
-				Required:            true,
-				MarkdownDescription: "Namespace of the blueprint. The provider creates it if it does not exist. If you change it, the blueprint is replaced.",
-				PlanModifiers:       replace,
-				Validators:          []validator.String{validate.DNSLabel()},
+				Required: true,
+				MarkdownDescription: "Namespace of the blueprint. The provider creates it if it does not exist. If you change it, the " +
+					"blueprint is replaced.",
+				PlanModifiers: replace,
+				Validators:    []validator.String{validate.DNSLabel()},
 			},
 			"cluster": clusterAttribute("blueprint", replace),
 			"files": schema.MapAttribute{
 				Optional: true, Computed: true, ElementType: types.StringType,
-				MarkdownDescription: "Files of the blueprint, as a map from paths to contents: `{ \"app.yaml\" = file(\"app.yaml\") }`. Paths are " +
-					"relative, and can contain folders. The files can have 10 MiB together. Terraform shows them and keeps them in its state, so use templates " +
-					"or encrypted files for secret values. With `directory`, the provider fills in this attribute.",
+				MarkdownDescription: "Files of the blueprint, as a map from paths to contents: `{ \"app.yaml\" = file(\"app.yaml\") }`. " +
+					"Paths are relative, and can contain folders. The files can have 10 MiB together. Terraform shows them and keeps " +
+					"them in its state, so use templates or encrypted files for secret values. With `directory`, the provider fills in " +
+					"this attribute.",
 				Validators: []validator.Map{validate.SomeFiles()},
 			},
 			"directory": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "Path of a local directory with the files of the blueprint. All of them must be text files. Set either `files` or " +
-					"`directory`. Both are only allowed with the same files, as Terraform writes them for an import.",
+				MarkdownDescription: "Path of a local directory with the files of the blueprint. All of them must be text files. Set " +
+					"either `files` or `directory`. Both are only allowed with the same files, as Terraform writes them for an import.",
 				Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
 			},
 			"storage": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "Where to store the files. `secret` uses Secrets, which also contain earlier versions. `crd` uses an object " +
-					"`Blueprint` of component-operator, which must be installed. Its components can then use the files, too, but they can have only 1 MiB. " +
-					"Default: `secret`. If you change it, the blueprint is replaced.",
-				PlanModifiers: []planmodifier.String{stringplanmodifier.RequiresReplaceIf(otherStorage, "A different storage replaces the blueprint.", "A different storage replaces the blueprint.")},
-				Validators:    []validator.String{stringvalidator.OneOf(blueprint.Storages...)},
+				MarkdownDescription: "Where to store the files. `secret` uses Secrets, which also contain earlier versions. `crd` uses " +
+					"an object `Blueprint` of component-operator, which must be installed. Its components can then use the files, too, " +
+					"but they can have only 1 MiB. Default: `secret`. If you change it, the blueprint is replaced.",
+				PlanModifiers: []planmodifier.String{
+					stringplanmodifier.RequiresReplaceIf(otherStorage, "A different storage replaces the blueprint.",
+						"A different storage replaces the blueprint."),
+				},
+				Validators: []validator.String{stringvalidator.OneOf(blueprint.Storages...)},
 			},
 			"history_limit": schema.Int64Attribute{
 				Optional: true,
-				MarkdownDescription: fmt.Sprintf("Number of earlier versions to keep. Versions that components use are always kept. Default: `%d`.",
+				MarkdownDescription: fmt.Sprintf("Number of earlier versions to keep. Versions that components use are always kept. "+
+					"Default: `%d`.",
 					defaultHistoryLimit),
 				Validators: []validator.Int64{int64validator.AtLeast(1)},
 			},
-			"id": schema.StringAttribute{Computed: true, MarkdownDescription: "Namespace and name of the blueprint, as `namespace/name` or `cluster:namespace/name`."},
-			"digest": schema.StringAttribute{Computed: true, MarkdownDescription: "Digest of the files, such as `sha256:…`. The plan already shows " +
-				"it. Use it for `source.blueprint.digest` of a component."},
-			"version": schema.StringAttribute{Computed: true, MarkdownDescription: "Name of the current version. It consists of the blueprint's name, " +
-				"`--`, and the beginning of the digest."},
+			"id": schema.StringAttribute{
+				Computed: true, MarkdownDescription: "Namespace and name of the blueprint, as `namespace/name` or `cluster:namespace/name`.",
+			},
+			"digest": schema.StringAttribute{Computed: true,
+				MarkdownDescription: "Digest of the files, such as `sha256:…`. The plan already shows " +
+					"it. Use it for `source.blueprint.digest` of a component."},
+			"version": schema.StringAttribute{Computed: true,
+				MarkdownDescription: "Name of the current version. It consists of the blueprint's name, " +
+					"`--`, and the beginning of the digest."},
 		},
 	}
 }
@@ -122,7 +133,8 @@ func (m blueprintModel) blueprint() blueprint.Blueprint {
 		limit = m.HistoryLimit.ValueInt64()
 	}
 	return blueprint.Blueprint{
-		Identity: m.identity(), Storage: m.storage(), Files: values.Texts(m.Files), HistoryLimit: int(limit), Inputs: inputsOf(m, blueprintSchema()),
+		Identity: m.identity(), Storage: m.storage(), Files: values.Texts(m.Files), HistoryLimit: int(limit),
+		Inputs: inputsOf(m, blueprintSchema()),
 	}
 }
 

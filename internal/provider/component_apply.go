@@ -15,13 +15,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
+// applyRequest is a request to create or update a component.
+//
 // on_not_ready = "warn" returns the planned values, because Terraform accepts others only together
 // with an error. The next refresh finds the real ones.
 //
 // After a complete rollback, the state stays as it was, with the former attributes. So the next
 // plan is the one that failed. If you revert the configuration, the plan is empty.
-
-// applyRequest is a request to create or update a component.
 type applyRequest struct {
 	// state is nil for a create.
 	state, planned *componentModel
@@ -98,7 +98,9 @@ func refuseOtherSource(c component.Component, approved component.Artifact, now *
 
 // applyOptions returns what is known about the component before an apply, and how long the apply may
 // take. prior is nil for a create, and for a resource that was moved from another provider.
-func (r *componentResource) applyOptions(ctx context.Context, req applyRequest, diags *diag.Diagnostics) (prior *record.Prior, limit time.Duration) {
+func (r *componentResource) applyOptions(
+	ctx context.Context, req applyRequest, diags *diag.Diagnostics,
+) (prior *record.Prior, limit time.Duration) {
 	limitOf := req.planned.Timeouts.Create
 	if req.state != nil {
 		limitOf = req.planned.Timeouts.Update

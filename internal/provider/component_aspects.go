@@ -16,12 +16,14 @@ var (
 	// handlingAttributes decide how the objects are applied, and not what they contain. So a plan
 	// shows the objects even if these attributes are unknown.
 	handlingAttributes = []string{
-		"adoption_policy", "update_policy", "delete_policy", "missing_namespaces_policy", "reapply_interval", "ready_timeout", "wait", "on_not_ready",
+		"adoption_policy", "update_policy", "delete_policy", "missing_namespaces_policy", "reapply_interval", "ready_timeout", "wait",
+		"on_not_ready",
 		"skip_safeguards", "skip_delete_hooks", "dependencies", "prerequisites", "ready_when", "failed_when",
 	}
 	// clusterAttributes have no effect on a component that is only rendered.
 	clusterAttributes = []string{
-		"service_account_name", "suspend", "stopped", "stop_daemon_sets", "sticky", "additional_managed_types", "values_wo", "values_wo_revision", "regenerate", "timeouts", "export",
+		"service_account_name", "suspend", "stopped", "stop_daemon_sets", "sticky", "additional_managed_types", "values_wo",
+		"values_wo_revision", "regenerate", "timeouts", "export",
 	}
 	// partlyUnknown are attributes whose unknown parts are listed separately, or have no effect
 	// before the apply.

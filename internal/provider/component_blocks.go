@@ -31,24 +31,28 @@ type secretModel struct {
 
 func decryptionBlock() schema.Block {
 	return schema.SingleNestedBlock{
-		MarkdownDescription: "Decrypts files of the source that are encrypted with SOPS: YAML, JSON, dotenv, ini and binary files. The keys come from " +
-			"`secret`, from the provider's block `decryption`, and from the environment if you allow it. `objects` masks everything that was decrypted.",
+		MarkdownDescription: "Decrypts files of the source that are encrypted with SOPS: YAML, JSON, dotenv, ini and binary files. The " +
+			"keys come from `secret`, from the provider's block `decryption`, and from the environment if you allow it. `objects` masks " +
+			"everything that was decrypted.",
 		Attributes: map[string]schema.Attribute{
 			"environment": schema.BoolAttribute{
 				Optional: true,
-				MarkdownDescription: "If `true`, the provider also uses the keys that SOPS finds itself: `SOPS_AGE_KEY`, `SOPS_AGE_KEY_FILE`, and the " +
-					"key services of cloud providers. Default: `false`.",
+				MarkdownDescription: "If `true`, the provider also uses the keys that SOPS finds itself: `SOPS_AGE_KEY`, " +
+					"`SOPS_AGE_KEY_FILE`, and the key services of cloud providers. Default: `false`.",
 			},
 		},
 		Blocks: map[string]schema.Block{
 			"secret": schema.SingleNestedBlock{
-				MarkdownDescription: "Secret with the keys. Entries `*.agekey` contain age identities, and entries `*.asc` armored PGP private keys.",
+				MarkdownDescription: "Secret with the keys. Entries `*.agekey` contain age identities, and entries `*.asc` armored PGP " +
+					"private keys.",
 				Attributes: map[string]schema.Attribute{
 					"namespace": schema.StringAttribute{
-						Optional: true, MarkdownDescription: "Namespace of the Secret. Default: the component's namespace.", Validators: []validator.String{validate.DNSLabel()},
+						Optional: true, MarkdownDescription: "Namespace of the Secret. Default: the component's namespace.",
+						Validators: []validator.String{validate.DNSLabel()},
 					},
 					"name": schema.StringAttribute{
-						Optional: true, MarkdownDescription: "Name of the Secret. It is required.", Validators: []validator.String{validate.DNSSubdomain(253)},
+						Optional: true, MarkdownDescription: "Name of the Secret. It is required.",
+						Validators: []validator.String{validate.DNSSubdomain(253)},
 					},
 				},
 			},
@@ -66,9 +70,12 @@ func (m componentModel) decryption(diags *diag.Diagnostics) *component.Decryptio
 	secret := values.ObjectAs[secretModel](model.Secret)
 	if secret != nil {
 		if secret.Name.IsNull() {
-			diags.AddAttributeError(path.Root("decryption").AtName("secret"), "Missing name of the Secret", "Set the attribute name in the block secret.")
+			diags.AddAttributeError(path.Root("decryption").AtName("secret"), "Missing name of the Secret",
+				"Set the attribute name in the block secret.")
 		}
-		decryption.Secret = &component.Reference{Kind: "Secret", Namespace: values.StringOr(secret.Namespace, m.Namespace.ValueString()), Name: secret.Name.ValueString()}
+		decryption.Secret = &component.Reference{
+			Kind: "Secret", Namespace: values.StringOr(secret.Namespace, m.Namespace.ValueString()), Name: secret.Name.ValueString(),
+		}
 	}
 	return decryption
 }
@@ -117,23 +124,27 @@ type imageModel struct {
 
 func postBuildBlock() schema.Block {
 	return schema.SingleNestedBlock{
-		MarkdownDescription: "Changes the rendered objects. The provider replaces variables, then applies patches, sets images, and adds hashes of the configuration.",
+		MarkdownDescription: "Changes the rendered objects. The provider replaces variables, then applies patches, sets images, and adds " +
+			"hashes of the configuration.",
 		Attributes: map[string]schema.Attribute{
 			"substitute": schema.MapAttribute{
 				Optional: true, ElementType: types.StringType,
-				MarkdownDescription: "Values of variables. They replace `${NAME}` and `${NAME:-default}` in all objects. A variable without a value and a default " +
-					"is an error. See [Variables](../guides/post-build.md#variables).",
-				Validators: []validator.Map{mapvalidator.KeysAre(validate.Pattern(`^[_A-Za-z][_A-Za-z0-9]*$`, "must be a name of letters, digits and underscores"))},
+				MarkdownDescription: "Values of variables. They replace `${NAME}` and `${NAME:-default}` in all objects. A variable " +
+					"without a value and a default is an error. See [Variables](../guides/post-build.md#variables).",
+				Validators: []validator.Map{
+					mapvalidator.KeysAre(validate.Pattern(`^[_A-Za-z][_A-Za-z0-9]*$`, "must be a name of letters, digits and underscores")),
+				},
 			},
 			"config_hash": schema.BoolAttribute{
 				Optional: true,
-				MarkdownDescription: "If `true`, Deployments, StatefulSets and DaemonSets restart when a ConfigMap or Secret of the component changes that they use. " +
-					"Their pod templates get annotations with hashes of these objects. Default: `false`.",
+				MarkdownDescription: "If `true`, Deployments, StatefulSets and DaemonSets restart when a ConfigMap or Secret of the " +
+					"component changes that they use. Their pod templates get annotations with hashes of these objects. Default: " +
+					"`false`.",
 			},
 		},
 		Blocks: map[string]schema.Block{
-			"substitute_from": referenceBlock("Variables from the entries of a Secret or a ConfigMap in the cluster. Later blocks override earlier "+
-				"ones, and `substitute` overrides them all. `objects` masks what derives from a Secret.", ""),
+			"substitute_from": referenceBlock("Variables from the entries of a Secret or a ConfigMap in the cluster. Later blocks "+
+				"override earlier ones, and `substitute` overrides them all. `objects` masks what derives from a Secret.", ""),
 			"patch": patchBlock(),
 			"image": imageBlock(),
 		},
@@ -154,7 +165,8 @@ func patchBlock() schema.Block {
 		}
 	}
 	return schema.ListNestedBlock{
-		MarkdownDescription: "Patch for the rendered objects, as in the field `patches` of a kustomization. Patches are applied in the order of the blocks.",
+		MarkdownDescription: "Patch for the rendered objects, as in the field `patches` of a kustomization. Patches are applied in the " +
+			"order of the blocks.",
 		NestedObject: schema.NestedBlockObject{
 			Attributes: map[string]schema.Attribute{
 				"patch": schema.StringAttribute{
@@ -165,7 +177,8 @@ func patchBlock() schema.Block {
 			},
 			Blocks: map[string]schema.Block{
 				"target": schema.SingleNestedBlock{
-					MarkdownDescription: "Objects to patch. Without this block, a strategic merge patch changes the object that it names.", Attributes: target,
+					MarkdownDescription: "Objects to patch. Without this block, a strategic merge patch changes the object that it names.",
+					Attributes:          target,
 				},
 			},
 		},
@@ -177,10 +190,15 @@ func imageBlock() schema.Block {
 		MarkdownDescription: "New name, tag or digest for an image, as in the field `images` of a kustomization.",
 		NestedObject: schema.NestedBlockObject{
 			Attributes: map[string]schema.Attribute{
-				"name":     schema.StringAttribute{Required: true, MarkdownDescription: "Name of the image in the manifests, without a tag.", Validators: []validator.String{stringvalidator.LengthAtLeast(1)}},
+				"name": schema.StringAttribute{
+					Required: true, MarkdownDescription: "Name of the image in the manifests, without a tag.",
+					Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
+				},
 				"new_name": schema.StringAttribute{Optional: true, MarkdownDescription: "New name of the image."},
 				"new_tag":  schema.StringAttribute{Optional: true, MarkdownDescription: "New tag of the image."},
-				"digest":   schema.StringAttribute{Optional: true, MarkdownDescription: "New digest of the image, such as `sha256:…`. It replaces a tag."},
+				"digest": schema.StringAttribute{
+					Optional: true, MarkdownDescription: "New digest of the image, such as `sha256:…`. It replaces a tag.",
+				},
 			},
 		},
 		Validators: []validator.List{listvalidator.SizeAtMost(1000)},
@@ -204,7 +222,8 @@ func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) 
 	}
 	for _, from := range elementsAs[sourceOfVariables](ctx, model.SubstituteFrom, diags) {
 		build.SubstituteFrom = append(build.SubstituteFrom, component.Reference{
-			Kind: from.Kind.ValueString(), Namespace: values.StringOr(from.Namespace, m.Namespace.ValueString()), Name: from.Name.ValueString(), Optional: from.Optional.ValueBool(),
+			Kind: from.Kind.ValueString(), Namespace: values.StringOr(from.Namespace, m.Namespace.ValueString()),
+			Name: from.Name.ValueString(), Optional: from.Optional.ValueBool(),
 		})
 	}
 	for _, patch := range elementsAs[patchModel](ctx, model.Patches, diags) {
@@ -212,7 +231,8 @@ func (m componentModel) postBuild(ctx context.Context, diags *diag.Diagnostics) 
 	}
 	for _, image := range elementsAs[imageModel](ctx, model.Images, diags) {
 		build.Images = append(build.Images, component.Image{
-			Name: image.Name.ValueString(), NewName: image.NewName.ValueString(), NewTag: image.NewTag.ValueString(), Digest: image.Digest.ValueString(),
+			Name: image.Name.ValueString(), NewName: image.NewName.ValueString(), NewTag: image.NewTag.ValueString(),
+			Digest: image.Digest.ValueString(),
 		})
 	}
 	return build

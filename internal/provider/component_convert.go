@@ -21,7 +21,9 @@ import (
 // component converts the model for the engine. writeOnly are values that are only in the
 // configuration. unknown names the inputs that are known only at apply. If there are any, the
 // component is not usable.
-func (m componentModel) component(ctx context.Context, writeOnly types.Dynamic, diags *diag.Diagnostics) (c component.Component, unknown []string) {
+func (m componentModel) component(
+	ctx context.Context, writeOnly types.Dynamic, diags *diag.Diagnostics,
+) (c component.Component, unknown []string) {
 	unknown = m.unknownInputs(ctx)
 	given, unknownSource := m.source(ctx)
 	unknown = append(unknown, unknownSource...)
@@ -47,15 +49,18 @@ func (m componentModel) component(ctx context.Context, writeOnly types.Dynamic, 
 			WriteOnly: read("values_wo", writeOnly), WriteOnlyRevision: m.ValuesWORevision.ValueInt64(),
 			Regenerate: values.KnownTexts(m.Regenerate),
 			Decryption: m.decryption(diags), PostBuild: m.postBuild(ctx, diags), Unresolved: unresolved,
-			TargetNamespace: m.TargetNamespace.ValueString(), TargetName: m.TargetName.ValueString(), Stopped: m.Stopped.ValueBool(), StopDaemonSets: m.StopDaemonSets.ValueBool(),
+			TargetNamespace: m.TargetNamespace.ValueString(), TargetName: m.TargetName.ValueString(), Stopped: m.Stopped.ValueBool(),
+			StopDaemonSets: m.StopDaemonSets.ValueBool(),
 			Defaults: component.Defaults{
 				Adoption:        component.AdoptionPolicy(policy("adoption_policy", m.AdoptionPolicy)),
 				Update:          component.UpdatePolicy(policy("update_policy", m.UpdatePolicy)),
 				Delete:          component.DeletePolicy(policy("delete_policy", m.DeletePolicy)),
 				ReapplyInterval: durationOr(m.ReapplyInterval, defaultReapplyInterval),
 			},
-			AllowRemoteBases: m.AllowRemoteBases.ValueBool(), AllowKubeconfigLookups: m.AllowKubeconfigs.ValueBool(), SkipSchema: m.SkipSchema.ValueBool(), SkipHooks: m.SkipHooks.ValueBool(), SkipCRDs: given.skipCRDs,
-			HelmVersion: int(m.HelmVersion.ValueInt64()), KubernetesVersion: m.KubernetesVersion.ValueString(), APIVersions: setTexts(m.APIVersions),
+			AllowRemoteBases: m.AllowRemoteBases.ValueBool(), AllowKubeconfigLookups: m.AllowKubeconfigs.ValueBool(),
+			SkipSchema: m.SkipSchema.ValueBool(), SkipHooks: m.SkipHooks.ValueBool(), SkipCRDs: given.skipCRDs,
+			HelmVersion: int(m.HelmVersion.ValueInt64()), KubernetesVersion: m.KubernetesVersion.ValueString(),
+			APIVersions:            setTexts(m.APIVersions),
 			AdditionalManagedTypes: texts(m.AdditionalManagedTypes),
 			Export:                 exportOf(m.Export),
 			ReadyWhen:              values.KnownTexts(m.ReadyWhen), FailedWhen: values.KnownTexts(m.FailedWhen),
@@ -66,8 +71,9 @@ func (m componentModel) component(ctx context.Context, writeOnly types.Dynamic, 
 			ReadyTimeout:      durationOr(m.ReadyTimeout, defaultReadyTimeout),
 			Wait:              component.WaitPolicy(policy("wait", m.Wait)),
 			OnNotReady:        component.NotReadyPolicy(policy("on_not_ready", m.OnNotReady)),
-			Suspend:           m.Suspend.ValueBool(), Sticky: m.Sticky.ValueBool(), SkipSafeguards: m.SkipSafeguards.ValueBool(), SkipDeleteHooks: m.SkipDeleteHooks.ValueBool(),
-			ServiceAccount: m.ServiceAccountName.ValueString(),
+			Suspend:           m.Suspend.ValueBool(), Sticky: m.Sticky.ValueBool(), SkipSafeguards: m.SkipSafeguards.ValueBool(),
+			SkipDeleteHooks: m.SkipDeleteHooks.ValueBool(),
+			ServiceAccount:  m.ServiceAccountName.ValueString(),
 		},
 	}
 	if given.dependencyUpdate || m.DependencyUpdate.ValueBool() {
@@ -180,7 +186,8 @@ func (m *componentModel) setState(state record.State) {
 // prior returns what state and private state contain about the component.
 func (m componentModel) prior(memory record.Private) record.Prior {
 	return record.Prior{Private: memory, State: record.State{
-		Objects: values.KnownTexts(m.Objects), Changes: values.KnownTexts(m.Changes), Exports: m.knownExports(), Revision: m.Revision.ValueInt64(), Status: m.Status.ValueString(),
+		Objects: values.KnownTexts(m.Objects), Changes: values.KnownTexts(m.Changes), Exports: m.knownExports(),
+		Revision: m.Revision.ValueInt64(), Status: m.Status.ValueString(),
 		ChartInfo: m.chartInfo(), Artifact: m.artifact(),
 	}}
 }

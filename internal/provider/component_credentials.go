@@ -27,19 +27,28 @@ type credentialsModel struct {
 
 var credentialAttributes = map[string]schema.Attribute{
 	"repository_username": schema.StringAttribute{
-		Optional:            true,
-		MarkdownDescription: "User name for the server of a source `helm_chart`, `oci`, `http` or `git`. It takes precedence over the provider's block `registry`.",
+		Optional: true,
+		MarkdownDescription: "User name for the server of a source `helm_chart`, `oci`, `http` or `git`. It takes precedence over the " +
+			"provider's block `registry`.",
 	},
 	"repository_password": schema.StringAttribute{
 		Optional: true, Sensitive: true,
-		MarkdownDescription: "Password for the server of the source. Terraform keeps it in its state. To avoid that, use the provider's block `registry`.",
+		MarkdownDescription: "Password for the server of the source. Terraform keeps it in its state. To avoid that, use the provider's " +
+			"block `registry`.",
 	},
-	"repository_ca_file":   schema.StringAttribute{Optional: true, MarkdownDescription: "Path of a PEM file with the CA certificates for the server of the source."},
-	"repository_cert_file": schema.StringAttribute{Optional: true, MarkdownDescription: "Path of a PEM file with a client certificate for the server of the source."},
-	"repository_key_file":  schema.StringAttribute{Optional: true, MarkdownDescription: "Path of a PEM file with the key of the client certificate."},
+	"repository_ca_file": schema.StringAttribute{
+		Optional: true, MarkdownDescription: "Path of a PEM file with the CA certificates for the server of the source.",
+	},
+	"repository_cert_file": schema.StringAttribute{
+		Optional: true, MarkdownDescription: "Path of a PEM file with a client certificate for the server of the source.",
+	},
+	"repository_key_file": schema.StringAttribute{
+		Optional: true, MarkdownDescription: "Path of a PEM file with the key of the client certificate.",
+	},
 	"pass_credentials": schema.BoolAttribute{
-		Optional:            true,
-		MarkdownDescription: "If `true`, the provider also sends `repository_username` and `repository_password` to other hosts that the index of a Helm repository names. Default: `false`.",
+		Optional: true,
+		MarkdownDescription: "If `true`, the provider also sends `repository_username` and `repository_password` to other hosts that the " +
+			"index of a Helm repository names. Default: `false`.",
 	},
 }
 
@@ -52,12 +61,14 @@ func (m credentialsModel) credentials(diags *diag.Diagnostics) source.Registry {
 		content, err := os.ReadFile(file.ValueString())
 		if err != nil || !strings.Contains(string(content), "-----BEGIN ") {
 			// The path is left out, because it may be the key itself.
-			diags.AddAttributeError(path.Root(attribute), "Invalid "+attribute, "The file cannot be read, or is not in PEM format. Set the path of the file, not its content.")
+			diags.AddAttributeError(path.Root(attribute), "Invalid "+attribute,
+				"The file cannot be read, or is not in PEM format. Set the path of the file, not its content.")
 		}
 		return string(content)
 	}
 	return source.Registry{
-		Username: m.RepositoryUsername.ValueString(), Password: m.RepositoryPassword.ValueString(), PassCredentials: m.PassCredentials.ValueBool(),
+		Username: m.RepositoryUsername.ValueString(), Password: m.RepositoryPassword.ValueString(),
+		PassCredentials:   m.PassCredentials.ValueBool(),
 		CACertificate:     read("repository_ca_file", m.RepositoryCAFile),
 		ClientCertificate: read("repository_cert_file", m.RepositoryCertFile), ClientKey: read("repository_key_file", m.RepositoryKeyFile),
 	}

@@ -11,11 +11,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 )
 
+// detailsAttribute is the name of the attribute.
+//
 // The attribute "details" describes a plan: which fields the apply changes. State has to keep what
 // was planned, so the next plan would print the old text as removed. To prevent that, the text is
 // removed whenever Terraform reads the state.
-
-// detailsAttribute is the name of the attribute.
 const detailsAttribute = "details"
 
 // forgetDetails removes the details from a stored state. Terraform upgrades each state before it

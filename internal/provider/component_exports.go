@@ -22,20 +22,22 @@ func exportAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
 		"export": schema.MapNestedAttribute{
 			Optional: true,
-			MarkdownDescription: "Fields of live objects to use in other objects or resources, by a name of your choice. Objects of later waves use " +
-				"`${name}`, and other resources `exports.name`. The apply waits until the fields exist, for at most `ready_timeout`. See [Values of live " +
-				"objects](../guides/exports.md).",
+			MarkdownDescription: "Fields of live objects to use in other objects or resources, by a name of your choice. Objects of " +
+				"later waves use `${name}`, and other resources `exports.name`. The apply waits until the fields exist, for at most " +
+				"`ready_timeout`. See [Values of live objects](../guides/exports.md).",
 			NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
-				"object": schema.StringAttribute{Required: true, MarkdownDescription: "Key of the object in `objects`, such as `Service/shop/db`. Secrets are not allowed."},
-				"field":  schema.StringAttribute{Required: true, MarkdownDescription: "JSON pointer to the field, such as `/spec/clusterIP`."},
+				"object": schema.StringAttribute{
+					Required: true, MarkdownDescription: "Key of the object in `objects`, such as `Service/shop/db`. Secrets are not allowed.",
+				},
+				"field": schema.StringAttribute{Required: true, MarkdownDescription: "JSON pointer to the field, such as `/spec/clusterIP`."},
 			}},
 			Validators: []validator.Map{exportChecks()},
 		},
 		"exports": schema.MapAttribute{
 			Computed:    true,
 			ElementType: types.StringType,
-			MarkdownDescription: "Values of the fields in `export`, as text. A plan shows the values of the last refresh. If the apply creates or " +
-				"recreates the object, or if the field does not exist yet, the value is known after apply.",
+			MarkdownDescription: "Values of the fields in `export`, as text. A plan shows the values of the last refresh. If the apply " +
+				"creates or recreates the object, or if the field does not exist yet, the value is known after apply.",
 		},
 	}
 }

@@ -18,13 +18,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
-const fieldPathsText = " The keys are [patterns](../guides/shared-objects.md) such as `Deployment.apps/*/web`, and the values are JSON pointers."
+const fieldPathsText = " The keys are [patterns](../guides/shared-objects.md) such as `Deployment.apps/*/web`, and the values are JSON " +
+	"pointers."
 
 // fieldAttributes returns the attributes that select single fields of objects.
 func fieldAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
-		"ignore_fields": fieldPathsAttribute("Fields that others change, such as `/spec/replicas` with an autoscaler. The provider sets them when it "+
-			"creates an object. After that, it neither compares nor changes them."+fieldPathsText, fieldPaths(checkIgnoredField)),
+		"ignore_fields": fieldPathsAttribute("Fields that others change, such as `/spec/replicas` with an autoscaler. The provider sets "+
+			"them when it creates an object. After that, it neither compares nor changes them."+
+			fieldPathsText, fieldPaths(checkIgnoredField)),
 		"sensitive_fields": fieldPathsAttribute("Fields to mask in `objects` and in all messages, like the data of a Secret. The plan shows "+
 			"`(sensitive, v2)`, and the number grows when the value changes."+
 			fieldPathsText, fieldPaths(component.CheckFieldPath)),
@@ -80,9 +82,10 @@ func readyWhenAttribute() schema.Attribute {
 	return schema.MapAttribute{
 		Optional:    true,
 		ElementType: types.StringType,
-		MarkdownDescription: "Conditions in [CEL](https://kubernetes.io/docs/reference/using-api/cel/) that say when objects are ready, such as " +
-			"`object.status.phase == 'Running'`. Use them for objects that you cannot annotate. The keys are patterns, as in `ignore_fields`. If several " +
-			"patterns match, all conditions must be true. With `\"true\"`, the apply does not wait for the object. " + annotationWins,
+		MarkdownDescription: "Conditions in [CEL](https://kubernetes.io/docs/reference/using-api/cel/) that say when objects are ready, " +
+			"such as `object.status.phase == 'Running'`. Use them for objects that you cannot annotate. The keys are patterns, as in " +
+			"`ignore_fields`. If several patterns match, all conditions must be true. With `\"true\"`, the apply does not wait for the " +
+			"object. " + annotationWins,
 		Validators: []validator.Map{validate.Conditions("IDs", component.CheckCondition)},
 	}
 }
@@ -91,8 +94,9 @@ func failedWhenAttribute() schema.Attribute {
 	return schema.MapAttribute{
 		Optional:    true,
 		ElementType: types.StringType,
-		MarkdownDescription: "Conditions in CEL that say when objects have failed, such as `object.status.phase == 'Rejected'`. The apply then stops " +
-			"waiting. The keys are patterns, as in `ready_when`. If several patterns match, one true condition is enough. " + annotationWins,
+		MarkdownDescription: "Conditions in CEL that say when objects have failed, such as `object.status.phase == 'Rejected'`. The " +
+			"apply then stops waiting. The keys are patterns, as in `ready_when`. If several patterns match, one true condition is " +
+			"enough. " + annotationWins,
 		Validators: []validator.Map{validate.Conditions("IDs", component.CheckCondition)},
 	}
 }

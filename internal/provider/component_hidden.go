@@ -26,7 +26,9 @@ func (c *providerData) hide(models ...*componentModel) component.Hidden {
 		content, _, _ := values.Read(m.Values)
 		sensitive, _, _ := values.Read(m.SensitiveValues)
 		set, setSensitive := m.assignments()
-		guessed := slices.DeleteFunc(redact.Credentials(append(inputs.Assigned(set), content)), func(text string) bool { return text == values.UnknownMarker })
+		guessed := slices.DeleteFunc(redact.Credentials(append(inputs.Assigned(set), content)), func(text string) bool {
+			return text == values.UnknownMarker
+		})
 		variables, _ := m.PostBuild.Attributes()["substitute"].(types.Map)
 		for name, text := range values.KnownTexts(variables) {
 			if redact.IsCredential(name) {

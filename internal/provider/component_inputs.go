@@ -19,12 +19,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
+// isInput reports whether the record stores an attribute or block. It leaves out the identity,
+// credentials, and computed and secret attributes.
+//
 // One rule decides which inputs the record contains: those that are neither computed nor sensitive
 // nor write-only. So an import also restores new attributes. The record contains files from the
 // configuration only if the plan masks nothing, because the files may contain the masked values.
-
-// isInput reports whether the record stores an attribute or block. It leaves out the identity,
-// credentials, and computed and secret attributes.
 func isInput(name string, s schema.Schema) bool {
 	if name == "name" || name == "namespace" || name == "cluster" || name == component.SetSensitiveInput || credentialAttributes[name] != nil {
 		return false
@@ -112,7 +112,8 @@ func restore(ctx context.Context, s schema.Schema, state attributeSetter, inputs
 		}
 		value, err := restored(ctx, kind, inputs[name])
 		if err != nil {
-			diags.AddAttributeWarning(path.Root(name), "An attribute was not imported", fmt.Sprintf("This version of the provider cannot read %s from the record in the cluster: %v. Set the attribute in the configuration.", name, err))
+			diags.AddAttributeWarning(path.Root(name), "An attribute was not imported", fmt.Sprintf("This version of the provider cannot "+
+				"read %s from the record in the cluster: %v. Set the attribute in the configuration.", name, err))
 			continue
 		}
 		diags.Append(state.SetAttribute(ctx, path.Root(name), value)...)

@@ -18,12 +18,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
+// releaseValuesKey contains the values of a Helm release in private state, by their placeholders.
+//
 // Terraform prints the state of an imported or moved resource, and Helm does not say which values are
 // secret. But the state cannot omit them: with ignore_changes, Terraform passes the state's values, or
 // single ones among them, in place of the configured ones. So the state has a placeholder for each
 // value, and private state has the value for as long as the placeholder exists.
-
-// releaseValuesKey contains the values of a Helm release in private state, by their placeholders.
 const releaseValuesKey = "releaseValues"
 
 // releaseValues are the values of a Helm release, by their placeholders.

@@ -38,10 +38,12 @@ var componentSchema = sync.OnceValue(func() schema.Schema {
 	maps.Copy(attributes, computedAttributes())
 	return schema.Schema{
 		Version: 1,
-		MarkdownDescription: "Deploys a Helm chart, a kustomization or plain manifests as one component. The plan shows what changes in every object. " +
-			"The apply waits until all objects are ready, and deletes those that the source no longer contains.",
+		MarkdownDescription: "Deploys a Helm chart, a kustomization or plain manifests as one component. The plan shows what changes in " +
+			"every object. The apply waits until all objects are ready, and deletes those that the source no longer contains.",
 		Attributes: attributes,
-		Blocks:     map[string]schema.Block{"timeouts": timeoutsBlock(), "values_from": valuesFromBlock(), "decryption": decryptionBlock(), "post_build": postBuildBlock()},
+		Blocks: map[string]schema.Block{
+			"timeouts": timeoutsBlock(), "values_from": valuesFromBlock(), "decryption": decryptionBlock(), "post_build": postBuildBlock(),
+		},
 	}
 })
 
@@ -49,21 +51,21 @@ func identityAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
 		"name": schema.StringAttribute{
 			Required: true,
-			MarkdownDescription: "Name of the component, a DNS subdomain of at most 243 characters. Together with `namespace`, it identifies the component in " +
-				"the cluster. If you change it, the component is [replaced](#replacement-and-data).",
+			MarkdownDescription: "Name of the component, a DNS subdomain of at most 243 characters. Together with `namespace`, it " +
+				"identifies the component in the cluster. If you change it, the component is [replaced](#replacement-and-data).",
 			Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
 		},
 		"namespace": schema.StringAttribute{
 			Required: true,
-			MarkdownDescription: "Namespace of the component's record, and of all objects without a namespace. The provider creates it if it does not exist. " +
-				"If you change it, the component is replaced.",
+			MarkdownDescription: "Namespace of the component's record, and of all objects without a namespace. The provider creates it " +
+				"if it does not exist. If you change it, the component is replaced.",
 			Validators: []validator.String{validate.DNSLabel()},
 		},
 		"cluster": clusterAttribute("component", nil),
 		"target_namespace": schema.StringAttribute{
 			Optional: true,
-			MarkdownDescription: "Namespace of objects without a namespace, and Helm's release namespace. If you change it, the objects are created in " +
-				"the new namespace first. The old ones are deleted when the new ones are ready. Default: `namespace`.",
+			MarkdownDescription: "Namespace of objects without a namespace, and Helm's release namespace. If you change it, the objects " +
+				"are created in the new namespace first. The old ones are deleted when the new ones are ready. Default: `namespace`.",
 			Validators: []validator.String{validate.DNSLabel()},
 		},
 		"target_name": schema.StringAttribute{
@@ -77,10 +79,11 @@ func identityAttributes() map[string]schema.Attribute {
 // clusterAttribute returns the attribute that selects the cluster of a component or a blueprint.
 func clusterAttribute(what string, modifiers []planmodifier.String) schema.StringAttribute {
 	return schema.StringAttribute{
-		Optional:            true,
-		MarkdownDescription: "Name of the provider's block `cluster` for the cluster of the " + what + ". Default: the main cluster, from the block `kubernetes`. If you change it, the " + what + " is replaced.",
-		PlanModifiers:       modifiers,
-		Validators:          []validator.String{validate.ClusterName()},
+		Optional: true,
+		MarkdownDescription: "Name of the provider's block `cluster` for the cluster of the " + what + ". Default: the main cluster, " +
+			"from the block `kubernetes`. If you change it, the " + what + " is replaced.",
+		PlanModifiers: modifiers,
+		Validators:    []validator.String{validate.ClusterName()},
 	}
 }
 
@@ -94,24 +97,25 @@ func contentAttributes() map[string]schema.Attribute {
 		},
 		"source_revision": schema.StringAttribute{
 			Optional: true,
-			MarkdownDescription: "Expected revision of the source, such as the version of a chart. The plan fails if the source has a different one. " +
-				"`artifact.revision` shows the current revision.",
+			MarkdownDescription: "Expected revision of the source, such as the version of a chart. The plan fails if the source has a " +
+				"different one. `artifact.revision` shows the current revision.",
 			Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
 		},
 		"source_digest": schema.StringAttribute{
-			Optional:            true,
-			MarkdownDescription: "Expected digest of the files of the source. The plan fails if the source has other files. `artifact.digest` shows the current digest.",
-			Validators:          []validator.String{validate.Digest()},
+			Optional: true,
+			MarkdownDescription: "Expected digest of the files of the source. The plan fails if the source has other files. " +
+				"`artifact.digest` shows the current digest.",
+			Validators: []validator.String{validate.Digest()},
 		},
 		"dependency_update": schema.BoolAttribute{
 			Optional: true,
-			MarkdownDescription: "If `true`, the provider fetches the dependencies that a chart of any source lacks in `charts/`, in the versions of " +
-				"`Chart.lock`. Default: `false`, so a missing dependency is an error.",
+			MarkdownDescription: "If `true`, the provider fetches the dependencies that a chart of any source lacks in `charts/`, in the " +
+				"versions of `Chart.lock`. Default: `false`, so a missing dependency is an error.",
 		},
 		"allow_remote_bases": schema.BoolAttribute{
 			Optional: true,
-			MarkdownDescription: "If `true`, a kustomization can refer to files with `http://` and `https://`. The provider reads them in each run. " +
-				"For git repositories, use `source.git` instead. Default: `false`.",
+			MarkdownDescription: "If `true`, a kustomization can refer to files with `http://` and `https://`. The provider reads them " +
+				"in each run. For git repositories, use `source.git` instead. Default: `false`.",
 		},
 		"helm_version": schema.Int64Attribute{
 			Optional: true,
@@ -125,34 +129,37 @@ func contentAttributes() map[string]schema.Attribute {
 				"the component is destroyed. Default: `false`.",
 		},
 		"skip_schema_validation": schema.BoolAttribute{
-			Optional:            true,
-			MarkdownDescription: "If `true`, values are not checked against the schema of the Helm chart (`values.schema.json`). Default: `false`.",
+			Optional: true,
+			MarkdownDescription: "If `true`, values are not checked against the schema of the Helm chart (`values.schema.json`). " +
+				"Default: `false`.",
 		},
 		"allow_kubeconfig_lookups": schema.BoolAttribute{
 			Optional: true,
-			MarkdownDescription: "If `true`, templates can read objects of other clusters (`lookupWithKubeConfig`). Such a lookup can send data of " +
-				"your cluster to any server. Enable it only for sources that you trust. Default: `false`.",
+			MarkdownDescription: "If `true`, templates can read objects of other clusters (`lookupWithKubeConfig`). Such a lookup can " +
+				"send data of your cluster to any server. Enable it only for sources that you trust. Default: `false`.",
 		},
 		"values": schema.DynamicAttribute{
 			Optional: true,
-			MarkdownDescription: "Values for the chart or the templates: an object, a YAML text, or a list of them, such as `[file(\"values.yaml\")]`. Later " +
-				"entries override earlier ones. With an empty object, `{}`, plain manifests become templates. Terraform keeps the values in its state, and " +
-				"`objects` shows what derives from them. For secret values, use `sensitive_values`.",
+			MarkdownDescription: "Values for the chart or the templates: an object, a YAML text, or a list of them, such as " +
+				"`[file(\"values.yaml\")]`. Later entries override earlier ones. With an empty object, `{}`, plain manifests become " +
+				"templates. Terraform keeps the values in its state, and `objects` shows what derives from them. For secret values, use " +
+				"`sensitive_values`.",
 			Validators: []validator.Dynamic{validate.Values()},
 		},
 		"sensitive_values": schema.StringAttribute{
 			Optional:  true,
 			Sensitive: true,
-			MarkdownDescription: "Secret values, as text in YAML or JSON: `yamlencode({ password = var.password })`. They override `values`, `set` and " +
-				"`set_list`. `objects` [masks](../guides/values-and-secrets.md#what-is-masked) what derives from them. Terraform keeps them in its state. To " +
-				"avoid that, use `values_wo`.",
+			MarkdownDescription: "Secret values, as text in YAML or JSON: `yamlencode({ password = var.password })`. They override " +
+				"`values`, `set` and `set_list`. `objects` [masks](../guides/values-and-secrets.md#what-is-masked) what derives from " +
+				"them. Terraform keeps them in its state. To avoid that, use `values_wo`.",
 			Validators: []validator.String{validate.SensitiveValues()},
 		},
 		"values_wo": schema.DynamicAttribute{
 			Optional:  true,
 			WriteOnly: true,
-			MarkdownDescription: "Secret values that Terraform stores neither in plans nor in the state. They override all other values. `objects` " +
-				"shows `(write-only, revision N)` for what derives from them. To plan a change, also change `values_wo_revision`. Otherwise the next update applies the new values.",
+			MarkdownDescription: "Secret values that Terraform stores neither in plans nor in the state. They override all other values. " +
+				"`objects` shows `(write-only, revision N)` for what derives from them. To plan a change, also change " +
+				"`values_wo_revision`. Otherwise the next update applies the new values.",
 			Validators: []validator.Dynamic{validate.Values(), dynamicvalidator.AlsoRequires(path.MatchRoot("values_wo_revision"))},
 		},
 		"values_wo_revision": schema.Int64Attribute{
@@ -172,20 +179,28 @@ func referenceBlock(description, key string) schema.Block {
 			Validators: []validator.String{stringvalidator.OneOf(component.ReferenceKinds...)},
 		},
 		"namespace": schema.StringAttribute{
-			Optional: true, MarkdownDescription: "Namespace of the object. Default: the component's namespace.", Validators: []validator.String{validate.DNSLabel()},
+			Optional: true, MarkdownDescription: "Namespace of the object. Default: the component's namespace.",
+			Validators: []validator.String{validate.DNSLabel()},
 		},
-		"name":     schema.StringAttribute{Required: true, MarkdownDescription: "Name of the object.", Validators: []validator.String{validate.DNSSubdomain(253)}},
-		"optional": schema.BoolAttribute{Optional: true, MarkdownDescription: "If `true`, the object does not have to exist. Default: `false`."},
+		"name": schema.StringAttribute{
+			Required: true, MarkdownDescription: "Name of the object.", Validators: []validator.String{validate.DNSSubdomain(253)},
+		},
+		"optional": schema.BoolAttribute{
+			Optional: true, MarkdownDescription: "If `true`, the object does not have to exist. Default: `false`.",
+		},
 	}
 	if key != "" {
-		attributes["key"] = schema.StringAttribute{Optional: true, MarkdownDescription: key, Validators: []validator.String{stringvalidator.LengthAtLeast(1)}}
+		attributes["key"] = schema.StringAttribute{
+			Optional: true, MarkdownDescription: key, Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
+		}
 	}
 	return schema.ListNestedBlock{MarkdownDescription: description, NestedObject: schema.NestedBlockObject{Attributes: attributes}}
 }
 
 func valuesFromBlock() schema.Block {
-	return referenceBlock("Values from a Secret or a ConfigMap in the cluster. Later blocks override earlier ones, and `values` overrides them all. "+
-		"`objects` masks what derives from a Secret. If the object does not exist yet, the plan shows all objects as known after apply.",
+	return referenceBlock("Values from a Secret or a ConfigMap in the cluster. Later blocks override earlier ones, and `values` "+
+		"overrides them all. `objects` masks what derives from a Secret. If the object does not exist yet, the plan shows all objects as "+
+		"known after apply.",
 		"Key of the entry with the values, in YAML. Default: the first of `values`, `values.yaml` and `values.yml` that exists.")
 }
 
@@ -194,14 +209,17 @@ const annotationWins = "An annotation on an object takes precedence."
 func policyAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
 		"adoption_policy": policyAttribute("adoption_policy",
-			"What to do if an object already exists. `IfUnowned` adopts it if it has no owner. `Never` fails the plan. `Always` also adopts objects of other owners, and an existing component of the same name. "+annotationWins),
+			"What to do if an object already exists. `IfUnowned` adopts it if it has no owner. `Never` fails the plan. `Always` also "+
+				"adopts objects of other owners, and an existing component of the same name. "+annotationWins),
 		"update_policy": policyAttribute("update_policy",
-			"How to update objects. `SsaOverride` uses server-side apply, and removes fields of `reclaimed_field_managers`, such as `kubectl`. "+
-				"`SsaMerge` uses server-side apply, and keeps all fields of others. `Replace` replaces the whole object. `Recreate` deletes the object and "+
-				"creates it again, except for namespaces, custom resource definitions and volumes. `RecreateIfImmutable` works like `SsaOverride`. "+
-				"If an immutable field changes, it works like `Recreate`. "+annotationWins),
+			"How to update objects. `SsaOverride` uses server-side apply, and removes fields of `reclaimed_field_managers`, such as "+
+				"`kubectl`. `SsaMerge` uses server-side apply, and keeps all fields of others. `Replace` replaces the whole object. "+
+				"`Recreate` deletes the object and creates it again, except for namespaces, custom resource definitions and volumes. "+
+				"`RecreateIfImmutable` works like `SsaOverride`. If an immutable field changes, it works like `Recreate`. "+
+				annotationWins),
 		"delete_policy": policyAttribute("delete_policy",
-			"What to do with objects that leave the component, or when the component is destroyed. `Delete` deletes them. `Orphan` keeps them in the cluster. "+annotationWins),
+			"What to do with objects that leave the component, or when the component is destroyed. `Delete` deletes them. `Orphan` keeps "+
+				"them in the cluster. "+annotationWins),
 		"missing_namespaces_policy": policyAttribute("missing_namespaces_policy",
 			"What to do if an object needs a namespace that does not exist. `Create` creates the namespace. `DoNotCreate` fails the apply."),
 		"reapply_interval": durationAttribute(defaultReapplyInterval,
@@ -209,12 +227,14 @@ func policyAttributes() map[string]schema.Attribute {
 		"ready_timeout": durationAttribute(defaultReadyTimeout,
 			"Time limit for all objects to become ready. The annotation `ready-timeout` sets a separate limit for a single object."),
 		"wait": policyAttribute("wait",
-			"What the apply waits for. `Ready` waits until all objects of a wave are ready before it starts the next one. `Applied` keeps the order, "+
-				"but waits only for custom resource definitions, API services, hooks, and objects with a `purge-order`."),
+			"What the apply waits for. `Ready` waits until all objects of a wave are ready before it starts the next one. `Applied` "+
+				"keeps the order, but waits only for custom resource definitions, API services, hooks, and objects with a "+
+				"`purge-order`."),
 		"on_not_ready": policyAttribute("on_not_ready",
-			"What to do when objects fail or do not become ready in time. `error` fails the apply. `warn` shows a warning instead, so that dependent "+
-				"resources are applied. The next plan then shows what is not ready. `rollback` restores the previous objects, and fails the apply. See [Roll "+
-				"back a failed update](../guides/waves-and-readiness.md#roll-back-a-failed-update)."),
+			"What to do when objects fail or do not become ready in time. `error` fails the apply. `warn` shows a warning instead, so "+
+				"that dependent resources are applied. The next plan then shows what is not ready. `rollback` restores the previous "+
+				"objects, and fails the apply. See [Roll back a failed "+
+				"update](../guides/waves-and-readiness.md#roll-back-a-failed-update)."),
 	}
 }
 
@@ -225,73 +245,82 @@ func orderAttributes() map[string]schema.Attribute {
 		"dependencies": schema.SetAttribute{
 			Optional:    true,
 			ElementType: types.StringType,
-			MarkdownDescription: "Other components, as `namespace/name`, that must be `Ready` before this one is applied. They can belong to other " +
-				"Terraform states. The apply waits for them for at most `ready_timeout`. A component is deleted before its dependencies. Within one " +
-				"configuration, you can use `depends_on` instead.",
+			MarkdownDescription: "Other components, as `namespace/name`, that must be `Ready` before this one is applied. They can " +
+				"belong to other Terraform states. The apply waits for them for at most `ready_timeout`. A component is deleted before " +
+				"its dependencies. Within one configuration, you can use `depends_on` instead.",
 			Validators: []validator.Set{setvalidator.ValueStringsAre(validate.ComponentName())},
 		},
 		"prerequisites": schema.SetAttribute{
 			Optional:    true,
 			ElementType: types.StringType,
-			MarkdownDescription: "Other components, as `namespace/name`, that must be `Ready` before this one is installed. After the first successful " +
-				"apply, they no longer matter. They do not affect the order of deletion.",
+			MarkdownDescription: "Other components, as `namespace/name`, that must be `Ready` before this one is installed. After the " +
+				"first successful apply, they no longer matter. They do not affect the order of deletion.",
 			Validators: []validator.Set{setvalidator.ValueStringsAre(validate.ComponentName())},
 		},
 		"additional_managed_types": schema.SetAttribute{
 			Optional:    true,
 			ElementType: types.StringType,
-			MarkdownDescription: "Types whose CustomResourceDefinitions an operator of the component creates, as `Kind.group`. The kind can be `*`, " +
-				"and the group can be `*` or `*.suffix`. Objects of these types are applied last and deleted first. The component cannot be deleted while others have such objects.",
+			MarkdownDescription: "Types whose CustomResourceDefinitions an operator of the component creates, as `Kind.group`. The kind " +
+				"can be `*`, and the group can be `*` or `*.suffix`. Objects of these types are applied last and deleted first. The " +
+				"component cannot be deleted while others have such objects.",
 			Validators: []validator.Set{setvalidator.ValueStringsAre(validate.TypePattern())},
 		},
 		"service_account_name": schema.StringAttribute{
 			Optional: true,
-			MarkdownDescription: "ServiceAccount in `namespace` that reads and writes the objects, with its own permissions only. The provider's user " +
-				"needs permission to impersonate it, and still writes the component's record. Another component of the same run can create the " +
-				"ServiceAccount and its roles. Default: the provider's user.",
+			MarkdownDescription: "ServiceAccount in `namespace` that reads and writes the objects, with its own permissions only. The " +
+				"provider's user needs permission to impersonate it, and still writes the component's record. Another component of the " +
+				"same run can create the ServiceAccount and its roles. Default: the provider's user.",
 			Validators: []validator.String{validate.DNSSubdomain(253)},
 		},
 		"kubernetes_version": schema.StringAttribute{
 			Optional: true,
-			MarkdownDescription: "Kubernetes version that templates see, such as `1.33` or `v1.33.2`. Together with `api_versions`, it lets you plan a " +
-				"chart before the cluster exists. Default: the version of the cluster.",
-			Validators: []validator.String{validate.Pattern(`^v?[0-9]+\.[0-9]+(\.[0-9]+)?([-+].*)?$`, "must be a version such as 1.33 or v1.33.2")},
+			MarkdownDescription: "Kubernetes version that templates see, such as `1.33` or `v1.33.2`. Together with `api_versions`, it " +
+				"lets you plan a chart before the cluster exists. Default: the version of the cluster.",
+			Validators: []validator.String{
+				validate.Pattern(`^v?[0-9]+\.[0-9]+(\.[0-9]+)?([-+].*)?$`, "must be a version such as 1.33 or v1.33.2"),
+			},
 		},
 		"api_versions": schema.SetAttribute{
 			Optional:    true,
 			ElementType: types.StringType,
 			MarkdownDescription: "Additional API versions that charts see, such as `monitoring.coreos.com/v1` or " +
-				"`monitoring.coreos.com/v1/ServiceMonitor`. Name the ones that another resource of the same run installs. Charts always see the types of the " +
-				"cluster and of the component itself.",
-			Validators: []validator.Set{setvalidator.ValueStringsAre(validate.Pattern(`^[^\s/]+(/[^\s/]+){0,2}$`, "must be an API version such as apps/v1 or apps/v1/Deployment"))},
+				"`monitoring.coreos.com/v1/ServiceMonitor`. Name the ones that another resource of the same run installs. Charts always " +
+				"see the types of the cluster and of the component itself.",
+			Validators: []validator.Set{
+				setvalidator.ValueStringsAre(validate.Pattern(`^[^\s/]+(/[^\s/]+){0,2}$`,
+					"must be an API version such as apps/v1 or apps/v1/Deployment")),
+			},
 		},
 		"suspend": schema.BoolAttribute{
-			Optional:            true,
-			MarkdownDescription: "If `true`, the component is not changed. Plans list pending changes in a warning. You can still destroy the component. Default: `false`.",
+			Optional: true,
+			MarkdownDescription: "If `true`, the component is not changed. Plans list pending changes in a warning. You can still " +
+				"destroy the component. Default: `false`.",
 		},
 		"stopped": schema.BoolAttribute{
 			Optional: true,
-			MarkdownDescription: "If `true`, the component has all its objects but runs no pods: its workloads have no replicas, and its CronJobs are suspended. " +
-				"`false` restores the previous numbers. See [Stop](../guides/several-components.md#stop). Default: `false`.",
+			MarkdownDescription: "If `true`, the component has all its objects but runs no pods: its workloads have no replicas, and its " +
+				"CronJobs are suspended. `false` restores the previous numbers. See [Stop](../guides/several-components.md#stop). " +
+				"Default: `false`.",
 		},
 		"stop_daemon_sets": schema.BoolAttribute{
-			Optional:            true,
-			MarkdownDescription: "If `true`, `stopped` also stops DaemonSets. They get a `nodeSelector` that matches no node. Default: `false`.",
+			Optional: true,
+			MarkdownDescription: "If `true`, `stopped` also stops DaemonSets. They get a `nodeSelector` that matches no node. Default: " +
+				"`false`.",
 		},
 		"sticky": schema.BoolAttribute{
 			Optional: true,
-			MarkdownDescription: "If `true`, a component that is not ready keeps the revision that it started with, even if the source has a new one. " +
-				"This lasts for at most `ready_timeout`. Default: `false`.",
+			MarkdownDescription: "If `true`, a component that is not ready keeps the revision that it started with, even if the source " +
+				"has a new one. This lasts for at most `ready_timeout`. Default: `false`.",
 		},
 		"skip_safeguards": schema.BoolAttribute{
 			Optional: true,
-			MarkdownDescription: "If `true`, custom resource definitions, API services and namespaces are deleted without a check for objects of " +
-				"others, which are then deleted, too. The value of the last apply counts. Default: `false`.",
+			MarkdownDescription: "If `true`, custom resource definitions, API services and namespaces are deleted without a check for " +
+				"objects of others, which are then deleted, too. The value of the last apply counts. Default: `false`.",
 		},
 		"skip_delete_hooks": schema.BoolAttribute{
 			Optional: true,
-			MarkdownDescription: "If `true`, the pre-delete and post-delete hooks of the Helm chart do not run when the component is destroyed. The " +
-				"value of the last apply counts. Default: `false`.",
+			MarkdownDescription: "If `true`, the pre-delete and post-delete hooks of the Helm chart do not run when the component is " +
+				"destroyed. The value of the last apply counts. Default: `false`.",
 		},
 	}
 }
@@ -308,9 +337,10 @@ func policyAttribute(name, description string) schema.StringAttribute {
 
 func durationAttribute(otherwise time.Duration, description string) schema.StringAttribute {
 	return schema.StringAttribute{
-		Optional:            true,
-		MarkdownDescription: description + " Write it as a duration, such as `90s` or `1h30m`. Default: " + wording.Code(minutes(otherwise)) + ".",
-		Validators:          []validator.String{validate.PositiveDuration()},
+		Optional: true,
+		MarkdownDescription: description + " Write it as a duration, such as `90s` or `1h30m`. Default: " +
+			wording.Code(minutes(otherwise)) + ".",
+		Validators: []validator.String{validate.PositiveDuration()},
 	}
 }
 
@@ -330,16 +360,17 @@ func computedAttributes() map[string]schema.Attribute {
 		},
 		detailsAttribute: schema.StringAttribute{
 			Computed: true,
-			MarkdownDescription: "Fields that the plan changes, with their old and new values. The text is meant for people, and is removed when the next plan begins. " +
-				"To see the manifests of new objects as well, set `plan_details` of the provider.",
+			MarkdownDescription: "Fields that the plan changes, with their old and new values. The text is meant for people, and is " +
+				"removed when the next plan begins. To see the manifests of new objects as well, set `plan_details` of the provider.",
 		},
 		"objects": schema.MapAttribute{
 			Computed:    true,
 			Sensitive:   true,
 			ElementType: types.StringType,
-			MarkdownDescription: "Fields that are applied, as JSON, for each object. The keys have the form `Kind.group/namespace/name`. Secret values " +
-				"are masked. Terraform prints `(sensitive value)` instead, only because the text is long. Policies and reports find it in the output of " +
-				"`terraform show -json`. To use it in an output, write `nonsensitive(component.NAME.objects)`.",
+			MarkdownDescription: "Fields that are applied, as JSON, for each object. The keys have the form `Kind.group/namespace/name`. " +
+				"Secret values are masked. Terraform prints `(sensitive value)` instead, only because the text is long. Policies and " +
+				"reports find it in the output of `terraform show -json`. To use it in an output, write " +
+				"`nonsensitive(component.NAME.objects)`.",
 		},
 		"summary": schema.StringAttribute{
 			Computed:            true,
@@ -347,17 +378,24 @@ func computedAttributes() map[string]schema.Attribute {
 		},
 		"status": schema.StringAttribute{
 			Computed: true,
-			MarkdownDescription: "Result of the last apply. `Ready` means that all objects are ready. `Error` and `Interrupted` mean that the next " +
-				"apply continues where the last one ended. `Unrecorded` means that somebody has deleted the component's record, and that the next apply " +
-				"writes it again. `Stopped` means that the component has all its objects, but runs no pods. The data source `component_status` shows which objects are not ready.",
+			MarkdownDescription: "Result of the last apply. `Ready` means that all objects are ready. `Error` and `Interrupted` mean " +
+				"that the next apply continues where the last one ended. `Unrecorded` means that somebody has deleted the component's " +
+				"record, and that the next apply writes it again. `Stopped` means that the component has all its objects, but runs no " +
+				"pods. The data source `component_status` shows which objects are not ready.",
 		},
 		"artifact": schema.SingleNestedAttribute{
 			Computed:            true,
 			MarkdownDescription: "Content of the source that the component uses.",
 			Attributes: map[string]schema.Attribute{
-				"url":      schema.StringAttribute{Computed: true, MarkdownDescription: "Address of the source. It is null for `source.files`."},
-				"digest":   schema.StringAttribute{Computed: true, MarkdownDescription: "Digest of the files that the component uses, such as `sha256:…`."},
-				"revision": schema.StringAttribute{Computed: true, MarkdownDescription: "Revision of the source, such as the version of a chart."},
+				"url": schema.StringAttribute{
+					Computed: true, MarkdownDescription: "Address of the source. It is null for `source.files`.",
+				},
+				"digest": schema.StringAttribute{
+					Computed: true, MarkdownDescription: "Digest of the files that the component uses, such as `sha256:…`.",
+				},
+				"revision": schema.StringAttribute{
+					Computed: true, MarkdownDescription: "Revision of the source, such as the version of a chart.",
+				},
 			},
 		},
 		"app_version": schema.StringAttribute{Computed: true, MarkdownDescription: appVersionDescription},

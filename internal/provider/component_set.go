@@ -30,13 +30,18 @@ func setAttributes() map[string]schema.Attribute {
 		Optional: true,
 		MarkdownDescription: "How the value is read. `auto` recognises whole numbers, booleans and `null`. `string` keeps them as texts. " +
 			"`literal` reads the value as YAML, and `name` as one key instead of a path. Default: `auto`.",
-		Validators: []validator.String{stringvalidator.OneOf(string(component.AssignAuto), string(component.AssignString), string(component.AssignLiteral))},
+		Validators: []validator.String{
+			stringvalidator.OneOf(string(component.AssignAuto), string(component.AssignString), string(component.AssignLiteral)),
+		},
 	}
 	entries := func(description string, attributes map[string]schema.Attribute, checks ...validator.Object) schema.Attribute {
-		attributes["name"] = schema.StringAttribute{Required: true, MarkdownDescription: "Path of the value, such as `image.tag` or `hosts[0].name`."}
+		attributes["name"] = schema.StringAttribute{
+			Required: true, MarkdownDescription: "Path of the value, such as `image.tag` or `hosts[0].name`.",
+		}
 		return schema.ListNestedAttribute{
-			Optional: true, MarkdownDescription: description, NestedObject: schema.NestedAttributeObject{Attributes: attributes, Validators: checks},
-			Validators: []validator.List{listvalidator.NoNullValues()},
+			Optional: true, MarkdownDescription: description,
+			NestedObject: schema.NestedAttributeObject{Attributes: attributes, Validators: checks},
+			Validators:   []validator.List{listvalidator.NoNullValues()},
 		}
 	}
 	return map[string]schema.Attribute{
@@ -44,10 +49,13 @@ func setAttributes() map[string]schema.Attribute {
 			"value": schema.StringAttribute{Optional: true, MarkdownDescription: syntax + " Default: an empty text."}, "type": kind,
 		}),
 		component.SetListInput: entries("Lists of values, as in `helm_release`. They override `set`.", map[string]schema.Attribute{
-			"value": schema.ListAttribute{Required: true, ElementType: types.StringType, MarkdownDescription: "Items of the list. Each is read like a value of `set`."},
+			"value": schema.ListAttribute{
+				Required: true, ElementType: types.StringType, MarkdownDescription: "Items of the list. Each is read like a value of `set`.",
+			},
 		}),
-		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. `objects` "+
-			"[masks](../guides/values-and-secrets.md#what-is-masked) what derives from them. Terraform keeps them in its state.", map[string]schema.Attribute{
+		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. "+
+			"`objects` [masks](../guides/values-and-secrets.md#what-is-masked) what derives from them. Terraform keeps them in its "+
+			"state.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Required: true, Sensitive: true, MarkdownDescription: syntax}, "type": kind,
 		}, wholeSecret()),
 	}

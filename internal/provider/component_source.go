@@ -100,7 +100,8 @@ func chartSource(ctx context.Context, object types.Object) (source.Source, []str
 	}
 	if !chart.Repository.IsNull() {
 		return source.RepositoryChart{
-			Repository: chart.Repository.ValueString(), Name: chart.Name.ValueString(), Version: chart.Version.ValueString(), Verify: verifyOf(chart.Verify),
+			Repository: chart.Repository.ValueString(), Name: chart.Name.ValueString(), Version: chart.Version.ValueString(),
+			Verify: verifyOf(chart.Verify),
 		}, nil
 	}
 	return source.HelmChart{Path: chart.Path.ValueString()}, nil
@@ -127,7 +128,8 @@ func ociSource(ctx context.Context, object types.Object) (source.Source, []strin
 		return nil, unknown
 	}
 	return source.OCI{
-		URL: artifact.URL.ValueString(), Digest: artifact.Digest.ValueString(), Tag: artifact.Tag.ValueString(), Version: artifact.Version.ValueString(),
+		URL: artifact.URL.ValueString(), Digest: artifact.Digest.ValueString(), Tag: artifact.Tag.ValueString(),
+		Version:   artifact.Version.ValueString(),
 		MediaType: artifact.MediaType.ValueString(), Verify: verifyOf(artifact.Verify),
 	}, nil
 }
@@ -175,7 +177,8 @@ func bucketSource(ctx context.Context, object types.Object) (source.Source, []st
 		return nil, unknown
 	}
 	return source.Bucket{
-		Endpoint: bucket.Endpoint.ValueString(), Name: bucket.Bucket.ValueString(), Prefix: bucket.Prefix.ValueString(), Region: bucket.Region.ValueString(),
+		Endpoint: bucket.Endpoint.ValueString(), Name: bucket.Bucket.ValueString(), Prefix: bucket.Prefix.ValueString(),
+		Region: bucket.Region.ValueString(),
 	}, nil
 }
 
@@ -186,5 +189,7 @@ func fluxSource(ctx context.Context, object types.Object, namespace string) (sou
 	if flux == nil || len(unknown) > 0 {
 		return nil, unknown
 	}
-	return inputs.FluxSource{Kind: flux.Kind.ValueString(), Namespace: values.StringOr(flux.Namespace, namespace), Name: flux.Name.ValueString()}, nil
+	return inputs.FluxSource{
+		Kind: flux.Kind.ValueString(), Namespace: values.StringOr(flux.Namespace, namespace), Name: flux.Name.ValueString(),
+	}, nil
 }

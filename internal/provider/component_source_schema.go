@@ -16,12 +16,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
+// sourceAttribute returns the attribute source, with an entry for each kind of source.
+//
 // source is an object, but require_signature is an attribute of a block. Terraform drops misspelt
 // attributes of an object before the provider sees the configuration. It checks blocks, but an
 // expression cannot set them. A dynamic attribute has no schema for documentation and editors. So
 // an option that protects the user must be in a block.
-
-// sourceAttribute returns the attribute source, with an entry for each kind of source.
 func sourceAttribute() schema.Attribute {
 	kinds := map[string]schema.Attribute{
 		"files":      filesAttribute(),
@@ -47,10 +47,11 @@ func sourceAttribute() schema.Attribute {
 // filesAttribute returns the attribute for files in the configuration.
 func filesAttribute() schema.Attribute {
 	return schema.MapAttribute{
-		Optional:            true,
-		ElementType:         types.StringType,
-		MarkdownDescription: "Manifests in the configuration, as a map from file names to contents: `{ \"app.yaml\" = file(\"app.yaml\") }`. Names can contain folders.",
-		Validators:          []validator.Map{validate.SomeFiles()},
+		Optional:    true,
+		ElementType: types.StringType,
+		MarkdownDescription: "Manifests in the configuration, as a map from file names to contents: `{ \"app.yaml\" = file(\"app.yaml\") " +
+			"}`. Names can contain folders.",
+		Validators: []validator.Map{validate.SomeFiles()},
 	}
 }
 
@@ -77,37 +78,48 @@ func chartAttribute() schema.Attribute {
 			},
 			"repository": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "URL of a Helm repository, such as `https://charts.example.com`. For an OCI registry, the part before the name of the chart, " +
-					"such as `oci://registry.example.com/charts`.",
-				Validators: []validator.String{validate.URL(`^(https?|oci)://[^/\s@]+(/\S*)?$`, "must be a URL that begins with https://, http:// or oci://, without a user name. Set credentials in a block registry of the provider")},
+				MarkdownDescription: "URL of a Helm repository, such as `https://charts.example.com`. For an OCI registry, the part " +
+					"before the name of the chart, such as `oci://registry.example.com/charts`.",
+				Validators: []validator.String{
+					validate.URL(`^(https?|oci)://[^/\s@]+(/\S*)?$`, "must be a URL that begins with https://, http:// or oci://, "+
+						"without a user name. Set credentials in a block registry of the provider"),
+				},
 			},
 			"name": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Name of the chart in the repository.", Validators: []validator.String{validate.Pattern(`^[A-Za-z0-9][A-Za-z0-9._-]*$`, "must be the name of a chart")},
+				Optional: true, MarkdownDescription: "Name of the chart in the repository.",
+				Validators: []validator.String{validate.Pattern(`^[A-Za-z0-9][A-Za-z0-9._-]*$`, "must be the name of a chart")},
 			},
 			"version": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Version of the chart, such as `1.2.3`. For a range, such as `~1.2` or `>= 1.2.0, < 2.0.0`, the " +
+				Optional: true,
+				MarkdownDescription: "Version of the chart, such as `1.2.3`. For a range, such as `~1.2` or `>= 1.2.0, < 2.0.0`, the " +
 					"highest version in it is used.", Validators: []validator.String{validate.VersionRange()},
 			},
 			"dependency_update": schema.BoolAttribute{
 				Optional: true,
-				MarkdownDescription: "If `true`, the provider fetches the dependencies in `Chart.yaml` that are missing in `charts/`. It uses the " +
-					"versions in `Chart.lock`, and the credentials in the blocks `registry`. It does not change the chart. Default: `false`, so a missing dependency is an error.",
+				MarkdownDescription: "If `true`, the provider fetches the dependencies in `Chart.yaml` that are missing in `charts/`. It " +
+					"uses the versions in `Chart.lock`, and the credentials in the blocks `registry`. It does not change the chart. " +
+					"Default: `false`, so a missing dependency is an error.",
 			},
 			"skip_crds": schema.BoolAttribute{
 				Optional: true,
-				MarkdownDescription: "If `true`, the definitions in the `crds/` folders of the chart and its dependencies are left out, as with `helm " +
-					"install --skip-crds`. Definitions that the component has applied before stay in the cluster. Default: `false`.",
+				MarkdownDescription: "If `true`, the definitions in the `crds/` folders of the chart and its dependencies are left out, " +
+					"as with `helm install --skip-crds`. Definitions that the component has applied before stay in the cluster. Default: " +
+					"`false`.",
 			},
 			"verify": schema.SingleNestedAttribute{
-				Optional:            true,
-				MarkdownDescription: "Public keys for the signature of the chart. The plan fails if none of them has signed it. Set exactly one of the keys.",
-				Validators:          []validator.Object{validate.OneChild("")},
+				Optional: true,
+				MarkdownDescription: "Public keys for the signature of the chart. The plan fails if none of them has signed it. Set " +
+					"exactly one of the keys.",
+				Validators: []validator.Object{validate.OneChild("")},
 				Attributes: map[string]schema.Attribute{
 					"cosign_key": cosignKeyAttribute(),
 					"keyring": schema.StringAttribute{
-						Optional: true, Validators: []validator.String{validate.Key("public PGP keys", func(text string) source.Verify { return source.Verify{Keyring: text} })},
-						MarkdownDescription: "Armored public PGP keys, as `gpg --armor --export` prints them. One of them must have signed the chart " +
-							"with `helm package --sign`. The provider finds the provenance file in the Helm repository or the OCI registry.",
+						Optional: true, Validators: []validator.String{validate.Key("public PGP keys", func(text string) source.Verify {
+							return source.Verify{Keyring: text}
+						})},
+						MarkdownDescription: "Armored public PGP keys, as `gpg --armor --export` prints them. One of them must have " +
+							"signed the chart with `helm package --sign`. The provider finds the provenance file in the Helm repository " +
+							"or the OCI registry.",
 					},
 				},
 			},
@@ -118,9 +130,11 @@ func chartAttribute() schema.Attribute {
 // cosignKeyAttribute returns the attribute for the keys that verify signatures in OCI registries.
 func cosignKeyAttribute() schema.StringAttribute {
 	return schema.StringAttribute{
-		Optional: true, Validators: []validator.String{validate.Key("public keys", func(text string) source.Verify { return source.Verify{CosignKey: text} })},
-		MarkdownDescription: "PEM-encoded public keys, such as `file(\"cosign.pub\")`. One of them must have signed the artifact with `cosign sign " +
-			"--key`. The provider reads the signature from the registry, and uses no transparency log.",
+		Optional: true, Validators: []validator.String{validate.Key("public keys", func(text string) source.Verify {
+			return source.Verify{CosignKey: text}
+		})},
+		MarkdownDescription: "PEM-encoded public keys, such as `file(\"cosign.pub\")`. One of them must have signed the artifact with " +
+			"`cosign sign --key`. The provider reads the signature from the registry, and uses no transparency log.",
 	}
 }
 
@@ -134,21 +148,26 @@ func httpAttribute() schema.Attribute {
 		Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the file.",
-				Validators: []validator.String{validate.URL(`^https?://[^/\s@]+(/\S*)?$`, "must be a URL that begins with https:// or http://, without a user name. Set credentials in a block registry of the provider")},
+				Validators: []validator.String{
+					validate.URL(`^https?://[^/\s@]+(/\S*)?$`, "must be a URL that begins with https:// or http://, without a user name. "+
+						"Set credentials in a block registry of the provider"),
+				},
 			},
 			"digest": schema.StringAttribute{
 				Optional: true, Validators: []validator.String{validate.Digest()},
-				MarkdownDescription: "Expected digest of the file: `sha256:` and the 64 digits that `sha256sum` prints. The plan fails if the file has " +
-					"a different one. Without a digest, each plan checks whether the file has changed, and shows what that changes.",
+				MarkdownDescription: "Expected digest of the file: `sha256:` and the 64 digits that `sha256sum` prints. The plan fails " +
+					"if the file has a different one. Without a digest, each plan checks whether the file has changed, and shows what " +
+					"that changes.",
 			},
 			"headers": schema.MapAttribute{
 				Optional: true, ElementType: types.StringType, Validators: []validator.Map{validate.OpenHeaders()},
-				MarkdownDescription: "Headers of the requests, such as `{ Accept = \"application/yaml\" }`. Set secret headers in a block `registry` of the provider.",
+				MarkdownDescription: "Headers of the requests, such as `{ Accept = \"application/yaml\" }`. Set secret headers in a " +
+					"block `registry` of the provider.",
 			},
 			"digest_header": schema.StringAttribute{
 				Optional: true, Validators: []validator.String{withoutDigest, header},
-				MarkdownDescription: "Response header that changes when the file changes, such as `X-Checksum-Sha256`. If the server does not send it, " +
-					"the provider fetches the file to compare it. Default: `ETag`.",
+				MarkdownDescription: "Response header that changes when the file changes, such as `X-Checksum-Sha256`. If the server " +
+					"does not send it, the provider fetches the file to compare it. Default: `ETag`.",
 			},
 			"revision_header": schema.StringAttribute{
 				Optional: true, Validators: []validator.String{withoutDigest, header},
@@ -162,19 +181,25 @@ func httpAttribute() schema.Attribute {
 func ociAttribute() schema.Attribute {
 	return schema.SingleNestedAttribute{
 		Optional: true,
-		MarkdownDescription: "Artifact in an OCI registry, as `flux push artifact` and `oras push` create it. It contains an archive or single files. Set " +
-			"exactly one of `digest`, `tag` and `version`.",
+		MarkdownDescription: "Artifact in an OCI registry, as `flux push artifact` and `oras push` create it. It contains an archive or " +
+			"single files. Set exactly one of `digest`, `tag` and `version`.",
 		Validators: []validator.Object{validate.OneChild("version", "digest", "tag", "version")},
 		Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the artifact without a tag, such as `oci://registry.example.com/team/app`.",
-				Validators: []validator.String{validate.URL(`^oci://[^/\s@]+/[^\s:@]+$`, "must be oci://HOST/PATH without a tag. Set digest, tag or version instead")},
+				Validators: []validator.String{
+					validate.URL(`^oci://[^/\s@]+/[^\s:@]+$`, "must be oci://HOST/PATH without a tag. Set digest, tag or version instead"),
+				},
 			},
 			"digest": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Digest of the artifact's manifest, as the push command prints it.", Validators: []validator.String{validate.Digest()},
+				Optional: true, MarkdownDescription: "Digest of the artifact's manifest, as the push command prints it.",
+				Validators: []validator.String{validate.Digest()},
 			},
 			"tag": schema.StringAttribute{
-				Optional: true, Validators: []validator.String{validate.Pattern(`^[A-Za-z0-9_][A-Za-z0-9._-]{0,127}$`, "must be a tag: letters, digits, dots, hyphens and underscores")},
+				Optional: true,
+				Validators: []validator.String{
+					validate.Pattern(`^[A-Za-z0-9_][A-Za-z0-9._-]{0,127}$`, "must be a tag: letters, digits, dots, hyphens and underscores"),
+				},
 				MarkdownDescription: "Tag of the artifact, such as `latest`.",
 			},
 			"version": schema.StringAttribute{
@@ -183,7 +208,8 @@ func ociAttribute() schema.Attribute {
 			},
 			"media_type": schema.StringAttribute{
 				Optional: true, Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
-				MarkdownDescription: "Media type of the layer to use, if the artifact has several archives. Default: its only archive, or its files.",
+				MarkdownDescription: "Media type of the layer to use, if the artifact has several archives. Default: its only archive, " +
+					"or its files.",
 			},
 			"verify": schema.SingleNestedAttribute{
 				Optional:            true,
@@ -208,14 +234,19 @@ func gitAttribute() schema.Attribute {
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the repository: `https://HOST/PATH`, `ssh://git@HOST/PATH` or `git@HOST:PATH`.",
 				Validators: []validator.String{validate.URL(`^(https?://[^/\s@]+/\S+|ssh://([^/\s@:]+@)?[^/\s@]+/\S+|[^/\s@:]+@[^/\s@:]+:\S+)$`,
-					"must be https://HOST/PATH, ssh://git@HOST/PATH or git@HOST:PATH, without a password. Set credentials in a block registry of the provider")},
+					"must be https://HOST/PATH, ssh://git@HOST/PATH or git@HOST:PATH, without a password. Set credentials in a block "+
+						"registry of the provider")},
 			},
-			"branch":  revision("Name of a branch. Its last commit is used.", validate.Pattern(gitName, "must be the name of a branch, without refs/heads/")),
-			"tag":     revision("Name of a tag.", validate.Pattern(gitName, "must be the name of a tag, without refs/tags/")),
-			"commit":  revision("Commit, with 40 hexadecimal digits. It is the only revision that can never change.", validate.Pattern(`^[0-9a-f]{40}$`, "must be a full commit hash of 40 hexadecimal digits")),
-			"version": revision("Range of versions, such as `~1.2` or `>= 1.2.0, < 2.0.0`. The highest tag in the range is used.", validate.VersionRange()),
+			"branch": revision("Name of a branch. Its last commit is used.",
+				validate.Pattern(gitName, "must be the name of a branch, without refs/heads/")),
+			"tag": revision("Name of a tag.", validate.Pattern(gitName, "must be the name of a tag, without refs/tags/")),
+			"commit": revision("Commit, with 40 hexadecimal digits. It is the only revision that can never change.",
+				validate.Pattern(`^[0-9a-f]{40}$`, "must be a full commit hash of 40 hexadecimal digits")),
+			"version": revision("Range of versions, such as `~1.2` or `>= 1.2.0, < 2.0.0`. The highest tag in the range is used.",
+				validate.VersionRange()),
 			"submodules": schema.BoolAttribute{
-				Optional: true, MarkdownDescription: "If `true`, the provider also fetches submodules. Default: `false`, so submodules are empty folders.",
+				Optional:            true,
+				MarkdownDescription: "If `true`, the provider also fetches submodules. Default: `false`, so submodules are empty folders.",
 			},
 		},
 	}
@@ -232,13 +263,16 @@ func blueprintAttribute() schema.Attribute {
 		MarkdownDescription: "Blueprint in the cluster: a resource `component_blueprint`, or an object of component-operator.",
 		Attributes: map[string]schema.Attribute{
 			"namespace": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Namespace of the blueprint. Default: the component's namespace.", Validators: []validator.String{validate.DNSLabel()},
+				Optional: true, MarkdownDescription: "Namespace of the blueprint. Default: the component's namespace.",
+				Validators: []validator.String{validate.DNSLabel()},
 			},
-			"name": schema.StringAttribute{Required: true, MarkdownDescription: "Name of the blueprint.", Validators: []validator.String{validate.BlueprintName()}},
+			"name": schema.StringAttribute{
+				Required: true, MarkdownDescription: "Name of the blueprint.", Validators: []validator.String{validate.BlueprintName()},
+			},
 			"digest": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "Digest of the version to use, such as `component_blueprint.web.digest`. With this reference, Terraform also " +
-					"applies the blueprint first. Default: the current version.",
+				MarkdownDescription: "Digest of the version to use, such as `component_blueprint.web.digest`. With this reference, " +
+					"Terraform also applies the blueprint first. Default: the current version.",
 				Validators: []validator.String{validate.Digest()},
 			},
 		},
@@ -252,17 +286,24 @@ func bucketAttribute() schema.Attribute {
 		MarkdownDescription: "Bucket on Amazon S3, Google Cloud Storage, MinIO, or another server with the S3 protocol.",
 		Attributes: map[string]schema.Attribute{
 			"endpoint": schema.StringAttribute{
-				Required: true, MarkdownDescription: "URL of the server, such as `https://s3.eu-central-1.amazonaws.com` or `https://storage.googleapis.com`.",
-				Validators: []validator.String{validate.URL(`^https?://[^/\s@]+/?$`, "must be https://HOST or http://HOST without a path. Set the name of the bucket in the attribute bucket")},
+				Required:            true,
+				MarkdownDescription: "URL of the server, such as `https://s3.eu-central-1.amazonaws.com` or `https://storage.googleapis.com`.",
+				Validators: []validator.String{
+					validate.URL(`^https?://[^/\s@]+/?$`,
+						"must be https://HOST or http://HOST without a path. Set the name of the bucket in the attribute bucket"),
+				},
 			},
 			"bucket": schema.StringAttribute{
-				Required: true, MarkdownDescription: "Name of the bucket.", Validators: []validator.String{validate.Pattern(`^[A-Za-z0-9][A-Za-z0-9._-]+$`, "must be the name of a bucket")},
+				Required: true, MarkdownDescription: "Name of the bucket.",
+				Validators: []validator.String{validate.Pattern(`^[A-Za-z0-9][A-Za-z0-9._-]+$`, "must be the name of a bucket")},
 			},
 			"prefix": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Folder inside the bucket, such as `clusters/eu`. Default: the whole bucket.", Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
+				Optional: true, MarkdownDescription: "Folder inside the bucket, such as `clusters/eu`. Default: the whole bucket.",
+				Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
 			},
 			"region": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Region of the bucket. Default: the region that the server reports.", Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
+				Optional: true, MarkdownDescription: "Region of the bucket. Default: the region that the server reports.",
+				Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
 			},
 		},
 	}
@@ -272,17 +313,20 @@ func bucketAttribute() schema.Attribute {
 func fluxAttribute() schema.Attribute {
 	return schema.SingleNestedAttribute{
 		Optional: true,
-		MarkdownDescription: "Flux source in the cluster of the component. The provider uses the files that Flux has fetched, and waits until the source " +
-			"is ready.",
+		MarkdownDescription: "Flux source in the cluster of the component. The provider uses the files that Flux has fetched, and waits " +
+			"until the source is ready.",
 		Attributes: map[string]schema.Attribute{
 			"kind": schema.StringAttribute{
 				Required: true, MarkdownDescription: "Kind of the object: `GitRepository`, `OCIRepository`, `Bucket` or `HelmChart`.",
 				Validators: []validator.String{stringvalidator.OneOf(inputs.FluxKinds...)},
 			},
 			"namespace": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Namespace of the object. Default: the component's namespace.", Validators: []validator.String{validate.DNSLabel()},
+				Optional: true, MarkdownDescription: "Namespace of the object. Default: the component's namespace.",
+				Validators: []validator.String{validate.DNSLabel()},
 			},
-			"name": schema.StringAttribute{Required: true, MarkdownDescription: "Name of the object.", Validators: []validator.String{validate.DNSSubdomain(253)}},
+			"name": schema.StringAttribute{
+				Required: true, MarkdownDescription: "Name of the object.", Validators: []validator.String{validate.DNSSubdomain(253)},
+			},
 		},
 	}
 }

@@ -166,13 +166,15 @@ func (c *providerData) noSuchCluster(cluster string) error {
 	if len(c.settings.Clusters) == 0 {
 		return fault.ComponentErrorf(title, "The provider has no block cluster. %s", advice)
 	}
-	return fault.ComponentErrorf(title, "The provider has blocks for these clusters: %s. %s", strings.Join(slices.Sorted(maps.Keys(c.settings.Clusters)), ", "), advice)
+	return fault.ComponentErrorf(title, "The provider has blocks for these clusters: %s. %s",
+		strings.Join(slices.Sorted(maps.Keys(c.settings.Clusters)), ", "), advice)
 }
 
 // addUnknown reports what is impossible because options of a cluster are known only at apply.
 func (c *providerData) addUnknown(diags *diag.Diagnostics, cluster, impossible string) {
-	diags.AddError("The cluster is not known yet", fmt.Sprintf("%s before these options of the provider are known: %s. First apply the resources that they depend on.",
-		impossible, strings.Join(c.unknown(cluster), ", ")))
+	diags.AddError("The cluster is not known yet",
+		fmt.Sprintf("%s before these options of the provider are known: %s. First apply the resources that they depend on.",
+			impossible, strings.Join(c.unknown(cluster), ", ")))
 }
 
 // options returns the options for the engine of a cluster.
@@ -210,9 +212,10 @@ func addConfigErrors(diags *diag.Diagnostics, err error) {
 		case errors.As(problem, &ofCluster), errors.As(problem, &missing):
 			addProblem(diags, problem)
 		case errors.Is(problem, cluster.ErrNotConfigured):
-			diags.AddError("No cluster is configured", "Set config_path, config_paths, config_raw, in_cluster or host in the provider's block kubernetes, "+
-				"or set one of the environment variables KUBE_CONFIG_PATH, KUBE_CONFIG_PATHS and KUBE_HOST. "+
-				"The provider does not use KUBECONFIG, ~/.kube/config or the service account of a pod unless you name them.")
+			diags.AddError("No cluster is configured",
+				"Set config_path, config_paths, config_raw, in_cluster or host in the provider's block kubernetes, "+
+					"or set one of the environment variables KUBE_CONFIG_PATH, KUBE_CONFIG_PATHS and KUBE_HOST. "+
+					"The provider does not use KUBECONFIG, ~/.kube/config or the service account of a pod unless you name them.")
 		default:
 			diags.AddError(config.InvalidConnection, wording.Sentence(problem.Error()))
 		}

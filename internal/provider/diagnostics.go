@@ -95,7 +95,8 @@ func notRefreshed(err error) string {
 }
 
 // notPlanned is the text of a warning about a resource whose cluster does not answer.
-const notPlanned = "The cluster does not answer, so the plan only shows changes of the configuration. Terraform continues because on_unreachable is set."
+const notPlanned = "The cluster does not answer, so the plan only shows changes of the configuration. Terraform continues because " +
+	"on_unreachable is set."
 
 // onlyForgotten returns the text of a warning about a resource that was removed from state without
 // its cluster.

@@ -25,8 +25,8 @@ func (mergeFunction) Metadata(_ context.Context, _ function.MetadataRequest, res
 func (mergeFunction) Definition(_ context.Context, _ function.DefinitionRequest, resp *function.DefinitionResponse) {
 	resp.Definition = function.Definition{
 		Summary: "Merges values deeply",
-		MarkdownDescription: "Merges values like Helm merges several `--values` files. Later values override earlier ones. Maps are merged key by key, " +
-			"and all other values are replaced. Terraform's own `merge` replaces whole maps.",
+		MarkdownDescription: "Merges values like Helm merges several `--values` files. Later values override earlier ones. Maps are " +
+			"merged key by key, and all other values are replaced. Terraform's own `merge` replaces whole maps.",
 		VariadicParameter: function.DynamicParameter{
 			Name: "values", MarkdownDescription: "Values to merge: objects, YAML texts such as `file(\"values.yaml\")`, or lists of them.",
 		},

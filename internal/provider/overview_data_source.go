@@ -50,18 +50,26 @@ func (d *overviewDataSource) Schema(_ context.Context, _ datasource.SchemaReques
 		Attributes: map[string]schema.Attribute{
 			"cluster": clusterOfData(),
 			"namespace": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Namespace of the components. Default: all namespaces.", Validators: []validator.String{validate.DNSLabel()},
+				Optional: true, MarkdownDescription: "Namespace of the components. Default: all namespaces.",
+				Validators: []validator.String{validate.DNSLabel()},
 			},
 			"grace_period": gracePeriod(),
 
-			"ready":  schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether all components are ready. `false` if there is no component."},
-			"health": schema.StringAttribute{Computed: true, MarkdownDescription: "The most urgent health of all components. Null if there is no component."},
+			"ready": schema.BoolAttribute{
+				Computed: true, MarkdownDescription: "Whether all components are ready. `false` if there is no component.",
+			},
+			"health": schema.StringAttribute{
+				Computed: true, MarkdownDescription: "The most urgent health of all components. Null if there is no component.",
+			},
 			"message": schema.StringAttribute{
-				Computed: true, MarkdownDescription: "The component with the most urgent health, and the object that causes it. Empty if all components are ready.",
+				Computed: true,
+				MarkdownDescription: "The component with the most urgent health, and the object that causes it. Empty if all components " +
+					"are ready.",
 			},
 			"components": schema.MapAttribute{
 				Computed: true, ElementType: types.StringType,
-				MarkdownDescription: "The health of each component, by `namespace/name`: " + healthWords() + ". The guide [Health](../guides/health.md) explains them.",
+				MarkdownDescription: "The health of each component, by `namespace/name`: " + healthWords() + ". The guide " +
+					"[Health](../guides/health.md) explains them.",
 			},
 		},
 	}
@@ -131,7 +139,8 @@ func clusterOfData() schema.StringAttribute {
 func gracePeriod() schema.StringAttribute {
 	return schema.StringAttribute{
 		Optional: true, Validators: []validator.String{validate.PositiveDuration()},
-		MarkdownDescription: "How long an object that was ready still counts as ready after it became unready, such as `5m`. Default: not at all.",
+		MarkdownDescription: "How long an object that was ready still counts as ready after it became unready, such as `5m`. Default: " +
+			"not at all.",
 	}
 }
 

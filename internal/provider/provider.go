@@ -70,7 +70,10 @@ func (p *componentProvider) Configure(ctx context.Context, req provider.Configur
 		// Terraform plans all resources of this provider in a later round.
 		resp.Deferred = &provider.Deferred{Reason: provider.DeferredReasonProviderConfigUnknown}
 	}
-	shared := &providerData{settings: have, replacements: replacements.NewTracker(), shutdown: p.ending, hints: hint.Open(cacheDir("hints")), sources: newSourceCache(), secrets: p.secrets}
+	shared := &providerData{
+		settings: have, replacements: replacements.NewTracker(), shutdown: p.ending, hints: hint.Open(cacheDir("hints")),
+		sources: newSourceCache(), secrets: p.secrets,
+	}
 	// If everything is destroyed, no object can move to another component.
 	if shared.destroying = hint.IsDestroying(); !shared.destroying {
 		shared.moves = moves.New()

@@ -45,12 +45,22 @@ func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, re
 			"If the same run creates the value, it is unknown until the apply. For that, refer to the resource, as in the example. " +
 			"Terraform also reads it for a destroy. If somebody has deleted the Secret, apply the component first.",
 		Attributes: map[string]schema.Attribute{
-			"cluster":   schema.StringAttribute{Optional: true, Validators: []validator.String{validate.ClusterName()}, MarkdownDescription: "Name of the provider's block `cluster`. Default: the main cluster."},
-			"namespace": schema.StringAttribute{Required: true, Validators: []validator.String{validate.DNSLabel()}, MarkdownDescription: "Namespace of the component."},
-			"name":      schema.StringAttribute{Required: true, Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)}, MarkdownDescription: "Name of the component."},
-			"secret":    schema.StringAttribute{Required: true, MarkdownDescription: "Name of the Secret, or its id `Secret/namespace/name`."},
-			"key":       schema.StringAttribute{Required: true, MarkdownDescription: "Key in the data of the Secret."},
-			"value":     schema.StringAttribute{Computed: true, Sensitive: true, MarkdownDescription: "The decoded value, as the cluster has it now."},
+			"cluster": schema.StringAttribute{
+				Optional: true, Validators: []validator.String{validate.ClusterName()},
+				MarkdownDescription: "Name of the provider's block `cluster`. Default: the main cluster.",
+			},
+			"namespace": schema.StringAttribute{
+				Required: true, Validators: []validator.String{validate.DNSLabel()}, MarkdownDescription: "Namespace of the component.",
+			},
+			"name": schema.StringAttribute{
+				Required: true, Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
+				MarkdownDescription: "Name of the component.",
+			},
+			"secret": schema.StringAttribute{Required: true, MarkdownDescription: "Name of the Secret, or its id `Secret/namespace/name`."},
+			"key":    schema.StringAttribute{Required: true, MarkdownDescription: "Key in the data of the Secret."},
+			"value": schema.StringAttribute{
+				Computed: true, Sensitive: true, MarkdownDescription: "The decoded value, as the cluster has it now.",
+			},
 		},
 	}
 }

@@ -59,17 +59,23 @@ func (d *statusDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 		return schema.StringAttribute{Computed: true, MarkdownDescription: text}
 	}
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "Reads the current state of a component and its objects. The component can belong to another Terraform state. Use it in " +
-			"`check` blocks and conditions.",
+		MarkdownDescription: "Reads the current state of a component and its objects. The component can belong to another Terraform " +
+			"state. Use it in `check` blocks and conditions.",
 		Attributes: map[string]schema.Attribute{
-			"cluster":      clusterOfData(),
-			"namespace":    schema.StringAttribute{Required: true, MarkdownDescription: "Namespace of the component.", Validators: []validator.String{validate.DNSLabel()}},
-			"name":         schema.StringAttribute{Required: true, MarkdownDescription: "Name of the component.", Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)}},
+			"cluster": clusterOfData(),
+			"namespace": schema.StringAttribute{
+				Required: true, MarkdownDescription: "Namespace of the component.", Validators: []validator.String{validate.DNSLabel()},
+			},
+			"name": schema.StringAttribute{
+				Required: true, MarkdownDescription: "Name of the component.",
+				Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
+			},
 			"grace_period": gracePeriod(),
 
 			"id": computed("Namespace and name of the component, as `namespace/name` or `cluster:namespace/name`."),
-			"exists": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether the component exists. If it does not exist, `ready` is " +
-				"`false`, and all other attributes are null."},
+			"exists": schema.BoolAttribute{Computed: true,
+				MarkdownDescription: "Whether the component exists. If it does not exist, `ready` is " +
+					"`false`, and all other attributes are null."},
 			"health":   computed("State of the component in one word: " + healthWords() + ". See [Health](../guides/health.md)."),
 			"status":   computed("Result of the last apply, such as `Ready` or `Error`."),
 			"reason":   computed("Reason for the status, such as `ApplyFailed`."),
@@ -84,9 +90,11 @@ func (d *statusDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 				Computed:            true,
 				MarkdownDescription: "Objects of the component. The keys have the form `Kind.group/namespace/name`.",
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
-					"phase": computed("Result of the last apply for this object, such as `Ready` or `ScheduledForApplication`. It is `WaitedFor` with `reconcile-policy: never`."),
-					"state": computed("Current state: `Ready`, `InProgress`, `Failed`, `Terminating` or `Missing`. `Completed` means that the object " +
-						"has done its work and no longer exists. `Unknown` means that the provider may not read an object that it only waits for."),
+					"phase": computed("Result of the last apply for this object, such as `Ready` or `ScheduledForApplication`. It is " +
+						"`WaitedFor` with `reconcile-policy: never`."),
+					"state": computed("Current state: `Ready`, `InProgress`, `Failed`, `Terminating` or `Missing`. `Completed` means " +
+						"that the object has done its work and no longer exists. `Unknown` means that the provider may not read an " +
+						"object that it only waits for."),
 					"message": computed("Why the object is not ready."),
 				}},
 			},

@@ -41,7 +41,10 @@ func (*bench) measureGrowth(ctx context.Context) (table, error) {
 		if err != nil {
 			return t, err
 		}
-		t.rows = append(t.rows, []string{row.name, milliseconds(small), milliseconds(large), ratio(large, small), budget(fmt.Sprint(growthBudget), large <= growthBudget*small)})
+		t.rows = append(t.rows, []string{
+			row.name, milliseconds(small), milliseconds(large), ratio(large, small),
+			budget(fmt.Sprint(growthBudget), large <= growthBudget*small),
+		})
 	}
 	return t, nil
 }

@@ -48,8 +48,8 @@ func clustersSchema() schema.ListNestedBlock {
 		Validators: []validator.String{clusterIDText()},
 	}
 	return schema.ListNestedBlock{
-		MarkdownDescription: "Additional cluster, with the options of `kubernetes`. Components and blueprints select it with `cluster`, so you can use " +
-			"`for_each` over clusters with one provider. Environment variables do not apply to this block.",
+		MarkdownDescription: "Additional cluster, with the options of `kubernetes`. Components and blueprints select it with `cluster`, " +
+			"so you can use `for_each` over clusters with one provider. Environment variables do not apply to this block.",
 		NestedObject: schema.NestedBlockObject{
 			Attributes: attributes,
 			Blocks:     map[string]schema.Block{"exec": execSchema(), "kube_config_secret": kubeconfigSecretSchema()},
@@ -60,13 +60,20 @@ func clustersSchema() schema.ListNestedBlock {
 // kubeconfigSecretSchema has no required attributes, for the same reason as [execSchema].
 func kubeconfigSecretSchema() schema.SingleNestedBlock {
 	return schema.SingleNestedBlock{
-		MarkdownDescription: "Secret in the main cluster with a kubeconfig, as Cluster API creates it. The kubeconfig cannot run programs or refer to " +
-			"files. You cannot combine this block with other options of the connection.",
+		MarkdownDescription: "Secret in the main cluster with a kubeconfig, as Cluster API creates it. The kubeconfig cannot run " +
+			"programs or refer to files. You cannot combine this block with other options of the connection.",
 		Attributes: map[string]schema.Attribute{
-			"namespace": schema.StringAttribute{Optional: true, MarkdownDescription: "Namespace of the Secret. It is required.", Validators: []validator.String{validate.DNSLabel()}},
-			"name":      schema.StringAttribute{Optional: true, MarkdownDescription: "Name of the Secret. It is required.", Validators: []validator.String{validate.DNSSubdomain(253)}},
+			"namespace": schema.StringAttribute{
+				Optional: true, MarkdownDescription: "Namespace of the Secret. It is required.",
+				Validators: []validator.String{validate.DNSLabel()},
+			},
+			"name": schema.StringAttribute{
+				Optional: true, MarkdownDescription: "Name of the Secret. It is required.",
+				Validators: []validator.String{validate.DNSSubdomain(253)},
+			},
 			"key": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Key of the entry with the kubeconfig. Default: " + wording.Code(kubeconfigKey) + ".", Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
+				Optional: true, MarkdownDescription: "Key of the entry with the kubeconfig. Default: " + wording.Code(kubeconfigKey) + ".",
+				Validators: []validator.String{stringvalidator.LengthAtLeast(1)},
 			},
 		},
 	}
@@ -122,7 +129,10 @@ func (b clusterBlock) settings(ctx context.Context) Cluster {
 		return have
 	}
 	model := values.ObjectAs[kubeconfigSecretModel](secret)
-	have.Secret = &component.Reference{Kind: "Secret", Namespace: model.Namespace.ValueString(), Name: model.Name.ValueString(), Key: values.StringOr(model.Key, kubeconfigKey)}
+	have.Secret = &component.Reference{
+		Kind: "Secret", Namespace: model.Namespace.ValueString(), Name: model.Name.ValueString(),
+		Key: values.StringOr(model.Key, kubeconfigKey),
+	}
 	have.ConfigError = errors.Join(have.ConfigError, b.checkSecret(have))
 	return have
 }
@@ -143,7 +153,8 @@ func (b clusterBlock) checkSecret(have Cluster) error {
 		errs = append(errs, b.problem("kube_config_secret", "kube_config_secret requires namespace and name"))
 	}
 	if !have.Config.IsEmpty() {
-		errs = append(errs, b.problem("kube_config_secret", "kube_config_secret cannot be combined with other options of the connection: remove the others"))
+		errs = append(errs, b.problem("kube_config_secret",
+			"kube_config_secret cannot be combined with other options of the connection: remove the others"))
 	}
 	return errors.Join(errs...)
 }
@@ -155,7 +166,8 @@ func checkClusters(ctx context.Context, m providerModel, diags *diag.Diagnostics
 		at := path.Root("cluster").AtListIndex(i)
 		have := block.settings(ctx)
 		if name := block.name(); name != "" && seen[name] {
-			diags.AddAttributeError(at.AtName("name"), "Several clusters have the same name", fmt.Sprintf("Another block cluster also has the name %q. Change one of the names.", name))
+			diags.AddAttributeError(at.AtName("name"), "Several clusters have the same name",
+				fmt.Sprintf("Another block cluster also has the name %q. Change one of the names.", name))
 		} else {
 			seen[name] = true
 		}

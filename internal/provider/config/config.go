@@ -86,7 +86,8 @@ func keysBlock() schema.Block {
 		}
 	}
 	return schema.SingleNestedBlock{
-		MarkdownDescription: "Keys for sources that are encrypted with SOPS. Components with a block `decryption` use them. The provider keeps them in memory only.",
+		MarkdownDescription: "Keys for sources that are encrypted with SOPS. Components with a block `decryption` use them. The provider " +
+			"keeps them in memory only.",
 		Attributes: map[string]schema.Attribute{
 			"age_keys": keys("Age identities, such as the content of a file from `age-keygen`."),
 			"pgp_keys": keys("Armored PGP private keys without a passphrase."),
@@ -99,8 +100,8 @@ func Schema() schema.Schema {
 	notEmpty := stringvalidator.LengthAtLeast(1)
 	managers := []validator.List{listvalidator.NoNullValues(), listvalidator.ValueStringsAre(notEmpty)}
 	return schema.Schema{
-		MarkdownDescription: "Deploys Helm charts, kustomizations and plain manifests to Kubernetes. The plan shows what changes in every object. The " +
-			"provider connects to the cluster only when it needs to, so the same run can create the cluster.",
+		MarkdownDescription: "Deploys Helm charts, kustomizations and plain manifests to Kubernetes. The plan shows what changes in " +
+			"every object. The provider connects to the cluster only when it needs to, so the same run can create the cluster.",
 		Blocks: map[string]schema.Block{
 			"kubernetes": kubernetesSchema(),
 			"cluster":    clustersSchema(),
@@ -110,27 +111,31 @@ func Schema() schema.Schema {
 		Attributes: map[string]schema.Attribute{
 			"annotation_prefix": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "Prefix of policy annotations, and of the label and annotations that name the owner of an object. It must be a " +
-					"DNS name. If you change it, the provider no longer recognises objects with the old prefix. Policies under `component-operator.cs.sap.com/` always work. Default: " + wording.Code(defaultAnnotationPrefix) + ".",
+				MarkdownDescription: "Prefix of policy annotations, and of the label and annotations that name the owner of an object. " +
+					"It must be a DNS name. If you change it, the provider no longer recognises objects with the old prefix. Policies " +
+					"under `component-operator.cs.sap.com/` always work. Default: " + wording.Code(defaultAnnotationPrefix) + ".",
 				Validators: []validator.String{validate.DNSSubdomain(253)},
 			},
 			"field_manager": schema.StringAttribute{
-				Optional:            true,
-				MarkdownDescription: "Name of the field manager for server-side apply, with at most 128 characters. Default: " + wording.Code(defaultFieldManager) + ".",
-				Validators:          []validator.String{stringvalidator.LengthBetween(1, 128)},
+				Optional: true,
+				MarkdownDescription: "Name of the field manager for server-side apply, with at most 128 characters. Default: " +
+					wording.Code(defaultFieldManager) + ".",
+				Validators: []validator.String{stringvalidator.LengthBetween(1, 128)},
 			},
 			"reclaimed_field_managers": schema.ListAttribute{
 				Optional:    true,
 				ElementType: types.StringType,
-				MarkdownDescription: "Prefixes of field managers whose fields every update takes over. Fields that somebody has set by hand are then " +
-					"removed if the manifest does not contain them. With an empty list, such fields stay. Default: " + wording.Codes(defaultReclaimedFieldManagers()) + ".",
+				MarkdownDescription: "Prefixes of field managers whose fields every update takes over. Fields that somebody has set by " +
+					"hand are then removed if the manifest does not contain them. With an empty list, such fields stay. Default: " +
+					wording.Codes(defaultReclaimedFieldManagers()) + ".",
 				Validators: managers,
 			},
 			"adopted_field_managers": schema.ListAttribute{
 				Optional:    true,
 				ElementType: types.StringType,
-				MarkdownDescription: "Names of field managers whose fields are taken over once, when a component adopts an object. Use it for tools " +
-					"that have managed the object before. `helm` includes programs that embed Helm, such as the Helm provider. With an empty list, their fields stay. Default: " + wording.Codes(defaultAdoptedFieldManagers()) + ".",
+				MarkdownDescription: "Names of field managers whose fields are taken over once, when a component adopts an object. Use " +
+					"it for tools that have managed the object before. `helm` includes programs that embed Helm, such as the Helm " +
+					"provider. With an empty list, their fields stay. Default: " + wording.Codes(defaultAdoptedFieldManagers()) + ".",
 				Validators: managers,
 			},
 			"ignore_annotations": ignoredKeys("annotations"),
@@ -140,45 +145,50 @@ func Schema() schema.Schema {
 			"failed_when":        conditionsByKind("failed_when", "have failed"),
 			"events_address": schema.StringAttribute{
 				Optional: true, Sensitive: true,
-				MarkdownDescription: "URL for events in the format of Flux, such as the address of a notification controller or a webhook. The provider sends an " +
-					"event when a component was applied, has failed, or was deleted. A problem with this URL never fails an apply.",
+				MarkdownDescription: "URL for events in the format of Flux, such as the address of a notification controller or a " +
+					"webhook. The provider sends an event when a component was applied, has failed, or was deleted. A problem with this " +
+					"URL never fails an apply.",
 				Validators: []validator.String{validate.URL(`^https?://[^/\s]+`, "must be a URL that begins with http:// or https://")},
 			},
 			"cluster_id": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "Identity of the cluster, which is part of the owner ID of every object. Set it if you have no permission to read " +
-					"the namespace `kube-system`. It contains neither `/` nor white space. Default: the UID of `kube-system`.",
+				MarkdownDescription: "Identity of the cluster, which is part of the owner ID of every object. Set it if you have no " +
+					"permission to read the namespace `kube-system`. It contains neither `/` nor white space. Default: the UID of " +
+					"`kube-system`.",
 				Validators: []validator.String{clusterIDText()},
 			},
 			"default_service_account": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "Service account for components without `service_account_name`, in the namespace of each component. The provider " +
-					"impersonates it to read and write their objects. Default: the provider's user.",
+				MarkdownDescription: "Service account for components without `service_account_name`, in the namespace of each component. " +
+					"The provider impersonates it to read and write their objects. Default: the provider's user.",
 				Validators: []validator.String{validate.DNSSubdomain(253)},
 			},
 			"allow_cluster_change": schema.BoolAttribute{
 				Optional: true,
-				MarkdownDescription: "If `true`, and the provider points to another cluster than before, components are created in the new cluster. " +
-					"They also stay in the previous cluster. Default: `false`, so plans fail, because most often the provider points to the wrong cluster.",
+				MarkdownDescription: "If `true`, and the provider points to another cluster than before, components are created in the " +
+					"new cluster. They also stay in the previous cluster. Default: `false`, so plans fail, because most often the " +
+					"provider points to the wrong cluster.",
 			},
 			"on_unreachable": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "What to do when an API server does not answer. `error` fails the plan. `skip` shows a warning, and leaves the " +
-					"components of this cluster as they are in the state. You can then still plan and apply components of other clusters. `forget` does the " +
-					"same, and lets you remove components from the state without the cluster. Use it for a cluster that no longer exists. To create or update a " +
-					"component, the provider always needs its cluster. A failed login is always an error. Default: `error`.",
+				MarkdownDescription: "What to do when an API server does not answer. `error` fails the plan. `skip` shows a warning, and " +
+					"leaves the components of this cluster as they are in the state. You can then still plan and apply components of " +
+					"other clusters. `forget` does the same, and lets you remove components from the state without the cluster. Use it " +
+					"for a cluster that no longer exists. To create or update a component, the provider always needs its cluster. A " +
+					"failed login is always an error. Default: `error`.",
 				Validators: []validator.String{stringvalidator.OneOf(UnreachableIsError, UnreachableIsSkipped, UnreachableForgets)},
 			},
 			"plan_details": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "What plans show of the objects besides the summary. `changes` (default): the changed fields of existing objects. " +
-					"`manifests`: the manifests of new objects, too. `fields`: only the names of changed fields, without values, in warnings as well.",
+				MarkdownDescription: "What plans show of the objects besides the summary. `changes` (default): the changed fields of " +
+					"existing objects. `manifests`: the manifests of new objects, too. `fields`: only the names of changed fields, " +
+					"without values, in warnings as well.",
 				Validators: []validator.String{stringvalidator.OneOf(DetailsOfFields, DetailsOfChanges, DetailsOfManifests)},
 			},
 			"max_concurrent_requests": schema.Int64Attribute{
 				Optional: true,
-				MarkdownDescription: "Number of parallel requests for each component, from 1 to 1000. The provider has no other limit, and respects " +
-					"the priority and fairness settings of the API server. Default: `16`.",
+				MarkdownDescription: "Number of parallel requests for each component, from 1 to 1000. The provider has no other limit, " +
+					"and respects the priority and fairness settings of the API server. Default: `16`.",
 				Validators: []validator.Int64{int64validator.Between(1, 1000)},
 			},
 		},
@@ -265,9 +275,9 @@ func (m providerModel) unknown(ctx context.Context) []string {
 func ignoredKeys(what string) schema.ListAttribute {
 	return schema.ListAttribute{
 		Optional: true, ElementType: types.StringType,
-		MarkdownDescription: "Regular expressions for the keys of " + what + " that others set on objects, such as a cloud provider or a service mesh. " +
-			"The provider sets them only when it creates an object, if the manifest contains them. After that, it neither changes them nor shows them as " +
-			"drift. An expression matches anywhere in the key, unless it contains `^` and `$`.",
+		MarkdownDescription: "Regular expressions for the keys of " + what + " that others set on objects, such as a cloud provider or a " +
+			"service mesh. The provider sets them only when it creates an object, if the manifest contains them. After that, it neither " +
+			"changes them nor shows them as drift. An expression matches anywhere in the key, unless it contains `^` and `$`.",
 		Validators: []validator.List{listvalidator.NoNullValues(), listvalidator.ValueStringsAre(validate.RegularExpression())},
 	}
 }

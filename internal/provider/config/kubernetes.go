@@ -73,14 +73,17 @@ func textOptions() []textOption {
 			field:       func(c *cluster.Config) *string { return &c.ProxyURL },
 		},
 		{
-			name: "token", env: "KUBE_TOKEN", sensitive: true, unless: []string{"username", "password", "client_certificate", "client_key", "exec"},
-			description: "Bearer token. It replaces all credentials in the kubeconfig. If it can expire before the apply ends, use `exec` instead.",
-			field:       func(c *cluster.Config) *string { return &c.Token },
+			name: "token", env: "KUBE_TOKEN", sensitive: true,
+			unless: []string{"username", "password", "client_certificate", "client_key", "exec"},
+			description: "Bearer token. It replaces all credentials in the kubeconfig. If it can expire before the apply ends, use " +
+				"`exec` instead.",
+			field: func(c *cluster.Config) *string { return &c.Token },
 		},
 		{
 			name: "username", env: "KUBE_USER", unless: []string{"token", "client_certificate", "client_key", "exec"},
-			description: "User name for HTTP basic authentication, for example with a proxy in front of the API server. It requires `password`.",
-			field:       func(c *cluster.Config) *string { return &c.Username },
+			description: "User name for HTTP basic authentication, for example with a proxy in front of the API server. It requires " +
+				"`password`.",
+			field: func(c *cluster.Config) *string { return &c.Username },
 		},
 		{
 			name: "password", env: "KUBE_PASSWORD", sensitive: true, unless: []string{"token", "client_certificate", "client_key", "exec"},
@@ -104,9 +107,9 @@ func textOptions() []textOption {
 // nested attributes. The provider would then use the wrong cluster.
 func kubernetesSchema() schema.SingleNestedBlock {
 	return schema.SingleNestedBlock{
-		MarkdownDescription: "Connection to the main cluster. Set a kubeconfig (`config_path`, `config_paths` or `config_raw`), a `host` with credentials, " +
-			"or `in_cluster`. You can combine a kubeconfig with a `host` and other credentials. The provider ignores `KUBECONFIG`. See [Connections and " +
-			"credentials](guides/connections.md).",
+		MarkdownDescription: "Connection to the main cluster. Set a kubeconfig (`config_path`, `config_paths` or `config_raw`), a `host` " +
+			"with credentials, or `in_cluster`. You can combine a kubeconfig with a `host` and other credentials. The provider ignores " +
+			"`KUBECONFIG`. See [Connections and credentials](guides/connections.md).",
 		Attributes: connectionAttributes(fromEnvironment),
 		Blocks:     map[string]schema.Block{"exec": execSchema()},
 	}
@@ -117,15 +120,15 @@ func kubernetesSchema() schema.SingleNestedBlock {
 func connectionAttributes(environment func(string) string) map[string]schema.Attribute {
 	attributes := map[string]schema.Attribute{
 		"config_path": schema.StringAttribute{
-			Optional:            true,
-			MarkdownDescription: strings.TrimSpace("Path of a kubeconfig file. `~` is the home directory. You cannot combine it with `config_paths`. " + environment("KUBE_CONFIG_PATH")),
+			Optional: true,
+			MarkdownDescription: strings.TrimSpace("Path of a kubeconfig file. `~` is the home directory. You cannot combine it with " +
+				"`config_paths`. " + environment("KUBE_CONFIG_PATH")),
 		},
 		"config_paths": schema.ListAttribute{
 			Optional:    true,
 			ElementType: types.StringType,
-			MarkdownDescription: strings.TrimSpace("Paths of kubeconfig files to merge. If several files set the same name, the first one counts. You " +
-				"cannot combine it with `config_path`. " +
-				environment("KUBE_CONFIG_PATHS")),
+			MarkdownDescription: strings.TrimSpace("Paths of kubeconfig files to merge. If several files set the same name, the first " +
+				"one counts. You cannot combine it with `config_path`. " + environment("KUBE_CONFIG_PATHS")),
 		},
 		"config_raw": schema.StringAttribute{
 			Optional: true, Sensitive: true,
@@ -133,14 +136,13 @@ func connectionAttributes(environment func(string) string) map[string]schema.Att
 		},
 		"in_cluster": schema.BoolAttribute{
 			Optional: true,
-			MarkdownDescription: "If `true`, the provider uses the service account of the pod in which Terraform runs. You cannot combine it with a " +
-				"kubeconfig, `host` or credentials. Default: `false`.",
+			MarkdownDescription: "If `true`, the provider uses the service account of the pod in which Terraform runs. You cannot " +
+				"combine it with a kubeconfig, `host` or credentials. Default: `false`.",
 		},
 		"insecure": schema.BoolAttribute{
 			Optional: true,
-			MarkdownDescription: strings.TrimSpace("If `true`, the provider accepts any certificate of the server. You cannot combine it with " +
-				"`cluster_ca_certificate`. Default: `false`. " +
-				environment("KUBE_INSECURE")),
+			MarkdownDescription: strings.TrimSpace("If `true`, the provider accepts any certificate of the server. You cannot combine it " +
+				"with `cluster_ca_certificate`. Default: `false`. " + environment("KUBE_INSECURE")),
 		},
 	}
 	for _, option := range textOptions() {
@@ -157,12 +159,13 @@ func connectionAttributes(environment func(string) string) map[string]schema.Att
 // block. The engine checks them instead.
 func execSchema() schema.SingleNestedBlock {
 	return schema.SingleNestedBlock{
-		MarkdownDescription: "Program that prints credentials, as in a kubeconfig. It runs again when they expire, also during an apply, and never has " +
-			"a terminal. You cannot combine it with `token`, `username`, `client_certificate` or `client_key`.",
+		MarkdownDescription: "Program that prints credentials, as in a kubeconfig. It runs again when they expire, also during an apply, " +
+			"and never has a terminal. You cannot combine it with `token`, `username`, `client_certificate` or `client_key`.",
 		Attributes: map[string]schema.Attribute{
 			"api_version": schema.StringAttribute{
-				Optional:            true,
-				MarkdownDescription: "API version of the program's output: `client.authentication.k8s.io/v1` or `client.authentication.k8s.io/v1beta1`. It is required.",
+				Optional: true,
+				MarkdownDescription: "API version of the program's output: `client.authentication.k8s.io/v1` or " +
+					"`client.authentication.k8s.io/v1beta1`. It is required.",
 			},
 			"command": schema.StringAttribute{
 				Optional:            true,

@@ -20,8 +20,9 @@ const (
 func readinessRulesOption() schema.Attribute {
 	return schema.StringAttribute{
 		Optional: true,
-		MarkdownDescription: "How the provider decides whether a custom resource is ready. `operators` (default): by kstatus, the conventions that operators " +
-			"share, and rules for common operators. `kstatus`: by kstatus alone. See [Readiness of custom resources](guides/custom-resources.md).",
+		MarkdownDescription: "How the provider decides whether a custom resource is ready. `operators` (default): by kstatus, the " +
+			"conventions that operators share, and rules for common operators. `kstatus`: by kstatus alone. See [Readiness of custom " +
+			"resources](guides/custom-resources.md).",
 		Validators: []validator.String{stringvalidator.OneOf(rulesOfOperators, rulesOfKstatus)},
 	}
 }
@@ -30,13 +31,17 @@ func readinessRulesOption() schema.Attribute {
 func conditionsByKind(name, meaning string) schema.Attribute {
 	return schema.MapAttribute{
 		Optional: true, ElementType: types.StringType,
-		MarkdownDescription: "Conditions in CEL that say when objects " + meaning + ", for all components. The keys have the form `Kind.group`. The kind can be `*`, " +
-			"and the group can be `*` or `*.suffix`. An annotation, or `" + name + "` of a component, takes precedence.",
+		MarkdownDescription: "Conditions in CEL that say when objects " + meaning + ", for all components. The keys have the form " +
+			"`Kind.group`. The kind can be `*`, and the group can be `*` or `*.suffix`. An annotation, or `" + name + "` of a component, " +
+			"takes precedence.",
 		Validators: []validator.Map{validate.Conditions("kinds", component.CheckKindCondition)},
 	}
 }
 
 // readiness reads the options about the readiness of objects.
 func (m providerModel) readiness() component.Readiness {
-	return component.Readiness{ReadyWhen: values.KnownTexts(m.ReadyWhen), FailedWhen: values.KnownTexts(m.FailedWhen), KstatusOnly: m.ReadinessRules.ValueString() == rulesOfKstatus}
+	return component.Readiness{
+		ReadyWhen: values.KnownTexts(m.ReadyWhen), FailedWhen: values.KnownTexts(m.FailedWhen),
+		KstatusOnly: m.ReadinessRules.ValueString() == rulesOfKstatus,
+	}
 }

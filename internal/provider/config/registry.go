@@ -38,7 +38,10 @@ type registryModel struct {
 // provider, so that each refresh uses the current ones, and no state contains them.
 func registriesSchema() schema.ListNestedBlock {
 	text := func(description string, sensitive bool, validators ...validator.String) schema.StringAttribute {
-		return schema.StringAttribute{Optional: true, Sensitive: sensitive, MarkdownDescription: description, Validators: append(validators, stringvalidator.LengthAtLeast(1))}
+		return schema.StringAttribute{
+			Optional: true, Sensitive: sensitive, MarkdownDescription: description,
+			Validators: append(validators, stringvalidator.LengthAtLeast(1)),
+		}
 	}
 	beside := func(names ...string) validator.String {
 		var all []path.Expression
@@ -48,39 +51,52 @@ func registriesSchema() schema.ListNestedBlock {
 		return stringvalidator.AlsoRequires(all...)
 	}
 	return schema.ListNestedBlock{
-		MarkdownDescription: "Credentials and certificates for the servers of sources. For each source, the provider uses the block with the longest " +
-			"matching `url`. Without one, it falls back to [the logins of Docker, Helm and AWS](guides/sources.md#credentials).",
+		MarkdownDescription: "Credentials and certificates for the servers of sources. For each source, the provider uses the block with " +
+			"the longest matching `url`. Without one, it falls back to [the logins of Docker, Helm and " +
+			"AWS](guides/sources.md#credentials).",
 		NestedObject: schema.NestedBlockObject{Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "Beginning of the source URLs, such as `https://charts.example.com/team`, " +
-					"`oci://registry.example.com` or `ssh://git.example.com`. It matches whole folders only. `ssh://git.example.com` also matches `git@git.example.com:PATH`.",
-				Validators: []validator.String{validate.URL(`^((https?|oci)://[^/\s@]+|ssh://[^/\s]+)(/\S*)?$`, "must be a URL that begins with https://, http://, oci:// or ssh://, without a user name. Set it in the attribute username")},
+					"`oci://registry.example.com` or `ssh://git.example.com`. It matches whole folders only. `ssh://git.example.com` " +
+					"also matches `git@git.example.com:PATH`.",
+				Validators: []validator.String{
+					validate.URL(`^((https?|oci)://[^/\s@]+|ssh://[^/\s]+)(/\S*)?$`, "must be a URL that begins with https://, http://, "+
+						"oci:// or ssh://, without a user name. Set it in the attribute username"),
+				},
 			},
 			"username": text("User name. For a bucket, the access key.", false, beside("password")),
 			"password": text("Password, or a token that is used as a password. For a bucket, the secret key.", true, beside("username")),
-			"token":    text("Bearer token, instead of a user name and a password. For a bucket, the session token, in addition to both keys.", true),
+			"token": text("Bearer token, instead of a user name and a password. For a bucket, the session token, in addition to both "+
+				"keys.", true),
 			"ca_certificate": text("PEM-encoded CA certificates for the server, instead of those of the machine.", false,
 				stringvalidator.ConflictsWith(path.MatchRelative().AtParent().AtName("insecure"))),
 			"client_certificate": text("PEM-encoded client certificate.", false, beside("client_key")),
 			"client_key":         text("PEM-encoded key of the client certificate.", true, beside("client_certificate")),
 			"ssh_private_key":    text("Private key for git over SSH, in the format of `ssh-keygen`.", true, beside("ssh_known_hosts")),
 			"ssh_passphrase":     text("Passphrase of the private key, if it has one.", true, beside("ssh_private_key")),
-			"ssh_known_hosts": text("Keys of the SSH server, in the format of `known_hosts`. `ssh-keyscan` prints them. The provider refuses a server with another key.", false,
+			"ssh_known_hosts": text("Keys of the SSH server, in the format of `known_hosts`. `ssh-keyscan` prints them. The provider "+
+				"refuses a server with another key.", false,
 				beside("ssh_private_key")),
-			"insecure":   schema.BoolAttribute{Optional: true, MarkdownDescription: "If `true`, the provider accepts any certificate of the server. Default: `false`."},
-			"plain_http": schema.BoolAttribute{Optional: true, MarkdownDescription: "If `true`, the provider connects to an OCI registry without TLS. Default: `false`."},
+			"insecure": schema.BoolAttribute{
+				Optional: true, MarkdownDescription: "If `true`, the provider accepts any certificate of the server. Default: `false`.",
+			},
+			"plain_http": schema.BoolAttribute{
+				Optional: true, MarkdownDescription: "If `true`, the provider connects to an OCI registry without TLS. Default: `false`.",
+			},
 			"pass_credentials": schema.BoolAttribute{
-				Optional: true, MarkdownDescription: "If `true`, the provider also sends the credentials to other hosts that the index of a Helm " +
+				Optional: true,
+				MarkdownDescription: "If `true`, the provider also sends the credentials to other hosts that the index of a Helm " +
 					"repository names. Default: `false`.",
 			},
 			"require_signature": schema.BoolAttribute{
-				Optional: true, MarkdownDescription: "If `true`, the provider refuses charts and OCI artifacts from this server if their source does " +
+				Optional: true,
+				MarkdownDescription: "If `true`, the provider refuses charts and OCI artifacts from this server if their source does " +
 					"not set `verify`. Enable it if you rely on signatures, because Terraform ignores a misspelt `verify`. Default: `false`.",
 			},
 			"headers": schema.MapAttribute{
 				Optional: true, Sensitive: true, ElementType: types.StringType,
-				MarkdownDescription: "Headers for all requests to the server, such as `{ PRIVATE-TOKEN = var.token }`. No other server gets them, even after a " +
-					"redirect.",
+				MarkdownDescription: "Headers for all requests to the server, such as `{ PRIVATE-TOKEN = var.token }`. No other server " +
+					"gets them, even after a redirect.",
 			},
 		}},
 	}
@@ -98,10 +114,21 @@ func (m providerModel) registries(ctx context.Context) (all source.Registries, u
 		}
 		model := values.ObjectAs[registryModel](block)
 		all = append(all, source.Registry{
-			URL: model.URL.ValueString(), Username: model.Username.ValueString(), Password: model.Password.ValueString(), Token: model.Token.ValueString(),
-			CACertificate: model.CACertificate.ValueString(), ClientCertificate: model.ClientCertificate.ValueString(), ClientKey: model.ClientKey.ValueString(),
-			SSHPrivateKey: model.SSHPrivateKey.ValueString(), SSHPassphrase: model.SSHPassphrase.ValueString(), SSHKnownHosts: model.SSHKnownHosts.ValueString(),
-			Insecure: model.Insecure.ValueBool(), PlainHTTP: model.PlainHTTP.ValueBool(), PassCredentials: model.PassCredentials.ValueBool(), RequireSignature: model.RequireSignature.ValueBool(), Headers: values.Texts(model.Headers),
+			URL:               model.URL.ValueString(),
+			Username:          model.Username.ValueString(),
+			Password:          model.Password.ValueString(),
+			Token:             model.Token.ValueString(),
+			CACertificate:     model.CACertificate.ValueString(),
+			ClientCertificate: model.ClientCertificate.ValueString(),
+			ClientKey:         model.ClientKey.ValueString(),
+			SSHPrivateKey:     model.SSHPrivateKey.ValueString(),
+			SSHPassphrase:     model.SSHPassphrase.ValueString(),
+			SSHKnownHosts:     model.SSHKnownHosts.ValueString(),
+			Insecure:          model.Insecure.ValueBool(),
+			PlainHTTP:         model.PlainHTTP.ValueBool(),
+			PassCredentials:   model.PassCredentials.ValueBool(),
+			RequireSignature:  model.RequireSignature.ValueBool(),
+			Headers:           values.Texts(model.Headers),
 		})
 	}
 	return all, false

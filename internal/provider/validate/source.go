@@ -38,7 +38,8 @@ func SignedChart() validator.Object {
 		switch {
 		case verify.IsNull():
 		case !attributes["path"].IsNull():
-			diags.AddAttributeError(at.AtName("verify"), "A local chart cannot be verified", "verify requires a chart in a repository. Remove verify, or set repository, name and version instead of path.")
+			diags.AddAttributeError(at.AtName("verify"), "A local chart cannot be verified",
+				"verify requires a chart in a repository. Remove verify, or set repository, name and version instead of path.")
 		case key != nil && !key.IsNull() && strings.HasPrefix(repository.ValueString(), "http"):
 			diags.AddAttributeError(at.AtName("verify"), "cosign_key requires an OCI registry",
 				"This chart is in a Helm repository, which has no signatures of cosign. To verify its provenance file, set keyring instead.")
@@ -54,7 +55,8 @@ func OpenHeaders() validator.Map {
 		for _, name := range slices.Sorted(maps.Keys(value.Elements())) {
 			if secretHeaders.MatchString(name) {
 				diags.AddAttributeError(at.AtMapKey(name), "The header contains a secret",
-					fmt.Sprintf("Terraform would store the secret in the header %s in its state. Set the header in a block registry of the provider.", name))
+					fmt.Sprintf("Terraform would store the secret in the header %s in its state. Set the header in a block registry of "+
+						"the provider.", name))
 			}
 		}
 	})
@@ -78,14 +80,16 @@ func OneChart() validator.Object {
 		const rule = "For a local chart, set path. For a chart in a repository, set repository, name and version."
 		switch {
 		case isSet("path") && len(missing) < 3:
-			diags.AddAttributeError(at, "The chart has two locations", "path and "+strings.Join(slices.DeleteFunc([]string{"repository", "name", "version"}, func(name string) bool { return !isSet(name) }), ", ")+" are both set. "+rule)
+			set := slices.DeleteFunc([]string{"repository", "name", "version"}, func(name string) bool { return !isSet(name) })
+			diags.AddAttributeError(at, "The chart has two locations", "path and "+strings.Join(set, ", ")+" are both set. "+rule)
 		case isSet("path"):
 		case len(missing) == 3:
 			diags.AddAttributeError(at, "No chart", rule)
 		case len(missing) > 0:
 			diags.AddAttributeError(at, "Incomplete reference to a chart", "Missing: "+strings.Join(missing, ", ")+". "+rule)
 		case isSet("dependency_update"):
-			diags.AddAttributeError(at, "dependency_update requires a local chart", "A chart in a repository already contains its dependencies. Remove dependency_update.")
+			diags.AddAttributeError(at, "dependency_update requires a local chart",
+				"A chart in a repository already contains its dependencies. Remove dependency_update.")
 		}
 	})
 }
@@ -100,7 +104,8 @@ func SomeFiles() validator.Map {
 		}
 		for name, content := range value.Elements() {
 			if content.IsNull() {
-				diags.AddAttributeError(at.AtMapKey(name), "Invalid file", fmt.Sprintf("The content of %q is null. For an empty file, set it to \"\".", name))
+				diags.AddAttributeError(at.AtMapKey(name), "Invalid file",
+					fmt.Sprintf("The content of %q is null. For an empty file, set it to \"\".", name))
 			}
 		}
 		for _, problem := range source.NameProblems(slices.Sorted(maps.Keys(value.Elements()))) {

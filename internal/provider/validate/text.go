@@ -58,7 +58,8 @@ func DNSLabel() validator.String {
 
 // DNSSubdomain accepts the names of most Kubernetes objects.
 func DNSSubdomain(length int) validator.String {
-	rule := fmt.Sprintf("at most %d lower-case letters, digits, hyphens and dots. Each part between dots begins and ends with a letter or a digit", length)
+	rule := fmt.Sprintf("at most %d lower-case letters, digits, hyphens and dots. Each part between dots begins and ends with a letter "+
+		"or a digit", length)
 	return Text("The value consists of "+rule+".", func(text string) error {
 		if len(text) > length || !dnsSubdomains.MatchString(text) {
 			return fmt.Errorf("%q is not a valid name. A name consists of %s", text, rule)
@@ -69,7 +70,8 @@ func DNSSubdomain(length int) validator.String {
 
 // BlueprintName accepts names that differ from the names of versions.
 func BlueprintName() validator.String {
-	rule := fmt.Sprintf(`at most %d lower-case letters, digits, hyphens and dots. It begins and ends with a letter or a digit. It does not contain "--", which separates the name from the version`, blueprint.MaxNameLength)
+	rule := fmt.Sprintf(`at most %d lower-case letters, digits, hyphens and dots. It begins and ends with a letter or a digit. `+
+		`It does not contain "--", which separates the name from the version`, blueprint.MaxNameLength)
 	return Text("The value consists of "+rule+".", func(text string) error {
 		if len(text) > blueprint.MaxNameLength || !dnsSubdomains.MatchString(text) || strings.Contains(text, "--") {
 			return fmt.Errorf("%q is not a valid name. A name consists of %s", text, rule)
@@ -166,5 +168,6 @@ func VersionRange() validator.String {
 
 // ClusterName accepts names that an import ID can contain.
 func ClusterName() validator.String {
-	return Pattern(`^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$`, "must consist of lower-case letters, digits, hyphens and dots, and begin and end with a letter or a digit")
+	return Pattern(`^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$`,
+		"must consist of lower-case letters, digits, hyphens and dots, and begin and end with a letter or a digit")
 }

@@ -58,7 +58,8 @@ func (r *valueReader) layers(path string, elements []attr.Value) map[string]any 
 }
 
 // syntaxError matches those messages of the YAML parser that never quote the text.
-var syntaxError = regexp.MustCompile(`^yaml: ((?:line \d+: )?(?:did not find|could not find|found|mapping values|block sequence|control characters) .*)$`)
+var syntaxError = regexp.MustCompile(`^yaml: ((?:line \d+: )?` +
+	`(?:did not find|could not find|found|mapping values|block sequence|control characters) .*)$`)
 
 // valuesFile reads a YAML text like Helm. Its errors do not quote the text, because Terraform does
 // not say whether it is sensitive.

@@ -84,7 +84,8 @@ var addresses = regexp.MustCompile(`[A-Za-z][A-Za-z0-9+.-]*://[^\s"'<>|\\^` + "`
 
 // secretParameter matches the names of query parameters that hold credentials, such as tokens and
 // the signatures of presigned URLs.
-var secretParameter = regexp.MustCompile(`(?i)token|secret|passw|pwd|credential|signature|^sig$|^se$|api-?_?key|access-?_?key|auth|^key$|^code$|^x-(amz|goog|oss|cos)-`)
+var secretParameter = regexp.MustCompile(`(?i)token|secret|passw|pwd|credential|signature|^sig$|^se$|` +
+	`api-?_?key|access-?_?key|auth|^key$|^code$|^x-(amz|goog|oss|cos)-`)
 
 // longValue is the length from which the value of any other parameter is taken for a token.
 const longValue = 20
@@ -100,5 +101,6 @@ func beforePath(rest string) string {
 // isToken reports whether a value looks random: long, with letters and digits, and without the
 // characters that separate words.
 func isToken(value string) bool {
-	return len(value) >= longValue && strings.ContainsAny(value, "0123456789") && !strings.ContainsAny(value, "./, ") && strings.ContainsFunc(value, func(r rune) bool { return r > '9' })
+	return len(value) >= longValue && strings.ContainsAny(value, "0123456789") && !strings.ContainsAny(value, "./, ") &&
+		strings.ContainsFunc(value, func(r rune) bool { return r > '9' })
 }

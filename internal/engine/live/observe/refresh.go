@@ -196,7 +196,9 @@ func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstru
 
 // examine finds out whether an object whose hash has changed has really drifted. It returns the
 // text to show, and whether that is the planned one.
-func (r *Refresher) examine(ctx context.Context, item *record.Item, planned map[string]any, projected *Projection, live *unstructured.Unstructured) (string, bool, error) {
+func (r *Refresher) examine(
+	ctx context.Context, item *record.Item, planned map[string]any, projected *Projection, live *unstructured.Unstructured,
+) (string, bool, error) {
 	drifted := r.driftedValues(item, live)
 	if item.Digest == record.OnceDigest {
 		// The next plan copies what state shows here, and a mask would only say that the value has
@@ -234,7 +236,9 @@ func (r *Refresher) examine(ctx context.Context, item *record.Item, planned map[
 
 // liveFields returns the planned object with the live values of the drifted fields; nil if there
 // are none.
-func (r *Refresher) liveFields(ctx context.Context, item *record.Item, planned map[string]any, projected *Projection, live *unstructured.Unstructured) (map[string]any, error) {
+func (r *Refresher) liveFields(
+	ctx context.Context, item *record.Item, planned map[string]any, projected *Projection, live *unstructured.Unstructured,
+) (map[string]any, error) {
 	if item.Patch {
 		return r.patchedFields(ctx, item, planned, live)
 	}
@@ -254,7 +258,9 @@ func (r *Refresher) liveFields(ctx context.Context, item *record.Item, planned m
 }
 
 // predict asks the server what the object would look like if it was applied again.
-func (r *Refresher) predict(ctx context.Context, item *record.Item, planned map[string]any, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func (r *Refresher) predict(
+	ctx context.Context, item *record.Item, planned map[string]any, live *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
 	served, err := r.Access.Cluster.Catalog.AnyTypeFor(ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind))
 	if err != nil {
 		return nil, err

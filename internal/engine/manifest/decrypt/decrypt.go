@@ -18,10 +18,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
+// Decrypted is a source in clear text.
+//
 // SOPS adds the libraries of four clouds, which are 41 MiB of the binary. Its own code decides what
 // is encrypted and what the checksum covers, and cloud keys are part of that.
-
-// Decrypted is a source in clear text.
 type Decrypted struct {
 	// FS contains the decrypted files in place of the encrypted ones. It reads all other files from
 	// the source when they are needed.

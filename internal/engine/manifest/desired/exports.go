@@ -78,13 +78,15 @@ func exportProblems(c component.Component, wants []*component.Want) []error {
 		}
 		i := slices.IndexFunc(wants, func(want *component.Want) bool { return want.Key == export.Object })
 		if i < 0 {
-			refuse(fmt.Errorf("the component has no object %s. To export a value of an object that the component does not manage, add the object to the manifests with reconcile-policy: never", export.Object))
+			refuse(fmt.Errorf("the component has no object %s. To export a value of an object that the component does not manage, add "+
+				"the object to the manifests with reconcile-policy: never", export.Object))
 			continue
 		}
 		for _, want := range wants {
 			if slices.Contains(want.Reads, name) && want.Policies.ApplyOrder <= wants[i].Policies.ApplyOrder {
-				problems = append(problems, orderError(want, fmt.Sprintf("it reads ${%s}, which is only known after the wave of %s (apply-order %d). Increase its apply-order",
-					name, export.Object, wants[i].Policies.ApplyOrder)))
+				problems = append(problems, orderError(want,
+					fmt.Sprintf("it reads ${%s}, which is only known after the wave of %s (apply-order %d). Increase its apply-order",
+						name, export.Object, wants[i].Policies.ApplyOrder)))
 			}
 		}
 	}

@@ -100,7 +100,8 @@ func (f FluxSource) locate(ctx context.Context) (source.FluxPlace, error) {
 		return source.FluxPlace{}, err
 	}
 	if artifact.digest != f.pin.Digest {
-		return source.FluxPlace{}, fmt.Errorf("the source has changed from %s to %s in the meantime, and Flux does not keep old revisions. Run terraform plan again", f.pin.Revision, artifact.revision)
+		return source.FluxPlace{}, fmt.Errorf("the source has changed from %s to %s in the meantime, and Flux does not keep old "+
+			"revisions. Run terraform plan again", f.pin.Revision, artifact.revision)
 	}
 	place := source.FluxPlace{URL: artifact.url}
 	if service, ok := cluster.ServiceOf(artifact.url); ok {
@@ -118,7 +119,8 @@ func (f FluxSource) read(ctx context.Context) (*unstructured.Unstructured, objec
 	}
 	served, err := f.served(ctx)
 	if err != nil && cluster.ReasonOf(err) == cluster.NotServed {
-		return nil, served, f.missing("cannot be read: %s. Install Flux's source-controller, or add the resource that installs it to depends_on.", err)
+		return nil, served, f.missing("cannot be read: %s. Install Flux's source-controller, or add the resource that installs it to "+
+			"depends_on.", err)
 	}
 	if err != nil {
 		return nil, served, f.access.ConnectionError(err)
@@ -192,7 +194,9 @@ func (f FluxSource) id() object.ID {
 }
 
 func (f FluxSource) missing(format string, args ...any) error {
-	return &fault.MissingInputError{Field: fluxField, What: fmt.Sprintf("%s, referenced by %s, "+format, append([]any{f.id(), fluxField}, args...)...)}
+	return &fault.MissingInputError{
+		Field: fluxField, What: fmt.Sprintf("%s, referenced by %s, "+format, append([]any{f.id(), fluxField}, args...)...),
+	}
 }
 
 const (

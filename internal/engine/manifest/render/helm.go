@@ -122,7 +122,8 @@ func (r *release) settled(ctx context.Context) (*rendered, error) {
 		}
 		r.helm.APIVersions = append(r.helm.APIVersions, brought...)
 	}
-	return nil, errors.New("the CustomResourceDefinitions of the chart change each time that the chart sees the API versions of the previous ones")
+	return nil, errors.New("the CustomResourceDefinitions of the chart change each time that the chart sees the API versions of the " +
+		"previous ones")
 }
 
 // pass renders the chart once, at the given time of the clock. If some objects have
@@ -136,7 +137,9 @@ func (r *release) pass(ctx context.Context, now time.Time) (*rendered, error) {
 		return nil, err
 	}
 	watched := r.chart.generating.watched
-	out := &rendered{chart: r.loaded.Metadata, generated: session.Values(), repeatable: watched && !session.Drew(), independent: watched && !session.Asked()}
+	out := &rendered{
+		chart: r.loaded.Metadata, generated: session.Values(), repeatable: watched && !session.Drew(), independent: watched && !session.Asked(),
+	}
 	out.info.AppVersion = r.loaded.AppVersion
 	out.info.Notes, out.info.HasNotes = templates[r.loaded.Name+"/templates/NOTES.txt"]
 	maps.DeleteFunc(templates, func(name, _ string) bool { return strings.HasSuffix(name, "NOTES.txt") })

@@ -131,7 +131,8 @@ func (in Input) unlisted(kustomization string) (notes []string) {
 	files, _ := in.manifestFiles()
 	for _, file := range slices.DeleteFunc(files, object.IsYAMLFile) {
 		if found, err := in.decodeOptional(file); len(found) > 0 || err != nil {
-			notes = append(notes, in.origin(file).File+" is not deployed. To deploy it, list it in a kustomization file of the included folder.")
+			notes = append(notes,
+				in.origin(file).File+" is not deployed. To deploy it, list it in a kustomization file of the included folder.")
 		}
 	}
 	return notes

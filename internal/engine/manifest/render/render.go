@@ -191,7 +191,8 @@ func render(ctx context.Context, in Input) (*Output, error) {
 	case exists(folder, "Chart.yaml"):
 		return renderChart(ctx, in, folder)
 	case in.Chart:
-		return nil, fmt.Errorf("%s has no Chart.yaml, but helm_chart requires a Helm chart. For other manifests, use directory", in.folderName())
+		return nil, fmt.Errorf("%s has no Chart.yaml, but helm_chart requires a Helm chart. For other manifests, use directory",
+			in.folderName())
 	case in.hasTemplates(folder):
 		return renderTemplates(ctx, in)
 	}

@@ -34,7 +34,9 @@ func (out *Output) unevaluated() error {
 		if !strings.Contains(id.Name+id.Namespace, "{{") {
 			return false
 		}
-		problems = append(problems, &object.Error{ID: id, Origin: manifest.Origin, Err: errors.New("its name and namespace must not contain {{")})
+		problems = append(problems, &object.Error{
+			ID: id, Origin: manifest.Origin, Err: errors.New("its name and namespace must not contain {{"),
+		})
 		return true
 	})
 	return errors.Join(problems...)
@@ -51,7 +53,8 @@ func (in Input) notTemplates(err error) error {
 		if !slices.ContainsFunc(files, func(name string) bool { return strings.Contains(problem.Error(), name) }) {
 			continue
 		}
-		const explained = "%w. This file contains {{, but it is not a template, because the component has no values. To evaluate it, set values = {}"
+		const explained = "%w. This file contains {{, but it is not a template, because the component has no values. To evaluate it, set " +
+			"values = {}"
 		if known := new(object.Error); errors.As(problem, &known) {
 			problems[i] = &object.Error{ID: known.ID, Origin: known.Origin, Err: fmt.Errorf(explained, known.Err)}
 			continue
@@ -116,7 +119,8 @@ func (in Input) templateInput(now time.Time) template.Input {
 	input := template.Input{
 		FS: in.FS, Path: in.root(), Origin: in.origin, Outside: in.AllowOutside,
 		KustomizationFiles: konfig.RecognizedKustomizationFileNames(),
-		Values:             in.Values, Name: in.Name, Namespace: in.Namespace, Revision: in.Revision, Digest: in.Digest, Component: in.Component, Dependencies: in.Dependencies,
+		Values:             in.Values, Name: in.Name, Namespace: in.Namespace, Revision: in.Revision, Digest: in.Digest,
+		Component: in.Component, Dependencies: in.Dependencies,
 		KubeVersion: in.KubeVersion, APIVersions: in.APIVersions, SourceDigest: in.SourceDigest, SourceRevision: in.SourceRevision,
 		Lookup: newLookupProvider(in.Lookup).ask, LocalLookup: newLookupProvider(in.LocalLookup).ask,
 		Now: now, Generated: in.Generated,

@@ -23,11 +23,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
-// Functions in the input of a rendering run in the provider's own process, such as lookups and
-// downloads. All other fields of the input are copied automatically, so new fields need no code.
-
 // Input is the complete input of a rendering. All fields of [render.Input] are sent to the other
 // process. Its functions are called in this one.
+//
+// Functions in the input of a rendering run in the provider's own process, such as lookups and
+// downloads. All other fields of the input are copied automatically, so new fields need no code.
 type Input struct {
 	render.Input
 	// PostBuild changes the objects before they are normalised; nil to change nothing. It replaces

@@ -11,13 +11,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
+// FluxArtifact is the archive in which Flux's source-controller stores the files of a source
+// (CONTRACT.md, "Sources").
+//
 // Archives of Flux are first fetched from the address in the Flux object, which only works inside
 // the cluster. If that fails, the provider fetches them through the API server. Outside the
 // cluster, any server may answer under this name. So the provider accepts only an archive with the
 // right digest.
-
-// FluxArtifact is the archive in which Flux's source-controller stores the files of a source
-// (CONTRACT.md, "Sources").
 type FluxArtifact struct {
 	// Object is the name of the source. Revision is the revision of its content, such as
 	// "main@sha1:…" or the version of a chart.

@@ -16,12 +16,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
+// Git is a commit of a git repository, with all its files.
+//
 // Git repositories are read with the formats of go-git, but not with its connections. Those read
 // the user's ssh_config, and cannot be interrupted while they connect. The provider adds up the
 // announced sizes of a pack before it unpacks the pack. If the server supports that, the provider
 // fetches a single commit without its history. The tests use git itself as the server.
-
-// Git is a commit of a git repository, with all its files.
 type Git struct {
 	// URL is "https://host/path", "ssh://git@host/path" or "git@host:path". It contains no
 	// password.

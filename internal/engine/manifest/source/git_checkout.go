@@ -62,7 +62,8 @@ func (w *worktree) folder(ctx context.Context, folder string, tree *object.Tree)
 		name, err := entryName(relative(".", folder+"/"+entry.Name))
 		if err != nil || !strings.HasPrefix(name, relative(".", folder+"/")) || name == "." {
 			// The entry keeps a place in its folder, so that it is not left out in silence.
-			w.put(path.Join(folder, entry.Hash.String()), w.refusal(fmt.Sprintf("%s/%.100s", folder, entry.Name), "has a name that is too long, or is no valid path on all systems"))
+			w.put(path.Join(folder, entry.Hash.String()),
+				w.refusal(fmt.Sprintf("%s/%.100s", folder, entry.Name), "has a name that is too long, or is no valid path on all systems"))
 			continue
 		}
 		if err := w.object(ctx, name, entry); err != nil {

@@ -21,7 +21,9 @@ type layers struct {
 }
 
 // joinLayers returns the files that `oras pull` would write.
-func joinLayers(ctx context.Context, all []ocispec.Descriptor, mediaType string, fetch func(ocispec.Descriptor) ([]byte, error)) (*Artifact, error) {
+func joinLayers(
+	ctx context.Context, all []ocispec.Descriptor, mediaType string, fetch func(ocispec.Descriptor) ([]byte, error),
+) (*Artifact, error) {
 	archives, files, err := contentLayers(all, mediaType)
 	if err != nil {
 		return nil, err
@@ -116,7 +118,8 @@ func contentLayers(all []ocispec.Descriptor, mediaType string) (archives, files 
 	}
 	switch {
 	case len(archives) > 1 && slices.ContainsFunc(archives, func(of ocispec.Descriptor) bool { return titleOf(of) == "" }):
-		return nil, nil, fmt.Errorf("the artifact has %d archives, but only one can be used. Select it with media_type. Existing types: %s", len(archives), some(types))
+		return nil, nil, fmt.Errorf("the artifact has %d archives, but only one can be used. Select it with media_type. Existing types: %s",
+			len(archives), some(types))
 	case len(archives)+len(files) > 0:
 		return archives, files, nil
 	case mediaType != "":

@@ -10,13 +10,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
+// Generation returns the number of the current combination of source and inputs. It grows whenever
+// one of them changes. A new revision of the source with the same files is no change.
+//
 // Objects that run again without a change (on-object-or-component-change) are listed in changes, so
 // the plan is not empty. Nothing runs that no plan has announced. The record counts the changes of
 // source and inputs, and the digest of such an object includes this number. A digest of the inputs
 // themselves would reveal something about secrets.
-
-// Generation returns the number of the current combination of source and inputs. It grows whenever
-// one of them changes. A new revision of the source with the same files is no change.
 func (p Preview) Generation() int64 {
 	if p.Baseline.Record == nil {
 		return 1
@@ -29,9 +29,13 @@ func (p Preview) Generation() int64 {
 		return p.Baseline.Record.Generation
 	}
 	reads := p.Inputs.Hashes(p.Baseline.Record.Key)
-	before, _ := object.EncodeCanonical([]any{p.Baseline.Record.Artifact.URL, p.Baseline.Record.Artifact.Digest, inputsThatCount(p.Baseline.Record.Inputs), p.Baseline.Record.Sensitive, len(p.Baseline.Record.Reads), p.Baseline.Record.Reads})
+	before, _ := object.EncodeCanonical([]any{
+		p.Baseline.Record.Artifact.URL, p.Baseline.Record.Artifact.Digest, inputsThatCount(p.Baseline.Record.Inputs),
+		p.Baseline.Record.Sensitive, len(p.Baseline.Record.Reads), p.Baseline.Record.Reads,
+	})
 	after, _ := object.EncodeCanonical([]any{
-		p.Planned.Artifact.URL, p.Planned.Artifact.Digest, inputsThatCount(p.Component.Inputs), p.Component.SensitiveHash(p.Baseline.Record.Key),
+		p.Planned.Artifact.URL, p.Planned.Artifact.Digest, inputsThatCount(p.Component.Inputs),
+		p.Component.SensitiveHash(p.Baseline.Record.Key),
 		len(reads), reads,
 	})
 	if before != after {
@@ -43,12 +47,16 @@ func (p Preview) Generation() int64 {
 // MayCountInputs reports whether the source or an input has changed, and the manifests may be templates
 // that count such changes with componentRevision.
 func (p Preview) MayCountInputs() bool {
-	return !p.Desired.Rendered.Chart && p.Baseline.Record != nil && !record.IsRelease(p.Baseline.Record) && p.Generation() != p.Baseline.Record.HookRun.Generation
+	return !p.Desired.Rendered.Chart && p.Baseline.Record != nil && !record.IsRelease(p.Baseline.Record) &&
+		p.Generation() != p.Baseline.Record.HookRun.Generation
 }
 
 // uncounted are the inputs that only control whether an apply runs and how long it waits. Changing them
 // is no reason to run hooks again.
-var uncounted = []string{"source_revision", "source_digest", "suspend", "stopped", "stop_daemon_sets", "failed_when", "wait", "on_not_ready", "ready_timeout", "timeouts"}
+var uncounted = []string{
+	"source_revision", "source_digest", "suspend", "stopped", "stop_daemon_sets", "failed_when", "wait", "on_not_ready", "ready_timeout",
+	"timeouts",
+}
 
 // inputsThatCount returns the inputs whose change is a change of the component. It leaves out the
 // source, which the artifact represents. The result is nil if no inputs are left, so that it does not

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 )
 
@@ -61,7 +61,7 @@ func grownChart(templates, lines int) render.Input {
 		}
 		files[fmt.Sprintf("templates/%d.yaml", i)] = text
 	}
-	return render.Input{FS: template.Files(files), Name: "bench", Namespace: "bench"}
+	return render.Input{FS: memfs.New(files), Name: "bench", Namespace: "bench"}
 }
 
 // renderTime returns the median of five renderings.

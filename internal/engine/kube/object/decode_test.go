@@ -91,7 +91,7 @@ func TestDecodeRefusals(t *testing.T) {
 				"a.yaml, document 4, line 7: apiVersion is missing",
 			},
 		},
-		"B45: a misspelt apiVersion": {
+		"a misspelt apiVersion": {
 			"piVersion: v1\nkind: Pod\nmetadata: {name: a}\n", []string{`Pod/a, from a.yaml, document 1, line 1: apiVersion is missing (found "piVersion" instead)`},
 		},
 		"a misspelt kind":          {"apiVersion: v1\nKind: Pod\nmetadata: {name: a}\n", []string{`a.yaml, document 1, line 1: kind is missing (found "Kind" instead)`}},

@@ -20,7 +20,7 @@ func mustRead(t testing.TB, text string) *unstructured.Unstructured {
 
 func TestNormalise(t *testing.T) {
 	tests := map[string]struct{ text, want string }{
-		"B02: what generators leave": {
+		"what generators leave": {
 			`
 apiVersion: apps/v1
 kind: StatefulSet
@@ -50,7 +50,7 @@ spec:
 			"apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: a}\naggregationRule: {clusterRoleSelectors: []}\nrules: []\n",
 			"apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: a}\naggregationRule: {clusterRoleSelectors: []}\n",
 		},
-		"B26: stringData wins over data and is encoded": {
+		"stringData wins over data and is encoded": {
 			"apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata: {a: b25l, b: dHdv}\nstringData: {b: 2, c: ''}\n",
 			"",
 		},

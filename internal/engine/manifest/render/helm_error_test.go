@@ -69,7 +69,7 @@ func TestChartRefusals(t *testing.T) {
 			map[string]string{"charts/sub/Chart.yaml": subchart}, map[string]any{"sub": "s3cr3t!"},
 			[]string{`the value of "sub" must be a map, because it contains the values of the subchart with that name`},
 		},
-		"B39: schemas of chart and subchart": {
+		"schemas of chart and subchart": {
 			map[string]string{
 				"values.schema.json":             `{"properties": {"retentionMs": {"type": "integer", "maximum": 10}}}`,
 				"charts/sub/Chart.yaml":          subchart,

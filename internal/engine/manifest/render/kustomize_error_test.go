@@ -15,7 +15,7 @@ func TestKustomizeRefusals(t *testing.T) {
 		files map[string]string
 		want  []string
 	}{
-		"B43: a namespace makes two objects one": {
+		"a namespace makes two objects one": {
 			map[string]string{"kustomization.yaml": "namespace: app\nresources: [a.yaml, b.yaml]\n", "a.yaml": binding("kube-system"), "b.yaml": binding("app")},
 			[]string{"kustomization.yaml: namespace transformation produces ID conflict: [RoleBinding.rbac.authorization.k8s.io/app/rb (RoleBinding.rbac.authorization.k8s.io/kube-system/rb in a.yaml, document 1, line 1) and RoleBinding.rbac.authorization.k8s.io/app/rb (from b.yaml, document 1, line 1)]"},
 		},
@@ -35,7 +35,7 @@ func TestKustomizeRefusals(t *testing.T) {
 			},
 			[]string{"HorizontalPodAutoscaler.autoscaling/h, from "},
 		},
-		"B45: manifests that kustomize would print unchanged, and others, at once": {
+		"manifests that kustomize would print unchanged, and others, at once": {
 			map[string]string{
 				"kustomization.yaml": "resources: [a.yaml, b.yaml, c.yaml]\n",
 				"a.yaml":             configMap("a") + "---\npiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\n",
@@ -50,14 +50,14 @@ func TestKustomizeRefusals(t *testing.T) {
 				"c.yaml, document 1, line 1: yaml: line ",
 			},
 		},
-		"B42: a number that a JSON patch rounds": {
+		"a number that a JSON patch rounds": {
 			map[string]string{
 				"kustomization.yaml": "resources: [a.yaml]\npatches:\n- target: {kind: Widget}\n  patch: |-\n    - {op: add, path: /spec/x, value: 1}\n",
 				"a.yaml":             widget,
 			},
 			[]string{"Widget.ex.io/w, from a.yaml, document 1, line 1: .spec.big: kustomize would change 9007199254740993 to 9007199254740992. Quote it in the manifest"},
 		},
-		"B42: a date that becomes a timestamp": {
+		"a date that becomes a timestamp": {
 			map[string]string{
 				"kustomization.yaml": "resources: [a.yaml]\n",
 				"a.yaml":             configMap("a") + "data:\n  day: 2024-01-01\n  ok: \"2024-01-01\"\n",

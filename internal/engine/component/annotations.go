@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/cli-utils/pkg/object/dependson"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
@@ -50,7 +51,7 @@ func PoliciesOf(obj *unstructured.Unstructured, prefix string, defaults Defaults
 }
 
 func defaultUpdate(obj *unstructured.Unstructured, defaults Defaults) string {
-	if defaults.Update == UpdateRecreate && slices.Contains(holdingContent, obj.GroupVersionKind().GroupKind()) {
+	if defaults.Update == UpdateRecreate && loss.IsData(obj.GroupVersionKind().GroupKind()) {
 		return string(UpdateSSAOverride)
 	}
 	return string(defaults.Update)

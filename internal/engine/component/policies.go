@@ -4,9 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
@@ -143,10 +140,3 @@ func (p UpdatePolicy) Overrides() bool {
 
 // IsServerSide reports whether an update is a server-side apply of the whole manifest.
 func (p UpdatePolicy) IsServerSide() bool { return p.Overrides() || p == UpdateSSAMerge }
-
-// HoldsContent reports whether deleting an object of this kind also deletes objects or data of others.
-// The component-wide update policy Recreate does not apply to such objects.
-func HoldsContent(kind schema.GroupKind) bool { return loss.IsData(kind) }
-
-// holdingContent are the kinds of [HoldsContent].
-var holdingContent = loss.DataKinds

@@ -3,6 +3,7 @@ package component
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -53,5 +54,5 @@ type Want struct {
 
 // MayBeRecreated reports whether the object is recreated if an immutable field changes.
 func (w *Want) MayBeRecreated() bool {
-	return w.Policies.Update == UpdateRecreateIfImmutable && !HoldsContent(w.ID.GroupKind())
+	return w.Policies.Update == UpdateRecreateIfImmutable && !loss.IsData(w.ID.GroupKind())
 }

@@ -6,7 +6,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -62,7 +61,7 @@ func (r *Rollback) deleteAdded(ctx context.Context, chosen func(object.ID) bool)
 			o.stays = "it existed before the component"
 		case removal.Orphan:
 			o.stays = removal.Why
-		case component.HoldsContent(kind), kind == object.APIServiceKind:
+		case loss.IsData(kind), kind == object.APIServiceKind:
 			holders = append(holders, removal)
 			created = append(created, loss.Data{ID: o.item.ID, UID: live[o.item.ID].GetUID()})
 		default:

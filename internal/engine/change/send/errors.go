@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -51,7 +52,7 @@ func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerEr
 	switch {
 	case cluster.IsImmutable(err) && change.IsPatch():
 		rejected.Advice = "The field is immutable, and a patch never recreates its object. Remove the field from the patch."
-	case cluster.IsImmutable(err) && component.HoldsContent(change.ID.GroupKind()):
+	case cluster.IsImmutable(err) && loss.IsData(change.ID.GroupKind()):
 		rejected.Advice = "The change affects an immutable field, and recreating the object would delete its data. Revert the field, or add an object with another name and copy the data to it."
 	case hasShrunk(change):
 		size, _ := object.ValueAt(change.Live.Object, object.ClaimSize)

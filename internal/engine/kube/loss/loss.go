@@ -21,11 +21,10 @@ type Data struct {
 	Claim types.UID `json:"claim,omitempty"`
 }
 
-// DataKinds are the kinds whose deletion always deletes data or objects of others.
-var DataKinds = []schema.GroupKind{object.NamespaceKind, crd.Kind, object.VolumeKind, object.ClaimKind}
-
-// IsData reports whether a kind is one of the [DataKinds].
-func IsData(kind schema.GroupKind) bool { return slices.Contains(DataKinds, kind) }
+// IsData reports whether deleting an object of a kind always deletes data or objects of others.
+func IsData(kind schema.GroupKind) bool {
+	return kind == object.ClaimKind || kind == object.VolumeKind || kind == object.NamespaceKind || kind == crd.Kind
+}
 
 // IsHolder reports whether a request for an object of a kind can destroy data.
 func IsHolder(kind schema.GroupKind) bool { return IsData(kind) || kind == object.StatefulSetKind }

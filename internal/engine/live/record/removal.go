@@ -2,6 +2,7 @@ package record
 
 import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 )
 
 // The strictest delete policy wins. An object stays if the component says Orphan now, or said so at
@@ -46,7 +47,7 @@ func RemovalOf(item Item, deletion bool) *Removal {
 // keptWhenAdopted reports whether an adopted object stays in the cluster unless its own annotation
 // says otherwise. This applies to kinds that hold data of others, and to objects of a controller.
 func keptWhenAdopted(item Item) bool {
-	return item.Controlled || component.HoldsContent(item.ID.GroupKind())
+	return item.Controlled || loss.IsData(item.ID.GroupKind())
 }
 
 // Stays marks the object as one that stays in the cluster.

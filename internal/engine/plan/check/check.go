@@ -67,10 +67,11 @@ type Result struct {
 // It returns an error only for problems that no other resource of the same run can solve.
 // Everything else is a warning.
 func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
-	s, id, name := k.Access, req.Preview.Component.Identity(), req.Preview.Component.String()
+	p := req.Preview
+	s, id, name := k.Access, p.Component.Identity(), p.Component.String()
 	var rights sync.WaitGroup
 	if !req.Options.Apply {
-		rights.Go(func() { notice.PrefetchRights(ctx, s, id, req.Preview.Baseline.Record) })
+		rights.Go(func() { notice.PrefetchRights(ctx, s, id, p.Baseline.Record) })
 	}
 	listening, heard := cluster.CollectWarnings(ctx)
 	found, err := k.examine(listening, req)
@@ -78,38 +79,38 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	losses := req.Preview.Losses()
+	losses := p.Losses()
 	named := losses.Named()
 	unwanted, err := k.findUnwanted(ctx, req, named)
 	if err != nil {
 		return Result{}, err
 	}
 	r := Result{ChangeSet: found.ChangeSet, Unwanted: unwanted.deleted, Named: slices.Concat(named, purgedNew(req, found.Changes)), AbsentNamespaces: found.absent}
-	r.Removals = removalsOf(s, req.Preview, r.Changes, found.live)
+	r.Removals = removalsOf(s, p, r.Changes, found.live)
 	SpareUnnamed(r.Removals, found.live, named)
 	unread := func(removal *record.Removal) bool { return found.unreadable[removal.Item.ID.GroupKind()] != nil }
 	existing := slices.DeleteFunc(slices.Clone(r.Removals), func(removal *record.Removal) bool {
 		return found.live[removal.Item.ID] == nil && !unread(removal) && !removal.Item.Patch
 	})
 	r.AdoptionWarnings = notice.Warnings(name, append(notice.Adoptions(found.notices), notice.Spared(existing)...))
-	problems := slices.Concat(found.problems, unwanted.problems, checkLosses(k.Peers.Moves, req.Preview.Baseline.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply))
+	problems := slices.Concat(found.problems, unwanted.problems, checkLosses(k.Peers.Moves, p.Baseline.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply))
 	leaving := slices.Concat(r.Removals, RemovalsOf(r.Unwanted))
-	guard := safeguard.NewSafeguard(s, k.Peers, req.Preview.Baseline.Owner, req.Preview.Component, leaving)
+	guard := safeguard.NewSafeguard(s, k.Peers, p.Baseline.Owner, p.Component, leaving)
 	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named, purgedNew(req, r.Changes))...)
 	problems = append(problems, guard.Check(ctx, leaving), guard.CheckRecreated(ctx, r.Changes))
 
 	notices := slices.Concat(found.notices, notice.Shared(r.Changes), notice.Unchecked(r.Changes), notice.Server(s, r.Changes, heard),
-		notice.Unstable(req.Preview.Desired, req.Preview.Planned, req.Preview.Baseline.Record), notice.Renewed(req.Preview.Desired, req.Preview.Baseline.Record), notice.GeneratedFields(req.Preview.Desired), notice.Source(req.Preview.Desired.Rendered),
-		notice.KeptInState(req.Preview), req.Awaited.Notices, notice.KeepsRunning(req.Preview.Desired), checkRestores(ctx, s, req.Preview, r.Removals))
-	r.Warnings = slices.Concat(notice.TakeoverWarning(req.Preview), notice.LooseWarning(req.Preview.Component), notice.Warnings(name, notices),
-		notice.LookupWarnings(k.Peers.Moves, name, req.Preview.Baseline.Owner, r.Changes, req.Preview.Desired.Rendered.Missed))
-	strayed, err := safeguard.Relabelled(ctx, s, req.Preview.Baseline.Owner, name, slices.DeleteFunc(slices.Clone(r.Removals), unread), found.live)
+		notice.Unstable(p.Desired, p.Planned, p.Baseline.Record), notice.Renewed(p.Desired, p.Baseline.Record), notice.GeneratedFields(p.Desired), notice.Source(p.Desired.Rendered),
+		notice.KeptInState(p), req.Awaited.Notices, notice.KeepsRunning(p.Desired), checkRestores(ctx, s, p, r.Removals))
+	r.Warnings = slices.Concat(notice.TakeoverWarning(p), notice.LooseWarning(p.Component), notice.Warnings(name, notices),
+		notice.LookupWarnings(k.Peers.Moves, name, p.Baseline.Owner, r.Changes, p.Desired.Rendered.Missed))
+	strayed, err := safeguard.Relabelled(ctx, s, p.Baseline.Owner, name, slices.DeleteFunc(slices.Clone(r.Removals), unread), found.live)
 	if err != nil {
 		return r, err
 	}
-	last := slices.Concat(notice.Losses(losses), notice.Removals(existing, req.Preview.Baseline.Prior), unwanted.notices, notice.Inherited(r.Changes))
+	last := slices.Concat(notice.Losses(losses), notice.Removals(existing, p.Baseline.Prior), unwanted.notices, notice.Inherited(r.Changes))
 	if !req.Options.Apply {
-		last = append(last, notice.MissingRights(ctx, s, id, req.Preview.Baseline.Record, r.ChangeSet)...)
+		last = append(last, notice.MissingRights(ctx, s, id, p.Baseline.Record, r.ChangeSet)...)
 	}
 	r.Warnings = slices.Concat(r.Warnings, strayed, notice.Warnings(name, last))
 	k.DryRuns.Save()
@@ -143,41 +144,42 @@ type findings struct {
 }
 
 func (k Checker) examine(ctx context.Context, req Request) (f findings, err error) {
-	s, c := k.Access, req.Preview.Component
-	wants, unserved, undiscovered, err := resolve(ctx, s, req.Preview)
+	p := req.Preview
+	s, c := k.Access, p.Component
+	wants, unserved, undiscovered, err := resolve(ctx, s, p)
 	if err != nil {
 		return f, err
 	}
-	f.wants = req.Preview.Stamper().Stamped(wants)
-	noteGains(k.Peers.Moves, req.Preview.Baseline.Found, f.wants)
-	if f.live, f.unreadable, err = observeComponent(ctx, s, req.Preview.Baseline, f.wants); err != nil {
+	f.wants = p.Stamper().Stamped(wants)
+	noteGains(k.Peers.Moves, p.Baseline.Found, f.wants)
+	if f.live, f.unreadable, err = observeComponent(ctx, s, p.Baseline, f.wants); err != nil {
 		return f, err
 	}
 	maps.Copy(f.unreadable, undiscovered)
-	f.Changes, f.Awaited = changesOf(req.Preview, f.wants, f.live), slices.Clone(req.Awaited.Changes)
+	f.Changes, f.Awaited = changesOf(p, f.wants, f.live), slices.Clone(req.Awaited.Changes)
 	for _, change := range f.Changes {
 		// The hooks of a replaced component count as done, so nothing else notices that their data stays.
 		change.CreateOrAdopt = req.Replaced && change.IsIdle() && loss.IsData(change.ID.GroupKind())
 	}
-	restarting := keySecretHashes(req.Preview, f.Changes, postbuild.SecretHashPointer(s.Options.AnnotationPrefix))
+	restarting := keySecretHashes(p, f.Changes, postbuild.SecretHashPointer(s.Options.AnnotationPrefix))
 	if f.absent, err = MissingNamespaces(ctx, s.Self(), f.Changes); err != nil {
 		return f, err
 	}
-	outOfOrder, err := checkDependsOn(ctx, s, req.Preview.Desired.Rendered, &f.ChangeSet)
+	outOfOrder, err := checkDependsOn(ctx, s, p.Desired.Rendered, &f.ChangeSet)
 	if err != nil {
 		return f, err
 	}
 	notices, problems, err := objectChecker{
-		access: s, planned: req.Preview.Planned, unreadable: f.unreadable, live: f.live,
+		access: s, planned: p.Planned, unreadable: f.unreadable, live: f.live,
 		owners: &owners{
-			Checker: k, Circumstances: Circumstances{Baseline: req.Preview.Baseline, Stopped: c.Stopped, NothingToDo: req.NothingToDo},
+			Checker: k, Circumstances: Circumstances{Baseline: p.Baseline, Stopped: c.Stopped, NothingToDo: req.NothingToDo},
 			component: c, options: req.Options, replaced: req.Replaced,
 		},
 		dryRunner: dryRunner{
-			access: s, peers: k.Peers, passed: k.DryRuns, base: req.Preview.Baseline,
-			absent: f.absent, wants: req.Preview.Desired.Rendered.Wants, missingNamespaces: c.MissingNamespaces, restarts: req.Preview.Planned.Restarts,
+			access: s, peers: k.Peers, passed: k.DryRuns, base: p.Baseline,
+			absent: f.absent, wants: p.Desired.Rendered.Wants, missingNamespaces: c.MissingNamespaces, restarts: p.Planned.Restarts,
 		},
-	}.checkAll(ctx, f.Changes, unserved, req.Preview.Desired.UsesUnknown, req.Done)
+	}.checkAll(ctx, f.Changes, unserved, p.Desired.UsesUnknown, req.Done)
 	f.notices, f.problems = slices.Concat(restarting, notices), slices.Concat(problems, releaseProblems(c, f.Changes), outOfOrder)
 	return f, err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
@@ -42,7 +43,7 @@ func (o *owners) decideExisting(ctx context.Context, change *decide.Change) (dec
 	// The object may be gone when the apply gets to it, or it may have lost its owner.
 	change.CreateOrAdopt = replaced || ownership == component.Ours && meetsComplete(o.Baseline) ||
 		ownership != component.Ours && change.Live != nil && change.Live.GetDeletionTimestamp() != nil
-	if replaced && !component.HoldsContent(change.ID.GroupKind()) {
+	if replaced && !loss.IsData(change.ID.GroupKind()) {
 		change.Action, change.Live = decide.Create, nil
 		return decide.Situation{}, nil
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
@@ -24,7 +25,7 @@ func Adoption(ctx context.Context, s *session.Access, rec *record.Record, change
 	if change.Action != decide.Adopt || observe.BelongsToRelease(s, change.Live, rec) {
 		return nil
 	}
-	if change.Inherited && component.HoldsContent(change.ID.GroupKind()) {
+	if change.Inherited && loss.IsData(change.ID.GroupKind()) {
 		return nil // See Inherited.
 	}
 	head := fmt.Sprintf(" %s   %s", change.ID, describeOwner(s, change, ownership))
@@ -66,7 +67,7 @@ func describeOwner(s *session.Access, change *decide.Change, ownership component
 	} else if of != "" {
 		owner += "; part of the Helm release " + of + " (to take over the whole release, import helm:" + of + ")"
 	}
-	if component.HoldsContent(change.ID.GroupKind()) && !change.Policies.DeleteExplicit {
+	if loss.IsData(change.ID.GroupKind()) && !change.Policies.DeleteExplicit {
 		owner += "; not deleted with the component, because it existed before"
 	}
 	return owner

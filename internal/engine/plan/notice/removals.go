@@ -65,7 +65,7 @@ func claimsThatStay(item record.Item, shown string) []string {
 func Inherited(changes []*decide.Change) []Notice {
 	var lines []string
 	for _, change := range changes {
-		if change.Inherited && component.HoldsContent(change.ID.GroupKind()) {
+		if change.Inherited && loss.IsData(change.ID.GroupKind()) {
 			lines = append(lines, " "+change.Key)
 		}
 	}

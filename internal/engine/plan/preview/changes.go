@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
@@ -256,7 +257,7 @@ func (d *describer) outlookOf(want *component.Want, item *record.Item, remembere
 		seen.recreates = want.Policies.Update == component.UpdateRecreate || remembered.Absent
 	} else if written {
 		// A hook with the same ID replaces the object for a while.
-		seen.due, seen.recreates = true, !component.HoldsContent(want.ID.GroupKind())
+		seen.due, seen.recreates = true, !loss.IsData(want.ID.GroupKind())
 	}
 	return seen
 }

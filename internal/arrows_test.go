@@ -56,31 +56,53 @@ var stages = map[string]string{
 	"plan/diagram":             "kube/object component",
 	"change/dependency":        "fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
 	"change/safeguard":         "fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
-	"live/observe":             "kube/loss kube/patch kube/object kube/fields kube/status fault kube/cluster kube/crd live/release component run/moves run/session live/diagnosis live/record",
-	"live/health":              "kube/object kube/cluster kube/status component run/session live/diagnosis live/record live/observe",
-	"live/follow":              "component fault kube/cluster kube/crd kube/object live/diagnosis live/health live/observe live/record run/session kube/status",
-	"operate":                  "apply/retry apply/wait component fault kube/cluster kube/object live/diagnosis live/follow live/observe run/progress live/record live/health run/session kube/status manifest/render change/decide",
-	"manifest/inputs":          "kube/object kube/status fault kube/cluster manifest/decrypt manifest/postbuild manifest/source manifest/render component manifest/sandbox run/session live/record manifest/blueprint run/progress manifest/sensitive",
-	"apply/prune":              "kube/loss change/send kube/object fault kube/cluster kube/crd kube/order component run/session live/diagnosis live/record live/observe change/dependency change/safeguard run/progress",
-	"apply/restore":            "kube/loss kube/object kube/cluster run/session live/record live/observe apply/ledger apply/prune apply/retry apply/schedule apply/wait apply/write component fault run/progress plan change/decide change/send manifest/generated",
-	"manifest/desired":         "kube/object kube/fields fault kube/crd manifest/source manifest/render manifest/generated component manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster",
-	"change/send":              "kube/loss run/moves kube/patch kube/fields kube/object fault kube/cluster component run/session live/record change/decide change/display live/observe",
-	"plan/check":               "run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault kube/cluster kube/crd kube/object kube/order live/diagnosis run/moves live/observe live/record live/release run/session kube/status manifest/blueprint manifest/desired manifest/generated manifest/inputs manifest/postbuild manifest/render change/decide change/dependency change/safeguard plan/notice plan/preview change/send",
-	"plan/notice":              "kube/loss component fault kube/cluster kube/crd kube/fields kube/object live/diagnosis run/moves live/observe live/record live/release run/session manifest/desired manifest/generated change/decide change/display plan/preview change/send",
-	"plan/preview":             "manifest/inputs kube/loss component fault kube/fields kube/object live/observe live/record manifest/desired change/decide change/display kube/crd",
-	"plan":                     "run/replacements kube/object component run/session live/record live/observe manifest/inputs manifest/desired plan/check plan/notice plan/preview change/decide",
-	"apply/retry":              "component kube/cluster run/progress live/record run/session",
-	"apply/schedule":           "kube/crd kube/object kube/order run/progress live/record manifest/render change/decide component",
-	"apply/write":              "kube/patch apply/retry component fault kube/cluster kube/crd kube/object live/diagnosis live/observe run/progress run/session change/decide change/dependency change/safeguard change/send apply/prune plan/check",
-	"apply/wait":               "apply/prune apply/retry component fault kube/cluster kube/crd kube/object live/diagnosis live/observe run/progress run/session kube/status change/decide",
-	"apply/ledger":             "kube/patch kube/fields apply/retry component kube/object live/observe live/record run/session plan change/decide change/display change/send",
-	"apply":                    "kube/loss kube/object fault kube/cluster live/release manifest/render component run/session live/record change/decide change/dependency change/safeguard live/observe apply/prune apply/restore manifest/desired change/send plan apply/ledger apply/retry apply/schedule apply/wait apply/write run/progress manifest/generated plan/check live/diagnosis",
+	"live/observe": "kube/loss kube/patch kube/object kube/fields kube/status fault kube/cluster kube/crd live/release " +
+		"component run/moves run/session live/diagnosis live/record",
+	"live/health": "kube/object kube/cluster kube/status component run/session live/diagnosis live/record live/observe",
+	"live/follow": "component fault kube/cluster kube/crd kube/object live/diagnosis live/health live/observe live/record " +
+		"run/session kube/status",
+	"operate": "apply/retry apply/wait component fault kube/cluster kube/object live/diagnosis live/follow live/observe " +
+		"run/progress live/record live/health run/session kube/status manifest/render change/decide",
+	"manifest/inputs": "kube/object kube/status fault kube/cluster manifest/decrypt manifest/postbuild manifest/source " +
+		"manifest/render component manifest/sandbox run/session live/record manifest/blueprint run/progress manifest/sensitive",
+	"apply/prune": "kube/loss change/send kube/object fault kube/cluster kube/crd kube/order component run/session " +
+		"live/diagnosis live/record live/observe change/dependency change/safeguard run/progress",
+	"apply/restore": "kube/loss kube/object kube/cluster run/session live/record live/observe apply/ledger apply/prune " +
+		"apply/retry apply/schedule apply/wait apply/write component fault run/progress plan change/decide change/send manifest/generated",
+	"manifest/desired": "kube/object kube/fields fault kube/crd manifest/source manifest/render manifest/generated component " +
+		"manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster",
+	"change/send": "kube/loss run/moves kube/patch kube/fields kube/object fault kube/cluster component run/session " +
+		"live/record change/decide change/display live/observe",
+	"plan/check": "run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault kube/cluster " +
+		"kube/crd kube/object kube/order live/diagnosis run/moves live/observe live/record live/release run/session kube/status " +
+		"manifest/blueprint manifest/desired manifest/generated manifest/inputs manifest/postbuild manifest/render change/decide " +
+		"change/dependency change/safeguard plan/notice plan/preview change/send",
+	"plan/notice": "kube/loss component fault kube/cluster kube/crd kube/fields kube/object live/diagnosis run/moves " +
+		"live/observe live/record live/release run/session manifest/desired manifest/generated change/decide change/display plan/preview change/send",
+	"plan/preview": "manifest/inputs kube/loss component fault kube/fields kube/object live/observe live/record " +
+		"manifest/desired change/decide change/display kube/crd",
+	"plan": "run/replacements kube/object component run/session live/record live/observe manifest/inputs " +
+		"manifest/desired plan/check plan/notice plan/preview change/decide",
+	"apply/retry":    "component kube/cluster run/progress live/record run/session",
+	"apply/schedule": "kube/crd kube/object kube/order run/progress live/record manifest/render change/decide component",
+	"apply/write": "kube/patch apply/retry component fault kube/cluster kube/crd kube/object live/diagnosis live/observe " +
+		"run/progress run/session change/decide change/dependency change/safeguard change/send apply/prune plan/check",
+	"apply/wait": "apply/prune apply/retry component fault kube/cluster kube/crd kube/object live/diagnosis live/observe " +
+		"run/progress run/session kube/status change/decide",
+	"apply/ledger": "kube/patch kube/fields apply/retry component kube/object live/observe live/record run/session plan " +
+		"change/decide change/display change/send",
+	"apply": "kube/loss kube/object fault kube/cluster live/release manifest/render component run/session live/record " +
+		"change/decide change/dependency change/safeguard live/observe apply/prune apply/restore manifest/desired change/send plan " +
+		"apply/ledger apply/retry apply/schedule apply/wait apply/write run/progress manifest/generated plan/check live/diagnosis",
 }
 
 // verbs and terraform are what the engine itself and the provider may import.
 const (
-	verbs     = "operate live/follow run/hint kube/object fault kube/cluster manifest/source live/release manifest/render manifest/generated component manifest/sandbox run/moves run/session live/record live/health manifest/blueprint change/display change/dependency change/safeguard live/observe manifest/inputs manifest/desired plan apply plan/check plan/notice plan/preview"
-	terraform = "run/replacements operate live/follow run/hint kube/object fault kube/cluster manifest/source component run/moves run/session live/record live/health manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
+	verbs = "operate live/follow run/hint kube/object fault kube/cluster manifest/source live/release manifest/render " +
+		"manifest/generated component manifest/sandbox run/moves run/session live/record live/health manifest/blueprint change/display " +
+		"change/dependency change/safeguard live/observe manifest/inputs manifest/desired plan apply plan/check plan/notice plan/preview"
+	terraform = "run/replacements operate live/follow run/hint kube/object fault kube/cluster manifest/source component run/moves " +
+		"run/session live/record live/health manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
 )
 
 // shared are the packages that the engine and the report have in common. They import neither.
@@ -133,11 +155,13 @@ var fences = map[string][]string{
 	"github.com/hashicorp/terraform-": append([]string{"main", "internal/provider"}, providerParts...),
 	"k8s.io/":                         belowProvider(),
 	"sigs.k8s.io/":                    belowProvider(),
-	"helm.sh/":                        {"internal/engine/manifest/source", "internal/engine/manifest/render", "internal/engine/manifest/render/helmlib", "internal/engine/live/release"},
-	"github.com/getsops/":             {"internal/engine/manifest/decrypt"},
-	"sigs.k8s.io/kustomize/":          {"internal/engine/manifest/render", "internal/engine/manifest/postbuild", "internal/engine/kube/object"},
+	"helm.sh/": {"internal/engine/manifest/source", "internal/engine/manifest/render",
+		"internal/engine/manifest/render/helmlib", "internal/engine/live/release"},
+	"github.com/getsops/":    {"internal/engine/manifest/decrypt"},
+	"sigs.k8s.io/kustomize/": {"internal/engine/manifest/render", "internal/engine/manifest/postbuild", "internal/engine/kube/object"},
 	// One package talks to an API server. Helm's lookup has client-go's types in its interface.
-	"k8s.io/client-go/": {"internal/engine/kube/cluster", "internal/engine/manifest/render", "internal/engine/manifest/render/helmlib", "internal/testcluster"},
+	"k8s.io/client-go/": {"internal/engine/kube/cluster", "internal/engine/manifest/render", "internal/engine/manifest/render/helmlib",
+		"internal/testcluster"},
 }
 
 // belowProvider returns the packages that know Kubernetes, which is all but main and the provider.

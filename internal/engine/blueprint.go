@@ -43,7 +43,9 @@ func (e *Engine) CheckBlueprint(ctx context.Context, b blueprint.Blueprint, plan
 // ApplyBlueprint stores a version of a blueprint and makes it the current one. If there are more
 // versions than the blueprint keeps, it deletes previous ones that no component uses. prior is nil
 // for a create.
-func (e *Engine) ApplyBlueprint(ctx context.Context, b blueprint.Blueprint, prior *blueprint.Private) (*blueprint.State, []fault.Warning, error) {
+func (e *Engine) ApplyBlueprint(
+	ctx context.Context, b blueprint.Blueprint, prior *blueprint.Private,
+) (*blueprint.State, []fault.Warning, error) {
 	digest, _, err := e.CheckBlueprint(ctx, b, blueprint.PlanOptions{Prior: prior})
 	if err != nil {
 		return nil, nil, err
@@ -70,7 +72,11 @@ func (e *Engine) ApplyBlueprint(ctx context.Context, b blueprint.Blueprint, prio
 	if err := blueprint.Save(ctx, e.access, o); err != nil {
 		return nil, nil, err
 	}
-	state := &blueprint.State{Files: b.Files, Digest: digest, Inputs: b.Inputs, Private: blueprint.Private{Instance: o.Record.Instance, ClusterID: o.ClusterID, Storage: b.Storage}}
+	state := &blueprint.State{
+		Files: b.Files, Digest: digest, Inputs: b.Inputs, Private: blueprint.Private{
+			Instance: o.Record.Instance, ClusterID: o.ClusterID, Storage: b.Storage,
+		},
+	}
 	warnings, err := blueprint.CollectVersions(ctx, e.access, o, b)
 	return state, warnings, err
 }
@@ -194,8 +200,10 @@ func (e *Engine) BlueprintReplaced(ctx context.Context, id component.Identity) [
 	return []fault.Warning{{
 		Title: fmt.Sprintf("Blueprint %s will be deleted while components use it", id),
 		Lines: []string{
-			" A new name or namespace replaces the blueprint. The provider does not delete the previous one while these components use it: " + record.Names(users) + ".",
-			" Set lifecycle { create_before_destroy = true }. Terraform then creates the new blueprint, updates the components, and deletes the previous one.",
+			" A new name or namespace replaces the blueprint. The provider does not delete the previous one while these components use it: " +
+				record.Names(users) + ".",
+			" Set lifecycle { create_before_destroy = true }. " +
+				"Terraform then creates the new blueprint, updates the components, and deletes the previous one.",
 		},
 	}}
 }

@@ -23,7 +23,9 @@ import (
 
 // recordOfRelease converts the records of a Helm release into the record of a component. It returns
 // nil if the release does not exist.
-func recordOfRelease(ctx context.Context, s *session.Access, id component.Identity, owner component.Owner, ref *record.Release) (*record.Record, error) {
+func recordOfRelease(
+	ctx context.Context, s *session.Access, id component.Identity, owner component.Owner, ref *record.Release,
+) (*record.Record, error) {
 	found, err := release.Find(ctx, s.Own(), ref.Namespace, ref.Name)
 	if err != nil {
 		return nil, s.ConnectionError(err)
@@ -31,18 +33,26 @@ func recordOfRelease(ctx context.Context, s *session.Access, id component.Identi
 	if found == nil || found.Uninstalled() {
 		return nil, nil
 	}
-	c := component.Component{Namespace: id.Namespace, Name: id.Name, Content: component.Content{TargetNamespace: found.Namespace, Defaults: component.Defaults{Delete: component.DeleteDelete}}}
+	c := component.Component{
+		Namespace: id.Namespace, Name: id.Name, Content: component.Content{
+			TargetNamespace: found.Namespace, Defaults: component.Defaults{Delete: component.DeleteDelete},
+		},
+	}
 	wants, rendered, err := wantsOfRelease(ctx, s, c, found)
 	if err != nil {
 		return nil, err
 	}
-	shown, err := preview.ValuesOf(&desired.Rendered{Wants: wants, Hooks: rendered.Hooks}, int64(found.Revision), nil, display.Masker{Key: found.Key})
+	shown, err := preview.ValuesOf(&desired.Rendered{Wants: wants, Hooks: rendered.Hooks}, int64(found.Revision), nil, display.Masker{
+		Key: found.Key,
+	})
 	if err != nil {
 		return nil, err
 	}
 	rec := &record.Record{
 		Namespace: id.Namespace, Name: id.Name, OwnerID: owner.ID, Key: found.Key, Instance: string(uuid.NewUUID()),
-		Phase: record.Pending, Reason: record.StatusHelmRelease, Revision: int64(found.Revision), Generation: 1, HookRun: record.HookRun{Generation: 1},
+		Phase: record.Pending, Reason: record.StatusHelmRelease, Revision: int64(found.Revision), Generation: 1, HookRun: record.HookRun{
+			Generation: 1,
+		},
 		Installed: found.Deployed(), Install: found.Revision == 1, Chart: true,
 		Artifact: record.Artifact{Revision: found.ChartVersion}, Inputs: inputsOfRelease(found, wants),
 		MaskedValues: shown.MaskedValues, Intended: shown.Intended, Release: ref, ReleaseValues: desired.ValuesDigest(found.Values),
@@ -67,7 +77,9 @@ func recordOfRelease(ctx context.Context, s *session.Access, id component.Identi
 
 // wantsOfRelease returns the objects of a Helm release. It ignores violations of the rules for
 // components, which the plan reports for the chart.
-func wantsOfRelease(ctx context.Context, s *session.Access, c component.Component, found *release.Release) ([]*component.Want, *desired.Rendered, error) {
+func wantsOfRelease(
+	ctx context.Context, s *session.Access, c component.Component, found *release.Release,
+) ([]*component.Want, *desired.Rendered, error) {
 	output, err := render.Released{
 		Chart: found.Chart, Version: found.ChartVersion, Manifest: found.Manifest, Hooks: found.Hooks, CRDs: found.CRDs,
 	}.Render(render.Input{
@@ -99,7 +111,8 @@ func itemOfRelease(want *component.Want, stamps record.Stamper, shown string) re
 // inputsOfRelease returns the chart and the values of a release as attributes of a component. It
 // leaves out values that occur in a Secret of the release, because state would keep them.
 func inputsOfRelease(found *release.Release, wants []*component.Want) map[string]any {
-	inputs := map[string]any{component.SourceInput: map[string]any{"helm_chart": map[string]any{"name": found.Chart, "version": found.ChartVersion}}}
+	inputs := map[string]any{component.SourceInput: map[string]any{"helm_chart": map[string]any{"name": found.Chart,
+		"version": found.ChartVersion}}}
 	var secrets strings.Builder
 	for _, want := range wants {
 		for _, content := range object.SecretData(want.Object) {

@@ -92,9 +92,12 @@ func nothingToImport(ctx context.Context, s *session.Access, id component.Identi
 		"Objects of other tools need no import, because the component adopts them when you apply it.", id, id.Namespace, record.SecretName(id.Name))
 	switch {
 	case err != nil || releasesErr != nil:
-		return fault.ComponentErrorf("There is nothing to import", "%s The components and Helm releases of namespace %s cannot be listed.", text, id.Namespace)
+		return fault.ComponentErrorf("There is nothing to import", "%s The components and Helm releases of namespace %s cannot be listed.", text,
+			id.Namespace)
 	case len(names) == 0:
-		return fault.ComponentErrorf("There is nothing to import", "%s Namespace %s contains neither components nor Helm releases.", text, id.Namespace)
+		return fault.ComponentErrorf("There is nothing to import", "%s Namespace %s contains neither components nor Helm releases.", text,
+			id.Namespace)
 	}
-	return fault.ComponentErrorf("There is nothing to import", "%s To import a component or Helm release of namespace %s, use one of these IDs:\n  %s", text, id.Namespace, strings.Join(names, "\n  "))
+	return fault.ComponentErrorf("There is nothing to import",
+		"%s To import a component or Helm release of namespace %s, use one of these IDs:\n  %s", text, id.Namespace, strings.Join(names, "\n  "))
 }

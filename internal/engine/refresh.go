@@ -78,7 +78,10 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 		return &Refreshed{Gone: true}, nil
 	}
 	refreshed := &Refreshed{
-		State:   record.State{Objects: objects, Changes: r.Changes, Status: record.StatusOf(rec), Revision: rec.Revision, Artifact: component.Artifact(rec.Artifact), ChartInfo: rec.ChartInfo},
+		State: record.State{
+			Objects: objects, Changes: r.Changes, Status: record.StatusOf(rec), Revision: rec.Revision, Artifact: component.Artifact(rec.Artifact),
+			ChartInfo: rec.ChartInfo,
+		},
 		Private: record.PrivateOf(rec, clusterID), Inputs: rec.Inputs, Summary: rec.Summary,
 	}
 	if refreshed.Exports, err = exportsOf(ctx, e.access, rec, prior.Exports); err != nil {

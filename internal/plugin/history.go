@@ -45,7 +45,8 @@ func (p *Plugin) History(ctx context.Context, name string) error {
 			Revision: e.Revision, Time: e.Time.Truncate(time.Second), Result: e.Result, Source: e.Artifact.URL, SourceRevision: e.Artifact.Revision,
 			SourceDigest: e.Artifact.Digest, Chart: e.ChartName, AppVersion: e.AppVersion, Changes: e.Summary,
 		}
-		rows = append(rows, []string{fmt.Sprint(e.Revision), e.Time.Format(time.RFC3339), e.Result, e.Artifact.URL, chartOf(e.ChartName, e.Artifact.Revision), e.AppVersion, e.Summary})
+		rows = append(rows, []string{fmt.Sprint(e.Revision), e.Time.Format(time.RFC3339), e.Result, e.Artifact.URL,
+			chartOf(e.ChartName, e.Artifact.Revision), e.AppVersion, e.Summary})
 	}
 	if p.JSON {
 		return p.printJSON(all, "  ")

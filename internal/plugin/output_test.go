@@ -22,9 +22,11 @@ func offline() (*Plugin, *strings.Builder) {
 }
 
 func rolling(pods ...follow.Pod) *follow.Snapshot {
-	return &follow.Snapshot{Record: &record.Record{Revision: 2}, Report: &health.Report{Component: "a/web", Status: "Processing"}, Groups: []follow.Group{{
-		Title: "wave 1 of 1", Objects: []follow.Object{{Done: true}, {ObjectReport: health.ObjectReport{Key: "Job", State: "InProgress", Message: indiscreet}, Pods: pods}},
-	}}}
+	return &follow.Snapshot{Record: &record.Record{Revision: 2}, Report: &health.Report{Component: "a/web", Status: "Processing"},
+		Groups: []follow.Group{{
+			Title: "wave 1 of 1", Objects: []follow.Object{{Done: true},
+				{ObjectReport: health.ObjectReport{Key: "Job", State: "InProgress", Message: indiscreet}, Pods: pods}},
+		}}}
 }
 
 func TestEveryOutputIsClean(t *testing.T) {
@@ -39,7 +41,8 @@ func TestEveryOutputIsClean(t *testing.T) {
 		},
 	} {
 		p, out := offline()
-		if err := write(p); err != nil || !strings.Contains(out.String(), "pw (sensitive)") || strings.ContainsAny(out.String(), "\x1b\u009b\u202e\t") || strings.Contains(out.String(), "2J") {
+		if err := write(p); err != nil || !strings.Contains(out.String(), "pw (sensitive)") ||
+			strings.ContainsAny(out.String(), "\x1b\u009b\u202e\t") || strings.Contains(out.String(), "2J") {
 			t.Errorf("%s: %q, %v", name, out, err)
 		}
 	}

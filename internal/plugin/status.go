@@ -141,7 +141,8 @@ type objectStatus struct {
 }
 
 func statusOf(s *follow.Snapshot, diagnosis []string) status {
-	all := status{summary: summaryOf(s.Record, s.Report), Result: s.Result, Cause: s.Cause, Groups: []groupStatus{}, Diagnosis: strings.Join(diagnosis, "\n")}
+	all := status{summary: summaryOf(s.Record, s.Report), Result: s.Result, Cause: s.Cause, Groups: []groupStatus{},
+		Diagnosis: strings.Join(diagnosis, "\n")}
 	for _, group := range s.Groups {
 		objects := make([]objectStatus, len(group.Objects))
 		for i, o := range group.Objects {

@@ -49,7 +49,8 @@ func (l *blueprintList) fill(ctx context.Context, e *engine.Engine, id component
 	model.setID()
 	model.setContent(found.Files, found.Digest)
 	for attribute, value := range map[string]any{
-		"id": model.ID, "cluster": model.Cluster, "namespace": model.Namespace, "name": model.Name, "files": model.Files, "digest": model.Digest, "version": model.Version,
+		"id": model.ID, "cluster": model.Cluster, "namespace": model.Namespace, "name": model.Name, "files": model.Files, "digest": model.Digest,
+		"version": model.Version,
 	} {
 		result.Diagnostics.Append(result.Resource.SetAttribute(ctx, path.Root(attribute), value)...)
 	}

@@ -40,7 +40,8 @@ func importIDOf(text string) (importID, bool) {
 // ImportState accepts NAMESPACE/NAME for a component, helm:NAMESPACE/NAME for a Helm release, or the
 // identity. The following read gets everything else from the cluster.
 func (r *componentResource) ImportState(ctx context.Context, req resource.ImportStateRequest, resp *resource.ImportStateResponse) {
-	id := requestedID(ctx, req, "NAMESPACE/NAME or CLUSTER:NAMESPACE/NAME. To turn a Helm release into a component, begin the ID with helm:, such as helm:NAMESPACE/RELEASE", &resp.Diagnostics)
+	id := requestedID(ctx, req, "NAMESPACE/NAME or CLUSTER:NAMESPACE/NAME. "+
+		"To turn a Helm release into a component, begin the ID with helm:, such as helm:NAMESPACE/RELEASE", &resp.Diagnostics)
 	if resp.Diagnostics.HasError() {
 		return
 	}
@@ -106,7 +107,8 @@ func requestedID(ctx context.Context, req resource.ImportStateRequest, forms str
 // setNames sets the identifying attributes in an empty state.
 func setNames(ctx context.Context, state *tfsdk.State, id component.Identity, diags *diag.Diagnostics) {
 	for attribute, value := range map[string]types.String{
-		"id": types.StringValue(id.String()), "cluster": textOrNull(id.Cluster), "namespace": types.StringValue(id.Namespace), "name": types.StringValue(id.Name),
+		"id": types.StringValue(id.String()), "cluster": textOrNull(id.Cluster), "namespace": types.StringValue(id.Namespace),
+		"name": types.StringValue(id.Name),
 	} {
 		diags.Append(state.SetAttribute(ctx, path.Root(attribute), value)...)
 	}

@@ -59,14 +59,16 @@ func moveState(ctx context.Context, req resource.MoveStateRequest, resp *resourc
 		SetWORevision *int64 `json:"set_wo_revision"`
 	}
 	if req.SourceRawState == nil || json.Unmarshal(req.SourceRawState.JSON, &source) != nil || source.Name == "" {
-		resp.Diagnostics.AddError("The state of the Helm release cannot be read", "The state does not contain the name of the release. Remove the moved block, and import the release with the ID helm:NAMESPACE/RELEASE.")
+		resp.Diagnostics.AddError("The state of the Helm release cannot be read",
+			"The state does not contain the name of the release. Remove the moved block, and import the release with the ID helm:NAMESPACE/RELEASE.")
 		return
 	}
 	id := component.Identity{Namespace: source.Namespace, Name: source.Name}
 	if id.Namespace == "" {
 		id.Namespace = "default"
 	}
-	writePrivate(ctx, resp.TargetPrivate, privateKey, record.Private{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}}, &resp.Diagnostics)
+	writePrivate(ctx, resp.TargetPrivate, privateKey, record.Private{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}},
+		&resp.Diagnostics)
 	setNames(ctx, &resp.TargetState, id, &resp.Diagnostics)
 	// These two attributes tell the following read that the values of the release contain secrets.
 	resp.Diagnostics.Append(resp.TargetState.SetAttribute(ctx, path.Root("values_wo_revision"), source.SetWORevision)...)

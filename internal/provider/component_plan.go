@@ -107,7 +107,8 @@ func (m *componentModel) renamed(state componentModel) []string {
 
 // managedTwice explains that two resources have the same identity.
 func managedTwice(what string) string {
-	return "This resource manages " + what + ", and another resource would create it again. If you have renamed the resource or its for_each key, add a moved block. " +
+	return "This resource manages " + what +
+		", and another resource would create it again. If you have renamed the resource or its for_each key, add a moved block. " +
 		"Otherwise, change the name in one of the two resources."
 }
 
@@ -134,7 +135,9 @@ func (r *componentResource) planDelete(ctx context.Context, req planRequest, dia
 // priorOf reads state and private state. A create has no prior. If it is a part of a replacement,
 // its private state belongs to the replaced instance, and only says which objects the create can
 // take over.
-func (r *componentResource) priorOf(ctx context.Context, req planRequest, p componentModel, diags *diag.Diagnostics) (*record.Prior, plan.Options) {
+func (r *componentResource) priorOf(
+	ctx context.Context, req planRequest, p componentModel, diags *diag.Diagnostics,
+) (*record.Prior, plan.Options) {
 	memory := readComponentPrivate(ctx, req.private, diags)
 	if state := req.state; state != nil {
 		if state.isNameless() {
@@ -146,7 +149,8 @@ func (r *componentResource) priorOf(ctx context.Context, req planRequest, p comp
 		}
 		if memory.Release != nil {
 			diags.AddAttributeError(path.Root("name"), "The component must have the name of the Helm release",
-				"The Helm release "+state.ID.ValueString()+" becomes a component with the same namespace and name. With a different name, its objects would be deleted and recreated. "+
+				"The Helm release "+state.ID.ValueString()+
+					" becomes a component with the same namespace and name. With a different name, its objects would be deleted and recreated. "+
 					"Use the namespace and the name of the release. To rename the component, first apply it with that name.")
 			return nil, plan.Options{}
 		}
@@ -164,7 +168,9 @@ func (r *componentResource) priorOf(ctx context.Context, req planRequest, p comp
 }
 
 // component converts a model for the engine, and adds the settings of the provider.
-func (r *componentResource) component(ctx context.Context, m componentModel, writeOnly types.Dynamic, diags *diag.Diagnostics) (component.Component, []string) {
+func (r *componentResource) component(
+	ctx context.Context, m componentModel, writeOnly types.Dynamic, diags *diag.Diagnostics,
+) (component.Component, []string) {
 	c, unknown := m.component(ctx, writeOnly, diags)
 	c.ServiceAccount = r.data.serviceAccount(m)
 	open := r.data.giveAccess(&c, m.credentials(diags))
@@ -176,7 +182,9 @@ var unplanned = &plan.Plan{}
 
 // planComponent sets the planned values, unless there is nothing to do. It returns the plan of the
 // engine, or nil if an input does not exist yet. Then nothing is known about the objects.
-func (r *componentResource) planComponent(ctx context.Context, c component.Component, prior *record.Prior, options plan.Options, plan *componentModel, diags *diag.Diagnostics) *plan.Plan {
+func (r *componentResource) planComponent(
+	ctx context.Context, c component.Component, prior *record.Prior, options plan.Options, plan *componentModel, diags *diag.Diagnostics,
+) *plan.Plan {
 	cluster := plan.Cluster.ValueString()
 	if _, err := r.data.engineOf(ctx, cluster); len(missingInputs(err)) > 0 {
 		addWarnings(diags, []fault.Warning{missingWarning(c, missingInputs(err))})
@@ -304,7 +312,8 @@ func dataWarnings(c component.Component, prior *record.Prior) []fault.Warning {
 }
 
 // adoptionLine says what happens to existing objects if the plan cannot look for them.
-const adoptionLine = " This plan cannot tell which of the objects already exist. The apply lists those that it adopts, and fails if adoption_policy forbids that."
+const adoptionLine = " This plan cannot tell which of the objects already exist. " +
+	"The apply lists those that it adopts, and fails if adoption_policy forbids that."
 
 func unknownWarning(c component.Component, unknown []string) fault.Warning {
 	return fault.Warning{
@@ -385,7 +394,8 @@ func missingWarning(c component.Component, missing []string) fault.Warning {
 	}
 	return fault.Warning{
 		Title: fmt.Sprintf("The objects of component %s are not known yet", c),
-		Lines: append(lines, " The apply waits for missing inputs for at most ready_timeout. It renders and checks the objects before it changes anything.", adoptionLine),
+		Lines: append(lines, " The apply waits for missing inputs for at most ready_timeout. "+
+			"It renders and checks the objects before it changes anything.", adoptionLine),
 	}
 }
 

@@ -167,7 +167,9 @@ func (r *componentResource) Read(ctx context.Context, req resource.ReadRequest, 
 
 // refresh compares state with the live objects, and updates it. It returns nil if the state stays as
 // it is, because of an error or because the provider's configuration is not known.
-func (r *componentResource) refresh(ctx context.Context, state *componentModel, private privateStore, diags *diag.Diagnostics) *engine.Refreshed {
+func (r *componentResource) refresh(
+	ctx context.Context, state *componentModel, private privateStore, diags *diag.Diagnostics,
+) *engine.Refreshed {
 	e := r.engineFor(ctx, *state, diags)
 	memory := readComponentPrivate(ctx, private, diags)
 	if diags.HasError() || !r.data.known(state.Cluster.ValueString()) {
@@ -216,7 +218,8 @@ func (r *componentResource) sourceOf(ctx context.Context, state componentModel) 
 // delete deletes a component, or leaves it to the following create (see [engine.Verdict]).
 func (r *componentResource) delete(ctx context.Context, state *componentModel, private privateReader, diags *diag.Diagnostics) {
 	if state.isNameless() {
-		diags.AddWarning("Nothing was deleted", "The resource was moved from another provider, but never applied. Its object stays in the cluster, and no state contains it any more.")
+		diags.AddWarning("Nothing was deleted",
+			"The resource was moved from another provider, but never applied. Its object stays in the cluster, and no state contains it any more.")
 		return
 	}
 	e := r.engineFor(ctx, *state, diags)

@@ -56,7 +56,9 @@ func writeSuccessor(ctx context.Context, private privateWriter, planned tfsdk.Pl
 
 // successorCheck returns the function with which a deletion checks the component that replaces it. It
 // returns nil if there is none, or if its cluster is not known.
-func (r *componentResource) successorCheck(ctx context.Context, replaced component.Identity, private privateReader, diags *diag.Diagnostics) func(context.Context) error {
+func (r *componentResource) successorCheck(
+	ctx context.Context, replaced component.Identity, private privateReader, diags *diag.Diagnostics,
+) func(context.Context) error {
 	var stored successor
 	if !readPrivate(ctx, private, successorKey, &stored, diags) {
 		return nil

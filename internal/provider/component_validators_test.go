@@ -38,7 +38,8 @@ func TestNoURLIsQuoted(t *testing.T) {
 			attribute := sourceAttribute().(schema.SingleNestedAttribute).Attributes[kind].(schema.SingleNestedAttribute).Attributes[name].(schema.StringAttribute)
 			var resp validator.StringResponse
 			for _, check := range attribute.Validators {
-				check.ValidateString(t.Context(), validator.StringRequest{Path: path.Root(name), ConfigValue: types.StringValue("https://me:a-password@x.example/a")}, &resp)
+				check.ValidateString(t.Context(),
+					validator.StringRequest{Path: path.Root(name), ConfigValue: types.StringValue("https://me:a-password@x.example/a")}, &resp)
 			}
 			if said := fmt.Sprint(resp.Diagnostics); !resp.Diagnostics.HasError() || strings.Contains(said, "a-password") {
 				t.Errorf("it says %s", said)

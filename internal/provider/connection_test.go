@@ -50,7 +50,8 @@ func TestWhatIsUnknownAboutACluster(t *testing.T) {
 
 // The error about an unknown cluster lists the existing ones.
 func TestNoSuchCluster(t *testing.T) {
-	c := &providerData{settings: settingsFrom(t, attributes{"cluster": []any{attributes{"name": "eu", "host": "h"}, attributes{"name": "us", "host": "h"}}})}
+	c := &providerData{settings: settingsFrom(t,
+		attributes{"cluster": []any{attributes{"name": "eu", "host": "h"}, attributes{"name": "us", "host": "h"}}})}
 	_, err := c.engineOf(t.Context(), "ue")
 	if err == nil || !strings.Contains(err.Error(), `blocks for these clusters: eu, us.`) {
 		t.Errorf("the error is %v", err)

@@ -70,7 +70,8 @@ func readPrivate(ctx context.Context, private privateReader, key string, into an
 		return false
 	}
 	if err != nil {
-		diags.AddError("Private state cannot be read", "The state of this resource contains invalid data of the provider: "+err.Error()+". Remove the resource from state with terraform state rm, and import it again.")
+		diags.AddError("Private state cannot be read", "The state of this resource contains invalid data of the provider: "+err.Error()+
+			". Remove the resource from state with terraform state rm, and import it again.")
 		return false
 	}
 	return true

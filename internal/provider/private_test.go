@@ -40,8 +40,12 @@ func privateAfter(t *testing.T, stored []byte) map[string][]byte {
 	s := Server("test", nil)()
 	_, configErr := s.GetProviderSchema(ctx, &tfprotov6.GetProviderSchemaRequest{})
 	read, readErr := s.ReadResource(ctx, &tfprotov6.ReadResourceRequest{TypeName: "component", CurrentState: &named, Private: stored})
-	planned, planErr := s.PlanResourceChange(ctx, &tfprotov6.PlanResourceChangeRequest{TypeName: "component", PriorState: &named, ProposedNewState: &null, Config: &null, PriorPrivate: stored})
-	applied, applyErr := s.ApplyResourceChange(ctx, &tfprotov6.ApplyResourceChangeRequest{TypeName: "component", PriorState: &named, PlannedState: &null, Config: &null, PlannedPrivate: stored})
+	planned, planErr := s.PlanResourceChange(ctx, &tfprotov6.PlanResourceChangeRequest{
+		TypeName: "component", PriorState: &named, ProposedNewState: &null, Config: &null, PriorPrivate: stored,
+	})
+	applied, applyErr := s.ApplyResourceChange(ctx, &tfprotov6.ApplyResourceChangeRequest{
+		TypeName: "component", PriorState: &named, PlannedState: &null, Config: &null, PlannedPrivate: stored,
+	})
 	if err := errors.Join(nullErr, namedErr, configErr, readErr, planErr, applyErr); err != nil {
 		t.Fatal(err)
 	}

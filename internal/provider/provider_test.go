@@ -52,7 +52,8 @@ func TestProviderSchema(t *testing.T) {
 		}
 	}
 	slices.Sort(sensitive)
-	if diff := cmp.Diff([]string{"age_keys", "client_key", "config_raw", "headers", "password", "pgp_keys", "proxy_url", "ssh_passphrase", "ssh_private_key", "token"}, slices.Compact(sensitive)); diff != "" {
+	if diff := cmp.Diff([]string{"age_keys", "client_key", "config_raw", "headers", "password", "pgp_keys", "proxy_url", "ssh_passphrase",
+		"ssh_private_key", "token"}, slices.Compact(sensitive)); diff != "" {
 		t.Errorf("sensitive options: %s", diff)
 	}
 }
@@ -95,8 +96,9 @@ func TestAnUnknownClusterIsDeferred(t *testing.T) {
 		config            attributes
 		allowed, deferred bool
 	}{
-		"an unknown address":                 {attributes{"kubernetes": unknown}, true, true},
-		"an unknown address of a cluster":    {attributes{"kubernetes": known, "cluster": []any{attributes{"name": "eu", "host": notKnown{}}}}, true, true},
+		"an unknown address": {attributes{"kubernetes": unknown}, true, true},
+		"an unknown address of a cluster": {attributes{"kubernetes": known, "cluster": []any{attributes{"name": "eu", "host": notKnown{}}}},
+			true, true},
 		"a known address, as in every apply": {attributes{"kubernetes": known}, true, false},
 		"a client that cannot defer":         {attributes{"kubernetes": unknown}, false, false},
 	} {

@@ -60,7 +60,9 @@ func (d *renderDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	component, unknown := componentOf(model.renderModel).component(ctx, types.DynamicNull(), &resp.Diagnostics)
 	unknown = append(unknown, d.connection.giveAccess(&component, model.credentials(&resp.Diagnostics))...)
 	if len(unknown) > 0 {
-		resp.Diagnostics.AddError("Inputs are not known yet", fmt.Sprintf("The component cannot be rendered before these inputs are known: %s. First apply the resources that they depend on.", strings.Join(unknown, ", ")))
+		resp.Diagnostics.AddError("Inputs are not known yet",
+			fmt.Sprintf("The component cannot be rendered before these inputs are known: %s. First apply the resources that they depend on.",
+				strings.Join(unknown, ", ")))
 	}
 	if resp.Diagnostics.HasError() {
 		return

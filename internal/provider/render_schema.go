@@ -22,10 +22,13 @@ func renderSchema() schema.Schema {
 		}
 	}
 	maps.Copy(attributes, map[string]schema.Attribute{
-		"id": schema.StringAttribute{Computed: true, MarkdownDescription: "Namespace and name of the component, as `namespace/name` or `cluster:namespace/name`."},
+		"id": schema.StringAttribute{
+			Computed: true, MarkdownDescription: "Namespace and name of the component, as `namespace/name` or `cluster:namespace/name`.",
+		},
 		"objects": schema.MapAttribute{
 			Computed: true, ElementType: types.StringType,
-			MarkdownDescription: "Rendered objects, as JSON. The keys have the form `Kind.group/namespace/name`. Secret values are masked, and large ones folded.",
+			MarkdownDescription: "Rendered objects, as JSON. The keys have the form `Kind.group/namespace/name`. " +
+				"Secret values are masked, and large ones folded.",
 		},
 		"digest":      schema.StringAttribute{Computed: true, MarkdownDescription: "Digest of the files that the component uses."},
 		"app_version": schema.StringAttribute{Computed: true, MarkdownDescription: appVersionDescription},
@@ -35,8 +38,10 @@ func renderSchema() schema.Schema {
 		},
 	})
 	return schema.Schema{
-		MarkdownDescription: "Renders the objects that a resource `component` with the same inputs would apply. Use it in tests and policies. It needs " +
-			"no cluster, unless the inputs name Secrets or ConfigMaps. It does not ask the cluster for its version, its types or other objects, so the " +
+		MarkdownDescription: "Renders the objects that a resource `component` with the same inputs would apply. " +
+			"Use it in tests and policies. It needs " +
+			"no cluster, unless the inputs name Secrets or ConfigMaps. " +
+			"It does not ask the cluster for its version, its types or other objects, so the " +
 			"result is the same everywhere.",
 		Attributes: attributes,
 		Blocks:     blocks,
@@ -47,24 +52,39 @@ func renderSchema() schema.Schema {
 func readAttribute(attribute resource.Attribute) schema.Attribute {
 	switch a := attribute.(type) {
 	case resource.StringAttribute:
-		return schema.StringAttribute{Required: a.Required, Optional: a.Optional, Sensitive: a.Sensitive, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators}
+		return schema.StringAttribute{
+			Required: a.Required, Optional: a.Optional, Sensitive: a.Sensitive, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators,
+		}
 	case resource.BoolAttribute:
 		return schema.BoolAttribute{Required: a.Required, Optional: a.Optional, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators}
 	case resource.Int64Attribute:
 		return schema.Int64Attribute{Required: a.Required, Optional: a.Optional, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators}
 	case resource.MapAttribute:
-		return schema.MapAttribute{Required: a.Required, Optional: a.Optional, ElementType: a.ElementType, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators}
+		return schema.MapAttribute{
+			Required: a.Required, Optional: a.Optional, ElementType: a.ElementType, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators,
+		}
 	case resource.SetAttribute:
-		return schema.SetAttribute{Required: a.Required, Optional: a.Optional, ElementType: a.ElementType, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators}
+		return schema.SetAttribute{
+			Required: a.Required, Optional: a.Optional, ElementType: a.ElementType, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators,
+		}
 	case resource.ListAttribute:
-		return schema.ListAttribute{Required: a.Required, Optional: a.Optional, ElementType: a.ElementType, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators}
+		return schema.ListAttribute{
+			Required: a.Required, Optional: a.Optional, ElementType: a.ElementType, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators,
+		}
 	case resource.ListNestedAttribute:
 		nested := schema.NestedAttributeObject{Attributes: readAttributes(a.NestedObject.Attributes)}
-		return schema.ListNestedAttribute{Required: a.Required, Optional: a.Optional, NestedObject: nested, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators}
+		return schema.ListNestedAttribute{
+			Required: a.Required, Optional: a.Optional, NestedObject: nested, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators,
+		}
 	case resource.DynamicAttribute:
-		return schema.DynamicAttribute{Required: a.Required, Optional: a.Optional, Sensitive: a.Sensitive, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators}
+		return schema.DynamicAttribute{
+			Required: a.Required, Optional: a.Optional, Sensitive: a.Sensitive, MarkdownDescription: a.MarkdownDescription, Validators: a.Validators,
+		}
 	case resource.SingleNestedAttribute:
-		return schema.SingleNestedAttribute{Required: a.Required, Optional: a.Optional, Attributes: readAttributes(a.Attributes), MarkdownDescription: a.MarkdownDescription, Validators: a.Validators}
+		return schema.SingleNestedAttribute{
+			Required: a.Required, Optional: a.Optional, Attributes: readAttributes(a.Attributes), MarkdownDescription: a.MarkdownDescription,
+			Validators: a.Validators,
+		}
 	}
 	panic(fmt.Sprintf("data sources do not support %T", attribute))
 }
@@ -84,9 +104,13 @@ func readAttributes(attributes map[string]resource.Attribute) map[string]schema.
 func readBlock(block resource.Block) schema.Block {
 	switch b := block.(type) {
 	case resource.SingleNestedBlock:
-		return schema.SingleNestedBlock{Attributes: readAttributes(b.Attributes), Blocks: readBlocks(b.Blocks), MarkdownDescription: b.MarkdownDescription, Validators: b.Validators}
+		return schema.SingleNestedBlock{
+			Attributes: readAttributes(b.Attributes), Blocks: readBlocks(b.Blocks), MarkdownDescription: b.MarkdownDescription, Validators: b.Validators,
+		}
 	case resource.ListNestedBlock:
-		nested := schema.NestedBlockObject{Attributes: readAttributes(b.NestedObject.Attributes), Blocks: readBlocks(b.NestedObject.Blocks), Validators: b.NestedObject.Validators}
+		nested := schema.NestedBlockObject{
+			Attributes: readAttributes(b.NestedObject.Attributes), Blocks: readBlocks(b.NestedObject.Blocks), Validators: b.NestedObject.Validators,
+		}
 		return schema.ListNestedBlock{NestedObject: nested, MarkdownDescription: b.MarkdownDescription, Validators: b.Validators}
 	}
 	panic(fmt.Sprintf("data sources do not support %T", block))

@@ -70,7 +70,9 @@ func (s *server) GetProviderSchema(ctx context.Context, req *tfprotov6.GetProvid
 }
 
 // GetResourceIdentitySchemas implements [tfprotov6.ProviderServer].
-func (s *server) GetResourceIdentitySchemas(ctx context.Context, req *tfprotov6.GetResourceIdentitySchemasRequest) (*tfprotov6.GetResourceIdentitySchemasResponse, error) {
+func (s *server) GetResourceIdentitySchemas(
+	ctx context.Context, req *tfprotov6.GetResourceIdentitySchemasRequest,
+) (*tfprotov6.GetResourceIdentitySchemasResponse, error) {
 	resp, err := s.inner.GetResourceIdentitySchemas(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -79,7 +81,9 @@ func (s *server) GetResourceIdentitySchemas(ctx context.Context, req *tfprotov6.
 }
 
 // ValidateProviderConfig implements [tfprotov6.ProviderServer].
-func (s *server) ValidateProviderConfig(ctx context.Context, req *tfprotov6.ValidateProviderConfigRequest) (*tfprotov6.ValidateProviderConfigResponse, error) {
+func (s *server) ValidateProviderConfig(
+	ctx context.Context, req *tfprotov6.ValidateProviderConfigRequest,
+) (*tfprotov6.ValidateProviderConfigResponse, error) {
 	resp, err := s.inner.ValidateProviderConfig(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -106,7 +110,9 @@ func (s *server) StopProvider(ctx context.Context, req *tfprotov6.StopProviderRe
 }
 
 // ValidateResourceConfig implements [tfprotov6.ProviderServer].
-func (s *server) ValidateResourceConfig(ctx context.Context, req *tfprotov6.ValidateResourceConfigRequest) (*tfprotov6.ValidateResourceConfigResponse, error) {
+func (s *server) ValidateResourceConfig(
+	ctx context.Context, req *tfprotov6.ValidateResourceConfigRequest,
+) (*tfprotov6.ValidateResourceConfigResponse, error) {
 	resp, err := s.inner.ValidateResourceConfig(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -115,7 +121,9 @@ func (s *server) ValidateResourceConfig(ctx context.Context, req *tfprotov6.Vali
 }
 
 // UpgradeResourceState implements [tfprotov6.ProviderServer].
-func (s *server) UpgradeResourceState(ctx context.Context, req *tfprotov6.UpgradeResourceStateRequest) (*tfprotov6.UpgradeResourceStateResponse, error) {
+func (s *server) UpgradeResourceState(
+	ctx context.Context, req *tfprotov6.UpgradeResourceStateRequest,
+) (*tfprotov6.UpgradeResourceStateResponse, error) {
 	forgetDetails(req)
 	resp, err := s.inner.UpgradeResourceState(ctx, req)
 	if resp != nil {
@@ -136,7 +144,9 @@ func (s *server) ReadResource(ctx context.Context, req *tfprotov6.ReadResourceRe
 }
 
 // PlanResourceChange implements [tfprotov6.ProviderServer].
-func (s *server) PlanResourceChange(ctx context.Context, req *tfprotov6.PlanResourceChangeRequest) (*tfprotov6.PlanResourceChangeResponse, error) {
+func (s *server) PlanResourceChange(
+	ctx context.Context, req *tfprotov6.PlanResourceChangeRequest,
+) (*tfprotov6.PlanResourceChangeResponse, error) {
 	req.PriorPrivate = upgradePrivate(req.PriorPrivate)
 	ctx, dropped := noticeDropped(ctx)
 	resp, err := s.inner.PlanResourceChange(ctx, req)
@@ -149,7 +159,9 @@ func (s *server) PlanResourceChange(ctx context.Context, req *tfprotov6.PlanReso
 }
 
 // ApplyResourceChange implements [tfprotov6.ProviderServer].
-func (s *server) ApplyResourceChange(ctx context.Context, req *tfprotov6.ApplyResourceChangeRequest) (*tfprotov6.ApplyResourceChangeResponse, error) {
+func (s *server) ApplyResourceChange(
+	ctx context.Context, req *tfprotov6.ApplyResourceChangeRequest,
+) (*tfprotov6.ApplyResourceChangeResponse, error) {
 	req.PlannedPrivate = upgradePrivate(req.PlannedPrivate)
 	resp, err := s.inner.ApplyResourceChange(ctx, req)
 	if resp != nil {
@@ -159,7 +171,9 @@ func (s *server) ApplyResourceChange(ctx context.Context, req *tfprotov6.ApplyRe
 }
 
 // ImportResourceState implements [tfprotov6.ProviderServer].
-func (s *server) ImportResourceState(ctx context.Context, req *tfprotov6.ImportResourceStateRequest) (*tfprotov6.ImportResourceStateResponse, error) {
+func (s *server) ImportResourceState(
+	ctx context.Context, req *tfprotov6.ImportResourceStateRequest,
+) (*tfprotov6.ImportResourceStateResponse, error) {
 	resp, err := s.inner.ImportResourceState(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -177,7 +191,9 @@ func (s *server) MoveResourceState(ctx context.Context, req *tfprotov6.MoveResou
 }
 
 // UpgradeResourceIdentity implements [tfprotov6.ProviderServer].
-func (s *server) UpgradeResourceIdentity(ctx context.Context, req *tfprotov6.UpgradeResourceIdentityRequest) (*tfprotov6.UpgradeResourceIdentityResponse, error) {
+func (s *server) UpgradeResourceIdentity(
+	ctx context.Context, req *tfprotov6.UpgradeResourceIdentityRequest,
+) (*tfprotov6.UpgradeResourceIdentityResponse, error) {
 	resp, err := s.inner.UpgradeResourceIdentity(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -186,7 +202,9 @@ func (s *server) UpgradeResourceIdentity(ctx context.Context, req *tfprotov6.Upg
 }
 
 // GenerateResourceConfig implements [tfprotov6.ProviderServer].
-func (s *server) GenerateResourceConfig(ctx context.Context, req *tfprotov6.GenerateResourceConfigRequest) (*tfprotov6.GenerateResourceConfigResponse, error) {
+func (s *server) GenerateResourceConfig(
+	ctx context.Context, req *tfprotov6.GenerateResourceConfigRequest,
+) (*tfprotov6.GenerateResourceConfigResponse, error) {
 	resp, err := s.inner.GenerateResourceConfig(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -195,7 +213,9 @@ func (s *server) GenerateResourceConfig(ctx context.Context, req *tfprotov6.Gene
 }
 
 // ValidateDataResourceConfig implements [tfprotov6.ProviderServer].
-func (s *server) ValidateDataResourceConfig(ctx context.Context, req *tfprotov6.ValidateDataResourceConfigRequest) (*tfprotov6.ValidateDataResourceConfigResponse, error) {
+func (s *server) ValidateDataResourceConfig(
+	ctx context.Context, req *tfprotov6.ValidateDataResourceConfigRequest,
+) (*tfprotov6.ValidateDataResourceConfigResponse, error) {
 	resp, err := s.inner.ValidateDataResourceConfig(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -231,7 +251,9 @@ func (s *server) GetFunctions(ctx context.Context, req *tfprotov6.GetFunctionsRe
 }
 
 // ValidateEphemeralResourceConfig implements [tfprotov6.ProviderServer].
-func (s *server) ValidateEphemeralResourceConfig(ctx context.Context, req *tfprotov6.ValidateEphemeralResourceConfigRequest) (*tfprotov6.ValidateEphemeralResourceConfigResponse, error) {
+func (s *server) ValidateEphemeralResourceConfig(
+	ctx context.Context, req *tfprotov6.ValidateEphemeralResourceConfigRequest,
+) (*tfprotov6.ValidateEphemeralResourceConfigResponse, error) {
 	resp, err := s.inner.ValidateEphemeralResourceConfig(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -240,7 +262,9 @@ func (s *server) ValidateEphemeralResourceConfig(ctx context.Context, req *tfpro
 }
 
 // OpenEphemeralResource implements [tfprotov6.ProviderServer].
-func (s *server) OpenEphemeralResource(ctx context.Context, req *tfprotov6.OpenEphemeralResourceRequest) (*tfprotov6.OpenEphemeralResourceResponse, error) {
+func (s *server) OpenEphemeralResource(
+	ctx context.Context, req *tfprotov6.OpenEphemeralResourceRequest,
+) (*tfprotov6.OpenEphemeralResourceResponse, error) {
 	resp, err := s.inner.OpenEphemeralResource(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -249,7 +273,9 @@ func (s *server) OpenEphemeralResource(ctx context.Context, req *tfprotov6.OpenE
 }
 
 // RenewEphemeralResource implements [tfprotov6.ProviderServer].
-func (s *server) RenewEphemeralResource(ctx context.Context, req *tfprotov6.RenewEphemeralResourceRequest) (*tfprotov6.RenewEphemeralResourceResponse, error) {
+func (s *server) RenewEphemeralResource(
+	ctx context.Context, req *tfprotov6.RenewEphemeralResourceRequest,
+) (*tfprotov6.RenewEphemeralResourceResponse, error) {
 	resp, err := s.inner.RenewEphemeralResource(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -258,7 +284,9 @@ func (s *server) RenewEphemeralResource(ctx context.Context, req *tfprotov6.Rene
 }
 
 // CloseEphemeralResource implements [tfprotov6.ProviderServer].
-func (s *server) CloseEphemeralResource(ctx context.Context, req *tfprotov6.CloseEphemeralResourceRequest) (*tfprotov6.CloseEphemeralResourceResponse, error) {
+func (s *server) CloseEphemeralResource(
+	ctx context.Context, req *tfprotov6.CloseEphemeralResourceRequest,
+) (*tfprotov6.CloseEphemeralResourceResponse, error) {
 	resp, err := s.inner.CloseEphemeralResource(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -267,7 +295,9 @@ func (s *server) CloseEphemeralResource(ctx context.Context, req *tfprotov6.Clos
 }
 
 // ValidateListResourceConfig implements [tfprotov6.ProviderServer].
-func (s *server) ValidateListResourceConfig(ctx context.Context, req *tfprotov6.ValidateListResourceConfigRequest) (*tfprotov6.ValidateListResourceConfigResponse, error) {
+func (s *server) ValidateListResourceConfig(
+	ctx context.Context, req *tfprotov6.ValidateListResourceConfigRequest,
+) (*tfprotov6.ValidateListResourceConfigResponse, error) {
 	resp, err := s.inner.ValidateListResourceConfig(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)
@@ -296,7 +326,9 @@ func (s *server) cleanResults(results iter.Seq[tfprotov6.ListResourceResult]) it
 }
 
 // ValidateActionConfig implements [tfprotov6.ActionServer].
-func (s *server) ValidateActionConfig(ctx context.Context, req *tfprotov6.ValidateActionConfigRequest) (*tfprotov6.ValidateActionConfigResponse, error) {
+func (s *server) ValidateActionConfig(
+	ctx context.Context, req *tfprotov6.ValidateActionConfigRequest,
+) (*tfprotov6.ValidateActionConfigResponse, error) {
 	resp, err := s.inner.ValidateActionConfig(ctx, req)
 	if resp != nil {
 		s.clean(resp.Diagnostics)

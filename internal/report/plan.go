@@ -293,13 +293,15 @@ const keptAbsent = "kept absent"
 
 // actions translates the verbs of the attribute "changes" to actions of a planned apply.
 var actions = map[string]string{
-	"created": "create", "adopted": "adopt", "updated": "update", "recreated": "recreate", "ran again": "run again", "applied again": "apply again",
-	"taken over": "take over", "created if absent": "create if absent", "waited for": "wait for",
+	"created": "create", "adopted": "adopt", "updated": "update", "recreated": "recreate", "ran again": "run again",
+	"applied again": "apply again",
+	"taken over":    "take over", "created if absent": "create if absent", "waited for": "wait for",
 	"patched": "patch", "updated or recreated": "update or recreate", kept: "keep for now", "used again": "use again",
 }
 
 // byRisk lists the actions that reviewers should see first.
-var byRisk = []string{"delete", "delete if present", "recreate", "update or recreate", "run again", actionUnknown, "adopt", "patch", "update", "create or adopt", "create"}
+var byRisk = []string{"delete", "delete if present", "recreate", "update or recreate", "run again", actionUnknown, "adopt", "patch",
+	"update", "create or adopt", "create"}
 
 func rankOf(action string) int {
 	if i := slices.Index(byRisk, action); i >= 0 {

@@ -26,7 +26,8 @@ func secretInputs(state json.RawMessage, marks any) []any {
 	delete(inputs, "objects")
 	delete(inputs, "chart_notes")
 	postBuild, _ := inputs["post_build"].(map[string]any)
-	return append(marked(inputs, marks), redact.Credentials([]any{layers(inputs["values"]), inputs["set"], inputs["set_list"], postBuild["substitute"]}))
+	return append(marked(inputs, marks),
+		redact.Credentials([]any{layers(inputs["values"]), inputs["set"], inputs["set_list"], postBuild["substitute"]}))
 }
 
 // hasPlaceholder reports whether one of some secrets stands for a value of a Helm release.

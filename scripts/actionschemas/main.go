@@ -54,12 +54,16 @@ func run(ctx context.Context) error {
 
 // blockOf converts a block without nested blocks and attributes.
 func blockOf(block *tfprotov6.SchemaBlock) (*tfjson.SchemaBlock, error) {
-	converted := &tfjson.SchemaBlock{Description: block.Description, DescriptionKind: tfjson.SchemaDescriptionKindMarkdown, Attributes: map[string]*tfjson.SchemaAttribute{}}
+	converted := &tfjson.SchemaBlock{
+		Description: block.Description, DescriptionKind: tfjson.SchemaDescriptionKindMarkdown, Attributes: map[string]*tfjson.SchemaAttribute{},
+	}
 	if len(block.BlockTypes) > 0 {
 		return nil, fmt.Errorf("the block %s cannot be converted", block.BlockTypes[0].TypeName)
 	}
 	for _, a := range block.Attributes {
-		attribute := &tfjson.SchemaAttribute{Description: a.Description, DescriptionKind: tfjson.SchemaDescriptionKindMarkdown, Required: a.Required, Optional: a.Optional}
+		attribute := &tfjson.SchemaAttribute{
+			Description: a.Description, DescriptionKind: tfjson.SchemaDescriptionKindMarkdown, Required: a.Required, Optional: a.Optional,
+		}
 		kind, err := json.Marshal(a.ValueType())
 		if err == nil {
 			err = json.Unmarshal(kind, &attribute.AttributeType)

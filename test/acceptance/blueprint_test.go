@@ -107,7 +107,8 @@ func TestAccBlueprint(t *testing.T) {
 	s.usersOfBlueprint(byDigest, "a", "b", "c")
 	s.expectEmptyPlan()
 	s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
-	s.expectGone("Secret/NAMESPACE/blueprint.web", "Lease.coordination.k8s.io/NAMESPACE/blueprint.web", "ConfigMap/NAMESPACE/a", "Secret/NAMESPACE/component.a")
+	s.expectGone("Secret/NAMESPACE/blueprint.web", "Lease.coordination.k8s.io/NAMESPACE/blueprint.web", "ConfigMap/NAMESPACE/a",
+		"Secret/NAMESPACE/component.a")
 	if versions := s.versionsOfBlueprint(); len(versions) > 0 {
 		t.Errorf("destroy left %v", versions)
 	}
@@ -191,7 +192,8 @@ func TestAccBlueprintImport(t *testing.T) {
 	s.removeFile("main.tf")
 	said := s.refused()
 	s.golden("blueprint-exists", problems(said))
-	s.expectSays(s.terraform(failure, "import", "-no-color", "-input=false", "component_blueprint.web", "web"), "Invalid import ID", "is not of the form")
+	s.expectSays(s.terraform(failure, "import", "-no-color", "-input=false", "component_blueprint.web", "web"), "Invalid import ID",
+		"is not of the form")
 	said = s.terraform(failure, "import", "-no-color", "-input=false", "component_blueprint.web", s.place("NAMESPACE/other"))
 	s.expectSays(said, "Blueprint NAMESPACE/other does not exist", "Namespace NAMESPACE contains these blueprints:", "NAMESPACE/web")
 	s.usersOfBlueprint(byDigest, "a", "b")

@@ -28,9 +28,11 @@ func TestAccBucket(t *testing.T) {
 	}
 	put("one")
 	s := newStory(t, "bucket")
-	s.file("main.tf", webComponent(fmt.Sprintf(`source = { bucket = { endpoint = %q, bucket = %q, prefix = "eu" } }`, server.URL, bucket.Name), `path = "deploy"`))
+	s.file("main.tf", webComponent(fmt.Sprintf(`source = { bucket = { endpoint = %q, bucket = %q, prefix = "eu" } }`, server.URL, bucket.Name),
+		`path = "deploy"`))
 	said := s.refused()
-	s.expectSays(said, server.URL+"/manifests/eu: the server returned 403", "Set username (access key) and password (secret key) in a block registry")
+	s.expectSays(said, server.URL+"/manifests/eu: the server returned 403",
+		"Set username (access key) and password (secret key) in a block registry")
 	s.option(registryBlock(server.URL, `username = "the-access-key"`, fmt.Sprintf("password = %q", repositoryPassword), `token = "s3ssion-token"`))
 	s.traced()
 	said = s.plan("-out=saved.tfplan")

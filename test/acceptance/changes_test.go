@@ -16,7 +16,8 @@ import (
 func TestAccComponentChanges(t *testing.T) {
 	s := newStory(t, "changes")
 	for i := range 100 {
-		s.file(fmt.Sprintf("manifests/%02d.yaml", i), fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: c%02d}, data: {level: info}}", i))
+		s.file(fmt.Sprintf("manifests/%02d.yaml", i),
+			fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: c%02d}, data: {level: info}}", i))
 	}
 	s.component()
 	s.apply()

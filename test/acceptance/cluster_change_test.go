@@ -22,7 +22,8 @@ func TestAccComponentClusterChange(t *testing.T) {
 	s.expectSays(said, "Error: The provider points to a different cluster", "allow_cluster_change = true", "Nothing was changed")
 	s.golden("cluster-refused", said)
 	s.expectSays(s.terraform(0, "plan", "-no-color", "-input=false", "-refresh-only"), "was not refreshed", "No changes.")
-	s.expectSays(s.terraform(failure, "destroy", "-no-color", "-input=false", "-auto-approve"), "The provider points to a different cluster", "Nothing was deleted")
+	s.expectSays(s.terraform(failure, "destroy", "-no-color", "-input=false", "-auto-approve"), "The provider points to a different cluster",
+		"Nothing was deleted")
 	if web := s.web(); web.Status != before.Status || len(web.Objects) != len(before.Objects) {
 		t.Errorf("the state became %v", web)
 	}

@@ -81,8 +81,10 @@ metadata: {name: plain}
 data: {a: b}
 `)
 	secrets := []string{"clear-text-one", "clear-text-two", "clear-text-three"}
-	s.seal("manifests/secret.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: manifest}\nstringData: {password: clear-text-one}\n", identity.Recipient())
-	s.seal("manifests/settings.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata: {url: 'https://user:clear-text-two@host'}\n", identity.Recipient())
+	s.seal("manifests/secret.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: manifest}\nstringData: {password: clear-text-one}\n",
+		identity.Recipient())
+	s.seal("manifests/settings.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata: {url: "+
+		"'https://user:clear-text-two@host'}\n", identity.Recipient())
 	s.seal("manifests/secret.env", "PASSWORD=clear-text-three\n", identity.Recipient())
 	s.dir = s.dir.With("SOPS_AGE_KEY=" + identity.String())
 	s.traced()
@@ -126,7 +128,8 @@ data: {a: b}
 
 	// Another text is planned, and shown as another one.
 	secrets = append(secrets, "clear-text-four")
-	s.seal("manifests/secret.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: manifest}\nstringData: {password: clear-text-four}\n", identity.Recipient())
+	s.seal("manifests/secret.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: manifest}\nstringData: {password: clear-text-four}\n",
+		identity.Recipient())
 	said = s.plan()
 	s.expectSays(said, `(sensitive, v1) -> (sensitive, v2)`)
 	s.expectNoLeak("the plan of another text", said, secrets...)

@@ -34,7 +34,8 @@ func TestAccFluxSource(t *testing.T) {
 		}
 	}
 	s.file("main.tf", webComponent(`source = { flux = { kind = "GitRepository", name = "app" } }`, `path = "deploy"`))
-	s.expectSays(warnings(s.plan()), "objects of component NAMESPACE/web are not known yet", "GitRepository.source.toolkit.fluxcd.io/NAMESPACE/app, referenced by source.flux, does not exist")
+	s.expectSays(warnings(s.plan()), "objects of component NAMESPACE/web are not known yet",
+		"GitRepository.source.toolkit.fluxcd.io/NAMESPACE/app, referenced by source.flux, does not exist")
 	if err := controller.Failing(s.ctx, "GitRepository", s.namespace, "app", "failed to checkout: authentication required"); err != nil {
 		t.Fatal(err)
 	}
@@ -58,6 +59,7 @@ func TestAccFluxSource(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.dir = s.dir.With("XDG_CACHE_HOME=" + t.TempDir())
-	s.expectSays(s.terraform(nothingToDo, "plan", "-no-color", "-input=false", "-detailed-exitcode"), "the branch is gone", "The plan still uses revision main@sha1:3")
+	s.expectSays(s.terraform(nothingToDo, "plan", "-no-color", "-input=false", "-detailed-exitcode"), "the branch is gone",
+		"The plan still uses revision main@sha1:3")
 	s.destroy()
 }

@@ -98,19 +98,22 @@ func TestAccGitBranch(t *testing.T) {
 func TestAccMonorepo(t *testing.T) {
 	const accent = "cafe\u0301"
 	files := map[string]string{
-		"deploy/kustomization.yaml":             "helmCharts: [{name: app, releaseName: web}]",
-		"deploy/charts/app/Chart.yaml":          "{apiVersion: v2, name: app, version: 1.0.0, dependencies: [{name: lib, version: 1.x, repository: 'file://../../../lib'}]}",
-		"deploy/charts/app/templates/hook.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: hook, annotations: {helm.sh/hook: 'pre-install,pre-upgrade'}}}",
-		"deploy/charts/app/templates/key.yaml":  "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {key: '{{ randAlpha 20 }}'}}",
-		"lib/Chart.yaml":                        "{apiVersion: v2, name: lib, version: 1.0.0}",
-		"lib/templates/lib.yaml":                "{apiVersion: v1, kind: ConfigMap, metadata: {name: lib}, data: {text: " + accent + "}}",
-		"image/app":                             "link:/opt/app/current",
+		"deploy/kustomization.yaml": "helmCharts: [{name: app, releaseName: web}]",
+		"deploy/charts/app/Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0, dependencies: [{name: lib, version: 1.x, " +
+			"repository: 'file://../../../lib'}]}",
+		"deploy/charts/app/templates/hook.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: hook, annotations: {helm.sh/hook: " +
+			"'pre-install,pre-upgrade'}}}",
+		"deploy/charts/app/templates/key.yaml": "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {key: '{{ randAlpha 20 }}'}}",
+		"lib/Chart.yaml":                       "{apiVersion: v2, name: lib, version: 1.0.0}",
+		"lib/templates/lib.yaml":               "{apiVersion: v1, kind: ConfigMap, metadata: {name: lib}, data: {text: " + accent + "}}",
+		"image/app":                            "link:/opt/app/current",
 	}
 	repository, url, block := gitRepository(t)
 	repository.Commit("app.git", "main", files)
 	s := newStory(t, "monorepo")
 	s.option(block)
-	s.file("main.tf", webComponent(fmt.Sprintf(`source = { git = { url = %q, branch = "main" } }`, url), `path = "deploy"`, "dependency_update = true"))
+	s.file("main.tf", webComponent(fmt.Sprintf(`source = { git = { url = %q, branch = "main" } }`, url), `path = "deploy"`,
+		"dependency_update = true"))
 	s.apply()
 	if got := s.field("ConfigMap/NAMESPACE/lib", "data", "text"); got != accent {
 		t.Errorf("the text is %+q", got)

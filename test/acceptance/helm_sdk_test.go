@@ -254,6 +254,7 @@ data: {size: {{ .Values.size }}}
 
 // shopIDs are the objects of the chart that last.
 var shopIDs = []string{
-	"ConfigMap/NAMESPACE/settings", "Secret/NAMESPACE/password", "Service/NAMESPACE/web", "Deployment.apps/NAMESPACE/web", "ConfigMap/NAMESPACE/cache",
+	"ConfigMap/NAMESPACE/settings", "Secret/NAMESPACE/password", "Service/NAMESPACE/web", "Deployment.apps/NAMESPACE/web",
+	"ConfigMap/NAMESPACE/cache",
 	"Job.batch/NAMESPACE/migrate", "CustomResourceDefinition.apiextensions.k8s.io/coupons.GROUP",
 }

@@ -64,7 +64,8 @@ func TestAccMovedHelmRelease(t *testing.T) {
 
 // An object of another provider becomes that of a component with a moved block: it is adopted.
 func TestAccMovedObject(t *testing.T) {
-	for name, kind := range map[string]string{"kubectl": "kubectl_manifest", "kubernetes": "kubernetes_manifest", "kustomization": "kustomization_resource"} {
+	for name, kind := range map[string]string{"kubectl": "kubectl_manifest", "kubernetes": "kubernetes_manifest",
+		"kustomization": "kustomization_resource"} {
 		t.Run(name, func(t *testing.T) {
 			s := newStory(t, "moved"+name)
 			s.formerly(name)
@@ -107,7 +108,8 @@ func TestAccRemovedResources(t *testing.T) {
 		},
 		"all but one": {
 			"resource \"kustomization_resource\" \"web\" {}\nresource \"kustomization_resource\" \"settings\" {}\n",
-			"moved {\n  from = kustomization_resource.web\n  to   = component.web\n}\n" + fmt.Sprintf(forget, "settings"), "0 to add, 1 to change, 0 to destroy",
+			"moved {\n  from = kustomization_resource.web\n  to   = component.web\n}\n" + fmt.Sprintf(forget, "settings"),
+			"0 to add, 1 to change, 0 to destroy",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

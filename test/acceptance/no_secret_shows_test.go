@@ -76,9 +76,12 @@ secrets:
 
 // hiddenTexts are the secret values and what is inside of them.
 var hiddenTexts = []string{
-	"041793", "q7Zx9", "7391462", "Correct-Horse-09", "postgres://app:pw-In-Url-77@db/x", "pw-In-Url-77", "tok-In-Url-78", "aW5uZXItYmFzZTY0LTc5", "inner-base64-79",
-	"json-Inner-80", "line-One-81", "line-Two-82", `sp"ec'ial\84<&>%+ü/=`, "trim-Me-85", "MC4CAQAwBQYDK2VwBCIEIF86pemBodyOfTheKey", "long-93", "long-94",
-	"write-Only-86", "052914", "from-Secret-87", "063815", "looked-Up-88", "k3Yw8", "074916", "variable-89x", "manifest-90x", "annotated-91x", "field-92xyz", "085017", "drifted-95x",
+	"041793", "q7Zx9", "7391462", "Correct-Horse-09", "postgres://app:pw-In-Url-77@db/x", "pw-In-Url-77", "tok-In-Url-78",
+	"aW5uZXItYmFzZTY0LTc5", "inner-base64-79",
+	"json-Inner-80", "line-One-81", "line-Two-82", `sp"ec'ial\84<&>%+ü/=`, "trim-Me-85", "MC4CAQAwBQYDK2VwBCIEIF86pemBodyOfTheKey",
+	"long-93", "long-94",
+	"write-Only-86", "052914", "from-Secret-87", "063815", "looked-Up-88", "k3Yw8", "074916", "variable-89x", "manifest-90x", "annotated-91x",
+	"field-92xyz", "085017", "drifted-95x",
 }
 
 // control is a value that is not secret, and the name of the component. It has to be found in every
@@ -225,13 +228,16 @@ resource "component" "web" {
 	failure := s.applyFails()
 	quiet("a failed wait", failure)
 	s.expectSays(failure, "last log lines:")
-	s.file("chart/templates/broken.yaml", `{{ fail (printf "control %s: %s, %s, %s" .Values.control (include "line" .) (trunc 9 .Values.secrets.word) (sha256sum .Values.secrets.pin)) }}`)
+	s.file("chart/templates/broken.yaml",
+		`{{ fail (printf "control %s: %s, %s, %s" .Values.control (include "line" .) (trunc 9 .Values.secrets.word) (sha256sum .Values.secrets.pin)) }}`)
 	quiet("an error of a template", s.refused())
-	s.file("chart/templates/broken.yaml", `{apiVersion: v1, kind: ConfigMap, metadata: {name: broken, labels: {a: "{{ .Values.control }}/{{ .Values.secrets.word }}/{{ b64enc .Values.secrets.word }}"}}}`)
+	s.file("chart/templates/broken.yaml",
+		`{apiVersion: v1, kind: ConfigMap, metadata: {name: broken, labels: {a: "{{ .Values.control }}/{{ .Values.secrets.word }}/{{ b64enc .Values.secrets.word }}"}}}`)
 	quiet("an error of the API server", s.refused())
 	s.removeFile("chart/templates/broken.yaml")
 
-	events, err := s.cluster.Dynamic.Resource(schema.GroupVersionResource{Version: "v1", Resource: "events"}).Namespace(s.namespace).List(s.ctx, metav1.ListOptions{})
+	events, err := s.cluster.Dynamic.Resource(schema.GroupVersionResource{Version: "v1",
+		Resource: "events"}).Namespace(s.namespace).List(s.ctx, metav1.ListOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}

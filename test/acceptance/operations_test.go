@@ -119,7 +119,8 @@ func (s *story) withActions() {
 // action configures an action on the component NAMESPACE/web. It has the name "it".
 func (s *story) action(kind string, more ...string) {
 	s.Helper()
-	s.file(kind+".tf", "action \""+kind+"\" \"it\" {\n config {\n namespace = \"NAMESPACE\"\n name = \"web\"\n"+strings.Join(more, "\n")+"\n}\n}\n")
+	s.file(kind+".tf", "action \""+kind+"\" \"it\" {\n config {\n namespace = \"NAMESPACE\"\n name = \"web\"\n"+
+		strings.Join(more, "\n")+"\n}\n}\n")
 }
 
 // invoke runs an action alone.
@@ -158,7 +159,8 @@ func TestAccActionWait(t *testing.T) {
 	s.files(operatedChart)
 	s.action("component_wait")
 	s.chart(`wait = "Applied"`, `values = { pods = { "cluster.test/ready-after" = "8s" } }`, trigger("component_wait"))
-	s.expectSays(s.apply(), "Deployment.apps/NAMESPACE/web: InProgress", "Deployment.apps/NAMESPACE/web: pod web-", ": Ready", "wave 1 of 1: 1 of 1 done")
+	s.expectSays(s.apply(), "Deployment.apps/NAMESPACE/web: InProgress", "Deployment.apps/NAMESPACE/web: pod web-", ": Ready",
+		"wave 1 of 1: 1 of 1 done")
 
 	s.action("component_wait", `timeout = "6s"`)
 	s.replace("main.tf", `"cluster.test/ready-after" = "8s"`, `"cluster.test/fail" = "image-pull"`)
@@ -352,7 +354,8 @@ provider "component" {
 		case <-ctx.Done():
 		}
 	}()
-	if result, err := other.dir.RunInterrupted(ctx, "plan", "-no-color"); err != nil || result.ExitCode != failure || !strings.Contains(result.Stdout, "Interrupt received") {
+	if result, err := other.dir.RunInterrupted(ctx, "plan", "-no-color"); err != nil || result.ExitCode != failure ||
+		!strings.Contains(result.Stdout, "Interrupt received") {
 		t.Errorf("got %+v, %v", result, err)
 	}
 	s.destroy("user")

@@ -37,7 +37,8 @@ data: {a: "1"}
 		t.Errorf("the annotation was created as %v", got)
 	}
 	// Somebody sets what is ignored, and what is not, with a manager whose fields are taken over.
-	s.patch("ConfigMap/NAMESPACE/app", "kubectl-annotate", `{"metadata":{"annotations":{"mesh.example/revision":"second","cloud.example/id":"1","extra":"x"},"labels":{"topology.zone":"a"}}}`)
+	s.patch("ConfigMap/NAMESPACE/app", "kubectl-annotate",
+		`{"metadata":{"annotations":{"mesh.example/revision":"second","cloud.example/id":"1","extra":"x"},"labels":{"topology.zone":"a"}}}`)
 	s.expectEmptyPlan()
 	s.replace("manifests/app.yaml", `a: "1"`, `a: "2"`)
 	said := s.plan()
@@ -49,7 +50,8 @@ data: {a: "1"}
 	}
 	s.apply()
 	annotations, _ := s.field("ConfigMap/NAMESPACE/app", "metadata", "annotations").(map[string]any)
-	if annotations["mesh.example/revision"] != "second" || annotations["cloud.example/id"] != "1" || annotations["extra"] != nil || annotations["note"] != "ours" {
+	if annotations["mesh.example/revision"] != "second" || annotations["cloud.example/id"] != "1" || annotations["extra"] != nil ||
+		annotations["note"] != "ours" {
 		t.Errorf("the annotations are %v", annotations)
 	}
 	if got := s.field("ConfigMap/NAMESPACE/app", "metadata", "labels", "topology.zone"); got != "a" {
@@ -106,7 +108,9 @@ func TestAccEvents(t *testing.T) {
 	s.files("\n-- manifests/app.yaml --\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: app}\n")
 	s.component()
 	s.apply()
-	s.replace("manifests/app.yaml", "{name: app}", "{name: app}\n---\napiVersion: v1\nkind: Pod\nmetadata: {name: stuck}\nspec: {nodeSelector: {nope: \"1\"}, containers: [{name: a, image: \"registry.example/a:1\"}]}")
+	s.replace("manifests/app.yaml", "{name: app}",
+		"{name: app}\n---\napiVersion: v1\nkind: Pod\nmetadata: {name: stuck}\nspec: {nodeSelector: {nope: \"1\"}, containers: [{name: a, "+
+			"image: \"registry.example/a:1\"}]}")
 	s.component(`ready_timeout = "1s"`)
 	s.applyFails()
 	s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
@@ -131,7 +135,8 @@ func TestAccEvents(t *testing.T) {
 		}
 		// Flux drops events that say the same as another one, unless they have different tokens.
 		metadata, _ := event["metadata"].(map[string]any)
-		if token := metadata["terraform-provider-component/token"]; token == nil || i > 0 && token == r.events[i-1]["metadata"].(map[string]any)["terraform-provider-component/token"] {
+		if token := metadata["terraform-provider-component/token"]; token == nil ||
+			i > 0 && token == r.events[i-1]["metadata"].(map[string]any)["terraform-provider-component/token"] {
 			t.Errorf("the metadata of event %d is %v", i+1, metadata)
 		}
 	}
@@ -182,7 +187,8 @@ func TestAccDefaultServiceAccount(t *testing.T) {
 	s.files(app + "---\napiVersion: v1\nkind: Service\nmetadata: {name: app}\nspec: {ports: [{port: 80}]}\n")
 	s.component()
 	s.option(`default_service_account = "limited"`)
-	s.expectSays(s.plan(), "Service/NAMESPACE/app", `User "system:serviceaccount:NAMESPACE:limited" cannot patch resource "services"`, `in the namespace "NAMESPACE"`)
+	s.expectSays(s.plan(), "Service/NAMESPACE/app", `User "system:serviceaccount:NAMESPACE:limited" cannot patch resource "services"`,
+		`in the namespace "NAMESPACE"`)
 	s.files(app)
 	s.apply()
 	s.destroy()

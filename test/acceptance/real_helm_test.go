@@ -147,7 +147,8 @@ func TestAccTakeoverKeepsGeneratedFields(t *testing.T) {
 	values = s.running()
 	s.chart(`values = { user = "other" }`, `regenerate = { "ConfigMap/*/client" = "1" }`)
 	s.expectSays(s.apply(), "1 existing value of component NAMESPACE/web will be replaced", "ConfigMap/NAMESPACE/client .data.trust")
-	values = s.expectChanged("a new user and a new CA", values, "ConfigMap/client.trust", checksum, "Secret/login.user", "Secret/tls.crt", "Secret/tls.key")
+	values = s.expectChanged("a new user and a new CA", values, "ConfigMap/client.trust", checksum, "Secret/login.user", "Secret/tls.crt",
+		"Secret/tls.key")
 
 	s.removeFile("chart/templates/tls.yaml")
 	s.terraform(0, append(approved, "-replace=component.web")...)
@@ -170,14 +171,16 @@ func TestAccMovedReleaseKeepsItsSecretValues(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newStory(t, "movedsecret")
 			s.file("chart/Chart.yaml", `{apiVersion: v2, name: licensed, version: 1.0.0}`)
-			s.file("chart/templates/settings.yaml", `{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {licence: "{{ .Values.licence }}"}}`)
+			s.file("chart/templates/settings.yaml",
+				`{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {licence: "{{ .Values.licence }}"}}`)
 			s.helmRelease()
 			s.replace("main.tf", "wait ", c.release+"\nwait ")
 			s.terraform(0, approved...)
 			s.chart(c.component)
 			s.file("moved.tf", movedRelease)
 			s.expectSilent(s.apply(), "Hidden-42")
-			if licence, revision := s.field("ConfigMap/NAMESPACE/settings", "data", "licence"), s.web().Revision; licence != "Hidden-42" || revision != 1 {
+			if licence, revision := s.field("ConfigMap/NAMESPACE/settings", "data", "licence"), s.web().Revision; licence != "Hidden-42" ||
+				revision != 1 {
 				t.Errorf("revision %d has the licence %v", revision, licence)
 			}
 		})

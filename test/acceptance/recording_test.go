@@ -58,7 +58,8 @@ spec:
 	s.awaitPhase("shop", "Processing")
 	shown := screens(strings.ReplaceAll(s.startInTerminal("status shop --watch").ends(0), s.suffix, ""))
 	applied()
-	s.expectSays(strings.Join(shown, ""), "0/1 hooks", "creating table orders", "2/3 wave 1 of 1", "Running, not ready", "shop/shop, revision 1: Ready, Healthy")
+	s.expectSays(strings.Join(shown, ""), "0/1 hooks", "creating table orders", "2/3 wave 1 of 1", "Running, not ready",
+		"shop/shop, revision 1: Ready, Healthy")
 	if *update {
 		if err := os.WriteFile(plansOfTheGuide+"getting-started-watch.txt", []byte(strings.Join(shown, "--\n")), 0o644); err != nil {
 			t.Fatal(err)

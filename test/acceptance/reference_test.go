@@ -29,7 +29,8 @@ func TestAccMoving(t *testing.T) {
 		publish func(t *testing.T, text string)
 	}{
 		"url": {fmt.Sprintf("http = { url = %q }", server.URL+"/app.yaml"), func(_ *testing.T, text string) { given.Store(&text) }},
-		"tag": {fmt.Sprintf(`oci = { url = %q, tag = "latest" }`, address), func(t *testing.T, text string) { pushArtifact(t, repository, text, "latest") }},
+		"tag": {fmt.Sprintf(`oci = { url = %q, tag = "latest" }`, address),
+			func(t *testing.T, text string) { pushArtifact(t, repository, text, "latest") }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newStory(t, "moving-"+name)

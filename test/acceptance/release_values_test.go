@@ -45,7 +45,8 @@ func TestAccTakeoverHidesValues(t *testing.T) {
 	s := loginRelease(t, "hidevalues")
 	s.chart()
 	said := s.plan()
-	s.expectSays(said, "drops the values of its Helm release", "helm get values web --namespace NAMESPACE", ".data.url: (sensitive) -> (sensitive)")
+	s.expectSays(said, "drops the values of its Helm release", "helm get values web --namespace NAMESPACE",
+		".data.url: (sensitive) -> (sensitive)")
 	s.expectSilent(said, "Hidden-42", "A helm_release can uninstall")
 
 	s.chart(`sensitive_values = yamlencode({ db = { login = "Hidden-42", port = 5432 }, level = "warn" })`)

@@ -75,7 +75,8 @@ func (s *story) report(exitCode int) string {
 	}
 	cmd := exec.CommandContext(s.ctx, "sh", script)
 	cmd.Dir = s.path
-	cmd.Env = append(os.Environ(), "PATH="+programs+":"+os.Getenv("PATH"), "TF_CLI_CONFIG_FILE="+filepath.Join(s.path, ".terraformrc"), "CHECKPOINT_DISABLE=1")
+	cmd.Env = append(os.Environ(), "PATH="+programs+":"+os.Getenv("PATH"), "TF_CLI_CONFIG_FILE="+filepath.Join(s.path, ".terraformrc"),
+		"CHECKPOINT_DISABLE=1")
 	if out, _ := cmd.CombinedOutput(); cmd.ProcessState.ExitCode() != exitCode {
 		s.Fatalf("exit code %d, want %d:\n%s", cmd.ProcessState.ExitCode(), exitCode, out)
 	}

@@ -40,9 +40,10 @@ func packInto(t *testing.T, folder string, versions ...string) {
 	for _, version := range versions {
 		chart := t.TempDir()
 		for name, content := range map[string]string{
-			"Chart.yaml":          "{apiVersion: v2, name: page, version: " + version + "}",
-			"templates/page.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: page}\ndata: {version: \"{{ .Chart.Version }}\", text: {{ .Values.text | quote }}}\n",
-			"values.yaml":         "text: hello\n",
+			"Chart.yaml": "{apiVersion: v2, name: page, version: " + version + "}",
+			"templates/page.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: page}\ndata: {version: \"{{ .Chart.Version }}\", text: {{ " +
+				".Values.text | quote }}}\n",
+			"values.yaml": "text: hello\n",
 		} {
 			file := filepath.Join(chart, name)
 			if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
@@ -99,7 +100,8 @@ func chartRegistry(t *testing.T, versions ...string) *httptest.Server {
 	t.Helper()
 	server := httptest.NewServer(registry.New("me", repositoryPassword))
 	t.Cleanup(server.Close)
-	client, err := helmregistry.NewClient(helmregistry.ClientOptPlainHTTP(), helmregistry.ClientOptWriter(io.Discard), helmregistry.ClientOptBasicAuthAllHosts("me", repositoryPassword))
+	client, err := helmregistry.NewClient(helmregistry.ClientOptPlainHTTP(), helmregistry.ClientOptWriter(io.Discard),
+		helmregistry.ClientOptBasicAuthAllHosts("me", repositoryPassword))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -131,7 +133,8 @@ func TestAccChartOfARepository(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newStory(t, "chart-"+name)
-			s.file("main.tf", webComponent(fmt.Sprintf(`source = { helm_chart = { repository = %q, name = "page", version = "1.0.0" } }`, where.repository)))
+			s.file("main.tf", webComponent(fmt.Sprintf(`source = { helm_chart = { repository = %q, name = "page", version = "1.0.0" } }`,
+				where.repository)))
 			if where.more != "" {
 				s.option(registryBlock(where.repository, where.more))
 			}
@@ -201,7 +204,8 @@ func TestAccDownload(t *testing.T) {
 	t.Cleanup(server.Close)
 	s := newStory(t, "download")
 	s.onOneMachine()
-	s.file("main.tf", webComponent(fmt.Sprintf("source = { http = { url = %q, digest = %q } }", server.URL+"/app.zip", digest(first)), `path = "app-1/base"`))
+	s.file("main.tf", webComponent(fmt.Sprintf("source = { http = { url = %q, digest = %q } }", server.URL+"/app.zip", digest(first)),
+		`path = "app-1/base"`))
 	s.golden("download-changed", strings.ReplaceAll(problems(s.refused()), server.URL, "http://127.0.0.1:12345"))
 	given.Store(&first)
 	s.apply()
@@ -226,7 +230,9 @@ func artifacts(t *testing.T) (address string, repository *remote.Repository) {
 		t.Fatal(err)
 	}
 	repository.PlainHTTP = true
-	repository.Client = &auth.Client{Credential: auth.StaticCredential(repository.Reference.Host(), auth.Credential{Username: "me", Password: repositoryPassword})}
+	repository.Client = &auth.Client{
+		Credential: auth.StaticCredential(repository.Reference.Host(), auth.Credential{Username: "me", Password: repositoryPassword}),
+	}
 	return "oci://" + address, repository
 }
 

@@ -100,7 +100,8 @@ output "chart" { value = nonsensitive("${component.web.app_version} ${component.
 	if err := json.Indent(&indented, state, "", "  "); err != nil {
 		t.Fatal(err)
 	}
-	s.expectSays(indented.String(), `"host: shop"`, `"name": "port"`, `"app_version": "7.7"`, `"chart_notes": "Open shop:80\n(sensitive)\n(sensitive)\n(sensitive)\n"`, `"7.7 Open shop:80`)
+	s.expectSays(indented.String(), `"host: shop"`, `"name": "port"`, `"app_version": "7.7"`,
+		`"chart_notes": "Open shop:80\n(sensitive)\n(sensitive)\n(sensitive)\n"`, `"7.7 Open shop:80`)
 }
 
 // A resource has its own password, which can change although the state still has the old one.

@@ -65,7 +65,8 @@ func TestAccComponentStopped(t *testing.T) {
 	kept := s.uids(web, db, report, "Job.batch/NAMESPACE/migrate", "DaemonSet.apps/NAMESPACE/agent")
 	expect := func(replicas, members any, suspended bool) {
 		t.Helper()
-		if have := []any{s.field(web, "spec", "replicas"), s.field(db, "spec", "replicas"), s.field(report, "spec", "suspend")}; have[0] != replicas || have[1] != members || have[2] != suspended {
+		if have := []any{s.field(web, "spec", "replicas"), s.field(db, "spec", "replicas"),
+			s.field(report, "spec", "suspend")}; have[0] != replicas || have[1] != members || have[2] != suspended {
 			t.Errorf("replicas and suspend are %v, want %v, %v, %v", have, replicas, members, suspended)
 		}
 	}

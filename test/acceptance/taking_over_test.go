@@ -21,7 +21,8 @@ type formerTool struct {
 }
 
 var formerTools = []formerTool{
-	{name: "kubectl", manager: "kubectl-client-side-apply", annotations: map[string]string{"kubectl.kubernetes.io/last-applied-configuration": "{}"}},
+	{name: "kubectl", manager: "kubectl-client-side-apply",
+		annotations: map[string]string{"kubectl.kubernetes.io/last-applied-configuration": "{}"}},
 	{name: "kubectl-server-side", manager: "kubectl", serverSide: true},
 	{name: "kubernetes-manifest", manager: "Terraform", serverSide: true},
 	{name: "kustomization-resource", manager: "Terraform"},

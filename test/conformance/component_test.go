@@ -232,7 +232,8 @@ func (c *componentOf) again(ctx context.Context) error {
 		return fmt.Errorf("the second plan fails: %w", err)
 	}
 	if !plan.NothingToDo {
-		return fmt.Errorf("the second plan is not empty: %s, status %s:\n%s", plan.Preview.Planned.Summary, c.prior.Status, diffOf(c.prior.Objects, plan.Preview.Planned.Objects))
+		return fmt.Errorf("the second plan is not empty: %s, status %s:\n%s", plan.Preview.Planned.Summary, c.prior.Status,
+			diffOf(c.prior.Objects, plan.Preview.Planned.Objects))
 	}
 	if strings.Contains(c.attrs.Manifests, "reapply-interval") {
 		// It may be due again by now.

@@ -149,7 +149,8 @@ func TestInvalidDependsOn(t *testing.T) {
 		},
 		"another format": {
 			[]string{dependent(configMap("a"), "ConfigMap/b")},
-			[]string{"ConfigMap/NAMESPACE/a", "config.kubernetes.io/depends-on", "expected 3 or 5 fields", "KIND/NAME for an object without a namespace"},
+			[]string{"ConfigMap/NAMESPACE/a", "config.kubernetes.io/depends-on", "expected 3 or 5 fields",
+				"KIND/NAME for an object without a namespace"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -186,7 +186,8 @@ func TestAnInjectedBundleStays(t *testing.T) {
 
 func TestADryRunKnowsTheRestOfTheApply(t *testing.T) {
 	t.Parallel()
-	const pod = "{apiVersion: v1, kind: Pod, metadata: {name: tool}, spec: {serviceAccountName: tool, containers: [{name: c, image: tool}]}}\n---\n"
+	const pod = "{apiVersion: v1, kind: Pod, metadata: {name: tool}, spec: {serviceAccountName: tool, containers: [{name: c, image: " +
+		"tool}]}}\n---\n"
 	const service = "---\n{apiVersion: v1, kind: Service, metadata: {name: %s}, spec: {type: NodePort, ports: [{port: 80, nodePort: %d}]}}"
 	const account = "{apiVersion: v1, kind: ServiceAccount, metadata: {name: tool}}\n"
 	r := newRig(t)

@@ -19,7 +19,8 @@ func TestRightsThatThePlanNames(t *testing.T) {
 		"all of them": {`{apiGroups: [""], resources: [configmaps], verbs: ["*"]}`, nil},
 		"none to delete": {
 			`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}`,
-			[]string{"Component NAMESPACE/c may lack 1 permission", "delete configmaps in namespace NAMESPACE   needed to delete ConfigMap/NAMESPACE/two"},
+			[]string{"Component NAMESPACE/c may lack 1 permission",
+				"delete configmaps in namespace NAMESPACE   needed to delete ConfigMap/NAMESPACE/two"},
 		},
 		"for the very object": {
 			`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}, ` +

@@ -32,7 +32,8 @@ func (f fixture) expectOperable() {
 	p.Access.Connect(connection)
 	expect := func(err error, want string) {
 		f.t.Helper()
-		if said := strings.Join(strings.Fields(out.String()), " "); err != nil || !strings.Contains(said, want) || strings.Contains(said, partOfSecret) {
+		if said := strings.Join(strings.Fields(out.String()), " "); err != nil || !strings.Contains(said, want) ||
+			strings.Contains(said, partOfSecret) {
 			f.t.Errorf("want %q and no secret; got %v\n%s", want, err, &out)
 		}
 		out.Reset()

@@ -69,7 +69,9 @@ func Start(t *testing.T, client dynamic.Interface) *Controller {
 // bring makes a type that takes everything, and waits until it is served.
 func bring(ctx context.Context, client dynamic.Interface, kind string, resource schema.GroupVersionResource) error {
 	definition := &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": map[string]any{"name": resource.GroupResource().String()},
+		"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": map[string]any{
+			"name": resource.GroupResource().String(),
+		},
 		"spec": map[string]any{
 			"group": group, "scope": "Namespaced", "names": map[string]any{"kind": kind, "plural": resource.Resource, "singular": strings.ToLower(kind)},
 			"versions": []any{map[string]any{
@@ -108,7 +110,9 @@ func (c *Controller) Service(ctx context.Context, namespace string) (string, err
 	pods := c.client.Resource(schema.GroupVersionResource{Version: "v1", Resource: "pods"}).Namespace(namespace)
 	pod, err := pods.Create(ctx, &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "v1", "kind": "Pod", "metadata": named,
-		"spec": map[string]any{"schedulerName": "nobody", "automountServiceAccountToken": false, "containers": []any{map[string]any{"name": "manager", "image": "none"}}},
+		"spec": map[string]any{
+			"schedulerName": "nobody", "automountServiceAccountToken": false, "containers": []any{map[string]any{"name": "manager", "image": "none"}},
+		},
 	}}, metav1.CreateOptions{})
 	if err != nil {
 		return "", err
@@ -130,7 +134,9 @@ func (c *Controller) Service(ctx context.Context, namespace string) (string, err
 			"targetRef": map[string]any{"kind": "Pod", "name": name, "namespace": namespace},
 		}},
 	}
-	services, slices := schema.GroupVersionResource{Version: "v1", Resource: "services"}, schema.GroupVersionResource{Group: "discovery.k8s.io", Version: "v1", Resource: "endpointslices"}
+	services, slices := schema.GroupVersionResource{Version: "v1", Resource: "services"}, schema.GroupVersionResource{
+		Group: "discovery.k8s.io", Version: "v1", Resource: "endpointslices",
+	}
 	_, err = c.client.Resource(services).Namespace(namespace).Create(ctx, &unstructured.Unstructured{Object: service}, metav1.CreateOptions{})
 	if err != nil {
 		return "", err
@@ -196,7 +202,8 @@ func (c *Controller) status(ctx context.Context, kind, namespace, name string, r
 	}
 	status["observedGeneration"] = object.GetGeneration()
 	status["conditions"] = []any{map[string]any{
-		"type": "Ready", "status": string(ready.Status), "reason": ready.Reason, "message": ready.Message, "observedGeneration": object.GetGeneration(), "lastTransitionTime": "2026-01-01T00:00:00Z",
+		"type": "Ready", "status": string(ready.Status), "reason": ready.Reason, "message": ready.Message,
+		"observedGeneration": object.GetGeneration(), "lastTransitionTime": "2026-01-01T00:00:00Z",
 	}}
 	object.Object["status"] = status
 	_, err = objects.UpdateStatus(ctx, object, metav1.UpdateOptions{})

@@ -101,7 +101,9 @@ func cleanEnvironment() []string {
 	var env []string
 	for _, entry := range os.Environ() {
 		name, _, _ := strings.Cut(entry, "=")
-		if name == "TF_DISABLE_PLUGIN_TLS" || !slices.Contains([]string{"KUBECONFIG", "HOME", "XDG_CACHE_HOME", "XDG_CONFIG_HOME", "TMPDIR"}, name) && !strings.HasPrefix(name, "KUBE_") && !strings.HasPrefix(name, "TF_") {
+		if name == "TF_DISABLE_PLUGIN_TLS" ||
+			!slices.Contains([]string{"KUBECONFIG", "HOME", "XDG_CACHE_HOME", "XDG_CONFIG_HOME", "TMPDIR"}, name) &&
+				!strings.HasPrefix(name, "KUBE_") && !strings.HasPrefix(name, "TF_") {
 			env = append(env, entry)
 		}
 	}

@@ -35,7 +35,8 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 		return &Result{}, err
 	}
 	s, ctx := planner.Access, cluster.Approve(ctx, p.Checked.Named)
-	r := &runner{planner: planner, access: s, ledger: ledger.Open(s, p), sink: s.Sink(p.Preview.Component.Identity()), events: record.NewEvents(s, p.Preview.Baseline.Store), exports: map[string]string{}}
+	r := &runner{planner: planner, access: s, ledger: ledger.Open(s, p), sink: s.Sink(p.Preview.Component.Identity()),
+		events: record.NewEvents(s, p.Preview.Baseline.Store), exports: map[string]string{}}
 	r.sink = r.sink.With(r.warnOfDeletedPod)
 	if !p.NothingToDo {
 		r.sink = r.sink.With(r.events.Write)
@@ -64,10 +65,12 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 		return &Result{}, err
 	}
 	observe.PrefetchSchemas(ctx, s, r.ledger.Record().Inventory)
-	r.sink.Emit(ctx, progress.Entered(record.ReasonApplying, fmt.Sprintf("revision %d: %s", p.Preview.Planned.Revision, p.Preview.Planned.Summary)))
+	r.sink.Emit(ctx, progress.Entered(record.ReasonApplying,
+		fmt.Sprintf("revision %d: %s", p.Preview.Planned.Revision, p.Preview.Planned.Summary)))
 	if err = r.awaitDependencies(ctx); err == nil {
 		err = r.run(ctx)
-	} else if p.Preview.Baseline.Prior != nil && p.Preview.Baseline.Record != nil && !record.IsRelease(p.Preview.Baseline.Record) && !errors.Is(context.Cause(ctx), fault.ErrLostLease) {
+	} else if p.Preview.Baseline.Prior != nil && p.Preview.Baseline.Record != nil && !record.IsRelease(p.Preview.Baseline.Record) &&
+		!errors.Is(context.Cause(ctx), fault.ErrLostLease) {
 		return &Result{}, r.withdraw(ctx, p.Preview.Baseline.Record, fault.OrUnstarted(ctx, err))
 	}
 	err = r.handle(ctx, fault.OrInterrupted(ctx, err))
@@ -76,7 +79,8 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 	result := r.result()
 	if warnings := excused(p.Preview.Component.OnNotReady, err); warnings != nil {
 		// Terraform requires the planned values. The next refresh reads the real ones.
-		result.Objects, result.Changes, result.Warnings, err = r.plan.Preview.Planned.Objects, r.plan.Preview.Planned.Changes, append(warnings, result.Warnings...), nil
+		result.Objects, result.Changes, result.Warnings, err = r.plan.Preview.Planned.Objects, r.plan.Preview.Planned.Changes,
+			append(warnings, result.Warnings...), nil
 	}
 	return result, fault.Midway(errors.Join(err, s.Throttled(ctx, err), failure))
 }
@@ -126,9 +130,11 @@ type runner struct {
 func (r *runner) follow(p *plan.Plan) {
 	r.plan = p
 	r.rollout = newRollout(&write.Writer{
-		Access: r.access, Peers: r.planner.Peers, Component: p.Preview.Component, Author: send.AuthorOf(p.Preview.Baseline.Found), Budget: r.budget, Sink: r.sink,
+		Access: r.access, Peers: r.planner.Peers, Component: p.Preview.Component, Author: send.AuthorOf(p.Preview.Baseline.Found),
+		Budget: r.budget, Sink: r.sink,
 		Successors: r.ledger,
-		Guard:      safeguard.NewSafeguard(r.access, r.planner.Peers, p.Preview.Baseline.Owner, p.Preview.Component, p.Checked.Removals), Webhooks: write.HasWebhooks(p.Checked.Changes),
+		Guard:      safeguard.NewSafeguard(r.access, r.planner.Peers, p.Preview.Baseline.Owner, p.Preview.Component, p.Checked.Removals),
+		Webhooks:   write.HasWebhooks(p.Checked.Changes),
 		Situation: func(change *decide.Change, ownership component.Ownership) decide.Situation {
 			return p.Circumstances().Situation(r.access, change, ownership)
 		},
@@ -161,7 +167,8 @@ func (r *runner) begin(ctx context.Context) error {
 	err := r.ledger.Save(ctx)
 	if cluster.ReasonOf(err) == cluster.Conflict && err != nil {
 		return fault.ComponentErrorf("Another run is changing the component",
-			"Another run has changed the record of component %s: %w. Nothing was applied. Run terraform plan again when the other run is over.", r.plan.Preview.Component, err)
+			"Another run has changed the record of component %s: %w. Nothing was applied. "+
+				"Run terraform plan again when the other run is over.", r.plan.Preview.Component, err)
 	}
 	return r.access.ConnectionError(err)
 }

@@ -53,7 +53,8 @@ func Delete(ctx context.Context, s *session.Access, peers *session.Peers, reques
 	events := record.NewEvents(s, here.Store)
 	defer events.Wait()
 	defer lease.Release(ctx)
-	d := &deletion{Deletion: request, access: s, peers: peers, owner: here.Owner, store: here.Store, recorded: here.Record != nil, lease: lease, sink: s.Sink(request.Identity)}
+	d := &deletion{Deletion: request, access: s, peers: peers, owner: here.Owner, store: here.Store, recorded: here.Record != nil,
+		lease: lease, sink: s.Sink(request.Identity)}
 	if d.recorded {
 		d.sink = d.sink.With(events.Write)
 	} else {
@@ -166,7 +167,9 @@ func (d *deletion) prepare(ctx context.Context) error {
 		return err
 	}
 	d.warnings = append(d.warnings, strayed...)
-	c := component.Component{Namespace: d.Identity.Namespace, Name: d.Identity.Name, Handling: component.Handling{SkipSafeguards: d.SkipSafeguards}}
+	c := component.Component{
+		Namespace: d.Identity.Namespace, Name: d.Identity.Name, Handling: component.Handling{SkipSafeguards: d.SkipSafeguards},
+	}
 	guard := safeguard.NewDeletionSafeguard(d.access, d.peers, d.owner, c, d.ledger.Record())
 	guard.Expect(removals)
 	if err := guard.CheckAll(ctx, removals); err != nil {

@@ -86,7 +86,8 @@ func (r *runner) enterExport(name, value string) error {
 	r.exports[name] = planned
 	r.warnings = append(r.warnings, fault.Warning{
 		Title: fmt.Sprintf("An exported value of component %s has changed since the plan", r.plan.Preview.Component),
-		Lines: []string{fmt.Sprintf(" %s: %q -> %q. This run still uses the planned value. The next plan shows the new value.", name, planned, value)},
+		Lines: []string{fmt.Sprintf(" %s: %q -> %q. This run still uses the planned value. The next plan shows the new value.", name,
+			planned, value)},
 	})
 	return nil
 }

@@ -62,7 +62,9 @@ func mark(ctx context.Context, s *session.Access, item *record.Item, live *unstr
 	marks.SetLabels(map[string]string{s.Marks().Owner(): owner.Hash})
 	marks.SetAnnotations(map[string]string{s.Marks().Owner(): owner.ID, s.Marks().Digest(): item.Digest})
 	if _, err = s.Cluster.Apply(ctx, served, marks, cluster.Persist); err != nil && !cluster.IsGone(err) {
-		return &fault.ObjectError{ID: item.ID, Title: "Object cannot be taken over", Err: &fault.ServerError{Text: s.ServerText(item.ID, err), Cause: err}}
+		return &fault.ObjectError{
+			ID: item.ID, Title: "Object cannot be taken over", Err: &fault.ServerError{Text: s.ServerText(item.ID, err), Cause: err},
+		}
 	}
 	return nil
 }

@@ -12,7 +12,9 @@ import (
 )
 
 func TestWhichRemovalsWaitForPods(t *testing.T) {
-	pod := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Pod", "spec": map[string]any{"serviceAccountName": "named"}}}
+	pod := &unstructured.Unstructured{
+		Object: map[string]any{"apiVersion": "v1", "kind": "Pod", "spec": map[string]any{"serviceAccountName": "named"}},
+	}
 	for name, c := range map[string]struct {
 		id           object.ID
 		orphan, want bool
@@ -23,7 +25,8 @@ func TestWhichRemovalsWaitForPods(t *testing.T) {
 		"no object that stays anyway":        {id: object.ID{Kind: "ConfigMap"}, orphan: true},
 		"no kind that pods cannot name":      {id: object.ID{Kind: "Service"}},
 	} {
-		items := postponable([]*record.Removal{{Item: record.Item{ID: c.id}, Orphan: c.orphan}}, []*decide.Change{{Want: &component.Want{Object: pod}}})
+		items := postponable([]*record.Removal{{Item: record.Item{ID: c.id}, Orphan: c.orphan}},
+			[]*decide.Change{{Want: &component.Want{Object: pod}}})
 		if got := len(items) == 1; got != c.want {
 			t.Errorf("%s: got %v", name, got)
 		}

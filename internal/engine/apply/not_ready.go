@@ -22,8 +22,11 @@ import (
 // notReady returns the error about objects that have failed or are not ready in time. The apply or the
 // deletion adds its advice.
 func (r *rollout) notReady(ctx context.Context, wave progress.Wave, unready []*wait.Target) *fault.NotReadyError {
-	lines := slices.Concat(progressLines(wave, len(unready), r.unapplied), []string{""}, wait.Explain(ctx, r.access, unready), r.deleteFailed(ctx, unready), r.failedJobs(unready))
-	return &fault.NotReadyError{Component: r.component.String(), Waited: r.budget.Elapsed(), Failed: slices.ContainsFunc(unready, (*wait.Target).HasFailed), Lines: lines}
+	lines := slices.Concat(progressLines(wave, len(unready), r.unapplied), []string{""}, wait.Explain(ctx, r.access, unready),
+		r.deleteFailed(ctx, unready), r.failedJobs(unready))
+	return &fault.NotReadyError{
+		Component: r.component.String(), Waited: r.budget.Elapsed(), Failed: slices.ContainsFunc(unready, (*wait.Target).HasFailed), Lines: lines,
+	}
 }
 
 // stillUnready reads the written objects that no step has waited for, and returns those that are not
@@ -53,7 +56,8 @@ func (r *rollout) stillUnready(ctx context.Context) []*wait.Target {
 // blameUnready explains why instances could not be read or written until the deadline. If other objects
 // of their wave are not ready, the operator is probably among them.
 func (r *rollout) blameUnready(ctx context.Context, step schedule.Step, err error) error {
-	if err == nil || ctx.Err() != nil || cluster.IsUnreachable(err) || r.access.Now().Before(r.budget.Deadline()) || !slices.ContainsFunc(step.Changes, schedule.ComesLate) {
+	if err == nil || ctx.Err() != nil || cluster.IsUnreachable(err) || r.access.Now().Before(r.budget.Deadline()) ||
+		!slices.ContainsFunc(step.Changes, schedule.ComesLate) {
 		return err
 	}
 	unready := r.stillUnready(ctx)
@@ -89,8 +93,10 @@ func (r *rollout) deleteFailed(ctx context.Context, unready []*wait.Target) []st
 func (r *rollout) failedJobs(unready []*wait.Target) []string {
 	var lines []string
 	for _, t := range unready {
-		if t.HasFailed() && t.Change.ID.GroupKind() == object.JobKind && t.Change.Policies.Update != component.UpdateRecreate && !t.Change.Policies.DeleteFailed {
-			lines = append(lines, fmt.Sprintf(" The template of %s is immutable. To run a corrected Job, annotate it with %s/update-policy: recreate.", t.Change.ID, r.access.Options.AnnotationPrefix))
+		if t.HasFailed() && t.Change.ID.GroupKind() == object.JobKind && t.Change.Policies.Update != component.UpdateRecreate &&
+			!t.Change.Policies.DeleteFailed {
+			lines = append(lines, fmt.Sprintf(" The template of %s is immutable. "+
+				"To run a corrected Job, annotate it with %s/update-policy: recreate.", t.Change.ID, r.access.Options.AnnotationPrefix))
 		}
 	}
 	return lines
@@ -113,7 +119,8 @@ func progressLines(wave progress.Wave, unready int, unapplied []*decide.Change) 
 	for i, change := range unapplied {
 		names[i] = change.ID.String()
 	}
-	return append(lines, fmt.Sprintf(" %s held back: %s.", fault.Counted(len(names), "object of this wave is", "objects of this wave are"), fault.Listed(names)))
+	return append(lines, fmt.Sprintf(" %s held back: %s.", fault.Counted(len(names), "object of this wave is", "objects of this wave are"),
+		fault.Listed(names)))
 }
 
 // applyAdvice returns what to do about an apply that is not ready, and is not rolled back. tainted
@@ -121,7 +128,8 @@ func progressLines(wave progress.Wave, unready int, unapplied []*decide.Change) 
 func applyAdvice(tainted bool) []string {
 	lines := []string{"", " The provider has recorded the applied objects. Correct the cause and run terraform apply again to continue."}
 	if tainted {
-		lines = append(lines, " The next plan shows a replacement of this resource, because its first creation failed. The replacement destroys nothing.",
+		lines = append(lines, " The next plan shows a replacement of this resource, because its first creation failed. "+
+			"The replacement destroys nothing.",
 			" To get an update instead, for example because of prevent_destroy, run terraform untaint first.")
 	}
 	return lines
@@ -133,5 +141,6 @@ func hookAdvice(event string) string {
 	if event == render.PostDelete {
 		done = "The objects of the component are already deleted."
 	}
-	return fmt.Sprintf(" %s Correct the cause and run the same command again, which repeats the %s hooks. To delete the component without hooks, apply skip_delete_hooks = true first.", done, event)
+	return fmt.Sprintf(" %s Correct the cause and run the same command again, which repeats the %s hooks. "+
+		"To delete the component without hooks, apply skip_delete_hooks = true first.", done, event)
 }

@@ -46,8 +46,10 @@ func newRollout(w *write.Writer, l *ledger.Ledger) *rollout {
 	id, owner := w.Component.Identity(), w.Author.Owner
 	return &rollout{
 		access: w.Access, component: w.Component, ledger: l, budget: w.Budget, sink: w.Sink, writer: w,
-		waiter:  &wait.Waiter{Access: w.Access, Component: id, Owner: owner, Budget: w.Budget, Sink: w.Sink},
-		remover: prune.Remover{Access: w.Access, Sink: w.Sink, Owner: owner, Guard: w.Guard, Timeout: w.Component.ReadyTimeout, Spared: &prune.Spared{}},
+		waiter: &wait.Waiter{Access: w.Access, Component: id, Owner: owner, Budget: w.Budget, Sink: w.Sink},
+		remover: prune.Remover{
+			Access: w.Access, Sink: w.Sink, Owner: owner, Guard: w.Guard, Timeout: w.Component.ReadyTimeout, Spared: &prune.Spared{},
+		},
 	}
 }
 
@@ -246,7 +248,8 @@ func actionsIn(changes []*decide.Change) string {
 	for _, kind := range []struct {
 		action decide.Action
 		text   string
-	}{{decide.Create, "to create"}, {decide.Adopt, "to adopt"}, {decide.Update, "to update"}, {decide.Recreate, "to recreate"}, {decide.Patch, "to patch"}, {decide.Keep, "unchanged"}, {decide.Await, "to wait for"}} {
+	}{{decide.Create, "to create"}, {decide.Adopt, "to adopt"}, {decide.Update, "to update"}, {decide.Recreate, "to recreate"},
+		{decide.Patch, "to patch"}, {decide.Keep, "unchanged"}, {decide.Await, "to wait for"}} {
 		if n := counts[kind.action]; n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, kind.text))
 		}

@@ -40,7 +40,8 @@ func (r *runner) deleteAsPlanned(ctx context.Context, unwanted check.Unwanted) e
 	marks := r.access.Marks()
 	for attempt := 1; ; attempt++ {
 		live, err := r.access.Get(ctx, unwanted.Type, unwanted.Removal.Item.ID)
-		if err != nil || live == nil || live.GetUID() != unwanted.Live.GetUID() || marks.OwnerOf(live) != marks.OwnerOf(unwanted.Live) || live.GetDeletionTimestamp() != nil {
+		if err != nil || live == nil || live.GetUID() != unwanted.Live.GetUID() || marks.OwnerOf(live) != marks.OwnerOf(unwanted.Live) ||
+			live.GetDeletionTimestamp() != nil {
 			return err
 		}
 		err = r.access.Cluster.DeleteUnchanged(ctx, unwanted.Type, live, cluster.Background)

@@ -45,7 +45,8 @@ func PoliciesOf(obj *unstructured.Unstructured, prefix string, defaults Defaults
 		p.StatusHints.Suspended, _, _ = unstructured.NestedBool(obj.Object, "spec", "suspend")
 	}
 	if p.Update == UpdatePatch && (p.Reconcile != ReconcileOnObjectChange || p.PurgeOrder != nil || p.StatusHints.RunsOnce) {
-		r.problems = append(r.problems, errors.New("an object with update-policy: patch cannot be a Helm hook, or have a reconcile-policy or purge-order. Remove one of the annotations"))
+		r.problems = append(r.problems, errors.New("an object with update-policy: patch cannot be a Helm hook, or have a reconcile-policy or "+
+			"purge-order. Remove one of the annotations"))
 	}
 	return p, r.problems
 }
@@ -115,7 +116,8 @@ func (r *annotationReader) value(name string) (key, value string) {
 	key, value = object.Annotation(r.annotations, r.prefix, name)
 	theirs := object.OperatorPrefix + "/" + name
 	if other, both := r.annotations[theirs]; both && !sameSpelling(value, other) {
-		r.problems = append(r.problems, fmt.Errorf("%s is %q, but %s is %q: remove one of them, or give both the same value", key, value, theirs, other))
+		r.problems = append(r.problems, fmt.Errorf("%s is %q, but %s is %q: remove one of them, or give both the same value", key, value,
+			theirs, other))
 	}
 	return key, value
 }
@@ -221,7 +223,8 @@ func (r *annotationReader) dependsOn() []object.ID {
 	}
 	named, err := dependson.ParseDependencySet(text)
 	if err != nil {
-		r.problems = append(r.problems, fmt.Errorf("%s: %w; write GROUP/namespaces/NAMESPACE/KIND/NAME, or GROUP/KIND/NAME for an object without a namespace", DependsOnAnnotation, err))
+		r.problems = append(r.problems, fmt.Errorf("%s: %w; write GROUP/namespaces/NAMESPACE/KIND/NAME, or GROUP/KIND/NAME for an object "+
+			"without a namespace", DependsOnAnnotation, err))
 	}
 	var ids []object.ID
 	for _, found := range named {

@@ -121,7 +121,8 @@ func TestPoliciesOfComponentOperatorAreUnderstood(t *testing.T) {
 		obj.SetAnnotations(map[string]string{object.AnnotationPrefix + "/delete-policy": ours, object.OperatorPrefix + "/delete-policy": theirs})
 	}
 	obj.SetAnnotations(map[string]string{object.OperatorPrefix + "/delete-policy": "orphan"})
-	if got, problems := PoliciesOf(obj, object.AnnotationPrefix, componentDefaults()); got.Delete != DeleteOrphan || !got.DeleteExplicit || len(problems) > 0 {
+	if got, problems := PoliciesOf(obj, object.AnnotationPrefix, componentDefaults()); got.Delete != DeleteOrphan || !got.DeleteExplicit ||
+		len(problems) > 0 {
 		t.Errorf("got %v (%v)", got.Delete, problems)
 	}
 	annotate("orphan-on-apply", "OrphanOnApply")
@@ -174,7 +175,9 @@ func TestRecreateReachesWhatHoldsOthersOnlyByAnnotation(t *testing.T) {
 		"CustomResourceDefinition.apiextensions.k8s.io": UpdateSSAOverride, "Job.batch": UpdateRecreate, "ConfigMap": UpdateRecreate,
 	} {
 		of := func(byDefault UpdatePolicy, annotations map[string]string) UpdatePolicy {
-			p, problems := PoliciesOf(annotated(schema.ParseGroupKind(kind).WithVersion("v1"), annotations), object.AnnotationPrefix, Defaults{Update: byDefault})
+			p, problems := PoliciesOf(annotated(schema.ParseGroupKind(kind).WithVersion("v1"), annotations), object.AnnotationPrefix, Defaults{
+				Update: byDefault,
+			})
 			if len(problems) > 0 {
 				t.Error(problems)
 			}
@@ -204,7 +207,8 @@ func TestDependsOnAnnotation(t *testing.T) {
 
 func TestUnknownAnnotations(t *testing.T) {
 	const theirs = object.OperatorPrefix + "/order"
-	got := UnknownAnnotations(map[string]string{"our.example/apply-order": "", "our.example/order": "", "other.example/order": "", theirs: ""}, "our.example")
+	got := UnknownAnnotations(map[string]string{"our.example/apply-order": "", "our.example/order": "", "other.example/order": "", theirs: ""},
+		"our.example")
 	if diff := cmp.Diff([]string{theirs, "our.example/order"}, got); diff != "" {
 		t.Error(diff)
 	}

@@ -118,14 +118,16 @@ const (
 
 // Values of the policies that the attributes of a component accept.
 var (
-	AdoptionPolicies          = []string{string(AdoptIfUnowned), string(AdoptNever), string(AdoptAlways)}
-	UpdatePolicies            = []string{string(UpdateSSAOverride), string(UpdateSSAMerge), string(UpdateReplace), string(UpdateRecreate), string(UpdateRecreateIfImmutable)}
+	AdoptionPolicies = []string{string(AdoptIfUnowned), string(AdoptNever), string(AdoptAlways)}
+	UpdatePolicies   = []string{string(UpdateSSAOverride), string(UpdateSSAMerge), string(UpdateReplace), string(UpdateRecreate),
+		string(UpdateRecreateIfImmutable)}
 	DeletePolicies            = []string{string(DeleteDelete), string(DeleteOrphan)}
 	WaitPolicies              = []string{string(WaitReady), string(WaitApplied)}
 	NotReadyPolicies          = []string{string(NotReadyIsError), string(NotReadyIsWarning), string(NotReadyRollsBack)}
 	MissingNamespacesPolicies = []string{string(CreateMissingNamespaces), string(DoNotCreateMissingNamespaces)}
 
-	reconcilePolicies    = []string{string(ReconcileOnObjectChange), string(ReconcileOnObjectOrComponentChange), string(ReconcileOnce), string(ReconcileIfAbsent), string(ReconcileNever), string(ReconcileAbsent)}
+	reconcilePolicies = []string{string(ReconcileOnObjectChange), string(ReconcileOnObjectOrComponentChange), string(ReconcileOnce),
+		string(ReconcileIfAbsent), string(ReconcileNever), string(ReconcileAbsent)}
 	objectUpdatePolicies = append(slices.Clone(UpdatePolicies), string(UpdatePatch))
 	objectDeletePolicies = []string{string(DeleteDelete), string(DeleteOrphan), string(DeleteOrphanOnApply), string(DeleteOrphanOnDelete)}
 )

@@ -26,7 +26,9 @@ func (r Readiness) For(kind schema.GroupKind) status.ProviderRules {
 		pattern, ok := ParseTypePattern(text)
 		return ok && pattern.Matches(kind)
 	}
-	return status.ProviderRules{ReadyWhen: combined(r.ReadyWhen, "&&", matches), FailedWhen: combined(r.FailedWhen, "||", matches), KstatusOnly: r.KstatusOnly}
+	return status.ProviderRules{
+		ReadyWhen: combined(r.ReadyWhen, "&&", matches), FailedWhen: combined(r.FailedWhen, "||", matches), KstatusOnly: r.KstatusOnly,
+	}
 }
 
 // combined joins the expressions whose patterns match with an operator of CEL.

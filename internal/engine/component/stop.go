@@ -53,7 +53,8 @@ func SwitchOf(kind schema.GroupKind) (field Switch, ok bool) {
 // creation, because nothing would start them again. DaemonSets are only stopped on request.
 func (w *Want) Stop(daemonSets bool) *Want {
 	field, ok := SwitchOf(w.ID.GroupKind())
-	if !ok || w.IsPatch() || w.Policies.StatusHints.RunsOnce || w.Policies.Reconcile.WritesOnce() || w.ID.GroupKind() == object.DaemonSetKind && !daemonSets {
+	if !ok || w.IsPatch() || w.Policies.StatusHints.RunsOnce || w.Policies.Reconcile.WritesOnce() ||
+		w.ID.GroupKind() == object.DaemonSetKind && !daemonSets {
 		return w
 	}
 	stopped := *w

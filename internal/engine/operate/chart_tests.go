@@ -40,7 +40,8 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 		return nil, follow.NotRecorded(rec, "tests")
 	}
 	if len(rec.Tests) == 0 {
-		return []fault.Warning{{Title: fmt.Sprintf("Component %s has no tests", rec.Identity()), Lines: []string{" Its source has no Helm hook for the event test."}}}, nil
+		return []fault.Warning{{Title: fmt.Sprintf("Component %s has no tests", rec.Identity()),
+			Lines: []string{" Its source has no Helm hook for the event test."}}}, nil
 	}
 	live, err := health.ReadLive(ctx, o.Access.Self(), rec, rec.Owner())
 	if err != nil {
@@ -110,7 +111,8 @@ func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, err
 		return false, nil
 	}
 	if !render.IsTestHook(live) || owner.Hash != "" && !ours {
-		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run", Err: errors.New("the object exists, and no earlier test has left it: " + owner.Describe()),
+		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run",
+			Err:    errors.New("the object exists, and no earlier test has left it: " + owner.Describe()),
 			Advice: "Delete the object, or rename the test."}
 	}
 	if want.IsTask() && status.Of(live, status.Hints{RunsOnce: true}).State == status.InProgress && !r.hasCreated(live) {
@@ -124,14 +126,17 @@ func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, err
 	ctx, cancel := context.WithDeadline(ctx, r.budget.Deadline())
 	defer cancel()
 	if err := s.Cluster.AwaitGone(ctx, want.Type, want.ID.Namespace, want.ID.Name, live.GetUID()); err != nil {
-		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run", Err: errors.New("the object of an earlier test is still being deleted")}
+		return false, &fault.ObjectError{
+			ID: want.ID, Title: "Test cannot run", Err: errors.New("the object of an earlier test is still being deleted"),
+		}
 	}
 	return true, nil
 }
 
 // hasCreated reports whether an earlier run of the component's tests has created an object.
 func (r *testRun) hasCreated(live *unstructured.Unstructured) bool {
-	return slices.ContainsFunc(live.GetOwnerReferences(), func(owner metav1.OwnerReference) bool { return owner.Name == record.SecretName(r.Record.Name) })
+	return slices.ContainsFunc(live.GetOwnerReferences(),
+		func(owner metav1.OwnerReference) bool { return owner.Name == record.SecretName(r.Record.Name) })
 }
 
 // create creates the object of a test, and replaces it with the live one.
@@ -141,7 +146,9 @@ func (r *testRun) create(ctx context.Context, want *component.Want) error {
 	if store := record.OpenStore(s, rec.Namespace, rec.Name); want.ID.Namespace == rec.Namespace {
 		if found, err := store.Load(ctx); err == nil && found != nil {
 			ref := store.Reference()
-			want.Object.SetOwnerReferences(append(want.Object.GetOwnerReferences(), metav1.OwnerReference{APIVersion: ref.APIVersion, Kind: ref.Kind, Name: ref.Name, UID: ref.UID}))
+			want.Object.SetOwnerReferences(append(want.Object.GetOwnerReferences(), metav1.OwnerReference{
+				APIVersion: ref.APIVersion, Kind: ref.Kind, Name: ref.Name, UID: ref.UID,
+			}))
 		}
 	}
 	// An interrupt must not lose the answer, because the object has to be deleted.

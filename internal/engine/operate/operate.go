@@ -51,13 +51,15 @@ func (o Operator) Await(ctx context.Context) error {
 // that has done so, if that triggers the action.
 func (o Operator) resting(omitted string) []fault.Warning {
 	if reason := o.Record.Reason; reason == record.StatusSuspended || reason == component.StatusStopped {
-		return []fault.Warning{{Title: "Component " + o.Record.Identity().String() + " is " + strings.ToLower(reason), Lines: []string{" " + omitted}}}
+		return []fault.Warning{{Title: "Component " + o.Record.Identity().String() + " is " + strings.ToLower(reason),
+			Lines: []string{" " + omitted}}}
 	}
 	return nil
 }
 
 // hiddenLogs says why there are no logs.
-const hiddenLogs = "Logs are hidden, because the component has secret inputs that this run does not know. To show them anyway, set show_logs = true."
+const hiddenLogs = "Logs are hidden, because the component has secret inputs that this run does not know. " +
+	"To show them anyway, set show_logs = true."
 
 // withLogAdvice adds a remark about hidden logs to an error about objects that are not ready.
 func withLogAdvice(err error, hidden bool) error {

@@ -81,11 +81,14 @@ func (pl Planner) checked(ctx context.Context, v preview.Preview, options Option
 		return p, err
 	}
 	if p.NothingToDo && !options.Apply {
-		p.Checked.Warnings = notice.Warnings(p.Preview.Component.String(), slices.Concat(notice.KeptInState(p.Preview), notice.Unused(p.Preview.Desired.Rendered), awaited.Notices))
+		p.Checked.Warnings = notice.Warnings(p.Preview.Component.String(),
+			slices.Concat(notice.KeptInState(p.Preview), notice.Unused(p.Preview.Desired.Rendered), awaited.Notices))
 		return p, nil
 	}
 	waits, unread := check.Dependencies(ctx, pl.Access, p.Preview.Component, p.Preview.Needs())
-	p.Checked, err = pl.Run(ctx, check.Request{Preview: p.Preview, Options: options, Awaited: awaited, NothingToDo: p.NothingToDo, Replaced: p.Replaced})
+	p.Checked, err = pl.Run(ctx, check.Request{
+		Preview: p.Preview, Options: options, Awaited: awaited, NothingToDo: p.NothingToDo, Replaced: p.Replaced,
+	})
 	p.Preview.Planned = p.Preview.Planned.WithAdoptions(p.Checked.Changes, options.Approved)
 	p.Preview.Baseline.Owner.FormerMarks = p.hasFormerMarks(pl.Access.Marks())
 	p.Checked.Warnings = slices.Concat(existing, waits, p.Checked.Warnings)
@@ -127,7 +130,9 @@ func (pl Planner) Continue(ctx context.Context, p *Plan, rec *record.Record, fou
 		}
 	}
 	awaited, unread := check.ReadAwaited(ctx, pl.Access, v.Component, v.Desired.Rendered, false)
-	result, err := pl.Run(ctx, check.Request{Preview: v, Options: Options{Apply: true, Approved: approved}, Awaited: awaited, Replaced: p.Replaced, Done: done})
+	result, err := pl.Run(ctx, check.Request{
+		Preview: v, Options: Options{Apply: true, Approved: approved}, Awaited: awaited, Replaced: p.Replaced, Done: done,
+	})
 	v.Planned = v.Planned.WithAdoptions(result.Changes, approved)
 	return &Plan{Preview: v, Checked: result, Replaced: p.Replaced}, errors.Join(unread, err)
 }

@@ -20,7 +20,8 @@ import (
 
 const (
 	settings = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {k: '${V}'}}"
-	workload = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, annotations: {terraform-provider-component/apply-order: '1', uid: '${UID}'}}, spec: {replicas: 2}}"
+	workload = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, annotations: {terraform-provider-component/apply-order: '1', " +
+		"uid: '${UID}'}}, spec: {replicas: 2}}"
 )
 
 func web() component.Component {
@@ -58,14 +59,26 @@ func TestRevisions(t *testing.T) {
 		drift  func(objects map[string]string)
 		want   string
 	}{
-		"nothing changes":                   {want: "1 Ready [] nothing to change"},
-		"a manifest changes":                {change: func(c *component.Component) { c.PostBuild.Substitute["V"] = "two" }, want: "2 Ready [] 1 to update"},
-		"an object leaves":                  {change: func(c *component.Component) { c.Source = source.Files{"a.yaml": settings} }, want: "2 Ready [] 1 to delete"},
-		"a variable is unknown":             {change: func(c *component.Component) { c.Unresolved = []string{"V"} }, want: "2 Ready [ConfigMap/n/a] 1 to update"},
-		"a stop is no revision":             {change: func(c *component.Component) { c.Stopped = true }, want: "1 Stopped [] 1 to update"},
-		"a suspended change is none":        {change: func(c *component.Component) { c.Suspend, c.PostBuild.Substitute["V"] = true, "two" }, want: "1 Suspended [] suspended: 1 to update"},
-		"drift is none":                     {drift: func(objects map[string]string) { objects["ConfigMap/n/a"] = "{}" }, want: "1 Ready [] 1 to update"},
-		"an export is lost with its object": {drift: func(objects map[string]string) { delete(objects, "ConfigMap/n/a") }, want: "2 Ready [Deployment.apps/n/d] 1 to create, 1 to update"},
+		"nothing changes": {want: "1 Ready [] nothing to change"},
+		"a manifest changes": {
+			change: func(c *component.Component) { c.PostBuild.Substitute["V"] = "two" }, want: "2 Ready [] 1 to update",
+		},
+		"an object leaves": {
+			change: func(c *component.Component) { c.Source = source.Files{"a.yaml": settings} }, want: "2 Ready [] 1 to delete",
+		},
+		"a variable is unknown": {
+			change: func(c *component.Component) { c.Unresolved = []string{"V"} }, want: "2 Ready [ConfigMap/n/a] 1 to update",
+		},
+		"a stop is no revision": {change: func(c *component.Component) { c.Stopped = true }, want: "1 Stopped [] 1 to update"},
+		"a suspended change is none": {
+			change: func(c *component.Component) { c.Suspend, c.PostBuild.Substitute["V"] = true, "two" }, want: "1 Suspended [] suspended: 1 to update",
+		},
+		"drift is none": {
+			drift: func(objects map[string]string) { objects["ConfigMap/n/a"] = "{}" }, want: "1 Ready [] 1 to update",
+		},
+		"an export is lost with its object": {
+			drift: func(objects map[string]string) { delete(objects, "ConfigMap/n/a") }, want: "2 Ready [Deployment.apps/n/d] 1 to create, 1 to update",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			wanted, prior := web(), applied(t)
@@ -77,7 +90,8 @@ func TestRevisions(t *testing.T) {
 			}
 			before := fmt.Sprint(wanted, *prior)
 			p := planOffline(t, wanted, prior)
-			if diff := cmp.Diff(c.want, fmt.Sprintf("%d %s %v %s", p.Revision, p.Status, slices.Sorted(maps.Keys(p.UnknownContent)), p.Summary)); diff != "" {
+			if diff := cmp.Diff(c.want, fmt.Sprintf("%d %s %v %s", p.Revision, p.Status, slices.Sorted(maps.Keys(p.UnknownContent)),
+				p.Summary)); diff != "" {
 				t.Error(diff)
 			}
 			if fmt.Sprint(wanted, *prior) != before {

@@ -23,10 +23,12 @@ func TestClusterSettings(t *testing.T) {
 	if eu.Config.Host != "https://eu" || eu.Config.Token != "eu-token" || len(eu.Config.ConfigPaths) > 0 || eu.Config.Name != "eu" {
 		t.Errorf("eu is %+v", eu)
 	}
-	if us.Config.ConfigPaths[0] != "/us" || us.Config.Context != "x" || us.Config.Token != "" || us.Config.Fallback.Token != "" || us.ID != "us-1" {
+	if us.Config.ConfigPaths[0] != "/us" || us.Config.Context != "x" || us.Config.Token != "" || us.Config.Fallback.Token != "" ||
+		us.ID != "us-1" {
 		t.Errorf("us is %+v", us)
 	}
-	if diff := cmp.Diff(&component.Reference{Kind: "Secret", Namespace: "vc", Name: "kubeconfig", Key: "kubeconfig"}, vc.Secret); diff != "" || vc.ConfigError != nil {
+	if diff := cmp.Diff(&component.Reference{Kind: "Secret", Namespace: "vc", Name: "kubeconfig", Key: "kubeconfig"}, vc.Secret); diff != "" ||
+		vc.ConfigError != nil {
 		t.Errorf("vc: %s %v", diff, vc.ConfigError)
 	}
 	if diff := cmp.Diff([]string{`cluster["later"].host`}, have.Clusters["later"].Unknown); diff != "" {

@@ -121,8 +121,9 @@ func TestUnknown(t *testing.T) {
 		"everything is known": {attributes{"kubernetes": attributes{"host": "h"}}, nil},
 		"the block":           {attributes{"kubernetes": notKnown{}}, []string{"kubernetes"}},
 		"a part of a list":    {attributes{"kubernetes": attributes{"config_paths": []any{"/a", notKnown{}}}}, []string{"kubernetes.config_paths"}},
-		"a part of exec":      {attributes{"kubernetes": attributes{"exec": attributes{"command": "c", "args": []any{notKnown{}}}}}, []string{"kubernetes.exec"}},
-		"insecure":            {attributes{"kubernetes": attributes{"insecure": notKnown{}}}, []string{"kubernetes.insecure"}},
+		"a part of exec": {attributes{"kubernetes": attributes{"exec": attributes{"command": "c", "args": []any{notKnown{}}}}},
+			[]string{"kubernetes.exec"}},
+		"insecure": {attributes{"kubernetes": attributes{"insecure": notKnown{}}}, []string{"kubernetes.insecure"}},
 		"several": {
 			attributes{
 				"kubernetes": attributes{"token": notKnown{}}, "annotation_prefix": notKnown{}, "field_manager": notKnown{}, "cluster_id": notKnown{},
@@ -156,7 +157,9 @@ func TestBlockAndEnvironment(t *testing.T) {
 	}{
 		"config_path": {attributes{"config_path": "/a"}, nil, cluster.Config{ConfigPaths: []string{"/a"}}},
 		"config_path beats both variables": {
-			attributes{"config_path": "/a"}, map[string]string{"KUBE_CONFIG_PATH": "/b", "KUBE_CONFIG_PATHS": "/c"}, cluster.Config{ConfigPaths: []string{"/a"}},
+			attributes{"config_path": "/a"}, map[string]string{"KUBE_CONFIG_PATH": "/b", "KUBE_CONFIG_PATHS": "/c"}, cluster.Config{
+				ConfigPaths: []string{"/a"},
+			},
 		},
 		"config_paths beats both variables": {
 			attributes{"config_paths": []any{"/a", "/b"}}, map[string]string{"KUBE_CONFIG_PATH": "/c", "KUBE_CONFIG_PATHS": "/d"},
@@ -202,10 +205,14 @@ func TestBlockAndEnvironment(t *testing.T) {
 			attributes{"client_certificate": "x"}, credentials, cluster.Config{Connection: cluster.Connection{ClientCertificate: "x", ClientKey: "k"}},
 		},
 		"a user beats a token of the environment": {
-			attributes{"username": "me", "password": "p"}, map[string]string{"KUBE_TOKEN": "t"}, cluster.Config{Connection: cluster.Connection{Username: "me", Password: "p"}},
+			attributes{"username": "me", "password": "p"}, map[string]string{"KUBE_TOKEN": "t"}, cluster.Config{
+				Connection: cluster.Connection{Username: "me", Password: "p"},
+			},
 		},
 		"a token beats a user of the environment": {
-			attributes{"token": "x"}, map[string]string{"KUBE_USER": "me", "KUBE_PASSWORD": "p"}, cluster.Config{Connection: cluster.Connection{Token: "x"}},
+			attributes{"token": "x"}, map[string]string{"KUBE_USER": "me", "KUBE_PASSWORD": "p"}, cluster.Config{
+				Connection: cluster.Connection{Token: "x"},
+			},
 		},
 		"insecure":      {attributes{"insecure": true}, nil, cluster.Config{Connection: cluster.Connection{Insecure: true}}},
 		"KUBE_INSECURE": {nil, map[string]string{"KUBE_INSECURE": "1"}, cluster.Config{Connection: cluster.Connection{Insecure: true}}},
@@ -214,7 +221,9 @@ func TestBlockAndEnvironment(t *testing.T) {
 			cluster.Config{Connection: cluster.Connection{ClusterCACertificate: "ca"}},
 		},
 		"insecure beats an authority of the environment": {
-			attributes{"insecure": true}, map[string]string{"KUBE_CLUSTER_CA_CERT_DATA": "ca"}, cluster.Config{Connection: cluster.Connection{Insecure: true}},
+			attributes{"insecure": true}, map[string]string{"KUBE_CLUSTER_CA_CERT_DATA": "ca"}, cluster.Config{
+				Connection: cluster.Connection{Insecure: true},
+			},
 		},
 		"an authority beats KUBE_INSECURE": {
 			attributes{"cluster_ca_certificate": "ca"}, map[string]string{"KUBE_INSECURE": "true"},

@@ -77,7 +77,8 @@ func TestOneChild(t *testing.T) {
 		"one that is unknown":      {unknown, null, null, ""},
 		"all unknown":              {unknown, unknown, unknown, ""},
 		"one, and another unknown": {set, unknown, null, ""},
-		"none":                     {null, null, null, "Set exactly one of: a, b, c. Set now: none. Terraform ignores unknown keys, so check the spelling."},
+		"none": {null, null, null,
+			"Set exactly one of: a, b, c. Set now: none. Terraform ignores unknown keys, so check the spelling."},
 		"two":                      {set, null, set, "Set exactly one of: a, b, c. Set now: a, c."},
 		"two, and another unknown": {set, unknown, set, "Set exactly one of: a, b, c. Set now: a, c."},
 	}

@@ -44,7 +44,8 @@ func TestInvalidValuesTexts(t *testing.T) {
 		"hidden.yaml":     "To use a file",
 	} {
 		_, _, err := Of(afterFirstText(types.StringValue(text)))
-		if err == nil || !strings.HasPrefix(err.Error(), "entry [1]: ") || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "hidden") {
+		if err == nil || !strings.HasPrefix(err.Error(), "entry [1]: ") || !strings.Contains(err.Error(), want) ||
+			strings.Contains(err.Error(), "hidden") {
 			t.Errorf("%q: got %v, want %q", text, err, want)
 		}
 	}

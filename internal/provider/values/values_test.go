@@ -42,30 +42,35 @@ func TestValuesOf(t *testing.T) {
 		want    map[string]any
 		unknown []string
 	}{
-		"null":                     {types.DynamicNull(), nil, nil},
-		"null of a known type":     {types.DynamicValue(types.ObjectNull(nil)), nil, nil},
-		"unknown":                  {types.DynamicUnknown(), nil, []string{""}},
-		"unknown of a known type":  {types.DynamicValue(types.MapUnknown(types.StringType)), nil, []string{""}},
-		"an empty object":          {dynamicObject(t, nil), map[string]any{}, nil},
-		"texts are never numbers":  {dynamicObject(t, map[string]attr.Value{"v": types.StringValue("1.10")}), map[string]any{"v": "1.10"}, nil},
-		"a truth value":            {dynamicObject(t, map[string]attr.Value{"v": types.BoolValue(false)}), map[string]any{"v": false}, nil},
-		"a whole number":           {dynamicObject(t, map[string]attr.Value{"v": number(t, "21600000")}), map[string]any{"v": int64(21600000)}, nil},
-		"more than a float holds":  {dynamicObject(t, map[string]attr.Value{"v": number(t, "9007199254740993")}), map[string]any{"v": int64(9007199254740993)}, nil},
-		"the smallest int64":       {dynamicObject(t, map[string]attr.Value{"v": number(t, "-9223372036854775808")}), map[string]any{"v": int64(math.MinInt64)}, nil},
-		"more than an int64 holds": {dynamicObject(t, map[string]attr.Value{"v": number(t, "123456789012345678901234567890")}), map[string]any{"v": json.Number("123456789012345678901234567890")}, nil},
+		"null":                    {types.DynamicNull(), nil, nil},
+		"null of a known type":    {types.DynamicValue(types.ObjectNull(nil)), nil, nil},
+		"unknown":                 {types.DynamicUnknown(), nil, []string{""}},
+		"unknown of a known type": {types.DynamicValue(types.MapUnknown(types.StringType)), nil, []string{""}},
+		"an empty object":         {dynamicObject(t, nil), map[string]any{}, nil},
+		"texts are never numbers": {dynamicObject(t, map[string]attr.Value{"v": types.StringValue("1.10")}), map[string]any{"v": "1.10"}, nil},
+		"a truth value":           {dynamicObject(t, map[string]attr.Value{"v": types.BoolValue(false)}), map[string]any{"v": false}, nil},
+		"a whole number":          {dynamicObject(t, map[string]attr.Value{"v": number(t, "21600000")}), map[string]any{"v": int64(21600000)}, nil},
+		"more than a float holds": {dynamicObject(t, map[string]attr.Value{"v": number(t, "9007199254740993")}),
+			map[string]any{"v": int64(9007199254740993)}, nil},
+		"the smallest int64": {dynamicObject(t, map[string]attr.Value{"v": number(t, "-9223372036854775808")}),
+			map[string]any{"v": int64(math.MinInt64)}, nil},
+		"more than an int64 holds": {dynamicObject(t, map[string]attr.Value{"v": number(t, "123456789012345678901234567890")}),
+			map[string]any{"v": json.Number("123456789012345678901234567890")}, nil},
 		"a number with an exponent": {
 			dynamicObject(t, map[string]attr.Value{"v": number(t, "1e30")}), map[string]any{"v": json.Number("1" + strings.Repeat("0", 30))}, nil,
 		},
-		"a fraction":        {dynamicObject(t, map[string]attr.Value{"v": number(t, "0.1")}), map[string]any{"v": 0.1}, nil},
-		"a third":           {dynamicObject(t, map[string]attr.Value{"v": third}), map[string]any{"v": 1.0 / 3}, nil},
-		"a negative zero":   {dynamicObject(t, map[string]attr.Value{"v": number(t, "-0.0")}), map[string]any{"v": int64(0)}, nil},
-		"a null inside":     {dynamicObject(t, map[string]attr.Value{"v": types.DynamicNull()}), map[string]any{"v": nil}, nil},
-		"a null of a type":  {dynamicObject(t, map[string]attr.Value{"v": types.StringNull()}), map[string]any{"v": nil}, nil},
-		"a dynamic inside":  {dynamicObject(t, map[string]attr.Value{"v": types.DynamicValue(types.BoolValue(true))}), map[string]any{"v": true}, nil},
+		"a fraction":       {dynamicObject(t, map[string]attr.Value{"v": number(t, "0.1")}), map[string]any{"v": 0.1}, nil},
+		"a third":          {dynamicObject(t, map[string]attr.Value{"v": third}), map[string]any{"v": 1.0 / 3}, nil},
+		"a negative zero":  {dynamicObject(t, map[string]attr.Value{"v": number(t, "-0.0")}), map[string]any{"v": int64(0)}, nil},
+		"a null inside":    {dynamicObject(t, map[string]attr.Value{"v": types.DynamicNull()}), map[string]any{"v": nil}, nil},
+		"a null of a type": {dynamicObject(t, map[string]attr.Value{"v": types.StringNull()}), map[string]any{"v": nil}, nil},
+		"a dynamic inside": {dynamicObject(t, map[string]attr.Value{"v": types.DynamicValue(types.BoolValue(true))}),
+			map[string]any{"v": true}, nil},
 		"a list":            {dynamicObject(t, map[string]attr.Value{"v": list}), map[string]any{"v": []any{"b", "a"}}, nil},
 		"a list of nothing": {dynamicObject(t, map[string]attr.Value{"v": types.TupleValueMust(nil, nil)}), map[string]any{"v": []any{}}, nil},
 		"a set": {
-			dynamicObject(t, map[string]attr.Value{"v": types.SetValueMust(types.BoolType, []attr.Value{types.BoolValue(true)})}), map[string]any{"v": []any{true}}, nil,
+			dynamicObject(t, map[string]attr.Value{"v": types.SetValueMust(types.BoolType, []attr.Value{types.BoolValue(true)})}),
+			map[string]any{"v": []any{true}}, nil,
 		},
 		"a tuple": {
 			dynamicObject(t, map[string]attr.Value{"v": types.TupleValueMust(
@@ -84,7 +89,8 @@ func TestValuesOf(t *testing.T) {
 				"whole": types.ObjectUnknown(nil),
 			}),
 			map[string]any{
-				"db": map[string]any{"password": UnknownMarker, "user": "u"}, "list": []any{"x", UnknownMarker}, "a.b": UnknownMarker, "whole": UnknownMarker,
+				"db": map[string]any{"password": UnknownMarker, "user": "u"}, "list": []any{"x", UnknownMarker}, "a.b": UnknownMarker,
+				"whole": UnknownMarker,
 			},
 			[]string{`["a.b"]`, "db.password", "list[1]", "whole"},
 		},
@@ -111,7 +117,8 @@ func TestValuesOfErrors(t *testing.T) {
 		value types.Dynamic
 		want  string
 	}{
-		"a number": {types.DynamicValue(number(t, "1")), "the values must be an object such as { replicas = 2 }, a YAML text, or a list of them, got a number"},
+		"a number": {types.DynamicValue(number(t, "1")),
+			"the values must be an object such as { replicas = 2 }, a YAML text, or a list of them, got a number"},
 		"infinite numbers, each named": {
 			dynamicObject(t, map[string]attr.Value{"a": infinite, "b": types.TupleValueMust([]attr.Type{types.NumberType}, []attr.Value{infinite})}),
 			"a: the number must not be infinite\nb[0]: the number must not be infinite",

@@ -52,7 +52,8 @@ func runIsolated(t *testing.T, kubernetes string) {
 	var output strings.Builder
 	cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestCallsStayOnTheMachine$")
 	// The proxy is the test's server, too: the cluster must not use it.
-	cmd.Env = append(os.Environ(), isolatedEnv+"=1", "COMPONENT_TEST_KUBERNETES="+kubernetes, "HTTPS_PROXY=http://127.0.0.1:8443", "NO_PROXY=", "no_proxy=")
+	cmd.Env = append(os.Environ(), isolatedEnv+"=1", "COMPONENT_TEST_KUBERNETES="+kubernetes, "HTTPS_PROXY=http://127.0.0.1:8443", "NO_PROXY=",
+		"no_proxy=")
 	cmd.Stdout, cmd.Stderr = &output, &output
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNET}
 	if os.Geteuid() != 0 {

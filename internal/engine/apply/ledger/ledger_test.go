@@ -35,12 +35,13 @@ func TestApplied(t *testing.T) {
 		change decide.Change
 		want   string
 	}{
-		"a create drops the hash":                       {decide.Change{Want: wantOf("new"), Action: decide.Create}, "Creating new"},
-		"an update drops the hash":                      {decide.Change{Want: wantOf("new"), Action: decide.Update, Live: live}, "Updating new"},
-		"a kept object stays as it is":                  {decide.Change{Want: wantOf("old"), Action: decide.Keep, Live: live}, "Ready old hash"},
-		"a kept object that is absent is completed":     {decide.Change{Want: wantOf("old"), Action: decide.Keep}, "Completed old hash"},
-		"an object that already matches keeps its hash": {decide.Change{Want: wantOf("new"), Action: decide.Keep, Live: live, Same: true}, "Ready new hash"},
-		"the write of a killed run is entered":          {decide.Change{Want: wantOf("new"), Action: decide.Keep, Live: live}, "Updating new"},
+		"a create drops the hash":                   {decide.Change{Want: wantOf("new"), Action: decide.Create}, "Creating new"},
+		"an update drops the hash":                  {decide.Change{Want: wantOf("new"), Action: decide.Update, Live: live}, "Updating new"},
+		"a kept object stays as it is":              {decide.Change{Want: wantOf("old"), Action: decide.Keep, Live: live}, "Ready old hash"},
+		"a kept object that is absent is completed": {decide.Change{Want: wantOf("old"), Action: decide.Keep}, "Completed old hash"},
+		"an object that already matches keeps its hash": {decide.Change{Want: wantOf("new"), Action: decide.Keep, Live: live, Same: true},
+			"Ready new hash"},
+		"the write of a killed run is entered": {decide.Change{Want: wantOf("new"), Action: decide.Keep, Live: live}, "Updating new"},
 	} {
 		l := ledgerOf(record.ItemReady)
 		l.Applied(&c.change, c.change.Live)

@@ -20,7 +20,8 @@ import (
 // the configuration.
 func Open(s *session.Access, p *plan.Plan) *Ledger {
 	rec := &record.Record{
-		Key: p.Preview.Baseline.HashKey(), Namespace: p.Preview.Component.Namespace, Name: p.Preview.Component.Name, Revision: p.Preview.Planned.Revision, Install: !p.Preview.Release.Installed,
+		Key: p.Preview.Baseline.HashKey(), Namespace: p.Preview.Component.Namespace, Name: p.Preview.Component.Name,
+		Revision: p.Preview.Planned.Revision, Install: !p.Preview.Release.Installed,
 	}
 	if p.Preview.Baseline.Prior != nil {
 		rec.Instance, rec.Namespaces = p.Preview.Baseline.Prior.Private.Instance, p.Preview.Baseline.Prior.Private.Namespaces
@@ -46,7 +47,9 @@ func Open(s *session.Access, p *plan.Plan) *Ledger {
 		rec.Summary = p.Preview.Planned.Summary
 	}
 	rules := s.Options.Readiness
-	rec.Settings = record.Settings{AnnotationPrefix: s.Options.AnnotationPrefix, ReadyWhen: rules.ReadyWhen, FailedWhen: rules.FailedWhen, KstatusOnly: rules.KstatusOnly}
+	rec.Settings = record.Settings{
+		AnnotationPrefix: s.Options.AnnotationPrefix, ReadyWhen: rules.ReadyWhen, FailedWhen: rules.FailedWhen, KstatusOnly: rules.KstatusOnly,
+	}
 	rec.Awaited = nil
 	for _, want := range p.Preview.Desired.Rendered.Awaited {
 		rec.Awaited = append(rec.Awaited, want.Key)
@@ -65,7 +68,8 @@ func (l *Ledger) Start(p *plan.Plan) {
 	rec.Pin = (*record.Pin)(p.Preview.Component.Pin)
 	rec.HookRun = record.HookRun{Generation: rec.Generation, Pending: slices.Clone(p.Preview.Planned.Hooks.Pending)}
 	prefix := l.access.Options.AnnotationPrefix
-	rec.Needed, rec.Unwanted = record.UnmanagedOf(p.Preview.Desired.Rendered.Awaited, p.Preview.Component, prefix), record.UnmanagedOf(p.Preview.Desired.Rendered.Unwanted, p.Preview.Component, prefix)
+	rec.Needed, rec.Unwanted = record.UnmanagedOf(p.Preview.Desired.Rendered.Awaited, p.Preview.Component, prefix),
+		record.UnmanagedOf(p.Preview.Desired.Rendered.Unwanted, p.Preview.Component, prefix)
 	if !p.NothingToDo {
 		rec.Counts.Applies++
 	}
@@ -91,7 +95,8 @@ func (l *Ledger) Plan(p *plan.Plan) {
 	}
 	rec.Revision, rec.Install = p.Preview.Planned.Revision, !p.Preview.Release.Installed
 	rec.Intended, rec.MaskedValues = p.Preview.Planned.AppliedDigests(), leaves(p, rec.Key)
-	rec.Generated, rec.KeptFields, rec.Regenerated = p.Preview.Desired.GeneratedValues(), p.Preview.Desired.KeptFields, p.Preview.Component.Regenerate
+	rec.Generated, rec.KeptFields, rec.Regenerated = p.Preview.Desired.GeneratedValues(), p.Preview.Desired.KeptFields,
+		p.Preview.Component.Regenerate
 	rec.MigratedFrom = 0
 	rec.Inventory, rec.ChartName, rec.ChartInfo = items, p.Preview.Desired.Rendered.ChartName, p.Preview.Planned.ChartInfo
 	rec.Values, rec.Tests = p.Preview.Inputs.PublicValues(l.access.Secrets), p.Preview.KeptTests()

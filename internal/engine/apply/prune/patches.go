@@ -33,7 +33,9 @@ func (r *Remover) takeBack(ctx context.Context, removal *record.Removal) error {
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return r.Access.ConnectionError(err)
 	default:
-		return &fault.ObjectError{ID: id, Title: "Patch cannot be taken back", Err: &fault.ServerError{Text: r.Access.ServerText(id, err), Cause: err},
+		return &fault.ObjectError{ID: id, Title: "Patch cannot be taken back", Err: &fault.ServerError{
+			Text: r.Access.ServerText(id, err), Cause: err,
+		},
 			Advice: "To leave the patched values in the object, first apply the patch with the annotation delete-policy: orphan."}
 	}
 }

@@ -20,7 +20,9 @@ import (
 
 // DeleteSparing sends the deletion of an object. If that is refused because of the claims of a StatefulSet, it
 // detaches them, sends the deletion again, and then deletes the claims that the plan has named.
-func (r *Remover) DeleteSparing(ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time, send func() error) error {
+func (r *Remover) DeleteSparing(
+	ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time, send func() error,
+) error {
 	id := object.IDOf(live)
 	refusal := send()
 	if !cluster.IsUnnamed(refusal) || id.GroupKind() != object.StatefulSetKind {
@@ -57,7 +59,9 @@ func KeepClaims(ctx context.Context, s *session.Access, served object.Type, live
 }
 
 // detachClaims returns the claims that would have been deleted with a StatefulSet.
-func detachClaims(ctx context.Context, s *session.Access, served object.Type, set *unstructured.Unstructured, deadline time.Time) ([]loss.Data, error) {
+func detachClaims(
+	ctx context.Context, s *session.Access, served object.Type, set *unstructured.Unstructured, deadline time.Time,
+) ([]loss.Data, error) {
 	id := object.IDOf(set)
 	live, err := s.Get(ctx, served, id)
 	if err != nil || live == nil || live.GetUID() != set.GetUID() {

@@ -74,7 +74,9 @@ func (r *Rollback) deleteAdded(ctx context.Context, chosen func(object.ID) bool)
 
 // removeAdded deletes the plain objects together, and then each object that holds others. No plan has named
 // the latter, but the update itself has created them.
-func (r *Rollback) removeAdded(ctx context.Context, plain, holders []*record.Removal, created loss.Named, byID map[object.ID]*addedObject) error {
+func (r *Rollback) removeAdded(
+	ctx context.Context, plain, holders []*record.Removal, created loss.Named, byID map[object.ID]*addedObject,
+) error {
 	gone := func(removal *record.Removal) { byID[removal.Item.ID].deleted = true }
 	// A safeguard may refuse to delete a type or a namespace. The rollback still deletes the rest.
 	groups := [][]*record.Removal{plain}
@@ -102,7 +104,8 @@ func (r *Rollback) removeAdded(ctx context.Context, plain, holders []*record.Rem
 // passwordsOfVolumes returns the Secrets with generated values, if the update has also added
 // volumes. The record keeps these values, too, but does not survive a replacement.
 func (r *Rollback) passwordsOfVolumes(live observe.LiveObjects) []object.ID {
-	if !slices.ContainsFunc(r.outcome.added, func(o *addedObject) bool { return live[o.item.ID] != nil && object.HasVolumes(o.item.ID.GroupKind()) }) {
+	if !slices.ContainsFunc(r.outcome.added,
+		func(o *addedObject) bool { return live[o.item.ID] != nil && object.HasVolumes(o.item.ID.GroupKind()) }) {
 		return nil
 	}
 	return generated.Secrets(r.Ledger.Record().Generated, live)

@@ -27,7 +27,10 @@ type Backup struct {
 // NewBackup returns the backup of an apply, which is not stored yet. If the apply needs a backup, the
 // first write of the record announces it.
 func NewBackup(s *session.Access, p *plan.Plan, l *ledger.Ledger, budget *retry.Budget) *Backup {
-	if rollsBack(p) && slices.ContainsFunc(p.Checked.Changes, func(c *decide.Change) bool { return writes(c) || c.Unreadable || c.Action == decide.Patch }) {
+	if rollsBack(p) && slices.ContainsFunc(p.Checked.Changes, func(c *decide.Change) bool {
+		return writes(c) || c.Unreadable ||
+			c.Action == decide.Patch
+	}) {
 		l.SetBackup(true)
 	}
 	return &Backup{access: s, ledger: l, budget: budget, store: record.OpenBackup(s, p.Preview.Component.Namespace, p.Preview.Component.Name)}
@@ -40,7 +43,8 @@ func (b *Backup) Content() *record.Backup { return b.content }
 // has no state to return to. The apply that takes over a Helm release cannot be rolled back,
 // because it changes the records of Helm first.
 func rollsBack(p *plan.Plan) bool {
-	return p.Preview.Component.OnNotReady == component.NotReadyRollsBack && p.Preview.Baseline.Prior != nil && p.Preview.Baseline.Prior.Status != record.StatusClusterChanged &&
+	return p.Preview.Component.OnNotReady == component.NotReadyRollsBack && p.Preview.Baseline.Prior != nil &&
+		p.Preview.Baseline.Prior.Status != record.StatusClusterChanged &&
 		p.Preview.Baseline.Record != nil && p.Preview.Baseline.Record.Installed && !record.TakingOver(p.Preview.Baseline.Record)
 }
 
@@ -96,7 +100,8 @@ func (b *Backup) unfinished(ctx context.Context, p *plan.Plan) (*record.Backup, 
 			return backup, err
 		}
 	}
-	return &record.Backup{Record: p.Preview.Baseline.Record, Objects: p.Preview.Baseline.Prior.Objects, Changes: p.Preview.Baseline.Prior.Changes}, nil
+	return &record.Backup{Record: p.Preview.Baseline.Record, Objects: p.Preview.Baseline.Prior.Objects,
+		Changes: p.Preview.Baseline.Prior.Changes}, nil
 }
 
 // writes reports whether an apply may write an object.

@@ -94,7 +94,9 @@ func keptByOthers(s *session.Access, original record.Original) (*fieldpath.Set, 
 
 // managersAfter returns who manages the fields of a restored object: the former managers, and others
 // for the fields that they have changed since.
-func managersAfter(s *session.Access, original record.Original, live *unstructured.Unstructured, theirs *fieldpath.Set) ([]metav1.ManagedFieldsEntry, error) {
+func managersAfter(
+	s *session.Access, original record.Original, live *unstructured.Unstructured, theirs *fieldpath.Set,
+) ([]metav1.ManagedFieldsEntry, error) {
 	var entries []metav1.ManagedFieldsEntry
 	for _, entry := range live.GetManagedFields() {
 		if !isOurs(s, entry) {

@@ -86,7 +86,8 @@ func (r *Rollback) restoreUntilDeadline(ctx context.Context, objects []*formerOb
 
 // mayPass reports whether a later attempt can succeed.
 func mayPass(err error) bool {
-	return slices.Contains([]cluster.Reason{cluster.Unreachable, cluster.Unauthorized, cluster.Transient, cluster.Webhook, cluster.Conflict}, cluster.ReasonOf(err))
+	return slices.Contains([]cluster.Reason{cluster.Unreachable, cluster.Unauthorized, cluster.Transient, cluster.Webhook, cluster.Conflict},
+		cluster.ReasonOf(err))
 }
 
 // restoreAll restores objects in the order of an apply, and returns those that are left. It starts
@@ -204,7 +205,8 @@ func (r *Rollback) restoreContent(ctx context.Context, o *formerObject, live *un
 			return err
 		}
 		current, readErr := r.Access.Get(ctx, o.change.Type, o.change.ID)
-		if readErr != nil || current == nil || current.GetUID() != live.GetUID() || !r.isOurs(current) && !sameOwner(r.Access, current, o.original.Object) {
+		if readErr != nil || current == nil || current.GetUID() != live.GetUID() || !r.isOurs(current) &&
+			!sameOwner(r.Access, current, o.original.Object) {
 			return errors.Join(err, readErr)
 		}
 		live = current

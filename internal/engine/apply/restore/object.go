@@ -36,7 +36,9 @@ type Result struct {
 
 // Object restores an object that still exists. It can be repeated after an interruption. If the
 // object changes in the meantime, it returns a conflict. Then read the object again and repeat.
-func Object(ctx context.Context, s *session.Access, served object.Type, original record.Original, live *unstructured.Unstructured) (Result, error) {
+func Object(
+	ctx context.Context, s *session.Access, served object.Type, original record.Original, live *unstructured.Unstructured,
+) (Result, error) {
 	result := Result{Live: live}
 	before := original.Object.DeepCopy()
 	result.Grown = keepSize(before, live)

@@ -128,7 +128,10 @@ func (r *Outcome) State(rec *record.Record) record.State {
 			objects[item.Key], changes[item.Key] = item.Planned, item.Changed
 		}
 	}
-	return record.State{Objects: objects, Changes: changes, Status: record.StatusOf(rec), Revision: rec.Revision, Artifact: component.Artifact(rec.Artifact), ChartInfo: rec.ChartInfo}
+	return record.State{
+		Objects: objects, Changes: changes, Status: record.StatusOf(rec), Revision: rec.Revision, Artifact: component.Artifact(rec.Artifact),
+		ChartInfo: rec.ChartInfo,
+	}
 }
 
 // Report returns an error that lists what the rollback has done.
@@ -190,7 +193,8 @@ func (r *Outcome) title(name string) string {
 
 func (r *Outcome) advice(s *session.Access) string {
 	if r.unfinished != nil {
-		return fmt.Sprintf(" The rollback was interrupted: %s.\n The backup of the previous objects still exists. Run terraform apply again to continue the update. "+
+		return fmt.Sprintf(" The rollback was interrupted: %s.\n The backup of the previous objects still exists. "+
+			"Run terraform apply again to continue the update. "+
 			"If the update fails again, the provider restores the same objects.", firstLine(s.Clean(r.unfinished.Error())))
 	}
 	return " The next plan shows the update again. Correct the cause before you apply it."

@@ -33,12 +33,18 @@ func TestOutcome(t *testing.T) {
 		b          addedObject
 		want, says string
 	}{
-		"everything is restored":       {a: restored, b: deleted, want: "Ready map[a:old]", says: "Restored:\n   Secret/a"},
-		"the update had not begun":     {a: formerObject{settled: true}, want: "Ready map[a:old]", says: "has not changed any objects"},
-		"an added object stays":        {a: restored, b: addedObject{exists: true, stays: "data"}, want: "Ready map[a:old b:new]", says: "Secret/b stays: data"},
-		"an object is refused":         {a: formerObject{err: errors.New("denied")}, b: deleted, want: "Error map[a:new]", says: "Secret/a: denied"},
-		"an object is not ready again": {outcome: Outcome{unready: []string{"a"}}, a: restored, b: deleted, want: "Error map[a:old]", says: "not ready yet"},
-		"the rollback is interrupted":  {outcome: Outcome{unfinished: errors.New("no answer")}, a: restored, want: "Error map[a:old b:new]", says: "interrupted: no answer"},
+		"everything is restored":   {a: restored, b: deleted, want: "Ready map[a:old]", says: "Restored:\n   Secret/a"},
+		"the update had not begun": {a: formerObject{settled: true}, want: "Ready map[a:old]", says: "has not changed any objects"},
+		"an added object stays": {
+			a: restored, b: addedObject{exists: true, stays: "data"}, want: "Ready map[a:old b:new]", says: "Secret/b stays: data",
+		},
+		"an object is refused": {a: formerObject{err: errors.New("denied")}, b: deleted, want: "Error map[a:new]", says: "Secret/a: denied"},
+		"an object is not ready again": {
+			outcome: Outcome{unready: []string{"a"}}, a: restored, b: deleted, want: "Error map[a:old]", says: "not ready yet",
+		},
+		"the rollback is interrupted": {
+			outcome: Outcome{unfinished: errors.New("no answer")}, a: restored, want: "Error map[a:old b:new]", says: "interrupted: no answer",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			failed, o := recordOf("new", "a", "b"), c.outcome

@@ -118,7 +118,8 @@ func (r *Rollback) awaitRestored(ctx context.Context) {
 	r.Budget.Renew()
 	var targets []*wait.Target
 	for _, o := range slices.Concat(r.outcome.former, r.outcome.patched) {
-		if o.live == nil || !r.isOurs(o.live) && !o.change.IsPatch() || !wait.Required(r.Component, o.change) || r.Backup.Record.Phase != record.Ready {
+		if o.live == nil || !r.isOurs(o.live) && !o.change.IsPatch() || !wait.Required(r.Component, o.change) ||
+			r.Backup.Record.Phase != record.Ready {
 			continue
 		}
 		// After an error, assume that the object does not wait for its first pod.

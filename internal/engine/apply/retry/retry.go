@@ -46,7 +46,9 @@ func (b *Budget) Elapsed() time.Duration {
 // Repeat retries a write until it succeeds, until the patience with its error is over, or until the
 // deadline. Only an apply that has begun waits for an API server that does not answer. Before that,
 // a wrong address is an error at once.
-func (b *Budget) Repeat(ctx context.Context, patience cluster.RetryPolicy, write func() (*unstructured.Unstructured, error)) (*unstructured.Unstructured, error) {
+func (b *Budget) Repeat(
+	ctx context.Context, patience cluster.RetryPolicy, write func() (*unstructured.Unstructured, error),
+) (*unstructured.Unstructured, error) {
 	untilDeadline, cancel := context.WithDeadline(ctx, b.deadline)
 	defer cancel()
 	var told cluster.Reason

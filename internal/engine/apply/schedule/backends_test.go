@@ -19,7 +19,10 @@ func changesIn(t *testing.T, manifests []string) []*decide.Change {
 	var changes []*decide.Change
 	for _, manifest := range found {
 		id := object.IDOf(manifest.Object)
-		change := &decide.Change{Want: &component.Want{ID: id, Object: manifest.Object, Managed: id.Name == "instance", Stopped: id.Name == "stopped"}, Unreadable: id.Name == "unread"}
+		change := &decide.Change{
+			Want:       &component.Want{ID: id, Object: manifest.Object, Managed: id.Name == "instance", Stopped: id.Name == "stopped"},
+			Unreadable: id.Name == "unread",
+		}
 		if id.Name == "awaited" {
 			change.Action = decide.Await
 		}
@@ -44,18 +47,22 @@ func TestWhatInstancesWaitFor(t *testing.T) {
 		service    = "{apiVersion: v1, kind: Service, metadata: {name: service, namespace: ns}, spec: {selector: {app: operator}}}"
 		converted  = "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: type}, " +
 			"spec: {group: example.com, conversion: {webhook: {clientConfig: {service: {namespace: ns, name: service}}}}}}"
-		aggregated = "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: api}, spec: {group: example.com, service: {namespace: ns, name: service}}}"
-		begin      = "write service, write app operator, "
+		aggregated = "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: api}, spec: {group: example.com, service: " +
+			"{namespace: ns, name: service}}}"
+		begin = "write service, write app operator, "
 	)
 	for name, c := range map[string]struct {
 		more []string
 		want string
 	}{
-		"no workload, without a webhook":      {[]string{custom("instance")}, begin + "write instance, await"},
-		"the workload of their admission":     {[]string{custom("instance"), admission("example.com")}, begin + "write hook, await needed operator, write instance, await"},
-		"that of an admission for all groups": {[]string{custom("instance"), admission("*")}, begin + "write hook, await needed operator, write instance, await"},
-		"not that of another group":           {[]string{custom("instance"), admission("apps")}, begin + "write hook, write instance, await"},
-		"the workload of their conversion":    {[]string{custom("instance"), converted}, "write type, await, discover, " + begin + "await needed operator, write instance, await"},
+		"no workload, without a webhook": {[]string{custom("instance")}, begin + "write instance, await"},
+		"the workload of their admission": {[]string{custom("instance"), admission("example.com")},
+			begin + "write hook, await needed operator, write instance, await"},
+		"that of an admission for all groups": {[]string{custom("instance"), admission("*")},
+			begin + "write hook, await needed operator, write instance, await"},
+		"not that of another group": {[]string{custom("instance"), admission("apps")}, begin + "write hook, write instance, await"},
+		"the workload of their conversion": {[]string{custom("instance"), converted}, "write type, await, discover, " + begin +
+			"await needed operator, write instance, await"},
 		"their APIService, which waits for its workload": {
 			[]string{custom("instance"), aggregated}, begin + "await needed operator, write api, await needed operator api, write instance, await",
 		},

@@ -37,21 +37,24 @@ func printSteps(steps []Step, except ...Kind) string {
 }
 
 func TestRollout(t *testing.T) {
-	a, later, definition := changeOf("a", component.Policies{}), changeOf("later", component.Policies{ApplyOrder: 5}), changeOf("type", component.Policies{})
+	a, later, definition := changeOf("a", component.Policies{}), changeOf("later", component.Policies{ApplyOrder: 5}),
+		changeOf("type", component.Policies{})
 	definition.ID.Group, definition.ID.Kind = crd.Kind.Group, crd.Kind.Kind
 	purged := func(order int) *decide.Change { return changeOf("job", component.Policies{PurgeOrder: &order}) }
 	for name, c := range map[string]struct {
 		changes []*decide.Change
 		want    string
 	}{
-		"no objects need no steps":                     {},
-		"the record is saved between waves":            {[]*decide.Change{later, a}, "write a, await, save, write later, await"},
-		"types are discovered before the next write":   {[]*decide.Change{a, definition}, "write type, await, discover, write a, await"},
-		"an object waits for what it depends on":       {[]*decide.Change{changeOf("b", component.Policies{DependsOn: []object.ID{a.ID}}), a}, "write a, await needed a, write b, await"},
+		"no objects need no steps":                   {},
+		"the record is saved between waves":          {[]*decide.Change{later, a}, "write a, await, save, write later, await"},
+		"types are discovered before the next write": {[]*decide.Change{a, definition}, "write type, await, discover, write a, await"},
+		"an object waits for what it depends on": {[]*decide.Change{changeOf("b", component.Policies{DependsOn: []object.ID{a.ID}}), a},
+			"write a, await needed a, write b, await"},
 		"a purge follows its own wave":                 {[]*decide.Change{purged(0), later}, "write job, await, purge job, save, write later, await"},
 		"a purge without a wave precedes the next one": {[]*decide.Change{purged(3), later}, "write job, await, purge job, save, write later, await"},
 		"a purge follows the wave of its number":       {[]*decide.Change{purged(5), later}, "write job, await, save, write later, await, purge job"},
-		"a purge beyond all waves comes last":          {[]*decide.Change{purged(99), later}, "write job, await, save, write later, await, purge job"},
+		"a purge beyond all waves comes last": {[]*decide.Change{purged(99), later},
+			"write job, await, save, write later, await, purge job"},
 	} {
 		if got := printSteps(Rollout(Work{Changes: c.changes}), Start, Finish); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
@@ -66,7 +69,8 @@ func TestAnApplyContinuesAfterAReplan(t *testing.T) {
 	}
 	const rest = "start b, write b, await, finish, commit, prune, remove release"
 	steps := Of(work)
-	if diff := cmp.Diff("back up, create namespaces, supersede release, start a, write a, await, read exports a, finish, save, replan b, "+rest, printSteps(steps)); diff != "" {
+	if diff := cmp.Diff("back up, create namespaces, supersede release, start a, write a, await, read exports a, finish, save, replan b, "+
+		rest, printSteps(steps)); diff != "" {
 		t.Fatal(diff)
 	}
 	replan := steps[slices.IndexFunc(steps, func(s Step) bool { return s.Kind == Replan })]

@@ -31,7 +31,9 @@ func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstruc
 		if err != nil {
 			return false, err
 		}
-		definition, err := s.Get(ctx, definitions, object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: served.Resource.GroupResource().String()})
+		definition, err := s.Get(ctx, definitions, object.ID{
+			Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: served.Resource.GroupResource().String(),
+		})
 		return definition != nil && crd.DeclaresConditions(definition, served.GVK.Version), err
 	})
 	return declares

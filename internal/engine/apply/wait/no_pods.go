@@ -54,7 +54,9 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 	for i, pod := range left {
 		names[i] = pod.Name
 	}
-	t.Result = status.Result{State: status.InProgress, Message: fault.Counted(len(names), "pod is", "pods are") + " still terminating: " + fault.Listed(names)}
+	t.Result = status.Result{
+		State: status.InProgress, Message: fault.Counted(len(names), "pod is", "pods are") + " still terminating: " + fault.Listed(names),
+	}
 	return t, ErrNotReady
 }
 

@@ -51,7 +51,8 @@ func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
 	pods, err := w.readStuck(ctx, t)
 	if isForbidden(err) {
 		r.forbidden = true
-		r.advise("The provider has no permission to look for pods of a superseded revision. If one is not ready, delete it:", t.Change.ID.Namespace, "NAME")
+		r.advise("The provider has no permission to look for pods of a superseded revision. If one is not ready, delete it:",
+			t.Change.ID.Namespace, "NAME")
 	}
 	for _, pod := range pods {
 		if !slices.Contains(r.deleted, pod.Name) {
@@ -86,7 +87,8 @@ func (w *Waiter) deleteStuck(ctx context.Context, t *Target, pod *corev1.Pod) {
 		w.Sink.Emit(ctx, progress.PodDeleted(id.String(), t.Change.ID.String()))
 	case ctx.Err() == nil && !cluster.IsGone(err) && cluster.ReasonOf(err) != cluster.Conflict:
 		r.forbidden = isForbidden(err)
-		r.advise(fmt.Sprintf("Pod %s belongs to a superseded revision, and blocks the update. The provider could not delete it: %s. Delete it yourself:",
+		r.advise(fmt.Sprintf("Pod %s belongs to a superseded revision, and blocks the update. The provider could not delete it: %s. "+
+			"Delete it yourself:",
 			pod.Name, w.Access.ServerText(id, err)), pod.Namespace, pod.Name)
 		w.Sink.Emit(ctx, progress.Waiting("for %s, which the provider could not delete: %s", id, deleteCommand(pod.Namespace, pod.Name)))
 	}

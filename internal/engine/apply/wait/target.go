@@ -85,5 +85,6 @@ func Required(c component.Component, change *decide.Change) bool {
 // and Pods, so other objects may need later hooks. Types and conditions of the user count as well.
 func RequiredOfHook(hook *decide.Change) bool {
 	hints := hook.Policies.StatusHints
-	return hook.IsTask() || prune.BringsTypes(hook.ID) || hints.HasReadyWhen() || hints.HasReadyCondition || hints.HasObservedGeneration || len(hints.Conditions) > 0
+	return hook.IsTask() || prune.BringsTypes(hook.ID) || hints.HasReadyWhen() || hints.HasReadyCondition || hints.HasObservedGeneration ||
+		len(hints.Conditions) > 0
 }

@@ -37,7 +37,8 @@ func TestPatience(t *testing.T) {
 
 func TestARecreatedObjectWaitsForItsQuota(t *testing.T) {
 	w, change := &Writer{Access: session.New(session.Options{}), Peers: &session.Peers{}}, &decide.Change{Want: &component.Want{}}
-	full := cluster.ReasonOf(apierrors.NewForbidden(schema.GroupResource{Resource: "services"}, "s", errors.New("exceeded quota: one-service, requested: services=1")))
+	full := cluster.ReasonOf(apierrors.NewForbidden(schema.GroupResource{Resource: "services"}, "s",
+		errors.New("exceeded quota: one-service, requested: services=1")))
 	if first, again := w.retryPolicy(change)[full], w.retryPolicyAfterDeletion(change)[full]; first != 0 || again != quotaGrace {
 		t.Errorf("a create waits %v, and one after a deletion %v", first, again)
 	}

@@ -61,7 +61,9 @@ func stay(headers []record.Header) []record.Header {
 
 // AwaitDependents waits until no component depends on the one that is to be deleted. It returns an
 // error if a dependent remains that nobody deletes. It calls pending before it waits.
-func AwaitDependents(ctx context.Context, s *session.Access, id component.Identity, deadline time.Time, pending func(names string) error) ([]fault.Warning, error) {
+func AwaitDependents(
+	ctx context.Context, s *session.Access, id component.Identity, deadline time.Time, pending func(names string) error,
+) ([]fault.Warning, error) {
 	scope, warnings, headers, err := dependentsInSight(ctx, s, id)
 	left := dependents(id, headers)
 	if err != nil || len(left) == 0 {
@@ -80,7 +82,9 @@ func AwaitDependents(ctx context.Context, s *session.Access, id component.Identi
 
 // awaitDeletions waits for the deletion of the components that of selects. It returns those that are
 // left when nobody deletes one of them, or at the deadline.
-func awaitDeletions(ctx context.Context, s *session.Access, scope string, deadline time.Time, left []record.Header, of func([]record.Header) []record.Header) ([]record.Header, error) {
+func awaitDeletions(
+	ctx context.Context, s *session.Access, scope string, deadline time.Time, left []record.Header, of func([]record.Header) []record.Header,
+) ([]record.Header, error) {
 	await := func(until time.Time, enough func([]record.Header) bool) {
 		waitCtx, cancel := context.WithDeadline(ctx, until)
 		defer cancel()
@@ -116,24 +120,29 @@ func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) (
 	if scope != "" {
 		warnings = []fault.Warning{{
 			Title: fmt.Sprintf("Components in other namespaces may still use blueprint %s", id),
-			Lines: []string{" The provider has no permission to list Secrets in all namespaces. Once the blueprint is deleted, components that use it can no longer be planned."},
+			Lines: []string{" The provider has no permission to list Secrets in all namespaces. " +
+				"Once the blueprint is deleted, components that use it can no longer be planned."},
 		}}
 	}
 	if len(left) > 0 {
-		left, err = awaitDeletions(ctx, s, scope, s.Now().Add(usersTimeout), left, func(headers []record.Header) []record.Header { return record.UsersOfBlueprint(id, headers) })
+		left, err = awaitDeletions(ctx, s, scope, s.Now().Add(usersTimeout), left,
+			func(headers []record.Header) []record.Header { return record.UsersOfBlueprint(id, headers) })
 	}
 	if err != nil || len(left) == 0 {
 		return warnings, err
 	}
 	return warnings, fault.ComponentErrorf(fmt.Sprintf("Blueprint %s cannot be deleted yet", id),
 		"These components use it: %s. Delete them first, or change their source. To do that in the same run, refer to the resource in their source "+
-			"(digest = component_blueprint.NAME.digest), so that Terraform deletes the blueprint last. If the blueprint is replaced, set create_before_destroy. Nothing was deleted.", record.Names(left))
+			"(digest = component_blueprint.NAME.digest), so that Terraform deletes the blueprint last. "+
+			"If the blueprint is replaced, set create_before_destroy. Nothing was deleted.", record.Names(left))
 }
 
 // dependentsInSight returns the headers of all records in the cluster. Without permission for
 // that, it returns those in the namespace of the component, with that namespace as scope and a
 // warning.
-func dependentsInSight(ctx context.Context, s *session.Access, id component.Identity) (scope string, warnings []fault.Warning, headers []record.Header, err error) {
+func dependentsInSight(
+	ctx context.Context, s *session.Access, id component.Identity,
+) (scope string, warnings []fault.Warning, headers []record.Header, err error) {
 	headers, err = record.Headers(ctx, s.Own(), "")
 	if err == nil || cluster.ReasonOf(err) != cluster.Forbidden {
 		return "", nil, headers, s.ConnectionError(err)
@@ -144,6 +153,7 @@ func dependentsInSight(ctx context.Context, s *session.Access, id component.Iden
 	}
 	return id.Namespace, []fault.Warning{{
 		Title: fmt.Sprintf("Components in other namespaces may still depend on %s", id),
-		Lines: []string{" The provider has no permission to list Secrets in all namespaces. Once the component is deleted, components that depend on it can no longer be applied."},
+		Lines: []string{" The provider has no permission to list Secrets in all namespaces. " +
+			"Once the component is deleted, components that depend on it can no longer be applied."},
 	}}, headers, nil
 }

@@ -33,7 +33,8 @@ func TestViewHidesLiveValues(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			view := ViewOf(component.Marks{}, &decide.Change{Want: &test.object, Recorded: &record.Item{Planned: test.recorded}, Privacy: test.privacy})
-			got := append(view.Differences(live, predicted), view.FieldDifferences(fieldpath.NewSet(fieldpath.MakePathOrDie("data", "login")), live, predicted)...)
+			got := append(view.Differences(live, predicted), view.FieldDifferences(fieldpath.NewSet(fieldpath.MakePathOrDie("data", "login")), live,
+				predicted)...)
 			if diff := cmp.Diff([]string{test.want, test.want}, got); diff != "" {
 				t.Error(diff)
 			}

@@ -17,7 +17,9 @@ import (
 
 // Relabelled returns a warning about objects that leave the component, but no longer have the label
 // of their owner. The provider does not delete them. live are the objects that have the label.
-func Relabelled(ctx context.Context, s *session.Access, owner component.Owner, component string, removals []*record.Removal, live observe.LiveObjects) ([]fault.Warning, error) {
+func Relabelled(
+	ctx context.Context, s *session.Access, owner component.Owner, component string, removals []*record.Removal, live observe.LiveObjects,
+) ([]fault.Warning, error) {
 	var lines []string
 	var mu sync.Mutex
 	group, ctx := errgroup.WithContext(ctx)

@@ -52,8 +52,9 @@ func (g Safeguard) UnderWay() Safeguard {
 
 // NewDeletionSafeguard returns the safeguard for the deletion of a whole component.
 func NewDeletionSafeguard(s *session.Access, peers *session.Peers, owner component.Owner, c component.Component, rec *record.Record) Safeguard {
-	return Safeguard{access: s, moves: peers.Moves, owner: owner, component: c, title: fmt.Sprintf("Component %s cannot be deleted yet", c), deleted: map[object.ID]bool{},
-		types: component.ParseTypePatterns(rec.ManagedTypes), off: c.SkipSafeguards, resumed: rec.Phase == record.Deleting}
+	return Safeguard{access: s, moves: peers.Moves, owner: owner, component: c, title: fmt.Sprintf("Component %s cannot be deleted yet", c),
+		deleted: map[object.ID]bool{},
+		types:   component.ParseTypePatterns(rec.ManagedTypes), off: c.SkipSafeguards, resumed: rec.Phase == record.Deleting}
 }
 
 // NewSafeguard returns the safeguard for objects that leave their component during an apply.
@@ -163,11 +164,13 @@ func KeptWithinWarning(component string, removals []*record.Removal) (fault.Warn
 	lines := keptWithin(removals)
 	return fault.Warning{
 		Title: fmt.Sprintf("Component %s cannot be destroyed yet", component),
-		Lines: append(lines, " The deletion of a namespace or type would also delete the objects to keep. "+keepAdvice+" Until then, a destroy fails before it deletes anything."),
+		Lines: append(lines, " The deletion of a namespace or type would also delete the objects to keep. "+keepAdvice+
+			" Until then, a destroy fails before it deletes anything."),
 	}, len(lines) > 0
 }
 
-const keepAdvice = "To keep the namespace or type with its objects, annotate it with delete-policy: orphan, and apply. Otherwise, delete these objects first, or move their data."
+const keepAdvice = "To keep the namespace or type with its objects, annotate it with delete-policy: orphan, and apply. " +
+	"Otherwise, delete these objects first, or move their data."
 
 // CheckAll is [Safeguard.Check] for the deletion of a whole component, which also deletes the
 // instances of its additional managed types.
@@ -231,7 +234,8 @@ func (g Safeguard) refusal(findings []string) error {
 	}
 	return &fault.ComponentError{
 		Title: g.title,
-		Err: errors.New(" " + fault.Counted(len(findings), "type or namespace is", "types or namespaces are") + " still in use. The deletion would also delete these objects:\n" +
+		Err: errors.New(" " + fault.Counted(len(findings), "type or namespace is", "types or namespaces are") +
+			" still in use. The deletion would also delete these objects:\n" +
 			strings.Join(findings, "\n") + "\n " + keepAdvice + " " + g.outcome()),
 	}
 }

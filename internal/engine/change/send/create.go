@@ -13,7 +13,9 @@ import (
 
 // Create creates an object that must not exist yet. Depending on the update policy it sends a
 // POST, or a server-side apply that the API server refuses if the object exists.
-func Create(ctx context.Context, s *session.Access, change *decide.Change, obj *unstructured.Unstructured, mode cluster.Mode) (*unstructured.Unstructured, error) {
+func Create(
+	ctx context.Context, s *session.Access, change *decide.Change, obj *unstructured.Unstructured, mode cluster.Mode,
+) (*unstructured.Unstructured, error) {
 	if change.Policies.Update == component.UpdateReplace || change.Policies.Update == component.UpdateRecreate {
 		return s.Cluster.Create(ctx, change.Type, obj, mode)
 	}

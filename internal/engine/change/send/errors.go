@@ -53,18 +53,24 @@ func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerEr
 	case cluster.IsImmutable(err) && change.IsPatch():
 		rejected.Advice = "The field is immutable, and a patch never recreates its object. Remove the field from the patch."
 	case cluster.IsImmutable(err) && loss.IsData(change.ID.GroupKind()):
-		rejected.Advice = "The change affects an immutable field, and recreating the object would delete its data. Revert the field, or add an object with another name and copy the data to it."
+		rejected.Advice = "The change affects an immutable field, and recreating the object would delete its data. " +
+			"Revert the field, or add an object with another name and copy the data to it."
 	case hasShrunk(change):
 		size, _ := object.ValueAt(change.Live.Object, object.ClaimSize)
-		rejected.Advice = fmt.Sprintf("The claim has %s, and cannot shrink. Set this size in the manifest, or add %s to ignore_fields.", object.LeafText(size), object.ClaimSize)
+		rejected.Advice = fmt.Sprintf("The claim has %s, and cannot shrink. Set this size in the manifest, or add %s to ignore_fields.",
+			object.LeafText(size), object.ClaimSize)
 	case cluster.IsImmutable(err) && change.Action == decide.Adopt:
-		rejected.Advice = "The manifest differs in an immutable field, and an adoption never recreates an object. Adopt the object with its current value first, or delete it."
+		rejected.Advice = "The manifest differs in an immutable field, and an adoption never recreates an object. " +
+			"Adopt the object with its current value first, or delete it."
 	case cluster.IsImmutable(err):
-		rejected.Advice = "The change affects an immutable field. To recreate the object for such changes, annotate it with " + policy("recreate-if-immutable") + "."
+		rejected.Advice = "The change affects an immutable field. To recreate the object for such changes, annotate it with " +
+			policy("recreate-if-immutable") + "."
 	case strings.Contains(err.Text, "duplicate entries for key"):
-		rejected.Advice = "Server-side apply requires list items with unique keys. Remove the duplicates. To write the object without server-side apply, annotate it with " + policy("replace") + "."
+		rejected.Advice = "Server-side apply requires list items with unique keys. Remove the duplicates. " +
+			"To write the object without server-side apply, annotate it with " + policy("replace") + "."
 	case change.Live != nil && change.Policies.Update == component.UpdateSSAMerge:
-		rejected.Advice = "The update policy SsaMerge keeps fields set by other tools, which may be the cause. To reset them, annotate the object with " + policy("ssa-override") + "."
+		rejected.Advice = "The update policy SsaMerge keeps fields set by other tools, which may be the cause. " +
+			"To reset them, annotate the object with " + policy("ssa-override") + "."
 	}
 	return rejected
 }

@@ -42,7 +42,8 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	others := *change
 	others.Live = &unstructured.Unstructured{Object: map[string]any{}}
 	others.Live.SetManagedFields(slices.DeleteFunc(change.Live.GetManagedFields(), applied))
-	ours, err := cluster.FieldsOf(slices.DeleteFunc(change.Live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool { return !applied(entry) })...)
+	ours, err := cluster.FieldsOf(slices.DeleteFunc(change.Live.GetManagedFields(),
+		func(entry metav1.ManagedFieldsEntry) bool { return !applied(entry) })...)
 	if err != nil {
 		return own, err
 	}

@@ -129,7 +129,9 @@ func (m merge) withoutDefaults(ctx context.Context, set *fieldpath.Set) *fieldpa
 }
 
 // Merge writes an object with server-side apply. taken is the live object after the takeover of fields.
-func Merge(ctx context.Context, s *session.Access, change *decide.Change, obj, taken *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func Merge(
+	ctx context.Context, s *session.Access, change *decide.Change, obj, taken *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
 	obj.SetUID(change.Live.GetUID())
 	m, err := mergeOf(ctx, s, change, obj)
 	if err != nil {

@@ -39,7 +39,9 @@ func PatchContent(s *session.Access, change *decide.Change) map[string]any {
 
 // PreparePatch computes how a live object changes from the previous patch of an owner to the next one.
 // Without content, it only takes back the previous one.
-func PreparePatch(ctx context.Context, s *session.Access, owner component.Owner, live *unstructured.Unstructured, previous *patch.Undo, content map[string]any) (p Patch, err error) {
+func PreparePatch(
+	ctx context.Context, s *session.Access, owner component.Owner, live *unstructured.Unstructured, previous *patch.Undo, content map[string]any,
+) (p Patch, err error) {
 	p = Patch{access: s, live: live, manager: component.PatchManager(moves.ComponentOf(owner.ID))}
 	if p.served, err = s.Cluster.Catalog.AnyTypeFor(ctx, live.GroupVersionKind()); err != nil {
 		return p, err
@@ -102,7 +104,9 @@ func (p Patch) setManagers(ctx context.Context, written *unstructured.Unstructur
 
 // PrepareRemoval computes what happens to a patched object that leaves its component. live is nil if the
 // object does not exist. An object that keeps the patched values only loses their manager.
-func PrepareRemoval(ctx context.Context, s *session.Access, owner component.Owner, removal *record.Removal) (_ Patch, live *unstructured.Unstructured, err error) {
+func PrepareRemoval(
+	ctx context.Context, s *session.Access, owner component.Owner, removal *record.Removal,
+) (_ Patch, live *unstructured.Unstructured, err error) {
 	if live, err = observe.GetItem(ctx, s, &removal.Item); err != nil || live == nil || live.GetDeletionTimestamp() != nil {
 		return Patch{}, nil, err
 	}

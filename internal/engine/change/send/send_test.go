@@ -20,16 +20,19 @@ func TestWhoseFieldsAreTakenOver(t *testing.T) {
 		policies component.Policies
 		want     []string
 	}{
-		"an update that overrides":           {decide.Update, component.Policies{Update: component.UpdateSSAOverride}, []string{"kubectl-edit"}},
-		"an update that merges":              {decide.Update, component.Policies{Update: component.UpdateSSAMerge}, nil},
-		"an adoption that overrides":         {decide.Adopt, component.Policies{Update: component.UpdateSSAOverride}, []string{"kubectl-edit", "argocd"}},
-		"an adoption that merges":            {decide.Adopt, component.Policies{Update: component.UpdateSSAMerge}, []string{"argocd"}},
-		"an adoption that keeps the content": {decide.Adopt, component.Policies{Update: component.UpdateSSAOverride, Reconcile: component.ReconcileOnce}, nil},
+		"an update that overrides": {decide.Update, component.Policies{Update: component.UpdateSSAOverride}, []string{"kubectl-edit"}},
+		"an update that merges":    {decide.Update, component.Policies{Update: component.UpdateSSAMerge}, nil},
+		"an adoption that overrides": {decide.Adopt, component.Policies{Update: component.UpdateSSAOverride},
+			[]string{"kubectl-edit", "argocd"}},
+		"an adoption that merges": {decide.Adopt, component.Policies{Update: component.UpdateSSAMerge}, []string{"argocd"}},
+		"an adoption that keeps the content": {decide.Adopt,
+			component.Policies{Update: component.UpdateSSAOverride, Reconcile: component.ReconcileOnce}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			takes := TakesOver(s, &decide.Change{Want: &component.Want{Policies: c.policies}, Action: c.action, Live: &unstructured.Unstructured{}})
 			var got []string
-			for _, entry := range []metav1.ManagedFieldsEntry{{Manager: "kubectl-edit"}, {Manager: "kubectl", Subresource: "scale"}, {Manager: "argocd"}, {Manager: "operator"}} {
+			for _, entry := range []metav1.ManagedFieldsEntry{{Manager: "kubectl-edit"}, {Manager: "kubectl", Subresource: "scale"},
+				{Manager: "argocd"}, {Manager: "operator"}} {
 				if takes(entry) {
 					got = append(got, entry.Manager)
 				}

@@ -87,7 +87,9 @@ func resumedFields(s *session.Access, change *decide.Change) (pointers []string)
 
 // GiveBack completes the server-side apply that has started an object. It leaves the restored fields to
 // others again.
-func GiveBack(ctx context.Context, s *session.Access, change *decide.Change, written *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func GiveBack(
+	ctx context.Context, s *session.Access, change *decide.Change, written *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
 	pointers := resumedFields(s, change)
 	if len(pointers) == 0 {
 		return written, nil

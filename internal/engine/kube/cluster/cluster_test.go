@@ -158,7 +158,8 @@ func TestTypes(t *testing.T) {
 		},
 		"an older version of a kind": {
 			schema.GroupVersionKind{Group: "autoscaling", Version: "v1", Kind: "HorizontalPodAutoscaler"},
-			object.Type{Resource: schema.GroupVersionResource{Group: "autoscaling", Version: "v1", Resource: "horizontalpodautoscalers"}, Namespaced: true},
+			object.Type{Resource: schema.GroupVersionResource{Group: "autoscaling", Version: "v1", Resource: "horizontalpodautoscalers"},
+				Namespaced: true},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -178,8 +179,10 @@ func TestTypesThatAreNotServed(t *testing.T) {
 		gvk  schema.GroupVersionKind
 		want string
 	}{
-		"an unknown group":           {schema.GroupVersionKind{Group: "nowhere.example", Version: "v1", Kind: "Thing"}, "the cluster does not serve the kind Thing of nowhere.example/v1"},
-		"an unknown kind of a group": {schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "Deploymnet"}, "the cluster does not serve the kind Deploymnet of apps/v1"},
+		"an unknown group": {schema.GroupVersionKind{Group: "nowhere.example", Version: "v1", Kind: "Thing"},
+			"the cluster does not serve the kind Thing of nowhere.example/v1"},
+		"an unknown kind of a group": {schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "Deploymnet"},
+			"the cluster does not serve the kind Deploymnet of apps/v1"},
 		"a version that is gone": {
 			schema.GroupVersionKind{Group: "apps", Version: "v1beta1", Kind: "Deployment"},
 			"the cluster does not serve Deployment.apps in version apps/v1beta1 (it serves v1)",

@@ -63,7 +63,8 @@ func isPassing(response *http.Response, err error, attempt int) bool {
 		return retryable(err, attempt)
 	}
 	switch response.StatusCode {
-	case http.StatusTooManyRequests, http.StatusInternalServerError, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
+	case http.StatusTooManyRequests, http.StatusInternalServerError, http.StatusBadGateway, http.StatusServiceUnavailable,
+		http.StatusGatewayTimeout:
 		return true
 	case http.StatusUnauthorized:
 		return attempt < 2

@@ -469,7 +469,8 @@ func TestMessageNamesTheWebhookThatDoesNotAnswer(t *testing.T) {
 	p := newPlace(t)
 	p.create(silentWebhook(`{url: "https://127.0.0.1:1/` + strings.Repeat("long/", 80) + `"}`))
 	err := p.eventually(Webhook, func() error { return p.apply("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}") })
-	if got := Message(err, false); !strings.Contains(got, `failed calling webhook "down.example.org"`) || !strings.Contains(got, "connection refused") {
+	if got := Message(err, false); !strings.Contains(got, `failed calling webhook "down.example.org"`) ||
+		!strings.Contains(got, "connection refused") {
 		t.Errorf("it says %q", got)
 	}
 }

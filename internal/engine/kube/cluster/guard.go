@@ -118,7 +118,9 @@ func checkWrite(ctx context.Context, c *Cluster, t object.Type, send sender) (ve
 }
 
 // delete sends a deletion, unless it would destroy data that is not approved. Every deletion passes here.
-func (c *Cluster) delete(ctx context.Context, t object.Type, namespace, name string, dependents Propagation, conditions *metav1.Preconditions) error {
+func (c *Cluster) delete(
+	ctx context.Context, t object.Type, namespace, name string, dependents Propagation, conditions *metav1.Preconditions,
+) error {
 	if kind := t.GVK.GroupKind(); loss.IsData(kind) || loss.IsHolder(kind) && dependents != Orphan {
 		live, err := readAgain(ctx, c, t, namespace, name)
 		if err != nil {

@@ -21,7 +21,9 @@ import (
 //
 // It returns the object afterwards, and writes nothing if there is nothing to transfer. It fails with a
 // conflict if the object has changed since it was read.
-func (c *Cluster) TakeOver(ctx context.Context, t object.Type, live *unstructured.Unstructured, takes func(metav1.ManagedFieldsEntry) bool, keep *fieldpath.Set) (*unstructured.Unstructured, error) {
+func (c *Cluster) TakeOver(
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, takes func(metav1.ManagedFieldsEntry) bool, keep *fieldpath.Set,
+) (*unstructured.Unstructured, error) {
 	updated := &unstructured.Unstructured{Object: map[string]any{}}
 	entries, leaving, err := split(live.GetManagedFields(), takes, keep)
 	if err != nil || len(leaving) == 0 {
@@ -36,13 +38,17 @@ func (c *Cluster) TakeOver(ctx context.Context, t object.Type, live *unstructure
 
 // SetManagers replaces the managers of an object's fields, and changes nothing else. It fails with a
 // conflict if the object has changed since it was read.
-func (c *Cluster) SetManagers(ctx context.Context, t object.Type, live *unstructured.Unstructured, entries []metav1.ManagedFieldsEntry) (*unstructured.Unstructured, error) {
+func (c *Cluster) SetManagers(
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, entries []metav1.ManagedFieldsEntry,
+) (*unstructured.Unstructured, error) {
 	return c.PatchUnchanged(ctx, t, live, []Operation{{Op: "add", Path: "/metadata/managedFields", Value: entries}})
 }
 
 // Disown gives up fields that this provider has just applied, and removes annotations. Later applies that do
 // not contain the fields leave them as they are. Other changes since then are accepted.
-func (c *Cluster) Disown(ctx context.Context, t object.Type, live *unstructured.Unstructured, pointers, annotations []string) (*unstructured.Unstructured, error) {
+func (c *Cluster) Disown(
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, pointers, annotations []string,
+) (*unstructured.Unstructured, error) {
 	for attempt := 1; ; attempt++ {
 		released, err := disown(ctx, c, t, live, pointers, annotations)
 		if err == nil || ReasonOf(err) != Conflict || attempt == pinAttempts {
@@ -56,7 +62,9 @@ func (c *Cluster) Disown(ctx context.Context, t object.Type, live *unstructured.
 	}
 }
 
-func disown(ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured, pointers, annotations []string) (*unstructured.Unstructured, error) {
+func disown(
+	ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured, pointers, annotations []string,
+) (*unstructured.Unstructured, error) {
 	released := fieldpath.NewSet()
 	for _, pointer := range pointers {
 		var path fieldpath.Path
@@ -86,7 +94,9 @@ func disown(ctx context.Context, c *Cluster, t object.Type, live *unstructured.U
 
 // split divides the entries that takes selects: the part to transfer gets the name of a manager
 // that is leaving, the rest stays as it is.
-func split(entries []metav1.ManagedFieldsEntry, takes func(metav1.ManagedFieldsEntry) bool, keep *fieldpath.Set) (all []metav1.ManagedFieldsEntry, leaving sets.Set[string], err error) {
+func split(
+	entries []metav1.ManagedFieldsEntry, takes func(metav1.ManagedFieldsEntry) bool, keep *fieldpath.Set,
+) (all []metav1.ManagedFieldsEntry, leaving sets.Set[string], err error) {
 	leaving = sets.New[string]()
 	for _, entry := range entries {
 		if !takes(entry) || entry.FieldsV1 == nil {

@@ -112,9 +112,12 @@ func TestWhatIsRepeated(t *testing.T) {
 		"a conflict about a quota":          {[]func(http.ResponseWriter){conflict("resourcequotas", "x"), found}, 2, ""},
 		"an invalid object":                 {[]func(http.ResponseWriter){failed(422, metav1.StatusReasonInvalid, "no")}, 1, Invalid},
 		"a conflict":                        {[]func(http.ResponseWriter){failed(409, metav1.StatusReasonConflict, "no")}, 1, Conflict},
-		"a missing right":                   {[]func(http.ResponseWriter){failed(403, metav1.StatusReasonForbidden, `User "x" cannot get`)}, 1, Forbidden},
-		"wrong credentials":                 {[]func(http.ResponseWriter){failed(401, metav1.StatusReasonUnauthorized, "Unauthorized")}, 2, Unauthorized},
-		"credentials that were renewed":     {[]func(http.ResponseWriter){failed(401, metav1.StatusReasonUnauthorized, "Unauthorized"), found}, 2, ""},
+		"a missing right": {[]func(http.ResponseWriter){failed(403, metav1.StatusReasonForbidden, `User "x" cannot get`)}, 1,
+			Forbidden},
+		"wrong credentials": {[]func(http.ResponseWriter){failed(401, metav1.StatusReasonUnauthorized, "Unauthorized")}, 2,
+			Unauthorized},
+		"credentials that were renewed": {[]func(http.ResponseWriter){failed(401, metav1.StatusReasonUnauthorized, "Unauthorized"),
+			found}, 2, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -201,8 +204,9 @@ func TestEventually(t *testing.T) {
 		calls   int
 		want    error
 	}{
-		"until it succeeds":      {[]error{missing, missing, nil}, 3, nil},
-		"until another error":    {[]error{missing, apierrors.NewForbidden(schema.GroupResource{}, "x", nil), nil}, 2, apierrors.NewForbidden(schema.GroupResource{}, "x", nil)},
+		"until it succeeds": {[]error{missing, missing, nil}, 3, nil},
+		"until another error": {[]error{missing, apierrors.NewForbidden(schema.GroupResource{}, "x", nil), nil}, 2,
+			apierrors.NewForbidden(schema.GroupResource{}, "x", nil)},
 		"not when it need not":   {[]error{nil}, 1, nil},
 		"until the context ends": {[]error{missing}, 0, missing},
 	} {

@@ -126,14 +126,18 @@ func (c *Cluster) DeleteUnchanged(ctx context.Context, t object.Type, live *unst
 
 // SetMetadata sets labels and annotations of an object, and removes those whose value is nil. It
 // fails if the object has changed since it was read.
-func (c *Cluster) SetMetadata(ctx context.Context, t object.Type, live *unstructured.Unstructured, labels, annotations map[string]any, mode Mode) (*unstructured.Unstructured, error) {
+func (c *Cluster) SetMetadata(
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, labels, annotations map[string]any, mode Mode,
+) (*unstructured.Unstructured, error) {
 	return c.Merge(ctx, t, live, map[string]any{"metadata": map[string]any{
 		"uid": live.GetUID(), "resourceVersion": live.GetResourceVersion(), "labels": labels, "annotations": annotations,
 	}}, mode)
 }
 
 // Merge applies a JSON merge patch to an object.
-func (c *Cluster) Merge(ctx context.Context, t object.Type, live *unstructured.Unstructured, content map[string]any, mode Mode) (*unstructured.Unstructured, error) {
+func (c *Cluster) Merge(
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, content map[string]any, mode Mode,
+) (*unstructured.Unstructured, error) {
 	patch, err := json.Marshal(content)
 	if err != nil {
 		return nil, err
@@ -162,11 +166,17 @@ type Operation struct {
 
 // PatchUnchanged applies a JSON patch to an object. It fails with a conflict if the object has
 // changed since it was read.
-func (c *Cluster) PatchUnchanged(ctx context.Context, t object.Type, live *unstructured.Unstructured, operations []Operation) (*unstructured.Unstructured, error) {
-	return c.patch(ctx, t, live, append(slices.Clone(operations), Operation{Op: "replace", Path: "/metadata/resourceVersion", Value: live.GetResourceVersion()}))
+func (c *Cluster) PatchUnchanged(
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, operations []Operation,
+) (*unstructured.Unstructured, error) {
+	return c.patch(ctx, t, live, append(slices.Clone(operations), Operation{
+		Op: "replace", Path: "/metadata/resourceVersion", Value: live.GetResourceVersion(),
+	}))
 }
 
-func (c *Cluster) patch(ctx context.Context, t object.Type, live *unstructured.Unstructured, operations []Operation) (*unstructured.Unstructured, error) {
+func (c *Cluster) patch(
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, operations []Operation,
+) (*unstructured.Unstructured, error) {
 	patch, err := json.Marshal(operations)
 	if err != nil {
 		return nil, err

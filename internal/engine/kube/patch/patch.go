@@ -66,7 +66,8 @@ type Result struct {
 }
 
 // errAmbiguous is the error of a patch that would merge several items into one.
-var errAmbiguous = errors.New("a list of the object has a patched item twice, such as a variable, so the patch could not be taken back. Remove the duplicate from the object first")
+var errAmbiguous = errors.New("a list of the object has a patched item twice, such as a variable, so the patch could not be taken back. " +
+	"Remove the duplicate from the object first")
 
 // Change takes back the previous patch of a manager, and applies the next one. previous may be nil.
 func Change(live *unstructured.Unstructured, manager string, previous *Undo, next Patch) (Result, error) {
@@ -158,7 +159,9 @@ func (r Result) Managers(written *unstructured.Unstructured) ([]metav1.ManagedFi
 	if err != nil || r.claimed.Empty() {
 		return entries, err
 	}
-	own := metav1.ManagedFieldsEntry{Manager: r.manager, Operation: metav1.ManagedFieldsOperationApply, APIVersion: written.GetAPIVersion(), FieldsType: "FieldsV1"}
+	own := metav1.ManagedFieldsEntry{
+		Manager: r.manager, Operation: metav1.ManagedFieldsOperationApply, APIVersion: written.GetAPIVersion(), FieldsType: "FieldsV1",
+	}
 	return append(entries, cluster.WithFields(own, r.claimed)), nil
 }
 

@@ -30,11 +30,12 @@ func write(t *testing.T, live *unstructured.Unstructured, previous *Undo, text s
 		content := parse(t, text)
 		asked, _ := typed.DeducedParseableType.FromUnstructured(content)
 		leaves, _ := asked.ToFieldSet()
-		next = Patch{Content: content, Fields: FieldsOf(content, leaves.Leaves(), live.Object), Merge: func(obj map[string]any) (map[string]any, error) {
-			base, _ := typed.DeducedParseableType.FromUnstructured(obj)
-			merged, err := base.Merge(asked)
-			return merged.AsValue().Unstructured().(map[string]any), err
-		}}
+		next = Patch{Content: content, Fields: FieldsOf(content, leaves.Leaves(), live.Object),
+			Merge: func(obj map[string]any) (map[string]any, error) {
+				base, _ := typed.DeducedParseableType.FromUnstructured(obj)
+				merged, err := base.Merge(asked)
+				return merged.AsValue().Unstructured().(map[string]any), err
+			}}
 	}
 	result, err := Change(live, "ours", previous, next)
 	if err != nil {
@@ -123,10 +124,12 @@ func TestAStoredPatchIsTakenBack(t *testing.T) {
 	if err := json.Unmarshal([]byte(stored), &undo); err != nil {
 		t.Fatal(err)
 	}
-	live := &unstructured.Unstructured{Object: parse(t, `{apiVersion: v1, spec: {size: 2, env: [{name: A}, {name: B, value: b}]}, metadata: {uid: u, managedFields: [
+	live := &unstructured.Unstructured{Object: parse(t,
+		`{apiVersion: v1, spec: {size: 2, env: [{name: A}, {name: B, value: b}]}, metadata: {uid: u, managedFields: [
   {manager: ours, operation: Apply, fieldsV1: {"f:spec": {"f:size": {}, "f:gone": {}, "f:env": {'k:{"name":"B"}': {"f:value": {}}}}}}]}}`)}
 	write(t, live, &undo, "")
-	if diff := cmp.Diff(map[string]any{"size": int64(1), "gone": "x", "env": []any{map[string]any{"name": "A"}}}, live.Object["spec"]); diff != "" {
+	if diff := cmp.Diff(map[string]any{"size": int64(1), "gone": "x", "env": []any{map[string]any{"name": "A"}}},
+		live.Object["spec"]); diff != "" {
 		t.Error(diff)
 	}
 	if managers := live.GetManagedFields(); len(managers) != 1 || managers[0].Manager != "platform" {

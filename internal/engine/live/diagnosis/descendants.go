@@ -52,7 +52,8 @@ func DescendantsOf(objects []*unstructured.Unstructured) *Descendants {
 	f := &Descendants{parents: map[types.UID][]types.UID{}}
 	for _, obj := range objects {
 		f.enter(obj)
-		if pod := new(corev1.Pod); object.IDOf(obj).GroupKind() == object.PodKind && runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, pod) == nil {
+		if pod := new(corev1.Pod); object.IDOf(obj).GroupKind() == object.PodKind &&
+			runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, pod) == nil {
 			f.pods = append(f.pods, pod)
 		}
 	}

@@ -55,7 +55,8 @@ func Explain(ctx context.Context, s *session.Access, unready []Unready) []string
 	}
 	for _, namespace := range slices.Sorted(maps.Keys(families)) {
 		if what := strings.Join(families[namespace].Unreadable, " and "); what != "" {
-			lines = append(lines, "", fmt.Sprintf(" The provider has no permission to list the %s of namespace %s, so their details are missing here.", what, namespace))
+			lines = append(lines, "", fmt.Sprintf(" The provider has no permission to list the %s of namespace %s, so their details "+
+				"are missing here.", what, namespace))
 		}
 	}
 	return lines

@@ -78,7 +78,8 @@ func terminatingObjects(ctx context.Context, s *session.Access, resource schema.
 			return append(lines, fmt.Sprintf("   and more objects of %s", resource))
 		}
 		id := object.ID{Group: served.GVK.Group, Kind: served.GVK.Kind, Namespace: item.GetNamespace(), Name: item.GetName()}
-		lines = append(lines, fmt.Sprintf("   %s still has %s %s", id, fault.Plural(len(finalizers), "the finalizer", "the finalizers"), strings.Join(finalizers, ", ")))
+		lines = append(lines, fmt.Sprintf("   %s still has %s %s", id, fault.Plural(len(finalizers), "the finalizer", "the finalizers"),
+			strings.Join(finalizers, ", ")))
 	}
 	return lines
 }

@@ -26,7 +26,8 @@ func TestWhichPodsNeedAnObject(t *testing.T) {
 		"a pod that has no ancestors": {"ownerReferences: []", "Running", "asked", false},
 	} {
 		var pod, cron unstructured.Unstructured
-		manifest := "{apiVersion: v1, kind: Pod, metadata: {namespace: a, name: p, uid: pod, " + c.metadata + "}, spec: {serviceAccountName: " + c.account + "}, status: {phase: " + c.phase + "}}"
+		manifest := "{apiVersion: v1, kind: Pod, metadata: {namespace: a, name: p, uid: pod, " + c.metadata + "}, spec: {serviceAccountName: " +
+			c.account + "}, status: {phase: " + c.phase + "}}"
 		if err := yaml.Unmarshal([]byte(manifest), &pod.Object); err != nil {
 			t.Fatal(err)
 		}

@@ -30,7 +30,8 @@ type mirrors struct {
 }
 
 func newMirrors(s *session.Access) *mirrors {
-	return &mirrors{access: s, changed: make(chan struct{}, 1), open: map[cluster.Selection]*cluster.Mirror{}, refused: map[cluster.Selection]error{}}
+	return &mirrors{access: s, changed: make(chan struct{}, 1), open: map[cluster.Selection]*cluster.Mirror{},
+		refused: map[cluster.Selection]error{}}
 }
 
 func (m *mirrors) notify() {

@@ -33,7 +33,8 @@ func Load(ctx context.Context, s *session.Access, id component.Identity) (*recor
 // NotRecorded returns the error about "tests" or "values" that the format of a record does not have.
 func NotRecorded(rec *record.Record, what string) error {
 	return fault.ComponentErrorf("The "+what+" are not recorded yet",
-		"Component %s was last applied by an earlier version of the provider. Apply any change to it first, for example to ready_timeout.", rec.Identity())
+		"Component %s was last applied by an earlier version of the provider. "+
+			"Apply any change to it first, for example to ready_timeout.", rec.Identity())
 }
 
 // AbsentError means that a component or a part of it does not exist, at least not yet.

@@ -102,7 +102,8 @@ func TestEachChangeIsSaidOnce(t *testing.T) {
 	}
 	var n Narrator
 	got := [][]string{n.Lines(at("InProgress")), n.Lines(at("InProgress")), n.Lines(at("Ready"))}
-	want := [][]string{{"shop/web, revision 2: Processing", "web: InProgress", "wave 1 of 2: 1 of 2 done"}, nil, {"web: Ready", "wave 1 of 2: 2 of 2 done"}}
+	want := [][]string{{"shop/web, revision 2: Processing", "web: InProgress", "wave 1 of 2: 1 of 2 done"}, nil,
+		{"web: Ready", "wave 1 of 2: 2 of 2 done"}}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
@@ -113,10 +114,16 @@ func TestStateOfPods(t *testing.T) {
 		return []corev1.ContainerStatus{{State: state}}
 	}
 	for want, status := range map[string]corev1.PodStatus{
-		"Pending":            {Phase: corev1.PodPending},
-		"Unschedulable":      {Conditions: []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: "Unschedulable"}}},
-		"ImagePullBackOff":   {InitContainerStatuses: container(corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ImagePullBackOff"}})},
-		"OOMKilled":          {ContainerStatuses: container(corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "OOMKilled", ExitCode: 137}})},
+		"Pending": {Phase: corev1.PodPending},
+		"Unschedulable": {
+			Conditions: []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: "Unschedulable"}},
+		},
+		"ImagePullBackOff": {
+			InitContainerStatuses: container(corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ImagePullBackOff"}}),
+		},
+		"OOMKilled": {
+			ContainerStatuses: container(corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "OOMKilled", ExitCode: 137}}),
+		},
 		"Running, not ready": {Phase: corev1.PodRunning},
 		"Ready":              {Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}},
 		"Completed":          {Phase: corev1.PodSucceeded},

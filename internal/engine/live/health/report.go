@@ -88,7 +88,9 @@ func ReadLive(ctx context.Context, s *session.Access, rec *record.Record, owner 
 
 // OfLive returns the report about objects that were read already. family contains their pods; nil to
 // read those that matter. The access must know the secrets of the objects; see [Masks].
-func OfLive(ctx context.Context, s *session.Access, rec *record.Record, live observe.LiveObjects, family *diagnosis.Descendants) (*Report, error) {
+func OfLive(
+	ctx context.Context, s *session.Access, rec *record.Record, live observe.LiveObjects, family *diagnosis.Descendants,
+) (*Report, error) {
 	reporter := newReporter(s, live, 0)
 	reporter.pods[""], reporter.wide, reporter.noted = family, family != nil, true
 	return reporter.report(ctx, rec, rec.Owner())
@@ -283,11 +285,14 @@ func (r *reporter) get(ctx context.Context, item *record.Item) (*unstructured.Un
 }
 
 // healthOf returns the health of an object that exists.
-func (r *reporter) healthOf(ctx context.Context, rec *record.Record, item *record.Item, live *unstructured.Unstructured, state status.State) Word {
+func (r *reporter) healthOf(
+	ctx context.Context, rec *record.Record, item *record.Item, live *unstructured.Unstructured, state status.State,
+) Word {
 	if state == status.Ready {
 		return OfReady(live)
 	}
-	if state == status.InProgress && IsScaling(item, live, func() []*corev1.Pod { return r.family(ctx, live).PodsOf(live.GetUID()) }, r.access.Now()) {
+	if state == status.InProgress && IsScaling(item, live, func() []*corev1.Pod { return r.family(ctx, live).PodsOf(live.GetUID()) },
+		r.access.Now()) {
 		return Scaling
 	}
 	word := OfUnready(rec, item, live, state)

@@ -40,11 +40,14 @@ func TestReportOfAComponent(t *testing.T) {
 		"others have taken an object": {record.Ready, []record.Item{taken}, "Degraded (b: Missing: it no longer exists) Ready/Missing"},
 		"others share an object":      {record.Ready, []record.Item{shared}, "Healthy () Ready/Ready"},
 		"an object has left":          {record.Ready, []record.Item{left}, "Healthy ()"},
-		"the worst object counts":     {record.Ready, []record.Item{lost, taken, ready}, "Down (c: Missing: it no longer exists) Ready/Ready Ready/Missing Ready/Missing"},
-		"only the apply has failed":   {record.Error, []record.Item{ready}, "Failed (the last apply: Error: R) Ready/Ready"},
-		"a wave was not reached":      {record.Error, []record.Item{{Key: "e", Phase: record.Scheduled}}, "Failed (e: Missing: it has not been applied yet) ScheduledForApplication/Missing"},
+		"the worst object counts": {record.Ready, []record.Item{lost, taken, ready},
+			"Down (c: Missing: it no longer exists) Ready/Ready Ready/Missing Ready/Missing"},
+		"only the apply has failed": {record.Error, []record.Item{ready}, "Failed (the last apply: Error: R) Ready/Ready"},
+		"a wave was not reached": {record.Error, []record.Item{{Key: "e", Phase: record.Scheduled}},
+			"Failed (e: Missing: it has not been applied yet) ScheduledForApplication/Missing"},
 	} {
-		report, err := newReporter(access, live, 0).report(t.Context(), &record.Record{Phase: test.phase, Reason: "R", Revision: 3, Inventory: test.items}, owner)
+		report, err := newReporter(access, live, 0).report(t.Context(),
+			&record.Record{Phase: test.phase, Reason: "R", Revision: 3, Inventory: test.items}, owner)
 		if err != nil {
 			t.Fatal(err)
 		}

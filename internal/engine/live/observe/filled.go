@@ -68,7 +68,9 @@ func isLarger(manifest map[string]any, at fieldpath.Path, live any) bool {
 
 // Filled returns the fields of a live object that the cluster has filled in, and pointers to those of
 // them that the manifest has. A value that this provider has set does not count.
-func Filled(ctx context.Context, s *session.Access, manifest map[string]any, live *unstructured.Unstructured) (*fieldpath.Set, []string, error) {
+func Filled(
+	ctx context.Context, s *session.Access, manifest map[string]any, live *unstructured.Unstructured,
+) (*fieldpath.Set, []string, error) {
 	if !slices.ContainsFunc(filledFieldsOf(live), func(f filledField) bool { return len(object.Expand(live.Object, f.pattern)) > 0 }) {
 		return fieldpath.NewSet(), nil, nil
 	}
@@ -87,7 +89,9 @@ func filledFieldsOf(obj *unstructured.Unstructured) []filledField {
 	return filledFields[obj.GroupVersionKind().GroupKind().String()]
 }
 
-func (p *Projection) filled(manifest map[string]any, live *unstructured.Unstructured, ours *fieldpath.Set) (all *fieldpath.Set, pointers []string, _ error) {
+func (p *Projection) filled(
+	manifest map[string]any, live *unstructured.Unstructured, ours *fieldpath.Set,
+) (all *fieldpath.Set, pointers []string, _ error) {
 	all = fieldpath.NewSet()
 	for _, field := range filledFieldsOf(live) {
 		found, err := p.without(p.Live, []string{field.pattern})

@@ -82,7 +82,8 @@ func itemOfLive(s *session.Access, served object.Type, found metav1.PartialObjec
 		Key: id.String(), ID: id,
 		Traits: record.Traits{
 			APIVersion: served.GVK.GroupVersion().String(), Namespaced: served.Namespaced,
-			DeleteOrder: policies.DeleteOrder, DeletePolicy: policies.Delete, DeleteExplicit: policies.DeleteExplicit, Adopted: s.Marks().IsAdopted(&found),
+			DeleteOrder: policies.DeleteOrder, DeletePolicy: policies.Delete, DeleteExplicit: policies.DeleteExplicit,
+			Adopted: s.Marks().IsAdopted(&found),
 		},
 		ApplyOrder: policies.ApplyOrder, Digest: s.Marks().DigestOf(&found), Phase: record.ItemReady,
 	}

@@ -92,7 +92,9 @@ func list(ctx context.Context, s *session.Access, selector string, items []recor
 // LiveObjects are live objects by identity.
 type LiveObjects map[object.ID]*unstructured.Unstructured
 
-func listIn(ctx context.Context, s *session.Access, target listTarget, selector string, items []record.Item, forbidden Denial) ([]unstructured.Unstructured, error) {
+func listIn(
+	ctx context.Context, s *session.Access, target listTarget, selector string, items []record.Item, forbidden Denial,
+) ([]unstructured.Unstructured, error) {
 	served, err := s.Cluster.Catalog.AnyTypeFor(ctx, target.gvk)
 	if cluster.ReasonOf(err) == cluster.NotServed && err != nil {
 		return nil, nil
@@ -115,7 +117,9 @@ func listIn(ctx context.Context, s *session.Access, target listTarget, selector 
 }
 
 // getOwned reads the objects of the inventory one by one, without permission to list them.
-func getOwned(ctx context.Context, s *session.Access, served object.Type, target listTarget, items []record.Item, forbidden Denial) ([]unstructured.Unstructured, error) {
+func getOwned(
+	ctx context.Context, s *session.Access, served object.Type, target listTarget, items []record.Item, forbidden Denial,
+) ([]unstructured.Unstructured, error) {
 	var list []unstructured.Unstructured
 	for _, item := range items {
 		gvk := schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind)

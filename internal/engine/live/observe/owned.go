@@ -13,7 +13,10 @@ import (
 )
 
 // DeleteOwned deletes an object if it still belongs to the owner.
-func DeleteOwned(ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, owner component.Owner, dependents cluster.Propagation) error {
+func DeleteOwned(
+	ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, owner component.Owner,
+	dependents cluster.Propagation,
+) error {
 	return whileOwned(ctx, s, served, live, owner, func(live *unstructured.Unstructured) error {
 		if live.GetDeletionTimestamp() != nil {
 			// The API server answers a second deletion of a Namespace with a conflict.
@@ -68,7 +71,10 @@ func nulls(keys []string) map[string]any {
 // whileOwned makes a request that fails if the object has changed since it was read. In that case
 // it reads the object again, and repeats the request if the object is still the same one and
 // belongs to the owner. Otherwise it returns the conflict.
-func whileOwned(ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, owner component.Owner, request func(*unstructured.Unstructured) error) error {
+func whileOwned(
+	ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, owner component.Owner,
+	request func(*unstructured.Unstructured) error,
+) error {
 	for {
 		err := request(live)
 		if err == nil || cluster.ReasonOf(err) != cluster.Conflict {

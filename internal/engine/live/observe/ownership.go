@@ -17,7 +17,9 @@ import (
 // OwnershipOf says whether a live object belongs to the component, to somebody else, or to nobody.
 // An owner of this provider does not count if its record is gone or no longer lists the object, or
 // if it is the same component with another cluster id. Objects that a controller owns are foreign.
-func OwnershipOf(ctx context.Context, s *session.Access, live *unstructured.Unstructured, owner component.Owner, c component.Component) (component.Ownership, error) {
+func OwnershipOf(
+	ctx context.Context, s *session.Access, live *unstructured.Unstructured, owner component.Owner, c component.Component,
+) (component.Ownership, error) {
 	if live == nil {
 		return component.Absent, nil
 	}

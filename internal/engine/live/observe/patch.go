@@ -18,7 +18,8 @@ import (
 )
 
 // errUnmergeable is the error of a patch whose lists would replace those of the object.
-var errUnmergeable = errors.New("the patch does not match the schema of its kind, so its lists cannot be merged. Check the names and types of its fields")
+var errUnmergeable = errors.New("the patch does not match the schema of its kind, so its lists cannot be merged. " +
+	"Check the names and types of its fields")
 
 // PatchOf returns the patch with a given content. live is nil if the object does not exist.
 func PatchOf(ctx context.Context, s *session.Access, content map[string]any, live *unstructured.Unstructured) (patch.Patch, error) {
@@ -52,7 +53,9 @@ func PatchOf(ctx context.Context, s *session.Access, content map[string]any, liv
 }
 
 // patchedFields is [Refresher.liveFields] for a patch.
-func (r *Refresher) patchedFields(ctx context.Context, item *record.Item, planned map[string]any, live *unstructured.Unstructured) (map[string]any, error) {
+func (r *Refresher) patchedFields(
+	ctx context.Context, item *record.Item, planned map[string]any, live *unstructured.Unstructured,
+) (map[string]any, error) {
 	shown := fields.Fill(planned, live.Object, item.Ignored)
 	content := component.PatchContent(shown, r.Access.Options.AnnotationPrefix, item.Ignored)
 	blankLost(content)

@@ -15,7 +15,9 @@ import (
 
 // Resolve adds what only the cluster knows: how the types are served, and the namespace of objects
 // whose scope the plan did not know. It also returns the objects whose kind is not served.
-func Resolve(ctx context.Context, s *session.Access, c component.Component, wants []*component.Want) ([]*component.Want, map[object.ID]*cluster.NotServedError, error) {
+func Resolve(
+	ctx context.Context, s *session.Access, c component.Component, wants []*component.Want,
+) ([]*component.Want, map[object.ID]*cluster.NotServedError, error) {
 	resolved := make([]*component.Want, 0, len(wants))
 	unserved := map[object.ID]*cluster.NotServedError{}
 	answers := map[schema.GroupVersionKind]error{}

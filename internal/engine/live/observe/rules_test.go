@@ -47,7 +47,9 @@ func TestOwnershipByMarks(t *testing.T) {
 			if c.controlled {
 				live = parse(t, "metadata: {ownerReferences: [{kind: Job, name: j, controller: true}]}")
 			}
-			got, err := OwnershipOf(t.Context(), s, s.Marks().Put(&component.Want{Object: live}, c.marks), us, component.Component{Namespace: "shop", Name: "web"})
+			got, err := OwnershipOf(t.Context(), s, s.Marks().Put(&component.Want{Object: live}, c.marks), us, component.Component{
+				Namespace: "shop", Name: "web",
+			})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -70,7 +72,8 @@ func TestTheStrictestDeletePolicyWins(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			item := record.Item{Traits: record.Traits{DeletePolicy: c.recorded}}
-			ReadMark(session.New(session.Options{}), &item, parse(t, "metadata: {annotations: {terraform-provider-component/delete-policy: "+c.annotation+"}}"))
+			ReadMark(session.New(session.Options{}), &item,
+				parse(t, "metadata: {annotations: {terraform-provider-component/delete-policy: "+c.annotation+"}}"))
 			if diff := cmp.Diff(c.want, item.DeletePolicy); diff != "" {
 				t.Error(diff)
 			}
@@ -130,15 +133,20 @@ func TestResolvedObjects(t *testing.T) {
 		namespaced bool
 		want       string
 	}{
-		"a namespaced kind gets the namespace of the component": {`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: g}}`, true, "Gadget.example.net/app/g"},
-		"a namespaced kind keeps the namespace that is written": {`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: g, namespace: b}}`, true, "Gadget.example.net/b/g"},
-		"a cluster-scoped kind loses its namespace":             {`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: g, namespace: b}}`, false, "Gadget.example.net/g"},
-		"a cluster-scoped kind without one stays without":       {`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: g}}`, false, "Gadget.example.net/g"},
+		"a namespaced kind gets the namespace of the component": {`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: g}}`, true,
+			"Gadget.example.net/app/g"},
+		"a namespaced kind keeps the namespace that is written": {`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: g, namespace: b}}`,
+			true, "Gadget.example.net/b/g"},
+		"a cluster-scoped kind loses its namespace": {`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: g, namespace: b}}`,
+			false, "Gadget.example.net/g"},
+		"a cluster-scoped kind without one stays without": {`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: g}}`, false,
+			"Gadget.example.net/g"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			obj := parse(t, c.manifest)
 			key := object.IDOf(obj).String()
-			got := WithType(&component.Want{Key: key, ID: object.IDOf(obj), Object: obj}, object.Type{GVK: gadget, Resource: gadget.GroupVersion().WithResource("gadgets"), Namespaced: c.namespaced}, "app")
+			got := WithType(&component.Want{Key: key, ID: object.IDOf(obj), Object: obj},
+				object.Type{GVK: gadget, Resource: gadget.GroupVersion().WithResource("gadgets"), Namespaced: c.namespaced}, "app")
 			if diff := cmp.Diff([]string{c.want, c.want, key}, []string{got.ID.String(), gotID(got), got.Key}); diff != "" {
 				t.Error(diff)
 			}

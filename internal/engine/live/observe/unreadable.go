@@ -31,22 +31,25 @@ func IsUnreadable(kind schema.GroupKind, err error) bool {
 }
 
 // ListAvailable is like [ListOwned], but leaves out the kinds that cannot be read now, and returns them.
-func ListAvailable(ctx context.Context, s *session.Access, owner component.Owner, items []record.Item, forbidden Denial) (LiveObjects, Unreadable, error) {
+func ListAvailable(
+	ctx context.Context, s *session.Access, owner component.Owner, items []record.Item, forbidden Denial,
+) (LiveObjects, Unreadable, error) {
 	unreadable := Unreadable{}
 	var mu sync.Mutex
-	live, err := listMarked(ctx, s, owner, items, func(ctx context.Context, target listTarget, selector string) (list []unstructured.Unstructured, err error) {
-		err = Promptly(ctx, s, target.gvk, func(ctx context.Context) error {
-			list, err = listIn(ctx, s, target, selector, items, forbidden)
-			return err
+	live, err := listMarked(ctx, s, owner, items,
+		func(ctx context.Context, target listTarget, selector string) (list []unstructured.Unstructured, err error) {
+			err = Promptly(ctx, s, target.gvk, func(ctx context.Context) error {
+				list, err = listIn(ctx, s, target, selector, items, forbidden)
+				return err
+			})
+			if !IsUnreadable(target.gvk.GroupKind(), err) {
+				return list, err
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			unreadable[target.gvk.GroupKind()] = err
+			return nil, nil
 		})
-		if !IsUnreadable(target.gvk.GroupKind(), err) {
-			return list, err
-		}
-		mu.Lock()
-		defer mu.Unlock()
-		unreadable[target.gvk.GroupKind()] = err
-		return nil, nil
-	})
 	return live, unreadable, err
 }
 
@@ -64,7 +67,9 @@ func Promptly(ctx context.Context, s *session.Access, gvk schema.GroupVersionKin
 
 // Within makes requests for a type. For a custom type it ends them after a time limit, with
 // [cluster.ErrSilent].
-func Within(ctx context.Context, s *session.Access, gvk schema.GroupVersionKind, limit time.Duration, requests func(context.Context) error) error {
+func Within(
+	ctx context.Context, s *session.Access, gvk schema.GroupVersionKind, limit time.Duration, requests func(context.Context) error,
+) error {
 	if object.IsBuiltin(gvk.Group) {
 		return requests(ctx)
 	}
@@ -105,6 +110,7 @@ func (u Unreadable) Warnings(s *session.Access, id component.Identity, items []r
 	slices.Sort(lines)
 	return []fault.Warning{{
 		Title: fmt.Sprintf("%s of component %s cannot be read now", fault.Counted(count, "object", "objects"), id),
-		Lines: append(lines, " The plan assumes that these objects are as they were last applied. An apply writes the other objects of their wave first, so it can repair their operator."),
+		Lines: append(lines, " The plan assumes that these objects are as they were last applied. "+
+			"An apply writes the other objects of their wave first, so it can repair their operator."),
 	}}
 }

@@ -33,7 +33,8 @@ func Find(ctx context.Context, s *session.Access, id component.Identity) (f Foun
 		// The API server may have lost its data, or another one may have its address now.
 		err := s.Own().ConfirmID(ctx)
 		if errors.Is(err, cluster.ErrDifferentCluster) {
-			return f, fault.ComponentErrorf("The provider points to a different cluster", "Component %s was not read, because %w. Nothing was changed. Run terraform plan again.", id, err)
+			return f, fault.ComponentErrorf("The provider points to a different cluster",
+				"Component %s was not read, because %w. Nothing was changed. Run terraform plan again.", id, err)
 		}
 		if err != nil {
 			return f, s.ConnectionError(err)

@@ -95,7 +95,8 @@ func (e *NewerError) Error() string {
 	if e.ProviderVersion != "" {
 		writer += " (" + e.ProviderVersion + ")"
 	}
-	return fmt.Sprintf("was written by %s. It has format %d, and this version reads formats up to %d. Upgrade the provider", writer, e.Schema, SchemaVersion)
+	return fmt.Sprintf("was written by %s. It has format %d, and this version reads formats up to %d. Upgrade the provider", writer, e.Schema,
+		SchemaVersion)
 }
 
 func (r *Record) migrate() {

@@ -82,8 +82,10 @@ func ItemOf(want *component.Want) Item {
 	return Item{
 		Key: want.Key, ID: want.ID,
 		Traits: Traits{
-			APIVersion: want.Object.GetAPIVersion(), Namespaced: want.Type.Namespaced, Managed: want.Managed, Hook: want.Hook != nil, Patch: want.IsPatch(),
-			DeleteOrder: want.Policies.DeleteOrder, DependsOn: want.Policies.DependsOn, DeletePolicy: want.Policies.Delete, DeleteExplicit: want.Policies.DeleteExplicit,
+			APIVersion: want.Object.GetAPIVersion(), Namespaced: want.Type.Namespaced, Managed: want.Managed, Hook: want.Hook != nil,
+			Patch:       want.IsPatch(),
+			DeleteOrder: want.Policies.DeleteOrder, DependsOn: want.Policies.DependsOn, DeletePolicy: want.Policies.Delete,
+			DeleteExplicit: want.Policies.DeleteExplicit,
 		},
 		ApplyOrder: want.Policies.ApplyOrder, PurgeOrder: want.Policies.PurgeOrder, Expires: expires(want.Object), Digest: want.Digest,
 		ReadyWhen: want.Policies.StatusHints.ReadyWhen, FailedWhen: want.Policies.StatusHints.FailedWhen,

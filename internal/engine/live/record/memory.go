@@ -70,15 +70,19 @@ type Private struct {
 // PrivateOf returns what private state keeps of a record.
 func PrivateOf(rec *Record, clusterID string) Private {
 	memory := Private{
-		Instance: rec.Instance, ClusterID: clusterID, Owner: rec.OwnerID, Installed: rec.Installed, Install: rec.Install, PendingHooks: rec.HookRun.Pending, FormerPolicies: rec.FormerPolicies,
-		Applies: rec.Applies, Release: rec.Release, Intended: rec.Intended, MaskedValues: rec.MaskedValues, Reads: rec.Reads, Live: map[string]string{}, Awaited: rec.Awaited, Pin: (*component.Pin)(rec.Pin), Namespaces: rec.Namespaces,
+		Instance: rec.Instance, ClusterID: clusterID, Owner: rec.OwnerID, Installed: rec.Installed, Install: rec.Install,
+		PendingHooks: rec.HookRun.Pending, FormerPolicies: rec.FormerPolicies,
+		Applies: rec.Applies, Release: rec.Release, Intended: rec.Intended, MaskedValues: rec.MaskedValues, Reads: rec.Reads,
+		Live: map[string]string{}, Awaited: rec.Awaited, Pin: (*component.Pin)(rec.Pin), Namespaces: rec.Namespaces,
 	}
 	if use := rec.Blueprint; use != nil && use.Follows {
 		memory.Blueprint = &component.BlueprintRef{Namespace: use.Namespace, Name: use.Name, Digest: use.Digest}
 	}
 	for _, item := range rec.Inventory {
 		memory.Live[item.Key] = item.Live
-		memory.Inventory = append(memory.Inventory, PrivateItem{Key: item.Key, ID: item.ID.String(), Traits: item.Traits, Once: item.Digest == OnceDigest})
+		memory.Inventory = append(memory.Inventory, PrivateItem{
+			Key: item.Key, ID: item.ID.String(), Traits: item.Traits, Once: item.Digest == OnceDigest,
+		})
 	}
 	return memory
 }
@@ -146,7 +150,8 @@ func (m Private) IsElsewhere(clusterID string) bool {
 
 // FromPrivate returns a record that replaces a lost one.
 func FromPrivate(id component.Identity, owner component.Owner, prior Prior) *Record {
-	rec := &Record{Namespace: id.Namespace, Name: id.Name, OwnerID: owner.ID, Instance: prior.Private.Instance, Revision: prior.Revision, Awaited: prior.Private.Awaited, Pin: (*Pin)(prior.Private.Pin), Namespaces: prior.Private.Namespaces}
+	rec := &Record{Namespace: id.Namespace, Name: id.Name, OwnerID: owner.ID, Instance: prior.Private.Instance, Revision: prior.Revision,
+		Awaited: prior.Private.Awaited, Pin: (*Pin)(prior.Private.Pin), Namespaces: prior.Private.Namespaces}
 	for _, remembered := range prior.Private.Inventory {
 		if item, err := remembered.Item(); err == nil {
 			item.Planned, item.Live = prior.Objects[item.Key], prior.Private.Live[item.Key]

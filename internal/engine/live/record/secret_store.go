@@ -71,7 +71,9 @@ func (s *secretStore) load(ctx context.Context, into Document) (bool, error) {
 }
 
 // content returns the content of a document, and the names of its further chunks, which read returns.
-func (s *secretStore) content(secret *unstructured.Unstructured, read func(chunk string) (*unstructured.Unstructured, error)) ([]byte, []string, error) {
+func (s *secretStore) content(
+	secret *unstructured.Unstructured, read func(chunk string) (*unstructured.Unstructured, error),
+) ([]byte, []string, error) {
 	content, err := secretData(secret, contentKey)
 	if err != nil {
 		return nil, nil, s.unreadable(err)
@@ -203,7 +205,9 @@ func (s *secretStore) put(ctx context.Context, secret *unstructured.Unstructured
 // settle handles a conflict. If the Secret has the content that was to be written, an earlier
 // attempt has succeeded although its answer was lost. Otherwise somebody else has written, and
 // settle deletes the chunks of the refused document.
-func (s *secretStore) settle(ctx context.Context, secret *unstructured.Unstructured, chunks []string, conflict error) (*unstructured.Unstructured, error) {
+func (s *secretStore) settle(
+	ctx context.Context, secret *unstructured.Unstructured, chunks []string, conflict error,
+) (*unstructured.Unstructured, error) {
 	live, err := s.cluster.Get(ctx, SecretType, s.namespace, secret.GetName())
 	if cluster.IsGone(err) {
 		return nil, conflict

@@ -68,7 +68,8 @@ func namespace(t *testing.T, c *cluster.Cluster) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		if err := c.Dynamic().Resource(namespaces.Resource).Delete(context.WithoutCancel(t.Context()), ns.GetName(), metav1.DeleteOptions{}); err != nil {
+		if err := c.Dynamic().Resource(namespaces.Resource).Delete(context.WithoutCancel(t.Context()), ns.GetName(),
+			metav1.DeleteOptions{}); err != nil {
 			t.Error(err)
 		}
 	})
@@ -108,9 +109,13 @@ func full(ns string) *Record {
 		Intended:     map[string]string{"Secret/" + ns + "/s": "d"},
 		Inventory: []Item{{
 			Key: "Secret/" + ns + "/s", ID: object.ID{Kind: "Secret", Namespace: ns, Name: "s"},
-			Traits:     Traits{APIVersion: "v1", Namespaced: true, DeleteOrder: 1, DeletePolicy: "Orphan", DeleteExplicit: true, Managed: true, Adopted: true},
+			Traits: Traits{
+				APIVersion: "v1", Namespaced: true, DeleteOrder: 1, DeletePolicy: "Orphan", DeleteExplicit: true, Managed: true, Adopted: true,
+			},
 			ApplyOrder: -1, PurgeOrder: &purge,
-			Digest: "__once__", Phase: ItemReady, LastApplied: at, Planned: `{"kind":"Secret"}`, Live: "hash", Folded: map[string]string{"/data/long": "h"},
+			Digest: "__once__", Phase: ItemReady, LastApplied: at, Planned: `{"kind":"Secret"}`, Live: "hash", Folded: map[string]string{
+				"/data/long": "h",
+			},
 		}, {
 			Key: "ClusterRole.rbac.authorization.k8s.io/r", ID: object.ID{Group: "rbac.authorization.k8s.io", Kind: "ClusterRole", Name: "r"},
 			Traits: Traits{APIVersion: "rbac.authorization.k8s.io/v1", DeletePolicy: "Delete"}, Phase: Scheduled,
@@ -477,13 +482,17 @@ func TestRecordThatCannotBeReadIsAnErrorThatNamesIt(t *testing.T) {
 		data map[string][]byte
 		want []string
 	}{
-		"empty":            {map[string][]byte{}, []string{"cannot be read", "delete it"}},
-		"not compressed":   {map[string][]byte{"record": []byte(`{"schema": 1}`)}, []string{"cannot be read", "delete it"}},
-		"cut off":          {map[string][]byte{"record": good[:len(good)-9]}, []string{"cannot be read", "delete it"}},
-		"not JSON":         {map[string][]byte{"record": zipped(t, `key: c2VjcmV0`)}, []string{"cannot be read", "not in the format of this provider"}},
-		"other JSON":       {map[string][]byte{"record": zipped(t, `{"inventory": "c2VjcmV0"}`)}, []string{"cannot be read", "not in the format of this provider"}},
-		"a chunk is gone":  {map[string][]byte{"record": good, "chunks": []byte("component.web--00-1")}, []string{"cannot be read", "component.web--00-1"}},
-		"a later provider": {map[string][]byte{"record": zipped(t, `{"schema": 99, "providerVersion": "9.8.7"}`)}, []string{"newer version", "9.8.7"}},
+		"empty":          {map[string][]byte{}, []string{"cannot be read", "delete it"}},
+		"not compressed": {map[string][]byte{"record": []byte(`{"schema": 1}`)}, []string{"cannot be read", "delete it"}},
+		"cut off":        {map[string][]byte{"record": good[:len(good)-9]}, []string{"cannot be read", "delete it"}},
+		"not JSON": {map[string][]byte{"record": zipped(t, `key: c2VjcmV0`)},
+			[]string{"cannot be read", "not in the format of this provider"}},
+		"other JSON": {map[string][]byte{"record": zipped(t, `{"inventory": "c2VjcmV0"}`)},
+			[]string{"cannot be read", "not in the format of this provider"}},
+		"a chunk is gone": {map[string][]byte{"record": good, "chunks": []byte("component.web--00-1")},
+			[]string{"cannot be read", "component.web--00-1"}},
+		"a later provider": {map[string][]byte{"record": zipped(t, `{"schema": 99, "providerVersion": "9.8.7"}`)},
+			[]string{"newer version", "9.8.7"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

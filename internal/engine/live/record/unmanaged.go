@@ -26,7 +26,9 @@ func UnmanagedOf(wants []*component.Want, c component.Component, prefix string) 
 		id, hints := want.ID, want.Policies.StatusHints
 		id.Namespace = cmp.Or(id.Namespace, c.ObjectNamespace())
 		_, hint := object.Annotation(want.Object.GetAnnotations(), prefix, "status-hint")
-		all = append(all, Unmanaged{Key: want.Key, ID: id, APIVersion: want.Object.GetAPIVersion(), StatusHint: hint, ReadyWhen: hints.ReadyWhen, FailedWhen: hints.FailedWhen})
+		all = append(all, Unmanaged{
+			Key: want.Key, ID: id, APIVersion: want.Object.GetAPIVersion(), StatusHint: hint, ReadyWhen: hints.ReadyWhen, FailedWhen: hints.FailedWhen,
+		})
 	}
 	return all
 }

@@ -32,7 +32,8 @@ func TestWhichVersionsStay(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			kept, dropped := SplitVersions(versions(test.versions), test.limit, map[string]bool{test.used: true})
-			if diff := cmp.Diff([][]record.BlueprintVersion{versions(test.kept), versions(test.dropped)}, [][]record.BlueprintVersion{kept, dropped}); diff != "" {
+			if diff := cmp.Diff([][]record.BlueprintVersion{versions(test.kept), versions(test.dropped)},
+				[][]record.BlueprintVersion{kept, dropped}); diff != "" {
 				t.Error(diff)
 			}
 		})

@@ -63,7 +63,8 @@ func (s *objectStore) Load(ctx context.Context) (*record.Blueprint, error) {
 			return nil, fmt.Errorf("%s %w", s.objectID(), err)
 		}
 		if err != nil {
-			return nil, fmt.Errorf("%s cannot be used, because this provider did not write its annotation %s. Remove the annotation", s.objectID(), recordAnnotation)
+			return nil, fmt.Errorf("%s cannot be used, because this provider did not write its annotation %s. Remove the annotation", s.objectID(),
+				recordAnnotation)
 		}
 	}
 	blueprint.Namespace, blueprint.Name = s.id.Namespace, s.id.Name
@@ -155,7 +156,8 @@ func (s *objectStore) Delete(ctx context.Context) error {
 	if err != nil || live == nil {
 		return err
 	}
-	if err := s.access.Cluster.Delete(ctx, served, s.id.Namespace, s.id.Name, live.GetUID()); err != nil && cluster.ReasonOf(err) != cluster.NotFound {
+	if err := s.access.Cluster.Delete(ctx, served, s.id.Namespace, s.id.Name, live.GetUID()); err != nil &&
+		cluster.ReasonOf(err) != cluster.NotFound {
 		return err
 	}
 	wait, cancel := context.WithTimeout(ctx, deletionLimit)
@@ -167,7 +169,8 @@ func (s *objectStore) Delete(ctx context.Context) error {
 		return err
 	}
 	return fault.ComponentErrorf("The blueprint is still in use",
-		"%s is being deleted, but still exists after %s, because it has the finalizers %s. component-operator removes its finalizer when no Component uses the blueprint. Delete these Components first.",
+		"%s is being deleted, but still exists after %s, because it has the finalizers %s. "+
+			"component-operator removes its finalizer when no Component uses the blueprint. Delete these Components first.",
 		s.objectID(), fault.ShortDuration(deletionLimit), strings.Join(live.GetFinalizers(), ", "))
 }
 
@@ -211,6 +214,8 @@ func (s *objectStore) withoutOperator(err error) error {
 	if cluster.ReasonOf(err) != cluster.NotServed {
 		return err
 	}
-	return fault.ComponentErrorf(OperatorMissing, "Blueprint %s has storage = %q, but %w. Install component-operator, or add the resource that installs it to depends_on. To do without component-operator, remove storage.",
+	return fault.ComponentErrorf(OperatorMissing,
+		"Blueprint %s has storage = %q, but %w. Install component-operator, or add the resource that installs it to depends_on. "+
+			"To do without component-operator, remove storage.",
 		s.id, InObject, err)
 }

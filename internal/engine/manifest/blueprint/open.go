@@ -63,7 +63,8 @@ func (l *Library) Open(ctx context.Context, id component.Identity, storage Stora
 	case prior != nil && prior.ClusterID != "" && prior.ClusterID != o.ClusterID && !l.Access.Options.AllowClusterChange:
 		return o, fault.ComponentErrorf("The provider points to a different cluster",
 			"Blueprint %s was applied to the cluster with ID %s, but the provider now points to the cluster with ID %s. Nothing was changed. "+
-				"Point the provider to the previous cluster. To create the blueprint in the new cluster, set allow_cluster_change = true.", id, prior.ClusterID, o.ClusterID)
+				"Point the provider to the previous cluster. "+
+				"To create the blueprint in the new cluster, set allow_cluster_change = true.", id, prior.ClusterID, o.ClusterID)
 	case o.Record == nil, prior != nil && o.Record.Instance == prior.Instance, prior == nil && l.Hints.WasKilled(o.Record.Instance):
 		return o, nil
 	case prior == nil:
@@ -73,7 +74,8 @@ func (l *Library) Open(ctx context.Context, id component.Identity, storage Stora
 			id, record.VersionName(id.Name, o.Record.Current()), id)
 	}
 	return o, fault.ComponentErrorf("Another Terraform state manages the blueprint",
-		"Blueprint %s was recreated outside this state, by %s. Only one state can manage a blueprint. Remove it from the other one with terraform state rm.", id, o.Record.Holder)
+		"Blueprint %s was recreated outside this state, by %s. Only one state can manage a blueprint. "+
+			"Remove it from the other one with terraform state rm.", id, o.Record.Holder)
 }
 
 // SetCurrent makes a version the current one, without writing it yet.
@@ -98,7 +100,8 @@ func Save(ctx context.Context, s *session.Access, o Opened) error {
 	err := o.Store.Save(ctx, o.Record)
 	if err != nil && cluster.ReasonOf(err) == cluster.Conflict {
 		return fault.ComponentErrorf("Another run is changing the blueprint",
-			"The record of blueprint %s/%s has changed since it was read: %w. When the other run has finished, run terraform plan again.", o.Record.Namespace, o.Record.Name, err)
+			"The record of blueprint %s/%s has changed since it was read: %w. "+
+				"When the other run has finished, run terraform plan again.", o.Record.Namespace, o.Record.Name, err)
 	}
 	return s.ConnectionError(err)
 }

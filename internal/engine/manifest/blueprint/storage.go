@@ -97,7 +97,10 @@ func CheckObject(ctx context.Context, s *session.Access, b Blueprint) ([]fault.W
 		size += len(name) + len(text)
 	}
 	if size > MaxObjectSize {
-		return nil, &fault.InputError{Field: "files", Err: fmt.Errorf("the files have %.1f MiB, but with storage = %q, a blueprint can have at most %d MiB. Remove files that are not manifests, or remove storage", float64(size)/(1<<20), InObject, MaxObjectSize>>20)}
+		return nil, &fault.InputError{
+			Field: "files", Err: fmt.Errorf("the files have %.1f MiB, but with storage = %q, a blueprint can have at most %d MiB. "+
+				"Remove files that are not manifests, or remove storage", float64(size)/(1<<20), InObject, MaxObjectSize>>20),
+		}
 	}
 	if s.Cluster == nil {
 		return nil, nil
@@ -111,6 +114,7 @@ func CheckObject(ctx context.Context, s *session.Access, b Blueprint) ([]fault.W
 	}
 	return []fault.Warning{{
 		Title: fmt.Sprintf("Blueprint %s needs component-operator", b.Identity),
-		Lines: []string{fmt.Sprintf(" With storage = %q, the blueprint is an object of component-operator, but %s.", InObject, err), " If another resource of this run installs component-operator, add that resource to depends_on. Otherwise, the apply fails."},
+		Lines: []string{fmt.Sprintf(" With storage = %q, the blueprint is an object of component-operator, but %s.", InObject, err),
+			" If another resource of this run installs component-operator, add that resource to depends_on. Otherwise, the apply fails."},
 	}}, nil
 }

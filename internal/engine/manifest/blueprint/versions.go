@@ -84,7 +84,8 @@ func CollectVersions(ctx context.Context, s *session.Access, o Opened, b Bluepri
 	if cluster.ReasonOf(err) == cluster.Forbidden {
 		return []fault.Warning{{
 			Title: fmt.Sprintf("Previous versions of blueprint %s are kept", b.Identity),
-			Lines: []string{fmt.Sprintf(" There are more than history_limit = %d. The provider cannot find out which of them are in use, because it has no permission to list Secrets in all namespaces.", b.HistoryLimit)},
+			Lines: []string{fmt.Sprintf(" There are more than history_limit = %d. "+
+				"The provider cannot find out which of them are in use, because it has no permission to list Secrets in all namespaces.", b.HistoryLimit)},
 		}}, nil
 	}
 	if err != nil {

@@ -33,7 +33,8 @@ func fieldNotes(c component.Component, wants []*component.Want) []string {
 	for _, attribute := range []struct {
 		name     string
 		patterns iter.Seq[string]
-	}{{"ignore_fields", maps.Keys(c.IgnoreFields)}, {"sensitive_fields", maps.Keys(c.SensitiveFields)}, {"ready_when", maps.Keys(c.ReadyWhen)}, {"failed_when", maps.Keys(c.FailedWhen)}} {
+	}{{"ignore_fields", maps.Keys(c.IgnoreFields)}, {"sensitive_fields", maps.Keys(c.SensitiveFields)}, {"ready_when", maps.Keys(c.ReadyWhen)},
+		{"failed_when", maps.Keys(c.FailedWhen)}} {
 		for _, pattern := range unused(attribute.patterns, wants) {
 			notes = append(notes, fmt.Sprintf("%s: no object matches %q", attribute.name, pattern))
 		}

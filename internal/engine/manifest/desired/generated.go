@@ -109,7 +109,9 @@ func (req Request) renewal(rendered *Rendered) *Renewal {
 // knownBefore returns the values that a rendering has generated although they exist: in the record,
 // if the plan resumes a create, or in objects that the component takes over. It also returns these
 // objects.
-func (r *Renderer) knownBefore(ctx context.Context, req Request, rendered *Rendered, release ReleaseState) (render.Generated, []generated.Pair, error) {
+func (r *Renderer) knownBefore(
+	ctx context.Context, req Request, rendered *Rendered, release ReleaseState,
+) (render.Generated, []generated.Pair, error) {
 	if r.Inputs.Access.Cluster == nil {
 		return nil, nil, nil
 	}

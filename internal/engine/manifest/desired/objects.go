@@ -21,7 +21,8 @@ import (
 // digests (CONTRACT.md, "Placement"). It returns errors for invalid manifests, and omits them.
 func FromManifests(s *session.Access, c component.Component, output *render.Output) (*Rendered, error) {
 	rendered := &Rendered{Notes: output.Notes, Chart: output.ChartName != "", ChartName: output.ChartName, Tests: testsOf(c, output)}
-	whole := slices.DeleteFunc(slices.Clone(output.Manifests), func(m object.Manifest) bool { return component.IsPatch(m.Object, s.Options.AnnotationPrefix) })
+	whole := slices.DeleteFunc(slices.Clone(output.Manifests),
+		func(m object.Manifest) bool { return component.IsPatch(m.Object, s.Options.AnnotationPrefix) })
 	brought := managedTypesOf(whole, c.AdditionalManagedTypes)
 	var problems []error
 	for _, manifest := range output.Manifests {
@@ -59,7 +60,10 @@ func newWant(s *session.Access, c component.Component, manifest object.Manifest,
 	declared, known := brought.declared[obj.GroupVersionKind()]
 	place(obj, declared, known, c.ObjectNamespace())
 	id := object.IDOf(obj)
-	want := &component.Want{Key: id.String(), ID: id, Object: obj, Origin: manifest.Origin, Rendered: manifest.ID(), Managed: brought.includes(obj.GroupVersionKind()), Type: declared, Reads: reads}
+	want := &component.Want{
+		Key: id.String(), ID: id, Object: obj, Origin: manifest.Origin, Rendered: manifest.ID(),
+		Managed: brought.includes(obj.GroupVersionKind()), Type: declared, Reads: reads,
+	}
 	policies, invalid := component.PoliciesOf(obj, s.Options.AnnotationPrefix, c.Defaults)
 	want.Policies, want.Hook = policies, manifest.Hook
 	if want.Hook != nil && len(want.Hook.Orders) > 0 {

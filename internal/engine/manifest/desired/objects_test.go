@@ -49,16 +49,18 @@ func TestKeysOfObjects(t *testing.T) {
 		want []string
 	}{
 		"a namespaced object without a namespace gets that of the component": {
-			manifests: []string{`{apiVersion: apps/v1, kind: Deployment, metadata: {name: x}}`, `{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: ""}}`},
-			want:      []string{"ConfigMap/app/x", "Deployment.apps/app/x"},
+			manifests: []string{`{apiVersion: apps/v1, kind: Deployment, metadata: {name: x}}`,
+				`{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: ""}}`},
+			want: []string{"ConfigMap/app/x", "Deployment.apps/app/x"},
 		},
 		"a namespace that is written stays": {
 			manifests: []string{`{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: other}}`},
 			want:      []string{"ConfigMap/other/x"},
 		},
 		"a cluster-scoped object loses its namespace": {
-			manifests: []string{`{apiVersion: v1, kind: Namespace, metadata: {name: x, namespace: other}}`, `{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: x, namespace: other}}`},
-			want:      []string{"ClusterRole.rbac.authorization.k8s.io/x", "Namespace/x"},
+			manifests: []string{`{apiVersion: v1, kind: Namespace, metadata: {name: x, namespace: other}}`,
+				`{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: x, namespace: other}}`},
+			want: []string{"ClusterRole.rbac.authorization.k8s.io/x", "Namespace/x"},
 		},
 		"the scope of an instance is that of the CRD in the same component: namespaced": {
 			manifests: []string{`{apiVersion: example.org/v1, kind: Widget, metadata: {name: w}}`, definition("Namespaced")},
@@ -73,8 +75,9 @@ func TestKeysOfObjects(t *testing.T) {
 			want:      []string{"Widget.example.org/other/w"},
 		},
 		"a kind that only the cluster knows stays as it is written": {
-			manifests: []string{`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: with, namespace: other}}`, `{apiVersion: example.net/v1, kind: Gadget, metadata: {name: without}}`},
-			want:      []string{"Gadget.example.net/other/with", "Gadget.example.net/without"},
+			manifests: []string{`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: with, namespace: other}}`,
+				`{apiVersion: example.net/v1, kind: Gadget, metadata: {name: without}}`},
+			want: []string{"Gadget.example.net/other/with", "Gadget.example.net/without"},
 		},
 		"objects of the same name in other groups, kinds and namespaces are other objects": {
 			manifests: []string{
@@ -209,7 +212,8 @@ func TestNamespacesOfObjects(t *testing.T) {
 func TestUnknownAnnotationsAreNamed(t *testing.T) {
 	const prefix = "terraform-provider-component"
 	got := component.UnknownAnnotations(map[string]string{
-		prefix + "/aply-order": "1", prefix + "/apply-order": "1", prefix + "/digest": "x", prefix + "/Purge-order": "1", "example.org/any": "x", prefix + ".example/x": "y",
+		prefix + "/aply-order": "1", prefix + "/apply-order": "1", prefix + "/digest": "x", prefix + "/Purge-order": "1", "example.org/any": "x",
+		prefix + ".example/x": "y",
 	}, prefix)
 	if diff := cmp.Diff([]string{prefix + "/Purge-order", prefix + "/aply-order"}, got); diff != "" {
 		t.Error(diff)
@@ -223,13 +227,16 @@ func TestUnknownAnnotationsAreNamed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff([]string{"ConfigMap/app/x: the annotation " + prefix + "/aply-order is unknown and has no effect"}, rendered.Notes); diff != "" {
+	if diff := cmp.Diff([]string{"ConfigMap/app/x: the annotation " + prefix + "/aply-order is unknown and has no effect"},
+		rendered.Notes); diff != "" {
 		t.Error(diff)
 	}
 }
 
 func componentDefaults() component.Defaults {
-	return component.Defaults{Adoption: component.AdoptIfUnowned, Update: component.UpdateSSAOverride, Delete: component.DeleteDelete, ReapplyInterval: time.Hour}
+	return component.Defaults{
+		Adoption: component.AdoptIfUnowned, Update: component.UpdateSSAOverride, Delete: component.DeleteDelete, ReapplyInterval: time.Hour,
+	}
 }
 
 func TestOrderViolations(t *testing.T) {
@@ -260,13 +267,15 @@ metadata: {name: inside, annotations: {terraform-provider-component/apply-order:
 		"an instance may not have a smaller apply-order than its type": {
 			manifests: []string{crd, widget(`terraform-provider-component/apply-order: "1"`)},
 			want: []string{
-				"Widget.example.org/elsewhere/w: its apply-order 1 is lower than that of CustomResourceDefinition.apiextensions.k8s.io/widgets.example.org (2), which must exist first",
+				"Widget.example.org/elsewhere/w: its apply-order 1 is lower than that of " +
+					"CustomResourceDefinition.apiextensions.k8s.io/widgets.example.org (2), which must exist first",
 			},
 		},
 		"an instance may not have a larger delete-order than its type": {
 			manifests: []string{crd, widget(`terraform-provider-component/apply-order: "2", terraform-provider-component/delete-order: "3"`)},
 			want: []string{
-				"Widget.example.org/elsewhere/w: its delete-order 3 is higher than that of CustomResourceDefinition.apiextensions.k8s.io/widgets.example.org (2), whose deletion would also delete it",
+				"Widget.example.org/elsewhere/w: its delete-order 3 is higher than that of " +
+					"CustomResourceDefinition.apiextensions.k8s.io/widgets.example.org (2), whose deletion would also delete it",
 			},
 		},
 		"an object may not have a smaller apply-order nor a larger delete-order than its Namespace": {
@@ -296,7 +305,8 @@ metadata: {name: inside, annotations: {terraform-provider-component/apply-order:
 			manifests: []string{crd, widget(""), namespace, configMap("")},
 			want: []string{
 				"ConfigMap/inside/c: its apply-order 0 is lower than that of Namespace/inside (1), which must exist first",
-				"Widget.example.org/elsewhere/w: its apply-order 0 is lower than that of CustomResourceDefinition.apiextensions.k8s.io/widgets.example.org (2), which must exist first",
+				"Widget.example.org/elsewhere/w: its apply-order 0 is lower than that of " +
+					"CustomResourceDefinition.apiextensions.k8s.io/widgets.example.org (2), which must exist first",
 			},
 		},
 	} {

@@ -72,7 +72,9 @@ func (r *Renderer) renderUnresolved(ctx context.Context, req Request) (Set, erro
 	for _, want := range first.Wants {
 		digest, same := other[want.Key]
 		if !same {
-			return Set{}, &fault.UnresolvedError{Err: fmt.Errorf("the names or the number of the objects of kind %s depend on the variables", want.ID.Kind)}
+			return Set{}, &fault.UnresolvedError{
+				Err: fmt.Errorf("the names or the number of the objects of kind %s depend on the variables", want.ID.Kind),
+			}
 		}
 		open[want.Key] = digest != want.Digest
 	}

@@ -27,7 +27,9 @@ type Renderer struct {
 
 // Render loads the source and turns it into objects. It reports the problems of all manifests
 // together, and returns the objects without problems as well.
-func (r *Renderer) Render(ctx context.Context, c component.Component, in *inputs.Set, release ReleaseState, lookup render.LookupFunc) (*Rendered, error) {
+func (r *Renderer) Render(
+	ctx context.Context, c component.Component, in *inputs.Set, release ReleaseState, lookup render.LookupFunc,
+) (*Rendered, error) {
 	s := r.Inputs.Access
 	artifact, err := inputs.Files(ctx, c, in, release.SourceDigest)
 	if err != nil {
@@ -35,7 +37,8 @@ func (r *Renderer) Render(ctx context.Context, c component.Component, in *inputs
 	}
 	view := newClusterView(lookup)
 	input := render.Input{
-		Inline: artifact.Inline, Attached: artifact.Attached, Chart: artifact.Chart, SkipSchema: c.SkipSchema, SkipCRDs: c.SkipCRDs, HelmVersion: c.HelmVersion, Path: c.Path,
+		Inline: artifact.Inline, Attached: artifact.Attached, Chart: artifact.Chart, SkipSchema: c.SkipSchema, SkipCRDs: c.SkipCRDs,
+		HelmVersion: c.HelmVersion, Path: c.Path,
 		Name: c.ReleaseName(), Namespace: c.ObjectNamespace(), Component: c.Namespace + "/" + c.Name, Dependencies: c.DependencyNames(),
 		Revision: int(release.Revision), IsInstall: !release.Installed, IsUpgrade: release.Installed,
 		Values: in.Values, Integers: in.Integers, Sensitive: in.Sensitive, Alternatives: in.Alternatives,
@@ -58,7 +61,10 @@ func (r *Renderer) Render(ctx context.Context, c component.Component, in *inputs
 		return nil, fault.SourceErrors(err)
 	}
 	asked := inputs.WatchLookups(&input)
-	settler := &settler{in: sandbox.Input{Input: input, PostBuild: inputs.PostBuildOf(s, c, in), Source: artifact.URL}, view: view, alone: release.Alone, owns: ownerOf(ctx, s, c, release)}
+	settler := &settler{
+		in: sandbox.Input{Input: input, PostBuild: inputs.PostBuildOf(s, c, in), Source: artifact.URL}, view: view, alone: release.Alone,
+		owns: ownerOf(ctx, s, c, release),
+	}
 	output, err := settler.render(ctx, release.Renewal)
 	if err = inputs.ExplainAbsent(ctx, s, fault.SourceErrors(err)); output == nil {
 		return nil, err
@@ -166,8 +172,10 @@ func renderKey(digest string, in render.Input, c component.Component, read *inpu
 	content := c.Content
 	content.Source = nil // The digest identifies it.
 	text, err := object.EncodeCanonical([]any{
-		digest, in.Name, in.Namespace, in.Dependencies, in.Revision, in.IsInstall, in.Values, in.Alternatives, in.KubeVersion, in.APIVersions, content, read.Variables,
-		in.SourceDigest, in.SourceRevision, in.Generated, release.Renewal != nil, release.Alone, release.FormerPolicies, len(release.Held) > 0, release.Creates,
+		digest, in.Name, in.Namespace, in.Dependencies, in.Revision, in.IsInstall, in.Values, in.Alternatives, in.KubeVersion, in.APIVersions,
+		content, read.Variables,
+		in.SourceDigest, in.SourceRevision, in.Generated, release.Renewal != nil, release.Alone, release.FormerPolicies, len(release.Held) > 0,
+		release.Creates,
 	})
 	if err != nil {
 		return ""

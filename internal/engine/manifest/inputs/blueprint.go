@@ -14,7 +14,9 @@ import (
 // pinBlueprint returns the component with a fixed version of its blueprint. That is the version
 // that the component names. Otherwise, it is the one of the last refresh, then the one of an
 // unfinished creation, and then the current one.
-func (r *Reader) pinBlueprint(ctx context.Context, c component.Component, prior *record.Prior, rec *record.Record) (component.Component, error) {
+func (r *Reader) pinBlueprint(
+	ctx context.Context, c component.Component, prior *record.Prior, rec *record.Record,
+) (component.Component, error) {
 	if c.Blueprint == nil || c.Blueprint.Digest != "" {
 		return c, nil
 	}
@@ -27,7 +29,8 @@ func (r *Reader) pinBlueprint(ctx context.Context, c component.Component, prior 
 			return c, nil
 		}
 	}
-	if c.Sticky && rec != nil && keepsRevision(r.Access, c.ReadyTimeout, rec) && rec.Blueprint != nil && rec.Blueprint.Namespace == pinned.Namespace && rec.Blueprint.Name == pinned.Name {
+	if c.Sticky && rec != nil && keepsRevision(r.Access, c.ReadyTimeout, rec) && rec.Blueprint != nil &&
+		rec.Blueprint.Namespace == pinned.Namespace && rec.Blueprint.Name == pinned.Name {
 		pinned.Digest = rec.Blueprint.Digest
 		return c, nil
 	}
@@ -36,7 +39,8 @@ func (r *Reader) pinBlueprint(ctx context.Context, c component.Component, prior 
 		return c, err
 	}
 	if current == "" {
-		return c, blueprint.Missing("Blueprint %s, referenced by %s, does not exist. Create it, or refer to the component_blueprint resource that creates it.", pinned)
+		return c, blueprint.Missing("Blueprint %s, referenced by %s, does not exist. "+
+			"Create it, or refer to the component_blueprint resource that creates it.", pinned)
 	}
 	pinned.Digest = current
 	return c, nil

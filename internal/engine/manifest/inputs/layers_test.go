@@ -43,7 +43,8 @@ func TestSecretAssignmentsHideOnlyTheirItems(t *testing.T) {
 	t.Parallel()
 	given := map[string]any{"env": []any{"public", map[string]any{"name": "A"}}}
 	var in Set
-	if err := in.merge(layersOf(component.Content{Values: given, SetSensitive: assignments("env[1].value=acegikmo", "env[2]=omkigeca")})); err != nil {
+	if err := in.merge(layersOf(component.Content{Values: given,
+		SetSensitive: assignments("env[1].value=acegikmo", "env[2]=omkigeca")})); err != nil {
 		t.Fatal(err)
 	}
 	want := []string{
@@ -52,7 +53,8 @@ func TestSecretAssignmentsHideOnlyTheirItems(t *testing.T) {
 		`{"env":["public",{"name":"A","value":"bdfhjlnp"},"pnljhfdb"]}`,
 		"(sensitive) public (sensitive)",
 	}
-	got := []string{object.LeafText(given), object.LeafText(in.Values), object.LeafText(in.Alternatives[0].Values), redact.New(in.Sensitive).Redact("acegikmo public omkigeca")}
+	got := []string{object.LeafText(given), object.LeafText(in.Values), object.LeafText(in.Alternatives[0].Values),
+		redact.New(in.Sensitive).Redact("acegikmo public omkigeca")}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}

@@ -14,7 +14,9 @@ import (
 
 // Pin returns the component with the revision that its reference currently stands for, so that the
 // source can no longer change. applying means that it waits for a source that is not ready.
-func (r *Reader) Pin(ctx context.Context, c component.Component, prior *record.Prior, rec *record.Record, applying bool) (component.Component, error) {
+func (r *Reader) Pin(
+	ctx context.Context, c component.Component, prior *record.Prior, rec *record.Record, applying bool,
+) (component.Component, error) {
 	c, err := r.pinBlueprint(ctx, c, prior, rec)
 	if err != nil {
 		return c, err
@@ -25,7 +27,9 @@ func (r *Reader) Pin(ctx context.Context, c component.Component, prior *record.P
 // pinSource fixes the revision of the source. It is the one that the last refresh found or, without
 // a refresh of this reference, the current one. If that moves after the plan, the attribute artifact
 // stops the apply (CONTRACT.md, "References that move").
-func (r *Reader) pinSource(ctx context.Context, c component.Component, prior *record.Prior, rec *record.Record, applying bool) (component.Component, error) {
+func (r *Reader) pinSource(
+	ctx context.Context, c component.Component, prior *record.Prior, rec *record.Record, applying bool,
+) (component.Component, error) {
 	var patience time.Duration
 	if applying {
 		patience = c.ReadyTimeout
@@ -73,7 +77,8 @@ func (r *Reader) RefreshPin(ctx context.Context, prior record.Prior, rec *record
 	}
 	return started, []fault.Warning{{
 		Title: fmt.Sprintf("The source of component %s/%s may be out of date", rec.Namespace, rec.Name),
-		Lines: []string{fmt.Sprintf(" The provider cannot read its current revision: %s", err), fmt.Sprintf(" The plan still uses revision %s.", started.Revision)},
+		Lines: []string{fmt.Sprintf(" The provider cannot read its current revision: %s", err),
+			fmt.Sprintf(" The plan still uses revision %s.", started.Revision)},
 	}}
 }
 

@@ -17,13 +17,17 @@ import (
 // and missing.
 func ReadReference(ctx context.Context, s *session.Access, field string, ref component.Reference) (map[string][]byte, error) {
 	if s.Cluster == nil {
-		return nil, &fault.MissingInputError{Field: field, What: fmt.Sprintf("%s, referenced by %s, cannot be read before the cluster is known.", ref, field)}
+		return nil, &fault.MissingInputError{
+			Field: field, What: fmt.Sprintf("%s, referenced by %s, cannot be read before the cluster is known.", ref, field),
+		}
 	}
 	id := object.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
 	live, err := s.Get(ctx, referenceTypes[ref.Kind], id)
 	switch {
 	case cluster.ReasonOf(err) == cluster.Forbidden:
-		return nil, &fault.MissingInputError{Field: field, What: fmt.Sprintf("%s, referenced by %s, cannot be read: %s", id, field, s.ServerText(id, err))}
+		return nil, &fault.MissingInputError{
+			Field: field, What: fmt.Sprintf("%s, referenced by %s, cannot be read: %s", id, field, s.ServerText(id, err)),
+		}
 	case err != nil:
 		return nil, err
 	case live == nil && ref.Optional:

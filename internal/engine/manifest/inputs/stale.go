@@ -28,6 +28,7 @@ func (in *Set) RefuseStale(c component.Component, base record.Baseline) error {
 	}
 	slices.Sort(changed)
 	return fault.ComponentErrorf("The plan is stale",
-		"Inputs of component %s have changed in the cluster since the last refresh: %s. Nothing was applied. Run terraform plan again, with a refresh.",
+		"Inputs of component %s have changed in the cluster since the last refresh: %s. Nothing was applied. "+
+			"Run terraform plan again, with a refresh.",
 		c, fault.Listed(changed))
 }

@@ -58,7 +58,8 @@ func valuesText(ref component.Reference, data map[string][]byte) ([]byte, error)
 			return text, nil
 		}
 	}
-	return nil, fmt.Errorf("%s: expected one of the keys %s. Existing keys: %s. Set key to the one that contains the values", ref, strings.Join(valuesKeys, ", "), KeysOf(data))
+	return nil, fmt.Errorf("%s: expected one of the keys %s. Existing keys: %s. Set key to the one that contains the values", ref,
+		strings.Join(valuesKeys, ", "), KeysOf(data))
 }
 
 // decodeValues parses values. For a Secret, it omits the message of the parser, which would quote

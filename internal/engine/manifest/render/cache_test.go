@@ -19,7 +19,8 @@ func TestRendererForgetsInputs(t *testing.T) {
 	var renderer Renderer
 	for step := range 100 {
 		in := helmChart(t, map[string]string{
-			"Chart.yaml":                  "{apiVersion: v2, name: app, version: 1.0.0, keywords: [b, a], dependencies: [{name: sub, version: 1.0.0, alias: db, condition: wanted}]}",
+			"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0, keywords: [b, a], dependencies: [{name: sub, version: " +
+				"1.0.0, alias: db, condition: wanted}]}",
 			"values.yaml":                 "map: {}",
 			"values.schema.json":          `{"properties": {"wrong": {"const": false}}}`,
 			"templates/a.yaml":            configMap("a") + text,

@@ -7,7 +7,8 @@ import (
 
 // plainCharts are charts of the corpus that generate nothing.
 var plainCharts = []string{
-	"alertmanager", "argo-events", "argo-workflows", "cert-manager", "cluster-autoscaler", "descheduler", "external-dns", "fluent-bit", "ingress-nginx", "istio-cni",
+	"alertmanager", "argo-events", "argo-workflows", "cert-manager", "cluster-autoscaler", "descheduler", "external-dns", "fluent-bit",
+	"ingress-nginx", "istio-cni",
 	"keda", "nats", "node-feature-discovery", "opensearch", "prometheus-adapter", "promtail", "tempo", "temporal", "vault", "velero",
 }
 

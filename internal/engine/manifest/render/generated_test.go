@@ -186,7 +186,8 @@ func TestGeneratedValuesStay(t *testing.T) {
 	}{
 		"lines above, and another indentation": {
 			old: version{files: file(head + "a\ndata:\n  x: {{ randAlpha 10 }}\n  y: {{ randAlpha 10 }}\n")},
-			new: version{files: file("# a comment\n{{- $z := randAlpha 10 }}\n" + head + "a\n  labels: {a: b}\ndata:\n    z: {{ $z }}\n    w: {{ randAlpha 10 }}\n    x: {{ randAlpha 10 }}\n    y: {{ randAlpha 10 }}\n")},
+			new: version{files: file("# a comment\n{{- $z := randAlpha 10 }}\n" + head +
+				"a\n  labels: {a: b}\ndata:\n    z: {{ $z }}\n    w: {{ randAlpha 10 }}\n    x: {{ randAlpha 10 }}\n    y: {{ randAlpha 10 }}\n")},
 		},
 		"another order": {
 			old: version{files: file(head + "a\ndata:\n  x: {{ randAlpha 10 }}\n  y: {{ randAlpha 10 }}\n")},
@@ -194,7 +195,8 @@ func TestGeneratedValuesStay(t *testing.T) {
 		},
 		"an edited action": {
 			old: version{files: file(head + "a\ndata:\n  x: {{ randAlpha 10 }}\n")},
-			new: version{files: file(head + "a\ndata:\n  {{- if .Values.x }}\n  x: {{ .Values.x }}\n  {{- else }}\n  x: {{ .Values.y | default (randAlpha 10) | quote }}\n  {{- end }}\n")},
+			new: version{files: file(head + "a\ndata:\n  {{- if .Values.x }}\n  x: {{ .Values.x }}\n  {{- else }}\n  x: {{ .Values.y | default " +
+				"(randAlpha 10) | quote }}\n  {{- end }}\n")},
 		},
 		"other arguments": {
 			old:     version{files: file(head + "a\ndata:\n  x: {{ randAlpha 10 }}\n  y: {{ randAlpha 10 }}\n")},
@@ -203,47 +205,65 @@ func TestGeneratedValuesStay(t *testing.T) {
 		},
 		"an object above with the same keys": {
 			old: version{files: file(head + "{{ .Release.Name }}-a\ndata:\n  x: {{ randAlpha 10 }}\n")},
-			new: version{files: file(head + "{{ .Release.Name }}-b\ndata:\n  x: {{ randAlpha 10 }}\n---\n" + head + "{{ .Release.Name }}-a\ndata:\n  x: {{ randAlpha 10 }}\n")},
+			new: version{files: file(head + "{{ .Release.Name }}-b\ndata:\n  x: {{ randAlpha 10 }}\n---\n" + head +
+				"{{ .Release.Name }}-a\ndata:\n  x: {{ randAlpha 10 }}\n")},
 		},
 		"an object above, and a condition around both": {
 			old: version{files: file("{{ if true }}\n" + head + "{{ .Release.Name }}-a\ndata:\n  x: {{ randAlpha 10 }}\n{{ end }}")},
-			new: version{files: file("{{ if true }}\n" + head + "{{ .Release.Name }}-b\ndata:\n  x: {{ randAlpha 10 }}\n---\n" + head + "{{ .Release.Name }}-a\ndata:\n  x: {{ randAlpha 10 }}\n{{ end }}")},
+			new: version{files: file("{{ if true }}\n" + head + "{{ .Release.Name }}-b\ndata:\n  x: {{ randAlpha 10 }}\n---\n" + head +
+				"{{ .Release.Name }}-a\ndata:\n  x: {{ randAlpha 10 }}\n{{ end }}")},
 		},
 		"variables": {
 			old: version{files: file("{{ $x := randAlpha 10 }}{{ $y := randAlpha 10 }}" + head + "a\ndata:\n  x: {{ $x }}\n  y: {{ $y }}\n")},
-			new: version{files: file("{{ $z := randAlpha 10 }}\n{{ $y := randAlpha 10 }}\n{{ $x := .Values.x | default (randAlpha 10) }}\n" + head + "a\ndata:\n  x: {{ $x }}\n  y: {{ $y }}\n  z: {{ $z }}\n")},
+			new: version{files: file("{{ $z := randAlpha 10 }}\n{{ $y := randAlpha 10 }}\n{{ $x := .Values.x | default (randAlpha 10) }}\n" + head +
+				"a\ndata:\n  x: {{ $x }}\n  y: {{ $y }}\n  z: {{ $z }}\n")},
 		},
 		"a dictionary": {
-			old: version{files: file("{{ $d := dict \"x\" (randAlpha 10) }}{{ $_ := set $d \"y\" (randAlpha 10) }}" + head + "a\ndata: {{ toJson $d }}\n")},
-			new: version{files: file("{{ $d := dict }}{{ $_ := set $d \"z\" (randAlpha 10) }}{{ $_ := set $d \"y\" (randAlpha 10) }}" + head + "a\ndata: {{ toJson $d }}\n")},
+			old: version{files: file("{{ $d := dict \"x\" (randAlpha 10) }}{{ $_ := set $d \"y\" (randAlpha 10) }}" + head +
+				"a\ndata: {{ toJson $d }}\n")},
+			new: version{files: file("{{ $d := dict }}{{ $_ := set $d \"z\" (randAlpha 10) }}{{ $_ := set $d \"y\" (randAlpha 10) }}" + head +
+				"a\ndata: {{ toJson $d }}\n")},
 		},
 		"a renamed file and a moved helper": {
-			old: version{files: map[string]string{"templates/a.yaml": head + "a\ndata:\n  x: {{ randAlpha 10 }}\n  y: {{ include \"y\" . }}\n", "templates/_a.tpl": "{{ define \"y\" }}{{ randAlpha 10 }}{{ end }}"}},
-			new: version{files: map[string]string{"templates/b.yaml": head + "a\ndata:\n  x: {{ randAlpha 10 }}\n  y: {{ include \"y\" . }}\n", "templates/_b.tpl": "{{ define \"z\" }}{{ randAlpha 10 }}{{ end }}\n{{ define \"y\" }}\n{{- randAlpha 10 }}{{ end }}"}},
+			old: version{files: map[string]string{"templates/a.yaml": head + "a\ndata:\n  x: {{ randAlpha 10 }}\n  y: {{ include \"y\" . }}\n",
+				"templates/_a.tpl": "{{ define \"y\" }}{{ randAlpha 10 }}{{ end }}"}},
+			new: version{files: map[string]string{"templates/b.yaml": head + "a\ndata:\n  x: {{ randAlpha 10 }}\n  y: {{ include \"y\" . }}\n",
+				"templates/_b.tpl": "{{ define \"z\" }}{{ randAlpha 10 }}{{ end }}\n{{ define \"y\" }}\n{{- randAlpha 10 }}{{ end }}"}},
 		},
 		"items of a list in front": {
-			old: version{file(head + "a\ndata:\n  {{- range .Values.users }}\n  {{ .name }}: {{ randAlpha 10 }}\n  {{- end }}\n"), users("jane", "john")},
-			new: version{file(head + "a\ndata:\n  {{- range $i, $user := .Values.users }}\n  {{ $user.name }}: {{ randAlpha 10 }}\n  {{- end }}\n"), users("anna", "jane", "otto", "john")},
+			old: version{file(head + "a\ndata:\n  {{- range .Values.users }}\n  {{ .name }}: {{ randAlpha 10 }}\n  {{- end }}\n"),
+				users("jane", "john")},
+			new: version{file(head + "a\ndata:\n  {{- range $i, $user := .Values.users }}\n  {{ $user.name }}: {{ randAlpha 10 }}\n  {{- end }}\n"),
+				users("anna", "jane", "otto", "john")},
 		},
 		"plain items of a list in front": {
-			old: version{file(head + "a\ndata:\n  {{- range .Values.users }}\n  {{ . }}: {{ include \"p\" $ }}\n  {{- end }}\n{{ define \"p\" }}{{ randAlpha 10 }}{{ end }}"), plain("jane", "john")},
-			new: version{file(head + "a\ndata:\n  {{- range .Values.users }}\n  {{ . }}: {{ include \"p\" $ }}\n  {{- end }}\n{{ define \"p\" }}{{ randAlpha 10 }}{{ end }}"), plain("anna", "john", "jane")},
+			old: version{file(head + "a\ndata:\n  {{- range .Values.users }}\n  {{ . " +
+				"}}: {{ include \"p\" $ }}\n  {{- end }}\n{{ define \"p\" }}{{ randAlpha 10 }}{{ end }}"), plain("jane", "john")},
+			new: version{file(head + "a\ndata:\n  {{- range .Values.users }}\n  {{ . " +
+				"}}: {{ include \"p\" $ }}\n  {{- end }}\n{{ define \"p\" }}{{ randAlpha 10 }}{{ end }}"), plain("anna", "john", "jane")},
 		},
 		"an item that is replaced": {
-			old: version{file("{{ range .Values.users }}---\n" + head + "{{ .name }}\ndata: {x: {{ randAlpha 10 }}, y: {{ tpl \"{{ randAlpha 10 }}\" $ }}}\n{{ end }}"), users("jane")},
-			new: version{file("{{ range .Values.users }}---\n" + head + "{{ .name }}\ndata: {x: {{ randAlpha 10 }}, y: {{ tpl \"{{ randAlpha 10 }}\" $ }}}\n{{ end }}"), users("john")},
+			old: version{file("{{ range .Values.users }}---\n" + head +
+				"{{ .name }}\ndata: {x: {{ randAlpha 10 }}, y: {{ tpl \"{{ randAlpha 10 }}\" $ }}}\n{{ end }}"), users("jane")},
+			new: version{file("{{ range .Values.users }}---\n" + head +
+				"{{ .name }}\ndata: {x: {{ randAlpha 10 }}, y: {{ tpl \"{{ randAlpha 10 }}\" $ }}}\n{{ end }}"), users("john")},
 		},
 		"entries of a map in front": {
-			old: version{file(head + "a\ndata:\n  {{- range $name, $_ := .Values.users }}\n  {{ $name }}: {{ randAlpha 10 }}\n  {{- end }}\n"), map[string]any{"users": map[string]any{"jane": true}}},
-			new: version{file(head + "a\ndata:\n  {{- range $name, $_ := .Values.users }}\n  {{ $name }}: {{ randAlpha 10 }}\n  {{- end }}\n"), map[string]any{"users": map[string]any{"anna": true, "jane": false}}},
+			old: version{file(head + "a\ndata:\n  {{- range $name, $_ := .Values.users }}\n  {{ $name }}: {{ randAlpha 10 }}\n  {{- end }}\n"),
+				map[string]any{"users": map[string]any{"jane": true}}},
+			new: version{file(head + "a\ndata:\n  {{- range $name, $_ := .Values.users }}\n  {{ $name }}: {{ randAlpha 10 }}\n  {{- end }}\n"),
+				map[string]any{"users": map[string]any{"anna": true, "jane": false}}},
 		},
 		"another helper": {
-			old: version{files: file(head + "a\ndata:\n  x: {{ include \"old\" . }}\n  y: {{ include \"old\" . }}\n{{ define \"old\" }}{{ randAlpha 10 }}{{ end }}")},
-			new: version{files: file(head + "a\ndata:\n  x: {{ include \"new\" . | quote }}\n  y: {{ include \"new\" . }}\n{{ define \"new\" }}{{ $x := randAlpha 10 }}{{ $x }}{{ end }}")},
+			old: version{files: file(head + "a\ndata:\n  x: {{ include \"old\" . }}\n  y: {{ include \"old\" . " +
+				"}}\n{{ define \"old\" }}{{ randAlpha 10 }}{{ end }}")},
+			new: version{files: file(head + "a\ndata:\n  x: {{ include \"new\" . | quote }}\n  y: {{ include \"new\" . " +
+				"}}\n{{ define \"new\" }}{{ $x := randAlpha 10 }}{{ $x }}{{ end }}")},
 		},
 		"environment variables": {
 			old: version{files: file(head + "a\ndata:\n  list: # of X\n  - name: X\n    value: {{ randAlpha 10 }}\n")},
-			new: version{files: file(head + "a\ndata:\n  list:\n  - name: X\n    value: {{ randAlpha 10 }}\n  other:\n  - name: Y\n    value: {{ randAlpha 10 }}\n")},
+			new: version{files: file(head + "a\ndata:\n  list:\n  - name: X\n    value: {{ randAlpha 10 }}\n  other:\n  - name: Y\n    value: {{ " +
+				"randAlpha 10 }}\n")},
 		},
 	}
 	for name, test := range tests {
@@ -360,9 +380,11 @@ data: {{ dict "ca" $ca "signed" $signed "caWithKey" $caWithKey "withKey" $withKe
 func TestGeneratedErrors(t *testing.T) {
 	for name, test := range map[string]struct{ text, want string }{
 		"the words of the author": {"\n{{ randAlpha 5 }} {{ fail \"give a name\" }}", `execution error at (app/templates/a.yaml:2:21): give a name`},
-		"a wrong argument":        {"\n\n{{ randAlpha \"x\" }}", `template: app/templates/a.yaml:3:13: executing "app/templates/a.yaml" at <"x">: expected integer; found "x"`},
-		"an included template":    {"{{ now }}\n{{ include \"none\" . }}", `template: app/templates/a.yaml:2:3: executing "app/templates/a.yaml" at <include "none" .>: error calling include`},
-		"what does not parse":     {"{{ randAlpha 5 }}\n{{ if }}", `parse error at (app/templates/a.yaml:2): missing value for if`},
+		"a wrong argument": {"\n\n{{ randAlpha \"x\" }}",
+			`template: app/templates/a.yaml:3:13: executing "app/templates/a.yaml" at <"x">: expected integer; found "x"`},
+		"an included template": {"{{ now }}\n{{ include \"none\" . }}",
+			`template: app/templates/a.yaml:2:3: executing "app/templates/a.yaml" at <include "none" .>: error calling include`},
+		"what does not parse": {"{{ randAlpha 5 }}\n{{ if }}", `parse error at (app/templates/a.yaml:2): missing value for if`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := helmChart(t, map[string]string{"templates/a.yaml": test.text})

@@ -15,7 +15,9 @@ import (
 // printing returns a chart whose only object contains the value of an expression.
 func printing(t *testing.T, expression, defaults string) Input {
 	t.Helper()
-	return helmChart(t, map[string]string{"values.yaml": defaults, "templates/a.yaml": configMap("a") + "data: {a: {{ " + expression + " | quote }}}"})
+	return helmChart(t, map[string]string{
+		"values.yaml": defaults, "templates/a.yaml": configMap("a") + "data: {a: {{ " + expression + " | quote }}}",
+	})
 }
 
 func printed(t *testing.T, out *Output) any {

@@ -136,14 +136,17 @@ func configure(in Input, loaded *loadedChart) (*configuredChart, error) {
 func checkChart(helm helmlib.Library, loaded *loadedChart, kubeVersion string) error {
 	var problems []error
 	if loaded.Type != "" && loaded.Type != "application" {
-		problems = append(problems, fmt.Errorf("%s charts are not installable: chart %q only contains helpers for other charts", loaded.Type, loaded.Name))
+		problems = append(problems, fmt.Errorf("%s charts are not installable: chart %q only contains helpers for other charts", loaded.Type,
+			loaded.Name))
 	}
 	if len(loaded.Missing) > 0 {
-		problems = append(problems, fmt.Errorf("the folder charts/ of chart %q lacks dependencies from Chart.yaml: %s. Run `helm dependency update` on the chart, or set dependency_update = true",
+		problems = append(problems, fmt.Errorf("the folder charts/ of chart %q lacks dependencies from Chart.yaml: %s. "+
+			"Run `helm dependency update` on the chart, or set dependency_update = true",
 			loaded.Name, strings.Join(loaded.Missing, ", ")))
 	}
 	if want := loaded.KubeVersion; want != "" && !helm.Supports(want, kubeVersion) {
-		problems = append(problems, fmt.Errorf("chart %q requires kubeVersion: %s which is incompatible with Kubernetes %s", loaded.Name, want, kubeVersion))
+		problems = append(problems, fmt.Errorf("chart %q requires kubeVersion: %s which is incompatible with Kubernetes %s", loaded.Name, want,
+			kubeVersion))
 	}
 	return errors.Join(problems...)
 }

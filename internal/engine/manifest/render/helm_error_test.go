@@ -8,7 +8,8 @@ import (
 const subchart = "apiVersion: v2\nname: sub\nversion: 1.0.0\n"
 
 func TestChartRefusals(t *testing.T) {
-	dependency := "apiVersion: v2\nname: app\nversion: 1.0.0\ndependencies:\n- {name: sub, version: 1.0.0, repository: https://example.org}\n- {name: other, version: 1.0.0, condition: other.enabled}\n"
+	dependency := "apiVersion: v2\nname: app\nversion: 1.0.0\ndependencies:\n- {name: sub, version: 1.0.0, repository: " +
+		"https://example.org}\n- {name: other, version: 1.0.0, condition: other.enabled}\n"
 	tests := map[string]struct {
 		files  map[string]string
 		values map[string]any
@@ -39,10 +40,12 @@ func TestChartRefusals(t *testing.T) {
 		},
 		"a template of a subchart that reads a field of nothing": {
 			map[string]string{"charts/sub/Chart.yaml": subchart, "charts/sub/templates/a.yaml": "{{ .Values.a.b.c }}"}, nil,
-			[]string{"charts/sub/templates/a.yaml: template: app/charts/sub/templates/a.yaml:1:10: executing \"app/charts/sub/templates/a.yaml\" at <.Values.a.b.c>: nil pointer evaluating .b"},
+			[]string{"charts/sub/templates/a.yaml: template: app/charts/sub/templates/a.yaml:1:10: executing \"app/charts/sub/templates/a.yaml\" " +
+				"at <.Values.a.b.c>: nil pointer evaluating .b"},
 		},
 		"rendered YAML that does not parse, in all documents": {
-			map[string]string{"templates/a.yaml": configMap("a") + "---\na: b: c\n---\n- a\n", "charts/sub/Chart.yaml": subchart, "charts/sub/templates/b.yaml": "\n\na: [\n"}, nil,
+			map[string]string{"templates/a.yaml": configMap("a") + "---\na: b: c\n---\n- a\n", "charts/sub/Chart.yaml": subchart,
+				"charts/sub/templates/b.yaml": "\n\na: [\n"}, nil,
 			[]string{
 				"charts/sub/templates/b.yaml, document 1: the rendered template is not valid YAML: line ",
 				"templates/a.yaml, document 2: the rendered template is not valid YAML: mapping values are not allowed",
@@ -51,7 +54,8 @@ func TestChartRefusals(t *testing.T) {
 		},
 		"an object behind the end of a document": {
 			map[string]string{"templates/a.yaml": configMap("a") + "...\n" + configMap("b")}, nil,
-			[]string{"templates/a.yaml, document 1: the rendered template is not valid YAML: line 5: a document follows the end marker (...) without a separator: add a line with --- before it"},
+			[]string{"templates/a.yaml, document 1: the rendered template is not valid YAML: line 5: a document follows the end marker (...) " +
+				"without a separator: add a line with --- before it"},
 		},
 		"objects without a name": {
 			map[string]string{"templates/a.yaml": "apiVersion: v1\nkind: Pod\nmetadata: {generateName: a-}\n---\nkind: Pod\nmetadata: {name: a}\n"}, nil,
@@ -84,7 +88,8 @@ func TestChartRefusals(t *testing.T) {
 		},
 		"a schema on the network": {
 			map[string]string{"values.schema.json": `{"$ref": "https://schemas.invalid/a.json#/definitions/x"}`}, nil,
-			[]string{"values.schema.json refers to https://schemas.invalid/a.json, but only schemas inside the chart are read. To skip the validation, set skip_schema_validation = true"},
+			[]string{"values.schema.json refers to https://schemas.invalid/a.json, but only schemas inside the chart are read. " +
+				"To skip the validation, set skip_schema_validation = true"},
 		},
 		"a schema in a file of the machine": {
 			map[string]string{"values.schema.json": `{"$ref": "file:///dev/null"}`}, nil,

@@ -98,7 +98,8 @@ func stepsOf(in Input, t templated, span int) *object.Hook {
 // describe returns what is the same for all events of a hook.
 func (h *hook) describe(obj *unstructured.Unstructured, ownPurge bool) *object.Hook {
 	return &object.Hook{
-		Orders: map[string]int{}, Weight: h.weight, KindRank: helmlib.KindRank(obj.GetKind()), InWave: obj.GetAnnotations()[component.DependsOnAnnotation] != "",
+		Orders: map[string]int{}, Weight: h.weight, KindRank: helmlib.KindRank(obj.GetKind()),
+		InWave:    obj.GetAnnotations()[component.DependsOnAnnotation] != "",
 		Temporary: slices.Contains(h.deletePolicies, "hook-succeeded") && !holdsOthers(obj) && !ownPurge,
 	}
 }

@@ -51,7 +51,8 @@ func TestB34LargeIntegers(t *testing.T) {
 func TestB36OwnDefinitions(t *testing.T) {
 	definition := func(group, guard string) string {
 		return guard + fmt.Sprintf("\napiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: %[1]ss.%[2]s}\n"+
-			"spec: {group: %[2]s, names: {kind: Kind, plural: kinds}, scope: Cluster, versions: [{name: v1, served: true, storage: true}]}\n", "kind", group)
+			"spec: {group: %[2]s, names: {kind: Kind, plural: kinds}, scope: Cluster, versions: [{name: v1, served: true, "+
+			"storage: true}]}\n", "kind", group)
 	}
 	in := helmChart(t, map[string]string{
 		"crds/a.yaml":      definition("a.io", ""),
@@ -129,16 +130,20 @@ func TestUnstable(t *testing.T) {
 	}{
 		"nothing at random": {configMap("a"), map[object.ID]component.Instability{}},
 		"a random value": {
-			configMap("a") + "data: {a: {{ randAlphaNum 9 }}}\n", map[object.ID]component.Instability{{Kind: "ConfigMap", Name: "a"}: component.UnstableContent},
+			configMap("a") + "data: {a: {{ randAlphaNum 9 }}}\n",
+			map[object.ID]component.Instability{{Kind: "ConfigMap", Name: "a"}: component.UnstableContent},
 		},
 		"a random name": {
-			configMap("a-{{ if .Release.IsInstall }}{{ uuidv4 }}{{ end }}"), map[object.ID]component.Instability{{Kind: "ConfigMap", Name: "a-*"}: component.UnstableIdentity},
+			configMap("a-{{ if .Release.IsInstall }}{{ uuidv4 }}{{ end }}"),
+			map[object.ID]component.Instability{{Kind: "ConfigMap", Name: "a-*"}: component.UnstableIdentity},
 		},
 		"the time in seconds": {
-			configMap("a") + "data: {a: '{{ now | unixEpoch }}'}\n", map[object.ID]component.Instability{{Kind: "ConfigMap", Name: "a"}: component.UnstableContent},
+			configMap("a") + "data: {a: '{{ now | unixEpoch }}'}\n",
+			map[object.ID]component.Instability{{Kind: "ConfigMap", Name: "a"}: component.UnstableContent},
 		},
 		"the date, in a partial, with trimmed blanks and a variable named now": {
-			"{{- define \"date\" -}}\n{{- $now := now -}}\n{{ $now | date \"2006-01-02\" }}{{ end -}}\n" + configMap("a") + "data: {a: '{{ include \"date\" . }}'}\n",
+			"{{- define \"date\" -}}\n{{- $now := now -}}\n{{ $now | date \"2006-01-02\" }}{{ end -}}\n" + configMap("a") +
+				"data: {a: '{{ include \"date\" . }}'}\n",
 			map[object.ID]component.Instability{{Kind: "ConfigMap", Name: "a"}: component.UnstableContent},
 		},
 		"a chart that will not be rendered next year": {
@@ -180,10 +185,12 @@ func TestDefinitionsOfSubcharts(t *testing.T) {
 		"charts/two/crds/a.yaml": definition("two"),
 	})
 	out := mustRender(t, in)
-	if diff := cmp.Diff([]string{"CustomResourceDefinition.apiextensions.k8s.io/a.b.c from crds/a.yaml, document 1, line 1"}, ids(out.Manifests)); diff != "" {
+	if diff := cmp.Diff([]string{"CustomResourceDefinition.apiextensions.k8s.io/a.b.c from crds/a.yaml, document 1, line 1"},
+		ids(out.Manifests)); diff != "" {
 		t.Errorf("manifests (-want +got):\n%s", diff)
 	}
-	if len(out.Notes) != 1 || !strings.Contains(out.Notes[0], "charts/two/crds/a.yaml, document 1, line 1 is ignored, because crds/a.yaml, document 1, line 1 contains a different definition") {
+	if len(out.Notes) != 1 || !strings.Contains(out.Notes[0],
+		"charts/two/crds/a.yaml, document 1, line 1 is ignored, because crds/a.yaml, document 1, line 1 contains a different definition") {
 		t.Errorf("notes: %q", out.Notes)
 	}
 	in.SkipCRDs = true
@@ -232,7 +239,8 @@ kind: List
 items:
 `})
 	out := mustRender(t, in)
-	if diff := cmp.Diff([]string{"Pod/a from templates/a.yaml, document 1", "Pod/b from templates/a.yaml, document 1"}, ids(out.Manifests)); diff != "" {
+	if diff := cmp.Diff([]string{"Pod/a from templates/a.yaml, document 1", "Pod/b from templates/a.yaml, document 1"},
+		ids(out.Manifests)); diff != "" {
 		t.Errorf("manifests (-want +got):\n%s", diff)
 	}
 	for _, m := range out.Manifests {

@@ -34,7 +34,8 @@ func TestHelmChartsAreThoseOfKustomize(t *testing.T) {
 		{name: app, releaseName: replace, valuesFile: one.yaml, valuesInline: {list: []}, valuesMerge: replace}`,
 		`  namespace: {{ .Release.Namespace }}
 data: {v: {{ toJson .Values | quote }}, big: "{{ .Values.big }}", x: "{{ .Capabilities.APIVersions.Has "x/v1" }}", word: "on"}`)
-	command := exec.CommandContext(t.Context(), testneed.Program(t, "kustomize"), "build", "--enable-helm", "--helm-command", testneed.Program(t, "helm3"), "prod")
+	command := exec.CommandContext(t.Context(), testneed.Program(t, "kustomize"), "build", "--enable-helm", "--helm-command",
+		testneed.Program(t, "helm3"), "prod")
 	command.Dir = t.TempDir()
 	if err := os.CopyFS(command.Dir, in.FS); err != nil {
 		t.Fatal(err)
@@ -77,7 +78,8 @@ func TestHelmChartsRefusals(t *testing.T) {
 		wantProblems(t, err, want)
 	}
 	_, err := new(Renderer).Render(t.Context(), files(t, map[string]string{
-		"kustomization.yaml": "resources: [a, b]", "a/kustomization.yaml": "{namespace: a, resources: [../c]}", "b/kustomization.yaml": "{namespace: b, resources: [../c]}",
+		"kustomization.yaml": "resources: [a, b]", "a/kustomization.yaml": "{namespace: a, resources: [../c]}",
+		"b/kustomization.yaml": "{namespace: b, resources: [../c]}",
 		"c/kustomization.yaml": "helmCharts: [{name: app}]", "c/charts/app/Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}",
 	}))
 	wantProblems(t, err, `used in the namespaces "a" and "b"`)

@@ -9,15 +9,20 @@ import (
 func TestKustomizeRefusals(t *testing.T) {
 	widget := "apiVersion: ex.io/v1\nkind: Widget\nmetadata: {name: w}\nspec: {big: 9007199254740993}\n"
 	binding := func(namespace string) string {
-		return "apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleBinding\nmetadata: {name: rb, namespace: " + namespace + "}\nroleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: r}\n"
+		return "apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleBinding\nmetadata: {name: rb, namespace: " + namespace +
+			"}\nroleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: r}\n"
 	}
 	tests := map[string]struct {
 		files map[string]string
 		want  []string
 	}{
 		"a namespace makes two objects one": {
-			map[string]string{"kustomization.yaml": "namespace: app\nresources: [a.yaml, b.yaml]\n", "a.yaml": binding("kube-system"), "b.yaml": binding("app")},
-			[]string{"kustomization.yaml: namespace transformation produces ID conflict: [RoleBinding.rbac.authorization.k8s.io/app/rb (RoleBinding.rbac.authorization.k8s.io/kube-system/rb in a.yaml, document 1, line 1) and RoleBinding.rbac.authorization.k8s.io/app/rb (from b.yaml, document 1, line 1)]"},
+			map[string]string{
+				"kustomization.yaml": "namespace: app\nresources: [a.yaml, b.yaml]\n", "a.yaml": binding("kube-system"), "b.yaml": binding("app"),
+			},
+			[]string{"kustomization.yaml: namespace transformation produces ID conflict: [RoleBinding.rbac.authorization.k8s.io/app/rb " +
+				"(RoleBinding.rbac.authorization.k8s.io/kube-system/rb in a.yaml, document 1, line 1) and " +
+				"RoleBinding.rbac.authorization.k8s.io/app/rb (from b.yaml, document 1, line 1)]"},
 		},
 		"an object behind the end of a document, which kustomize drops": {
 			map[string]string{"kustomization.yaml": "resources: [a.yaml]\n", "a.yaml": configMap("a") + "...\n" + configMap("b")},
@@ -39,8 +44,9 @@ func TestKustomizeRefusals(t *testing.T) {
 			map[string]string{
 				"kustomization.yaml": "resources: [a.yaml, b.yaml, c.yaml]\n",
 				"a.yaml":             configMap("a") + "---\npiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\n",
-				"b.yaml":             "apiVersion: v1\nmetadata: {name: b}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {labels: {}}\n---\napiVersion: v1\nkind: Pod\nmetadata: {generateName: b-}\n",
-				"c.yaml":             "a: [\n",
+				"b.yaml": "apiVersion: v1\nmetadata: {name: b}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {labels: " +
+					"{}}\n---\napiVersion: v1\nkind: Pod\nmetadata: {generateName: b-}\n",
+				"c.yaml": "a: [\n",
 			},
 			[]string{
 				`a.yaml, document 2, line 5: apiVersion is missing (found "piVersion" instead)`,
@@ -55,7 +61,8 @@ func TestKustomizeRefusals(t *testing.T) {
 				"kustomization.yaml": "resources: [a.yaml]\npatches:\n- target: {kind: Widget}\n  patch: |-\n    - {op: add, path: /spec/x, value: 1}\n",
 				"a.yaml":             widget,
 			},
-			[]string{"Widget.ex.io/w, from a.yaml, document 1, line 1: .spec.big: kustomize would change 9007199254740993 to 9007199254740992. Quote it in the manifest"},
+			[]string{"Widget.ex.io/w, from a.yaml, document 1, line 1: .spec.big: kustomize would change 9007199254740993 to 9007199254740992. " +
+				"Quote it in the manifest"},
 		},
 		"a date that becomes a timestamp": {
 			map[string]string{
@@ -113,8 +120,9 @@ generators: ["apiVersion: builtin\nkind: SecretGenerator\nmetadata: {name: g}\nf
 		},
 		"everything that is not there, at once": {
 			map[string]string{
-				"k/kustomization.yaml": "resources: [a.yaml, empty, /abs, ../../out, ../outside.yaml]\ncomponents: [file.yaml, gone]\ntransformers: [t]\npatches: [{path: p.yaml}, {path: empty}]\nsecretGenerator: [{name: s, files: [f], envs: [e]}]\n",
-				"k/empty/x.txt":        "", "k/file.yaml": configMap("x"), "outside.yaml": configMap("y"),
+				"k/kustomization.yaml": "resources: [a.yaml, empty, /abs, ../../out, ../outside.yaml]\ncomponents: [file.yaml, gone]\ntransformers: " +
+					"[t]\npatches: [{path: p.yaml}, {path: empty}]\nsecretGenerator: [{name: s, files: [f], envs: [e]}]\n",
+				"k/empty/x.txt": "", "k/file.yaml": configMap("x"), "outside.yaml": configMap("y"),
 				"kustomization.yaml": "resources: [k]\n",
 			},
 			[]string{
@@ -138,18 +146,24 @@ generators: ["apiVersion: builtin\nkind: SecretGenerator\nmetadata: {name: g}\nf
 		},
 		"an error in a base": {
 			map[string]string{
-				"kustomization.yaml":      "resources: [base]\n",
-				"base/kustomization.yaml": "resources: [a.yaml]\npatches:\n- target: {kind: Pod}\n  patch: |-\n    - {op: remove, path: /spec/x}\n- path: p.yaml\n",
-				"base/a.yaml":             configMap("a"), "base/p.yaml": configMap("nobody"),
+				"kustomization.yaml": "resources: [base]\n",
+				"base/kustomization.yaml": "resources: [a.yaml]\npatches:\n- target: {kind: Pod}\n  patch: |-\n    - {op: remove, path: /spec/x}\n- " +
+					"path: p.yaml\n",
+				"base/a.yaml": configMap("a"), "base/p.yaml": configMap("nobody"),
 			},
 			[]string{`kustomization.yaml: in base: no resource matches strategic merge patch "ConfigMap.v1.[noGrp]/nobody.[noNs]"`},
 		},
 		"bases in a circle": {
-			map[string]string{"a/kustomization.yaml": "resources: [../b]\n", "b/kustomization.yaml": "resources: [../a]\n", "kustomization.yaml": "resources: [a]\n"},
+			map[string]string{
+				"a/kustomization.yaml": "resources: [../b]\n", "b/kustomization.yaml": "resources: [../a]\n", "kustomization.yaml": "resources: [a]\n",
+			},
 			[]string{"cycle detected"},
 		},
 		"a component as the root of a build": {
-			map[string]string{"kustomization.yaml": "resources: [c]\n", "c/kustomization.yaml": "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\nresources: [a.yaml]\n", "c/a.yaml": configMap("a")},
+			map[string]string{
+				"kustomization.yaml": "resources: [c]\n", "c/kustomization.yaml": "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: " +
+					"Component\nresources: [a.yaml]\n", "c/a.yaml": configMap("a"),
+			},
 			[]string{"expected kind != 'Component' for path 'c'"},
 		},
 		"literals of a broken secretGenerator": {
@@ -169,20 +183,24 @@ generators: ["apiVersion: builtin\nkind: SecretGenerator\nmetadata: {name: g}\nf
 			[]string{"kustomization.yaml: invalid Kustomization: images.newTag must be a string, not a number"},
 		},
 		"a broken patch of a Secret": {
-			map[string]string{"kustomization.yaml": "resources: [a.yaml]\npatches:\n- patch: |-\n    kind: Secret\n    data: s3cr3t\n", "a.yaml": configMap("a")},
+			map[string]string{
+				"kustomization.yaml": "resources: [a.yaml]\npatches:\n- patch: |-\n    kind: Secret\n    data: s3cr3t\n", "a.yaml": configMap("a"),
+			},
 			[]string{"unable to parse SM or JSON patch"},
 		},
 		"a patch that makes a Secret something else": {
 			map[string]string{
-				"kustomization.yaml": "resources: [a.yaml]\npatches:\n- target: {kind: Secret}\n  patch: |-\n    - {op: add, path: /data/a/b, value: s3cr3t}\n",
-				"a.yaml":             "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {a: s3cr3t}\n",
+				"kustomization.yaml": "resources: [a.yaml]\npatches:\n- target: {kind: Secret}\n  patch: |-\n    - {op: add, path: /data/a/b, " +
+					"value: s3cr3t}\n",
+				"a.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {a: s3cr3t}\n",
 			},
 			[]string{"kustomization.yaml: "},
 		},
 		"a replacement in a Secret that is no map": {
 			map[string]string{
-				"kustomization.yaml": "resources: [a.yaml]\nreplacements:\n- source: {kind: Secret, fieldPath: data.a}\n  targets: [{select: {kind: Secret}, fieldPaths: [data.a.b]}]\n",
-				"a.yaml":             "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {a: s3cr3t}\n",
+				"kustomization.yaml": "resources: [a.yaml]\nreplacements:\n- source: {kind: Secret, fieldPath: data.a}\n  targets: [{select: {kind: " +
+					"Secret}, fieldPaths: [data.a.b]}]\n",
+				"a.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {a: s3cr3t}\n",
 			},
 			[]string{"kustomization.yaml: "},
 		},

@@ -19,7 +19,8 @@ func fileServer(t *testing.T) (address string, answers *atomic.Int64) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		answers.Add(1)
 		texts := map[string]string{
-			"/a.yaml": configMapOf("a", "  a: b\n") + "---\n" + configMapOf("b", "  a: b\n"), "/page": "<html></html>\n", "/number.yaml": configMapOf("n", "  a: 1\n"),
+			"/a.yaml": configMapOf("a", "  a: b\n") + "---\n" + configMapOf("b", "  a: b\n"), "/page": "<html></html>\n",
+			"/number.yaml": configMapOf("n", "  a: 1\n"),
 		}
 		text, ok := texts[r.URL.Path]
 		if !ok {
@@ -35,7 +36,9 @@ func fileServer(t *testing.T) (address string, answers *atomic.Int64) {
 func TestRemoteResources(t *testing.T) {
 	address, answers := fileServer(t)
 	in := files(t, map[string]string{
-		"kustomization.yaml":      "# a comment\nresources:\n- base\n- \"" + address + "/a.yaml?token=secret\" # remote\n- own.yaml\nnamePrefix: x-\npatches: [{target: {name: a}, patch: '[{\"op\": \"add\", \"path\": \"/data/c\", \"value\": \"d\"}]'}]\n",
+		"kustomization.yaml": "# a comment\nresources:\n- base\n- \"" + address +
+			"/a.yaml?token=secret\" # remote\n- own.yaml\nnamePrefix: x-\npatches: [{target: {name: a}, patch: '[{\"op\": \"add\", \"path\": " +
+			"\"/data/c\", \"value\": \"d\"}]'}]\n",
 		"own.yaml":                configMapOf("own", "  a: b\n"),
 		"base/kustomization.yaml": "resources: [a.yaml]\n", "base/a.yaml": configMapOf("base", "  a: b\n"),
 	})

@@ -67,8 +67,10 @@ func TestKustomizeInParallel(t *testing.T) {
 // of 64 bits, come through a build as they are written.
 func TestKustomizeKeepsScalars(t *testing.T) {
 	in := files(t, map[string]string{
-		"kustomization.yaml": "namePrefix: p-\nlabels: [{pairs: {ver: \"2.4\"}}]\nresources: [a.yaml]\npatches:\n- patch: |-\n    apiVersion: ex.io/v1\n    kind: Widget\n    metadata: {name: w}\n    spec: {more: 9007199254740995}\n",
-		"a.yaml":             "apiVersion: ex.io/v1\nkind: Widget\nmetadata: {name: w}\nspec: {big: 9007199254740993, account: \"0999991\", flag: \"yes\", ver: \"2.4\", day: \"2024-01-01\", float: 1.5, min: -9223372036854775808}\n",
+		"kustomization.yaml": "namePrefix: p-\nlabels: [{pairs: {ver: \"2.4\"}}]\nresources: [a.yaml]\npatches:\n- patch: |-\n    apiVersion: " +
+			"ex.io/v1\n    kind: Widget\n    metadata: {name: w}\n    spec: {more: 9007199254740995}\n",
+		"a.yaml": "apiVersion: ex.io/v1\nkind: Widget\nmetadata: {name: w}\nspec: {big: 9007199254740993, account: \"0999991\", " +
+			"flag: \"yes\", ver: \"2.4\", day: \"2024-01-01\", float: 1.5, min: -9223372036854775808}\n",
 	})
 	want := map[string]any{
 		"big": int64(9007199254740993), "more": int64(9007199254740995), "account": "0999991", "flag": "yes", "ver": "2.4",
@@ -81,7 +83,8 @@ func TestKustomizeKeepsScalars(t *testing.T) {
 
 // A kustomization that brings a schema of its own leaves nothing behind for the next one.
 func TestSchemasOfKustomizations(t *testing.T) {
-	const deployment = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: d}\nspec: {template: {spec: {containers: [{name: a, image: a}, {name: b, image: b}]}}}\n"
+	const deployment = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: d}\nspec: {template: {spec: {containers: [{name: a, image: " +
+		"a}, {name: b, image: b}]}}}\n"
 	own := files(t, map[string]string{
 		"kustomization.yaml": "resources: [d.yaml]\nopenapi: {path: schema.json}\n", "d.yaml": deployment, "schema.json": `{"definitions": {}}`,
 	})
@@ -90,7 +93,8 @@ func TestSchemasOfKustomizations(t *testing.T) {
 		"p.yaml": "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: d}\nspec: {template: {spec: {containers: [{name: b, image: c}]}}}\n",
 	})
 	mustRender(t, own)
-	containers, _, _ := unstructured.NestedSlice(manifest(t, mustRender(t, patched), "Deployment.apps/d").Object.Object, "spec", "template", "spec", "containers")
+	containers, _, _ := unstructured.NestedSlice(manifest(t, mustRender(t, patched), "Deployment.apps/d").Object.Object, "spec", "template",
+		"spec", "containers")
 	if len(containers) != 2 {
 		t.Errorf("the patch has replaced the containers: %v", containers)
 	}

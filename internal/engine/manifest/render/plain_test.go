@@ -10,9 +10,10 @@ import (
 
 func TestPlainOrder(t *testing.T) {
 	in := files(t, map[string]string{
-		"b.yaml":         "---\n" + configMap("b1") + "---\n\n---\n" + configMap("b2"),
-		"a/z.yml":        configMap("z"),
-		"a/list.yaml":    "apiVersion: v1\nkind: List\nitems:\n- " + strings.ReplaceAll(configMap("l1"), "\n", "\n  ") + "\n- {apiVersion: v1, kind: Pod, metadata: {name: l2}}\n",
+		"b.yaml":  "---\n" + configMap("b1") + "---\n\n---\n" + configMap("b2"),
+		"a/z.yml": configMap("z"),
+		"a/list.yaml": "apiVersion: v1\nkind: List\nitems:\n- " + strings.ReplaceAll(configMap("l1"), "\n", "\n  ") +
+			"\n- {apiVersion: v1, kind: Pod, metadata: {name: l2}}\n",
 		".hidden.yaml":   "not: an object",
 		".github/a.yaml": "not: an object",
 		"README.md":      "# text",
@@ -46,7 +47,8 @@ func TestPlainRefusals(t *testing.T) {
 		"all problems at once": {
 			map[string]string{
 				"a.yaml": "a: b: c\n",
-				"b.yaml": configMap("x") + "---\npiVersion: v1\nkind: ConfigMap\nmetadata: {name: y}\n---\nkind: Pod\napiVersion: v1\nmetadata: {generateName: z-}\n",
+				"b.yaml": configMap("x") + "---\npiVersion: v1\nkind: ConfigMap\nmetadata: {name: y}\n---\nkind: Pod\napiVersion: v1\nmetadata: " +
+					"{generateName: z-}\n",
 				"c.yaml": configMap("x"),
 				"d.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {k: s3cr3t!}\n",
 			},
@@ -73,7 +75,9 @@ func TestPlainRefusals(t *testing.T) {
 			},
 		},
 		"an object encrypted with SOPS": {
-			map[string]string{"a.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {k: 'ENC[AES256_GCM,data:x]'}\nsops: {mac: 'ENC[x]'}\n"},
+			map[string]string{
+				"a.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {k: 'ENC[AES256_GCM,data:x]'}\nsops: {mac: 'ENC[x]'}\n",
+			},
 			[]string{"Secret/s, from a.yaml, document 1, line 1: the object is encrypted with SOPS"},
 		},
 	}
@@ -99,7 +103,8 @@ func TestOptionalFiles(t *testing.T) {
 	})
 	in.Inline, in.Namespace, in.Attached = true, "shop", []string{"values.yaml"}
 	out := mustRender(t, in)
-	if got := manifest(t, out, "ConfigMap/d").Object.Object["data"]; len(out.Manifests) != 4 || !cmp.Equal(got, map[string]any{"v": "a/b \U0001F600"}) {
+	if got := manifest(t, out, "ConfigMap/d").Object.Object["data"]; len(out.Manifests) != 4 ||
+		!cmp.Equal(got, map[string]any{"v": "a/b \U0001F600"}) {
 		t.Errorf("got %v with %v", ids(out.Manifests), got)
 	}
 	want := []string{

@@ -147,7 +147,10 @@ func TestKindOfSource(t *testing.T) {
 			false, []string{"ConfigMap/app from templates/a.yaml, document 1"},
 		},
 		"a chart that is also a kustomization": {
-			map[string]string{"Chart.yaml": "apiVersion: v2\nname: app\nversion: 1.0.0\n", "templates/a.yaml": template, "kustomization.yaml": "resources: [b.yaml]", "b.yaml": configMap("b")},
+			map[string]string{
+				"Chart.yaml": "apiVersion: v2\nname: app\nversion: 1.0.0\n", "templates/a.yaml": template, "kustomization.yaml": "resources: [b.yaml]",
+				"b.yaml": configMap("b"),
+			},
 			true, []string{"ConfigMap/app from templates/a.yaml, document 1"},
 		},
 		"a kustomization, of each name": {
@@ -182,13 +185,16 @@ func TestKindOfSource(t *testing.T) {
 // that are read as content do differ.
 func TestB05WindowsLineEnds(t *testing.T) {
 	plain := map[string]string{
-		"a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  a.txt: |\n    one\n    two\n  q: \"x\\r\\ny\"\n---\n" + configMap("b"),
+		"a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  a.txt: |\n    one\n    two\n  q: \"x\\r\\ny\"\n---\n" +
+			configMap("b"),
 	}
 	templates := map[string]string{
-		"Chart.yaml":       "apiVersion: v2\nname: app\nversion: 1.0.0\n",
-		"values.yaml":      "text: |\n  one\n  two\n",
-		"templates/a.yaml": "{{- range tuple \"a\" \"b\" }}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ . }}\ndata:\n  text: {{ $.Values.text | quote }}\n{{- end }}\n",
-		"templates/b.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: sum\ndata:\n  sum: {{ include (print $.Template.BasePath \"/a.yaml\") . | sha256sum }}\n",
+		"Chart.yaml":  "apiVersion: v2\nname: app\nversion: 1.0.0\n",
+		"values.yaml": "text: |\n  one\n  two\n",
+		"templates/a.yaml": "{{- range tuple \"a\" \"b\" }}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ . " +
+			"}}\ndata:\n  text: {{ $.Values.text | quote }}\n{{- end }}\n",
+		"templates/b.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: sum\ndata:\n  sum: {{ include (print $.Template.BasePath " +
+			"\"/a.yaml\") . | sha256sum }}\n",
 	}
 	kustomization := map[string]string{"kustomization.yaml": "namePrefix: p-\nresources:\n- a.yaml\n", "a.yaml": plain["a.yaml"]}
 	for name, contents := range map[string]map[string]string{"plain": plain, "chart": templates, "kustomization": kustomization} {
@@ -294,7 +300,9 @@ func TestManyObjects(t *testing.T) {
 	const object = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x-%s, labels: {app: web}}\ndata: {key: value, other: %s}\n"
 	sources := map[string]func(n int) Input{
 		"a chart": func(n int) Input {
-			in := helmChart(t, map[string]string{"templates/x.yaml": "{{ range $i := until (int .Values.n) }}\n---\n" + fmt.Sprintf(object, "{{ $i }}", `"{{ $i }}"`) + "{{ end }}"})
+			in := helmChart(t, map[string]string{
+				"templates/x.yaml": "{{ range $i := until (int .Values.n) }}\n---\n" + fmt.Sprintf(object, "{{ $i }}", `"{{ $i }}"`) + "{{ end }}",
+			})
 			in.Values = map[string]any{"n": int64(n)}
 			return in
 		},

@@ -65,7 +65,8 @@ func TestSavedForms(t *testing.T) {
 }
 
 func TestTypingMistakes(t *testing.T) {
-	for text, want := range map[string]string{"a:\n\tb: c\n": "not with tabs", "a:\u00a0b\nc: d\n": "no-break spaces", "```yaml\na: b\n```\n": "Markdown fence"} {
+	for text, want := range map[string]string{"a:\n\tb: c\n": "not with tabs", "a:\u00a0b\nc: d\n": "no-break spaces",
+		"```yaml\na: b\n```\n": "Markdown fence"} {
 		for _, name := range []string{"a.yaml", "kustomization.yaml"} {
 			_, err := new(Renderer).Render(t.Context(), files(t, map[string]string{name: text}))
 			wantProblems(t, err, want)

@@ -29,46 +29,58 @@ func TestTemplatesOf(t *testing.T) {
 		data   string
 	}{
 		"neither values nor settings: files stay as they are": {
-			files: map[string]string{"a.yaml": argo}, want: []string{"ConfigMap/argo from a.yaml, document 1, line 1"}, data: "{{ $labels.pod }} {{ .Field }} ${NAME} $$ {{ workflow.name }} {{",
-		},
-		"neither values nor settings, in a kustomization": {
-			files: map[string]string{"a.yaml": argo, "kustomization.yaml": "resources: [a.yaml]"}, want: []string{"ConfigMap/argo from a.yaml, document 1, line 1"},
+			files: map[string]string{"a.yaml": argo}, want: []string{"ConfigMap/argo from a.yaml, document 1, line 1"},
 			data: "{{ $labels.pod }} {{ .Field }} ${NAME} $$ {{ workflow.name }} {{",
 		},
+		"neither values nor settings, in a kustomization": {
+			files: map[string]string{"a.yaml": argo, "kustomization.yaml": "resources: [a.yaml]"},
+			want:  []string{"ConfigMap/argo from a.yaml, document 1, line 1"},
+			data:  "{{ $labels.pod }} {{ .Field }} ${NAME} $$ {{ workflow.name }} {{",
+		},
 		"values: all files are templates": {
-			files: map[string]string{"a.yaml": configMapOf("{{ name }}", "  a: {{ .a | quote }}\n")}, values: map[string]any{"a": "1"}, want: []string{"ConfigMap/shop from a.yaml, document 1, line 1"}, data: "1",
+			files: map[string]string{"a.yaml": configMapOf("{{ name }}", "  a: {{ .a | quote }}\n")}, values: map[string]any{"a": "1"},
+			want: []string{"ConfigMap/shop from a.yaml, document 1, line 1"}, data: "1",
 		},
 		"values that are empty: all files are templates": {
-			files: map[string]string{"a.yaml": configMapOf("{{ name }}", "  a: \"{{ 1 }}\"\n")}, values: map[string]any{}, want: []string{"ConfigMap/shop from a.yaml, document 1, line 1"}, data: "1",
+			files: map[string]string{"a.yaml": configMapOf("{{ name }}", "  a: \"{{ 1 }}\"\n")}, values: map[string]any{},
+			want: []string{"ConfigMap/shop from a.yaml, document 1, line 1"}, data: "1",
 		},
 		"empty settings: all files are templates": {
-			files: map[string]string{"a.yaml": configMapOf("{{ name }}", "  a: \"{{ 1 }}\"\n"), ".component-config.yaml": ""}, want: []string{"ConfigMap/shop from a.yaml, document 1, line 1"}, data: "1",
+			files: map[string]string{"a.yaml": configMapOf("{{ name }}", "  a: \"{{ 1 }}\"\n"), ".component-config.yaml": ""},
+			want:  []string{"ConfigMap/shop from a.yaml, document 1, line 1"}, data: "1",
 		},
 		"a suffix: other files stay as they are": {
-			files: map[string]string{"a.yaml": argo, ".component-config.yaml": "templateSuffix: .tpl", "b.yaml.tpl": "{{ if true }}\n" + configMapOf("{{ name }}", "  a: b\n") + "{{ end }}"}, values: map[string]any{"a": "1"},
+			files: map[string]string{"a.yaml": argo, ".component-config.yaml": "templateSuffix: .tpl", "b.yaml.tpl": "{{ if true }}\n" +
+				configMapOf("{{ name }}", "  a: b\n") + "{{ end }}"}, values: map[string]any{"a": "1"},
 			want: []string{"ConfigMap/argo from a.yaml, document 1, line 1", "ConfigMap/shop from b.yaml.tpl, document 1, line 1"},
 			data: "{{ $labels.pod }} {{ .Field }} ${NAME} $$ {{ workflow.name }} {{",
 		},
 		"ignored files are no manifests": {
-			files: map[string]string{"a.yaml": configMapOf("{{ name }}", "  a: {{ readFile \"b.yaml\" | quote }}\n"), ".component-ignore": "b.yaml", ".component-config.yaml": "", "b.yaml": "{{ x"},
-			want:  []string{"ConfigMap/shop from a.yaml, document 1, line 1"}, data: "{{ x",
+			files: map[string]string{
+				"a.yaml": configMapOf("{{ name }}", "  a: {{ readFile \"b.yaml\" | quote }}\n"), ".component-ignore": "b.yaml",
+				".component-config.yaml": "", "b.yaml": "{{ x",
+			},
+			want: []string{"ConfigMap/shop from a.yaml, document 1, line 1"}, data: "{{ x",
 		},
 		"an ignored file in a generated ConfigMap": {
 			files: map[string]string{
 				".component-config.yaml": "", ".component-ignore": "run.sh",
-				"kustomization.yaml": "namespace: {{ namespace }}\nconfigMapGenerator:\n- name: {{ name }}\n  files: [a=run.sh]\ngeneratorOptions: {disableNameSuffixHash: true}\n", "run.sh": "echo $$ ${X:-y} {{ .Field }}",
+				"kustomization.yaml": "namespace: {{ namespace }}\nconfigMapGenerator:\n- name: {{ name }}\n  files: [a=run.sh]\ngeneratorOptions: " +
+					"{disableNameSuffixHash: true}\n", "run.sh": "echo $$ ${X:-y} {{ .Field }}",
 			},
 			want: []string{"ConfigMap/shop/shop from kustomization.yaml"}, data: "echo $$ ${X:-y} {{ .Field }}",
 		},
 		"a kustomization with a suffix": {
 			files: map[string]string{
-				".component-config.yaml": "templateSuffix: .tpl", "kustomization.yaml.tpl": "resources: [a.yaml]\nnamePrefix: {{ name }}-\n", "a.yaml.tpl": configMapOf("a", "  a: {{ namespace }}\n"),
+				".component-config.yaml": "templateSuffix: .tpl", "kustomization.yaml.tpl": "resources: [a.yaml]\nnamePrefix: {{ name }}-\n",
+				"a.yaml.tpl": configMapOf("a", "  a: {{ namespace }}\n"),
 			},
 			want: []string{"ConfigMap/shop-a from a.yaml.tpl, document 1, line 1"}, data: "shop",
 		},
 		"an included kustomization without a kustomization file": {
 			files: map[string]string{
-				"app/.component-config.yaml": "includedKustomizations: [../base]", "app/kustomization.yaml": "resources: [../base]\nnameSuffix: -x\n", "base/a.yaml": "\n" + configMapOf("{{ name }}", "  a: {{ .a }}\n"),
+				"app/.component-config.yaml": "includedKustomizations: [../base]", "app/kustomization.yaml": "resources: [../base]\nnameSuffix: -x\n",
+				"base/a.yaml": "\n" + configMapOf("{{ name }}", "  a: {{ .a }}\n"),
 			},
 			path: "app", values: map[string]any{"a": "b"}, want: []string{"ConfigMap/shop-x from base/a.yaml, document 1, line 1"}, data: "b",
 		},
@@ -76,8 +88,9 @@ func TestTemplatesOf(t *testing.T) {
 			files: map[string]string{"a.yaml": "{{ if .on }}" + configMapOf("a", "") + "{{ end }}"}, values: map[string]any{"on": false},
 		},
 		"several documents, each with its line": {
-			files: map[string]string{"a.yaml": "{{ range list \"a\" \"b\" }}\n---\n" + configMapOf("{{ . }}", "  a: b\n") + "{{ end }}"}, values: map[string]any{"x": 1},
-			want: []string{"ConfigMap/a from a.yaml, document 1, line 3", "ConfigMap/b from a.yaml, document 2, line 3"}, data: "b",
+			files:  map[string]string{"a.yaml": "{{ range list \"a\" \"b\" }}\n---\n" + configMapOf("{{ . }}", "  a: b\n") + "{{ end }}"},
+			values: map[string]any{"x": 1},
+			want:   []string{"ConfigMap/a from a.yaml, document 1, line 3", "ConfigMap/b from a.yaml, document 2, line 3"}, data: "b",
 		},
 	}
 	for name, test := range tests {
@@ -140,7 +153,9 @@ func TestTemplateProblems(t *testing.T) {
 			want:  []string{`kustomization.yaml.tpl, line 1: .undefined: the value "undefined" does not exist`},
 		},
 		"a template that gives no YAML": {
-			files:  map[string]string{"a.yaml": "{{- /* \n\n */ -}}\n" + configMapOf("a", "  {{ range .l }}\n  a: {{ . }}\n  {{ end }}\n"), "b.yaml": "a: [\n"},
+			files: map[string]string{
+				"a.yaml": "{{- /* \n\n */ -}}\n" + configMapOf("a", "  {{ range .l }}\n  a: {{ . }}\n  {{ end }}\n"), "b.yaml": "a: [\n",
+			},
 			values: map[string]any{"l": []any{"x", "y: z"}},
 			want: []string{
 				`a.yaml, document 1, line 10: mapping values are not allowed in this context (in the text that is rendered from "a: {{ . }}")`,
@@ -156,27 +171,35 @@ func TestTemplateProblems(t *testing.T) {
 			want:  []string{`kustomization.yaml.x, line 3: invalid Kustomization: mapping values are not allowed in this context (in the text that is rendered from "resources: {{ name }}: a")`},
 		},
 		"kustomize fails": {
-			files: map[string]string{"kustomization.yaml.x": "resources: [a.yaml]\npatches: [{path: p.yaml}]\n", "a.yaml.x": configMapOf("{{ name }}", "  a: b\n"), "p.yaml.x": configMapOf("{{ namespace }}2", ""), ".component-config.yaml": "templateSuffix: .x"},
-			want:  []string{`kustomization.yaml.x: `},
+			files: map[string]string{
+				"kustomization.yaml.x": "resources: [a.yaml]\npatches: [{path: p.yaml}]\n", "a.yaml.x": configMapOf("{{ name }}", "  a: b\n"),
+				"p.yaml.x": configMapOf("{{ namespace }}2", ""), ".component-config.yaml": "templateSuffix: .x",
+			},
+			want: []string{`kustomization.yaml.x: `},
 		},
 		"a kustomization that is not included": {
-			files: map[string]string{"app/kustomization.yaml": "resources: [../base, none]", "base/kustomization.yaml": ""}, path: "app", values: map[string]any{"a": 1},
+			files: map[string]string{"app/kustomization.yaml": "resources: [../base, none]", "base/kustomization.yaml": ""}, path: "app",
+			values: map[string]any{"a": 1},
 			want: []string{
 				`app/kustomization.yaml: resources: "../base" is outside the folder with the templates. Add it to includedKustomizations in .component-config.yaml`,
 				`app/kustomization.yaml: resources: "none" does not exist`,
 			},
 		},
 		"the same object twice": {
-			files: map[string]string{"a.yaml": "{{ range list 1 2 }}\n---\n" + configMapOf("a", "  a: \"{{ . }}\"\n") + "{{ end }}", ".component-config.yaml": ""},
-			want:  []string{"ConfigMap/a, from a.yaml, document 2, line 3: the object is also defined in a.yaml, document 1, line 3"},
+			files: map[string]string{
+				"a.yaml": "{{ range list 1 2 }}\n---\n" + configMapOf("a", "  a: \"{{ . }}\"\n") + "{{ end }}", ".component-config.yaml": "",
+			},
+			want: []string{"ConfigMap/a, from a.yaml, document 2, line 3: the object is also defined in a.yaml, document 1, line 3"},
 		},
 		"nothing to evaluate": {
 			files: map[string]string{".component-config.yaml": ""}, want: []string{"the source contains no manifests"},
 		},
 		"values that have to be quoted": {
 			files: map[string]string{
-				"a.yaml": configMapOf("a", "  a: {{ .account }}\n"), "b.yaml": configMapOf("b", "  a: {{ .flag }}\n"), "c.yaml": configMapOf("c", "  a: {{ .ver }}\n"),
-				"d.yaml": "apiVersion: v1\nkind: Secret\nmetadata:\n  name: d\nstringData:\n  a: {{ .ver }}\n", "e.yaml": "apiVersion: v1\nkind: Secret\nmetadata:\n  name: e\n  labels:\n    a: {{ .account }}\n",
+				"a.yaml": configMapOf("a", "  a: {{ .account }}\n"), "b.yaml": configMapOf("b", "  a: {{ .flag }}\n"),
+				"c.yaml": configMapOf("c", "  a: {{ .ver }}\n"),
+				"d.yaml": "apiVersion: v1\nkind: Secret\nmetadata:\n  name: d\nstringData:\n  a: {{ .ver }}\n", "e.yaml": "apiVersion: v1\nkind: " +
+					"Secret\nmetadata:\n  name: e\n  labels:\n    a: {{ .account }}\n",
 			},
 			values: map[string]any{"account": "0999991", "flag": "yes", "ver": "2.4"},
 			want: []string{
@@ -234,11 +257,15 @@ func TestQuotedValues(t *testing.T) {
 		})
 	}
 	t.Run("a JSON patch that rounds", func(t *testing.T) {
-		in := files(t, map[string]string{"b.yaml": custom, "kustomization.yaml": "resources: [b.yaml]\npatches: [{target: {kind: Thing}, patch: '[{\"op\": \"add\", \"path\": \"/spec/a\", \"value\": \"b\"}]'}]\n"})
+		in := files(t, map[string]string{
+			"b.yaml": custom, "kustomization.yaml": "resources: [b.yaml]\npatches: [{target: {kind: Thing}, patch: '[{\"op\": \"add\", \"path\": " +
+				"\"/spec/a\", \"value\": \"b\"}]'}]\n",
+		})
 		in.Values = values
 		out, err := new(Renderer).Render(t.Context(), in)
 		if err != nil {
-			wantProblems(t, err, "Thing.ex.io/a, from b.yaml, document 1, line 1: .spec.big: kustomize would change 9007199254740993 to 9007199254740992")
+			wantProblems(t, err, "Thing.ex.io/a, from b.yaml, document 1, line 1: .spec.big: kustomize would change 9007199254740993 to "+
+				"9007199254740992")
 			return
 		}
 		spec, _ := out.Manifests[0].Object.Object["spec"].(map[string]any)
@@ -255,12 +282,16 @@ func TestUnstableTemplates(t *testing.T) {
 	}{
 		"random data, the clock, and a name": {
 			files: map[string]string{
-				"a.yaml": configMapOf("random", "  a: {{ randAlphaNum 20 }}\n"), "b.yaml": configMapOf("clock", "  a: {{ now | date \"2006-01-02\" | quote }}\n"), "c.yaml": configMapOf("stable", "  a: {{ name }}\n"),
-				"d.yaml": configMapOf("x{{ randAlphaNum 20 | lower }}", "  a: b\n"), "e.yaml": configMapOf("ca", "  a: {{ (genCA \"a\" 1).Cert | b64enc }}\n"), "f.yaml": configMapOf("uuid", "  a: {{ uuidv4 }}\n"),
-				"g.yaml": configMapOf("age", "  a: {{ ago 0 }}\n"), "h.yaml": configMapOf("lookup", "  a: {{ (lookup \"v1\" \"Pod\" \"a\" \"b\").n | quote }}\n"),
+				"a.yaml": configMapOf("random", "  a: {{ randAlphaNum 20 }}\n"),
+				"b.yaml": configMapOf("clock", "  a: {{ now | date \"2006-01-02\" | quote }}\n"), "c.yaml": configMapOf("stable", "  a: {{ name }}\n"),
+				"d.yaml": configMapOf("x{{ randAlphaNum 20 | lower }}", "  a: b\n"),
+				"e.yaml": configMapOf("ca", "  a: {{ (genCA \"a\" 1).Cert | b64enc }}\n"), "f.yaml": configMapOf("uuid", "  a: {{ uuidv4 }}\n"),
+				"g.yaml": configMapOf("age", "  a: {{ ago 0 }}\n"),
+				"h.yaml": configMapOf("lookup", "  a: {{ (lookup \"v1\" \"Pod\" \"a\" \"b\").n | quote }}\n"),
 			},
 			want: map[string]component.Instability{
-				"ConfigMap/random": component.UnstableContent, "ConfigMap/clock": component.UnstableContent, "ConfigMap/x": component.UnstableIdentity, "ConfigMap/ca": component.UnstableContent, "ConfigMap/uuid": component.UnstableContent, "ConfigMap/age": component.UnstableContent,
+				"ConfigMap/random": component.UnstableContent, "ConfigMap/clock": component.UnstableContent, "ConfigMap/x": component.UnstableIdentity,
+				"ConfigMap/ca": component.UnstableContent, "ConfigMap/uuid": component.UnstableContent, "ConfigMap/age": component.UnstableContent,
 			},
 		},
 		"in a kustomization": {
@@ -271,8 +302,11 @@ func TestUnstableTemplates(t *testing.T) {
 			want: map[string]component.Instability{"ConfigMap/random": component.UnstableContent, "ConfigMap/generated": component.UnstableIdentity},
 		},
 		"what fails at another time": {
-			files: map[string]string{"a.yaml": configMapOf("a", "  a: {{ if gt (now.Unix) (add (ago (toDate \"2006\" \"1970\") | len) 0 | int64) }}x{{ end }}{{ if ne (now | date \"2006\") .year }}{{ fail \"it is over\" }}{{ end }}{{ uuidv4 }}\n")},
-			want:  map[string]component.Instability{"ConfigMap/a": component.UnstableContent},
+			files: map[string]string{
+				"a.yaml": configMapOf("a", "  a: {{ if gt (now.Unix) (add (ago (toDate \"2006\" \"1970\") | len) 0 | int64) }}x{{ end }}{{ if ne "+
+					"(now | date \"2006\") .year }}{{ fail \"it is over\" }}{{ end }}{{ uuidv4 }}\n"),
+			},
+			want: map[string]component.Instability{"ConfigMap/a": component.UnstableContent},
 		},
 	}
 	for name, test := range tests {
@@ -340,15 +374,17 @@ func TestTemplateInputs(t *testing.T) {
 	}
 	in.LookupWithKubeConfig = nil
 	_, err := new(Renderer).Render(t.Context(), in)
-	wantProblems(t, err, "a.yaml, line 8: lookupWithKubeConfig: templates cannot read other clusters, because a lookup can send data to any server. If you trust the source, set allow_kubeconfig_lookups = true")
+	wantProblems(t, err, "a.yaml, line 8: lookupWithKubeConfig: templates cannot read other clusters, because a lookup can send data to "+
+		"any server. If you trust the source, set allow_kubeconfig_lookups = true")
 }
 
 // TestOutsideOfTemplates: AllowOutside shows a templated kustomization the rest
 // of the source, unevaluated.
 func TestOutsideOfTemplates(t *testing.T) {
 	in := files(t, map[string]string{
-		"app/kustomization.yaml": "resources: [../base]\nconfigMapGenerator: [{name: {{ name }}, files: [../run.sh]}]\ngeneratorOptions: {disableNameSuffixHash: true}\n",
-		"base/a.yaml":            configMapOf("a", "  a: '{{ x }}'\n"), "base/kustomization.yaml": "resources: [a.yaml]\n", "run.sh": "{{ y }}",
+		"app/kustomization.yaml": "resources: [../base]\nconfigMapGenerator: [{name: {{ name }}, files: [../run.sh]}]\ngeneratorOptions: " +
+			"{disableNameSuffixHash: true}\n",
+		"base/a.yaml": configMapOf("a", "  a: '{{ x }}'\n"), "base/kustomization.yaml": "resources: [a.yaml]\n", "run.sh": "{{ y }}",
 	})
 	in.Path, in.AllowOutside, in.Values = "app", true, map[string]any{"a": "b"}
 	out := mustRender(t, in)

@@ -114,10 +114,13 @@ func TestSameObjects(t *testing.T) {
 // TestValues: all types of values reach the process and come back.
 func TestValues(t *testing.T) {
 	values := map[string]any{
-		"int": int64(math.MaxInt64), "float": 1.0, "small": -0.5, "number": json.Number("123456789012345678901234567890.10"), "nil": nil, "bool": true,
-		"empty": map[string]any{"list": []any{}, "map": map[string]any{}, "text": ""}, "nothing": []any(nil), "list": []any{int64(1), nil, "ü\x00\xff"},
+		"int": int64(math.MaxInt64), "float": 1.0, "small": -0.5, "number": json.Number("123456789012345678901234567890.10"), "nil": nil,
+		"bool":  true,
+		"empty": map[string]any{"list": []any{}, "map": map[string]any{}, "text": ""}, "nothing": []any(nil),
+		"list": []any{int64(1), nil, "ü\x00\xff"},
 	}
-	in := Input{Input: render.Input{Values: values, Alternatives: []render.Alternative{{Values: values}}}, PostBuild: &PostBuild{Spec: postbuild.Spec{Images: []postbuild.Image{{Name: "a"}}}}}
+	in := Input{Input: render.Input{Values: values, Alternatives: []render.Alternative{{Values: values}}},
+		PostBuild: &PostBuild{Spec: postbuild.Spec{Images: []postbuild.Image{{Name: "a"}}}}}
 	encoder := &encoder{}
 	if err := encoder.encode(reflect.ValueOf(in)); err != nil {
 		t.Fatal(err)
@@ -139,7 +142,9 @@ func TestValues(t *testing.T) {
 // TestErrors: callers find in an error what they look for.
 func TestErrors(t *testing.T) {
 	located := &object.Error{ID: object.ID{Kind: "Pod", Name: "a"}, Origin: object.Origin{File: "a.yaml", Line: 3}, Err: errors.New("it is wrong")}
-	want := errors.Join(located, &postbuild.SpecError{Field: "patches[0]", Err: context.Canceled}, &fs.PathError{Op: "open", Path: "x", Err: fs.ErrNotExist})
+	want := errors.Join(located, &postbuild.SpecError{Field: "patches[0]", Err: context.Canceled}, &fs.PathError{
+		Op: "open", Path: "x", Err: fs.ErrNotExist,
+	})
 	encoder := &encoder{}
 	if err := encoder.encode(reflect.ValueOf(&want).Elem()); err != nil {
 		t.Fatal(err)
@@ -170,7 +175,8 @@ func TestErrors(t *testing.T) {
 func TestCalls(t *testing.T) {
 	in := input(t, map[string]string{
 		".component-config.yaml": "",
-		"a.yaml":                 configMap("a") + "data:\n  found: {{ (lookup \"v1\" \"Secret\" \"ns\" \"s\").data.count | quote }}\n  image: ${IMAGE}\n",
+		"a.yaml": configMap("a") +
+			"data:\n  found: {{ (lookup \"v1\" \"Secret\" \"ns\" \"s\").data.count | quote }}\n  image: ${IMAGE}\n",
 	})
 	in.Lookup = func(apiVersion, kind, namespace, name string) (map[string]any, error) {
 		return map[string]any{"data": map[string]any{"count": apiVersion + kind + namespace + name}}, nil
@@ -259,15 +265,19 @@ func TestLimits(t *testing.T) {
 		in   Input
 		want string
 	}{
-		"time":                         {endless(t), "files: rendering this source takes more than 2s"},
-		"memory":                       {chart(`{{ $x := repeat 100000000 "x" }}{{ $y := list }}{{ range until 100 }}{{ $y = append $y (print $x .) }}{{ end }}`), "more than 256 MiB of memory"},
-		"output":                       {chart(configMap("a") + `data: {a: {{ repeat 20000000 "x" }}}`), "more than 16 MiB for its objects"},
-		"aliases":                      {input(t, map[string]string{"kustomization.yaml": "resources: [a.yaml]\npatches: [{path: p.yaml}]\n", "a.yaml": configMap("a"), "p.yaml": multiplied(12)}), "its YAML aliases (*name) expand"},
+		"time": {endless(t), "files: rendering this source takes more than 2s"},
+		"memory": {chart(`{{ $x := repeat 100000000 "x" }}{{ $y := list }}{{ range until 100 }}{{ $y = append $y (print $x .) }}{{ end }}`),
+			"more than 256 MiB of memory"},
+		"output": {chart(configMap("a") + `data: {a: {{ repeat 20000000 "x" }}}`), "more than 16 MiB for its objects"},
+		"aliases": {input(t, map[string]string{"kustomization.yaml": "resources: [a.yaml]\npatches: [{path: p.yaml}]\n",
+			"a.yaml": configMap("a"), "p.yaml": multiplied(12)}), "its YAML aliases (*name) expand"},
 		"aliases in the kustomization": {input(t, map[string]string{"kustomization.yaml": multiplied(12)}), "excessive aliasing"},
 		"aliases in a patch without a file": {input(t, map[string]string{
-			"kustomization.yaml": "resources: [a.yaml]\npatches:\n- patch: |\n    " + strings.ReplaceAll(multiplied(12), "\n", "\n    ") + "\n", "a.yaml": configMap("a")}), "more than 256 MiB of memory"},
-		"aliases in values": {input(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n", "values.yaml": multiplied(12)}), ""},
-		"depth":             {chart(`{{ define "a" }}{{ include "b" . }}{{ end }}{{ define "b" }}{{ tpl "{{ include \"a\" . }}" . }}{{ end }}{{ include "a" . }}`), ""},
+			"kustomization.yaml": "resources: [a.yaml]\npatches:\n- patch: |\n    " + strings.ReplaceAll(multiplied(12), "\n", "\n    ") + "\n",
+			"a.yaml":             configMap("a")}), "more than 256 MiB of memory"},
+		"aliases in values": {input(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
+			"values.yaml": multiplied(12)}), ""},
+		"depth": {chart(`{{ define "a" }}{{ include "b" . }}{{ end }}{{ define "b" }}{{ tpl "{{ include \"a\" . }}" . }}{{ end }}{{ include "a" . }}`), ""},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {

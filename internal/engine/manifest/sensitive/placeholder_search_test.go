@@ -55,7 +55,8 @@ func TestRestrictedValuesWeakenNoOtherMask(t *testing.T) {
 			if diff := cmp.Diff(map[string][]string{"ConfigMap/x": want}, found(out)); diff != "" {
 				t.Errorf("secret leaves (-want +got):\n%s", diff)
 			}
-			if restricted := strings.Contains(strings.Join(out.Notes, "\n"), "only accepts certain values for the sensitive"); restricted != (test.renderings > 2) {
+			if restricted := strings.Contains(strings.Join(out.Notes, "\n"),
+				"only accepts certain values for the sensitive"); restricted != (test.renderings > 2) {
 				t.Errorf("notes: %q", out.Notes)
 			}
 			if counting.reads > test.renderings {
@@ -93,13 +94,16 @@ func secretNamed(name string, data map[string]string) map[string]any {
 
 // What templates read from Secrets of the cluster is masked like a sensitive value.
 func TestLookedUpSecretsAreSecretInput(t *testing.T) {
-	secret := secretNamed("db", map[string]string{"password": "hunter2hunter2", "user": "postgres", "config": `{"token":"Abc-123-xyz","tls":true}`})
+	secret := secretNamed("db", map[string]string{
+		"password": "hunter2hunter2", "user": "postgres", "config": `{"token":"Abc-123-xyz","tls":true}`,
+	})
 	lookup := func(apiVersion, kind, _, name string) (map[string]any, error) {
 		switch {
 		case schema.FromAPIVersionAndKind(apiVersion, kind).Group != "" || name != "" && name != "db":
 			return nil, nil
 		case kind == "ConfigMap":
-			return map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "db"}, "data": map[string]any{"level": "info"}}, nil
+			return map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "db"},
+				"data": map[string]any{"level": "info"}}, nil
 		case kind == "Secret" && name == "":
 			return map[string]any{"apiVersion": "v1", "kind": "SecretList", "items": []any{secret}}, nil
 		}
@@ -110,10 +114,11 @@ func TestLookedUpSecretsAreSecretInput(t *testing.T) {
 		template string
 		want     []string
 	}{
-		"a value":                   {`  a: "postgres://u:{{ (lookup "v1" "Secret" "app" "db").data.password | b64dec }}@db"`, []string{"/data/a"}},
-		"as it is":                  {`  a: "{{ (lookup "v1" "Secret" "app" "db").data.password }}"`, []string{"/data/a"}},
-		"a checksum":                {`  a: "{{ (lookup "v1" "Secret" "app" "db").data | toJson | sha256sum }}"`, []string{"/data/a"}},
-		"of a list":                 {`  a: "{{ range (lookup "v1" "Secret" "app" "").items }}{{ .data.user | b64dec | upper }}{{ end }}"`, []string{"/data/a"}},
+		"a value":    {`  a: "postgres://u:{{ (lookup "v1" "Secret" "app" "db").data.password | b64dec }}@db"`, []string{"/data/a"}},
+		"as it is":   {`  a: "{{ (lookup "v1" "Secret" "app" "db").data.password }}"`, []string{"/data/a"}},
+		"a checksum": {`  a: "{{ (lookup "v1" "Secret" "app" "db").data | toJson | sha256sum }}"`, []string{"/data/a"}},
+		"of a list": {`  a: "{{ range (lookup "v1" "Secret" "app" "").items }}{{ .data.user | b64dec | upper }}{{ end }}"`,
+			[]string{"/data/a"}},
 		"by another version":        {`  a: "{{ (lookup "/v1" "Secret" "app" "db").data.password | b64dec }}"`, []string{"/data/a"}},
 		"without a version":         {`  a: "{{ (lookup "" "Secret" "app" "db").data.password | b64dec }}"`, []string{"/data/a"}},
 		"inside of a document":      {`  a: "{{ ((lookup "v1" "Secret" "app" "db").data.config | b64dec | fromJson).token }}"`, []string{"/data/a"}},
@@ -168,8 +173,9 @@ func TestSecretsOfTheSourceItself(t *testing.T) {
 // Messages of templates show nothing of a sensitive value, and everything else.
 func TestMessagesHideSecretsAndTheirParts(t *testing.T) {
 	for name, test := range map[string]struct{ template, want string }{
-		"the value":            {`{{ fail (printf "password %s is too weak" .Values.password) }}`, "password (sensitive) is too weak"},
-		"a part":               {`{{ fail (printf "password begins with %s, which is weak" (trunc 4 .Values.password)) }}`, "password begins with (sensitive), which is weak"},
+		"the value": {`{{ fail (printf "password %s is too weak" .Values.password) }}`, "password (sensitive) is too weak"},
+		"a part": {`{{ fail (printf "password begins with %s, which is weak" (trunc 4 .Values.password)) }}`,
+			"password begins with (sensitive), which is weak"},
 		"a checksum":           {`{{ fail (printf "bad sum %s here" (sha256sum .Values.password)) }}`, "bad sum (sensitive) here"},
 		"single characters":    {`{{ fail (.Values.password | splitList "" | join " ") }}`, "(sensitive)"},
 		"characters of a part": {`{{ fail (.Values.password | trunc 9 | splitList "" | join ", ") }}`, "(sensitive)"},
@@ -180,7 +186,9 @@ func TestMessagesHideSecretsAndTheirParts(t *testing.T) {
 		"control characters":                        {`{{ fail "first\x1b[2K\rsecond\u202e" }}`, "first\nsecond"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			in := secretly(t, map[string]string{"templates/x.yaml": test.template}, map[string]any{"level": "info"}, map[string]any{"password": "S3cr3t-Zq9-Long"})
+			in := secretly(t, map[string]string{"templates/x.yaml": test.template}, map[string]any{"level": "info"}, map[string]any{
+				"password": "S3cr3t-Zq9-Long",
+			})
 			_, err := Render(t.Context(), in)
 			if err == nil {
 				t.Fatal("there is no error")

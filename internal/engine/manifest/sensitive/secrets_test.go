@@ -118,7 +118,9 @@ data: {whole: {{ .Values.password | quote }}, part: "postgres://app:{{ .Values.p
 			if strings.HasSuffix(name, "placeholders") && strings.HasPrefix(name, "other") {
 				last = "{{ end }}"
 			}
-			in := secretly(t, map[string]string{"templates/x.yaml": first + template + last}, nil, map[string]any{"password": "S3cr3t-Zq9!", "pin": "4711"})
+			in := secretly(t, map[string]string{"templates/x.yaml": first + template + last}, nil, map[string]any{
+				"password": "S3cr3t-Zq9!", "pin": "4711",
+			})
 			if diff := cmp.Diff(map[string][]string{"ConfigMap/x": want}, found(mustRender(t, in))); diff != "" {
 				t.Errorf("secret leaves (-want +got):\n%s", diff)
 			}
@@ -170,11 +172,13 @@ func TestSecretNamesAreRefused(t *testing.T) {
 
 func TestPlaceholder(t *testing.T) {
 	value := map[string]any{
-		"text": "aZ9-z/é\n", "whole": int64(99), "two": int64(2), "negative": int64(-10), "nine": int64(-9), "fraction": 0.5, "flag": true, "none": nil, "empty": "",
+		"text": "aZ9-z/é\n", "whole": int64(99), "two": int64(2), "negative": int64(-10), "nine": int64(-9), "fraction": 0.5, "flag": true,
+		"none": nil, "empty": "",
 		"list": []any{"a", int64(1)}, "long": json.Number("-12345678901234567899"),
 	}
 	want := map[string]any{
-		"text": "bY8-y/ë\n", "whole": int64(88), "two": int64(3), "negative": int64(-21), "nine": int64(-8), "fraction": 1.4, "flag": true, "none": nil, "empty": "",
+		"text": "bY8-y/ë\n", "whole": int64(88), "two": int64(3), "negative": int64(-21), "nine": int64(-8), "fraction": 1.4, "flag": true,
+		"none": nil, "empty": "",
 		"list": []any{"b", int64(2)}, "long": json.Number("-21234567812123456788"),
 	}
 	if diff := cmp.Diff(want, Placeholder(value)); diff != "" {
@@ -192,7 +196,8 @@ func TestPlaceholdersDifferInEveryCharacter(t *testing.T) {
 		printable = append(printable, r)
 	}
 	values := []any{
-		"!$%&/()=-+~#", "ab!$%&/()=cd", "?", "???", "    ", "-", "::", "éÄß", "пароль", "密码密码", "Āāķ", "🔑🔒", "a\xffb\xfe", string(printable), "_-+/~$", "p\tq  r", "\x01\x7f",
+		"!$%&/()=-+~#", "ab!$%&/()=cd", "?", "???", "    ", "-", "::", "éÄß", "пароль", "密码密码", "Āāķ", "🔑🔒", "a\xffb\xfe", string(printable),
+		"_-+/~$", "p\tq  r", "\x01\x7f",
 		0, 1, int64(7), int64(0), int64(-1), int64(10), int64(99914711), int64(-8), int64(math.MaxInt64), int64(math.MinInt64),
 		0.0, 2.0, 0.5, -1.25, 3.14159, 1e21, 1.7e308, 5e-324, json.Number("98765432109876543210"),
 	}
@@ -234,7 +239,8 @@ func TestPlaceholdersKeepTheirForm(t *testing.T) {
 		`^db:\n  port: \d+\nuser: \w+\n$`:                          {"db:\n  port: 5432\nuser: app\n"},
 	} {
 		for _, value := range values {
-			if placeholder := Placeholder(value).(string); !regexp.MustCompile(form).MatchString(value) || !regexp.MustCompile(form).MatchString(placeholder) {
+			if placeholder := Placeholder(value).(string); !regexp.MustCompile(form).MatchString(value) ||
+				!regexp.MustCompile(form).MatchString(placeholder) {
 				t.Errorf("%q has the placeholder %q, which does not match %s", value, placeholder, form)
 			}
 		}
@@ -248,7 +254,9 @@ func TestPasses(t *testing.T) {
 		want   int
 	}{"without secret values": {false, 1}, "with secret values": {true, 2}} {
 		t.Run(name, func(t *testing.T) {
-			in := secretly(t, map[string]string{"templates/x.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}"}, nil, map[string]any{"password": "hidden-name"})
+			in := secretly(t, map[string]string{"templates/x.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}"}, nil, map[string]any{
+				"password": "hidden-name",
+			})
 			if !test.secret {
 				in.Alternatives = nil
 			}

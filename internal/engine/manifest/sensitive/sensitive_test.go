@@ -81,7 +81,9 @@ func TestSensitive(t *testing.T) {
 	for name, contents := range tests {
 		t.Run(name, func(t *testing.T) {
 			in := helmChart(t, contents)
-			in.Values = map[string]any{"db": map[string]any{"password": secret, "pin": int64(987), "user": "admin"}, "global": map[string]any{"pin": int64(987)}}
+			in.Values = map[string]any{
+				"db": map[string]any{"password": secret, "pin": int64(987), "user": "admin"}, "global": map[string]any{"pin": int64(987)},
+			}
 			in.Sensitive = map[string]any{"db": map[string]any{"password": secret, "pin": int64(987)}, "global": map[string]any{"pin": int64(987)}}
 			_, err := Render(t.Context(), in)
 			if err == nil {
@@ -99,7 +101,9 @@ func TestSensitive(t *testing.T) {
 // TestTemplateSecrets: errors hold no sensitive value, and none that a template
 // has read.
 func TestTemplateSecrets(t *testing.T) {
-	in := files(t, map[string]string{"a.yaml": "a: {{ .password }}: b", "b.yaml": "{{ fail .password }}", "c.yaml": "a: {{ readFile \"secret\" }}: b", "secret": "from-a-file"})
+	in := files(t, map[string]string{
+		"a.yaml": "a: {{ .password }}: b", "b.yaml": "{{ fail .password }}", "c.yaml": "a: {{ readFile \"secret\" }}: b", "secret": "from-a-file",
+	})
 	in.Values = map[string]any{"password": "hunter22"}
 	in.Sensitive = in.Values
 	_, err := Render(t.Context(), in)
@@ -114,7 +118,10 @@ func TestTemplateSecrets(t *testing.T) {
 
 // TestMasksUseTheSameGeneratedValues: what is generated derives from no secret value beside it.
 func TestMasksUseTheSameGeneratedValues(t *testing.T) {
-	in := secretly(t, map[string]string{"templates/a.yaml": configMap("a") + `data: {x: {{ randAlpha 10 }}, v: {{ .Values.password }}, z: {{ htpasswd "a" .Values.password | quote }}}`},
+	in := secretly(t, map[string]string{
+		"templates/a.yaml": configMap("a") +
+			`data: {x: {{ randAlpha 10 }}, v: {{ .Values.password }}, z: {{ htpasswd "a" .Values.password | quote }}}`,
+	},
 		nil, map[string]any{"password": "S3cr3t-Zq9!"})
 	out := mustRender(t, in)
 	if diff := cmp.Diff(map[string][]string{"ConfigMap/a": {"/data/v", "/data/z"}}, found(out)); diff != "" {

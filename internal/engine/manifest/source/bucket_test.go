@@ -48,7 +48,9 @@ func TestBucket(t *testing.T) {
 	plain := serving(t, httptest.NewServer, bucketOf(t, "", files))
 	guarded := serving(t, httptest.NewServer, bucketOf(t, "me", files))
 	encrypted := serving(t, httptest.NewTLSServer, bucketOf(t, "", files))
-	hostile := serving(t, httptest.NewServer, bucketOf(t, "", map[string]string{"a/../../x": "", "a//etc/passwd": "", "a/App.yaml": "", "a/app.yaml": "", "a/b": "", "a/b/c": ""}))
+	hostile := serving(t, httptest.NewServer, bucketOf(t, "", map[string]string{
+		"a/../../x": "", "a//etc/passwd": "", "a/App.yaml": "", "a/app.yaml": "", "a/b": "", "a/b/c": "",
+	}))
 	large := serving(t, httptest.NewServer, bucketOf(t, "", map[string]string{"a": strings.Repeat("a", maxBytes), "b": "b"}))
 	broken := serving(t, httptest.NewServer, brokenOff(bucketOf(t, "", files)))
 	authority := string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: encrypted.Certificate().Raw}))
@@ -62,18 +64,22 @@ func TestBucket(t *testing.T) {
 		files  []string
 		says   []string
 	}{
-		"all of it":                  {Bucket{Endpoint: plain.URL, Name: bucket.Name}, all, nil},
-		"a folder":                   {Bucket{Endpoint: plain.URL + "/", Name: bucket.Name, Prefix: "/web"}, []string{"more/more.yaml", "web.yaml"}, nil},
-		"with an access key":         {Bucket{Endpoint: guarded.URL, Name: bucket.Name, Access: known(guarded.URL+"/manifests", "me")}, all, nil},
-		"with an authority":          {Bucket{Endpoint: encrypted.URL, Name: bucket.Name, Access: Downloader{Registries: Registries{{URL: encrypted.URL, CACertificate: authority}}}}, all, nil},
-		"without an access key":      {Bucket{Endpoint: guarded.URL, Name: bucket.Name}, nil, []string{"403", "Set username (access key)"}},
-		"with a wrong access key":    {Bucket{Endpoint: guarded.URL, Name: bucket.Name, Access: known(guarded.URL, "you")}, nil, []string{"403 InvalidAccessKeyId"}},
-		"without an authority":       {Bucket{Endpoint: encrypted.URL, Name: bucket.Name}, nil, []string{"certificate signed by unknown authority"}},
-		"a bucket that is not":       {Bucket{Endpoint: plain.URL, Name: "nothing"}, nil, []string{"the server has no bucket nothing"}},
-		"a folder that is not":       {Bucket{Endpoint: plain.URL, Name: bucket.Name, Prefix: "nothing"}, nil, []string{"contains no files"}},
-		"more than fits":             {Bucket{Endpoint: large.URL, Name: bucket.Name}, nil, []string{"more than 64 MiB"}},
-		"a download that breaks off": {Bucket{Endpoint: broken.URL, Name: bucket.Name, Prefix: "web/more"}, nil, []string{"web/more/more.yaml: the download ended after 2 bytes"}},
-		"no answer":                  {Bucket{Endpoint: silence(t), Name: bucket.Name, Region: "eu"}, nil, []string{"deadline exceeded"}},
+		"all of it": {Bucket{Endpoint: plain.URL, Name: bucket.Name}, all, nil},
+		"a folder": {Bucket{Endpoint: plain.URL + "/", Name: bucket.Name, Prefix: "/web"},
+			[]string{"more/more.yaml", "web.yaml"}, nil},
+		"with an access key": {Bucket{Endpoint: guarded.URL, Name: bucket.Name, Access: known(guarded.URL+"/manifests", "me")}, all, nil},
+		"with an authority": {Bucket{Endpoint: encrypted.URL, Name: bucket.Name,
+			Access: Downloader{Registries: Registries{{URL: encrypted.URL, CACertificate: authority}}}}, all, nil},
+		"without an access key": {Bucket{Endpoint: guarded.URL, Name: bucket.Name}, nil, []string{"403", "Set username (access key)"}},
+		"with a wrong access key": {Bucket{Endpoint: guarded.URL, Name: bucket.Name, Access: known(guarded.URL, "you")}, nil,
+			[]string{"403 InvalidAccessKeyId"}},
+		"without an authority": {Bucket{Endpoint: encrypted.URL, Name: bucket.Name}, nil, []string{"certificate signed by unknown authority"}},
+		"a bucket that is not": {Bucket{Endpoint: plain.URL, Name: "nothing"}, nil, []string{"the server has no bucket nothing"}},
+		"a folder that is not": {Bucket{Endpoint: plain.URL, Name: bucket.Name, Prefix: "nothing"}, nil, []string{"contains no files"}},
+		"more than fits":       {Bucket{Endpoint: large.URL, Name: bucket.Name}, nil, []string{"more than 64 MiB"}},
+		"a download that breaks off": {Bucket{Endpoint: broken.URL, Name: bucket.Name, Prefix: "web/more"}, nil,
+			[]string{"web/more/more.yaml: the download ended after 2 bytes"}},
+		"no answer": {Bucket{Endpoint: silence(t), Name: bucket.Name, Region: "eu"}, nil, []string{"deadline exceeded"}},
 		"names that lead elsewhere": {Bucket{Endpoint: hostile.URL, Name: bucket.Name, Prefix: "a"}, nil, []string{
 			`"../../x" in the bucket`, `"/etc/passwd" in the bucket`, `differs from "App.yaml" only by case`, "the name is also the folder of",
 		}},

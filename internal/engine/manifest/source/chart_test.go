@@ -93,27 +93,33 @@ func TestHelmChartRefusals(t *testing.T) {
 		path string
 		want string
 	}{
-		"an empty path":                {"", "path of the chart is empty"},
-		"a path that is not":           {"/nowhere/chart.tgz", `chart "/nowhere/chart.tgz" does not exist`},
-		"a directory without chart":    {write(t, map[string]string{"a.yaml": ""}), "it has no Chart.yaml"},
-		"a broken Chart.yaml":          {write(t, map[string]string{"Chart.yaml": "a: ["}), "Chart.yaml"},
-		"a file that is no archive":    {plain, "is not a gzipped tar archive"},
-		"an archive without chart":     {archive(t, tar.Header{Name: "app/x", Linkname: "x"}), "it has no Chart.yaml"},
-		"files beside the folder":      {archive(t, chart, tar.Header{Name: "x", Linkname: "x"}), `"x" is outside the chart's folder`},
-		"two folders":                  {archive(t, chart, tar.Header{Name: "b/x", Linkname: "x"}), "several top-level folders"},
-		"a path above":                 {archive(t, chart, tar.Header{Name: "app/../../x", Linkname: "x"}), `"app/../../x" in the archive is a path outside`},
+		"an empty path":             {"", "path of the chart is empty"},
+		"a path that is not":        {"/nowhere/chart.tgz", `chart "/nowhere/chart.tgz" does not exist`},
+		"a directory without chart": {write(t, map[string]string{"a.yaml": ""}), "it has no Chart.yaml"},
+		"a broken Chart.yaml":       {write(t, map[string]string{"Chart.yaml": "a: ["}), "Chart.yaml"},
+		"a file that is no archive": {plain, "is not a gzipped tar archive"},
+		"an archive without chart":  {archive(t, tar.Header{Name: "app/x", Linkname: "x"}), "it has no Chart.yaml"},
+		"files beside the folder":   {archive(t, chart, tar.Header{Name: "x", Linkname: "x"}), `"x" is outside the chart's folder`},
+		"two folders":               {archive(t, chart, tar.Header{Name: "b/x", Linkname: "x"}), "several top-level folders"},
+		"a path above": {archive(t, chart, tar.Header{Name: "app/../../x", Linkname: "x"}),
+			`"app/../../x" in the archive is a path outside`},
 		"a path above, with backslash": {archive(t, chart, tar.Header{Name: `app\..\..\x`, Linkname: "x"}), "is a path outside the archive"},
 		"an absolute path":             {archive(t, chart, tar.Header{Name: "/etc/x", Linkname: "x"}), `"/etc/x" in the archive is a path outside`},
 		"a path with a drive":          {archive(t, chart, tar.Header{Name: "c:/x", Linkname: "x"}), "is a path outside the archive"},
-		"a link above":                 {archive(t, chart, tar.Header{Name: "app/l", Linkname: "../../x", Typeflag: tar.TypeSymlink}), ", which is outside the archive"},
-		"an absolute link":             {archive(t, chart, tar.Header{Name: "app/l", Linkname: "/etc/passwd", Typeflag: tar.TypeSymlink}), ", which is outside the archive"},
-		"a hard link above":            {archive(t, chart, tar.Header{Name: "app/l", Linkname: "../x", Typeflag: tar.TypeLink}), ", which is outside the archive"},
+		"a link above": {archive(t, chart, tar.Header{Name: "app/l", Linkname: "../../x", Typeflag: tar.TypeSymlink}),
+			", which is outside the archive"},
+		"an absolute link": {archive(t, chart, tar.Header{Name: "app/l", Linkname: "/etc/passwd", Typeflag: tar.TypeSymlink}),
+			", which is outside the archive"},
+		"a hard link above": {archive(t, chart, tar.Header{Name: "app/l", Linkname: "../x", Typeflag: tar.TypeLink}),
+			", which is outside the archive"},
 		"links in a circle": {archive(t, chart,
 			tar.Header{Name: "app/l", Linkname: "m", Typeflag: tar.TypeSymlink},
 			tar.Header{Name: "app/m", Linkname: "l", Typeflag: tar.TypeSymlink}), "points back to itself"},
-		"a device":               {archive(t, chart, tar.Header{Name: "app/null", Typeflag: tar.TypeChar}), `"app/null" in the archive is not a regular file`},
-		"a pipe":                 {archive(t, chart, tar.Header{Name: "app/pipe", Typeflag: tar.TypeFifo}), "is not a regular file"},
-		"a file that is folder":  {archive(t, chart, tar.Header{Name: "app/a", Linkname: "x"}, tar.Header{Name: "app/a/b", Linkname: "x"}), "both a file and a folder"},
+		"a device": {archive(t, chart, tar.Header{Name: "app/null", Typeflag: tar.TypeChar}),
+			`"app/null" in the archive is not a regular file`},
+		"a pipe": {archive(t, chart, tar.Header{Name: "app/pipe", Typeflag: tar.TypeFifo}), "is not a regular file"},
+		"a file that is folder": {archive(t, chart, tar.Header{Name: "app/a", Linkname: "x"}, tar.Header{Name: "app/a/b", Linkname: "x"}),
+			"both a file and a folder"},
 		"the root as a file":     {archive(t, chart, tar.Header{Name: "./", Linkname: "x", Typeflag: tar.TypeSymlink}), "is not a file name"},
 		"an archive cut in half": {half(t, archive(t, chart)), "the archive cannot be unpacked"},
 	}
@@ -138,7 +144,9 @@ func half(t *testing.T, name string) string {
 }
 
 func TestArchiveLimits(t *testing.T) {
-	bomb := archive(t, tar.Header{Name: "app/Chart.yaml", Linkname: chartYAML}, tar.Header{Name: "app/zeros", Linkname: strings.Repeat("\x00", maxBytes+1)})
+	bomb := archive(t, tar.Header{Name: "app/Chart.yaml", Linkname: chartYAML}, tar.Header{
+		Name: "app/zeros", Linkname: strings.Repeat("\x00", maxBytes+1),
+	})
 	if info, err := os.Stat(bomb); err != nil || info.Size() > 1<<20 {
 		t.Fatalf("the archive is no bomb: %v, %v", info.Size(), err)
 	}
@@ -180,7 +188,8 @@ func FuzzUnpack(f *testing.F) {
 
 // TestMultipliedMetadata: the aliases of a Chart.yaml do not fill the memory.
 func TestMultipliedMetadata(t *testing.T) {
-	text := "apiVersion: v2\nname: c\nversion: 1.0.0\nannotations:\n  a: &a " + strings.Repeat("x", 1<<20) + "\n  b: [" + strings.Repeat("*a, ", 10_000) + "]\n"
+	text := "apiVersion: v2\nname: c\nversion: 1.0.0\nannotations:\n  a: &a " + strings.Repeat("x", 1<<20) + "\n  b: [" +
+		strings.Repeat("*a, ", 10_000) + "]\n"
 	folder := t.TempDir()
 	if err := os.WriteFile(filepath.Join(folder, "Chart.yaml"), []byte(text), 0o600); err != nil {
 		t.Fatal(err)
@@ -193,7 +202,9 @@ func TestMultipliedMetadata(t *testing.T) {
 // A chart in a git repository may have links to other files of it. The error says how to
 // use the chart, and that works. A link to anything else of the machine leads nowhere.
 func TestLinksOutOfAChart(t *testing.T) {
-	repository := write(t, map[string]string{".git/HEAD": "", "charts/app/Chart.yaml": chartYAML, "charts/app/crds/a.yaml": "-> ../../../apis/a.yaml", "apis/a.yaml": "a"})
+	repository := write(t, map[string]string{
+		".git/HEAD": "", "charts/app/Chart.yaml": chartYAML, "charts/app/crds/a.yaml": "-> ../../../apis/a.yaml", "apis/a.yaml": "a",
+	})
 	err := loadAll(t, HelmChart{Path: filepath.Join(repository, "charts", "app")})
 	advice := "crds/a.yaml: the symbolic link points outside the directory. Copy the file, or use the directory that contains both: " +
 		`source = { directory = "` + filepath.ToSlash(repository) + `" } and path = "charts/app"`

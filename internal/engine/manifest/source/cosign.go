@@ -204,7 +204,9 @@ func claimsOf(text []byte) []claim {
 }
 
 // eachLayer reads the layers of an artifact whose media type begins with the given text.
-func eachLayer(ctx context.Context, repository *remote.Repository, at ocispec.Descriptor, mediaType string, visit func(ocispec.Descriptor, []byte)) error {
+func eachLayer(
+	ctx context.Context, repository *remote.Repository, at ocispec.Descriptor, mediaType string, visit func(ocispec.Descriptor, []byte),
+) error {
 	manifest, err := manifestOf(ctx, repository, at.Digest.String())
 	if err != nil {
 		return err

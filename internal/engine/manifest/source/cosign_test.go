@@ -75,15 +75,20 @@ func TestCosign(t *testing.T) {
 		"a bundle beside another one": {publicKey(t, key), []registry.Signature{{Signer: other}, {Signer: key, Predicate: approved}}, ""},
 		"nothing":                     {publicKey(t, key), nil, "the artifact is not signed: the registry has no cosign signature for sha256:"},
 		"another key":                 {publicKey(t, key), []registry.Signature{{Signer: other}}, "the artifact is signed, but not with cosign_key"},
-		"another key in a bundle":     {publicKey(t, key), []registry.Signature{{Signer: other, Predicate: approved}}, "the artifact is signed, but not with cosign_key"},
-		"of another artifact":         {publicKey(t, key), []registry.Signature{{Signer: key, Of: elsewhere}}, "the signature is for a different artifact: expected sha256:"},
-		"a bundle of another one":     {publicKey(t, key), []registry.Signature{{Signer: key, Of: elsewhere, Predicate: approved}}, "the signature is for a different artifact: expected sha256:"},
-		"a statement about its build": {publicKey(t, key), []registry.Signature{{Signer: key, Predicate: "https://slsa.dev/provenance/v1"}}, "the artifact is not signed"},
+		"another key in a bundle": {publicKey(t, key), []registry.Signature{{Signer: other, Predicate: approved}},
+			"the artifact is signed, but not with cosign_key"},
+		"of another artifact": {publicKey(t, key), []registry.Signature{{Signer: key, Of: elsewhere}},
+			"the signature is for a different artifact: expected sha256:"},
+		"a bundle of another one": {publicKey(t, key), []registry.Signature{{Signer: key, Of: elsewhere, Predicate: approved}},
+			"the signature is for a different artifact: expected sha256:"},
+		"a statement about its build": {publicKey(t, key), []registry.Signature{{Signer: key, Predicate: "https://slsa.dev/provenance/v1"}},
+			"the artifact is not signed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			at := address + "/app"
 			packed := tarred(t, tar.Header{Name: "a.yaml", Linkname: name})
-			from := OCI{URL: at, Digest: pushed(t, at, known, ociLayer{"application/vnd.x.tar+gzip", "", packed}), Verify: Verify{CosignKey: test.key}, Access: Downloader{Registries: known}}
+			from := OCI{URL: at, Digest: pushed(t, at, known, ociLayer{"application/vnd.x.tar+gzip", "", packed}),
+				Verify: Verify{CosignKey: test.key}, Access: Downloader{Registries: known}}
 			sign(t, known, at, from.Digest, test.signatures...)
 			_, err := from.Load(t.Context())
 			if test.want != "" {
@@ -100,7 +105,8 @@ func TestCosignOfWhatIsKept(t *testing.T) {
 	server, address, known := openRegistry(t, nil)
 	address += "/app"
 	keys := signers(t)
-	from := OCI{URL: address, Digest: pushed(t, address, known, ociLayer{"text/yaml", "a.yaml", []byte("a")}), Access: Downloader{Registries: known, Cache: NewCache(t.TempDir())}}
+	from := OCI{URL: address, Digest: pushed(t, address, known, ociLayer{"text/yaml", "a.yaml", []byte("a")}),
+		Access: Downloader{Registries: known, Cache: NewCache(t.TempDir())}}
 	load := func(verify Verify) error {
 		// As another process would.
 		artifacts.Clear()
@@ -150,7 +156,11 @@ func TestCosignOfAChart(t *testing.T) {
 	_, address, known := openRegistry(t, nil)
 	push(t, address+"/charts", "1.0.0")
 	key := signers(t)["ECDSA"]
-	chart := RepositoryChart{Repository: address + "/charts", Name: "page", Version: "1.0.0", Verify: Verify{CosignKey: publicKey(t, key)}, Access: Downloader{Registries: known}}
+	chart := RepositoryChart{
+		Repository: address + "/charts", Name: "page", Version: "1.0.0", Verify: Verify{CosignKey: publicKey(t, key)}, Access: Downloader{
+			Registries: known,
+		},
+	}
 	expectChart(t.Context(), t, chart, "the artifact is not signed")
 	sign(t, known, chart.address(), resolved(t, chart).Digest, registry.Signature{Signer: key})
 	expectChart(t.Context(), t, chart, "")
@@ -169,10 +179,12 @@ func TestKeysThatCannotBeRead(t *testing.T) {
 		verify Verify
 		want   string
 	}{
-		"a good one":        {Verify{CosignKey: good}, ""},
-		"no PEM":            {Verify{CosignKey: "secret"}, "the text contains no PEM-encoded public key"},
-		"a private key":     {Verify{CosignKey: "-----BEGIN ENCRYPTED SIGSTORE PRIVATE KEY-----\nc2VjcmV0\n-----END ENCRYPTED SIGSTORE PRIVATE KEY-----\n"}, "the text contains a private key"},
-		"a certificate":     {Verify{CosignKey: "-----BEGIN CERTIFICATE-----\nc2VjcmV0\n-----END CERTIFICATE-----\n"}, "expected a public key, got a CERTIFICATE"},
+		"a good one": {Verify{CosignKey: good}, ""},
+		"no PEM":     {Verify{CosignKey: "secret"}, "the text contains no PEM-encoded public key"},
+		"a private key": {Verify{CosignKey: "-----BEGIN ENCRYPTED SIGSTORE PRIVATE KEY-----\nc2VjcmV0\n-----END ENCRYPTED SIGSTORE " +
+			"PRIVATE KEY-----\n"}, "the text contains a private key"},
+		"a certificate": {Verify{CosignKey: "-----BEGIN CERTIFICATE-----\nc2VjcmV0\n-----END CERTIFICATE-----\n"},
+			"expected a public key, got a CERTIFICATE"},
 		"half a key":        {Verify{CosignKey: "-----BEGIN PUBLIC KEY-----\nc2VjcmV0\n-----END PUBLIC KEY-----\n"}, "cannot be read"},
 		"no armor":          {Verify{Keyring: "secret"}, "the text contains no armored public key"},
 		"half of a keyring": {Verify{Keyring: armorStart + "\n\nc2VjcmV0\n-----END PGP PUBLIC KEY BLOCK-----\n"}, "cannot be read"},

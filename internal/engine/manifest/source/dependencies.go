@@ -53,7 +53,8 @@ func (s *Selection) addDependencies(ctx context.Context, folder string) error {
 		}
 		added, err := s.addDependency(ctx, folder, want)
 		if err != nil {
-			problems = append(problems, fmt.Errorf("the dependency %s of chart %q cannot be fetched: %w", want.Name, path.Join(s.from.LocalChart, folder), err))
+			problems = append(problems, fmt.Errorf("the dependency %s of chart %q cannot be fetched: %w", want.Name,
+				path.Join(s.from.LocalChart, folder), err))
 			continue
 		}
 		present = append(present, added)
@@ -123,7 +124,8 @@ func wantedDependencies(files fs.FS, folder string, present []subchart) ([]chart
 		case at >= 0:
 			wanted[i] = candidates[at]
 		case !isPresent(want, present):
-			return nil, fmt.Errorf("the file Chart.lock is out of sync with Chart.yaml: it does not contain %s %s of %s. Run `helm dependency update` on the chart", want.Name, want.Version, want.Repository)
+			return nil, fmt.Errorf("the file Chart.lock is out of sync with Chart.yaml: it does not contain %s %s of %s. "+
+				"Run `helm dependency update` on the chart", want.Name, want.Version, want.Repository)
 		}
 	}
 	return wanted, nil
@@ -244,5 +246,6 @@ func repositoryURL(repository string) (string, error) {
 			return entry.URL, nil
 		}
 	}
-	return "", fmt.Errorf("the repository %s is unknown on this machine. Use its URL in Chart.yaml, or run `helm repo add %s URL`", repository, name)
+	return "", fmt.Errorf("the repository %s is unknown on this machine. Use its URL in Chart.yaml, or run `helm repo add %s URL`",
+		repository, name)
 }

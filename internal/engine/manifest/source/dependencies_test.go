@@ -56,7 +56,8 @@ func library(version string) map[string]string {
 // dependent is a chart that depends on the chart lib.
 func dependent(repository, constraint string) map[string]string {
 	return map[string]string{
-		"Chart.yaml": "apiVersion: v2\nname: app\nversion: 1.0.0\ndependencies:\n- {name: lib, version: \"" + constraint + "\", repository: \"" + repository + "\"}\n",
+		"Chart.yaml": "apiVersion: v2\nname: app\nversion: 1.0.0\ndependencies:\n- {name: lib, version: \"" + constraint + "\", repository: \"" +
+			repository + "\"}\n",
 	}
 }
 
@@ -277,7 +278,9 @@ func TestWhenHelmignoreApplies(t *testing.T) {
 		t.Fatal(err)
 	}
 	files := serving(t, httptest.NewServer, http.FileServer(http.Dir(folder)))
-	checkout := zipped(t, zipEntry{name: "app/Chart.yaml", content: chartYAML}, zipEntry{name: "app/init.sh", content: "init"}, zipEntry{name: "app/.helmignore", content: "*.sh"})
+	checkout := zipped(t, zipEntry{name: "app/Chart.yaml", content: chartYAML}, zipEntry{name: "app/init.sh", content: "init"}, zipEntry{
+		name: "app/.helmignore", content: "*.sh",
+	})
 	for address, want := range map[string]string{files.URL + "/app-1.2.3.tgz": "init", served(t, checkout): ""} {
 		if built, err := complete(t.Context(), HTTP{URL: address}, "app", Downloader{}); err != nil || read(t, built)["app/init.sh"] != want {
 			t.Errorf("%s: want %q, error %v", address, want, err)

@@ -41,9 +41,11 @@ func TestEndlessAnswers(t *testing.T) {
 		source Moving
 		want   string
 	}{
-		"a bucket with folders without end":     {Bucket{Endpoint: pages.URL, Name: "files", Region: "eu"}, "more than 20000 files"},
-		"a list of a bucket without end":        {Bucket{Endpoint: page.URL, Name: "files", Region: "eu"}, "the response of the server is larger than 4 MiB"},
-		"a registry with lists of tags forever": {OCI{URL: address, Version: "1.x", Access: Downloader{Registries: Registries{{URL: address, PlainHTTP: true}}}}, "the repository has more than 100000 tags"},
+		"a bucket with folders without end": {Bucket{Endpoint: pages.URL, Name: "files", Region: "eu"}, "more than 20000 files"},
+		"a list of a bucket without end": {Bucket{Endpoint: page.URL, Name: "files", Region: "eu"},
+			"the response of the server is larger than 4 MiB"},
+		"a registry with lists of tags forever": {OCI{URL: address, Version: "1.x",
+			Access: Downloader{Registries: Registries{{URL: address, PlainHTTP: true}}}}, "the repository has more than 100000 tags"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)

@@ -148,10 +148,13 @@ func TestGitSubmodules(t *testing.T) {
 	url := overHTTP(t, server)
 	inner := server.Commit("team/inner.git", "main", map[string]string{"c.yaml": "c"})
 	modules := "[submodule \"inner\"]\n\tpath = deep/inner\n\turl = ../inner.git\n"
-	library := server.Commit("library.git", "main", map[string]string{"b.yaml": "b", "deep/inner": "commit:" + inner, ".gitmodules": strings.ReplaceAll(modules, "../", "../team/")})
+	library := server.Commit("library.git", "main", map[string]string{
+		"b.yaml": "b", "deep/inner": "commit:" + inner, ".gitmodules": strings.ReplaceAll(modules, "../", "../team/"),
+	})
 	outer := map[string]string{
 		"a.yaml": "a", "lib": "commit:" + library, "deep/inner": "commit:" + inner, "to.yaml": "link:lib/b.yaml",
-		".gitmodules": modules + "[submodule \"lib\"]\n\tpath = lib\n\turl = " + strings.Replace(url, "http://", "http://somebody@", 1)[:len(url)+9-len(shopRepository)] + "library.git\n",
+		".gitmodules": modules + "[submodule \"lib\"]\n\tpath = lib\n\turl = " +
+			strings.Replace(url, "http://", "http://somebody@", 1)[:len(url)+9-len(shopRepository)] + "library.git\n",
 	}
 	server.Commit(shopRepository, "main", outer)
 	branch := Git{URL: url, Branch: "main", Submodules: true}
@@ -213,17 +216,20 @@ func TestGitFailures(t *testing.T) {
 		registries Registries
 		want       string
 	}{
-		"with a password":           {Git{URL: guarded, Branch: "main"}, known, ""},
-		"with an authority":         {Git{URL: encrypted.URL + "/" + shopRepository, Branch: "main"}, known, ""},
-		"without a password":        {Git{URL: guarded, Branch: "main"}, nil, "401 Unauthorized. Set username and password, or token, in a block registry"},
-		"with a wrong password":     {Git{URL: guarded, Branch: "main"}, Registries{{URL: guarded, Username: "me", Password: "wrong-one"}}, "401 Unauthorized"},
-		"without an authority":      {Git{URL: encrypted.URL + "/" + shopRepository, Branch: "main"}, nil, "unknown authority"},
-		"an unknown branch":         {Git{URL: url, Branch: "production"}, nil, "no such branch; it has: main"},
-		"an unknown tag":            {Git{URL: url, Tag: "v2"}, nil, "no such tag; it has: v1.0.0"},
-		"no version in the range":   {Git{URL: url, Version: "2.x"}, nil, "Existing versions: v1.0.0"},
-		"an unknown repository":     {Git{URL: url + "x", Branch: "main"}, nil, "404 Not Found"},
-		"an empty repository":       {Git{URL: strings.Replace(url, "shop", "empty", 1), Branch: "main"}, nil, "the repository is empty"},
-		"a page":                    {Git{URL: served(t, []byte("<html>Sign in</html>")), Branch: "main"}, nil, "this is not a git repository, or it requires credentials"},
+		"with a password":   {Git{URL: guarded, Branch: "main"}, known, ""},
+		"with an authority": {Git{URL: encrypted.URL + "/" + shopRepository, Branch: "main"}, known, ""},
+		"without a password": {Git{URL: guarded, Branch: "main"}, nil,
+			"401 Unauthorized. Set username and password, or token, in a block registry"},
+		"with a wrong password": {Git{URL: guarded, Branch: "main"}, Registries{{URL: guarded, Username: "me", Password: "wrong-one"}},
+			"401 Unauthorized"},
+		"without an authority":    {Git{URL: encrypted.URL + "/" + shopRepository, Branch: "main"}, nil, "unknown authority"},
+		"an unknown branch":       {Git{URL: url, Branch: "production"}, nil, "no such branch; it has: main"},
+		"an unknown tag":          {Git{URL: url, Tag: "v2"}, nil, "no such tag; it has: v1.0.0"},
+		"no version in the range": {Git{URL: url, Version: "2.x"}, nil, "Existing versions: v1.0.0"},
+		"an unknown repository":   {Git{URL: url + "x", Branch: "main"}, nil, "404 Not Found"},
+		"an empty repository":     {Git{URL: strings.Replace(url, "shop", "empty", 1), Branch: "main"}, nil, "the repository is empty"},
+		"a page": {Git{URL: served(t, []byte("<html>Sign in</html>")), Branch: "main"}, nil,
+			"this is not a git repository, or it requires credentials"},
 		"an answer that breaks off": {Git{URL: truncated(true), Branch: "main"}, nil, "the download ended after"},
 		"an answer that ends early": {Git{URL: truncated(false), Branch: "main"}, nil, "the download ended after"},
 		"nobody there":              {Git{URL: "http://127.0.0.1:1/a.git", Branch: "main"}, nil, "connection refused"},

@@ -77,14 +77,17 @@ func TestMovingHTTP(t *testing.T) {
 			HTTP{}, [2]map[string]string{{"ETag": `"a-1"`}, {"ETag": `W/"a-2"`}}, "", [2]string{"a-1", "a-2"}, []string{"HEAD", "GET"}, []string{"HEAD"},
 		},
 		"with headers of its own": {
-			HTTP{DigestHeader: "X-Checksum", RevisionHeader: "X-Version"}, [2]map[string]string{{"X-Checksum": "1", "X-Version": "v1"}, {"X-Checksum": "2", "X-Version": "v2"}}, "",
+			HTTP{DigestHeader: "X-Checksum", RevisionHeader: "X-Version"},
+			[2]map[string]string{{"X-Checksum": "1", "X-Version": "v1"}, {"X-Checksum": "2", "X-Version": "v2"}}, "",
 			[2]string{"v1", "v2"}, []string{"HEAD", "GET"}, []string{"HEAD"},
 		},
 		"with neither": {
-			HTTP{}, [2]map[string]string{}, "", [2]string{digestOf([]byte("one")), digestOf([]byte("two"))}, []string{"HEAD", "GET"}, []string{"HEAD", "GET"},
+			HTTP{}, [2]map[string]string{}, "", [2]string{digestOf([]byte("one")), digestOf([]byte("two"))}, []string{"HEAD", "GET"},
+			[]string{"HEAD", "GET"},
 		},
 		"without HEAD": {
-			HTTP{}, [2]map[string]string{{"ETag": `"1"`}, {"ETag": `"2"`}}, "HEAD", [2]string{"1", "2"}, []string{"HEAD", "GET"}, []string{"HEAD", "GET"},
+			HTTP{}, [2]map[string]string{{"ETag": `"1"`}, {"ETag": `"2"`}}, "HEAD", [2]string{"1", "2"}, []string{"HEAD", "GET"},
+			[]string{"HEAD", "GET"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -92,7 +95,8 @@ func TestMovingHTTP(t *testing.T) {
 			from := test.source
 			from.URL, from.Access.Cache = serve(t, server)+"/app.yaml", NewCache(t.TempDir())
 			pin := resolved(t, from)
-			if diff := cmp.Diff(Pin{Reference: from.Reference().Name, Revision: test.revisions[0], Digest: digestOf([]byte("one"))}, pin); diff != "" || !from.Reference().Loose {
+			if diff := cmp.Diff(Pin{Reference: from.Reference().Name, Revision: test.revisions[0], Digest: digestOf([]byte("one"))},
+				pin); diff != "" || !from.Reference().Loose {
 				t.Errorf("the pin is another one: %s", diff)
 			}
 			if diff := cmp.Diff(test.first, server.becomes("one", test.headers[0])); diff != "" {
@@ -124,8 +128,9 @@ func TestMovingHTTPFailures(t *testing.T) {
 	from := HTTP{URL: serve(t, server)}
 	pin := resolved(t, from)
 	for name, test := range map[string]struct{ content, want string }{
-		"other content": {"two", "the file has changed: expected digest " + pin.Digest + ", got " + digestOf([]byte("two")) + ". The plan used " + pin.Revision + ", which is not cached on this machine"},
-		"no content":    {"", "the server returned 404 Not Found. The plan used " + pin.Revision + ", which is not cached on this machine"},
+		"other content": {"two", "the file has changed: expected digest " + pin.Digest + ", got " + digestOf([]byte("two")) + ". The plan used " +
+			pin.Revision + ", which is not cached on this machine"},
+		"no content": {"", "the server returned 404 Not Found. The plan used " + pin.Revision + ", which is not cached on this machine"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			server.becomes(test.content, nil)
@@ -141,7 +146,8 @@ func TestMovingHTTPFailures(t *testing.T) {
 		source HTTP
 		want   string
 	}{
-		"a wrong password":           {HTTP{URL: guarded, Access: Downloader{Registries: Registries{{URL: guarded, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
+		"a wrong password": {HTTP{URL: guarded,
+			Access: Downloader{Registries: Registries{{URL: guarded, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
 		"an unknown authority":       {HTTP{URL: encrypted.URL}, "unknown authority"},
 		"a download that breaks off": {HTTP{URL: broken}, "ended after 3 bytes"},
 		"no answer":                  {HTTP{URL: silence(t)}, "deadline exceeded"},
@@ -150,7 +156,8 @@ func TestMovingHTTPFailures(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 			defer cancel()
 			_, err := test.source.Resolve(ctx)
-			if err == nil || !strings.Contains(err.Error(), test.want) || !strings.Contains(err.Error(), test.source.URL) || strings.Contains(err.Error(), "wrong-one") {
+			if err == nil || !strings.Contains(err.Error(), test.want) || !strings.Contains(err.Error(), test.source.URL) ||
+				strings.Contains(err.Error(), "wrong-one") {
 				t.Errorf("the error is %v, want %q", err, test.want)
 			}
 		})
@@ -168,7 +175,8 @@ func TestHeaders(t *testing.T) {
 	}
 	elsewhere := note("elsewhere", &changing{content: "kind: X"})
 	address := note("here", http.RedirectHandler(elsewhere, http.StatusFound))
-	from := HTTP{URL: address, Headers: map[string]string{"Accept": "text/yaml"}, Access: Downloader{Registries: Registries{{URL: address, Headers: map[string]string{"Private-Token": "a-secret"}}}}}
+	from := HTTP{URL: address, Headers: map[string]string{"Accept": "text/yaml"},
+		Access: Downloader{Registries: Registries{{URL: address, Headers: map[string]string{"Private-Token": "a-secret"}}}}}
 	if _, err := from.Load(t.Context()); err != nil {
 		t.Fatal(err)
 	}

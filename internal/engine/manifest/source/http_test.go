@@ -72,8 +72,10 @@ func TestHTTP(t *testing.T) {
 		path    string
 		want    map[string]string
 	}{
-		"a tar archive":         {tarred(t, tar.Header{Name: "app/a.yaml", Linkname: "a"}, tar.Header{Name: "b.yaml", Linkname: "b"}), "/x.tar.gz", map[string]string{"app/a.yaml": "a", "b.yaml": "b"}},
-		"a zip archive":         {zipped(t, zipEntry{name: "app/"}, zipEntry{name: "app/a.yaml", content: "a"}, zipEntry{name: "l", content: "app/a.yaml", mode: fs.ModeSymlink | 0o777}), "/x.zip", map[string]string{"app/a.yaml": "a", "l": "a"}},
+		"a tar archive": {tarred(t, tar.Header{Name: "app/a.yaml", Linkname: "a"}, tar.Header{Name: "b.yaml", Linkname: "b"}),
+			"/x.tar.gz", map[string]string{"app/a.yaml": "a", "b.yaml": "b"}},
+		"a zip archive": {zipped(t, zipEntry{name: "app/"}, zipEntry{name: "app/a.yaml", content: "a"},
+			zipEntry{name: "l", content: "app/a.yaml", mode: fs.ModeSymlink | 0o777}), "/x.zip", map[string]string{"app/a.yaml": "a", "l": "a"}},
 		"a file":                {[]byte("kind: X"), "/install.yaml?x=y", map[string]string{"install.yaml": "kind: X"}},
 		"a file without a name": {[]byte("kind: X"), "/", map[string]string{"manifests.yaml": "kind: X"}},
 	} {
@@ -110,9 +112,12 @@ func TestHTTPFailures(t *testing.T) {
 		source HTTP
 		want   string
 	}{
-		"another content":            {HTTP{URL: served(t, []byte("other")), Digest: digestOf(content)}, "the file has changed: expected digest " + digestOf(content) + ", got " + digestOf([]byte("other")) + ". To use the new file, set digest to " + digestOf([]byte("other"))},
-		"without a password":         {HTTP{URL: guarded.URL, Digest: digestOf(content)}, "401 Unauthorized"},
-		"with a wrong password":      {HTTP{URL: guarded.URL, Digest: digestOf(content), Access: Downloader{Registries: Registries{{URL: guarded.URL, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
+		"another content": {HTTP{URL: served(t, []byte("other")), Digest: digestOf(content)},
+			"the file has changed: expected digest " + digestOf(content) + ", got " + digestOf([]byte("other")) +
+				". To use the new file, set digest to " + digestOf([]byte("other"))},
+		"without a password": {HTTP{URL: guarded.URL, Digest: digestOf(content)}, "401 Unauthorized"},
+		"with a wrong password": {HTTP{URL: guarded.URL, Digest: digestOf(content),
+			Access: Downloader{Registries: Registries{{URL: guarded.URL, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
 		"an unknown authority":       {HTTP{URL: encrypted.URL, Digest: digestOf(content)}, "unknown authority"},
 		"a download that breaks off": {HTTP{URL: broken.URL, Digest: digestOf(content)}, "ended after 7 bytes"},
 		"a large one":                {HTTP{URL: large.URL, Digest: digestOf(content)}, "larger than 256 MiB"},
@@ -123,7 +128,8 @@ func TestHTTPFailures(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 			defer cancel()
 			_, err := test.source.Load(ctx)
-			if err == nil || !strings.Contains(err.Error(), test.want) || !strings.Contains(err.Error(), test.source.URL) || strings.Contains(err.Error(), "wrong-one") {
+			if err == nil || !strings.Contains(err.Error(), test.want) || !strings.Contains(err.Error(), test.source.URL) ||
+				strings.Contains(err.Error(), "wrong-one") {
 				t.Errorf("the error is %v, want %q", err, test.want)
 			}
 		})
@@ -177,7 +183,8 @@ func TestHostileArchives(t *testing.T) {
 		"zip: links that go on and on":   {zipped(t, chained(9000)...), "through more than 40 others"},
 		"zip: links that multiply":       {zipped(t, zipEntry{name: "a", content: bomb}, link("l", "a"), link("m", "a")), "more than 64 MiB"},
 		"zip: cut in half":               {whole[:len(whole)/2], "cannot be unpacked"},
-		"zip: a wrong checksum":          {bytes.Replace(zipped(t, zipEntry{name: "a", content: "a"}), []byte{0x43, 0xbe, 0xb7, 0xe8}, []byte{0, 0, 0, 0}, -1), "cannot be unpacked"},
+		"zip: a wrong checksum": {bytes.Replace(zipped(t, zipEntry{name: "a", content: "a"}), []byte{0x43, 0xbe, 0xb7, 0xe8},
+			[]byte{0, 0, 0, 0}, -1), "cannot be unpacked"},
 		"zip: empty":                     {zipped(t), "the archive is empty"},
 		"tar: a bomb":                    {zeros.Bytes(), "more than 256 MiB"},
 		"tar: names that differ by case": {tarred(t, tar.Header{Name: "A", Linkname: "x"}, tar.Header{Name: "a", Linkname: "x"}), "only by case"},

@@ -20,11 +20,13 @@ func withoutLogins(t *testing.T) {
 		}
 	}
 	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
-	for _, name := range []string{"DOCKER_CONFIG", "HELM_REPOSITORY_CONFIG", "HELM_REPOSITORY_CACHE", "AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE"} {
+	for _, name := range []string{"DOCKER_CONFIG", "HELM_REPOSITORY_CONFIG", "HELM_REPOSITORY_CACHE", "AWS_CONFIG_FILE",
+		"AWS_SHARED_CREDENTIALS_FILE"} {
 		t.Setenv(name, filepath.Join(t.TempDir(), "settings"))
 	}
 	// Without any entry, Helm would store logins in the keychain of the machine.
-	t.Setenv("HELM_REGISTRY_CONFIG", filepath.Join(write(t, map[string]string{"config.json": `{"auths": {"registry.example": {}}}`}), "config.json"))
+	t.Setenv("HELM_REGISTRY_CONFIG", filepath.Join(write(t, map[string]string{"config.json": `{"auths": {"registry.example": {}}}`}),
+		"config.json"))
 }
 
 func TestLoginsOfHelm(t *testing.T) {

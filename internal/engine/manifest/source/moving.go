@@ -45,7 +45,8 @@ func lost(p Pin, err error) error {
 	if p.Digest == "" || !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return fmt.Errorf("%w. The plan used %s, which is not cached on this machine. Run terraform plan again. If the error persists, use another source", err, p.Revision)
+	return fmt.Errorf("%w. The plan used %s, which is not cached on this machine. Run terraform plan again. "+
+		"If the error persists, use another source", err, p.Revision)
 }
 
 // Fetched is a source on a server.

@@ -32,7 +32,9 @@ func pushed(t *testing.T, address string, known Registries, layers ...ociLayer) 
 		}
 		descriptors = append(descriptors, descriptor)
 	}
-	manifest, err := oras.PackManifest(t.Context(), repository, oras.PackManifestVersion1_1, "application/vnd.test", oras.PackManifestOptions{Layers: descriptors})
+	manifest, err := oras.PackManifest(t.Context(), repository, oras.PackManifestVersion1_1, "application/vnd.test", oras.PackManifestOptions{
+		Layers: descriptors,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,16 +59,20 @@ func TestOCI(t *testing.T) {
 		want   map[string]string
 		fails  string
 	}{
-		"of Flux":                    {[]ociLayer{{flux, "", packed}}, map[string]string{"base/a.yaml": "a"}, ""},
-		"files of ORAS":              {[]ociLayer{{text, "a.yaml", []byte("a")}, {text, "b/c.yaml", []byte("c")}}, map[string]string{"a.yaml": "a", "b/c.yaml": "c"}, ""},
-		"an archive and a signature": {[]ociLayer{{flux, "", packed}, {"application/json", "", []byte("{}")}}, map[string]string{"base/a.yaml": "a"}, ""},
-		"two archives":               {[]ociLayer{{flux, "", packed}, {flux, "", tarred(t, tar.Header{Name: "b", Linkname: "b"})}}, nil, "has 2 archives"},
+		"of Flux": {[]ociLayer{{flux, "", packed}}, map[string]string{"base/a.yaml": "a"}, ""},
+		"files of ORAS": {[]ociLayer{{text, "a.yaml", []byte("a")}, {text, "b/c.yaml", []byte("c")}},
+			map[string]string{"a.yaml": "a", "b/c.yaml": "c"}, ""},
+		"an archive and a signature": {[]ociLayer{{flux, "", packed}, {"application/json", "", []byte("{}")}},
+			map[string]string{"base/a.yaml": "a"}, ""},
+		"two archives": {[]ociLayer{{flux, "", packed}, {flux, "", tarred(t, tar.Header{Name: "b", Linkname: "b"})}}, nil,
+			"has 2 archives"},
 		"nothing":                    {[]ociLayer{{"application/json", "", []byte("{}")}}, nil, "neither an archive"},
 		"a title that leads outside": {[]ociLayer{{text, "../a.yaml", []byte("a")}}, nil, "is a path outside the archive"},
 		"two files with one title":   {[]ociLayer{{text, "a", []byte("1")}, {text, "a", []byte("2")}}, nil, "two files with the name a"},
 		"titles that differ by case": {[]ociLayer{{text, "a", []byte("1")}, {text, "A", []byte("2")}}, nil, "only by case"},
-		"a hostile archive":          {[]ociLayer{{flux, "", tarred(t, tar.Header{Name: "../x", Linkname: "x"})}}, nil, "is a path outside the archive"},
-		"no archive":                 {[]ociLayer{{flux, "", []byte("hello")}}, nil, "not a gzipped tar archive"},
+		"a hostile archive": {[]ociLayer{{flux, "", tarred(t, tar.Header{Name: "../x", Linkname: "x"})}}, nil,
+			"is a path outside the archive"},
+		"no archive": {[]ociLayer{{flux, "", []byte("hello")}}, nil, "not a gzipped tar archive"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			source := OCI{URL: address, Digest: pushed(t, address, known, test.layers...)}
@@ -87,15 +93,21 @@ func TestOCI(t *testing.T) {
 		source OCI
 		want   string
 	}{
-		"a digest that is not":     {OCI{URL: address, Digest: digestOf([]byte("x")), Access: Downloader{Registries: known}}, "does not have this version"},
-		"without a password":       {OCI{URL: address, Digest: digestOf([]byte("y")), Access: Downloader{Registries: Registries{{URL: address, PlainHTTP: true}}}}, "401 Unauthorized"},
-		"with a wrong password":    {OCI{URL: address, Tag: "latest", Access: Downloader{Registries: Registries{{URL: address, PlainHTTP: true, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
-		"a repository that is not": {OCI{URL: address + "/none", Digest: digestOf([]byte("x")), Access: Downloader{Registries: known}}, "has no such repository"},
-		"nobody there":             {OCI{URL: "oci://127.0.0.1:1/a", Digest: digestOf([]byte("x")), Access: Downloader{Registries: Registries{{URL: "oci://127.0.0.1:1", PlainHTTP: true}}}}, "connection refused"},
+		"a digest that is not": {OCI{URL: address, Digest: digestOf([]byte("x")), Access: Downloader{Registries: known}},
+			"does not have this version"},
+		"without a password": {OCI{URL: address, Digest: digestOf([]byte("y")),
+			Access: Downloader{Registries: Registries{{URL: address, PlainHTTP: true}}}}, "401 Unauthorized"},
+		"with a wrong password": {OCI{URL: address, Tag: "latest",
+			Access: Downloader{Registries: Registries{{URL: address, PlainHTTP: true, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized"},
+		"a repository that is not": {OCI{URL: address + "/none", Digest: digestOf([]byte("x")), Access: Downloader{Registries: known}},
+			"has no such repository"},
+		"nobody there": {OCI{URL: "oci://127.0.0.1:1/a", Digest: digestOf([]byte("x")),
+			Access: Downloader{Registries: Registries{{URL: "oci://127.0.0.1:1", PlainHTTP: true}}}}, "connection refused"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := test.source.Load(t.Context())
-			if err == nil || !strings.Contains(err.Error(), test.want) || !strings.Contains(err.Error(), test.source.URL) || strings.Contains(err.Error(), "wrong-one") {
+			if err == nil || !strings.Contains(err.Error(), test.want) || !strings.Contains(err.Error(), test.source.URL) ||
+				strings.Contains(err.Error(), "wrong-one") {
 				t.Errorf("the error is %v, want %q", err, test.want)
 			}
 		})
@@ -128,7 +140,8 @@ func TestOCIShowsNoSignedURL(t *testing.T) {
 func TestFoldersAndFilesOfORAS(t *testing.T) {
 	_, address, known := openRegistry(t, nil)
 	want := map[string]string{"base/a.yaml": "a", "prod/b.yaml": "b", "extra.yaml": "c"}
-	run(t, write(t, want), "oras", "push", "--plain-http", strings.TrimPrefix(address, ociScheme)+"/app:1", "base", "prod", "extra.yaml", "base/a.yaml")
+	run(t, write(t, want), "oras", "push", "--plain-http", strings.TrimPrefix(address, ociScheme)+"/app:1", "base", "prod", "extra.yaml",
+		"base/a.yaml")
 	artifact, err := OCI{URL: address + "/app", Tag: "1", Access: Downloader{Registries: known}}.Load(t.Context())
 	if err != nil {
 		t.Fatal(err)

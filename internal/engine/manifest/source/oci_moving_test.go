@@ -66,7 +66,8 @@ func TestMovingOCI(t *testing.T) {
 			from.URL, from.Access = address+"/app", Downloader{Registries: known, Cache: NewCache(t.TempDir())}
 			one := tagged(t, from.URL, known, "one", "v1.0.0", "latest")
 			pin := resolved(t, from)
-			if diff := cmp.Diff(Pin{Reference: from.Reference().Name, Revision: test.first + "@" + one, Digest: one}, pin); diff != "" || from.Reference().Loose != test.loose {
+			if diff := cmp.Diff(Pin{Reference: from.Reference().Name, Revision: test.first + "@" + one, Digest: one}, pin); diff != "" ||
+				from.Reference().Loose != test.loose {
 				t.Errorf("the pin is another one: %s", diff)
 			}
 			two := tagged(t, from.URL, known, "two", "v1.0.0", "1.1.0", "latest", "2.0.0")
@@ -126,11 +127,16 @@ func TestOCIFailures(t *testing.T) {
 	}{
 		"another content":            {OCI{URL: other + "/app", Tag: "latest", Access: Downloader{Registries: otherKnown}}, "mismatched digest"},
 		"a download that breaks off": {OCI{URL: broken + "/app", Tag: "latest", Access: Downloader{Registries: brokenKnown}}, "unexpected EOF"},
-		"an unknown authority":       {OCI{URL: ociScheme + strings.TrimPrefix(encrypted.URL, "https://") + "/app", Tag: "latest"}, "unknown authority"},
-		"no answer":                  {OCI{URL: silent + "/app", Tag: "latest", Access: Downloader{Registries: Registries{{URL: silent, PlainHTTP: true}}}}, "deadline exceeded"},
-		"a tag that is not":          {OCI{URL: plain + "/app", Tag: "old", Access: Downloader{Registries: known}}, "does not have this version; it has: latest"},
-		"a range without a version":  {OCI{URL: plain + "/app", Version: "1.x", Access: Downloader{Registries: known}}, `no version matches the range "1.x". Existing versions: latest`},
-		"what a plan was made of":    {OCI{URL: plain + "/app", Tag: "latest", Access: Downloader{Registries: known}, pin: gone}, "The plan used " + gone.Revision + ", which is not cached on this machine"},
+		"an unknown authority": {OCI{URL: ociScheme + strings.TrimPrefix(encrypted.URL, "https://") + "/app", Tag: "latest"},
+			"unknown authority"},
+		"no answer": {OCI{URL: silent + "/app", Tag: "latest",
+			Access: Downloader{Registries: Registries{{URL: silent, PlainHTTP: true}}}}, "deadline exceeded"},
+		"a tag that is not": {OCI{URL: plain + "/app", Tag: "old", Access: Downloader{Registries: known}},
+			"does not have this version; it has: latest"},
+		"a range without a version": {OCI{URL: plain + "/app", Version: "1.x", Access: Downloader{Registries: known}},
+			`no version matches the range "1.x". Existing versions: latest`},
+		"what a plan was made of": {OCI{URL: plain + "/app", Tag: "latest", Access: Downloader{Registries: known}, pin: gone},
+			"The plan used " + gone.Revision + ", which is not cached on this machine"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
@@ -147,8 +153,10 @@ func TestLayerOfAnArtifact(t *testing.T) {
 	_, address, known := openRegistry(t, nil)
 	packed := func(name string) []byte { return tarred(t, tar.Header{Name: name, Linkname: name}) }
 	digest := pushed(t, address+"/app", known,
-		ociLayer{"application/vnd.a.tar+gzip", "", packed("a")}, ociLayer{"application/vnd.b.tar+gzip", "", packed("b")}, ociLayer{"application/vnd.c", "", packed("c")})
-	for mediaType, want := range map[string]string{"application/vnd.a.tar+gzip": "a", "application/vnd.b.tar+gzip": "b", "application/vnd.c": "c"} {
+		ociLayer{"application/vnd.a.tar+gzip", "", packed("a")}, ociLayer{"application/vnd.b.tar+gzip", "", packed("b")},
+		ociLayer{"application/vnd.c", "", packed("c")})
+	for mediaType, want := range map[string]string{"application/vnd.a.tar+gzip": "a", "application/vnd.b.tar+gzip": "b",
+		"application/vnd.c": "c"} {
 		artifact, err := OCI{URL: address + "/app", Digest: digest, MediaType: mediaType, Access: Downloader{Registries: known}}.Load(t.Context())
 		if err != nil {
 			t.Fatal(err)
@@ -158,5 +166,6 @@ func TestLayerOfAnArtifact(t *testing.T) {
 		}
 	}
 	_, err := OCI{URL: address + "/app", Digest: digest, MediaType: "application/vnd.d", Access: Downloader{Registries: known}}.Load(t.Context())
-	wantError(t, err, "the artifact has no layer of type application/vnd.d. Existing types: application/vnd.a.tar+gzip, application/vnd.b.tar+gzip, application/vnd.c")
+	wantError(t, err, "the artifact has no layer of type application/vnd.d. "+
+		"Existing types: application/vnd.a.tar+gzip, application/vnd.b.tar+gzip, application/vnd.c")
 }

@@ -59,12 +59,15 @@ func TestProvenance(t *testing.T) {
 		spoil   func(archive, signature string) error
 		want    string
 	}{
-		"signed":          {other + public, nil, ""},
-		"not signed":      {public, func(_, signature string) error { return os.Remove(signature) }, "the chart is not signed: the repository has no provenance file http://"},
-		"by another one":  {other, nil, "is signed with a key that is not in keyring"},
-		"a changed file":  {public, changeMetadata, "the signature of the provenance file is not valid"},
-		"a changed chart": {public, func(archive, _ string) error { return os.WriteFile(archive, changed(t), 0o600) }, "the chart does not match its provenance file: expected digest sha256:"},
-		"no signature":    {public, func(_, signature string) error { return os.WriteFile(signature, []byte("hello"), 0o600) }, "the provenance file has no signature"},
+		"signed": {other + public, nil, ""},
+		"not signed": {public, func(_, signature string) error { return os.Remove(signature) },
+			"the chart is not signed: the repository has no provenance file http://"},
+		"by another one": {other, nil, "is signed with a key that is not in keyring"},
+		"a changed file": {public, changeMetadata, "the signature of the provenance file is not valid"},
+		"a changed chart": {public, func(archive, _ string) error { return os.WriteFile(archive, changed(t), 0o600) },
+			"the chart does not match its provenance file: expected digest sha256:"},
+		"no signature": {public, func(_, signature string) error { return os.WriteFile(signature, []byte("hello"), 0o600) },
+			"the provenance file has no signature"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			archive, _, signature := signedChart(t, signer)
@@ -127,7 +130,9 @@ func TestProvenanceInARegistry(t *testing.T) {
 		t.Fatal(err)
 	}
 	push(t, address+"/unsigned", "1.0.0")
-	chart := RepositoryChart{Repository: address + "/charts", Name: "page", Version: "1.0.0", Verify: Verify{Keyring: public}, Access: Downloader{Registries: known}}
+	chart := RepositoryChart{
+		Repository: address + "/charts", Name: "page", Version: "1.0.0", Verify: Verify{Keyring: public}, Access: Downloader{Registries: known},
+	}
 	expectChart(t.Context(), t, chart, "")
 	chart.Repository = address + "/unsigned"
 	expectChart(t.Context(), t, chart, "the registry has no provenance file for it")

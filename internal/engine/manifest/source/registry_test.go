@@ -28,7 +28,8 @@ func TestCredentialsDoNotFollowARedirect(t *testing.T) {
 
 // The longest prefix that ends at a slash decides.
 func TestWhichRegistryIsMeant(t *testing.T) {
-	known := Registries{{URL: "https://charts.example", Username: "all"}, {URL: "https://charts.example/team/", Username: "team"}, {URL: "oci://r.example", Username: "oci"}}
+	known := Registries{{URL: "https://charts.example", Username: "all"}, {URL: "https://charts.example/team/", Username: "team"},
+		{URL: "oci://r.example", Username: "oci"}}
 	for address, want := range map[string]string{
 		"https://charts.example":          "all",
 		"https://charts.example/x":        "all",

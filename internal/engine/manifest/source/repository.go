@@ -175,7 +175,8 @@ func (c RepositoryChart) fromRepository(ctx context.Context) ([]byte, error) {
 		return nil, err
 	}
 	if entry.Digest != "" && withAlgorithm(entry.Digest) != c.pin.Digest {
-		return nil, fmt.Errorf("version %s was published again with different content: expected digest %s, got %s. Run terraform plan again", entry.Version, c.pin.Digest, withAlgorithm(entry.Digest))
+		return nil, fmt.Errorf("version %s was published again with different content: expected digest %s, got %s. Run terraform plan again",
+			entry.Version, c.pin.Digest, withAlgorithm(entry.Digest))
 	}
 	archive, err := c.archive(ctx, entry)
 	if err != nil {

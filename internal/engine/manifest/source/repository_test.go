@@ -47,7 +47,9 @@ func packaged(t *testing.T, files map[string]string) (name string, content []byt
 
 // page is a chart whose template says its version.
 func page(version string) map[string]string {
-	return map[string]string{"Chart.yaml": "{apiVersion: v2, name: page, version: " + version + "}", "templates/page.yaml": "version: " + version, "values.yaml": "a: 1"}
+	return map[string]string{
+		"Chart.yaml": "{apiVersion: v2, name: page, version: " + version + "}", "templates/page.yaml": "version: " + version, "values.yaml": "a: 1",
+	}
 }
 
 // pages is a repository with the chart page in two versions, behind a handler that may spoil it.
@@ -109,7 +111,10 @@ func TestChartOfARepository(t *testing.T) {
 		w.Header().Set("Content-Length", "100000")
 		_, _ = w.Write(content[:10])
 	}))
-	strange := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "<html>hello</html>") }))
+	strange := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_,
+			_ = io.WriteString(w, "<html>hello</html>")
+	}))
 	t.Cleanup(strange.Close)
 	encrypted := pages(t, httptest.NewTLSServer, nil)
 	authority := string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: encrypted.Certificate().Raw}))
@@ -122,22 +127,30 @@ func TestChartOfARepository(t *testing.T) {
 		registries Registries
 		want       string
 	}{
-		"a version":                  {RepositoryChart{Repository: plain.URL, Name: "page", Version: "1.0.0"}, nil, ""},
-		"a version with a build":     {RepositoryChart{Repository: plain.URL + "/", Name: "page", Version: "1.1.0+build"}, nil, ""},
-		"with a password":            {RepositoryChart{Repository: guarded.URL, Name: "page", Version: "1.0.0"}, known, ""},
-		"with an authority":          {RepositoryChart{Repository: encrypted.URL, Name: "page", Version: "1.0.0"}, known, ""},
-		"without a password":         {RepositoryChart{Repository: guarded.URL, Name: "page", Version: "1.0.0"}, nil, "401 Unauthorized. Set username and password, or token, in a block registry"},
-		"with a wrong password":      {RepositoryChart{Repository: guarded.URL, Name: "page", Version: "1.0.0"}, Registries{{URL: guarded.URL, Username: "me", Password: "wrong-one"}}, "401 Unauthorized"},
-		"without an authority":       {RepositoryChart{Repository: encrypted.URL, Name: "page", Version: "1.0.0"}, nil, "certificate signed by unknown authority"},
-		"a version that is not":      {RepositoryChart{Repository: plain.URL, Name: "page", Version: "2.0.0"}, nil, "does not have this version; it has: 1.1.0+build, 1.0.0"},
-		"a chart that is not":        {RepositoryChart{Repository: plain.URL, Name: "book", Version: "1.0.0"}, nil, "has no such chart; it has: page"},
-		"a wrong digest":             {RepositoryChart{Repository: other.URL, Name: "page", Version: "1.0.0"}, nil, "does not match the index of the repository"},
+		"a version":              {RepositoryChart{Repository: plain.URL, Name: "page", Version: "1.0.0"}, nil, ""},
+		"a version with a build": {RepositoryChart{Repository: plain.URL + "/", Name: "page", Version: "1.1.0+build"}, nil, ""},
+		"with a password":        {RepositoryChart{Repository: guarded.URL, Name: "page", Version: "1.0.0"}, known, ""},
+		"with an authority":      {RepositoryChart{Repository: encrypted.URL, Name: "page", Version: "1.0.0"}, known, ""},
+		"without a password": {RepositoryChart{Repository: guarded.URL, Name: "page", Version: "1.0.0"}, nil,
+			"401 Unauthorized. Set username and password, or token, in a block registry"},
+		"with a wrong password": {RepositoryChart{Repository: guarded.URL, Name: "page", Version: "1.0.0"},
+			Registries{{URL: guarded.URL, Username: "me", Password: "wrong-one"}}, "401 Unauthorized"},
+		"without an authority": {RepositoryChart{Repository: encrypted.URL, Name: "page", Version: "1.0.0"}, nil,
+			"certificate signed by unknown authority"},
+		"a version that is not": {RepositoryChart{Repository: plain.URL, Name: "page", Version: "2.0.0"}, nil,
+			"does not have this version; it has: 1.1.0+build, 1.0.0"},
+		"a chart that is not": {RepositoryChart{Repository: plain.URL, Name: "book", Version: "1.0.0"}, nil,
+			"has no such chart; it has: page"},
+		"a wrong digest": {RepositoryChart{Repository: other.URL, Name: "page", Version: "1.0.0"}, nil,
+			"does not match the index of the repository"},
 		"a download that breaks off": {RepositoryChart{Repository: broken.URL, Name: "page", Version: "1.0.0"}, nil, "ended after 10 bytes"},
-		"no index":                   {RepositoryChart{Repository: strange.URL, Name: "page", Version: "1.0.0"}, nil, "is not the index of a Helm repository"},
-		"an index with gaps":         {RepositoryChart{Repository: gaps, Name: "page", Version: "1.0.0"}, nil, "does not have this version; it has: none"},
-		"nobody there":               {RepositoryChart{Repository: "http://127.0.0.1:1", Name: "page", Version: "1.0.0"}, nil, "connection refused"},
-		"no answer":                  {RepositoryChart{Repository: silent, Name: "page", Version: "1.0.0"}, nil, "deadline exceeded"},
-		"no URL":                     {RepositoryChart{Repository: "ftp://x", Name: "page", Version: "1.0.0"}, nil, "unsupported protocol"},
+		"no index": {RepositoryChart{Repository: strange.URL, Name: "page", Version: "1.0.0"}, nil,
+			"is not the index of a Helm repository"},
+		"an index with gaps": {RepositoryChart{Repository: gaps, Name: "page", Version: "1.0.0"}, nil,
+			"does not have this version; it has: none"},
+		"nobody there": {RepositoryChart{Repository: "http://127.0.0.1:1", Name: "page", Version: "1.0.0"}, nil, "connection refused"},
+		"no answer":    {RepositoryChart{Repository: silent, Name: "page", Version: "1.0.0"}, nil, "deadline exceeded"},
+		"no URL":       {RepositoryChart{Repository: "ftp://x", Name: "page", Version: "1.0.0"}, nil, "unsupported protocol"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
@@ -195,7 +208,9 @@ func TestChartWithAClientCertificate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	template := &x509.Certificate{SerialNumber: big.NewInt(1), NotAfter: time.Now().Add(time.Hour), ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}
+	template := &x509.Certificate{
+		SerialNumber: big.NewInt(1), NotAfter: time.Now().Add(time.Hour), ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth},
+	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, &private.PublicKey, private)
 	if err != nil {
 		t.Fatal(err)
@@ -211,9 +226,13 @@ func TestChartWithAClientCertificate(t *testing.T) {
 		server.StartTLS()
 		return server
 	}, nil)
-	chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: server.URL, Insecure: true}}}}
+	chart := RepositoryChart{
+		Repository: server.URL, Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: server.URL, Insecure: true}}},
+	}
 	expectChart(t.Context(), t, chart, "certificate required")
-	chart.Access.Registries[0].ClientCertificate, chart.Access.Registries[0].ClientKey = certificate, string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key}))
+	chart.Access.Registries[0].ClientCertificate, chart.Access.Registries[0].ClientKey = certificate, string(pem.EncodeToMemory(&pem.Block{
+		Type: "PRIVATE KEY", Bytes: key,
+	}))
 	expectChart(t.Context(), t, chart, "")
 }
 
@@ -230,7 +249,11 @@ func TestCredentialsStayWithTheirHost(t *testing.T) {
 			index := "apiVersion: v1\nentries:\n  page:\n  - {name: page, version: 1.0.0, urls: [" + elsewhere.URL + "/page.tgz]}\n"
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, index) }))
 			t.Cleanup(server.Close)
-			chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: server.URL, Username: "me", Password: "a-password", PassCredentials: pass}}}}
+			chart := RepositoryChart{
+				Repository: server.URL, Name: "page", Version: "1.0.0", Access: Downloader{
+					Registries: Registries{{URL: server.URL, Username: "me", Password: "a-password", PassCredentials: pass}},
+				},
+			}
 			expectChart(t.Context(), t, chart, "404 Not Found")
 			if seen != pass {
 				t.Errorf("the other host saw credentials: %v", seen)
@@ -257,20 +280,28 @@ func TestChartOfARegistry(t *testing.T) {
 		chart RepositoryChart
 		want  string
 	}{
-		"a version":              {RepositoryChart{Repository: at(open), Name: "page", Version: "1.0.0", Access: Downloader{Registries: plain}}, ""},
-		"a version with a build": {RepositoryChart{Repository: at(open), Name: "page", Version: "1.1.0+build", Access: Downloader{Registries: plain}}, ""},
-		"with a password":        {RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Downloader{Registries: plain}}, ""},
-		"without a password":     {RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true}}}}, "401 Unauthorized. Set username"},
+		"a version": {RepositoryChart{Repository: at(open), Name: "page", Version: "1.0.0", Access: Downloader{Registries: plain}}, ""},
+		"a version with a build": {RepositoryChart{Repository: at(open), Name: "page", Version: "1.1.0+build",
+			Access: Downloader{Registries: plain}}, ""},
+		"with a password": {RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0",
+			Access: Downloader{Registries: plain}}, ""},
+		"without a password": {RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0",
+			Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true}}}}, "401 Unauthorized. Set username"},
 		"with a wrong password": {
-			RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized",
+			RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0",
+				Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized",
 		},
 		"with a password and a token": {
-			RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0", Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true, Username: "me", Password: "a-password", Token: "a-token"}}}}, "both username and token",
+			RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0",
+				Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true, Username: "me", Password: "a-password",
+					Token: "a-token"}}}}, "both username and token",
 		},
-		"a version that is not": {RepositoryChart{Repository: at(open), Name: "page", Version: "2.0.0", Access: Downloader{Registries: plain}}, "does not have this version; it has: 1.0.0, 1.1.0_build"},
-		"a chart that is not":   {RepositoryChart{Repository: at(open), Name: "book", Version: "1.0.0", Access: Downloader{Registries: plain}}, "has no such repository"},
-		"without TLS":           {RepositoryChart{Repository: at(open), Name: "page", Version: "1.0.0"}, "does not use TLS"},
-		"no reference":          {RepositoryChart{Repository: "oci://UPPER CASE", Name: "page", Version: "1.0.0"}, "not a valid OCI reference"},
+		"a version that is not": {RepositoryChart{Repository: at(open), Name: "page", Version: "2.0.0", Access: Downloader{Registries: plain}},
+			"does not have this version; it has: 1.0.0, 1.1.0_build"},
+		"a chart that is not": {RepositoryChart{Repository: at(open), Name: "book", Version: "1.0.0", Access: Downloader{Registries: plain}},
+			"has no such repository"},
+		"without TLS":  {RepositoryChart{Repository: at(open), Name: "page", Version: "1.0.0"}, "does not use TLS"},
+		"no reference": {RepositoryChart{Repository: "oci://UPPER CASE", Name: "page", Version: "1.0.0"}, "not a valid OCI reference"},
 	} {
 		t.Run(name, func(t *testing.T) { expectChart(t.Context(), t, test.chart, test.want) })
 	}
@@ -280,7 +311,8 @@ func TestChartOfARegistry(t *testing.T) {
 func push(t *testing.T, repository, version string) {
 	t.Helper()
 	_, content := packaged(t, page(version))
-	client, err := helmregistry.NewClient(helmregistry.ClientOptPlainHTTP(), helmregistry.ClientOptWriter(io.Discard), helmregistry.ClientOptBasicAuthAllHosts("me", "a-password"))
+	client, err := helmregistry.NewClient(helmregistry.ClientOptPlainHTTP(), helmregistry.ClientOptWriter(io.Discard),
+		helmregistry.ClientOptBasicAuthAllHosts("me", "a-password"))
 	if err != nil {
 		t.Fatal(err)
 	}

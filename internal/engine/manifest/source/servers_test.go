@@ -85,7 +85,8 @@ func TestTokensAreKept(t *testing.T) {
 	tagged(t, address+"/app", known, "a", "1.0.0")
 	tokens.Clear()
 	logins.Store(0)
-	if _, err := (OCI{URL: address + "/app", Version: "1.x", Access: Downloader{Registries: known}}).Load(t.Context()); err != nil || logins.Load() != 1 {
+	if _, err := (OCI{URL: address + "/app", Version: "1.x", Access: Downloader{Registries: known}}).Load(t.Context()); err != nil ||
+		logins.Load() != 1 {
 		t.Errorf("%d logins, %v", logins.Load(), err)
 	}
 }

@@ -21,7 +21,9 @@ type Awaited struct {
 
 // ReadAwaited reads the objects that the component only waits for (reconcile policy never). The
 // plan warns about those that are not ready, and about those that differ from their manifests.
-func ReadAwaited(ctx context.Context, s *session.Access, c component.Component, rendered *desired.Rendered, nothingToDo bool) (found Awaited, err error) {
+func ReadAwaited(
+	ctx context.Context, s *session.Access, c component.Component, rendered *desired.Rendered, nothingToDo bool,
+) (found Awaited, err error) {
 	wants, unserved, err := observe.Resolve(ctx, s, c, rendered.Awaited)
 	if err != nil {
 		return found, err

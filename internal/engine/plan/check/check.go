@@ -85,7 +85,8 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	r := Result{ChangeSet: found.ChangeSet, Unwanted: unwanted.deleted, Named: slices.Concat(named, purgedNew(req, found.Changes)), AbsentNamespaces: found.absent}
+	r := Result{ChangeSet: found.ChangeSet, Unwanted: unwanted.deleted, Named: slices.Concat(named, purgedNew(req, found.Changes)),
+		AbsentNamespaces: found.absent}
 	r.Removals = removalsOf(s, p, r.Changes, found.live)
 	SpareUnnamed(r.Removals, found.live, named)
 	unread := func(removal *record.Removal) bool { return found.unreadable[removal.Item.ID.GroupKind()] != nil }
@@ -93,14 +94,16 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 		return found.live[removal.Item.ID] == nil && !unread(removal) && !removal.Item.Patch
 	})
 	r.AdoptionWarnings = notice.Warnings(name, append(notice.Adoptions(found.notices), notice.Spared(existing)...))
-	problems := slices.Concat(found.problems, unwanted.problems, checkLosses(k.Peers.Moves, p.Baseline.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply))
+	problems := slices.Concat(found.problems, unwanted.problems,
+		checkLosses(k.Peers.Moves, p.Baseline.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply))
 	leaving := slices.Concat(r.Removals, RemovalsOf(r.Unwanted))
 	guard := safeguard.NewSafeguard(s, k.Peers, p.Baseline.Owner, p.Component, leaving)
 	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named, purgedNew(req, r.Changes))...)
 	problems = append(problems, guard.Check(ctx, leaving), guard.CheckRecreated(ctx, r.Changes))
 
 	notices := slices.Concat(found.notices, notice.Shared(r.Changes), notice.Unchecked(r.Changes), notice.Server(s, r.Changes, heard),
-		notice.Unstable(p.Desired, p.Planned, p.Baseline.Record), notice.Renewed(p.Desired, p.Baseline.Record), notice.GeneratedFields(p.Desired), notice.Source(p.Desired.Rendered),
+		notice.Unstable(p.Desired, p.Planned, p.Baseline.Record), notice.Renewed(p.Desired, p.Baseline.Record), notice.GeneratedFields(p.Desired),
+		notice.Source(p.Desired.Rendered),
 		notice.KeptInState(p), req.Awaited.Notices, notice.KeepsRunning(p.Desired), checkRestores(ctx, s, p, r.Removals))
 	r.Warnings = slices.Concat(notice.TakeoverWarning(p), notice.LooseWarning(p.Component), notice.Warnings(name, notices),
 		notice.LookupWarnings(k.Peers.Moves, name, p.Baseline.Owner, r.Changes, p.Desired.Rendered.Missed))

@@ -53,7 +53,9 @@ func TestCreateOverARecord(t *testing.T) {
 		"the create replaces it":         {rec: &record.Record{Installed: true, Phase: record.Ready}, disposition: replacements.Replaced},
 		"it was never ready":             {rec: &record.Record{Phase: record.Processing}, warning: "nothing is destroyed"},
 		"its deletion did not finish":    {rec: &record.Record{Installed: true, Phase: record.Deleting}, warning: "will be resumed"},
-		"it has applied other objects":   {rec: &record.Record{Inventory: []record.Item{{Key: "Pod/n/former", Planned: "{}"}}}, warning: "Pod/n/former"},
+		"it has applied other objects": {
+			rec: &record.Record{Inventory: []record.Item{{Key: "Pod/n/former", Planned: "{}"}}}, warning: "Pod/n/former",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var p preview.Preview
@@ -75,8 +77,10 @@ func TestOrderOfOwnObjects(t *testing.T) {
 		"a later wave":                     {a: component.Policies{DependsOn: onB, ApplyOrder: 1, DeleteOrder: -1}},
 		"a cycle":                          {component.Policies{DependsOn: onB}, component.Policies{DependsOn: onA}, "Pod/a -> Pod/b -> Pod/a"},
 		"an object that depends on itself": {a: component.Policies{DependsOn: onA}, want: "Pod/a -> Pod/a"},
-		"applied too early":                {a: component.Policies{DependsOn: onB, ApplyOrder: -1}, want: "its apply-order -1 is lower than that of Pod/b (0), which it depends on"},
-		"deleted too late":                 {a: component.Policies{DependsOn: onB, DeleteOrder: 1}, want: "its delete-order 1 is higher"},
+		"applied too early": {
+			a: component.Policies{DependsOn: onB, ApplyOrder: -1}, want: "its apply-order -1 is lower than that of Pod/b (0), which it depends on",
+		},
+		"deleted too late": {a: component.Policies{DependsOn: onB, DeleteOrder: 1}, want: "its delete-order 1 is higher"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			problems, err := checkDependsOn(t.Context(), nil, nil, &decide.ChangeSet{Changes: []*decide.Change{
@@ -97,9 +101,13 @@ func TestAnApplyAdoptsOnlyWhatWasApproved(t *testing.T) {
 		want    string
 	}{
 		"the plan has announced the adoption": {options: Options{Apply: true, Approved: map[string]string{"a": "adopted (1)"}}},
-		"the plan has announced a create":     {options: Options{Apply: true, Approved: map[string]string{"a": "created (1)"}}, want: "did not exist when the plan was created"},
-		"the plan has shown it as ours":       {options: Options{Apply: true}, shown: "{}", want: "belonged to the component when the plan was created"},
-		"a new plan may adopt it":             {shown: "{}"},
+		"the plan has announced a create": {
+			options: Options{Apply: true, Approved: map[string]string{"a": "created (1)"}}, want: "did not exist when the plan was created",
+		},
+		"the plan has shown it as ours": {
+			options: Options{Apply: true}, shown: "{}", want: "belonged to the component when the plan was created",
+		},
+		"a new plan may adopt it": {shown: "{}"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := &owners{Checker: checker(), options: c.options}
@@ -123,9 +131,12 @@ func TestRefusedDryRuns(t *testing.T) {
 	}{
 		"an invalid object":           {answer: invalid, refusal: "is invalid"},
 		"its type changes in the run": {answer: invalid, typeChanges: true, unchecked: "its CRD changes"},
-		"a permission may still come": {answer: apierrors.NewForbidden(schema.GroupResource{Resource: "widgets"}, "w", errors.New(`User "u" cannot patch resource "widgets"`)), unchecked: "cannot patch"},
-		"a kind may still come":       {answer: &cluster.NotServedError{}, unchecked: "not served yet"},
-		"bad credentials":             {answer: apierrors.NewUnauthorized("expired"), refusal: "expired"},
+		"a permission may still come": {
+			answer:    apierrors.NewForbidden(schema.GroupResource{Resource: "widgets"}, "w", errors.New(`User "u" cannot patch resource "widgets"`)),
+			unchecked: "cannot patch",
+		},
+		"a kind may still come": {answer: &cluster.NotServedError{}, unchecked: "not served yet"},
+		"bad credentials":       {answer: apierrors.NewUnauthorized("expired"), refusal: "expired"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			k, change := checker(), &decide.Change{Want: &component.Want{ID: id}}
@@ -150,10 +161,14 @@ func TestCreateOverACompleteComponent(t *testing.T) {
 	}{
 		"a plan cannot tell whose it is":        {warning: "so the apply will fail"},
 		"a rename to its name is refused early": {options: Options{Replaces: &record.Private{}}, refusal: "already in the cluster"},
-		"another resource manages it":           {disposition: replacements.Managed, adoption: component.AdoptAlways, before: replacing, refusal: "add a moved block"},
-		"the plan on this machine replaced it":  {options: Options{Apply: true}, before: replacing},
-		"the configuration consents":            {options: Options{Apply: true}, adoption: component.AdoptAlways, warning: "will be taken over"},
-		"its create was killed":                 {options: Options{Apply: true}, before: func(hints *hint.Folder) { hints.Create("1") }, warning: "will be resumed"},
+		"another resource manages it": {
+			disposition: replacements.Managed, adoption: component.AdoptAlways, before: replacing, refusal: "add a moved block",
+		},
+		"the plan on this machine replaced it": {options: Options{Apply: true}, before: replacing},
+		"the configuration consents":           {options: Options{Apply: true}, adoption: component.AdoptAlways, warning: "will be taken over"},
+		"its create was killed": {
+			options: Options{Apply: true}, before: func(hints *hint.Folder) { hints.Create("1") }, warning: "will be resumed",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			k, cache := checker(), t.TempDir()
@@ -161,7 +176,8 @@ func TestCreateOverACompleteComponent(t *testing.T) {
 				c.before(hint.OpenFor(cache, "state"))
 			}
 			var p preview.Preview
-			p.Baseline.Owner, p.Baseline.Record, p.Component.Defaults.Adoption = owner, &record.Record{OwnerID: owner.ID, Instance: "1", Installed: true}, c.adoption
+			p.Baseline.Owner, p.Baseline.Record, p.Component.Defaults.Adoption = owner,
+				&record.Record{OwnerID: owner.ID, Instance: "1", Installed: true}, c.adoption
 			warnings, err := k.Existing(p, c.options, c.disposition)
 			wantText(t, append(warnings, fault.Warning{})[0].Title, c.warning)
 			wantText(t, textOf(err), c.refusal)

@@ -25,7 +25,9 @@ func (k Checker) RefuseCycle(ctx context.Context, p preview.Preview) error {
 
 // Dependencies returns a warning about the dependencies that are not ready, because the apply
 // will wait for them.
-func Dependencies(ctx context.Context, s *session.Access, c component.Component, needs []component.Identity) (warnings []fault.Warning, err error) {
+func Dependencies(
+	ctx context.Context, s *session.Access, c component.Component, needs []component.Identity,
+) (warnings []fault.Warning, err error) {
 	if len(needs) == 0 {
 		return nil, nil
 	}
@@ -39,7 +41,8 @@ func Dependencies(ctx context.Context, s *session.Access, c component.Component,
 		}
 		warnings = append(warnings, fault.Warning{
 			Title: fmt.Sprintf("Component %s will wait for %s", c, fault.Counted(len(lines), "dependency", "dependencies")),
-			Lines: append(lines, fmt.Sprintf(" The apply starts when they are ready, and fails if that takes longer than ready_timeout (%s).", fault.ShortDuration(c.ReadyTimeout))),
+			Lines: append(lines, fmt.Sprintf(" The apply starts when they are ready, and fails if that takes longer than ready_timeout (%s).",
+				fault.ShortDuration(c.ReadyTimeout))),
 		})
 	}
 	return warnings, nil

@@ -65,16 +65,20 @@ func contradiction(change, needed *decide.Change) error {
 	case needed == nil:
 		return nil
 	case change.Policies.ApplyOrder < needed.Policies.ApplyOrder:
-		return fmt.Errorf("its apply-order %d is lower than that of %s (%d), which it depends on", change.Policies.ApplyOrder, needed.ID, needed.Policies.ApplyOrder)
+		return fmt.Errorf("its apply-order %d is lower than that of %s (%d), which it depends on", change.Policies.ApplyOrder, needed.ID,
+			needed.Policies.ApplyOrder)
 	case change.Policies.DeleteOrder > needed.Policies.DeleteOrder:
-		return fmt.Errorf("its delete-order %d is higher than that of %s (%d), which it depends on", change.Policies.DeleteOrder, needed.ID, needed.Policies.DeleteOrder)
+		return fmt.Errorf("its delete-order %d is higher than that of %s (%d), which it depends on", change.Policies.DeleteOrder, needed.ID,
+			needed.Policies.DeleteOrder)
 	}
 	return nil
 }
 
 // awaitOther adds an object to the plan that does not belong to the component, but that an object of the
 // component depends on. It returns a problem if that object does not exist.
-func awaitOther(ctx context.Context, s *session.Access, rendered *desired.Rendered, set *decide.ChangeSet, change *decide.Change, id object.ID) (problem, err error) {
+func awaitOther(
+	ctx context.Context, s *session.Access, rendered *desired.Rendered, set *decide.ChangeSet, change *decide.Change, id object.ID,
+) (problem, err error) {
 	if i := slices.IndexFunc(set.Awaited, func(c *decide.Change) bool { return c.ID == id }); i >= 0 {
 		awaited, want := *set.Awaited[i], *set.Awaited[i].Want
 		want.Policies.ApplyOrder = min(want.Policies.ApplyOrder, change.Policies.ApplyOrder)
@@ -104,7 +108,9 @@ func awaitOther(ctx context.Context, s *session.Access, rendered *desired.Render
 	obj.SetNamespace(id.Namespace)
 	obj.SetName(id.Name)
 	set.Awaited = append(set.Awaited, &decide.Change{Action: decide.Await, Want: &component.Want{
-		Key: id.String(), ID: id, Type: served, Object: obj, Origin: change.Origin, Policies: component.Policies{ApplyOrder: change.Policies.ApplyOrder},
+		Key: id.String(), ID: id, Type: served, Object: obj, Origin: change.Origin, Policies: component.Policies{
+			ApplyOrder: change.Policies.ApplyOrder,
+		},
 	}})
 	return nil, nil
 }

@@ -134,7 +134,8 @@ func (t dryRunner) bringsNamespace(name string) bool {
 // what the change was tried: the UID of the live object, the namespace that was used instead of
 // the own one, or nothing for a plain create.
 func (t dryRunner) dryRunKey(change *decide.Change, target string) string {
-	return t.passed.Key(t.base.ClusterID, t.access.Account.User(), t.base.Owner.ID, target, change.ID.String(), change.Object.GetAPIVersion(), change.Content+change.Created)
+	return t.passed.Key(t.base.ClusterID, t.access.Account.User(), t.base.Owner.ID, target, change.ID.String(), change.Object.GetAPIVersion(),
+		change.Content+change.Created)
 }
 
 // tryCreate lets the API server try to create an object that the component does not have. It
@@ -220,13 +221,15 @@ func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situati
 	if err != nil {
 		return nil, err
 	}
-	effects = slices.Concat(effects, claims, notice.Staying(t.access, change, found.Staying), notice.Restart(change, t.restarts[change.Key], found.Pods))
+	effects = slices.Concat(effects, claims, notice.Staying(t.access, change, found.Staying),
+		notice.Restart(change, t.restarts[change.Key], found.Pods))
 	reset, err := notice.FieldsReset(ctx, t.access, t.base.Record, change)
 	if err == nil && passed && len(effects) == 0 && !change.Immutable && !cluster.WasWarned(ctx, change.ID) {
 		t.dryRunPassed(change)
 	}
 	return slices.Concat(
-		notice.Resumed(t.access, change), notice.Adoption(ctx, t.access, t.base.Record, change, predicted, situation.Ownership, false), effects, reset,
+		notice.Resumed(t.access, change), notice.Adoption(ctx, t.access, t.base.Record, change, predicted, situation.Ownership, false),
+		effects, reset,
 		notice.FieldsLost(ctx, t.access, change), notice.Recreated(change, situation),
 	), err
 }

@@ -21,7 +21,8 @@ import (
 func (k Checker) Existing(p preview.Preview, options Options, disposition replacements.Disposition) ([]fault.Warning, error) {
 	rec := p.Baseline.Record
 	switch {
-	case rec == nil, disposition == replacements.Replaced, p.Baseline.Prior != nil && (!p.Baseline.Moved() || rec.Instance == p.Baseline.Prior.Private.Instance):
+	case rec == nil, disposition == replacements.Replaced, p.Baseline.Prior != nil &&
+		(!p.Baseline.Moved() || rec.Instance == p.Baseline.Prior.Private.Instance):
 		return nil, nil
 	case disposition == replacements.Managed:
 		return nil, ExistsError(p.Component, rec)
@@ -34,7 +35,8 @@ func (k Checker) Existing(p preview.Preview, options Options, disposition replac
 	case p.Component.Defaults.Adoption == component.AdoptAlways:
 		return []fault.Warning{{
 			Title: fmt.Sprintf("The existing component %s will be taken over", p.Component),
-			Lines: []string{" " + describe(p.Component, rec), ` adoption_policy = "Always" allows that. The apply prunes its other objects, unless they contain data.`},
+			Lines: []string{" " + describe(p.Component, rec),
+				` adoption_policy = "Always" allows that. The apply prunes its other objects, unless they contain data.`},
 		}}, nil
 	case options.Apply, options.Replaces != nil:
 		return nil, ExistsError(p.Component, rec)
@@ -61,7 +63,8 @@ func ExistsError(c component.Component, rec *record.Record) error {
 }
 
 func describe(c component.Component, rec *record.Record) string {
-	return fmt.Sprintf("Component %s is already in the cluster (revision %d, %s).", c, rec.Revision, fault.Counted(len(rec.Inventory), "object", "objects"))
+	return fmt.Sprintf("Component %s is already in the cluster (revision %d, %s).", c, rec.Revision,
+		fault.Counted(len(rec.Inventory), "object", "objects"))
 }
 
 func existsAdvice(c component.Component) string {
@@ -78,7 +81,8 @@ func meetsComplete(base record.Baseline) bool {
 // resumption returns the warning that the create resumes an unfinished installation.
 func resumption(p preview.Preview) fault.Warning {
 	rec := p.Baseline.Record
-	lines := []string{fmt.Sprintf(" Its last status was %s (%s), recorded %s%s.", rec.Phase, rec.Reason, rec.Updated.Format("2006-01-02 15:04:05 MST"), record.HeldBy(rec))}
+	lines := []string{fmt.Sprintf(" Its last status was %s (%s), recorded %s%s.", rec.Phase, rec.Reason,
+		rec.Updated.Format("2006-01-02 15:04:05 MST"), record.HeldBy(rec))}
 	if record.IsComplete(rec) {
 		lines = append(lines, " The installation was complete, but its process ended before Terraform could save that in its state.")
 	}

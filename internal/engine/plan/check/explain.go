@@ -41,11 +41,13 @@ func explain(problem error, change *decide.Change, changes []*decide.Change, liv
 		if comesBefore(other, change) {
 			return &other.ID
 		}
-		rejected.Advice = fmt.Sprintf("The refusal concerns %s, which the apply does not write first. Give that object a lower apply-order.", other.ID)
+		rejected.Advice = fmt.Sprintf("The refusal concerns %s, which the apply does not write first. "+
+			"Give that object a lower apply-order.", other.ID)
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(leaving), object.ID.Compare) {
 		if isAbout(refusal, change, id, leaving[id]) {
-			rejected.Advice = fmt.Sprintf("The refusal concerns %s, which the apply deletes only at its end. Remove that object in an apply of its own first.", id)
+			rejected.Advice = fmt.Sprintf("The refusal concerns %s, which the apply deletes only at its end. "+
+				"Remove that object in an apply of its own first.", id)
 		}
 	}
 	return nil

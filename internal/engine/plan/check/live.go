@@ -17,7 +17,9 @@ import (
 
 // observeComponent lists the live objects of the component. For a component that was never applied
 // it makes no request: the dry-run will show which objects exist.
-func observeComponent(ctx context.Context, s *session.Access, base record.Baseline, wants []*component.Want) (observe.LiveObjects, observe.Unreadable, error) {
+func observeComponent(
+	ctx context.Context, s *session.Access, base record.Baseline, wants []*component.Want,
+) (observe.LiveObjects, observe.Unreadable, error) {
 	if base.Record == nil && base.Prior == nil {
 		return observe.LiveObjects{}, observe.Unreadable{}, nil
 	}
@@ -53,7 +55,10 @@ func changesOf(p preview.Preview, wants []*component.Want, live observe.LiveObje
 	changes := make([]*decide.Change, len(wants))
 	for i, want := range wants {
 		drifted := p.Baseline.Prior != nil && p.Baseline.Prior.Objects[want.Key] != p.Planned.Objects[want.Key] && !unchanged[want.Key]
-		changes[i] = &decide.Change{Want: want, Live: live[want.ID], Recorded: recorded[want.ID], Drifted: drifted || preview.CompletesTakeover(want, remembered[want.Key]), Privacy: p.Component.Privacy(want.Key)}
+		changes[i] = &decide.Change{
+			Want: want, Live: live[want.ID], Recorded: recorded[want.ID], Drifted: drifted || preview.CompletesTakeover(want, remembered[want.Key]),
+			Privacy: p.Component.Privacy(want.Key),
+		}
 		if changes[i].Rerun = p.Planned.Hooks.Written[want.Key]; changes[i].IsIdle() {
 			changes[i].Action = decide.Keep
 		}

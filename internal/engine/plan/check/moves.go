@@ -76,7 +76,8 @@ func (o *owners) checkCreate(change *decide.Change) error {
 		return nil
 	}
 	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Two components contain the same object",
-		Err: fmt.Errorf("component %s creates it in the same run", moves.ComponentOf(first)), Advice: "Remove the object from one of the two components."}
+		Err:    fmt.Errorf("component %s creates it in the same run", moves.ComponentOf(first)),
+		Advice: "Remove the object from one of the two components."}
 }
 
 // moveError returns the error of an object that moves between two components without an order. It
@@ -86,7 +87,8 @@ func moveError(id object.ID, by moves.Loss, getter string) error {
 	problem := &fault.ObjectError{ID: id, Title: "Moved object would be deleted",
 		Err: fmt.Errorf("it moves from component %s to component %s, and nothing ensures that component %s is applied first", from, to, to)}
 	if by.Destroyed {
-		problem.Advice = fmt.Sprintf("This run destroys component %s. To keep the object, first apply delete_policy = \"Orphan\" to that component, and then destroy it.", from)
+		problem.Advice = fmt.Sprintf("This run destroys component %s. To keep the object, first apply delete_policy = \"Orphan\" to that "+
+			"component, and then destroy it.", from)
 		return problem
 	}
 	problem.Advice = fmt.Sprintf("In the resource of component %s, add the resource of component %s to depends_on. "+

@@ -32,7 +32,9 @@ type objectChecker struct {
 
 // checkAll sets the actions of the changes, and returns the problems of single objects. open are the
 // keys of the objects whose content is known only at apply.
-func (x objectChecker) checkAll(ctx context.Context, changes []*decide.Change, unserved map[object.ID]*cluster.NotServedError, open map[string]bool, done map[object.ID]bool) (_ []notice.Notice, problems []error, _ error) {
+func (x objectChecker) checkAll(
+	ctx context.Context, changes []*decide.Change, unserved map[object.ID]*cluster.NotServedError, open map[string]bool, done map[object.ID]bool,
+) (_ []notice.Notice, problems []error, _ error) {
 	problems = make([]error, len(changes))
 	found := make([][]notice.Notice, len(changes))
 	// Types come first: a changed type decides which instances are valid.
@@ -70,7 +72,9 @@ func (x objectChecker) checkAll(ctx context.Context, changes []*decide.Change, u
 }
 
 // check chooses the check for one object. notServed is nil if the cluster has its type.
-func (x objectChecker) check(ctx context.Context, change *decide.Change, notServed *cluster.NotServedError, open bool) ([]notice.Notice, error) {
+func (x objectChecker) check(
+	ctx context.Context, change *decide.Change, notServed *cluster.NotServedError, open bool,
+) ([]notice.Notice, error) {
 	switch {
 	case x.switchesPatch(change):
 		return nil, switchError(change)

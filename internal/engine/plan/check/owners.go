@@ -49,7 +49,8 @@ func (o *owners) decideExisting(ctx context.Context, change *decide.Change) (dec
 	}
 	situation := o.Situation(o.Access, change, ownership)
 	change.Action = decide.On(situation)
-	change.Inherited = replaced || ownership == component.Foreign && o.Prior == nil && o.Hints.Replaces(o.Owner.ID, o.Access.Marks().OwnerOf(change.Live).ID)
+	change.Inherited = replaced || ownership == component.Foreign && o.Prior == nil &&
+		o.Hints.Replaces(o.Owner.ID, o.Access.Marks().OwnerOf(change.Live).ID)
 	if change.Inherited && ownership == component.Foreign {
 		change.Action = decide.Adopt
 	}

@@ -119,8 +119,9 @@ func (x objectChecker) checkRivals(change *decide.Change, asked *fieldpath.Set) 
 		}
 		if both := patch.Overlap(asked, rivals[owner]); !both.Empty() && !x.replaces(strings.TrimSuffix(x.owners.Owner.ID, own)+owner) {
 			return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Two components set the same field",
-				Err:    fmt.Errorf("component %s also sets %s", owner, fault.Listed(display.ViewOf(x.access.Marks(), change).Names(both, change.Object))),
-				Advice: "Remove the field from one of the two components. To move it, apply its removal first. A component with patches cannot be renamed with create_before_destroy."}
+				Err: fmt.Errorf("component %s also sets %s", owner, fault.Listed(display.ViewOf(x.access.Marks(), change).Names(both, change.Object))),
+				Advice: "Remove the field from one of the two components. To move it, apply its removal first. " +
+					"A component with patches cannot be renamed with create_before_destroy."}
 		}
 	}
 	return nil
@@ -172,9 +173,10 @@ func (x objectChecker) switchesPatch(change *decide.Change) bool {
 		return change.Recorded.Patch != change.IsPatch()
 	}
 	// Private state has the answer if the record is lost.
-	return x.owners.Prior != nil && x.owners.Record == nil && slices.ContainsFunc(x.owners.Prior.Private.Inventory, func(item record.PrivateItem) bool {
-		return item.Key == change.Key && item.Patch != change.IsPatch()
-	})
+	return x.owners.Prior != nil && x.owners.Record == nil &&
+		slices.ContainsFunc(x.owners.Prior.Private.Inventory, func(item record.PrivateItem) bool {
+			return item.Key == change.Key && item.Patch != change.IsPatch()
+		})
 }
 
 // switchError refuses such a change. The component would own, and later delete, an object of others, or
@@ -199,7 +201,10 @@ func checkRestores(ctx context.Context, s *session.Access, p preview.Preview, re
 			continue
 		}
 		prepared, live, err := send.PrepareRemoval(ctx, s, p.Baseline.Owner, removal)
-		change := &decide.Change{Want: &component.Want{Key: removal.Item.Key, ID: removal.Item.ID}, Live: live, Recorded: &removal.Item, Privacy: p.Component.Privacy(removal.Item.Key)}
+		change := &decide.Change{
+			Want: &component.Want{Key: removal.Item.Key, ID: removal.Item.ID}, Live: live, Recorded: &removal.Item,
+			Privacy: p.Component.Privacy(removal.Item.Key),
+		}
 		if err == nil && live != nil {
 			var predicted *unstructured.Unstructured
 			if predicted, err = prepared.Try(ctx); err == nil {

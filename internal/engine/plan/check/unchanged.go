@@ -24,7 +24,8 @@ func (t dryRunner) writesNothing(change *decide.Change, predicted *unstructured.
 	if change.Policies.Reconcile == component.ReconcileOnObjectOrComponentChange {
 		return false
 	}
-	if change.Action != decide.Update || change.Live.GetDeletionTimestamp() != nil || !change.Policies.Update.IsServerSide() || len(send.ManagersToTakeOver(t.access, change)) > 0 {
+	if change.Action != decide.Update || change.Live.GetDeletionTimestamp() != nil || !change.Policies.Update.IsServerSide() ||
+		len(send.ManagersToTakeOver(t.access, change)) > 0 {
 		return false
 	}
 	if _, marked := t.access.Marks().StoppedAt(change.Live); marked && !change.Stopped {

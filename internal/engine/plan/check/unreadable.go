@@ -23,7 +23,9 @@ import (
 const checkLimit = 45 * time.Second
 
 // ifReadable checks an object, or leaves that to the apply if its type cannot be read now.
-func (x objectChecker) ifReadable(ctx context.Context, change *decide.Change, check func(context.Context, *decide.Change) ([]notice.Notice, error)) (notices []notice.Notice, _ error) {
+func (x objectChecker) ifReadable(
+	ctx context.Context, change *decide.Change, check func(context.Context, *decide.Change) ([]notice.Notice, error),
+) (notices []notice.Notice, _ error) {
 	err := x.unreadable[change.ID.GroupKind()]
 	if err == nil {
 		err = observe.Within(ctx, x.access, change.Object.GroupVersionKind(), checkLimit, func(ctx context.Context) (err error) {
@@ -43,7 +45,9 @@ func (x objectChecker) ifReadable(ctx context.Context, change *decide.Change, ch
 func presumed(change *decide.Change) decide.Action {
 	switch item := change.Recorded; {
 	case change.IsPatch():
-		return decide.On(decide.Situation{Ownership: component.Unowned, Policies: change.Policies, Digest: change.Digest, Recorded: item, Drifted: change.Drifted})
+		return decide.On(decide.Situation{
+			Ownership: component.Unowned, Policies: change.Policies, Digest: change.Digest, Recorded: item, Drifted: change.Drifted,
+		})
 	case item == nil || item.Planned == "":
 		return decide.Create
 	case item.Shared:
@@ -56,7 +60,9 @@ func presumed(change *decide.Change) decide.Action {
 
 // resolve is [observe.Resolve] for the objects of a component. It also returns the kinds whose
 // aggregated API server does not answer. Their objects get no type, and keep their recorded scope.
-func resolve(ctx context.Context, s *session.Access, p preview.Preview) ([]*component.Want, map[object.ID]*cluster.NotServedError, observe.Unreadable, error) {
+func resolve(
+	ctx context.Context, s *session.Access, p preview.Preview,
+) ([]*component.Want, map[object.ID]*cluster.NotServedError, observe.Unreadable, error) {
 	undiscovered := undiscoveredKinds(ctx, s, p.Desired.Rendered.Wants)
 	isUndiscovered := func(want *component.Want) bool { return undiscovered[want.ID.GroupKind()] != nil }
 	wants, unserved, err := observe.Resolve(ctx, s, p.Component, slices.DeleteFunc(slices.Clone(p.Desired.Rendered.Wants), isUndiscovered))
@@ -94,7 +100,9 @@ func undiscoveredKinds(ctx context.Context, s *session.Access, wants []*componen
 
 // readOther reads an object that the component only waits for. If that is not possible, unknown says
 // why, and the apply tries again.
-func readOther(ctx context.Context, s *session.Access, served object.Type, id object.ID) (live *unstructured.Unstructured, unknown string, err error) {
+func readOther(
+	ctx context.Context, s *session.Access, served object.Type, id object.ID,
+) (live *unstructured.Unstructured, unknown string, err error) {
 	err = observe.Promptly(ctx, s, served.GVK, func(ctx context.Context) error {
 		live, err = s.Get(ctx, served, id)
 		return err

@@ -114,6 +114,7 @@ func (o *owners) removalOfUnwanted(ctx context.Context, change *decide.Change) (
 	default:
 		return removal, nil
 	}
-	return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Object that must be absent cannot be deleted", Err: errors.New(why),
+	return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Object that must be absent cannot be deleted",
+		Err:    errors.New(why),
 		Advice: "Delete the object yourself, or remove its manifest. To let the provider delete it, annotate the manifest with " + annotation + "."}
 }

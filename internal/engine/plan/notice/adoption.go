@@ -21,7 +21,10 @@ import (
 // Adoption says who owns a live object that will be adopted, and compares the object with
 // what the dry-run made of it. predicted is nil if there was no dry-run. Then it compares the
 // object with its manifest. open says that its content is known only at apply.
-func Adoption(ctx context.Context, s *session.Access, rec *record.Record, change *decide.Change, predicted *unstructured.Unstructured, ownership component.Ownership, open bool) []Notice {
+func Adoption(
+	ctx context.Context, s *session.Access, rec *record.Record, change *decide.Change, predicted *unstructured.Unstructured,
+	ownership component.Ownership, open bool,
+) []Notice {
 	if change.Action != decide.Adopt || observe.BelongsToRelease(s, change.Live, rec) {
 		return nil
 	}

@@ -78,7 +78,9 @@ func withItems(leaving, kept *fieldpath.Set) *fieldpath.Set {
 
 // withoutFields returns what the API server would make of the live object without some fields. If
 // it refuses the object or cannot be asked, the fields are simply removed.
-func withoutFields(ctx context.Context, s *session.Access, change *decide.Change, projected *observe.Projection, leaving *fieldpath.Set) (left *typed.TypedValue, refused error) {
+func withoutFields(
+	ctx context.Context, s *session.Access, change *decide.Change, projected *observe.Projection, leaving *fieldpath.Set,
+) (left *typed.TypedValue, refused error) {
 	without := projected.Live.RemoveItems(leaving)
 	merged, err := without.Merge(projected.Applied)
 	if err != nil {

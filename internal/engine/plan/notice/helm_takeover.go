@@ -21,7 +21,8 @@ func withoutMarks(lines []string) []string {
 		return nil
 	}
 	kept := slices.DeleteFunc(slices.Clone(lines[1:]), func(line string) bool {
-		return strings.Contains(line, ".metadata.annotations."+release.NameAnnotation) || strings.Contains(line, ".metadata.annotations."+release.NamespaceAnnotation) ||
+		return strings.Contains(line, ".metadata.annotations."+release.NameAnnotation) ||
+			strings.Contains(line, ".metadata.annotations."+release.NamespaceAnnotation) ||
 			strings.Contains(line, release.ManagedByHelm)
 	})
 	if len(kept) == 0 {
@@ -41,10 +42,12 @@ func TakeoverWarning(p preview.Preview) []fault.Warning {
 	lines := []string{
 		fmt.Sprintf(" The %s that Helm has recorded %s, except for the changes in this plan. %s",
 			fault.Counted(objects, "object", "objects"), fault.Plural(objects, "stays unchanged", "stay unchanged"), rollouts(p)),
-		fmt.Sprintf(" The apply marks the release as uninstalled. When the component is Ready, the records of the release (Secret/%s/sh.helm.release.v1.%s.*) are deleted.", of.Namespace, of.Name),
+		fmt.Sprintf(" The apply marks the release as uninstalled. "+
+			"When the component is Ready, the records of the release (Secret/%s/sh.helm.release.v1.%s.*) are deleted.", of.Namespace, of.Name),
 	}
 	if !p.Baseline.Record.Installed && record.IsRelease(p.Baseline.Record) {
-		lines = append(lines, " Helm has not finished the release: it failed, or Helm is still working on it. Before you apply, wait until Helm has finished. Hooks run again.")
+		lines = append(lines, " Helm has not finished the release: it failed, or Helm is still working on it. "+
+			"Before you apply, wait until Helm has finished. Hooks run again.")
 	}
 	title := fmt.Sprintf("The Helm release %s/%s will be taken over by component %s", of.Namespace, of.Name, p.Component)
 	return append([]fault.Warning{{Title: title, Lines: lines}}, droppedValues(p)...)

@@ -38,7 +38,8 @@ func keptFieldsIn(c component.Component, planned preview.Planned, want *componen
 	if err != nil {
 		return nil
 	}
-	return blockOf(want.ID.String(), display.Differences(object.Without(has, want.UnstableFields), object.Without(asked, want.UnstableFields), c.Privacy(want.Key)))
+	return blockOf(want.ID.String(), display.Differences(object.Without(has, want.UnstableFields), object.Without(asked, want.UnstableFields),
+		c.Privacy(want.Key)))
 }
 
 // blockOf puts the name of an object in front of lines about its fields. It returns nil if

@@ -86,14 +86,16 @@ func ReplacementWarning(id component.Identity, prior record.Prior) fault.Warning
 		}
 	}
 	lines := []string{
-		" A change of the name or namespace replaces the component. Its " + fault.Counted(len(prior.Objects), "object is", "objects are") + " deleted first, except for objects with data.",
+		" A change of the name or namespace replaces the component. Its " + fault.Counted(len(prior.Objects), "object is", "objects are") +
+			" deleted first, except for objects with data.",
 		" Then the objects of the new component are created.",
 	}
 	if slices.ContainsFunc(prior.Private.Inventory, func(item record.PrivateItem) bool { return item.Patch }) {
 		lines = append(lines, " Patched objects are not deleted. They get their former values back until the new component patches them.")
 	}
 	if len(kept) > 0 {
-		lines = append(lines, " These objects stay in the cluster. The new component uses their data only if it contains objects with the same names:")
+		lines = append(lines, " These objects stay in the cluster. "+
+			"The new component uses their data only if it contains objects with the same names:")
 	}
 	return fault.Warning{Title: fmt.Sprintf("Component %s will be deleted", id), Lines: append(lines, kept...)}
 }

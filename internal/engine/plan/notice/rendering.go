@@ -82,7 +82,8 @@ func Renewed(set desired.Set, rec *record.Record) []Notice {
 
 // GeneratedFields names the existing fields that lose their values to generated ones, or keep them.
 func GeneratedFields(set desired.Set) []Notice {
-	return append(noticePerLine(topicGeneratedOver, generatedLines(set.Replaced)), noticePerLine(topicGeneratedKept, generatedLines(set.Doubtful))...)
+	return append(noticePerLine(topicGeneratedOver, generatedLines(set.Replaced)),
+		noticePerLine(topicGeneratedKept, generatedLines(set.Doubtful))...)
 }
 
 func generatedLines(fields []desired.Field) []string {

@@ -22,5 +22,6 @@ func Staying(s *session.Access, change *decide.Change, dropped *fieldpath.Set) [
 			staying = staying.Union(fieldpath.NewSet(fields.PathOf(pointer)))
 		}
 	}
-	return noticeOf(topicValuesStay, blockOf(change.ID.String(), display.ViewOf(s.Marks(), change).FieldDifferences(staying, change.Live, change.Object))...)
+	return noticeOf(topicValuesStay, blockOf(change.ID.String(),
+		display.ViewOf(s.Marks(), change).FieldDifferences(staying, change.Live, change.Object))...)
 }

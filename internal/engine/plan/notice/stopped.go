@@ -25,7 +25,8 @@ func KeepsRunning(set desired.Set) []Notice {
 	for _, want := range set.Rendered.Wants {
 		kind := want.ID.GroupKind()
 		_, stops := component.SwitchOf(kind)
-		if (stops || kind == object.DaemonSetKind || kind == object.PodKind) && !want.Stopped && !want.IsPatch() && !want.Policies.StatusHints.RunsOnce {
+		if (stops || kind == object.DaemonSetKind || kind == object.PodKind) && !want.Stopped && !want.IsPatch() &&
+			!want.Policies.StatusHints.RunsOnce {
 			lines = append(lines, " "+want.ID.String())
 		}
 	}

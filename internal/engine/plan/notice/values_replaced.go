@@ -22,12 +22,15 @@ import (
 // know. Another spelling of the same value does not count, nor do additional defaults.
 func ValuesReplaced(ctx context.Context, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) []Notice {
 	differing, asked := unlike(ctx, s, change, predicted)
-	return noticeOf(topicValuesReplaced, blockOf(change.ID.String(), display.ViewOf(s.Marks(), change).FieldDifferences(differing, asked, predicted))...)
+	return noticeOf(topicValuesReplaced,
+		blockOf(change.ID.String(), display.ViewOf(s.Marks(), change).FieldDifferences(differing, asked, predicted))...)
 }
 
 // unlike returns the fields of the manifest that have another value in a stored object. It also
 // returns the manifest without the fields that are left to others.
-func unlike(ctx context.Context, s *session.Access, change *decide.Change, stored *unstructured.Unstructured) (*fieldpath.Set, *unstructured.Unstructured) {
+func unlike(
+	ctx context.Context, s *session.Access, change *decide.Change, stored *unstructured.Unstructured,
+) (*fieldpath.Set, *unstructured.Unstructured) {
 	asked := change.Object
 	if change.Live != nil && len(change.Ignored)+len(change.Filled) > 0 {
 		asked = &unstructured.Unstructured{Object: change.WithoutIgnored(asked.Object)}

@@ -96,7 +96,8 @@ var wordings = [...]wording{
 	},
 	topicShared: {
 		title: func(component string, n int) string {
-			return "Component " + component + " will use " + fault.Counted(n, "existing CRD", "existing CRDs") + " without adopting " + fault.Plural(n, "it", "them")
+			return "Component " + component + " will use " + fault.Counted(n, "existing CRD", "existing CRDs") + " without adopting " +
+				fault.Plural(n, "it", "them")
 		},
 		closing:  " Existing CRDs are used only if they have everything the component needs. The component neither changes nor deletes them.",
 		complete: true,
@@ -121,13 +122,15 @@ var wordings = [...]wording{
 		title: func(component string, n int) string {
 			return objectsOf(component, n) + fault.Plural(n, " was", " were") + " modified outside Terraform"
 		},
-		closing: " The apply resets these fields. If a controller manages them, add them to ignore_fields. Otherwise, the controller and the provider keep overwriting each other.",
+		closing: " The apply resets these fields. If a controller manages them, add them to ignore_fields. " +
+			"Otherwise, the controller and the provider keep overwriting each other.",
 	},
 	topicValuesReplaced: {
 		title: func(component string, n int) string {
 			return objectsOf(component, n) + " will differ from " + fault.Plural(n, "its manifest", "their manifests")
 		},
-		closing: " An admission policy or a webhook changes these values, or the API server does not know the fields. Later plans do not show this difference.",
+		closing: " An admission policy or a webhook changes these values, or the API server does not know the fields. " +
+			"Later plans do not show this difference.",
 	},
 	topicChangedBeyondManifest: {
 		title: func(component string, n int) string {
@@ -139,7 +142,8 @@ var wordings = [...]wording{
 		title: func(component string, n int) string {
 			return crdsOf(component, n) + fault.Plural(n, " was", " were") + " deleted outside Terraform"
 		},
-		closing:  " Deleting a CRD also deletes all of its instances, including those of other owners. The apply recreates the CRD and the instances of this component.",
+		closing: " Deleting a CRD also deletes all of its instances, including those of other owners. " +
+			"The apply recreates the CRD and the instances of this component.",
 		complete: true,
 	},
 	topicFieldsLost: {
@@ -173,7 +177,8 @@ var wordings = [...]wording{
 	},
 	topicClaimsStay: {
 		title: func(component string, n int) string {
-			return fault.Counted(n, "volume claim", "volume claims") + " of component " + component + " will keep " + fault.Plural(n, "its", "their") + " size"
+			return fault.Counted(n, "volume claim", "volume claims") + " of component " + component + " will keep " +
+				fault.Plural(n, "its", "their") + " size"
 		},
 		closing: " Only new claims get the size of the template. Volumes cannot shrink, and the update policy recreate does not enlarge them.",
 	},
@@ -192,13 +197,15 @@ var wordings = [...]wording{
 		title: func(component string, n int) string {
 			return objectsOf(component, n) + " could not be checked"
 		},
-		closing: " If another resource in this run provides what is missing, add that resource to depends_on. The apply waits for missing kinds, and fails if anything else is missing.",
+		closing: " If another resource in this run provides what is missing, add that resource to depends_on. " +
+			"The apply waits for missing kinds, and fails if anything else is missing.",
 	},
 	topicUnstable: {
 		title: func(component string, n int) string {
 			return objectsOf(component, n) + " will get generated values"
 		},
-		closing:  " Templates generate these values, such as passwords, certificates and times. The apply stores them in the record of the component, and later plans reuse them.",
+		closing: " Templates generate these values, such as passwords, certificates and times. " +
+			"The apply stores them in the record of the component, and later plans reuse them.",
 		complete: true,
 	},
 	topicGeneratedOver: {
@@ -212,14 +219,16 @@ var wordings = [...]wording{
 		title: func(component string, n int) string {
 			return fault.Counted(n, "generated field", "generated fields") + " of component " + component + " will stay as in the cluster"
 		},
-		closing:  " Each field stays as a whole, even if the source has changed other text in it. To render it again with new values, use regenerate.",
+		closing: " Each field stays as a whole, even if the source has changed other text in it. " +
+			"To render it again with new values, use regenerate.",
 		complete: true,
 	},
 	topicRenewed: {
 		title: func(component string, n int) string {
 			return fault.Counted(n, "generated value", "generated values") + " of component " + component + " will be replaced"
 		},
-		closing:  " Certificates are renewed before they expire. If a CA is renewed, so is everything that it has signed. Other values are replaced because regenerate has changed.",
+		closing: " Certificates are renewed before they expire. If a CA is renewed, so is everything that it has signed. " +
+			"Other values are replaced because regenerate has changed.",
 		complete: true,
 	},
 	topicServer: {
@@ -235,14 +244,16 @@ var wordings = [...]wording{
 		title: func(component string, n int) string {
 			return "Templates of component " + component + " look up " + fault.Counted(n, "object", "objects") + " too early"
 		},
-		closing: " The templates do not find the objects, because this run creates them later. The next plan can show changes, and the apply can fail because its plan is stale. " +
+		closing: " The templates do not find the objects, because this run creates them later. " +
+			"The next plan can show changes, and the apply can fail because its plan is stale. " +
 			"To use a value of such an object, export it. Outside Helm charts, mustLookup waits for the object.",
 	},
 	topicKept: {
 		title: func(component string, n int) string {
 			return objectsOf(component, n) + " will not be updated to match " + fault.Plural(n, "its manifest", "their manifests")
 		},
-		closing: " Because of the reconcile policy, the objects keep the values on the left. The values on the right, from the manifests, are not applied.",
+		closing: " Because of the reconcile policy, the objects keep the values on the left. " +
+			"The values on the right, from the manifests, are not applied.",
 	},
 	topicAwaited: {
 		title: func(component string, n int) string {
@@ -265,9 +276,11 @@ var wordings = [...]wording{
 	},
 	topicKeepsRunning: {
 		title: func(component string, n int) string {
-			return "Component " + component + " is stopped, but " + fault.Counted(n, "object", "objects") + " will keep " + fault.Plural(n, "its", "their") + " pods"
+			return "Component " + component + " is stopped, but " + fault.Counted(n, "object", "objects") + " will keep " +
+				fault.Plural(n, "its", "their") + " pods"
 		},
-		closing: " To stop DaemonSets, set stop_daemon_sets. Standalone Pods cannot be stopped. Objects with the reconcile policy once or if-absent are never changed.",
+		closing: " To stop DaemonSets, set stop_daemon_sets. Standalone Pods cannot be stopped. " +
+			"Objects with the reconcile policy once or if-absent are never changed.",
 	},
 	topicResumed: {
 		title: func(component string, n int) string {
@@ -279,7 +292,8 @@ var wordings = [...]wording{
 		title: func(component string, n int) string {
 			return "Component " + component + " may lack " + fault.Counted(n, "permission", "permissions")
 		},
-		closing:  " The provider's user, or the service account of the component, does not have these permissions yet. If another resource in this run grants them, add that resource to depends_on. Otherwise, the apply fails.",
+		closing: " The provider's user, or the service account of the component, does not have these permissions yet. " +
+			"If another resource in this run grants them, add that resource to depends_on. Otherwise, the apply fails.",
 		complete: true,
 	},
 	topicDataDeleted: {

@@ -17,12 +17,16 @@ func TestAdoptionsArePlannedValues(t *testing.T) {
 		// want is empty for an entry that is known only at apply.
 		want string
 	}{
-		"an object that does not exist":             {entry: "created (2)", change: decide.Change{Action: decide.Create}, want: "created (2)"},
-		"an object that exists":                     {entry: "created (2)", change: decide.Change{Action: decide.Adopt}, want: "adopted (2)"},
-		"a shared definition":                       {entry: "created (2)", change: decide.Change{Action: decide.Keep}, want: "created (2)"},
-		"the plan cannot tell":                      {entry: "created (2)", change: decide.Change{Action: decide.Create, CreateOrAdopt: true}},
-		"an object of an earlier apply":             {entry: "created (1)", change: decide.Change{Action: decide.Adopt, CreateOrAdopt: true}, want: "created (1)"},
-		"an object that was deleted since the plan": {entry: "created (2)", approved: "adopted (2)", change: decide.Change{Action: decide.Create, CreateOrAdopt: true}, want: "adopted (2)"},
+		"an object that does not exist": {entry: "created (2)", change: decide.Change{Action: decide.Create}, want: "created (2)"},
+		"an object that exists":         {entry: "created (2)", change: decide.Change{Action: decide.Adopt}, want: "adopted (2)"},
+		"a shared definition":           {entry: "created (2)", change: decide.Change{Action: decide.Keep}, want: "created (2)"},
+		"the plan cannot tell":          {entry: "created (2)", change: decide.Change{Action: decide.Create, CreateOrAdopt: true}},
+		"an object of an earlier apply": {
+			entry: "created (1)", change: decide.Change{Action: decide.Adopt, CreateOrAdopt: true}, want: "created (1)",
+		},
+		"an object that was deleted since the plan": {
+			entry: "created (2)", approved: "adopted (2)", change: decide.Change{Action: decide.Create, CreateOrAdopt: true}, want: "adopted (2)",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.change.Want = &component.Want{Key: "a"}

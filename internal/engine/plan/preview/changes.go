@@ -31,7 +31,8 @@ func (p Preview) Details(manifests bool) (text string, known bool) {
 	if p.Baseline.Prior != nil {
 		before = p.Baseline.Prior.Objects
 	}
-	known = len(p.Component.Unresolved) == 0 || !slices.ContainsFunc(p.Desired.Unresolved(), func(key string) bool { return manifests || before[key] != "" })
+	known = len(p.Component.Unresolved) == 0 ||
+		!slices.ContainsFunc(p.Desired.Unresolved(), func(key string) bool { return manifests || before[key] != "" })
 	text = display.Details(before, p.Planned.Objects, p.Planned.UnknownContent, manifests, p.Component.Privacy)
 	if hooks := p.hookDetails(); hooks != "" {
 		// Unknown variables may turn out to be unchanged.
@@ -156,7 +157,8 @@ func (o outlook) onlyRelabelled(entry string) bool {
 // It depends only on prior state, private state and the record, so that Terraform gets the same texts
 // when it plans again.
 func Describe(p Preview) Planned {
-	d := &describer{Component: p.Component, Baseline: p.Baseline, Rendered: p.Desired.Rendered, Planned: p.Planned, stamper: p.Stamper(), unchanged: p.UnchangedSinceUpgrade()}
+	d := &describer{Component: p.Component, Baseline: p.Baseline, Rendered: p.Desired.Rendered, Planned: p.Planned, stamper: p.Stamper(),
+		unchanged: p.UnchangedSinceUpgrade()}
 	d.describe()
 	return d.Planned
 }
@@ -265,7 +267,8 @@ func (d *describer) outlookOf(want *component.Want, item *record.Item, remembere
 // CompletesTakeover reports whether an object is applied because Helm still manages some of its fields.
 // Until then, a field that leaves the chart would stay in the object.
 func CompletesTakeover(want *component.Want, item record.PrivateItem) bool {
-	return item.HelmFields && want.Policies.Update.IsServerSide() && !want.Policies.Reconcile.WritesOnce() && !observe.IgnoresReleaseName(want.Ignored)
+	return item.HelmFields && want.Policies.Update.IsServerSide() && !want.Policies.Reconcile.WritesOnce() &&
+		!observe.IgnoresReleaseName(want.Ignored)
 }
 
 // isOpen reports whether what happens to an object that exists is known only at apply.
@@ -285,7 +288,8 @@ func (d *describer) recordedItems() map[string]*record.Item {
 // runsAgain reports whether an unchanged object is applied because the component changes
 // (reconcile-policy on-object-or-component-change).
 func (d *describer) runsAgain(want *component.Want, item *record.Item) bool {
-	return want.Policies.Reconcile == component.ReconcileOnObjectOrComponentChange && d.Prior != nil && item != nil && item.Digest != d.stamper.Stamp(want)
+	return want.Policies.Reconcile == component.ReconcileOnObjectOrComponentChange && d.Prior != nil && item != nil &&
+		item.Digest != d.stamper.Stamp(want)
 }
 
 // forgets counts the objects that only the record still lists: they are neither in state nor in the
@@ -366,7 +370,8 @@ func (d *describer) summary(counts map[verb]int) string {
 		what string
 	}{
 		{counts[verbCreated], "create"}, {counts[verbUpdated], "update"}, {deleted + d.returned(), "delete"}, {left, "leave in the cluster"},
-		{counts[verbRan], "run again"}, {d.Planned.forgets(d.Baseline), "forget"}, {d.Planned.hooksDiffer(d.Baseline), "keep for the deletion"}, {d.takes(), "take over"},
+		{counts[verbRan], "run again"}, {d.Planned.forgets(d.Baseline), "forget"}, {d.Planned.hooksDiffer(d.Baseline), "keep for the deletion"},
+		{d.takes(), "take over"},
 	} {
 		if part.n > 0 {
 			parts = append(parts, fmt.Sprintf("%d to %s", part.n, part.what))

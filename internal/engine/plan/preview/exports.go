@@ -48,5 +48,6 @@ func (p Preview) replacesObject(key string) bool {
 		return true
 	}
 	want := p.Desired.Rendered.Wants[i]
-	return (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated()) && (before != p.Planned.Objects[key] || p.Planned.UnknownContent[key])
+	return (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated()) &&
+		(before != p.Planned.Objects[key] || p.Planned.UnknownContent[key])
 }

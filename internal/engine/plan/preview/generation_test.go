@@ -34,7 +34,9 @@ func TestGeneration(t *testing.T) {
 			p := New(desired.Request{
 				Component: component.Component{Inputs: c.after}, Inputs: &inputs.Set{},
 			})
-			p.Baseline.Record = &record.Record{Key: key, Generation: 3, Inputs: c.before, Sensitive: object.KeyedHash(key, object.LeafText(map[string]any(nil)))}
+			p.Baseline.Record = &record.Record{
+				Key: key, Generation: 3, Inputs: c.before, Sensitive: object.KeyedHash(key, object.LeafText(map[string]any(nil))),
+			}
 			if grown := p.Generation() > 3; grown != c.grows {
 				t.Errorf("the generation is %d", p.Generation())
 			}

@@ -111,7 +111,8 @@ func (h hookHistory) isMissing(key string) bool {
 // isRunning reports whether an earlier apply has started a step, so that this one only waits for it.
 func (h hookHistory) isRunning(step desired.EventHook) bool {
 	item, seen := h.items[step.Key], h.remembered[step.Key]
-	return !h.begins && h.Prior != nil && item != nil && (item.Phase == record.Creating || item.Phase == record.Updating) && !seen.Failed && !seen.Absent
+	return !h.begins && h.Prior != nil && item != nil && (item.Phase == record.Creating || item.Phase == record.Updating) && !seen.Failed &&
+		!seen.Absent
 }
 
 // hookDetails returns a line for each hook that runs. A create lists all hooks, because its text must
@@ -150,5 +151,6 @@ func (p Preview) IsRecordedRevision() bool {
 // MayUpgrade reports whether the inputs of a chart change for the first time since its installation.
 // The recorded revision does not contain the hooks of an upgrade.
 func (p Preview) MayUpgrade() bool {
-	return p.Desired.Rendered.Chart && p.Baseline.Prior.Private.Install && p.Baseline.Prior.Private.Installed && p.Baseline.Record != nil && p.Generation() != p.Baseline.Record.HookRun.Generation
+	return p.Desired.Rendered.Chart && p.Baseline.Prior.Private.Install && p.Baseline.Prior.Private.Installed && p.Baseline.Record != nil &&
+		p.Generation() != p.Baseline.Record.HookRun.Generation
 }

@@ -28,21 +28,29 @@ func TestConfigurationOfRunningPods(t *testing.T) {
 		want    string
 		summary string
 	}{
-		"pods may read it":                       {applied, record.PrivateItem{}, created, true, "kept for running pods (4)", "1 to create"},
-		"no pod reads it":                        {applied, record.PrivateItem{Unused: true}, created, true, "", "1 to create, 1 to delete"},
-		"the apply waits for the new pods":       {component.Handling{}, record.PrivateItem{}, created, true, "", "1 to create, 1 to delete"},
-		"its policy keeps it":                    {applied, record.PrivateItem{Traits: traits(false, component.DeleteOrphan)}, created, true, "", "1 to create, 1 to leave in the cluster"},
-		"it was kept, and pods may read it":      {applied, record.PrivateItem{Traits: traits(true, "")}, kept, true, kept, "1 to create"},
-		"it was kept, and no pod reads it":       {applied, record.PrivateItem{Traits: traits(true, ""), Unused: true}, kept, true, "", "1 to create, 1 to delete"},
-		"its deletion is no reason for a change": {applied, record.PrivateItem{Traits: traits(true, ""), Unused: true}, kept, false, kept, "nothing to change"},
+		"pods may read it":                 {applied, record.PrivateItem{}, created, true, "kept for running pods (4)", "1 to create"},
+		"no pod reads it":                  {applied, record.PrivateItem{Unused: true}, created, true, "", "1 to create, 1 to delete"},
+		"the apply waits for the new pods": {component.Handling{}, record.PrivateItem{}, created, true, "", "1 to create, 1 to delete"},
+		"its policy keeps it": {applied, record.PrivateItem{Traits: traits(false, component.DeleteOrphan)}, created, true, "",
+			"1 to create, 1 to leave in the cluster"},
+		"it was kept, and pods may read it": {applied, record.PrivateItem{Traits: traits(true, "")}, kept, true, kept, "1 to create"},
+		"it was kept, and no pod reads it": {applied, record.PrivateItem{Traits: traits(true, ""), Unused: true}, kept, true, "",
+			"1 to create, 1 to delete"},
+		"its deletion is no reason for a change": {applied, record.PrivateItem{Traits: traits(true, ""), Unused: true}, kept, false, kept,
+			"nothing to change"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.item.Key, c.item.ID = key, key
-			prior := &record.Prior{State: record.State{Objects: map[string]string{}, Changes: map[string]string{key: c.was}}, Private: record.Private{Applies: 3, Inventory: []record.PrivateItem{c.item}}}
+			prior := &record.Prior{
+				State: record.State{Objects: map[string]string{}, Changes: map[string]string{key: c.was}}, Private: record.Private{
+					Applies: 3, Inventory: []record.PrivateItem{c.item},
+				},
+			}
 			if !c.item.Postponed {
 				prior.Objects[key] = "{}"
 			}
-			p := &describer{Component: component.Component{Handling: c.handling}, Baseline: record.Baseline{Prior: prior}, Rendered: &desired.Rendered{}, Planned: Planned{State: record.State{Objects: map[string]string{}}}}
+			p := &describer{Component: component.Component{Handling: c.handling}, Baseline: record.Baseline{Prior: prior},
+				Rendered: &desired.Rendered{}, Planned: Planned{State: record.State{Objects: map[string]string{}}}}
 			if c.changes {
 				p.Planned.Objects["new"] = "{}"
 				p.Rendered.Wants = []*component.Want{{Key: "new", ID: object.ID{Kind: "ConfigMap", Name: "new"}, Object: &unstructured.Unstructured{}}}

@@ -126,7 +126,8 @@ func rollsOut(content map[string]any) bool {
 	kind := (&unstructured.Unstructured{Object: content}).GroupVersionKind().GroupKind()
 	strategy, _, _ := unstructured.NestedString(content, "spec", "updateStrategy", "type")
 	paused, _, _ := unstructured.NestedBool(content, "spec", "paused")
-	return kind.Group == "apps" && slices.Contains([]string{"Deployment", "StatefulSet", "DaemonSet"}, kind.Kind) && strategy != "OnDelete" && !paused
+	return kind.Group == "apps" && slices.Contains([]string{"Deployment", "StatefulSet", "DaemonSet"}, kind.Kind) &&
+		strategy != "OnDelete" && !paused
 }
 
 // replicasIn returns the number of pods that an update can replace. known is false if others decide about

@@ -19,7 +19,8 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 	for _, want := range p.Desired.Rendered.Wants {
 		item := recorded[want.Key]
 		// The digest of a hook continues with its step.
-		if item != nil && !p.Planned.UnknownContent[want.Key] && item.Planned == p.Baseline.Prior.Objects[want.Key] && strings.HasPrefix(item.Digest, stamper.Stamp(want)) {
+		if item != nil && !p.Planned.UnknownContent[want.Key] && item.Planned == p.Baseline.Prior.Objects[want.Key] &&
+			strings.HasPrefix(item.Digest, stamper.Stamp(want)) {
 			unchanged[want.Key] = true
 		}
 	}

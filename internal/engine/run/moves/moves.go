@@ -32,7 +32,8 @@ type Tracker struct {
 
 // New returns a Tracker for a run.
 func New() *Tracker {
-	return &Tracker{gains: map[Object]map[string]bool{}, losses: map[Object]Loss{}, creators: map[Object]string{}, seekers: map[Object]string{}, planning: map[string]bool{}, changed: make(chan struct{})}
+	return &Tracker{gains: map[Object]map[string]bool{}, losses: map[Object]Loss{}, creators: map[Object]string{},
+		seekers: map[Object]string{}, planning: map[string]bool{}, changed: make(chan struct{})}
 }
 
 // BeginPlan notes that a component will be planned.

@@ -21,19 +21,36 @@ func (s *Access) ConnectionError(err error) error {
 	}
 	switch cluster.ReasonOf(err) {
 	case cluster.Unreachable:
-		return &fault.ComponentError{Title: "The " + s.clusterName() + " cannot be reached", Err: &fault.AbortedError{Err: err, Advice: "Check the connection settings of the provider and the network."}}
+		return &fault.ComponentError{
+			Title: "The " + s.clusterName() + " cannot be reached", Err: &fault.AbortedError{
+				Err: err, Advice: "Check the connection settings of the provider and the network.",
+			},
+		}
 	case cluster.Unauthorized:
-		return &fault.ComponentError{Title: "The " + s.clusterName() + " rejected the credentials", Err: &fault.AbortedError{Err: err, Advice: "The token or certificate is invalid or has expired. To renew credentials automatically, use an exec plugin, or a file that another program updates."}}
+		return &fault.ComponentError{
+			Title: "The " + s.clusterName() + " rejected the credentials", Err: &fault.AbortedError{
+				Err: err, Advice: "The token or certificate is invalid or has expired. " +
+					"To renew credentials automatically, use an exec plugin, or a file that another program updates.",
+			},
+		}
 	case cluster.Forbidden:
 		return fault.ComponentErrorf("Missing permission", "%w", err)
 	}
 	if cluster.IsConversionFailure(err) {
-		return &fault.ComponentError{Title: "A conversion webhook has failed", Err: &fault.AbortedError{Err: err, Advice: "Repair the operator that serves the webhook. If it belongs to a component, correct that component and apply it."}}
+		return &fault.ComponentError{
+			Title: "A conversion webhook has failed", Err: &fault.AbortedError{
+				Err: err, Advice: "Repair the operator that serves the webhook. If it belongs to a component, correct that component and apply it.",
+			},
+		}
 	}
 	var status apierrors.APIStatus
 	var ofObject *fault.ObjectError
 	if errors.As(err, &status) && !errors.As(err, &ofObject) {
-		return &fault.ComponentError{Title: "The API server returned an error", Err: &fault.AbortedError{Err: err, Advice: "If this error persists, check the logs of the API server."}}
+		return &fault.ComponentError{
+			Title: "The API server returned an error", Err: &fault.AbortedError{
+				Err: err, Advice: "If this error persists, check the logs of the API server.",
+			},
+		}
 	}
 	return err
 }
@@ -72,5 +89,6 @@ func (s *Access) Throttled(ctx context.Context, err error) error {
 	}
 	return fault.ComponentErrorf("The API server is throttling requests",
 		"During the last minute, the %s rejected requests because it received too many (429 Too Many Requests). "+
-			"The provider retried them until it ran out of time. Find out which clients overload the API server, or run the same command again later.", s.clusterName())
+			"The provider retried them until it ran out of time. "+
+			"Find out which clients overload the API server, or run the same command again later.", s.clusterName())
 }

@@ -65,8 +65,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	if diags.HasError() {
 		return resp
 	}
-	if planned == nil || planned != unplanned && !planned.NothingToDo && !planned.Suspended && plan.Changes.IsUnknown() {
-		// The apply renders or checks the objects for the first time.
+	if leavesToApply(planned, plan) {
 		addWarnings(diags, dataWarnings(component, prior))
 	}
 	if planned == nil {
@@ -80,6 +79,11 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 		plan.Artifact, plan.chartModel = artifactValue(planned.Preview.Planned.Artifact), plannedChart(planned.Preview.Planned.ChartInfo)
 	}
 	return resp
+}
+
+// leavesToApply reports whether only the apply finds out what happens to the objects.
+func leavesToApply(planned *plan.Plan, m componentModel) bool {
+	return planned == nil || planned != unplanned && !planned.NothingToDo && !planned.Suspended && m.Changes.IsUnknown()
 }
 
 // instanceOf returns the instance that has a private state.

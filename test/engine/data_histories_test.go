@@ -218,15 +218,10 @@ func (h *databaseHistory) command(step databaseStep) (disturbed bool, err error)
 	err = run(context.WithValue(ctx, unluckyKey{}, p))
 	hit := p.hitAt()
 	if hit != "" {
-		h.note("   the mishap is at %s", hit)
-		h.count(string(step.mishap.kind) + " a request")
-		// All processes are this one, so nothing shows that the holder of the Lease has ended.
-		if lease := "Lease.coordination.k8s.io/component.db"; h.live(lease) != nil {
-			h.remove(lease)
+		h.afterMishap(step, hit)
+		if step.mishap.kills() {
+			h.prior, err = before, context.Canceled
 		}
-	}
-	if hit != "" && step.mishap.kills() {
-		h.prior, err = before, context.Canceled
 	}
 	if err != nil && before == nil {
 		// Terraform repeats the create of a tainted resource.
@@ -239,6 +234,16 @@ func (h *databaseHistory) command(step databaseStep) (disturbed bool, err error)
 		h.settle()
 	}
 	return hit != "" || late || step.rollsBack, err
+}
+
+// afterMishap notes the request at which a mishap has happened, and ends the Lease of the process.
+func (h *databaseHistory) afterMishap(step databaseStep, hit string) {
+	h.note("   the mishap is at %s", hit)
+	h.count(string(step.mishap.kind) + " a request")
+	// All processes are this one, so nothing shows that the holder of the Lease has ended.
+	if lease := "Lease.coordination.k8s.io/component.db"; h.live(lease) != nil {
+		h.remove(lease)
+	}
 }
 
 // planStep is terraform plan -out. It returns the function that applies the plan; nil if there is no plan.

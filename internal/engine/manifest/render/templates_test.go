@@ -223,8 +223,7 @@ func TestTemplateProblems(t *testing.T) {
 	}
 }
 
-// TestQuotedValues: what a template quotes reaches the object exactly (case
-// B42).
+// TestQuotedValues: what a template quotes reaches the object exactly.
 func TestQuotedValues(t *testing.T) {
 	values := map[string]any{"account": "0999991", "flag": "yes", "ver": "2.4", "day": "2024-01-01", "big": json.Number("9007199254740993")}
 	want := map[string]any{}

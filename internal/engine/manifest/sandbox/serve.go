@@ -15,7 +15,7 @@ import (
 	"strconv"
 	"sync"
 	"time"
-	_ "time/tzdata"
+	_ "time/tzdata" // files of the machine cannot be read
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 )

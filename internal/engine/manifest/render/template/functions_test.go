@@ -235,8 +235,7 @@ func TestFunctionErrors(t *testing.T) {
 	})
 }
 
-// TestNumbers: whole numbers print their digits, whatever type they came in
-// (case B34).
+// TestNumbers: whole numbers print their digits, whatever type they came in.
 func TestNumbers(t *testing.T) {
 	numbers := map[string]any{
 		"an int64": int64(9007199254740993), "an int": 9007199254740993, "a number of JSON": json.Number("9007199254740993"), "a text": "9007199254740993",

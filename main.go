@@ -28,15 +28,15 @@ func main() {
 	// Helm writes warnings to the standard logger, and they can contain secret values. Terraform
 	// would copy them to its log.
 	log.SetOutput(io.Discard)
-	var ending provider.Shutdown
+	var shutdown provider.Shutdown
 	var options []tf6server.ServeOpt
 	if *debugged {
 		options = append(options, tf6server.WithManagedDebug())
 	} else {
 		provider.LimitLogs()
 	}
-	err := tf6server.Serve("registry.terraform.io/kubewave/component", provider.Server(version, &ending), options...)
-	ending.Run(context.Background())
+	err := tf6server.Serve("registry.terraform.io/kubewave/component", provider.Server(version, &shutdown), options...)
+	shutdown.Run(context.Background())
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)

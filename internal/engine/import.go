@@ -33,10 +33,10 @@ func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Priv
 	if len(items) == 0 {
 		return record.Private{}, nothingToImport(ctx, e.access, id)
 	}
-	memory := record.Private{Instance: string(uuid.NewUUID()), ClusterID: here.ClusterID, Owner: here.Owner.ID, Lost: true}
+	private := record.Private{Instance: string(uuid.NewUUID()), ClusterID: here.ClusterID, Owner: here.Owner.ID, Lost: true}
 	rec := &record.Record{Inventory: items}
-	memory.Inventory = record.PrivateOf(rec, here.ClusterID).Inventory
-	return memory, nil
+	private.Inventory = record.PrivateOf(rec, here.ClusterID).Inventory
+	return private, nil
 }
 
 // Components lists the components with a record in a namespace, or in all namespaces if it is
@@ -56,7 +56,7 @@ func (e *Engine) Components(ctx context.Context, namespace string) ([]component.
 // ImportRelease is [Engine.Import] for a Helm release that becomes a component with the same
 // namespace and name. If a killed apply has begun or finished the takeover, it imports the component.
 // byTerraform reports whether a helm_release has installed or upgraded the release.
-func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (memory record.Private, byTerraform bool, err error) {
+func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (private record.Private, byTerraform bool, err error) {
 	here, err := record.Find(ctx, e.access, id)
 	if err != nil {
 		return record.Private{}, false, err

@@ -77,11 +77,11 @@ func (r *blueprintResource) priorOf(
 		return nil, state
 	}
 	diags.Append(req.State.Get(ctx, &state)...)
-	memory := readBlueprintPrivate(ctx, req.Private, state, diags)
-	if r.data.replacements.Planned(blueprintInstance(state, memory), req.Plan.Raw.IsNull()) {
+	stored := readBlueprintPrivate(ctx, req.Private, state, diags)
+	if r.data.replacements.Planned(blueprintInstance(state, stored), req.Plan.Raw.IsNull()) {
 		diags.AddError("The blueprint already exists", managedTwice("blueprint "+state.ID.ValueString()))
 	}
-	return &memory, state
+	return &stored, state
 }
 
 // directoryFiles returns the files of the attribute directory.

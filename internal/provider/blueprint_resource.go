@@ -79,8 +79,8 @@ func (r *blueprintResource) Update(ctx context.Context, req resource.UpdateReque
 	var plan blueprintModel
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &plan)...)
 	setIdentity(ctx, resp.Identity, plan.identity(), &resp.Diagnostics)
-	memory := readBlueprintPrivate(ctx, req.Private, plan, &resp.Diagnostics)
-	r.apply(ctx, plan, &memory, &resp.State, resp.Private, &resp.Diagnostics)
+	stored := readBlueprintPrivate(ctx, req.Private, plan, &resp.Diagnostics)
+	r.apply(ctx, plan, &stored, &resp.State, resp.Private, &resp.Diagnostics)
 }
 
 // apply creates or updates a blueprint. prior is nil for a create.
@@ -109,12 +109,12 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 	var state blueprintModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
 	setIdentity(ctx, resp.Identity, state.identity(), &resp.Diagnostics)
-	memory := readBlueprintPrivate(ctx, req.Private, state, &resp.Diagnostics)
+	stored := readBlueprintPrivate(ctx, req.Private, state, &resp.Diagnostics)
 	e := r.engine(ctx, state.Cluster.ValueString(), &resp.Diagnostics)
 	if resp.Diagnostics.HasError() || !r.data.known(state.Cluster.ValueString()) {
 		return
 	}
-	found, err := e.ReadBlueprint(ctx, state.identity(), memory)
+	found, err := e.ReadBlueprint(ctx, state.identity(), stored)
 	if r.data.skips(err) {
 		resp.Diagnostics.AddWarning("Blueprint "+state.ID.ValueString()+" was not refreshed", notRefreshed(err))
 		return
@@ -141,12 +141,12 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 func (r *blueprintResource) Delete(ctx context.Context, req resource.DeleteRequest, resp *resource.DeleteResponse) {
 	var state blueprintModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
-	memory := readBlueprintPrivate(ctx, req.Private, state, &resp.Diagnostics)
+	stored := readBlueprintPrivate(ctx, req.Private, state, &resp.Diagnostics)
 	e := r.engineOfKnown(ctx, state.Cluster.ValueString(), "deleted", &resp.Diagnostics)
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	warnings, err := e.DeleteBlueprint(ctx, state.identity(), blueprint.State{Digest: state.Digest.ValueString(), Private: memory})
+	warnings, err := e.DeleteBlueprint(ctx, state.identity(), blueprint.State{Digest: state.Digest.ValueString(), Private: stored})
 	addWarnings(&resp.Diagnostics, warnings)
 	if r.data.forgets(err) {
 		resp.Diagnostics.AddWarning("Blueprint "+state.ID.ValueString()+" was only removed from state", onlyForgotten(err))
@@ -178,15 +178,15 @@ func (r *blueprintResource) ImportState(ctx context.Context, req resource.Import
 // readBlueprintPrivate returns what private state contains about a blueprint, with the storage from
 // its state. During an import, the storage is not known yet.
 func readBlueprintPrivate(ctx context.Context, private privateReader, state blueprintModel, diags *diag.Diagnostics) blueprint.Private {
-	var memory blueprint.Private
-	readPrivate(ctx, private, privateKey, &memory, diags)
+	var stored blueprint.Private
+	readPrivate(ctx, private, privateKey, &stored, diags)
 	if !state.Files.IsNull() {
-		memory.Storage = state.storage()
+		stored.Storage = state.storage()
 	}
-	return memory
+	return stored
 }
 
 // blueprintInstance returns the instance of a blueprint.
-func blueprintInstance(m blueprintModel, memory blueprint.Private) replacements.Instance {
-	return replacements.Instance{ID: memory.Instance, Owner: "blueprint " + m.identity().String()}
+func blueprintInstance(m blueprintModel, stored blueprint.Private) replacements.Instance {
+	return replacements.Instance{ID: stored.Instance, Owner: "blueprint " + m.identity().String()}
 }

@@ -184,8 +184,8 @@ func (m *componentModel) setState(state record.State) {
 }
 
 // prior returns what state and private state contain about the component.
-func (m componentModel) prior(memory record.Private) record.Prior {
-	return record.Prior{Private: memory, State: record.State{
+func (m componentModel) prior(stored record.Private) record.Prior {
+	return record.Prior{Private: stored, State: record.State{
 		Objects: values.KnownTexts(m.Objects), Changes: values.KnownTexts(m.Changes), Exports: m.knownExports(),
 		Revision: m.Revision.ValueInt64(), Status: m.Status.ValueString(),
 		ChartInfo: m.chartInfo(), Artifact: m.artifact(),

@@ -49,19 +49,19 @@ func (r *componentResource) ImportState(ctx context.Context, req resource.Import
 	if e == nil {
 		return
 	}
-	var memory record.Private
+	var stored record.Private
 	var byTerraform bool
 	var err error
 	if id.helm {
-		memory, byTerraform, err = e.ImportRelease(ctx, id.Identity)
+		stored, byTerraform, err = e.ImportRelease(ctx, id.Identity)
 	} else {
-		memory, err = e.Import(ctx, id.Identity)
+		stored, err = e.Import(ctx, id.Identity)
 	}
 	addError(&resp.Diagnostics, err)
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	writePrivate(ctx, resp.Private, privateKey, memory, &resp.Diagnostics)
+	writePrivate(ctx, resp.Private, privateKey, stored, &resp.Diagnostics)
 	if byTerraform {
 		writePrivate(ctx, resp.Private, byTerraformKey, true, &resp.Diagnostics)
 	}

@@ -87,8 +87,8 @@ func leavesToApply(planned *plan.Plan, m componentModel) bool {
 }
 
 // instanceOf returns the instance that has a private state.
-func instanceOf(memory record.Private) replacements.Instance {
-	return replacements.Instance{ID: memory.Instance, Owner: memory.Owner}
+func instanceOf(stored record.Private) replacements.Instance {
+	return replacements.Instance{ID: stored.Instance, Owner: stored.Owner}
 }
 
 // renamed returns the attributes whose change replaces the component. A resource that was moved from
@@ -142,16 +142,16 @@ func (r *componentResource) planDelete(ctx context.Context, req planRequest, dia
 func (r *componentResource) priorOf(
 	ctx context.Context, req planRequest, p componentModel, diags *diag.Diagnostics,
 ) (*record.Prior, plan.Options) {
-	memory := readComponentPrivate(ctx, req.private, diags)
+	stored := readComponentPrivate(ctx, req.private, diags)
 	if state := req.state; state != nil {
 		if state.isNameless() {
 			return nil, plan.Options{}
 		}
 		if state.identity() == p.identity() {
-			prior := state.prior(memory)
+			prior := state.prior(stored)
 			return &prior, plan.Options{}
 		}
-		if memory.Release != nil {
+		if stored.Release != nil {
 			diags.AddAttributeError(path.Root("name"), "The component must have the name of the Helm release",
 				"The Helm release "+state.ID.ValueString()+
 					" becomes a component with the same namespace and name. With a different name, its objects would be deleted and recreated. "+
@@ -159,10 +159,10 @@ func (r *componentResource) priorOf(
 			return nil, plan.Options{}
 		}
 		// After a change of the name, Terraform also plans a create.
-		addWarnings(diags, []fault.Warning{notice.ReplacementWarning(state.identity(), state.prior(memory))})
+		addWarnings(diags, []fault.Warning{notice.ReplacementWarning(state.identity(), state.prior(stored))})
 	}
-	if memory.Instance != "" {
-		return nil, plan.Options{Replaces: &memory}
+	if stored.Instance != "" {
+		return nil, plan.Options{Replaces: &stored}
 	}
 	consent := component.AdoptionPolicy(p.AdoptionPolicy.ValueString()) == component.AdoptAlways
 	return nil, plan.Options{

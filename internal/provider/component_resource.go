@@ -171,11 +171,11 @@ func (r *componentResource) refresh(
 	ctx context.Context, state *componentModel, private privateStore, diags *diag.Diagnostics,
 ) *engine.Refreshed {
 	e := r.engineFor(ctx, *state, diags)
-	memory := readComponentPrivate(ctx, private, diags)
+	stored := readComponentPrivate(ctx, private, diags)
 	if diags.HasError() || !r.data.known(state.Cluster.ValueString()) {
 		return nil
 	}
-	prior := state.prior(memory)
+	prior := state.prior(stored)
 	r.data.hide(state)
 	prior.Source, prior.Sticky = r.sourceOf(ctx, *state)
 	refreshed, err := e.Refresh(ctx, state.identity(), prior)
@@ -227,7 +227,7 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 		return
 	}
 	r.data.hide(state)
-	memory := readComponentPrivate(ctx, private, diags)
+	stored := readComponentPrivate(ctx, private, diags)
 	planned := readPlanned(ctx, private, diags)
 	checkSuccessor := r.successorCheck(ctx, state.identity(), private, diags)
 	var approved *engine.DeletionPlan
@@ -243,7 +243,7 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 	ctx, cancel := withLimit(ctx, limit)
 	defer cancel()
 	warnings, err := e.Delete(ctx, engine.Deletion{
-		Identity: state.identity(), Planned: planned, Prior: state.prior(memory),
+		Identity: state.identity(), Planned: planned, Prior: state.prior(stored),
 		Timeout: durationOr(state.ReadyTimeout, defaultReadyTimeout), SkipSafeguards: state.SkipSafeguards.ValueBool(),
 		SkipDeleteHooks: state.SkipDeleteHooks.ValueBool(), Approved: approved, CheckSuccessor: checkSuccessor,
 	})

@@ -45,9 +45,9 @@ type privateStore interface {
 }
 
 func readComponentPrivate(ctx context.Context, private privateReader, diags *diag.Diagnostics) record.Private {
-	var memory record.Private
-	readPrivate(ctx, private, privateKey, &memory, diags)
-	return memory
+	var stored record.Private
+	readPrivate(ctx, private, privateKey, &stored, diags)
+	return stored
 }
 
 func readPlanned(ctx context.Context, private privateReader, diags *diag.Diagnostics) *component.Identity {

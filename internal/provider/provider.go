@@ -30,14 +30,14 @@ var (
 )
 
 type componentProvider struct {
-	version string
-	ending  *Shutdown
+	version  string
+	shutdown *Shutdown
 	// secrets masks secret values in messages.
 	secrets *redact.Redactor
 }
 
-func newProvider(version string, ending *Shutdown) *componentProvider {
-	return &componentProvider{version: version, ending: ending, secrets: redact.New()}
+func newProvider(version string, shutdown *Shutdown) *componentProvider {
+	return &componentProvider{version: version, shutdown: shutdown, secrets: redact.New()}
 }
 
 // Metadata names the provider.
@@ -71,7 +71,7 @@ func (p *componentProvider) Configure(ctx context.Context, req provider.Configur
 		resp.Deferred = &provider.Deferred{Reason: provider.DeferredReasonProviderConfigUnknown}
 	}
 	shared := &providerData{
-		settings: have, replacements: replacements.NewTracker(), shutdown: p.ending, hints: hint.Open(cacheDir("hints")),
+		settings: have, replacements: replacements.NewTracker(), shutdown: p.shutdown, hints: hint.Open(cacheDir("hints")),
 		sources: newSourceCache(), secrets: p.secrets,
 	}
 	// If everything is destroyed, no object can move to another component.
@@ -79,7 +79,7 @@ func (p *componentProvider) Configure(ctx context.Context, req provider.Configur
 		shared.moves = moves.New()
 		shared.moves.Journal = shared.hints.Journal()
 	}
-	p.ending.OnExit(func(context.Context) { shared.hints.Close() })
+	p.shutdown.OnExit(func(context.Context) { shared.hints.Close() })
 	shared.secrets.Add(have.Secrets())
 	resp.ResourceData = shared
 	resp.DataSourceData = shared

@@ -14,9 +14,9 @@ import (
 
 // Server returns a function that creates the server for Terraform. The process must run the ending
 // after Terraform has closed the provider.
-func Server(version string, ending *Shutdown) func() tfprotov6.ProviderServer {
+func Server(version string, shutdown *Shutdown) func() tfprotov6.ProviderServer {
 	return func() tfprotov6.ProviderServer {
-		p := newProvider(version, ending)
+		p := newProvider(version, shutdown)
 		inner, _ := providerserver.NewProtocol6(p)().(fullServer)
 		return &server{inner: inner, secrets: p.secrets}
 	}

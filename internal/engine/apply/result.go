@@ -44,11 +44,11 @@ func excused(policy component.NotReadyPolicy, err error) []fault.Warning {
 
 func (r *runner) result() *Result {
 	p, reached := r.plan, r.ledger.Reached()
-	memory := r.ledger.Private(p.Preview.Baseline.ClusterID, p.Preview.Capabilities)
+	private := r.ledger.Private(p.Preview.Baseline.ClusterID, p.Preview.Capabilities)
 	if r.rolledBack != nil {
 		state := r.rolledBack.State(r.ledger.Record())
 		state.Exports = p.Preview.Baseline.Prior.Exports
-		return &Result{Started: true, RolledBack: true, State: state, Private: memory, Warnings: r.warnings}
+		return &Result{Started: true, RolledBack: true, State: state, Private: private, Warnings: r.warnings}
 	}
 	objects, changes := map[string]string{}, map[string]string{}
 	if p.Preview.Baseline.Prior != nil {
@@ -74,5 +74,5 @@ func (r *runner) result() *Result {
 	if !p.Suspended {
 		state.Exports = r.exports
 	}
-	return &Result{Started: true, State: state, Private: memory, Warnings: r.warnings}
+	return &Result{Started: true, State: state, Private: private, Warnings: r.warnings}
 }

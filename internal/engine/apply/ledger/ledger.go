@@ -132,12 +132,12 @@ func (l *Ledger) NoteNamespace(name string, created bool) {
 
 // Private returns the part of the record that private state keeps.
 func (l *Ledger) Private(clusterID string, capabilities component.Capabilities) record.Private {
-	memory := record.PrivateOf(l.record, clusterID)
-	for i := range memory.Inventory {
-		memory.Inventory[i].Unused = l.unused[memory.Inventory[i].Key]
+	private := record.PrivateOf(l.record, clusterID)
+	for i := range private.Inventory {
+		private.Inventory[i].Unused = l.unused[private.Inventory[i].Key]
 	}
 	if l.record.Chart {
-		memory.Capabilities = capabilities
+		private.Capabilities = capabilities
 	}
-	return memory
+	return private
 }

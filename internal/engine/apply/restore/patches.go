@@ -44,8 +44,8 @@ func (b *Backup) savePatch(ctx context.Context, owner component.Owner, change *d
 func livePatch(
 	ctx context.Context, s *session.Access, budget *retry.Budget, owner component.Owner, item *record.Item,
 ) (_ json.RawMessage, exists bool, _ error) {
-	patience := cluster.RetryPolicy{cluster.Webhook: cluster.UntilDeadline, cluster.Unreachable: s.Outage}
-	live, err := budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) { return observe.GetItem(ctx, s, item) })
+	retries := cluster.RetryPolicy{cluster.Webhook: cluster.UntilDeadline, cluster.Unreachable: s.Outage}
+	live, err := budget.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) { return observe.GetItem(ctx, s, item) })
 	var content map[string]any
 	if err == nil && live != nil {
 		content, err = send.AppliedPatch(owner, live, item.Undo)

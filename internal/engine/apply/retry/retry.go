@@ -43,16 +43,16 @@ func (b *Budget) Elapsed() time.Duration {
 	return b.access.Now().Sub(b.started).Round(time.Millisecond)
 }
 
-// Repeat retries a write until it succeeds, until the patience with its error is over, or until the
+// Repeat retries a write until it succeeds, until its retry policy ends, or until the
 // deadline. Only an apply that has begun waits for an API server that does not answer. Before that,
 // a wrong address is an error at once.
 func (b *Budget) Repeat(
-	ctx context.Context, patience cluster.RetryPolicy, write func() (*unstructured.Unstructured, error),
+	ctx context.Context, retries cluster.RetryPolicy, write func() (*unstructured.Unstructured, error),
 ) (*unstructured.Unstructured, error) {
 	untilDeadline, cancel := context.WithDeadline(ctx, b.deadline)
 	defer cancel()
 	var told cluster.Reason
-	return cluster.Repeat(untilDeadline, patience, func() (*unstructured.Unstructured, error) {
+	return cluster.Repeat(untilDeadline, retries, func() (*unstructured.Unstructured, error) {
 		written, err := write()
 		if reason := cluster.ReasonOf(err); err != nil && reason != told && (cluster.IsOutage(err) || reason == cluster.Webhook) {
 			told = reason

@@ -26,12 +26,12 @@ type PatchLog interface {
 // Patch waits until an object of somebody else exists, and sets its fields. It stores their former values
 // before it writes. Without content, it takes back the previous patch. It is not safe for concurrent use.
 func (w *Writer) Patch(ctx context.Context, change *decide.Change, content map[string]any, log PatchLog) (*unstructured.Unstructured, error) {
-	patience := w.retryPolicy(change)
-	patience[cluster.Conflict] = cluster.UntilDeadline
+	retries := w.retryPolicy(change)
+	retries[cluster.Conflict] = cluster.UntilDeadline
 	if content != nil {
-		patience[cluster.NotFound], patience[cluster.NamespaceMissing] = cluster.UntilDeadline, cluster.UntilDeadline
+		retries[cluster.NotFound], retries[cluster.NamespaceMissing] = cluster.UntilDeadline, cluster.UntilDeadline
 	}
-	written, err := w.Budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) {
+	written, err := w.Budget.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) {
 		live, err := w.Access.Cluster.Get(ctx, change.Type, change.ID.Namespace, change.ID.Name)
 		if err != nil {
 			return nil, err

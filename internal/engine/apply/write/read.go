@@ -25,7 +25,7 @@ func (w *Writer) Read(ctx context.Context, change *decide.Change) error {
 	return nil
 }
 
-// get reads an object. For a custom type, it has the same patience as a write.
+// get reads an object. For a custom type, it has the same retry policy as a write.
 func (w *Writer) get(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
 	if object.IsBuiltin(change.ID.Group) {
 		return w.Access.Get(ctx, change.Type, change.ID)

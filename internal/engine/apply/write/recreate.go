@@ -70,7 +70,7 @@ func (w *Writer) enlargeClaims(ctx context.Context, change *decide.Change) error
 	return nil
 }
 
-// repeat retries requests about an object with the same patience as its write.
+// repeat retries requests about an object with the same retry policy as its write.
 func (w *Writer) repeat(ctx context.Context, change *decide.Change, requests func() error) error {
 	_, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) { return nil, requests() })
 	return err

@@ -17,26 +17,26 @@ const settlingGrace = 5 * time.Second
 // a webhook answers a little later than its pods are ready, and the API server serves a type a
 // little later than its definition exists.
 func (w *Writer) retryPolicy(change *decide.Change) cluster.RetryPolicy {
-	patience := cluster.RetryPolicy{
+	retries := cluster.RetryPolicy{
 		cluster.Webhook: w.Access.WebhookGrace, cluster.Transient: cluster.UntilDeadline,
 		cluster.NotServed: settlingGrace, cluster.Unreachable: w.Access.Outage,
 	}
 	if w.Webhooks || w.Peers.Applying.Load() > 1 {
 		// This component, or another one that is being applied, may start the pods of the webhook.
-		patience[cluster.Webhook] = cluster.UntilDeadline
+		retries[cluster.Webhook] = cluster.UntilDeadline
 	}
 	if change.Managed {
 		// The component itself installs the type.
-		patience[cluster.NotServed] = cluster.UntilDeadline
+		retries[cluster.NotServed] = cluster.UntilDeadline
 	}
 	if change.CRDChanges {
-		patience[cluster.Invalid] = settlingGrace
+		retries[cluster.Invalid] = settlingGrace
 	}
 	if change.NeedsFirst != nil {
 		// Admission reads the other object from a cache.
-		patience[cluster.Denied] = settlingGrace
+		retries[cluster.Denied] = settlingGrace
 	}
-	return patience
+	return retries
 }
 
 // quotaGrace is how long a quota may still count a deleted object. Its controller pauses for up to
@@ -45,9 +45,9 @@ const quotaGrace = 45 * time.Second
 
 // retryPolicyAfterDeletion returns how long to retry the create of an object that was just deleted.
 func (w *Writer) retryPolicyAfterDeletion(change *decide.Change) cluster.RetryPolicy {
-	patience := w.retryPolicy(change)
-	patience[cluster.Denied] = quotaGrace
-	return patience
+	retries := w.retryPolicy(change)
+	retries[cluster.Denied] = quotaGrace
+	return retries
 }
 
 // HasWebhooks reports whether objects configure the admission or the conversion of other objects.

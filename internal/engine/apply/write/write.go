@@ -80,7 +80,7 @@ func (w *Writer) Apply(ctx context.Context, change *decide.Change) (*unstructure
 // write carries out the decision about one object. It retries on three levels:
 //
 //   - Package cluster retries a single request a few times, within seconds. It respects Retry-After.
-//   - The budget sends the same write again, as long as the patience with its error lasts.
+//   - The budget sends the same write again, as long as the retry policy allows.
 //   - write reads an object that has changed in the meantime, decides again, and starts over, up to
 //     [cluster.ConflictAttempts] times.
 //
@@ -130,9 +130,9 @@ func (w *Writer) Once(ctx context.Context, change *decide.Change) (*unstructured
 }
 
 // create creates an object. It never overwrites an existing one.
-func (w *Writer) create(ctx context.Context, change *decide.Change, patience cluster.RetryPolicy) (*unstructured.Unstructured, error) {
+func (w *Writer) create(ctx context.Context, change *decide.Change, retries cluster.RetryPolicy) (*unstructured.Unstructured, error) {
 	obj := w.Access.Marks().Put(change.Want, w.Author.Owner)
-	return w.Budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) {
+	return w.Budget.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) {
 		return send.Create(ctx, w.Access, change, obj, cluster.Persist)
 	})
 }
@@ -153,8 +153,8 @@ func (w *Writer) update(ctx context.Context, change *decide.Change) (*unstructur
 			return w.Access.Cluster.Replace(ctx, change.Type, cluster.Replacement(obj, change.Live), cluster.Persist)
 		})
 	}
-	patience := cluster.RetryPolicy{cluster.Webhook: w.retryPolicy(change)[cluster.Webhook], cluster.Unreachable: w.Access.Outage}
-	taken, err := w.Budget.Repeat(ctx, patience, func() (*unstructured.Unstructured, error) {
+	retries := cluster.RetryPolicy{cluster.Webhook: w.retryPolicy(change)[cluster.Webhook], cluster.Unreachable: w.Access.Outage}
+	taken, err := w.Budget.Repeat(ctx, retries, func() (*unstructured.Unstructured, error) {
 		return w.Access.Cluster.TakeOver(ctx, change.Type, change.Live, send.TakesOver(w.Access, change), change.IgnoredFields)
 	})
 	if err != nil {

@@ -73,12 +73,12 @@ func (p RetryPolicy) with(reason Reason) time.Duration {
 	return p[reason]
 }
 
-// UntilDeadline is the patience that ends only with the context.
+// UntilDeadline is the time of a [RetryPolicy] that ends only with the context.
 const UntilDeadline time.Duration = math.MaxInt64
 
-// Repeat repeats a request as long as patience allows, and returns the last answer. It stops when
+// Repeat repeats a request as long as its policy allows, and returns the last answer. It stops when
 // the context ends.
-func Repeat[T any](ctx context.Context, patience RetryPolicy, request func() (T, error)) (T, error) {
+func Repeat[T any](ctx context.Context, retries RetryPolicy, request func() (T, error)) (T, error) {
 	pace := backoff()
 	pace.Steps = 1 << 20
 	since := map[Reason]time.Time{}
@@ -91,7 +91,7 @@ func Repeat[T any](ctx context.Context, patience RetryPolicy, request func() (T,
 		if since[reason].IsZero() {
 			since[reason] = time.Now()
 		}
-		if time.Since(since[reason]) >= patience.with(reason) {
+		if time.Since(since[reason]) >= retries.with(reason) {
 			return answer, err
 		}
 		select {
@@ -105,11 +105,11 @@ func Repeat[T any](ctx context.Context, patience RetryPolicy, request func() (T,
 // Eventually is [Repeat] for errors that may last until the context ends: the kind of a
 // new CRD is not served immediately.
 func Eventually[T any](ctx context.Context, request func() (T, error), reasons ...Reason) (T, error) {
-	patience := RetryPolicy{}
+	retries := RetryPolicy{}
 	for _, reason := range reasons {
-		patience[reason] = UntilDeadline
+		retries[reason] = UntilDeadline
 	}
-	return Repeat(ctx, patience, request)
+	return Repeat(ctx, retries, request)
 }
 
 // ConflictAttempts is how often to read and decide again if an object changes while it is written.

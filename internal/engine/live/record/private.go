@@ -69,22 +69,22 @@ type Private struct {
 
 // PrivateOf returns what private state keeps of a record.
 func PrivateOf(rec *Record, clusterID string) Private {
-	memory := Private{
+	private := Private{
 		Instance: rec.Instance, ClusterID: clusterID, Owner: rec.OwnerID, Installed: rec.Installed, Install: rec.Install,
 		PendingHooks: rec.HookRun.Pending, FormerPolicies: rec.FormerPolicies,
 		Applies: rec.Applies, Release: rec.Release, Intended: rec.Intended, MaskedValues: rec.MaskedValues, Reads: rec.Reads,
 		Live: map[string]string{}, Awaited: rec.Awaited, Pin: (*component.Pin)(rec.Pin), Namespaces: rec.Namespaces,
 	}
 	if use := rec.Blueprint; use != nil && use.Follows {
-		memory.Blueprint = &component.BlueprintRef{Namespace: use.Namespace, Name: use.Name, Digest: use.Digest}
+		private.Blueprint = &component.BlueprintRef{Namespace: use.Namespace, Name: use.Name, Digest: use.Digest}
 	}
 	for _, item := range rec.Inventory {
-		memory.Live[item.Key] = item.Live
-		memory.Inventory = append(memory.Inventory, PrivateItem{
+		private.Live[item.Key] = item.Live
+		private.Inventory = append(private.Inventory, PrivateItem{
 			Key: item.Key, ID: item.ID.String(), Traits: item.Traits, Once: item.Digest == OnceDigest,
 		})
 	}
-	return memory
+	return private
 }
 
 // PrivateItem is one object of the inventory in private state.

@@ -8,7 +8,7 @@ import (
 // Options say under which circumstances a plan is made. Terraform repeats a plan right before it
 // applies it. The provider cannot tell the two apart, so they have the same options.
 type Options struct {
-	// Replaces is the memory of the instance that this create replaces, if that is known. Its
+	// Replaces is the private state of the instance that this create replaces, if that is known. Its
 	// objects and its record do not prevent the create.
 	Replaces *record.Private
 	// IsReplaced reports whether the component of another owner is deleted in the same run. It covers

@@ -33,8 +33,8 @@ func (p Planned) WithLeftOut(base record.Baseline) Planned {
 
 // lingers reports whether an object stays when the chart no longer renders it. Helm never prunes hooks,
 // and charts rely on that.
-func lingers(item record.Item, memory record.Private) bool {
-	return item.Hook && (!item.DeleteExplicit || item.DeletePolicy != component.DeleteDelete) && memory.MovesTo[item.Key] == ""
+func lingers(item record.Item, private record.Private) bool {
+	return item.Hook && (!item.DeleteExplicit || item.DeletePolicy != component.DeleteDelete) && private.MovesTo[item.Key] == ""
 }
 
 // keepHooks retains the objects of former hooks.

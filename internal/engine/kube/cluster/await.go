@@ -27,12 +27,13 @@ func (c *Cluster) AwaitGone(ctx context.Context, t object.Type, namespace, name 
 }
 
 func metadataFeed(c *Cluster, selected Selection) feed {
-	objects := feedOf(c.metadata.Resource(selected.Type.Resource).Namespace(selected.Namespace), selected)
-	if object.IsBuiltin(selected.Type.Resource.Group) {
-		// Such a type does not disappear, so a 404 comes from a proxy and says nothing about the objects.
-		return objects
+	open := func(served object.Type) feed {
+		return feedOf(c.metadata.Resource(served.Resource).Namespace(selected.Namespace), selected)
 	}
-	return emptyIfUnserved{objects}
+	if object.IsBuiltin(selected.Type.Resource.Group) {
+		return open(selected.Type) // Such a type does not disappear, and needs no discovery.
+	}
+	return emptyIfUnserved{&discoveringFeed{catalog: c.Catalog, kind: selected.Type.GVK, open: open}}
 }
 
 // await watches objects until a condition on all of them holds. It outlasts every error.

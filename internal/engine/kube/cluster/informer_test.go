@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"net/http"
 	"slices"
 	"strings"
 	"sync"
@@ -16,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/rest"
 )
 
 // fakeFeed has objects that a test sets. Each is written as NAME@VERSION.
@@ -244,5 +247,28 @@ versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {ty
 		if err := p.AwaitGone(ctx, definitions, "", definition.GetName(), definition.GetUID()); err != nil {
 			t.Fatal(err)
 		}
+	}
+}
+
+// misrouting is a proxy that has lost its route to the API server.
+type misrouting struct{}
+
+func (misrouting) RoundTrip(req *http.Request) (*http.Response, error) {
+	body := io.NopCloser(strings.NewReader("404 page not found"))
+	return &http.Response{StatusCode: http.StatusNotFound, Header: http.Header{}, Body: body, Request: req}, nil
+}
+
+func TestThe404OfAProxyDeletesNothing(t *testing.T) {
+	t.Parallel()
+	c := connect(t, &rest.Config{Host: "http://127.0.0.1:1", Transport: misrouting{}})
+	gates := namespaced(schema.GroupVersion{Group: "example.org", Version: "v1"}, "Gate", "gates")
+	// Even the read after the deadline finds no proof that the object is gone.
+	expired, cancel := context.WithTimeout(t.Context(), 0)
+	defer cancel()
+	if err := c.AwaitGone(expired, gates, "shop", "x", "uid"); err == nil {
+		t.Error("the object counts as gone")
+	}
+	for e := range Watch(expired, c, []Selection{{Type: gates, Namespace: "shop"}}) {
+		t.Errorf("the watch reports %+v", e)
 	}
 }

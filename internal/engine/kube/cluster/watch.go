@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -46,7 +47,9 @@ const (
 func Watch(ctx context.Context, c *Cluster, selections []Selection) <-chan Event {
 	feeds := make([]feed, len(selections))
 	for i, selected := range selections {
-		feeds[i] = emptyIfUnserved{&discoveringFeed{cluster: c, selected: selected}}
+		feeds[i] = emptyIfUnserved{&discoveringFeed{catalog: c.Catalog, kind: selected.Type.GVK, open: func(served object.Type) feed {
+			return feedOf(c.resource(served, selected.Namespace), selected)
+		}}}
 	}
 	return merge(ctx, feeds)
 }
@@ -86,36 +89,39 @@ func merge(ctx context.Context, feeds []feed) <-chan Event {
 
 // discoveringFeed finds out before each list how the cluster serves a kind.
 type discoveringFeed struct {
-	cluster  *Cluster
-	selected Selection
+	catalog *Catalog
+	kind    schema.GroupVersionKind
+	// open returns the feed for the served type.
+	open func(object.Type) feed
 	feed
 }
 
 func (f *discoveringFeed) list(ctx context.Context) ([]metav1.Object, string, error) {
 	all, version, err := f.listAsDiscovered(ctx)
-	if isUnserved(err) {
+	if err != nil && ReasonOf(err) == NotServed {
 		// The type may be newer than the discovery, or may have another version by now.
-		f.cluster.Catalog.ForgetTypes(ctx)
+		f.catalog.ForgetTypes(ctx)
 		return f.listAsDiscovered(ctx)
 	}
 	return all, version, err
 }
 
 func (f *discoveringFeed) listAsDiscovered(ctx context.Context) ([]metav1.Object, string, error) {
-	served, err := f.cluster.Catalog.AnyTypeFor(ctx, f.selected.Type.GVK)
+	served, err := f.catalog.AnyTypeFor(ctx, f.kind)
 	if err != nil {
 		return nil, "", err
 	}
-	f.feed = feedOf(f.cluster.resource(served, f.selected.Namespace), f.selected)
+	f.feed = f.open(served)
 	return f.feed.list(ctx)
 }
 
-// emptyIfUnserved is a feed that has no objects while the cluster does not serve their type.
+// emptyIfUnserved is a feed that has no objects while the cluster does not serve their type. Only a
+// successful discovery proves that. A 404 may come from a proxy, and says nothing about the objects.
 type emptyIfUnserved struct{ feed }
 
 func (f emptyIfUnserved) list(ctx context.Context) ([]metav1.Object, string, error) {
 	all, version, err := f.feed.list(ctx)
-	if isUnserved(err) {
+	if _, proven := errors.AsType[*NotServedError](err); proven {
 		return nil, unserved, nil
 	}
 	return all, version, err
@@ -130,5 +136,3 @@ func (f emptyIfUnserved) watch(ctx context.Context, version string) (watch.Inter
 
 // unserved stands for the resource version of a type that the cluster does not serve.
 const unserved = "unserved"
-
-func isUnserved(err error) bool { return err != nil && ReasonOf(err) == NotServed }

@@ -19,7 +19,7 @@ import (
 
 // componentAction is the common part of the actions.
 type componentAction struct {
-	connection *providerData
+	data *providerData
 }
 
 // actionModel contains the attributes of all actions.
@@ -31,9 +31,9 @@ type actionModel struct {
 	ShowLogs  types.Bool   `tfsdk:"show_logs"`
 }
 
-// Configure stores the connection of the provider.
+// Configure stores the data of the provider.
 func (a *componentAction) Configure(_ context.Context, req action.ConfigureRequest, resp *action.ConfigureResponse) {
-	a.connection = providerDataOf(req.ProviderData, &resp.Diagnostics)
+	a.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // actionSchema returns a schema with the attributes of all actions, and some more.
@@ -79,21 +79,21 @@ func (a *componentAction) invoke(
 		return
 	}
 	id := component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
-	e := (&connected{a.connection}).engineOfKnown(ctx, id.Cluster, "invoked", &resp.Diagnostics)
+	e := (&connected{a.data}).engineOfKnown(ctx, id.Cluster, "invoked", &resp.Diagnostics)
 	if e == nil {
 		return
 	}
 	// After Ctrl-C, Terraform closes the provider without waiting for the action, which has to clean up.
 	running, done := context.WithCancel(context.WithoutCancel(ctx))
 	defer done()
-	a.connection.shutdown.OnExit(func(ctx context.Context) {
+	a.data.shutdown.OnExit(func(ctx context.Context) {
 		select {
 		case <-running.Done():
 		case <-ctx.Done():
 		}
 	})
 	operator, err := e.Operator(ctx, engine.Operation{
-		Component: id, ServiceAccount: account.ValueString(), DefaultServiceAccount: a.connection.settings.DefaultServiceAccount,
+		Component: id, ServiceAccount: account.ValueString(), DefaultServiceAccount: a.data.settings.DefaultServiceAccount,
 		ShowLogs: m.ShowLogs.ValueBool(),
 	})
 	if err == nil {

@@ -38,7 +38,7 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 	if req.state == nil {
 		r.data.replacements.Creating()
 	}
-	r.data.unapplied.Delete(req.planned.identity())
+	r.data.replacements.Applies(req.planned.identity().String())
 	prior, limit := r.applyOptions(ctx, req, diags)
 	e := r.engineFor(ctx, *req.planned, diags)
 	if e == nil {

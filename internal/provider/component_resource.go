@@ -77,7 +77,7 @@ func (r *componentResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		hideAgain(response.planned)
 		resp.Diagnostics.Append(resp.Plan.Set(ctx, response.planned)...)
 		if !resp.Plan.Raw.Equal(req.State.Raw) {
-			r.data.unapplied.Store(response.planned.identity(), true)
+			r.data.replacements.Changes(response.planned.identity().String())
 		}
 	}
 	if response.planned != nil && request.state == nil && !response.planned.ID.IsUnknown() {

@@ -20,7 +20,7 @@ var _ datasource.DataSourceWithConfigure = (*overviewDataSource)(nil)
 
 // overviewDataSource is the data source component_overview.
 type overviewDataSource struct {
-	connection *providerData
+	data *providerData
 }
 
 func newOverviewDataSource() datasource.DataSource { return &overviewDataSource{} }
@@ -75,9 +75,9 @@ func (d *overviewDataSource) Schema(_ context.Context, _ datasource.SchemaReques
 	}
 }
 
-// Configure stores the connection of the provider.
+// Configure stores the data of the provider.
 func (d *overviewDataSource) Configure(_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse) {
-	d.connection = providerDataOf(req.ProviderData, &resp.Diagnostics)
+	d.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // Read determines the health of the components.
@@ -87,7 +87,7 @@ func (d *overviewDataSource) Read(ctx context.Context, req datasource.ReadReques
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	e := engineOfData(ctx, d.connection, model.Cluster.ValueString(), &resp.Diagnostics)
+	e := engineOfData(ctx, d.data, model.Cluster.ValueString(), &resp.Diagnostics)
 	if e == nil {
 		return
 	}
@@ -151,12 +151,12 @@ func graceOf(attribute types.String) time.Duration {
 
 // engineOfData returns the engine with which a data source reads a cluster. After an error, it
 // returns nil.
-func engineOfData(ctx context.Context, connection *providerData, cluster string, diags *diag.Diagnostics) *engine.Engine {
-	if !connection.known(cluster) {
-		connection.addUnknown(diags, cluster, "The data source cannot be read")
+func engineOfData(ctx context.Context, data *providerData, cluster string, diags *diag.Diagnostics) *engine.Engine {
+	if !data.known(cluster) {
+		data.addUnknown(diags, cluster, "The data source cannot be read")
 		return nil
 	}
-	e, err := connection.engineOf(ctx, cluster)
+	e, err := data.engineOf(ctx, cluster)
 	if err != nil {
 		addConfigErrors(diags, err)
 		return nil

@@ -14,7 +14,6 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -36,8 +35,6 @@ type providerData struct {
 	// destroying means that Terraform will destroy the configuration, and only uses the plan for
 	// that.
 	destroying bool
-	// unapplied are the components for which this process has planned a change, but not applied it.
-	unapplied session.Map[component.Identity, bool]
 	// replacements tracks the instances that a create replaces.
 	replacements *replacements.Tracker
 	// moves tracks the objects that move between components.

@@ -19,7 +19,7 @@ var _ datasource.DataSourceWithConfigure = (*renderDataSource)(nil)
 
 // renderDataSource is the data source component_render.
 type renderDataSource struct {
-	connection *providerData
+	data *providerData
 }
 
 func newRenderDataSource() datasource.DataSource { return &renderDataSource{} }
@@ -45,9 +45,9 @@ func (d *renderDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 	resp.Schema = renderSchema()
 }
 
-// Configure stores the connection of the provider.
+// Configure stores the data of the provider.
 func (d *renderDataSource) Configure(_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse) {
-	d.connection = providerDataOf(req.ProviderData, &resp.Diagnostics)
+	d.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // Read renders the objects.
@@ -58,7 +58,7 @@ func (d *renderDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		return
 	}
 	component, unknown := componentOf(model.renderModel).component(ctx, types.DynamicNull(), &resp.Diagnostics)
-	unknown = append(unknown, d.connection.giveAccess(&component, model.credentials(&resp.Diagnostics))...)
+	unknown = append(unknown, d.data.giveAccess(&component, model.credentials(&resp.Diagnostics))...)
 	if len(unknown) > 0 {
 		resp.Diagnostics.AddError("Inputs are not known yet",
 			fmt.Sprintf("The component cannot be rendered before these inputs are known: %s. First apply the resources that they depend on.",
@@ -67,7 +67,7 @@ func (d *renderDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	e, err := d.connection.renderer(ctx, component)
+	e, err := d.data.renderer(ctx, component)
 	if err != nil {
 		addConfigErrors(&resp.Diagnostics, err)
 		return

@@ -19,7 +19,7 @@ var _ ephemeral.EphemeralResourceWithConfigure = (*secretResource)(nil)
 
 // secretResource is the ephemeral resource component_secret.
 type secretResource struct {
-	connection *providerData
+	data *providerData
 }
 
 func newSecretResource() ephemeral.EphemeralResource { return &secretResource{} }
@@ -65,9 +65,9 @@ func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, re
 	}
 }
 
-// Configure stores the connection of the provider.
+// Configure stores the data of the provider.
 func (r *secretResource) Configure(_ context.Context, req ephemeral.ConfigureRequest, resp *ephemeral.ConfigureResponse) {
-	r.connection = providerDataOf(req.ProviderData, &resp.Diagnostics)
+	r.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // Open reads the value. Terraform also calls it during the plan that creates the component.
@@ -78,13 +78,13 @@ func (r *secretResource) Open(ctx context.Context, req ephemeral.OpenRequest, re
 	}
 	id := component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
 	m.Value = types.StringUnknown()
-	e := (&connected{r.connection}).engine(ctx, id.Cluster, &resp.Diagnostics)
-	if e != nil && r.connection.known(id.Cluster) {
+	e := (&connected{r.data}).engine(ctx, id.Cluster, &resp.Diagnostics)
+	if e != nil && r.data.known(id.Cluster) {
 		value, err := r.read(ctx, e, id, m)
 		_, absent := errors.AsType[follow.AbsentError](err)
-		if planned, _ := r.connection.unapplied.Load(id); err == nil {
+		if err == nil {
 			m.Value = types.StringValue(value)
-		} else if !absent || !planned {
+		} else if !absent || !r.data.replacements.IsUnapplied(id.String()) {
 			addError(&resp.Diagnostics, err)
 		}
 	}
@@ -92,7 +92,7 @@ func (r *secretResource) Open(ctx context.Context, req ephemeral.OpenRequest, re
 }
 
 func (r *secretResource) read(ctx context.Context, e *engine.Engine, id component.Identity, m ephemeralSecretModel) (string, error) {
-	operator, err := e.Operator(ctx, engine.Operation{Component: id, DefaultServiceAccount: r.connection.settings.DefaultServiceAccount})
+	operator, err := e.Operator(ctx, engine.Operation{Component: id, DefaultServiceAccount: r.data.settings.DefaultServiceAccount})
 	if err != nil {
 		return "", err
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// Server returns a function that creates the server for Terraform. The process must run the ending
+// Server returns a function that creates the server for Terraform. The process must run the shutdown
 // after Terraform has closed the provider.
 func Server(version string, shutdown *Shutdown) func() tfprotov6.ProviderServer {
 	return func() tfprotov6.ProviderServer {

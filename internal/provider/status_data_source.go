@@ -19,7 +19,7 @@ var _ datasource.DataSourceWithConfigure = (*statusDataSource)(nil)
 
 // statusDataSource is the data source component_status.
 type statusDataSource struct {
-	connection *providerData
+	data *providerData
 }
 
 func newStatusDataSource() datasource.DataSource { return &statusDataSource{} }
@@ -106,9 +106,9 @@ func (d *statusDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 	}
 }
 
-// Configure stores the connection of the provider.
+// Configure stores the data of the provider.
 func (d *statusDataSource) Configure(_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse) {
-	d.connection = providerDataOf(req.ProviderData, &resp.Diagnostics)
+	d.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
 }
 
 // Read determines the status of the component.
@@ -119,7 +119,7 @@ func (d *statusDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		return
 	}
 	id := component.Identity{Cluster: model.Cluster.ValueString(), Namespace: model.Namespace.ValueString(), Name: model.Name.ValueString()}
-	e := engineOfData(ctx, d.connection, id.Cluster, &resp.Diagnostics)
+	e := engineOfData(ctx, d.data, id.Cluster, &resp.Diagnostics)
 	if e == nil {
 		return
 	}

@@ -1,5 +1,6 @@
 // Package modules_test holds that the provider and the local cluster use the same versions of their
-// modules. Otherwise, the first build compiles hundreds of packages twice.
+// modules. Otherwise, the first build compiles hundreds of packages twice. It also checks what the
+// provider links.
 package modules_test
 
 import (

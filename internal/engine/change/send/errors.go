@@ -33,8 +33,9 @@ func OwnerError(s *session.Access, change *decide.Change, ownership component.Ow
 	}
 	return &fault.ObjectError{
 		ID: change.ID, Origin: change.Origin, Title: "Object belongs to another component",
-		Err:    errors.New(s.Marks().OwnerOf(change.Live).Describe()),
-		Advice: `Remove the object from one of the two components. To take ownership, set adoption_policy = "Always" (or the annotation adoption-policy: always).`,
+		Err: errors.New(s.Marks().OwnerOf(change.Live).Describe()),
+		Advice: `Remove the object from one of the two components. ` +
+			`To take ownership, set adoption_policy = "Always" (or the annotation adoption-policy: always).`,
 	}
 }
 

@@ -140,9 +140,9 @@ func TestDecodeRefusals(t *testing.T) {
 	}
 }
 
-// TestB05DecodeTexts: block texts arrive with Unix line ends whatever the file
+// TestDecodeTexts: block texts arrive with Unix line ends whatever the file
 // has; escapes in quoted texts are kept.
-func TestB05DecodeTexts(t *testing.T) {
+func TestDecodeTexts(t *testing.T) {
 	text := "a.txt: |\n  one\n  two\nfolded: >-\n  one\n  two\nquoted: \"x\\r\\ny\"\n"
 	want := map[string]any{"a.txt": "one\ntwo\n", "folded": "one two", "quoted": "x\r\ny"}
 	for _, form := range []string{text, strings.ReplaceAll(text, "\n", "\r\n")} {

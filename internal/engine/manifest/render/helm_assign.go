@@ -29,7 +29,8 @@ func Assign(values map[string]any, a component.Assignment) (map[string]any, erro
 		return assigned, nil
 	}
 	if alone, err := strvals.Parse(a.Name + "=value"); err != nil || len(alone) == 0 {
-		return nil, fmt.Errorf(`%s: the name is not a valid path. Write it like image.tag or hosts[0].name, and escape a dot in a key as in "example\\.com"`, a)
+		return nil, fmt.Errorf(`%s: the name is not a valid path. Write it like image.tag or hosts[0].name, `+
+			`and escape a dot in a key as in "example\\.com"`, a)
 	}
 	if parse(a.Name+"="+a.Value, assigned) != nil {
 		return nil, fmt.Errorf("%s: %w", a, whyUnassigned(a))

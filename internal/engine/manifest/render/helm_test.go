@@ -17,9 +17,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
-// TestB34LargeIntegers: a chart prints numbers as under helm template, however
+// TestLargeIntegers: a chart prints numbers as under helm template, however
 // they reach it: from a YAML file, or as the numbers of Terraform.
-func TestB34LargeIntegers(t *testing.T) {
+func TestLargeIntegers(t *testing.T) {
 	feeds := map[string]map[string]any{
 		"whole numbers":  {"retentionMs": int64(21600000), "big": int64(9007199254740993), "tag": "20161216"},
 		"numbers of HCL": {"retentionMs": json.Number("21600000"), "big": json.Number("9007199254740993"), "tag": "20161216"},
@@ -45,10 +45,10 @@ func TestB34LargeIntegers(t *testing.T) {
 	}
 }
 
-// TestB36OwnDefinitions: a chart sees the API versions that its own
+// TestOwnDefinitions: a chart sees the API versions that its own
 // definitions bring in the first rendering, whether they are in crds/ or in a
 // template, and even one after the other.
-func TestB36OwnDefinitions(t *testing.T) {
+func TestOwnDefinitions(t *testing.T) {
 	definition := func(group, guard string) string {
 		return guard + fmt.Sprintf("\napiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: %[1]ss.%[2]s}\n"+
 			"spec: {group: %[2]s, names: {kind: Kind, plural: kinds}, scope: Cluster, versions: [{name: v1, served: true, "+

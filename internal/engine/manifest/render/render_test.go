@@ -180,10 +180,10 @@ func TestKindOfSource(t *testing.T) {
 	wantProblems(t, err, `path "sub" of the source has no Chart.yaml`)
 }
 
-// TestB05 checks that Windows line ends in the files of a source change no
+// Test checks that Windows line ends in the files of a source change no
 // object: neither plain YAML nor what a chart makes of its templates. Files
 // that are read as content do differ.
-func TestB05WindowsLineEnds(t *testing.T) {
+func TestWindowsLineEnds(t *testing.T) {
 	plain := map[string]string{
 		"a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  a.txt: |\n    one\n    two\n  q: \"x\\r\\ny\"\n---\n" +
 			configMap("b"),
@@ -225,9 +225,9 @@ func objectsOf(out *Output) map[string]any {
 	return all
 }
 
-// TestB02 checks what is taken out of a manifest: leftovers of generators, and
+// Test checks what is taken out of a manifest: leftovers of generators, and
 // marks of ownership.
-func TestB02Leftovers(t *testing.T) {
+func TestLeftovers(t *testing.T) {
 	in := files(t, map[string]string{"a.yaml": `
 apiVersion: apps/v1
 kind: Deployment

@@ -116,7 +116,8 @@ var wordings = [...]wording{
 		title: func(component string, n int) string {
 			return objectsOf(component, n) + " will lose fields set by other tools"
 		},
-		closing: ` To keep these fields, add them to the manifests. Unless they come from Helm or adopted_field_managers, you can also set update_policy = "SsaMerge" (or the annotation update-policy: ssa-merge).`,
+		closing: ` To keep these fields, add them to the manifests. Unless they come from Helm or adopted_field_managers, ` +
+			`you can also set update_policy = "SsaMerge" (or the annotation update-policy: ssa-merge).`,
 	},
 	topicFieldsContested: {
 		title: func(component string, n int) string {
@@ -297,8 +298,9 @@ var wordings = [...]wording{
 		complete: true,
 	},
 	topicDataDeleted: {
-		title:    deletedWithData,
-		closing:  ` Kubernetes also deletes the volumes, unless their reclaim policy is Retain. To keep the data, first apply delete_policy = "Orphan", or the annotation delete-policy: orphan.`,
+		title: deletedWithData,
+		closing: ` Kubernetes also deletes the volumes, unless their reclaim policy is Retain. ` +
+			`To keep the data, first apply delete_policy = "Orphan", or the annotation delete-policy: orphan.`,
 		complete: true,
 	},
 	topicDataPurged: {

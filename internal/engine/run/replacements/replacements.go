@@ -1,4 +1,4 @@
-// Package replacements finds the resource instances that a run replaces. Begin with [Tracker].
+// Package replacements finds the resource instances that a run replaces, or has yet to apply. Begin with [Tracker].
 package replacements
 
 import (
@@ -41,6 +41,8 @@ const grace = time.Second
 // the deletion. At apply, Terraform reads nothing, and replaced instances are already deleted.
 type Tracker struct {
 	created atomic.Bool
+	// unapplied has the IDs of the components for which a change was planned, but not applied.
+	unapplied sync.Map
 
 	mu     sync.Mutex
 	owners map[string]string // by instance
@@ -68,6 +70,18 @@ func (t *Tracker) Creating() { t.created.Store(true) }
 // HasCreated reports whether Terraform has requested a create, so that it is applying an approved plan. A
 // deletion that it plans now may be that of a deposed instance, which nobody approves.
 func (t *Tracker) HasCreated() bool { return t.created.Load() }
+
+// Changes notes that a change of a component is planned.
+func (t *Tracker) Changes(component string) { t.unapplied.Store(component, true) }
+
+// Applies notes that Terraform applies the change of a component.
+func (t *Tracker) Applies(component string) { t.unapplied.Delete(component) }
+
+// IsUnapplied reports whether the apply of a component is still to come.
+func (t *Tracker) IsUnapplied(component string) bool {
+	_, planned := t.unapplied.Load(component)
+	return planned
+}
 
 // Refreshed notes that Terraform has read an instance. If it then plans neither an update nor a
 // deletion, the instance is tainted, and a create will replace it.

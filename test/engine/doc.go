@@ -1,0 +1,3 @@
+// Package engine contains the stories that run the engine on the local cluster, without Terraform. It
+// contains only tests.
+package engine

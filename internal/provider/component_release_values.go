@@ -159,7 +159,8 @@ const replacePlaceholders = `Replace each placeholder with its value. "helm get 
 // warnOfPlaceholders warns if a configuration, which Terraform has generated, contains placeholders.
 func warnOfPlaceholders(values types.Dynamic, diags *diag.Diagnostics) {
 	if hasPlaceholder(values) {
-		diags.AddAttributeWarning(path.Root("values"), "The values contain placeholders of a Helm release",
+		// With a path, Terraform would print the values that are filled in already.
+		diags.AddWarning("The values contain placeholders of a Helm release",
 			"The component deploys the values that they stand for, but it cannot be created again from this configuration. "+
 				replacePlaceholders)
 	}

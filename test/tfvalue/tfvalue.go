@@ -36,7 +36,7 @@ func Raw(t *testing.T, kind tftypes.Type, value any) tftypes.Value {
 	case []any:
 		elements := []tftypes.Value{}
 		for _, element := range value {
-			elements = append(elements, Raw(t, kind.(tftypes.List).ElementType, element))
+			elements = append(elements, Raw(t, elementType(kind), element))
 		}
 		return tftypes.NewValue(kind, elements)
 	case map[string]any:
@@ -48,4 +48,12 @@ func Raw(t *testing.T, kind tftypes.Type, value any) tftypes.Value {
 	default:
 		return tftypes.NewValue(kind, value)
 	}
+}
+
+// elementType returns the type of the elements of a list or a set.
+func elementType(kind tftypes.Type) tftypes.Type {
+	if set, ok := kind.(tftypes.Set); ok {
+		return set.ElementType
+	}
+	return kind.(tftypes.List).ElementType
 }

@@ -64,6 +64,7 @@ type providerModel struct {
 	AllowClusterChange     types.Bool   `tfsdk:"allow_cluster_change"`
 	OnUnreachable          types.String `tfsdk:"on_unreachable"`
 	PlanDetails            types.String `tfsdk:"plan_details"`
+	SkipChecks             types.Set    `tfsdk:"skip_checks"`
 	ReadinessRules         types.String `tfsdk:"readiness_rules"`
 	ReadyWhen              types.Map    `tfsdk:"ready_when"`
 	FailedWhen             types.Map    `tfsdk:"failed_when"`
@@ -140,6 +141,7 @@ func Schema() schema.Schema {
 			},
 			"ignore_annotations": ignoredKeys("annotations"),
 			"ignore_labels":      ignoredKeys("labels"),
+			"skip_checks":        skipChecksOption(),
 			"readiness_rules":    readinessRulesOption(),
 			"ready_when":         conditionsByKind("ready_when", "are ready"),
 			"failed_when":        conditionsByKind("failed_when", "have failed"),
@@ -211,6 +213,7 @@ func (m providerModel) settings(ctx context.Context, getenv func(string) string)
 		DefaultServiceAccount:  m.DefaultServiceAccount.ValueString(),
 		IgnoreAnnotations:      expressions(m.IgnoreAnnotations),
 		IgnoreLabels:           expressions(m.IgnoreLabels),
+		SkipChecks:             m.skippedChecks(),
 		Readiness:              m.readiness(),
 		EventsAddress:          m.EventsAddress.ValueString(),
 		Clusters:               m.clusterSettings(ctx),

@@ -45,6 +45,8 @@ type Settings struct {
 	OnUnreachable string
 	// PlanDetails is one of the values of plan_details, or empty if that is known only at apply.
 	PlanDetails string
+	// SkipChecks are the checks that plans leave out.
+	SkipChecks component.Checks
 
 	AnnotationPrefix       string
 	FieldManager           string

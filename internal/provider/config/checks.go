@@ -1,0 +1,39 @@
+package config
+
+import (
+	"slices"
+
+	"github.com/hashicorp/terraform-plugin-framework-validators/setvalidator"
+	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
+	"github.com/hashicorp/terraform-plugin-framework/provider/schema"
+	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+)
+
+func skipChecksOption() schema.Attribute {
+	var names []string
+	for _, check := range component.AllChecks() {
+		names = append(names, string(check))
+	}
+	return schema.SetAttribute{
+		Optional: true, ElementType: types.StringType,
+		MarkdownDescription: "Checks that plans leave out. These checks only give warnings. `stored_objects`: objects that a changed CRD " +
+			"makes invalid or prunes. `unused_values`: values that have no effect. `pod_start`: pods that will not start. `estimate`: " +
+			"the expected changes of a component with unknown inputs. Default: all checks run.",
+		Validators: []validator.Set{setvalidator.NoNullValues(), setvalidator.ValueStringsAre(stringvalidator.OneOf(names...))},
+	}
+}
+
+// skippedChecks reads skip_checks. An unknown name skips nothing. No planned value depends on a
+// check, so the option does not make the cluster unknown.
+func (m providerModel) skippedChecks() component.Checks {
+	var skipped component.Checks
+	for _, check := range component.AllChecks() {
+		if slices.ContainsFunc(m.SkipChecks.Elements(), types.StringValue(string(check)).Equal) {
+			skipped = append(skipped, check)
+		}
+	}
+	return skipped
+}

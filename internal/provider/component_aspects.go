@@ -17,7 +17,7 @@ var (
 	// shows the objects even if these attributes are unknown.
 	handlingAttributes = []string{
 		"adoption_policy", "update_policy", "delete_policy", "missing_namespaces_policy", "reapply_interval", "ready_timeout", "wait",
-		"on_not_ready",
+		"on_not_ready", "pod_failure_timeout",
 		"skip_safeguards", "skip_delete_hooks", "dependencies", "prerequisites", "ready_when", "failed_when",
 	}
 	// clusterAttributes have no effect on a component that is only rendered.

@@ -83,6 +83,7 @@ type componentModel struct {
 	MissingNamespacesPolicy types.String   `tfsdk:"missing_namespaces_policy"`
 	ReapplyInterval         types.String   `tfsdk:"reapply_interval"`
 	ReadyTimeout            types.String   `tfsdk:"ready_timeout"`
+	PodFailureTimeout       types.String   `tfsdk:"pod_failure_timeout"`
 	Wait                    types.String   `tfsdk:"wait"`
 	OnNotReady              types.String   `tfsdk:"on_not_ready"`
 	Timeouts                timeouts.Value `tfsdk:"timeouts"`

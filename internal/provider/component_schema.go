@@ -226,6 +226,12 @@ func policyAttributes() map[string]schema.Attribute {
 			"Age after which an update also writes unchanged objects again. It never causes an update. "+annotationWins),
 		"ready_timeout": durationAttribute(defaultReadyTimeout,
 			"Time limit for all objects to become ready. The annotation `ready-timeout` sets a separate limit for a single object."),
+		"pod_failure_timeout": schema.StringAttribute{
+			Optional: true,
+			MarkdownDescription: "How long a pod of the new revision may lack its image or keep crashing before the apply fails, such as " +
+				"`2m`. Pods that wait for a node do not count. Default: `ready_timeout`.",
+			Validators: []validator.String{validate.PositiveDuration()},
+		},
 		"wait": policyAttribute("wait",
 			"What the apply waits for. `Ready` waits until all objects of a wave are ready before it starts the next one. `Applied` "+
 				"keeps the order, but waits only for custom resource definitions, API services, hooks, and objects with a "+

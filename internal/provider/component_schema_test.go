@@ -44,7 +44,8 @@ func TestComponentSchema(t *testing.T) {
 		{
 			"additional_managed_types", "adoption_policy", "allow_kubeconfig_lookups", "allow_remote_bases", "api_versions", "cluster",
 			"delete_policy", "dependencies", "dependency_update", "export", "failed_when", "helm_version", "ignore_fields", "kubernetes_version",
-			"missing_namespaces_policy", "on_not_ready", "pass_credentials", "path", "prerequisites", "ready_timeout", "ready_when",
+			"missing_namespaces_policy", "on_not_ready", "pass_credentials", "path", "pod_failure_timeout", "prerequisites", "ready_timeout",
+			"ready_when",
 			"reapply_interval", "regenerate", "repository_ca_file", "repository_cert_file", "repository_key_file", "repository_password",
 			"repository_username",
 			"sensitive_fields", "sensitive_values", "service_account_name", "set", "set_list", "set_sensitive", "skip_delete_hooks", "skip_hooks",

@@ -115,6 +115,12 @@ type Handling struct {
 	MissingNamespaces MissingNamespacesPolicy
 	// ReadyTimeout bounds how long objects may take to become ready.
 	ReadyTimeout time.Duration
+	// PodFailureTimeout bounds how long a pod of a new revision may lack its image or keep crashing.
+	// Zero means ReadyTimeout.
+	PodFailureTimeout time.Duration
+	// Reconcile is [ReconcileOnce] for a component that is left to others after its installation
+	// (CONTRACT.md, "Components that are installed once"). Otherwise it is empty.
+	Reconcile ReconcilePolicy
 	// Wait defaults to WaitReady, OnNotReady to NotReadyIsError.
 	Wait       WaitPolicy
 	OnNotReady NotReadyPolicy

@@ -155,7 +155,8 @@ spec:
   steps:
   - delete: true
 ---
-# The volume that a claim asks for; the controller manager binds the two.
+# The volume that a claim asks for; the controller manager binds the two. A late event runs the stage again,
+# and kwok would then overwrite the volume. The API server ignores the UID in a create, and refuses it in a patch.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -175,6 +176,7 @@ spec:
         kind: PersistentVolume
         metadata:
           name: pvc-{{ .metadata.uid }}
+          uid: only-create
           annotations:
             pv.kubernetes.io/provisioned-by: cluster.test/volume
         spec:
@@ -213,6 +215,7 @@ spec:
         kind: PersistentVolume
         metadata:
           name: pvc-{{ .metadata.uid }}
+          uid: only-create
           annotations:
             pv.kubernetes.io/provisioned-by: cluster.test/volume
         spec:

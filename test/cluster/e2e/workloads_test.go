@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/clientcmd"
 )
@@ -126,6 +127,45 @@ func TestStatefulSetGetsItsVolumes(t *testing.T) {
 		}
 		return fmt.Errorf("the volume is there (%v)", err)
 	})
+}
+
+func TestVolumeKeepsItsReclaimPolicy(t *testing.T) {
+	c := sharedCluster(t)
+	claims, volumes := c.CoreV1().PersistentVolumeClaims(c.namespace(t)), c.CoreV1().PersistentVolumes()
+	held := claim("held")
+	held.Annotations = map[string]string{"cluster.test/fail": "pending"}
+	held, err := claims.Create(t.Context(), held, metav1.CreateOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	// This volume cannot be bound, so each event of the claim provisions it again.
+	volume := &corev1.PersistentVolume{ObjectMeta: named("pvc-" + string(held.UID)), Spec: corev1.PersistentVolumeSpec{
+		AccessModes: held.Spec.AccessModes, Capacity: held.Spec.Resources.Requests,
+		PersistentVolumeReclaimPolicy: corev1.PersistentVolumeReclaimRetain,
+		PersistentVolumeSource:        corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/none/" + string(held.UID)}},
+	}}
+	if _, err := volumes.Create(t.Context(), volume, metav1.CreateOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	release := []byte(`{"metadata": {"annotations": {"cluster.test/fail": null}}}`)
+	if _, err := claims.Patch(t.Context(), "held", types.MergePatchType, release, metav1.PatchOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	// Claims are served in order.
+	if _, err := claims.Create(t.Context(), claim("next"), metav1.CreateOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	eventually(t, func(ctx context.Context) error {
+		next, err := claims.Get(ctx, "next", metav1.GetOptions{})
+		if err == nil && next.Status.Phase != corev1.ClaimBound {
+			return errNotYet
+		}
+		return err
+	})
+	volume, err = volumes.Get(t.Context(), volume.Name, metav1.GetOptions{})
+	if err != nil || volume.Spec.PersistentVolumeReclaimPolicy != corev1.PersistentVolumeReclaimRetain {
+		t.Errorf("got the policy %s (%v), want Retain", volume.Spec.PersistentVolumeReclaimPolicy, err)
+	}
 }
 
 func claim(name string) *corev1.PersistentVolumeClaim {

@@ -17,6 +17,7 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -257,24 +258,31 @@ func (s *secretStore) remove(ctx context.Context) error {
 // removeAll deletes a document without loading it, and the chunks that unfinished writes have left. Without
 // permission to list Secrets, it misses those.
 func (s *secretStore) removeAll(ctx context.Context) error {
-	list, err := s.cluster.ListMetadata(ctx, SecretType, s.namespace, managedByLabel+"="+managedBy)
-	if cluster.ReasonOf(err) == cluster.Forbidden {
-		return s.removeUnread(ctx)
+	// The deletion of what the store knows need not wait for the search.
+	known := s.resourceVersion != ""
+	var removal errgroup.Group
+	if known {
+		removal.Go(func() error { return s.remove(ctx) })
 	}
-	if err != nil {
+	list, err := s.cluster.ListMetadata(ctx, SecretType, s.namespace, managedByLabel+"="+managedBy)
+	switch failure, forbidden := removal.Wait(), cluster.ReasonOf(err) == cluster.Forbidden; {
+	case failure != nil, forbidden && known:
+		return failure
+	case forbidden:
+		return s.removeUnread(ctx)
+	case err != nil:
 		return fmt.Errorf("searching for the %s: %w", s, err)
 	}
 	chunk, found := regexp.MustCompile("^"+regexp.QuoteMeta(s.name)+"--[0-9a-f]{8}-[0-9]+$"), false
 	s.chunks = nil
 	for _, secret := range list {
-		found = found || secret.Name == s.name
+		found = found || secret.Name == s.name && !known
 		// The record of another component can have such a name, but only a record has a phase.
 		if chunk.MatchString(secret.Name) && secret.Annotations[phaseAnnotation] == "" {
 			s.chunks = append(s.chunks, secret.Name)
 		}
 	}
 	if !found && len(s.chunks) == 0 {
-		s.resourceVersion = ""
 		return nil
 	}
 	return s.remove(ctx)

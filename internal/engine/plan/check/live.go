@@ -35,6 +35,7 @@ func observeComponent(
 	if err == nil {
 		err = observe.AddReleased(ctx, s, base.Record, live)
 	}
+	spreadDeletions(live)
 	return live, unreadable, err
 }
 

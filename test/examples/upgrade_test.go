@@ -106,9 +106,9 @@ func (e *example) followUpgradeGuide() {
 // change of the example, and destroys everything.
 func (e *example) continueWith(provider string, components []component) {
 	must(e.t, e.dir.Override("kubewave/component", provider))
-	before := e.marked(components)
+	before := e.written(components)
 	if len(before) == 0 {
-		e.t.Fatal("the earlier provider has marked no objects")
+		e.t.Fatal("the earlier provider has written no objects")
 	}
 	for i, c := range e.apply() {
 		if c.Revision != components[i].Revision {
@@ -120,7 +120,7 @@ func (e *example) continueWith(provider string, components []component) {
 			}
 		}
 	}
-	after := e.marked(components)
+	after := e.written(components)
 	e.expectUntouched(before, after)
 	e.expectKept(before, after)
 	e.expectEmptyPlan()
@@ -132,7 +132,7 @@ func (e *example) continueWith(provider string, components []component) {
 	maps.DeleteFunc(before, func(id string, object unstructured.Unstructured) bool {
 		return strings.Contains(describe(e.changes), id) || strings.Contains(object.GetAnnotations()["helm.sh/hook"], "upgrade")
 	})
-	e.expectKept(before, e.marked(components))
+	e.expectKept(before, e.written(components))
 
 	e.terraform(0, e.withVariables("destroy", "-auto-approve", change)...)
 	for id := range e.marked(components) {
@@ -141,6 +141,31 @@ func (e *example) continueWith(provider string, components []component) {
 	for _, secret := range e.documents() {
 		e.t.Errorf("destroy left %s", live.ID(&secret))
 	}
+}
+
+// written returns the marked objects, and the objects that the components patch, which have no marks.
+func (e *example) written(components []component) map[string]unstructured.Unstructured {
+	e.t.Helper()
+	objects := e.marked(components)
+	patched := map[string]bool{}
+	for _, c := range components {
+		for id, change := range c.Changes {
+			if strings.HasPrefix(change, "patched") {
+				patched[id] = true
+			}
+		}
+	}
+	if len(patched) == 0 {
+		return objects
+	}
+	all, err := e.cluster.Labelled(e.ctx, "")
+	must(e.t, err)
+	for _, object := range all {
+		if id := live.ID(&object); patched[id] {
+			objects[id] = object
+		}
+	}
+	return objects
 }
 
 // marked returns the objects with the current or the former marks of the components.

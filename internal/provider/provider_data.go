@@ -187,6 +187,7 @@ func (c *providerData) options(cluster string) engine.Options {
 		IgnoreAnnotations:      c.settings.IgnoreAnnotations,
 		IgnoreLabels:           c.settings.IgnoreLabels,
 		Readiness:              c.settings.Readiness,
+		SkipChecks:             c.settings.SkipChecks,
 		ClusterID:              c.settings.ClusterID,
 		AllowClusterChange:     c.settings.AllowClusterChange,
 		AgeKeys:                c.settings.AgeKeys,

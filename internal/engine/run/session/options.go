@@ -26,6 +26,8 @@ type Options struct {
 	IgnoreAnnotations, IgnoreLabels []*regexp.Regexp
 	// Readiness are the rules for all objects of a kind.
 	Readiness component.Readiness
+	// SkipChecks are the checks that plans leave out.
+	SkipChecks component.Checks
 	// ClusterID replaces the UID of the namespace kube-system as the identity of the cluster.
 	ClusterID string
 	// AllowClusterChange lets a component of another cluster be created in this one.

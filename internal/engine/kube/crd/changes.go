@@ -1,0 +1,170 @@
+package crd
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Changes are the differences between two schemas, as sorted paths such as ".spec.ports[].name". They
+// do not list the parts of an added or removed field.
+type Changes struct {
+	Added, Removed []string
+	// Stricter are the fields that are now required, have another type, or accept fewer values. A new
+	// pattern or rule counts as stricter.
+	Stricter []string
+	// Defaults are the fields with a new or different default, which stored objects can get.
+	Defaults []string
+}
+
+// Compare returns the differences between two schemas of one version. Both come from [Schemas].
+func Compare(before, after map[string]any) Changes {
+	var c Changes
+	c.compare("", before, after)
+	for _, paths := range []*[]string{&c.Added, &c.Removed, &c.Stricter, &c.Defaults} {
+		slices.Sort(*paths)
+		*paths = slices.Compact(*paths)
+	}
+	return c
+}
+
+// defaultsNamed is the number of defaults that [Changes.String] names.
+const defaultsNamed = 3
+
+// String returns a text such as "2 fields added, 1 removed, 1 stricter; new default for .spec.size". It is
+// empty if nothing of that kind differs.
+func (c Changes) String() string {
+	var counts, parts []string
+	for i, paths := range [][]string{c.Added, c.Removed, c.Stricter} {
+		word := []string{"added", "removed", "stricter"}[i]
+		switch {
+		case len(paths) == 0:
+		case len(counts) > 0:
+			counts = append(counts, fmt.Sprintf("%d %s", len(paths), word))
+		case len(paths) == 1:
+			counts = append(counts, "1 field "+word)
+		default:
+			counts = append(counts, fmt.Sprintf("%d fields %s", len(paths), word))
+		}
+	}
+	if len(counts) > 0 {
+		parts = append(parts, strings.Join(counts, ", "))
+	}
+	switch n := len(c.Defaults); {
+	case n == 1:
+		parts = append(parts, "new default for "+c.Defaults[0])
+	case n > defaultsNamed:
+		parts = append(parts, fmt.Sprintf("new defaults for %s and %d more", strings.Join(c.Defaults[:defaultsNamed], ", "), n-defaultsNamed))
+	case n > 1:
+		parts = append(parts, "new defaults for "+strings.Join(c.Defaults, ", "))
+	}
+	return strings.Join(parts, "; ")
+}
+
+const preservesUnknown = "x-kubernetes-preserve-unknown-fields"
+
+func (c *Changes) compare(path string, before, after map[string]any) {
+	if isStricter(before, after) {
+		c.Stricter = append(c.Stricter, cmp.Or(path, "."))
+	}
+	if after["default"] != nil && !sameJSON(before["default"], after["default"]) {
+		c.Defaults = append(c.Defaults, path)
+	}
+	for _, name := range gained(before["required"], after["required"]) {
+		c.Stricter = append(c.Stricter, fmt.Sprintf("%s.%v", path, name))
+	}
+	c.compareProperties(path, before, after)
+	if was, is := mapAt(before, "items"), mapAt(after, "items"); was != nil && is != nil {
+		c.compare(path+"[]", was, is)
+	}
+	if was, is := mapAt(before, "additionalProperties"), mapAt(after, "additionalProperties"); was != nil && is != nil {
+		c.compare(path+".*", was, is)
+	}
+	if keepsAnyKey(before) && !keepsAnyKey(after) {
+		c.Removed = append(c.Removed, path+".*")
+	}
+}
+
+func (c *Changes) compareProperties(path string, before, after map[string]any) {
+	old, young := mapAt(before, "properties"), mapAt(after, "properties")
+	for name := range old {
+		if young[name] == nil && !keepsAnyKey(after) {
+			c.Removed = append(c.Removed, path+"."+name)
+		}
+	}
+	for name := range young {
+		if old[name] != nil {
+			c.compare(path+"."+name, mapAt(old, name), mapAt(young, name))
+			continue
+		}
+		c.Added = append(c.Added, path+"."+name)
+		// The defaults of its parts reach a stored object only through a default of the field itself.
+		if mapAt(young, name)["default"] != nil {
+			c.Defaults = append(c.Defaults, path+"."+name)
+		}
+	}
+}
+
+// keepsAnyKey reports whether objects of a schema keep fields that it does not name.
+func keepsAnyKey(schema map[string]any) bool {
+	return schema[preservesUnknown] == true || schema["additionalProperties"] != nil
+}
+
+// isStricter reports whether a field itself can refuse a value that it has accepted.
+func isStricter(before, after map[string]any) bool {
+	for _, keyword := range []string{
+		"type", "pattern", "multipleOf", "exclusiveMinimum", "exclusiveMaximum", "allOf", "anyOf", "oneOf", "not", "x-kubernetes-list-map-keys",
+	} {
+		if after[keyword] != nil && !sameJSON(before[keyword], after[keyword]) {
+			return true
+		}
+	}
+	const listType = "x-kubernetes-list-type"
+	return hasTighterBounds(before, after) || len(gained(rulesOf(before), rulesOf(after))) > 0 ||
+		after["enum"] != nil && (before["enum"] == nil || len(gained(after["enum"], before["enum"])) > 0) ||
+		after["type"] == "string" && after["format"] != nil && !sameJSON(before["format"], after["format"]) ||
+		after[listType] == "set" && before[listType] != "set" || before["nullable"] == true && after["nullable"] != true
+}
+
+func hasTighterBounds(before, after map[string]any) bool {
+	for _, bound := range []string{"imum", "Length", "Items", "Properties"} {
+		for prefix, sign := range map[string]float64{"min": 1, "max": -1} {
+			if after[prefix+bound] == nil {
+				continue
+			}
+			is, _ := strconv.ParseFloat(jsonText(after[prefix+bound]), 64)
+			if was, err := strconv.ParseFloat(jsonText(before[prefix+bound]), 64); err != nil || sign*is > sign*was {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// rulesOf returns the CEL expressions of a field.
+func rulesOf(schema map[string]any) []any {
+	validations, _ := schema["x-kubernetes-validations"].([]any)
+	var rules []any
+	for _, entry := range validations {
+		validation, _ := entry.(map[string]any)
+		rules = append(rules, validation["rule"])
+	}
+	return rules
+}
+
+// gained returns the items that only the second list has.
+func gained(before, after any) []any {
+	old, _ := before.([]any)
+	young, _ := after.([]any)
+	only := map[string]any{}
+	for _, item := range young {
+		only[jsonText(item)] = item
+	}
+	for _, item := range old {
+		delete(only, jsonText(item))
+	}
+	return slices.Collect(maps.Values(only))
+}

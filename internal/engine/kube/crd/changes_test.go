@@ -1,0 +1,63 @@
+package crd
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+func TestChangesOfASchema(t *testing.T) {
+	t.Parallel()
+	const stricter = "1 field stricter"
+	for name, test := range map[string]struct{ before, after, want string }{
+		"documentation is no change":       {"a: {description: x}", "a: {description: z, nullable: false}", ""},
+		"a field may be named description": {"", "description: {type: string}", "1 field added"},
+		"parts of a field do not count":    {"a: {properties: {b: {}, c: {}}}", "d: {properties: {e: {default: 1}}}, f: {}", "2 fields added, 1 removed"},
+		"an open object loses no field":    {"a: {properties: {b: {}}}", "a: {x-kubernetes-preserve-unknown-fields: true}", ""},
+		"a closed object loses fields":     {"a: {x-kubernetes-preserve-unknown-fields: true}", "a: {}", "1 field removed"},
+		"items have fields":                {"a: {items: {properties: {b: {}}}}", "a: {items: {}}", "1 field removed"},
+		"a required field is stricter":     {"a: {required: [b]}", "a: {required: [c, b]}", stricter},
+		"another type is stricter":         {"a: {type: string}", "a: {type: integer, minimum: 1}", stricter},
+		"a lower maximum is stricter":      {"a: {maxLength: 9}", "a: {maxLength: 8}", stricter},
+		"wider bounds are not":             {"a: {minimum: 2, maximum: 9}", "a: {minimum: 1, maximum: 10}", ""},
+		"fewer choices are stricter":       {"a: {enum: [b, c]}", "a: {enum: [b, d]}", stricter},
+		"more choices are not":             {"a: {enum: [b]}", "a: {enum: [c, b]}", ""},
+		"a new rule is stricter":           {"a: {}", "a: {x-kubernetes-validations: [{rule: self > 1}]}", stricter},
+		"a new message is not": {
+			"a: {x-kubernetes-validations: [{rule: self > 1}]}", "a: {x-kubernetes-validations: [{rule: self > 1, message: small}]}", "",
+		},
+		"a new default is named": {"a: {default: 1}", "a: {default: 1}, b: {default: false}", "1 field added; new default for .b"},
+		"many defaults are counted": {
+			"a: {default: 1}, b: {}, c: {}, d: {}", "a: {default: 2}, b: {default: 2}, c: {default: 2}, d: {default: 2}",
+			"new defaults for .a, .b, .c and 1 more",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			schemas := func(properties string) Schemas {
+				return SchemasOf(crdWith(t, "["+version("v1", "{properties: {"+properties+"}}")+"]"))
+			}
+			packed, err := schemas(test.before).Pack()
+			if err != nil {
+				t.Fatal(err)
+			}
+			before, err := Unpack(packed)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(test.want, Compare(before["v1"], schemas(test.after)["v1"]).String()); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}
+
+func TestAFoldedSchemaIsUnknown(t *testing.T) {
+	t.Parallel()
+	if got := SchemasOf(crdWith(t, `[{name: v1, schema: "(1.0 KiB, sha256:00)"}]`)); len(got) > 0 {
+		t.Errorf("got %v", got)
+	}
+	if _, err := Unpack([]byte("junk")); err == nil {
+		t.Error("junk was unpacked")
+	}
+}

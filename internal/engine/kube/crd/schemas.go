@@ -1,0 +1,86 @@
+package crd
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// Schemas are the schemas of a CustomResourceDefinition by version, without their documentation.
+type Schemas map[string]map[string]any
+
+// SchemasOf returns the schemas of a definition. It leaves out versions whose schema is absent or folded.
+func SchemasOf(definition *unstructured.Unstructured) Schemas {
+	schemas := Schemas{}
+	for name, version := range Versions(definition) {
+		found, _, _ := unstructured.NestedFieldNoCopy(version, "schema", "openAPIV3Schema")
+		if schema, ok := found.(map[string]any); ok {
+			schemas[name] = undocumented(schema)
+		}
+	}
+	return schemas
+}
+
+// undocumented returns a schema without the keywords that have no effect on objects. Like the API server,
+// it drops keywords that are null, and switches that are off.
+func undocumented(schema map[string]any) map[string]any {
+	kept := make(map[string]any, len(schema))
+	for keyword, value := range schema {
+		child, isMap := value.(map[string]any)
+		switch {
+		case keyword == "description", keyword == "title", keyword == "example", keyword == "externalDocs":
+		case value == nil, value == false && keyword != "default":
+		case keyword == "properties" && isMap:
+			properties := make(map[string]any, len(child))
+			for name := range child {
+				properties[name] = undocumented(mapAt(child, name))
+			}
+			kept[keyword] = properties
+		case (keyword == "items" || keyword == "additionalProperties") && isMap:
+			kept[keyword] = undocumented(child)
+		default:
+			kept[keyword] = value
+		}
+	}
+	return kept
+}
+
+// Pack compresses schemas, so that they can be stored until the next plan.
+func (s Schemas) Pack() ([]byte, error) {
+	var packed bytes.Buffer
+	writer := gzip.NewWriter(&packed)
+	if err := json.NewEncoder(writer).Encode(s); err != nil {
+		return nil, fmt.Errorf("packing schemas: %w", err)
+	}
+	err := writer.Close()
+	return packed.Bytes(), err
+}
+
+// Unpack reads the result of [Schemas.Pack].
+func Unpack(packed []byte) (schemas Schemas, err error) {
+	reader, err := gzip.NewReader(bytes.NewReader(packed))
+	if err == nil {
+		err = json.NewDecoder(reader).Decode(&schemas)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("unpacking schemas: %w", err)
+	}
+	return schemas, nil
+}
+
+// mapAt returns the map under a key; nil if there is none.
+func mapAt(parent map[string]any, key string) map[string]any {
+	child, _ := parent[key].(map[string]any)
+	return child
+}
+
+// sameJSON reports whether two values are equal, whichever Go types their numbers have.
+func sameJSON(a, b any) bool { return jsonText(a) == jsonText(b) }
+
+func jsonText(value any) string {
+	text, _ := json.Marshal(value) // The value was decoded from JSON.
+	return string(text)
+}

@@ -32,8 +32,9 @@ type SourceFiles struct {
 	LocalChart string
 	// Digest is only set for files in the configuration and for blueprints, which count as a whole.
 	Digest string
-	// ArchiveDigest is the digest that a Flux source gives for its archive; empty for other sources.
-	ArchiveDigest string
+	// ArchiveDigest is the digest that Flux or component-operator gives the content, and ArchiveRevision
+	// the revision of the latter. They are empty for other sources.
+	ArchiveDigest, ArchiveRevision string
 	// Revision is the version of the content, if the content has one.
 	Revision string
 }

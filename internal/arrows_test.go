@@ -106,7 +106,7 @@ const (
 )
 
 // shared are the packages that the engine and the report have in common. They import neither.
-var shared = []string{"internal/diff", "internal/redact", "internal/jsonvalue"}
+var shared = []string{"internal/diff", "internal/redact", "internal/jsonvalue", "internal/overview"}
 
 // providerParts are the packages below the provider, from the ground up.
 var providerParts = []string{
@@ -131,6 +131,7 @@ func allArrows() map[string][]string {
 		"internal/testneed":          {},
 		// The report reads what Terraform prints. It is installed without the provider.
 		"internal/report":    shared,
+		"internal/overview":  {"internal/diff", "internal/jsonvalue"},
 		"internal/diff":      {"internal/jsonvalue"},
 		"internal/redact":    {"internal/jsonvalue"},
 		"internal/jsonvalue": {},

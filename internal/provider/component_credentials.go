@@ -5,17 +5,20 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/hashicorp/terraform-plugin-framework-validators/setvalidator"
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
+	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
-// credentialsModel contains the credentials that a resource has for its own source. As in
-// helm_release, an empty text is the same as none.
+// credentialsModel contains the credentials that a resource has for its own source, and the downloads
+// that it trusts. As in helm_release, an empty text is the same as none.
 type credentialsModel struct {
 	RepositoryUsername types.String `tfsdk:"repository_username"`
 	RepositoryPassword types.String `tfsdk:"repository_password"`
@@ -23,6 +26,7 @@ type credentialsModel struct {
 	RepositoryCertFile types.String `tfsdk:"repository_cert_file"`
 	RepositoryKeyFile  types.String `tfsdk:"repository_key_file"`
 	PassCredentials    types.Bool   `tfsdk:"pass_credentials"`
+	AcceptChartDigests types.Set    `tfsdk:"accept_chart_digests"`
 }
 
 var credentialAttributes = map[string]schema.Attribute{
@@ -50,10 +54,22 @@ var credentialAttributes = map[string]schema.Attribute{
 		MarkdownDescription: "If `true`, the provider also sends `repository_username` and `repository_password` to other hosts that the " +
 			"index of a Helm repository names. Default: `false`.",
 	},
+	"accept_chart_digests": schema.SetAttribute{
+		Optional: true, ElementType: types.StringType,
+		Validators: []validator.Set{setvalidator.ValueStringsAre(validate.Digest())},
+		MarkdownDescription: "Digests of chart archives to use although the index of their Helm repository states another digest. " +
+			"This also applies to dependencies. The error about such an archive gives the value to set.",
+	},
+}
+
+// ownAccess is what a resource adds to the provider's settings for downloads.
+type ownAccess struct {
+	source.Registry
+	acceptedDigests []string
 }
 
 // credentials reads the attributes, and the files that they name.
-func (m credentialsModel) credentials(diags *diag.Diagnostics) source.Registry {
+func (m credentialsModel) credentials(diags *diag.Diagnostics) ownAccess {
 	read := func(attribute string, file types.String) string {
 		if file.ValueString() == "" {
 			return ""
@@ -66,12 +82,12 @@ func (m credentialsModel) credentials(diags *diag.Diagnostics) source.Registry {
 		}
 		return string(content)
 	}
-	return source.Registry{
+	return ownAccess{acceptedDigests: texts(m.AcceptChartDigests), Registry: source.Registry{
 		Username: m.RepositoryUsername.ValueString(), Password: m.RepositoryPassword.ValueString(),
 		PassCredentials:   m.PassCredentials.ValueBool(),
 		CACertificate:     read("repository_ca_file", m.RepositoryCAFile),
 		ClientCertificate: read("repository_cert_file", m.RepositoryCertFile), ClientKey: read("repository_key_file", m.RepositoryKeyFile),
-	}
+	}}
 }
 
 // withCredentials returns the registries with the credentials of a resource for the addresses of its
@@ -120,8 +136,8 @@ func addressesOf(from source.Source) []string {
 
 // accessible adds the credentials of the provider and those of the resource to a source on a
 // server. unknown names missing inputs.
-func (c *providerData) accessible(from source.Source, own source.Registry) (accessible source.Source, unknown []string) {
-	c.secrets.Add(source.Registries{own}.Secrets())
+func (c *providerData) accessible(from source.Source, own ownAccess) (accessible source.Source, unknown []string) {
+	c.secrets.Add(source.Registries{own.Registry}.Secrets())
 	fetched, isFetched := from.(source.Fetched)
 	if !isFetched {
 		return from, nil
@@ -129,14 +145,16 @@ func (c *providerData) accessible(from source.Source, own source.Registry) (acce
 	if c.settings.RegistriesUnknown {
 		return from, []string{registryBlocks}
 	}
-	return fetched.With(source.Downloader{Registries: withCredentials(c.settings.Registries, own, from), Cache: c.sources}), nil
+	return fetched.With(source.Downloader{
+		Registries: withCredentials(c.settings.Registries, own.Registry, from), Cache: c.sources, AcceptedDigests: own.acceptedDigests,
+	}), nil
 }
 
 const registryBlocks = "the blocks registry of the provider"
 
 // giveAccess adds credentials to the source of a component, and to the charts that it refers to. Those
 // of the resource are only for the source.
-func (c *providerData) giveAccess(to *component.Component, own source.Registry) (unknown []string) {
+func (c *providerData) giveAccess(to *component.Component, own ownAccess) (unknown []string) {
 	to.Source, unknown = c.accessible(to.Source, own)
 	if to.Charts == nil {
 		return unknown
@@ -144,6 +162,6 @@ func (c *providerData) giveAccess(to *component.Component, own source.Registry) 
 	if c.settings.RegistriesUnknown {
 		return []string{registryBlocks}
 	}
-	to.Charts = source.Downloader{Registries: c.settings.Registries, Cache: c.sources}
+	to.Charts = source.Downloader{Registries: c.settings.Registries, Cache: c.sources, AcceptedDigests: own.acceptedDigests}
 	return unknown
 }

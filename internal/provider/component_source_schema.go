@@ -234,8 +234,8 @@ func gitAttribute() schema.Attribute {
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "URL of the repository: `https://HOST/PATH`, `ssh://git@HOST/PATH` or `git@HOST:PATH`.",
 				Validators: []validator.String{validate.URL(`^(https?://[^/\s@]+/\S+|ssh://([^/\s@:]+@)?[^/\s@]+/\S+|[^/\s@:]+@[^/\s@:]+:\S+)$`,
-					"must be https://HOST/PATH, ssh://git@HOST/PATH or git@HOST:PATH, without a password. Set credentials in a block "+
-						"registry of the provider")},
+					"must be https://HOST/PATH, ssh://git@HOST/PATH or git@HOST:PATH, without a password. Remove the user name and "+
+						"the @ from an https:// URL. Set credentials in a block registry of the provider")},
 			},
 			"branch": revision("Name of a branch. Its last commit is used.",
 				validate.Pattern(gitName, "must be the name of a branch, without refs/heads/")),

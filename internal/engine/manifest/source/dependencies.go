@@ -224,7 +224,7 @@ func (a Downloader) FetchChart(ctx context.Context, repository, name, version st
 		return nil, err
 	}
 	wanted := RepositoryChart{Repository: address, Name: name, Version: cmp.Or(version, "*"), Access: a}
-	return loadOnce(ctx, wanted.String(), func() (*Artifact, error) { return wanted.Load(ctx) })
+	return loadOnce(ctx, a.accepting(wanted.String()), func() (*Artifact, error) { return wanted.Load(ctx) })
 }
 
 // repositoryName returns the name in "@name" or "alias:name", which refer to the local configuration

@@ -62,6 +62,8 @@ type Downloader struct {
 	Registries
 	// Cache stores downloads; nil for no cache.
 	Cache *Cache
+	// AcceptedDigests are those of chart archives that are used although their index states another one.
+	AcceptedDigests []string
 }
 
 // current returns the current content of a URL. If the content is cached, the server is only asked
@@ -70,7 +72,11 @@ func (a Downloader) current(ctx context.Context, address, origin string, limit i
 	key := "url " + address
 	stored, _ := a.Cache.Get(key)
 	tag, known, _ := bytes.Cut(stored, []byte("\n"))
-	resp, err := a.For(origin).get(ctx, address, origin, string(tag))
+	headers := http.Header{}
+	if len(tag) > 0 {
+		headers.Set("If-None-Match", string(tag))
+	}
+	resp, err := a.For(origin).get(ctx, address, origin, headers)
 	if err != nil {
 		return nil, err
 	}

@@ -181,7 +181,8 @@ func (r Registry) authorize(req *http.Request) {
 // fetch downloads at most limit bytes from a URL. It sends credentials only to the host of origin,
 // unless PassCredentials is set.
 func (r Registry) fetch(ctx context.Context, address, origin string, limit int64) ([]byte, error) {
-	resp, err := r.get(ctx, address, origin, "")
+	// Servers label archives with Content-Encoding: gzip. Without this header, Go would unpack them.
+	resp, err := r.get(ctx, address, origin, http.Header{"Accept-Encoding": {"identity"}})
 	if err != nil {
 		return nil, err
 	}
@@ -189,18 +190,13 @@ func (r Registry) fetch(ctx context.Context, address, origin string, limit int64
 	return readBody(resp, limit)
 }
 
-// get requests a URL. If tag is not empty, the server only sends the content if it no longer has
-// that tag. The status of the response is 200 or, with a tag, 304.
-func (r Registry) get(ctx context.Context, address, origin, tag string) (*http.Response, error) {
-	headers := http.Header{}
-	if tag != "" {
-		headers.Set("If-None-Match", tag)
-	}
+// get requests a URL. The status of the response is 200 or, with the header If-None-Match, 304.
+func (r Registry) get(ctx context.Context, address, origin string, headers http.Header) (*http.Response, error) {
 	resp, err := r.ask(ctx, http.MethodGet, address, origin, headers)
 	if err != nil {
 		return nil, err
 	}
-	if resp.StatusCode != http.StatusOK && (tag == "" || resp.StatusCode != http.StatusNotModified) {
+	if resp.StatusCode != http.StatusOK && (headers.Get("If-None-Match") == "" || resp.StatusCode != http.StatusNotModified) {
 		_ = resp.Body.Close()
 		return nil, statusError(resp.StatusCode)
 	}

@@ -45,7 +45,7 @@ func (c RepositoryChart) With(access Downloader) Source {
 
 // Reference returns the chart with its version. Even an exact version can be published again.
 func (c RepositoryChart) Reference() Reference {
-	return Reference{Name: c.String(), Loose: !isExact(c.Version)}
+	return Reference{Name: object.StripCredentials(c.String()), Loose: !isExact(c.Version)}
 }
 
 // At returns the chart at a pin.
@@ -70,9 +70,10 @@ func (c RepositoryChart) Resolve(ctx context.Context) (Pin, error) {
 
 func (c RepositoryChart) isOCI() bool { return strings.HasPrefix(c.Repository, ociScheme) }
 
-// address returns the address of the chart without its version.
+// address returns the address of the chart without its version, and without a query.
 func (c RepositoryChart) address() string {
-	return strings.TrimSuffix(c.Repository, "/") + "/" + c.Name
+	repository, _, _ := strings.Cut(c.Repository, "?")
+	return strings.TrimSuffix(repository, "/") + "/" + c.Name
 }
 
 // Load downloads the chart. It checks the signature and the digest before it uses the content.
@@ -87,7 +88,7 @@ func (c RepositoryChart) Load(ctx context.Context) (*Artifact, error) {
 	if err := c.Access.mayBeUnsigned(c.address(), c.Verify); err != nil {
 		return nil, fmt.Errorf("%s: %w", c, err)
 	}
-	return loadOnce(ctx, fmt.Sprintf("%s %q", c.key(), c.Verify), func() (*Artifact, error) {
+	return loadOnce(ctx, fmt.Sprintf("%s %q", c.Access.accepting(c.key()), c.Verify), func() (*Artifact, error) {
 		archive, err := c.verified(ctx)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", c, err)
@@ -100,7 +101,7 @@ func (c RepositoryChart) Load(ctx context.Context) (*Artifact, error) {
 	})
 }
 
-// key returns the cache key of the archive.
+// key returns the address of the chart with the digest of its pin.
 func (c RepositoryChart) key() string { return c.address() + "@" + c.pin.Digest }
 
 // verified returns the archive of the pin after a check of its signature, even if it is cached.
@@ -110,7 +111,7 @@ func (c RepositoryChart) verified(ctx context.Context) ([]byte, error) {
 			return nil, err
 		}
 	}
-	archive, err := c.Access.kept(c.key(), func() ([]byte, error) {
+	archive, err := c.Access.kept(c.Access.accepting(c.key()), func() ([]byte, error) {
 		if c.isOCI() {
 			return c.fromRegistry(ctx)
 		}
@@ -164,7 +165,7 @@ func (c RepositoryChart) inRepository(ctx context.Context) (version, digest stri
 		return "", "", err
 	}
 	digest = digestOf(archive)
-	c.Access.Cache.Put(c.address()+"@"+digest, archive)
+	c.Access.Cache.Put(c.Access.accepting(c.address()+"@"+digest), archive)
 	return entry.Version, digest, nil
 }
 
@@ -182,10 +183,24 @@ func (c RepositoryChart) fromRepository(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if digest := digestOf(archive); digest != c.pin.Digest {
-		return nil, fmt.Errorf("the downloaded file does not match the index of the repository: expected digest %s, got %s", c.pin.Digest, digest)
+	if digest := digestOf(archive); digest != c.pin.Digest && !slices.Contains(c.Access.AcceptedDigests, digest) {
+		return nil, c.Access.mismatch(c.pin.Digest, digest)
 	}
 	return archive, nil
+}
+
+// mismatch returns the error for an archive whose digest is not that of the index. Its advice keeps the
+// digests that are accepted already.
+func (a Downloader) mismatch(expected, got string) error {
+	return fmt.Errorf("the downloaded file does not match the index of the repository: expected digest %s, got %s. "+
+		"If you trust this file, set accept_chart_digests beside source:\n\n  accept_chart_digests = [\"%s\"]\n\n"+
+		"Otherwise, tell the owners of the repository", expected, got, strings.Join(append(slices.Clip(a.AcceptedDigests), got), `", "`))
+}
+
+// accepting returns a cache key that includes the accepted digests. So an archive that one component
+// accepts never reaches another one through a cache.
+func (a Downloader) accepting(key string) string {
+	return strings.Join(append([]string{key}, a.AcceptedDigests...), " or ")
 }
 
 func digestOf(content []byte) string {
@@ -210,21 +225,22 @@ func (c RepositoryChart) archive(ctx context.Context, entry *repo.ChartVersion) 
 
 // publishedFile is one of the files that are published for a version of a chart.
 type publishedFile struct {
-	// suffix follows the URL of the chart on a web server. layer is the media type in a registry.
-	suffix, layer string
-	limit         int64
+	// suffix follows the URL of the chart on a web server. layers are the media types in a registry.
+	suffix string
+	layers []string
+	limit  int64
 }
 
 var (
-	chartFile      = publishedFile{layer: chartLayer, limit: maxBytes}
-	provenanceFile = publishedFile{suffix: ".prov", layer: provenanceLayer, limit: maxProvenance}
+	chartFile      = publishedFile{layers: chartLayers, limit: maxBytes}
+	provenanceFile = publishedFile{suffix: ".prov", layers: []string{provenanceLayer}, limit: maxProvenance}
 )
 
 // download fetches a file of the chart at a URL of the index. The URL decides about the protocol and
 // the credentials.
 func (c RepositoryChart) download(ctx context.Context, at string, file publishedFile) ([]byte, error) {
 	if strings.HasPrefix(at, ociScheme) {
-		return c.Access.layerAt(ctx, at, file.layer)
+		return c.Access.layerAt(ctx, at, file.layers...)
 	}
 	access, origin := c.Access.withHelmLogin(c.Repository), c.Repository
 	if !sameHost(at, origin) && !access.For(origin).PassCredentials && access.For(at).URL != "" {
@@ -244,8 +260,8 @@ func (c RepositoryChart) urlOf(entry *repo.ChartVersion) (string, error) {
 	return at, nil
 }
 
-// entry returns a version of the chart from the index. If it does not exist, the error lists the
-// existing ones.
+// entry returns the version of the chart that Helm would choose from the index. If there is none, the
+// error lists the existing ones.
 func (c RepositoryChart) entry(ctx context.Context, version string) (*repo.ChartVersion, error) {
 	index, err := c.index(ctx)
 	if err != nil {
@@ -259,16 +275,16 @@ func (c RepositoryChart) entry(ctx context.Context, version string) (*repo.Chart
 	for i, known := range versions {
 		have[i] = known.Version
 	}
-	if !isExact(version) && !slices.Contains(have, version) {
-		if version, err = newest(have, version); err != nil {
-			return nil, err
-		}
+	if at := slices.Index(have, version); at >= 0 {
+		return versions[at], nil
 	}
-	at := slices.IndexFunc(versions, func(known *repo.ChartVersion) bool { return sameVersion(known.Version, version) })
-	if at < 0 {
+	if chosen, err := index.Get(c.Name, version); err == nil {
+		return chosen, nil
+	}
+	if isExact(version) {
 		return nil, fmt.Errorf("the repository does not have this version; it has: %s", some(have))
 	}
-	return versions[at], nil
+	return nil, noMatch(have, version)
 }
 
 // indexes contains the indexes that this process has parsed, by digest. Parsing a large one takes
@@ -277,7 +293,11 @@ var indexes sync.Map
 
 // index reads the index of an HTTP repository.
 func (c RepositoryChart) index(ctx context.Context) (*repo.IndexFile, error) {
-	content, err := c.Access.withHelmLogin(c.Repository).current(ctx, strings.TrimSuffix(c.Repository, "/")+"/index.yaml", c.Repository, maxIndex)
+	at, err := repo.ResolveReferenceURL(c.Repository, "index.yaml")
+	if err != nil {
+		return nil, errors.New("the URL is not valid")
+	}
+	content, err := c.Access.withHelmLogin(c.Repository).current(ctx, at, c.Repository, maxIndex)
 	if err != nil {
 		return nil, fmt.Errorf("reading index.yaml: %w", err)
 	}

@@ -5,14 +5,20 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
+	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
+	helmregistry "helm.sh/helm/v3/pkg/registry"
 	"oras.land/oras-go/v2/registry"
 )
 
 // chartLayer is the media type of a chart's archive (Helm documentation, "Use
 // OCI-based registries").
 const chartLayer = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
+
+// chartLayers also has the type that Helm pushed before version 3.7.
+var chartLayers = []string{chartLayer, helmregistry.LegacyChartLayerMediaType}
 
 // inRegistry finds the version among the tags of an OCI registry. The tag of a version has "_"
 // instead of "+".
@@ -33,7 +39,7 @@ func (c RepositoryChart) inRegistry(ctx context.Context) (version, digest string
 
 // fromRegistry pulls the chart from an OCI registry.
 func (c RepositoryChart) fromRegistry(ctx context.Context) ([]byte, error) {
-	archive, err := c.layerOf(ctx, chartLayer)
+	archive, err := c.layerOf(ctx, chartLayers...)
 	if errors.Is(err, errNoLayer) {
 		return nil, errors.New("the artifact is not a Helm chart: no layer has the type " + chartLayer)
 	}
@@ -42,13 +48,13 @@ func (c RepositoryChart) fromRegistry(ctx context.Context) ([]byte, error) {
 
 var errNoLayer = absent("the artifact has no layer of the expected type")
 
-// layerOf pulls the layer with a media type from an OCI registry.
-func (c RepositoryChart) layerOf(ctx context.Context, mediaType string) ([]byte, error) {
-	return c.Access.layerAt(ctx, c.key(), mediaType)
+// layerOf pulls the layer with one of the media types from an OCI registry.
+func (c RepositoryChart) layerOf(ctx context.Context, mediaTypes ...string) ([]byte, error) {
+	return c.Access.layerAt(ctx, c.key(), mediaTypes...)
 }
 
 // layerAt pulls a layer of "oci://host/path:tag" or "oci://host/path@digest".
-func (a Downloader) layerAt(ctx context.Context, address, mediaType string) ([]byte, error) {
+func (a Downloader) layerAt(ctx context.Context, address string, mediaTypes ...string) ([]byte, error) {
 	at, err := registry.ParseReference(strings.ReplaceAll(strings.TrimPrefix(address, ociScheme), "+", "_"))
 	if err != nil {
 		return nil, fmt.Errorf("the URL is not a valid OCI reference: %w", err)
@@ -61,9 +67,9 @@ func (a Downloader) layerAt(ctx context.Context, address, mediaType string) ([]b
 	if err != nil {
 		return nil, err
 	}
-	for _, of := range manifest.Layers {
-		if of.MediaType == mediaType {
-			return layer(ctx, repository, of)
+	for _, mediaType := range mediaTypes {
+		if at := slices.IndexFunc(manifest.Layers, func(of ocispec.Descriptor) bool { return of.MediaType == mediaType }); at >= 0 {
+			return layer(ctx, repository, manifest.Layers[at])
 		}
 	}
 	return nil, errNoLayer

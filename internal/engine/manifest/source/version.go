@@ -21,7 +21,7 @@ func isExact(version string) bool {
 func newest(names []string, constraint string) (string, error) {
 	allowed, err := semver.NewConstraint(constraint)
 	if err != nil {
-		return "", fmt.Errorf("%q is neither a version nor a range of versions", constraint)
+		return "", noMatch(names, constraint)
 	}
 	best, highest := "", (*semver.Version)(nil)
 	for _, name := range names {
@@ -36,9 +36,17 @@ func newest(names []string, constraint string) (string, error) {
 		}
 	}
 	if highest == nil {
-		return "", fmt.Errorf("no version matches the range %q. Existing versions: %s", constraint, some(names))
+		return "", noMatch(names, constraint)
 	}
 	return best, nil
+}
+
+// noMatch explains why a range selects none of the names.
+func noMatch(names []string, constraint string) error {
+	if _, err := semver.NewConstraint(constraint); err != nil {
+		return fmt.Errorf("%q is neither a version nor a range of versions", constraint)
+	}
+	return fmt.Errorf("no version matches the range %q. Existing versions: %s", constraint, some(names))
 }
 
 // buildNumber matches tags such as 4815162 and 20260101-rc: builds, dates and short commits.

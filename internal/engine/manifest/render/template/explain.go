@@ -121,7 +121,7 @@ func reworded(text, context string) string {
 		return fmt.Sprintf("%s%q cannot be read, because the value that should contain it is null", context, match[1])
 	}
 	if match := ofOther.FindStringSubmatch(text); match != nil {
-		return fmt.Sprintf("%s%q cannot be read, because the value that should contain it has no fields", context, match[1])
+		return context + noSuchField(match[1], match[2])
 	}
 	if match := noFunction.FindStringSubmatch(text); match != nil {
 		return fmt.Sprintf("the function %q does not exist", match[1])

@@ -123,5 +123,5 @@ func optionalField(text string, owner any, field string) (any, error) {
 			return found.Interface(), nil
 		}
 	}
-	return nil, fmt.Errorf("%s: %q cannot be read, because the value that should contain it has no fields", text, field)
+	return nil, fmt.Errorf("%s: %s", text, noSuchField(field, fmt.Sprintf("%T", owner)))
 }

@@ -79,6 +79,7 @@ func TestWithComponentOperator(t *testing.T) {
 	t.Parallel()
 	r := newOperatorRig(t)
 	t.Run("a blueprint is an object", func(t *testing.T) { r.in(t).blueprintAsObject() })
+	t.Run("templates see the generation of a blueprint", func(t *testing.T) { r.in(t).blueprintGeneration() })
 	t.Run("a blueprint of somebody else", func(t *testing.T) { r.in(t).foreignBlueprint() })
 	t.Run("a component in a component", func(t *testing.T) { r.in(t).nestedComponent() })
 }

@@ -1,6 +1,14 @@
 package blueprint
 
-import "k8s.io/apimachinery/pkg/runtime/schema"
+import (
+	"context"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+)
 
 // A blueprint of component-operator has one version in the cluster, because the operator deletes
 // versions that its own components do not use. An annotation of the object contains the data of the
@@ -15,3 +23,16 @@ var OperatorVersion = schema.GroupVersion{Group: OperatorGroup, Version: "v1alph
 
 // OperatorMissing is the title of errors about a cluster without component-operator.
 const OperatorMissing = "component-operator is not installed"
+
+// OperatorRevision returns what component-operator calls the current version of a blueprint, and the
+// digest of that version. Both are empty if the blueprint is no object, or cannot be read.
+func (l *Library) OperatorRevision(ctx context.Context, id component.Identity) (revision, digest string) {
+	live, _, err := (&objectStore{access: l.Access, id: id}).read(ctx)
+	if err != nil || live == nil {
+		return "", ""
+	}
+	if digest, err = source.BlueprintDigest(ctx, filesOf(live)); err != nil {
+		return "", ""
+	}
+	return fmt.Sprintf("generation:%d", live.GetGeneration()), digest
+}

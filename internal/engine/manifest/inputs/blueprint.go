@@ -56,8 +56,43 @@ func (r *Reader) sourceOf(ctx context.Context, c component.Component) (source.So
 	if err != nil {
 		return nil, err
 	}
-	return source.Blueprint{Name: ref.String(), Version: record.VersionName(ref.Name, ref.Digest), Digest: ref.Digest, Files: files}, nil
+	version := source.Blueprint{Name: ref.String(), Version: record.VersionName(ref.Name, ref.Digest), Digest: ref.Digest, Files: files}
+	if c.Pin != nil {
+		version.OperatorRevision = c.Pin.Revision
+	}
+	return version, nil
 }
+
+// refreshGeneration returns the generation of a blueprint that is an object of component-operator, as a
+// pin. If the object cannot be read, the pin stays the same.
+func (r *Reader) refreshGeneration(ctx context.Context, rec *record.Record) *source.Pin {
+	id := component.Identity{Namespace: rec.Blueprint.Namespace, Name: rec.Blueprint.Name}
+	if revision, digest := r.Blueprints.OperatorRevision(ctx, id); revision != "" {
+		return &source.Pin{Reference: blueprintReference(id), Revision: revision, Digest: digest}
+	}
+	return (*source.Pin)(rec.Pin)
+}
+
+// generationOf returns the pin that a refresh has found for a version of a blueprint; nil if there is
+// none. A plan cannot ask the cluster, because the same run may still write the blueprint.
+func generationOf(ref component.BlueprintRef, prior *record.Prior, rec *record.Record) *source.Pin {
+	if prior == nil {
+		return nil
+	}
+	pins := []*source.Pin{prior.Private.Pin}
+	if rec != nil {
+		// The component may keep a version that is no longer the current one.
+		pins = append(pins, (*source.Pin)(rec.Pin))
+	}
+	for _, pin := range pins {
+		if pin != nil && pin.Reference == blueprintReference(ref.Identity()) && pin.Digest == ref.Digest {
+			return pin
+		}
+	}
+	return nil
+}
+
+func blueprintReference(id component.Identity) string { return "blueprint " + id.String() }
 
 // RefreshBlueprint returns the version for the next plan, if the component follows its blueprint:
 // the current one, or the one that the component keeps until it is ready.

@@ -21,6 +21,10 @@ func (r *Reader) Pin(
 	if err != nil {
 		return c, err
 	}
+	if c.Blueprint != nil {
+		c.Pin = generationOf(*c.Blueprint, prior, rec)
+		return c, nil
+	}
 	return r.pinSource(ctx, c, prior, rec, applying)
 }
 
@@ -58,6 +62,9 @@ func (r *Reader) pinSource(
 // RefreshPin returns the revision for the next plan. If the server does not answer, the revision
 // stays the same and there is a warning.
 func (r *Reader) RefreshPin(ctx context.Context, prior record.Prior, rec *record.Record) (*source.Pin, []fault.Warning) {
+	if rec.Blueprint != nil && prior.Source == nil {
+		return r.refreshGeneration(ctx, rec), nil
+	}
 	moving, ok := r.connected(prior.Source, component.Identity{Namespace: rec.Namespace, Name: rec.Name}, 0).(source.Moving)
 	if !ok || moving.Reference().Name == "" {
 		return nil, nil

@@ -2,10 +2,12 @@ package source
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
@@ -21,6 +23,8 @@ type Blueprint struct {
 	Name, Version string
 	Digest        string
 	Files         map[string]string
+	// OperatorRevision is what component-operator calls the version; empty if that is not known.
+	OperatorRevision string
 }
 
 // Load returns the files, if their digest matches the version.
@@ -33,7 +37,17 @@ func (b Blueprint) Load(ctx context.Context) (*Artifact, error) {
 		return nil, fmt.Errorf("blueprint %s: somebody has changed the stored files of version %s (digest %s). Apply the blueprint again", b.Name, b.Version, artifact.Digest)
 	}
 	artifact.Inline, artifact.URL, artifact.Revision = false, "blueprint:"+b.Name, b.Version
+	if b.OperatorRevision != "" {
+		artifact.ArchiveDigest, artifact.ArchiveRevision = b.operatorDigest(), b.OperatorRevision
+	}
 	return artifact, nil
+}
+
+// operatorDigest returns the digest that component-operator gives a blueprint. That is the hash of a JSON
+// list with the spec of the object, without the name of the algorithm.
+func (b Blueprint) operatorDigest() string {
+	text, _ := json.Marshal([]any{map[string]any{"files": b.Files}}) // Texts can always be encoded.
+	return strings.TrimPrefix(digestOf(text), "sha256:")
 }
 
 // BlueprintDigest checks the files of a blueprint and returns their digest. It returns all problems

@@ -30,6 +30,8 @@ type Change struct {
 	// SharedWith names the owner of a definition that the component only uses. It is empty for
 	// the component's own objects.
 	SharedWith string
+	// Held says that a definition keeps its live content, because its manifest takes away what is in use.
+	Held bool
 	// Unchecked says why the API server could not try the object at plan. It is empty if there
 	// was nothing to try, or if it could.
 	Unchecked string
@@ -86,7 +88,11 @@ func (c *Change) WithoutIgnored(obj map[string]any) map[string]any {
 // That is so with the reconcile policies once and if-absent: such an object is written when the
 // component creates it, and never afterwards. If it exists already, it is adopted as it is, or left
 // to others. State shows it as the last refresh saw it, and each plan warns if its manifest differs.
+// A held definition also gets only the marks of the component.
 func (c *Change) KeepsContent() bool {
+	if c.Held && c.Live != nil {
+		return true
+	}
 	return c.Policies.Reconcile.WritesOnce() && c.Live != nil && (c.Action == Adopt || c.Action == Keep || c.Action == Await)
 }
 

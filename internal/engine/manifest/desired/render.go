@@ -44,7 +44,7 @@ func (r *Renderer) Render(
 		Values: in.Values, Integers: in.Integers, Sensitive: in.Sensitive, Alternatives: in.Alternatives,
 		KubeVersion: release.Capabilities.KubeVersion, APIVersions: release.Capabilities.APIVersions,
 		Digest: c.Digest(artifact.Digest), Generated: release.Generated, FormerPolicies: release.FormerPolicies,
-		SourceDigest: cmp.Or(artifact.ArchiveDigest, artifact.Digest), SourceRevision: artifact.Revision,
+		SourceDigest: cmp.Or(artifact.ArchiveDigest, artifact.Digest), SourceRevision: cmp.Or(artifact.ArchiveRevision, artifact.Revision),
 		Lookup: view.lookup, LocalLookup: r.Inputs.LocalLookup(ctx), AnnotationPrefix: s.Options.AnnotationPrefix,
 	}
 	if c.AllowRemoteBases {
@@ -70,7 +70,7 @@ func (r *Renderer) Render(
 		return nil, err
 	}
 	rendered, invalid := FromManifests(s, c, output)
-	rendered.LookedUp = asked.Load()
+	rendered.LookedUp, rendered.input = asked.Load(), input
 	if rendered.Generated = output.Generated; rendered.Generated == nil {
 		rendered.Generated = release.Generated
 	}
@@ -124,6 +124,8 @@ type Rendered struct {
 	Missed []object.ID
 	// randomJobs are the Jobs whose names are generated, by their ids in the source.
 	randomJobs []object.ID
+	// input is what the objects were rendered from.
+	input render.Input
 }
 
 // ReleaseState is the part of a rendering's input that does not come from the component.

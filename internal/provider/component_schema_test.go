@@ -42,6 +42,7 @@ func TestComponentSchema(t *testing.T) {
 		{"app_version", "artifact", "changes", "chart_notes", "details", "exports", "id", "objects", "revision", "status", "summary"},
 		{"name", "namespace", "source"},
 		{
+			"accept_chart_digests",
 			"additional_managed_types", "adoption_policy", "allow_kubeconfig_lookups", "allow_remote_bases", "api_versions", "cluster",
 			"delete_policy", "dependencies", "dependency_update", "export", "failed_when", "helm_version", "ignore_fields", "kubernetes_version",
 			"missing_namespaces_policy", "on_not_ready", "pass_credentials", "path", "pod_failure_timeout", "prerequisites", "ready_timeout",

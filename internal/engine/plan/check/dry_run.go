@@ -229,8 +229,7 @@ func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situati
 	}
 	return slices.Concat(
 		notice.Resumed(t.access, change), notice.Adoption(ctx, t.access, t.base.Record, change, predicted, situation.Ownership, false),
-		effects, reset,
-		notice.FieldsLost(ctx, t.access, change), notice.Recreated(change, situation),
+		effects, reset, notice.Recreated(change, situation),
 	), err
 }
 

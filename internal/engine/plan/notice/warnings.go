@@ -46,7 +46,9 @@ const (
 	topicValuesStay
 	topicChangedBeyondManifest
 	topicTypeDeleted
+	topicDefinitionHeld
 	topicFieldsLost
+	topicInstancesUnchecked
 	topicRecreated
 	topicEmptied
 	topicClaimsGrow
@@ -147,11 +149,27 @@ var wordings = [...]wording{
 			"The apply recreates the CRD and the instances of this component.",
 		complete: true,
 	},
+	topicDefinitionHeld: {
+		title: func(component string, n int) string {
+			return crdsOf(component, n) + " will stay as in the cluster"
+		},
+		closing: " A CRD from crds/ never takes away what is in use. The apply keeps the live CRD, although the plan shows that of the chart. " +
+			"To replace it anyway, migrate the objects, and apply the chart's file with kubectl apply --server-side --force-conflicts.",
+		complete: true,
+	},
 	topicFieldsLost: {
 		title: func(component string, n int) string {
-			return crdsOf(component, n) + " will lose fields or versions"
+			return crdsOf(component, n) + " will no longer fit " + fault.Plural(n, "its", "their") + " stored objects"
 		},
-		closing: " Instances lose the values of removed fields when they are next written. Requests for removed versions fail.",
+		closing: " Values of removed fields disappear immediately. The API server can refuse changes to invalid objects. " +
+			`Correct the objects and their manifests first. To turn off this check, add "stored_objects" to skip_checks.`,
+		complete: true,
+	},
+	topicInstancesUnchecked: {
+		title: func(component string, n int) string {
+			return "Stored objects of " + crdsOf(component, n) + " were not all checked"
+		},
+		closing: ` These objects may lose values or become invalid. To turn off this check, add "stored_objects" to skip_checks.`,
 	},
 	topicRecreated: {
 		title: func(component string, n int) string {

@@ -86,6 +86,8 @@ type Input struct {
 	// ForComparison means that the caller only compares the objects with others. The output does not
 	// say which of them are unstable or secret, and errors are not fit to be shown.
 	ForComparison bool
+	// Examine is a part of Values. If it is not nil, the output of a chart only has [Output.UnusedValues].
+	Examine map[string]any
 	// KubeVersion and APIVersions are the capabilities of the cluster. The defaults are those of
 	// the linked Kubernetes libraries.
 	KubeVersion string
@@ -162,6 +164,8 @@ type Output struct {
 	Notes []string
 	// Unused are notes about files that look like manifests, but are not deployed.
 	Unused []string
+	// UnusedValues are the keys of [Input.Examine] that have no effect, in the order of their paths.
+	UnusedValues []UnusedValue
 	// ChartName and ChartVersion are the name and the version of the Helm chart. They are empty for
 	// other sources.
 	ChartName, ChartVersion string
@@ -188,6 +192,9 @@ func render(ctx context.Context, in Input) (*Output, error) {
 		return nil, err
 	}
 	switch {
+	case exists(folder, "Chart.yaml") && in.Examine != nil:
+		unused, err := unusedValues(ctx, in, folder)
+		return &Output{UnusedValues: unused}, err
 	case exists(folder, "Chart.yaml"):
 		return renderChart(ctx, in, folder)
 	case in.Chart:

@@ -35,6 +35,7 @@ func (h helm4) Load(files []File) (*Chart, error) {
 	return &Chart{
 		Metadata: Metadata{m.Name, m.Version, m.AppVersion, m.Type, m.KubeVersion, m.Deprecated},
 		Missing:  without(required, mapped(loaded.Dependencies(), (*chart.Chart).Name)),
+		Content:  h.part(loaded, ""),
 		Configure: func(values map[string]any) (*Configured, error) {
 			return h.configure(h.clone(loaded), copyValues(values))
 		},
@@ -73,6 +74,9 @@ func (h helm4) part(c *chart.Chart, folder string) Part {
 	return Part{
 		Name: c.Name(), Folder: folder, Templates: mapped(c.Templates, file), Files: mapped(c.Files, file), Defaults: c.Values, Schema: c.Schema,
 		Subcharts: mapped(c.Dependencies(), func(sub *chart.Chart) Part { return h.part(sub, folder+"charts/"+sub.Name()+"/") }),
+		dependencies: mapped(c.Metadata.Dependencies, func(d *chart.Dependency) dependency {
+			return dependency{d.Name, d.Alias, d.Condition, d.Tags}
+		}),
 		prepare: func(templates []File) {
 			c.Templates = mapped(templates, func(f File) *common.File { return &common.File{Name: f.Name, Data: f.Data} })
 			// The function sortAlpha sorts in place.

@@ -48,6 +48,8 @@ type Chart struct {
 	Metadata
 	// Missing are the dependencies of Chart.yaml that the folder charts/ lacks.
 	Missing []string
+	// Content is the chart with all of its subcharts, under their own names.
+	Content Part
 	// Configure merges values with those of the chart, and chooses the subcharts.
 	Configure func(values map[string]any) (*Configured, error)
 }
@@ -63,7 +65,7 @@ type Configured struct {
 	evaluate func(Release, Cluster, map[string]any) (map[string]string, error)
 }
 
-// Part is the chart itself, or a subchart that the values enable.
+// Part is the chart itself, or a subchart. A [Configured] has only those that the values enable.
 type Part struct {
 	// Name is the name or the alias. Folder is its place below the chart, such as "charts/redis/".
 	Name, Folder     string
@@ -72,6 +74,7 @@ type Part struct {
 	Schema           []byte
 	Subcharts        []Part
 
+	dependencies []dependency
 	// prepare gives the library the templates to evaluate, and undoes what earlier ones have changed.
 	prepare func(templates []File)
 }

@@ -1,0 +1,24 @@
+package desired
+
+import (
+	"context"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
+)
+
+// UnusedValues returns the keys among some values that have no effect on the rendered chart. It does not
+// use the cluster, so it renders an installation. If that fails, nothing is known and nothing is returned.
+func (r *Rendered) UnusedValues(ctx context.Context, among map[string]any) []render.UnusedValue {
+	if !r.Chart || len(among) == 0 {
+		return nil
+	}
+	in := r.input
+	in.Examine, in.Generated, in.ForComparison, in.Alternatives = among, r.Generated, true, nil
+	in.IsInstall, in.IsUpgrade, in.Lookup, in.LocalLookup, in.LookupWithKubeConfig, in.Fetch = true, false, nil, nil, nil, nil
+	out, err := sandbox.Render(ctx, sandbox.Input{Input: in})
+	if err != nil || out == nil {
+		return nil
+	}
+	return out.UnusedValues
+}

@@ -1,0 +1,100 @@
+package render
+
+import (
+	"context"
+	"io/fs"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// A key of the values is unused if the defaults of the chart lack it, no template may read it, and the
+// chart renders the same without it. The rendering alone would also blame the keys of a feature that is
+// switched off. The templates alone do not show what a computed key reads.
+
+// UnusedValue is a key of the values that has no effect.
+type UnusedValue struct {
+	Path []string
+	// Nearest is the path of the key that was probably meant; nil if none is close.
+	Nearest []string
+}
+
+// maxTrials is the maximum number of renderings without some keys. Keys that these do not settle count as used.
+const maxTrials = 8
+
+// unusedValues returns the keys of [Input.Examine] that have no effect on a chart.
+func unusedValues(ctx context.Context, in Input, folder fs.FS) ([]UnusedValue, error) {
+	loaded, err := loadChart(in, folder)
+	if err != nil {
+		return nil, err
+	}
+	keys := keysOf(loaded.Content)
+	suspects := keys.suspects(in.Examine, keys.defaults, nil)
+	if len(suspects) > 0 {
+		u := usageOf(loaded.Content, in.Values)
+		suspects = slices.DeleteFunc(suspects, func(path jsonvalue.Path) bool { return keys.mayBeUsed(u, path) })
+	}
+	if len(suspects) == 0 {
+		return nil, nil
+	}
+	t := &trials{in: in, folder: folder, now: time.Now(), left: maxTrials}
+	t.in.SkipSchema = true
+	if t.texts, t.in.Generated, err = t.without(nil); err != nil {
+		return nil, err
+	}
+	var unused []UnusedValue
+	for _, path := range t.ineffective(ctx, suspects) {
+		unused = append(unused, UnusedValue{Path: path, Nearest: nearestKey(keys.defaults, path)})
+	}
+	return unused, nil
+}
+
+// trials evaluates a chart without some values, always with the same time and generated values.
+type trials struct {
+	in     Input
+	folder fs.FS
+	now    time.Time
+	// texts is the output of the templates with all values.
+	texts map[string]string
+	left  int
+}
+
+// ineffective returns the suspects without which the output is the same. If it differs, it bisects them.
+func (t *trials) ineffective(ctx context.Context, suspects []jsonvalue.Path) []jsonvalue.Path {
+	if t.left == 0 || ctx.Err() != nil {
+		return nil
+	}
+	t.left--
+	if texts, _, err := t.without(suspects); err == nil && maps.Equal(texts, t.texts) {
+		return suspects
+	}
+	if len(suspects) == 1 {
+		return nil
+	}
+	half := len(suspects) / 2
+	return slices.Concat(t.ineffective(ctx, suspects[:half]), t.ineffective(ctx, suspects[half:]))
+}
+
+// without returns the output of each template for the values without some keys.
+func (t *trials) without(paths []jsonvalue.Path) (map[string]string, Generated, error) {
+	in := t.in
+	in.Values = jsonvalue.Map(in.Values, func(leaf any) any { return leaf }).(map[string]any)
+	for _, path := range paths {
+		parent, _ := object.ValueAt(in.Values, path[:len(path)-1].Pointer())
+		if siblings, ok := parent.(map[string]any); ok {
+			delete(siblings, path[len(path)-1])
+		}
+	}
+	r, err := newRelease(in, t.folder)
+	if err != nil {
+		return nil, nil, err
+	}
+	texts, session, err := r.execute(t.now)
+	if err != nil {
+		return nil, nil, err
+	}
+	return texts, session.Values(), nil
+}

@@ -1,0 +1,154 @@
+// Package usage reads Go templates without evaluating them, and says which keys of a map they may use. So
+// it also sees the branches that the current values switch off.
+//
+// It follows values through variables, blocks and included templates. It knows a map only by its own key,
+// not by its path. If a map goes to a function that it does not know, all keys of that map may be used.
+package usage
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"text/template/parse"
+)
+
+// Root is the name of the map with all values of a chart.
+const Root = "Values"
+
+// A holder is something that can have a map as its value. It is a field of this name, a variable, or the
+// argument of a template.
+type holder string
+
+// anything is a value of unknown origin, such as the result of fromYaml.
+const anything holder = "*"
+
+// Usage is what some templates do with maps. The zero value is not usable; call [New].
+type Usage struct {
+	// flows are the holders to which the value of a holder is passed.
+	flows map[holder][]holder
+	// reads are the keys that are read from a holder.
+	reads map[holder]map[string]bool
+	// whole are the holders whose values are used with all of their keys, as by toYaml and range.
+	whole map[holder]bool
+	// quoted are the texts in quotes, split at dots. A template can compute a key from them.
+	quoted map[string]bool
+	// formats are the texts before and after the verb in formats such as "%sLabels".
+	formats [][2]string
+	// computesPaths means that a computed key is read from a map that was itself found by a computed key.
+	computesPaths bool
+}
+
+// New returns the usage of no templates.
+func New() *Usage {
+	return &Usage{flows: map[holder][]holder{}, reads: map[holder]map[string]bool{}, whole: map[holder]bool{}, quoted: map[string]bool{}}
+}
+
+// Add reads the templates of a text. It ignores a text that is no valid template, which cannot use anything.
+func (u *Usage) Add(name, text string) {
+	if !strings.Contains(text, "{{") {
+		return
+	}
+	trees, file := map[string]*parse.Tree{}, parse.New(name)
+	file.Mode = parse.SkipFuncCheck
+	if _, err := file.Parse(text, "", "", trees); err != nil {
+		return
+	}
+	for defined, tree := range trees {
+		s := scope{Usage: u, template: name + " " + defined, dot: []holder{argumentOf(defined)}}
+		if defined == name {
+			s.dot = []holder{anything}
+		}
+		u.pass(s.dot, s.variable("$"))
+		s.node(tree.Root)
+	}
+}
+
+// MayUse reports whether a template may use a key of a map with the given name. The name of the values
+// themselves is [Root].
+func (u *Usage) MayUse(parent, key string) bool {
+	for h := range u.holdersOf(holder(parent), anything) {
+		if u.reads[h][key] {
+			return true
+		}
+	}
+	if parent == Root {
+		// Libraries look up paths in all values, so that alone says nothing about a key.
+		return u.mayCompute(key) && u.IsUsedWhole(Root)
+	}
+	return u.IsUsedWhole(parent) || u.computesPaths && u.mayCompute(key)
+}
+
+// keyFormat matches a format for printf whose result can be a key.
+var keyFormat = regexp.MustCompile(`^(\w*)%[sv](\w*)$`)
+
+// quote notes a text in quotes.
+func (u *Usage) quote(text string) {
+	for word := range strings.SplitSeq(text, ".") {
+		u.quoted[word] = true
+		if match := keyFormat.FindStringSubmatch(word); match != nil && match[1]+match[2] != "" {
+			u.formats = append(u.formats, [2]string{match[1], match[2]})
+		}
+	}
+}
+
+// mayCompute reports whether the texts in quotes can give a key.
+func (u *Usage) mayCompute(key string) bool {
+	return u.quoted[key] || slices.ContainsFunc(u.formats, func(format [2]string) bool {
+		return strings.HasPrefix(key, format[0]) && strings.HasSuffix(key, format[1])
+	})
+}
+
+// IsUsedWhole reports whether a template may use everything below a map with the given name.
+func (u *Usage) IsUsedWhole(name string) bool {
+	for h := range u.holdersOf(holder(name)) {
+		if u.whole[h] {
+			return true
+		}
+	}
+	return false
+}
+
+// holdersOf returns some holders, and all those that their values can reach.
+func (u *Usage) holdersOf(open ...holder) map[holder]bool {
+	reached := map[holder]bool{}
+	for ; len(open) > 0; open = open[1:] {
+		if h := open[0]; !reached[h] {
+			reached[h] = true
+			open = append(open, u.flows[h]...)
+		}
+	}
+	return reached
+}
+
+// pass notes that a value arrives at a holder.
+func (u *Usage) pass(value []holder, to holder) {
+	for _, from := range value {
+		u.flows[from] = append(u.flows[from], to)
+	}
+}
+
+// read notes that a path of keys is read from a value, and returns the result.
+func (u *Usage) read(value []holder, keys ...string) []holder {
+	for _, key := range keys {
+		if key == "AsMap" { // Helm's method returns the values themselves.
+			continue
+		}
+		for _, from := range value {
+			if u.reads[from] == nil {
+				u.reads[from] = map[string]bool{}
+			}
+			u.reads[from][key] = true
+		}
+		value = []holder{holder(key)}
+	}
+	return value
+}
+
+// consume notes that a value is used with all of its keys.
+func (u *Usage) consume(value []holder) {
+	for _, h := range value {
+		u.whole[h] = true
+	}
+}
+
+func argumentOf(template string) holder { return holder("argument of " + template) }

@@ -1,0 +1,53 @@
+package notice
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+)
+
+// UnusedKey is the path of a value without effect, and the path that was probably meant, if there is one.
+type UnusedKey struct{ Path, Nearest []string }
+
+// UnusedValuesWarning names keys of the values that a chart does not use. It prints no value.
+func UnusedValuesWarning(c component.Component, chart *desired.Rendered, keys []UnusedKey) []fault.Warning {
+	if len(keys) == 0 {
+		return nil
+	}
+	lines := []string{fmt.Sprintf(" Chart %s %s has no such keys, and renders the same objects without them:", chart.ChartName,
+		chart.Artifact.Revision)}
+	for _, key := range keys {
+		line := "   " + valuePath(key.Path)
+		if key.Nearest != nil {
+			line += "   did you mean " + valuePath(key.Nearest) + "?"
+		}
+		lines = append(lines, line)
+	}
+	verb := "have"
+	if len(keys) == 1 {
+		verb = "has"
+	}
+	return []fault.Warning{{
+		Title: fmt.Sprintf("%s of component %s %s no effect", fault.Counted(len(keys), "value", "values"), c, verb),
+		Lines: append(lines, fmt.Sprintf(" Correct or remove them. To turn off this check, add %q to skip_checks of the provider.",
+			component.CheckUnusedValues)),
+	}}
+}
+
+var plainValueKey = regexp.MustCompile(`^[A-Za-z0-9_-]+$`)
+
+// valuePath joins keys with dots. It quotes a key that has a dot itself, or other special characters.
+func valuePath(path []string) string {
+	keys := make([]string, len(path))
+	for i, key := range path {
+		if keys[i] = key; !plainValueKey.MatchString(key) {
+			keys[i] = strconv.Quote(key)
+		}
+	}
+	return strings.Join(keys, ".")
+}

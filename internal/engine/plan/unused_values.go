@@ -1,0 +1,45 @@
+package plan
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+)
+
+// UnusedValues returns a warning about keys of the values that have no effect on the chart. It only looks
+// for them if the values or the chart change. configured says that the configuration changes one of them.
+func (pl Planner) UnusedValues(ctx context.Context, p *Plan, configured bool) []fault.Warning {
+	v := p.Preview
+	if pl.Access.Options.SkipChecks.Has(component.CheckUnusedValues) || !configured && !p.readsOtherInputs() {
+		return nil
+	}
+	// The keys of secret inputs are secret, too. So are parts of a value that Helm has taken for keys.
+	unused := v.Desired.Rendered.UnusedValues(ctx, v.Inputs.PublicValues(pl.Access.Secrets))
+	var stray []string
+	for _, a := range v.Component.Set {
+		stray = append(stray, inputs.StrayKeys(a)...)
+	}
+	var keys []notice.UnusedKey
+	for _, value := range unused {
+		if !slices.Contains(stray, value.Path[len(value.Path)-1]) {
+			keys = append(keys, notice.UnusedKey(value))
+		}
+	}
+	return notice.UnusedValuesWarning(v.Component, v.Desired.Rendered, keys)
+}
+
+// readsOtherInputs reports whether objects change, and the source or values from the cluster differ from
+// those of the last apply. Without an apply these stay different, so every plan would look again.
+func (p *Plan) readsOtherInputs() bool {
+	base := p.Preview.Baseline
+	if base.Prior == nil || base.Record == nil {
+		return true
+	}
+	return !p.NothingToDo && !p.Suspended && (base.Prior.Artifact.Digest != p.Preview.Planned.Artifact.Digest ||
+		!maps.Equal(base.Record.Reads, p.Preview.Inputs.Hashes(base.Record.Key)))
+}

@@ -1,0 +1,43 @@
+package acceptance
+
+import (
+	"strings"
+	"testing"
+)
+
+// The warning comes with each change of the values or the chart, and with no other plan.
+func TestAccComponentUnusedValues(t *testing.T) {
+	s := newStory(t, "unused")
+	s.files(minimalChart + `
+-- chart/values.yaml --
+{colour: red, size: 1}
+-- chart/templates/a.yaml --
+{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: "{{ .Values.colour }} {{ .Values.size }}"}}
+`)
+	expectSilence := func(said string) {
+		t.Helper()
+		if strings.Contains(said, "no effect") {
+			t.Errorf("the plan warns:\n%s", said)
+		}
+	}
+	const secret = `sensitive_values = yamlencode({ hiddenKey = "hidden-value" })`
+	s.chart(`values = { size = 2 }`, secret)
+	expectSilence(s.apply())
+
+	// No object changes.
+	s.chart(`values = { size = 2, color = "a-value" }`, secret)
+	said := warnings(s.apply())
+	s.expectSays(said, "1 value of component NAMESPACE/web has no effect", "color   did you mean colour?", `resource "component" "web"`)
+	if warning, _, _ := strings.Cut(said, "skip_checks"); strings.Contains(warning, "a-value") || strings.Contains(warning, "hidden") {
+		t.Errorf("the warning prints a value or a secret key:\n%s", said)
+	}
+	expectSilence(s.terraform(nothingToDo, "plan", "-no-color", "-detailed-exitcode"))
+
+	// The next version of the chart moves a key.
+	s.file("chart/values.yaml", "{colour: red, disk: {size: 1}}")
+	s.replace("chart/templates/a.yaml", ".Values.size", ".Values.disk.size")
+	s.expectSays(s.plan(), "2 values of component NAMESPACE/web have no effect", "size   did you mean disk.size?")
+
+	s.file("skip_override.tf", `provider "component" { skip_checks = ["unused_values"] }`)
+	expectSilence(s.plan())
+}

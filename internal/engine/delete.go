@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 )
 
 // Deletion is a request to delete a component.
@@ -65,14 +66,17 @@ func unfinished(d Deletion, rec *record.Record) bool {
 // component owns. It fails if other components still need the component.
 func (e *Engine) Delete(ctx context.Context, request Deletion) ([]fault.Warning, error) {
 	defer e.reads.forget(request.Identity)
+	check.AnnounceDestroy(e.peers, request.Identity, request.Prior)
 	here, err := findFor(ctx, e.access, request.Identity, &request.Prior)
 	if err != nil {
 		return nil, err
 	}
-	if request.Prior.Private.IsElsewhere(here.ClusterID) {
-		return nil, anotherCluster(e.access, request.Identity, request.Prior.Private.ClusterID, here.ClusterID, "Nothing was deleted.")
-	}
 	id := request.Identity
+	prior, moved, err := e.inThisCluster(ctx, id, &request.Prior, here.ClusterID, request.Refreshed, "Nothing was deleted.")
+	if err != nil {
+		return nil, err
+	}
+	request.Prior = *prior
 	switch verdictOn(request, here.Record) {
 	case LeaveToOther:
 		return []fault.Warning{{
@@ -92,5 +96,6 @@ func (e *Engine) Delete(ctx context.Context, request Deletion) ([]fault.Warning,
 			return nil, err
 		}
 	}
-	return apply.Delete(ctx, e.access, e.peers, request, here)
+	warnings, err := apply.Delete(ctx, e.access, e.peers, request, here)
+	return append(moved, warnings...), err
 }

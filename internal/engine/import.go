@@ -26,9 +26,14 @@ func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Priv
 	if here.Record != nil {
 		return record.Private{}, record.NewLease(e.access, id).HeldNow(ctx)
 	}
-	items, err := observe.FindLabelled(ctx, e.access, here.Owner)
+	items, partial, err := observe.FindLabelled(ctx, e.access, here.Owner)
 	if err != nil {
 		return record.Private{}, err
+	}
+	if len(items) == 0 && partial {
+		return record.Private{}, fault.ComponentErrorf("There is nothing to import",
+			"%w\nThe provider has no permission to search all types in all namespaces. "+
+				"If the component has objects there, run terraform apply without an import.", nothingToImport(ctx, e.access, id))
 	}
 	if len(items) == 0 {
 		return record.Private{}, nothingToImport(ctx, e.access, id)

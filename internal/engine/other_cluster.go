@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"context"
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -16,11 +17,44 @@ func anotherCluster(s *session.Access, id component.Identity, known, now, done s
 		"If that cluster no longer exists, or to move the component, set allow_cluster_change = true. " +
 		"The provider then creates all objects in the new cluster, and leaves those in the previous cluster."
 	if s.Options.AllowClusterChange {
-		advice = "Run terraform plan without -refresh=false, because nothing is known about the new cluster yet."
+		advice = "The plan is about the objects of the previous cluster. Run terraform plan again, without -refresh=false."
 	}
 	return fault.ComponentErrorf("The provider points to a different cluster",
 		"Component %s/%s was applied to the cluster with ID %s. The provider now points to the cluster with ID %s. %s %s",
 		id.Namespace, id.Name, known, now, done, advice)
+}
+
+// inThisCluster returns the prior state of a component for the cluster that an operation has found. If the run has
+// replaced the cluster, there was no connection for a refresh. With allow_cluster_change, it takes place now.
+// refreshed says that the plan has already listed the objects of the former cluster, and done what an error leaves undone.
+func (e *Engine) inThisCluster(
+	ctx context.Context, id component.Identity, prior *record.Prior, clusterID string, refreshed bool, done string,
+) (*record.Prior, []fault.Warning, error) {
+	if prior == nil || !prior.Private.IsElsewhere(clusterID) {
+		return prior, nil, nil
+	}
+	if refreshed || !e.access.Options.AllowClusterChange {
+		return nil, nil, anotherCluster(e.access, id, prior.Private.ClusterID, clusterID, done)
+	}
+	found, err := e.Refresh(ctx, id, *prior)
+	if err != nil {
+		return nil, nil, err
+	}
+	found.Private.Holders = nil // The approved plan has not seen this data.
+	return &record.Prior{State: found.State, Private: found.Private}, found.Warnings, nil
+}
+
+// MovesFrom reports whether allow_cluster_change applies to something that is in the cluster with the given ID.
+// Without a connection, that is possible.
+func (e *Engine) MovesFrom(ctx context.Context, clusterID string) bool {
+	if !e.access.Options.AllowClusterChange || clusterID == "" {
+		return false
+	}
+	if e.access.Cluster == nil {
+		return true
+	}
+	now, err := e.access.Own().ID(ctx)
+	return err == nil && now != clusterID
 }
 
 // refreshElsewhere refreshes a component that was applied to another cluster, according to state.

@@ -43,29 +43,51 @@ func (r *blueprintResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 	if configured.IsNull() {
 		plan.Files = directoryFiles(ctx, plan.Directory.ValueString(), &resp.Diagnostics)
 	}
-	e := r.engine(ctx, plan.Cluster.ValueString(), &resp.Diagnostics)
-	if resp.Diagnostics.HasError() {
-		return
+	if !resp.Diagnostics.HasError() && r.planContent(ctx, &plan, state, prior, &resp.Diagnostics) {
+		resp.Diagnostics.Append(resp.Plan.Set(ctx, &plan)...)
 	}
-	if prior != nil && (state.identity() != plan.identity() || state.storage() != plan.storage()) {
+}
+
+// planContent checks a blueprint whose files are known, and reports whether it has planned their digest and version.
+func (r *blueprintResource) planContent(
+	ctx context.Context, plan *blueprintModel, state blueprintModel, prior *blueprint.Private, diags *diag.Diagnostics,
+) bool {
+	cluster, creates := plan.Cluster.ValueString(), prior == nil
+	e, unconnected := r.data.engineOf(ctx, cluster)
+	if unconnected == nil && prior != nil && (state.identity() != plan.identity() || state.storage() != plan.storage()) {
 		prior = nil
-		addWarnings(&resp.Diagnostics, e.BlueprintReplaced(ctx, state.identity()))
+		addWarnings(diags, e.BlueprintReplaced(ctx, state.identity()))
 	}
 	options := blueprint.PlanOptions{Prior: prior, IsReplaced: func() bool {
-		return r.data.replacements.IsReplaced(ctx, blueprintInstance(plan, blueprint.Private{}).Owner)
+		return r.data.replacements.IsReplaced(ctx, blueprintInstance(*plan, blueprint.Private{}).Owner)
 	}}
-	digest, warnings, err := e.CheckBlueprint(ctx, plan.blueprint(), options)
-	addWarnings(&resp.Diagnostics, warnings)
-	if prior != nil && r.data.skips(err) {
-		resp.Diagnostics.AddWarning("Blueprint "+plan.ID.ValueString()+" was not planned", notPlanned)
-		return
+	var digest string
+	var warnings []fault.Warning
+	err := unconnected
+	if err == nil {
+		digest, warnings, err = e.CheckBlueprint(ctx, plan.blueprint(), options)
 	}
-	addError(&resp.Diagnostics, err)
-	if resp.Diagnostics.HasError() {
-		return
+	if offline, unusable := r.data.engineForCreate(ctx, cluster, "blueprint "+plan.ID.ValueString(), err); creates && offline != nil {
+		addWarnings(diags, unusable)
+		digest, warnings, err = offline.CheckBlueprint(ctx, plan.blueprint(), options)
+	} else if unconnected != nil {
+		addConfigErrors(diags, unconnected)
+		return false
+	}
+	addWarnings(diags, warnings)
+	if prior != nil && r.data.skips(err) {
+		diags.AddWarning("Blueprint "+plan.ID.ValueString()+" was not planned", notPlanned)
+		return false
+	}
+	if addError(diags, err); diags.HasError() {
+		return false
 	}
 	plan.setContent(values.Texts(plan.Files), digest)
-	resp.Diagnostics.Append(resp.Plan.Set(ctx, &plan)...)
+	if prior != nil && e.MovesFrom(ctx, prior.ClusterID) {
+		// Without a change, Terraform would not store the blueprint in the new cluster.
+		plan.Version = types.StringUnknown()
+	}
+	return true
 }
 
 // priorOf reads state and private state, and notes that the instance is planned.

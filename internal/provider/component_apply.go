@@ -54,7 +54,9 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 	}
 	ctx, cancel := withLimit(ctx, limit)
 	defer cancel()
-	plan, err := e.Plan(ctx, component, prior, plan.Options{Apply: true, Approved: knownEntries(req.planned.Changes)})
+	plan, err := e.Plan(ctx, component, prior, plan.Options{
+		Apply: true, Approved: knownEntries(req.planned.Changes), Refreshed: wasRefreshed(ctx, req.private, diags),
+	})
 	if err == nil {
 		err = refuseOtherSource(component, req.planned.artifact(), plan)
 	}

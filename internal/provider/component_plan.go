@@ -149,7 +149,7 @@ func (r *componentResource) priorOf(
 		}
 		if state.identity() == p.identity() {
 			prior := state.prior(stored)
-			return &prior, plan.Options{}
+			return &prior, plan.Options{Refreshed: wasRefreshed(ctx, req.private, diags)}
 		}
 		if stored.Release != nil {
 			diags.AddAttributeError(path.Root("name"), "The component must have the name of the Helm release",
@@ -190,17 +190,12 @@ func (r *componentResource) planComponent(
 	ctx context.Context, c component.Component, prior *record.Prior, options plan.Options, plan *componentModel, diags *diag.Diagnostics,
 ) *plan.Plan {
 	cluster := plan.Cluster.ValueString()
-	if _, err := r.data.engineOf(ctx, cluster); len(missingInputs(err)) > 0 {
-		addWarnings(diags, []fault.Warning{missingWarning(c, missingInputs(err))})
-		return nil
-	}
-	e := r.engineFor(ctx, *plan, diags)
+	settings := plan.unknownSettings(ctx)
+	options.Unchecked = len(settings) > 0
+	planned, err := r.enginePlan(ctx, c, prior, options, *plan, diags)
 	if diags.HasError() {
 		return nil
 	}
-	settings := plan.unknownSettings(ctx)
-	options.Unchecked = len(settings) > 0
-	planned, err := e.Plan(ctx, c, prior, options)
 	if unresolved := new(fault.UnresolvedError); errors.As(err, &unresolved) {
 		warning := unknownWarning(c, variableNames(c.Unresolved))
 		warning.Lines = append(warning.Lines, " With other values in their place: "+strings.ReplaceAll(unresolved.Error(), "\n", " "))
@@ -239,15 +234,46 @@ func (r *componentResource) planComponent(
 		addWarnings(diags, []fault.Warning{unresolvedWarning(c, planned.Preview.Planned.OpenExports, open)})
 		plan.Revision = types.Int64Unknown()
 	}
-	if r.data.known(cluster) {
-		return planned
+	if !r.data.known(cluster) {
+		addWarnings(diags, []fault.Warning{offlineWarning(c, r.data.unknown(cluster))})
 	}
-	addWarnings(diags, []fault.Warning{offlineWarning(c, r.data.unknown(cluster))})
-	plan.Status = types.StringUnknown()
-	if prior != nil || planned.Preview.AsksCluster() {
-		plan.setUnknown()
-	}
+	plan.doubtCluster(planned.Preview, prior)
 	return planned
+}
+
+// enginePlan lets the engine plan a component. A create is planned without a cluster that it cannot use yet.
+func (r *componentResource) enginePlan(
+	ctx context.Context, c component.Component, prior *record.Prior, options plan.Options, m componentModel, diags *diag.Diagnostics,
+) (planned *plan.Plan, err error) {
+	cluster := m.Cluster.ValueString()
+	e, unconnected := r.data.engineOf(ctx, cluster)
+	if err = unconnected; err == nil {
+		if e, err = e.As(m.Namespace.ValueString(), r.data.serviceAccount(m)); err == nil {
+			planned, err = e.Plan(ctx, c, prior, options)
+		}
+	}
+	if prior == nil && options.Replaces == nil {
+		if offline, warnings := r.data.engineForCreate(ctx, cluster, "component "+c.String(), err); offline != nil {
+			addWarnings(diags, warnings)
+			return offline.Plan(ctx, c, prior, options)
+		}
+	}
+	if len(missingInputs(unconnected)) == 0 {
+		addConfigErrors(diags, unconnected)
+	}
+	return planned, err
+}
+
+// doubtCluster plans the values as unknown that depend on a cluster which the plan has not seen, or which is not
+// that of the state. Terraform would skip the apply in a new cluster if all values were those of the state.
+func (m *componentModel) doubtCluster(p preview.Preview, prior *record.Prior) {
+	offline := p.Baseline.ClusterID == ""
+	if offline || prior != nil && prior.Private.IsElsewhere(p.Baseline.ClusterID) {
+		m.Status = types.StringUnknown()
+	}
+	if offline && (prior != nil || p.AsksCluster()) {
+		m.setUnknown()
+	}
 }
 
 // keepComputed copies the computed values of a state, because nothing changes.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
@@ -26,13 +27,17 @@ func addProblem(diags *diag.Diagnostics, err error) {
 	var ofObject *fault.ObjectError
 	var component *fault.ComponentError
 	var notReady *fault.NotReadyError
+	grant := ""
+	if advice := session.GrantAdvice(err); advice != "" {
+		grant = "\n\n" + advice
+	}
 	switch {
 	case errors.As(err, &notReady):
 		diags.AddError(notReady.Title(), notReady.Error())
 	case errors.As(err, &ofObject):
-		diags.AddError(ofObject.Title, ofObject.Error())
+		diags.AddError(ofObject.Title, ofObject.Error()+grant)
 	case errors.As(err, &component):
-		diags.AddError(component.Title, wording.Sentence(component.Error()))
+		diags.AddError(component.Title, wording.Sentence(component.Error())+grant)
 	case errors.As(err, &missing) && missing.Absent != "":
 		diags.AddError("An input does not exist", missing.Error())
 	case errors.As(err, &missing):

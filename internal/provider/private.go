@@ -26,6 +26,8 @@ const (
 	successorKey = "successor"
 	// deletionKey contains the [engine.DeletionPlan] of a destroyed component.
 	deletionKey = "deletion"
+	// refreshedKey says that the last refresh has read the component, and that no apply has followed.
+	refreshedKey = "refreshed"
 )
 
 // privateReader is the private state in a request.
@@ -58,6 +60,10 @@ func readPlanned(ctx context.Context, private privateReader, diags *diag.Diagnos
 	return &planned
 }
 
+func wasRefreshed(ctx context.Context, private privateReader, diags *diag.Diagnostics) bool {
+	return readPrivate(ctx, private, refreshedKey, new(bool), diags)
+}
+
 func readPrivate(ctx context.Context, private privateReader, key string, into any, diags *diag.Diagnostics) bool {
 	text, problems := private.GetKey(ctx, key)
 	diags.Append(problems...)
@@ -88,7 +94,7 @@ func writePrivate(ctx context.Context, private privateWriter, key string, value 
 
 // forgetPlan removes what a plan has stored for its apply. A later deletion would believe it.
 func forgetPlan(ctx context.Context, private privateWriter, diags *diag.Diagnostics) {
-	for _, key := range []string{plannedKey, successorKey, deletionKey} {
+	for _, key := range []string{plannedKey, successorKey, deletionKey, refreshedKey} {
 		diags.Append(private.SetKey(ctx, key, nil)...)
 	}
 }

@@ -208,8 +208,8 @@ subjects: [{kind: ServiceAccount, name: itself, namespace: NAMESPACE}]
 	s.option(`default_service_account = "limited"`)
 	var said string
 	s.eventually("the rights are in force", func() bool {
-		said = s.terraform(failure, "plan", "-no-color", "-input=false")
-		return strings.Contains(said, "has no permission to impersonate")
+		said = s.applyFails()
+		return strings.Contains(problems(said), "has no permission to impersonate")
 	})
 	s.golden("no-impersonation", problems(said))
 }

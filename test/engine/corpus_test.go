@@ -57,6 +57,14 @@ var corpusRefused = map[string]string{
 	"keda-http-add-on full":                           "minAvailable and maxUnavailable cannot be both set",
 }
 
+// corpusMissing are the objects that the pods of a build require, and that users have to create themselves. Any other warning about
+// pods is a false one.
+var corpusMissing = map[string]string{
+	"flux-kustomize-controller-testdata transformers": "ServiceAccount/transformers-inline/test",
+	"opensearch full":                       "Secret/demo/k",
+	"vertical-pod-autoscaler-deploy deploy": "Secret/kube-system/vpa-tls-certs",
+}
+
 // corpusBuild is a chart or kustomization of the corpus.
 type corpusBuild struct {
 	name   string
@@ -194,6 +202,7 @@ func (b corpusBuild) run(t *testing.T, r *rig) string {
 			}
 		}
 	})
+	b.wantNoFalseAlarm(s)
 	if _, err := s.apply(); err != nil {
 		if undone := s.destroy(); undone != nil {
 			t.Error(undone)
@@ -204,6 +213,7 @@ func (b corpusBuild) run(t *testing.T, r *rig) string {
 	if b.older != nil {
 		s.component.Source = b.source
 		s.loosen(r)
+		b.wantNoFalseAlarm(s)
 		s.upgrades()
 	}
 	s.destroysAll()
@@ -211,6 +221,20 @@ func (b corpusBuild) run(t *testing.T, r *rig) string {
 		return "applied and upgraded"
 	}
 	return "applied"
+}
+
+// wantNoFalseAlarm fails if the plan says that pods will not start, for a reason that is not known to be true.
+func (b corpusBuild) wantNoFalseAlarm(s *story) {
+	s.Helper()
+	planned, err := s.plan()
+	if err != nil {
+		return // The apply reports it.
+	}
+	for _, reason := range podReasons(planned.Checked.Warnings) {
+		if reason != corpusMissing[b.name]+" does not exist" {
+			s.Errorf("the plan says that pods will not start: %s", reason)
+		}
+	}
 }
 
 // loosen takes out what cannot work here: webhooks and aggregated API servers,

@@ -49,8 +49,13 @@ func TestTheChangeOfTheClusterIsAllowed(t *testing.T) {
 	s.mustApply()
 	unrefreshed := *s.prior
 	s.elsewhere(engine.Options{Settings: session.Options{AllowClusterChange: true}})
-	_, err := s.engine.Plan(t.Context(), s.component, &unrefreshed, plan.Options{})
-	r.wantError(err, "The provider points to a different cluster", "Run terraform plan without -refresh=false")
+	_, err := s.engine.Plan(t.Context(), s.component, &unrefreshed, plan.Options{Refreshed: true})
+	r.wantError(err, "The provider points to a different cluster", "The plan is about the objects of the previous cluster")
+	blind, err := s.engine.Plan(t.Context(), s.component, &unrefreshed, plan.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.compare(s.mustPlan().Preview.Planned.Changes, blind.Preview.Planned.Changes)
 
 	plan := s.mustPlan()
 	if plan.Preview.Planned.Summary != "2 to create" ||

@@ -32,6 +32,8 @@ type Deletion struct {
 	Planned *component.Identity
 	// Prior is the state of the resource.
 	Prior record.Prior
+	// Refreshed says that the refresh of this run has read the component, so that the plan is about that cluster.
+	Refreshed bool
 	// Approved is nil for a replacement, whose deletion Terraform does not plan.
 	Approved *DeletionPlan
 	// CheckSuccessor returns an error if the create of a replacement is known to fail. It may be nil.

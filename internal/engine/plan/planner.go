@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // An unreadable manifest does not end the plan. The provider checks all other manifests, also in
@@ -81,8 +82,9 @@ func (pl Planner) checked(ctx context.Context, v preview.Preview, options Option
 		return p, err
 	}
 	if p.NothingToDo && !options.Apply {
-		p.Checked.Warnings = notice.Warnings(p.Preview.Component.String(),
-			slices.Concat(notice.KeptInState(p.Preview), notice.Unused(p.Preview.Desired.Rendered), awaited.Notices))
+		pl.Peers.Changing.Delete(session.Operation{Owner: p.Preview.Baseline.Owner.ID})
+		p.Checked.Warnings = notice.Warnings(p.Preview.Component.String(), slices.Concat(notice.KeptInState(p.Preview),
+			notice.AddedByHand(ctx, pl.Access, p.Preview, nil), notice.Unused(p.Preview.Desired.Rendered), awaited.Notices))
 		return p, nil
 	}
 	waits, unread := check.Dependencies(ctx, pl.Access, p.Preview.Component, p.Preview.Needs())

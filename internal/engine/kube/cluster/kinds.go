@@ -14,6 +14,7 @@ var (
 	EventType          = namespaced(corev1.SchemeGroupVersion, "Event", "events")
 	LeaseType          = namespaced(coordinationv1.SchemeGroupVersion, "Lease", "leases")
 	PodType            = namespaced(corev1.SchemeGroupVersion, "Pod", "pods")
+	ServiceType        = namespaced(corev1.SchemeGroupVersion, "Service", "services")
 	ServiceAccountType = namespaced(corev1.SchemeGroupVersion, "ServiceAccount", "serviceaccounts")
 	NamespaceType      = object.Type{
 		GVK: corev1.SchemeGroupVersion.WithKind("Namespace"), Resource: corev1.SchemeGroupVersion.WithResource("namespaces"),

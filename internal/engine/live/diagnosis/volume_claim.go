@@ -2,6 +2,8 @@ package diagnosis
 
 import (
 	"context"
+	"slices"
+	"time"
 
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -13,7 +15,7 @@ import (
 
 // BindsLate reports whether an object is a PersistentVolumeClaim whose storage class has the
 // binding mode WaitForFirstConsumer. Waiting for such a claim before its pods exist would never end
-// (CONTRACT.md, "Readiness"). Without permission to read the storage class, the answer is false.
+// (CONTRACT.md, "Readiness"). Without permission to read the storage class, the events of the claim tell.
 func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstructured) (bool, error) {
 	name, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")
 	if live.GroupVersionKind().GroupKind() != claimKind || name == "" {
@@ -26,10 +28,12 @@ func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstru
 	if err != nil {
 		return false, s.ConnectionError(err)
 	}
-	class, err := s.Cluster.Get(ctx, served, "", name)
+	class, err := s.Own().Get(ctx, served, "", name)
 	if err != nil {
 		switch cluster.ReasonOf(err) {
-		case cluster.Forbidden, cluster.NotFound:
+		case cluster.Forbidden:
+			return awaitsConsumer(ctx, s, live, name), nil
+		case cluster.NotFound:
 			return false, nil
 		}
 		return false, s.ConnectionError(err)
@@ -37,6 +41,52 @@ func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstru
 	late := class.Object["volumeBindingMode"] == string(storagev1.VolumeBindingWaitForFirstConsumer)
 	s.Known.BindsLate.Store(name, late)
 	return late, nil
+}
+
+// awaitsConsumer reports whether the events of a claim say that it waits for a pod. It waits briefly for the first
+// event. Without any, nothing says that a volume will come, so the answer is true.
+func awaitsConsumer(ctx context.Context, s *session.Access, claim *unstructured.Unstructured, class string) bool {
+	ctx, cancel := context.WithTimeout(ctx, s.OperatorGrace)
+	defer cancel()
+	for {
+		if volume, _, _ := unstructured.NestedString(claim.Object, "spec", "volumeName"); volume != "" {
+			return false
+		}
+		events, err := s.Own().List(ctx, cluster.EventType, claim.GetNamespace(), "")
+		if err != nil {
+			return true
+		}
+		if reasons := reasonsAbout(claim, events); len(reasons) > 0 {
+			late := slices.Contains(reasons, string(storagev1.VolumeBindingWaitForFirstConsumer))
+			if late {
+				s.Known.BindsLate.Store(class, true)
+			}
+			return late
+		}
+		select {
+		case <-ctx.Done():
+			return true
+		case <-time.After(eventPause):
+		}
+		// A claim gets an existing volume without an event.
+		if now, err := s.Cluster.Get(ctx, cluster.ClaimType, claim.GetNamespace(), claim.GetName()); err == nil {
+			claim = now
+		}
+	}
+}
+
+// eventPause is the time between two looks for the first event of a claim.
+const eventPause = 250 * time.Millisecond
+
+// reasonsAbout returns the reasons of the events about an object.
+func reasonsAbout(obj *unstructured.Unstructured, events []unstructured.Unstructured) (reasons []string) {
+	for _, event := range events {
+		if uid, _, _ := unstructured.NestedString(event.Object, "involvedObject", "uid"); uid == string(obj.GetUID()) {
+			reason, _, _ := unstructured.NestedString(event.Object, "reason")
+			reasons = append(reasons, reason)
+		}
+	}
+	return reasons
 }
 
 var claimKind = schema.GroupKind{Kind: "PersistentVolumeClaim"}

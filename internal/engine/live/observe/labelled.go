@@ -20,14 +20,15 @@ import (
 )
 
 // FindLabelled finds the objects of an owner by their label, among all types that the user may
-// list. It fails if another type cannot be read, because the component would forget its objects.
-func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner) ([]record.Item, error) {
+// list. Without permission for all namespaces, it searches that of the owner, and partial is true. It fails if
+// another type cannot be read, because the component would forget its objects.
+func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner) (items []record.Item, partial bool, _ error) {
+	_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.Ours()
 	types, err := s.Own().Catalog.DeletableTypes(ctx, cluster.AllGroups)
 	if err != nil {
-		return nil, unsearched(s, err)
+		return nil, false, unsearched(s, err)
 	}
 	var mu sync.Mutex
-	var items []record.Item
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(s.Options.Workers)
 	// Without a record, nothing says which marks the objects have.
@@ -36,11 +37,16 @@ func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner)
 		for _, selector := range s.Marks().Selectors(owner) {
 			group.Go(func() error {
 				list, err := s.Own().ListStored(ctx, served, "", selector)
-				if reason := cluster.ReasonOf(err); err != nil && reason != cluster.Forbidden && reason != cluster.Denied {
+				refused := isRefused(err)
+				if refused && served.Namespaced {
+					list, err = s.Own().ListStored(ctx, served, namespace, selector)
+				}
+				if err != nil && !isRefused(err) {
 					return unsearched(s, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))
 				}
 				mu.Lock()
 				defer mu.Unlock()
+				partial = partial || refused
 				for _, found := range list {
 					if isOwned(s, found, owner) {
 						items = append(items, itemOfLive(s, served, found))
@@ -52,7 +58,12 @@ func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner)
 	}
 	err = group.Wait()
 	slices.SortFunc(items, func(a, b record.Item) int { return strings.Compare(a.Key, b.Key) })
-	return items, err
+	return items, partial, err
+}
+
+func isRefused(err error) bool {
+	reason := cluster.ReasonOf(err)
+	return reason == cluster.Forbidden || reason == cluster.Denied
 }
 
 // unsearched returns the error of a search that could not read all types.

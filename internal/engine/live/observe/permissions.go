@@ -2,8 +2,8 @@ package observe
 
 import (
 	"context"
+	"fmt"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -28,8 +28,8 @@ func CheckImpersonation(ctx context.Context, s *session.Access) error {
 	if s.Account.Name == "" || IsAllowed(ctx, s.Self(), impersonate) {
 		return nil
 	}
-	return fault.ComponentErrorf("Missing permission",
-		"The provider's user has no permission to impersonate the service account %s in namespace %s. There, grant it a Role with "+
-			"apiGroups: [\"\"], resources: [serviceaccounts], verbs: [impersonate], resourceNames: [%s]. Nothing was changed.",
-		s.Account.Name, s.Account.Namespace, s.Account.Name)
+	return session.MissingPermission(fmt.Errorf(
+		"the provider's user has no permission to impersonate the service account %s in namespace %s. There, grant it a Role with "+
+			"apiGroups: [\"\"], resources: [serviceaccounts], verbs: [impersonate], resourceNames: [%s]. Nothing was changed",
+		s.Account.Name, s.Account.Namespace, s.Account.Name))
 }

@@ -3,6 +3,7 @@ package record
 import (
 	"context"
 	"errors"
+	"fmt"
 	"sync"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -22,6 +23,10 @@ func Find(ctx context.Context, s *session.Access, id component.Identity) (f Foun
 	reading.Go(func() { f.Record, unread = f.Store.Load(ctx) })
 	f.Owner, f.ClusterID, err = FindOwner(ctx, s, id.Namespace, id.Name)
 	reading.Wait()
+	if errors.Is(err, errUnidentified) && f.Record != nil {
+		clusterID, _, _, _ := component.LiveOwner{ID: f.Record.OwnerID}.Ours()
+		return f, unidentified(s, clusterID, "This is the ID with which the component was applied.")
+	}
 	if err != nil {
 		return f, err
 	}
@@ -57,10 +62,27 @@ type Found struct {
 // FindOwner returns the owner for a component in this cluster, and the identity of the cluster.
 func FindOwner(ctx context.Context, s *session.Access, namespace, name string) (component.Owner, string, error) {
 	id, err := s.Own().ID(ctx)
+	if cluster.ReasonOf(err) == cluster.Forbidden {
+		return component.Owner{}, "", unidentified(s, "my-cluster", "Any name without a slash works, but use another one for each cluster. "+
+			"If this state already has resources in the cluster, ask an administrator for the UID of kube-system, and use that.")
+	}
 	if err != nil {
 		return component.Owner{}, "", s.ConnectionError(err)
 	}
 	return component.NewOwner(id, namespace, name), id, nil
+}
+
+var errUnidentified = errors.New("the provider identifies a cluster by its namespace kube-system, and has no permission to get that")
+
+// unidentified returns the error of a user who has to set cluster_id. No ID within a namespace can replace it: objects
+// move between the components of different namespaces, which must know that they are in the same cluster.
+func unidentified(s *session.Access, clusterID, about string) error {
+	block := `provider "component"`
+	if s.Options.ClusterName != "" {
+		block = fmt.Sprintf("cluster with the name %q", s.Options.ClusterName)
+	}
+	return fault.ComponentErrorf("The provider needs cluster_id", "%w. Add this line to the block %s:\n  cluster_id = %q\n%s",
+		errUnidentified, block, clusterID, about)
 }
 
 // OpenStore returns the store for the record of a component. It uses the provider's own identity.

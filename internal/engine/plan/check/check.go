@@ -97,6 +97,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	problems := slices.Concat(found.problems, unwanted.problems,
 		checkLosses(k.Peers.Moves, p.Baseline.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply))
 	leaving := slices.Concat(r.Removals, RemovalsOf(r.Unwanted))
+	announce(k.Peers, p.Baseline.Owner, r.Changes, leaving)
 	guard := safeguard.NewSafeguard(s, k.Peers, p.Baseline.Owner, p.Component, leaving)
 	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named, purgedNew(req, r.Changes))...)
 	problems = append(problems, guard.Check(ctx, leaving), guard.CheckRecreated(ctx, r.Changes))
@@ -104,7 +105,8 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	notices := slices.Concat(found.notices, notice.Shared(r.Changes), notice.Unchecked(r.Changes), notice.Server(s, r.Changes, heard),
 		notice.Unstable(p.Desired, p.Planned, p.Baseline.Record), notice.Renewed(p.Desired, p.Baseline.Record), notice.GeneratedFields(p.Desired),
 		notice.Source(p.Desired.Rendered),
-		notice.KeptInState(p), req.Awaited.Notices, notice.KeepsRunning(p.Desired), checkRestores(ctx, s, p, r.Removals))
+		notice.KeptInState(p), notice.AddedByHand(ctx, s, p, r.Changes), req.Awaited.Notices,
+		notice.KeepsRunning(p.Desired), checkRestores(ctx, s, p, r.Removals), k.checkPods(ctx, req, found, leaving))
 	r.Warnings = slices.Concat(notice.TakeoverWarning(p), notice.LooseWarning(p.Component), notice.Warnings(name, notices),
 		notice.LookupWarnings(k.Peers.Moves, name, p.Baseline.Owner, r.Changes, p.Desired.Rendered.Missed))
 	strayed, err := safeguard.Relabelled(ctx, s, p.Baseline.Owner, name, slices.DeleteFunc(slices.Clone(r.Removals), unread), found.live)

@@ -44,6 +44,8 @@ type dryRunner struct {
 	missingNamespaces component.MissingNamespacesPolicy
 	// restarts are those that the planned values announce, by the key of the object.
 	restarts map[string]preview.Restart
+	// excuse says why a refusal is no error; empty if it is one.
+	excuse string
 }
 
 // dryRun lets the API server try a change of an existing object, and returns what the object
@@ -102,8 +104,8 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 	if t.awaitsType(change, err) {
 		return nil
 	}
-	if change.NeedsFirst != nil {
-		change.Unchecked = fmt.Sprintf("it needs %s, which the apply writes first", change.NeedsFirst)
+	if t.excuse != "" {
+		change.Unchecked = t.excuse
 		return nil
 	}
 	if problem, ok := errors.AsType[*fault.ObjectError](err); ok {
@@ -209,8 +211,11 @@ func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situati
 	predicted := found.Written
 	if passed && t.writesNothing(change, predicted) {
 		change.Action, change.Same = decide.Keep, true
-		t.dryRunPassed(change)
-		return nil, nil
+		staying := notice.Staying(t.access, change, found.Staying)
+		if len(staying) == 0 {
+			t.dryRunPassed(change)
+		}
+		return append(staying, notice.Restart(change, t.restarts[change.Key], change.Live)...), nil
 	}
 
 	effects, err := notice.Effects(ctx, t.access, change, predicted)

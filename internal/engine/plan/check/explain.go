@@ -42,7 +42,7 @@ func explain(problem error, change *decide.Change, changes []*decide.Change, liv
 			return &other.ID
 		}
 		rejected.Advice = fmt.Sprintf("The refusal concerns %s, which the apply does not write first. "+
-			"Give that object a lower apply-order.", other.ID)
+			"Give that object a lower apply-order, with the annotation apply-order: \"%d\".", other.ID, change.Policies.ApplyOrder-1)
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(leaving), object.ID.Compare) {
 		if isAbout(refusal, change, id, leaving[id]) {
@@ -64,19 +64,34 @@ func comesBefore(first, second *decide.Change) bool {
 
 // isAbout reports whether the refusal of a change concerns another object. live is nil if that does not exist.
 func isAbout(refusal *fault.ServerError, change *decide.Change, other object.ID, live *unstructured.Unstructured) bool {
-	if other.Namespace != "" && other.Namespace != change.ID.Namespace {
-		return false
-	}
 	if cluster.IsTaken(refusal) && live != nil && sharesAddress(change.Object, live) {
 		return true
 	}
 	if reason := cluster.ReasonOf(refusal); reason != cluster.Denied && reason != cluster.NotFound {
 		return false // The validation of an object reads no other one.
 	}
+	message := cluster.Message(refusal, false)
 	class, _, _ := unstructured.NestedString(cmp.Or(change.Live, change.Object).Object, "spec", "storageClassName")
-	isClass := other.Kind == "StorageClass" && other.Name == class && strings.Contains(refusal.Text, "storageclass")
-	return isClass || mentions(refusal.Text, other)
+	isClass := other.Kind == "StorageClass" && other.Name == class && strings.Contains(message, "storageclass")
+	return isClass || concerns(message, change.ID.Namespace, other)
 }
+
+// concerns reports whether a refusal by admission in a namespace is about an object. Pod security and limit
+// ranges do not name their objects.
+func concerns(message, namespace string, id object.ID) bool {
+	switch {
+	case id.Namespace != "" && id.Namespace != namespace:
+		return strings.Contains(message, id.Namespace+"/"+id.Name) && mentions(message, id)
+	case id.GroupKind() == object.NamespaceKind && id.Name == namespace && strings.Contains(message, "violates PodSecurity"):
+		return true
+	case id.Kind == "LimitRange" && limitRangeWords.MatchString(message):
+		return true
+	}
+	return strings.Contains(message, id.Name) && mentions(message, id)
+}
+
+// limitRangeWords match the refusals that a LimitRange causes, or whose cure are its defaults.
+var limitRangeWords = regexp.MustCompile(`(usage|ratio) per (Container|Pod|PersistentVolumeClaim)|failed quota: \S+ must specify`)
 
 // mentions reports whether a message has the kind of an object, followed by its name. The last word of the
 // kind is enough, as in "exceeded quota: shop".

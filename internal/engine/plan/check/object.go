@@ -60,13 +60,8 @@ func (x objectChecker) checkAll(
 		}
 		noteCRDChanges(x.owners.Peers, changes)
 	}
-	for i, change := range changes {
-		if change.NeedsFirst = explain(problems[i], change, changes, x.live); change.NeedsFirst == nil {
-			continue
-		}
-		if found[i], problems[i] = x.check(ctx, change, nil, false); problems[i] != nil && !isOfObject(problems[i]) {
-			return nil, nil, problems[i]
-		}
+	if err := x.reconsider(ctx, changes, found, problems); err != nil {
+		return nil, nil, err
 	}
 	return slices.Concat(found...), MergeNotServed(problems), nil
 }

@@ -24,6 +24,8 @@ type Options struct {
 	// Apply says that the plan is applied at once. Then it is complete even if only the record has
 	// to be written.
 	Apply bool
+	// Refreshed says that the refresh of this run has read the component, so that the plan is about that cluster.
+	Refreshed bool
 	// Approved are the known entries of the attribute "changes" in the plan that is applied.
 	Approved map[string]string
 }

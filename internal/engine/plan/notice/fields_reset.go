@@ -28,21 +28,10 @@ func FieldsReset(ctx context.Context, s *session.Access, rec *record.Record, cha
 	if len(managers) == 0 || change.Immutable {
 		return nil, nil
 	}
-	taken, held, err := send.TakenFields(change, send.TakesOver(s, change))
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", change.ID, err)
+	leaving, projected, err := leavingFields(ctx, s, change)
+	if err != nil || leaving.Empty() {
+		return nil, err
 	}
-	projected, err := observe.Project(ctx, s, change.Object.Object, change.Live.Object)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", change.ID, err)
-	}
-	// An empty map that another manager has set, such as "resources", is no field any more if the
-	// manifest fills it.
-	leaving := taken.Union(projected.Fields).Union(held).Leaves().Difference(projected.Fields).Difference(held)
-	if leaving.Empty() {
-		return nil, nil
-	}
-	leaving = withItems(leaving, held.Union(projected.Fields))
 	left, refused := withoutFields(ctx, s, change, projected, leaving)
 	if cluster.IsImmutable(refused) {
 		return nil, send.Rejection(s, change, refused)
@@ -57,6 +46,23 @@ func FieldsReset(ctx context.Context, s *session.Access, rec *record.Record, cha
 		lines = withoutMarks(lines)
 	}
 	return noticeOf(topicFieldsReset, lines...), nil
+}
+
+// leavingFields returns the fields of a live object that the component takes over, and that neither the
+// manifest nor another manager keeps.
+func leavingFields(ctx context.Context, s *session.Access, change *decide.Change) (*fieldpath.Set, *observe.Projection, error) {
+	taken, held, err := send.TakenFields(change, send.TakesOver(s, change))
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", change.ID, err)
+	}
+	projected, err := observe.Project(ctx, s, change.Object.Object, change.Live.Object)
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", change.ID, err)
+	}
+	// An empty map that another manager has set, such as "resources", is no field any more if the
+	// manifest fills it.
+	leaving := taken.Union(projected.Fields).Union(held).Leaves().Difference(projected.Fields).Difference(held)
+	return withItems(leaving, held.Union(projected.Fields)), projected, nil
 }
 
 // withItems adds the list items of which no field is kept. Without the fields that identify it, an

@@ -41,6 +41,7 @@ const (
 	topicPatched
 	topicRestored
 	topicFieldsReset
+	topicAddedByHand
 	topicFieldsContested
 	topicValuesReplaced
 	topicValuesStay
@@ -56,6 +57,7 @@ const (
 	topicRestarts
 	topicRestartConfirmed
 	topicNoRestart
+	topicPodsWontStart
 	topicUnchecked
 	topicUnstable
 	topicRenewed
@@ -120,6 +122,13 @@ var wordings = [...]wording{
 		},
 		closing: ` To keep these fields, add them to the manifests. Unless they come from Helm or adopted_field_managers, ` +
 			`you can also set update_policy = "SsaMerge" (or the annotation update-policy: ssa-merge).`,
+	},
+	topicAddedByHand: {
+		title: func(component string, n int) string {
+			return objectsOf(component, n) + fault.Plural(n, " has fields that are not in its manifest", " have fields that are not in their manifests")
+		},
+		closing: ` The next update of an object removes these fields. To keep them, add them to the manifests or to ignore_fields, ` +
+			`or set update_policy = "SsaMerge".`,
 	},
 	topicFieldsContested: {
 		title: func(component string, n int) string {
@@ -211,6 +220,13 @@ var wordings = [...]wording{
 	topicRestarts: {
 		title:   willRestart,
 		closing: " The pods read Secrets that have changed. The plan cannot show the changed values, because the component has no record.",
+	},
+	topicPodsWontStart: {
+		title: func(component string, n int) string {
+			return "The pods of " + objectsOf(component, n) + " will not start as things stand"
+		},
+		closing: " Does an operator or another resource provide what is missing? If not, the pods do not start, and the apply waits for them in vain. " +
+			`To turn off this check, add "pod_start" to skip_checks.`,
 	},
 	topicUnchecked: {
 		title: func(component string, n int) string {

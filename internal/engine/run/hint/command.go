@@ -14,6 +14,26 @@ import (
 // configuration is destroyed with -refresh=false.
 func IsDestroying() bool { return destroys(commandLine()) }
 
+// IsApplyingSavedPlan reports whether Terraform was started with a saved plan, so that it only repeats plans.
+// Only Linux shows that.
+func IsApplyingSavedPlan() bool { return appliesSavedPlan(commandLine()) }
+
+// appliesSavedPlan reports whether a command line is terraform apply with a file. It misses a file that follows an option
+// which it does not know, because the file may be the value of that option.
+func appliesSavedPlan(line []string) bool {
+	command := slices.IndexFunc(line[1:], func(argument string) bool { return !strings.HasPrefix(argument, "-") }) + 1
+	last := len(line) - 1
+	for last > 0 && line[last] == "" {
+		last--
+	}
+	if command == 0 || line[command] != "apply" || last == command || strings.HasPrefix(line[last], "-") {
+		return false
+	}
+	before := line[last-1]
+	return !strings.HasPrefix(before, "-") || strings.Contains(before, "=") ||
+		slices.Contains([]string{"auto-approve", "no-color", "json", "compact-warnings"}, strings.TrimLeft(before, "-"))
+}
+
 // commandLine returns the command line of the parent process, if that is known.
 func commandLine() []string {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", os.Getppid()))

@@ -24,3 +24,23 @@ func TestDestroys(t *testing.T) {
 		}
 	}
 }
+
+func TestAppliesSavedPlan(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]bool{
+		"terraform apply saved ":                 true,
+		"terraform -chdir=x apply -no-color p":   true,
+		"terraform apply -input=false p":         true,
+		"terraform apply -parallelism 2 p":       true,
+		"terraform apply ":                       false,
+		"terraform apply -auto-approve":          false,
+		"terraform apply -var-file stage.tfvars": false,
+		"terraform plan -out apply":              false,
+		"terraform":                              false,
+		"":                                       false,
+	} {
+		if got := appliesSavedPlan(strings.Split(line, " ")); got != want {
+			t.Errorf("%q applies a saved plan: %v, want %v", line, got, want)
+		}
+	}
+}

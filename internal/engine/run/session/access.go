@@ -44,6 +44,8 @@ type Facts struct {
 	DeclaresConditions Map[schema.GroupVersionKind, bool]
 	// CreatedNamespaces are those that this run has created. Only [Access.Self] has them.
 	CreatedNamespaces Map[string, bool]
+	// Edited are the objects in which the last refresh has seen fields of reclaimed managers, by owner ID.
+	Edited Map[string, map[object.ID]*unstructured.Unstructured]
 	// Silent says when a request for a type last got no answer.
 	Silent Map[schema.GroupVersionKind, time.Time]
 }

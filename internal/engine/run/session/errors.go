@@ -34,7 +34,7 @@ func (s *Access) ConnectionError(err error) error {
 			},
 		}
 	case cluster.Forbidden:
-		return fault.ComponentErrorf("Missing permission", "%w", err)
+		return MissingPermission(err)
 	}
 	if cluster.IsConversionFailure(err) {
 		return &fault.ComponentError{

@@ -17,6 +17,8 @@ type Peers struct {
 	Moves *moves.Tracker
 	// ChangingTypes are the types that this run changes.
 	ChangingTypes Map[schema.GroupKind, bool]
+	// Changing are the objects that the components of this run write (false) or delete (true).
+	Changing Map[Operation, map[object.ID]bool]
 	// Dependencies are those that this run has planned, by the key of the component.
 	Dependencies Map[string, []string]
 	// Patches are the fields that the components of this run patch, by object and component.
@@ -25,4 +27,11 @@ type Peers struct {
 	Applied Map[string, bool]
 	// Applying counts the components that are being applied, except those that wait for others.
 	Applying atomic.Int32
+}
+
+// Operation is the apply or the destroy of a component. A replacement consists of both.
+type Operation struct {
+	// Owner is the owner ID of the component.
+	Owner   string
+	Destroy bool
 }

@@ -1,0 +1,166 @@
+package object
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+// PodTemplateAt returns the JSON pointer to the pod template in objects of a kind. For a Pod, it is empty. ok is
+// false if the kind is not a workload of Kubernetes.
+func PodTemplateAt(kind schema.GroupKind) (pointer string, ok bool) {
+	switch {
+	case kind == PodKind:
+		return "", true
+	case kind == cronJobKind:
+		return "/spec/jobTemplate/spec/template", true
+	}
+	return "/spec/template", ControlsPods(kind) && kind.Kind != "ControllerRevision"
+}
+
+// PodOf returns a Pod like those that the controller of a workload creates, or a Pod itself. It returns nil for other
+// objects, and for workloads that create no pods now.
+func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
+	kind := obj.GroupVersionKind().GroupKind()
+	pointer, ok := PodTemplateAt(kind)
+	if !ok || isIdle(obj) {
+		return nil
+	}
+	content := obj.Object
+	if pointer != "" {
+		value, _ := ValueAt(obj.Object, pointer)
+		content, _ = value.(map[string]any)
+	}
+	var template corev1.PodTemplateSpec
+	if content == nil || runtime.DefaultUnstructuredConverter.FromUnstructured(content, &template) != nil {
+		return nil
+	}
+	pod := &corev1.Pod{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: PodKind.Kind}, Spec: template.Spec}
+	// A fixed name keeps the answers of the API server the same in every plan.
+	pod.Name, pod.Namespace, pod.Labels, pod.Annotations = obj.GetName(), obj.GetNamespace(), template.Labels, template.Annotations
+	// Policies often refuse pods without a controller.
+	controller := cmp.Or(map[string]string{"Deployment": "ReplicaSet", "CronJob": "Job"}[kind.Kind], kind.Kind)
+	pod.OwnerReferences = []metav1.OwnerReference{{
+		APIVersion: obj.GetAPIVersion(), Kind: controller, Name: obj.GetName(), UID: "00000000-0000-0000-0000-000000000000", Controller: new(true),
+	}}
+	claims, _ := ValueAt(obj.Object, "/spec/volumeClaimTemplates")
+	EachMap(claims, func(claim map[string]any) {
+		name, _, _ := unstructured.NestedString(claim, "metadata", "name")
+		pod.Spec.Volumes = append(slices.DeleteFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == name }), corev1.Volume{
+			Name: name, VolumeSource: corev1.VolumeSource{
+				PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: firstClaim(name, obj.GetName())},
+			},
+		})
+	})
+	return pod
+}
+
+// firstClaim returns the name of the claim that a StatefulSet creates from a template for its first pod.
+func firstClaim(template, set string) string { return template + "-" + set + "-0" }
+
+// isIdle reports whether a workload has no replicas, or is suspended or paused.
+func isIdle(obj *unstructured.Unstructured) bool {
+	is := func(pointer, text string) bool {
+		value, found := ValueAt(obj.Object, pointer)
+		return found && LeafText(value) == text
+	}
+	return is("/spec/replicas", "0") || is("/spec/suspend", "true") || is("/spec/paused", "true")
+}
+
+// Requirement is an object without which a pod does not start.
+type Requirement struct {
+	ID ID
+	// Keys are those that a ConfigMap or a Secret must have.
+	Keys []string
+}
+
+// RequiredBy returns what a Pod of [PodOf] requires, each object once. Unlike [NeededByPods], it leaves out optional
+// references, secrets for pulling images, volumes that no container mounts, and the claims that a StatefulSet creates.
+func RequiredBy(pod *corev1.Pod) []Requirement {
+	r := requirements{namespace: pod.Namespace}
+	r.add(ID{Kind: accountKind.Kind, Namespace: pod.Namespace, Name: cmp.Or(pod.Spec.ServiceAccountName, pod.Spec.DeprecatedServiceAccount)})
+	r.add(ID{Group: "scheduling.k8s.io", Kind: "PriorityClass", Name: pod.Spec.PriorityClassName})
+	if class := pod.Spec.RuntimeClassName; class != nil {
+		r.add(ID{Group: "node.k8s.io", Kind: "RuntimeClass", Name: *class})
+	}
+	mounted := map[string]bool{}
+	for _, container := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+		r.addEnvironment(container)
+		for _, mount := range container.VolumeMounts {
+			mounted[mount.Name] = true
+		}
+	}
+	for _, volume := range pod.Spec.Volumes {
+		if claim := volume.PersistentVolumeClaim; claim != nil && claim.ClaimName != firstClaim(volume.Name, pod.Name) {
+			r.add(ID{Kind: ClaimKind.Kind, Namespace: pod.Namespace, Name: claim.ClaimName})
+		} else if mounted[volume.Name] {
+			r.addVolume(volume)
+		}
+	}
+	return r.all
+}
+
+type requirements struct {
+	namespace string
+	all       []Requirement
+}
+
+func (r *requirements) add(id ID, keys ...string) {
+	if i := slices.IndexFunc(r.all, func(known Requirement) bool { return known.ID == id }); i >= 0 {
+		r.all[i].Keys = append(r.all[i].Keys, keys...)
+	} else if id.Name != "" {
+		r.all = append(r.all, Requirement{id, keys})
+	}
+}
+
+func (r *requirements) addConfig(kind, name string, optional *bool, items ...corev1.KeyToPath) {
+	var keys []string
+	for _, item := range items {
+		keys = append(keys, item.Key)
+	}
+	if optional == nil || !*optional {
+		r.add(ID{Kind: kind, Namespace: r.namespace, Name: name}, keys...)
+	}
+}
+
+func (r *requirements) addEnvironment(container corev1.Container) {
+	for _, from := range container.EnvFrom {
+		if ref := from.ConfigMapRef; ref != nil {
+			r.addConfig("ConfigMap", ref.Name, ref.Optional)
+		}
+		if ref := from.SecretRef; ref != nil {
+			r.addConfig("Secret", ref.Name, ref.Optional)
+		}
+	}
+	for _, variable := range container.Env {
+		from := cmp.Or(variable.ValueFrom, &corev1.EnvVarSource{})
+		if ref := from.ConfigMapKeyRef; ref != nil {
+			r.addConfig("ConfigMap", ref.Name, ref.Optional, corev1.KeyToPath{Key: ref.Key})
+		}
+		if ref := from.SecretKeyRef; ref != nil {
+			r.addConfig("Secret", ref.Name, ref.Optional, corev1.KeyToPath{Key: ref.Key})
+		}
+	}
+}
+
+func (r *requirements) addVolume(volume corev1.Volume) {
+	if ref := volume.ConfigMap; ref != nil {
+		r.addConfig("ConfigMap", ref.Name, ref.Optional, ref.Items...)
+	}
+	if ref := volume.Secret; ref != nil {
+		r.addConfig("Secret", ref.SecretName, ref.Optional, ref.Items...)
+	}
+	for _, from := range cmp.Or(volume.Projected, &corev1.ProjectedVolumeSource{}).Sources {
+		if ref := from.ConfigMap; ref != nil {
+			r.addConfig("ConfigMap", ref.Name, ref.Optional, ref.Items...)
+		}
+		if ref := from.Secret; ref != nil {
+			r.addConfig("Secret", ref.Name, ref.Optional, ref.Items...)
+		}
+	}
+}

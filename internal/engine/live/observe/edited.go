@@ -1,0 +1,23 @@
+package observe
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// noteEdited remembers the objects with fields that an update may take over. So a plan can name these fields
+// without a request.
+func noteEdited(s *session.Access, owner component.Owner, live LiveObjects) {
+	isReclaimed := func(entry metav1.ManagedFieldsEntry) bool { return IsTakenOver(s, entry, true, false) }
+	edited := LiveObjects{}
+	for id, obj := range live {
+		if slices.ContainsFunc(obj.GetManagedFields(), isReclaimed) {
+			edited[id] = obj
+		}
+	}
+	s.Known.Edited.Store(owner.ID, edited)
+}

@@ -1,0 +1,207 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// A refusal may also be about an object that another component of the run writes or deletes. The plan then
+// only warns. The apply repeats the dry run before it changes anything, until the API server has noticed the change.
+
+// announce tells the other components of the run which objects this one writes and deletes.
+func announce(peers *session.Peers, owner component.Owner, changes []*decide.Change, removals []*record.Removal) {
+	changing := deletedBy(removals)
+	for _, change := range changes {
+		if change.Action != decide.Keep && change.Action != decide.Await {
+			changing[change.ID] = false
+		}
+	}
+	peers.Changing.Store(session.Operation{Owner: owner.ID}, changing)
+}
+
+// AnnounceDestroy tells the other components of the run which objects the destroy of a component deletes.
+func AnnounceDestroy(peers *session.Peers, id component.Identity, prior record.Prior) {
+	owner := component.Owner{ID: prior.Private.Owner}
+	peers.Changing.Store(session.Operation{Owner: owner.ID, Destroy: true}, deletedBy(record.FromPrivate(id, owner, prior).Removals()))
+}
+
+func deletedBy(removals []*record.Removal) map[object.ID]bool {
+	deleted := map[object.ID]bool{}
+	for _, removal := range removals {
+		if !removal.Orphan {
+			deleted[removal.Item.ID] = true
+		}
+	}
+	return deleted
+}
+
+// otherChange is what another component of the run does to an object.
+type otherChange struct {
+	id      object.ID
+	owner   string
+	deleted bool
+}
+
+func (c otherChange) String() string {
+	verb := "changes"
+	if c.deleted {
+		verb = "deletes"
+	}
+	return fmt.Sprintf("%s, which component %s %s in this run", c.id, moves.ComponentOf(c.owner), verb)
+}
+
+// otherChanges returns what the other components of the run do, as far as they are planned. That includes the
+// deletion of the component that this one replaces, which keeps its data.
+func (o *owners) otherChanges() (all []otherChange) {
+	for operation, changing := range o.Peers.Changing.All() {
+		for id, deleted := range changing {
+			if operation != (session.Operation{Owner: o.Owner.ID}) {
+				all = append(all, otherChange{id, operation.Owner, deleted})
+			}
+		}
+	}
+	var replaced record.Record
+	if former := o.options.Replaces; former != nil {
+		replaced = *record.FromPrivate(component.Identity{}, component.Owner{ID: former.Owner}, record.Prior{Private: *former})
+	} else if o.replaced {
+		replaced = *o.Record
+	}
+	for id := range deletedBy(replaced.Removals()) {
+		if !loss.IsData(id.GroupKind()) {
+			all = append(all, otherChange{id, replaced.OwnerID, true})
+		}
+	}
+	slices.SortFunc(all, func(a, b otherChange) int { return a.id.Compare(b.id) })
+	return all
+}
+
+// awaitPlans waits briefly for the plans of other components. Without depends_on, Terraform plans them in any order.
+func (o *owners) awaitPlans(ctx context.Context) {
+	o.Peers.Moves.EndPlan(o.Owner.ID)
+	o.Peers.Moves.AwaitPlans(ctx)
+}
+
+// reconsider checks those objects again whose refusal the run may cure, and updates their notices and problems.
+func (x objectChecker) reconsider(ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error) error {
+	grace, cancel := context.WithTimeout(ctx, x.access.CureGrace)
+	defer cancel()
+	awaitPlans := sync.OnceFunc(func() { x.owners.awaitPlans(ctx) })
+	for i, change := range changes {
+		if change.NeedsFirst = explain(problems[i], change, changes, x.live); change.NeedsFirst != nil {
+			found[i], problems[i] = x.checkExcused(ctx, change, "it needs "+change.NeedsFirst.String()+", which the apply writes first")
+		} else if refusal, ok := errors.AsType[*fault.ServerError](problems[i]); ok && dependsOnOthers(refusal) {
+			awaitPlans()
+			found[i], problems[i] = x.checkAfterOthers(ctx, grace, change, problems[i])
+		}
+		if problems[i] != nil && !isOfObject(problems[i]) {
+			return problems[i]
+		}
+	}
+	return nil
+}
+
+// dependsOnOthers reports whether an error is a refusal that other objects can cause.
+func dependsOnOthers(err error) bool {
+	return cluster.IsTaken(err) || cluster.ReasonOf(err) == cluster.Denied
+}
+
+// checkExcused checks an object whose refusal is only a warning, with the given reason.
+func (x objectChecker) checkExcused(ctx context.Context, change *decide.Change, excuse string) ([]notice.Notice, error) {
+	x.dryRunner.excuse = excuse
+	return x.check(ctx, change, nil, false)
+}
+
+// checkAfterOthers checks a refused object again if another component of the run may cure the problem. An apply
+// repeats that until grace ends.
+func (x objectChecker) checkAfterOthers(ctx, grace context.Context, change *decide.Change, problem error) ([]notice.Notice, error) {
+	refusal, _ := errors.AsType[*fault.ServerError](problem)
+	holders := holdersOf(ctx, x.access, change, refusal)
+	cure, found := x.owners.cureOf(change, refusal, holders)
+	switch {
+	case !found:
+		advise(problem, adviceWithoutCure(refusal, holders))
+		return nil, problem
+	case !x.owners.options.Apply:
+		return x.checkExcused(ctx, change, "the API server refuses it now because of "+cure.String())
+	}
+	retries := cluster.RetryPolicy{cluster.ReasonOf(refusal): cluster.UntilDeadline}
+	notices, err := cluster.Repeat(grace, retries, func() ([]notice.Notice, error) { return x.check(ctx, change, nil, false) })
+	advise(err, fmt.Sprintf("The refusal concerns %s. If that change is enough, add the resource of that component to depends_on, "+
+		"and run terraform apply again.", cure))
+	return notices, err
+}
+
+// cureOf returns the change of another component that a refusal is about.
+func (o *owners) cureOf(change *decide.Change, refusal *fault.ServerError, holders observe.LiveObjects) (otherChange, bool) {
+	for id, holder := range holders {
+		if owner := o.Access.Marks().OwnerOf(holder).ID; owner != "" && o.options.replaces(owner) {
+			return otherChange{id, owner, true}, true
+		}
+	}
+	for _, other := range o.otherChanges() {
+		makesRoom := other.deleted && exceedsQuota(refusal) &&
+			other.id.GroupKind() == change.ID.GroupKind() && other.id.Namespace == change.ID.Namespace
+		if makesRoom || other.id != change.ID && isAbout(refusal, change, other.id, holders[other.id]) {
+			return other, true
+		}
+	}
+	return otherChange{}, false
+}
+
+func exceedsQuota(err error) bool {
+	return cluster.IsTaken(err) && cluster.ReasonOf(err) == cluster.Denied
+}
+
+// holdersOf returns the Services that have the address or port of a refused one, as far as the user may list them.
+func holdersOf(ctx context.Context, s *session.Access, change *decide.Change, refusal error) observe.LiveObjects {
+	if !cluster.IsTaken(refusal) || exceedsQuota(refusal) {
+		return nil
+	}
+	services, err := s.Own().List(ctx, cluster.ServiceType, "", "")
+	if err != nil {
+		services, _ = s.Own().List(ctx, cluster.ServiceType, change.ID.Namespace, "") // The refusal is the error to report.
+	}
+	holders := observe.LiveObjects{}
+	for i := range services {
+		if id := object.IDOf(&services[i]); id != change.ID && sharesAddress(change.Object, &services[i]) {
+			holders[id] = &services[i]
+		}
+	}
+	return holders
+}
+
+// adviceWithoutCure says how to get past a refusal that no known change of the run is about.
+func adviceWithoutCure(refusal error, holders observe.LiveObjects) string {
+	const inThisRun = "If a component of this run does that, add its resource to depends_on. " +
+		"If another resource does, first run terraform apply -target=ADDRESS."
+	switch ids := slices.SortedFunc(maps.Keys(holders), object.ID.Compare); {
+	case len(ids) > 0:
+		return fmt.Sprintf("%s has this port or address. Choose another one, or change that Service. %s", ids[0], inThisRun)
+	case exceedsQuota(refusal):
+		return "Ask for less, or raise the quota. " + inThisRun
+	}
+	return ""
+}
+
+// advise gives the problem of an object some advice, unless it has one.
+func advise(problem error, advice string) {
+	if rejected, ok := errors.AsType[*fault.ObjectError](problem); ok && rejected.Advice == "" {
+		rejected.Advice = advice
+	}
+}

@@ -1,0 +1,265 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"reflect"
+	"slices"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// The API server accepts a workload even if none of its pods can start. So a plan tries a Pod of each new or changed
+// template in a dry run, and reads the objects that it requires. All these requests are sent at the same time. An
+// answer that proves nothing, such as a missing permission, gives no warning.
+
+// podTrial is the check of one pod template.
+type podTrial struct {
+	change   *decide.Change
+	pod      *corev1.Pod
+	required []object.Requirement
+	// refusal is that of admission; nil if there is none.
+	refusal error
+	// omitted are the kinds of the objects that the tried Pod does not name, because they may not exist yet.
+	omitted []string
+}
+
+// podChecker finds out why the pods of one component would not start.
+type podChecker struct {
+	*owners
+	changes []*decide.Change
+	leaving []*record.Removal
+	absent  sets.Set[string]
+	// read are the required objects whose existence is known. A missing one is nil.
+	read session.Map[object.ID, *unstructured.Unstructured]
+}
+
+// checkPods returns a notice for each workload whose new pods would not start in the cluster as the run leaves it.
+func (k Checker) checkPods(ctx context.Context, req Request, f findings, leaving []*record.Removal) (notices []notice.Notice) {
+	p := req.Preview
+	if req.Options.Apply || p.Planned.UnknownNames || k.Access.Options.SkipChecks.Has(component.CheckPodStart) {
+		return nil
+	}
+	c := &podChecker{
+		owners:  &owners{Checker: k, Circumstances: Circumstances{Baseline: p.Baseline}, options: req.Options, replaced: req.Replaced},
+		changes: slices.Concat(f.Changes, f.Awaited), leaving: leaving, absent: f.absent,
+	}
+	var trials []*podTrial
+	for _, change := range f.Changes {
+		if pod := newPodOf(p, change); pod != nil {
+			trials = append(trials, &podTrial{change: change, pod: pod, required: requirementsOf(pod, c.changes)})
+		}
+	}
+	c.ask(ctx, trials)
+	if !slices.ContainsFunc(trials, func(t *podTrial) bool { return len(c.reasons(t, p)) > 0 }) {
+		return nil
+	}
+	c.awaitPlans(ctx)
+	for _, t := range trials {
+		notices = append(notices, notice.PodsWontStart(t.change.ID, c.reasons(t, p))...)
+	}
+	return notices
+}
+
+// newPodOf returns a Pod of a workload whose change starts pods of another template; nil for other changes.
+func newPodOf(p preview.Preview, change *decide.Change) *corev1.Pod {
+	writes := slices.Contains([]decide.Action{decide.Create, decide.Update, decide.Adopt, decide.Recreate}, change.Action)
+	pod := object.PodOf(change.Object)
+	if pod == nil || !writes || change.IsPatch() || change.Stopped || change.KeepsContent() || p.Desired.UsesUnknown[change.Key] {
+		return nil
+	}
+	if change.Action == decide.Update && change.Live != nil && object.PodOf(change.Live) != nil {
+		pointer, _ := object.PodTemplateAt(change.ID.GroupKind())
+		before, after := p.Baseline.Shown()[change.Key], p.Planned.Objects[change.Key]
+		if pointer == "" || reflect.DeepEqual(shownAt(before, pointer), shownAt(after, pointer)) {
+			return nil
+		}
+	}
+	pod.Namespace = change.ID.Namespace
+	return pod
+}
+
+// ask sends the requests of all trials.
+func (c *podChecker) ask(ctx context.Context, trials []*podTrial) {
+	var group errgroup.Group
+	group.SetLimit(c.Access.Options.Workers)
+	ids := sets.New[object.ID]()
+	for _, t := range trials {
+		for _, required := range t.required {
+			ids.Insert(required.ID)
+		}
+		// The dry run of a standalone Pod has taken place.
+		if t.change.ID.GroupKind() != object.PodKind && !c.absent.Has(t.pod.Namespace) {
+			group.Go(func() error { c.try(ctx, t); return nil })
+		}
+	}
+	for id := range ids {
+		group.Go(func() error { c.lookFor(ctx, id); return nil })
+	}
+	_ = group.Wait() // nothing in it fails
+}
+
+func (c *podChecker) lookFor(ctx context.Context, id object.ID) {
+	if c.absent.Has(id.Namespace) {
+		c.read.Store(id, nil)
+		return
+	}
+	served, err := c.Access.Cluster.Catalog.TypeFor(ctx, id.GroupKind().WithVersion("v1"))
+	if err != nil {
+		return
+	}
+	if live, err := c.Access.Get(ctx, served, id); err == nil {
+		c.read.Store(id, live)
+	}
+}
+
+// try creates a Pod in a dry run. Admission stops at the first missing object, so the Pod names none that the run creates.
+func (c *podChecker) try(ctx context.Context, t *podTrial) {
+	pod := t.pod.DeepCopy()
+	for _, required := range object.RequiredBy(pod) {
+		if !slices.ContainsFunc(c.changes, func(own *decide.Change) bool { return own.ID == required.ID && own.Action == decide.Create }) {
+			continue
+		}
+		switch required.ID.Kind {
+		case "ServiceAccount":
+			pod.Spec.ServiceAccountName, pod.Spec.DeprecatedServiceAccount, t.omitted = "", "", append(t.omitted, "account")
+		case "PriorityClass":
+			pod.Spec.PriorityClassName, t.omitted = "", append(t.omitted, "priority")
+		case "RuntimeClass":
+			pod.Spec.RuntimeClassName, t.omitted = nil, append(t.omitted, "runtime")
+		}
+	}
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(pod)
+	key := c.DryRuns.Key(c.ClusterID, c.Access.Account.User(), "pod of", t.change.ID.String(), t.change.Content)
+	if err != nil || c.DryRuns.Knows(key) {
+		return
+	}
+	_, err = c.Access.Cluster.Create(ctx, cluster.PodType, &unstructured.Unstructured{Object: content}, cluster.DryRun)
+	if err == nil {
+		c.DryRuns.Add(key)
+	} else if cluster.ReasonOf(err) == cluster.Denied {
+		t.refusal = err
+	}
+}
+
+// reasons says why the pods of a trial would not start, as far as the run is planned by now.
+func (c *podChecker) reasons(t *podTrial, p preview.Preview) (reasons []string) {
+	refusal := c.refusalOf(t)
+	for _, required := range t.required {
+		live, known := c.read.Load(required.ID)
+		// A name that the plan masks derives from a secret.
+		isShown := func(name string) bool { return strings.Contains(p.Planned.Objects[t.change.Key], `"`+name+`"`) }
+		if !known || !isShown(required.ID.Name) || c.othersProvide(required.ID) {
+			continue
+		}
+		if live == nil {
+			reasons = append(reasons, required.ID.String()+" does not exist")
+			if concerns(refusal, t.pod.Namespace, required.ID) {
+				refusal = ""
+			}
+		}
+		for _, key := range missingKeys(live, required.Keys) {
+			if isShown(key) {
+				reasons = append(reasons, required.ID.String()+" has no key "+key)
+			}
+		}
+	}
+	if refusal != "" {
+		reasons = append(reasons, "the API server refuses a Pod: "+refusal)
+	}
+	return reasons
+}
+
+// missingKeys returns those of the keys that an existing ConfigMap or Secret lacks.
+func missingKeys(live *unstructured.Unstructured, keys []string) []string {
+	return slices.DeleteFunc(sets.List(sets.New(keys...)), func(key string) bool {
+		has := func(field string) bool {
+			_, found, _ := unstructured.NestedFieldNoCopy(live.Object, field, key)
+			return found
+		}
+		return live == nil || has("data") || has("binaryData")
+	})
+}
+
+// othersProvide reports whether another component of the run writes an object, or a custom resource that may bring it.
+func (c *podChecker) othersProvide(id object.ID) bool {
+	return slices.ContainsFunc(c.otherChanges(), func(other otherChange) bool {
+		mayBring := !object.IsBuiltin(other.id.Group) && (other.id.Namespace == id.Namespace || strings.Contains(id.Name, other.id.Name))
+		return !other.deleted && (other.id == id || mayBring)
+	})
+}
+
+// refusalOf returns the words with which admission refuses the Pod of a trial. They are empty if the run may end the refusal, or
+// if the real pods may not get it.
+func (c *podChecker) refusalOf(t *podTrial) string {
+	if t.refusal == nil {
+		return ""
+	}
+	message := strings.TrimPrefix(c.Access.ServerText(t.change.ID, t.refusal), `pods "`+t.pod.Name+`" is forbidden: `)
+	inDoubt := append([]string{`serviceaccount "default" not found`, "status unknown for quota"}, t.omitted...)
+	if slices.ContainsFunc(inDoubt, func(words string) bool { return strings.Contains(strings.ToLower(message), words) }) {
+		return ""
+	}
+	quota := exceedsQuota(t.refusal)
+	if quota && !needsRoom(t.change) {
+		return ""
+	}
+	for _, other := range append(c.otherChanges(), c.ownChanges(t.change)...) {
+		_, isWorkload := object.PodTemplateAt(other.id.GroupKind())
+		makesRoom := quota && isWorkload && other.id.Namespace == t.pod.Namespace
+		// Policies select namespaces by their labels.
+		if makesRoom || other.id == (object.ID{Kind: "Namespace", Name: t.pod.Namespace}) || concerns(message, t.pod.Namespace, other.id) {
+			return ""
+		}
+	}
+	return message
+}
+
+// ownChanges returns what the component does besides a change. New workloads cannot end a refusal, and are left out.
+func (c *podChecker) ownChanges(besides *decide.Change) (all []otherChange) {
+	for id := range deletedBy(c.leaving) {
+		all = append(all, otherChange{id: id, deleted: true})
+	}
+	for _, change := range c.changes {
+		_, isWorkload := object.PodTemplateAt(change.ID.GroupKind())
+		if change != besides && change.Action != decide.Keep && (!isWorkload || change.Action != decide.Create) {
+			all = append(all, otherChange{id: change.ID})
+		}
+	}
+	return all
+}
+
+// needsRoom reports whether a workload starts a new pod now, before it deletes a former one.
+func needsRoom(change *decide.Change) bool {
+	if change.Live == nil {
+		return change.ID.Kind != "CronJob"
+	}
+	var wanted, live appsv1.Deployment
+	if change.ID.Kind != "Deployment" || change.Action != decide.Update ||
+		runtime.DefaultUnstructuredConverter.FromUnstructured(change.Object.Object, &wanted) != nil ||
+		runtime.DefaultUnstructuredConverter.FromUnstructured(change.Live.Object, &live) != nil {
+		return false
+	}
+	replicas := *cmp.Or(wanted.Spec.Replicas, live.Spec.Replicas, new(int32))
+	rolling := cmp.Or(wanted.Spec.Strategy.RollingUpdate, &appsv1.RollingUpdateDeployment{})
+	unavailable, err := intstr.GetScaledValueFromIntOrPercent(cmp.Or(rolling.MaxUnavailable, new(intstr.FromString("25%"))), int(replicas), false)
+	surges := rolling.MaxSurge == nil || strings.TrimSuffix(rolling.MaxSurge.String(), "%") != "0"
+	return err == nil && unavailable == 0 && surges && wanted.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType &&
+		replicas >= live.Status.Replicas && live.Status.AvailableReplicas == live.Status.Replicas
+}

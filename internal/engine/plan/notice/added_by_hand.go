@@ -1,0 +1,76 @@
+package notice
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// AddedByHand names the fields that reclaimed managers have added to objects which the apply does not write. They are
+// no drift, but the next update removes them. It uses the objects of the refresh, and sends no request.
+func AddedByHand(ctx context.Context, s *session.Access, p preview.Preview, changes []*decide.Change) (notices []Notice) {
+	edited, _ := s.Known.Edited.Load(p.Baseline.Owner.ID)
+	if len(edited) == 0 || p.Baseline.Record == nil || record.IsRelease(p.Baseline.Record) {
+		return nil
+	}
+	written := map[string]bool{}
+	for _, change := range changes {
+		written[change.Key] = change.Action != decide.Keep
+	}
+	recorded := p.Baseline.Record.Keys()
+	for _, want := range p.Desired.Rendered.Wants {
+		item := recorded[want.Key]
+		if item == nil || edited[item.ID] == nil || written[want.Key] || want.Hook != nil || want.Policies.Reconcile.WritesOnce() {
+			continue
+		}
+		notices = append(notices, addedTo(ctx, s, &decide.Change{
+			Want: want, Action: decide.Update, Live: edited[item.ID], Recorded: item, Privacy: p.Component.Privacy(want.Key),
+		})...)
+	}
+	return notices
+}
+
+// addedTo prints no values, because nothing says which of them are secret. An update reports its own errors.
+func addedTo(ctx context.Context, s *session.Access, change *decide.Change) []Notice {
+	if change.Recorded.Shared || send.FindIgnored(ctx, s, change) != nil {
+		return nil
+	}
+	managers := send.ManagersToTakeOver(s, change)
+	leaving, _, err := leavingFields(ctx, s, change)
+	if err != nil || len(managers) == 0 {
+		return nil
+	}
+	outermost := fields.Filter(leaving, func(path fieldpath.Path) bool {
+		for i := 1; i < len(path); i++ {
+			if leaving.Has(path[:i]) {
+				return false
+			}
+		}
+		return !isOfTools(path)
+	})
+	if outermost.Empty() {
+		return nil
+	}
+	lines := []string{fmt.Sprintf(" %s   set by %s:", change.Recorded.ID, strings.Join(managers, ", "))}
+	for _, name := range display.ViewOf(s.Marks(), change).Names(outermost, change.Live) {
+		lines = append(lines, "     "+name)
+	}
+	return noticeOf(topicAddedByHand, lines...)
+}
+
+// isOfTools reports whether nobody misses a field: the status, or the notes of kubectl.
+func isOfTools(path fieldpath.Path) bool {
+	return fields.IsBelow(path, fields.PathOf("/status")) ||
+		path.Equals(fields.PathOf("/metadata/annotations/"+object.EscapePointer(object.LastAppliedAnnotation)))
+}

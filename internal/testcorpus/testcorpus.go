@@ -40,6 +40,13 @@ func Readiness(t testing.TB) string {
 	return existing(t, "COMPONENT_READINESS", "readiness")
 }
 
+// Versions returns the folder with public charts in two versions: COMPONENT_VERSIONS, or shared/versions
+// beside the repository. Without the folder, it calls [testneed.Missing].
+func Versions(t testing.TB) string {
+	t.Helper()
+	return existing(t, "COMPONENT_VERSIONS", "versions")
+}
+
 func existing(t testing.TB, variable, name string) string {
 	t.Helper()
 	path, err := find(variable, name)

@@ -3,6 +3,7 @@ package diff
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/pmezard/go-difflib/difflib"
@@ -30,7 +31,8 @@ type Line struct {
 // contextLines is the number of unchanged lines around a change.
 const contextLines = 2
 
-// Lines returns the lines in which two texts differ, and those around them.
+// Lines returns the lines in which two texts differ, and those around them. It cuts long lines as
+// [Excerpts] does.
 func Lines(old, young []string) []Line {
 	var lines []Line
 	enter := func(sign string, texts ...string) {
@@ -43,12 +45,20 @@ func Lines(old, young []string) []Line {
 			enter(" ", "…")
 		}
 		for _, code := range group {
-			if code.Tag == 'e' {
-				enter(" ", old[code.I1:code.I2]...)
-				continue
+			was, is := old[code.I1:code.I2], young[code.J1:code.J2]
+			switch {
+			case code.Tag == 'e':
+				for _, text := range was {
+					enter(" ", asContext(text))
+				}
+			case len(was) == len(is) && slices.ContainsFunc(was, func(text string) bool { return len(text) > longLine }):
+				for j := range was {
+					lines = append(lines, Excerpts(was[j], is[j])...)
+				}
+			default:
+				enter("-", was...)
+				enter("+", is...)
 			}
-			enter("-", old[code.I1:code.I2]...)
-			enter("+", young[code.J1:code.J2]...)
 		}
 	}
 	return lines

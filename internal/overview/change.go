@@ -1,0 +1,133 @@
+package overview
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+)
+
+// Change is what configuration and state tell about an apply. A key is the ID of an object in the plan,
+// such as "Deployment.apps/shop/web".
+type Change struct {
+	// Namespace is that of the component. Names in the overview leave it out.
+	Namespace string
+	// From and To are the versions of the source.
+	From, To Version
+	// Before and After are the objects by key, as the attribute "objects" has them. Before is nil for a create.
+	Before, After map[string]string
+	// Unknown holds the keys of the objects whose content is known only at apply.
+	Unknown map[string]bool
+	// Entries are the entries of the attribute "changes" that this apply sets.
+	Entries map[string]string
+	// Deleted and Staying are the sorted keys of the objects that leave the component.
+	Deleted, Staying []string
+	// Hooks are the hooks that run, in their order.
+	Hooks []Hook
+	// Schemas says how the schemas of CRDs change, by key and API version. The objects only have their digests.
+	Schemas map[string]map[string]Schema
+	// Privacy says what is not printed of the object with a key.
+	Privacy func(key string) diff.Privacy
+}
+
+// Version is the revision of a source, and the appVersion of a chart. Either can be empty.
+type Version struct{ Source, App string }
+
+// Hook is one object of a Helm hook.
+type Hook struct{ Event, Key string }
+
+// Keys returns the sorted keys of the objects that are new, differ, are unknown, or leave the component.
+func (c Change) Keys() []string {
+	keys := slices.DeleteFunc(slices.Collect(maps.Keys(c.After)), func(key string) bool { return c.Before[key] == c.After[key] && !c.Unknown[key] })
+	keys = slices.Concat(keys, c.Deleted, c.Staying)
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}
+
+// states is one object before and after the apply, with its secrets covered. A side is nil if the object
+// does not exist.
+type states struct {
+	key           string
+	before, after any
+	noValues      bool
+}
+
+func (c Change) statesOf(key string) states {
+	privacy := c.Privacy(key)
+	return states{key, privacy.Cover(decoded(c.Before[key])), privacy.Cover(decoded(c.After[key])), privacy.NoValues}
+}
+
+// verb says what happens to a part of the object, without its values.
+func (s states) verb() string { return diff.Change{Before: s.before, After: s.after}.Verb() }
+
+// decoded returns an object with exact numbers, or nil if the text is none.
+func decoded(text string) any {
+	decoder := json.NewDecoder(strings.NewReader(text))
+	decoder.UseNumber()
+	var content map[string]any
+	if decoder.Decode(&content) != nil {
+		return nil
+	}
+	return content
+}
+
+// at returns a field inside of maps, or nil.
+func at(value any, path ...string) any {
+	for _, name := range path {
+		fields, _ := value.(map[string]any)
+		value = fields[name]
+	}
+	return value
+}
+
+// items returns the items of a list. Other values have none.
+func items(value any) []any {
+	list, _ := value.([]any)
+	return list
+}
+
+// plain returns a value without quotes. A secret gives its placeholder, and nil an empty text.
+func plain(value any) string {
+	if text, ok := value.(string); ok || value == nil {
+		return text
+	}
+	return diff.JSON(value)
+}
+
+// id is a key in its parts.
+type id struct{ kind, group, namespace, name string }
+
+func idOf(key string) id {
+	var o id
+	o.kind, o.name, _ = strings.Cut(key, "/")
+	o.kind, o.group, _ = strings.Cut(o.kind, ".")
+	if namespace, name, ok := strings.Cut(o.name, "/"); ok {
+		o.namespace, o.name = namespace, name
+	}
+	return o
+}
+
+// name returns the short name of an object, such as "Deployment web".
+func (c Change) name(key string) string {
+	o := idOf(key)
+	if isCRD(key) {
+		o.kind = "CRD"
+	}
+	if o.namespace != "" && o.namespace != c.Namespace {
+		o.name = o.namespace + "/" + o.name
+	}
+	return o.kind + " " + o.name
+}
+
+// names returns the short names of objects. A kind is left out where it repeats.
+func (c Change) names(keys []string) []string {
+	names := make([]string, len(keys))
+	for i, key := range keys {
+		if names[i] = c.name(key); i > 0 && idOf(keys[i-1]).kind == idOf(key).kind {
+			_, names[i], _ = strings.Cut(names[i], " ")
+		}
+	}
+	return names
+}

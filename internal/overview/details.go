@@ -1,0 +1,83 @@
+package overview
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// A saved plan has all objects, but only the attribute "details" says which ones stay, which hooks run and
+// how schemas change. This file has the lines that the provider writes and the report reads. Values are
+// always indented or follow a key, so they cannot be taken for such a line.
+
+// stayingSuffix follows the key of an object that stays.
+const stayingSuffix = ": leaves the component, but stays in the cluster"
+
+// StayingLine returns the line of "details" about an object in [Change.Staying].
+func StayingLine(key string) string { return key + stayingSuffix }
+
+// String returns the line of "details" about a hook.
+func (h Hook) String() string { return h.Event + " hook: " + h.Key }
+
+var (
+	hookLine        = regexp.MustCompile(`^([a-z-]+) hook: (.+)$`)
+	definitionLines = regexp.MustCompile(`(?m)^(CustomResourceDefinition\.[^\s:]+)(.*(?:\n .*)*)`)
+	schemaLines     = regexp.MustCompile(`(?:^:|\n ) \.spec\.versions\[([^\]]+)\]\.schema:((?:\n    \w.*)+| ` + SameFields + `)`)
+	wrappedLine     = regexp.MustCompile(`\n +` + continuation)
+)
+
+// Opens reports whether an overview opens the attribute "details".
+func Opens(details string) bool { return strings.HasPrefix(details, heading+":") }
+
+// ReadDetails completes a change with what only the attribute "details" says. It moves the objects that stay
+// out of Deleted.
+func (c *Change) ReadDetails(details string) {
+	details = wrappedLine.ReplaceAllString(details, "")
+	c.readSchemas(details)
+	for line := range strings.SplitSeq(details, "\n") {
+		key, stays := strings.CutSuffix(line, stayingSuffix)
+		if i := slices.Index(c.Deleted, key); stays && i >= 0 {
+			c.Deleted, c.Staying = slices.Delete(c.Deleted, i, i+1), append(c.Staying, key)
+		} else if match := hookLine.FindStringSubmatch(line); match != nil {
+			c.Hooks = append(c.Hooks, Hook{Event: match[1], Key: match[2]})
+		}
+	}
+}
+
+// readSchemas reads the lines of [Schema.Lines], and [SameFields].
+func (c *Change) readSchemas(details string) {
+	c.Schemas = map[string]map[string]Schema{}
+	for _, definition := range definitionLines.FindAllStringSubmatch(details, -1) {
+		c.Schemas[definition[1]] = map[string]Schema{}
+		for _, version := range schemaLines.FindAllStringSubmatch(definition[2], -1) {
+			var schema Schema
+			for line := range strings.SplitSeq(version[2], "\n") {
+				title, fields, _ := strings.Cut(strings.TrimSpace(line), ": ")
+				if i := slices.Index(schemaTitles, title); i >= 0 {
+					*schema.lists()[i] = strings.Split(fields, ", ")
+				}
+			}
+			c.Schemas[definition[1]][version[1]] = schema
+		}
+	}
+}
+
+// LineLimit is the length in bytes that no line of "details" exceeds.
+const LineLimit = 280
+
+// continuation begins the rest of a long line.
+const continuation = "…"
+
+// Wrap breaks a line that exceeds [LineLimit], before a space if there is one.
+func Wrap(line string) []string {
+	indent := strings.Repeat(" ", min(len(line)-len(strings.TrimLeft(line, " ")), LineLimit/4)+4)
+	var lines []string
+	for len(line) > LineLimit {
+		end := strings.LastIndex(line[:LineLimit], " ")
+		if end < LineLimit/2 {
+			end = len(strings.ToValidUTF8(line[:LineLimit], ""))
+		}
+		lines, line = append(lines, line[:end]), indent+continuation+line[end:]
+	}
+	return append(lines, line)
+}

@@ -1,0 +1,213 @@
+package overview
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+)
+
+// images collects the images that change, and the workloads that restart for other reasons.
+type images struct {
+	// changes holds the keys of the objects for each change.
+	changes   groups[imageChange]
+	restarts  []string
+	essential bool
+}
+
+// imageChange is a change of an image, and what happens to the pods.
+type imageChange struct{ image, pods string }
+
+// add enters an object that exists after the apply. It reports whether the object is named.
+func (i *images) add(c Change, s states) bool {
+	changes := imageChanges(s)
+	pods := podsOf(c.Entries[s.key])
+	if len(changes) == 0 {
+		if pods != "" && pods != runsAgain {
+			i.restarts = append(i.restarts, c.name(s.key)+" "+pods)
+			return true
+		}
+		return false
+	}
+	kept := keptPods(s)
+	if s.before == nil {
+		pods = ""
+	} else if kept != "" {
+		pods = kept
+	}
+	i.essential = i.essential || s.before == nil || kept != ""
+	for _, change := range changes {
+		i.changes.add(imageChange{change, pods}, s.key)
+	}
+	return true
+}
+
+// lines names every image. Objects with the same change share a line, and only their first line
+// says what happens to their pods.
+func (i *images) lines(c Change) []string {
+	var lines []string
+	var previous []string
+	for _, change := range i.changes.keys {
+		keys := i.changes.values[change]
+		line := strings.Join(c.names(keys), ", ") + ": " + change.image
+		switch {
+		case change.pods == "", slices.Equal(keys, previous):
+		case len(keys) > 1 && !strings.HasPrefix(change.pods, "pods "):
+			line += "; each " + change.pods
+		default:
+			line += "; " + change.pods
+		}
+		previous = keys
+		lines = append(lines, line)
+	}
+	return append(titled("Images:", lines), listed("Without a new image", i.restarts)...)
+}
+
+const runsAgain = "runs again"
+
+// podsOf returns what an entry of the attribute "changes" says about pods, such as "restarts 3 pods".
+func podsOf(entry string) string {
+	if strings.HasPrefix(entry, "ran again") {
+		return runsAgain
+	}
+	return strings.TrimPrefix(restartSuffix.FindString(entry), "; ")
+}
+
+var restartSuffix = regexp.MustCompile(`; (restarts|may restart) (its|\d+) pods?$`)
+
+// keptPods says which pods keep their former image after an update. It is empty if there are none.
+func keptPods(s states) string {
+	strategy := at(s.after, "spec", "updateStrategy")
+	partition := plain(at(strategy, "rollingUpdate", "partition"))
+	switch {
+	case idOf(s.key).group != "apps" || plain(at(s.after, "spec", "replicas")) == "0":
+		return ""
+	case at(s.after, "spec", "paused") == true:
+		return "pods keep the old image while the rollout is paused"
+	case at(strategy, "type") == "OnDelete":
+		return "pods keep the old image until you delete them (OnDelete)"
+	case partition == "" || partition == "0":
+		return ""
+	case s.noValues:
+		return "pods below the partition keep the old image"
+	}
+	return "pods below partition " + partition + " keep the old image"
+}
+
+// imageChanges returns a text for each image of an object that changes.
+func imageChanges(s states) []string {
+	before, after := imagesOf(s.key, s.before), imagesOf(s.key, s.after)
+	places := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
+	slices.Sort(places)
+	var texts []string
+	for _, place := range slices.Compact(places) {
+		change, differs := diff.Between(before[place], after[place])
+		// A further container with a known image brings nothing new, nor does another name.
+		if !differs || change.Before == nil && hasImage(before, after[place]) || change.After == nil && hasImage(after, before[place]) {
+			continue
+		}
+		text := "image " + change.Verb()
+		if !s.noValues {
+			text = fromTo(plain(change.Before), plain(change.After))
+		}
+		if !slices.Contains(texts, text) {
+			texts = append(texts, text)
+		}
+	}
+	return texts
+}
+
+// hasImage reports whether an image is among others. Equal masks can stand for different images.
+func hasImage(all map[string]any, image any) bool {
+	return !diff.IsHidden(image) && slices.Contains(slices.Collect(maps.Values(all)), image)
+}
+
+// imageFlag matches an argument that tells an operator which image to run.
+var imageFlag = regexp.MustCompile(`^(--[\w.-]*image)=(\S+)$`)
+
+// imagesOf returns the images of an object by their place. It finds containers at any depth, so that custom
+// resources count, too.
+func imagesOf(key string, content any) map[string]any {
+	found := map[string]any{}
+	enter := func(place string, image any) {
+		if _, isText := image.(string); isText || diff.IsHidden(image) {
+			found[place] = image
+		}
+	}
+	var walk func(place string, value any)
+	walk = func(place string, value any) {
+		fields, _ := value.(map[string]any)
+		for name, field := range fields {
+			walk(place+"."+name, field)
+			for i, item := range items(field) {
+				title, _ := at(item, "name").(string)
+				if title == "" || diff.IsHidden(title) {
+					title = fmt.Sprint(i)
+				}
+				inner := place + "." + name + "[" + title + "]"
+				if name != "containers" && name != "initContainers" {
+					walk(inner, item)
+					continue
+				}
+				enter(inner, at(item, "image"))
+				for _, argument := range items(at(item, "args")) {
+					if match := imageFlag.FindStringSubmatch(plain(argument)); match != nil && strings.Contains(match[2], ":") {
+						enter(inner+match[1], match[2])
+					}
+				}
+			}
+		}
+	}
+	if !isCRD(key) {
+		enter(".image", at(content, "spec", "image"))
+		walk("", at(content, "spec"))
+	}
+	return found
+}
+
+// reference is the name of an image in its parts.
+type reference struct{ repository, tag, digest string }
+
+func referenceOf(image string) reference {
+	var r reference
+	r.repository, r.digest, _ = strings.Cut(image, "@")
+	if colon := strings.LastIndex(r.repository, ":"); colon > strings.LastIndex(r.repository, "/") {
+		r.repository, r.tag = r.repository[:colon], r.repository[colon+1:]
+	}
+	return r
+}
+
+// version returns the tag. The start of the digest follows if it is asked for, or if there is no tag.
+func (r reference) version(withDigest bool) string {
+	const digestShown = len("sha256:") + 12
+	if r.digest == "" || !withDigest && r.tag != "" {
+		return r.tag
+	}
+	return r.tag + "@" + r.digest[:min(len(r.digest), digestShown)]
+}
+
+func (r reference) String() string {
+	if r.tag == "" {
+		return r.repository + r.version(false)
+	}
+	return r.repository + ":" + r.tag
+}
+
+// fromTo describes the change of an image. It prints a repository that stays only once.
+func fromTo(before, after string) string {
+	old, young := referenceOf(before), referenceOf(after)
+	switch {
+	case before == "":
+		return young.String() + " (new)"
+	case after == "":
+		return old.String() + " (removed)"
+	case old.repository != young.repository || diff.IsHidden(before) || before == after:
+		return old.String() + " -> " + young.String()
+	}
+	sameTag := old.tag == young.tag
+	return old.repository + " " + cmp.Or(old.version(sameTag), "(no tag)") + " -> " + cmp.Or(young.version(sameTag), "(no tag)")
+}

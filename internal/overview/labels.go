@@ -1,0 +1,62 @@
+package overview
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+)
+
+// versionLabel matches the labels that charts set to their version, so that they change with every
+// upgrade. They can be those of an object, or of its templates for Jobs and pods.
+var versionLabel = regexp.MustCompile(
+	`^(?:\.spec\.jobTemplate)?(?:\.spec\.template)?\.metadata\.labels\.(helm\.sh/chart|app\.kubernetes\.io/version|chart)$`)
+
+// IsVersionLabel reports whether a field is a label with the version of a chart or of an application.
+func IsVersionLabel(path string) bool { return versionLabel.MatchString(path) }
+
+// Labels collects the changes of version labels, so that those of all objects take one line.
+type Labels struct {
+	objects int
+	changes []string
+}
+
+// Without enters the version labels among the changes of an object, and returns the other changes.
+func (l *Labels) Without(changes []diff.Change, privacy diff.Privacy) []diff.Change {
+	var others []diff.Change
+	for _, c := range changes {
+		match := versionLabel.FindStringSubmatch(c.Path.String())
+		switch {
+		case match == nil:
+			others = append(others, c)
+		case privacy.NoValues:
+			l.changes = append(l.changes, match[1]+" "+c.Verb())
+		default:
+			l.changes = append(l.changes, match[1]+" "+side(c.Before, "(none)")+" -> "+side(c.After, "(removed)"))
+		}
+	}
+	if len(others) < len(changes) {
+		l.objects++
+	}
+	return others
+}
+
+// side returns one side of a change as JSON, or the given text if there is no value. Masks have no quotes.
+func side(value any, absent string) string {
+	switch {
+	case value == nil:
+		return absent
+	case diff.IsHidden(value):
+		return plain(value)
+	}
+	return diff.JSON(value)
+}
+
+// Line returns the line about all version labels. It is empty if none changes.
+func (l *Labels) Line() string {
+	if l.objects == 0 {
+		return ""
+	}
+	return "Version labels of " + counted(l.objects, "object") + ": " + strings.Join(slices.Compact(slices.Sorted(slices.Values(l.changes))), ", ")
+}

@@ -1,0 +1,134 @@
+package overview
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// urlGroup stands for the group of URLs that are no resources.
+const urlGroup = "(URL)"
+
+// permission is one verb on one resource, or on a URL.
+type permission struct {
+	group, resource string
+	// name limits the permission to one object; empty for all.
+	name string
+	verb string
+}
+
+// permissionSet is what a role allows.
+type permissionSet map[permission]bool
+
+// allowedBy returns what the rules of a role allow, without the permissions that wider ones include.
+func allowedBy(role any) permissionSet {
+	all := permissionSet{}
+	for _, rule := range items(at(role, "rules")) {
+		names := items(at(rule, "resourceNames"))
+		if len(names) == 0 {
+			names = []any{""}
+		}
+		for _, verb := range items(at(rule, "verbs")) {
+			for _, url := range items(at(rule, "nonResourceURLs")) {
+				all[permission{group: urlGroup, resource: plain(url), verb: plain(verb)}] = true
+			}
+			for _, group := range items(at(rule, "apiGroups")) {
+				for _, resource := range items(at(rule, "resources")) {
+					for _, name := range names {
+						all[permission{group: plain(group), resource: plain(resource), name: plain(name), verb: plain(verb)}] = true
+					}
+				}
+			}
+		}
+	}
+	widest := maps.Clone(all)
+	maps.DeleteFunc(widest, func(p permission, _ bool) bool { return all.hasWider(p) })
+	return widest
+}
+
+// hasWider reports whether another permission of the set includes one, by a wildcard or for all names.
+func (s permissionSet) hasWider(p permission) bool {
+	apiGroups, resources := []string{p.group, "*"}, []string{p.resource, "*"}
+	if p.group == urlGroup {
+		apiGroups = apiGroups[:1]
+		for i := range len(p.resource) {
+			resources = append(resources, p.resource[:i+1]+"*")
+		}
+	} else if _, sub, ok := strings.Cut(p.resource, "/"); ok {
+		resources = append(resources, "*/"+sub)
+	}
+	for _, group := range apiGroups {
+		for _, resource := range resources {
+			for _, name := range []string{p.name, ""} {
+				for _, verb := range []string{p.verb, "*"} {
+					if wider := (permission{group, resource, name, verb}); wider != p && s[wider] {
+						return true
+					}
+				}
+			}
+		}
+	}
+	return false
+}
+
+// compareRoles returns what a role gains and loses. If a wildcard is replaced by some verbs, these are
+// listed as gained, because nothing else would name what remains.
+func compareRoles(before, after any) (gained, lost []grant) {
+	old, young := allowedBy(before), allowedBy(after)
+	plus, minus := maps.Clone(young), maps.Clone(old)
+	maps.DeleteFunc(plus, func(p permission, _ bool) bool { return old[p] })
+	maps.DeleteFunc(minus, func(p permission, _ bool) bool { return young[p] || young.hasWider(p) })
+	return plus.grants(), minus.grants()
+}
+
+// grants joins the resources of a group that have the same verbs. The most powerful ones come first.
+func (s permissionSet) grants() []grant {
+	sorted := slices.SortedFunc(maps.Keys(s), func(a, b permission) int {
+		return cmp.Or(cmp.Compare(a.group, b.group), cmp.Compare(a.resource, b.resource), cmp.Compare(a.name, b.name), cmp.Compare(a.verb, b.verb))
+	})
+	var verbs, resources groups[permission]
+	for _, p := range sorted {
+		verbs.add(permission{group: p.group, resource: p.resource, name: p.name}, p.verb)
+	}
+	for _, p := range verbs.keys {
+		resources.add(permission{group: p.group, name: p.name, verb: strings.Join(verbs.values[p], ", ")}, p.resource)
+	}
+	var all []grant
+	for _, p := range resources.keys {
+		for some := range slices.Chunk(resources.values[p], resourcesOfLine) {
+			text := strings.Join(some, ", ")
+			if p.name != "" {
+				text += " named " + p.name
+			}
+			if p.group != "" && p.group != urlGroup {
+				text += " in " + p.group
+			}
+			all = append(all, grant{text: text + ": " + p.verb, count: len(some) * (strings.Count(p.verb, ", ") + 1), power: powerOf(p, some)})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b grant) int { return cmp.Compare(b.power, a.power) })
+	return all
+}
+
+// resourcesOfLine is the number of resources that share a line.
+const resourcesOfLine = 6
+
+// powerOf ranks verbs on resources by how much a reviewer needs to see them.
+func powerOf(p permission, resources []string) (power int) {
+	verbs := strings.Split(p.verb, ", ")
+	among := func(some []string, others ...string) bool {
+		return slices.ContainsFunc(some, func(one string) bool { return slices.Contains(others, one) })
+	}
+	if among(verbs, "create", "update", "patch", "delete", "deletecollection", "*") {
+		power += 2
+	}
+	if !strings.Contains(p.group, ".") || strings.HasSuffix(p.group, ".k8s.io") {
+		power++
+	}
+	if p.group == "*" || p.group == rbacGroup || among(verbs, "escalate", "bind", "impersonate") ||
+		p.group == "" && among(resources, "*", "secrets", "pods/exec", "nodes/proxy", "serviceaccounts/token") {
+		power += 4
+	}
+	return power
+}

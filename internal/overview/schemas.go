@@ -1,0 +1,90 @@
+package overview
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Schema says how the schema of one version of a CRD changes. Each list holds paths of fields.
+type Schema struct {
+	Added, Removed, Stricter []string
+	// Defaults are the fields with a new or different default, which stored objects can get.
+	Defaults []string
+}
+
+// schemaTitles are the titles of the lists of a schema, in the order of [Schema.lists].
+var schemaTitles = []string{"removed", "stricter", "new default", "added"}
+
+func (s *Schema) lists() []*[]string {
+	return []*[]string{&s.Removed, &s.Stricter, &s.Defaults, &s.Added}
+}
+
+// SameFields describes a change of a schema that has no lines, such as one of descriptions.
+const SameFields = "no field is added, removed or stricter, and none gets a default"
+
+// Lines returns a line for each kind of change, which names the fields.
+func (s Schema) Lines() []string {
+	var lines []string
+	for i, fields := range s.lists() {
+		if len(*fields) > 0 {
+			lines = append(lines, schemaTitles[i]+": "+strings.Join(*fields, ", "))
+		}
+	}
+	return lines
+}
+
+// Brief is like [Schema.Lines], but only counts the added fields. It has at least one line.
+func (s Schema) Brief() []string {
+	if n := len(s.Added); n > 0 {
+		s.Added = []string{counted(n, "field")}
+	}
+	if lines := s.Lines(); len(lines) > 0 {
+		return lines
+	}
+	return []string{SameFields}
+}
+
+var schemaField = regexp.MustCompile(`^\.spec\.versions\[([^\]]+)\]\.schema$`)
+
+// SchemaAt returns what is known about a changed field of an object, if that field is a schema.
+func (c Change) SchemaAt(key, path string) (schema Schema, known bool) {
+	if match := schemaField.FindStringSubmatch(path); match != nil {
+		schema, known = c.Schemas[key][match[1]]
+	}
+	return schema, known
+}
+
+// schemaLines sums up the changes of all schemas. A field counts once, even if several versions have it.
+func (c Change) schemaLines() []string {
+	var added int
+	var removed, stricter, defaults []string
+	for _, key := range slices.Sorted(maps.Keys(c.Schemas)) {
+		var all Schema
+		for _, s := range c.Schemas[key] {
+			all = Schema{union(all.Added, s.Added), union(all.Removed, s.Removed), union(all.Stricter, s.Stricter), union(all.Defaults, s.Defaults)}
+		}
+		added += len(all.Added)
+		if n := len(all.Removed); n > 0 {
+			removed = append(removed, fmt.Sprintf("%s (%d)", pluralOf(key), n))
+		}
+		if n := len(all.Stricter); n > 0 {
+			stricter = append(stricter, fmt.Sprintf("%s (%d)", pluralOf(key), n))
+		}
+		for _, path := range all.Defaults {
+			defaults = append(defaults, pluralOf(key)+" "+path)
+		}
+	}
+	lines := slices.Concat(listed("schemas lose fields", removed), listed("schemas get stricter", stricter),
+		listed("schemas get new defaults", defaults))
+	if added > 0 {
+		lines = append(lines, "schemas get "+counted(added, "new field"))
+	}
+	return lines
+}
+
+func union(a, b []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
+}

@@ -2,7 +2,6 @@ package display
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -10,9 +9,9 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // lineLimit is the length up to which a map is printed on one line.
@@ -21,96 +20,87 @@ const lineLimit = 100
 // PrivacyOf says what is not printed of the object with a key.
 type PrivacyOf func(key string) diff.Privacy
 
-// versionLabels lists the labels that charts set to their version, so that they change with every
-// upgrade on every object.
-var versionLabels = []string{"helm.sh/chart", "app.kubernetes.io/version", "chart"}
+// smallChange is the number of lines up to which a change needs no overview.
+const smallChange = 20
 
-// Details returns a text for people about the fields in which objects differ, given what is shown
-// of the objects before and after. The version labels of all objects take one line together. With
-// manifests, the text also contains the manifests of new objects.
-func Details(before, after map[string]string, unknown map[string]bool, manifests bool, privacyOf PrivacyOf) string {
-	var lines []string
-	labels := relabelling{}
-	renamed := renamedObjects(before, after)
-	for _, key := range slices.Sorted(maps.Keys(after)) {
-		old, title := before[key], key
-		if former := renamed[key]; former != "" {
-			old, title = before[former], stemOf(key)+"*"
-		}
-		switch {
-		case old == "" && !manifests, old == after[key] && !unknown[key]:
-		case unknown[key]:
-			lines = append(lines, key+": (known after apply)")
-		case old == "":
-			lines = append(lines, manifestLines(key, after[key], privacyOf(key))...)
-		default:
-			privacy := privacyOf(key)
-			changes := labels.without(fields.Compare(old, after[key], privacy, diff.Whole), privacy)
-			lines = append(lines, objectLines(title, changes, privacy)...)
+// Details returns a text for people about a change: the fields in which objects differ, and the hooks. An
+// overview comes first, unless the change is small. With manifests, the text also contains the manifests of
+// new objects.
+func Details(c overview.Change, manifests bool) string {
+	lines := allFieldLines(c, manifests)
+	// A create has an entry in "changes" for everything.
+	if c.Before != nil {
+		if opening := overview.Of(c); opening.Essential || len(lines) > smallChange {
+			lines = slices.Concat(opening.Lines, []string{""}, lines)
 		}
 	}
-	lines = append(lines, labels.line()...)
-	if len(lines) == 0 {
+	var all []string
+	for _, line := range lines {
+		all = append(all, overview.Wrap(visible(strings.TrimRight(line, " ")))...)
+	}
+	if len(all) == 0 {
 		return ""
 	}
-	for i, line := range lines {
-		lines[i] = visible(strings.TrimRight(line, " "))
-	}
 	// Terraform prints a text with a line break as it is, and quotes others.
-	return strings.Join(lines, "\n") + "\n"
+	return strings.TrimRight(strings.Join(all, "\n"), "\n") + "\n"
 }
 
-// relabelling collects the changes of version labels.
-type relabelling struct {
-	objects int
-	labels  []string
-}
-
-// without enters the version labels among the changes of an object, and returns the other changes.
-func (r *relabelling) without(changes []diff.Change, privacy diff.Privacy) []diff.Change {
-	var others []diff.Change
-	for _, c := range changes {
-		if isVersionLabel(c.Path.String()) {
-			r.labels = append(r.labels, labelOf(c.Path.String())+" "+fromTo(c, privacy))
-			continue
+// allFieldLines returns the lines below the overview. The version labels of all objects take one line together.
+func allFieldLines(c overview.Change, manifests bool) []string {
+	var lines []string
+	var labels overview.Labels
+	renamed := renamedObjects(c.Before, c.After)
+	for _, key := range c.Keys() {
+		old, title, privacy := c.Before[key], key, c.Privacy(key)
+		if former := renamed[key]; former != "" && !strings.Contains(key, rbacKinds) {
+			old, title = c.Before[former], stemOf(key)+"*"
 		}
-		others = append(others, c)
+		switch {
+		case slices.Contains(c.Staying, key):
+			lines = append(lines, overview.StayingLine(key))
+		case c.Unknown[key]:
+			if old != "" || manifests {
+				lines = append(lines, key+": (known after apply)")
+			}
+		case old == "" && manifests && c.After[key] != "":
+			lines = append(lines, manifestLines(key, c.After[key], privacy)...)
+		case c.Before == nil:
+		case old == "" || c.After[key] == "":
+			lines = append(lines, titled(key, permissionLines(c.Permissions(key), false))...)
+		default:
+			permissions := c.Permissions(key)
+			changes, same := permissions.Without(labels.Without(fields.Compare(old, c.After[key], privacy, diff.Whole), privacy))
+			lines = append(lines, objectLines(title, append(changeLines(c, key, changes), permissionLines(permissions, same)...))...)
+		}
 	}
-	if len(others) < len(changes) {
-		r.objects++
+	if line := labels.Line(); line != "" {
+		lines = append(lines, line)
 	}
-	return others
+	for _, hook := range c.Hooks {
+		lines = append(lines, hook.String())
+	}
+	return lines
 }
 
-// line returns the line about all version labels, if any change.
-func (r *relabelling) line() []string {
-	if r.objects == 0 {
-		return nil
+// rbacKinds is part of the keys of roles and bindings. Their permissions are compared by name.
+const rbacKinds = ".rbac.authorization.k8s.io/"
+
+// permissionLines returns the lines about the permissions of a role or binding. same means that only their
+// spelling changes.
+func permissionLines(permissions overview.Permissions, same bool) []string {
+	if same {
+		return []string{"permissions: " + overview.SamePermissions}
 	}
-	slices.Sort(r.labels)
-	return []string{fmt.Sprintf("Version labels of %s: %s", fault.Counted(r.objects, "object", "objects"), strings.Join(slices.Compact(r.labels), ", "))}
+	return titled("permissions:", signed(permissions.Lines()))
 }
 
-// OnlyVersionLabels reports whether two texts of an object differ, and in nothing but labels that
-// contain the version of a chart or of an application.
-func OnlyVersionLabels(before, after string) bool {
-	changes := fields.Compare(before, after, diff.Privacy{}, diff.Whole)
-	return len(changes) > 0 && !slices.ContainsFunc(changes, func(c diff.Change) bool { return !isVersionLabel(c.Path.String()) })
-}
-
-// WithoutVersionLabels returns the fields that are no version labels, or all if there are no others.
-func WithoutVersionLabels(fields []string) []string {
-	others := slices.DeleteFunc(slices.Clone(fields), isVersionLabel)
-	if len(others) == 0 {
-		return fields
+func signed(all []diff.Line) []string {
+	var lines []string
+	for _, line := range all {
+		lines = append(lines, line.Sign+" "+line.Text)
 	}
-	return others
+	return lines
 }
-
-func isVersionLabel(path string) bool { return slices.Contains(versionLabels, labelOf(path)) }
-
-// labelOf returns the name of a label of the object, or the whole path of another field.
-func labelOf(path string) string { return strings.TrimPrefix(path, ".metadata.labels.") }
 
 // renamedObjects finds objects whose names end in a hash of their content, as those of a
 // configMapGenerator do. It returns the former key of each new one.
@@ -147,15 +137,30 @@ func stemOf(key string) string {
 	return key[:end]
 }
 
-// objectLines returns the lines about one object. If they fit, there is only one.
-func objectLines(title string, changes []diff.Change, privacy diff.Privacy) []string {
+// changeLines returns the lines about the changed fields of one object. What is known about the schemas of
+// a CRD replaces their digests.
+func changeLines(all overview.Change, key string, changes []diff.Change) []string {
 	var lines []string
+	privacy := all.Privacy(key)
 	for _, c := range changes {
-		if c.Path.String() != ".metadata.name" {
+		path := c.Path.String()
+		schema, compared := all.SchemaAt(key, path)
+		switch {
+		case path == ".metadata.name":
+		case !compared:
 			lines = append(lines, fieldLines(c, privacy)...)
+		case len(schema.Lines()) == 0:
+			lines = append(lines, path+": "+overview.SameFields)
+		default:
+			lines = append(lines, titled(path+":", schema.Lines())...)
 		}
 	}
-	if len(lines) == 1 {
+	return lines
+}
+
+// objectLines returns the lines about one object. If they fit, there is only one.
+func objectLines(title string, lines []string) []string {
+	if len(lines) == 1 && len(title+": "+lines[0]) <= overview.LineLimit {
 		return []string{title + ": " + lines[0]}
 	}
 	return titled(title, lines)
@@ -191,14 +196,11 @@ func manifestLines(key, text string, privacy diff.Privacy) []string {
 func fieldLines(c diff.Change, privacy diff.Privacy) []string {
 	title := c.Path.String() + ":"
 	old, young := valueLines(c.Before), valueLines(c.After)
-	if privacy.NoValues || len(old) <= 1 && len(young) <= 1 {
-		return []string{title + " " + fromTo(c, privacy)}
+	line := title + " " + fromTo(c, privacy)
+	if privacy.NoValues || len(old) <= 1 && len(young) <= 1 && len("  "+line) <= overview.LineLimit {
+		return []string{line}
 	}
-	var lines []string
-	for _, line := range diff.Lines(old, young) {
-		lines = append(lines, line.Sign+" "+line.Text)
-	}
-	switch {
+	switch lines := signed(diff.Lines(old, young)); {
 	case len(lines) > 0:
 		return titled(title, lines)
 	case diff.JSON(c.Before) == diff.JSON(c.After):

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 func TestDetails(t *testing.T) {
@@ -147,7 +148,8 @@ A/a: (known after apply)`,
 				want += "\n"
 			}
 			privacy := func(string) diff.Privacy { return test.privacy }
-			if diff := cmp.Diff(want, Details(canonical(t, test.before), canonical(t, test.after), test.unknown, test.manifests, privacy)); diff != "" {
+			change := overview.Change{Before: canonical(t, test.before), After: canonical(t, test.after), Unknown: test.unknown, Privacy: privacy}
+			if diff := cmp.Diff(want, Details(change, test.manifests)); diff != "" {
 				t.Error(diff)
 			}
 		})

@@ -63,6 +63,8 @@ type Private struct {
 	Inventory []PrivateItem `json:"inventory,omitempty"`
 	// Holders are the objects that can hold data, by key, as the last refresh has seen them. An apply drops them.
 	Holders map[string]loss.Snapshot `json:"holders,omitempty"`
+	// Schemas are the packed schemas of the CRDs, by key, as the last refresh has seen them. An apply drops them.
+	Schemas map[string][]byte `json:"schemas,omitempty"`
 	// Namespaces are those that the provider has created without a manifest.
 	Namespaces []string `json:"namespaces,omitempty"`
 }

@@ -3,44 +3,22 @@ package preview
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
-	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // The attribute "changes" says what last happened to each object. An apply sets what it does, and
 // a refresh sets drift. All other texts stay as they are. So a plan shows one line for each object
 // that it changes, and no later plan repeats that line.
-//
-// The attribute "details" says which fields change, and only while there is a plan.
-
-// Details returns what the attribute "details" says about the apply. With manifests, that includes
-// the manifests of new objects. known is false if the text depends on variables that are known only
-// at apply. Terraform refuses a text that differs when it plans again.
-func (p Preview) Details(manifests bool) (text string, known bool) {
-	var before map[string]string
-	if p.Baseline.Prior != nil {
-		before = p.Baseline.Prior.Objects
-	}
-	known = len(p.Component.Unresolved) == 0 ||
-		!slices.ContainsFunc(p.Desired.Unresolved(), func(key string) bool { return manifests || before[key] != "" })
-	text = display.Details(before, p.Planned.Objects, p.Planned.UnknownContent, manifests, p.Component.Privacy)
-	if hooks := p.hookDetails(); hooks != "" {
-		// Unknown variables may turn out to be unchanged.
-		text, known = text+hooks, known && (len(p.Component.Unresolved) == 0 || p.Baseline.Prior == nil)
-	}
-	// Once a password is known, it hides every field that contains it.
-	return text, known && (text == "" || !slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential))
-}
 
 // verb says what an apply does to an object.
 type verb string
@@ -72,7 +50,9 @@ type outlook struct {
 	// before and after are what state and plan show of the object. before is empty if state does
 	// not have the object.
 	before, after string
-	kind          string
+	key, kind     string
+	// hook says that the object is a Helm hook.
+	hook bool
 	// recreates says that an apply deletes the object first, or that it is deleted already.
 	recreates bool
 	// mayRecreate says that an apply deletes the object if an immutable field changes.
@@ -133,9 +113,9 @@ func (o outlook) text(apply int64) string {
 	if o.before == "" || o.before == o.after {
 		return text
 	}
-	names := display.WithoutVersionLabels(fields.Changed(o.before, o.after))
-	if len(names) > 0 {
-		text += ": " + fields.FewOf(names)
+	// A hook is written with every upgrade, whatever its labels are.
+	if names := display.EntryFields(o.key, o.before, o.after); names != "" && (!o.hook || !display.OnlyVersionLabels(o.before, o.after)) {
+		text += ": " + names
 	}
 	switch restart, pods := o.restart(); restart {
 	case RestartSure:
@@ -250,6 +230,7 @@ func (d *describer) outlookOf(want *component.Want, item *record.Item, remembere
 		ifAbsent:  want.Policies.Reconcile == component.ReconcileIfAbsent,
 		ofHelm:    record.IsRelease(d.Record) && item != nil || CompletesTakeover(want, remembered),
 		kept:      remembered.Postponed,
+		key:       key, hook: want.Hook != nil,
 	}
 	if d.unchanged[key] {
 		seen.before = seen.after
@@ -308,28 +289,29 @@ func (p Planned) forgets(base record.Baseline) int {
 	return forgets
 }
 
-// leaving counts the objects that leave the component: those that are deleted, and
+// leaving returns the sorted keys of the objects that leave the component: those that are deleted, and
 // those that stay in the cluster.
-func (d *describer) leaving() (deleted, left int) {
+func (d *describer) leaving() (deleted, left []string) {
 	if d.Prior == nil {
-		return 0, 0
+		return nil, nil
 	}
 	orphans := OrphansOf(d.Prior, d.Component.Defaults.Delete)
-	for key := range d.Prior.Objects {
+	for _, key := range slices.Sorted(maps.Keys(d.Prior.Objects)) {
 		_, stays := d.Planned.Objects[key]
 		switch {
 		case stays, isAmong(d.Planned.Postponed, key):
 		case orphans[key], d.Rendered.Awaits(key):
-			left++
+			left = append(left, key)
 		default:
-			deleted++
+			deleted = append(deleted, key)
 		}
 	}
 	for key, item := range d.Prior.Private.Items() {
 		if item.Postponed && !d.has(key) && !isAmong(d.Planned.Postponed, key) {
-			deleted++
+			deleted = append(deleted, key)
 		}
 	}
+	slices.Sort(deleted)
 	return deleted, left
 }
 
@@ -369,7 +351,8 @@ func (d *describer) summary(counts map[verb]int) string {
 		n    int
 		what string
 	}{
-		{counts[verbCreated], "create"}, {counts[verbUpdated], "update"}, {deleted + d.returned(), "delete"}, {left, "leave in the cluster"},
+		{counts[verbCreated], "create"}, {counts[verbUpdated], "update"}, {len(deleted) + d.returned(), "delete"},
+		{len(left), "leave in the cluster"},
 		{counts[verbRan], "run again"}, {d.Planned.forgets(d.Baseline), "forget"}, {d.Planned.hooksDiffer(d.Baseline), "keep for the deletion"},
 		{d.takes(), "take over"},
 	} {

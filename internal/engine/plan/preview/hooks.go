@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // Hooks says which Helm hooks an apply runs (CONTRACT.md, "Helm hooks").
@@ -115,18 +116,18 @@ func (h hookHistory) isRunning(step desired.EventHook) bool {
 		!seen.Absent
 }
 
-// hookDetails returns a line for each hook that runs. A create lists all hooks, because its text must
+// runningHooks returns the hooks that run. A create lists all hooks, because its text must
 // not depend on a record that a deletion may remove first.
-func (p Preview) hookDetails() string {
+func (p Preview) runningHooks() []overview.Hook {
 	steps := slices.DeleteFunc(slices.Clone(p.Planned.Hooks.Steps), func(step desired.EventHook) bool { return !p.Planned.Hooks.IsDue(step) })
 	if p.Baseline.Prior == nil && !p.Component.Suspend {
 		steps = p.Desired.Rendered.Steps()
 	}
-	var text strings.Builder
+	var hooks []overview.Hook
 	for _, step := range steps {
-		text.WriteString(step.Event + " hook: " + step.Key + "\n")
+		hooks = append(hooks, overview.Hook{Event: step.Event, Key: step.Key})
 	}
-	return text.String()
+	return hooks
 }
 
 // IsRecordedRevision reports whether the manifests are those of the recorded revision. At a takeover,

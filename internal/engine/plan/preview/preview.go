@@ -24,6 +24,8 @@ type Preview struct {
 	Planned Planned
 	// Capabilities are what the cluster offers to charts.
 	Capabilities component.Capabilities
+	// OpenSettings says that policies or timeouts are known only at apply.
+	OpenSettings bool
 }
 
 // New returns the preview for a request that is not rendered yet.

@@ -1,0 +1,43 @@
+package display
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+)
+
+// OnlyVersionLabels reports whether two texts of an object differ, and in nothing but its own version labels.
+// Those of a pod template restart pods.
+func OnlyVersionLabels(before, after string) bool {
+	changes := fields.Compare(before, after, diff.Privacy{}, diff.Whole)
+	return len(changes) > 0 && !slices.ContainsFunc(changes, func(c diff.Change) bool {
+		return !overview.IsVersionLabel(c.Path.String()) || !strings.HasPrefix(c.Path.String(), ".metadata.")
+	})
+}
+
+// EntryFields returns the changed fields of an object for its entry in the attribute "changes". Version labels
+// are left out, unless there is nothing else. Images come first if there is no room for all fields.
+func EntryFields(key, before, after string) string {
+	all := fields.Changed(before, after)
+	var names, images, others []string
+	for _, name := range all {
+		if name = overview.WholeSet(key, name); overview.IsVersionLabel(name) || slices.Contains(names, name) {
+			continue
+		}
+		if names = append(names, name); strings.HasSuffix(name, ".image") {
+			images = append(images, name)
+		} else {
+			others = append(others, name)
+		}
+	}
+	if len(names) == 0 {
+		return fields.FewOf(all)
+	}
+	if text := fields.FewOf(names); text == strings.Join(names, ", ") {
+		return text
+	}
+	return fields.FewOf(append(images, others...))
+}

@@ -1,0 +1,116 @@
+package display
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+)
+
+const (
+	roleKey    = "Role.rbac.authorization.k8s.io/shop/app"
+	widgetsKey = "CustomResourceDefinition.apiextensions.k8s.io/widgets.example.com"
+	getPods    = "{apiGroups: [''], resources: [pods], verbs: [get]}"
+	listNodes  = "{apiGroups: [''], resources: [nodes], verbs: [list]}"
+)
+
+// changeOf returns the change of one object. An empty manifest means that it does not exist.
+func changeOf(t *testing.T, key, before, after string) overview.Change {
+	t.Helper()
+	objects := func(manifest string) map[string]string {
+		if manifest == "" {
+			return map[string]string{}
+		}
+		return canonical(t, map[string]string{key: manifest})
+	}
+	return overview.Change{Namespace: "shop", Before: objects(before), After: objects(after), Privacy: func(string) diff.Privacy { return diff.Privacy{} }}
+}
+
+func TestDetailsOfOneObject(t *testing.T) {
+	t.Parallel()
+	long := strings.Repeat("a,b,c,", 100)
+	for name, test := range map[string]struct{ key, before, after, want string }{
+		"a role gains a permission": {
+			roleKey, "{rules: [" + getPods + "]}", "{rules: [" + listNodes + ", " + getPods + "]}", roleKey + "\n  permissions:\n    + nodes: list\n",
+		},
+		"a role is new": {roleKey, "", "{rules: [" + getPods + "]}", roleKey + "\n  permissions:\n    + pods: get\n"},
+		"rules change places": {
+			roleKey, "{rules: [" + getPods + ", " + listNodes + "]}", "{rules: [" + listNodes + ", " + getPods + "]}",
+			roleKey + ": permissions: the same, only written differently\n",
+		},
+		"a masked rule is an ordinary field": {
+			roleKey, "{rules: [{verbs: [get]}]}", "{rules: [{verbs: '(sensitive, v1)'}]}", roleKey + `: .rules[0].verbs: ["(sensitive)"] -> (sensitive, v1)` + "\n",
+		},
+		"a pod template gets a version label": {
+			"A/a", "{spec: {template: {metadata: {labels: {chart: a}}}}}", "{spec: {template: {metadata: {labels: {chart: b}}}}}",
+			`Version labels of 1 object: chart "a" -> "b"` + "\n",
+		},
+		"a selector is no version label": {
+			"A/a", "{spec: {selector: {chart: a}}}", "{spec: {selector: {chart: b}}}", `A/a: .spec.selector.chart: "a" -> "b"` + "\n",
+		},
+		"a long line changes": {"A/a", "{x: '" + long + "1'}", "{x: '" + long + "2'}", "A/a\n  .x:\n    - …a,b,c,1\"\n    + …a,b,c,2\"\n"},
+		"a new image needs the overview": {
+			"Pod/shop/a", "", "{spec: {containers: [{name: a, image: 'web:1'}]}}", "Overview:\nImages:\n  Pod a: web:1 (new)\n",
+		},
+	} {
+		if diff := cmp.Diff(test.want, Details(changeOf(t, test.key, test.before, test.after), false)); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}
+
+func TestOnlyALargeChangeHasAnOverview(t *testing.T) {
+	t.Parallel()
+	for lines, want := range map[int]bool{smallChange: false, smallChange + 1: true} {
+		var fields []string
+		for i := range lines - 1 {
+			fields = append(fields, fmt.Sprintf("f%d: 1", i))
+		}
+		text := Details(changeOf(t, "A/a", "{}", "{"+strings.Join(fields, ", ")+"}"), false)
+		if got := strings.HasPrefix(text, "Overview:\nOther changes: A a\n\nA/a\n"); got != want {
+			t.Errorf("%d lines give:\n%s", lines, text)
+		}
+	}
+}
+
+func TestTheReportReadsWhatDetailsWrite(t *testing.T) {
+	t.Parallel()
+	const two, one = "{spec: {versions: [{name: v1, schema: %[1]s}, {name: v2, schema: %[1]s}]}}", "{spec: {versions: [{name: v1, schema: %s}]}}"
+	for manifest, schemas := range map[string]map[string]overview.Schema{
+		two: {"v1": {}, "v2": {Added: slices.Repeat([]string{".spec.field"}, 99), Removed: []string{".a"}, Stricter: []string{".b"}, Defaults: []string{".c"}}},
+		one: {"v1": {}},
+	} {
+		c := changeOf(t, widgetsKey, fmt.Sprintf(manifest, "a"), fmt.Sprintf(manifest, "b"))
+		c.Deleted, c.Staying = []string{"A/gone"}, []string{"A/" + strings.Repeat("x", 300)}
+		c.Hooks, c.Schemas = []overview.Hook{{Event: "pre-upgrade", Key: "Job.batch/shop/a"}}, map[string]map[string]overview.Schema{widgetsKey: schemas}
+		// A value looks like these lines.
+		c.Before["B/b"], c.After["B/b"] = `{}`, `{"x":"\nA/gone: leaves the component, but stays in the cluster\npost-upgrade hook: A/a\n"}`
+		read := overview.Change{Deleted: slices.Concat(c.Deleted, c.Staying)}
+		read.ReadDetails(Details(c, false))
+		if diff := cmp.Diff(c, read, cmpopts.IgnoreFields(c, "Namespace", "Before", "After", "Privacy")); diff != "" {
+			t.Error(diff)
+		}
+	}
+}
+
+func TestEntryFields(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct{ key, manifest, want string }{
+		"version labels are left out":    {"A/a", "{spec: {template: {metadata: {labels: {chart: V}}}, x: V}}", ".spec.x"},
+		"unless there is nothing else":   {"A/a", "{spec: {template: {metadata: {labels: {chart: V}}}}}", ".spec.template.metadata.labels.chart"},
+		"few fields keep their order":    {"A/a", "{a: V, z: {image: V}}", ".a, .z.image"},
+		"an image is not among the rest": {"A/a", "{a: V, b: V, c: V, d: V, z: {image: V}}", ".z.image, .a, .b and 2 more"},
+		"rules have no positions":        {roleKey, "{rules: [{verbs: [V]}, {verbs: [V]}]}", ".rules"},
+	} {
+		c := changeOf(t, test.key, strings.ReplaceAll(test.manifest, "V", "old"), strings.ReplaceAll(test.manifest, "V", "new"))
+		if got := EntryFields(test.key, c.Before[test.key], c.After[test.key]); got != test.want {
+			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}

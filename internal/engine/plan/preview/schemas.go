@@ -1,0 +1,34 @@
+package preview
+
+import (
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+)
+
+// schemaChanges compares the schemas of the manifests with those that the refresh has seen, by key and
+// version. Without a refresh, or if a manifest contains secrets, the plan shows only digests.
+func (p Preview) schemaChanges() map[string]map[string]overview.Schema {
+	all, prior := map[string]map[string]overview.Schema{}, p.Baseline.Prior
+	for _, want := range p.Desired.Rendered.Wants {
+		key := want.Key
+		before, after, packed := prior.Objects[key], p.Planned.Objects[key], prior.Private.Schemas[key]
+		if packed == nil || before == after || len(want.Secrets) > 0 || p.Planned.UnknownContent[key] {
+			continue
+		}
+		old, err := crd.Unpack(packed)
+		if err != nil {
+			continue
+		}
+		changed := fields.Changed(before, after)
+		all[key] = map[string]overview.Schema{}
+		for version, young := range crd.SchemasOf(want.Object) {
+			if old[version] != nil && slices.Contains(changed, ".spec.versions["+version+"].schema") {
+				all[key][version] = overview.Schema(crd.Compare(old[version], young))
+			}
+		}
+	}
+	return all
+}

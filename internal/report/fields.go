@@ -14,16 +14,21 @@ type Field struct {
 	Lines []diff.Line
 }
 
-// changedFields compares two objects as the attribute "objects" has them. An object that does not
-// exist is "". There are no fields if the attribute has only digests.
-func changedFields(before, after string, privacy diff.Privacy) []Field {
+// compared compares two objects as the attribute "objects" has them. An object that does not
+// exist is "". There are no changes if the attribute has only digests.
+func compared(before, after string, privacy diff.Privacy) []diff.Change {
 	old, wasObject := decoded(before)
 	young, isObject := decoded(after)
 	if !wasObject || !isObject {
 		return nil
 	}
+	return diff.Compare(privacy.Cover(old), privacy.Cover(young), diff.IntoLists)
+}
+
+// fieldsOf returns the lines about each change.
+func fieldsOf(changes []diff.Change, privacy diff.Privacy) []Field {
 	var fields []Field
-	for _, c := range diff.Compare(privacy.Cover(old), privacy.Cover(young), diff.IntoLists) {
+	for _, c := range changes {
 		switch name := c.Path.String(); {
 		case slices.Contains(identity, name):
 		case privacy.NoValues:
@@ -78,6 +83,9 @@ func lineDiff(before, after any) []diff.Line {
 	young, isText := after.(string)
 	if (wasText || before == nil) && (isText || after == nil) && strings.Contains(old+young, "\n") {
 		lines = diff.Lines(textLines(old), textLines(young))
+	}
+	if len(lines) == 0 && wasText && isText {
+		lines = diff.Excerpts(diff.JSON(old), diff.JSON(young))
 	}
 	if len(lines) == 0 {
 		if before != nil {

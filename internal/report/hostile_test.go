@@ -85,8 +85,10 @@ func hostileReport(h string) *Report {
 		Others:   []Resource{{Address: h, Action: "update"}},
 		Components: []Component{{
 			Resource: Resource{Address: h, Action: "update"},
+			Overview: []string{visible(h)}, Labels: visible(h),
 			Objects: []Object{{ID: h, Action: "update", Summary: h, Fields: append(
-				changedFields(`{"a":""}`, "{\"a\":"+encodedForTest(h)+"}", diff.Privacy{}), Field{Path: h, Lines: lineDiff("x\n", h+"\n"+h)})}},
+				fieldsOf(compared(`{"a":""}`, "{\"a\":"+encodedForTest(h)+"}", diff.Privacy{}), diff.Privacy{}),
+				Field{Path: h, Lines: lineDiff("x\n", h+"\n"+h)})}},
 		}},
 	}
 }

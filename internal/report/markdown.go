@@ -35,6 +35,7 @@ type kind int
 
 const (
 	kindHeading kind = iota
+	kindOverview
 	kindObject
 	kindMessage
 	kindOther
@@ -128,7 +129,8 @@ func leftOut(missing map[kind]int) string {
 		kind      kind
 		one, many string
 	}{
-		{kindHeading, "component", "components"}, {kindObject, "object", "objects"}, {kindMessage, "message", "messages"},
+		{kindHeading, "component", "components"}, {kindOverview, "overview", "overviews"},
+		{kindObject, "object", "objects"}, {kindMessage, "message", "messages"},
 		{kindOther, "other resource", "other resources"}, {kindFields, "list of changed fields", "lists of changed fields"},
 	} {
 		if n := missing[entry.kind]; n > 0 {
@@ -145,7 +147,7 @@ func messageBlock(sign string, messages []Message) *block {
 		title := sign + " " + prose(m.Summary)
 		p := &part{text: title + "\n\n", short: title + "\n\n", kind: kindMessage}
 		if detail := m.Text(); detail != "" {
-			p.text = "<details><summary>" + title + "</summary>\n\n" + fenced("text", wrapped(detail)) + "\n</details>\n\n"
+			p.text = "<details><summary>" + title + "</summary>\n\n" + fenced("text", wrapped(detail, "")) + "\n</details>\n\n"
 		}
 		all.parts = append(all.parts, p)
 	}
@@ -156,11 +158,11 @@ func messageBlock(sign string, messages []Message) *block {
 // not wrap code.
 const columns = 100
 
-// wrapped breaks long lines between words. The new lines are indented like the long one.
-func wrapped(text string) string {
+// wrapped breaks long lines between words. The new lines are indented like the long one, and then by hanging.
+func wrapped(text, hanging string) string {
 	var lines []string
 	for line := range strings.SplitSeq(text, "\n") {
-		indent := line[:len(line)-len(strings.TrimLeft(line, " "))]
+		indent := line[:len(line)-len(strings.TrimLeft(line, " "))] + hanging
 		for len(line) > columns {
 			end := strings.LastIndex(line[:columns+1], " ")
 			if end <= len(indent) {
@@ -173,12 +175,12 @@ func wrapped(text string) string {
 	return strings.Join(lines, "\n")
 }
 
-// blocks returns the table of a component's objects, and their changed fields.
+// blocks returns the overview of a component, the table of its objects, and their changed fields.
 func (c Component) blocks() []*block {
 	heading := fmt.Sprintf("### %s %s\n\n%s\n\n", prose(capitalised(c.Action)), inline(c.Address), c.Totals())
 	table := &block{open: "| Action | Object | Details |\n| --- | --- | --- |\n", end: "\n"}
 	folded := &block{open: "<details><summary>Changed fields</summary>\n\n", end: "</details>\n\n"}
-	for _, o := range c.Objects {
+	for _, o := range c.Rows() {
 		row := fmt.Sprintf("| %s&nbsp;%s | %s | %s |\n", cmp.Or(signs[o.Action], "⚪"), strings.ReplaceAll(prose(o.Action), " ", "&nbsp;"), inline(o.ID), o.remarks())
 		table.parts = append(table.parts, &part{text: row, kind: kindObject})
 		if len(o.Fields) > 0 {
@@ -186,7 +188,15 @@ func (c Component) blocks() []*block {
 			folded.parts = append(folded.parts, &part{text: text, kind: kindFields})
 		}
 	}
-	return []*block{{parts: []*part{{text: heading}}}, table, folded}
+	if c.Labels != "" {
+		folded.parts = append(folded.parts, &part{text: fenced("text", wrapped(c.Labels, "    ")) + "\n", kind: kindFields})
+	}
+	opening := &block{parts: []*part{{text: heading}}}
+	if len(c.Overview) > 0 {
+		text := fenced("text", wrapped(strings.Join(c.Overview, "\n"), "    ")) + "\n"
+		opening.parts = append(opening.parts, &part{text: text, kind: kindOverview})
+	}
+	return []*block{opening, table, folded}
 }
 
 // signs mark the actions with colours.

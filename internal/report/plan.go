@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -36,7 +37,11 @@ type Resource struct {
 // Component is a component that the plan changes.
 type Component struct {
 	Resource
-	Objects []Object
+	// Overview has the lines of the overview. It is empty for a small change.
+	Overview []string
+	Objects  []Object
+	// Labels is the line about the version labels of all objects. Their fields leave these labels out.
+	Labels string
 	// Note says why no objects are listed.
 	Note string
 }
@@ -98,6 +103,12 @@ type attributes struct {
 	Objects         map[string]string   `json:"objects"`
 	SensitiveFields map[string][]string `json:"sensitive_fields"`
 	Status          string              `json:"status"`
+	Namespace       string              `json:"namespace"`
+	Details         string              `json:"details"`
+	AppVersion      string              `json:"app_version"`
+	Artifact        struct {
+		Revision string `json:"revision"`
+	} `json:"artifact"`
 }
 
 // Read reads the output of "terraform show -json PLAN".
@@ -165,7 +176,18 @@ func (r resourceChange) component(resource Resource, secrets []any, noValues boo
 		own.AddChoices(secrets)
 		// The report cannot look for a password if the plan has only its placeholder.
 		noValues = noValues || hasPlaceholder(secretInputs(r.Change.After, r.Change.AfterSensitive))
-		c.Objects = r.objects(before, after, diff.Privacy{IsSecret: own.Finds, NoValues: noValues})
+		all := comparison{resourceChange: r, before: before, after: after}
+		all.change = r.change(before, after, diff.Privacy{IsSecret: own.Finds, NoValues: noValues})
+		if r.isSensitive("details") {
+			after.Details = ""
+		}
+		if all.change.ReadDetails(after.Details); overview.Opens(after.Details) {
+			for _, line := range overview.Of(all.change).Lines {
+				c.Overview = append(c.Overview, printable(line, own))
+			}
+		}
+		c.Objects = all.objects()
+		c.Labels = printable(all.labels.Line(), own)
 		for i := range c.Objects {
 			c.Objects[i].redactNames(own)
 		}
@@ -187,8 +209,8 @@ func attributesOf(data json.RawMessage) (attributes, error) {
 	return a, nil
 }
 
-// objects returns the objects that the apply touches. Deleted objects come first.
-func (r resourceChange) objects(before, after attributes, privacy diff.Privacy) []Object {
+// ids returns the sorted IDs of all objects, before and after the apply.
+func (r resourceChange) ids(before, after attributes) []string {
 	ids := map[string]bool{}
 	for _, known := range []map[string]string{before.Changes, after.Changes, before.Objects, after.Objects} {
 		for id := range known {
@@ -200,9 +222,22 @@ func (r resourceChange) objects(before, after attributes, privacy diff.Privacy) 
 			ids[id] = true
 		}
 	}
+	return slices.Sorted(maps.Keys(ids))
+}
+
+// comparison describes the objects of one component.
+type comparison struct {
+	resourceChange
+	before, after attributes
+	change        overview.Change
+	labels        overview.Labels
+}
+
+// objects returns the objects that the apply touches. Deleted objects come first.
+func (r *comparison) objects() []Object {
 	var objects []Object
-	for _, id := range slices.Sorted(maps.Keys(ids)) {
-		if o := r.object(id, before, after, privacy); o.Action != "" {
+	for _, id := range r.ids(r.before, r.after) {
+		if o := r.object(id); o.Action != "" {
 			objects = append(objects, o)
 		}
 	}
@@ -211,8 +246,8 @@ func (r resourceChange) objects(before, after attributes, privacy diff.Privacy) 
 }
 
 // object describes what happens to one object. The action is empty if nothing happens.
-func (r resourceChange) object(id string, before, after attributes, privacy diff.Privacy) Object {
-	o := Object{ID: id}
+func (r *comparison) object(id string) Object {
+	o, before, after := Object{ID: id}, r.before, r.after
 	old, young := before.Changes[id], after.Changes[id]
 	if strings.HasPrefix(old, "drifted") || old == "missing" {
 		o.Drift, _, _ = strings.Cut(old, ":")
@@ -226,29 +261,46 @@ func (r resourceChange) object(id string, before, after attributes, privacy diff
 		return o
 	case undecided && !existed:
 		o.Action = "create or adopt"
+	case slices.Contains(r.change.Staying, id):
+		o.Action = actionLeave
+		return o
 	case hasLeft(young, stays):
 		o.Action = removal(old, young, existed)
-		return o
 	case existed && stays && replaced:
 		o.Action = "recreate"
 	case old == young && before.Objects[id] == after.Objects[id]:
 		return o
 	case old == young:
 		// The attribute "changes" leaves out such objects.
-		o.Action, o.Summary = "update", "version labels"
+		o.Action, o.Summary = "update", onlyLabels
 	default:
 		o.Action, o.Summary, o.Restarts = readChange(young)
 	}
-	if stays && !r.hides(id) {
-		privacy.Pointers = append(before.sensitivePointers(id), after.sensitivePointers(id)...)
-		// The objects of a Helm release contain its values, and the plan does not say which are secret.
-		privacy.NoValues = privacy.NoValues || existed && before.Status == "HelmRelease"
-		o.Fields = changedFields(before.Objects[id], after.Objects[id], privacy)
-	}
-	if !existed {
-		o.Fields = inOneList(o.Fields)
-	}
+	o.Fields = r.fields(id)
 	return o
+}
+
+// fields returns the changed fields of an object. Those of a deleted one are only its permissions.
+func (r *comparison) fields(id string) []Field {
+	before, after, privacy := r.before.Objects[id], r.after.Objects[id], r.change.Privacy(id)
+	if r.hides(id) || r.after.Objects == nil {
+		return nil
+	}
+	permissions := r.change.Permissions(id)
+	if after == "" {
+		return permissionFields(permissions, false)
+	}
+	changes, same := permissions.Without(compared(before, after, privacy))
+	if before == "" {
+		return append(permissionFields(permissions, false), inOneList(fieldsOf(changes, privacy))...)
+	}
+	fields := fieldsOf(r.labels.Without(changes, privacy), privacy)
+	for i, field := range fields {
+		if schema, known := r.change.SchemaAt(id, field.Path); known {
+			fields[i].Lines = notes(schema.Brief()...)
+		}
+	}
+	return append(permissionFields(permissions, same), fields...)
 }
 
 // hasLeft reports whether an object is not part of its component after the apply, by its entry in "changes".
@@ -300,8 +352,8 @@ var actions = map[string]string{
 }
 
 // byRisk lists the actions that reviewers should see first.
-var byRisk = []string{"delete", "delete if present", "recreate", "update or recreate", "run again", actionUnknown, "adopt", "patch",
-	"update", "create or adopt", "create"}
+var byRisk = []string{"delete", "delete if present", actionLeave, "recreate", "update or recreate", "run again", actionUnknown,
+	"adopt", "patch", "update", "create or adopt", "create"}
 
 func rankOf(action string) int {
 	if i := slices.Index(byRisk, action); i >= 0 {

@@ -1,0 +1,91 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// actionLeave is the action of an object that leaves its component without a deletion.
+const actionLeave = "leave in the cluster"
+
+// change returns the input of the overview. The report builds that itself instead of quoting "details",
+// because only the plan's JSON says which values Terraform has marked as sensitive.
+func (r resourceChange) change(before, after attributes, privacy diff.Privacy) overview.Change {
+	c := overview.Change{
+		Namespace: after.Namespace, From: before.version(), To: after.version(), Before: before.Objects, After: after.Objects,
+		Unknown: map[string]bool{}, Entries: map[string]string{},
+	}
+	for id, entry := range after.Changes {
+		if entry != before.Changes[id] {
+			c.Entries[id] = entry
+		}
+	}
+	for _, id := range r.ids(before, after) {
+		_, stays := after.Objects[id]
+		_, existed := before.Objects[id]
+		c.Unknown[id] = isMarked(r.Change.AfterUnknown, "objects", id)
+		switch {
+		case c.Unknown[id] && c.After != nil:
+			c.After[id] = ""
+		case !c.Unknown[id] && hasLeft(after.Changes[id], stays) && removal(before.Changes[id], after.Changes[id], existed) == "delete":
+			c.Deleted = append(c.Deleted, id)
+		}
+	}
+	c.Privacy = func(id string) diff.Privacy {
+		own := privacy
+		own.Pointers = append(before.sensitivePointers(id), after.sensitivePointers(id)...)
+		// The objects of a Helm release contain its values, and the plan does not say which are secret.
+		own.NoValues = own.NoValues || r.hides(id) || before.Objects[id] != "" && before.Status == "HelmRelease"
+		return own
+	}
+	return c
+}
+
+func (a attributes) version() overview.Version {
+	return overview.Version{Source: a.Artifact.Revision, App: a.AppVersion}
+}
+
+// printable returns a line without secrets and invisible characters.
+func printable(line string, secrets *redact.Redactor) string { return visible(secrets.Redact(line)) }
+
+// permissionFields returns the permissions of a role or binding as a field. same means that only their
+// spelling changes.
+func permissionFields(permissions overview.Permissions, same bool) []Field {
+	lines := permissions.Lines()
+	if same {
+		lines = notes(overview.SamePermissions)
+	}
+	if len(lines) == 0 {
+		return nil
+	}
+	for i := range lines {
+		lines[i].Text = visible(lines[i].Text)
+	}
+	return []Field{{Path: "permissions", Lines: lines}}
+}
+
+// notes returns texts as lines of a diff that neither add nor remove anything.
+func notes(texts ...string) []diff.Line {
+	lines := make([]diff.Line, len(texts))
+	for i, text := range texts {
+		lines[i] = diff.Line{Sign: " ", Text: visible(text)}
+	}
+	return lines
+}
+
+// onlyLabels is the summary of an object of which only version labels change.
+const onlyLabels = "version labels"
+
+// Rows returns the objects as the report lists them. Those that only get other version labels share a row.
+func (c Component) Rows() []Object {
+	rows := slices.DeleteFunc(slices.Clone(c.Objects), func(o Object) bool { return o.Summary == onlyLabels && len(o.Fields) == 0 })
+	n := len(c.Objects) - len(rows)
+	if n < 2 {
+		return c.Objects
+	}
+	return append(rows, Object{ID: fmt.Sprintf("%d objects", n), Action: "update", Summary: onlyLabels})
+}

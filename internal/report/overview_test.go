@@ -1,0 +1,94 @@
+package report
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// upgrade returns the report about a new version, with the given details and a marked value.
+func upgrade(t *testing.T, details, secret string) *Report {
+	t.Helper()
+	const role, widgets = "Role.rbac.authorization.k8s.io/shop/app", "CustomResourceDefinition.apiextensions.k8s.io/widgets.a.io"
+	at := func(version string) map[string]any {
+		objects := texts{
+			"Service/shop/a": `{"metadata":{"labels":{"chart":"V"}}}`, "Service/shop/b": `{"metadata":{"labels":{"chart":"V"}}}`,
+			"Pod/shop/web": `{"metadata":{"labels":{"chart":"V"}},"spec":{"containers":[{"name":"a","image":"example/web:V"}]}}`,
+			role:           `{"rules":[{"apiGroups":[""],"resources":["podsV"],"verbs":["get"]}]}`,
+			widgets:        `{"spec":{"versions":[{"name":"v1","schema":"digest V"}]}}`,
+		}
+		changes := texts{}
+		for id := range objects {
+			if objects[id], changes[id] = strings.ReplaceAll(objects[id], "V", version), "created (1)"; version == "2" && id[0] != 'S' {
+				changes[id] = "updated (2)"
+			}
+		}
+		if version == "1" {
+			objects["A/gone"], objects["A/stays"] = "{}", "{}"
+		}
+		return map[string]any{
+			"namespace": "shop", "objects": objects, "changes": changes, "artifact": texts{"revision": version}, "details": details, "values": secret,
+		}
+	}
+	return planOf(t, []string{"update"}, map[string]any{"before": at("1"), "after": at("2"), "after_sensitive": map[string]any{"values": true}})
+}
+
+const upgradeDetails = `Overview:
+
+A/stays: leaves the component, but stays in the cluster
+CustomResourceDefinition.apiextensions.k8s.io/widgets.a.io
+  .spec.versions[v1].schema:
+    stricter: .spec.size
+    added: .spec.a, .spec.b
+pre-upgrade hook: Job.batch/shop/migrate
+`
+
+func TestAnUpgradeHasAnOverviewAndFoldsLabels(t *testing.T) {
+	r := upgrade(t, upgradeDetails, "hunter2")
+	c := r.Components[0]
+	c.Objects = c.Rows()
+	const want = `Overview: version 1 -> 2
+Deleted: A gone
+Left in the cluster: A stays
+Images:
+  Pod web: example/web 1 -> 2
+Permissions:
+  Role app: + pods2: get; - pods1: get
+CRDs: 1 changed
+  schemas get stricter: widgets (1)
+  schemas get 2 new fields
+Hooks:
+  pre-upgrade: Job migrate
+Only new version labels: 2 objects
+delete A/gone
+leave in the cluster A/stays
+update CustomResourceDefinition.apiextensions.k8s.io/widgets.a.io
+.spec.versions[v1].schema  stricter: .spec.size  added: 2 fields
+update Pod/shop/web
+.spec.containers[a].image -"example/web:1" +"example/web:2"
+update Role.rbac.authorization.k8s.io/shop/app
+permissions +pods2: get -pods1: get
+update 2 objects version labels
+Version labels of 3 objects: chart "1" -> "2"`
+	if diff := cmp.Diff(want, strings.Join(append(c.Overview, described(c), c.Labels), "\n")); diff != "" {
+		t.Error(diff)
+	}
+	for _, text := range []string{r.Markdown(CommentLimit), page(t, r)} {
+		for _, part := range []string{"Left in the cluster: A stays", "1 to delete, 1 to leave in the cluster, 5 to update", "Version labels of 3 objects"} {
+			if !strings.Contains(text, part) {
+				t.Errorf("%q is missing:\n%s", part, text)
+			}
+		}
+	}
+}
+
+// The provider cannot know these marks, so "details" has the values.
+func TestTheOverviewHidesMarkedValues(t *testing.T) {
+	for secret, part := range map[string]string{"example/web:2": "example/web", "pods2": "pods2", ".spec.size": "spec.size"} {
+		r := upgrade(t, upgradeDetails, secret)
+		if text := r.Markdown(CommentLimit) + page(t, r); strings.Contains(text, part) || !strings.Contains(text, "Overview:") {
+			t.Errorf("expected an overview without %q:\n%s", part, text)
+		}
+	}
+}

@@ -71,6 +71,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	if planned == nil {
 		return resp
 	}
+	addWarnings(diags, r.unusedValues(ctx, planned, plan, req.state))
 	if planned.NothingToDo || planned == unplanned {
 		plan.keepComputed(req.state)
 	}

@@ -1,0 +1,34 @@
+package fault
+
+import (
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// TargetFirst is the advice for a problem that a resource of another provider may solve in the same run.
+const TargetFirst = "If another resource of this run solves this, first run terraform apply -target=ADDRESS."
+
+// kubectl returns a command about an object, on a line of its own.
+func kubectl(verb string, id object.ID, arguments string) string {
+	command := "\n  kubectl " + verb + " " + strings.ToLower(id.GroupKind().String()) + "/" + id.Name
+	if id.Namespace != "" {
+		command += " -n " + id.Namespace
+	}
+	return command + " " + arguments
+}
+
+// TerminatingAdvice says how to get past an object whose deletion does not end.
+func TerminatingAdvice(id object.ID) string {
+	if id.GroupKind() == object.NamespaceKind || id.Kind == "CustomResourceDefinition" {
+		id = object.ID{Kind: "kind", Namespace: "NAMESPACE", Name: "name"} // It waits for the objects that the error lists.
+	}
+	return "Correct the cause, and run the same command again. If no controller will ever clean up, remove the finalizers:" +
+		kubectl("patch", id, `--type=merge -p '{"metadata":{"finalizers":null}}'`)
+}
+
+// UndeletableAdvice says how to get past an object that the API server refuses to delete. prefix is that of the annotations.
+func UndeletableAdvice(id object.ID, prefix string) string {
+	return "Correct the cause, and run the same command again. To leave the object in the cluster instead, first run:" +
+		kubectl("annotate", id, "--overwrite "+prefix+"/delete-policy=orphan")
+}

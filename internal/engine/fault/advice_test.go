@@ -1,0 +1,21 @@
+package fault
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+func TestAdviceEndsWithACommand(t *testing.T) {
+	widget := object.ID{Group: "a.example", Kind: "Widget", Namespace: "shop", Name: "w"}
+	for want, advice := range map[string]string{
+		"kubectl patch widget.a.example/w -n shop --type=merge":                  TerminatingAdvice(widget),
+		"kubectl patch kind/name -n NAMESPACE --type=merge":                      TerminatingAdvice(object.ID{Kind: "Namespace", Name: "shop"}),
+		"kubectl annotate persistentvolume/v --overwrite p/delete-policy=orphan": UndeletableAdvice(object.ID{Kind: "PersistentVolume", Name: "v"}, "p"),
+	} {
+		if !strings.Contains(advice, "\n  "+want) {
+			t.Errorf("got %q, want the command %q", advice, want)
+		}
+	}
+}

@@ -48,7 +48,7 @@ func (pl Planner) Plan(ctx context.Context, c component.Component, base record.B
 	if invalid := try(func() (err error) { v, err = pl.preview(ctx, req, nil); return err }); invalid != nil {
 		return nil, errors.Join(invalid, pl.ValidObjects(ctx, check.Request{Preview: v, Options: options}))
 	}
-	if options.Unchecked {
+	if v.OpenSettings = options.Unchecked; v.OpenSettings {
 		return &Plan{Preview: v}, nil
 	}
 	if err := pl.RefuseCycle(ctx, v); err != nil {

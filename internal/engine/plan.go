@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
@@ -32,8 +33,9 @@ func (e *Engine) Plan(ctx context.Context, c component.Component, prior *record.
 	if err != nil {
 		return nil, err
 	}
-	if prior != nil && prior.Private.IsElsewhere(here.ClusterID) {
-		return nil, anotherCluster(s, c.Identity(), prior.Private.ClusterID, here.ClusterID, "Nothing was changed.")
+	prior, moved, err := e.inThisCluster(ctx, c.Identity(), prior, here.ClusterID, options.Refreshed, "Nothing was changed.")
+	if err != nil {
+		return nil, err
 	}
 	if options.Apply {
 		e.peers.Moves.StopSharing()
@@ -43,7 +45,11 @@ func (e *Engine) Plan(ctx context.Context, c component.Component, prior *record.
 	if err := observe.CheckImpersonation(ctx, s); err != nil {
 		return nil, err
 	}
-	return e.planner().Plan(ctx, c, record.NewBaseline(here, prior), options)
+	planned, err := e.planner().Plan(ctx, c, record.NewBaseline(here, prior), options)
+	if err == nil {
+		planned.Checked.Warnings = append(moved, planned.Checked.Warnings...)
+	}
+	return planned, err
 }
 
 // PlanDelete plans the deletion of a component. The warnings name the objects that are deleted with
@@ -51,6 +57,7 @@ func (e *Engine) Plan(ctx context.Context, c component.Component, prior *record.
 func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior record.Prior) (planned *DeletionPlan, warnings []fault.Warning) {
 	owner := component.Owner{ID: prior.Private.Owner}
 	planned = &DeletionPlan{Released: map[string]string{}}
+	check.AnnounceDestroy(e.peers, id, prior)
 	e.peers.Moves.EndPlan(owner.ID)
 	if prior.Private.Superseded {
 		return planned, []fault.Warning{{

@@ -172,6 +172,7 @@ func (r *componentResource) refresh(
 ) *engine.Refreshed {
 	e := r.engineFor(ctx, *state, diags)
 	stored := readComponentPrivate(ctx, private, diags)
+	diags.Append(private.SetKey(ctx, refreshedKey, nil)...)
 	if diags.HasError() || !r.data.known(state.Cluster.ValueString()) {
 		return nil
 	}
@@ -196,6 +197,7 @@ func (r *componentResource) refresh(
 	}
 	state.setState(refreshed.State)
 	writePrivate(ctx, private, privateKey, refreshed.Private, diags)
+	writePrivate(ctx, private, refreshedKey, true, diags)
 	r.data.replacements.Refreshed(instanceOf(refreshed.Private))
 	return refreshed
 }
@@ -243,7 +245,7 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 	ctx, cancel := withLimit(ctx, limit)
 	defer cancel()
 	warnings, err := e.Delete(ctx, engine.Deletion{
-		Identity: state.identity(), Planned: planned, Prior: state.prior(stored),
+		Identity: state.identity(), Planned: planned, Prior: state.prior(stored), Refreshed: wasRefreshed(ctx, private, diags),
 		Timeout: durationOr(state.ReadyTimeout, defaultReadyTimeout), SkipSafeguards: state.SkipSafeguards.ValueBool(),
 		SkipDeleteHooks: state.SkipDeleteHooks.ValueBool(), Approved: approved, CheckSuccessor: checkSuccessor,
 	})

@@ -70,6 +70,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 		return nil, nil, err
 	}
 	ReadMarks(r.Access, r.Record.Inventory, live)
+	noteEdited(r.Access, r.Owner, live)
 	r.MovesTo = wantedElsewhere(r.Moves, r.Owner, r.Record.Inventory, live)
 	r.shown, r.hashes, r.Changes, r.failed = map[string]string{}, map[string]string{}, map[string]string{}, map[string]bool{}
 	r.Holders, r.Warnings = map[string]loss.Snapshot{}, unreadyWarnings(r.Access, r.Record, live)

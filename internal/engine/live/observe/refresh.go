@@ -46,6 +46,8 @@ type Refresher struct {
 	Changes map[string]string
 	// Holders are the objects that can hold data, by key.
 	Holders map[string]loss.Snapshot
+	// Schemas are the result of [PackedSchemas].
+	Schemas map[string][]byte
 	// Warnings are about the live objects.
 	Warnings []fault.Warning
 	// failed are the keys of failed Jobs.
@@ -85,6 +87,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	r.helmFields = map[string]bool{}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(r.Access.Options.Workers)
+	group.Go(func() (err error) { r.Schemas, err = PackedSchemas(r.Record, live); return err })
 	for i := range r.Record.Inventory {
 		item := &r.Record.Inventory[i]
 		r.helmFields[item.Key] = hasHelmFields(r.Access, live[item.ID])

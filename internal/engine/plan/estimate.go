@@ -1,0 +1,66 @@
+package plan
+
+import (
+	"context"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// Guess is the values of a component, with something known in the place of each unknown one.
+type Guess struct {
+	Values, Sensitive, WriteOnly map[string]any
+	Set, SetSensitive            []component.Assignment
+}
+
+// Guesses are the inputs of an estimate.
+type Guesses struct {
+	// Placeholders differ in each unknown value.
+	Placeholders [2]Guess
+	// Former has the values of the state in their place, which are Replaced. It only counts if there are any.
+	Former   Guess
+	Replaced []any
+	// Secret says that a secret input is unknown.
+	Secret bool
+}
+
+// Estimate previews a component once for each guess. It checks nothing against the cluster. Its errors
+// can be caused by the guesses, so they are not fit to be shown.
+func (pl Planner) Estimate(ctx context.Context, c component.Component, base record.Baseline, guesses Guesses) (*preview.Estimate, error) {
+	c, err := pl.Renderer.Inputs.Pin(ctx, c, base.Prior, base.Record, false)
+	if err != nil {
+		return nil, err
+	}
+	// A placeholder cannot know the type or the pattern that a schema requires.
+	c.SkipSchema = true
+	e := &preview.Estimate{Replaced: redact.New(), OnlyNames: guesses.Secret}
+	for i, guess := range guesses.Placeholders {
+		if e.Placeholders[i], err = pl.guessed(ctx, c, base, guess); err != nil {
+			return nil, err
+		}
+	}
+	if len(guesses.Replaced) == 0 {
+		return e, nil
+	}
+	e.Replaced.AddChoices(guesses.Replaced)
+	if former, err := pl.guessed(ctx, c, base, guesses.Former); err == nil {
+		e.Former = &former
+	} else {
+		// Any field of the state may derive from a former value.
+		e.OnlyNames = true
+	}
+	return e, nil
+}
+
+func (pl Planner) guessed(ctx context.Context, c component.Component, base record.Baseline, guess Guess) (preview.Preview, error) {
+	c.Values, c.Sensitive, c.WriteOnly = guess.Values, guess.Sensitive, guess.WriteOnly
+	c.Set, c.SetSensitive = guess.Set, guess.SetSensitive
+	in, err := pl.Renderer.Inputs.Read(ctx, c)
+	if err != nil {
+		return preview.Preview{}, err
+	}
+	return pl.preview(ctx, desired.Request{Component: c, Baseline: base, Inputs: in}, nil)
+}

@@ -1,0 +1,193 @@
+package preview
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// An unknown value may be a password, and so may the value that it replaces. Two renderings with
+// different placeholders show which fields derive from it. A third one with the former value shows what
+// a template has made of that, such as a part of a URL that no placeholder has.
+
+// Estimate is the expected change of a component with unknown values. It is no planned value.
+type Estimate struct {
+	// Placeholders are previews with two different values for each unknown one.
+	Placeholders [2]Preview
+	// Former is the preview with the values of the state in their place; nil if the state has none.
+	Former *Preview
+	// Replaced finds those values of the state.
+	Replaced *redact.Redactor
+	// OnlyNames says that no field is printed.
+	OnlyNames bool
+}
+
+// These stand for both sides of a field that derives from an unknown value.
+const (
+	formerMask  = "(sensitive, former value)"
+	unknownMask = "(sensitive, known after apply)"
+)
+
+// Lines returns the overview and the changed fields. complete is false if objects are left out, because
+// their names or their existence depend on unknown values.
+func (e Estimate) Lines() (lines []string, complete bool) {
+	c, complete := e.change()
+	if e.OnlyNames {
+		return names(c), complete
+	}
+	if len(c.Keys()) == 0 {
+		return nil, complete
+	}
+	text, opening := "", overview.Of(c).Lines
+	if c.Before != nil {
+		text = strings.TrimSuffix(display.Details(c, false), "\n")
+	}
+	// The details of a small change lack the overview, because "changes" names the objects. Here it is unknown.
+	if !strings.HasPrefix(text, opening[0]) {
+		for _, line := range opening {
+			lines = append(lines, overview.Wrap(line)...)
+		}
+		if text == "" {
+			return lines, complete
+		}
+		lines = append(lines, "")
+	}
+	return append(lines, strings.Split(text, "\n")...), complete
+}
+
+// names returns a line for each object that changes.
+func names(c overview.Change) []string {
+	var lines []string
+	for _, key := range c.Keys() {
+		happens := string(verbUpdated)
+		switch {
+		case slices.Contains(c.Deleted, key):
+			happens = "deleted"
+		case slices.Contains(c.Staying, key):
+			happens = "left in the cluster"
+		case c.Before[key] == "":
+			happens = string(verbCreated)
+		}
+		lines = append(lines, key+": "+happens)
+	}
+	return lines
+}
+
+// change returns the change of the first preview, without what differs in the others.
+func (e Estimate) change() (c overview.Change, complete bool) {
+	p, m := e.Placeholders[0], e.masked()
+	p.Planned.Objects = m.after
+	if p.Baseline.Prior != nil {
+		prior := *p.Baseline.Prior
+		prior.Objects, p.Baseline.Prior = m.before, &prior
+	}
+	p.Planned = Describe(p)
+	c = p.Change()
+	c.Unknown = maps.Clone(c.Unknown)
+	maps.DeleteFunc(c.Unknown, func(key string, _ bool) bool { return m.doubtful[key] })
+	isDoubtful := func(key string) bool { return m.doubtful[key] }
+	c.Deleted, c.Staying = slices.DeleteFunc(c.Deleted, isDoubtful), slices.DeleteFunc(c.Staying, isDoubtful)
+	steps := e.Placeholders[1].Change().Hooks
+	c.Hooks = slices.DeleteFunc(c.Hooks, func(hook overview.Hook) bool { return !slices.Contains(steps, hook) })
+	for key := range m.pointers {
+		delete(c.Schemas, key)
+		if entry, set := c.Entries[key]; set && (e.Former == nil || e.Former.Planned.Restarts[key] != RestartSure) {
+			// The unknown value may turn out to be the former one.
+			c.Entries[key] = strings.Replace(entry, "; restarts ", "; may restart ", 1)
+		}
+	}
+	c.Privacy = func(key string) diff.Privacy {
+		privacy := p.Component.Privacy(key)
+		isSecret := privacy.IsSecret
+		privacy.Pointers = slices.Concat(privacy.Pointers, m.pointers[key])
+		privacy.IsSecret = func(text string) bool {
+			return m.formerTexts[text] || e.Replaced.Finds(text) || isSecret != nil && isSecret(text)
+		}
+		return privacy
+	}
+	return c, len(m.doubtful) == 0
+}
+
+// masking holds the objects of an estimate, without the fields that derive from unknown values.
+type masking struct {
+	before, after map[string]string
+	// doubtful holds the keys of the objects that not all previews have.
+	doubtful map[string]bool
+	// pointers are the JSON pointers to the derived fields of each object.
+	pointers map[string][]string
+	// formerTexts are what these fields contain with the former values. State can have them in other places.
+	formerTexts map[string]bool
+}
+
+func (e Estimate) masked() *masking {
+	first, others := e.Placeholders[0], []map[string]string{e.Placeholders[1].Planned.Objects}
+	if e.Former != nil {
+		others = append(others, e.Former.Planned.Objects)
+	}
+	m := &masking{
+		before: map[string]string{}, after: maps.Clone(first.Planned.Objects),
+		doubtful: map[string]bool{}, pointers: map[string][]string{}, formerTexts: map[string]bool{},
+	}
+	if first.Baseline.Prior != nil {
+		maps.Copy(m.before, first.Baseline.Prior.Objects)
+	}
+	for _, other := range others {
+		for _, key := range slices.Concat(first.Planned.Keys(), slices.Collect(maps.Keys(other))) {
+			if (m.after[key] == "") != (other[key] == "") {
+				m.doubtful[key] = true
+			}
+		}
+	}
+	for key, text := range first.Planned.Objects {
+		if !m.doubtful[key] && slices.ContainsFunc(others, func(other map[string]string) bool { return other[key] != text }) {
+			m.mask(key, others)
+		}
+	}
+	for key := range m.doubtful {
+		delete(m.before, key)
+		delete(m.after, key)
+	}
+	return m
+}
+
+// mask replaces the fields of an object that differ in other previews. The second of them has the former values.
+func (m *masking) mask(key string, others []map[string]string) {
+	// The provider has encoded these texts itself. Without a former object, before is nil.
+	before, _ := object.DecodeCanonical(m.before[key])
+	after, _ := object.DecodeCanonical(m.after[key])
+	var pointers []string
+	var other map[string]any
+	for _, objects := range others {
+		other, _ = object.DecodeCanonical(objects[key])
+		pointers = jsonvalue.Union(pointers, jsonvalue.Differences(after, other))
+	}
+	if slices.Contains(pointers, "") {
+		m.doubtful[key] = true
+		return
+	}
+	for _, pointer := range pointers {
+		if value, _ := object.ValueAt(other, pointer); len(others) > 1 {
+			if text, isText := value.(string); isText {
+				m.formerTexts[text] = true
+			}
+		}
+		object.SetValueAt(after, pointer, unknownMask)
+		// The keys of a map can derive from the value, too.
+		switch old, _ := object.ValueAt(before, pointer); old.(type) {
+		case map[string]any, []any:
+			object.SetValueAt(before, pointer, formerMask)
+		}
+	}
+	m.pointers[key] = pointers
+	m.after[key], _ = object.EncodeForState(after)
+	if before != nil {
+		m.before[key], _ = object.EncodeForState(before)
+	}
+}

@@ -52,7 +52,7 @@ func clustersSchema() schema.ListNestedBlock {
 			"so you can use `for_each` over clusters with one provider. Environment variables do not apply to this block.",
 		NestedObject: schema.NestedBlockObject{
 			Attributes: attributes,
-			Blocks:     map[string]schema.Block{"exec": execSchema(), "kube_config_secret": kubeconfigSecretSchema()},
+			Blocks:     map[string]schema.Block{"exec": execSchema(), "eks": eksSchema(), "kube_config_secret": kubeconfigSecretSchema()},
 		},
 	}
 }

@@ -74,29 +74,31 @@ func textOptions() []textOption {
 		},
 		{
 			name: "token", env: "KUBE_TOKEN", sensitive: true,
-			unless: []string{"username", "password", "client_certificate", "client_key", "exec"},
+			unless: []string{"username", "password", "client_certificate", "client_key", "exec", "eks"},
 			description: "Bearer token. It replaces all credentials in the kubeconfig. If it can expire before the apply ends, use " +
-				"`exec` instead.",
+				"`eks` or `exec` instead.",
 			field: func(c *cluster.Config) *string { return &c.Token },
 		},
 		{
-			name: "username", env: "KUBE_USER", unless: []string{"token", "client_certificate", "client_key", "exec"},
+			name: "username", env: "KUBE_USER", unless: []string{"token", "client_certificate", "client_key", "exec", "eks"},
 			description: "User name for HTTP basic authentication, for example with a proxy in front of the API server. It requires " +
 				"`password`.",
 			field: func(c *cluster.Config) *string { return &c.Username },
 		},
 		{
-			name: "password", env: "KUBE_PASSWORD", sensitive: true, unless: []string{"token", "client_certificate", "client_key", "exec"},
+			name: "password", env: "KUBE_PASSWORD", sensitive: true,
+			unless:      []string{"token", "client_certificate", "client_key", "exec", "eks"},
 			description: "Password for HTTP basic authentication.",
 			field:       func(c *cluster.Config) *string { return &c.Password },
 		},
 		{
-			name: "client_certificate", env: "KUBE_CLIENT_CERT_DATA", unless: []string{"token", "username", "password", "exec"},
+			name: "client_certificate", env: "KUBE_CLIENT_CERT_DATA", unless: []string{"token", "username", "password", "exec", "eks"},
 			description: "PEM-encoded client certificate. It requires `client_key`.",
 			field:       func(c *cluster.Config) *string { return &c.ClientCertificate },
 		},
 		{
-			name: "client_key", env: "KUBE_CLIENT_KEY_DATA", sensitive: true, unless: []string{"token", "username", "password", "exec"},
+			name: "client_key", env: "KUBE_CLIENT_KEY_DATA", sensitive: true,
+			unless:      []string{"token", "username", "password", "exec", "eks"},
 			description: "PEM-encoded key of the client certificate.",
 			field:       func(c *cluster.Config) *string { return &c.ClientKey },
 		},
@@ -111,7 +113,7 @@ func kubernetesSchema() schema.SingleNestedBlock {
 			"with credentials, or `in_cluster`. You can combine a kubeconfig with a `host` and other credentials. The provider ignores " +
 			"`KUBECONFIG`. See [Connections and credentials](guides/connections.md).",
 		Attributes: connectionAttributes(fromEnvironment),
-		Blocks:     map[string]schema.Block{"exec": execSchema()},
+		Blocks:     map[string]schema.Block{"exec": execSchema(), "eks": eksSchema()},
 	}
 }
 
@@ -225,7 +227,7 @@ func (b kubernetesBlock) config(getenv func(string) string) (cluster.Config, err
 		config.Origins[option.name] = variable(option.env)
 	}
 	errs = append(errs, b.insecure(&config, environment, getenv))
-	config.Exec = b.exec()
+	config.Exec, config.EKS = b.exec(), b.eks()
 	config.Fallback = fallback.Connection
 	return config, errors.Join(errs...)
 }

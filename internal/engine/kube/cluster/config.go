@@ -65,6 +65,7 @@ type Connection struct {
 	ClientCertificate string
 	ClientKey         string
 	Exec              *Exec
+	EKS               *EKS
 }
 
 // Exec is a program that prints credentials. It runs again when they expire, and never has a
@@ -146,12 +147,16 @@ func (c Config) REST() (*rest.Config, error) {
 		return nil, err
 	}
 	chosen.override(c.Connection)
-	gaps := chosen.gaps(c.Fallback)
+	gaps := chosen.gaps(c.Fallback, c.hasCredentials())
 	chosen.override(gaps)
 	if err := errors.Join(c.checkConnection(gaps), c.checkChosen(chosen)); err != nil {
 		return nil, err
 	}
-	return chosen.rest(rules)
+	config, err := chosen.rest(rules)
+	if err == nil && c.EKS != nil {
+		config.Wrap(newRenewedToken(c.EKS.token).wrap)
+	}
+	return config, err
 }
 
 // rest passes the chosen entries to clientcmd, as a kubeconfig with a single context.
@@ -201,8 +206,9 @@ func (e *entries) override(c Connection) {
 	}
 }
 
-// gaps returns the options of a connection that the entries do not set themselves.
-func (e *entries) gaps(c Connection) Connection {
+// gaps returns the options of a connection that the entries do not set themselves. loggedIn means
+// that there are credentials, even if the entries contain none.
+func (e *entries) gaps(c Connection, loggedIn bool) Connection {
 	if e.cluster.Server != "" {
 		c.Host = ""
 	}
@@ -215,7 +221,7 @@ func (e *entries) gaps(c Connection) Connection {
 	if e.cluster.ProxyURL != "" {
 		c.ProxyURL = ""
 	}
-	if e.hasCredentials() {
+	if loggedIn || e.hasCredentials() {
 		c.Token, c.Username, c.Password, c.ClientCertificate, c.ClientKey, c.Exec = "", "", "", "", "", nil
 	}
 	return c
@@ -239,7 +245,8 @@ func (e *entries) setCredentials(c Connection) {
 }
 
 func (c Connection) hasCredentials() bool {
-	return c.Token != "" || c.Username != "" || c.Password != "" || c.ClientCertificate != "" || c.ClientKey != "" || c.Exec != nil
+	return c.Token != "" || c.Username != "" || c.Password != "" || c.ClientCertificate != "" || c.ClientKey != "" ||
+		c.Exec != nil || c.EKS != nil
 }
 
 func (e *Exec) config() *api.ExecConfig {

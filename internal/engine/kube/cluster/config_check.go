@@ -54,6 +54,7 @@ func (c Config) checkOrigin() error {
 		{"username", c.Username != ""},
 		{"client_certificate", c.ClientCertificate != ""},
 		{"exec", c.Exec != nil},
+		{"eks", c.EKS != nil},
 	} {
 		if other.set {
 			errs = append(errs, c.contradiction("in_cluster", other.option, why))
@@ -63,7 +64,7 @@ func (c Config) checkOrigin() error {
 }
 
 func (c Config) checkConnection(n Connection) error {
-	return errors.Join(c.checkServer(n), c.checkCredentials(n), c.checkExec(n.Exec))
+	return errors.Join(c.checkServer(n), c.checkCredentials(n), c.checkExec(n.Exec), c.checkEKS(n))
 }
 
 func (c Config) checkServer(n Connection) error {

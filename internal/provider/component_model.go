@@ -78,6 +78,7 @@ type componentModel struct {
 	Regenerate       types.Map     `tfsdk:"regenerate"`
 
 	AdoptionPolicy          types.String   `tfsdk:"adoption_policy"`
+	ReconcilePolicy         types.String   `tfsdk:"reconcile_policy"`
 	UpdatePolicy            types.String   `tfsdk:"update_policy"`
 	DeletePolicy            types.String   `tfsdk:"delete_policy"`
 	MissingNamespacesPolicy types.String   `tfsdk:"missing_namespaces_policy"`

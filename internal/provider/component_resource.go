@@ -69,7 +69,7 @@ func (r *componentResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 	if r.data == nil || resp.Diagnostics.HasError() {
 		return
 	}
-	response := r.plan(ctx, request, &resp.Diagnostics)
+	response := r.planByPolicy(ctx, request, &resp.Diagnostics)
 	for _, name := range response.replaced {
 		resp.RequiresReplace.Append(path.Root(name))
 	}
@@ -113,7 +113,7 @@ func (r *componentResource) Update(ctx context.Context, req resource.UpdateReque
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	state := r.apply(ctx, request, &resp.Diagnostics)
+	state := r.updateByPolicy(ctx, request, &resp.Diagnostics)
 	hideAgain(request.planned)
 	request.state.Values = former
 	forgetReleaseValues(ctx, state, resp.Private, &resp.Diagnostics)
@@ -191,6 +191,7 @@ func (r *componentResource) refresh(
 	if refreshed.Gone {
 		return refreshed
 	}
+	hideDrift(ctx, state, refreshed, private, diags)
 	addWarnings(diags, refreshed.Warnings)
 	if state.Source.IsNull() {
 		state.Summary = textOrNull(refreshed.Summary)

@@ -211,6 +211,7 @@ func policyAttributes() map[string]schema.Attribute {
 		"adoption_policy": policyAttribute("adoption_policy",
 			"What to do if an object already exists. `IfUnowned` adopts it if it has no owner. `Never` fails the plan. `Always` also "+
 				"adopts objects of other owners, and an existing component of the same name. "+annotationWins),
+		"reconcile_policy": reconcilePolicyAttribute(),
 		"update_policy": policyAttribute("update_policy",
 			"How to update objects. `SsaOverride` uses server-side apply, and removes fields of `reclaimed_field_managers`, such as "+
 				"`kubectl`. `SsaMerge` uses server-side apply, and keeps all fields of others. `Replace` replaces the whole object. "+

@@ -55,7 +55,7 @@ func (p Preview) MayCountInputs() bool {
 // is no reason to run hooks again.
 var uncounted = []string{
 	"source_revision", "source_digest", "suspend", "stopped", "stop_daemon_sets", "failed_when", "wait", "on_not_ready", "ready_timeout",
-	"pod_failure_timeout", "timeouts",
+	"pod_failure_timeout", "reconcile_policy", "timeouts",
 }
 
 // inputsThatCount returns the inputs whose change is a change of the component. It leaves out the

@@ -1,0 +1,92 @@
+package engine
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+)
+
+// Unapplied takes the place of [Engine.Plan] for a component that was installed once. It returns a
+// warning if source or inputs differ from those of the last apply. unknown names the inputs that are
+// known only at apply.
+//
+// It renders nothing, because templates can look up the objects, which now belong to others.
+func (e *Engine) Unapplied(ctx context.Context, c component.Component, prior record.Prior, unknown []string) ([]fault.Warning, error) {
+	defer e.peers.Moves.EndPlan(prior.Private.Owner)
+	var rec *record.Record
+	if e.access.Cluster != nil {
+		ctx, _ = e.reads.reuse(ctx, c.Identity())
+		here, err := findFor(ctx, e.access, c.Identity(), &prior)
+		if err != nil {
+			return nil, err
+		}
+		if prior.Private.IsElsewhere(here.ClusterID) {
+			return nil, anotherCluster(e.access, c.Identity(), prior.Private.ClusterID, here.ClusterID, "Nothing was changed.")
+		}
+		rec = here.Record
+	}
+	var reason string
+	switch {
+	case len(unknown) > 0:
+		reason = "These inputs are known only at apply: " + strings.Join(unknown, ", ") + "."
+	case e.access.Cluster == nil:
+		return nil, nil
+	case rec == nil:
+		reason = "Its record no longer exists, and is not written again."
+	default:
+		changed, err := e.changedInputs(ctx, c, prior, rec)
+		switch {
+		case err != nil:
+			// Nothing depends on the source any more, so its loss must not block other resources.
+			reason = "Its inputs cannot be read: " + strings.TrimSuffix(err.Error(), ".") + "."
+		case len(changed) == 0:
+			return nil, nil
+		default:
+			reason = "These inputs have changed since it was last applied: " + strings.Join(changed, ", ") + "."
+		}
+	}
+	return []fault.Warning{{
+		Title: fmt.Sprintf("Component %s was installed once, and is not updated", c),
+		Lines: []string{
+			" " + reason, ` With reconcile_policy = "Once", nothing is written or pruned. To update the component, remove that argument.`,
+		},
+	}}, nil
+}
+
+// changedInputs returns the names of the inputs that differ from those in a record.
+func (e *Engine) changedInputs(ctx context.Context, c component.Component, prior record.Prior, rec *record.Record) ([]string, error) {
+	c, err := e.inputs.Pin(ctx, c, &prior, rec, false)
+	if err != nil {
+		return nil, err
+	}
+	in, err := e.inputs.Read(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	files, err := inputs.Files(ctx, c, in, prior.Artifact.Digest)
+	if err != nil {
+		return nil, err
+	}
+	var changed []string
+	if record.IsRelease(rec) {
+		// Helm records only the version of the chart, and the merged values.
+		if files.Revision != "" && files.Revision != rec.Artifact.Revision {
+			changed = append(changed, component.SourceInput)
+		}
+		if desired.ValuesDigest(in.Values) != rec.ReleaseValues {
+			changed = append(changed, "values")
+		}
+		return changed, nil
+	}
+	if files.Digest != rec.Artifact.Digest {
+		changed = append(changed, component.SourceInput)
+	}
+	return append(changed, preview.ChangedInputs(c, in, rec)...), nil
+}

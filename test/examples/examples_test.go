@@ -60,8 +60,9 @@ func TestExamples(t *testing.T) {
 // stories are what some examples promise beyond what is true for all. Each begins with the applied
 // change, and returns the components that there are in the end.
 var stories = map[string]func(e *example, change string) []component{
-	"pipeline": pipelineStory,
-	"patch":    patchStory,
+	"pipeline":      pipelineStory,
+	"patch":         patchStory,
+	"cloud-cluster": cloudStory,
 }
 
 // An example is one folder of examples/, copied to where Terraform may leave its files.

@@ -1,0 +1,5 @@
+# A second pod for one add-on:
+#
+#   ~ Deployment.apps/NAMESPACE/dns: spec.replicas
+
+dns_replicas = 2

@@ -87,7 +87,7 @@ func TestAccComponentInstalledOnce(t *testing.T) {
 	// The argument can be added later, and removed when the configuration has caught up.
 	s.set(onceTool, "8", "data", "tag")
 	s.chart(once, `values = { tag = "1" }`)
-	if said := s.apply(); strings.Contains(said, "Warning") {
+	if said := s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve"); strings.Contains(said, "Warning") {
 		t.Errorf("adding the argument warns:\n%s", said)
 	}
 	s.expectToolAt("8")

@@ -27,7 +27,7 @@ func (e *Engine) Unapplied(ctx context.Context, c component.Component, prior rec
 		if err != nil {
 			return nil, err
 		}
-		if prior.Private.IsElsewhere(here.ClusterID) {
+		if prior.Private.IsElsewhere(here.ClusterID) && !e.access.Options.AllowClusterChange {
 			return nil, anotherCluster(e.access, c.Identity(), prior.Private.ClusterID, here.ClusterID, "Nothing was changed.")
 		}
 		rec = here.Record
@@ -58,6 +58,16 @@ func (e *Engine) Unapplied(ctx context.Context, c component.Component, prior rec
 			" " + reason, ` With reconcile_policy = "Once", nothing is written or pruned. To update the component, remove that argument.`,
 		},
 	}}, nil
+}
+
+// MayReinstall reports whether allow_cluster_change may install a component in a new cluster. A cluster that
+// was restored with the record has the component already.
+func (e *Engine) MayReinstall(ctx context.Context, id component.Identity, prior record.Prior) bool {
+	if moves := e.MovesFrom(ctx, prior.Private.ClusterID); !moves || e.access.Cluster == nil {
+		return moves
+	}
+	here, err := findFor(ctx, e.access, id, &prior)
+	return err == nil && (here.Record == nil || here.Record.Instance != prior.Private.Instance)
 }
 
 // changedInputs returns the names of the inputs that differ from those in a record.

@@ -34,14 +34,21 @@ func isOnce(m *componentModel) bool {
 }
 
 // isLeftAlone reports whether the step from a state to a planned model leaves the cluster as it is.
-func isLeftAlone(ctx context.Context, state, planned *componentModel, private privateReader, diags *diag.Diagnostics) bool {
-	return isOnce(planned) && state != nil && !state.isNameless() && len(planned.renamed(*state)) == 0 &&
-		readComponentPrivate(ctx, private, diags).Installed
+func (r *componentResource) isLeftAlone(
+	ctx context.Context, state, planned *componentModel, private privateReader, diags *diag.Diagnostics,
+) bool {
+	if !isOnce(planned) || state == nil || state.isNameless() || len(planned.renamed(*state)) > 0 {
+		return false
+	}
+	prior := state.prior(readComponentPrivate(ctx, private, diags))
+	// A plan reports a connection that cannot be used.
+	e, err := r.data.engineOf(ctx, state.Cluster.ValueString())
+	return prior.Private.Installed && (err != nil || !e.MayReinstall(ctx, state.identity(), prior))
 }
 
 // planByPolicy plans a component as usual, unless it is left alone.
 func (r *componentResource) planByPolicy(ctx context.Context, req planRequest, diags *diag.Diagnostics) planResponse {
-	if r.data.destroying || !isLeftAlone(ctx, req.state, req.proposed, req.private, diags) {
+	if r.data.destroying || !r.isLeftAlone(ctx, req.state, req.proposed, req.private, diags) {
 		revealDrift(ctx, req.state, req.private, diags)
 		return r.plan(ctx, req, diags)
 	}
@@ -68,7 +75,7 @@ func (r *componentResource) planByPolicy(ctx context.Context, req planRequest, d
 
 // updateByPolicy applies a component as usual, unless it is left alone.
 func (r *componentResource) updateByPolicy(ctx context.Context, req applyRequest, diags *diag.Diagnostics) *componentModel {
-	if isLeftAlone(ctx, req.state, req.planned, req.private, diags) {
+	if r.isLeftAlone(ctx, req.state, req.planned, req.private, diags) {
 		r.data.replacements.Applies(req.planned.identity().String())
 		return req.planned
 	}

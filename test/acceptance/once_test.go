@@ -113,3 +113,27 @@ func TestAccHelmReleaseInstalledOnce(t *testing.T) {
 	s.destroy()
 	s.expectGone(onceTool, onceExtra)
 }
+
+func TestAccComponentInstalledOnceInEachCluster(t *testing.T) {
+	s := newStory(t, "oncemoved")
+	s.files(onceChart)
+	s.chart(once, `values = { tag = "1" }`)
+	s.file("cluster.tf", `resource "terraform_data" "cluster" { triggers_replace = "first" }`)
+	s.option("cluster_id = terraform_data.cluster.id")
+	s.option("allow_cluster_change = true")
+	s.apply()
+
+	// A cluster that was restored from a backup has the record, and the objects.
+	s.set(onceTool, "7", "data", "tag")
+	s.replace("cluster.tf", "first", "restored")
+	s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve")
+	s.expectToolAt("7")
+
+	s.replace("cluster.tf", "restored", "empty")
+	for _, id := range []string{onceTool, onceExtra, onceHook, "Secret/NAMESPACE/component.web"} {
+		s.delete(id)
+	}
+	s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve")
+	s.expectToolAt("1")
+	s.expectSilence()
+}

@@ -135,7 +135,8 @@ var wordings = [...]wording{
 			return objectsOf(component, n) + fault.Plural(n, " was", " were") + " modified outside Terraform"
 		},
 		closing: " The apply resets these fields. If a controller manages them, add them to ignore_fields. " +
-			"Otherwise, the controller and the provider keep overwriting each other.",
+			"Otherwise, the controller and the provider keep overwriting each other. " +
+			`If a tool manages the whole component, set reconcile_policy = "Once". ignore_changes has no effect on drift.`,
 	},
 	topicValuesReplaced: {
 		title: func(component string, n int) string {

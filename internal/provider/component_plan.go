@@ -58,7 +58,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 		writePrivate(ctx, req.private, plannedKey, plan.identity(), diags)
 	}
 	if len(unknown) > 0 {
-		addWarnings(diags, append([]fault.Warning{unknownWarning(component, unknown)}, dataWarnings(component, prior)...))
+		addWarnings(diags, append(r.unknownWarnings(ctx, component, unknown, prior, plan, req.state), dataWarnings(component, prior)...))
 		return resp
 	}
 	planned := r.planComponent(ctx, component, prior, options, &plan, diags)

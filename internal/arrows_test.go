@@ -60,6 +60,7 @@ var stages = map[string]string{
 	"change/safeguard":   "fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
 	"live/observe": "kube/loss kube/patch kube/object kube/fields kube/status fault kube/cluster kube/crd live/release " +
 		"component run/moves run/session live/diagnosis live/record",
+	"live/stored": "fault kube/cluster kube/crd kube/object run/session",
 	"live/health": "kube/object kube/cluster kube/status component run/session live/diagnosis live/record live/observe",
 	"live/follow": "component fault kube/cluster kube/crd kube/object live/diagnosis live/health live/observe live/record " +
 		"run/session kube/status",
@@ -69,7 +70,7 @@ var stages = map[string]string{
 		"manifest/render component manifest/sandbox run/session live/record manifest/blueprint run/progress manifest/sensitive",
 	"apply/prune": "kube/loss change/send kube/object fault kube/cluster kube/crd kube/order component run/session " +
 		"live/diagnosis live/record live/observe change/dependency change/safeguard run/progress",
-	"apply/restore": "kube/loss kube/object kube/cluster run/session live/record live/observe apply/ledger apply/prune " +
+	"apply/restore": "kube/crd live/stored kube/loss kube/object kube/cluster run/session live/record live/observe apply/ledger apply/prune " +
 		"apply/retry apply/schedule apply/wait apply/write component fault run/progress plan change/decide change/send manifest/generated",
 	"manifest/desired": "kube/object kube/fields fault kube/crd manifest/source manifest/render manifest/generated component " +
 		"manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster",
@@ -78,8 +79,8 @@ var stages = map[string]string{
 	"plan/check": "run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault kube/cluster " +
 		"kube/crd kube/object kube/order live/diagnosis run/moves live/observe live/record live/release run/session kube/status " +
 		"manifest/blueprint manifest/desired manifest/generated manifest/inputs manifest/postbuild manifest/render change/decide " +
-		"change/dependency change/safeguard plan/notice plan/preview change/send",
-	"plan/notice": "kube/loss component fault kube/cluster kube/crd kube/fields kube/object live/diagnosis run/moves " +
+		"live/stored change/dependency change/safeguard plan/notice plan/preview change/send",
+	"plan/notice": "live/stored kube/loss component fault kube/cluster kube/crd kube/fields kube/object live/diagnosis run/moves " +
 		"live/observe live/record live/release run/session manifest/desired manifest/generated change/decide change/display plan/preview change/send",
 	"plan/preview": "manifest/inputs kube/loss component fault kube/fields kube/object live/observe live/record " +
 		"manifest/desired change/decide change/display kube/crd",

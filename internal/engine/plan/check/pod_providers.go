@@ -53,14 +53,12 @@ func letsCreate(obj *unstructured.Unstructured, resource string) (lets bool) {
 
 // setsUp reports whether the command of a Job names an object, or a StatefulSet creates it as a claim.
 func setsUp(workload *unstructured.Unstructured, id object.ID) bool {
-	pod := object.PodOf(workload)
-	switch {
-	case pod == nil:
-		return false
-	case workload.GetKind() == object.StatefulSetKind.Kind:
-		return id.GroupKind() == object.ClaimKind && strings.Contains(id.Name, "-"+workload.GetName()+"-")
+	if workload.GetKind() != object.JobKind.Kind {
+		return workload.GetKind() == object.StatefulSetKind.Kind && id.GroupKind() == object.ClaimKind &&
+			strings.Contains(id.Name, "-"+workload.GetName()+"-")
 	}
-	return workload.GetKind() == object.JobKind.Kind && slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
+	pod := object.PodOf(workload)
+	return pod != nil && slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
 		return strings.Contains(strings.Join(slices.Concat(c.Command, c.Args), " "), id.Name)
 	})
 }
@@ -71,6 +69,7 @@ func requirementsOf(pod *corev1.Pod, changes []*decide.Change) []object.Requirem
 	syncs := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.CSI != nil })
 	return slices.DeleteFunc(object.RequiredBy(pod), func(r object.Requirement) bool {
 		return object.ComesWithNamespace(r.ID.Kind, r.ID.Name) || syncs && r.ID.GroupKind() == object.SecretKind ||
-			slices.ContainsFunc(changes, func(change *decide.Change) bool { return change.ID == r.ID || mayProvide(change.Object, r.ID) })
+			slices.ContainsFunc(changes, func(change *decide.Change) bool { return change.ID == r.ID }) ||
+			slices.ContainsFunc(changes, func(change *decide.Change) bool { return mayProvide(change.Object, r.ID) })
 	})
 }

@@ -80,8 +80,11 @@ func (k Checker) checkPods(ctx context.Context, req Request, f findings, leaving
 // newPodOf returns a Pod of a workload whose change starts pods of another template; nil for other changes.
 func newPodOf(p preview.Preview, change *decide.Change) *corev1.Pod {
 	writes := slices.Contains([]decide.Action{decide.Create, decide.Update, decide.Adopt, decide.Recreate}, change.Action)
+	if !writes || change.IsPatch() || change.Stopped || change.KeepsContent() || p.Desired.UsesUnknown[change.Key] {
+		return nil
+	}
 	pod := object.PodOf(change.Object)
-	if pod == nil || !writes || change.IsPatch() || change.Stopped || change.KeepsContent() || p.Desired.UsesUnknown[change.Key] {
+	if pod == nil {
 		return nil
 	}
 	if change.Action == decide.Update && change.Live != nil && object.PodOf(change.Live) != nil {
@@ -165,7 +168,8 @@ func (c *podChecker) reasons(t *podTrial, p preview.Preview) (reasons []string) 
 		live, known := c.read.Load(required.ID)
 		// A name that the plan masks derives from a secret.
 		isShown := func(name string) bool { return strings.Contains(p.Planned.Objects[t.change.Key], `"`+name+`"`) }
-		if !known || !isShown(required.ID.Name) || c.othersProvide(required.ID) {
+		lacking := missingKeys(live, required.Keys)
+		if !known || live != nil && len(lacking) == 0 || !isShown(required.ID.Name) || c.othersProvide(required.ID) {
 			continue
 		}
 		if live == nil {
@@ -174,7 +178,7 @@ func (c *podChecker) reasons(t *podTrial, p preview.Preview) (reasons []string) 
 				refusal = ""
 			}
 		}
-		for _, key := range missingKeys(live, required.Keys) {
+		for _, key := range lacking {
 			if isShown(key) {
 				reasons = append(reasons, required.ID.String()+" has no key "+key)
 			}

@@ -88,8 +88,9 @@ func (e *Engine) Delete(ctx context.Context, request Deletion) ([]fault.Warning,
 	case Unexplained:
 		return nil, fault.ComponentErrorf("The component cannot be deleted",
 			"The state does not prove that this resource created or imported component %s/%s. "+
-				"Import the component, or remove the resource from the state with terraform state rm.",
-			id.Namespace, id.Name)
+				"To keep the component, run terraform state rm component.NAME. To delete it, then import it and destroy it again:\n"+
+				"  terraform import component.NAME %s",
+			id.Namespace, id.Name, id)
 	}
 	if request.CheckSuccessor != nil {
 		if err := request.CheckSuccessor(ctx); err != nil {

@@ -271,7 +271,7 @@ func TestAccCredentialsOfTheProvider(t *testing.T) {
 			from = `source = { helm_chart = { repository = "https://127.0.0.1:1", name = "a", version = "1.0.0" } }`
 		}
 		s.file("more.tf", strings.Replace(webComponent(from, more), `"component" "web"`, `"component" "more"`, 1))
-		said += s.refused()
+		said += s.applyFails()
 	}
 	for where, text := range map[string]string{"what it says": said, "the log": s.logOf(), "the record": s.recordText("web")} {
 		s.expectNoLeak(where, text,

@@ -82,7 +82,7 @@ func TestAReplacementFreesItsPortAndItsQuota(t *testing.T) {
 	wantCure()
 
 	// Any other refusal stays an error, because the replacement would delete first.
-	next.write(serviceOn("1st", 0))
+	next.write(strings.Replace(serviceOn("next", 0), "port: 80", "port: 70000", 1))
 	_, err = r.engine.Plan(t.Context(), next.component, nil, plan.Options{Replaces: &former.prior.Private})
 	r.wantError(err, "The API server rejected an object")
 

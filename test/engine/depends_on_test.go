@@ -155,8 +155,21 @@ func TestInvalidDependsOn(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			part := r.in(t)
-			_, err := part.story("c", strings.Join(c.manifests, "\n---\n")).plan()
+			_, err := part.story("c", strings.Join(c.manifests, "\n---\n")).apply()
 			part.wantError(err, c.says...)
 		})
 	}
+}
+
+func TestTheRunMayCreateADependency(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", dependent(configMap("a"), "/namespaces/NAMESPACE/ConfigMap/b"))
+	s.wantWarnings("could not be checked", "ConfigMap/NAMESPACE/a: it depends on ConfigMap/NAMESPACE/b, which exists neither")
+	approved := s.mustPlan().Preview.Planned.Objects
+	r.story("other", configMap("b")).mustApply()
+	if _, err := s.execute(t.Context(), approved); err != nil {
+		t.Fatal(err)
+	}
+	s.wantNothingToDo()
 }

@@ -8,6 +8,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
@@ -60,4 +61,24 @@ func TestANamespaceIsEnough(t *testing.T) {
 	if r.live("ConfigMap/one") != nil {
 		t.Error("the destroy has left the ConfigMap")
 	}
+}
+
+func TestDependenciesOutOfSight(t *testing.T) {
+	t.Parallel()
+	r, elsewhere := newRig(t), newRig(t)
+	base := elsewhere.story("base", configMap("base"))
+	base.mustApply()
+	near := r.story("near", configMap("near"))
+	near.component.Dependencies = []component.Identity{base.identity()}
+	near.mustApply()
+
+	s := r.story("c", configMap("c"))
+	s.engine, s.component.Dependencies = r.inNamespaceOnly(), []component.Identity{base.identity()}
+	s.wantWarnings("The dependencies of component NAMESPACE/c could not be checked")
+	_, err := s.apply()
+	r.wantError(err, "Missing permission", "records of the dependencies")
+
+	// The search for a cycle ends where the permissions do.
+	s.component.Dependencies = []component.Identity{near.identity()}
+	s.mustApply()
 }

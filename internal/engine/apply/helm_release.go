@@ -64,6 +64,7 @@ func mark(ctx context.Context, s *session.Access, item *record.Item, live *unstr
 	if _, err = s.Cluster.Apply(ctx, served, marks, cluster.Persist); err != nil && !cluster.IsGone(err) {
 		return &fault.ObjectError{
 			ID: item.ID, Title: "Object cannot be taken over", Err: &fault.ServerError{Text: s.ServerText(item.ID, err), Cause: err},
+			Advice: "Correct the cause, and run terraform apply again. It continues with the takeover.",
 		}
 	}
 	return nil

@@ -28,7 +28,8 @@ func (r *runner) deleteUnwanted(ctx context.Context) error {
 		if cluster.IsUnnamed(err) {
 			r.spared.Add(unwanted.Removal.Item.Key)
 		} else if err != nil && !cluster.IsGone(err) {
-			return &fault.ObjectError{ID: id, Title: "Object cannot be deleted", Err: &fault.ServerError{Text: r.access.ServerText(id, err), Cause: err}}
+			return &fault.ObjectError{ID: id, Title: "Object cannot be deleted", Err: &fault.ServerError{Text: r.access.ServerText(id, err), Cause: err},
+				Advice: "Correct the cause, and run terraform apply again. To leave the object in the cluster, remove its manifest."}
 		}
 	}
 	return nil

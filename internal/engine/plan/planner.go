@@ -87,7 +87,7 @@ func (pl Planner) checked(ctx context.Context, v preview.Preview, options Option
 			notice.AddedByHand(ctx, pl.Access, p.Preview, nil), notice.Unused(p.Preview.Desired.Rendered), awaited.Notices))
 		return p, nil
 	}
-	waits, unread := check.Dependencies(ctx, pl.Access, p.Preview.Component, p.Preview.Needs())
+	waits, unread := check.Dependencies(ctx, pl.Access, p.Preview.Component, p.Preview.Needs(), options.Apply)
 	p.Checked, err = pl.Run(ctx, check.Request{
 		Preview: p.Preview, Options: options, Awaited: awaited, NothingToDo: p.NothingToDo, Replaced: p.Replaced,
 	})

@@ -22,6 +22,10 @@
 //   - hint: The command line of the parent process tells a destroy. If that is missed, Terraform plans the
 //     configuration first, and an error in it stops the destroy. If it is wrong, the plan shows no objects,
 //     and the apply checks them.
+//   - hint: That command line also tells the apply of a saved plan. If that is missed, and a create has lost its
+//     cluster since the plan, Terraform reports an inconsistent plan beside the warning with the reason.
+//   - session: A refusal that concerns an object which another component changes ends with that change. If that is
+//     wrong, the apply fails instead of the plan, before it changes the component.
 //
 // What a delete request means follows from private state and the record, not from a guess. See verdictOn in
 // package engine.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -16,7 +17,8 @@ import (
 func RefuseCycle(ctx context.Context, s *session.Access, peers *session.Peers, c component.Component) error {
 	circle, err := findCycle(ctx, s, peers, c)
 	if circle != nil {
-		err = &fault.InputError{Field: "dependencies", Err: fmt.Errorf("component %s depends on itself: %s", c, strings.Join(circle, " -> "))}
+		err = &fault.InputError{Field: "dependencies", Err: fmt.Errorf(
+			"component %s depends on itself: %s. Remove one of these names from dependencies", c, strings.Join(circle, " -> "))}
 	}
 	return err
 }
@@ -34,7 +36,8 @@ func findCycle(ctx context.Context, s *session.Access, peers *session.Peers, c c
 		if !read[namespace] {
 			read[namespace] = true
 			headers, err := headersIn(ctx, s, namespace)
-			if err != nil {
+			// Without permission, no cycle is known.
+			if err != nil && cluster.ReasonOf(err) != cluster.Forbidden {
 				return nil, err
 			}
 			for _, header := range headers {

@@ -86,7 +86,7 @@ func exportProblems(c component.Component, wants []*component.Want) []error {
 			if slices.Contains(want.Reads, name) && want.Policies.ApplyOrder <= wants[i].Policies.ApplyOrder {
 				problems = append(problems, orderError(want,
 					fmt.Sprintf("it reads ${%s}, which is only known after the wave of %s (apply-order %d). Increase its apply-order",
-						name, export.Object, wants[i].Policies.ApplyOrder)))
+						name, export.Object, wants[i].Policies.ApplyOrder), annotate("apply-order", wants[i].Policies.ApplyOrder+1)))
 			}
 		}
 	}
@@ -99,7 +99,8 @@ func identityReads(want *component.Want) error {
 		for _, text := range []string{want.Rendered.Group, want.Rendered.Kind, want.Rendered.Namespace, want.Rendered.Name} {
 			if strings.Contains(text, "${"+name+"}") {
 				return &fault.ObjectError{ID: want.ID, Origin: want.Origin, Title: "Object name depends on an exported value",
-					Err: fmt.Errorf("its name, namespace or kind contains the exported value %s, which is not known during the plan", name)}
+					Err:    fmt.Errorf("its name, namespace or kind contains the exported value %s, which is not known during the plan", name),
+					Advice: "Move the object to a second component, and pass it the value with post_build.substitute."}
 			}
 		}
 	}

@@ -19,7 +19,8 @@ func orderViolations(wants []*component.Want) []error {
 		if host := hostKey(want); host != "" {
 			hosts[host] = want
 			if want.Policies.PurgeOrder != nil {
-				problems = append(problems, orderError(want, "a Namespace, CustomResourceDefinition or APIService cannot have a purge-order"))
+				problems = append(problems, orderError(want, "a Namespace, CustomResourceDefinition or APIService cannot have a purge-order",
+					"Remove the annotation purge-order."))
 			}
 		}
 	}
@@ -33,11 +34,11 @@ func orderViolations(wants []*component.Want) []error {
 			}
 			if want.Policies.ApplyOrder < host.Policies.ApplyOrder {
 				problems = append(problems, orderError(want, fmt.Sprintf("its apply-order %d is lower than that of %s (%d), which must exist first",
-					want.Policies.ApplyOrder, host.ID, host.Policies.ApplyOrder)))
+					want.Policies.ApplyOrder, host.ID, host.Policies.ApplyOrder), annotate("apply-order", host.Policies.ApplyOrder)))
 			}
 			if want.Policies.DeleteOrder > host.Policies.DeleteOrder {
 				problems = append(problems, orderError(want, fmt.Sprintf("its delete-order %d is higher than that of %s (%d), whose deletion would also delete it",
-					want.Policies.DeleteOrder, host.ID, host.Policies.DeleteOrder)))
+					want.Policies.DeleteOrder, host.ID, host.Policies.DeleteOrder), annotate("delete-order", host.Policies.DeleteOrder)))
 			}
 		}
 	}
@@ -58,6 +59,10 @@ func hostKey(want *component.Want) string {
 	return ""
 }
 
-func orderError(want *component.Want, text string) error {
-	return &fault.ObjectError{ID: want.ID, Origin: want.Origin, Title: "Invalid order", Err: errors.New(text)}
+func orderError(want *component.Want, text, advice string) error {
+	return &fault.ObjectError{ID: want.ID, Origin: want.Origin, Title: "Invalid order", Err: errors.New(text), Advice: advice}
+}
+
+func annotate(name string, order int) string {
+	return fmt.Sprintf("Give it the annotation %s: \"%d\".", name, order)
 }

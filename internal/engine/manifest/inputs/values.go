@@ -49,7 +49,8 @@ func valuesText(ref component.Reference, data map[string][]byte) ([]byte, error)
 	if ref.Key != "" {
 		text, ok := data[ref.Key]
 		if !ok {
-			return nil, fmt.Errorf("%s: the key does not exist. Existing keys: %s", ref, KeysOf(data))
+			return nil, fmt.Errorf("%s: the key does not exist. Existing keys: %s. Set key to one of them. "+
+				"If this run adds the key, first run terraform apply -target=ADDRESS", ref, KeysOf(data))
 		}
 		return text, nil
 	}

@@ -174,6 +174,10 @@ func (k Checker) examine(ctx context.Context, req Request) (f findings, err erro
 	if err != nil {
 		return f, err
 	}
+	var undecided []notice.Notice
+	if !req.Options.Apply && req.Options.Replaces == nil { // A replacement deletes before it checks again.
+		outOfOrder, undecided = excuseAbsent(outOfOrder)
+	}
 	notices, problems, err := objectChecker{
 		access: s, planned: p.Planned, unreadable: f.unreadable, live: f.live,
 		owners: &owners{
@@ -185,6 +189,6 @@ func (k Checker) examine(ctx context.Context, req Request) (f findings, err erro
 			absent: f.absent, wants: p.Desired.Rendered.Wants, missingNamespaces: c.MissingNamespaces, restarts: p.Planned.Restarts,
 		},
 	}.checkAll(ctx, f.Changes, unserved, p.Desired.UsesUnknown, req.Done)
-	f.notices, f.problems = slices.Concat(restarting, notices), slices.Concat(problems, releaseProblems(c, f.Changes), outOfOrder)
+	f.notices, f.problems = slices.Concat(restarting, notices, undecided), slices.Concat(problems, releaseProblems(c, f.Changes), outOfOrder)
 	return f, err
 }

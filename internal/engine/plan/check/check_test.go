@@ -135,6 +135,9 @@ func TestRefusedDryRuns(t *testing.T) {
 			answer:    apierrors.NewForbidden(schema.GroupResource{Resource: "widgets"}, "w", errors.New(`User "u" cannot patch resource "widgets"`)),
 			unchecked: "cannot patch",
 		},
+		"a webhook without dry runs": {
+			answer: apierrors.NewBadRequest(`admission webhook "w" does not support dry run`), unchecked: "does not support dry run",
+		},
 		"a kind may still come": {answer: &cluster.NotServedError{}, unchecked: "not served yet"},
 		"bad credentials":       {answer: apierrors.NewUnauthorized("expired"), refusal: "expired"},
 	} {

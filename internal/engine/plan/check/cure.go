@@ -118,7 +118,7 @@ func (x objectChecker) reconsider(ctx context.Context, changes []*decide.Change,
 
 // dependsOnOthers reports whether an error is a refusal that other objects can cause.
 func dependsOnOthers(err error) bool {
-	return cluster.IsTaken(err) || cluster.ReasonOf(err) == cluster.Denied
+	return cluster.IsTaken(err) || cluster.ReasonOf(err) == cluster.Denied || cluster.IsGone(err)
 }
 
 // checkExcused checks an object whose refusal is only a warning, with the given reason.

@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/dependency"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -24,14 +25,20 @@ func (k Checker) RefuseCycle(ctx context.Context, p preview.Preview) error {
 }
 
 // Dependencies returns a warning about the dependencies that are not ready, because the apply
-// will wait for them.
+// will wait for them. A missing permission is an error only at apply, because the run may grant it.
 func Dependencies(
-	ctx context.Context, s *session.Access, c component.Component, needs []component.Identity,
+	ctx context.Context, s *session.Access, c component.Component, needs []component.Identity, applying bool,
 ) (warnings []fault.Warning, err error) {
 	if len(needs) == 0 {
 		return nil, nil
 	}
 	headers, err := dependency.Headers(ctx, s, needs)
+	if cluster.ReasonOf(err) == cluster.Forbidden && !applying {
+		return []fault.Warning{{
+			Title: fmt.Sprintf("The dependencies of component %s could not be checked", c),
+			Lines: []string{" " + err.Error(), " If another resource in this run grants the permission, add it to depends_on. Otherwise, the apply fails."},
+		}}, nil
+	}
 	if err != nil {
 		return nil, err
 	}

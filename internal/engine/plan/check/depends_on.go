@@ -16,6 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/order"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -43,11 +44,46 @@ func checkDependsOn(ctx context.Context, s *session.Access, rendered *desired.Re
 				}
 			}
 			if problem != nil {
-				problems = append(problems, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Invalid order", Err: problem})
+				problems = append(problems, dependencyError(change, own[id], problem))
 			}
 		}
 	}
 	return problems, nil
+}
+
+// dependencyError returns the error of an object whose dependency contradicts the waves or, if needed is nil, does not exist.
+func dependencyError(change, needed *decide.Change, problem error) error {
+	invalid := &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Invalid order", Err: problem}
+	switch {
+	case needed == nil:
+		invalid.Title = "Dependency does not exist"
+		invalid.Advice = "Add the resource that creates it to depends_on, or remove it from the annotation config.kubernetes.io/depends-on."
+	case change.Policies.ApplyOrder < needed.Policies.ApplyOrder:
+		invalid.Advice = fmt.Sprintf("Give it the annotation apply-order: \"%d\".", needed.Policies.ApplyOrder)
+	default:
+		invalid.Advice = fmt.Sprintf("Give it the annotation delete-order: \"%d\".", needed.Policies.DeleteOrder)
+	}
+	return invalid
+}
+
+// absentDependency is an object of others that an object depends on, and that does not exist.
+type absentDependency object.ID
+
+func (a absentDependency) Error() string {
+	return fmt.Sprintf("it depends on %s, which exists neither in the component nor in the cluster", object.ID(a))
+}
+
+// excuseAbsent turns the problems about absent dependencies into notices, because the run may still create these objects.
+func excuseAbsent(problems []error) (rest []error, notices []notice.Notice) {
+	for _, problem := range problems {
+		of, _ := errors.AsType[*fault.ObjectError](problem)
+		if absent, ok := errors.AsType[absentDependency](problem); ok {
+			notices = append(notices, notice.Unchecked([]*decide.Change{{Want: &component.Want{ID: of.ID}, Unchecked: absent.Error()}})...)
+		} else {
+			rest = append(rest, problem)
+		}
+	}
+	return rest, notices
 }
 
 func cycleError(change *decide.Change, cycle []object.ID) error {
@@ -88,7 +124,7 @@ func awaitOther(
 	if rendered.Awaits(id.String()) {
 		return nil, nil
 	}
-	missing := fmt.Errorf("it depends on %s, which exists neither in the component nor in the cluster", id)
+	missing := absentDependency(id)
 	served, err := s.Cluster.Catalog.TypeFor(ctx, id.GroupKind().WithVersion(""))
 	if err != nil {
 		if cluster.ReasonOf(err) == cluster.NotServed {

@@ -101,6 +101,10 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 		change.Unchecked = t.access.ServerText(change.ID, err)
 		return nil
 	}
+	if cluster.LacksDryRun(err) {
+		change.Unchecked = t.access.ServerText(change.ID, err)
+		return nil
+	}
 	if t.awaitsType(change, err) {
 		return nil
 	}

@@ -77,7 +77,7 @@ func (o *owners) checkCreate(change *decide.Change) error {
 	}
 	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Two components contain the same object",
 		Err:    fmt.Errorf("component %s creates it in the same run", moves.ComponentOf(first)),
-		Advice: "Remove the object from one of the two components."}
+		Advice: "Remove the object from one of the two components. To share it, give it the annotation reconcile-policy: if-absent in both."}
 }
 
 // moveError returns the error of an object that moves between two components without an order. It

@@ -41,7 +41,8 @@ func ShareDefinition(change *decide.Change, owner string, evolves bool) error {
 			ID: change.ID, Origin: change.Origin, Title: "Existing CRD lacks fields or versions",
 			Err: fmt.Errorf("it belongs to %s and does not meet the needs of this component:\n   %s", owner, strings.Join(missing, "\n   ")),
 			Advice: fmt.Sprintf("First update %s, so that it provides a newer CRD. If this run does that, add its resource to depends_on. "+
-				"Do not take ownership of the CRD, because its owner needs it, too.", owner),
+				"Do not take ownership of the CRD, because its owner needs it, too. "+
+				"To use the CRD as it is, give its manifest the annotation reconcile-policy: if-absent, or set skip_crds = true for a chart.", owner),
 		}
 	}
 	change.Action, change.SharedWith = decide.Keep, owner

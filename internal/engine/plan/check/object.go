@@ -28,6 +28,8 @@ type objectChecker struct {
 	unreadable observe.Unreadable
 	// live are the objects that the component has now.
 	live observe.LiveObjects
+	// changes are the objects that the component should have.
+	changes []*decide.Change
 }
 
 // checkAll sets the actions of the changes, and returns the problems of single objects. open are the
@@ -35,7 +37,7 @@ type objectChecker struct {
 func (x objectChecker) checkAll(
 	ctx context.Context, changes []*decide.Change, unserved map[object.ID]*cluster.NotServedError, open map[string]bool, done map[object.ID]bool,
 ) (_ []notice.Notice, problems []error, _ error) {
-	problems = make([]error, len(changes))
+	x.changes, problems = changes, make([]error, len(changes))
 	found := make([][]notice.Notice, len(changes))
 	// Types come first: a changed type decides which instances are valid.
 	for _, types := range []bool{true, false} {
@@ -154,8 +156,12 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 	if err := x.checkPatched(ctx, change); err != nil {
 		return notices, err
 	}
+	instances, err := x.checkDefinition(ctx, change)
+	if err != nil || change.Held {
+		return slices.Concat(notices, instances, notice.Adoption(ctx, x.access, x.owners.Record, change, nil, situation.Ownership, false)), err
+	}
 	more, err := x.dryRunner.tryChange(ctx, change, situation)
-	return append(notices, more...), err
+	return slices.Concat(notices, instances, more), err
 }
 
 // checkOpen does the work of [objectChecker.checkChange] for an object whose content is known only at apply. The API

@@ -36,6 +36,11 @@ func FieldsReset(ctx context.Context, s *session.Access, rec *record.Record, cha
 	if cluster.IsImmutable(refused) {
 		return nil, send.Rejection(s, change, refused)
 	}
+	if observe.BelongsToRelease(s, change.Live, rec) {
+		if leaving, err = withoutReleased(ctx, s, change, leaving, projected.Fields); err != nil {
+			return nil, fmt.Errorf("%s: %w", change.ID, err)
+		}
+	}
 	lines := display.ViewOf(s.Marks(), change).FieldDifferences(leaving, change.Live, display.ObjectOf(left))
 	if len(lines) == 0 {
 		return nil, nil
@@ -87,7 +92,7 @@ func withItems(leaving, kept *fieldpath.Set) *fieldpath.Set {
 func withoutFields(
 	ctx context.Context, s *session.Access, change *decide.Change, projected *observe.Projection, leaving *fieldpath.Set,
 ) (left *typed.TypedValue, refused error) {
-	without := projected.Live.RemoveItems(leaving)
+	without := projected.Live.RemoveItems(withEmptied(leaving, projected.Live))
 	merged, err := without.Merge(projected.Applied)
 	if err != nil {
 		return without, nil

@@ -170,7 +170,8 @@ func (c *providerData) noSuchCluster(cluster string) error {
 // addUnknown reports what is impossible because options of a cluster are known only at apply.
 func (c *providerData) addUnknown(diags *diag.Diagnostics, cluster, impossible string) {
 	diags.AddError("The cluster is not known yet",
-		fmt.Sprintf("%s before these options of the provider are known: %s. First apply the resources that they depend on.",
+		fmt.Sprintf("%s before these options of the provider are known: %s. "+
+			"First apply the resources that they depend on, with terraform apply -target=ADDRESS.",
 			impossible, strings.Join(c.unknown(cluster), ", ")))
 }
 

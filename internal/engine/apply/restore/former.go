@@ -175,6 +175,9 @@ func (r *Rollback) restore(ctx context.Context, o *formerObject, live *unstructu
 			return nil
 		}
 	case live.GetUID() == before.GetUID() && live.GetDeletionTimestamp() == nil:
+		if held, err := r.holdDefinition(ctx, o, live); held || err != nil {
+			return err
+		}
 		return r.restoreContent(ctx, o, live)
 	}
 	if runsToEnd(before) {

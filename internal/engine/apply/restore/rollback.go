@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/wait"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/write"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -34,6 +35,8 @@ type Rollback struct {
 	Remover   prune.Remover
 	Budget    *retry.Budget
 	Sink      progress.Sink
+	// Changes are the objects of the update.
+	Changes []*decide.Change
 
 	outcome Outcome
 }

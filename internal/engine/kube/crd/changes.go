@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 )
 
 // Changes are the differences between two schemas, as sorted paths such as ".spec.ports[].name". They
@@ -29,39 +28,6 @@ func Compare(before, after map[string]any) Changes {
 		*paths = slices.Compact(*paths)
 	}
 	return c
-}
-
-// defaultsNamed is the number of defaults that [Changes.String] names.
-const defaultsNamed = 3
-
-// String returns a text such as "2 fields added, 1 removed, 1 stricter; new default for .spec.size". It is
-// empty if nothing of that kind differs.
-func (c Changes) String() string {
-	var counts, parts []string
-	for i, paths := range [][]string{c.Added, c.Removed, c.Stricter} {
-		word := []string{"added", "removed", "stricter"}[i]
-		switch {
-		case len(paths) == 0:
-		case len(counts) > 0:
-			counts = append(counts, fmt.Sprintf("%d %s", len(paths), word))
-		case len(paths) == 1:
-			counts = append(counts, "1 field "+word)
-		default:
-			counts = append(counts, fmt.Sprintf("%d fields %s", len(paths), word))
-		}
-	}
-	if len(counts) > 0 {
-		parts = append(parts, strings.Join(counts, ", "))
-	}
-	switch n := len(c.Defaults); {
-	case n == 1:
-		parts = append(parts, "new default for "+c.Defaults[0])
-	case n > defaultsNamed:
-		parts = append(parts, fmt.Sprintf("new defaults for %s and %d more", strings.Join(c.Defaults[:defaultsNamed], ", "), n-defaultsNamed))
-	case n > 1:
-		parts = append(parts, "new defaults for "+strings.Join(c.Defaults, ", "))
-	}
-	return strings.Join(parts, "; ")
 }
 
 const preservesUnknown = "x-kubernetes-preserve-unknown-fields"

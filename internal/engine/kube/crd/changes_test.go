@@ -8,29 +8,31 @@ import (
 
 func TestChangesOfASchema(t *testing.T) {
 	t.Parallel()
-	const stricter = "1 field stricter"
-	for name, test := range map[string]struct{ before, after, want string }{
-		"documentation is no change":       {"a: {description: x}", "a: {description: z, nullable: false}", ""},
-		"a field may be named description": {"", "description: {type: string}", "1 field added"},
-		"parts of a field do not count":    {"a: {properties: {b: {}, c: {}}}", "d: {properties: {e: {default: 1}}}, f: {}", "2 fields added, 1 removed"},
-		"an open object loses no field":    {"a: {properties: {b: {}}}", "a: {x-kubernetes-preserve-unknown-fields: true}", ""},
-		"a closed object loses fields":     {"a: {x-kubernetes-preserve-unknown-fields: true}", "a: {}", "1 field removed"},
-		"items have fields":                {"a: {items: {properties: {b: {}}}}", "a: {items: {}}", "1 field removed"},
-		"a required field is stricter":     {"a: {required: [b]}", "a: {required: [c, b]}", stricter},
-		"another type is stricter":         {"a: {type: string}", "a: {type: integer, minimum: 1}", stricter},
-		"a lower maximum is stricter":      {"a: {maxLength: 9}", "a: {maxLength: 8}", stricter},
-		"wider bounds are not":             {"a: {minimum: 2, maximum: 9}", "a: {minimum: 1, maximum: 10}", ""},
-		"fewer choices are stricter":       {"a: {enum: [b, c]}", "a: {enum: [b, d]}", stricter},
-		"more choices are not":             {"a: {enum: [b]}", "a: {enum: [c, b]}", ""},
-		"a new rule is stricter":           {"a: {}", "a: {x-kubernetes-validations: [{rule: self > 1}]}", stricter},
+	stricter := Changes{Stricter: []string{".a"}}
+	for name, test := range map[string]struct {
+		before, after string
+		want          Changes
+	}{
+		"documentation is no change":       {"a: {description: x}", "a: {description: z, nullable: false}", Changes{}},
+		"a field may be named description": {"", "description: {type: string}", Changes{Added: []string{".description"}}},
+		"parts of a field do not count": {"a: {properties: {b: {}, c: {}}}", "d: {properties: {e: {default: 1}}}, f: {}",
+			Changes{Added: []string{".d", ".f"}, Removed: []string{".a"}}},
+		"an open object loses no field": {"a: {properties: {b: {}}}", "a: {x-kubernetes-preserve-unknown-fields: true}", Changes{}},
+		"a closed object loses fields":  {"a: {x-kubernetes-preserve-unknown-fields: true}", "a: {}", Changes{Removed: []string{".a.*"}}},
+		"items have fields":             {"a: {items: {properties: {b: {}}}}", "a: {items: {}}", Changes{Removed: []string{".a[].b"}}},
+		"a required field is stricter":  {"a: {required: [b]}", "a: {required: [c, b]}", Changes{Stricter: []string{".a.c"}}},
+		"another type is stricter":      {"a: {type: string}", "a: {type: integer, minimum: 1}", stricter},
+		"a lower maximum is stricter":   {"a: {maxLength: 9}", "a: {maxLength: 8}", stricter},
+		"wider bounds are not":          {"a: {minimum: 2, maximum: 9}", "a: {minimum: 1, maximum: 10}", Changes{}},
+		"fewer choices are stricter":    {"a: {enum: [b, c]}", "a: {enum: [b, d]}", stricter},
+		"more choices are not":          {"a: {enum: [b]}", "a: {enum: [c, b]}", Changes{}},
+		"a new rule is stricter":        {"a: {}", "a: {x-kubernetes-validations: [{rule: self > 1}]}", stricter},
 		"a new message is not": {
-			"a: {x-kubernetes-validations: [{rule: self > 1}]}", "a: {x-kubernetes-validations: [{rule: self > 1, message: small}]}", "",
+			"a: {x-kubernetes-validations: [{rule: self > 1}]}", "a: {x-kubernetes-validations: [{rule: self > 1, message: small}]}", Changes{},
 		},
-		"a new default is named": {"a: {default: 1}", "a: {default: 1}, b: {default: false}", "1 field added; new default for .b"},
-		"many defaults are counted": {
-			"a: {default: 1}, b: {}, c: {}, d: {}", "a: {default: 2}, b: {default: 2}, c: {default: 2}, d: {default: 2}",
-			"new defaults for .a, .b, .c and 1 more",
-		},
+		"a new default is named": {"a: {default: 1}", "a: {default: 1}, b: {default: false}",
+			Changes{Added: []string{".b"}, Defaults: []string{".b"}}},
+		"so is another default": {"a: {default: 1}", "a: {default: 2}", Changes{Defaults: []string{".a"}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -45,7 +47,7 @@ func TestChangesOfASchema(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(test.want, Compare(before["v1"], schemas(test.after)["v1"]).String()); diff != "" {
+			if diff := cmp.Diff(test.want, Compare(before["v1"], schemas(test.after)["v1"])); diff != "" {
 				t.Error(diff)
 			}
 		})

@@ -9,27 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// Losses lists what instances lose when one CustomResourceDefinition replaces another: versions,
-// and fields of their schemas.
-func Losses(before, after *unstructured.Unstructured) []string {
-	old, young := Versions(before), Versions(after)
-	var lost []string
-	for _, name := range slices.Sorted(maps.Keys(old)) {
-		was, is := old[name], young[name]
-		switch {
-		case is == nil:
-			lost = append(lost, fmt.Sprintf("version %s is removed", name))
-		case was["served"] == true && is["served"] == false:
-			lost = append(lost, fmt.Sprintf("version %s is no longer served", name))
-		default:
-			for _, line := range compareSchemas("", schemaOf(was), schemaOf(is), asLost) {
-				lost = append(lost, fmt.Sprintf("version %s: %s", name, line))
-			}
-		}
-	}
-	return lost
-}
-
 // Missing lists what the live CustomResourceDefinition lacks compared with the one in a manifest:
 // served versions, and fields of their schemas.
 func Missing(live, manifest *unstructured.Unstructured) []string {
@@ -46,7 +25,7 @@ func Missing(live, manifest *unstructured.Unstructured) []string {
 			missing = append(missing, fmt.Sprintf("version %s is not served", name))
 			continue
 		}
-		for _, line := range compareSchemas("", schemaOf(needs[name]), schemaOf(has[name]), asMissing) {
+		for _, line := range compareSchemas("", schemaOf(needs[name]), schemaOf(has[name])) {
 			missing = append(missing, fmt.Sprintf("version %s: %s", name, line))
 		}
 	}
@@ -55,9 +34,9 @@ func Missing(live, manifest *unstructured.Unstructured) []string {
 
 // compareSchemas lists the fields that the second schema lacks or declares with another type. The
 // parts of a missing field are not listed.
-func compareSchemas(path string, before, after map[string]any, words wording) []string {
+func compareSchemas(path string, before, after map[string]any) []string {
 	if was, is := before["type"], after["type"]; was != nil && is != nil && was != is {
-		return []string{fmt.Sprintf(words.retyped, path, is, was)}
+		return []string{fmt.Sprintf("%s is of type %v, expected %v", path, is, was)}
 	}
 	var lost []string
 	old, _ := before["properties"].(map[string]any)
@@ -67,29 +46,20 @@ func compareSchemas(path string, before, after map[string]any, words wording) []
 		is, stays := young[name].(map[string]any)
 		if !stays {
 			if after["x-kubernetes-preserve-unknown-fields"] != true {
-				lost = append(lost, fmt.Sprintf(words.gone, path+"."+name))
+				lost = append(lost, path+"."+name+" is missing")
 			}
 			continue
 		}
-		lost = append(lost, compareSchemas(path+"."+name, was, is, words)...)
+		lost = append(lost, compareSchemas(path+"."+name, was, is)...)
 	}
 	for key, suffix := range map[string]string{"items": "[]", "additionalProperties": ".*"} {
 		was, _ := before[key].(map[string]any)
 		if is, stays := after[key].(map[string]any); stays {
-			lost = append(lost, compareSchemas(path+suffix, was, is, words)...)
+			lost = append(lost, compareSchemas(path+suffix, was, is)...)
 		}
 	}
 	return lost
 }
-
-// wording holds the formats for the differences between two schemas: a field that only the first
-// one has, and a field whose type differs.
-type wording struct{ gone, retyped string }
-
-var (
-	asLost    = wording{gone: "%s is removed", retyped: "%s is of type %v (previously %v)"}
-	asMissing = wording{gone: "%s is missing", retyped: "%s is of type %v, expected %v"}
-)
 
 func schemaOf(version map[string]any) map[string]any {
 	schema, _, _ := unstructured.NestedMap(version, "schema", "openAPIV3Schema")

@@ -23,29 +23,29 @@ func version(name, schema string) string {
 	return fmt.Sprintf("{name: %s, served: true, schema: {openAPIV3Schema: %s}}", name, schema)
 }
 
-func TestWhatInstancesLose(t *testing.T) {
+func TestWhatASchemaLacks(t *testing.T) {
 	t.Parallel()
 	const spec = "{type: object, properties: {spec: {type: object, properties: {size: {type: integer}, tls: {type: object, properties: {cert: {type: string}}}, " +
 		"list: {type: array, items: {type: object, properties: {a: {type: string}, b: {type: string}}}}, map: {type: object, additionalProperties: {type: object, properties: {c: {type: string}}}}}}}}"
 	for name, test := range map[string]struct {
-		before, after string
-		want          []string
+		manifest, live string
+		want           []string
 	}{
 		"nothing changes":            {version("v1", spec), version("v1", spec), nil},
-		"a field is added":           {version("v1", strings.Replace(spec, "size: {type: integer}, ", "", 1)), version("v1", spec), nil},
-		"a field goes":               {version("v1", spec), version("v1", strings.Replace(spec, "size: {type: integer}, ", "", 1)), []string{"version v1: .spec.size is removed"}},
-		"of a part nothing is said":  {version("v1", spec), version("v1", strings.Replace(spec, "tls: {type: object, properties: {cert: {type: string}}}, ", "", 1)), []string{"version v1: .spec.tls is removed"}},
-		"a part goes":                {version("v1", spec), version("v1", strings.Replace(spec, ", properties: {cert: {type: string}}", "", 1)), []string{"version v1: .spec.tls.cert is removed"}},
+		"a field is extra":           {version("v1", strings.Replace(spec, "size: {type: integer}, ", "", 1)), version("v1", spec), nil},
+		"a field is missing":         {version("v1", spec), version("v1", strings.Replace(spec, "size: {type: integer}, ", "", 1)), []string{"version v1: .spec.size is missing"}},
+		"of a part nothing is said":  {version("v1", spec), version("v1", strings.Replace(spec, "tls: {type: object, properties: {cert: {type: string}}}, ", "", 1)), []string{"version v1: .spec.tls is missing"}},
+		"a part is missing":          {version("v1", spec), version("v1", strings.Replace(spec, ", properties: {cert: {type: string}}", "", 1)), []string{"version v1: .spec.tls.cert is missing"}},
 		"unless all fields are kept": {version("v1", spec), version("v1", strings.Replace(spec, ", properties: {cert: {type: string}}", ", x-kubernetes-preserve-unknown-fields: true", 1)), nil},
-		"of an item of a list":       {version("v1", spec), version("v1", strings.Replace(spec, ", b: {type: string}", "", 1)), []string{"version v1: .spec.list[].b is removed"}},
-		"of an item of a map":        {version("v1", spec), version("v1", strings.Replace(spec, ", properties: {c: {type: string}}", "", 1)), []string{"version v1: .spec.map.*.c is removed"}},
-		"another type":               {version("v1", spec), version("v1", strings.Replace(spec, "size: {type: integer}", "size: {type: string}", 1)), []string{"version v1: .spec.size is of type string (previously integer)"}},
-		"a version goes":             {version("v1", spec) + ", " + version("v2", spec), version("v2", spec), []string{"version v1 is removed"}},
-		"a version is not served":    {version("v1", spec), strings.Replace(version("v1", spec), "served: true", "served: false", 1), []string{"version v1 is no longer served"}},
+		"of an item of a list":       {version("v1", spec), version("v1", strings.Replace(spec, ", b: {type: string}", "", 1)), []string{"version v1: .spec.list[].b is missing"}},
+		"of an item of a map":        {version("v1", spec), version("v1", strings.Replace(spec, ", properties: {c: {type: string}}", "", 1)), []string{"version v1: .spec.map.*.c is missing"}},
+		"another type":               {version("v1", spec), version("v1", strings.Replace(spec, "size: {type: integer}", "size: {type: string}", 1)), []string{"version v1: .spec.size is of type string, expected integer"}},
+		"a version is missing":       {version("v1", spec) + ", " + version("v2", spec), version("v2", spec), []string{"version v1 is not served"}},
+		"a version is not served":    {version("v1", spec), strings.Replace(version("v1", spec), "served: true", "served: false", 1), []string{"version v1 is not served"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := Losses(crdWith(t, "["+test.before+"]"), crdWith(t, "["+test.after+"]"))
+			got := Missing(crdWith(t, "["+test.live+"]"), crdWith(t, "["+test.manifest+"]"))
 			if diff := cmp.Diff(test.want, got); diff != "" {
 				t.Error(diff)
 			}

@@ -28,7 +28,18 @@ type Origin struct {
 	// Line is the first line of the document in the file as its author wrote it, or the line of a
 	// problem, from 1. It is 0 if it is unknown, as in a chart.
 	Line int
+	// Folder is the part of a Helm chart that the file belongs to; empty for other sources.
+	Folder ChartFolder
 }
+
+// ChartFolder is a folder with manifests in a Helm chart or in one of its subcharts.
+type ChartFolder string
+
+// The folders of a chart.
+const (
+	ChartTemplates ChartFolder = "templates"
+	ChartCRDs      ChartFolder = "crds"
+)
 
 // String returns the origin as it reads in an error message.
 func (o Origin) String() string {

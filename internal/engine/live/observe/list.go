@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -15,7 +14,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -185,24 +183,3 @@ func listTargets(items []record.Item) []listTarget {
 // ManyNamespaces is the number of namespaces from which one LIST of the whole cluster is cheaper
 // than one per namespace.
 const ManyNamespaces = 5
-
-// InstancesOf returns the names of the instances of a CustomResourceDefinition, as far as the
-// provider may list them.
-func InstancesOf(ctx context.Context, s *session.Access, definition *unstructured.Unstructured) []string {
-	types := slices.Collect(maps.Values(crd.DefinedTypes([]object.Manifest{{Object: definition}})))
-	if len(types) == 0 {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, s.Silence)
-	defer cancel()
-	list, err := s.Own().ListMetadata(ctx, types[0], "", "")
-	if err != nil {
-		return nil
-	}
-	var names []string
-	for _, instance := range list {
-		names = append(names, strings.TrimPrefix(instance.GetNamespace()+"/"+instance.GetName(), "/"))
-	}
-	slices.Sort(names)
-	return names
-}

@@ -31,7 +31,7 @@ func (r *release) decodeTemplate(name, text string) ([]templated, error) {
 	var problems []error
 	for i, parsed := range documents {
 		where := r.in.origin(chartPath(r.in, name))
-		where.Document = i + 1
+		where.Document, where.Folder = i+1, object.ChartTemplates
 		found, err := parsed.objects(where)
 		objects = append(objects, found...)
 		problems = append(problems, object.Problems(err)...)
@@ -127,7 +127,13 @@ func (r *release) decodeDefinitions(file helmlib.File) ([]object.Manifest, error
 		return nil, nil
 	}
 	key := definitionFile{r.in.origin(chartPath(r.in, file.Name)), &file.Data[0]}
-	return r.loaded.definitions.get(key, func() ([]object.Manifest, error) { return object.Decode(key.origin, file.Data) })
+	return r.loaded.definitions.get(key, func() ([]object.Manifest, error) {
+		found, err := object.Decode(key.origin, file.Data)
+		for i := range found {
+			found[i].Origin.Folder = object.ChartCRDs
+		}
+		return found, err
+	})
 }
 
 // crds returns the objects of the crds/ folders, which all renderings share. Several subcharts may

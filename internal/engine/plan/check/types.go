@@ -64,7 +64,7 @@ func noteCRDChanges(peers *session.Peers, changes []*decide.Change) {
 		if change.ID.GroupKind() != crd.Kind || change.SharedWith != "" || change.IsPatch() {
 			continue
 		}
-		if changes := change.Action == decide.Create || change.Action == decide.Update || change.Action == decide.Adopt; changes {
+		if changes := change.Action == decide.Create || change.Action == decide.Update || change.Action == decide.Adopt; changes && !change.Held {
 			peers.ChangingTypes.Store(crd.DefinedKind(change.Object), true)
 		} else {
 			peers.ChangingTypes.Delete(crd.DefinedKind(change.Object))

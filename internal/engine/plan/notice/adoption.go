@@ -87,7 +87,7 @@ func managersOf(live *unstructured.Unstructured) []string {
 	return managers
 }
 
-// Adoptions returns those of the notices that are about an adoption.
+// Adoptions returns those of the notices that are about an adoption, or about a definition that is held back.
 func Adoptions(notices []Notice) []Notice {
-	return slices.DeleteFunc(slices.Clone(notices), func(n Notice) bool { return n.topic != topicAdopted })
+	return slices.DeleteFunc(slices.Clone(notices), func(n Notice) bool { return n.topic != topicAdopted && n.topic != topicDefinitionHeld })
 }

@@ -1,38 +1,12 @@
 package notice
 
 import (
-	"context"
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
-	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
-
-// FieldsLost lists the versions and fields that the instances of a type lose when its
-// definition changes. The plan itself does not show that, because it folds schemas. Without
-// instances nothing is lost.
-func FieldsLost(ctx context.Context, s *session.Access, change *decide.Change) []Notice {
-	if change.ID.GroupKind() != crd.Kind || change.Live == nil || change.Action != decide.Update && change.Action != decide.Adopt {
-		return nil
-	}
-	lost := crd.Losses(change.Live, change.Object)
-	if len(lost) == 0 {
-		return nil
-	}
-	instances := observe.InstancesOf(ctx, s, change.Live)
-	if len(instances) == 0 {
-		return nil
-	}
-	lines := []string{fmt.Sprintf(" %s   %s: %s", change.ID, fault.Counted(len(instances), "instance", "instances"), fault.Listed(instances))}
-	for _, line := range lost {
-		lines = append(lines, "     "+line)
-	}
-	return noticeOf(topicFieldsLost, lines...)
-}
 
 // TypeDeleted reports a CustomResourceDefinition of the component that somebody deleted.
 func TypeDeleted(change *decide.Change) []Notice {

@@ -185,8 +185,8 @@ func settledText(want *component.Want, prior *record.Prior, once map[string]bool
 }
 
 // KeepsUnseen reports whether an object stays as it is but state does not show it yet. The plan
-// then shows its manifest instead.
+// then shows its manifest instead. State never shows a held definition: it counts as applied.
 func (p Planned) KeepsUnseen(change *decide.Change) bool {
 	_, seen := p.Kept[change.Key]
-	return change.KeepsContent() && !seen && !change.UnlessExists
+	return change.KeepsContent() && !seen && !change.UnlessExists && !change.Held
 }

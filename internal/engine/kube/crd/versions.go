@@ -1,0 +1,76 @@
+package crd
+
+import (
+	"slices"
+	"strconv"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// Serves reports whether a CustomResourceDefinition serves a version.
+func Serves(definition *unstructured.Unstructured, version string) bool {
+	return slices.Contains(servedVersions(definition), version)
+}
+
+// StorageVersion returns the version in which the API server writes the instances of a definition.
+func StorageVersion(definition *unstructured.Unstructured) string {
+	for name, version := range Versions(definition) {
+		if version["storage"] == true {
+			return name
+		}
+	}
+	return ""
+}
+
+// ReadVersion returns the served version that is closest to the stored objects; empty if none is served.
+func ReadVersion(definition *unstructured.Unstructured) string {
+	served, storage := servedVersions(definition), StorageVersion(definition)
+	switch {
+	case slices.Contains(served, storage):
+		return storage
+	case len(served) > 0:
+		return served[0]
+	}
+	return ""
+}
+
+// DroppedVersions returns the versions in status.storedVersions of a live definition that a manifest lacks.
+// The API server refuses such a manifest.
+func DroppedVersions(live, manifest *unstructured.Unstructured) []string {
+	stored, _, _ := unstructured.NestedStringSlice(live.Object, "status", "storedVersions")
+	kept := Versions(manifest)
+	return slices.DeleteFunc(stored, func(version string) bool { return kept[version] != nil })
+}
+
+// MigrationCommands returns the commands that move all instances of a live definition to a version that
+// the manifest has, too. It returns nil if there is no such version.
+func MigrationCommands(live, manifest *unstructured.Unstructured) []string {
+	has, kept, storage := Versions(live), Versions(manifest), StorageVersion(live)
+	candidates := slices.Concat([]string{storage, StorageVersion(manifest)}, servedVersions(manifest))
+	at := slices.IndexFunc(candidates, func(version string) bool { return has[version] != nil && kept[version] != nil })
+	if at < 0 {
+		return nil
+	}
+	name, target := live.GetName(), candidates[at]
+	var commands []string
+	if target != storage {
+		commands = append(commands, "kubectl patch crd "+name+" --type=json --patch='"+storagePatch(live, target)+"'")
+	}
+	return append(commands,
+		"kubectl get "+name+" --all-namespaces --output=json | kubectl replace --filename=-",
+		"kubectl patch crd "+name+` --subresource=status --type=merge --patch='{"status":{"storedVersions":["`+target+`"]}}'`)
+}
+
+// storagePatch returns the JSON patch that makes a version the storage version.
+func storagePatch(live *unstructured.Unstructured, target string) string {
+	list, _, _ := unstructured.NestedFieldNoCopy(live.Object, "spec", "versions")
+	entries, _ := list.([]any)
+	var operations []map[string]any
+	for i, entry := range entries {
+		if version, _ := entry.(map[string]any); version["storage"] == true || version["name"] == target {
+			path := "/spec/versions/" + strconv.Itoa(i) + "/storage"
+			operations = append(operations, map[string]any{"op": "add", "path": path, "value": version["name"] == target})
+		}
+	}
+	return jsonText(operations)
+}

@@ -1,0 +1,79 @@
+package stored
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+)
+
+// transition is the change of the schema for the objects that are read in one version.
+type transition struct {
+	// from is the version that is read. The schemas are compiled when the first object is found.
+	from          string
+	before, after func() *schema
+	// validates means that the objects are stored with the new schema. Other versions only matter to their clients.
+	validates bool
+	// mayLose and mayInvalidate say what the schemas alone suggest.
+	mayLose, mayInvalidate bool
+}
+
+// transitions returns the changes of schemas that can affect stored objects.
+func transitions(live, manifest *unstructured.Unstructured) []transition {
+	old, young := crd.SchemasOf(live), crd.SchemasOf(manifest)
+	kept, _, _ := unstructured.NestedBool(live.Object, "spec", "preserveUnknownFields")
+	if keeps, says, _ := unstructured.NestedBool(manifest.Object, "spec", "preserveUnknownFields"); keeps || kept && !says {
+		return nil // The API server neither prunes nor defaults such objects.
+	}
+	read, storage := crd.ReadVersion(live), crd.StorageVersion(manifest)
+	var all []transition
+	add := func(from, to string) {
+		if young[to] == nil || !kept && equality.Semantic.DeepEqual(old[from], young[to]) {
+			return
+		}
+		changes := crd.Compare(old[from], young[to])
+		all = append(all, transition{
+			from: from, validates: to == storage || to == read,
+			before:  sync.OnceValue(func() *schema { return compile(old[from]) }),
+			after:   sync.OnceValue(func() *schema { return compile(young[to]) }),
+			mayLose: kept || len(changes.Removed) > 0, mayInvalidate: len(changes.Stricter) > 0,
+		})
+	}
+	for _, version := range slices.Sorted(maps.Keys(young)) {
+		if crd.Serves(live, version) && (crd.Serves(manifest, version) || version == storage) {
+			add(version, version)
+		}
+	}
+	if read != "" && read != storage && !crd.HasConversionWebhook(manifest) {
+		// Without a webhook, the next write stores the same content under another version.
+		add(read, storage)
+	}
+	return all
+}
+
+// lost returns the fields of an object whose values disappear.
+func (t transition) lost(obj map[string]any) []string { return t.after().lost(obj, t.before()) }
+
+// invalid returns the violations of an object that it does not have yet.
+func (t transition) invalid(ctx context.Context, obj map[string]any) []string {
+	found := t.after().violations(ctx, obj)
+	if len(found) == 0 {
+		return nil
+	}
+	return without(found, t.before().violations(ctx, obj))
+}
+
+func without(all, others []string) []string {
+	return slices.DeleteFunc(all, func(text string) bool { return slices.Contains(others, text) })
+}
+
+// Fits reports whether a definition serves the version of an object, and knows all of its fields.
+func Fits(definition, obj *unstructured.Unstructured) bool {
+	version := obj.GroupVersionKind().Version
+	return crd.Serves(definition, version) && len(compile(crd.SchemasOf(definition)[version]).lost(obj.Object, nil)) == 0
+}

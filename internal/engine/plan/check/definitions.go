@@ -1,0 +1,96 @@
+package check
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/stored"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+)
+
+// Helm never updates the definitions in crds/, so they cannot block the way back to a former chart. The
+// provider updates them, but holds one back if it would take away a stored version or a value. A held
+// definition gets the digest of its manifest. So later applies leave it alone until the manifest changes.
+
+// checkDefinition compares the manifest of an existing definition with the stored objects. It does nothing
+// for other kinds.
+func (x objectChecker) checkDefinition(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+	if change.Held = false; !replacesDefinition(change) {
+		return nil, nil
+	}
+	protects := change.Origin.Folder == object.ChartCRDs
+	if dropped := crd.DroppedVersions(change.Live, change.Object); len(dropped) > 0 && !protects {
+		return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "CRD drops a stored version",
+			Err:    fmt.Errorf("the manifest lacks %s, in which the cluster may still store objects (status.storedVersions)", strings.Join(dropped, ", ")),
+			Advice: migrationAdvice(change)}
+	}
+	question := stored.AllEffects
+	if x.owners.options.Apply || x.access.Options.SkipChecks.Has(component.CheckStoredObjects) {
+		if question = stored.Losses; !protects {
+			return nil, nil
+		}
+	}
+	report, err := stored.Update{Live: change.Live, Manifest: change.Object, Rewritten: rewritten(x.changes)}.Survey(ctx, x.access, question)
+	switch {
+	case err != nil:
+		return nil, err
+	case protects && report.TakesAway():
+		change.Held = true
+		return notice.DefinitionHeld(change, report), refuseHeld(change, x.changes, report)
+	case question == stored.AllEffects:
+		return notice.StoredObjects(change, report), nil
+	}
+	return nil, nil
+}
+
+// replacesDefinition reports whether a change gives a definition new content, while its instances stay.
+func replacesDefinition(change *decide.Change) bool {
+	return change.ID.GroupKind() == crd.Kind && change.Live != nil && change.Live.GetDeletionTimestamp() == nil &&
+		(change.Action == decide.Update || change.Action == decide.Adopt) && !change.KeepsContent()
+}
+
+// rewritten returns the former manifests of the custom objects that the apply updates in full.
+func rewritten(changes []*decide.Change) map[object.ID]string {
+	former := map[object.ID]string{}
+	for _, change := range changes {
+		was := change.Recorded
+		if !object.IsBuiltin(change.ID.Group) && was != nil && was.Digest != change.Digest && !was.Shared && change.Hook == nil &&
+			!change.Policies.Reconcile.WritesOnce() && len(change.Ignored) == 0 {
+			former[change.ID] = was.Planned
+		}
+	}
+	return former
+}
+
+// refuseHeld returns an error if an object of the component needs the definition that is held back.
+func refuseHeld(held *decide.Change, changes []*decide.Change, report stored.Report) error {
+	for _, change := range changes {
+		if change.ID.GroupKind() != crd.DefinedKind(held.Object) || stored.Fits(held.Live, change.Object) || !stored.Fits(held.Object, change.Object) {
+			continue
+		}
+		advice := "Remove these fields from the objects, and plan again. To give up their values instead, " +
+			"apply the chart's file with kubectl apply --server-side --force-conflicts."
+		if len(report.Dropped) > 0 {
+			advice = migrationAdvice(held)
+		}
+		return &fault.ObjectError{ID: held.ID, Origin: held.Origin, Title: "CRD takes away what is in use", Advice: advice,
+			Err: fmt.Errorf("%s needs the CRD of the chart, but the stored objects need the live one:\n   %s",
+				change.ID, strings.Join(notice.FirstObjects(report.Obstacles()), "\n   "))}
+	}
+	return nil
+}
+
+func migrationAdvice(change *decide.Change) string {
+	commands := crd.MigrationCommands(change.Live, change.Object)
+	if commands == nil {
+		return "The two CRDs have no version in common. First apply a version of the source whose CRD has both the old and the new version."
+	}
+	return "Migrate the stored objects with these commands, and plan again. Stop if one fails, or objects can become unreadable.\n\n   " +
+		strings.Join(commands, "\n   ")
+}

@@ -1,46 +1,263 @@
 package engine_test
 
 import (
+	"fmt"
+	"net/http"
 	"strings"
 	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
-// The plan of an operator's upgrade says what its users lose; without users it says nothing.
+const (
+	evolvingID = "CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP"
+	onlySize   = "properties: {size: {type: integer}}"
+	withColor  = "properties: {size: {type: integer}, color: {type: string}}"
+)
+
+// evolving returns the definition of widgets. The last version is the storage version.
+func evolving(spec string, versions ...string) string {
+	var entries []string
+	for i, name := range versions {
+		entries = append(entries, fmt.Sprintf(
+			"{name: %s, served: true, storage: %t, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, %s}}}}}",
+			name, i == len(versions)-1, spec))
+	}
+	return "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: widgets.GROUP}, " +
+		"spec: {group: GROUP, names: {kind: Widget, plural: widgets}, scope: Namespaced, versions: [" + strings.Join(entries, ", ") + "]}}\n"
+}
+
+func evolvingWidget(version, name, spec string) string {
+	return fmt.Sprintf("{apiVersion: GROUP/%s, kind: Widget, metadata: {name: %s}, spec: {%s}}\n", version, name, spec)
+}
+
+func (r *rig) evolution() *story {
+	r.leaves(r.parse(evolving(onlySize, "v1"))[0])
+	return r.story("c", "")
+}
+
+// ships makes the source a chart with a definition in crds/, and one template.
+func (s *story) ships(definition, template string) {
+	s.component.Source = source.Files{
+		"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "crds/widget.yaml": s.place(definition), "templates/all.yaml": s.place(template),
+	}
+}
+
+// createColored creates a widget as soon as the API server keeps its color.
+func (r *rig) createColored(name string) {
+	r.Helper()
+	obj := r.parse(evolvingWidget("v1", name, "color: red"))[0]
+	r.eventually("widgets have a color", func() bool {
+		_, err := r.client(obj).Create(r.Context(), obj, metav1.CreateOptions{FieldValidation: metav1.FieldValidationStrict})
+		return err == nil
+	})
+}
+
+// wantPlanSays checks the warnings of a plan. A part that begins with "!" must not appear.
+func (s *story) wantPlanSays(parts ...string) {
+	s.Helper()
+	said := text(s.mustPlan().Checked.Warnings)
+	for _, part := range parts {
+		if absent, negated := strings.CutPrefix(part, "!"); strings.Contains(said, s.place(absent)) == negated {
+			s.Errorf("want %q, but the plan says:\n%s", s.place(part), said)
+		}
+	}
+}
+
+func (r *rig) wantColorDeclared(want bool) {
+	r.Helper()
+	if got := strings.Contains(fmt.Sprint(crd.SchemasOf(r.mustLive(evolvingID))), "color"); got != want {
+		r.Errorf("the live CRD has the color: %t, want %t", got, want)
+	}
+}
+
 func TestAPlanNamesWhatInstancesLose(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	const crd = `
-apiVersion: apiextensions.k8s.io/v1
-kind: CustomResourceDefinition
-metadata: {name: widgets.GROUP}
-spec:
-  group: GROUP
-  names: {kind: Widget, plural: widgets, singular: widget, listKind: WidgetList}
-  scope: Namespaced
-  versions:
-  - {name: v1alpha1, served: true, storage: false, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
-  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {size: {type: integer}, color: {type: string}}}}}}}
-`
-	s := r.story("c", crd)
+	s := r.evolution()
+	s.write(evolving(withColor, "v1alpha1", "v1"))
 	s.mustApply()
-	defer s.mustDestroy()
-	s.write(strings.NewReplacer(", color: {type: string}", "",
-		"  - {name: v1alpha1, served: true, storage: false, "+
-			"schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}\n", "").Replace(crd))
-	if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, "is removed") {
-		t.Errorf("nobody loses anything, but the plan says:\n%s", said)
-	}
-	r.create("{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}, spec: {size: 1, color: red}}")
+	s.write(evolving(onlySize+", required: [size]", "v1"))
+	s.wantPlanSays("!stored objects")
+	r.create(evolvingWidget("v1", "plain", "size: 1") + "---\n" + evolvingWidget("v1", "colored", "size: 1, color: red") + "---\n" +
+		evolvingWidget("v1", "empty", "") + "---\n" + evolvingWidget("v1alpha1", "early", "size: 1"))
 	for range 2 {
 		// The second plan knows that the dry-run passes.
-		said := text(s.mustPlan().Checked.Warnings)
-		for _, part := range []string{
-			"1 CRD of component", "1 instance: NAMESPACE/w", "version v1alpha1 is removed", "version v1: .spec.color is removed",
-		} {
-			if !strings.Contains(said, r.place(part)) {
-				t.Errorf("the plan does not say %q:\n%s", r.place(part), said)
-			}
-		}
+		s.wantPlanSays("1 CRD of component", "NAMESPACE/colored: .spec.color would be lost", "NAMESPACE/empty: .spec.size is required",
+			"NAMESPACE/early: kubectl-edit wrote it as v1alpha1", "!/plain", "!not all checked")
 	}
-	r.remove("Widget.GROUP/w")
+	s.engine.Access().Options.SkipChecks = component.Checks{component.CheckStoredObjects}
+	s.wantPlanSays("!stored objects")
+	s.mustApply()
+	r.wantColorDeclared(false)
+}
+
+func TestInstancesAreReadUpToALimit(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	made := r.create(settings + "---\n" + strings.Replace(settings, "settings", "second", 1))
+	seen := 0
+	complete, err := cluster.Visit(t.Context(), r.others, r.typeOf(made[0]), 1, patience, func(*unstructured.Unstructured) { seen++ })
+	r.compare([]any{false, 1, nil}, []any{complete, seen, err})
+}
+
+func TestTheWayBackKeepsValues(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.evolution()
+	s.engine.Access().Options.SkipChecks = component.AllChecks()
+	forth := func() { s.ships(evolving(withColor, "v1"), evolvingWidget("v1", "own", "color: blue")); s.mustApply() }
+	back := func() { s.ships(evolving(onlySize, "v1"), evolvingWidget("v1", "own", "size: 1")) }
+	forth()
+	back()
+	s.wantPlanSays("!will stay as in the cluster") // The chart itself drops the color of its widget.
+	s.mustApply()
+	r.wantColorDeclared(false)
+
+	forth()
+	r.createColored("foreign")
+	back()
+	s.wantPlanSays("will stay as in the cluster", "NAMESPACE/foreign: .spec.color would be lost", "!/own")
+	s.mustApply()
+	r.wantColorDeclared(true)
+	r.wantFields(map[string]any{"Widget.GROUP/foreign spec.color": "red", "Widget.GROUP/own spec.color": nil})
+
+	s.ships(evolving("properties: {shape: {type: string}}", "v1"), evolvingWidget("v1", "own", "shape: round"))
+	_, err := s.plan()
+	r.wantError(err, "CRD takes away what is in use", "/foreign: .spec.color would be lost")
+
+	// A later apply does not replace the definition unannounced.
+	r.remove("Widget.GROUP/foreign")
+	s.ships(evolving(onlySize, "v1"), evolvingWidget("v1", "own", "size: 2"))
+	s.mustApply()
+	r.wantColorDeclared(true)
+	forth()
+}
+
+func TestTheWayBackKeepsStoredVersions(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.evolution()
+	s.ships(evolving(onlySize, "v1beta1"), settings)
+	s.mustApply()
+	r.create(evolvingWidget("v1beta1", "one", "size: 1"))
+	s.ships(evolving(onlySize, "v1beta1", "v1"), settings)
+	s.mustApply()
+	s.ships(evolving(onlySize, "v1beta1"), settings)
+	s.wantPlanSays("will stay as in the cluster", "status.storedVersions has v1, for the objects NAMESPACE/one")
+	s.mustApply()
+	r.compare("v1", crd.StorageVersion(r.mustLive(evolvingID)))
+
+	// An edit of the held definition is drift, and one apply ends it.
+	r.edit(evolvingID, object.LeafText(r.parse(evolving(withColor, "v1beta1", "v1"))[0].Object))
+	s.mustApply()
+
+	s.write(evolving(onlySize, "v1"))
+	_, err := s.plan()
+	r.wantError(err, "CRD drops a stored version", "the manifest lacks v1beta1", "kubectl replace", `{"storedVersions":["v1"]}`)
+	// The advice works. Without the first step, the object could no longer be read or deleted.
+	one := r.parse(evolvingWidget("v1", "one", ""))[0]
+	stored, err := r.client(one).Get(t.Context(), "one", metav1.GetOptions{})
+	if err == nil {
+		_, err = r.client(one).Update(t.Context(), stored, metav1.UpdateOptions{})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	definition := r.mustLive(evolvingID)
+	if _, err := r.client(definition).Patch(t.Context(), definition.GetName(), types.MergePatchType,
+		[]byte(`{"status":{"storedVersions":["v1"]}}`), metav1.PatchOptions{}, "status"); err != nil {
+		t.Fatal(err)
+	}
+	s.mustApply()
+	if _, err := r.client(one).Get(t.Context(), "one", metav1.GetOptions{}); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestUnreadInstancesKeepTheirDefinition(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.evolution()
+	s.ships(evolving(withColor, "v1"), settings)
+	s.mustApply()
+	r.forbidLists(s, "widgets")
+	s.write(evolving(onlySize, "v1") + "---\n" + settings)
+	s.wantPlanSays("were not all checked", "the objects cannot be read")
+	s.ships(evolving(onlySize, "v1"), settings)
+	s.wantPlanSays("will stay as in the cluster", "unchecked objects may set removed fields")
+	s.mustApply()
+	r.wantColorDeclared(true)
+}
+
+// forbidLists gives a story a connection that sends the lists of a type as a user without permissions.
+func (r *rig) forbidLists(s *story, plural string) {
+	s.engine = r.newEngine(r.options, func(config *rest.Config) {
+		config.Wrap(func(next http.RoundTripper) http.RoundTripper { return unprivilegedLists{next, plural} })
+	})
+}
+
+type unprivilegedLists struct {
+	next   http.RoundTripper
+	plural string
+}
+
+func (u unprivilegedLists) RoundTrip(req *http.Request) (*http.Response, error) {
+	if strings.HasSuffix(req.URL.Path, "/"+u.plural) {
+		req = req.Clone(req.Context())
+		req.Header.Set("Impersonate-User", "nobody")
+	}
+	return u.next.RoundTrip(req)
+}
+
+func TestARollbackKeepsADefinitionInUse(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.evolution()
+	s.component.OnNotReady = component.NotReadyRollsBack
+	s.ships(evolving(onlySize, "v1beta1"), settings)
+	s.mustApply()
+	s.ships(evolving(onlySize, "v1beta1", "v1"),
+		"{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, annotations: {terraform-provider-component/failed-when: 'true'}}}")
+	_, err := s.apply()
+	r.wantError(err, "was rolled back", "it keeps its new content", "status.storedVersions has v1")
+	s.ships(evolving(onlySize, "v1beta1"), settings)
+	s.mustApply()
+}
+
+func TestARemovedVersionBlocksNoUpdate(t *testing.T) {
+	t.Parallel()
+	for name, atOnce := range map[string]bool{"the same apply removes the versions": true, "an earlier apply has removed them": false} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r := newRig(t)
+			provider, s := r.evolution(), r.story("user", "")
+			write := func(definition, widget string) {
+				if atOnce {
+					s.write(definition + "---\n" + widget)
+					return
+				}
+				provider.write(definition)
+				provider.mustApply()
+				s.write(widget)
+			}
+			write(evolving(withColor, "v1alpha1", "v1beta1", "v1"), evolvingWidget("v1beta1", "one", "size: 1, color: red"))
+			s.mustApply()
+			r.apply("other", "{apiVersion: GROUP/v1alpha1, kind: Widget, metadata: {name: one, labels: {team: a}}}")
+			write(evolving(withColor, "v1"), evolvingWidget("v1", "one", "size: 2"))
+			s.mustApply()
+			r.wantFields(map[string]any{
+				"Widget.GROUP/one spec.size": int64(2), "Widget.GROUP/one spec.color": nil, "Widget.GROUP/one metadata.labels.team": "a",
+			})
+		})
+	}
 }

@@ -91,7 +91,7 @@ func (w *Writer) write(ctx context.Context, change *decide.Change) (*unstructure
 		if err == nil && written.GetDeletionTimestamp() == nil {
 			return written, nil
 		}
-		retryable := err == nil || cluster.ReasonOf(err) == cluster.Conflict || cluster.IsGone(err)
+		retryable := err == nil || cluster.ReasonOf(err) == cluster.Conflict || cluster.IsGone(err) || cluster.IsRemovedVersion(err)
 		if !retryable || attempt == cluster.ConflictAttempts || ctx.Err() != nil {
 			return nil, w.writeError(change, err)
 		}
@@ -139,6 +139,13 @@ func (w *Writer) create(ctx context.Context, change *decide.Change, retries clus
 
 // update changes an object according to its update policy.
 func (w *Writer) update(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
+	live, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
+		return cluster.RenewVersions(ctx, w.Access.Cluster, change.Type, change.Live)
+	})
+	if err != nil {
+		return nil, err
+	}
+	change.Live = live
 	if change.KeepsContent() {
 		return w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
 			return send.MarkOnly(ctx, w.Access, w.Author, change, cluster.Persist)

@@ -213,7 +213,7 @@ var schemaWords = []string{
 	"failed to create typed ", "failed to convert ", "failed to create manager for existing fields", "failed to update ManagedFields",
 	"failed to decode managed fields", "failed to merge config", "failed to get field set", "failed to prune fields",
 	"failed to compare objects", "field not declared in schema", "unable to convert unstructured object", "cannot be handled as a ",
-	"resourceVersion should not be set on objects to be created",
+	"resourceVersion should not be set on objects to be created", removedVersionWords,
 }
 
 // IsGone reports whether an error says that the object does not exist.

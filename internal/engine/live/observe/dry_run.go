@@ -4,8 +4,10 @@ import (
 	"context"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -15,7 +17,36 @@ func DryRunApply(
 	ctx context.Context, s *session.Access, served object.Type, obj, live *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {
 	obj.SetUID(live.GetUID())
-	return s.Cluster.Apply(ctx, served, obj, cluster.DryRun)
+	predicted, err := s.Cluster.Apply(ctx, served, obj, cluster.DryRun)
+	if cluster.IsRemovedVersion(err) {
+		return dryRunMerged(ctx, s, served, obj, live)
+	}
+	return predicted, err
+}
+
+// dryRunMerged merges an object into the live one, and tries the result as a replacement. The API server
+// cannot merge until the apply has called [cluster.RenewVersions].
+func dryRunMerged(
+	ctx context.Context, s *session.Access, served object.Type, obj, live *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
+	projected, err := Project(ctx, s, obj.Object, live.Object)
+	if err != nil {
+		return nil, err
+	}
+	own, err := OwnFields(s, live)
+	if err != nil {
+		return nil, err
+	}
+	dropped := fields.Filter(own, func(path fieldpath.Path) bool { return !fields.Reaches(projected.Fields, path) })
+	merged, err := projected.Live.RemoveItems(dropped).Merge(projected.Applied)
+	if err != nil {
+		return nil, err
+	}
+	content, err := contentOf(merged)
+	if err != nil {
+		return nil, err
+	}
+	return DryRunReplace(ctx, s, served, cluster.Replacement(&unstructured.Unstructured{Object: content}, live))
 }
 
 // DryRunReplace returns what the API server would make of an object that replaces the live one. It

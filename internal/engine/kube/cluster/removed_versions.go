@@ -1,0 +1,76 @@
+package cluster
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// Each entry of managedFields names the API version of its write, and the API server converts the object
+// to all of them. If the CRD no longer has one, a server-side apply fails, and other writes can drop all entries.
+
+const removedVersionWords = "request to convert CR to an invalid group/version"
+
+// IsRemovedVersion reports whether a write has failed because managedFields names a version that the CRD
+// no longer has.
+func IsRemovedVersion(err error) bool {
+	return err != nil && strings.Contains(err.Error(), removedVersionWords)
+}
+
+// RenewVersions moves the entries of managedFields whose version is no longer served to the version of a
+// type. It returns the object afterwards, and sends no request if all entries have that version.
+func RenewVersions(ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	if object.IsBuiltin(t.GVK.Group) {
+		return live, nil
+	}
+	current, entries := t.GVK.GroupVersion().String(), live.GetManagedFields()
+	removed, renews := map[string]bool{current: false}, false
+	for i, entry := range entries {
+		if _, asked := removed[entry.APIVersion]; !asked {
+			removed[entry.APIVersion] = !isServedAs(ctx, c, t, live, entry.APIVersion)
+		}
+		if removed[entry.APIVersion] {
+			entries[i].APIVersion, renews = current, true
+		}
+	}
+	if !renews {
+		return live, nil
+	}
+	merged, err := mergeManagers(entries)
+	if err != nil {
+		return nil, err
+	}
+	return c.SetManagers(ctx, t, live, merged)
+}
+
+// isServedAs reads an object in another version, because discovery lags behind a changed CRD.
+func isServedAs(ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured, apiVersion string) bool {
+	t.GVK = schema.FromAPIVersionAndKind(apiVersion, t.GVK.Kind)
+	t.Resource.Version = t.GVK.Version
+	_, err := c.resource(t, live.GetNamespace()).Get(ctx, live.GetName(), metav1.GetOptions{})
+	return ReasonOf(err) != NotServed
+}
+
+// mergeManagers unites the entries of the same manager. The API server would keep only the last one.
+func mergeManagers(entries []metav1.ManagedFieldsEntry) ([]metav1.ManagedFieldsEntry, error) {
+	var merged []metav1.ManagedFieldsEntry
+	for _, entry := range entries {
+		at := slices.IndexFunc(merged, func(other metav1.ManagedFieldsEntry) bool { return IsSameManager(entry, other) })
+		if at < 0 {
+			merged = append(merged, entry)
+			continue
+		}
+		both, err := FieldsOf(merged[at], entry)
+		if err != nil {
+			return nil, err
+		}
+		merged[at] = WithFields(entry, both)
+	}
+	return merged, nil
+}

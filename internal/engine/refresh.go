@@ -96,6 +96,7 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	refreshed.Private.Renewed = generated.Due(rec.Generated, rec.KeptFields, e.access.Now())
 	refreshed.Warnings = slices.Concat(moved, r.Warnings, r.Unreadable.Warnings(e.access, id, record.Applied(rec.Inventory)))
 	r.Note(refreshed.Private.Inventory)
+	refreshed.Private.Schemas = r.Schemas
 	if lost {
 		refreshed.withoutRecord(id, prior)
 	}
@@ -110,6 +111,8 @@ func (r *Refreshed) withoutRecord(id component.Identity, prior record.Prior) {
 	inventory, pin := r.Private.Inventory, r.Private.Pin
 	r.Private = prior.Private
 	r.Private.Inventory, r.Private.Pin, r.Private.Lost = inventory, pin, true
+	// Only the record says which schemas are free of secrets.
+	r.Private.Schemas = nil
 	r.Warnings = append(r.Warnings, fault.Warning{
 		Title: fmt.Sprintf("The record of component %s/%s no longer exists", id.Namespace, id.Name),
 		Lines: []string{fmt.Sprintf("Secret/%s/%s does not exist. The next apply recreates it.", id.Namespace, record.SecretName(id.Name))},

@@ -39,12 +39,12 @@ func (p Preview) Change() overview.Change {
 		After: p.Planned.Objects, Unknown: p.Planned.UnknownContent, Hooks: p.runningHooks(), Privacy: p.Component.Privacy,
 	}
 	prior := p.Baseline.Prior
-	if prior == nil {
+	// A state without objects has moved from another resource or cluster, so all of them would seem new.
+	if prior == nil || len(prior.Objects) == 0 {
 		return c
 	}
 	c.From = overview.Version{Source: prior.Artifact.Revision, App: prior.ChartInfo.AppVersion}
-	c.Before, c.Entries = map[string]string{}, maps.Clone(p.Planned.Changes)
-	maps.Copy(c.Before, prior.Objects)
+	c.Before, c.Entries = prior.Objects, maps.Clone(p.Planned.Changes)
 	maps.DeleteFunc(c.Entries, func(key, entry string) bool { return entry == prior.Changes[key] })
 	if p.Planned.UnknownNames {
 		// A generated name differs when Terraform plans again.

@@ -19,7 +19,8 @@ func (p Preview) Details(manifests bool) (text string, known bool) {
 	// Settings decide which objects stay, and what the overview says about pods.
 	leaves := len(c.Deleted)+len(c.Staying)+len(p.Planned.Postponed) > 0
 	if p.OpenSettings && (leaves || overview.Opens(text)) {
-		return "", false
+		c.Deleted, c.Staying, c.Entries = nil, nil, nil
+		return display.Details(c, manifests), false
 	}
 	if len(p.Component.Unresolved) == 0 {
 		return text, true

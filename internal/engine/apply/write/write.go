@@ -254,5 +254,5 @@ func (w *Writer) awaitDeletion(ctx context.Context, change *decide.Change) error
 		live = last
 	}
 	return &fault.ObjectError{ID: id, Title: "Object is still terminating", Err: errors.New(diagnosis.WhyTerminating(id, live)),
-		Advice: "Correct the cause, for example remove the finalizer. Then run terraform apply again."}
+		Advice: fault.TerminatingAdvice(id)}
 }

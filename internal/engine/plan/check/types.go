@@ -39,7 +39,8 @@ func checkVerbs(ctx context.Context, s *session.Access, change *decide.Change) e
 		return nil
 	}
 	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Kind cannot be managed",
-		Err: fmt.Errorf("the API server does not support the verbs %s for this kind", strings.Join(missing, ", "))}
+		Err:    fmt.Errorf("the API server does not support the verbs %s for this kind", strings.Join(missing, ", ")),
+		Advice: "Remove the object from the manifests. A post-build patch with $patch: delete removes it from a chart."}
 }
 
 // checkUnserved decides about an object of a kind that the cluster does not serve. Another
@@ -50,7 +51,8 @@ func checkUnserved(peers *session.Peers, c component.Component, change *decide.C
 		return nil
 	}
 	if object.IsBuiltin(change.ID.Group) {
-		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Unknown kind", Err: notServed}
+		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Unknown kind", Err: notServed,
+			Advice: "Use an apiVersion that kubectl api-resources lists, or a version of the chart that does. " + fault.TargetFirst}
 	}
 	// Whoever provides the kind may also create the object.
 	change.Action, change.Unchecked, change.CreateOrAdopt = decide.Create, notServed.Error(), true

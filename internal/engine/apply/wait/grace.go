@@ -14,9 +14,10 @@ import (
 
 // A new custom resource has no status, and nothing says that it is not ready. If its CRD declares
 // conditions, the wait gives the operator some time to set the first one. Some kinds never get any. So
-// the object is ready when this grace is over.
+// the object is ready when this grace is over. The same holds after an update, for a status that the
+// operator may never renew.
 
-// unanswered is the status of a new object during its grace.
+// unanswered is the status of an object during its grace.
 var unanswered = status.Result{State: status.InProgress, Message: "its operator has not reported on it yet"}
 
 // expectsConditions reports whether a new object gets a grace. It gets none if the provider cannot read
@@ -42,7 +43,7 @@ func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstruc
 // see enters the current version of the object.
 func (t *Target) see(live *unstructured.Unstructured) {
 	t.last, t.Result = live, status.Of(live, t.hints)
-	if t.fresh && status.MayGetConditions(live, t.hints) {
+	if t.fresh && status.MayGetConditions(live, t.hints) || t.written && status.MayGetNews(live, t.hints) {
 		t.Result = unanswered
 	}
 }
@@ -65,7 +66,7 @@ func (t *Target) due() time.Time {
 func endGrace(pending map[object.ID]*Target) (ended bool) {
 	for id, t := range pending {
 		if t.Result == unanswered && time.Until(t.graceEnd) <= 0 {
-			t.fresh, ended = false, true
+			t.fresh, t.written, ended = false, false, true
 			t.see(t.last)
 			delete(pending, id)
 		}

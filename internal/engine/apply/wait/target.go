@@ -27,9 +27,10 @@ type Target struct {
 
 	last  *unstructured.Unstructured
 	hints status.Hints
-	// fresh reports whether the object gets a grace, which lasts until graceEnd.
-	fresh    bool
-	graceEnd time.Time
+	// fresh and written report whether the object gets a grace for its first condition, and for a renewed
+	// status. It lasts until graceEnd.
+	fresh, written bool
+	graceEnd       time.Time
 	// seen reports whether the watch has found the object. vanished counts how often others deleted it.
 	seen     bool
 	vanished int
@@ -53,6 +54,7 @@ func (w *Waiter) Target(ctx context.Context, change *decide.Change, live *unstru
 		t.hints.BindsLate, err = diagnosis.BindsLate(ctx, w.Access, live)
 	}
 	t.UID, t.fresh = live.GetUID(), w.expectsConditions(ctx, t, live)
+	t.written = change.Action != decide.Keep && change.Action != decide.Await
 	t.see(live)
 	return t, err
 }

@@ -8,24 +8,43 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// Conditions returns the conditions of an object in their order.
+// Conditions returns the conditions of an object in their order, each type once.
 func Conditions(obj *unstructured.Unstructured) []ConditionState {
 	entries, _, _ := unstructured.NestedSlice(obj.Object, "status", "conditions")
 	var all []ConditionState
-	for _, entry := range entries {
-		fields, ok := entry.(map[string]any)
-		if !ok {
-			continue
-		}
-		text := func(key string) string { value, _ := fields[key].(string); return value }
-		generation, _ := fields["observedGeneration"].(int64)
-		updated, err := time.Parse(time.RFC3339, text("lastUpdateTime"))
-		if err != nil {
-			updated, _ = time.Parse(time.RFC3339, text("lastTransitionTime"))
-		}
-		all = append(all, ConditionState{text("type"), text("status"), text("reason"), text("message"), generation, updated})
+	for _, entry := range withoutRepeats(entries) {
+		all = append(all, conditionIn(entry))
 	}
 	return all
+}
+
+func conditionIn(entry any) ConditionState {
+	fields, _ := entry.(map[string]any)
+	text := func(key string) string { value, _ := fields[key].(string); return value }
+	generation, _ := fields["observedGeneration"].(int64)
+	updated, err := time.Parse(time.RFC3339, text("lastUpdateTime"))
+	if err != nil {
+		updated, _ = time.Parse(time.RFC3339, text("lastTransitionTime"))
+	}
+	return ConditionState{text("type"), text("status"), text("reason"), text("message"), generation, updated}
+}
+
+// withoutRepeats returns a new list with one condition of each type. Some operators keep a history. Then
+// the latest entry counts or, if their times do not tell, the last one.
+func withoutRepeats(entries []any) []any {
+	kept, index := make([]any, 0, len(entries)), map[string]int{}
+	for _, entry := range entries {
+		if _, ok := entry.(map[string]any); !ok {
+			continue
+		}
+		c := conditionIn(entry)
+		if i, repeated := index[c.Type]; !repeated {
+			index[c.Type], kept = len(kept), append(kept, entry)
+		} else if c.Updated.IsZero() || !c.Updated.Before(conditionIn(kept[i]).Updated) {
+			kept[i] = entry
+		}
+	}
+	return kept
 }
 
 // Condition returns one condition of an object.

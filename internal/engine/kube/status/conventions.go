@@ -14,11 +14,15 @@ var phaseFields = []string{"phase", "state", "status", "health", "currentPhase",
 
 // byConventions returns the first general rule that objects to a custom resource.
 func byConventions(obj *unstructured.Unstructured) objection {
+	if replicas, found, _ := unstructured.NestedInt64(obj.Object, "spec", "replicas"); found && replicas == 0 {
+		// Without pods, many operators say that the object is not available.
+		return objection{}
+	}
 	conditions := current(obj)
 	confirmed := slices.ContainsFunc(conditions, func(c ConditionState) bool { return c.Status == "True" && nameOf(c.Type).is(summaries) })
 	settled := confirmed || phaseThat(obj, func(phase name) bool { return phase.is(goals) }) != ""
 	for _, c := range conditions {
-		if contradicts(c) || !settled && suggestsWork(c, conditions) {
+		if contradicts(c) || !settled && reportsTrouble(c) {
 			return objection{"the general rule for conditions", c.text()}
 		}
 	}
@@ -43,20 +47,9 @@ func contradicts(c ConditionState) bool {
 	return kind.is(essentials) && c.Status != "True" || c.Type == "Degraded" && c.Status == "True"
 }
 
-// suggestsWork reports whether a condition makes an object unready if nothing says that it is ready.
-func suggestsWork(c ConditionState, all []ConditionState) bool {
-	switch kind := nameOf(c.Type); {
-	case kind.isTrouble():
-		return c.Status == "True"
-	case kind.is(activities):
-		// Some operators leave Progressing true after the work, as Deployments do.
-		return c.Status == "True" && !nameOf(c.Reason).endsWith(achievements) && !slices.ContainsFunc(all, func(other ConditionState) bool {
-			return other.Status == "True" && nameOf(other.Type).endsWith(achievements)
-		})
-	default:
-		return kind.endsWith(achievements) && c.Status != "True"
-	}
-}
+// reportsTrouble reports whether a condition makes an object unready if nothing says that it is ready.
+// Only a whole name counts. One such as BackupFailed is about a part, which the object may not need.
+func reportsTrouble(c ConditionState) bool { return c.Status == "True" && nameOf(c.Type).is(troubles) }
 
 // byGeneration objects to conditions that describe a former spec. Operators only renew the conditions
 // that they evaluate. So Ready counts or, without it, the latest one.
@@ -89,6 +82,10 @@ func isPaused(obj *unstructured.Unstructured) bool {
 		if paused, _, _ := unstructured.NestedBool(obj.Object, "spec", field); paused {
 			return true
 		}
+	}
+	if seen, found, _ := unstructured.NestedInt64(obj.Object, "status", "observedGeneration"); found && seen < obj.GetGeneration() {
+		// The latest change may have ended the pause.
+		return false
 	}
 	return phaseThat(obj, func(phase name) bool { return phase.is(pauses) }) != "" || slices.ContainsFunc(current(obj), func(c ConditionState) bool {
 		if nameOf(c.Type).endsWith(pauses) {

@@ -2,7 +2,6 @@ package status
 
 import (
 	"maps"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -17,18 +16,22 @@ import (
 type objection struct{ rule, message string }
 
 // ofCustom returns the readiness of a custom resource by kstatus and the given rules for operators. It
-// also returns the name of the rule that waits; empty if none does.
+// also returns the name of the rule that waits; empty if none does. What is known about an object comes
+// first, because kstatus and the conventions cannot tell that it rests by design.
 func ofCustom(obj *unstructured.Unstructured, known []operatorRule) (Result, string) {
 	obj = withUsualStatus(obj)
-	plain, paused := ofKstatus(obj), isPaused(obj)
-	found := byGeneration(obj)
+	rule := ruleFor(obj, known)
+	if why := rule.resting(obj); why != "" {
+		return Result{Ready, why}, ""
+	}
+	plain, found := ofKstatus(obj), byGeneration(obj)
 	switch {
-	case plain.State == InProgress, plain.State == Failed && (paused || found.rule == ""):
+	case plain.State == InProgress, plain.State == Failed && found.rule == "":
 		return plain, "kstatus"
-	case paused, !hasStatus(obj):
+	case !hasStatus(obj):
 		return plain, ""
 	case found.rule == "":
-		found = byOperator(obj, known)
+		found = rule.objection(obj)
 	}
 	if found.rule == "" {
 		return plain, ""
@@ -52,7 +55,18 @@ func WaitingRule(obj *unstructured.Unstructured, hints Hints) string {
 // MayGetConditions reports whether an object is a custom resource that is only ready because its
 // operator has not set a condition yet. A wait can give the operator some time.
 func MayGetConditions(obj *unstructured.Unstructured, hints Hints) bool {
-	return hints.knowsOperators(obj) && len(Conditions(obj)) == 0 && !isPaused(obj) && Of(obj, hints).State == Ready
+	return len(Conditions(obj)) == 0 && isReadyForNow(obj, hints)
+}
+
+// MayGetNews reports whether an object is a custom resource with a status that its operator may renew, or
+// may leave out of date forever. A wait can give the operator some time.
+func MayGetNews(obj *unstructured.Unstructured, hints Hints) bool {
+	return hints.knowsOperators(obj) && firstReason(ruleFor(obj, operatorRules()).Expects, obj) != "" && isReadyForNow(obj, hints)
+}
+
+// isReadyForNow reports whether a custom resource is only ready because nothing speaks against that yet.
+func isReadyForNow(obj *unstructured.Unstructured, hints Hints) bool {
+	return hints.knowsOperators(obj) && ruleFor(obj, operatorRules()).resting(obj) == "" && Of(obj, hints).State == Ready
 }
 
 // knowsOperators reports whether the rules for custom resources apply to an object.
@@ -65,9 +79,9 @@ func hasStatus(obj *unstructured.Unstructured) bool {
 	return len(status) > 0
 }
 
-// withUsualStatus returns the object without two deviations for which kstatus would wait forever. The
-// status of a condition may be a boolean. The observed generation may be too high, because it is a hash
-// or comes from a backup.
+// withUsualStatus returns the object without the deviations for which kstatus would wait forever. A
+// condition may be repeated, or have a boolean as its status. The observed generation may be too high,
+// because it is a hash or comes from a backup.
 func withUsualStatus(obj *unstructured.Unstructured) *unstructured.Unstructured {
 	if !hasStatus(obj) {
 		return obj
@@ -78,7 +92,7 @@ func withUsualStatus(obj *unstructured.Unstructured) *unstructured.Unstructured 
 		delete(status, "observedGeneration")
 	}
 	if entries, ok := status["conditions"].([]any); ok {
-		entries = slices.Clone(entries)
+		entries = withoutRepeats(entries)
 		status["conditions"] = entries
 		for i, entry := range entries {
 			fields, _ := entry.(map[string]any)

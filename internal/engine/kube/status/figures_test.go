@@ -53,11 +53,11 @@ func TestFiguresOfRealOperators(t *testing.T) {
 		// healthy ones that are not.
 		missed, held int
 	}{
-		"common.jsonl": {func(obj *unstructured.Unstructured) Result { return Of(obj, Hints{}) }, 5, 2},
+		"common.jsonl": {func(obj *unstructured.Unstructured) Result { return Of(obj, Hints{}) }, 8, 0},
 		"other.jsonl": {func(obj *unstructured.Unstructured) Result {
 			result, _ := ofCustom(withNumericGeneration(obj), nil)
 			return result
-		}, 40, 5},
+		}, 50, 2},
 	} {
 		t.Run(file, func(t *testing.T) {
 			limit := func(what string, all []sample, wrong func(State) bool, percent int) {

@@ -11,11 +11,14 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// operatorRule says when objects of an operator are not ready; see operators.yaml.
+// operatorRule says when objects of an operator are ready; see operators.yaml. The zero value leaves
+// that to the general rules.
 type operatorRule struct {
 	Operator string   `json:"operator"`
 	Kinds    []string `json:"kinds"`
 	Alone    bool     `json:"alone"`
+	Ready    []string `json:"ready"`
+	Expects  []string `json:"expects"`
 	Needs    []string `json:"needs"`
 	Waits    []string `json:"waits"`
 }
@@ -31,18 +34,29 @@ var operatorRules = sync.OnceValue(func() (rules []operatorRule) {
 	return rules
 })
 
-// byOperator returns the objection of the first rule for the kind of an object, or else that of the
-// general rules.
-func byOperator(obj *unstructured.Unstructured, known []operatorRule) objection {
+// ruleFor returns the first rule for the kind of an object.
+func ruleFor(obj *unstructured.Unstructured, known []operatorRule) operatorRule {
 	kind := obj.GroupVersionKind().GroupKind().String()
-	i := slices.IndexFunc(known, func(rule operatorRule) bool { return rule.covers(kind) })
-	if i < 0 {
-		return byConventions(obj)
+	if i := slices.IndexFunc(known, func(rule operatorRule) bool { return rule.covers(kind) }); i >= 0 {
+		return known[i]
 	}
-	if message := known[i].missing(obj); message != "" {
-		return objection{"the rule for " + known[i].Operator, message}
+	return operatorRule{}
+}
+
+// resting says why an object stays as it is until somebody acts; empty if it does not.
+func (r operatorRule) resting(obj *unstructured.Unstructured) string {
+	if isPaused(obj) {
+		return "it is paused"
 	}
-	if known[i].Alone {
+	return firstReason(r.Ready, obj)
+}
+
+// objection returns the objection of the rule, or else that of the general rules.
+func (r operatorRule) objection(obj *unstructured.Unstructured) objection {
+	if message := r.missing(obj); message != "" {
+		return objection{"the rule for " + r.Operator, message}
+	}
+	if r.Alone {
 		return objection{}
 	}
 	return byConventions(obj)
@@ -63,9 +77,17 @@ func (r operatorRule) missing(obj *unstructured.Unstructured) string {
 			return result.Message
 		}
 	}
-	for _, expression := range r.Waits {
-		if message := reasonsOf(expression, obj); message != "" {
-			return withOperatorMessage(obj, message)
+	if message := firstReason(r.Waits, obj); message != "" {
+		return withOperatorMessage(obj, message)
+	}
+	return ""
+}
+
+// firstReason returns the first result of some expressions that is not empty.
+func firstReason(expressions []string, obj *unstructured.Unstructured) string {
+	for _, expression := range expressions {
+		if reason := reasonsOf(expression, obj); reason != "" {
+			return reason
 		}
 	}
 	return ""

@@ -1,11 +1,13 @@
-# Rules for operators whose status the general rules do not understand. They only apply to objects that
-# have a status, are not paused, and are ready for kstatus. The first entry for a kind counts.
+# Rules for operators whose status the general rules do not understand. The first entry for a kind counts.
+# Paused objects are always ready. needs and waits only apply to objects that have a status, and are ready for kstatus.
 #
 #   operator  the name in messages, and in the guide on readiness
 #   kinds     patterns for Kind.group
+#   ready     expressions like those of waits. Each gives the reason why the object is ready, whatever other rules say.
 #   needs     conditions that must exist and be true
 #   waits     expressions in CEL over metadata, spec and status. Each gives the reasons to wait, as a text or
 #             as lists of texts. An empty result is ready, and so is a field that does not exist.
+#   expects   expressions like those of waits, for news that may never come. The operator only gets its short grace.
 #   alone     true if the general rules for conditions, phases and flags do not apply in addition
 #
 # Don't wait for anything that needs a person, or that can take hours by design.
@@ -15,7 +17,13 @@
 - operator: Argo CD
   kinds: [ApplicationSet.argoproj.io]
   waits:
-    - status.conditions.filter(c, c.type == 'RolloutProgressing' && c.status == 'True').map(c, c.type + ' is True, ' + c.?message.orValue(''))
+    - >-
+      status.conditions.filter(c, c.type == 'ErrorOccurred' && c.status == 'True' || c.type == 'ResourcesUpToDate' && c.status == 'False')
+      .map(c, c.type + ' is ' + c.status + ': ' + c.?message.orValue(''))
+    # Only a person syncs a step whose maxUpdate is 0.
+    - >-
+      spec.?strategy.?rollingSync.?steps.orValue([]).exists(s, s.?maxUpdate.orValue(1) in [0, '0', '0%']) ? [] :
+      status.conditions.filter(c, c.type == 'RolloutProgressing' && c.status == 'True').map(c, c.type + ' is True, ' + c.?message.orValue(''))
 
 # https://github.com/argoproj/argo-rollouts/blob/v1.10.2/pkg/apis/rollouts/v1alpha1/types.go
 - operator: Argo Rollouts
@@ -149,13 +157,15 @@
 # https://github.com/kubernetes-sigs/gateway-api/blob/v1.7.1/apis/v1/policy_types.go
 - operator: Gateway API
   kinds: ["*Policy.gateway.networking.k8s.io"]
-  waits:
-    # The controller of each gateway writes an entry of its own.
+  expects:
+    # The controller of each gateway writes an entry of its own, and may leave it when no route uses the policy.
     - >-
       status.ancestors.filter(a, size(a.?conditions.orValue([])) == 0 || a.conditions.all(c, has(c.observedGeneration) && c.observedGeneration < metadata.?generation.orValue(0)))
       .map(a, 'a gateway has not seen the latest change')
+  waits:
     - >-
-      status.ancestors.map(a, a.conditions.filter(c, c.type in ['Accepted', 'ResolvedRefs'] && c.status != 'True')
+      status.ancestors.map(a, a.?conditions.orValue([]).filter(c, c.type in ['Accepted', 'ResolvedRefs'] && c.status != 'True')
+      .filter(c, !has(c.observedGeneration) || c.observedGeneration >= metadata.?generation.orValue(0))
       .map(c, c.type + ' is ' + c.status + ': ' + c.?message.orValue('')))
 
 # https://github.com/kubernetes-sigs/gateway-api/blob/v1.7.1/apis/v1/shared_types.go
@@ -169,6 +179,7 @@
       .filter(c, c.type in ['Accepted', 'Programmed', 'ResolvedRefs'] && c.status != 'True')
       .filter(c, !has(c.observedGeneration) || c.observedGeneration >= metadata.?generation.orValue(0))
       .map(c, c.type + ' is ' + c.status + ': ' + c.?message.orValue('')))
+  expects:
     - >-
       size(status.parents) > 0 && status.parents.all(p, p.conditions.all(c, c.observedGeneration < metadata.generation))
       ? 'no gateway has seen the latest change' : ''
@@ -206,8 +217,17 @@
   waits:
     - "status.NoMatchingInstances ? 'no Grafana matches the instanceSelector' : ''"
     - "status.conditions.exists(c, c.type == 'NoMatchingInstance' && c.status == 'True') ? 'no ready Grafana matches the instanceSelector' : ''"
+    - >-
+      status.conditions.filter(c, c.type in ['DashboardSynchronized', 'DatasourceSynchronized', 'FolderSynchronized'] && c.status == 'False')
+      .map(c, c.type + ' is False: ' + c.?message.orValue(''))
     # In early versions, a folder only reports a hash.
     - "!has(status.hash) && !has(status.lastResync) && !has(status.conditions) ? 'it has not been synchronised yet' : ''"
+
+# The condition Ready of a Stage, in https://github.com/akuity/kargo
+- operator: Kargo
+  kinds: [Stage.kargo.akuity.io]
+  ready:
+    - status.conditions.filter(c, c.type == 'Ready' && c.?reason.orValue('') == 'NoFreight').map(c, 'it waits for its first promotion')
 
 # https://github.com/kubernetes-sigs/karpenter/blob/v1.15.2/pkg/apis/v1/nodeclaim_status.go
 - operator: Karpenter
@@ -221,6 +241,12 @@
   waits:
     - "status.conditions.filter(c, c.type == 'Fallback' && c.status == 'True').map(c, 'Fallback is True: ' + c.?message.orValue(''))"
 
+# VirtualMachineRunStrategy, in https://github.com/kubevirt/kubevirt
+- operator: KubeVirt
+  kinds: [VirtualMachine.kubevirt.io]
+  ready:
+    - "spec.?runStrategy.orValue('') in ['Halted', 'Manual'] || !spec.?running.orValue(true) ? 'its manifest does not start it' : ''"
+
 # https://github.com/operator-framework/api/blob/v0.47.1/pkg/operators/v1alpha1/subscription_types.go
 - operator: Operator Lifecycle Manager
   kinds: [Subscription.operators.coreos.com]
@@ -233,6 +259,15 @@
       || c.type == 'InstallPlanPending' && c.?reason.orValue('') != 'RequiresApproval')).map(c, c.type + ' is True: ' + c.?message.orValue(''))
     # An unhealthy catalog only matters until a version is chosen.
     - "!has(status.currentCSV) ? 'no version of the operator is chosen yet' : ''"
+
+# The conditions of a cluster, in https://github.com/rabbitmq/cluster-operator
+- operator: RabbitMQ
+  kinds: [RabbitmqCluster.rabbitmq.com]
+  waits:
+    - >-
+      spec.?replicas.orValue(1) == 0 ? [] :
+      status.conditions.filter(c, c.type in ['AllReplicasReady', 'ClusterAvailable', 'ReconcileSuccess'] && c.status != 'True')
+      .map(c, c.type + ' is ' + c.status + ': ' + c.?message.orValue(''))
 
 # https://pkg.go.dev/github.com/kubernetes-csi/external-snapshotter/client/v8@v8.7.0/apis/volumesnapshot/v1#VolumeSnapshotStatus
 - operator: Volume snapshots

@@ -15,12 +15,7 @@ var (
 	summaries = vocabulary{"ready", "available", "healthy", "succeeded", "complete", "completed"}
 	// essentials must be true even if a summary is. Such a summary often describes the former spec.
 	essentials = vocabulary{"ready", "available", "healthy", "synced", "reconciled", "accepted", "programmed"}
-	// achievements end the names of conditions that should be true.
-	achievements = vocabulary{
-		"ready", "available", "healthy", "synced", "synchronized", "reconciled", "accepted", "programmed", "admitted", "applied",
-		"deployed", "installed", "provisioned", "configured", "initialized", "established", "valid", "succeeded", "success", "successful", "uptodate",
-	}
-	// troubles are in the names of conditions that should be false, and in phases.
+	// troubles are conditions that should be false, and words in phases.
 	troubles = vocabulary{
 		"degraded", "failed", "failing", "failure", "error", "errors", "errored", "invalid", "unhealthy", "unavailable", "unready", "notready", "rejected",
 	}
@@ -69,5 +64,5 @@ func (n name) endsWith(v vocabulary) bool {
 	return false
 }
 
-// isTrouble reports whether a name such as "InvalidSpec" or "SyncFailed" describes a problem.
+// isTrouble reports whether a phase such as "InvalidSpec" or "SyncFailed" describes a problem.
 func (n name) isTrouble() bool { return n.beginsWith(troubles) || n.endsWith(troubles) }

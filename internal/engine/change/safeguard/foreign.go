@@ -137,8 +137,8 @@ func (g Safeguard) unknown(question string, cause error, advice string) error {
 
 const skipAdvice = "To delete without this check, set skip_safeguards = true."
 
-// foreignContent lists the foreign objects in a Namespace. Objects that Kubernetes itself creates
-// do not count, nor do those of owners in the same Namespace.
+// foreignContent lists the foreign objects in a Namespace. Objects that Kubernetes or the platform
+// creates do not count, nor do those of owners in the same Namespace.
 func (g Safeguard) foreignContent(ctx context.Context, namespace string) ([]string, error) {
 	e := g.access
 	question := "namespace " + namespace + " contains other objects"
@@ -163,12 +163,13 @@ func (g Safeguard) foreignContent(ctx context.Context, namespace string) ([]stri
 			if err != nil {
 				return g.unchecked(question, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))
 			}
+			list = g.withoutPlatform(ctx, served, slices.DeleteFunc(list, func(item metav1.PartialObjectMetadata) bool {
+				return g.belongs(item, served) || ownersAll(item, ownedInside)
+			}))
 			mu.Lock()
 			defer mu.Unlock()
 			for _, item := range list {
-				if !g.belongs(item, served) && !ownersAll(item, ownedInside) {
-					foreign = append(foreign, served.GVK.Kind+"/"+item.GetName())
-				}
+				foreign = append(foreign, served.GVK.Kind+"/"+item.GetName())
 			}
 			return nil
 		})

@@ -232,11 +232,15 @@ func (g Safeguard) refusal(findings []string) error {
 	if len(findings) == 0 {
 		return nil
 	}
+	advice := keepAdvice
+	if !g.off {
+		advice += " To delete the objects of others as well, apply skip_safeguards = true first."
+	}
 	return &fault.ComponentError{
 		Title: g.title,
 		Err: errors.New(" " + fault.Counted(len(findings), "type or namespace is", "types or namespaces are") +
 			" still in use. The deletion would also delete these objects:\n" +
-			strings.Join(findings, "\n") + "\n " + keepAdvice + " " + g.outcome()),
+			strings.Join(findings, "\n") + "\n " + advice + " " + g.outcome()),
 	}
 }
 

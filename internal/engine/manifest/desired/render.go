@@ -75,6 +75,7 @@ func (r *Renderer) Render(
 		rendered.Generated = release.Generated
 	}
 	rendered.FoundOwn, rendered.Missed = len(view.found(output, input.Namespace)) > 0, view.missed()
+	rendered.foundClaims = view.claims()
 	rendered.addSecrets(output, in.AllWriteOnly)
 	rendered.enterSecrets(settler.secretFields(ctx, output), false)
 	rendered.randomJobs = settler.randomJobs(ctx, output)
@@ -126,6 +127,8 @@ type Rendered struct {
 	randomJobs []object.ID
 	// input is what the objects were rendered from.
 	input render.Input
+	// foundClaims are the volume claims that templates have looked up.
+	foundClaims map[object.ID]map[string]any
 }
 
 // ReleaseState is the part of a rendering's input that does not come from the component.

@@ -50,6 +50,9 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 	if err != nil {
 		return set, err
 	}
+	if set.Rendered, err = set.Rendered.withoutRepeatedBindings(req); err != nil {
+		return set, err
+	}
 	if len(set.KeptFields) > 0 {
 		noteSecrets(r.Inputs.Access, set.Rendered)
 	}

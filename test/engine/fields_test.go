@@ -302,11 +302,11 @@ func TestDriftIsExactlyWhatChanged(t *testing.T) {
 				`spec: {atomic: [a, b], set: [a, b], parts: [{name: one, num: 1}, {name: two, num: 2}]}}`,
 			id: "Widget.GROUP/NAMESPACE/ours",
 			edits: []edit{
-				{"some-controller", `{"spec": {"atomic": ["a", "b", "z"], "set": ["z", "a"], "parts": [{"name": "three", "num": 3}, ` +
+				{"some-controller", `{"spec": {"atomic": ["z", "a", "b"], "set": ["z", "a"], "parts": [{"name": "three", "num": 3}, ` +
 					`{"name": "two", "num": 4}]}}`},
 			},
 			want: []string{
-				`.spec.atomic: ["a","b"] -> ["a","b","z"]`,
+				`.spec.atomic: ["a","b"] -> ["z","a","b"]`,
 				`.spec.parts: [{"name":"one","num":1},{"name":"two","num":2}] -> [{"name":"two","num":4}]`,
 				`.spec.set: ["a","b"] -> ["a"]`,
 			},

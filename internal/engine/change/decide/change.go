@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -56,6 +57,8 @@ type Change struct {
 	// that the cluster has filled in. Filled are pointers to what the manifest says about the latter.
 	IgnoredFields *fieldpath.Set
 	Filled        []string
+	// Additions are the entries of controllers in lists and maps, which an update keeps.
+	Additions []fields.Addition
 	// IgnoredParts are pointers to ignored parts of lists and maps that can only be replaced as a
 	// whole.
 	IgnoredParts []string
@@ -67,9 +70,10 @@ type Change struct {
 
 // WithoutIgnored returns an object without the fields that ignore_fields leaves to others. If such
 // a field is part of a list or map that can only be replaced as a whole, the result has its live
-// value.
+// value. It also has the additions of controllers.
 func (c *Change) WithoutIgnored(obj map[string]any) map[string]any {
 	filled := runtime.DeepCopyJSON(obj)
+	fields.PutAdditions(filled, c.Additions)
 	gone := slices.Clone(c.Filled)
 	for _, pointer := range object.ExpandAll(obj, c.Ignored) {
 		value, there := object.ValueAt(c.Live.Object, pointer)

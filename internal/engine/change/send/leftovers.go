@@ -186,11 +186,9 @@ func emptyLists(content map[string]any, at fieldpath.Path) *fieldpath.Set {
 func (l leftovers) removed() *fieldpath.Set {
 	gone := fieldpath.NewSet()
 	for path := range l.dropped.Union(l.taken).Difference(l.held).Union(l.stale).All() {
-		end := 1
-		for end < len(path) && (fields.Reaches(l.asked, path[:end]) || fields.Reaches(l.held, path[:end])) {
-			end++
-		}
-		gone.Insert(path[:end].Copy())
+		gone.Insert(outermost(path, func(outer fieldpath.Path) bool {
+			return !fields.Reaches(l.asked, outer) && !fields.Reaches(l.held, outer)
+		}))
 	}
 	return gone
 }

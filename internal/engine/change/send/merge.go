@@ -61,9 +61,9 @@ func mergeOf(ctx context.Context, s *session.Access, change *decide.Change, obj 
 	return m, nil
 }
 
-// replacement returns the live object with the content of the manifest, and without the leftovers.
-func (m merge) replacement() (*unstructured.Unstructured, error) {
-	merged, err := m.projected.Live.RemoveItems(m.removed()).Merge(m.projected.Applied)
+// replacement returns the live object with the content of the manifest, and without some fields.
+func (m merge) replacement(removed *fieldpath.Set) (*unstructured.Unstructured, error) {
+	merged, err := m.projected.Live.RemoveItems(removed).Merge(m.projected.Applied)
 	if err != nil {
 		return nil, err
 	}
@@ -71,44 +71,61 @@ func (m merge) replacement() (*unstructured.Unstructured, error) {
 }
 
 // tryReplacement returns what the API server would make of the replacement.
-func (m merge) tryReplacement(ctx context.Context) (*unstructured.Unstructured, error) {
-	put, err := m.replacement()
+func (m merge) tryReplacement(ctx context.Context, removed *fieldpath.Set) (*unstructured.Unstructured, error) {
+	put, err := m.replacement(removed)
 	if err != nil {
 		return nil, err
 	}
 	return observe.DryRunReplace(ctx, m.access, m.change.Type, put)
 }
 
-// try returns the result of the update, and whether it needs the replacement.
-func (m merge) try(ctx context.Context) (_ *unstructured.Unstructured, replaces bool, _ error) {
+// try returns the result of the update. If that needs a replacement, it also returns the fields to remove.
+func (m merge) try(ctx context.Context) (_ *unstructured.Unstructured, removed *fieldpath.Set, _ error) {
 	merged, err := observe.DryRunApply(ctx, m.access, m.change.Type, m.obj, m.change.Live)
 	if err != nil {
-		if cluster.ReasonOf(err) != cluster.Invalid || m.doubtful().Empty() && m.taken.Empty() {
-			return nil, false, err
-		}
-		// The invalid merge can hide that a field is immutable.
-		if replaced, refusal := m.tryReplacement(ctx); refusal == nil || cluster.IsImmutable(refusal) {
-			return replaced, refusal == nil, refusal
-		}
-		return nil, false, err
+		return m.repair(ctx, err)
 	}
 	if missed := m.missed(merged); !missed.Empty() {
-		if replaced, err := m.tryReplacement(ctx); err == nil && !missed.Difference(m.missed(replaced)).Empty() {
-			return replaced, true, nil
+		removed = m.removed()
+		if replaced, err := m.tryReplacement(ctx, removed); err == nil && !missed.Difference(m.missed(replaced)).Empty() {
+			return replaced, removed, nil
 		}
 	}
-	return merged, false, nil
+	return merged, nil, nil
+}
+
+// repair is like [merge.try] after the API server has refused the merge.
+func (m merge) repair(ctx context.Context, refused error) (*unstructured.Unstructured, *fieldpath.Set, error) {
+	if cluster.ReasonOf(refused) != cluster.Invalid {
+		return nil, nil, refused
+	}
+	if !m.doubtful().Empty() || !m.taken.Empty() {
+		removed := m.removed()
+		switch replaced, err := m.tryReplacement(ctx, removed); {
+		case err == nil:
+			return replaced, removed, nil
+		case cluster.IsImmutable(err):
+			// The invalid merge can hide that a field is immutable.
+			return nil, nil, err
+		}
+	}
+	if !cluster.IsImmutable(refused) {
+		if replaced, removed := m.withoutAlternatives(ctx); replaced != nil {
+			return replaced, removed, nil
+		}
+	}
+	return nil, nil, refused
 }
 
 // predict tries the update for a plan.
 func (m merge) predict(ctx context.Context) (Prediction, error) {
-	written, replaces, err := m.try(ctx)
+	written, removed, err := m.try(ctx)
 	if err != nil {
 		return Prediction{}, err
 	}
 	found := Prediction{Written: written, Pods: written, Staying: m.withoutDefaults(ctx, m.remaining(m.dropped, written))}
-	if !replaces && fields.Reaches(m.taken, fieldpath.MakePathOrDie("spec", "template")) && object.ControlsPods(m.change.ID.GroupKind()) {
-		found.Pods, _ = m.tryReplacement(ctx) // After a refusal, the restart is not known.
+	if removed == nil && fields.Reaches(m.taken, fieldpath.MakePathOrDie("spec", "template")) && object.ControlsPods(m.change.ID.GroupKind()) {
+		found.Pods, _ = m.tryReplacement(ctx, m.removed()) // After a refusal, the restart is not known.
 	}
 	return found, nil
 }
@@ -137,22 +154,43 @@ func Merge(
 	if err != nil {
 		return nil, err
 	}
-	if !m.doubtful().Empty() {
-		// The apply repeats other refusals, unless they concern only dry runs.
-		_, replaces, err := m.try(ctx)
-		if replaces {
-			err = m.replace(ctx, taken)
+	written, err := m.write(ctx, taken)
+	if err != nil {
+		return nil, err
+	}
+	return shareAdditions(ctx, s, change, written)
+}
+
+// write sends the apply, after a replacement if it needs one. Most updates need no dry run to find that out.
+func (m merge) write(ctx context.Context, taken *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	apply := func() (*unstructured.Unstructured, error) {
+		return m.access.Cluster.Apply(ctx, m.change.Type, m.obj, cluster.Persist)
+	}
+	var removed *fieldpath.Set
+	var err error
+	if m.doubtful().Empty() {
+		written, refused := apply()
+		if refused == nil {
+			return written, nil
 		}
-		if err != nil && (replaces || cluster.IsImmutable(err)) {
+		if _, removed, err = m.repair(ctx, refused); err != nil {
+			return nil, err
+		}
+	} else if _, removed, err = m.try(ctx); cluster.IsImmutable(err) {
+		// The apply repeats other refusals, unless they concern only dry runs.
+		return nil, err
+	}
+	if removed != nil {
+		if err := m.replace(ctx, taken, removed); err != nil {
 			return nil, err
 		}
 	}
-	return s.Cluster.Apply(ctx, change.Type, obj, cluster.Persist)
+	return apply()
 }
 
 // replace writes the replacement. The object keeps its digest, so that an interrupted update is repeated.
-func (m merge) replace(ctx context.Context, taken *unstructured.Unstructured) error {
-	put, err := m.replacement()
+func (m merge) replace(ctx context.Context, taken *unstructured.Unstructured, removed *fieldpath.Set) error {
+	put, err := m.replacement(removed)
 	if err != nil {
 		return err
 	}

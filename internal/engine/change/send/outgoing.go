@@ -38,7 +38,7 @@ func withLiveFields(ctx context.Context, s *session.Access, by Author, change *d
 	if ExistedBefore(s, by, change) {
 		s.Marks().Adopt(obj)
 	}
-	if change.Live == nil || change.IgnoredFields == nil || change.IgnoredFields.Empty() && len(change.IgnoredParts) == 0 {
+	if change.Live == nil || change.IgnoredFields == nil || change.IgnoredFields.Empty() && len(change.IgnoredParts)+len(change.Additions) == 0 {
 		return obj, nil
 	}
 	keeps, err := keptFields(s, change)
@@ -72,13 +72,17 @@ func keptFields(s *session.Access, change *decide.Change) (*fieldpath.Set, error
 }
 
 // FindIgnored finds the fields of the live object that ignore_fields leaves to others, and those that
-// the cluster has filled in. It stores them in the change. Call it whenever the live object was read.
+// the cluster has filled in or extended. It stores them in the change.
+// Call it whenever the live object was read.
 func FindIgnored(ctx context.Context, s *session.Access, change *decide.Change) (err error) {
-	change.IgnoredFields, change.IgnoredParts, change.Filled = fieldpath.NewSet(), nil, nil
+	change.IgnoredFields, change.IgnoredParts, change.Filled, change.Additions = fieldpath.NewSet(), nil, nil, nil
 	if change.Live == nil {
 		return nil
 	}
 	if change.IgnoredFields, change.Filled, err = observe.Filled(ctx, s, change.Object.Object, change.Live); err != nil {
+		return fmt.Errorf("%s: %w", change.ID, err)
+	}
+	if change.Additions, err = additionsOf(ctx, s, change); err != nil {
 		return fmt.Errorf("%s: %w", change.ID, err)
 	}
 	ignored := slices.Concat(change.Ignored, s.IgnoredMetadata(change.Live))

@@ -4,9 +4,11 @@ import (
 	"context"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -21,17 +23,20 @@ type filledField struct {
 	// pattern is a JSON pointer; see [object.Expand].
 	pattern string
 	// stays reports whether a live value at the path outranks the manifest.
-	stays func(manifest map[string]any, at fieldpath.Path, live any) bool
+	stays func(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool
 }
 
 // filledFields are the fields that the cluster fills in, by kind.
 var filledFields = map[string][]filledField{
-	"MutatingWebhookConfiguration.admissionregistration.k8s.io":   {{"/webhooks/*/clientConfig/caBundle", isPlaceholder}},
-	"ValidatingWebhookConfiguration.admissionregistration.k8s.io": {{"/webhooks/*/clientConfig/caBundle", isPlaceholder}},
-	"CustomResourceDefinition.apiextensions.k8s.io":               {{"/spec/conversion/webhook/clientConfig/caBundle", isPlaceholder}},
-	"APIService.apiregistration.k8s.io":                           {{"/spec/caBundle", isPlaceholder}},
-	"ClusterRole.rbac.authorization.k8s.io":                       {{"/rules", isAggregated}},
-	"PersistentVolume":                                            {{"/spec/claimRef", isUnset}, {"/spec/capacity/storage", isLarger}},
+	"MutatingWebhookConfiguration.admissionregistration.k8s.io": {{"/webhooks/*/clientConfig/caBundle", isPlaceholder}},
+	"ValidatingWebhookConfiguration.admissionregistration.k8s.io": {
+		{"/webhooks/*/clientConfig/caBundle", isPlaceholder},
+		{"/webhooks/*/failurePolicy", isClosedByIstio},
+	},
+	"CustomResourceDefinition.apiextensions.k8s.io": {{"/spec/conversion/webhook/clientConfig/caBundle", isPlaceholder}},
+	"APIService.apiregistration.k8s.io":             {{"/spec/caBundle", isPlaceholder}},
+	"ClusterRole.rbac.authorization.k8s.io":         {{"/rules", isAggregated}},
+	"PersistentVolume":                              {{"/spec/claimRef", isUnset}, {"/spec/capacity/storage", isLarger}},
 	"PersistentVolumeClaim": {
 		{"/spec/volumeName", isPlaceholder},
 		{"/spec/storageClassName", isUnset},
@@ -44,26 +49,38 @@ var filledFields = map[string][]filledField{
 	},
 }
 
-func isUnset(manifest map[string]any, at fieldpath.Path, _ any) bool {
+func isUnset(manifest map[string]any, at fieldpath.Path, _ *unstructured.Unstructured) bool {
 	value, _ := fields.At(manifest, at)
 	return value == nil
 }
 
 // isPlaceholder reports whether a manifest leaves a field blank in a map that it has. "Cg==" is a
 // line break, which generators of manifests write as a CA bundle.
-func isPlaceholder(manifest map[string]any, at fieldpath.Path, live any) bool {
+func isPlaceholder(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool {
 	parent, _ := fields.At(manifest, at[:len(at)-1])
 	value, _ := fields.At(manifest, at)
-	return parent != nil && value != live && (value == nil || value == "" || value == "Cg==")
+	filled, _ := fields.At(live.Object, at)
+	return parent != nil && value != filled && (value == nil || value == "" || value == "Cg==")
 }
 
-func isAggregated(manifest map[string]any, _ fieldpath.Path, _ any) bool {
+func isAggregated(manifest map[string]any, _ fieldpath.Path, _ *unstructured.Unstructured) bool {
 	return manifest["aggregationRule"] != nil
 }
 
-func isLarger(manifest map[string]any, at fieldpath.Path, live any) bool {
+func isLarger(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool {
 	value, _ := fields.At(manifest, at)
-	return object.CompareSizes(live, value) > 0
+	size, _ := fields.At(live.Object, at)
+	return object.CompareSizes(size, value) > 0
+}
+
+// isClosedByIstio reports whether istiod has set a failure policy to Fail, as it does once its webhook works.
+func isClosedByIstio(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool {
+	webhook, _ := fields.At(manifest, at[:len(at)-1])
+	policy, _ := fields.At(live.Object, at)
+	managed, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return entry.Manager != "pilot-discovery"
+	})...)
+	return webhook != nil && policy == "Fail" && err == nil && managed.Has(at)
 }
 
 // Filled returns the fields of a live object that the cluster has filled in, and pointers to those of
@@ -99,8 +116,7 @@ func (p *Projection) filled(
 			return nil, nil, err
 		}
 		found = fields.Filter(found, func(path fieldpath.Path) bool {
-			value, _ := fields.At(live.Object, path)
-			return !ours.Has(path) && field.stays(manifest, path, value)
+			return !ours.Has(path) && field.stays(manifest, path, live)
 		})
 		all = all.Union(found)
 		// An item can have another index in the manifest.

@@ -275,6 +275,11 @@ func (r *Refresher) predict(
 	if err != nil {
 		return nil, err
 	}
+	additions, err := Additions(ctx, r.Access, content, live)
+	if err != nil {
+		return nil, err
+	}
+	fields.PutAdditions(content, additions)
 	content, _ = object.Without(content, filled).(map[string]any)
 	want := &component.Want{ID: item.ID, Type: served, Object: &unstructured.Unstructured{Object: content}, Digest: item.Digest}
 	if served.Namespaced {

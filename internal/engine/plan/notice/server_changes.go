@@ -50,6 +50,10 @@ func updateNotices(ctx context.Context, s *session.Access, change *decide.Change
 	}
 	var notices []Notice
 	changes := withoutSwitch(s, change, comparison.Modified.Leaves())
+	for _, addition := range change.Additions {
+		// Only the entries of the manifest change.
+		changes = changes.Difference(fieldpath.NewSet(addition.Path))
+	}
 	if beyond := changes.Difference(projected.Fields).Difference(fields.Filter(changes, cluster.IsBookkeeping)); !beyond.Empty() {
 		lines := display.ViewOf(s.Marks(), change).FieldDifferences(beyond, change.Live, display.ObjectOf(after))
 		notices = noticeOf(topicChangedBeyondManifest, append([]string{fmt.Sprintf(" %s", change.ID)}, lines...)...)

@@ -32,7 +32,7 @@ func unlike(
 	ctx context.Context, s *session.Access, change *decide.Change, stored *unstructured.Unstructured,
 ) (*fieldpath.Set, *unstructured.Unstructured) {
 	asked := change.Object
-	if change.Live != nil && len(change.Ignored)+len(change.Filled) > 0 {
+	if change.Live != nil && len(change.Ignored)+len(change.Filled)+len(change.Additions) > 0 {
 		asked = &unstructured.Unstructured{Object: change.WithoutIgnored(asked.Object)}
 	}
 	differing := fieldpath.NewSet()

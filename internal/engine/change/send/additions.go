@@ -1,0 +1,93 @@
+package send
+
+import (
+	"context"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// additionsOf returns what controllers have added to the live object of a change. That needs the manifest
+// that was last applied. Without it, an entry that has left the manifest would pass for an addition.
+func additionsOf(ctx context.Context, s *session.Access, change *decide.Change) ([]fields.Addition, error) {
+	item := change.Recorded
+	if item == nil || item.Planned == "" || change.IsPatch() || !observe.MayHaveAdditions(s, change.Live) {
+		return nil, nil
+	}
+	if digest := s.Marks().DigestOf(change.Live); digest != "" && digest != item.Digest {
+		return nil, nil // A run was killed before it could record its write.
+	}
+	planned, err := object.DecodeCanonical(item.Planned)
+	if err != nil {
+		return nil, err
+	}
+	return observe.Additions(ctx, s, fields.Fill(planned, change.Live.Object, item.Ignored), change.Live)
+}
+
+// shareAdditions enters the controllers again as managers of the values that they have extended. A write
+// that changes such a value takes it from them, so that the next update would drop their entries.
+func shareAdditions(
+	ctx context.Context, s *session.Access, change *decide.Change, written *unstructured.Unstructured,
+) (*unstructured.Unstructured, error) {
+	for attempt := 1; len(change.Additions) > 0; attempt++ {
+		entries, changed, err := withControllers(s, change, written)
+		if err != nil || !changed {
+			return written, err
+		}
+		shared, err := s.Cluster.SetManagers(ctx, change.Type, written, entries)
+		if cluster.ReasonOf(err) != cluster.Conflict || attempt == cluster.ConflictAttempts {
+			return shared, err
+		}
+		current, unread := s.Cluster.Get(ctx, change.Type, written.GetNamespace(), written.GetName())
+		if unread != nil || current.GetUID() != written.GetUID() {
+			return nil, err
+		}
+		written = current
+	}
+	return written, nil
+}
+
+// withControllers returns the managers of a written object for [shareAdditions], and whether they differ.
+func withControllers(
+	s *session.Access, change *decide.Change, written *unstructured.Unstructured,
+) (entries []metav1.ManagedFieldsEntry, changed bool, _ error) {
+	entries = written.GetManagedFields()
+	ours, err := observe.OwnFields(s, written)
+	if err != nil {
+		return nil, false, err
+	}
+	extended := fieldpath.NewSet()
+	for _, addition := range change.Additions {
+		extended.Insert(addition.Path)
+	}
+	for _, former := range change.Live.GetManagedFields() {
+		had, err := cluster.FieldsOf(former)
+		if err != nil {
+			return nil, false, err
+		}
+		if had = had.Intersection(extended).Intersection(ours); had.Empty() || !observe.IsController(s, former) {
+			continue
+		}
+		i := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool { return cluster.IsSameManager(entry, former) })
+		if i < 0 {
+			i, entries = len(entries), append(entries, cluster.WithFields(former, fieldpath.NewSet()))
+		}
+		has, err := cluster.FieldsOf(entries[i])
+		if err != nil {
+			return nil, false, err
+		}
+		if !had.Difference(has).Empty() {
+			entries[i], changed = cluster.WithFields(entries[i], has.Union(had)), true
+		}
+	}
+	return entries, changed, nil
+}

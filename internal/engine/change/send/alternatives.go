@@ -1,0 +1,77 @@
+package send
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+)
+
+// When a manifest chooses another alternative, defaults and injected fields of the former one stay, and the
+// API server refuses the merge. No schema says which fields exclude each other. So dry runs find out.
+
+// suspects returns the fields that may belong to a former alternative. These are the maps that the manifest
+// has dropped, and the defaults and CA bundles beside a field that it changes.
+func (l leftovers) suspects() *fieldpath.Set {
+	found, changed := fieldpath.NewSet(), fieldpath.NewSet()
+	for path := range l.dropped.Union(l.taken).All() {
+		top := outermost(path, func(outer fieldpath.Path) bool { return !fields.Reaches(l.asked, outer) })
+		if changed.Insert(top); len(top) < len(path) && len(top) > 1 {
+			found.Insert(top)
+		}
+	}
+	for path := range l.asked.All() {
+		is, _ := fields.At(l.manifest, path)
+		if was, _ := fields.At(l.live, path); !equality.Semantic.DeepEqual(was, is) {
+			changed.Insert(outermost(path, func(outer fieldpath.Path) bool { _, exists := fields.At(l.live, outer); return !exists }))
+		}
+	}
+	for path := range changed.All() {
+		parent, _ := fields.At(l.live, path[:len(path)-1])
+		siblings, _ := parent.(map[string]any)
+		for name := range siblings {
+			if other := fields.Sibling(path, name); !fields.Reaches(l.asked, other) && (name == "caBundle" || !fields.Reaches(l.held, other)) {
+				found.Insert(other)
+			}
+		}
+	}
+	return fields.Filter(found, func(path fieldpath.Path) bool { return !cluster.IsBookkeeping(path) })
+}
+
+// outermost returns the shortest beginning of a path that meets a condition, or else the whole path.
+func outermost(path fieldpath.Path, condition func(fieldpath.Path) bool) fieldpath.Path {
+	end := 1
+	for end < len(path) && !condition(path[:end]) {
+		end++
+	}
+	return path[:end].Copy()
+}
+
+// withoutAlternatives looks for a valid replacement that also lacks some suspects. It keeps each suspect
+// that the API server accepts. It returns the result and all that is removed; nil if it finds none.
+func (m merge) withoutAlternatives(ctx context.Context) (*unstructured.Unstructured, *fieldpath.Set) {
+	known := m.removed()
+	suspects := m.suspects().Difference(known)
+	if suspects.Empty() {
+		return nil, nil
+	}
+	removed := known.Union(suspects)
+	result, err := m.tryReplacement(ctx, removed)
+	if err != nil {
+		return nil, nil
+	}
+	for path := range suspects.All() {
+		fewer := removed.Difference(fieldpath.NewSet(path.Copy()))
+		switch other, err := m.tryReplacement(ctx, fewer); {
+		case err == nil:
+			result, removed = other, fewer
+		case cluster.ReasonOf(err) != cluster.Invalid && !cluster.IsImmutable(err):
+			return nil, nil // Nothing proves that the field has to go.
+		}
+	}
+	return result, removed
+}

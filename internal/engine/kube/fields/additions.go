@@ -1,0 +1,121 @@
+package fields
+
+import (
+	"maps"
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+)
+
+// Additions returns the entries that a live list or map has besides those of an applied one; nil if it
+// has none. ok is false if an applied entry is missing or has changed.
+func Additions(applied, live any) (added any, ok bool) { return additions(applied, live, false) }
+
+// additions does the work of [Additions]. Unless a list is unordered, an entry before an applied one is a
+// change, because it can take precedence.
+func additions(applied, live any, unordered bool) (any, bool) {
+	switch has := live.(type) {
+	case map[string]any:
+		asked, isMap := applied.(map[string]any)
+		if !isMap {
+			return nil, false
+		}
+		return addedKeys(asked, has)
+	case []any:
+		asked, isList := applied.([]any)
+		rest := slices.Clone(has)
+		for _, entry := range asked {
+			i := slices.IndexFunc(rest, func(other any) bool { return covers(other, entry) })
+			if i < 0 || i > 0 && !unordered {
+				return nil, false
+			}
+			rest = slices.Delete(rest, i, i+1)
+		}
+		if len(rest) == 0 {
+			return nil, isList
+		}
+		return rest, isList
+	}
+	return nil, covers(live, applied)
+}
+
+func addedKeys(applied, live map[string]any) (any, bool) {
+	added := maps.Clone(live)
+	for key, value := range applied {
+		if value == nil {
+			continue
+		}
+		more, ok := additions(value, live[key], key == "matchExpressions")
+		if !ok {
+			return nil, false
+		}
+		if added[key] = more; more == nil {
+			delete(added, key)
+		}
+	}
+	if len(added) == 0 {
+		return nil, true
+	}
+	return added, true
+}
+
+// covers reports whether a live value is an applied one, apart from defaults in its maps. The API server
+// omits empty values.
+func covers(live, applied any) bool {
+	switch asked := applied.(type) {
+	case nil:
+		return true
+	case map[string]any:
+		has, _ := live.(map[string]any)
+		for key, value := range asked {
+			if !covers(has[key], value) {
+				return false
+			}
+		}
+		return true
+	case []any:
+		has, _ := live.([]any)
+		return slices.EqualFunc(has, asked, covers)
+	}
+	return live == applied || live == nil && applied == ""
+}
+
+// Extend returns a list or map of a manifest with the result of [Additions]. The manifest wins where both
+// have a key, and entries that it has are not repeated.
+func Extend(asked, added any) any {
+	if asked == nil {
+		return added
+	}
+	switch more := added.(type) {
+	case map[string]any:
+		if own, ok := asked.(map[string]any); ok {
+			all := maps.Clone(own)
+			for key, value := range more {
+				all[key] = Extend(own[key], value)
+			}
+			return all
+		}
+	case []any:
+		if own, ok := asked.([]any); ok {
+			return slices.Concat(own, slices.DeleteFunc(slices.Clone(more), func(entry any) bool {
+				return slices.ContainsFunc(own, func(other any) bool { return covers(entry, other) })
+			}))
+		}
+	}
+	return asked
+}
+
+// Addition is what controllers have added to a list or map that the API server only replaces as a whole.
+type Addition struct {
+	Path fieldpath.Path
+	// Entries is the result of [Additions].
+	Entries any
+}
+
+// PutAdditions extends the lists and maps of a manifest, in place.
+func PutAdditions(content map[string]any, all []Addition) {
+	for _, addition := range all {
+		asked, _ := At(content, addition.Path)
+		Put(content, addition.Path, Extend(asked, addition.Entries))
+	}
+}

@@ -48,6 +48,12 @@ type Remover struct {
 func (r Remover) Run(ctx context.Context, removals []*record.Removal, deadline time.Time, gone func(*record.Removal)) error {
 	r.deadline, r.gone = deadline, gone
 	r.Guard.Expect(removals)
+	if len(removals) == 0 {
+		return nil
+	}
+	if err := r.awaitLingering(ctx, func() (lingering, error) { return r.Guard.UnderWay().Leaving(ctx) }); err != nil {
+		return err
+	}
 	stages := Stages(removals)
 	for i, stage := range stages {
 		if r.Announce != nil {
@@ -56,8 +62,35 @@ func (r Remover) Run(ctx context.Context, removals []*record.Removal, deadline t
 			}
 		}
 		r.Sink.Emit(ctx, progress.Deleting(keysOf(stage)))
-		if err := r.stage(ctx, stage, i+1 < len(stages)); err != nil {
+		if err := r.stageWithFamily(ctx, stage, i+1 < len(stages)); err != nil {
 			return err
+		}
+	}
+	return nil
+}
+
+// stageWithFamily is like [Remover.stage], and also waits for the objects that custom resources owned. The
+// stage stays in the record until then, so that the next run waits again.
+func (r Remover) stageWithFamily(ctx context.Context, stage []*record.Removal, more bool) error {
+	f := r.readFamily(ctx, stage)
+	if !f.hasHeirs() {
+		return r.stage(ctx, stage, more, f.gone)
+	}
+	gone := r.gone
+	r.gone = func(removal *record.Removal) {
+		if !f.heads[removal.Item.ID] {
+			gone(removal)
+		}
+	}
+	if err := r.stage(ctx, stage, more, f.gone); err != nil {
+		return err
+	}
+	if err := r.awaitFamily(ctx, f); err != nil {
+		return err
+	}
+	for _, removal := range stage {
+		if f.heads[removal.Item.ID] {
+			gone(removal)
 		}
 	}
 	return nil
@@ -65,7 +98,8 @@ func (r Remover) Run(ctx context.Context, removals []*record.Removal, deadline t
 
 // stage deletes the objects of one stage and waits until they no longer exist. If more stages
 // follow, it also waits for the end of their pods, which may need the objects of later stages.
-func (r *Remover) stage(ctx context.Context, stage []*record.Removal, more bool) error {
+// It adds the objects that it deletes to deleted.
+func (r *Remover) stage(ctx context.Context, stage []*record.Removal, more bool, deleted map[types.UID]bool) error {
 	items := make([]record.Item, len(stage))
 	for i, removal := range stage {
 		items[i] = removal.Item
@@ -101,7 +135,7 @@ func (r *Remover) stage(ctx context.Context, stage []*record.Removal, more bool)
 			mu.Lock()
 			defer mu.Unlock()
 			if leaving != nil {
-				waiting[removal.Item.ID] = leaving
+				waiting[removal.Item.ID], deleted[leaving.uid] = leaving, true
 			}
 			return err
 		})

@@ -18,16 +18,19 @@ import (
 func (r *Remover) terminating(ctx context.Context, waiting map[object.ID]*terminatingObject) error {
 	ctx, cancel := context.WithTimeout(ctx, diagnosis.ExplainTime)
 	defer cancel()
-	// The whole operation may have run out of time before the stage has.
-	waited := min(r.Timeout, r.Access.Now().Sub(r.deadline.Add(-r.Timeout)).Round(time.Second))
 	var problems []error
 	for _, id := range slices.SortedFunc(maps.Keys(waiting), object.ID.Compare) {
 		last := waiting[id].last
 		text := strings.Join(append([]string{diagnosis.WhyTerminating(id, last)}, diagnosis.TerminatingInside(ctx, r.Access, id, last)...), "\n")
 		problems = append(problems, &fault.ObjectError{
-			ID: id, Title: fmt.Sprintf("Object is still terminating after %s", fault.ShortDuration(waited)), Err: errors.New(text),
+			ID: id, Title: fmt.Sprintf("Object is still terminating after %s", fault.ShortDuration(r.waited())), Err: errors.New(text),
 			Advice: "Correct the cause, for example remove the finalizer. Then run the same command again to continue.",
 		})
 	}
 	return errors.Join(problems...)
+}
+
+// waited returns how long the deletion has taken. The whole operation may have run out of time before it has.
+func (r *Remover) waited() time.Duration {
+	return min(r.Timeout, r.Access.Now().Sub(r.deadline.Add(-r.Timeout)).Round(time.Second))
 }

@@ -106,7 +106,7 @@ func (g Safeguard) foreignOf(ctx context.Context, served object.Type) ([]string,
 	}
 	var foreign []string
 	for _, instance := range list {
-		if g.foreign(instance, served) {
+		if g.foreign(instance, served) && !g.isLeaving(instance, served) {
 			foreign = append(foreign, strings.TrimPrefix(instance.GetNamespace()+"/"+instance.GetName(), "/"))
 		}
 	}

@@ -9,7 +9,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -175,24 +174,17 @@ const keepAdvice = "To keep the namespace or type with its objects, annotate it 
 // CheckAll is [Safeguard.Check] for the deletion of a whole component, which also deletes the
 // instances of its additional managed types.
 func (g Safeguard) CheckAll(ctx context.Context, removals []*record.Removal) error {
+	types, err := g.managedTypes(ctx)
+	if err != nil {
+		return err
+	}
 	var findings []string
-	if len(g.types) > 0 && !g.off {
-		types, err := g.typesIn(ctx, func(gv schema.GroupVersion) bool {
-			return slices.ContainsFunc(g.types, func(pattern component.TypePattern) bool { return pattern.MatchesGroup(gv.Group) })
-		})
+	for _, served := range types {
+		foreign, err := g.foreignOf(ctx, served)
 		if err != nil {
-			return g.unchecked("the additional managed types have other instances", err)
+			return err
 		}
-		for _, served := range types {
-			if !component.MatchesAny(g.types, served.GVK.GroupKind()) {
-				continue
-			}
-			foreign, err := g.foreignOf(ctx, served)
-			if err != nil {
-				return err
-			}
-			findings = append(findings, inUseLine(object.ShortKind(served.GVK.GroupKind()), instances, foreign)...)
-		}
+		findings = append(findings, inUseLine(object.ShortKind(served.GVK.GroupKind()), instances, foreign)...)
 	}
 	return errors.Join(g.refusal(findings), g.Check(ctx, removals))
 }

@@ -1,0 +1,38 @@
+package prune
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+func TestTheFamilyRemembersChainsOfOwners(t *testing.T) {
+	owned := func(name string, owners ...types.UID) (item metav1.PartialObjectMetadata) {
+		item.Name, item.UID = name, types.UID(name)
+		for _, owner := range owners {
+			item.OwnerReferences = append(item.OwnerReferences, metav1.OwnerReference{UID: owner})
+		}
+		return item
+	}
+	f := &family{members: map[scope][]metav1.PartialObjectMetadata{}, gone: map[types.UID]bool{"pool": true}}
+	step := func(want []string, items ...metav1.PartialObjectMetadata) {
+		t.Helper()
+		f.enter(scope{}, items)
+		var got []string
+		left := f.leaving()
+		for _, name := range []string{"set", "machine", "shared", "released", "child", "stranger"} {
+			if _, leaves := left[scope{}.idOf(owned(name))]; leaves {
+				got = append(got, name)
+			}
+		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Error(diff)
+		}
+	}
+	step([]string{"set", "machine", "released", "child"}, owned("machine", "set"), owned("set", "pool"), owned("shared", "pool", "other"),
+		owned("released", "pool"), owned("child", "released"), owned("stranger", "other"))
+	step([]string{"machine"}, owned("machine", "set"), owned("released"), owned("child", "released"), owned("stranger", "shared"))
+	step(nil)
+}

@@ -1,0 +1,59 @@
+package engine_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+)
+
+// createGadget creates a gadget of somebody else, with finalizers and owners in YAML.
+func (r *rig) createGadget(name, finalizers string, owners ...string) {
+	r.Helper()
+	for i, owner := range owners {
+		owners[i] = fmt.Sprintf("{apiVersion: GROUP/v1, kind: Gadget, name: %s, uid: %s}", owner, r.mustLive("Gadget.GROUP/"+owner).GetUID())
+	}
+	r.create(fmt.Sprintf("{apiVersion: GROUP/v1, kind: Gadget, metadata: {name: %s, finalizers: [%s], ownerReferences: [%s]}}",
+		name, finalizers, strings.Join(owners, ", ")))
+}
+
+func TestADeletionWaitsForWhatACustomResourceOwned(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.create(gadgetType)
+	r.createGadget("other", "")
+	s := r.story("c", "{apiVersion: GROUP/v1, kind: Gadget, metadata: {name: pool}}")
+	s.mustApply()
+	r.createGadget("machine", "example.com/shutdown", "pool")
+	r.createGadget("shared", "", "pool", "other")
+
+	s.component.ReadyTimeout = time.Second
+	for range 2 {
+		err := s.destroy()
+		r.wantError(err, "still terminating", "deletion of Gadget.GROUP/NAMESPACE/machine (example.com/shutdown).")
+		// The garbage collector learns of new types only from time to time.
+		r.remove("Gadget.GROUP/machine")
+	}
+	r.editAs("operator", "Gadget.GROUP/machine", `{"metadata": {"finalizers": null}}`)
+	s.component.ReadyTimeout = patience
+	s.mustDestroy()
+	r.mustLive("Gadget.GROUP/shared")
+}
+
+func TestADeletionWaitsForTerminatingInstancesOfManagedTypes(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.create(gadgetType)
+	r.createGadget("machine", "example.com/shutdown")
+	s := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: operator}}")
+	s.component.AdditionalManagedTypes = []string{r.place("*.GROUP")}
+	s.mustApply()
+	r.remove("Gadget.GROUP/machine")
+
+	s.component.ReadyTimeout = time.Second
+	r.wantError(s.destroy(), "still terminating", "Gadget.GROUP/NAMESPACE/machine (example.com/shutdown)")
+	r.mustLive("ConfigMap/operator")
+	r.editAs("operator", "Gadget.GROUP/machine", `{"metadata": {"finalizers": null}}`)
+	s.component.ReadyTimeout = patience
+	s.mustDestroy()
+}

@@ -34,15 +34,7 @@ var causes = map[string][]string{
 
 func TestErrorsNameWhyPodsFail(t *testing.T) {
 	w := newWorkspace(t, "pods")
-	details := map[string]string{}
-	for line := range strings.Lines(w.terraform(1, "apply", "-auto-approve", "-json", "-parallelism=20")) {
-		var message struct {
-			Diagnostic struct{ Severity, Address, Detail string }
-		}
-		if json.Unmarshal([]byte(line), &message) == nil && message.Diagnostic.Severity == "error" {
-			details[message.Diagnostic.Address] += message.Diagnostic.Detail
-		}
-	}
+	details := errorsByAddress(w.terraform(1, "apply", "-auto-approve", "-json", "-parallelism=20"))
 	for _, name := range slices.Sorted(maps.Keys(causes)) {
 		t.Run(name, func(t *testing.T) {
 			detail := details[`component.failure["`+name+`"]`]
@@ -54,6 +46,20 @@ func TestErrorsNameWhyPodsFail(t *testing.T) {
 		}
 	}
 	w.terraform(0, "destroy", "-auto-approve", "-parallelism=20")
+}
+
+// errorsByAddress returns the details of the errors in the JSON output of a command.
+func errorsByAddress(output string) map[string]string {
+	details := map[string]string{}
+	for line := range strings.Lines(output) {
+		var message struct {
+			Diagnostic struct{ Severity, Address, Detail string }
+		}
+		if json.Unmarshal([]byte(line), &message) == nil && message.Diagnostic.Severity == "error" {
+			details[message.Diagnostic.Address] += message.Diagnostic.Detail
+		}
+	}
+	return details
 }
 
 // recordPod stores what the kubelet reports about the pod of a failure, if that still exists.

@@ -16,7 +16,8 @@ resource "component" "shop" {
     }
   }
 
-  ready_timeout = "5m"
+  ready_timeout       = "5m"
+  pod_failure_timeout = "2m"
 }
 
 # A kustomization. The source is the whole directory, and path names the overlay.

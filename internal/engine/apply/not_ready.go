@@ -23,7 +23,7 @@ import (
 // deletion adds its advice.
 func (r *rollout) notReady(ctx context.Context, wave progress.Wave, unready []*wait.Target) *fault.NotReadyError {
 	lines := slices.Concat(progressLines(wave, len(unready), r.unapplied), []string{""}, wait.Explain(ctx, r.access, unready),
-		r.deleteFailed(ctx, unready), r.failedJobs(unready))
+		r.deleteFailed(ctx, unready), r.failedJobs(unready), r.waiter.Sooner(ctx, unready))
 	return &fault.NotReadyError{
 		Component: r.component.String(), Waited: r.budget.Elapsed(), Failed: slices.ContainsFunc(unready, (*wait.Target).HasFailed), Lines: lines,
 	}

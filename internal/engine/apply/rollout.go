@@ -46,7 +46,9 @@ func newRollout(w *write.Writer, l *ledger.Ledger) *rollout {
 	id, owner := w.Component.Identity(), w.Author.Owner
 	return &rollout{
 		access: w.Access, component: w.Component, ledger: l, budget: w.Budget, sink: w.Sink, writer: w,
-		waiter: &wait.Waiter{Access: w.Access, Component: id, Owner: owner, Budget: w.Budget, Sink: w.Sink},
+		waiter: &wait.Waiter{
+			Access: w.Access, Component: id, Owner: owner, Budget: w.Budget, Sink: w.Sink, PodFailureTimeout: w.Component.PodFailureTimeout,
+		},
 		remover: prune.Remover{
 			Access: w.Access, Sink: w.Sink, Owner: owner, Guard: w.Guard, Timeout: w.Component.ReadyTimeout, Spared: &prune.Spared{},
 		},

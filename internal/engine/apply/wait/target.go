@@ -38,6 +38,7 @@ type Target struct {
 	lastPods []string
 	// replacement concerns only StatefulSets.
 	replacement replacement
+	failures    podFailures
 }
 
 // Target returns the target for an object that was just applied. live is nil if an object of somebody

@@ -29,6 +29,8 @@ type Waiter struct {
 	Owner     component.Owner
 	Budget    *retry.Budget
 	Sink      progress.Sink
+	// PodFailureTimeout is that of the component.
+	PodFailureTimeout time.Duration
 }
 
 // Options adjust one wait.
@@ -107,8 +109,8 @@ func (w *Waiter) follow(
 		case <-report.C:
 			w.Sink.Emit(ctx, progress.Unready(options.Wave, statuses(pending)))
 		case <-look.C:
-			for _, t := range pending {
-				w.replaceStuck(ctx, t)
+			if err := w.lookAtPods(ctx, pending, options); err != nil {
+				return err
 			}
 		case <-due:
 			timedOut = true
@@ -120,6 +122,19 @@ func (w *Waiter) follow(
 			if err := w.handle(ctx, e, pending, options); err != nil {
 				return err
 			}
+		}
+	}
+	return nil
+}
+
+// lookAtPods deals with the pods that keep targets from becoming ready.
+func (w *Waiter) lookAtPods(ctx context.Context, pending map[object.ID]*Target, options Options) error {
+	for _, t := range pending {
+		if w.replaceStuck(ctx, t); options.Patient {
+			continue
+		}
+		if w.failHopeless(ctx, t); t.HasFailed() {
+			return ErrNotReady
 		}
 	}
 	return nil

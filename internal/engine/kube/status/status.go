@@ -135,9 +135,6 @@ func ofOneRun(pod *unstructured.Unstructured) Result {
 		reason, _, _ := unstructured.NestedString(pod.Object, "status", "message")
 		return Result{Failed, strings.TrimSpace("the Pod failed " + reason)}
 	}
-	if computed := ofKstatus(pod); computed.State == Failed {
-		return computed
-	}
 	return Result{InProgress, "the Pod has not completed yet"}
 }
 

@@ -54,9 +54,9 @@ func HasFormerPods(workload *unstructured.Unstructured) bool {
 func mayRecover(obj *unstructured.Unstructured) bool {
 	switch obj.GroupVersionKind().GroupKind() {
 	case podKind:
-		// A node may be added, or get free capacity.
+		// A node may be added, or get free capacity. A container that has crashed is started again.
 		phase, _, _ := unstructured.NestedString(obj.Object, "status", "phase")
-		return phase == "Pending"
+		return phase == "Pending" || phase == "Running"
 	case deploymentKind:
 		return !failedSinceWritten(obj)
 	}

@@ -17,7 +17,7 @@ import (
 
 // The provider explains a failed wait only afterwards. It then reads the pods and events of the
 // namespace, and once each kind that owns any of them. So it can explain objects of any kind, and
-// reads nothing while everything works. The exceptions are in job_logs.go and replace.go of package wait.
+// reads nothing while everything works. The exceptions are in package wait.
 
 // Unready is an object that is not ready.
 type Unready struct {

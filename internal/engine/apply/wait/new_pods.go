@@ -1,0 +1,73 @@
+package wait
+
+import (
+	"context"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// newPods returns the pods of the latest revision of a workload of the component. It returns none if it
+// cannot tell, because the pods of a former revision may be failing for the reason that the apply corrects.
+func newPods(ctx context.Context, s *session.Access, t *Target) []*corev1.Pod {
+	live := t.last
+	if live == nil || t.isOthers() {
+		return nil
+	}
+	if pod := new(corev1.Pod); t.Change.ID.GroupKind() == object.PodKind {
+		// After a change of its image, the status of a pod still describes the former one for a while.
+		if runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, pod) != nil || t.Change.Action == decide.Update {
+			return nil
+		}
+		return []*corev1.Pod{pod}
+	}
+	owner, selector := latestRevision(ctx, s, live)
+	if owner == nil {
+		return nil
+	}
+	pods, _ := diagnosis.ListPods(ctx, s, live.GetNamespace(), selector) // The explanation reports missing permissions.
+	return slices.DeleteFunc(pods, func(pod *corev1.Pod) bool { return !metav1.IsControlledBy(pod, owner) })
+}
+
+// latestRevision returns the controller of a workload's newest pods, and their selector. The controller is
+// nil if there are no such pods yet.
+func latestRevision(ctx context.Context, s *session.Access, live *unstructured.Unstructured) (metav1.Object, string) {
+	kind, selector := live.GroupVersionKind().GroupKind(), diagnosis.SelectorOf(live)
+	observed, _, _ := unstructured.NestedInt64(live.Object, "status", "observedGeneration")
+	switch {
+	case kind == object.JobKind:
+		return live, selector
+	case kind.Group != appsv1.GroupName || observed < live.GetGeneration():
+		return nil, ""
+	case kind == object.StatefulSetKind:
+		revision, _, _ := unstructured.NestedString(live.Object, "status", "updateRevision")
+		return live, selector + "," + appsv1.StatefulSetRevisionLabel + "=" + revision
+	case kind == object.DaemonSetKind:
+		return live, selector + ",pod-template-generation=" + live.GetAnnotations()[appsv1.DeprecatedTemplateGeneration]
+	}
+	// With the strategy Recreate, a Deployment names its former revision until the pods of that are gone.
+	if updated, _, _ := unstructured.NestedInt64(live.Object, "status", "updatedReplicas"); updated == 0 {
+		return nil, ""
+	}
+	const revision = "deployment.kubernetes.io/revision"
+	sets, _ := s.Own().ListMetadata(ctx, replicaSetType, live.GetNamespace(), selector)
+	for i := range sets {
+		if metav1.IsControlledBy(&sets[i], live) && sets[i].Annotations[revision] == live.GetAnnotations()[revision] {
+			return &sets[i], selector
+		}
+	}
+	return nil, ""
+}
+
+var replicaSetType = object.Type{
+	GVK: appsv1.SchemeGroupVersion.WithKind("ReplicaSet"), Resource: appsv1.SchemeGroupVersion.WithResource("replicasets"), Namespaced: true,
+}

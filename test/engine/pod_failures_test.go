@@ -1,0 +1,44 @@
+package engine_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+)
+
+// troubledWorkload returns a workload whose pods have some annotations.
+func troubledWorkload(kind, annotations string) string {
+	return fmt.Sprintf(`{apiVersion: apps/v1, kind: %s, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
+  template: {metadata: {labels: {app: web}, annotations: {%s}}, spec: {containers: [{name: main, image: app}]}}}}`, kind, annotations)
+}
+
+func TestAHopelessRolloutFailsEarly(t *testing.T) {
+	t.Parallel()
+	for _, kind := range []string{"Deployment", "StatefulSet", "DaemonSet"} {
+		t.Run(kind, func(t *testing.T) {
+			t.Parallel()
+			r := newRig(t)
+			s := r.story("c", troubledWorkload(kind, "cluster.test/fail: image-pull"))
+			s.component.ReadyTimeout, s.component.PodFailureTimeout = time.Hour, time.Millisecond
+			_, err := s.applySoon()
+			r.wantError(err, "Failed: container main of pod web-", "has lacked its image", "pod_failure_timeout", "ImagePull")
+
+			// The pods of the former revision do not count against its correction.
+			s.write(troubledWorkload(kind, "cluster.test/ready-after: 6s"))
+			s.component.ReadyTimeout = patience
+			s.mustApply()
+		})
+	}
+}
+
+func TestAPodWithoutANodeIsNotHopeless(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", troubledWorkload("Deployment", "cluster.test/fail: unschedulable"))
+	s.component.ReadyTimeout, s.component.PodFailureTimeout = 6*time.Second, time.Millisecond
+	_, err := s.apply()
+	if r.wantError(err, "is not ready after"); strings.Contains(full(err), "pod_failure_timeout") {
+		t.Errorf("the error blames the pod: %v", err)
+	}
+}

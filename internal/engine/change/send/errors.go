@@ -48,7 +48,7 @@ func Rejection(s *session.Access, change *decide.Change, err error) error {
 func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerError) error {
 	rejected := &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "The API server rejected an object", Err: err}
 	policy := func(value string) string {
-		return fmt.Sprintf("%s/update-policy: %s", s.Options.AnnotationPrefix, value)
+		return fmt.Sprintf("%s/update-policy: %s.", s.Options.AnnotationPrefix, value) + patchAdvice(s, change, value)
 	}
 	switch {
 	case cluster.IsImmutable(err) && change.IsPatch():
@@ -65,13 +65,13 @@ func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerEr
 			"Adopt the object with its current value first, or delete it."
 	case cluster.IsImmutable(err):
 		rejected.Advice = "The change affects an immutable field. To recreate the object for such changes, annotate it with " +
-			policy("recreate-if-immutable") + "."
+			policy("recreate-if-immutable")
 	case strings.Contains(err.Text, "duplicate entries for key"):
 		rejected.Advice = "Server-side apply requires list items with unique keys. Remove the duplicates. " +
-			"To write the object without server-side apply, annotate it with " + policy("replace") + "."
+			"To write the object without server-side apply, annotate it with " + policy("replace")
 	case change.Live != nil && change.Policies.Update == component.UpdateSSAMerge:
 		rejected.Advice = "The update policy SsaMerge keeps fields set by other tools, which may be the cause. " +
-			"To reset them, annotate the object with " + policy("ssa-override") + "."
+			"To reset them, annotate the object with " + policy("ssa-override")
 	}
 	return rejected
 }

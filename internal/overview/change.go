@@ -40,7 +40,9 @@ type Hook struct{ Event, Key string }
 
 // Keys returns the sorted keys of the objects that are new, differ, are unknown, or leave the component.
 func (c Change) Keys() []string {
-	keys := slices.DeleteFunc(slices.Collect(maps.Keys(c.After)), func(key string) bool { return c.Before[key] == c.After[key] && !c.Unknown[key] })
+	keys := slices.DeleteFunc(slices.Collect(maps.Keys(c.After)), func(key string) bool {
+		return c.Before[key] == c.After[key] && !c.Unknown[key]
+	})
 	keys = slices.Concat(keys, c.Deleted, c.Staying)
 	slices.Sort(keys)
 	return slices.Compact(keys)

@@ -58,5 +58,6 @@ func (l *Labels) Line() string {
 	if l.objects == 0 {
 		return ""
 	}
-	return "Version labels of " + counted(l.objects, "object") + ": " + strings.Join(slices.Compact(slices.Sorted(slices.Values(l.changes))), ", ")
+	changes := slices.Compact(slices.Sorted(slices.Values(l.changes)))
+	return "Version labels of " + counted(l.objects, "object") + ": " + strings.Join(changes, ", ")
 }

@@ -85,7 +85,8 @@ func compareRoles(before, after any) (gained, lost []grant) {
 // grants joins the resources of a group that have the same verbs. The most powerful ones come first.
 func (s permissionSet) grants() []grant {
 	sorted := slices.SortedFunc(maps.Keys(s), func(a, b permission) int {
-		return cmp.Or(cmp.Compare(a.group, b.group), cmp.Compare(a.resource, b.resource), cmp.Compare(a.name, b.name), cmp.Compare(a.verb, b.verb))
+		return cmp.Or(cmp.Compare(a.group, b.group), cmp.Compare(a.resource, b.resource),
+			cmp.Compare(a.name, b.name), cmp.Compare(a.verb, b.verb))
 	})
 	var verbs, resources groups[permission]
 	for _, p := range sorted {

@@ -53,7 +53,7 @@ var stages = map[string]string{
 	"live/diagnosis":     "kube/object kube/status fault kube/cluster kube/crd run/session",
 	"live/record":        "kube/loss kube/patch kube/object fault kube/cluster component run/session run/progress",
 	"manifest/blueprint": "run/hint kube/object fault kube/cluster manifest/source component run/session live/record",
-	"change/decide":      "kube/loss kube/object component live/record",
+	"change/decide":      "kube/fields kube/loss kube/object component live/record",
 	"change/display":     "kube/object kube/fields fault component live/record change/decide",
 	"plan/diagram":       "kube/object component",
 	"change/dependency":  "fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",

@@ -211,7 +211,8 @@ func (r *Remover) remove(
 		return nil, r.Access.ConnectionError(err)
 	default:
 		refusal := &fault.ServerError{Text: r.Access.ServerText(id, err), Cause: err}
-		return nil, &fault.ObjectError{ID: id, Title: "Object cannot be deleted", Err: refusal}
+		return nil, &fault.ObjectError{ID: id, Title: "Object cannot be deleted", Err: refusal,
+			Advice: fault.UndeletableAdvice(id, r.Access.Options.AnnotationPrefix)}
 	}
 }
 

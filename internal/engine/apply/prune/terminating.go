@@ -24,7 +24,7 @@ func (r *Remover) terminating(ctx context.Context, waiting map[object.ID]*termin
 		text := strings.Join(append([]string{diagnosis.WhyTerminating(id, last)}, diagnosis.TerminatingInside(ctx, r.Access, id, last)...), "\n")
 		problems = append(problems, &fault.ObjectError{
 			ID: id, Title: fmt.Sprintf("Object is still terminating after %s", fault.ShortDuration(r.waited())), Err: errors.New(text),
-			Advice: "Correct the cause, for example remove the finalizer. Then run the same command again to continue.",
+			Advice: fault.TerminatingAdvice(id),
 		})
 	}
 	return errors.Join(problems...)

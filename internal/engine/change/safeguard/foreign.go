@@ -135,7 +135,7 @@ func (g Safeguard) unknown(question string, cause error, advice string) error {
 		question, cause, g.outcome(), advice, skipAdvice)
 }
 
-const skipAdvice = "To delete without this check, set skip_safeguards = true."
+const skipAdvice = "To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting."
 
 // foreignContent lists the foreign objects in a Namespace. Objects that Kubernetes or the platform
 // creates do not count, nor do those of owners in the same Namespace.

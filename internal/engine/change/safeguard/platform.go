@@ -50,7 +50,9 @@ func (g Safeguard) hasTwin(ctx context.Context, served object.Type, item metav1.
 	}
 	writers := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource != "" })
 	for _, entry := range writers {
-		wroteTwin := slices.ContainsFunc(twin.GetManagedFields(), func(other metav1.ManagedFieldsEntry) bool { return other.Manager == entry.Manager })
+		wroteTwin := slices.ContainsFunc(twin.GetManagedFields(), func(other metav1.ManagedFieldsEntry) bool {
+			return other.Manager == entry.Manager
+		})
 		if !wroteTwin || !observe.IsController(g.access, entry) {
 			return false
 		}

@@ -38,7 +38,8 @@ func withLiveFields(ctx context.Context, s *session.Access, by Author, change *d
 	if ExistedBefore(s, by, change) {
 		s.Marks().Adopt(obj)
 	}
-	if change.Live == nil || change.IgnoredFields == nil || change.IgnoredFields.Empty() && len(change.IgnoredParts)+len(change.Additions) == 0 {
+	if change.Live == nil || change.IgnoredFields == nil ||
+		change.IgnoredFields.Empty() && len(change.IgnoredParts)+len(change.Additions) == 0 {
 		return obj, nil
 	}
 	keeps, err := keptFields(s, change)

@@ -12,7 +12,8 @@ func TestAccKubeconfigOfTheRun(t *testing.T) {
 	s.file("main.tf", webComponent("source = { blueprint = { "+byDigest+" } }", `values = { name = "greeting" }`))
 	s.provider(`config_path = "./later"`)
 	said := unwrapped(s.applyFails())
-	s.expectSays(said, "The cluster of component NAMESPACE/web cannot be used yet", "The cluster of blueprint NAMESPACE/web cannot be used yet",
+	s.expectSays(said, "The cluster of component NAMESPACE/web cannot be used yet",
+		"The cluster of blueprint NAMESPACE/web cannot be used yet",
 		"Error: Invalid connection settings", `later" does not exist`)
 
 	s.file("cluster.tf", `

@@ -68,7 +68,8 @@ func TestAReplacementFreesItsPortAndItsQuota(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r.compare(r.place("the API server refuses it now because of Service/NAMESPACE/former, which component NAMESPACE/former deletes in this run"),
+		r.compare(r.place("the API server refuses it now because of Service/NAMESPACE/former, "+
+			"which component NAMESPACE/former deletes in this run"),
 			planned.Checked.Changes[0].Unchecked)
 	}
 	wantCure()

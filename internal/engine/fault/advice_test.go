@@ -10,9 +10,9 @@ import (
 func TestAdviceEndsWithACommand(t *testing.T) {
 	widget := object.ID{Group: "a.example", Kind: "Widget", Namespace: "shop", Name: "w"}
 	for want, advice := range map[string]string{
-		"kubectl patch widget.a.example/w -n shop --type=merge":                  TerminatingAdvice(widget),
-		"kubectl patch kind/name -n NAMESPACE --type=merge":                      TerminatingAdvice(object.ID{Kind: "Namespace", Name: "shop"}),
-		"kubectl annotate persistentvolume/v --overwrite p/delete-policy=orphan": UndeletableAdvice(object.ID{Kind: "PersistentVolume", Name: "v"}, "p"),
+		"kubectl patch widget.a.example/w -n shop --type=merge":      TerminatingAdvice(widget),
+		"kubectl patch kind/name -n NAMESPACE --type=merge":          TerminatingAdvice(object.ID{Kind: "Namespace", Name: "shop"}),
+		"kubectl annotate node/v --overwrite p/delete-policy=orphan": UndeletableAdvice(object.ID{Kind: "Node", Name: "v"}, "p"),
 	} {
 		if !strings.Contains(advice, "\n  "+want) {
 			t.Errorf("got %q, want the command %q", advice, want)

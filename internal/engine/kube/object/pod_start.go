@@ -46,7 +46,8 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 	// Policies often refuse pods without a controller.
 	controller := cmp.Or(map[string]string{"Deployment": "ReplicaSet", "CronJob": "Job"}[kind.Kind], kind.Kind)
 	pod.OwnerReferences = []metav1.OwnerReference{{
-		APIVersion: obj.GetAPIVersion(), Kind: controller, Name: obj.GetName(), UID: "00000000-0000-0000-0000-000000000000", Controller: new(true),
+		APIVersion: obj.GetAPIVersion(), Kind: controller, Name: obj.GetName(),
+		UID: "00000000-0000-0000-0000-000000000000", Controller: new(true),
 	}}
 	claims, _ := ValueAt(obj.Object, "/spec/volumeClaimTemplates")
 	EachMap(claims, func(claim map[string]any) {

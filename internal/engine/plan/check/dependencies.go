@@ -36,7 +36,8 @@ func Dependencies(
 	if cluster.ReasonOf(err) == cluster.Forbidden && !applying {
 		return []fault.Warning{{
 			Title: fmt.Sprintf("The dependencies of component %s could not be checked", c),
-			Lines: []string{" " + err.Error(), " If another resource in this run grants the permission, add it to depends_on. Otherwise, the apply fails."},
+			Lines: []string{" " + err.Error(),
+				" If another resource in this run grants the permission, add it to depends_on. Otherwise, the apply fails."},
 		}}, nil
 	}
 	if err != nil {

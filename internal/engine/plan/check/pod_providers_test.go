@@ -14,7 +14,8 @@ func TestRequirementsOfPods(t *testing.T) {
 		reads  = "containers: [{name: c, envFrom: [{secretRef: {name: db-login}}]}]"
 		mounts = "containers: [{name: c, volumeMounts: [{name: v}]}], "
 		secret = "Secret/n/db-login"
-		role   = "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: r, namespace: n}, rules: [{apiGroups: [''], resources: [secrets], "
+		role   = "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: r, namespace: n}, " +
+			"rules: [{apiGroups: [''], resources: [secrets], "
 	)
 	for name, c := range map[string]struct{ pod, spec, beside, want string }{
 		"a Secret in the environment": {pod: reads, want: secret},

@@ -262,7 +262,8 @@ func needsRoom(change *decide.Change) bool {
 	}
 	replicas := *cmp.Or(wanted.Spec.Replicas, live.Spec.Replicas, new(int32))
 	rolling := cmp.Or(wanted.Spec.Strategy.RollingUpdate, &appsv1.RollingUpdateDeployment{})
-	unavailable, err := intstr.GetScaledValueFromIntOrPercent(cmp.Or(rolling.MaxUnavailable, new(intstr.FromString("25%"))), int(replicas), false)
+	share := cmp.Or(rolling.MaxUnavailable, new(intstr.FromString("25%")))
+	unavailable, err := intstr.GetScaledValueFromIntOrPercent(share, int(replicas), false)
 	surges := rolling.MaxSurge == nil || strings.TrimSuffix(rolling.MaxSurge.String(), "%") != "0"
 	return err == nil && unavailable == 0 && surges && wanted.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType &&
 		replicas >= live.Status.Replicas && live.Status.AvailableReplicas == live.Status.Replicas

@@ -125,7 +125,8 @@ var wordings = [...]wording{
 	},
 	topicAddedByHand: {
 		title: func(component string, n int) string {
-			return objectsOf(component, n) + fault.Plural(n, " has fields that are not in its manifest", " have fields that are not in their manifests")
+			return objectsOf(component, n) +
+				fault.Plural(n, " has fields that are not in its manifest", " have fields that are not in their manifests")
 		},
 		closing: ` The next update of an object removes these fields. To keep them, add them to the manifests or to ignore_fields, ` +
 			`or set update_policy = "SsaMerge".`,
@@ -226,7 +227,8 @@ var wordings = [...]wording{
 		title: func(component string, n int) string {
 			return "The pods of " + objectsOf(component, n) + " will not start as things stand"
 		},
-		closing: " Does an operator or another resource provide what is missing? If not, the pods do not start, and the apply waits for them in vain. " +
+		closing: " Does an operator or another resource provide what is missing? " +
+			"If not, the pods do not start, and the apply waits for them in vain. " +
 			`To turn off this check, add "pod_start" to skip_checks.`,
 	},
 	topicUnchecked: {

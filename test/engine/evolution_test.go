@@ -48,7 +48,8 @@ func (r *rig) evolution() *story {
 // ships makes the source a chart with a definition in crds/, and one template.
 func (s *story) ships(definition, template string) {
 	s.component.Source = source.Files{
-		"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "crds/widget.yaml": s.place(definition), "templates/all.yaml": s.place(template),
+		"Chart.yaml":       "{apiVersion: v2, name: app, version: 1.0.0}",
+		"crds/widget.yaml": s.place(definition), "templates/all.yaml": s.place(template),
 	}
 }
 

@@ -106,7 +106,8 @@ func (s *schema) violations(ctx context.Context, obj map[string]any) []string {
 	pruning.Prune(obj, s.structural, true)
 	defaulting.PruneNonNullableNullsWithoutDefaults(obj, s.structural)
 	defaulting.Default(obj, s.structural)
-	found := s.describe(append(validation.ValidateCustomResource(nil, obj, s.values), listtype.ValidateListSetsAndMaps(nil, s.structural, obj)...))
+	errs := validation.ValidateCustomResource(nil, obj, s.values)
+	found := s.describe(append(errs, listtype.ValidateListSetsAndMaps(nil, s.structural, obj)...))
 	if len(found) > 0 || s.rules() == nil {
 		return found // Rules expect an object that fits the schema.
 	}

@@ -28,7 +28,8 @@ func definition(t *testing.T, version, spec string) *unstructured.Unstructured {
 func effectsOf(t *testing.T, live, manifest *unstructured.Unstructured, spec string) []string {
 	t.Helper()
 	found := survey{question: AllEffects}
-	found.examine(t.Context(), decoded(t, "{apiVersion: a.io/v1, kind: A, metadata: {name: x}, spec: {"+spec+"}}"), transitions(live, manifest))
+	obj := decoded(t, "{apiVersion: a.io/v1, kind: A, metadata: {name: x}, spec: {"+spec+"}}")
+	found.examine(t.Context(), obj, transitions(live, manifest))
 	return found.Lines()
 }
 
@@ -47,7 +48,8 @@ func TestEffectsOnAnObject(t *testing.T) {
 		"an open object keeps its value": {ab, "x-kubernetes-preserve-unknown-fields: true", "b: 1", ""},
 		"a closed object does not":       {"x-kubernetes-preserve-unknown-fields: true", a, "c: {}", ".spec.c would be lost"},
 		"an item loses a field": {
-			list("items: {type: object, " + ab + "}"), list("items: {type: object, " + a + "}"), "l: [{a: secret}, {b: 1}]", ".spec.l[1].b would be lost",
+			list("items: {type: object, " + ab + "}"), list("items: {type: object, " + a + "}"),
+			"l: [{a: secret}, {b: 1}]", ".spec.l[1].b would be lost",
 		},
 		"a required field is missing":    {ab, ab + ", required: [b]", "a: secret", ".spec.b is required"},
 		"a default fills it":             {ab, withDefault + ", required: [b]", "a: secret", ""},
@@ -57,14 +59,15 @@ func TestEffectsOnAnObject(t *testing.T) {
 		"a choice is gone":               {a, aWith("enum: [b]"), "a: secret", ".spec.a has a value that is not supported"},
 		"a pattern is named":             {a, aWith("pattern: ^b"), "a: secret", ".spec.a should match '^b'"},
 		"a list becomes a set": {
-			list("items: {type: string}"), list("x-kubernetes-list-type: set, items: {type: string}"), "l: [secret, secret]", ".spec.l[1] is a duplicate",
+			list("items: {type: string}"), list("x-kubernetes-list-type: set, items: {type: string}"),
+			"l: [secret, secret]", ".spec.l[1] is a duplicate",
 		},
-		"a rule is named":                             {a, rule("rule: size(self) < 3"), "a: secret", ".spec.a breaks the rule size(self) < 3"},
-		"its message is shown":                        {a, rule("rule: size(self) < 3, message: too long"), "a: secret", ".spec.a breaks a rule: too long"},
-		"a computed message is not":                   {a, rule("rule: size(self) < 3, messageExpression: self"), "a: secret", ".spec.a is invalid"},
-		"a rule about changes is fine":                {a, rule("rule: self != oldSelf"), "a: secret", ""},
-		"so is a rule for new objects":                {a, rule("rule: oldSelf.hasValue(), optionalOldSelf: true"), "a: secret", ""},
-		"an invalid schema is left to the API server": {ab, "properties: {a: {}}", "b: 1", ""},
+		"a rule is named":              {a, rule("rule: size(self) < 3"), "a: secret", ".spec.a breaks the rule size(self) < 3"},
+		"its message is shown":         {a, rule("rule: size(self) < 3, message: long"), "a: secret", ".spec.a breaks a rule: long"},
+		"a computed message is not":    {a, rule("rule: size(self) < 3, messageExpression: self"), "a: secret", ".spec.a is invalid"},
+		"a rule about changes is fine": {a, rule("rule: self != oldSelf"), "a: secret", ""},
+		"so is a rule for new objects": {a, rule("rule: oldSelf.hasValue(), optionalOldSelf: true"), "a: secret", ""},
+		"a broken schema is skipped":   {ab, "properties: {a: {}}", "b: 1", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -134,7 +134,8 @@ type survey struct {
 
 func (v *survey) read(ctx context.Context, s *session.Access, version string, changes []transition) error {
 	served := crd.DefinedTypes([]object.Manifest{{Object: v.Live}})[crd.DefinedKind(v.Live).WithVersion(version)]
-	complete, err := cluster.Visit(ctx, s.Own(), served, Limit, s.Silence, func(obj *unstructured.Unstructured) { v.examine(ctx, obj, changes) })
+	examine := func(obj *unstructured.Unstructured) { v.examine(ctx, obj, changes) }
+	complete, err := cluster.Visit(ctx, s.Own(), served, Limit, s.Silence, examine)
 	if reason := cluster.ReasonOf(err); ctx.Err() != nil || reason == cluster.Unreachable || reason == cluster.Unauthorized {
 		return s.ConnectionError(cmp.Or(err, context.Cause(ctx)))
 	}

@@ -27,7 +27,8 @@ func (x objectChecker) checkDefinition(ctx context.Context, change *decide.Chang
 	protects := change.Origin.Folder == object.ChartCRDs
 	if dropped := crd.DroppedVersions(change.Live, change.Object); len(dropped) > 0 && !protects {
 		return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "CRD drops a stored version",
-			Err:    fmt.Errorf("the manifest lacks %s, in which the cluster may still store objects (status.storedVersions)", strings.Join(dropped, ", ")),
+			Err: fmt.Errorf("the manifest lacks %s, in which the cluster may still store objects (status.storedVersions)",
+				strings.Join(dropped, ", ")),
 			Advice: migrationAdvice(change)}
 	}
 	question := stored.AllEffects
@@ -71,7 +72,8 @@ func rewritten(changes []*decide.Change) map[object.ID]string {
 // refuseHeld returns an error if an object of the component needs the definition that is held back.
 func refuseHeld(held *decide.Change, changes []*decide.Change, report stored.Report) error {
 	for _, change := range changes {
-		if change.ID.GroupKind() != crd.DefinedKind(held.Object) || stored.Fits(held.Live, change.Object) || !stored.Fits(held.Object, change.Object) {
+		if change.ID.GroupKind() != crd.DefinedKind(held.Object) ||
+			stored.Fits(held.Live, change.Object) || !stored.Fits(held.Object, change.Object) {
 			continue
 		}
 		advice := "Remove these fields from the objects, and plan again. To give up their values instead, " +

@@ -48,6 +48,8 @@ resource "component" "network" {
   namespace  = var.namespace
   source     = local.chart
   depends_on = [module.cloud]
+
+  pod_failure_timeout = "3m"
 }
 
 resource "component" "load_balancer" {
@@ -56,6 +58,8 @@ resource "component" "load_balancer" {
   source     = local.chart
   values     = { serviceAccount = local.role }
   depends_on = [component.network]
+
+  pod_failure_timeout = "3m"
 }
 
 resource "component" "dns" {
@@ -64,6 +68,8 @@ resource "component" "dns" {
   source     = local.chart
   values     = { serviceAccount = local.role, replicas = var.dns_replicas }
   depends_on = [component.network]
+
+  pod_failure_timeout = "3m"
 }
 
 # The GitOps tool manages itself after its installation. It is the first to be destroyed.
@@ -73,4 +79,6 @@ resource "component" "gitops" {
   source           = local.chart
   reconcile_policy = "Once"
   depends_on       = [component.load_balancer, component.dns]
+
+  pod_failure_timeout = "3m"
 }

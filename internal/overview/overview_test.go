@@ -61,8 +61,10 @@ func TestImages(t *testing.T) {
 		want          string
 		essential     bool
 	}{
-		"a tag":          {before: workload("r:5000/web:1" + digest("1")), after: workload("r:5000/web:2" + digest("2")), want: "r:5000/web 1 -> 2; restarts 2 pods"},
-		"only a digest":  {before: workload("web:1" + digest("1")), after: workload("web:1" + digest("2")), want: "web 1@sha256:111111111111 -> 1@sha256:222222222222; restarts 2 pods"},
+		"a tag": {before: workload("r:5000/web:1" + digest("1")), after: workload("r:5000/web:2" + digest("2")),
+			want: "r:5000/web 1 -> 2; restarts 2 pods"},
+		"only a digest": {before: workload("web:1" + digest("1")), after: workload("web:1" + digest("2")),
+			want: "web 1@sha256:111111111111 -> 1@sha256:222222222222; restarts 2 pods"},
 		"the registry":   {before: workload("a/web:1"), after: workload("b/web:1"), want: "a/web:1 -> b/web:1; restarts 2 pods"},
 		"a first tag":    {before: workload("r:5000/web"), after: workload("r:5000/web:1"), want: "r:5000/web (no tag) -> 1; restarts 2 pods"},
 		"a new object":   {after: workload("web:1"), want: "web:1 (new)", essential: true},
@@ -87,12 +89,14 @@ func TestImages(t *testing.T) {
 			before: workload("web:1"), after: workload("web:2", "paused: true"), essential: true,
 			want: "web 1 -> 2; pods keep the old image while the rollout is paused",
 		},
-		"an image gets a mask": {before: workload("web:1"), after: workload("(sensitive, v1)"), want: "(sensitive) -> (sensitive, v1); restarts 2 pods"},
+		"an image gets a mask": {before: workload("web:1"), after: workload("(sensitive, v1)"),
+			want: "(sensitive) -> (sensitive, v1); restarts 2 pods"},
 		"the new tag is a secret": {
 			before: workload("web:1"), after: workload("web:hunter2"), want: "(sensitive) -> (sensitive); restarts 2 pods",
 			privacy: diff.Privacy{IsSecret: func(text string) bool { return strings.Contains(text, "hunter2") }},
 		},
-		"without values": {before: workload("web:1"), after: workload("web:2"), privacy: diff.Privacy{NoValues: true}, want: "image changed; restarts 2 pods"},
+		"without values": {before: workload("web:1"), after: workload("web:2"), privacy: diff.Privacy{NoValues: true},
+			want: "image changed; restarts 2 pods"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := complete(t, update(web, test.before, test.after), test.privacy)
@@ -120,17 +124,21 @@ func TestPermissions(t *testing.T) {
 		privacy diff.Privacy
 		want    string
 	}{
-		"rules are reordered and split": {change: update(role, rules(core("pods, secrets", "get, list")), rules(core("secrets", "list, get"), core("pods", "get, list")))},
+		"rules are reordered and split": {change: update(role, rules(core("pods, secrets", "get, list")),
+			rules(core("secrets", "list, get"), core("pods", "get, list")))},
 		"one verb among reordered rules": {
-			change: update(role, rules(core("services", "delete"), core("secrets", "get")), rules(core("secrets", "get, list"), core("services", "delete"))),
-			want:   "+ secrets: list",
+			change: update(role, rules(core("services", "delete"), core("secrets", "get")),
+				rules(core("secrets", "get, list"), core("services", "delete"))),
+			want: "+ secrets: list",
 		},
 		"powerful permissions come first": {
-			change: update(role, rules(core("nodes", "get")), rules(core("events, pods", "get"), core("secrets", "get, list"), core("services", "delete"))),
-			want:   "+ secrets: get, list; + services: delete; + events, pods: get; - nodes: get",
+			change: update(role, rules(core("nodes", "get")),
+				rules(core("events, pods", "get"), core("secrets", "get, list"), core("services", "delete"))),
+			want: "+ secrets: get, list; + services: delete; + events, pods: get; - nodes: get",
 		},
-		"a wildcard loses nothing":      {change: update(role, rules(core("pods", "get")), rules(core("pods", "'*'"))), want: "+ pods: *"},
-		"a wildcard is narrowed":        {change: update(role, rules(core("pods", "'*'")), rules(core("pods", "get"))), want: "+ pods: get; - pods: *"},
+		"a wildcard loses nothing": {change: update(role, rules(core("pods", "get")), rules(core("pods", "'*'"))), want: "+ pods: *"},
+		"a wildcard is narrowed": {change: update(role, rules(core("pods", "'*'")), rules(core("pods", "get"))),
+			want: "+ pods: get; - pods: *"},
 		"a redundant rule adds nothing": {change: update(role, rules(core("'*'", "get")), rules(core("'*'", "get"), core("pods", "get")))},
 		"a limit to names is lifted": {
 			change: update(role, rules("{apiGroups: [apps], resources: [deployments], resourceNames: [a], verbs: [get]}"),
@@ -142,14 +150,17 @@ func TestPermissions(t *testing.T) {
 				rules("{apiGroups: ['*'], resources: ['*'], verbs: [get]}", "{nonResourceURLs: ['/logs/*', /logs/a], verbs: [get]}")),
 			want: "+ /logs/*: get",
 		},
-		"a role is deleted":      {change: update(role, rules(core("pods", "get")), ""), want: "- pods: get"},
-		"a role stays behind":    {change: Change{Before: texts{role: rules(core("pods", "get"))}, Staying: []string{role}}},
-		"a binding is new":       {change: update(binding, "", binds("cluster-admin", account)), want: "+ ClusterRole cluster-admin for ServiceAccount shop/web"},
+		"a role is deleted":   {change: update(role, rules(core("pods", "get")), ""), want: "- pods: get"},
+		"a role stays behind": {change: Change{Before: texts{role: rules(core("pods", "get"))}, Staying: []string{role}}},
+		"a binding is new": {change: update(binding, "", binds("cluster-admin", account)),
+			want: "+ ClusterRole cluster-admin for ServiceAccount shop/web"},
 		"subjects are reordered": {change: update(binding, binds("view", account+", "+group), binds("view", group+", "+account))},
 		"a binding gets another role": {
-			change: update(binding, binds("view", group), binds("edit", group)), want: "+ ClusterRole edit for Group dev; - ClusterRole view for Group dev",
+			change: update(binding, binds("view", group), binds("edit", group)),
+			want:   "+ ClusterRole edit for Group dev; - ClusterRole view for Group dev",
 		},
-		"a subject gets a mask": {change: update(binding, binds("view", group), binds("view", "{kind: Group, name: '(sensitive, v1)'}")), want: "changed"},
+		"a subject gets a mask": {change: update(binding, binds("view", group), binds("view", "{kind: Group, name: '(sensitive, v1)'}")),
+			want: "changed"},
 		"a new binding has a mask": {
 			change: update(binding, "", binds("edit", "{kind: Group, name: '(sensitive, v1)'}")), want: "+ ClusterRole edit for Group (sensitive, v1)",
 		},
@@ -190,7 +201,8 @@ func TestManyPermissionsAreCounted(t *testing.T) {
 }
 
 func TestAllParts(t *testing.T) {
-	const gadgets, gizmos = "CustomResourceDefinition.apiextensions.k8s.io/gadgets.a.io", "CustomResourceDefinition.apiextensions.k8s.io/gizmos.a.io"
+	const gadgets, gizmos = "CustomResourceDefinition.apiextensions.k8s.io/gadgets.a.io",
+		"CustomResourceDefinition.apiextensions.k8s.io/gizmos.a.io"
 	labelled := func(version string) string { return "{metadata: {labels: {helm.sh/chart: " + version + "}}}" }
 	c := complete(t, Change{
 		From: Version{"1.0", "7"}, To: Version{"2.0", "7"},
@@ -211,7 +223,8 @@ func TestAllParts(t *testing.T) {
 		Deleted: []string{"Secret/shop/old"}, Staying: []string{gadgets, gizmos, "Namespace/shop"},
 		Hooks: []Hook{{"pre-upgrade", "ServiceAccount/shop/migrate"}, {"pre-upgrade", "Job.batch/shop/migrate"}, {"post-upgrade", "Secret/shop/b"}},
 		Schemas: map[string]map[string]Schema{widgets: {
-			"v1": {Added: []string{".a"}, Removed: []string{".r"}}, "v2": {Added: []string{".a", ".b"}, Stricter: []string{".s"}, Defaults: []string{".b"}},
+			"v1": {Added: []string{".a"}, Removed: []string{".r"}},
+			"v2": {Added: []string{".a", ".b"}, Stricter: []string{".s"}, Defaults: []string{".b"}},
 		}},
 	}, diff.Privacy{})
 	const want = `Overview: version 1.0 -> 2.0
@@ -239,7 +252,8 @@ Only new version labels: 1 object`
 }
 
 func TestWrapLosesNothing(t *testing.T) {
-	for _, line := range []string{"short", "  " + strings.Repeat("word ", 300) + "end", "x" + strings.Repeat("ä", 999), strings.Repeat(" ", 999) + "x"} {
+	for _, line := range []string{"short", "  " + strings.Repeat("word ", 300) + "end", "x" + strings.Repeat("ä", 999),
+		strings.Repeat(" ", 999) + "x"} {
 		lines := Wrap(line)
 		for _, part := range lines {
 			if len(part) > LineLimit || !utf8.ValidString(part) {

@@ -67,7 +67,8 @@ func install(t *testing.T, s *session.Access, namespace, name string, variant in
 	owner := component.NewOwner("cluster", namespace, name)
 	want := &component.Want{Object: &unstructured.Unstructured{}}
 	if err := yaml.Unmarshal(fmt.Appendf(nil, `{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: %s, name: %s},
-spec: {replicas: %d, selector: {matchLabels: {app: %[2]s}}, template: {metadata: {labels: {app: %[2]s}, annotations: {cluster.test/fail: not-ready}}, spec: {containers: [{name: app, image: app}]}}}}`,
+spec: {replicas: %d, selector: {matchLabels: {app: %[2]s}},
+  template: {metadata: {labels: {app: %[2]s}, annotations: {cluster.test/fail: not-ready}}, spec: {containers: [{name: app, image: app}]}}}}`,
 		namespace, name, variant%2), want.Object); err != nil {
 		return err
 	}

@@ -181,7 +181,8 @@ func (c Component) blocks() []*block {
 	table := &block{open: "| Action | Object | Details |\n| --- | --- | --- |\n", end: "\n"}
 	folded := &block{open: "<details><summary>Changed fields</summary>\n\n", end: "</details>\n\n"}
 	for _, o := range c.Rows() {
-		row := fmt.Sprintf("| %s&nbsp;%s | %s | %s |\n", cmp.Or(signs[o.Action], "⚪"), strings.ReplaceAll(prose(o.Action), " ", "&nbsp;"), inline(o.ID), o.remarks())
+		row := fmt.Sprintf("| %s&nbsp;%s | %s | %s |\n", cmp.Or(signs[o.Action], "⚪"), strings.ReplaceAll(prose(o.Action), " ", "&nbsp;"),
+			inline(o.ID), o.remarks())
 		table.parts = append(table.parts, &part{text: row, kind: kindObject})
 		if len(o.Fields) > 0 {
 			text := inline(o.ID) + "\n" + fenced("diff", o.diff()) + "\n"

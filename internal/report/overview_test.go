@@ -75,7 +75,8 @@ Version labels of 3 objects: chart "1" -> "2"`
 		t.Error(diff)
 	}
 	for _, text := range []string{r.Markdown(CommentLimit), page(t, r)} {
-		for _, part := range []string{"Left in the cluster: A stays", "1 to delete, 1 to leave in the cluster, 5 to update", "Version labels of 3 objects"} {
+		for _, part := range []string{"Left in the cluster: A stays", "1 to delete, 1 to leave in the cluster, 5 to update",
+			"Version labels of 3 objects"} {
 			if !strings.Contains(text, part) {
 				t.Errorf("%q is missing:\n%s", part, text)
 			}

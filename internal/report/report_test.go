@@ -214,7 +214,8 @@ func TestWrongFiles(t *testing.T) {
 	for text, want := range map[string]string{
 		"Terraform will perform": "not the output of terraform show -json",
 		`{"version": 4}`:         "pass the output of terraform show -json",
-		`{"format_version":"1.2","resource_changes":[{"address":"component.x","mode":"managed","type":"component","change":{"actions":["create"],"after":{"changes":1}}}]}`: "component.x: ",
+		`{"format_version":"1.2","resource_changes":[{"address":"component.x","mode":"managed","type":"component",` +
+			`"change":{"actions":["create"],"after":{"changes":1}}}]}`: "component.x: ",
 	} {
 		if _, err := Read(strings.NewReader(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got the error %v, want %q", text, err, want)

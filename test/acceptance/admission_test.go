@@ -25,7 +25,8 @@ spec:
   - patchType: ApplyConfiguration
     applyConfiguration: {expression: 'Object{metadata: Object.metadata{annotations: {"injected": "yes"}}}'}
   - patchType: JSONPatch
-    jsonPatch: {expression: 'has(object.data) && "team" in object.data ? [JSONPatch{op: "replace", path: "/data/team", value: "platform"}] : []'}
+    jsonPatch: {expression: 'has(object.data) && "team" in object.data ? [JSONPatch{op: "replace", path: "/data/team",
+      value: "platform"}] : []'}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding
@@ -168,9 +169,11 @@ func TestAccComponentCollision(t *testing.T) {
 namespace: app
 resources: [a.yaml, b.yaml]
 -- manifests/a.yaml --
-{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: rb, namespace: kube-system}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: a}}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: rb, namespace: kube-system},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: a}}
 -- manifests/b.yaml --
-{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: rb, namespace: app}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: b}}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: rb, namespace: app},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: b}}
 `)
 	s.component()
 	s.golden("refused-collision", s.refused())

@@ -343,7 +343,8 @@ resource "component" "operator" {
       scope: Namespaced
       names: {kind: Blueprint, plural: blueprints, singular: blueprint}
       versions:
-      - {name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {files: {type: object, additionalProperties: {type: string}}}}}}}}
+      - {name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object,
+          properties: {spec: {type: object, properties: {files: {type: object, additionalProperties: {type: string}}}}}}}}
   EOT
   } }
 }

@@ -134,7 +134,8 @@ resource "component" "web" {
   name      = "web"
   namespace = "NAMESPACE"
   cluster   = each.key == "main" ? null : each.key
-  source    = { files = { "a.yaml" = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {cluster: {{ .cluster }}}}", "kustomization.yaml" = "resources: [a.yaml]" } }
+  source    = { files = { "a.yaml" = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {cluster: {{ .cluster }}}}",
+    "kustomization.yaml" = "resources: [a.yaml]" } }
   values    = { cluster = each.key }
 }
 `

@@ -208,4 +208,5 @@ func olderThan(path string, age time.Duration) bool {
 }
 
 // openGate gives an object the condition that it is ready.
-const openGate = `{"status":{"conditions":[{"type":"Ready","status":"True","reason":"x","message":"","lastTransitionTime":"2026-01-01T00:00:00Z"}]}}`
+const openGate = `{"status":{"conditions":[{"type":"Ready","status":"True","reason":"x","message":"",` +
+	`"lastTransitionTime":"2026-01-01T00:00:00Z"}]}}`

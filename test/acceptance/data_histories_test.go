@@ -48,13 +48,15 @@ const dataChart = `
 -- chart/templates/all.yaml --
 {{ range .Values.databases }}
 ---
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: {{ . }}}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: {{ . }}},
+  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: {{ . }}}, stringData: {password: {{ randAlphaNum 20 | quote }}}}
 {{ end }}
 {{ if .Values.fails }}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: last, namespace: NAMESPACE-absent, annotations: {terraform-provider-component/apply-order: "1"}}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: last, namespace: NAMESPACE-absent,
+  annotations: {terraform-provider-component/apply-order: "1"}}}
 {{ end }}
 `
 

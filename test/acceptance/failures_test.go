@@ -23,7 +23,8 @@ func (s *story) held(id string, finalizers ...string) {
 }
 
 // crashes makes the pods of a Deployment crash.
-const crashes = `metadata: {labels: {app: web}, annotations: {cluster.test/fail: crash-loop, cluster.test/log: "reading settings\nFATAL: DATABASE_URL is not set"}}`
+const crashes = `metadata: {labels: {app: web}, annotations: {cluster.test/fail: crash-loop, ` +
+	`cluster.test/log: "reading settings\nFATAL: DATABASE_URL is not set"}}`
 
 // on_not_ready = "warn" ends an apply well, and the next plan shows what is left; wait = "Applied" waits
 // for nothing.

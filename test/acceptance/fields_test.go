@@ -48,7 +48,8 @@ spec:
               tls: {type: object, properties: {secret: {type: string}}}
               template: {type: object, nullable: true, properties: {a: {type: string}}}
               set: {type: array, items: {type: string}, x-kubernetes-list-type: set}
-              rules: {type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [id], items: {type: object, required: [id], properties: {id: {type: string}, n: {type: integer}}}}
+              rules: {type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [id],
+                items: {type: object, required: [id], properties: {id: {type: string}, n: {type: integer}}}}
               free: {type: object, x-kubernetes-preserve-unknown-fields: true}
 `
 

@@ -69,13 +69,15 @@ spec:
 ---
 {apiVersion: GROUP/v1, kind: Database, metadata: {name: db, namespace: NAMESPACE}, spec: {size: 1}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: inside, annotations: {terraform-provider-component/apply-order: "1"}}, data: {host: "${address}"}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: inside, annotations: {terraform-provider-component/apply-order: "1"}},
+  data: {host: "${address}"}}
 -- app/app.yaml --
 {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {host: "${HOST}"}}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: db-password, annotations: {terraform-provider-component/reconcile-policy: never}}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: topic, annotations: {terraform-provider-component/reconcile-policy: if-absent}}, data: {partitions: "6"}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: topic, annotations: {terraform-provider-component/reconcile-policy: if-absent}},
+  data: {partitions: "6"}}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -89,7 +91,8 @@ spec:
   template:
     metadata: {labels: {a: app}}
     spec:
-      containers: [{name: app, image: "registry.example/app:1", env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: db-password, key: password}}}]}]
+      containers: [{name: app, image: "registry.example/app:1",
+        env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: db-password, key: password}}}]}]
 ---
 apiVersion: v1
 kind: Pod

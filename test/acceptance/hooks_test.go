@@ -88,7 +88,8 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ .name }}
-  annotations: {helm.sh/hook: "{{ .hook }}", helm.sh/hook-weight: "{{ .weight }}"{{ with .policy }}, helm.sh/hook-delete-policy: "{{ . }}"{{ end }}}
+  annotations: {helm.sh/hook: "{{ .hook }}", helm.sh/hook-weight: "{{ .weight }}"{{ with .policy }},
+    helm.sh/hook-delete-policy: "{{ . }}"{{ end }}}
 spec:
   template:
     metadata: {annotations: {cluster.test/ready-after: 1100ms}}
@@ -236,7 +237,8 @@ spec:
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {name: migrate-account, annotations: {helm.sh/hook: "pre-install,pre-upgrade", helm.sh/hook-weight: "0", helm.sh/hook-delete-policy: hook-succeeded}}
+metadata: {name: migrate-account, annotations: {helm.sh/hook: "pre-install,pre-upgrade", helm.sh/hook-weight: "0",
+  helm.sh/hook-delete-policy: hook-succeeded}}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -28,7 +28,8 @@ const dozen = `
 -- manifests/app.yaml --
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: web, annotations: {terraform-provider-component/apply-order: "-1"}}}
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: web, annotations: {terraform-provider-component/apply-order: "-1"}}, rules: []}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: web,
+  annotations: {terraform-provider-component/apply-order: "-1"}}, rules: []}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -60,7 +61,8 @@ spec:
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: dashboard, annotations: {terraform-provider-component/apply-order: "1"}}, data: {k: v}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: rules, annotations: {terraform-provider-component/apply-order: "1", terraform-provider-component/delete-order: "-1"}}, data: {k: v}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: rules,
+  annotations: {terraform-provider-component/apply-order: "1", terraform-provider-component/delete-order: "-1"}}, data: {k: v}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: routes, annotations: {terraform-provider-component/apply-order: "1"}}, data: {k: v}}
 `

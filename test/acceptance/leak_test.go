@@ -14,7 +14,8 @@ const channels = minimalChart + `
 apiVersion: v1
 kind: Secret
 metadata: {name: plain}
-stringData: {given: of-a-Secret-S3cret, from: {{ .Values.from | quote }}, sensitive: {{ .Values.sensitive | quote }}, writeonly: {{ .Values.writeonly | quote }}, variable: "${variable}"}
+stringData: {given: of-a-Secret-S3cret, from: {{ .Values.from | quote }}, sensitive: {{ .Values.sensitive | quote }},
+  writeonly: {{ .Values.writeonly | quote }}, variable: "${variable}"}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -33,7 +34,8 @@ spec:
   selector: {matchLabels: {app: web}}
   template:
     metadata: {labels: {app: web}}
-    spec: {containers: [{name: web, image: "registry.example/web:1", args: ["--from={{ .Values.from }}", "--sensitive={{ .Values.sensitive }}", "--writeonly={{ .Values.writeonly }}"]}]}
+    spec: {containers: [{name: web, image: "registry.example/web:1",
+      args: ["--from={{ .Values.from }}", "--sensitive={{ .Values.sensitive }}", "--writeonly={{ .Values.writeonly }}"]}]}
 -- outside.tf --
 resource "component" "outside" {
   name      = "outside"
@@ -131,7 +133,8 @@ func TestAccComponentTwoOfAThousand(t *testing.T) {
 	s.file("main.tf", `
 locals {
   files = { for i in range(1000) : format("%04d.yaml", i) => yamlencode({
-    apiVersion = "v1", kind = "ConfigMap", metadata = { name = format("c-%04d", i) }, data = { n = i == 7 || i == 700 ? var.n : "1", other = "same" }
+    apiVersion = "v1", kind = "ConfigMap", metadata = { name = format("c-%04d", i) }, data = { n = i == 7 || i == 700 ? var.n : "1",
+      other = "same" }
   }) }
 }
 

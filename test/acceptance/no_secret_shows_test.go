@@ -142,7 +142,8 @@ metadata: {name: crash}
 spec:
   selector: {matchLabels: {app: crash}}
   template:
-    metadata: {labels: {app: crash}, annotations: {cluster.test/fail: crash-loop, cluster.test/log: {{ printf "%s\nmanifest-90x 085017 looked-Up-88 %s" (include "line" .) .Values.control | toJson }}}}
+    metadata: {labels: {app: crash}, annotations: {cluster.test/fail: crash-loop,
+      cluster.test/log: {{ printf "%s\nmanifest-90x 085017 looked-Up-88 %s" (include "line" .) .Values.control | toJson }}}}
     spec: {containers: [{name: c, image: registry.example/c:1}]}
 {{- end }}
 `
@@ -232,7 +233,8 @@ resource "component" "web" {
 		`{{ fail (printf "control %s: %s, %s, %s" .Values.control (include "line" .) (trunc 9 .Values.secrets.word) (sha256sum .Values.secrets.pin)) }}`)
 	quiet("an error of a template", s.refused())
 	s.file("chart/templates/broken.yaml",
-		`{apiVersion: v1, kind: ConfigMap, metadata: {name: broken, labels: {a: "{{ .Values.control }}/{{ .Values.secrets.word }}/{{ b64enc .Values.secrets.word }}"}}}`)
+		`{apiVersion: v1, kind: ConfigMap, metadata: {name: broken, `+
+			`labels: {a: "{{ .Values.control }}/{{ .Values.secrets.word }}/{{ b64enc .Values.secrets.word }}"}}}`)
 	quiet("an error of the API server", s.refused())
 	s.removeFile("chart/templates/broken.yaml")
 

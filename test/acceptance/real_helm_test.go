@@ -104,10 +104,12 @@ const idiomaticChart = `
 -- chart/Chart.yaml --
 {apiVersion: v2, name: idioms, version: 1.0.0}
 -- chart/templates/login.yaml --
-{apiVersion: v1, kind: Secret, metadata: {name: login}, data: {password: {{ randAlphaNum 24 | lower | b64enc }}, user: {{ .Values.user | default "shop" | b64enc }}}}
+{apiVersion: v1, kind: Secret, metadata: {name: login}, data: {password: {{ randAlphaNum 24 | lower | b64enc }},
+  user: {{ .Values.user | default "shop" | b64enc }}}}
 -- chart/templates/once.yaml --
 {{ if not (lookup "v1" "Secret" .Release.Namespace "once") }}
-{apiVersion: v1, kind: Secret, metadata: {name: once, annotations: {helm.sh/resource-policy: keep}}, data: {key: {{ randAlphaNum 20 | b64enc }}}}
+{apiVersion: v1, kind: Secret, metadata: {name: once, annotations: {helm.sh/resource-policy: keep}},
+  data: {key: {{ randAlphaNum 20 | b64enc }}}}
 {{ end }}
 -- chart/templates/tls.yaml --
 {{ $ca := genCA "ca" 365 }}{{ $leaf := genSignedCert "web" nil nil 365 $ca }}
@@ -126,7 +128,8 @@ spec:
       annotations: {sum: "{{ include (print $.Template.BasePath "/login.yaml") . | sha256sum }}"}
     spec: {containers: [{name: web, image: "registry.example/web:1"}]}
 ---
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
+  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 `
 
 // Values that cannot be read back stay until something changes them, and then the plan says so.

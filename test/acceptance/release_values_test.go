@@ -15,7 +15,8 @@ const loginChart = `
 -- chart/values.yaml --
 {db: {login: guest, port: 1}, level: info}
 -- chart/templates/settings.yaml --
-{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {url: "app:{{ .Values.db.login }}@db:{{ .Values.db.port }}", level: {{ .Values.level }}}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: settings},
+  data: {url: "app:{{ .Values.db.login }}@db:{{ .Values.db.port }}", level: {{ .Values.level }}}}
 `
 
 const (

@@ -41,7 +41,8 @@ output "diagram" { value = provider::component::diagram(nonsensitive(component.w
 	s.replace("manifests/web.yaml", "value: blue", "value: \"green | `x` </details> @all\"")
 	s.replace("manifests/migrate.yaml", "migrate:1", "migrate:2")
 	s.removeFile("manifests/old.yaml")
-	s.file("manifests/budget.yaml", `{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web}, spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}}`)
+	s.file("manifests/budget.yaml",
+		`{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web}, spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}}`)
 	s.replace("more.tf", "hunter2-note", "hunter2-changed")
 	got := s.report(0)
 	if *update {

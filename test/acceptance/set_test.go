@@ -26,7 +26,8 @@ data:
 `
 
 const argumentsOfHelm = `
-  values = ["mode: 0440\nsince: 2024-03-01\nlarge: 123456789012\nhosts: [{name: a, port: 10000000}]\nimage: {name: web, tag: a}", "", null, "image: {tag: b}"]
+  values = ["mode: 0440\nsince: 2024-03-01\nlarge: 123456789012\nhosts: [{name: a, port: 10000000}]\nimage: {name: web, tag: a}", "",
+    null, "image: {tag: b}"]
   set = [
     { name = "annotations.example\\.com/role", value = "a\\,b" },
     { name = "hosts[0].name", value = "shop" },

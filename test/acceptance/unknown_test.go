@@ -45,10 +45,12 @@ resource "terraform_data" "tag" {
 // Each input on its own may be unknown at the plan of a create.
 func TestAccComponentUnknownInputs(t *testing.T) {
 	tests := map[string]string{
-		"the path of a chart":   `source = { helm_chart = { path = terraform_data.input["chart"].output } }`,
-		"a directory":           `source = { directory = terraform_data.input["manifests"].output }`,
-		"the content of a file": `source = { files = { "a.yaml" = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: ${terraform_data.input["x"].output}}" } }`,
-		"the map of files":      `source = { files = { (terraform_data.input["a.yaml"].output) = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n" } }`,
+		"the path of a chart": `source = { helm_chart = { path = terraform_data.input["chart"].output } }`,
+		"a directory":         `source = { directory = terraform_data.input["manifests"].output }`,
+		"the content of a file": `source = { files = { "a.yaml" = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: ` +
+			`${terraform_data.input["x"].output}}" } }`,
+		"the map of files": `source = { files = { (terraform_data.input["a.yaml"].output) = "apiVersion: v1\nkind: ConfigMap\nmetadata: ` +
+			`{name: a}\n" } }`,
 		"the key of a value": "source = { helm_chart = { path = \"./chart\" } }\n" +
 			"  values = { (terraform_data.input[\"tag\"].output) = \"2.0\" }",
 		"the values as a whole": "source = { helm_chart = { path = \"./chart\" } }\n" +

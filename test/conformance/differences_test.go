@@ -76,7 +76,8 @@ var differences = []difference{
 	},
 	{
 		step: stepID{"immutable", 2}, why: "an immutable field is found by the dry-run of the plan; no apply begins, so the object stays Ready",
-		outcomes: outcomeOf("c", outcome{Refused: []string{"Job.batch/NAMESPACE/j", "spec.template", "recreate"}, Inventory: map[string]string{"Job/j": "Ready"}}),
+		outcomes: outcomeOf("c",
+			outcome{Refused: []string{"Job.batch/NAMESPACE/j", "spec.template", "recreate"}, Inventory: map[string]string{"Job/j": "Ready"}}),
 	},
 	{
 		step: stepID{"duplicate", 1}, why: "an object that occurs twice is refused at plan",
@@ -110,7 +111,8 @@ var differences = []difference{
 		outcomes: outcomeOf("c", outcome{Error: []string{"ConfigMap/NAMESPACE/one", "GROUP/hold"}}),
 	},
 	{
-		step: stepID{"missing-ns", 1}, why: "another resource may bring the namespace, so its absence is a warning at plan and an error at apply", timeout: "6s",
+		step: stepID{"missing-ns", 1},
+		why:  "another resource may bring the namespace, so its absence is a warning at plan and an error at apply", timeout: "6s",
 		outcomes: outcomeOf("c", outcome{Error: []string{"NAMESPACE-other"}, Warnings: []string{"NAMESPACE-other"}}),
 	},
 	{
@@ -125,7 +127,8 @@ var differences = []difference{
 		outcomes: outcomeOf("b", outcome{Error: []string{"NAMESPACE/a"}}),
 	},
 	{
-		step: stepID{"terminating", 2}, why: "an object that is being deleted is waited for within the timeout; then the error names its finalizer", timeout: "6s",
+		step: stepID{"terminating", 2},
+		why:  "an object that is being deleted is waited for within the timeout; then the error names its finalizer", timeout: "6s",
 		outcomes: outcomeOf("c", outcome{Status: "Error", Error: []string{"ConfigMap/NAMESPACE/x", "GROUP/hold"}}),
 	},
 	{
@@ -136,7 +139,8 @@ var differences = []difference{
 	// Other behaviour.
 	{
 		step: stepID{"failed-job", 1}, why: "a failed Job ends the wait at once, with its reason; component-operator goes on waiting",
-		outcomes: outcomeOf("c", outcome{Status: "Error", Error: []string{"failed after", "Job.batch/NAMESPACE/j", "DeadlineExceeded", "not applied yet"}}),
+		outcomes: outcomeOf("c",
+			outcome{Status: "Error", Error: []string{"failed after", "Job.batch/NAMESPACE/j", "DeadlineExceeded", "not applied yet"}}),
 	},
 	{
 		step: stepID{"crd-safeguard", 2}, why: "foreign instances block before anything is touched, so the Deployment is not written either",

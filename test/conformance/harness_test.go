@@ -15,11 +15,14 @@ func TestOrdersAreCompared(t *testing.T) {
 		want []moments
 		says string
 	}{
-		"every moment in its place": {[]moments{{"Deployment/d appears", "ConfigMap/a appears"}, {"Deployment/d is ready"}, {"ConfigMap/b appears"}}, ""},
-		"two the wrong way round":   {[]moments{{"Deployment/d appears"}, {"ConfigMap/a appears"}, {"ConfigMap/b appears"}}, `"ConfigMap/a appears" did not happen`},
-		"one that did not happen":   {[]moments{{"ConfigMap/a appears", "Deployment/d appears"}, {"ConfigMap/b appears"}, {"ConfigMap/a goes"}}, `"ConfigMap/a goes" did not happen`},
-		"one that is left out":      {[]moments{{"ConfigMap/a appears"}, {"ConfigMap/b appears"}}, `"Deployment/d appears" was not expected`},
-		"nothing at all":            {[]moments{}, `"ConfigMap/b appears" was not expected`},
+		"every moment in its place": {[]moments{{"Deployment/d appears", "ConfigMap/a appears"}, {"Deployment/d is ready"},
+			{"ConfigMap/b appears"}}, ""},
+		"two the wrong way round": {[]moments{{"Deployment/d appears"}, {"ConfigMap/a appears"}, {"ConfigMap/b appears"}},
+			`"ConfigMap/a appears" did not happen`},
+		"one that did not happen": {[]moments{{"ConfigMap/a appears", "Deployment/d appears"}, {"ConfigMap/b appears"},
+			{"ConfigMap/a goes"}}, `"ConfigMap/a goes" did not happen`},
+		"one that is left out": {[]moments{{"ConfigMap/a appears"}, {"ConfigMap/b appears"}}, `"Deployment/d appears" was not expected`},
+		"nothing at all":       {[]moments{}, `"ConfigMap/b appears" was not expected`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var text strings.Builder
@@ -64,7 +67,8 @@ func TestOtherCommandsAreRefused(t *testing.T) {
 }
 
 func TestRecordingsWithMistakesAreRefused(t *testing.T) {
-	const applied = "- story: a\n  steps: [{do: x, components: {c: {files: {objects.yaml: ''}}}, component-operator: {components: {c: {state: Ready, inventory: {}}}, objects: {}}}]\n"
+	const applied = "- story: a\n  steps: [{do: x, components: {c: {files: {objects.yaml: ''}}}, " +
+		"component-operator: {components: {c: {state: Ready, inventory: {}}}, objects: {}}}]\n"
 	for name, c := range map[string]struct{ from, to, says string }{
 		"a step with a key that does not exist": {"do: x", "do: x, then: y", `"then"`},
 		"a component with one":                  {"files: {", "spec: {path: a}, files: {", `"path"`},
@@ -77,7 +81,8 @@ func TestRecordingsWithMistakesAreRefused(t *testing.T) {
 		"another word in the order":             {"objects: {}", "objects: {}, order: [CHANGED ConfigMap/x]", "CHANGED ConfigMap/x"},
 		"an end that has no counterpart":        {"state: Ready", "state: Error", "the differences do not say how it ends"},
 		"a difference of which nobody knows":    {"do: x", "do: x, ours: another", "the differences do not say how: another"},
-		"a component of which nothing was seen": {"components: {c: {state: Ready, inventory: {}}}", "components: {}", "nobody says how component c ends"},
+		"a component of which nothing was seen": {"components: {c: {state: Ready, inventory: {}}}", "components: {}",
+			"nobody says how component c ends"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			stories, err := readRecording([]byte(strings.Replace(applied, c.from, c.to, 1)))
@@ -155,7 +160,8 @@ func TestSpecsAreTranslated(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := attributes{
-		Manifests: "m", Values: json.RawMessage(`{"a":1}`), TargetNamespace: "n", AdoptionPolicy: "Always", UpdatePolicy: "Replace", DeletePolicy: "Orphan",
+		Manifests: "m", Values: json.RawMessage(`{"a":1}`), TargetNamespace: "n", AdoptionPolicy: "Always", UpdatePolicy: "Replace",
+		DeletePolicy:            "Orphan",
 		MissingNamespacesPolicy: "DoNotCreate", ReapplyInterval: "1m", ReadyTimeout: "2m", Suspend: true,
 		Dependencies: []string{"NAMESPACE/b", "n/d"}, AdditionalManagedTypes: []string{"*.*.g"},
 	}

@@ -88,7 +88,8 @@ func (w *workspace) recordPod(failure string) {
 			Message string `json:"message"`
 		}
 	}
-	w.must(json.Unmarshal([]byte(w.kubectl("get", "events", "--field-selector", "type=Warning,involvedObject.uid="+pod.Metadata.UID, "-o", "json")), &events))
+	w.must(json.Unmarshal([]byte(w.kubectl("get", "events", "--field-selector", "type=Warning,involvedObject.uid="+pod.Metadata.UID, "-o",
+		"json")), &events))
 	logs := map[string]string{}
 	for _, run := range []string{"main", "main --previous", "first", "first --previous"} {
 		// A container that has not run has no log.

@@ -9,7 +9,8 @@ func TestDefaultsGoWithTheirAlternative(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	const web = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 0, selector: {matchLabels: {a: b}},
-  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: app}], volumes: [{name: a SOURCE}, {name: b SOURCE}, {name: c}]}}}}`
+  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: app}],
+    volumes: [{name: a SOURCE}, {name: b SOURCE}, {name: c}]}}}}`
 	s := r.story("c", strings.ReplaceAll(web, " SOURCE", ""))
 	s.mustApply()
 	s.write(strings.ReplaceAll(web, " SOURCE", ", configMap: {name: x}"))

@@ -75,9 +75,12 @@ func TestWarningsAtPlan(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	r.create(`
-{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: some}, rules: [{apiGroups: [""], resources: [secrets, configmaps], verbs: ["*"]}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: some},
+  rules: [{apiGroups: [""], resources: [secrets, configmaps], verbs: ["*"]}]}
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: some}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: some}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: some},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role,
+    name: some}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
 `)
 	s := r.story("c", `
 {apiVersion: v1, kind: ConfigMap, metadata: {name: fine}}
@@ -151,9 +154,12 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 		s := r.story("c", onlyX)
 		s.mustApply()
 		r.create(`
-{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: reads}, rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list]}, {apiGroups: [""], resources: [secrets], verbs: ["*"]}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: reads},
+  rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list]}, {apiGroups: [""], resources: [secrets], verbs: ["*"]}]}
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: reads}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: reads}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: reads},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role,
+    name: reads}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
 `)
 		id, err := r.engine.Access().Cluster.ID(t.Context())
 		if err != nil {

@@ -15,7 +15,8 @@ func TestConfigHashFollowsExportedValues(t *testing.T) {
 	s := r.story("c", `
 {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: LoadBalancer, ports: [{port: 80}]}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, annotations: {terraform-provider-component/apply-order: "1"}}, data: {url: "http://${address}/"}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, annotations: {terraform-provider-component/apply-order: "1"}},
+  data: {url: "http://${address}/"}}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -292,7 +292,8 @@ func (r *rig) bringType(e *engine.Engine, instance *unstructured.Unstructured) {
 		}
 	} else if definition == nil {
 		r.create(fmt.Sprintf(
-			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: %[1]s.%[2]s, annotations: {api-approved.kubernetes.io: unapproved}},
+			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition,
+  metadata: {name: %[1]s.%[2]s, annotations: {api-approved.kubernetes.io: unapproved}},
 spec: {group: %[2]s, scope: %[3]s, names: {kind: %[4]s, plural: %[1]s, singular: %[5]s}, versions: [{storage: true, %[6]s}]}}`,
 			plural, gvk.Group, scope, gvk.Kind, strings.ToLower(gvk.Kind), fmt.Sprintf(open, gvk.Version)))
 	}

@@ -97,7 +97,8 @@ func TestDeleteHooks(t *testing.T) {
 		r := newRig(t)
 		s := r.chartStory("c", settings+`
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs, annotations: {helm.sh/hook: pre-delete, terraform-provider-component/adoption-policy: never}}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs,
+  annotations: {helm.sh/hook: pre-delete, terraform-provider-component/adoption-policy: never}}}
 `)
 		s.mustApply()
 		r.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs, namespace: NAMESPACE}, data: {k: v}}")

@@ -13,7 +13,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-const widgetsDefinition = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: widgets.GROUP}, spec: {group: GROUP, scope: Namespaced,
+const widgetsDefinition = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: widgets.GROUP},
+  spec: {group: GROUP, scope: Namespaced,
 names: {kind: Widget, plural: widgets, singular: widget}, versions: [{name: v1, served: true, storage: true, subresources: {status: {}},
 schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`
 
@@ -21,8 +22,10 @@ const waitingWidget = `{apiVersion: GROUP/v1, kind: Widget, ` +
 	`metadata: {name: w, annotations: {terraform-provider-component/status-hint: has-ready-condition}}}`
 
 // crashing is a Deployment that an operator makes for a widget.
-const crashing = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: w-server, ownerReferences: [{apiVersion: GROUP/v1, kind: Widget, name: w, uid: %s}]},
-spec: {selector: {matchLabels: {app: w}}, template: {metadata: {labels: {app: w}, annotations: {cluster.test/fail: crash-loop, cluster.test/log: "starting\nFATAL: DATABASE_URL is not set"}},
+const crashing = `{apiVersion: apps/v1, kind: Deployment,
+  metadata: {name: w-server, ownerReferences: [{apiVersion: GROUP/v1, kind: Widget, name: w, uid: %s}]},
+spec: {selector: {matchLabels: {app: w}}, template: {metadata: {labels: {app: w},
+  annotations: {cluster.test/fail: crash-loop, cluster.test/log: "starting\nFATAL: DATABASE_URL is not set"}},
 spec: {containers: [{name: server, image: server}]}}}}`
 
 // What a component waits for is explained by the pods behind it, whatever stands
@@ -51,10 +54,12 @@ func TestExplainedThroughOwners(t *testing.T) {
 
 	// Who may not look at pods and events learns that.
 	r.create(`
-{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: narrow}, rules: [{apiGroups: [""], resources: [configmaps, secrets], verbs: ["*"]},
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: narrow},
+  rules: [{apiGroups: [""], resources: [configmaps, secrets], verbs: ["*"]},
   {apiGroups: [coordination.k8s.io], resources: [leases], verbs: ["*"]}, {apiGroups: [GROUP], resources: [widgets], verbs: ["*"]}]}
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: narrow}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: narrow},
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: narrow},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: narrow},
   subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}`)
 	id, err := s.engine.Access().Cluster.ID(t.Context())
 	if err != nil {

@@ -22,7 +22,8 @@ func (s *story) wantWarnings(says ...string) {
 }
 
 const everydayWeb = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
-  template: {metadata: {labels: {app: web}}, spec: {serviceAccountName: default, containers: [{name: web, image: "web:1", env: [{name: A}, {name: B}]}]}}}}`
+  template: {metadata: {labels: {app: web}}, spec: {serviceAccountName: default,
+    containers: [{name: web, image: "web:1", env: [{name: A}, {name: B}]}]}}}}`
 
 func TestARemovedFieldGoesInOneRollout(t *testing.T) {
 	t.Parallel()
@@ -89,7 +90,8 @@ func TestClaimTemplatesGrow(t *testing.T) {
 	class := r.growingClass(false)
 	database := func(size string) string {
 		return `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {serviceName: db, selector: {matchLabels: {app: db}},
-  persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "db:1"}]}},
+  persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}, template: {metadata: {labels: {app: db}},
+    spec: {containers: [{name: db, image: "db:1"}]}},
   volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: ` + class +
 			`, accessModes: [ReadWriteOnce], resources: {requests: {storage: ` + size + `}}}}]}}`
 	}

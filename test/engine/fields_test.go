@@ -109,7 +109,8 @@ spec:
               template: {type: object, nullable: true}
               atomic: {type: array, items: {type: string}}
               set: {type: array, x-kubernetes-list-type: set, items: {type: string}}
-              parts: {type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [name], items: {type: object, required: [name], properties: {name: {type: string}, num: {type: integer}}}}
+              parts: {type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [name],
+                items: {type: object, required: [name], properties: {name: {type: string}, num: {type: integer}}}}
               free: {type: object, x-kubernetes-preserve-unknown-fields: true}
 ---
 apiVersion: apiextensions.k8s.io/v1

@@ -26,7 +26,8 @@ var generating = map[string]string{
 	"values.yaml": "{size: 1, days: 365}",
 	"templates/secret.yaml": `{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: {{ randAlphaNum 16 | quote }}}}
 `,
-	"templates/app.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: app}, data: {checksum: {{ include (print $.Template.BasePath "/secret.yaml") . | sha256sum }}}}
+	"templates/app.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: app},
+  data: {checksum: {{ include (print $.Template.BasePath "/secret.yaml") . | sha256sum }}}}
 `,
 	"templates/own.yaml": `{{ $own := lookup "v1" "Secret" .Release.Namespace "own" }}
 apiVersion: v1
@@ -39,7 +40,8 @@ data:
   token: {{ randAlphaNum 20 | b64enc | quote }}
   {{- end }}
 `,
-	"templates/user.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: user}, data: {checksum: {{ include (print $.Template.BasePath "/own.yaml") . | sha256sum }}}}
+	"templates/user.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: user},
+  data: {checksum: {{ include (print $.Template.BasePath "/own.yaml") . | sha256sum }}}}
 `,
 	"templates/tls.yaml": `{{ $ca := genCA "ca" (int .Values.days) }}{{ $tls := genSignedCert "web" nil (list "web.example") (int .Values.days) $ca }}
 apiVersion: v1

@@ -66,7 +66,8 @@ func TestValuesOfTheCluster(t *testing.T) {
 		return component.Reference{Kind: kind, Namespace: r.namespace, Name: name, Key: key}
 	}
 	r.create(`
-{apiVersion: v1, kind: ConfigMap, metadata: {name: base, namespace: NAMESPACE}, data: {values.yml: "a: one", bad: "- list", broken: "a: ["}, binaryData: {binary: ` +
+{apiVersion: v1, kind: ConfigMap, metadata: {name: base, namespace: NAMESPACE},
+  data: {values.yml: "a: one", bad: "- list", broken: "a: ["}, binaryData: {binary: ` +
 		base64.StdEncoding.EncodeToString([]byte("a: binary")) + `}}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: secret, namespace: NAMESPACE}, stringData: {values: "b: hidden-value"}}

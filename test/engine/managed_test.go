@@ -79,14 +79,17 @@ func TestTypesOfAnAPIService(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", `
-{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.GROUP}, spec: {group: GROUP, version: v1, groupPriorityMinimum: 1, versionPriority: 1}}
+{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.GROUP},
+  spec: {group: GROUP, version: v1, groupPriorityMinimum: 1, versionPriority: 1}}
 ---
-{apiVersion: GROUP/v1, kind: Gadget, metadata: {name: x, annotations: {terraform-provider-component/apply-order: "-1", terraform-provider-component/delete-order: "1"}}}
+{apiVersion: GROUP/v1, kind: Gadget, metadata: {name: x,
+  annotations: {terraform-provider-component/apply-order: "-1", terraform-provider-component/delete-order: "1"}}}
 `)
 	_, err := s.plan()
 	r.wantError(err, "its apply-order -1 is lower than that of APIService.apiregistration.k8s.io/v1.GROUP", "its delete-order 1 is higher")
 	s.write(`
-{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.GROUP}, spec: {group: GROUP, version: v1, groupPriorityMinimum: 1, versionPriority: 1}}
+{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.GROUP},
+  spec: {group: GROUP, version: v1, groupPriorityMinimum: 1, versionPriority: 1}}
 ---
 {apiVersion: GROUP/v1, kind: Gadget, metadata: {name: x, namespace: NAMESPACE}}
 `)
@@ -110,7 +113,8 @@ func TestForeignObjectsOfAnAPIServiceBlock(t *testing.T) {
 	r.eventually("the API server serves the type", func() bool { return r.live(id) != nil })
 	r.create("{apiVersion: GROUP/v1, kind: Gadget, metadata: {name: theirs, namespace: NAMESPACE}}")
 	s := r.story("c", `
-{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.GROUP}, spec: {group: GROUP, version: v1, groupPriorityMinimum: 1000, versionPriority: 100}}
+{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.GROUP},
+  spec: {group: GROUP, version: v1, groupPriorityMinimum: 1000, versionPriority: 100}}
 `)
 	s.mustApply()
 	r.engine.Access().Cluster.Catalog.ForgetTypes(t.Context())
@@ -130,7 +134,8 @@ func TestEvents(t *testing.T) {
 	s := r.story("c", `
 {apiVersion: v1, kind: ConfigMap, metadata: {name: first}}
 ---
-{apiVersion: v1, kind: Secret, metadata: {name: second, annotations: {terraform-provider-component/apply-order: "1"}}, stringData: {k: p4ssw0rd}}
+{apiVersion: v1, kind: Secret, metadata: {name: second, annotations: {terraform-provider-component/apply-order: "1"}},
+  stringData: {k: p4ssw0rd}}
 `)
 	s.mustApply()
 	uid := string(r.mustLive("Secret/component.c").GetUID())

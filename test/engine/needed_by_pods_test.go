@@ -16,13 +16,16 @@ const nightlyReport = `
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: VERSION}}
 ---
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: VERSION}, spec: {storageClassName: late, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: VERSION},
+  spec: {storageClassName: late, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 ---
 {apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "0 3 1 1 *", suspend: true, jobTemplate: {spec: {template: ` +
 	nightlyPod + `}}}}`
 
-const nightlyPod = `{metadata: {labels: {app: report}, annotations: {cluster.test/fail: unschedulable}}, spec: {restartPolicy: Never, serviceAccountName: VERSION,
-volumes: [{name: v, persistentVolumeClaim: {claimName: VERSION}}], containers: [{name: c, image: app, envFrom: [{configMapRef: {name: VERSION}}]}]}}`
+const nightlyPod = `{metadata: {labels: {app: report}, annotations: {cluster.test/fail: unschedulable}},
+  spec: {restartPolicy: Never, serviceAccountName: VERSION,
+volumes: [{name: v, persistentVolumeClaim: {claimName: VERSION}}], containers: [{name: c, image: app,
+  envFrom: [{configMapRef: {name: VERSION}}]}]}}`
 
 func TestPruningAsksThePods(t *testing.T) {
 	t.Parallel()

@@ -26,7 +26,8 @@ spec:
   scope: Namespaced
   names: {kind: Blueprint, plural: blueprints, singular: blueprint}
   versions:
-  - {name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, required: [spec], properties: {spec: {type: object, properties: {files: {type: object, additionalProperties: {type: string}}}}}}}}
+  - {name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, required: [spec],
+      properties: {spec: {type: object, properties: {files: {type: object, additionalProperties: {type: string}}}}}}}}
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -42,7 +43,8 @@ spec:
     subresources: {status: {}}
     schema: {openAPIV3Schema: {type: object, properties: {
       spec: {type: object, x-kubernetes-preserve-unknown-fields: true},
-      status: {type: object, x-kubernetes-preserve-unknown-fields: true, default: {observedGeneration: -1}, properties: {observedGeneration: {type: integer}}}}}}
+      status: {type: object, x-kubernetes-preserve-unknown-fields: true, default: {observedGeneration: -1},
+        properties: {observedGeneration: {type: integer}}}}}}
 `
 
 // nested is an object that component-operator would make objects of.

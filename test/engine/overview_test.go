@@ -119,7 +119,8 @@ func helmTemplate(t *testing.T, helm, pair, chart string) templated {
 			all.images[id+container.Image] = true
 		}
 		for _, subject := range o.Subjects {
-			all.permissions[fmt.Sprintf("%s%s %s for %s %s/%s", id, o.RoleRef.Kind, o.RoleRef.Name, subject.Kind, subject.Namespace, subject.Name)] = true
+			all.permissions[fmt.Sprintf("%s%s %s for %s %s/%s", id, o.RoleRef.Kind, o.RoleRef.Name, subject.Kind, subject.Namespace,
+				subject.Name)] = true
 		}
 		for _, rule := range o.Rules {
 			if len(rule.ResourceNames) == 0 {
@@ -205,7 +206,8 @@ func TestDetailsCompareSchemasThatTheRefreshHasSeen(t *testing.T) {
 	r := newRig(t)
 	definition := func(properties string) string {
 		return `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: widgets.NAMESPACE.example.com},
-spec: {group: NAMESPACE.example.com, scope: Namespaced, names: {kind: Widget, plural: widgets}, versions: [{name: v1, served: true, storage: true,
+spec: {group: NAMESPACE.example.com, scope: Namespaced, names: {kind: Widget, plural: widgets},
+  versions: [{name: v1, served: true, storage: true,
 schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {` + properties + `}}}}}}]}}`
 	}
 	details := func(s *story) string {

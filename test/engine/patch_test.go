@@ -23,7 +23,8 @@ const (
 	theirConfig = `{apiVersion: v1, kind: ConfigMap, metadata: {name: dns, annotations: {default: "true"}}, data: {Corefile: theirs, ` +
 		`ttl: "30", cache: "on"}}`
 	theirAgent = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: agent}, spec: {selector: {matchLabels: {app: agent}},
-  template: {metadata: {labels: {app: agent}}, spec: {nodeSelector: {kubernetes.io/os: linux}, containers: [{name: agent, image: "agent:1", env: [{name: A, value: a}]}]}}}}`
+  template: {metadata: {labels: {app: agent}}, spec: {nodeSelector: {kubernetes.io/os: linux},
+    containers: [{name: agent, image: "agent:1", env: [{name: A, value: a}]}]}}}}`
 )
 
 func configPatch(annotations, data string) string {

@@ -19,7 +19,8 @@ func TestNewNamespace(t *testing.T) {
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web, namespace: NAMESPACE-new}
-spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: c}}, spec: {containers: [{name: web, image: registry.example/app:1}]}}}
+spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: c}},
+  spec: {containers: [{name: web, image: registry.example/app:1}]}}}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: web, namespace: NAMESPACE-new}, type: kubernetes.io/tls, stringData: {tls.key: p4ssw0rd}}
 `)
@@ -72,9 +73,11 @@ spec: {policyName: NAMESPACE, validationActions: [Deny]}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: NAMESPACE-denied, namespace: NAMESPACE-new}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: x, namespace: NAMESPACE-new}, spec: {serviceAccountName: x, containers: [{name: x, image: registry.example/app:1}]}}
+{apiVersion: v1, kind: Pod, metadata: {name: x, namespace: NAMESPACE-new},
+  spec: {serviceAccountName: x, containers: [{name: x, image: registry.example/app:1}]}}
 ---
-{apiVersion: v1, kind: ServiceAccount, metadata: {name: x, namespace: NAMESPACE-new, annotations: {terraform-provider-component/apply-order: "-1"}}}
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: x, namespace: NAMESPACE-new,
+  annotations: {terraform-provider-component/apply-order: "-1"}}}
 `)
 		if warnings := s.mustPlan().Checked.Warnings; len(warnings) > 0 {
 			t.Error(text(warnings))

@@ -42,7 +42,8 @@ func TestTheLogOfAJobOutlivesItsPod(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", `{apiVersion: batch/v1, kind: Job, metadata: {name: j}, spec: {activeDeadlineSeconds: 3600, template: {
-metadata: {annotations: {cluster.test/fail: not-ready, cluster.test/log: the table is locked}}, spec: {restartPolicy: Never, containers: [{name: c, image: app}]}}}}`)
+metadata: {annotations: {cluster.test/fail: not-ready, cluster.test/log: the table is locked}}, spec: {restartPolicy: Never,
+  containers: [{name: c, image: app}]}}}}`)
 	// The second request for the log shows that the first one is answered.
 	var asked atomic.Int32
 	r.wire.onceBefore(func(q request) bool { return strings.HasSuffix(q.path, "/log") && asked.Add(1) == 2 }, func() {

@@ -50,7 +50,8 @@ spec:
         properties:
           spec:
             type: object
-            properties: {size: {type: integer}, cpu: {x-kubernetes-int-or-string: true}, tls: {type: object}, template: {type: object, nullable: true}}
+            properties: {size: {type: integer}, cpu: {x-kubernetes-int-or-string: true}, tls: {type: object},
+              template: {type: object, nullable: true}}
 ---
 apiVersion: GROUP/v1
 kind: Widget

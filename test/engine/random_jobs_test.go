@@ -13,7 +13,8 @@ func TestJobsWithRandomNames(t *testing.T) {
 		"Chart.yaml": "{apiVersion: v2, name: jobs, version: 1.0.0}",
 		"templates/jobs.yaml": `{{ range list "plain" (print "random-" (randAlphaNum 6 | lower)) (print "dated-" (now | date "20060102")) }}
 ---
-{apiVersion: batch/v1, kind: Job, metadata: {name: {{ . }}}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: job}]}}}}
+{apiVersion: batch/v1, kind: Job, metadata: {name: {{ . }}},
+  spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: job}]}}}}
 {{ end }}`,
 	})
 	if _, err := s.execute(t.Context(), nil); err != nil {

@@ -13,7 +13,8 @@ func TestObjectsAreReadyWhenTheirConditionHolds(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", `
-{apiVersion: v1, kind: ConfigMap, metadata: {name: gate, annotations: {terraform-provider-component/ready-when: "object.?data.?state.orValue('') == 'open'"}}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: gate,
+  annotations: {terraform-provider-component/ready-when: "object.?data.?state.orValue('') == 'open'"}}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: later, annotations: {terraform-provider-component/apply-order: "1"}}}
 ---

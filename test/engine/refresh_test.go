@@ -98,7 +98,9 @@ func TestARefreshThatCannotLookIsAnError(t *testing.T) {
 ---
 {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: reader}, rules: [{apiGroups: [""], resources: [secrets], verbs: [get]}]}
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: reader}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: reader}, subjects: [{kind: ServiceAccount, name: reader, namespace: NAMESPACE}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: reader},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role,
+    name: reader}, subjects: [{kind: ServiceAccount, name: reader, namespace: NAMESPACE}]}
 `)
 	reader := func(config *rest.Config) {
 		config.Impersonate.UserName = "system:serviceaccount:" + r.namespace + ":reader"
@@ -245,9 +247,12 @@ func TestObjectsAreReadOneByOneWithoutTheRightToList(t *testing.T) {
 	s := r.story("c", twoMaps)
 	s.mustApply()
 	r.create(`
-{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: getter}, rules: [{apiGroups: [""], resources: [secrets, configmaps], verbs: [get]}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: getter},
+  rules: [{apiGroups: [""], resources: [secrets, configmaps], verbs: [get]}]}
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: getter}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: getter}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: getter},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role,
+    name: getter}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
 `)
 	e := r.newEngine(engine.Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
 	e.Access().Cluster.UseID(s.prior.Private.ClusterID)
@@ -269,7 +274,8 @@ func TestAVariableThatIsThereTwiceIsShownTwice(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", `{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {replicas: 1, selector: {matchLabels: {app: d}},
-  template: {metadata: {labels: {app: d}}, spec: {containers: [{name: app, image: app, resources: {requests: {cpu: 1000m}}, env: [{name: A, value: "1"}, {name: B, value: "1"}]}]}}}}`)
+  template: {metadata: {labels: {app: d}}, spec: {containers: [{name: app, image: app, resources: {requests: {cpu: 1000m}},
+    env: [{name: A, value: "1"}, {name: B, value: "1"}]}]}}}}`)
 	s.mustApply()
 	r.edit("Deployment.apps/d",
 		`{"spec": {"replicas": 2, "template": {"spec": {"containers": [{"name": "app", "image": "app", "resources": {"requests": {"cpu": "1"}},

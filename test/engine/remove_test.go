@@ -186,7 +186,8 @@ func TestDeletePoliciesOnTheCluster(t *testing.T) {
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: orphan-on-apply, annotations: {terraform-provider-component/delete-policy: orphan-on-apply}}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: orphan-on-delete, annotations: {terraform-provider-component/delete-policy: orphan-on-delete}}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: orphan-on-delete,
+  annotations: {terraform-provider-component/delete-policy: orphan-on-delete}}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: default}}
 `
@@ -626,9 +627,14 @@ func TestASafeguardWithoutRightsRefuses(t *testing.T) {
 	s := r.story("c", crdAndInstance)
 	s.mustApply()
 	r.create(`
-{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: NAMESPACE}, rules: [{apiGroups: [""], resources: [secrets, configmaps, namespaces], verbs: ["*"]}, {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: ["*"]}, {apiGroups: [GROUP], resources: [widgets], verbs: [get, patch, delete]}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: NAMESPACE},
+  rules: [{apiGroups: [""], resources: [secrets, configmaps, namespaces], verbs: ["*"]},
+    {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: ["*"]}, {apiGroups: [GROUP],
+      resources: [widgets], verbs: [get, patch, delete]}]}
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: NAMESPACE}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: NAMESPACE}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: NAMESPACE},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole,
+    name: NAMESPACE}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
 `)
 	s.engine = r.newEngine(engine.Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
 	r.eventually("the right is in force", func() bool {

@@ -24,19 +24,25 @@ spec:
       hostAliases: [{ip: "2001:db8:0::1", hostnames: [a]}]
       volumes: [{name: v, projected: {sources: [{serviceAccountToken: {path: t}}]}}, {name: e, emptyDir: {sizeLimit: 1000Mi}}]
       containers:
-      - {name: c, image: i, args: [a], resources: {limits: {cpu: 1000m, memory: 1.7Gi}}, ports: [{containerPort: 80}], env: [{name: A}, {name: B, value: ""}]}
+      - {name: c, image: i, args: [a], resources: {limits: {cpu: 1000m, memory: 1.7Gi}}, ports: [{containerPort: 80}],
+          env: [{name: A}, {name: B, value: ""}]}
 ---
-{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {ports: [{port: 80, targetPort: http, name: a}, {port: 81, name: b}], selector: {a: b}}}
+{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {ports: [{port: 80, targetPort: http, name: a}, {port: 81, name: b}],
+  selector: {a: b}}}
 ---
-{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: n}, spec: {podSelector: {}, ingress: [{from: [], ports: [{port: 80}]}, {}], policyTypes: []}}
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: n},
+  spec: {podSelector: {}, ingress: [{from: [], ports: [{port: 80}]}, {}], policyTypes: []}}
 ---
-{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h}, spec: {maxReplicas: 3, scaleTargetRef: {kind: Deployment, name: d, apiVersion: apps/v1}, metrics: [{type: Resource, resource: {name: cpu, target: {type: AverageValue, averageValue: 1000m}}}]}}
+{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h},
+  spec: {maxReplicas: 3, scaleTargetRef: {kind: Deployment, name: d, apiVersion: apps/v1},
+    metrics: [{type: Resource, resource: {name: cpu, target: {type: AverageValue, averageValue: 1000m}}}]}}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: x}, stringData: {a: b}, data: {c: ZA==}}
 ---
 {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: l}, spec: {renewTime: "2024-01-01T01:00:00.000000+01:00"}}
 ---
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: p}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1024Mi}}}}
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: p},
+  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1024Mi}}}}
 ---
 {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: b}, spec: {minAvailable: 1, selector: {matchLabels: {a: b}}}}
 `).mustPlan().Checked.Warnings)

@@ -47,7 +47,8 @@ func (w *wire) died() bool {
 // waves has three waves, a one-shot that is purged,
 // and a namespace of its own.
 const waves = `
-{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-more, annotations: {terraform-provider-component/apply-order: "-1", terraform-provider-component/delete-order: "1"}}}
+{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-more,
+  annotations: {terraform-provider-component/apply-order: "-1", terraform-provider-component/delete-order: "1"}}}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -58,9 +59,11 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: reg
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: first}, stringData: {k: VALUE}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: recreated, annotations: {terraform-provider-component/apply-order: "1", terraform-provider-component/update-policy: recreate}}, data: {k: VALUE}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: recreated,
+  annotations: {terraform-provider-component/apply-order: "1", terraform-provider-component/update-policy: recreate}}, data: {k: VALUE}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: replaced, annotations: {terraform-provider-component/apply-order: "1", terraform-provider-component/update-policy: replace}}, data: {k: VALUE}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: replaced,
+  annotations: {terraform-provider-component/apply-order: "1", terraform-provider-component/update-policy: replace}}, data: {k: VALUE}}
 `
 
 // mostWrites is the most writes that any of the operations below makes.

@@ -40,7 +40,9 @@ func TestRightsThatThePlanNames(t *testing.T) {
 ---
 {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: limited}, rules: [` + test.rules + `]}
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: limited}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: limited}, subjects: [{kind: ServiceAccount, name: limited, namespace: NAMESPACE}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: limited},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role,
+    name: limited}, subjects: [{kind: ServiceAccount, name: limited, namespace: NAMESPACE}]}
 `)
 			s := r.story("c", twoMaps)
 			if strings.Contains(name, "kept") {

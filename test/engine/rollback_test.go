@@ -163,16 +163,19 @@ func upgraded(content string) string {
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: applied}, stringData: {k: CONTENT}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: replaced, annotations: {terraform-provider-component/update-policy: replace}}, data: {k: CONTENT}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: replaced, annotations: {terraform-provider-component/update-policy: replace}},
+  data: {k: CONTENT}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: recreated, annotations: {terraform-provider-component/update-policy: recreate}}, data: {k: CONTENT}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: recreated, annotations: {terraform-provider-component/update-policy: recreate}},
+  data: {k: CONTENT}}
 ---
 apiVersion: batch/v1
 kind: Job
 metadata: {name: migrate, annotations: {terraform-provider-component/apply-order: "1", terraform-provider-component/update-policy: recreate}}
 spec: {backoffLimit: 0, template: {metadata: {FAILS}, spec: {restartPolicy: Never, containers: [{name: c, image: "app:CONTENT"}]}}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: later, annotations: {terraform-provider-component/apply-order: "2"}}, data: {k: CONTENT}}`) + added
+{apiVersion: v1, kind: ConfigMap, metadata: {name: later, annotations: {terraform-provider-component/apply-order: "2"}},
+  data: {k: CONTENT}}`) + added
 }
 
 // restorable returns what a rollback can restore of the objects: it creates one of them again, and the
@@ -250,7 +253,8 @@ const failingJob = `
 apiVersion: batch/v1
 kind: Job
 metadata: {name: fails, annotations: {terraform-provider-component/apply-order: "9"}}
-spec: {backoffLimit: 0, template: {metadata: {annotations: {cluster.test/fail: exit}}, spec: {restartPolicy: Never, containers: [{name: c, image: app}]}}}`
+spec: {backoffLimit: 0, template: {metadata: {annotations: {cluster.test/fail: exit}},
+  spec: {restartPolicy: Never, containers: [{name: c, image: app}]}}}`
 
 // A rollback gives back what the update has taken from others, keeps what others have changed in the
 // meantime, and says what it cannot restore.
@@ -259,9 +263,11 @@ func TestRollbackAmongOthers(t *testing.T) {
 	r := newRig(t)
 	r.create(`{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: NAMESPACE}, provisioner: none, allowVolumeExpansion: true}
 ---
-{apiVersion: v1, kind: PersistentVolume, metadata: {name: NAMESPACE}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], storageClassName: NAMESPACE, hostPath: {path: /none}}}
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: NAMESPACE},
+  spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], storageClassName: NAMESPACE, hostPath: {path: /none}}}
 ---
-{apiVersion: v1, kind: PersistentVolume, metadata: {name: NAMESPACE-more}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], storageClassName: NAMESPACE, hostPath: {path: /none}}}
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: NAMESPACE-more},
+  spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], storageClassName: NAMESPACE, hostPath: {path: /none}}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: adopted}, data: {k: theirs, more: theirs}}`)
 	deployment := func(name, replicas string) string {
@@ -376,7 +382,8 @@ func TestRollbackOfTypesAndWebhooks(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	definition := func(versions string) string {
-		return `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: gadgets.GROUP}, spec: {group: GROUP, scope: Namespaced,
+		return `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: gadgets.GROUP},
+  spec: {group: GROUP, scope: Namespaced,
 names: {kind: Gadget, plural: gadgets, singular: gadget}, versions: [` + versions + "]}}\n---\n"
 	}
 	version := func(name, storage, field string) string {
@@ -386,7 +393,8 @@ names: {kind: Gadget, plural: gadgets, singular: gadget}, versions: [` + version
 	webhook := func(name, resource string) string {
 		return fmt.Sprintf(`
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: NAMESPACE-%s}, webhooks: [{name: all.example.com, sideEffects: None, timeoutSeconds: 1,
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: NAMESPACE-%s},
+  webhooks: [{name: all.example.com, sideEffects: None, timeoutSeconds: 1,
   admissionReviewVersions: [v1], clientConfig: {url: "https://127.0.0.1:1/"}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: NAMESPACE}},
   rules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [%s]}]}]}`, name, resource)
 	}

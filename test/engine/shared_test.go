@@ -18,7 +18,8 @@ spec:
   scope: Namespaced
   names: {kind: Tool, plural: tools, singular: tool, listKind: ToolList}
   versions:
-  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {size: {type: integer}MORE}}}}}}
+  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object,
+      properties: {spec: {type: object, properties: {size: {type: integer}MORE}}}}}}
 ---
 `
 

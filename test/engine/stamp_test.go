@@ -99,7 +99,8 @@ spec:
 	s.component.SensitiveFields = component.FieldPaths{"Deployment.apps/*/d": {"/spec/template/spec/containers/*/env/*/value"}}
 	s.mustApply()
 	r.editAs("kubectl-set", "Deployment.apps/d",
-		`{"spec":{"template":{"spec":{"containers":[{"name":"c","image":"registry.example/web:1","env":[{"name":"P","value":"rotated-password"},{"name":"Q","value":"added-password"}]}]}}}}`)
+		`{"spec":{"template":{"spec":{"containers":[{"name":"c","image":"registry.example/web:1",`+
+			`"env":[{"name":"P","value":"rotated-password"},{"name":"Q","value":"added-password"}]}]}}}}`)
 	s.refresh()
 	warnings := fmt.Sprint(s.mustPlan().Checked.Warnings)
 	if strings.Contains(warnings, "password") || !strings.Contains(warnings, `env`) {

@@ -34,9 +34,12 @@ func TestAStatefulSetRecoversFromABadRevision(t *testing.T) {
 	r.create(`
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: limited}}
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: limited}, rules: [{apiGroups: [apps], resources: [statefulsets], verbs: ["*"]}]}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: limited},
+  rules: [{apiGroups: [apps], resources: [statefulsets], verbs: ["*"]}]}
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: limited}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: limited}, subjects: [{kind: ServiceAccount, name: limited, namespace: NAMESPACE}]}`)
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: limited},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role,
+    name: limited}, subjects: [{kind: ServiceAccount, name: limited, namespace: NAMESPACE}]}`)
 	s := r.story("c", "")
 	awaitPod := func(want string) {
 		r.eventually("the pod has the image "+want, func() bool { image, _ := r.databaseImage(); return image == want })

@@ -26,8 +26,10 @@ const scaledSet = "StatefulSet.apps/db"
 // scaledDatabase is a StatefulSet that leaves its replicas to others, and loses the claims of removed pods.
 func scaledDatabase(size string) string {
 	return `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {serviceName: db, selector: {matchLabels: {app: db}},
-  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "db:1"}]}},
-  volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: NAMESPACE, accessModes: [ReadWriteOnce], resources: {requests: {storage: ` +
+  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}, template: {metadata: {labels: {app: db}},
+    spec: {containers: [{name: db, image: "db:1"}]}},
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: NAMESPACE, accessModes: [ReadWriteOnce],
+    resources: {requests: {storage: ` +
 		size + `}}}}]}}`
 }
 
@@ -240,7 +242,8 @@ const failingLater = `
 apiVersion: batch/v1
 kind: Job
 metadata: {name: check, annotations: {terraform-provider-component/apply-order: "1"}}
-spec: {backoffLimit: 0, template: {metadata: {annotations: {cluster.test/fail: exit}}, spec: {restartPolicy: Never, containers: [{name: c, image: "check:1"}]}}}
+spec: {backoffLimit: 0, template: {metadata: {annotations: {cluster.test/fail: exit}},
+  spec: {restartPolicy: Never, containers: [{name: c, image: "check:1"}]}}}
 `
 
 func TestARollbackKeepsTheReplicasOfARecreatedStatefulSet(t *testing.T) {

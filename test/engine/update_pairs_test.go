@@ -26,11 +26,14 @@ const (
 	drawnPod = `{metadata: {labels: {app: NAME, track: a<<|, tier: web>>}<<|, annotations: {}|, annotations: {note: x}>>}, spec: {
   <<|serviceAccountName: default,|serviceAccountName: drawn,|serviceAccountName: null,>> <<|dnsPolicy: ClusterFirst,|dnsPolicy: Default,>> <<|securityContext: {},|securityContext: {runAsUser: 1},>>
   <<|terminationGracePeriodSeconds: 30,|terminationGracePeriodSeconds: 5,>> RESTART
-  volumes: [{name: v, <<emptyDir: {}|emptyDir: {medium: Memory}|configMap: {name: kube-root-ca.crt}|secret: {secretName: none, optional: true}>>}],
+  volumes: [{name: v, <<emptyDir: {}|emptyDir: {medium: Memory}|configMap: {name: kube-root-ca.crt}|secret: {secretName: none,
+    optional: true}>>}],
   containers: [{name: c, image: "app:<<1|2>>" <<|, imagePullPolicy: IfNotPresent|, imagePullPolicy: Always>>
-    <<|, env: []|, env: [{name: A, value: a}, {name: B}]|, env: [{name: B}, {name: A, value: a}]|, env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]>>
+    <<|, env: []|, env: [{name: A, value: a}, {name: B}]|, env: [{name: B},
+      {name: A, value: a}]|, env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]>>
     <<|, resources: {}|, resources: {limits: {cpu: 1}}|, resources: {limits: {cpu: 1000m}}>> <<|, ports: [{containerPort: 80}]|, ports: [{containerPort: 80, protocol: TCP}]>>
-    <<|, livenessProbe: {httpGet: {port: 80}}|, livenessProbe: {tcpSocket: {port: 80}}|, livenessProbe: {exec: {command: [ok]}, periodSeconds: 10}>>}]}}`
+    <<|, livenessProbe: {httpGet: {port: 80}}|, livenessProbe: {tcpSocket: {port: 80}}|, livenessProbe: {exec: {command: [ok]},
+      periodSeconds: 10}>>}]}}`
 	drawnDefinition = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -40,9 +43,11 @@ spec:
   names: {kind: Widget, plural: widgets}
   scope: Namespaced
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {
-    size: {type: integer, default: 1}, sync: {type: object, properties: {prune: {type: boolean}}}, free: {type: object, x-kubernetes-preserve-unknown-fields: true},
+    size: {type: integer, default: 1}, sync: {type: object, properties: {prune: {type: boolean}}}, free: {type: object,
+      x-kubernetes-preserve-unknown-fields: true},
     zone: {type: string, x-kubernetes-validations: [{rule: self == oldSelf, message: is immutable}]},
-    parts: {type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [name], items: {type: object, required: [name], properties: {name: {type: string}, count: {type: integer}}}}}}}}}}]
+    parts: {type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [name],
+      items: {type: object, required: [name], properties: {name: {type: string}, count: {type: integer}}}}}}}}}}]
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: drawn}}
 `
@@ -50,24 +55,31 @@ spec:
 
 // drawnKinds are the manifests without their metadata, by kind.
 var drawnKinds = map[string]string{
-	"Deployment.apps": `apiVersion: apps/v1, spec: {<<|replicas: 1,|replicas: 2,>> selector: {matchLabels: {app: NAME<<|||, track: a>>}}, template: POD
-  <<|, strategy: {}|, strategy: {type: Recreate}|, strategy: {type: Recreate, rollingUpdate: null}|, strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}>>}`,
-	"StatefulSet.apps": `apiVersion: apps/v1, spec: {serviceName: s, selector: {matchLabels: {app: NAME}}, template: POD <<|, podManagementPolicy: OrderedReady|, podManagementPolicy: Parallel>>
+	"Deployment.apps": `apiVersion: apps/v1, spec: {<<|replicas: 1,|replicas: 2,>> selector: {matchLabels: {app: NAME<<|||, track: a>>}},
+  template: POD
+  <<|, strategy: {}|, strategy: {type: Recreate}|, strategy: {type: Recreate, rollingUpdate: null}|, strategy: {type: RollingUpdate,
+    rollingUpdate: {maxSurge: 1}}>>}`,
+	"StatefulSet.apps": `apiVersion: apps/v1, spec: {serviceName: s, selector: {matchLabels: {app: NAME}}, template: POD <<|,
+  podManagementPolicy: OrderedReady|, podManagementPolicy: Parallel>>
   <<|, updateStrategy: {type: OnDelete}|, updateStrategy: {type: RollingUpdate}|, updateStrategy: {rollingUpdate: {partition: 0}}>>}`,
 	"DaemonSet.apps": `apiVersion: apps/v1, spec: {selector: {matchLabels: {app: NAME}}, template: POD <<|, ` +
 		`updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 2}}|, updateStrategy: {type: OnDelete}>>}`,
 	"CronJob.batch": `apiVersion: batch/v1, ` +
 		`spec: {schedule: "0 0 29 2 *", <<|concurrencyPolicy: Forbid,>> jobTemplate: {spec: {<<|backoffLimit: 1,>> template: POD}}}`,
 	"Job.batch": `apiVersion: batch/v1, spec: {<<|backoffLimit: 6,|backoffLimit: 1,>> template: POD}`,
-	"Service": `apiVersion: v1, spec: {<<|type: ClusterIP,|type: NodePort,|type: NodePort, externalTrafficPolicy: Local,>> <<|sessionAffinity: ClientIP,|sessionAffinity: None,>>
-  <<|selector: {app: a},|selector: {app: a, b: c},>> ports: <<[{port: 80}]|[{port: 80, targetPort: http}]|[{name: a, port: 80}, {name: b, port: 81}]|[{name: b, port: 81}, {name: a, port: 80}]>>}`,
+	"Service": `apiVersion: v1, spec: {<<|type: ClusterIP,|type: NodePort,|type: NodePort,
+  externalTrafficPolicy: Local,>> <<|sessionAffinity: ClientIP,|sessionAffinity: None,>>
+  <<|selector: {app: a},|selector: {app: a, b: c},>> ports: <<[{port: 80}]|[{port: 80, targetPort: http}]|[{name: a, port: 80},
+    {name: b, port: 81}]|[{name: b, port: 81}, {name: a, port: 80}]>>}`,
 	"ConfigMap": `apiVersion: v1 <<|, data: {}|, data: {a: "1"}|, data: {a: "", b: "2"}>> <<|, binaryData: {c: YQ==}>> <<|||, immutable: true>>`,
 	"Secret":    `apiVersion: v1 <<|, type: Opaque|, type: example.com/token>> <<|, data: {a: YQ==}|, stringData: {a: a, b: b}>>`,
-	"RoleBinding.rbac.authorization.k8s.io": `apiVersion: rbac.authorization.k8s.io/v1, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: <<a|a|b>>}
+	"RoleBinding.rbac.authorization.k8s.io": `apiVersion: rbac.authorization.k8s.io/v1, roleRef: {apiGroup: rbac.authorization.k8s.io,
+  kind: Role, name: <<a|a|b>>}
   <<|, subjects: []|, subjects: [{kind: User, name: u}]>>`,
 	"PodDisruptionBudget.policy": `apiVersion: policy/v1, spec: {<<minAvailable: 0|maxUnavailable: 1>>, ` +
 		`selector: <<{matchLabels: {app: none}}|{matchExpressions: [{key: none, operator: Exists}]}>>}`,
-	"Widget.GROUP": `apiVersion: GROUP/v1, spec: {zone: <<a|a|b>> <<|, size: 1|, size: 2>> <<|, sync: {}|, sync: {prune: true}|, sync: null>> <<|, free: {}|, free: {a: {b: 1}}|, free: {a: {}}|, free: {a: 1}>>
+	"Widget.GROUP": `apiVersion: GROUP/v1, spec: {zone: <<a|a|b>> <<|, size: 1|, size: 2>> <<|, sync: {}|, sync: {prune: true}|,
+  sync: null>> <<|, free: {}|, free: {a: {b: 1}}|, free: {a: {}}|, free: {a: 1}>>
   <<|, parts: []|, parts: [{name: a, count: 1}, {name: b}]|, parts: [{name: b}, {name: a}]>>}`,
 }
 

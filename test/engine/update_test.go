@@ -354,8 +354,10 @@ func TestAVersionThatIsGoneDoesNotHideItsObjects(t *testing.T) {
 		s := r.story("c", "{apiVersion: GROUP/v1alpha1, kind: Gadget, metadata: {name: g}, spec: {size: 1}}")
 		s.mustApply()
 		r.edit("CustomResourceDefinition.apiextensions.k8s.io/gadgets.GROUP", `{"spec": {"versions": [
-			{"name": "v1alpha1", "served": false, "storage": false, "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}},
-			{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}`)
+			{"name": "v1alpha1", "served": false, "storage": false,
+  "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}},
+			{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object",
+  "x-kubernetes-preserve-unknown-fields": true}}}]}}`)
 		// The next run has no memory of what was served.
 		s.engine = r.newEngine(engine.Options{}, nil)
 		r.eventually("v1alpha1 is not served", func() bool {
@@ -522,7 +524,8 @@ func TestAFailedJobIsRunAgainUnderRecreate(t *testing.T) {
 apiVersion: batch/v1
 kind: Job
 metadata: {name: j, annotations: {` + annotations + `}}
-spec: {backoffLimit: 0, template: {metadata: {annotations: {cluster.test/fail: exit}}, spec: {restartPolicy: Never, containers: [{name: c, image: "registry.example/app:1"}]}}}
+spec: {backoffLimit: 0, template: {metadata: {annotations: {cluster.test/fail: exit}},
+  spec: {restartPolicy: Never, containers: [{name: c, image: "registry.example/app:1"}]}}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: later, annotations: {terraform-provider-component/apply-order: "1"}}}
 `
@@ -593,7 +596,8 @@ func TestOnObjectOrComponentChange(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	const two = `
-{apiVersion: v1, kind: ConfigMap, metadata: {name: each, annotations: {terraform-provider-component/reconcile-policy: on-object-or-component-change}}, data: {k: "1"}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: each,
+  annotations: {terraform-provider-component/reconcile-policy: on-object-or-component-change}}, data: {k: "1"}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: other}, data: {k: VALUE}}
 `
@@ -639,11 +643,15 @@ func (s *story) applied(name string) time.Time {
 func TestAnotherStrategy(t *testing.T) {
 	t.Parallel()
 	const workloads = `
-{apiVersion: apps/v1, kind: Deployment, metadata: {name: x}, spec: {selector: {matchLabels: {app: d}}, template: {metadata: {labels: {app: d}}, spec: {containers: [{name: c, image: i}]}}}}
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: x},
+  spec: {selector: {matchLabels: {app: d}}, template: {metadata: {labels: {app: d}}, spec: {containers: [{name: c, image: i}]}}}}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: x}, spec: {serviceName: x, selector: {matchLabels: {app: s}}, template: {metadata: {labels: {app: s}}, spec: {containers: [{name: c, image: i}]}}}}
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: x},
+  spec: {serviceName: x, selector: {matchLabels: {app: s}},
+    template: {metadata: {labels: {app: s}}, spec: {containers: [{name: c, image: i}]}}}}
 ---
-{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: x}, spec: {selector: {matchLabels: {app: a}}, template: {metadata: {labels: {app: a}}, spec: {containers: [{name: c, image: i}]}}}}
+{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: x},
+  spec: {selector: {matchLabels: {app: a}}, template: {metadata: {labels: {app: a}}, spec: {containers: [{name: c, image: i}]}}}}
 `
 	r := newRig(t)
 	s := r.story("c", workloads)

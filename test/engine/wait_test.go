@@ -39,8 +39,10 @@ func TestWaitApplied(t *testing.T) {
 	r := newRig(t)
 	s := r.story("c", unreadyPod+laterMap+`
 ---
-{apiVersion: batch/v1, kind: Job, metadata: {name: purged, annotations: {terraform-provider-component/purge-order: '1', terraform-provider-component/apply-order: '1'}},
-spec: {template: {metadata: {annotations: {cluster.test/ready-after: 1s}}, spec: {restartPolicy: Never, containers: [{name: c, image: app}]}}}}`)
+{apiVersion: batch/v1, kind: Job, metadata: {name: purged,
+  annotations: {terraform-provider-component/purge-order: '1', terraform-provider-component/apply-order: '1'}},
+spec: {template: {metadata: {annotations: {cluster.test/ready-after: 1s}},
+  spec: {restartPolicy: Never, containers: [{name: c, image: app}]}}}}`)
 	s.component.Wait = component.WaitApplied
 	result, err := s.apply()
 	if err != nil {
@@ -73,7 +75,8 @@ spec: {template: {metadata: {annotations: {cluster.test/ready-after: 1s}}, spec:
 
 	// A Job that fails after the apply does not run again while nothing else changes.
 	fails := r.story("fails",
-		`{apiVersion: batch/v1, kind: Job, metadata: {name: fails, annotations: {terraform-provider-component/update-policy: recreate}}, spec: {backoffLimit: 0,
+		`{apiVersion: batch/v1, kind: Job, metadata: {name: fails, annotations: {terraform-provider-component/update-policy: recreate}},
+  spec: {backoffLimit: 0,
 template: {metadata: {annotations: {cluster.test/fail: exit}}, spec: {restartPolicy: Never, containers: [{name: c, image: app}]}}}}`)
 	fails.component.Wait = component.WaitApplied
 	for range 2 {

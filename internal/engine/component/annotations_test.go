@@ -131,7 +131,8 @@ func TestPoliciesOfComponentOperatorAreUnderstood(t *testing.T) {
 	}
 	annotate("delete", "orphan")
 	_, problems := PoliciesOf(obj, object.AnnotationPrefix, componentDefaults())
-	want := []error{errors.New(`terraform-provider-component/delete-policy is "delete", but component-operator.cs.sap.com/delete-policy is "orphan": remove one of them, or give both the same value`)}
+	want := []error{errors.New(`terraform-provider-component/delete-policy is "delete", ` +
+		`but component-operator.cs.sap.com/delete-policy is "orphan": remove one of them, or give both the same value`)}
 	if diff := cmp.Diff(fmt.Sprint(want), fmt.Sprint(problems)); diff != "" {
 		t.Error(diff)
 	}

@@ -17,7 +17,8 @@ import (
 func RewrittenResources(before, after string) []string {
 	var names []string
 	for _, change := range fields.Compare(before, after, diff.Privacy{}, diff.Whole) {
-		if name := fields.Short(change.Path.String()); strings.Contains(name, ".resources.") && IsSameQuantity(object.LeafText(change.Before), object.LeafText(change.After)) {
+		if name := fields.Short(change.Path.String()); strings.Contains(name, ".resources.") && IsSameQuantity(object.LeafText(change.Before),
+			object.LeafText(change.After)) {
 			names = append(names, name)
 		}
 	}

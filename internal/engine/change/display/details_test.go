@@ -24,7 +24,8 @@ func TestDetails(t *testing.T) {
 	}{
 		"nothing": {before: objects{"A/a": "{x: 1}"}, after: objects{"A/a": "{x: 1}"}},
 		"one field takes one line": {
-			before: objects{"ConfigMap/shop/settings": "{data: {LOG_LEVEL: info}}"}, after: objects{"ConfigMap/shop/settings": "{data: {LOG_LEVEL: debug}}"},
+			before: objects{"ConfigMap/shop/settings": "{data: {LOG_LEVEL: info}}"},
+			after:  objects{"ConfigMap/shop/settings": "{data: {LOG_LEVEL: debug}}"},
 			want: `
 ConfigMap/shop/settings: .data.LOG_LEVEL: "info" -> "debug"`,
 		},
@@ -57,7 +58,8 @@ A/a
     - {"verbs":["list"]}`,
 		},
 		"items change places, and a null goes": {
-			before: objects{"A/a": `{containers: [{name: a}, {name: b}], template: null}`}, after: objects{"A/a": `{containers: [{name: b}, {name: a}]}`},
+			before: objects{"A/a": `{containers: [{name: a}, {name: b}], template: null}`},
+			after:  objects{"A/a": `{containers: [{name: b}, {name: a}]}`},
 			want: `
 A/a
   .containers:
@@ -84,7 +86,8 @@ A/a
 A/a: .data: only white space at the ends of lines differs`,
 		},
 		"a secret, and what would steer a terminal": {
-			before: objects{"A/a": `{data: {a: "(sensitive, v1)"}, x: "a"}`}, after: objects{"A/a": `{data: {a: "(sensitive, v2)"}, x: "\u009b2J\u202e"}`},
+			before: objects{"A/a": `{data: {a: "(sensitive, v1)"}, x: "a"}`},
+			after:  objects{"A/a": `{data: {a: "(sensitive, v2)"}, x: "\u009b2J\u202e"}`},
 			want: `
 A/a
   .data.a: (sensitive, v1) -> (sensitive, v2)
@@ -92,11 +95,13 @@ A/a
 		},
 		"version labels take one line for all objects": {
 			before: objects{
-				"A/a": "{metadata: {labels: {helm.sh/chart: web-1, app.kubernetes.io/version: '1'}}}", "A/b": "{metadata: {labels: {helm.sh/chart: web-1}}}",
+				"A/a": "{metadata: {labels: {helm.sh/chart: web-1, app.kubernetes.io/version: '1'}}}",
+				"A/b": "{metadata: {labels: {helm.sh/chart: web-1}}}",
 				"A/c": "{metadata: {labels: {helm.sh/chart: web-1}}, x: 1}",
 			},
 			after: objects{
-				"A/a": "{metadata: {labels: {helm.sh/chart: web-2, app.kubernetes.io/version: '2'}}}", "A/b": "{metadata: {labels: {helm.sh/chart: web-2}}}",
+				"A/a": "{metadata: {labels: {helm.sh/chart: web-2, app.kubernetes.io/version: '2'}}}",
+				"A/b": "{metadata: {labels: {helm.sh/chart: web-2}}}",
 				"A/c": "{metadata: {labels: {helm.sh/chart: web-2}}, x: 2}",
 			},
 			want: `
@@ -104,8 +109,10 @@ A/c: .x: 1 -> 2
 Version labels of 3 objects: app.kubernetes.io/version "1" -> "2", helm.sh/chart "web-1" -> "web-2"`,
 		},
 		"a hash in the name": {
-			before: objects{"ConfigMap/shop/settings-8mbdf7882g": "{metadata: {name: settings-8mbdf7882g}, data: {a: old}}", "ConfigMap/shop/web-old": "{}"},
-			after:  objects{"ConfigMap/shop/settings-g4kt6mdb2h": "{metadata: {name: settings-g4kt6mdb2h}, data: {a: new}}", "ConfigMap/shop/web-new": "{}"},
+			before: objects{"ConfigMap/shop/settings-8mbdf7882g": "{metadata: {name: settings-8mbdf7882g}, data: {a: old}}",
+				"ConfigMap/shop/web-old": "{}"},
+			after: objects{"ConfigMap/shop/settings-g4kt6mdb2h": "{metadata: {name: settings-g4kt6mdb2h}, data: {a: new}}",
+				"ConfigMap/shop/web-new": "{}"},
 			want: `
 ConfigMap/shop/settings-*: .data.a: "old" -> "new"`,
 		},
@@ -114,15 +121,17 @@ ConfigMap/shop/settings-*: .data.a: "old" -> "new"`,
 			want: "A/a: .x: (sensitive) -> (sensitive, v1)",
 		},
 		"a secret changes in a list": {
-			before: objects{"A/a": `{args: [-p, old]}`}, after: objects{"A/a": `{args: [-p, new]}`}, privacy: diff.Privacy{Pointers: []string{"/args/1"}},
-			want: "A/a: .args: a sensitive value changes",
+			before: objects{"A/a": `{args: [-p, old]}`}, after: objects{"A/a": `{args: [-p, new]}`},
+			privacy: diff.Privacy{Pointers: []string{"/args/1"}},
+			want:    "A/a: .args: a sensitive value changes",
 		},
 		"a new manifest has a secret": {
 			after: objects{"A/a": "{a: 9007199254740991, b: x}"}, manifests: true, privacy: diff.Privacy{Pointers: []string{"/b"}},
 			want: "A/a\n  a: 9007199254740991\n  b: (sensitive)",
 		},
 		"without values": {
-			before: objects{"A/a": `{metadata: {labels: {chart: a}}, a: "1\n2", b: 1}`}, after: objects{"A/a": `{metadata: {labels: {chart: b}}, a: "1\n3", c: [1, 2]}`},
+			before:  objects{"A/a": `{metadata: {labels: {chart: a}}, a: "1\n2", b: 1}`},
+			after:   objects{"A/a": `{metadata: {labels: {chart: b}}, a: "1\n3", c: [1, 2]}`},
 			privacy: diff.Privacy{NoValues: true},
 			want:    "A/a\n  .a: changed\n  .b: removed\n  .c: added\nVersion labels of 1 object: chart changed",
 		},

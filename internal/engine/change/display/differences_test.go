@@ -17,16 +17,19 @@ func TestDifferences(t *testing.T) {
 		before, after string
 		want          []string
 	}{
-		"nothing":               {"{a: 1, b: [x]}", "{b: [x], a: 1}", nil},
-		"a value":               {"{a: 1}", "{a: 2}", []string{"     .a: 1 -> 2"}},
-		"a field comes":         {"{}", "{a: {b: x}}", []string{`     .a.b: (none) -> "x"`}},
-		"a field goes":          {"{a: {b: x, c: z}}", "{}", []string{`     .a.b: "x" -> (removed)`, `     .a.c: "z" -> (removed)`}},
-		"an empty map comes":    {"{}", "{a: {}}", []string{"     .a: (none) -> {}"}},
-		"an item by its name":   {"{l: [{name: x, i: 1}, {name: z, i: 1}]}", "{l: [{name: z, i: 2}, {name: x, i: 1}]}", []string{`     .l[name="z"].i: 1 -> 2`}},
-		"an item comes":         {"{l: [{port: 80}]}", "{l: [{port: 80}, {port: 81, tls: true}]}", []string{"     .l[port=81].port: (none) -> 81", "     .l[port=81].tls: (none) -> true"}},
-		"items without names":   {"{l: [{a: 1}, {a: 2}]}", "{l: [{a: 1}, {a: 3}]}", []string{"     .l[1].a: 2 -> 3"}},
-		"of another length":     {"{l: [{a: 1}]}", "{l: [{a: 1}, {a: 3}]}", []string{`     .l: [{"a":1}] -> [{"a":1},{"a":3}]`}},
-		"a name that repeats":   {"{l: [{name: x, a: 1}, {name: x, a: 2}]}", "{l: [{name: x, a: 1}, {name: x, a: 3}]}", []string{"     .l[1].a: 2 -> 3"}},
+		"nothing":            {"{a: 1, b: [x]}", "{b: [x], a: 1}", nil},
+		"a value":            {"{a: 1}", "{a: 2}", []string{"     .a: 1 -> 2"}},
+		"a field comes":      {"{}", "{a: {b: x}}", []string{`     .a.b: (none) -> "x"`}},
+		"a field goes":       {"{a: {b: x, c: z}}", "{}", []string{`     .a.b: "x" -> (removed)`, `     .a.c: "z" -> (removed)`}},
+		"an empty map comes": {"{}", "{a: {}}", []string{"     .a: (none) -> {}"}},
+		"an item by its name": {"{l: [{name: x, i: 1}, {name: z, i: 1}]}", "{l: [{name: z, i: 2}, {name: x, i: 1}]}",
+			[]string{`     .l[name="z"].i: 1 -> 2`}},
+		"an item comes": {"{l: [{port: 80}]}", "{l: [{port: 80}, {port: 81, tls: true}]}",
+			[]string{"     .l[port=81].port: (none) -> 81", "     .l[port=81].tls: (none) -> true"}},
+		"items without names": {"{l: [{a: 1}, {a: 2}]}", "{l: [{a: 1}, {a: 3}]}", []string{"     .l[1].a: 2 -> 3"}},
+		"of another length":   {"{l: [{a: 1}]}", "{l: [{a: 1}, {a: 3}]}", []string{`     .l: [{"a":1}] -> [{"a":1},{"a":3}]`}},
+		"a name that repeats": {"{l: [{name: x, a: 1}, {name: x, a: 2}]}", "{l: [{name: x, a: 1}, {name: x, a: 3}]}",
+			[]string{"     .l[1].a: 2 -> 3"}},
 		"a list of texts":       {"{l: [a, b]}", "{l: [b]}", []string{`     .l: ["a","b"] -> ["b"]`}},
 		"a list becomes a text": {"{l: [a]}", "{l: a}", []string{`     .l: ["a"] -> "a"`}},
 	} {
@@ -48,7 +51,8 @@ func TestDifferences(t *testing.T) {
 func TestDifferencesAreShortAndHideSecrets(t *testing.T) {
 	wide := strings.Repeat("ä", 200)
 	before := map[string]any{"same": "x", "data": map[string]any{"a": "one", "b": "same"}, "text": wide, "list": []any{int64(1)}, "gone": true}
-	after := map[string]any{"same": "x", "data": map[string]any{"a": "two", "b": "same", "c": "new"}, "text": "ä", "list": []any{int64(1), int64(2)}}
+	after := map[string]any{"same": "x", "data": map[string]any{"a": "two", "b": "same", "c": "new"}, "text": "ä",
+		"list": []any{int64(1), int64(2)}}
 	got := Differences(before, after, diff.Privacy{Pointers: []string{"/data"}})
 	want := []string{
 		"     .data.a: (sensitive) -> (sensitive)",
@@ -73,7 +77,8 @@ func TestAWarningIsNotEndless(t *testing.T) {
 		found[0] = append(found[0], fmt.Sprintf("     field %d", i))
 	}
 	lines := Limit(found)
-	if len(lines) != linesOfWarning+1 || lines[21] != "     and 10 more fields" || lines[22] != " object 1" || lines[len(lines)-1] != " and 121 more objects" {
+	if len(lines) != linesOfWarning+1 || lines[21] != "     and 10 more fields" || lines[22] != " object 1" || lines[len(lines)-1] != " "+
+		"and 121 more objects" {
 		t.Errorf("%d lines: %q, %q", len(lines), lines[:23], lines[len(lines)-1])
 	}
 }

@@ -132,7 +132,8 @@ func TestShownObjects(t *testing.T) {
 	}{
 		"keys are sorted, at every depth": {
 			manifest: `{kind: ConfigMap, data: {z: "1", a: "2", M: "3"}, metadata: {namespace: app, name: x, labels: {b: "1", a: "1"}}, apiVersion: v1}`,
-			want:     `{"apiVersion":"v1","data":{"M":"3","a":"2","z":"1"},"kind":"ConfigMap","metadata":{"labels":{"a":"1","b":"1"},"name":"x","namespace":"app"}}`,
+			want: `{"apiVersion":"v1","data":{"M":"3","a":"2","z":"1"},"kind":"ConfigMap",` +
+				`"metadata":{"labels":{"a":"1","b":"1"},"name":"x","namespace":"app"}}`,
 		},
 		"markup and line separators stay readable": {
 			manifest: "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: '<b>&amp;</b>', u: 'ä ☃'}}",
@@ -148,20 +149,25 @@ func TestShownObjects(t *testing.T) {
 		},
 		"a longer string in a list is folded": {
 			manifest: "{apiVersion: example.org/v1, kind: Widget, metadata: {name: x}, spec: {list: [{args: [a, " + long + "!]}]}}",
-			want:     `{"apiVersion":"example.org/v1","kind":"Widget","metadata":{"name":"x"},"spec":{"list":[{"args":["a","(8.0 KiB, sha256:9129558cdb25c464)"]}]}}`,
+			want: `{"apiVersion":"example.org/v1","kind":"Widget","metadata":{"name":"x"},` +
+				`"spec":{"list":[{"args":["a","(8.0 KiB, sha256:9129558cdb25c464)"]}]}}`,
 		},
 		"lines that would steer the terminal are folded": {
 			manifest: `{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: "x\n\e[2Jy", b: "x\r\ny\r\n"}}`,
-			want:     `{"apiVersion":"v1","data":{"a":"(0.0 KiB, sha256:c56389045140a53a)","b":"x\r\ny\r\n"},"kind":"ConfigMap","metadata":{"name":"x"}}`,
+			want: `{"apiVersion":"v1","data":{"a":"(0.0 KiB, sha256:c56389045140a53a)","b":"x\r\ny\r\n"},"kind":"ConfigMap",` +
+				`"metadata":{"name":"x"}}`,
 		},
 		"the schemas of a CRD are folded, whatever their size": {
-			manifest: `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: x}, spec: {group: g, versions: [{name: v1, schema: {openAPIV3Schema: {type: object}}}, {name: v2}]}}`,
+			manifest: `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: x}, ` +
+				`spec: {group: g, versions: [{name: v1, schema: {openAPIV3Schema: {type: object}}}, {name: v2}]}}`,
 			want: `{"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"x"},` +
 				`"spec":{"group":"g","versions":[{"name":"v1","schema":"(0.0 KiB, sha256:28ec55202b90e6b0)"},{"name":"v2"}]}}`,
 		},
 		"nulls and empty maps stay": {
-			manifest: `{apiVersion: example.org/v1, kind: Widget, metadata: {name: x, annotations: {}, labels: null}, spec: {tls: {}, template: null, list: []}}`,
-			want:     `{"apiVersion":"example.org/v1","kind":"Widget","metadata":{"annotations":{},"labels":null,"name":"x"},"spec":{"list":[],"template":null,"tls":{}}}`,
+			manifest: `{apiVersion: example.org/v1, kind: Widget, metadata: {name: x, annotations: {}, labels: null}, ` +
+				`spec: {tls: {}, template: null, list: []}}`,
+			want: `{"apiVersion":"example.org/v1","kind":"Widget","metadata":{"annotations":{},"labels":null,"name":"x"},` +
+				`"spec":{"list":[],"template":null,"tls":{}}}`,
 		},
 		"data of another kind named Secret is not secret": {
 			manifest: `{apiVersion: example.org/v1, kind: Secret, metadata: {name: x}, data: {a: b}}`,

@@ -29,7 +29,8 @@ func changeOf(t *testing.T, key, before, after string) overview.Change {
 		}
 		return canonical(t, map[string]string{key: manifest})
 	}
-	return overview.Change{Namespace: "shop", Before: objects(before), After: objects(after), Privacy: func(string) diff.Privacy { return diff.Privacy{} }}
+	return overview.Change{Namespace: "shop", Before: objects(before), After: objects(after),
+		Privacy: func(string) diff.Privacy { return diff.Privacy{} }}
 }
 
 func TestDetailsOfOneObject(t *testing.T) {
@@ -45,7 +46,8 @@ func TestDetailsOfOneObject(t *testing.T) {
 			roleKey + ": permissions: the same, only written differently\n",
 		},
 		"a masked rule is an ordinary field": {
-			roleKey, "{rules: [{verbs: [get]}]}", "{rules: [{verbs: '(sensitive, v1)'}]}", roleKey + `: .rules[0].verbs: ["(sensitive)"] -> (sensitive, v1)` + "\n",
+			roleKey, "{rules: [{verbs: [get]}]}", "{rules: [{verbs: '(sensitive, v1)'}]}",
+			roleKey + `: .rules[0].verbs: ["(sensitive)"] -> (sensitive, v1)` + "\n",
 		},
 		"a pod template gets a version label": {
 			"A/a", "{spec: {template: {metadata: {labels: {chart: a}}}}}", "{spec: {template: {metadata: {labels: {chart: b}}}}}",
@@ -83,12 +85,14 @@ func TestTheReportReadsWhatDetailsWrite(t *testing.T) {
 	t.Parallel()
 	const two, one = "{spec: {versions: [{name: v1, schema: %[1]s}, {name: v2, schema: %[1]s}]}}", "{spec: {versions: [{name: v1, schema: %s}]}}"
 	for manifest, schemas := range map[string]map[string]overview.Schema{
-		two: {"v1": {}, "v2": {Added: slices.Repeat([]string{".spec.field"}, 99), Removed: []string{".a"}, Stricter: []string{".b"}, Defaults: []string{".c"}}},
+		two: {"v1": {},
+			"v2": {Added: slices.Repeat([]string{".spec.field"}, 99), Removed: []string{".a"}, Stricter: []string{".b"}, Defaults: []string{".c"}}},
 		one: {"v1": {}},
 	} {
 		c := changeOf(t, widgetsKey, fmt.Sprintf(manifest, "a"), fmt.Sprintf(manifest, "b"))
 		c.Deleted, c.Staying = []string{"A/gone"}, []string{"A/" + strings.Repeat("x", 300)}
-		c.Hooks, c.Schemas = []overview.Hook{{Event: "pre-upgrade", Key: "Job.batch/shop/a"}}, map[string]map[string]overview.Schema{widgetsKey: schemas}
+		c.Hooks, c.Schemas = []overview.Hook{{Event: "pre-upgrade", Key: "Job.batch/shop/a"}},
+			map[string]map[string]overview.Schema{widgetsKey: schemas}
 		// A value looks like these lines.
 		c.Before["B/b"], c.After["B/b"] = `{}`, `{"x":"\nA/gone: leaves the component, but stays in the cluster\npost-upgrade hook: A/a\n"}`
 		read := overview.Change{Deleted: slices.Concat(c.Deleted, c.Staying)}

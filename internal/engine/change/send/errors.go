@@ -27,7 +27,8 @@ func OwnerError(s *session.Access, change *decide.Change, ownership component.Ow
 		return &fault.ObjectError{
 			ID: change.ID, Origin: change.Origin, Title: "Object belongs to a controller",
 			Err: fmt.Errorf("%s creates and changes it", has),
-			Advice: `Remove it from the manifests. To take ownership anyway, set adoption_policy = "Always" (or the annotation adoption-policy: always). ` +
+			Advice: `Remove it from the manifests. To take ownership anyway, ` +
+				`set adoption_policy = "Always" (or the annotation adoption-policy: always). ` +
 				"The controller may still change or delete the object.",
 		}
 	}

@@ -222,7 +222,8 @@ spec:
   group: NAMESPACE.example
   scope: Namespaced
   names: {kind: Widget, plural: widgets}
-  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {size: {type: integer}}}}}}}]
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object,
+    properties: {spec: {type: object, properties: {size: {type: integer}}}}}}}]
 `)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
@@ -379,7 +380,8 @@ func TestBrokenAPIServiceHidesOnlyItsGroup(t *testing.T) {
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
 metadata: {name: v1.broken.example}
-spec: {group: broken.example, version: v1, groupPriorityMinimum: 1000, versionPriority: 10, insecureSkipTLSVerify: true, service: {namespace: default, name: nowhere}}
+spec: {group: broken.example, version: v1, groupPriorityMinimum: 1000, versionPriority: 10, insecureSkipTLSVerify: true,
+  service: {namespace: default, name: nowhere}}
 `)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()

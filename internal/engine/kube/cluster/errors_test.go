@@ -24,7 +24,8 @@ func as(t *testing.T, user string) *Cluster {
 
 const (
 	configMap  = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: b}}"
-	deployment = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {selector: {matchLabels: {a: SELECTOR}}, template: {metadata: {labels: {a: SELECTOR}}, spec: {containers: [{name: c, image: x}]}}}}`
+	deployment = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, ` +
+		`spec: {selector: {matchLabels: {a: SELECTOR}}, template: {metadata: {labels: {a: SELECTOR}}, spec: {containers: [{name: c, image: x}]}}}}`
 	// inNamespace limits a policy or webhook to the namespace of the test.
 	inNamespace = `{matchLabels: {kubernetes.io/metadata.name: NAMESPACE}}`
 )
@@ -80,7 +81,8 @@ func TestReasonOfServerErrors(t *testing.T) {
 		},
 		"managedFields in a manifest": {
 			func(p *place) error {
-				return p.apply(`{apiVersion: v1, kind: ConfigMap, metadata: {name: x, managedFields: [{manager: me, operation: Apply, apiVersion: v1, fieldsType: FieldsV1, fieldsV1: {}}]}}`)
+				return p.apply(`{apiVersion: v1, kind: ConfigMap, metadata: {name: x, ` +
+					`managedFields: [{manager: me, operation: Apply, apiVersion: v1, fieldsType: FieldsV1, fieldsV1: {}}]}}`)
 			}, Invalid, "managedFields",
 		},
 		"an object that is too large for a request": {
@@ -209,9 +211,13 @@ func TestReasonOfServerErrors(t *testing.T) {
 		},
 		"a user who would grant more rights than it has": {
 			func(p *place) error {
-				p.create(`{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: r}, rules: [{apiGroups: [rbac.authorization.k8s.io], resources: [roles], verbs: [get, create, patch]}]}`)
-				p.create(`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: r}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: r}, subjects: [{kind: ServiceAccount, name: granter, namespace: NAMESPACE}]}`)
-				served, obj := p.object(`{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: more}, rules: [{apiGroups: [""], resources: [secrets], verbs: [get]}]}`)
+				p.create(`{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: r}, ` +
+					`rules: [{apiGroups: [rbac.authorization.k8s.io], resources: [roles], verbs: [get, create, patch]}]}`)
+				p.create(`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: r}, ` +
+					`roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: r}, ` +
+					`subjects: [{kind: ServiceAccount, name: granter, namespace: NAMESPACE}]}`)
+				served, obj := p.object(`{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: more}, ` +
+					`rules: [{apiGroups: [""], resources: [secrets], verbs: [get]}]}`)
 				granter := as(p.T, "system:serviceaccount:"+p.namespace+":granter")
 				return p.eventually(Forbidden, func() error {
 					_, err := granter.Apply(p.Context(), served, obj, DryRun)
@@ -235,10 +241,12 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: NAMESPACE}
 spec:
-  matchConstraints: {namespaceSelector: ` + inNamespace + `, resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]}
+  matchConstraints: {namespaceSelector: ` + inNamespace + `,
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]}
   validations: [{expression: "false", message: "User bob cannot have this"}]
 `)
-				p.create(`{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: NAMESPACE}, spec: {policyName: NAMESPACE, validationActions: [Deny]}}`)
+				p.create(`{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: NAMESPACE}, ` +
+					`spec: {policyName: NAMESPACE, validationActions: [Deny]}}`)
 				return p.eventually(Denied, func() error { return p.apply(configMap) })
 			}, Denied, "User bob cannot have this",
 		},
@@ -249,10 +257,12 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: NAMESPACE}
 spec:
-  matchConstraints: {namespaceSelector: ` + inNamespace + `, resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]}
+  matchConstraints: {namespaceSelector: ` + inNamespace + `,
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]}
   validations: [{expression: "false", reason: Forbidden, message: "User bob cannot have this"}]
 `)
-				p.create(`{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: NAMESPACE}, spec: {policyName: NAMESPACE, validationActions: [Deny]}}`)
+				p.create(`{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: NAMESPACE}, ` +
+					`spec: {policyName: NAMESPACE, validationActions: [Deny]}}`)
 				return p.eventually(Denied, func() error { return p.apply(configMap) })
 			}, Denied, "User bob cannot have this",
 		},
@@ -337,24 +347,34 @@ func TestImmutableFields(t *testing.T) {
 			strings.ReplaceAll(deployment, "SELECTOR", "one"), strings.ReplaceAll(deployment, "SELECTOR", "two"),
 		},
 		"the template of a Job": {
-			`{apiVersion: batch/v1, kind: Job, metadata: {name: j}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: one}]}}}}`,
-			`{apiVersion: batch/v1, kind: Job, metadata: {name: j}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: two}]}}}}`,
+			`{apiVersion: batch/v1, kind: Job, metadata: {name: j}, ` +
+				`spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: one}]}}}}`,
+			`{apiVersion: batch/v1, kind: Job, metadata: {name: j}, ` +
+				`spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: two}]}}}}`,
 		},
 		"the service name of a StatefulSet": {
-			`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, spec: {serviceName: one, selector: {matchLabels: {a: s}}, template: {metadata: {labels: {a: s}}, spec: {containers: [{name: c, image: x}]}}}}`,
-			`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, spec: {serviceName: two, selector: {matchLabels: {a: s}}, template: {metadata: {labels: {a: s}}, spec: {containers: [{name: c, image: x}]}}}}`,
+			`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, ` +
+				`spec: {serviceName: one, selector: {matchLabels: {a: s}}, ` +
+				`template: {metadata: {labels: {a: s}}, spec: {containers: [{name: c, image: x}]}}}}`,
+			`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, ` +
+				`spec: {serviceName: two, selector: {matchLabels: {a: s}}, ` +
+				`template: {metadata: {labels: {a: s}}, spec: {containers: [{name: c, image: x}]}}}}`,
 		},
 		"the address of a Service": {
 			`{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {ports: [{port: 80}]}}`,
 			`{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {clusterIP: 10.96.99.99, ports: [{port: 80}]}}`,
 		},
 		"the role of a RoleBinding": {
-			`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: b}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: one}}`,
-			`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: b}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: two}}`,
+			`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: b}, ` +
+				`roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: one}}`,
+			`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: b}, ` +
+				`roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: two}}`,
 		},
 		"the storage class of a PersistentVolumeClaim": {
-			`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: p}, spec: {storageClassName: one, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`,
-			`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: p}, spec: {storageClassName: two, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`,
+			`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: p}, ` +
+				`spec: {storageClassName: one, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`,
+			`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: p}, ` +
+				`spec: {storageClassName: two, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`,
 		},
 		"the type of a Secret": {
 			`{apiVersion: v1, kind: Secret, metadata: {name: s}, type: one}`, `{apiVersion: v1, kind: Secret, metadata: {name: s}, type: two}`,
@@ -405,10 +425,11 @@ func TestMessagesDoNotQuoteSecrets(t *testing.T) {
 	const value = "S3cr3t-Zq9!"
 	encoded := base64.StdEncoding.EncodeToString([]byte(value))
 	for name, manifest := range map[string]string{
-		"a value that is not base64":   `{apiVersion: v1, kind: Secret, metadata: {name: s}, data: {password: "` + value + `"}}`,
-		"a value of a wrong type":      `{apiVersion: v1, kind: Secret, metadata: {name: s}, data: {password: {` + encoded + `: x}}}`,
-		"a value in a field of a type": `{apiVersion: v1, kind: Secret, metadata: {name: s}, type: kubernetes.io/dockerconfigjson, data: {.dockerconfigjson: ` + encoded + `}}`,
-		"a field that does not exist":  `{apiVersion: v1, kind: Secret, metadata: {name: s}, dataa: {password: ` + encoded + `}}`,
+		"a value that is not base64": `{apiVersion: v1, kind: Secret, metadata: {name: s}, data: {password: "` + value + `"}}`,
+		"a value of a wrong type":    `{apiVersion: v1, kind: Secret, metadata: {name: s}, data: {password: {` + encoded + `: x}}}`,
+		"a value in a field of a type": `{apiVersion: v1, kind: Secret, metadata: {name: s}, type: kubernetes.io/dockerconfigjson, ` +
+			`data: {.dockerconfigjson: ` + encoded + `}}`,
+		"a field that does not exist": `{apiVersion: v1, kind: Secret, metadata: {name: s}, dataa: {password: ` + encoded + `}}`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -455,7 +476,8 @@ func TestMessageIsThatOfTheServer(t *testing.T) {
 	}
 
 	// A whole template is no help to anybody.
-	job := `{apiVersion: batch/v1, kind: Job, metadata: {name: x}, spec: {parallelism: 0, template: {spec: {restartPolicy: Never, containers: [{name: c, image: IMAGE}]}}}}`
+	job := `{apiVersion: batch/v1, kind: Job, metadata: {name: x}, ` +
+		`spec: {parallelism: 0, template: {spec: {restartPolicy: Never, containers: [{name: c, image: IMAGE}]}}}}`
 	p.create(strings.ReplaceAll(job, "IMAGE", "one"))
 	err = p.apply(strings.ReplaceAll(job, "IMAGE", "two"))
 	if got, want := Message(err, false), `Job.batch "x" is invalid: spec.template: field is immutable`; got != want {

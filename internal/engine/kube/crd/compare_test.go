@@ -25,23 +25,35 @@ func version(name, schema string) string {
 
 func TestWhatASchemaLacks(t *testing.T) {
 	t.Parallel()
-	const spec = "{type: object, properties: {spec: {type: object, properties: {size: {type: integer}, tls: {type: object, properties: {cert: {type: string}}}, " +
-		"list: {type: array, items: {type: object, properties: {a: {type: string}, b: {type: string}}}}, map: {type: object, additionalProperties: {type: object, properties: {c: {type: string}}}}}}}}"
+	const spec = "{type: object, properties: {spec: {type: object, " +
+		"properties: {size: {type: integer}, tls: {type: object, properties: {cert: {type: string}}}, " +
+		"list: {type: array, items: {type: object, properties: {a: {type: string}, b: {type: string}}}}, " +
+		"map: {type: object, additionalProperties: {type: object, properties: {c: {type: string}}}}}}}}"
 	for name, test := range map[string]struct {
 		manifest, live string
 		want           []string
 	}{
-		"nothing changes":            {version("v1", spec), version("v1", spec), nil},
-		"a field is extra":           {version("v1", strings.Replace(spec, "size: {type: integer}, ", "", 1)), version("v1", spec), nil},
-		"a field is missing":         {version("v1", spec), version("v1", strings.Replace(spec, "size: {type: integer}, ", "", 1)), []string{"version v1: .spec.size is missing"}},
-		"of a part nothing is said":  {version("v1", spec), version("v1", strings.Replace(spec, "tls: {type: object, properties: {cert: {type: string}}}, ", "", 1)), []string{"version v1: .spec.tls is missing"}},
-		"a part is missing":          {version("v1", spec), version("v1", strings.Replace(spec, ", properties: {cert: {type: string}}", "", 1)), []string{"version v1: .spec.tls.cert is missing"}},
-		"unless all fields are kept": {version("v1", spec), version("v1", strings.Replace(spec, ", properties: {cert: {type: string}}", ", x-kubernetes-preserve-unknown-fields: true", 1)), nil},
-		"of an item of a list":       {version("v1", spec), version("v1", strings.Replace(spec, ", b: {type: string}", "", 1)), []string{"version v1: .spec.list[].b is missing"}},
-		"of an item of a map":        {version("v1", spec), version("v1", strings.Replace(spec, ", properties: {c: {type: string}}", "", 1)), []string{"version v1: .spec.map.*.c is missing"}},
-		"another type":               {version("v1", spec), version("v1", strings.Replace(spec, "size: {type: integer}", "size: {type: string}", 1)), []string{"version v1: .spec.size is of type string, expected integer"}},
-		"a version is missing":       {version("v1", spec) + ", " + version("v2", spec), version("v2", spec), []string{"version v1 is not served"}},
-		"a version is not served":    {version("v1", spec), strings.Replace(version("v1", spec), "served: true", "served: false", 1), []string{"version v1 is not served"}},
+		"nothing changes":  {version("v1", spec), version("v1", spec), nil},
+		"a field is extra": {version("v1", strings.Replace(spec, "size: {type: integer}, ", "", 1)), version("v1", spec), nil},
+		"a field is missing": {version("v1", spec), version("v1", strings.Replace(spec, "size: {type: integer}, ", "", 1)),
+			[]string{"version v1: .spec.size is missing"}},
+		"of a part nothing is said": {version("v1", spec),
+			version("v1", strings.Replace(spec, "tls: {type: object, properties: {cert: {type: string}}}, ", "", 1)),
+			[]string{"version v1: .spec.tls is missing"}},
+		"a part is missing": {version("v1", spec),
+			version("v1", strings.Replace(spec, ", properties: {cert: {type: string}}", "", 1)), []string{"version v1: .spec.tls.cert is missing"}},
+		"unless all fields are kept": {version("v1", spec),
+			version("v1", strings.Replace(spec, ", properties: {cert: {type: string}}", ", x-kubernetes-preserve-unknown-fields: true", 1)), nil},
+		"of an item of a list": {version("v1", spec), version("v1", strings.Replace(spec, ", b: {type: string}", "", 1)),
+			[]string{"version v1: .spec.list[].b is missing"}},
+		"of an item of a map": {version("v1", spec), version("v1", strings.Replace(spec, ", properties: {c: {type: string}}", "", 1)),
+			[]string{"version v1: .spec.map.*.c is missing"}},
+		"another type": {version("v1", spec),
+			version("v1", strings.Replace(spec, "size: {type: integer}", "size: {type: string}", 1)),
+			[]string{"version v1: .spec.size is of type string, expected integer"}},
+		"a version is missing": {version("v1", spec) + ", " + version("v2", spec), version("v2", spec), []string{"version v1 is not served"}},
+		"a version is not served": {version("v1", spec), strings.Replace(version("v1", spec), "served: true", "served: false", 1),
+			[]string{"version v1 is not served"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -58,7 +70,8 @@ func TestWhatADefinitionLacks(t *testing.T) {
 	const v1, v2 = "{name: v1, served: true, schema: {openAPIV3Schema: {properties: {a: {type: string}}}}}", "{name: v2, served: true}"
 	definition := func(scope string, versions ...string) *unstructured.Unstructured {
 		crd := &unstructured.Unstructured{}
-		if err := yaml.Unmarshal([]byte("spec: {scope: "+scope+", names: {kind: Tool}, versions: ["+strings.Join(versions, ", ")+"]}"), &crd.Object); err != nil {
+		if err := yaml.Unmarshal([]byte("spec: {scope: "+scope+", names: {kind: Tool}, versions: ["+strings.Join(versions, ", ")+"]}"),
+			&crd.Object); err != nil {
 			t.Fatal(err)
 		}
 		return crd
@@ -67,14 +80,17 @@ func TestWhatADefinitionLacks(t *testing.T) {
 		live, manifest *unstructured.Unstructured
 		want           []string
 	}{
-		"the same":                {definition("Cluster", v1), definition("Cluster", v1), nil},
-		"a newer one":             {definition("Cluster", strings.Replace(v1, "{a:", "{b: {}, a:", 1), v2), definition("Cluster", v1), nil},
-		"a missing version":       {definition("Cluster", v1), definition("Cluster", v1, v2), []string{"version v2 is not served"}},
-		"a version that is over":  {definition("Cluster", v1), definition("Cluster", v1, strings.Replace(v2, "true", "false", 1)), nil},
-		"a version that is off":   {definition("Cluster", strings.Replace(v1, "true", "false", 1)), definition("Cluster", v1), []string{"version v1 is not served"}},
-		"a missing field":         {definition("Cluster", strings.Replace(v1, "{a:", "{b:", 1)), definition("Cluster", v1), []string{"version v1: .a is missing"}},
-		"a field of another type": {definition("Cluster", strings.Replace(v1, "string", "integer", 1)), definition("Cluster", v1), []string{"version v1: .a is of type integer, expected string"}},
-		"another scope":           {definition("Cluster", v1), definition("Namespaced", v1), []string{".spec.scope is Cluster, expected Namespaced"}},
+		"the same":               {definition("Cluster", v1), definition("Cluster", v1), nil},
+		"a newer one":            {definition("Cluster", strings.Replace(v1, "{a:", "{b: {}, a:", 1), v2), definition("Cluster", v1), nil},
+		"a missing version":      {definition("Cluster", v1), definition("Cluster", v1, v2), []string{"version v2 is not served"}},
+		"a version that is over": {definition("Cluster", v1), definition("Cluster", v1, strings.Replace(v2, "true", "false", 1)), nil},
+		"a version that is off": {definition("Cluster", strings.Replace(v1, "true", "false", 1)), definition("Cluster", v1),
+			[]string{"version v1 is not served"}},
+		"a missing field": {definition("Cluster", strings.Replace(v1, "{a:", "{b:", 1)), definition("Cluster", v1),
+			[]string{"version v1: .a is missing"}},
+		"a field of another type": {definition("Cluster", strings.Replace(v1, "string", "integer", 1)), definition("Cluster", v1),
+			[]string{"version v1: .a is of type integer, expected string"}},
+		"another scope": {definition("Cluster", v1), definition("Namespaced", v1), []string{".spec.scope is Cluster, expected Namespaced"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -100,7 +100,8 @@ func TestDecodeRefusals(t *testing.T) {
 			},
 		},
 		"a misspelt apiVersion": {
-			"piVersion: v1\nkind: Pod\nmetadata: {name: a}\n", []string{`Pod/a, from a.yaml, document 1, line 1: apiVersion is missing (found "piVersion" instead)`},
+			"piVersion: v1\nkind: Pod\nmetadata: {name: a}\n",
+			[]string{`Pod/a, from a.yaml, document 1, line 1: apiVersion is missing (found "piVersion" instead)`},
 		},
 		"a misspelt kind": {"apiVersion: v1\nKind: Pod\nmetadata: {name: a}\n",
 			[]string{`a.yaml, document 1, line 1: kind is missing (found "Kind" instead)`}},
@@ -118,7 +119,8 @@ func TestDecodeRefusals(t *testing.T) {
 		"generateName": {"apiVersion: v1\nkind: Pod\nmetadata: {generateName: a-}\n",
 			[]string{"a.yaml, document 1, line 1: metadata.generateName is not supported: server-side apply requires metadata.name"}},
 		"labels that are no strings": {
-			"apiVersion: v1\nkind: Pod\nmetadata: {name: a, labels: {ver: 2.4}}\n", []string{`Pod/a, from a.yaml, document 1, line 1: metadata.labels: the value of "ver" must be a string: quote it`},
+			"apiVersion: v1\nkind: Pod\nmetadata: {name: a, labels: {ver: 2.4}}\n",
+			[]string{`Pod/a, from a.yaml, document 1, line 1: metadata.labels: the value of "ver" must be a string: quote it`},
 		},
 		"annotations that are no map": {"apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: [x]}\n",
 			[]string{"Pod/a, from a.yaml, document 1, line 1: metadata.annotations must be a map of strings"}},

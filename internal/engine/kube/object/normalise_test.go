@@ -126,7 +126,8 @@ func TestID(t *testing.T) {
 
 func TestConfigMapOfNumbers(t *testing.T) {
 	for text, want := range map[string]string{
-		"data: {k: 2.4}": `data: the value of "k" must be a string: quote it`, "data: {k: true}": `data: the value of "k" must be a string: quote it`, "data: [k]": "data must be a map of strings",
+		"data: {k: 2.4}":  `data: the value of "k" must be a string: quote it`,
+		"data: {k: true}": `data: the value of "k" must be a string: quote it`, "data: [k]": "data must be a map of strings",
 	} {
 		err := Normalise(mustRead(t, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"+text+"\n"))
 		if err == nil || err.Error() != want {

@@ -88,7 +88,8 @@ func TestThePatchIsReadFromItsObject(t *testing.T) {
   {manager: theirs, operation: Update, fieldsV1: {"f:spec": {"f:taken": {}, "f:back": {}}}}]},
   spec: {size: big, taken: x, back: x, other: x, env: [{name: A, value: a}, {name: B, value: b, more: x}]}}`)}
 	got, err := Applied(live, "ours", &undo)
-	want := parse(t, `{apiVersion: v1, kind: K, metadata: {name: x}, spec: {size: big, omitted: null, map: {gone: null}, env: [{name: B, value: b}]}}`)
+	want := parse(t,
+		`{apiVersion: v1, kind: K, metadata: {name: x}, spec: {size: big, omitted: null, map: {gone: null}, env: [{name: B, value: b}]}}`)
 	if diff := cmp.Diff(want, got); err != nil || diff != "" {
 		t.Error(err, diff)
 	}

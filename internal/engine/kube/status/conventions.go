@@ -87,12 +87,13 @@ func isPaused(obj *unstructured.Unstructured) bool {
 		// The latest change may have ended the pause.
 		return false
 	}
-	return phaseThat(obj, func(phase name) bool { return phase.is(pauses) }) != "" || slices.ContainsFunc(current(obj), func(c ConditionState) bool {
-		if nameOf(c.Type).endsWith(pauses) {
-			return c.Status == "True"
-		}
-		return nameOf(c.Reason).endsWith(pauses)
-	})
+	return phaseThat(obj, func(phase name) bool { return phase.is(pauses) }) != "" || slices.ContainsFunc(current(obj),
+		func(c ConditionState) bool {
+			if nameOf(c.Type).endsWith(pauses) {
+				return c.Status == "True"
+			}
+			return nameOf(c.Reason).endsWith(pauses)
+		})
 }
 
 // phaseThat returns the first of the phaseFields whose value passes a test; empty if there is none.

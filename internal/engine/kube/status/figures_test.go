@@ -20,7 +20,8 @@ type sample struct {
 }
 
 // notHealthy are the kinds whose sample with the label Healthy is being deleted, or has a stale status.
-var notHealthy = []string{"KafkaBridge.kafka.strimzi.io", "KafkaConnect.kafka.strimzi.io", "KafkaConnector.kafka.strimzi.io", "Exchange.rabbitmq.com"}
+var notHealthy = []string{"KafkaBridge.kafka.strimzi.io", "KafkaConnect.kafka.strimzi.io", "KafkaConnector.kafka.strimzi.io",
+	"Exchange.rabbitmq.com"}
 
 // samples returns the objects of a file that have a status.
 func samples(t *testing.T, file string) (healthy, unhealthy []sample) {

@@ -73,7 +73,8 @@ func conditionOf(text string) (*condition, error) {
 // environment returns what expressions can use: the optional types and text functions that the
 // policies of the API server have.
 var environment = sync.OnceValues(func() (*cel.Env, error) {
-	return cel.NewEnv(cel.OptionalTypes(), ext.Strings(ext.StringsVersion(2)), cel.Variable("object", cel.DynType), cel.Variable("ready", cel.BoolType))
+	return cel.NewEnv(cel.OptionalTypes(), ext.Strings(ext.StringsVersion(2)), cel.Variable("object", cel.DynType),
+		cel.Variable("ready", cel.BoolType))
 })
 
 // decide returns the readiness of an object, given the result of the usual rule.

@@ -9,7 +9,8 @@ import (
 
 func TestReadyWhen(t *testing.T) {
 	object := func(status map[string]any) *unstructured.Unstructured {
-		return &unstructured.Unstructured{Object: map[string]any{"apiVersion": "example.org/v1", "kind": "Broker", "metadata": map[string]any{"name": "x"}, "status": status}}
+		return &unstructured.Unstructured{Object: map[string]any{"apiVersion": "example.org/v1", "kind": "Broker",
+			"metadata": map[string]any{"name": "x"}, "status": status}}
 	}
 	conditions := func(kind, value string) []any { return []any{map[string]any{"type": kind, "status": value}} }
 	running := object(map[string]any{"phase": "Running", "replicas": int64(2)})
@@ -21,8 +22,9 @@ func TestReadyWhen(t *testing.T) {
 		want       State
 		says       string
 	}{
-		"the expression holds":                       {"object.status.phase == 'Running'", running, Ready, ""},
-		"it does not hold":                           {"object.status.phase == 'Idle'", running, InProgress, "is not met yet: object.status.phase == 'Idle'"},
+		"the expression holds": {"object.status.phase == 'Running'", running, Ready, ""},
+		"it does not hold": {"object.status.phase == 'Idle'", running, InProgress,
+			"is not met yet: object.status.phase == 'Idle'"},
 		"a field is not there yet":                   {"object.status.address != ''", running, InProgress, "no such key: address"},
 		"an optional field is not there":             {"object.status.?terminatingReplicas.orValue(0) == 0", running, Ready, ""},
 		"a number":                                   {"object.status.replicas >= 2", running, Ready, ""},
@@ -33,7 +35,8 @@ func TestReadyWhen(t *testing.T) {
 		"nobody waits for an object that has failed": {"true", failed, Ready, ""},
 		"a failure ends the wait":                    {"ready && object.status.phase == 'Running'", failed, Failed, ""},
 		"a costly expression": {"[1,2,3,4,5,6,7,8,9].all(a, [1,2,3,4,5,6,7,8,9].all(b, [1,2,3,4,5,6,7,8,9].all(c, [1,2,3,4,5,6,7,8,9].all(d, " +
-			"[1,2,3,4,5,6,7,8,9].all(e, [1,2,3,4,5,6,7,8,9].all(f, object.status.replicas > a+b+c+d+e+f-99))))))", running, InProgress, "cost limit exceeded"},
+			"[1,2,3,4,5,6,7,8,9].all(e, [1,2,3,4,5,6,7,8,9].all(f, object.status.replicas > a+b+c+d+e+f-99))))))", running, InProgress,
+			"cost limit exceeded"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := Of(c.object, Hints{ReadyWhen: c.expression})

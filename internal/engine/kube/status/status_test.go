@@ -37,15 +37,19 @@ func TestReadinessByKind(t *testing.T) {
 			Result{InProgress, "the Job is running: 2 active, 1 failed pods"},
 		},
 		"a Job about to fail is waited for": {
-			`{apiVersion: batch/v1, kind: Job, metadata: {name: j}, status: {failed: 7, conditions: [{type: FailureTarget, status: "True", reason: BackoffLimitExceeded}]}}`,
+			`{apiVersion: batch/v1, kind: Job, metadata: {name: j}, ` +
+				`status: {failed: 7, conditions: [{type: FailureTarget, status: "True", reason: BackoffLimitExceeded}]}}`,
 			Result{InProgress, "the Job is running: 0 active, 7 failed pods"},
 		},
 		"a failed Job has failed": {
-			`{apiVersion: batch/v1, kind: Job, metadata: {name: j}, status: {failed: 7, conditions: [{type: Failed, status: "True", reason: BackoffLimitExceeded, message: Job has reached the specified backoff limit}]}}`,
+			`{apiVersion: batch/v1, kind: Job, metadata: {name: j}, ` +
+				`status: {failed: 7, conditions: [{type: Failed, status: "True", reason: BackoffLimitExceeded, ` +
+				`message: Job has reached the specified backoff limit}]}}`,
 			Result{Failed, "the Job failed: BackoffLimitExceeded Job has reached the specified backoff limit"},
 		},
 		"a complete Job is ready": {
-			`{apiVersion: batch/v1, kind: Job, metadata: {name: j}, status: {succeeded: 1, conditions: [{type: SuccessCriteriaMet, status: "True"}, {type: Complete, status: "True"}]}}`,
+			`{apiVersion: batch/v1, kind: Job, metadata: {name: j}, ` +
+				`status: {succeeded: 1, conditions: [{type: SuccessCriteriaMet, status: "True"}, {type: Complete, status: "True"}]}}`,
 			Result{Ready, "the Job is complete"},
 		},
 		"a Job of another group is no Job": {
@@ -61,15 +65,19 @@ func TestReadinessByKind(t *testing.T) {
 			Result{InProgress, "NamesAccepted is not set yet"},
 		},
 		"a CRD whose names are accepted and that is not established is waited for": {
-			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, status: {conditions: [{type: NamesAccepted, status: "True"}, {type: Established, status: "False", reason: Installing, message: the initial names have been accepted}]}}`,
+			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, ` +
+				`status: {conditions: [{type: NamesAccepted, status: "True"}, ` +
+				`{type: Established, status: "False", reason: Installing, message: the initial names have been accepted}]}}`,
 			Result{InProgress, "Established is False: Installing the initial names have been accepted"},
 		},
 		"a CRD whose names are taken is waited for": {
-			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, status: {conditions: [{type: NamesAccepted, status: "False", reason: PluralConflict}, {type: Established, status: "True"}]}}`,
+			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, ` +
+				`status: {conditions: [{type: NamesAccepted, status: "False", reason: PluralConflict}, {type: Established, status: "True"}]}}`,
 			Result{InProgress, "NamesAccepted is False: PluralConflict"},
 		},
 		"an established CRD is ready": {
-			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, status: {conditions: [{type: NamesAccepted, status: "True"}, {type: Established, status: "True"}]}}`,
+			`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: c}, ` +
+				`status: {conditions: [{type: NamesAccepted, status: "True"}, {type: Established, status: "True"}]}}`,
 			Result{Ready, "Established"},
 		},
 		"an APIService without status is waited for": {
@@ -77,11 +85,13 @@ func TestReadinessByKind(t *testing.T) {
 			Result{InProgress, "Available is not set yet"},
 		},
 		"an APIService whose server does not answer is waited for": {
-			`{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.example.org}, status: {conditions: [{type: Available, status: "False", reason: ServiceNotFound, message: service/x in "n" is not present}]}}`,
+			`{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.example.org}, ` +
+				`status: {conditions: [{type: Available, status: "False", reason: ServiceNotFound, message: service/x in "n" is not present}]}}`,
 			Result{InProgress, `Available is False: ServiceNotFound service/x in "n" is not present`},
 		},
 		"an available APIService is ready": {
-			`{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.example.org}, status: {conditions: [{type: Available, status: "True"}]}}`,
+			`{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.example.org}, ` +
+				`status: {conditions: [{type: Available, status: "True"}]}}`,
 			Result{Ready, "Available"},
 		},
 		"a Deployment without status is waited for": {
@@ -89,38 +99,49 @@ func TestReadinessByKind(t *testing.T) {
 			Result{InProgress, "Replicas: 0/1"},
 		},
 		"a Deployment that its controller has not seen yet is waited for": {
-			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 2}, spec: {replicas: 1}, status: {observedGeneration: 1, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1}}`,
+			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 2}, spec: {replicas: 1}, ` +
+				`status: {observedGeneration: 1, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1}}`,
 			Result{InProgress, "Deployment generation is 2, but latest observed generation is 1"},
 		},
 		"a Deployment past its progress deadline has failed": {
-			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 1}, spec: {replicas: 1}, status: {observedGeneration: 1, replicas: 1, updatedReplicas: 1, conditions: [{type: Progressing, status: "False", reason: ProgressDeadlineExceeded, message: too slow}]}}`,
+			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 1}, spec: {replicas: 1}, ` +
+				`status: {observedGeneration: 1, replicas: 1, updatedReplicas: 1, ` +
+				`conditions: [{type: Progressing, status: "False", reason: ProgressDeadlineExceeded, message: too slow}]}}`,
 			Result{Failed, "Progress deadline exceeded"},
 		},
 		"a Deployment whose former rollout failed is waited for": {
-			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 2, managedFields: [{manager: m, operation: Apply, time: "2026-01-01T00:01:00Z", fieldsV1: {"f:spec": {}}}]},
-			  spec: {replicas: 1}, status: {observedGeneration: 2, conditions: [{type: Progressing, status: "False", reason: ProgressDeadlineExceeded, lastUpdateTime: "2026-01-01T00:01:00Z"}]}}`,
+			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 2,
+  managedFields: [{manager: m, operation: Apply, time: "2026-01-01T00:01:00Z", fieldsV1: {"f:spec": {}}}]},
+			  spec: {replicas: 1}, status: {observedGeneration: 2,
+  conditions: [{type: Progressing, status: "False", reason: ProgressDeadlineExceeded, lastUpdateTime: "2026-01-01T00:01:00Z"}]}}`,
 			Result{InProgress, "Progress deadline exceeded"},
 		},
 		"a Deployment whose rollout failed after the last change has failed": {
-			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 2, managedFields: [{manager: m, operation: Apply, time: "2026-01-01T00:01:00Z", fieldsV1: {"f:spec": {}}},
+			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 2,
+  managedFields: [{manager: m, operation: Apply, time: "2026-01-01T00:01:00Z", fieldsV1: {"f:spec": {}}},
 			    {manager: other, operation: Update, time: "2026-01-01T00:09:00Z", fieldsV1: {"f:metadata": {}}}]},
-			  spec: {replicas: 1}, status: {observedGeneration: 2, conditions: [{type: Progressing, status: "False", reason: ProgressDeadlineExceeded, lastUpdateTime: "2026-01-01T00:01:01Z"}]}}`,
+			  spec: {replicas: 1}, status: {observedGeneration: 2,
+  conditions: [{type: Progressing, status: "False", reason: ProgressDeadlineExceeded, lastUpdateTime: "2026-01-01T00:01:01Z"}]}}`,
 			Result{Failed, "Progress deadline exceeded"},
 		},
 		"a paused Deployment is ready": {
-			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 2}, spec: {replicas: 2, paused: true}, status: {observedGeneration: 2, replicas: 2, updatedReplicas: 0}}`,
+			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 2}, spec: {replicas: 2, paused: true}, ` +
+				`status: {observedGeneration: 2, replicas: 2, updatedReplicas: 0}}`,
 			Result{Ready, "the Deployment is paused"},
 		},
 		"a DaemonSet that is updated by deleting its pods is ready when they are available": {
-			`{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: d, generation: 2}, spec: {updateStrategy: {type: OnDelete}}, status: {observedGeneration: 2, desiredNumberScheduled: 2, numberAvailable: 2, numberReady: 2, updatedNumberScheduled: 0}}`,
+			`{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: d, generation: 2}, spec: {updateStrategy: {type: OnDelete}}, ` +
+				`status: {observedGeneration: 2, desiredNumberScheduled: 2, numberAvailable: 2, numberReady: 2, updatedNumberScheduled: 0}}`,
 			Result{Ready, "all pods are available; each pod is updated when it is deleted"},
 		},
 		"a DaemonSet that is updated by deleting its pods is waited for until they are available": {
-			`{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: d, generation: 2}, spec: {updateStrategy: {type: OnDelete}}, status: {observedGeneration: 2, desiredNumberScheduled: 2, numberAvailable: 1}}`,
+			`{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: d, generation: 2}, spec: {updateStrategy: {type: OnDelete}}, ` +
+				`status: {observedGeneration: 2, desiredNumberScheduled: 2, numberAvailable: 1}}`,
 			Result{InProgress, "Available: 1/2"},
 		},
 		"a Pod that no node has room for is waited for": {
-			`{apiVersion: v1, kind: Pod, metadata: {name: p, creationTimestamp: "2026-01-01T00:00:00Z"}, status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable}]}}`,
+			`{apiVersion: v1, kind: Pod, metadata: {name: p, creationTimestamp: "2026-01-01T00:00:00Z"}, ` +
+				`status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable}]}}`,
 			Result{InProgress, "Pod could not be scheduled"},
 		},
 		"a Job that another program suspends is waited for": {
@@ -136,11 +157,15 @@ func TestReadinessByKind(t *testing.T) {
 			Result{Ready, "Resource is current"},
 		},
 		"an available Deployment is ready": {
-			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 1}, spec: {replicas: 1}, status: {observedGeneration: 1, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1, conditions: [{type: Available, status: "True"}, {type: Progressing, status: "True", reason: NewReplicaSetAvailable}]}}`,
+			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 1}, spec: {replicas: 1}, ` +
+				`status: {observedGeneration: 1, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1, ` +
+				`conditions: [{type: Available, status: "True"}, {type: Progressing, status: "True", reason: NewReplicaSetAvailable}]}}`,
 			Result{Ready, "Deployment is available. Replicas: 1"},
 		},
 		"a Deployment of no replicas is ready": {
-			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 1}, spec: {replicas: 0}, status: {observedGeneration: 1, conditions: [{type: Available, status: "True"}, {type: Progressing, status: "True", reason: NewReplicaSetAvailable}]}}`,
+			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, generation: 1}, spec: {replicas: 0}, ` +
+				`status: {observedGeneration: 1, conditions: [{type: Available, status: "True"}, ` +
+				`{type: Progressing, status: "True", reason: NewReplicaSetAvailable}]}}`,
 			Result{Ready, "Deployment is available. Replicas: 0"},
 		},
 		"an object without status, whose kind has none, is ready": {
@@ -152,11 +177,13 @@ func TestReadinessByKind(t *testing.T) {
 			Result{Ready, "Resource is current"},
 		},
 		"a custom resource that is not Ready is waited for": {
-			`{apiVersion: example.org/v1, kind: Widget, metadata: {name: w, generation: 1}, status: {conditions: [{type: Ready, status: "False", reason: Creating, message: two of three}]}}`,
+			`{apiVersion: example.org/v1, kind: Widget, metadata: {name: w, generation: 1}, ` +
+				`status: {conditions: [{type: Ready, status: "False", reason: Creating, message: two of three}]}}`,
 			Result{InProgress, "two of three"},
 		},
 		"a custom resource whose controller has not seen it yet is waited for": {
-			`{apiVersion: example.org/v1, kind: Widget, metadata: {name: w, generation: 2}, status: {observedGeneration: 1, conditions: [{type: Ready, status: "True"}]}}`,
+			`{apiVersion: example.org/v1, kind: Widget, metadata: {name: w, generation: 2}, ` +
+				`status: {observedGeneration: 1, conditions: [{type: Ready, status: "True"}]}}`,
 			Result{InProgress, "Widget generation is 2, but latest observed generation is 1"},
 		},
 		"an object whose conditions are none is waited for, with the words of kstatus": {
@@ -164,7 +191,8 @@ func TestReadinessByKind(t *testing.T) {
 			Result{InProgress, "cannot restore slice from string"},
 		},
 		"an object that is being deleted is terminating, also when it was ready": {
-			`{apiVersion: batch/v1, kind: Job, metadata: {name: j, deletionTimestamp: "2026-01-01T00:00:00Z"}, status: {conditions: [{type: Complete, status: "True"}]}}`,
+			`{apiVersion: batch/v1, kind: Job, metadata: {name: j, deletionTimestamp: "2026-01-01T00:00:00Z"}, ` +
+				`status: {conditions: [{type: Complete, status: "True"}]}}`,
 			Result{Terminating, "the object is being deleted"},
 		},
 	} {
@@ -204,7 +232,8 @@ func TestHints(t *testing.T) {
 			"has-observed-generation", `{generation: 2, status: {conditions: [{type: Ready, status: "True", observedGeneration: 2}]}}`, Ready,
 		},
 		"has-observed-generation: that of the Ready condition counts more than that of the status": {
-			"has-observed-generation", `{generation: 2, status: {observedGeneration: 2, conditions: [{type: Ready, status: "True", observedGeneration: 1}]}}`, InProgress,
+			"has-observed-generation",
+			`{generation: 2, status: {observedGeneration: 2, conditions: [{type: Ready, status: "True", observedGeneration: 1}]}}`, InProgress,
 		},
 		"has-ready-condition: a missing one counts as Unknown": {
 			"has-ready-condition", `{generation: 1, status: {observedGeneration: 1}}`, InProgress,
@@ -292,7 +321,8 @@ func TestParseHints(t *testing.T) {
 		"conditions=A":              {Conditions: []string{"A"}},
 		"conditions= A ; B ;":       {Conditions: []string{"A", "B"}},
 		"Conditions=A,conditions=B": {Conditions: []string{"A", "B"}},
-		"has-observed-generation,has-ready-condition,conditions=A;B": {HasObservedGeneration: true, HasReadyCondition: true, Conditions: []string{"A", "B"}},
+		"has-observed-generation,has-ready-condition,conditions=A;B": {HasObservedGeneration: true, HasReadyCondition: true,
+			Conditions: []string{"A", "B"}},
 	} {
 		t.Run(text, func(t *testing.T) {
 			got, err := ParseHints(text)

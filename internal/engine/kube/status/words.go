@@ -17,7 +17,8 @@ var (
 	essentials = vocabulary{"ready", "available", "healthy", "synced", "reconciled", "accepted", "programmed"}
 	// troubles are conditions that should be false, and words in phases.
 	troubles = vocabulary{
-		"degraded", "failed", "failing", "failure", "error", "errors", "errored", "invalid", "unhealthy", "unavailable", "unready", "notready", "rejected",
+		"degraded", "failed", "failing", "failure", "error", "errors", "errored", "invalid", "unhealthy", "unavailable", "unready",
+		"notready", "rejected",
 	}
 	// activities are phases that an object leaves by itself.
 	activities = vocabulary{

@@ -98,5 +98,6 @@ func withNumericGeneration(obj *unstructured.Unstructured) *unstructured.Unstruc
 
 // IsPodReady reports whether a pod has the condition Ready.
 func IsPodReady(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue })
+	return slices.ContainsFunc(pod.Status.Conditions,
+		func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue })
 }

@@ -117,7 +117,9 @@ func TestUnreadConfig(t *testing.T) {
 				}
 				items = append(items, record.Item{Key: key, ID: id})
 			}
-			live := parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: a, name: d, generation: 2}, spec: {template: {spec: {volumes: [{configMap: {name: used}}]}}}, status: {observedGeneration: 2, `+c.status+"}}")
+			live := parse(t,
+				`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: a, name: d, generation: 2}, `+
+					`spec: {template: {spec: {volumes: [{configMap: {name: used}}]}}}, status: {observedGeneration: 2, `+c.status+"}}")
 			if diff := cmp.Diff(c.want, slices.Sorted(maps.Keys(UnusedConfig(items, LiveObjects{object.IDOf(live): live})))); diff != "" {
 				t.Error(diff)
 			}

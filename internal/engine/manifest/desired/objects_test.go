@@ -38,7 +38,8 @@ const widgetCRD = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: widgets.example.org}
-spec: {group: example.org, scope: SCOPE, names: {kind: Widget, plural: widgets}, versions: [{name: v1, served: true}, {name: v1alpha1, served: false}]}
+spec: {group: example.org, scope: SCOPE, names: {kind: Widget, plural: widgets},
+  versions: [{name: v1, served: true}, {name: v1alpha1, served: false}]}
 `
 
 func TestKeysOfObjects(t *testing.T) {
@@ -81,7 +82,8 @@ func TestKeysOfObjects(t *testing.T) {
 		},
 		"objects of the same name in other groups, kinds and namespaces are other objects": {
 			manifests: []string{
-				`{apiVersion: v1, kind: Service, metadata: {name: x}}`, `{apiVersion: serving.example.net/v1, kind: Service, metadata: {name: x, namespace: app}}`,
+				`{apiVersion: v1, kind: Service, metadata: {name: x}}`,
+				`{apiVersion: serving.example.net/v1, kind: Service, metadata: {name: x, namespace: app}}`,
 				`{apiVersion: v1, kind: Secret, metadata: {name: x}}`, `{apiVersion: v1, kind: Secret, metadata: {name: x, namespace: b}}`,
 			},
 			want: []string{"Secret/app/x", "Secret/b/x", "Service.serving.example.net/app/x", "Service/app/x"},
@@ -119,10 +121,12 @@ func TestDuplicatesNameBothPlaces(t *testing.T) {
 			`{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}`, `{apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: app}}`,
 		},
 		"the same object in two versions of its group": {
-			`{apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: x}}`, `{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: x}}`,
+			`{apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: x}}`,
+			`{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: x}}`,
 		},
 		"a cluster-scoped object with two namespaces": {
-			`{apiVersion: v1, kind: Namespace, metadata: {name: x, namespace: a}}`, `{apiVersion: v1, kind: Namespace, metadata: {name: x, namespace: b}}`,
+			`{apiVersion: v1, kind: Namespace, metadata: {name: x, namespace: a}}`,
+			`{apiVersion: v1, kind: Namespace, metadata: {name: x, namespace: b}}`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -142,7 +146,8 @@ func TestDuplicatesNameBothPlaces(t *testing.T) {
 // Everything that is wrong with the manifests is reported at once.
 func TestProblemsOfManifestsAreReportedTogether(t *testing.T) {
 	_, problems := renderedWants(t,
-		`{apiVersion: v1, kind: ConfigMap, metadata: {name: bad, annotations: {terraform-provider-component/apply-order: first, terraform-provider-component/delete-policy: never}}}`,
+		`{apiVersion: v1, kind: ConfigMap, metadata: {name: bad, `+
+			`annotations: {terraform-provider-component/apply-order: first, terraform-provider-component/delete-policy: never}}}`,
 		`{apiVersion: v1, kind: ConfigMap, metadata: {name: twice}}`, `{apiVersion: v1, kind: ConfigMap, metadata: {name: twice, namespace: app}}`,
 		`{apiVersion: v1, kind: Namespace, metadata: {name: ns, annotations: {terraform-provider-component/purge-order: "0"}}}`,
 	)
@@ -243,7 +248,8 @@ func TestOrderViolations(t *testing.T) {
 	const crd = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
-metadata: {name: widgets.example.org, annotations: {terraform-provider-component/apply-order: "2", terraform-provider-component/delete-order: "2"}}
+metadata: {name: widgets.example.org, annotations: {terraform-provider-component/apply-order: "2",
+  terraform-provider-component/delete-order: "2"}}
 spec: {group: example.org, scope: Namespaced, names: {kind: Widget, plural: widgets}, versions: [{name: v1, served: true}]}
 `
 	const namespace = `
@@ -291,8 +297,10 @@ metadata: {name: inside, annotations: {terraform-provider-component/apply-order:
 		"what others live in may not be purged": {
 			manifests: []string{
 				`{apiVersion: v1, kind: Namespace, metadata: {name: ns, annotations: {terraform-provider-component/purge-order: "1"}}}`,
-				`{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.x.example, annotations: {terraform-provider-component/purge-order: "1"}}}`,
-				`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: as.example, annotations: {terraform-provider-component/purge-order: "1"}}}`,
+				`{apiVersion: apiregistration.k8s.io/v1, kind: APIService, ` +
+					`metadata: {name: v1.x.example, annotations: {terraform-provider-component/purge-order: "1"}}}`,
+				`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, ` +
+					`metadata: {name: as.example, annotations: {terraform-provider-component/purge-order: "1"}}}`,
 				`{apiVersion: batch/v1, kind: Job, metadata: {name: j, annotations: {terraform-provider-component/purge-order: "1"}}}`,
 			},
 			want: []string{

@@ -37,8 +37,9 @@ func orderViolations(wants []*component.Want) []error {
 					want.Policies.ApplyOrder, host.ID, host.Policies.ApplyOrder), annotate("apply-order", host.Policies.ApplyOrder)))
 			}
 			if want.Policies.DeleteOrder > host.Policies.DeleteOrder {
-				problems = append(problems, orderError(want, fmt.Sprintf("its delete-order %d is higher than that of %s (%d), whose deletion would also delete it",
-					want.Policies.DeleteOrder, host.ID, host.Policies.DeleteOrder), annotate("delete-order", host.Policies.DeleteOrder)))
+				problems = append(problems,
+					orderError(want, fmt.Sprintf("its delete-order %d is higher than that of %s (%d), whose deletion would also delete it",
+						want.Policies.DeleteOrder, host.ID, host.Policies.DeleteOrder), annotate("delete-order", host.Policies.DeleteOrder)))
 			}
 		}
 	}

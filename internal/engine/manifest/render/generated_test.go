@@ -418,7 +418,8 @@ func TestChartsThatGenerateNothing(t *testing.T) {
 
 // TestOrderOfMaps: keys and values have the same order each time.
 func TestOrderOfMaps(t *testing.T) {
-	const text = `{{ $m := dict "e" 1 "d" 2 "c" 3 "b" 4 "a" 5 "f" 6 "g" 7 }}data: {keys: "{{ keys $m (dict "x" 1) | join "" }}", values: "{{ values $m | join "" }}"}`
+	const text = `{{ $m := dict "e" 1 "d" 2 "c" 3 "b" 4 "a" 5 "f" 6 "g" 7 }}data: {keys: "{{ keys $m (dict "x" 1) | join "" }}", ` +
+		`values: "{{ values $m | join "" }}"}`
 	chart := helmChart(t, map[string]string{"templates/a.yaml": configMap("a") + text})
 	folder := files(t, map[string]string{"a.yaml": configMap("a") + text})
 	folder.Values = map[string]any{}

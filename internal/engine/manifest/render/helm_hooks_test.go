@@ -140,8 +140,10 @@ func TestHookAnnotations(t *testing.T) {
 		},
 		"the author's annotations win": {
 			annotations: []string{"hook: pre-install", "hook-delete-policy: hook-succeeded", "resource-policy: keep", prefix + "apply-order: 7",
-				prefix + "reconcile-policy: on-object-change", prefix + "update-policy: replace", prefix + "purge-order: 9", prefix + "delete-policy: delete"},
-			want: map[string]string{"apply-order": "7", "reconcile-policy": "on-object-change", "update-policy": "replace", "purge-order": "9", "delete-policy": "delete"},
+				prefix + "reconcile-policy: on-object-change", prefix + "update-policy: replace", prefix + "purge-order: 9",
+				prefix + "delete-policy: delete"},
+			want: map[string]string{"apply-order": "7", "reconcile-policy": "on-object-change", "update-policy": "replace", "purge-order": "9",
+				"delete-policy": "delete"},
 		},
 		"test":               {annotations: []string{"hook: test"}, left: true},
 		"test, of Helm 2":    {annotations: []string{"hook: test-success"}, left: true},
@@ -212,7 +214,8 @@ metadata: {name: j, annotations: {helm.sh/hook: pre-upgrade}, labels: {for: upgr
 // TestTestHooksNeedNoName: an object that is not applied may be one that could
 // not be.
 func TestTestHooksNeedNoName(t *testing.T) {
-	in := helmChart(t, map[string]string{"templates/a.yaml": "apiVersion: v1\nkind: Pod\nmetadata: {generateName: check-, annotations: {helm.sh/hook: test}}\n"})
+	in := helmChart(t,
+		map[string]string{"templates/a.yaml": "apiVersion: v1\nkind: Pod\nmetadata: {generateName: check-, annotations: {helm.sh/hook: test}}\n"})
 	if out := mustRender(t, in); len(out.Manifests)+len(out.Notes) > 0 {
 		t.Errorf("manifests %v, notes %q", ids(out.Manifests), out.Notes)
 	}

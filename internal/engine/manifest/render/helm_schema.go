@@ -28,7 +28,8 @@ func checkSchemas(helm helmlib.Library, loaded helmlib.Part, path string, values
 		}
 		inner, ok := raw.(map[string]any)
 		if !ok {
-			problems = append(problems, fmt.Errorf("the value of %q must be a map, because it contains the values of the subchart with that name", sub.Name))
+			problems = append(problems,
+				fmt.Errorf("the value of %q must be a map, because it contains the values of the subchart with that name", sub.Name))
 			continue
 		}
 		problems = append(problems, object.Problems(checkSchemas(helm, sub, path+"/"+sub.Name, inner, sensitiveOf(sensitive, sub.Name)))...)
@@ -69,7 +70,8 @@ func checkSchema(helm helmlib.Library, values map[string]any, schema []byte) err
 	}
 	if refused := externalRef.FindStringSubmatch(err.Error()); refused != nil {
 		return fmt.Errorf("- values.schema.json refers to %s, but only schemas inside the chart are read. "+
-			"To skip the validation, set skip_schema_validation = true. If you maintain the chart, copy that schema into $defs of values.schema.json", refused[1])
+			"To skip the validation, set skip_schema_validation = true. If you maintain the chart, "+
+			"copy that schema into $defs of values.schema.json", refused[1])
 	}
 	return err
 }

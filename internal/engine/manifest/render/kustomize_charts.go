@@ -53,7 +53,8 @@ func chartFolder(folder string, k *types.Kustomization, entry types.HelmChart) (
 // inflate replaces the helmCharts of a kustomization file by a resource with their objects.
 func (s *surveyed) inflate(folder, file string) error {
 	if s.in.evaluated != nil {
-		return errors.New("charts cannot be part of a kustomization with templates. Remove values from the component, and use valuesFile or post_build")
+		return errors.New("charts cannot be part of a kustomization with templates. Remove values from the component, " +
+			"and use valuesFile or post_build")
 	}
 	var k types.Kustomization
 	text, err := s.readFile(file)
@@ -87,7 +88,8 @@ func (s *surveyed) revisit(folder string) {
 		return
 	}
 	if s.charts.inheriting++; before != s.namespace {
-		s.refuse(kustomizationFile(s.in.FS, folder), fmt.Errorf("helmCharts: the charts are used in the namespaces %q and %q. Use one component for each namespace", before, s.namespace))
+		s.refuse(kustomizationFile(s.in.FS, folder),
+			fmt.Errorf("helmCharts: the charts are used in the namespaces %q and %q. Use one component for each namespace", before, s.namespace))
 	}
 }
 

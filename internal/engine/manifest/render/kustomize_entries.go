@@ -106,7 +106,8 @@ func isRepository(entry string) bool {
 }
 
 // pathFields are the fields of built-in plugins that contain paths of files.
-var pathFields = []string{"path", "paths", "file", "files", "env", "envs", "targetFilePath", "valuesFile", "additionalValuesFiles", "argsFromFile"}
+var pathFields = []string{"path", "paths", "file", "files", "env", "envs", "targetFilePath", "valuesFile", "additionalValuesFiles",
+	"argsFromFile"}
 
 func remotePaths(field string, value any) []string {
 	var found []string

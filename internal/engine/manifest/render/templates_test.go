@@ -168,7 +168,8 @@ func TestTemplateProblems(t *testing.T) {
 		},
 		"a kustomization file that is none": {
 			files: map[string]string{"kustomization.yaml.x": "\n\nresources: {{ name }}: a\n", ".component-config.yaml": "templateSuffix: .x"},
-			want:  []string{`kustomization.yaml.x, line 3: invalid Kustomization: mapping values are not allowed in this context (in the text that is rendered from "resources: {{ name }}: a")`},
+			want: []string{`kustomization.yaml.x, line 3: invalid Kustomization: ` +
+				`mapping values are not allowed in this context (in the text that is rendered from "resources: {{ name }}: a")`},
 		},
 		"kustomize fails": {
 			files: map[string]string{
@@ -181,7 +182,8 @@ func TestTemplateProblems(t *testing.T) {
 			files: map[string]string{"app/kustomization.yaml": "resources: [../base, none]", "base/kustomization.yaml": ""}, path: "app",
 			values: map[string]any{"a": 1},
 			want: []string{
-				`app/kustomization.yaml: resources: "../base" is outside the folder with the templates. Add it to includedKustomizations in .component-config.yaml`,
+				`app/kustomization.yaml: resources: "../base" is outside the folder with the templates. ` +
+					`Add it to includedKustomizations in .component-config.yaml`,
 				`app/kustomization.yaml: resources: "none" does not exist`,
 			},
 		},

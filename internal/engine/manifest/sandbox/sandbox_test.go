@@ -277,7 +277,8 @@ func TestLimits(t *testing.T) {
 			"a.yaml":             configMap("a")}), "more than 256 MiB of memory"},
 		"aliases in values": {input(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
 			"values.yaml": multiplied(12)}), ""},
-		"depth": {chart(`{{ define "a" }}{{ include "b" . }}{{ end }}{{ define "b" }}{{ tpl "{{ include \"a\" . }}" . }}{{ end }}{{ include "a" . }}`), ""},
+		"depth": {chart(`{{ define "a" }}{{ include "b" . }}{{ end }}{{ define "b" }}{{ tpl "{{ include \"a\" . }}" . }}{{ end }}` +
+			`{{ include "a" . }}`), ""},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {

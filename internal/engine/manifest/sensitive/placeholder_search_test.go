@@ -19,7 +19,8 @@ const derived = `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: x}
-data: {auth: {{ printf "u:%s" .Values.db.password | b64enc }}, sum: {{ sha256sum .Values.db.password }}, part: {{ trunc 3 .Values.db.password }}, type: {{ .Values.db.type }}, other: "1"}
+data: {auth: {{ printf "u:%s" .Values.db.password | b64enc }}, sum: {{ sha256sum .Values.db.password }},
+  part: {{ trunc 3 .Values.db.password }}, type: {{ .Values.db.type }}, other: "1"}
 `
 
 // A value that the source restricts keeps the others masked, however they are transformed.
@@ -123,9 +124,10 @@ func TestLookedUpSecretsAreSecretInput(t *testing.T) {
 		"without a version":         {`  a: "{{ (lookup "" "Secret" "app" "db").data.password | b64dec }}"`, []string{"/data/a"}},
 		"inside of a document":      {`  a: "{{ ((lookup "v1" "Secret" "app" "db").data.config | b64dec | fromJson).token }}"`, []string{"/data/a"}},
 		"the annotation of kubectl": {`  a: {{ (lookup "v1" "Secret" "app" "db").metadata.annotations | toJson | quote }}`, []string{"/data/a"}},
-		"one that decides":          {`  a: "{{ $s := (lookup "v1" "Secret" "app" "db").data }}{{ if ne (b64dec $s.user) "postgres" }}{{ fail "no" }}{{ end }}{{ sha1sum $s.password }}"`, []string{"/data/a"}},
-		"of a ConfigMap":            {`  a: "{{ (lookup "v1" "ConfigMap" "app" "db").data.level }}"`, nil},
-		"whether there is one":      {`  a: "{{ if lookup "v1" "Secret" "app" "db" }}yes{{ end }}"`, nil},
+		"one that decides": {`  a: "{{ $s := (lookup "v1" "Secret" "app" "db").data }}{{ if ne (b64dec $s.user) "postgres" }}` +
+			`{{ fail "no" }}{{ end }}{{ sha1sum $s.password }}"`, []string{"/data/a"}},
+		"of a ConfigMap":       {`  a: "{{ (lookup "v1" "ConfigMap" "app" "db").data.level }}"`, nil},
+		"whether there is one": {`  a: "{{ if lookup "v1" "Secret" "app" "db" }}yes{{ end }}"`, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			charts := helmChart(t, map[string]string{"templates/x.yaml": object + test.template})
@@ -179,11 +181,13 @@ func TestMessagesHideSecretsAndTheirParts(t *testing.T) {
 		"a checksum":           {`{{ fail (printf "bad sum %s here" (sha256sum .Values.password)) }}`, "bad sum (sensitive) here"},
 		"single characters":    {`{{ fail (.Values.password | splitList "" | join " ") }}`, "(sensitive)"},
 		"characters of a part": {`{{ fail (.Values.password | trunc 9 | splitList "" | join ", ") }}`, "(sensitive)"},
-		"single characters of a value that decides": {`{{ if hasPrefix "S3" .Values.password }}{{ fail (.Values.password | splitList "" | join "-") }}{{ end }}`, "(sensitive)"},
-		"nothing but a part":                        {`{{ fail (trunc 4 .Values.password) }}`, "(sensitive)"},
-		"another failure":                           {`{{ fail "no storage class for level info" }}`, "no storage class for level info"},
-		"a date":                                    {`{{ mustToDate "2006-01-02" .Values.password }}`, "cannot parse"},
-		"control characters":                        {`{{ fail "first\x1b[2K\rsecond\u202e" }}`, "first\nsecond"},
+		"single characters of a value that decides": {
+			`{{ if hasPrefix "S3" .Values.password }}{{ fail (.Values.password | splitList "" | join "-") }}{{ end }}`, "(sensitive)",
+		},
+		"nothing but a part": {`{{ fail (trunc 4 .Values.password) }}`, "(sensitive)"},
+		"another failure":    {`{{ fail "no storage class for level info" }}`, "no storage class for level info"},
+		"a date":             {`{{ mustToDate "2006-01-02" .Values.password }}`, "cannot parse"},
+		"control characters": {`{{ fail "first\x1b[2K\rsecond\u202e" }}`, "first\nsecond"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := secretly(t, map[string]string{"templates/x.yaml": test.template}, map[string]any{"level": "info"}, map[string]any{

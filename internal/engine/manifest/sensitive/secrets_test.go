@@ -50,7 +50,8 @@ func TestSecretLeaves(t *testing.T) {
 		want     map[string][]string
 	}{
 		"the value itself, a part of it, its length and what is computed of it": {
-			`data: {a: {{ .Values.password | quote }}, b: {{ printf "x-%s" .Values.password }}, c: {{ .Values.password | sha256sum }}, d: {{ trunc 3 .Values.password }}, e: {{ len .Values.password | quote }}}`,
+			`data: {a: {{ .Values.password | quote }}, b: {{ printf "x-%s" .Values.password }}, c: {{ .Values.password | sha256sum }}, ` +
+				`d: {{ trunc 3 .Values.password }}, e: {{ len .Values.password | quote }}}`,
 			map[string][]string{"Widget.ex.io/x": {"/data/a", "/data/b", "/data/c", "/data/d"}},
 		},
 		"an item of a list, whatever else is in it": {
@@ -70,11 +71,13 @@ func TestSecretLeaves(t *testing.T) {
 			map[string][]string{"Widget.ex.io/x": {"/data/a~1b.c~0d"}},
 		},
 		"values without letters and digits": {
-			`data: {a: {{ .Values.signs | quote }}, b: {{ .Values.signs | b64enc }}, c: {{ regexFind "[^a-zA-Z0-9]+" .Values.mixed | quote }}, d: {{ .Values.marks | quote }}, e: {{ trunc 4 .Values.signs | quote }}}`,
+			`data: {a: {{ .Values.signs | quote }}, b: {{ .Values.signs | b64enc }}, c: {{ regexFind "[^a-zA-Z0-9]+" .Values.mixed | quote }}, ` +
+				`d: {{ .Values.marks | quote }}, e: {{ trunc 4 .Values.signs | quote }}}`,
 			map[string][]string{"Widget.ex.io/x": {"/data/a", "/data/b", "/data/c", "/data/d", "/data/e"}},
 		},
 		"parts of numbers": {
-			`data: {a: {{ div (int .Values.number) 10 }}, b: {{ .Values.number | toString | trunc 7 | quote }}, c: {{ trunc 2 (toString .Values.pin) | quote }}, d: {{ floor .Values.fraction }}, e: {{ .Values.two }}}`,
+			`data: {a: {{ div (int .Values.number) 10 }}, b: {{ .Values.number | toString | trunc 7 | quote }}, ` +
+				`c: {{ trunc 2 (toString .Values.pin) | quote }}, d: {{ floor .Values.fraction }}, e: {{ .Values.two }}}`,
 			map[string][]string{"Widget.ex.io/x": {"/data/a", "/data/b", "/data/c", "/data/d", "/data/e"}},
 		},
 		"a value that can be no other": {
@@ -106,7 +109,8 @@ func TestSecretLeavesByValue(t *testing.T) {
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: x}
-data: {whole: {{ .Values.password | quote }}, part: "postgres://app:{{ .Values.password }}@db", encoded: {{ .Values.password | b64enc }}, short: {{ .Values.pin | quote }}, other: "1"}
+data: {whole: {{ .Values.password | quote }}, part: "postgres://app:{{ .Values.password }}@db",
+  encoded: {{ .Values.password | b64enc }}, short: {{ .Values.pin | quote }}, other: "1"}
 `
 	want := []string{"/data/encoded", "/data/part", "/data/short", "/data/whole"}
 	for name, first := range map[string]string{

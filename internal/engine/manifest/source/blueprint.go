@@ -34,7 +34,8 @@ func (b Blueprint) Load(ctx context.Context) (*Artifact, error) {
 		return nil, fmt.Errorf("blueprint %s: %w", b.Name, err)
 	}
 	if artifact.Digest != b.Digest {
-		return nil, fmt.Errorf("blueprint %s: somebody has changed the stored files of version %s (digest %s). Apply the blueprint again", b.Name, b.Version, artifact.Digest)
+		return nil, fmt.Errorf("blueprint %s: somebody has changed the stored files of version %s (digest %s). Apply the blueprint again",
+			b.Name, b.Version, artifact.Digest)
 	}
 	artifact.Inline, artifact.URL, artifact.Revision = false, "blueprint:"+b.Name, b.Version
 	if b.OperatorRevision != "" {
@@ -63,7 +64,9 @@ func BlueprintDigest(ctx context.Context, files map[string]string) (string, erro
 		}
 	}
 	if size > MaxBlueprintBytes {
-		problems = append(problems, fmt.Errorf("the files have %.1f MiB, but a blueprint can have at most %d MiB. Remove files that are not manifests", float64(size)/(1<<20), MaxBlueprintBytes>>20))
+		problems = append(problems,
+			fmt.Errorf("the files have %.1f MiB, but a blueprint can have at most %d MiB. Remove files that are not manifests",
+				float64(size)/(1<<20), MaxBlueprintBytes>>20))
 	}
 	if err := errors.Join(problems...); err != nil {
 		return "", err

@@ -228,10 +228,12 @@ func TestDependenciesAreThoseOfHelm(t *testing.T) {
 	name, stale := packaged(t, old)
 	run(t, ".", "helm3", "repo", "add", "team", repository(t, old, library("1.1.0"), library("2.0.0")))
 	for title, dependencies := range map[string]string{
-		"a new version":            `{name: lib, version: 2.0.0, repository: "@team"}`,
-		"a lock inside the range":  `{name: lib, version: 1.x, repository: "@team"}`,
-		"two versions":             `{name: lib, alias: a, version: "*", repository: "@team"}, {name: lib, alias: b, version: 1.1.0, repository: "@team"}`,
-		"one version twice":        `{name: lib, alias: a, version: 2.x, repository: "@team"}, {name: lib, alias: b, version: 2.x, repository: "@team"}`,
+		"a new version":           `{name: lib, version: 2.0.0, repository: "@team"}`,
+		"a lock inside the range": `{name: lib, version: 1.x, repository: "@team"}`,
+		"two versions": `{name: lib, alias: a, version: "*", repository: "@team"}, ` +
+			`{name: lib, alias: b, version: 1.1.0, repository: "@team"}`,
+		"one version twice": `{name: lib, alias: a, version: 2.x, repository: "@team"}, ` +
+			`{name: lib, alias: b, version: 2.x, repository: "@team"}`,
 		"a folder, ignored inside": `{name: lib, version: 3.0.0, repository: "file://../lib"}`,
 	} {
 		t.Run(title, func(t *testing.T) {

@@ -19,7 +19,8 @@ func TestEndlessAnswers(t *testing.T) {
 		for i := range 1000 {
 			page.WriteString(entry(i))
 		}
-		_, _ = fmt.Fprintf(w, "<ListBucketResult><IsTruncated>true</IsTruncated><NextContinuationToken>more</NextContinuationToken>%s</ListBucketResult>", page.String())
+		_, _ = fmt.Fprintf(w,
+			"<ListBucketResult><IsTruncated>true</IsTruncated><NextContinuationToken>more</NextContinuationToken>%s</ListBucketResult>", page.String())
 	}))
 	defer pages.Close()
 	page := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

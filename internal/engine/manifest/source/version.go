@@ -55,5 +55,6 @@ var buildNumber = regexp.MustCompile(`^\d+($|[-+_])`)
 // newestRelease is like [newest], but for tags. It skips build numbers, unless the range is exactly
 // that tag.
 func newestRelease(tags []string, constraint string) (string, error) {
-	return newest(slices.DeleteFunc(slices.Clone(tags), func(tag string) bool { return tag != constraint && buildNumber.MatchString(tag) }), constraint)
+	return newest(slices.DeleteFunc(slices.Clone(tags),
+		func(tag string) bool { return tag != constraint && buildNumber.MatchString(tag) }), constraint)
 }

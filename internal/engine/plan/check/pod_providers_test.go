@@ -28,9 +28,10 @@ func TestRequirementsOfPods(t *testing.T) {
 		"a claim template": {
 			pod: "volumes: [{name: v, persistentVolumeClaim: {claimName: d}}]", spec: "volumeClaimTemplates: [{metadata: {name: v}}],",
 		},
-		"no replicas":            {pod: reads, spec: "replicas: 0,"},
-		"a secret store":         {pod: reads + ", volumes: [{name: v, csi: {driver: store}}]"},
-		"a certificate":          {pod: reads, beside: "{apiVersion: a.io/v1, kind: A, metadata: {name: x, namespace: n}, spec: {secretName: db-login}}"},
+		"no replicas":    {pod: reads, spec: "replicas: 0,"},
+		"a secret store": {pod: reads + ", volumes: [{name: v, csi: {driver: store}}]"},
+		"a certificate": {pod: reads,
+			beside: "{apiVersion: a.io/v1, kind: A, metadata: {name: x, namespace: n}, spec: {secretName: db-login}}"},
 		"a database":             {pod: reads, beside: "{apiVersion: a.io/v1, kind: A, metadata: {name: db, namespace: n}}"},
 		"an unrelated instance":  {pod: reads, beside: "{apiVersion: a.io/v1, kind: A, metadata: {name: x, namespace: n}}", want: secret},
 		"a role that may create": {pod: reads, beside: role + "verbs: [create]}]}"},

@@ -23,21 +23,33 @@ func TestChangeOfAnObject(t *testing.T) {
 		secret  = `{"apiVersion":"v1","data":{"password":"(sensitive, v1)"},"kind":"Secret"}`
 		secret2 = `{"apiVersion":"v1","data":{"password":"(sensitive, v2)"},"kind":"Secret"}`
 
-		old    = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":1,"template":{"spec":{"containers":[{"image":"a:1","name":"web"}]}}}}`
-		scaled = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":2,"template":{"spec":{"containers":[{"image":"a:1","name":"web"}]}}}}`
-		young  = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":1,"template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
-		grown  = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":5,"template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
-		others = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":"(ignored once created)","template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
+		old = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+			`"spec":{"replicas":1,"template":{"spec":{"containers":[{"image":"a:1","name":"web"}]}}}}`
+		scaled = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+			`"spec":{"replicas":2,"template":{"spec":{"containers":[{"image":"a:1","name":"web"}]}}}}`
+		young = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+			`"spec":{"replicas":1,"template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
+		grown = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+			`"spec":{"replicas":5,"template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
+		others = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+			`"spec":{"replicas":"(ignored once created)","template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
 
-		whole = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":1,"template":{"spec":{"containers":[{"name":"web","resources":{"limits":{"cpu":"1"}}}]}}}}`
-		milli = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":1,"template":{"spec":{"containers":[{"name":"web","resources":{"limits":{"cpu":"1000m"}}}]}}}}`
-		twice = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":1,"template":{"spec":{"containers":[{"name":"web","resources":{"limits":{"cpu":"2"}}}]}}}}`
+		whole = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":1,` +
+			`"template":{"spec":{"containers":[{"name":"web","resources":{"limits":{"cpu":"1"}}}]}}}}`
+		milli = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":1,` +
+			`"template":{"spec":{"containers":[{"name":"web","resources":{"limits":{"cpu":"1000m"}}}]}}}}`
+		twice = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":1,` +
+			`"template":{"spec":{"containers":[{"name":"web","resources":{"limits":{"cpu":"2"}}}]}}}}`
 
-		stopped  = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":0,"template":{"spec":{"containers":[{"image":"a:1","name":"web"}]}}}}`
-		stopped2 = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"replicas":0,"template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
+		stopped = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+			`"spec":{"replicas":0,"template":{"spec":{"containers":[{"image":"a:1","name":"web"}]}}}}`
+		stopped2 = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+			`"spec":{"replicas":0,"template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
 
-		paused  = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"paused":true,"replicas":1,"template":{"spec":{"containers":[{"image":"a:1","name":"web"}]}}}}`
-		paused2 = `{"apiVersion":"apps/v1","kind":"Deployment","spec":{"paused":true,"replicas":1,"template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
+		paused = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+			`"spec":{"paused":true,"replicas":1,"template":{"spec":{"containers":[{"image":"a:1","name":"web"}]}}}}`
+		paused2 = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+			`"spec":{"paused":true,"replicas":1,"template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
 
 		agent  = `{"apiVersion":"apps/v1","kind":"DaemonSet","spec":{"template":{"spec":{"hostPID":true}},"updateStrategy":{"type":"OnDelete"}}}`
 		agent2 = `{"apiVersion":"apps/v1","kind":"DaemonSet","spec":{"template":{"spec":{"hostPID":false}},"updateStrategy":{"type":"OnDelete"}}}`

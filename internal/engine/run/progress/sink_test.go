@@ -13,7 +13,8 @@ import (
 
 func TestSinkMasksForEverySubscriber(t *testing.T) {
 	var lines, notes []string
-	logged := NewSink("shop/web", strings.NewReplacer("hunter2", "***").Replace).With(Log(func(_ context.Context, line string) { lines = append(lines, line) }))
+	logged := NewSink("shop/web",
+		strings.NewReplacer("hunter2", "***").Replace).With(Log(func(_ context.Context, line string) { lines = append(lines, line) }))
 	both := logged.With(func(_ context.Context, e Event) { notes = append(notes, e.Reason+": "+e.Note) })
 
 	both.Emit(t.Context(), Failed("ApplyFailed", fault.ComponentErrorf("hunter2 is invalid", "details"), time.Second))

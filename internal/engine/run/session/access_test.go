@@ -19,8 +19,9 @@ func TestConnectionError(t *testing.T) {
 		err  error
 		want string
 	}{
-		"expired credentials":                   {apierrors.NewUnauthorized("no"), "The cluster edge rejected the credentials"},
-		"a missing permission":                  {apierrors.NewForbidden(schema.GroupResource{Resource: "pods"}, "a", errors.New(`User "u" cannot get resource "pods"`)), "Missing permission"},
+		"expired credentials": {apierrors.NewUnauthorized("no"), "The cluster edge rejected the credentials"},
+		"a missing permission": {apierrors.NewForbidden(schema.GroupResource{Resource: "pods"}, "a",
+			errors.New(`User "u" cannot get resource "pods"`)), "Missing permission"},
 		"another answer":                        {apierrors.NewBadRequest("no"), "The API server returned an error"},
 		"an error of an object keeps its title": {&fault.ObjectError{Err: apierrors.NewBadRequest("no")}, ""},
 		"no error":                              {nil, ""},

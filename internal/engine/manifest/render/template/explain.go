@@ -126,5 +126,6 @@ func reworded(text, context string) string {
 	if match := noFunction.FindStringSubmatch(text); match != nil {
 		return fmt.Sprintf("the function %q does not exist", match[1])
 	}
-	return context + strings.NewReplacer("map[string]interface {}", "map", "[]interface {}", "list", "interface {}", "value", "<nil>", "null").Replace(text)
+	return context + strings.NewReplacer("map[string]interface {}", "map", "[]interface {}", "list", "interface {}", "value", "<nil>",
+		"null").Replace(text)
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // images collects the images that change, and the workloads that restart for other reasons.
@@ -103,15 +104,18 @@ func imageChanges(s states) []string {
 	before, after := imagesOf(s.key, s.before), imagesOf(s.key, s.after)
 	places := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
 	slices.Sort(places)
+	// If only one side masks an image, the other one would reveal it. A mask for an argument or a whole list has no place here.
+	newMasks := masksIn(s.after) - masksIn(s.before)
 	var texts []string
 	for _, place := range slices.Compact(places) {
 		change, differs := diff.Between(before[place], after[place])
+		added, removed := change.Before == nil, change.After == nil
 		// A further container with a known image brings nothing new, nor does another name.
-		if !differs || change.Before == nil && hasImage(before, after[place]) || change.After == nil && hasImage(after, before[place]) {
+		if !differs || added && hasImage(before, after[place]) || removed && hasImage(after, before[place]) {
 			continue
 		}
 		text := "image " + change.Verb()
-		if !s.noValues {
+		if mayBeMasked := removed && newMasks > 0 || added && newMasks < 0; !s.noValues && !mayBeMasked {
 			text = fromTo(plain(change.Before), plain(change.After))
 		}
 		if !slices.Contains(texts, text) {
@@ -119,6 +123,16 @@ func imageChanges(s states) []string {
 		}
 	}
 	return texts
+}
+
+// masksIn counts the masked values in the spec of an object.
+func masksIn(content any) (n int) {
+	for _, leaf := range jsonvalue.Leaves(at(content, "spec")) {
+		if diff.IsHidden(leaf) {
+			n++
+		}
+	}
+	return n
 }
 
 // hasImage reports whether an image is among others. Equal masks can stand for different images.

@@ -91,6 +91,21 @@ func TestImages(t *testing.T) {
 		},
 		"an image gets a mask": {before: workload("web:1"), after: workload("(sensitive, v1)"),
 			want: "(sensitive) -> (sensitive, v1); restarts 2 pods"},
+		"an argument gets a mask": {
+			before: fmt.Sprintf(pod, "{name: a, args: ['--solver-image=s:1']}"), after: fmt.Sprintf(pod, "{name: a, args: ['(sensitive, v1)']}"),
+			want: "image removed; restarts 2 pods",
+		},
+		"an argument loses its mask": {
+			before: fmt.Sprintf(pod, "{name: a, args: ['(sensitive, v1)']}"), after: fmt.Sprintf(pod, "{name: a, args: ['--solver-image=s:1']}"),
+			want: "image added; restarts 2 pods",
+		},
+		"all containers get a mask": {
+			before: workload("web:1"), after: "{spec: {template: {spec: {containers: '(sensitive, v1)'}}}}", want: "image removed; restarts 2 pods",
+		},
+		"an argument beside a mask": {
+			before: fmt.Sprintf(pod, "{name: a, args: ['(sensitive, v1)']}"),
+			after:  fmt.Sprintf(pod, "{name: a, args: ['--solver-image=s:1', '(sensitive, v1)']}"), want: "s:1 (new); restarts 2 pods",
+		},
 		"the new tag is a secret": {
 			before: workload("web:1"), after: workload("web:hunter2"), want: "(sensitive) -> (sensitive); restarts 2 pods",
 			privacy: diff.Privacy{IsSecret: func(text string) bool { return strings.Contains(text, "hunter2") }},

@@ -113,7 +113,7 @@ func (s *schema) violations(ctx context.Context, obj map[string]any) []string {
 	}
 	broken := func(old any) []string {
 		errs, _ := s.rules().Validate(ctx, nil, s.structural, obj, old, celconfig.RuntimeCELCostBudget)
-		return s.describe(errs)
+		return s.describe(slices.DeleteFunc(errs, isUncompiled))
 	}
 	if found = broken(nil); len(found) == 0 {
 		return nil
@@ -122,6 +122,10 @@ func (s *schema) violations(ctx context.Context, obj map[string]any) []string {
 	inUpdate := broken(obj)
 	return slices.DeleteFunc(found, func(text string) bool { return !slices.Contains(inUpdate, text) })
 }
+
+// isUncompiled reports whether an error is about a rule instead of the object. A later version of Kubernetes
+// can have functions that these libraries lack.
+func isUncompiled(err *field.Error) bool { return strings.HasPrefix(err.Detail, "rule compile") }
 
 func (s *schema) describe(errs field.ErrorList) []string {
 	var texts []string

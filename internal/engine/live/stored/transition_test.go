@@ -67,6 +67,7 @@ func TestEffectsOnAnObject(t *testing.T) {
 		"a computed message is not":    {a, rule("rule: size(self) < 3, messageExpression: self"), "a: secret", ".spec.a is invalid"},
 		"a rule about changes is fine": {a, rule("rule: self != oldSelf"), "a: secret", ""},
 		"so is a rule for new objects": {a, rule("rule: oldSelf.hasValue(), optionalOldSelf: true"), "a: secret", ""},
+		"so is an unknown function":    {a, rule("rule: self.ofALaterKubernetes()"), "a: secret", ""},
 		"a broken schema is skipped":   {ab, "properties: {a: {}}", "b: 1", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -90,5 +91,33 @@ func TestANewStorageVersionPrunes(t *testing.T) {
 	}
 	if got := effectsOf(t, live, manifest, "a: c"); len(got) > 0 {
 		t.Errorf("the webhook converts the object, but got %q", got)
+	}
+}
+
+// The plan examines the objects before the API server has seen the new schema, and may refuse it.
+func TestInvalidSchemasEndNoPlan(t *testing.T) {
+	t.Parallel()
+	const (
+		rule  = "x-kubernetes-validations: [{rule: 'self == oldSelf'}, {rule: 'size(self) < 0', fieldPath: '.x['}], "
+		asMap = "type: array, x-kubernetes-list-type: map, "
+		keyed = asMap + "x-kubernetes-list-map-keys: [k], "
+		item  = "items: {type: object, properties: {k: {type: object, default: {}}}}"
+	)
+	live := definition(t, "v1", "x-kubernetes-preserve-unknown-fields: true")
+	for _, field := range []string{
+		"type: integer, multipleOf: 0", "type: string, pattern: '('", "type: array, x-kubernetes-list-type: tree, items: {type: integer}",
+		asMap + item, keyed + item, keyed + "items: {type: integer}", keyed + "items: {x-kubernetes-preserve-unknown-fields: true}",
+		"type: array, x-kubernetes-list-type: set, " + item, "type: object, x-kubernetes-embedded-resource: true, additionalProperties: true",
+		"type: array, items: [{type: integer}]", "type: object, additionalProperties: false", "$ref: '#/a'", "type: object, default: [1]",
+		"type: object, allOf: [{$ref: '#/a'}]", "type: string, format: byte", "type: integer, enum: [{}]",
+	} {
+		for _, value := range []string{"", "f: 1", "f: text", "f: [1, 1]", "f: [{k: {}}, {k: {}}, {}]", "f: {k: null}", "f: [null]"} {
+			for _, rules := range []string{"", rule} {
+				effects := effectsOf(t, live, definition(t, "v1", "properties: {f: {"+rules+field+"}}"), value)
+				if len(effects) > 1 {
+					t.Errorf("one object has the lines %q", effects)
+				}
+			}
+		}
 	}
 }

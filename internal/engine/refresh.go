@@ -68,7 +68,9 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	}
 	pin, moved := e.inputs.RefreshPin(ctx, prior, rec)
 	e.peers.Moves.BeginPlan(owner.ID)
-	r := &observe.Refresher{Access: e.access, Moves: e.peers.Moves, Owner: owner, Record: rec, Renewed: prior.Private.Live}
+	r := &observe.Refresher{
+		Access: e.access, Moves: e.peers.Moves, Owner: owner, Record: rec, Renewed: prior.Private.Live, Schemas: prior.Private.Schemas,
+	}
 	objects, hashes, err := r.Objects(ctx)
 	if err != nil {
 		return nil, err

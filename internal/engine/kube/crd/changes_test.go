@@ -1,9 +1,12 @@
 package crd
 
 import (
+	"bytes"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 func TestChangesOfASchema(t *testing.T) {
@@ -36,10 +39,7 @@ func TestChangesOfASchema(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			schemas := func(properties string) Schemas {
-				return SchemasOf(crdWith(t, "["+version("v1", "{properties: {"+properties+"}}")+"]"))
-			}
-			packed, err := schemas(test.before).Pack()
+			packed, err := Pack(withProperties(t, test.before), nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -47,10 +47,36 @@ func TestChangesOfASchema(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(test.want, Compare(before["v1"], schemas(test.after)["v1"])); diff != "" {
+			if diff := cmp.Diff(test.want, Compare(before["v1"], SchemasOf(withProperties(t, test.after))["v1"])); diff != "" {
 				t.Error(diff)
 			}
 		})
+	}
+}
+
+func withProperties(t *testing.T, properties string) *unstructured.Unstructured {
+	t.Helper()
+	return crdWith(t, "["+version("v1", "{properties: {"+properties+"}}")+"]")
+}
+
+func TestAGenerationIsPackedOnce(t *testing.T) {
+	t.Parallel()
+	pack := func(properties string, uid types.UID, generation int64, former []byte) []byte {
+		live := withProperties(t, properties)
+		live.SetUID(uid)
+		live.SetGeneration(generation)
+		packed, err := Pack(live, former)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return packed
+	}
+	former := pack("a: {}", "first", 1, []byte("junk"))
+	if !bytes.Equal(former, pack("b: {}", "first", 1, former)) {
+		t.Error("the same generation was packed again")
+	}
+	if bytes.Equal(former, pack("b: {}", "first", 2, former)) || bytes.Equal(former, pack("b: {}", "second", 1, former)) {
+		t.Error("a changed definition has kept its former schemas")
 	}
 }
 

@@ -48,18 +48,24 @@ func undocumented(schema map[string]any) map[string]any {
 	return kept
 }
 
-// Pack compresses schemas, so that they can be stored until the next plan.
-func (s Schemas) Pack() ([]byte, error) {
+// Pack compresses the schemas of a live definition, so that they can be stored until the next plan. It
+// returns a former result if that is of the same generation of the definition.
+func Pack(live *unstructured.Unstructured, former []byte) ([]byte, error) {
+	name := fmt.Sprintf("%s/%d", live.GetUID(), live.GetGeneration())
+	if reader, err := gzip.NewReader(bytes.NewReader(former)); err == nil && reader.Name == name {
+		return former, nil
+	}
 	var packed bytes.Buffer
 	writer := gzip.NewWriter(&packed)
-	if err := json.NewEncoder(writer).Encode(s); err != nil {
+	writer.Name = name
+	if err := json.NewEncoder(writer).Encode(SchemasOf(live)); err != nil {
 		return nil, fmt.Errorf("packing schemas: %w", err)
 	}
 	err := writer.Close()
 	return packed.Bytes(), err
 }
 
-// Unpack reads the result of [Schemas.Pack].
+// Unpack reads the result of [Pack].
 func Unpack(packed []byte) (schemas Schemas, err error) {
 	reader, err := gzip.NewReader(bytes.NewReader(packed))
 	if err == nil {

@@ -10,7 +10,8 @@ import (
 
 // PackedSchemas returns the live schemas of a component's CRDs by key. State has only their digests, and a
 // plan must not ask the cluster for planned values. A CRD whose schema can contain a secret is left out.
-func PackedSchemas(rec *record.Record, live map[object.ID]*unstructured.Unstructured) (map[string][]byte, error) {
+// former is the result of an earlier refresh, if there is one.
+func PackedSchemas(rec *record.Record, live map[object.ID]*unstructured.Unstructured, former map[string][]byte) (map[string][]byte, error) {
 	if record.IsRelease(rec) {
 		// Helm does not say which of its values are secret.
 		return nil, nil
@@ -21,7 +22,7 @@ func PackedSchemas(rec *record.Record, live map[object.ID]*unstructured.Unstruct
 			len(rec.MaskedValues[item.Key]) > 0 {
 			continue
 		}
-		packed, err := crd.SchemasOf(live[item.ID]).Pack()
+		packed, err := crd.Pack(live[item.ID], former[item.Key])
 		if err != nil {
 			return nil, err
 		}

@@ -46,7 +46,7 @@ type Refresher struct {
 	Changes map[string]string
 	// Holders are the objects that can hold data, by key.
 	Holders map[string]loss.Snapshot
-	// Schemas are the result of [PackedSchemas].
+	// Schemas are the result of [PackedSchemas]: first that in private state, and then the new one.
 	Schemas map[string][]byte
 	// Warnings are about the live objects.
 	Warnings []fault.Warning
@@ -87,7 +87,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	r.helmFields = map[string]bool{}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(r.Access.Options.Workers)
-	group.Go(func() (err error) { r.Schemas, err = PackedSchemas(r.Record, live); return err })
+	group.Go(func() (err error) { r.Schemas, err = PackedSchemas(r.Record, live, r.Schemas); return err })
 	for i := range r.Record.Inventory {
 		item := &r.Record.Inventory[i]
 		r.helmFields[item.Key] = hasHelmFields(r.Access, live[item.ID])

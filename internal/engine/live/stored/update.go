@@ -27,6 +27,8 @@ type Update struct {
 	// Rewritten are the instances that the same operation writes, with the canonical JSON of their former
 	// manifests. Their new manifests decide about these fields.
 	Rewritten map[object.ID]string
+	// OnlyWarns means that the update takes place whatever it takes away.
+	OnlyWarns bool
 }
 
 // Question is what a survey has to find out.
@@ -97,7 +99,7 @@ func (r Report) lines(selects func(Effect) bool) []string {
 }
 
 // Survey reads the instances of the live definition as the provider's own user. It sends no request if
-// the update cannot affect them. It fails only if the connection does.
+// the update cannot affect them. It fails only if the connection does while a loss would stop the update.
 func (u Update) Survey(ctx context.Context, s *session.Access, question Question) (Report, error) {
 	found := survey{Update: u, question: question, Report: Report{Dropped: crd.DroppedVersions(u.Live, u.Manifest)}}
 	byVersion := map[string][]transition{}
@@ -136,10 +138,10 @@ func (v *survey) read(ctx context.Context, s *session.Access, version string, ch
 	served := crd.DefinedTypes([]object.Manifest{{Object: v.Live}})[crd.DefinedKind(v.Live).WithVersion(version)]
 	examine := func(obj *unstructured.Unstructured) { v.examine(ctx, obj, changes) }
 	complete, err := cluster.Visit(ctx, s.Own(), served, Limit, s.Silence, examine)
-	if reason := cluster.ReasonOf(err); ctx.Err() != nil || reason == cluster.Unreachable || reason == cluster.Unauthorized {
+	mayLose, reason := slices.ContainsFunc(changes, func(t transition) bool { return t.mayLose }), cluster.ReasonOf(err)
+	if ctx.Err() != nil || mayLose && !v.OnlyWarns && (reason == cluster.Unreachable || reason == cluster.Unauthorized) {
 		return s.ConnectionError(cmp.Or(err, context.Cause(ctx)))
 	}
-	mayLose := slices.ContainsFunc(changes, func(t transition) bool { return t.mayLose })
 	if complete || !mayLose && !slices.ContainsFunc(changes, func(t transition) bool { return t.validates && t.mayInvalidate }) {
 		return nil
 	}

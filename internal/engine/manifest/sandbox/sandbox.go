@@ -16,6 +16,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -96,11 +97,16 @@ var Warm = sync.OnceFunc(func() {
 // Render calls [sensitive.Render] in a separate process.
 func Render(ctx context.Context, in Input) (*render.Output, error) { return shared.Render(ctx, in) }
 
+// Renderings returns how often [Render] was called.
+func Renderings() int64 { return shared.renderings.Load() }
+
 // Pool is a pool of processes that render.
 type Pool struct {
 	limits Limits
 	slots  chan struct{}
 	idle   chan *process
+
+	renderings atomic.Int64
 }
 
 // NewPool returns an empty pool.
@@ -110,6 +116,7 @@ func NewPool(limits Limits) *Pool {
 
 // Render renders in an idle process, or in a new one.
 func (p *Pool) Render(ctx context.Context, in Input) (*render.Output, error) {
+	p.renderings.Add(1)
 	select {
 	case p.slots <- struct{}{}:
 		defer func() { <-p.slots }()

@@ -37,7 +37,8 @@ func (x objectChecker) checkDefinition(ctx context.Context, change *decide.Chang
 			return nil, nil
 		}
 	}
-	report, err := stored.Update{Live: change.Live, Manifest: change.Object, Rewritten: rewritten(x.changes)}.Survey(ctx, x.access, question)
+	update := stored.Update{Live: change.Live, Manifest: change.Object, Rewritten: rewritten(x.changes), OnlyWarns: !protects}
+	report, err := update.Survey(ctx, x.access, question)
 	switch {
 	case err != nil:
 		return nil, err

@@ -98,8 +98,10 @@ func newPodOf(p preview.Preview, change *decide.Change) *corev1.Pod {
 	return pod
 }
 
-// ask sends the requests of all trials.
+// ask sends the requests of all trials. It does not wait long, because webhooks for pods can be slow or down.
 func (c *podChecker) ask(ctx context.Context, trials []*podTrial) {
+	ctx, cancel := context.WithTimeout(ctx, c.Access.Silence)
+	defer cancel()
 	var group errgroup.Group
 	group.SetLimit(c.Access.Options.Workers)
 	ids := sets.New[object.ID]()

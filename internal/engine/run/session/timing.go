@@ -22,7 +22,7 @@ type Timing struct {
 	// OperatorGrace is how long an apply waits for the first condition of a new custom resource.
 	OperatorGrace time.Duration
 	// Silence is how long the objects of a custom type may take to be read. After that, the type counts
-	// as unreadable.
+	// as unreadable. A plan waits as long for the answers about new pods.
 	Silence time.Duration
 }
 

@@ -1,0 +1,90 @@
+package engine_test
+
+import (
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+)
+
+// The test is not parallel, because all engines share the processes that render.
+func TestAPlanWithoutChangesRendersOnce(t *testing.T) {
+	s := newRig(t).story("c", "")
+	s.component.Source = source.Files{
+		"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "values.yaml": "{colour: red}",
+		"templates/a.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: {{ .Values.colour }}}}",
+	}
+	s.component.Values = map[string]any{"color": "blue"}
+	s.mustApply()
+	wantOfPlan := func(configured bool, renderings int64, warnings int) {
+		t.Helper()
+		// Each run of Terraform starts a provider that has rendered nothing yet.
+		s.engine = s.newEngine(s.options, nil)
+		before := sandbox.Renderings()
+		s.compare(warnings, len(s.engine.UnusedValues(t.Context(), s.mustPlan(), configured)))
+		s.compare(renderings, sandbox.Renderings()-before)
+	}
+	wantOfPlan(false, 1, 0)
+	wantOfPlan(true, 2, 1)
+}
+
+// troubled gives a story a connection on which some requests end with an error instead of being sent.
+func (r *rig) troubled(s *story, method, plural string, trouble func(*http.Request) error) {
+	s.engine = r.newEngine(r.options, func(config *rest.Config) {
+		config.Wrap(func(next http.RoundTripper) http.RoundTripper { return troubledRequests{next, method, plural, trouble} })
+	})
+}
+
+type troubledRequests struct {
+	next           http.RoundTripper
+	method, plural string
+	trouble        func(*http.Request) error
+}
+
+func (q troubledRequests) RoundTrip(req *http.Request) (*http.Response, error) {
+	if req.Method == q.method && strings.HasSuffix(req.URL.Path, "/"+q.plural) {
+		return nil, q.trouble(req)
+	}
+	return q.next.RoundTrip(req)
+}
+
+func TestABrokenListOfInstancesOnlyWarns(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.evolution()
+	s.ships(evolving(withColor, "v1"), settings)
+	s.mustApply()
+	r.troubled(s, http.MethodGet, "widgets", func(*http.Request) error { return syscall.ECONNREFUSED })
+	s.write(evolving(onlySize, "v1") + "---\n" + settings)
+	s.wantPlanSays("were not all checked")
+	s.ships(evolving(withColor+", required: [size]", "v1"), settings)
+	s.wantPlanSays("were not all checked", "!will stay as in the cluster")
+
+	// Here the instances decide whether the definition is written.
+	s.ships(evolving(onlySize, "v1"), settings)
+	_, err := s.plan()
+	r.wantError(err, "connection refused")
+}
+
+func TestAPlanGivesUpOnATriedPod(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", webWith("", ""))
+	var limited atomic.Bool
+	r.troubled(s, http.MethodPost, "pods", func(req *http.Request) error {
+		deadline, has := req.Context().Deadline()
+		limited.Store(has && time.Until(deadline) <= s.engine.Access().Silence)
+		return http.ErrHandlerTimeout
+	})
+	r.compare([]string(nil), podReasons(s.mustPlan().Checked.Warnings))
+	if !limited.Load() {
+		t.Error("the plan would wait as long as a webhook for pods takes")
+	}
+}

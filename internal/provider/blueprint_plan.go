@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
@@ -67,7 +68,12 @@ func (r *blueprintResource) planContent(
 	if err == nil {
 		digest, warnings, err = e.CheckBlueprint(ctx, plan.blueprint(), options)
 	}
-	if offline, unusable := r.data.engineForCreate(ctx, cluster, "blueprint "+plan.ID.ValueString(), err); creates && offline != nil {
+	var offline *engine.Engine
+	var unusable []fault.Warning
+	if creates {
+		offline, unusable = r.data.engineForCreate(ctx, cluster, "blueprint "+plan.ID.ValueString(), err)
+	}
+	if offline != nil {
 		addWarnings(diags, unusable)
 		digest, warnings, err = offline.CheckBlueprint(ctx, plan.blueprint(), options)
 	} else if unconnected != nil {

@@ -2,6 +2,7 @@ package provider
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -21,8 +22,12 @@ import (
 // engineForCreate returns an engine without a cluster, and a warning about what is planned with it, if err says that
 // the cluster cannot be used yet. err is that of [providerData.engineOf] or of a plan. The engine is nil for other errors.
 func (c *providerData) engineForCreate(ctx context.Context, name, what string, err error) (*engine.Engine, []fault.Warning) {
+	create := c.addressOf(name) + what
+	if err == nil && c.known(name) {
+		c.hints.Reach(create)
+	}
 	// A plan that Terraform repeats must not have fewer known values, and its apply would fail anyway.
-	if err == nil || hint.IsApplyingSavedPlan() {
+	if err == nil || hint.IsApplyingSavedPlan() || c.hints.WasReached(create) {
 		return nil, nil
 	}
 	_, unconnected := c.engineOf(ctx, name)
@@ -40,6 +45,17 @@ func (c *providerData) engineForCreate(ctx context.Context, name, what string, e
 		Lines: append(lines, " This plan does not use the cluster. If another resource of the run solves the problem, add it to depends_on. "+
 			"Otherwise, the apply fails."),
 	}}
+}
+
+// addressOf tells a cluster from those of other provider configurations, which can have components of the same name.
+func (c *providerData) addressOf(name string) string {
+	named := c.settings.Clusters[name]
+	parts := []any{name, named.Secret}
+	for _, to := range []cluster.Config{c.settings.Cluster, named.Config} {
+		parts = append(parts, to.Host, to.ConfigPaths, to.ConfigRaw, to.Context, to.ContextCluster)
+	}
+	address, _ := json.Marshal(parts) // These are plain values.
+	return string(address)
 }
 
 // isOfKubeconfig reports whether a problem of the connection to a cluster is in files, and not in the configuration.

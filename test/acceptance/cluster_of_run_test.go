@@ -1,6 +1,8 @@
 package acceptance
 
 import (
+	"os"
+	"strings"
 	"testing"
 )
 
@@ -28,6 +30,43 @@ resource "terraform_data" "cluster" {
 	// An existing component has something to lose.
 	s.removeFile("later")
 	s.expectSays(s.refused(), "Error: Invalid connection settings")
+}
+
+// Terraform's second plan must not fall back to fewer known values. Another alias still may.
+func TestAccClusterLostBetweenThePlans(t *testing.T) {
+	s := newStory(t, "lostcluster")
+	s.file("manifests/settings.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}")
+	kubeconfig, err := os.ReadFile(s.kubeconfig)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.file("lost", string(kubeconfig))
+	s.provider(`config_path = "./lost"`)
+	s.component("depends_on = [terraform_data.loss]")
+	s.file("cluster.tf", `
+resource "terraform_data" "loss" {
+  provisioner "local-exec" { command = "rm lost" }
+}
+
+provider "component" {
+  alias = "other"
+  kubernetes { config_path = "./other" }
+}
+
+resource "component" "other" {
+  provider   = component.other
+  name       = "web"
+  namespace  = "NAMESPACE"
+  source     = { directory = "./manifests" }
+  depends_on = [component.web]
+}
+`)
+	said := unwrapped(s.applyFails())
+	s.expectSays(said, "3 to add", "Error: Invalid connection settings", `lost" does not exist`)
+	if strings.Contains(said, "inconsistent") {
+		t.Errorf("Terraform blames the provider:\n%s", said)
+	}
+	s.expectSays(s.plan(), "2 to add", "cannot be used yet") // The next run begins anew.
 }
 
 // With allow_cluster_change, one run replaces the cluster and fills it.

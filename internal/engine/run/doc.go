@@ -22,8 +22,9 @@
 //   - hint: The command line of the parent process tells a destroy. If that is missed, Terraform plans the
 //     configuration first, and an error in it stops the destroy. If it is wrong, the plan shows no objects,
 //     and the apply checks them.
-//   - hint: That command line also tells the apply of a saved plan. If that is missed, and a create has lost its
-//     cluster since the plan, Terraform reports an inconsistent plan beside the warning with the reason.
+//   - hint: The plan of a create is a repeated one if that command line has a saved plan, or if the run has planned it
+//     before. If that is missed, and the create has lost its cluster since, Terraform reports an inconsistent plan
+//     beside the warning with the reason. If it is wrong, the plan fails with that reason.
 //   - session: A refusal that concerns an object which another component changes ends with that change. If that is
 //     wrong, the apply fails instead of the plan, before it changes the component.
 //

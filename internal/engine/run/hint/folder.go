@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -87,6 +88,26 @@ func (f *Folder) Replaced(successor string) {
 	}
 }
 
+// Reach notes that this run has planned a create with its cluster.
+//
+// Terraform plans the create again in another process. Without this hint, that looks like a first plan.
+func (f *Folder) Reach(create string) {
+	if f != nil && os.MkdirAll(f.dir, 0o700) == nil {
+		_ = os.WriteFile(filepath.Join(f.dir, reaching(create)), []byte(thisRun()), 0o600)
+	}
+}
+
+// WasReached reports whether this run has called [Folder.Reach].
+func (f *Folder) WasReached(create string) bool {
+	if f == nil {
+		return false
+	}
+	run, _ := os.ReadFile(filepath.Join(f.dir, reaching(create)))
+	return string(run) == thisRun()
+}
+
+func thisRun() string { return cmp.Or(runOfParent(), strconv.Itoa(os.Getppid())) }
+
 // Create notes that this process creates a resource instance, until [Folder.Close].
 //
 // If the process is killed after its last write, the component is complete but in no state. Without
@@ -126,6 +147,8 @@ func (f *Folder) Close() {
 }
 
 func replacement(successor string) string { return "replacing-" + nameOf(successor) + "-" }
+
+func reaching(create string) string { return "reached-" + nameOf(create) }
 
 func creation(instance string) string { return "creating-" + nameOf(instance) }
 

@@ -56,7 +56,7 @@ func (e *Engine) Plan(ctx context.Context, c component.Component, prior *record.
 // their data, and those that remain in the cluster. It sends no request.
 func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior record.Prior) (planned *DeletionPlan, warnings []fault.Warning) {
 	owner := component.Owner{ID: prior.Private.Owner}
-	planned = &DeletionPlan{Released: map[string]string{}}
+	planned = &DeletionPlan{Released: map[string]string{}, Policy: prior.DeletePolicy}
 	check.AnnounceDestroy(e.peers, id, prior)
 	e.peers.Moves.EndPlan(owner.ID)
 	if prior.Private.Superseded {
@@ -66,7 +66,9 @@ func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior re
 		}}
 	}
 	e.peers.Moves.AwaitPlans(ctx)
-	removals := record.FromPrivate(id, owner, prior).Removals()
+	rec := record.FromPrivate(id, owner, prior)
+	record.KeepUnder(rec.Inventory, planned.Policy)
+	removals := rec.Removals()
 	for _, removal := range removals {
 		if removal.Orphan {
 			continue

@@ -132,6 +132,9 @@ func (r *componentResource) planDelete(ctx context.Context, req planRequest, dia
 		e = engine.Offline(r.data.options(cluster))
 	}
 	prior := req.state.prior(readComponentPrivate(ctx, req.private, diags))
+	if isOnce(req.state) {
+		prior.DeletePolicy = component.DeletePolicy(req.state.DeletePolicy.ValueString())
+	}
 	planned, warnings := e.PlanDelete(ctx, req.state.identity(), prior)
 	addWarnings(diags, warnings)
 	writePrivate(ctx, req.private, deletionKey, planned, diags)

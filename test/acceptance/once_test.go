@@ -98,6 +98,18 @@ func TestAccComponentInstalledOnce(t *testing.T) {
 	s.expectToolAt("9")
 }
 
+// No apply records the policy, but the destroy must not delete what the configuration keeps.
+func TestAccComponentInstalledOnceIsOrphaned(t *testing.T) {
+	s := newStory(t, "onceorphan")
+	s.files(onceChart)
+	s.chart(once, `values = { tag = "1" }`)
+	s.apply()
+	s.chart(once, `values = { tag = "1" }`, `delete_policy = "Orphan"`)
+	s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve")
+	s.expectSays(s.destroy(), "its delete policy is Orphan")
+	s.expectExists(onceTool, onceExtra)
+}
+
 func TestAccHelmReleaseInstalledOnce(t *testing.T) {
 	s := newStory(t, "oncehelm")
 	s.files(onceChart)

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -19,6 +20,8 @@ type DeletionPlan struct {
 	Released map[string]string `json:"released,omitempty"`
 	// Named is the data that the plan names. The deletion keeps all other data.
 	Named loss.Named `json:"named,omitempty"`
+	// Policy is [record.Prior.DeletePolicy].
+	Policy component.DeletePolicy `json:"policy,omitempty"`
 }
 
 // named returns the data that the deletion may destroy.
@@ -34,6 +37,7 @@ func (d Deletion) named() loss.Named {
 func (d *deletion) spare(live observe.LiveObjects) (lines []string) {
 	if d.Approved != nil {
 		record.KeepReleased(d.ledger.Record().Inventory, d.Approved.Released)
+		record.KeepUnder(d.ledger.Record().Inventory, d.Approved.Policy)
 	}
 	removals, passwords := d.ledger.Record().Removals(), d.passwords(live)
 	for _, removal := range check.SpareUnnamed(removals, live, d.named()) {

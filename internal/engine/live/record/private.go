@@ -187,4 +187,6 @@ type Prior struct {
 	// revision it started with; zero for not at all.
 	Source component.Source
 	Sticky time.Duration
+	// DeletePolicy is that of the state, if no apply may have recorded it. Only the plan of a deletion uses it.
+	DeletePolicy component.DeletePolicy
 }

@@ -82,3 +82,12 @@ func KeepReleased(items []Item, released map[string]string) {
 		}
 	}
 }
+
+// KeepUnder gives a policy to the items of an inventory that have none of their own, if it keeps them in a deletion.
+func KeepUnder(items []Item, policy component.DeletePolicy) {
+	for i := range items {
+		if !items[i].DeleteExplicit && (policy == component.DeleteOrphan || policy == component.DeleteOrphanOnDelete) {
+			items[i].DeletePolicy = policy
+		}
+	}
+}

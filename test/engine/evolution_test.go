@@ -131,6 +131,8 @@ func TestTheWayBackKeepsValues(t *testing.T) {
 	s.mustApply()
 	r.wantColorDeclared(true)
 	r.wantFields(map[string]any{"Widget.GROUP/foreign spec.color": "red", "Widget.GROUP/own spec.color": nil})
+	s.wantNothingToDo()
+	s.wantPlanSays("!not in its manifest")
 
 	s.ships(evolving("properties: {shape: {type: string}}", "v1"), evolvingWidget("v1", "own", "shape: round"))
 	_, err := s.plan()

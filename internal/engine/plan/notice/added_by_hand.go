@@ -3,6 +3,7 @@ package notice
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -57,7 +58,7 @@ func addedTo(ctx context.Context, s *session.Access, change *decide.Change) []No
 				return false
 			}
 		}
-		return !isOfTools(path)
+		return !isOfTools(path) && !isMark(s, change, path)
 	})
 	if outermost.Empty() {
 		return nil
@@ -73,4 +74,13 @@ func addedTo(ctx context.Context, s *session.Access, change *decide.Change) []No
 func isOfTools(path fieldpath.Path) bool {
 	return fields.IsBelow(path, fields.PathOf("/status")) ||
 		path.Equals(fields.PathOf("/metadata/annotations/"+object.EscapePointer(object.LastAppliedAnnotation)))
+}
+
+// isMark reports whether a field is a mark of the component. An object whose content is kept gets them without an apply.
+func isMark(s *session.Access, change *decide.Change, path fieldpath.Path) bool {
+	labels, annotations := s.Marks().KeysOn(change.Live)
+	among := func(field string, keys []string) bool {
+		return slices.ContainsFunc(keys, func(key string) bool { return path.Equals(fieldpath.MakePathOrDie("metadata", field, key)) })
+	}
+	return among("labels", labels) || among("annotations", annotations)
 }

@@ -30,7 +30,8 @@ func TestADeletionWaitsForWhatACustomResourceOwned(t *testing.T) {
 	s.component.ReadyTimeout = time.Second
 	for range 2 {
 		err := s.destroy()
-		r.wantError(err, "still terminating", "deletion of Gadget.GROUP/NAMESPACE/machine (example.com/shutdown).")
+		r.wantError(err, "still terminating", "deletion of Gadget.GROUP/NAMESPACE/machine (example.com/shutdown).",
+			"kubectl patch gadget.GROUP/machine -n NAMESPACE")
 		// The garbage collector learns of new types only from time to time.
 		r.remove("Gadget.GROUP/machine")
 	}

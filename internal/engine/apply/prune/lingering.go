@@ -65,6 +65,6 @@ func namesOf(left lingering) []string {
 func (r *Remover) stillLingering(left lingering) error {
 	return fault.ComponentErrorf(fmt.Sprintf("Custom resources are still terminating after %s", fault.ShortDuration(r.waited())),
 		"An operator has not finished the deletion of %s. The provider removes no finalizer, because the operator may have to "+
-			"delete something outside the cluster. Check that the operator works. Then run the same command again to continue.",
-		fault.Listed(namesOf(left)))
+			"delete something outside the cluster. Check that the operator works. %s",
+		fault.Listed(namesOf(left)), fault.TerminatingAdvice(slices.MinFunc(slices.Collect(maps.Keys(left)), object.ID.Compare)))
 }

@@ -93,7 +93,7 @@ func (r *Remover) reread(ctx context.Context, f *family) {
 // enter replaces the members in a scope.
 func (f *family) enter(in scope, items []metav1.PartialObjectMetadata) {
 	for _, former := range f.members[in] {
-		f.gone[former.UID] = f.doomed[former.UID]
+		f.gone[former.UID] = f.gone[former.UID] || f.doomed[former.UID] // A head can be a member, too.
 	}
 	for _, item := range items {
 		delete(f.gone, item.UID)

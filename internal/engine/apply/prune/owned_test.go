@@ -17,6 +17,7 @@ func TestTheFamilyRemembersChainsOfOwners(t *testing.T) {
 		return item
 	}
 	f := &family{members: map[scope][]metav1.PartialObjectMetadata{}, gone: map[types.UID]bool{"pool": true}}
+	f.members[scope{}] = []metav1.PartialObjectMetadata{owned("pool", "other")} // The deleted head had an owner itself.
 	step := func(want []string, items ...metav1.PartialObjectMetadata) {
 		t.Helper()
 		f.enter(scope{}, items)

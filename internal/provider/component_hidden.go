@@ -6,6 +6,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
@@ -25,6 +26,9 @@ func (c *providerData) hide(models ...*componentModel) component.Hidden {
 		// The conversion of the model reports invalid values.
 		content, _, _ := values.Read(m.Values)
 		sensitive, _, _ := values.Read(m.SensitiveValues)
+		// A reference that moves is resolved before the engine reads the inputs, and its errors name the URL.
+		from, _, _ := values.Of(types.DynamicValue(m.Source))
+		c.secrets.Add(object.CredentialsIn(from))
 		set, setSensitive := m.assignments()
 		guessed := slices.DeleteFunc(redact.Credentials(append(inputs.Assigned(set), content)), func(text string) bool {
 			return text == values.UnknownMarker

@@ -53,7 +53,7 @@ func recordOfRelease(
 		Phase: record.Pending, Reason: record.StatusHelmRelease, Revision: int64(found.Revision), Generation: 1, HookRun: record.HookRun{
 			Generation: 1,
 		},
-		Installed: found.Deployed(), Install: found.Revision == 1, Chart: true,
+		Installed: found.Deployed(), Install: found.Revision == 1, Chart: true, ChartName: found.Chart,
 		Artifact: record.Artifact{Revision: found.ChartVersion}, Inputs: inputsOfRelease(found, wants),
 		MaskedValues: shown.MaskedValues, Intended: shown.Intended, Release: ref, ReleaseValues: desired.ValuesDigest(found.Values),
 		ReleaseInput: found.Values,

@@ -98,13 +98,13 @@ func chartSource(ctx context.Context, object types.Object) (source.Source, []str
 	if chart == nil || len(unknown) > 0 {
 		return nil, unknown
 	}
-	if !chart.Repository.IsNull() {
-		return source.RepositoryChart{
-			Repository: chart.Repository.ValueString(), Name: chart.Name.ValueString(), Version: chart.Version.ValueString(),
-			Verify: verifyOf(chart.Verify),
-		}, nil
+	if local := chart.Path.ValueString(); local != "" {
+		return source.HelmChart{Path: local}, nil
 	}
-	return source.HelmChart{Path: chart.Path.ValueString()}, nil
+	return source.ChartReference{
+		Repository: chart.Repository.ValueString(), Name: chart.Name.ValueString(), Version: chart.Version.ValueString(),
+		Verify: verifyOf(chart.Verify),
+	}.Source(), nil
 }
 
 // httpSource reads the attribute source.http.

@@ -67,32 +67,34 @@ func directoryAttribute() schema.Attribute {
 // chartAttribute returns the attribute for a Helm chart.
 func chartAttribute() schema.Attribute {
 	return schema.SingleNestedAttribute{
-		Optional:            true,
-		MarkdownDescription: "Helm chart. Set either `path`, or `repository`, `name` and `version`.",
-		Validators:          []validator.Object{validate.OneChart(), validate.SignedChart()},
+		Optional: true,
+		MarkdownDescription: "Helm chart. Set `path` or `name`. `name`, `repository` and `version` accept the same as `chart`, " +
+			"`repository` and `version` of `helm_release`. An empty text is the same as none.",
+		Validators: []validator.Object{validate.OneChart(), validate.SignedChart()},
 		Attributes: map[string]schema.Attribute{
 			"path": schema.StringAttribute{
 				Optional:            true,
 				MarkdownDescription: "Path of a local chart: a directory or a `.tgz` archive.",
-				Validators:          []validator.String{stringvalidator.LengthAtLeast(1)},
 			},
 			"repository": schema.StringAttribute{
 				Optional: true,
 				MarkdownDescription: "URL of a Helm repository, such as `https://charts.example.com`. For an OCI registry, the part " +
-					"before the name of the chart, such as `oci://registry.example.com/charts`.",
-				Validators: []validator.String{
-					validate.URL(`^(https?|oci)://[^/\s@]+(/\S*)?$`, "must be a URL that begins with https://, http:// or oci://, "+
-						"without a user name. Set credentials in a block registry of the provider"),
-				},
+					"before the name of the chart, such as `oci://registry.example.com/charts`. It can also be a local folder, or a " +
+					"name from `helm repo add`.",
+				Validators: []validator.String{validate.ChartLocation()},
 			},
 			"name": schema.StringAttribute{
-				Optional: true, MarkdownDescription: "Name of the chart in the repository.",
-				Validators: []validator.String{validate.Pattern(`^[A-Za-z0-9][A-Za-z0-9._-]*$`, "must be the name of a chart")},
+				Optional: true,
+				MarkdownDescription: "Name of the chart in the repository. It can also be a local path, the URL of an archive, an " +
+					"`oci://` reference, or `REPOSITORY/CHART` with a name from `helm repo add`.",
+				Validators: []validator.String{validate.ChartLocation()},
 			},
 			"version": schema.StringAttribute{
 				Optional: true,
 				MarkdownDescription: "Version of the chart, such as `1.2.3`. For a range, such as `~1.2` or `>= 1.2.0, < 2.0.0`, the " +
-					"highest version in it is used.", Validators: []validator.String{validate.VersionRange()},
+					"highest version in it is used. Default: the latest version at first, and then the installed one. It has no effect " +
+					"on a local chart or an archive.",
+				Validators: []validator.String{validate.ChartVersion()},
 			},
 			"dependency_update": schema.BoolAttribute{
 				Optional: true,

@@ -165,7 +165,7 @@ func TestAccHelmReleaseOfARepository(t *testing.T) {
 	s.install(filepath.Join(packages(t, "1.0.0"), "page-1.0.0.tgz"), "web", map[string]any{"text": "hi"})
 	s.file("import.tf", "import {\n  to = component.web\n  id = \"helm:NAMESPACE/web\"\n}\n")
 	said := s.terraform(failure, "plan", "-no-color", "-input=false", "-generate-config-out=main.tf")
-	s.golden("helm-takeover-generated", problems(said))
+	s.expectSays(said, `Chart "page" has no repository`)
 	generated, err := os.ReadFile(filepath.Join(s.path, "main.tf"))
 	if err != nil {
 		t.Fatal(err)

@@ -1,12 +1,14 @@
 package validate
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
@@ -37,9 +39,9 @@ func SignedChart() validator.Object {
 		key := verify.Attributes()["cosign_key"]
 		switch {
 		case verify.IsNull():
-		case !attributes["path"].IsNull():
+		case isSet(attributes["path"]):
 			diags.AddAttributeError(at.AtName("verify"), "A local chart cannot be verified",
-				"verify requires a chart in a repository. Remove verify, or set repository, name and version instead of path.")
+				"verify requires a chart in a repository. Remove verify, or set repository and name instead of path.")
 		case key != nil && !key.IsNull() && strings.HasPrefix(repository.ValueString(), "http"):
 			diags.AddAttributeError(at.AtName("verify"), "cosign_key requires an OCI registry",
 				"This chart is in a Helm repository, which has no signatures of cosign. To verify its provenance file, set keyring instead.")
@@ -64,32 +66,54 @@ func OpenHeaders() validator.Map {
 
 var secretHeaders = regexp.MustCompile(`(?i)^(proxy-)?authorization$|cookie|token|secret|password|api-?key`)
 
-// OneChart accepts either the path of a chart, or a complete reference to a chart in a repository.
-// It reports missing and contradicting attributes. Unknown attributes count as set.
+// ChartLocation accepts a name, a path, or a URL that the provider can read. Messages do not quote the
+// value, because it can contain a password.
+func ChartLocation() validator.String {
+	const must = "must be a name, a path, or a URL that begins with https://, http:// or oci://, without a user name. " +
+		"Set credentials in a block registry of the provider"
+	return Text("The value "+must+".", func(text string) error {
+		if strings.Contains(text, "://") && !chartURL.MatchString(strings.TrimSpace(text)) {
+			return errors.New("the value " + must)
+		}
+		return nil
+	})
+}
+
+var chartURL = regexp.MustCompile(`^(https?|oci)://[^/\s@]+(/\S*)?$`)
+
+// ChartVersion is like [VersionRange], but also accepts an empty text.
+func ChartVersion() validator.String {
+	return Text("The value is a version, a range of versions, or empty.", func(text string) error {
+		if text = strings.TrimSpace(text); text == "" {
+			return nil
+		}
+		return checkVersionRange(text)
+	})
+}
+
+// isSet reports whether a text is known and not empty.
+func isSet(value attr.Value) bool {
+	text, _ := value.(types.String)
+	return text.ValueString() != ""
+}
+
+// OneChart accepts either the path of a chart, or its name. It reports missing and contradicting
+// attributes. An unknown attribute is neither, because it may turn out to be empty.
 func OneChart() validator.Object {
-	const description = "Either path is set, or repository, name and version."
+	const description = "Either path or name is set."
 	return Object(description, func(at path.Path, value types.Object, diags *diag.Diagnostics) {
 		attributes := value.Attributes()
-		isSet := func(name string) bool { return !attributes[name].IsNull() }
-		var missing []string
-		for _, name := range []string{"repository", "name", "version"} {
-			if !isSet(name) {
-				missing = append(missing, name)
-			}
-		}
-		const rule = "For a local chart, set path. For a chart in a repository, set repository, name and version."
+		local, name := attributes["path"], attributes["name"]
+		set := slices.DeleteFunc([]string{"repository", "name", "version"}, func(name string) bool { return !isSet(attributes[name]) })
+		const rule = "For a local chart, set path. For a chart in a repository, set repository and name."
 		switch {
-		case isSet("path") && len(missing) < 3:
-			set := slices.DeleteFunc([]string{"repository", "name", "version"}, func(name string) bool { return !isSet(name) })
+		case isSet(local) && len(set) > 0:
 			diags.AddAttributeError(at, "The chart has two locations", "path and "+strings.Join(set, ", ")+" are both set. "+rule)
-		case isSet("path"):
-		case len(missing) == 3:
+		case isSet(local), isSet(name), local.IsUnknown(), name.IsUnknown():
+		case len(set) == 0:
 			diags.AddAttributeError(at, "No chart", rule)
-		case len(missing) > 0:
-			diags.AddAttributeError(at, "Incomplete reference to a chart", "Missing: "+strings.Join(missing, ", ")+". "+rule)
-		case isSet("dependency_update"):
-			diags.AddAttributeError(at, "dependency_update requires a local chart",
-				"A chart in a repository already contains its dependencies. Remove dependency_update.")
+		default:
+			diags.AddAttributeError(at, "Incomplete reference to a chart", "Missing: name. "+rule)
 		}
 	})
 }

@@ -158,12 +158,14 @@ func checkInside(text string) error {
 
 // VersionRange accepts a semantic version or a range of versions.
 func VersionRange() validator.String {
-	return Text("The value is a version, or a range of versions.", func(text string) error {
-		if _, err := semver.NewConstraint(text); err != nil {
-			return fmt.Errorf("%q is neither a version such as 1.2.3 nor a range such as ~1.2 or >= 1.2.0, < 2.0.0", text)
-		}
-		return nil
-	})
+	return Text("The value is a version, or a range of versions.", checkVersionRange)
+}
+
+func checkVersionRange(text string) error {
+	if _, err := semver.NewConstraint(text); err != nil {
+		return fmt.Errorf("%q is neither a version such as 1.2.3 nor a range such as ~1.2 or >= 1.2.0, < 2.0.0", text)
+	}
+	return nil
 }
 
 // ClusterName accepts names that an import ID can contain.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io/fs"
 	"sync"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -28,6 +29,9 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	if c.SourceRevision != "" && c.SourceRevision != whole.Revision {
 		return nil, unexpected(whole.URL, "source_revision", c.SourceRevision, cmp.Or(whole.Revision, "no revision"))
 	}
+	if c.Path == "" {
+		whole = packagedChart(whole)
+	}
 	input := render.Input{FS: whole.FS, Path: c.Path, Inline: whole.Inline, Values: in.Values}
 	if c.Decryption != nil {
 		input.FS = decrypt.OnDemand(ctx, whole.FS, in.keys)
@@ -50,6 +54,22 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	}
 	in.files = map[string]*source.Artifact{applied: &used}
 	return &used, nil
+}
+
+// packagedChart returns the only folder of an archive from `helm package`, and any other source as it is.
+func packagedChart(whole *source.Artifact) *source.Artifact {
+	if !whole.Packaged {
+		return whole
+	}
+	entries, err := fs.ReadDir(whole.FS, ".")
+	if err != nil || len(entries) != 1 || !render.IsChart(render.Input{FS: whole.FS, Path: entries[0].Name()}) {
+		return whole
+	}
+	chart := *whole
+	if chart.FS, err = fs.Sub(whole.FS, entries[0].Name()); err != nil {
+		return whole
+	}
+	return &chart
 }
 
 func unexpected(url, attribute, want, is string) error {

@@ -3,6 +3,7 @@ package inputs
 import (
 	"context"
 	"fmt"
+	"path"
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -38,7 +39,7 @@ func (r *Reader) pinSource(
 	if applying {
 		patience = c.ReadyTimeout
 	}
-	moving, ok := r.connected(c.Source, c.Identity(), patience).(source.Moving)
+	moving, ok := r.connected(withInstalled(c.Source, prior, rec), c.Identity(), patience).(source.Moving)
 	if !ok || moving.Reference().Name == "" {
 		return c, nil
 	}
@@ -65,7 +66,10 @@ func (r *Reader) RefreshPin(ctx context.Context, prior record.Prior, rec *record
 	if rec.Blueprint != nil && prior.Source == nil {
 		return r.refreshGeneration(ctx, rec), nil
 	}
-	moving, ok := r.connected(prior.Source, component.Identity{Namespace: rec.Namespace, Name: rec.Name}, 0).(source.Moving)
+	if rec.Artifact.Revision != "" {
+		prior.Artifact = component.Artifact(rec.Artifact)
+	}
+	moving, ok := r.connected(withInstalled(prior.Source, &prior, rec), component.Identity{Namespace: rec.Namespace, Name: rec.Name}, 0).(source.Moving)
 	if !ok || moving.Reference().Name == "" {
 		return nil, nil
 	}
@@ -87,6 +91,19 @@ func (r *Reader) RefreshPin(ctx context.Context, prior record.Prior, rec *record
 		Lines: []string{fmt.Sprintf(" The provider cannot read its current revision: %s", err),
 			fmt.Sprintf(" The plan still uses revision %s.", started.Revision)},
 	}}
+}
+
+// withInstalled tells a chart in a repository which version of it is installed, because it keeps that one
+// if it names none. The version of a chart with another name does not count.
+func withInstalled(from source.Source, prior *record.Prior, rec *record.Record) source.Source {
+	chart, ok := from.(source.RepositoryChart)
+	if !ok || prior == nil {
+		return from
+	}
+	if path.Base(prior.Artifact.URL) == chart.Name || rec != nil && rec.ChartName == chart.Name {
+		chart.Installed = prior.Artifact.Revision
+	}
+	return chart
 }
 
 // pinOf returns what the last refresh found for a reference; nil if there was none for it.

@@ -21,8 +21,10 @@ type HTTP struct {
 	// DigestHeader is the name of a response header that changes with the content. RevisionHeader
 	// is the name of the header with the revision for users. The default of both is ETag.
 	DigestHeader, RevisionHeader string
-	Access                       Downloader
-	pin                          Pin
+	// Chart means that the file must be the archive of a Helm chart. Its folder is the root of the source.
+	Chart  bool
+	Access Downloader
+	pin    Pin
 }
 
 // Load downloads and unpacks the file, if it has the expected digest.
@@ -35,6 +37,9 @@ func (h HTTP) Load(ctx context.Context) (*Artifact, error) {
 		}
 		return h.At(pin).Load(ctx)
 	}
+	if h.Chart {
+		return h.loadChart(ctx)
+	}
 	return loadOnce(ctx, h.URL+"@"+meant.Digest+" "+meant.Revision, func() (*Artifact, error) {
 		content, err := h.Access.kept(h.contentKey(meant.Digest), func() ([]byte, error) { return h.fetch(ctx) })
 		var files map[string]memfs.Node
@@ -45,6 +50,25 @@ func (h HTTP) Load(ctx context.Context) (*Artifact, error) {
 			return nil, fmt.Errorf("%s: %w", h.URL, err)
 		}
 		return &Artifact{FS: treeOf(files), Packaged: isHelmPackage(content), URL: h.URL, Revision: meant.Revision}, nil
+	})
+}
+
+// loadChart downloads and unpacks a chart. The revision of the artifact is the chart's version.
+func (h HTTP) loadChart(ctx context.Context) (*Artifact, error) {
+	if err := h.Access.mayBeUnsigned(h.URL, Verify{}); err != nil {
+		return nil, fmt.Errorf("%s: %w", h.URL, err)
+	}
+	key := h.contentKey(h.meant().Digest)
+	return loadOnce(ctx, "chart "+key, func() (*Artifact, error) {
+		archive, err := h.Access.kept(key, func() ([]byte, error) { return h.fetch(ctx) })
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", h.URL, err)
+		}
+		tree, chart, err := downloadedChart(ctx, archive)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", h.URL, err)
+		}
+		return &Artifact{FS: tree, Chart: true, URL: h.URL, Revision: chart.Version}, nil
 	})
 }
 

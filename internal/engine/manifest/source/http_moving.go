@@ -35,7 +35,8 @@ func (h HTTP) Reference() Reference {
 	if len(more) > 0 {
 		name += " (" + strings.Join(more, ", ") + ")"
 	}
-	return Reference{Name: name, Loose: true}
+	// The archive of a chart is one version of it.
+	return Reference{Name: name, Loose: !h.Chart}
 }
 
 // At returns the download at a pin.

@@ -2,11 +2,13 @@ package source
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"slices"
 	"strings"
@@ -27,15 +29,23 @@ type RepositoryChart struct {
 	Repository, Name string
 	// Version is a version or a range of versions, which selects the highest one.
 	Version string
-	Verify  Verify
-	Access  Downloader
-	pin     Pin
+	// Installed is the version to use if Version is empty. Without both, the latest one is used.
+	Installed string
+	// Digest is that of the manifest in an OCI registry; empty to find it by the version.
+	Digest string
+	Verify Verify
+	Access Downloader
+	pin    Pin
 }
 
 // String returns the name of the chart, for messages.
 func (c RepositoryChart) String() string {
-	return fmt.Sprintf("chart %s %s of %s", c.Name, c.Version, c.Repository)
+	parts := []string{"chart", c.Name, c.Version, c.Digest, "of", c.Repository}
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " ")
 }
+
+// wanted returns the version or the range to look for.
+func (c RepositoryChart) wanted() string { return cmp.Or(c.Version, c.Installed, "*") }
 
 // With returns the chart with settings for servers.
 func (c RepositoryChart) With(access Downloader) Source {
@@ -45,7 +55,7 @@ func (c RepositoryChart) With(access Downloader) Source {
 
 // Reference returns the chart with its version. Even an exact version can be published again.
 func (c RepositoryChart) Reference() Reference {
-	return Reference{Name: object.StripCredentials(c.String()), Loose: !isExact(c.Version)}
+	return Reference{Name: object.StripCredentials(c.String()), Loose: c.Digest == "" && !isExact(c.wanted())}
 }
 
 // At returns the chart at a pin.
@@ -88,7 +98,7 @@ func (c RepositoryChart) Load(ctx context.Context) (*Artifact, error) {
 	if err := c.Access.mayBeUnsigned(c.address(), c.Verify); err != nil {
 		return nil, fmt.Errorf("%s: %w", c, err)
 	}
-	return loadOnce(ctx, fmt.Sprintf("%s %q", c.Access.accepting(c.key()), c.Verify), func() (*Artifact, error) {
+	return loadOnce(ctx, fmt.Sprintf("%s %s %q", c.Access.accepting(c.key()), c.pin.Revision, c.Verify), func() (*Artifact, error) {
 		archive, err := c.verified(ctx)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", c, err)
@@ -125,19 +135,29 @@ func (c RepositoryChart) verified(ctx context.Context) ([]byte, error) {
 
 // artifact unpacks the archive of a chart.
 func (c RepositoryChart) artifact(ctx context.Context, archive []byte) (*Artifact, error) {
-	files, err := unpackChart(ctx, bytes.NewReader(archive))
+	tree, chart, err := downloadedChart(ctx, archive)
 	if err != nil {
 		return nil, err
+	}
+	// The pin of a digest without a version has that digest as its revision.
+	if chart.Name != c.Name || c.pin.Revision != c.pin.Digest && !sameVersion(chart.Version, c.pin.Revision) {
+		return nil, fmt.Errorf("the downloaded file contains a different chart: %s %s", chart.Name, chart.Version)
+	}
+	return &Artifact{FS: tree, Chart: true, URL: c.address(), Revision: chart.Version}, nil
+}
+
+// downloadedChart returns the files of a chart's archive, with its name and version.
+func downloadedChart(ctx context.Context, archive []byte) (fs.FS, chartVersion, error) {
+	files, err := unpackChart(ctx, bytes.NewReader(archive))
+	if err != nil {
+		return nil, chartVersion{}, err
 	}
 	tree := treeOf(files)
 	chart, err := readMetadata(tree, ".")
 	if err != nil || chart.Name == "" {
-		return nil, errors.New("the downloaded file is not a Helm chart: it has no Chart.yaml with a name")
+		return nil, chart, errors.New("the downloaded file is not a Helm chart: it has no Chart.yaml with a name")
 	}
-	if chart.Name != c.Name || !sameVersion(chart.Version, c.pin.Revision) {
-		return nil, fmt.Errorf("the downloaded file contains a different chart: %s %s", chart.Name, chart.Version)
-	}
-	return &Artifact{FS: tree, Chart: true, URL: c.address(), Revision: chart.Version}, nil
+	return tree, chart, nil
 }
 
 // sameVersion reports whether two versions are equal, regardless of a leading "v".
@@ -147,7 +167,7 @@ func sameVersion(one, other string) bool {
 
 // inRepository finds the version in the index of an HTTP repository.
 func (c RepositoryChart) inRepository(ctx context.Context) (version, digest string, err error) {
-	entry, err := c.entry(ctx, c.Version)
+	entry, err := c.entry(ctx, c.wanted())
 	if err != nil {
 		return "", "", err
 	}

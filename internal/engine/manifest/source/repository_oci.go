@@ -23,13 +23,19 @@ var chartLayers = []string{chartLayer, helmregistry.LegacyChartLayerMediaType}
 // inRegistry finds the version among the tags of an OCI registry. The tag of a version has "_"
 // instead of "+".
 func (c RepositoryChart) inRegistry(ctx context.Context) (version, digest string, err error) {
+	switch {
+	case c.Digest != "" && isExact(c.Version):
+		return c.Version, c.Digest, nil
+	case c.Digest != "":
+		return c.Digest, c.Digest, nil
+	}
 	repository, err := c.Access.repository(c.address())
 	if err != nil {
 		return "", "", err
 	}
-	tag := strings.ReplaceAll(c.Version, "+", "_")
-	if !isExact(c.Version) {
-		if tag, err = newestTag(ctx, repository, c.Version); err != nil {
+	tag := strings.ReplaceAll(c.wanted(), "+", "_")
+	if !isExact(c.wanted()) && (c.Version != "" || c.Installed == "") {
+		if tag, err = newestTag(ctx, repository, c.wanted()); err != nil {
 			return "", "", err
 		}
 	}

@@ -1,0 +1,97 @@
+package source
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// ChartReference names a chart like the arguments repository, chart and version of helm_release. An empty
+// text is the same as none.
+type ChartReference struct {
+	Repository, Name, Version string
+	Verify                    Verify
+}
+
+// Source returns the source that Helm would read. It looks at local files and at the repositories of
+// `helm repo add`, but asks no server. If the reference leads nowhere, loading the source fails.
+func (r ChartReference) Source() Source {
+	r.Repository, r.Name, r.Version = strings.TrimSpace(r.Repository), strings.TrimSpace(r.Name), strings.TrimSpace(r.Version)
+	from, err := r.locate()
+	if _, inRepository := from.(RepositoryChart); err == nil && !inRepository && r.Verify != (Verify{}) {
+		err = fmt.Errorf("verify requires a chart in a repository, but %q is a local chart or an archive. Remove verify, or set repository", r.Name)
+	}
+	if err != nil {
+		return unlocated{err}
+	}
+	return from
+}
+
+func (r ChartReference) locate() (Source, error) {
+	isPlain := !strings.ContainsAny(r.Name, `/\`) && !strings.HasPrefix(r.Name, ".")
+	switch {
+	case strings.HasPrefix(r.Name, ociScheme):
+		return r.inRegistry(r.Name)
+	case isWebURL(r.Name):
+		return HTTP{URL: r.Name, Chart: true}, nil
+	case isPlain && (isWebURL(r.Repository) || strings.HasPrefix(r.Repository, ociScheme) && !tagOrDigest.MatchString(r.Name)):
+		// Helm prefers a folder with the name of the chart. A stray folder must not replace what is deployed.
+		return r.in(r.Repository, r.Name), nil
+	case strings.HasPrefix(r.Repository, ociScheme):
+		return r.inRegistry(strings.TrimSuffix(r.Repository, "/") + "/" + r.Name)
+	case isPlain && r.Repository != "":
+		return r.onThisMachine(r.Repository + "/" + r.Name)
+	}
+	return r.onThisMachine(r.Name)
+}
+
+func isWebURL(text string) bool {
+	return strings.HasPrefix(text, "https://") || strings.HasPrefix(text, "http://")
+}
+
+func (r ChartReference) in(repository, name string) RepositoryChart {
+	return RepositoryChart{Repository: repository, Name: name, Version: r.Version, Verify: r.Verify}
+}
+
+// inRegistry reads "oci://host/path/name", which may end with ":version", "@digest" or both.
+func (r ChartReference) inRegistry(address string) (Source, error) {
+	last := strings.LastIndex(address, "/")
+	name, digest, _ := strings.Cut(address[last+1:], "@")
+	name, tag, _ := strings.Cut(name, ":")
+	if last < len(ociScheme) || name == "" {
+		return nil, fmt.Errorf("%q does not name a chart. Add its name, as in oci://registry.example.com/charts/NAME", address)
+	}
+	chart := r.in(address[:last], name)
+	chart.Digest = digest
+	if version := strings.ReplaceAll(tag, "_", "+"); version != "" {
+		if r.Version != "" && r.Version != version {
+			return nil, fmt.Errorf("%q has the version %s, but version is %q. Remove one of them", address, version, r.Version)
+		}
+		chart.Version = version
+	}
+	return chart, nil
+}
+
+// onThisMachine reads a path, or else "repository/chart" with a repository of `helm repo add`.
+func (r ChartReference) onThisMachine(name string) (Source, error) {
+	if _, err := os.Stat(name); err == nil || filepath.IsAbs(name) || strings.HasPrefix(name, ".") {
+		return HelmChart{Path: name}, nil
+	}
+	alias, chart, hasAlias := strings.Cut(name, "/")
+	if !hasAlias {
+		return nil, fmt.Errorf("chart %q has no repository, and no local chart has this path. Set repository, or correct the path", name)
+	}
+	if address, err := repositoryURL("@" + alias); err == nil {
+		return r.in(address, chart), nil
+	}
+	return nil, fmt.Errorf("chart %q is not a local chart, and Helm has no repository %q on this machine. "+
+		"Set repository to a URL that begins with https:// or oci://, or run `helm repo add %[2]s URL`", name, alias)
+}
+
+// unlocated is a source whose reference leads nowhere. A refresh and a deletion never load it.
+type unlocated struct{ err error }
+
+// Load returns the reason.
+func (u unlocated) Load(context.Context) (*Artifact, error) { return nil, u.err }

@@ -27,3 +27,16 @@ func TestProviderLinksNoTypedInformers(t *testing.T) {
 		}
 	}
 }
+
+func TestMigrationLinksNeitherEngineNorProvider(t *testing.T) {
+	const module = "github.com/kubewave/terraform-provider-component/"
+	out, err := exec.CommandContext(t.Context(), "go", "list", "-deps", module+"cmd/component-migrate").Output()
+	if err != nil || !strings.Contains(string(out), module+"internal/migrate\n") {
+		t.Fatalf("these are not the packages of the command: %v\n%s", err, out)
+	}
+	for _, unwanted := range []string{module + "internal/engine", module + "internal/provider", "k8s.io/", "helm.sh/", "terraform-plugin"} {
+		if strings.Contains(string(out), unwanted) {
+			t.Errorf("the command links %s", unwanted)
+		}
+	}
+}

@@ -1,0 +1,99 @@
+// Command component-migrate rewrites the helm_release resources of a Terraform configuration into
+// components:
+//
+//	component-migrate .         # prints a diff
+//	component-migrate -write .  # also changes the files
+//
+// It reads only the files, and needs neither the state nor the cluster.
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/kubewave/terraform-provider-component/internal/migrate"
+)
+
+func main() {
+	err := run(os.Args[1:], os.Stdout, os.Stderr)
+	switch {
+	case errors.Is(err, flag.ErrHelp):
+	case err != nil:
+		fmt.Fprintf(os.Stderr, "component-migrate: %v\n", err)
+		os.Exit(1)
+	}
+}
+
+const usage = `Usage: component-migrate [-write] DIRECTORY
+
+Rewrites the helm_release resources in DIRECTORY and below it into components,
+and prints the diff. Standard error lists each dropped argument, and each release
+that stays as it is, with the reason.
+
+Releases without a namespace get the one in HELM_NAMESPACE, or else "default".
+
+Options:
+`
+
+// run converts the directory that the arguments name.
+func run(args []string, stdout, stderr io.Writer) error {
+	flags := flag.NewFlagSet("component-migrate", flag.ContinueOnError)
+	flags.SetOutput(stderr)
+	write := flags.Bool("write", false, "change the files")
+	flags.Usage = func() {
+		fmt.Fprint(stderr, usage)
+		flags.PrintDefaults()
+	}
+	var directories []string
+	// Options can also follow the directory.
+	for ; len(args) > 0; args = flags.Args()[min(1, flags.NArg()):] {
+		if err := flags.Parse(args); err != nil {
+			return err
+		}
+		directories = append(directories, flags.Args()[:min(1, flags.NArg())]...)
+	}
+	if len(directories) != 1 {
+		return fmt.Errorf("expected one DIRECTORY, got %d: run component-migrate -help", len(directories))
+	}
+	result, err := migrate.Directory(directories[0], migrate.Options{Namespace: os.Getenv("HELM_NAMESPACE")})
+	if err != nil {
+		return fmt.Errorf("%w\nNo file was changed", err)
+	}
+	// The files come first, because a reader such as head can end the program by closing the pipe.
+	if *write {
+		if err := result.Write(); err != nil {
+			return err
+		}
+	}
+	for _, change := range result.Changes {
+		diff, err := change.Diff()
+		if err == nil {
+			_, err = io.WriteString(stdout, diff)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for _, note := range result.Notes {
+		fmt.Fprintln(stderr, note)
+	}
+	fmt.Fprintln(stderr, summary(result, *write))
+	return nil
+}
+
+func summary(result *migrate.Result, written bool) string {
+	total := result.Converted + result.Kept
+	switch {
+	case total == 0:
+		return "Found no helm_release block. No file was changed."
+	case result.Converted == 0:
+		return fmt.Sprintf("Can convert 0 of %d helm_release blocks. No file was changed.", total)
+	case !written:
+		return fmt.Sprintf("Can convert %d of %d helm_release blocks. To change the files, add -write.", result.Converted, total)
+	}
+	return fmt.Sprintf("Converted %d of %d helm_release blocks. Run terraform init, and check that terraform plan destroys nothing.\n"+
+		"Keep the Helm provider and the moved blocks until you have applied this in every workspace.", result.Converted, total)
+}

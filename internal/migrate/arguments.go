@@ -1,0 +1,234 @@
+package migrate
+
+import (
+	"fmt"
+	"math/big"
+	"strconv"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+)
+
+// A rule converts one argument of helm_release.
+type rule func(*conversion, *hclsyntax.Attribute)
+
+const (
+	postrenderReason = "postrender runs a program, which a component cannot do. Express its changes with post_build."
+	noEffect         = "It has no effect here."
+)
+
+// arguments has a rule for each argument of the Helm provider 2.17 and 3.1, and for Terraform's own.
+var arguments = map[string]rule{
+	"count":      keep,
+	"for_each":   keep,
+	"depends_on": keep,
+	"provider":   (*conversion).provider,
+
+	"name":                 keep,
+	"namespace":            (*conversion).namespace,
+	"values":               keep,
+	"set":                  keep,
+	"set_list":             keep,
+	"set_sensitive":        keep,
+	"dependency_update":    keep,
+	"pass_credentials":     keep,
+	"repository_username":  keep,
+	"repository_password":  keep,
+	"repository_ca_file":   keep,
+	"repository_cert_file": keep,
+	"repository_key_file":  keep,
+
+	// nestChart moves these four.
+	"chart":      (*conversion).checkScheme,
+	"repository": (*conversion).checkScheme,
+	"version":    (*conversion).checkVersion,
+	"skip_crds":  keep,
+
+	"wait":             (*conversion).wait,
+	"timeout":          (*conversion).timeout,
+	"timeouts":         (*conversion).timeouts,
+	"atomic":           choice("on_not_ready", "rollback", "error"),
+	"take_ownership":   choice("adoption_policy", "Always", "IfUnowned"),
+	"disable_webhooks": renamed("skip_hooks"),
+
+	"postrender":   unlessNull(postrenderReason),
+	"set_wo":       unlessNull("set_wo reads its values like --set, and values_wo takes them as they are. Convert this release by hand."),
+	"devel":        (*conversion).devel,
+	"reuse_values": (*conversion).reuseValues,
+	"verify":       (*conversion).verify,
+
+	"cleanup_on_fail":            dropped("After a failed update, new objects stay until an apply no longer contains them."),
+	"create_namespace":           dropped("A component creates its namespace if that is missing."),
+	"description":                dropped("A component has no description."),
+	"disable_crd_hooks":          dropped("It has no effect since Helm 3."),
+	"disable_openapi_validation": dropped("The API server validates the objects."),
+	"force_update":               dropped("To replace objects instead of patching them, set update_policy."),
+	"keyring":                    dropped("It has no effect without verify."),
+	"lint":                       dropped("Each plan renders the chart, and checks its objects."),
+	"max_history":                dropped("A component has a single record."),
+	"recreate_pods":              dropped("To restart pods when their configuration changes, set post_build.config_hash."),
+	"render_subchart_notes":      dropped("chart_notes contains only the notes of the main chart."),
+	"replace":                    dropped("A deleted component leaves no name in use."),
+	"reset_values":               dropped("The values are always those of the configuration."),
+	"set_wo_revision":            dropped("It has no effect without set_wo."),
+	"upgrade_install":            dropped("To take over a release that is in no state, use an import block."),
+	"wait_for_jobs":              dropped("A component that waits also waits for its Jobs."),
+}
+
+func keep(*conversion, *hclsyntax.Attribute) {}
+
+func dropped(why string) rule {
+	return func(c *conversion, a *hclsyntax.Attribute) { c.drop(a, why) }
+}
+
+func renamed(name string) rule {
+	return func(c *conversion, a *hclsyntax.Attribute) {
+		c.edits = append(c.edits, edit{spanOf(a.NameRange), name})
+	}
+}
+
+// choice converts a boolean, whose default is false, into an argument with two texts.
+func choice(name, yes, no string) rule {
+	return func(c *conversion, a *hclsyntax.Attribute) {
+		c.become(a, name, c.condition(a.Name, never).choose(yes, no))
+	}
+}
+
+// unlessNull keeps a release that can have a value for the argument.
+func unlessNull(reason string) rule {
+	return func(c *conversion, a *hclsyntax.Attribute) {
+		if list, ok := a.Expr.(*hclsyntax.TupleConsExpr); isNull(a.Expr) || ok && len(list.Exprs) == 0 {
+			c.drop(a, noEffect)
+		} else {
+			c.refuse(a.NameRange, "%s", reason)
+		}
+	}
+}
+
+func (c *conversion) provider(a *hclsyntax.Attribute) {
+	if alias, ok := helmAlias(a.Expr); ok {
+		c.become(a, a.Name, providerName(componentType, alias))
+	} else {
+		c.refuse(a.NameRange, "Its provider is neither helm nor helm.ALIAS. Convert this release by hand.")
+	}
+}
+
+func (c *conversion) namespace(a *hclsyntax.Attribute) {
+	fallback := strconv.Quote(c.options.Namespace)
+	if text, known := constantText(a.Expr); known && text == "" {
+		c.become(a, a.Name, fallback)
+	} else if !c.module.neverNull(a.Expr) {
+		c.become(a, a.Name, c.orDefault(a.Expr, fallback))
+	}
+}
+
+func (c *conversion) addNamespace() {
+	if c.Body.Attributes["namespace"] != nil {
+		return
+	}
+	end := c.file.trailingEnd(c.Body.Attributes["name"].SrcRange.End.Byte)
+	c.edits = append(c.edits, edit{span{end, end}, fmt.Sprintf("\n%snamespace = %q", c.unit, c.options.Namespace)})
+	c.note(c.DefRange(), "namespace is required, and is now %q. If Terraform runs with another HELM_NAMESPACE, correct it.",
+		c.options.Namespace)
+}
+
+// wait also looks at atomic, with which Helm always waits.
+func (c *conversion) wait(a *hclsyntax.Attribute) {
+	c.become(a, a.Name, c.condition("wait", always).or(c.condition("atomic", never)).choose("Ready", "Applied"))
+}
+
+func (c *conversion) timeout(a *hclsyntax.Attribute) {
+	const name, helmDefault = "ready_timeout", "300"
+	value, known := constant(a.Expr, cty.Number)
+	if !known {
+		c.become(a, name, `"${`+c.orDefault(a.Expr, helmDefault)+`}s"`)
+		return
+	}
+	var seconds int64
+	if !value.IsNull() {
+		var accuracy big.Accuracy
+		if seconds, accuracy = value.AsBigFloat().Int64(); accuracy != big.Exact {
+			c.refuse(a.NameRange, "timeout is not a whole number of seconds.")
+		}
+	}
+	switch {
+	case seconds <= 0:
+		c.drop(a, "ready_timeout needs a positive duration, and its default is ten minutes.")
+	case seconds%60 == 0:
+		c.become(a, name, fmt.Sprintf(`"%dm"`, seconds/60))
+	default:
+		c.become(a, name, fmt.Sprintf(`"%ds"`, seconds))
+	}
+}
+
+// timeouts is an object in the Helm provider, and a block without read in a component.
+func (c *conversion) timeouts(a *hclsyntax.Attribute) {
+	if isNull(a.Expr) {
+		c.drop(a, noEffect)
+		return
+	}
+	fields := c.file.fieldsOf(a.Expr)
+	if fields.mayHave("read") {
+		c.note(a.NameRange, "timeouts.read is dropped. A component has no time limit for a refresh.")
+	}
+	names := []string{"create", "update", "delete"}
+	c.put(spanOf(a.SrcRange), c.file.commentsIn(spanOf(a.SrcRange), fields.copied(names)...)+"timeouts {\n"+fields.arguments(names)+"}")
+}
+
+// devel has no counterpart, because a range of versions would upgrade the release during the takeover.
+func (c *conversion) devel(a *hclsyntax.Attribute) {
+	if knownPrefix(argument(c.Body, "version")) != "" || c.condition(a.Name, never) == never {
+		c.drop(a, noEffect)
+	} else {
+		c.refuse(a.NameRange, "devel can select a prerelease, which a component does only if version names it. Set version, and remove devel.")
+	}
+}
+
+func (c *conversion) reuseValues(a *hclsyntax.Attribute) {
+	if c.condition(a.Name, never) == never || c.condition("reset_values", never) == always {
+		c.drop(a, noEffect)
+	} else {
+		c.refuse(a.NameRange, "With reuse_values, the release can have values that the configuration lacks. "+
+			"Add those that helm get values prints, and remove reuse_values.")
+	}
+}
+
+func (c *conversion) verify(a *hclsyntax.Attribute) {
+	if c.condition(a.Name, never) == never {
+		c.drop(a, noEffect)
+	} else {
+		c.refuse(a.NameRange, "verify reads a binary keyring, and source.helm_chart.verify needs armored keys. Convert this release by hand.")
+	}
+}
+
+func (c *conversion) checkScheme(a *hclsyntax.Attribute) {
+	scheme, _, isURL := strings.Cut(knownPrefix(a.Expr), "://")
+	if scheme = strings.ToLower(scheme); isURL && scheme != "http" && scheme != "https" && scheme != "oci" {
+		c.refuse(a.NameRange, "%s:// needs a plugin of Helm, which a component cannot run. Serve the chart with HTTP or OCI.", scheme)
+	}
+}
+
+func (c *conversion) checkVersion(a *hclsyntax.Attribute) {
+	version, _ := constantText(a.Expr)
+	numbers, _, _ := strings.Cut(strings.TrimSpace(version), "-")
+	if numbers != "" && (strings.ContainsAny(numbers, "^~<>*xX|, ") || strings.Count(numbers, ".") < 2) {
+		c.note(a.NameRange, "version is a range, so each plan selects the highest version in it. To take over without an upgrade, "+
+			"set the installed version.")
+	}
+}
+
+// nestChart moves the arguments that select the chart into source.helm_chart, with their comments.
+func (c *conversion) nestChart() {
+	keys := map[string]string{"chart": "name", "repository": "repository", "version": "version", "skip_crds": "skip_crds"}
+	var spans []span
+	content := "source = {\nhelm_chart = {\n"
+	for _, a := range inOrder(c.Body) {
+		if key, moves := keys[a.Name]; moves {
+			s := c.file.withComments(spanOf(a.SrcRange))
+			spans = append(spans, s)
+			content += c.file.text(s, edit{spanOf(a.NameRange), key}) + "\n"
+		}
+	}
+	c.gather(spans, content+"}\n}")
+}

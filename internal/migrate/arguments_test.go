@@ -1,0 +1,273 @@
+package migrate_test
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// An argumentCase has the arguments of a release, separated by semicolons. The result must contain want,
+// and the notes must contain note. Without want, the release must stay.
+type argumentCase struct{ given, want, note string }
+
+// rest is what the result contains if the arguments of a case are dropped.
+const rest = `name = "web" namespace = "shop" source = { helm_chart = { name = "app" } } }`
+
+var argumentCases = []argumentCase{
+	{`name = var.name`, `name = var.name`, ""},
+	{`namespace = "${var.team}-shop"`, `namespace = "${var.team}-shop"`, ""},
+	{`namespace = var.namespace`, `namespace = coalesce(var.namespace, "default")`, ""},
+	{`namespace = var.certain`, `namespace = var.certain`, ""},
+	{`namespace = local.namespace`, `namespace = local.namespace`, ""},
+	{`namespace = kubernetes_namespace.a.metadata[0].name`, `namespace = kubernetes_namespace.a.metadata[0].name`, ""},
+	{`namespace = null`, `namespace = "default"`, ""},
+	{`namespace = ""`, `namespace = "default"`, ""},
+	{"namespace = <<-X\n  ${var.a}\nX", "namespace = <<-X ${var.a} X }", ""},
+
+	{`chart = "./app"`, `helm_chart = { name = "./app" }`, ""},
+	{`repository = var.url; version = "1.2.3-x"`, `name = "app" repository = var.url version = "1.2.3-x" }`, ""},
+	{`repository = "OCI://example.com"`, `repository = "OCI://example.com"`, ""},
+	{`repository = "s3://${var.bucket}/charts"`, "", "s3:// needs a plugin"},
+	{`chart = "gs://bucket/app.tgz"`, "", "gs:// needs a plugin"},
+	{`version = "~1.2"`, `version = "~1.2" }`, "version is a range"},
+	{`version = "1.2"`, `version = "1.2" }`, "version is a range"},
+	{`skip_crds = var.skip`, `name = "app" skip_crds = var.skip }`, ""},
+	{`devel = false`, rest, "devel is dropped"},
+	{`devel = true; version = "1.0.0-rc.1"`, `version = "1.0.0-rc.1" } } }`, "devel is dropped"},
+	{`devel = true`, "", "devel can select a prerelease"},
+	{`devel = var.devel; version = var.version`, "", "devel can select a prerelease"},
+	{`verify = false; keyring = "keys.gpg"`, rest, "keyring is dropped"},
+	{`verify = true; keyring = "keys.gpg"`, "", "needs armored keys"},
+	{`verify = var.verify`, "", "needs armored keys"},
+	{`dependency_update = true`, `dependency_update = true`, ""},
+	{`pass_credentials = true`, `pass_credentials = true`, ""},
+	{`repository_username = "me"; repository_password = var.p`, `repository_username = "me" repository_password = var.p`, ""},
+	{`repository_ca_file = "a"; repository_cert_file = "b"; repository_key_file = "c"`,
+		`repository_ca_file = "a" repository_cert_file = "b" repository_key_file = "c"`, ""},
+
+	{`values = [file("a"), ""]`, `values = [file("a"), ""]`, ""},
+	{`set = var.a; set_list = var.b; set_sensitive = var.c`, `set = var.a set_list = var.b set_sensitive = var.c`, ""},
+	{`set { name = "a" }; set { name = "a" }`, `set = [ { name = "a" }, { name = "a" }, ]`, ""},
+	{`set {; name = "a[0]"; value = 1; }; set {; name = "a[1]"; value = 2; }`, `{ name = "a[1]" value = 2 }, ]`, ""},
+	{`set {; name = "a"; value = 1; }; set {; name = "a"; value = 2; }`, "", "both set a"},
+	{`set {; name = "a.b"; value = 1; }; set {; name = "a"; value = "null"; }`, "", "both set a"},
+	{`set_list {; name = "a"; value = [1]; }; set_list {; name = "a"; value = [2]; }`, `value = [1] }, { name = "a" value = [2]`, ""},
+	{`set { name = "a" }; set { name = var.b }`, `{ name = var.b }`, "the last one now wins"},
+	{`set = []; set { name = "a" }`, "", "both an argument and a block"},
+	{`dynamic "set" { for_each = [] }`, "", "needs for_each and one block content"},
+	{`dynamic "set" {; for_each = var.a; content { name = set["key"] }; }`, `set = [for set_key, set in var.a : { name = set_key }]`, ""},
+	{`dynamic "set" {; for_each = var.a; content { name = lookup(set, "key") }; }`, `lookup(({ key = set_key, value = set }), "key")`, ""},
+	{`dynamic "set" {; for_each = var.a; content { name = [for set in set.value : set.key][0] }; }`,
+		`set = [for set in var.a : { name = [for set in set : set.key][0] }]`, ""},
+	{`set_wo = [{ name = "a", value = var.a }]; set_wo_revision = 1`, "", "values_wo takes them as they are"},
+	{`set_wo = []; set_wo_revision = 1`, rest, "set_wo_revision is dropped"},
+	{`reuse_values = false`, rest, "reuse_values is dropped"},
+	{`reuse_values = true; reset_values = true`, rest, "reset_values is dropped"},
+	{`reuse_values = true`, "", "values that the configuration lacks"},
+	{`reuse_values = var.reuse`, "", "values that the configuration lacks"},
+	{`postrender = null`, rest, "postrender is dropped"},
+	{`postrender = { binary_path = "x" }`, "", "runs a program"},
+	{`postrender { binary_path = "x" }`, "", "runs a program"},
+	{`dynamic "postrender" {; for_each = var.a; content {}; }`, "", "runs a program"},
+
+	{`wait = true`, `wait = "Ready"`, ""},
+	{`wait = false`, `wait = "Applied"`, ""},
+	{`wait = "false"`, `wait = "Applied"`, ""},
+	{`wait = null`, `wait = "Ready"`, ""},
+	{"wait = <<X\n${var.a}\nX", `wait = (<<X ${var.a} X ) ? "Ready" : "Applied"`, ""},
+	{`wait = var.wait`, `wait = coalesce(var.wait, true) ? "Ready" : "Applied"`, ""},
+	{`wait = var.a ? true : false`, `wait = (var.a ? true : false) ? "Ready" : "Applied"`, ""},
+	{`wait = false; atomic = true`, `wait = "Ready" on_not_ready = "rollback"`, ""},
+	{`wait = false; atomic = var.certain`, `wait = var.certain ? "Ready" : "Applied" on_not_ready = var.certain ? "rollback" : "error"`, ""},
+	{`wait = !var.a; atomic = var.b`, `wait = !var.a || coalesce(var.b, false) ? "Ready" : "Applied"`, ""},
+	{`atomic = false`, `on_not_ready = "error"`, ""},
+	{`timeout = 600`, `ready_timeout = "10m"`, ""},
+	{`timeout = "90"`, `ready_timeout = "90s"`, ""},
+	{`timeout = 20 * 60`, `ready_timeout = "20m"`, ""},
+	{`timeout = var.seconds`, `ready_timeout = "${coalesce(var.seconds, 300)}s"`, ""},
+	{`timeout = var.minutes * 60`, `ready_timeout = "${var.minutes * 60}s"`, ""},
+	{`timeout = 0`, rest, "timeout is dropped"},
+	{`timeout = 1.5`, "", "whole number"},
+	{`timeouts = { create = "1h", "delete" : var.a }`, `timeouts { create = "1h" delete = var.a }`, ""},
+	{`timeouts = { read = "1m" }`, `timeouts { }`, "timeouts.read is dropped"},
+	{`timeouts = var.a`, `timeouts { create = try(var.a.create, null) update = try(var.a.update, null) delete`, "timeouts.read is dropped"},
+	{`take_ownership = true`, `adoption_policy = "Always"`, ""},
+	{`take_ownership = var.a`, `adoption_policy = coalesce(var.a, false) ? "Always" : "IfUnowned"`, ""},
+	{`disable_webhooks = var.a`, `skip_hooks = var.a`, ""},
+
+	{`cleanup_on_fail = true`, rest, "cleanup_on_fail is dropped"},
+	{`create_namespace = true`, rest, "create_namespace is dropped"},
+	{`description = "a"`, rest, "description is dropped"},
+	{`description = aws_s3_bucket.a.id`, rest, "add that to depends_on"},
+	{`disable_crd_hooks = true`, rest, "disable_crd_hooks is dropped"},
+	{`disable_openapi_validation = true`, rest, "disable_openapi_validation is dropped"},
+	{`force_update = true`, rest, "force_update is dropped"},
+	{`lint = true`, rest, "lint is dropped"},
+	{`max_history = 3`, rest, "max_history is dropped"},
+	{`recreate_pods = true`, rest, "recreate_pods is dropped"},
+	{`render_subchart_notes = false`, rest, "render_subchart_notes is dropped"},
+	{`replace = true`, rest, "replace is dropped"},
+	{`upgrade_install = true`, rest, "upgrade_install is dropped"},
+	{`wait_for_jobs = true`, rest, "wait_for_jobs is dropped"},
+	{`colour = "red"`, "", "colour is not an argument"},
+	{`set_string { name = "a" }`, "", "set_string is not a block"},
+
+	{`provider = other`, "", "neither helm nor helm.ALIAS"},
+	{`provider = helm.all[each.key]`, "", "neither helm nor helm.ALIAS"},
+	{`lifecycle { ignore_changes = [namespace, "version", name] }`, `ignore_changes = [namespace, source.helm_chart.version, name]`, ""},
+	{`lifecycle { ignore_changes = [metadata[0].values, version] }`, `ignore_changes = [source.helm_chart.version]`, "metadata is dropped"},
+	{`lifecycle { ignore_changes = [repository_password] }`, `ignore_changes = []`, "repository_password is dropped"},
+	{`lifecycle { ignore_changes = all }`, "", "ignore_changes = all"},
+	{`lifecycle { ignore_changes = [set] }`, "", "ignore_changes names set"},
+	{`lifecycle { ignore_changes = [values[0]] }`, "", "ignore_changes names values[0]"},
+	{`lifecycle { ignore_changes = [values] }`, "", "ignore_changes names values"},
+	{`lifecycle {; postcondition { condition = self.metadata[0].version != "" }; }`, `condition = self.artifact.revision != ""`, ""},
+	{`provisioner "local-exec" { command = "echo ${self.id}" }`, `command = "echo ${self.name}"`, ""},
+	{`provisioner "local-exec" { command = self.manifest }`, "", "uses manifest"},
+}
+
+const surroundings = `
+variable "certain" { nullable = false }
+locals { namespace = "shop" }
+provider "helm" {}
+`
+
+func releaseWith(given string) string {
+	lines := strings.Split(given, "; ")
+	for _, required := range []string{`chart = "app"`, `namespace = "shop"`, `name = "web"`} {
+		if name, _, _ := strings.Cut(required, `"`); !strings.HasPrefix(given, name) {
+			lines = slices.Insert(lines, 0, required)
+		}
+	}
+	return "resource \"helm_release\" \"web\" {\n" + strings.Join(lines, "\n") + "\n}\n"
+}
+
+func TestArguments(t *testing.T) {
+	for _, c := range argumentCases {
+		t.Run(c.given, func(t *testing.T) { expect(t, surroundings+releaseWith(c.given), c.want, c.note) })
+	}
+}
+
+// referenceCases have the value of an output. The release "many" has for_each.
+var referenceCases = []argumentCase{
+	{`helm_release.web.id`, `value = component.web.name }`, ""},
+	{`"${helm_release.web.namespace}/${helm_release.web["name"]}"`, `"${component.web.namespace}/${component.web.name}"`, ""},
+	{`[helm_release.web.chart, helm_release.web.repository]`,
+		`[component.web.source.helm_chart.name, component.web.source.helm_chart.repository]`, ""},
+	{`helm_release.web.version`, `value = component.web.artifact.revision }`, ""},
+	{`helm_release.web.values[0]`, `value = component.web.values[0] }`, ""},
+	{`helm_release.web.status`, `(contains(["Ready", "Applied"], component.web.status) ? "deployed" : lower(component.web.status))`,
+		"can change"},
+	{`helm_release.web.metadata.name`, `value = component.web.name }`, ""},
+	{`helm_release.web.metadata[0].namespace`, `value = component.web.namespace }`, ""},
+	{`helm_release.web.metadata.0.revision`, `value = component.web.revision }`, ""},
+	{`helm_release.web.metadata["version"]`, `value = component.web.artifact.revision }`, ""},
+	{`helm_release.web.metadata.app_version`, `value = component.web.app_version }`, ""},
+	{`helm_release.web.metadata.notes`, `value = nonsensitive(component.web.chart_notes) }`, "masks secret values"},
+	{`helm_release.web.metadata.chart`,
+		`trimsuffix(basename(component.web.source.helm_chart.name), "-${component.web.artifact.revision}.tgz")`,
+		"not the one in Chart.yaml"},
+	{`helm_release.many["a"].metadata.chart`, `value = component.many["a"].source.helm_chart.name }`, ""},
+	{`helm_release.many.a.id`, `value = component.many.a.name }`, ""},
+	{`helm_release.many[helm_release.web.id].id`, `value = component.many[component.web.name].name }`, ""},
+	{`helm_release.many[helm_release.web.id].metadata.notes`, `nonsensitive(component.many[component.web.name].chart_notes)`, "can change"},
+	{`one(helm_release.web[*].metadata[0].revision)`, `one(component.web[*].revision)`, ""},
+	{`helm_release.web.*.id[0]`, `value = component.web.*.name[0] }`, ""},
+	{`helm_release.web[*].metadata.notes`, `[for release in component.web[*] : nonsensitive(release.chart_notes)]`, "can change"},
+	{`length(helm_release.many)`, `length(component.many)`, ""},
+	{`{ for k, r in helm_release.many : k => r.version if r.id != "" }`,
+		`{ for k, r in component.many : k => r.artifact.revision if r.name != "" }`, ""},
+	{`["helm_release.web.id", var.helm_release.web, helm_release.webs.id]`,
+		`["helm_release.web.id", var.helm_release.web, helm_release.webs.id]`, ""},
+
+	{`helm_release.web`, "", "the whole resource"},
+	{`values(helm_release.many)[*].name`, "", "the whole resource"},
+	{`[for r in helm_release.many : r]`, "", "the whole resource"},
+	{`helm_release.web.metadata`, "", "all of metadata"},
+	{`helm_release.web.*.metadata[0].name`, "", "all of metadata"},
+	{`helm_release.web.metadata.values`, "", "the merged values"},
+	{`helm_release.web.metadata.first_deployed`, "", "uses metadata.first_deployed"},
+	{`helm_release.web.metadata.last_deployed`, "", "uses metadata.last_deployed"},
+	{`helm_release.web.manifest`, "", "uses manifest"},
+	{`helm_release.web.resources`, "", "uses resources"},
+	{`helm_release.web.timeout`, "", "uses timeout"},
+}
+
+func TestReferences(t *testing.T) {
+	many := strings.Replace(releaseWith(`for_each = var.a; repository = "https://example.com"`), `"web" {`, `"many" {`, 1)
+	for _, c := range referenceCases {
+		t.Run(c.given, func(t *testing.T) {
+			text := surroundings + "output \"a\" {\n  value = " + c.given + "\n}\n"
+			if strings.Contains(c.given, "helm_release.web") {
+				text += releaseWith("")
+			}
+			if strings.Contains(c.given, "helm_release.many") {
+				text += many
+			}
+			expect(t, text, c.want, c.note)
+		})
+	}
+}
+
+func TestReasonsOutsideTheBlock(t *testing.T) {
+	for beside, reason := range map[string]string{
+		`resource "component" "web" {}`:                                                      "component.web already exists",
+		`import { to = helm_release.web[each.key] }`:                                         "An import block names it",
+		`locals { a = helm_release.web.status }`:                                             "uses status, whose value could change",
+		"resource \"a\" \"b\" {\nlifecycle { replace_triggered_by = [helm_release.web] }\n}": "the takeover could replace that resource",
+		`provider "helm" { helm_driver = "configmap" }`:                                      "only finds releases in Secrets",
+		`provider "helm" { helm_driver = var.driver }`:                                       "only finds releases in Secrets",
+		`provider "helm" { tiller_image = "a" }`:                                             "sets tiller_image",
+		"provider \"helm\" {}\nprovider \"helm\" {}":                                         "Several blocks configure its provider",
+		"terraform {\nrequired_providers { component = { source = \"a/b\" } }\n}":            "a provider other than kubewave/component",
+		releaseWith(""): "Several blocks define it",
+	} {
+		t.Run(reason, func(t *testing.T) { expect(t, releaseWith("")+beside+"\n", "", reason) })
+	}
+	expect(t, `resource "helm_release" "web" { name = "web" }`, "", "chart is missing")
+}
+
+// expect converts one file. Without want, the file must stay as it is. Without note, there must be none.
+func expect(t *testing.T, text, want, note string) {
+	t.Helper()
+	after, notes := convert(t, files{"main.tf": text})
+	got := strings.Join(strings.Fields(after["main.tf"]), " ")
+	if want == "" && (after["main.tf"] != text || !strings.Contains(notes, " stays: ")) {
+		t.Errorf("the release does not stay:\n%s\n%s", after["main.tf"], notes)
+	}
+	if want != "" && (!strings.Contains(got, want) || strings.Contains(notes, " stays: ")) {
+		t.Errorf("the result lacks %s:\n%s\n%s", want, after["main.tf"], notes)
+	}
+	if !strings.Contains(notes, note) || note == "" && notes != "" {
+		t.Errorf("want the note %q, got:\n%s", note, notes)
+	}
+}
+
+func TestEachRowOfTheGuideHasACase(t *testing.T) {
+	guide, err := os.ReadFile("../../templates/guides/from-helm-release.md.tmpl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, table, _ := strings.Cut(string(guide), "## All arguments")
+	table, _, _ = strings.Cut(table, "\n## ")
+	var listed []string
+	for _, row := range regexp.MustCompile(`(?m)^\| ([^|]+) \|`).FindAllStringSubmatch(table, -1) {
+		for _, name := range regexp.MustCompile("`(?:metadata)?\\.?(\\w+)`").FindAllStringSubmatch(row[1], -1) {
+			listed = append(listed, name[1])
+		}
+	}
+	if len(listed) < 40 {
+		t.Fatalf("the table of the guide names only %v", listed)
+	}
+	for _, name := range listed {
+		uses := regexp.MustCompile(`(^|; )` + name + ` [={]|\.` + name + `$`)
+		if name != "helm_release" &&
+			!slices.ContainsFunc(slices.Concat(argumentCases, referenceCases), func(c argumentCase) bool {
+				return uses.MatchString(strings.NewReplacer(`["`, ".", `"]`, "").Replace(c.given))
+			}) {
+			t.Errorf("no case has %s", name)
+		}
+	}
+}

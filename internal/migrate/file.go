@@ -1,0 +1,153 @@
+package migrate
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/hashicorp/hcl/v2/hclwrite"
+)
+
+const byteOrderMark = "\ufeff"
+
+// A file is a parsed file with the edits that are planned for it. The edits replace ranges of its text,
+// because the syntax tree of hclwrite can neither move an argument with its comments nor keep unusual spacing.
+type file struct {
+	path     string
+	original string
+	// source is the original without a byte order mark, and with LF if all its lines end in CRLF.
+	source    string
+	bom, crlf bool
+	body      *hclsyntax.Body
+	comments  []span
+	edits     []edit
+}
+
+// A span is a range of bytes in the source of a file.
+type span struct{ from, to int }
+
+func spanOf(r hcl.Range) span { return span{r.Start.Byte, r.End.Byte} }
+
+func (s span) contains(inner span) bool { return s.from <= inner.from && inner.to <= s.to }
+
+// An edit replaces a span. With an empty span, it inserts.
+type edit struct {
+	span
+	text string
+}
+
+func parse(path, content string) (*file, error) {
+	if strings.HasPrefix(content, "\xff\xfe") || strings.HasPrefix(content, "\xfe\xff") {
+		return nil, fmt.Errorf("%s is encoded in UTF-16, which Terraform cannot read: save it as UTF-8", path)
+	}
+	f := &file{path: path, original: content}
+	f.source, f.bom = strings.CutPrefix(content, byteOrderMark)
+	if lines := strings.Count(f.source, "\n"); lines > 0 && lines == strings.Count(f.source, "\r\n") {
+		f.source, f.crlf = strings.ReplaceAll(f.source, "\r\n", "\n"), true
+	}
+	parsed, diagnostics := hclsyntax.ParseConfig([]byte(f.source), path, hcl.InitialPos)
+	if diagnostics.HasErrors() {
+		// The later errors of a file usually follow from the first one.
+		return nil, errors.Join(errors.New("invalid HCL in "+path), diagnostics.Errs()[0])
+	}
+	f.body, _ = parsed.Body.(*hclsyntax.Body)
+	tokens, _ := hclsyntax.LexConfig([]byte(f.source), path, hcl.InitialPos)
+	for _, token := range tokens {
+		if token.Type == hclsyntax.TokenComment {
+			from := token.Range.Start.Byte
+			f.comments = append(f.comments, span{from, from + len(strings.TrimRight(string(token.Bytes), "\r\n"))})
+		}
+	}
+	return f, nil
+}
+
+func (f *file) replace(s span, text string) { f.edits = append(f.edits, edit{s, text}) }
+
+func (f *file) insert(at int, text string) { f.replace(span{at, at}, text) }
+
+// insertAfter adds a block after the one that ends at an offset, and after a comment in its last line.
+func (f *file) insertAfter(end int, text string) {
+	f.insert(f.trailingEnd(end), "\n\n"+strings.TrimSpace(text))
+}
+
+// text returns a part of the source with the file's edits and further ones. An edit hides those inside it.
+func (f *file) text(part span, more ...edit) string {
+	edits := slices.DeleteFunc(slices.Concat(more, f.edits), func(e edit) bool { return !part.contains(e.span) })
+	slices.SortStableFunc(edits, func(a, b edit) int {
+		if a.from == b.from && a.from < a.to && b.from < b.to {
+			return cmp.Compare(b.to, a.to)
+		}
+		return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to))
+	})
+	var text strings.Builder
+	at := part.from
+	for _, e := range edits {
+		if e.from >= at {
+			text.WriteString(f.source[at:e.from] + e.text)
+			at = e.to
+		}
+	}
+	return text.String() + f.source[at:part.to]
+}
+
+// code returns the text of an expression, in a form that other tokens can follow.
+func (f *file) code(e hclsyntax.Expression) string {
+	text := f.text(spanOf(e.Range()))
+	if strings.HasPrefix(text, "<<") {
+		return "(" + text + "\n)" // A heredoc ends with its line.
+	}
+	return text
+}
+
+// content returns the edited file in its original encoding.
+func (f *file) content() string {
+	if len(f.edits) == 0 {
+		return f.original
+	}
+	text := formatLike(f.source, f.text(span{0, len(f.source)}))
+	if f.crlf {
+		text = strings.ReplaceAll(text, "\n", "\r\n")
+	}
+	if f.bom {
+		text = byteOrderMark + text
+	}
+	return text
+}
+
+func format(text string) string { return string(hclwrite.Format([]byte(text))) }
+
+// formatLike formats a text as terraform fmt does, but only if its former version was formatted so.
+func formatLike(former, text string) string {
+	if format(former) == former {
+		return format(text)
+	}
+	return text
+}
+
+// indented formats the content of a block, with unit for each level. It does not indent the first line.
+func indented(content, unit string) string {
+	const open, closing = "block {\n", "\n}"
+	text := format(open + content + closing)
+	tokens, _ := hclsyntax.LexConfig([]byte(text), "", hcl.InitialPos)
+	var result strings.Builder
+	at, heredocs := 0, 0
+	for _, token := range tokens {
+		gap := text[at:token.Range.Start.Byte]
+		if heredocs == 0 && strings.HasSuffix(text[:at], "\n") {
+			gap = strings.Repeat(unit, len(gap)/2)
+		}
+		result.WriteString(gap + string(token.Bytes))
+		at = token.Range.End.Byte
+		switch token.Type {
+		case hclsyntax.TokenOHeredoc:
+			heredocs++
+		case hclsyntax.TokenCHeredoc:
+			heredocs--
+		}
+	}
+	return strings.TrimSpace(strings.TrimSuffix(strings.TrimPrefix(result.String(), open), closing))
+}

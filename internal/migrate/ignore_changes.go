@@ -1,0 +1,55 @@
+package migrate
+
+import (
+	"strings"
+
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+)
+
+// ignoreChanges converts the entries of ignore_changes. Terraform takes an ignored argument from the state,
+// and after a move, only the names and the version are certain to be there. Values that occur in a Secret are not.
+func (c *conversion) ignoreChanges(a *hclsyntax.Attribute) {
+	if a == nil {
+		return
+	}
+	list, ok := a.Expr.(*hclsyntax.TupleConsExpr)
+	if !ok {
+		c.refuse(a.NameRange, "With ignore_changes = all, the configuration may differ from the release. List the ignored arguments instead.")
+		return
+	}
+	var kept []string
+	var edits []edit
+	for _, entry := range list.Exprs {
+		if code := c.ignored(entry); code != "" {
+			kept, edits = append(kept, code), append(edits, edit{spanOf(entry.Range()), code})
+		}
+	}
+	if len(kept) == len(list.Exprs) {
+		c.edits = append(c.edits, edits...)
+		return
+	}
+	comments := strings.ReplaceAll(c.file.commentsIn(spanOf(a.SrcRange)), "\n", "\n"+c.file.indentation(a.SrcRange.Start.Byte))
+	c.edits = append(c.edits, edit{spanOf(a.SrcRange), comments + "ignore_changes = [" + strings.Join(kept, ", ") + "]"})
+}
+
+// ignored returns the counterpart of an entry, or nothing if the entry is dropped.
+func (c *conversion) ignored(entry hclsyntax.Expression) string {
+	name := pathOf(entry).name(0)
+	if quoted, _ := constantText(entry); quoted != "" {
+		name = quoted[:strings.IndexAny(quoted+".", ".[")]
+	}
+	switch name {
+	case "name", "namespace":
+		return name
+	case "version":
+		return "source.helm_chart.version"
+	case "", "*", "chart", "repository", "devel", "skip_crds", "postrender",
+		"values", "reuse_values", "set", "set_list", "set_sensitive", "set_wo":
+	default:
+		c.note(entry.Range(), "%s is dropped from ignore_changes. It does not affect the objects.", name)
+		return ""
+	}
+	c.refuse(entry.Range(), "ignore_changes names %s, whose former value a move cannot keep. "+
+		"Make the configuration match the release, and remove that entry.", c.file.text(spanOf(entry.Range())))
+	return ""
+}

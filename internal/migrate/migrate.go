@@ -1,0 +1,100 @@
+// Package migrate rewrites the helm_release resources of a Terraform configuration into components.
+//
+// It works on the text alone, and knows neither the state nor the values of variables. So it converts a
+// release only if the result deploys the same objects for all values, and leaves every other one as it is.
+package migrate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/hcl/v2"
+)
+
+// Options describe the environment in which Terraform runs.
+type Options struct {
+	// Namespace is the namespace of releases that set none. If it is empty, that is "default".
+	Namespace string
+}
+
+// A Result describes a migration that is not written yet.
+type Result struct {
+	Changes []Change
+	Notes   []Note
+	// Converted and Kept count the helm_release blocks.
+	Converted, Kept int
+}
+
+// A Note tells the user why a release stays, or what a conversion has dropped or changed.
+type Note struct {
+	File    string
+	Line    int
+	Subject string // such as helm_release.web
+	Text    string
+	// Stays is true if the note is a reason why the release is not converted.
+	Stays bool
+}
+
+func (n Note) String() string {
+	if n.Stays {
+		return fmt.Sprintf("%s:%d: %s stays: %s", n.File, n.Line, n.Subject, n.Text)
+	}
+	return fmt.Sprintf("%s:%d: %s: %s", n.File, n.Line, n.Subject, n.Text)
+}
+
+// A report collects the notes about one subject.
+type report struct {
+	subject          string
+	notes, obstacles []Note
+}
+
+func (r *report) note(at hcl.Range, format string, args ...any) {
+	r.notes = append(r.notes, Note{File: at.Filename, Line: at.Start.Line, Subject: r.subject, Text: fmt.Sprintf(format, args...)})
+}
+
+func (r *report) refuse(at hcl.Range, format string, args ...any) {
+	r.obstacles = append(r.obstacles,
+		Note{File: at.Filename, Line: at.Start.Line, Subject: r.subject, Text: fmt.Sprintf(format, args...), Stays: true})
+}
+
+// Directory converts the modules in a directory and below it. It writes nothing.
+func Directory(root string, options Options) (*Result, error) {
+	options.Namespace = cmp.Or(options.Namespace, "default")
+	modules, err := load(root)
+	if err != nil {
+		return nil, err
+	}
+	result := &Result{}
+	var converted []*release
+	for _, m := range modules {
+		result.Notes = append(result.Notes, m.unreadNotes()...)
+		for _, r := range m.releases(options) {
+			r.examine()
+			if len(r.obstacles) > 0 {
+				result.Notes = append(result.Notes, r.obstacles...)
+				result.Kept++
+				continue
+			}
+			result.Notes = append(result.Notes, r.notes...)
+			converted = append(converted, r)
+		}
+	}
+	result.Converted = len(converted)
+
+	// References come first, because the other steps copy expressions that contain them.
+	repairReferences(converted)
+	var needed wiring
+	for _, r := range converted {
+		r.rewrite()
+		needed.merge(r.wiring)
+	}
+	result.Notes = append(result.Notes, needed.add()...)
+
+	slices.SortStableFunc(result.Notes, func(a, b Note) int { return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line)) })
+	result.Notes = slices.Compact(result.Notes)
+	if result.Changes, err = changesOf(root, modules); err != nil {
+		return nil, err
+	}
+	return result, nil
+}

@@ -1,0 +1,159 @@
+package migrate
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+)
+
+// A module is a folder with Terraform files.
+type module struct {
+	folder string
+	files  []*file
+	// json and tests are files that can mention releases, and that are never changed.
+	json, tests []unread
+	callers     []block
+}
+
+// An unread file is only searched for words.
+type unread struct{ path, text string }
+
+// find returns the first line that contains a text.
+func (u unread) find(text string) (hcl.Range, bool) {
+	before, _, found := strings.Cut(u.text, text)
+	return hcl.Range{Filename: u.path, Start: hcl.Pos{Line: 1 + strings.Count(before, "\n")}}, found
+}
+
+// A block is a block at the top of a file.
+type block struct {
+	*hclsyntax.Block
+	file   *file
+	module *module
+}
+
+// load reads all modules below root, in the order of their folders. It reports all invalid files together.
+func load(root string) ([]*module, error) {
+	if info, err := os.Stat(root); err != nil {
+		return nil, err
+	} else if !info.IsDir() {
+		return nil, fmt.Errorf("%s is a file: name the directory of the module", root)
+	}
+	byFolder := map[string]*module{}
+	var invalid []error
+	err := fs.WalkDir(os.DirFS(root), ".", func(name string, entry fs.DirEntry, err error) error {
+		hidden := name != "." && strings.HasPrefix(filepath.Base(name), ".")
+		switch {
+		case hidden && entry.IsDir():
+			return fs.SkipDir // such as .terraform, with the modules of others
+		case err != nil || hidden || entry.IsDir():
+			return err
+		}
+		path := filepath.Join(root, name)
+		folder := filepath.Dir(path)
+		if byFolder[folder] == nil {
+			byFolder[folder] = &module{folder: folder}
+		}
+		invalid = append(invalid, byFolder[folder].read(path))
+		return nil
+	})
+	if err = errors.Join(append(invalid, err)...); err != nil {
+		return nil, err
+	}
+	maps.DeleteFunc(byFolder, func(_ string, m *module) bool { return len(m.files)+len(m.json)+len(m.tests) == 0 })
+	if len(byFolder) == 0 {
+		return nil, fmt.Errorf("%s contains no Terraform files: name the directory of a module, or one above it", root)
+	}
+	modules := slices.SortedFunc(maps.Values(byFolder), func(a, b *module) int { return strings.Compare(a.folder, b.folder) })
+	linkCalls(modules)
+	return modules, nil
+}
+
+// read adds a file to the module if Terraform or OpenTofu would read it.
+func (m *module) read(path string) error {
+	has := func(suffixes ...string) bool {
+		return slices.ContainsFunc(suffixes, func(suffix string) bool { return strings.HasSuffix(path, suffix) })
+	}
+	isJSON, isTest := has(".tf.json", ".tofu.json"), has(".tftest.hcl", ".tofutest.hcl")
+	if !isJSON && !isTest && !has(".tf", ".tofu") {
+		return nil
+	}
+	content, err := os.ReadFile(path)
+	switch {
+	case err != nil:
+		return err
+	case isJSON:
+		m.json = append(m.json, unread{path, string(content)})
+	case isTest:
+		m.tests = append(m.tests, unread{path, string(content)})
+	default:
+		f, err := parse(path, string(content))
+		if err != nil {
+			return err
+		}
+		m.files = append(m.files, f)
+	}
+	return nil
+}
+
+// linkCalls tells each module which blocks call it by a local path.
+func linkCalls(modules []*module) {
+	absolute := func(path string) string {
+		if full, err := filepath.Abs(path); err == nil {
+			return full
+		}
+		return path
+	}
+	byFolder := map[string]*module{}
+	for _, m := range modules {
+		byFolder[absolute(m.folder)] = m
+	}
+	for _, m := range modules {
+		for _, call := range m.blocks("module") {
+			source, _ := constantText(argument(call.Body, "source"))
+			source = strings.ReplaceAll(source, `\`, "/")
+			if !strings.HasPrefix(source, "./") && !strings.HasPrefix(source, "../") {
+				continue
+			}
+			if called := byFolder[absolute(filepath.Join(m.folder, source))]; called != nil {
+				called.callers = append(called.callers, call)
+			}
+		}
+	}
+}
+
+// blocks returns the blocks of a type whose labels begin with the given ones.
+func (m *module) blocks(kind string, labels ...string) []block {
+	var found []block
+	for _, f := range m.files {
+		for _, b := range f.body.Blocks {
+			if b.Type == kind && len(b.Labels) >= len(labels) && slices.Equal(b.Labels[:len(labels)], labels) {
+				found = append(found, block{b, f, m})
+			}
+		}
+	}
+	return found
+}
+
+// unreadNotes names the files that mention releases, but are not rewritten.
+func (m *module) unreadNotes() []Note {
+	r := report{subject: releaseType}
+	for _, u := range m.json {
+		if at, found := u.find(releaseType); found {
+			r.note(at, "Files in JSON are not converted. Change this one by hand.")
+		}
+	}
+	for _, u := range m.tests {
+		if at, found := u.find(releaseType); found {
+			r.note(at, "Tests are not converted. If this release is now a component, change the test by hand.")
+		}
+	}
+	return r.notes
+}

@@ -1,0 +1,123 @@
+package migrate
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+)
+
+// A path is a variable with the attributes, indexes and splats that follow it.
+type path []step
+
+type step struct {
+	span
+	kind stepKind
+	// name is the name of a variable or an attribute, or a constant text in brackets.
+	name string
+}
+
+type stepKind int
+
+const (
+	attributeStep stepKind = iota
+	indexStep
+	splatStep
+)
+
+// pathOf returns the path that an expression consists of, or nil.
+func pathOf(e hclsyntax.Expression) path {
+	// What follows a complete splat applies to the list of results, so it is no part of the path.
+	extend := func(source hclsyntax.Expression, steps ...step) path {
+		before := pathOf(source)
+		if _, complete := source.(*hclsyntax.SplatExpr); complete || before == nil {
+			return nil
+		}
+		return append(before, steps...)
+	}
+	switch e := e.(type) {
+	case *hclsyntax.AnonSymbolExpr:
+		return path{}
+	case *hclsyntax.ScopeTraversalExpr:
+		return stepsOf(e.Traversal)
+	case *hclsyntax.RelativeTraversalExpr:
+		return extend(e.Source, stepsOf(e.Traversal)...)
+	case *hclsyntax.IndexExpr:
+		return extend(e.Collection, step{span: spanOf(e.BracketRange), kind: indexStep})
+	case *hclsyntax.SplatExpr:
+		return extend(e.Source, append(path{{span: spanOf(e.MarkerRange), kind: splatStep}}, pathOf(e.Each)...)...)
+	}
+	return nil
+}
+
+func stepsOf(traversal hcl.Traversal) path {
+	var p path
+	for _, t := range traversal {
+		s := step{span: spanOf(t.SourceRange())}
+		switch t := t.(type) {
+		case hcl.TraverseRoot:
+			s.name = t.Name
+		case hcl.TraverseAttr:
+			s.name = t.Name
+		case hcl.TraverseIndex:
+			if s.kind = indexStep; t.Key.Type() == cty.String && !t.Key.IsNull() {
+				s.name = t.Key.AsString()
+			}
+		}
+		p = append(p, s)
+	}
+	return p
+}
+
+// pathsFrom returns the longest paths in an expression that begin with a variable. It omits those for which
+// a for expression gives the name another meaning.
+func pathsFrom(e hclsyntax.Expression, variable string) []path {
+	starts := map[int]bool{}
+	for _, used := range e.Variables() {
+		if used.RootName() == variable {
+			starts[used.SourceRange().Start.Byte] = true
+		}
+	}
+	var found []path
+	visit(e, func(inner hclsyntax.Expression) {
+		if p := pathOf(inner); len(p) > 0 && starts[p[0].from] {
+			delete(starts, p[0].from)
+			found = append(found, p)
+		}
+	})
+	return found
+}
+
+// visit calls a function for an expression, and then for those inside it.
+func visit(e hclsyntax.Expression, f func(hclsyntax.Expression)) {
+	_ = hclsyntax.VisitAll(e, func(node hclsyntax.Node) hcl.Diagnostics {
+		if inner, ok := node.(hclsyntax.Expression); ok {
+			f(inner)
+		}
+		return nil
+	})
+}
+
+// name returns the name of a step. It is empty if there is no such step.
+func (p path) name(i int) string {
+	if i >= len(p) {
+		return ""
+	}
+	return p[i].name
+}
+
+func (p path) is(i int, kind stepKind) bool { return i < len(p) && p[i].kind == kind }
+
+// span returns the text of the steps from i to before j.
+func (p path) span(i, j int) span { return span{p[i].from, p[j-1].to} }
+
+// names returns the path without indexes, such as module.shop.helm_release.web.
+func (p path) names() string {
+	var names []string
+	for _, s := range slices.DeleteFunc(slices.Clone(p), func(s step) bool { return s.kind != attributeStep }) {
+		names = append(names, s.name)
+	}
+	return strings.Join(names, ".")
+}

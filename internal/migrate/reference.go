@@ -1,0 +1,216 @@
+package migrate
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+)
+
+// A counterpart says how to read an attribute of a release from a component.
+type counterpart struct {
+	// code contains @ for the component.
+	code string
+	// differs says how the value can differ. Only an output may read such a value, because it deploys nothing.
+	differs string
+}
+
+var counterparts = map[string]counterpart{
+	"id":                   {code: "@.name"},
+	"name":                 {code: "@.name"},
+	"namespace":            {code: "@.namespace"},
+	"chart":                {code: "@.source.helm_chart.name"},
+	"repository":           {code: "@.source.helm_chart.repository"},
+	"version":              {code: "@.artifact.revision"},
+	"values":               {code: "@.values"},
+	"repository_username":  {code: "@.repository_username"},
+	"repository_password":  {code: "@.repository_password"},
+	"metadata.name":        {code: "@.name"},
+	"metadata.namespace":   {code: "@.namespace"},
+	"metadata.revision":    {code: "@.revision"},
+	"metadata.version":     {code: "@.artifact.revision"},
+	"metadata.app_version": {code: "@.app_version"},
+	"metadata.chart": {
+		code:    `trimsuffix(basename(@.source.helm_chart.name), "-${@.artifact.revision}.tgz")`,
+		differs: "A component knows the name of the chart's folder or archive, not the one in Chart.yaml.",
+	},
+	"metadata.notes": {
+		code:    "nonsensitive(@.chart_notes)",
+		differs: "chart_notes masks secret values, and omits the notes of subcharts.",
+	},
+	"status": {
+		code:    `(contains(["Ready", "Applied"], @.status) ? "deployed" : lower(@.status))`,
+		differs: `Only the status "deployed" has an exact counterpart.`,
+	},
+}
+
+// A reference is a place that reads a release.
+type reference struct {
+	file *file
+	path path
+	// The steps before attribute select the instance, and those from there to before end the attribute.
+	attribute, end int
+	// code is that of a counterpart. Without it, only the type of the resource changes.
+	code string
+}
+
+// A site is an argument that can contain references.
+type site struct {
+	block
+	argument *hclsyntax.Attribute
+	// parent is the type of the block that directly contains the argument.
+	parent string
+}
+
+func (s site) at(p path) hcl.Range {
+	return hcl.Range{Filename: s.file.path, Start: hcl.Pos{Line: 1 + strings.Count(s.file.source[:p[0].from], "\n")}}
+}
+
+// findReferences finds all references to the release in its module.
+func (r *release) findReferences() {
+	for _, f := range r.module.files {
+		for _, top := range f.body.Blocks {
+			// Earlier moves keep their addresses, and the new one continues them.
+			if !slices.Contains([]string{"moved", "removed", "import"}, top.Type) {
+				r.searchBlock(block{top, f, r.module}, top)
+			}
+		}
+	}
+}
+
+func (r *release) searchBlock(top block, b *hclsyntax.Block) {
+	for _, a := range inOrder(b.Body) {
+		s := site{top, a, b.Type}
+		for _, p := range pathsFrom(a.Expr, releaseType) {
+			if p.name(1) == r.name {
+				r.addReference(s, p)
+			}
+		}
+		if top.Block == r.Block {
+			for _, p := range pathsFrom(a.Expr, "self") {
+				r.addAttribute(s, p, 1)
+			}
+		}
+	}
+	for _, nested := range b.Body.Blocks {
+		r.searchBlock(top, nested)
+	}
+}
+
+func (r *release) isRepeated() bool {
+	return r.Body.Attributes["count"] != nil || r.Body.Attributes["for_each"] != nil
+}
+
+// addReference adds a path that begins with the address of the release.
+func (r *release) addReference(s site, p path) {
+	attribute := 2
+	if p.is(2, splatStep) || r.isRepeated() && len(p) > 2 {
+		attribute++
+	}
+	switch {
+	case s.parent == "lifecycle" && s.argument.Name == "replace_triggered_by":
+		r.refuse(s.at(p), "replace_triggered_by names it, so the takeover could replace that resource. Remove the entry until then.")
+	case s.argument.Name == "depends_on" && attribute < len(p):
+		r.references = append(r.references, reference{file: s.file, path: p, attribute: attribute, end: len(p), code: "@"})
+	case s.argument.Name == "depends_on", attribute == len(p) && r.followInstances(s, p):
+		r.references = append(r.references, reference{file: s.file, path: p})
+	default:
+		r.addAttribute(s, p, attribute)
+	}
+}
+
+// followInstances handles a path that names all instances. It reports whether the path is only counted, or is
+// the collection of a for expression. In that case, it adds the references through the variable of the loop.
+func (r *release) followInstances(s site, p path) (followed bool) {
+	if len(p) > 2 && !p.is(2, splatStep) || len(p) == 2 && !r.isRepeated() {
+		return false
+	}
+	isPath := func(e hclsyntax.Expression) bool { return slices.Equal(pathOf(e), p) }
+	visit(s.argument.Expr, func(e hclsyntax.Expression) {
+		switch e := e.(type) {
+		case *hclsyntax.FunctionCallExpr:
+			followed = followed || (e.Name == "length" || e.Name == "keys") && slices.ContainsFunc(e.Args, isPath)
+		case *hclsyntax.ForExpr:
+			if !isPath(e.CollExpr) {
+				return
+			}
+			followed = true
+			for _, part := range []hclsyntax.Expression{e.KeyExpr, e.ValExpr, e.CondExpr} {
+				if part != nil {
+					for _, inner := range pathsFrom(part, e.ValVar) {
+						r.addAttribute(s, inner, 1)
+					}
+				}
+			}
+		}
+	})
+	return followed
+}
+
+// addAttribute adds a path whose steps from an index on read an attribute of the release.
+func (r *release) addAttribute(s site, p path, attribute int) {
+	name, end := p.name(attribute), attribute+1
+	if name == "metadata" {
+		if p.is(end, indexStep) && p.name(end) == "" {
+			end++ // In the Helm provider 2.x, metadata is a list of one object.
+		}
+		name, end = strings.TrimSuffix(name+"."+p.name(end), "."), end+1
+	}
+	c, exists := counterparts[name]
+	if name == "metadata.chart" && strings.HasPrefix(knownPrefix(argument(r.Body, "repository")), "http") {
+		c = counterparts["chart"] // The index of a repository lists charts by their names.
+	}
+	switch {
+	case name == "":
+		r.refuse(s.at(p), "This expression uses the whole resource, and a component has other attributes. Name the ones that you need.")
+	case name == "metadata":
+		r.refuse(s.at(p), "This expression uses all of metadata, including the merged values, for which a component has no attribute. "+
+			"Name the fields that you need.")
+	case name == "metadata.values":
+		r.refuse(s.at(p), "This expression uses the merged values, for which a component has no attribute. Use the inputs instead.")
+	case !exists:
+		r.refuse(s.at(p), "This expression uses %s, which a component does not have in this form. Remove the reference.", name)
+	case c.differs != "" && s.Type != "output":
+		r.refuse(s.at(p), "This expression uses %s, whose value could change. %s", name, c.differs)
+	default:
+		if c.differs != "" {
+			r.note(s.at(p), "This output uses %s, whose value can change. %s", name, c.differs)
+		}
+		r.references = append(r.references, reference{file: s.file, path: p, attribute: attribute, end: end, code: c.code})
+	}
+}
+
+// repairReferences edits all references to the releases. It begins with the shortest, because the index of
+// one reference can contain another.
+func repairReferences(releases []*release) {
+	var all []reference
+	for _, r := range releases {
+		all = append(all, r.references...)
+	}
+	length := func(r reference) int { return r.path[len(r.path)-1].to - r.path[0].from }
+	slices.SortStableFunc(all, func(a, b reference) int { return length(a) - length(b) })
+	for _, r := range all {
+		r.repair()
+	}
+}
+
+func (r reference) repair() {
+	if r.path.name(0) == releaseType {
+		r.file.replace(r.path[0].span, componentType)
+	}
+	if r.code == "" {
+		return
+	}
+	if attributes, isPath := strings.CutPrefix(r.code, "@"); isPath {
+		r.file.replace(r.path.span(r.attribute, r.end), attributes)
+		return
+	}
+	instance := r.file.text(r.path.span(0, r.attribute))
+	code := strings.ReplaceAll(r.code, "@", instance)
+	if r.path.is(r.attribute-1, splatStep) {
+		code = fmt.Sprintf("[for release in %s : %s]", instance, strings.ReplaceAll(r.code, "@", "release"))
+	}
+	r.file.replace(r.path.span(0, r.end), code)
+}

@@ -1,0 +1,170 @@
+package migrate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+)
+
+const (
+	releaseType   = "helm_release"
+	componentType = "component"
+)
+
+// A release is a helm_release block, and what its conversion needs outside the block.
+type release struct {
+	block
+	report
+	options    Options
+	name       string
+	references []reference
+	wiring     wiring
+}
+
+func (m *module) releases(options Options) []*release {
+	var all []*release
+	for _, b := range m.blocks("resource", releaseType) {
+		if len(b.Labels) == 2 {
+			name := b.Labels[1]
+			all = append(all, &release{block: b, report: report{subject: releaseType + "." + name}, options: options, name: name})
+		}
+	}
+	return all
+}
+
+// examine finds the notes about the release, and all reasons why it has to stay. It changes nothing.
+func (r *release) examine() {
+	if len(r.module.blocks("resource", releaseType, r.name)) > 1 {
+		r.refuse(r.DefRange(), "Several blocks define it, as with an override file. Merge them first.")
+		return
+	}
+	for _, required := range []string{"name", "chart"} {
+		if r.Body.Attributes[required] == nil {
+			r.refuse(r.DefRange(), "The required argument %s is missing.", required)
+			return
+		}
+	}
+	r.report = r.convert().report
+	for _, other := range r.module.blocks("resource", componentType, r.name) {
+		r.refuse(other.DefRange(), "component.%s already exists. Rename one of the two.", r.name)
+	}
+	for _, u := range r.module.json {
+		if at, found := u.find(r.subject); found {
+			r.refuse(at, "A file in JSON refers to it, and such files are not converted.")
+		} else if at, found := u.find(strconv.Quote(releaseType)); found && strings.Contains(u.text, strconv.Quote(r.name)) {
+			r.refuse(at, "A file in JSON may override it, and such files are not converted.")
+		}
+	}
+	r.refuseImports(r.module, r.subject, nil)
+	r.findReferences()
+	r.findProviders()
+}
+
+// refuseImports looks for import blocks in a module and its callers. The release may not be in the state yet.
+func (r *release) refuseImports(m *module, address string, seen []*module) {
+	if slices.Contains(seen, m) {
+		return
+	}
+	for _, b := range m.blocks("import") {
+		if to := argument(b.Body, "to"); to != nil && pathOf(to).names() == address {
+			r.refuse(b.DefRange(), "An import block names it. Apply that block, and remove it.")
+		}
+	}
+	for _, call := range m.callers {
+		r.refuseImports(call.module, "module."+strings.Join(call.Labels, ".")+"."+address, append(seen, m))
+	}
+}
+
+// rewrite replaces the block by a component and a moved block.
+func (r *release) rewrite() {
+	c := r.convert()
+	whole := spanOf(r.Range())
+	text := r.file.text(whole, append(c.edits, r.file.removals(c.removed)...)...)
+	r.file.replace(whole, formatLike(r.file.source[whole.from:whole.to], text))
+	r.file.insertAfter(whole.to, "moved {\n"+c.unit+indented(fmt.Sprintf("from = %s\nto = component.%s", r.subject, r.name), c.unit)+"\n}")
+}
+
+// A conversion collects the edits inside the block of a release.
+type conversion struct {
+	block
+	report
+	options Options
+	unit    string // one level of indentation
+	edits   []edit
+	removed []span
+}
+
+func (r *release) convert() *conversion {
+	c := &conversion{block: r.block, report: report{subject: r.subject}, options: r.options}
+	c.unit = cmp.Or(r.file.indentation(r.Body.Attributes["name"].SrcRange.Start.Byte), "  ")
+	c.edits = append(c.edits, edit{spanOf(r.LabelRanges[0]), strconv.Quote(componentType)})
+	for _, a := range inOrder(r.Body) {
+		if rule, known := arguments[a.Name]; known {
+			rule(c, a)
+		} else {
+			c.refuse(a.NameRange, "%s is not an argument of the Helm provider 2.17 or 3.1.", a.Name)
+		}
+	}
+	for _, b := range r.Body.Blocks {
+		switch kind := kindOf(b); kind {
+		case "set", "set_list", "set_sensitive", "provisioner", "connection":
+		case "lifecycle":
+			c.ignoreChanges(b.Body.Attributes["ignore_changes"])
+		case "postrender":
+			c.refuse(b.DefRange(), postrenderReason)
+		default:
+			c.refuse(b.DefRange(), "%s is not a block of the Helm provider 2.17 or 3.1.", kind)
+		}
+	}
+	c.addNamespace()
+	c.nestChart()
+	for _, kind := range []string{"set", "set_list", "set_sensitive"} {
+		c.listOfBlocks(kind)
+	}
+	return c
+}
+
+// put replaces a span by the content of a block.
+func (c *conversion) put(s span, content string) {
+	c.edits = append(c.edits, edit{s, indented(content, c.unit)})
+}
+
+// become replaces an argument by another one. It keeps the comments that the new code has not copied.
+func (c *conversion) become(a *hclsyntax.Attribute, name, code string) {
+	var copied []span
+	if strings.Contains(code, c.file.text(spanOf(a.Expr.Range()))) {
+		copied = append(copied, spanOf(a.Expr.Range()))
+	}
+	c.put(spanOf(a.SrcRange), c.file.commentsIn(spanOf(a.SrcRange), copied...)+name+" = "+code)
+}
+
+// remove removes an argument, but none of its comments.
+func (c *conversion) remove(a *hclsyntax.Attribute) {
+	s := span{a.SrcRange.Start.Byte, c.file.trailingEnd(a.SrcRange.End.Byte)}
+	if comments := c.file.commentsIn(s); comments != "" {
+		c.put(s, comments)
+	} else {
+		c.removed = append(c.removed, s)
+	}
+}
+
+// drop removes an argument, and reports why.
+func (c *conversion) drop(a *hclsyntax.Attribute, why string) {
+	c.remove(a)
+	c.note(a.NameRange, "%s is dropped. %s", a.Name, why)
+	for _, used := range a.Expr.Variables() {
+		if !slices.Contains([]string{"var", "local", "each", "count", "path", "terraform"}, used.RootName()) {
+			c.note(a.NameRange, "%s has referred to another resource or module. If the order matters, add that to depends_on.", a.Name)
+		}
+	}
+}
+
+// gather replaces the first of some spans by content that contains them all, and removes the others.
+func (c *conversion) gather(spans []span, content string) {
+	c.put(spans[0], content)
+	c.removed = append(c.removed, spans[1:]...)
+}

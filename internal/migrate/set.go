@@ -1,0 +1,125 @@
+package migrate
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+)
+
+// listOfBlocks turns the blocks set, set_list or set_sensitive of the Helm provider 2.x into one list.
+func (c *conversion) listOfBlocks(kind string) {
+	var blocks []*hclsyntax.Block
+	var spans []span
+	var lists []string // the arguments of concat
+	var open string    // entries that no list contains yet
+	closeList := func() {
+		if open != "" {
+			lists, open = append(lists, "[\n"+open+"]"), ""
+		}
+	}
+	for _, b := range c.Body.Blocks {
+		if kindOf(b) != kind {
+			continue
+		}
+		s := c.file.withComments(spanOf(b.Range()))
+		blocks, spans = append(blocks, b), append(spans, s)
+		if b.Type == "dynamic" {
+			closeList()
+			lists = append(lists, c.forExpression(b, s))
+			continue
+		}
+		object := c.objectOf(b)
+		open += c.file.commentsIn(span{s.from, object.from}) + c.file.text(object) + "," + c.file.source[object.to:s.to] + "\n"
+	}
+	closeList()
+	switch {
+	case len(blocks) == 0:
+		return
+	case c.Body.Attributes[kind] != nil:
+		c.refuse(blocks[0].DefRange(), "%s is both an argument and a block, which no version of the Helm provider accepts.", kind)
+	case len(lists) == 1 && strings.HasPrefix(lists[0], "["):
+		c.gather(spans, kind+" = "+lists[0])
+	default:
+		c.gather(spans, kind+" = concat(\n"+strings.Join(lists, ",\n")+",\n)")
+	}
+	if kind != "set_list" {
+		c.checkOrder(kind, blocks)
+	}
+}
+
+// objectOf returns the braces of a block. With only arguments between them, they are also an object.
+func (c *conversion) objectOf(b *hclsyntax.Block) span {
+	for _, nested := range b.Body.Blocks {
+		c.refuse(nested.DefRange(), "%s is not a block of the Helm provider 2.17 or 3.1.", kindOf(nested))
+	}
+	return span{b.OpenBraceRange.Start.Byte, b.CloseBraceRange.End.Byte}
+}
+
+// forExpression returns a list with the entries that a dynamic block generates.
+func (c *conversion) forExpression(b *hclsyntax.Block, whole span) string {
+	collection := argument(b.Body, "for_each")
+	if collection == nil || len(b.Body.Blocks) != 1 || b.Body.Blocks[0].Type != "content" {
+		c.refuse(b.DefRange(), "A dynamic block needs for_each and one block content.")
+		return "[]"
+	}
+	content, value := b.Body.Blocks[0], kindOf(b)
+	if iterator := argument(b.Body, "iterator"); iterator != nil {
+		value = cmp.Or(hcl.ExprAsKeyword(iterator), value)
+	}
+	object, key := c.objectOf(content), value+"_key"
+	for strings.Contains(c.file.text(object), key) {
+		key += "_"
+	}
+	variables := value
+	var edits []edit
+	for _, a := range content.Body.Attributes {
+		for _, p := range pathsFrom(a.Expr, value) {
+			switch p.name(1) {
+			case "value":
+				edits = append(edits, edit{p.span(0, 2), value})
+			case "key":
+				edits, variables = append(edits, edit{p.span(0, 2), key}), key+", "+value
+			default:
+				edits, variables = append(edits, edit{p.span(0, 1), fmt.Sprintf("({ key = %s, value = %s })", key, value)}), key+", "+value
+			}
+		}
+	}
+	return c.file.commentsIn(whole, object, spanOf(collection.Range())) +
+		fmt.Sprintf("[for %s in %s : %s]", variables, c.file.code(collection), c.file.text(object, edits...))
+}
+
+// checkOrder looks for entries that override each other. The Helm provider 2.x applies its blocks in the
+// order of their hashes, so the last entry of a list may not be the one that has won.
+func (c *conversion) checkOrder(kind string, blocks []*hclsyntax.Block) {
+	inside := func(inner, outer string) bool {
+		return strings.HasPrefix(inner, outer+".") || strings.HasPrefix(inner, outer+"[")
+	}
+	entry := func(b *hclsyntax.Block) string {
+		return strings.Join(strings.Fields(c.file.text(spanOf(b.Body.Range()))), " ")
+	}
+	var earlier []*hclsyntax.Block
+	noted := false
+	for _, b := range blocks {
+		name, _ := constantText(argument(b.Body, "name"))
+		if name == "" {
+			if len(blocks) > 1 && !noted {
+				noted = true
+				c.note(b.DefRange(), "If two entries of %s have the same name, the last one now wins. "+
+					"The Helm provider 2.x has no such order.", kind)
+			}
+			continue
+		}
+		for _, other := range earlier {
+			otherName, _ := constantText(argument(other.Body, "name"))
+			if name == otherName && entry(b) != entry(other) || inside(name, otherName) || inside(otherName, name) {
+				c.refuse(b.DefRange(), "This block and the one in line %d both set %s, "+
+					"and the Helm provider 2.x has no order for them. Remove one.",
+					other.DefRange().Start.Line, name)
+			}
+		}
+		earlier = append(earlier, b)
+	}
+}

@@ -1,0 +1,5 @@
+resource "helm_release" "app" {
+  name      = "app"
+  namespace = "app"
+  chart     = "${path.module}/chart"
+}

@@ -1,0 +1,154 @@
+package migrate
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+)
+
+// wiring lists what components need to reach the same cluster as their releases. It follows the
+// configuration of the Helm provider from each release up through the calls of its module.
+type wiring struct {
+	uses      []use
+	handovers []handover
+	providers []block
+}
+
+// A use says that a module needs a configuration of the provider.
+type use struct {
+	at    block // the release, or the call that leads to it
+	alias string
+	// inherited is true if the configuration is not in the module itself.
+	inherited bool
+}
+
+// A handover is an entry for the Helm provider in the argument providers of a module call.
+type handover struct {
+	call         block
+	item         hclsyntax.ObjectConsItem
+	inner, outer string // the aliases
+}
+
+func (r *release) findProviders() {
+	alias, ok := "", true
+	if e := argument(r.Body, "provider"); e != nil {
+		alias, ok = helmAlias(e)
+	}
+	if ok {
+		r.follow(r.block, alias)
+	}
+}
+
+// follow finds the configuration of the Helm provider that a block gets under an alias.
+func (r *release) follow(from block, alias string) {
+	m := from.module
+	if slices.ContainsFunc(r.wiring.uses, func(u use) bool { return u.at.module == m && u.alias == alias }) {
+		return
+	}
+	r.checkRequirements(m)
+	// In a called module, a block without options only declares that the caller passes the configuration.
+	blocks := slices.DeleteFunc(m.providers(helmProvider, alias), func(b block) bool {
+		return len(m.callers) > 0 && len(b.Body.Blocks) == 0 && len(b.Body.Attributes) == min(len(alias), 1)
+	})
+	r.wiring.uses = append(r.wiring.uses, use{from, alias, len(blocks) == 0})
+	switch {
+	case len(blocks) > 1:
+		r.refuse(blocks[1].DefRange(), "Several blocks configure its provider, as with an override file. Merge them first.")
+	case len(blocks) == 1:
+		trial := report{subject: r.subject}
+		convertProvider(blocks[0], &trial)
+		r.obstacles = append(r.obstacles, trial.obstacles...)
+		r.wiring.providers = append(r.wiring.providers, blocks[0])
+	default:
+		for _, call := range m.callers {
+			r.followCall(call, alias)
+		}
+	}
+}
+
+func (r *release) followCall(call block, alias string) {
+	if passed, ok := argument(call.Body, "providers").(*hclsyntax.ObjectConsExpr); ok {
+		for _, item := range passed.Items {
+			if inner, ok := helmAlias(item.KeyExpr); !ok || inner != alias {
+				continue
+			}
+			outer, ok := helmAlias(item.ValueExpr)
+			if !ok {
+				r.refuse(item.ValueExpr.Range(), "Its provider is neither helm nor helm.ALIAS. Convert this release by hand.")
+				return
+			}
+			r.wiring.handovers = append(r.wiring.handovers, handover{call, item, alias, outer})
+			r.follow(call, outer)
+			return
+		}
+	}
+	r.follow(call, alias)
+}
+
+func (w *wiring) merge(other wiring) {
+	w.uses, w.handovers, w.providers = union(w.uses, other.uses), union(w.handovers, other.handovers), union(w.providers, other.providers)
+}
+
+func union[T comparable](all, more []T) []T {
+	for _, item := range more {
+		if !slices.Contains(all, item) {
+			all = append(all, item)
+		}
+	}
+	return all
+}
+
+// add edits the files so that they contain the wiring.
+func (w *wiring) add() []Note {
+	r := report{subject: "provider"}
+	for _, helm := range w.providers {
+		alias, _ := constantText(argument(helm.Body, "alias"))
+		if existing := helm.module.providers(componentType, alias); len(existing) > 0 {
+			r.note(existing[0].DefRange(), "The new components use this block. Check that it names the same cluster as %s.",
+				providerName(helmProvider, alias))
+			continue
+		}
+		helm.file.insertAfter(helm.Range().End.Byte, convertProvider(helm, &r))
+	}
+	for _, h := range w.handovers {
+		h.add()
+	}
+	var first []block
+	inherited := map[*module][]string{}
+	for _, u := range w.uses {
+		m := u.at.module
+		if !slices.ContainsFunc(first, func(b block) bool { return b.module == m }) {
+			first = append(first, u.at)
+		}
+		if !u.inherited || slices.Contains(inherited[m], u.alias) {
+			continue
+		}
+		inherited[m] = append(inherited[m], u.alias)
+		if len(m.callers) == 0 && len(m.providers(componentType, u.alias)) == 0 {
+			r.note(u.at.DefRange(), "No block configures %s in this directory. Give %s the same connection, in the module that calls this one "+
+				"or with KUBE_ variables.", providerName(helmProvider, u.alias), providerName(componentType, u.alias))
+		}
+	}
+	for _, b := range first {
+		require(b, slices.DeleteFunc(inherited[b.module], func(alias string) bool { return alias == "" }))
+	}
+	return r.notes
+}
+
+// add passes this provider to the module in the same way as the Helm provider.
+func (h handover) add() {
+	passed, _ := argument(h.call.Body, "providers").(*hclsyntax.ObjectConsExpr)
+	f, key := h.call.file, providerName(componentType, h.inner)
+	for _, item := range passed.Items {
+		if strings.TrimSpace(f.text(spanOf(item.KeyExpr.Range()))) == key {
+			return
+		}
+	}
+	entry, at := key+" = "+providerName(componentType, h.outer), h.item.KeyExpr.Range().Start.Byte
+	if isBlank(f.source[f.lineStart(at):at]) {
+		f.insert(f.leadingStart(at), entry+"\n"+f.indentation(at))
+	} else {
+		f.insert(at, entry+", ")
+	}
+}

@@ -47,6 +47,13 @@ func Versions(t testing.TB) string {
 	return existing(t, "COMPONENT_VERSIONS", "versions")
 }
 
+// Idioms returns the folder with modules that use helm_release: COMPONENT_IDIOMS, or
+// shared/findings/adoption/idioms beside the repository. Without the folder, it calls [testneed.Missing].
+func Idioms(t testing.TB) string {
+	t.Helper()
+	return existing(t, "COMPONENT_IDIOMS", filepath.Join("findings", "adoption", "idioms"))
+}
+
 func existing(t testing.TB, variable, name string) string {
 	t.Helper()
 	path, err := find(variable, name)

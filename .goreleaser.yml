@@ -22,6 +22,13 @@ builds:
     ldflags: *ldflags
     mod_timestamp: "{{ .CommitTimestamp }}"
     targets: *targets
+  - id: component-migrate
+    main: ./cmd/component-migrate
+    binary: component-migrate
+    env: *env
+    ldflags: *ldflags
+    mod_timestamp: "{{ .CommitTimestamp }}"
+    targets: *targets
   - id: kubectl-component
     main: ./cmd/kubectl-component
     binary: kubectl-component
@@ -41,6 +48,11 @@ archives:
     ids: [component-report]
     formats: [tar.gz]
     name_template: "component-report_{{ .Version }}_{{ .Os }}_{{ .Arch }}"
+    files: [LICENSE]
+  - id: component-migrate
+    ids: [component-migrate]
+    formats: [tar.gz]
+    name_template: "component-migrate_{{ .Version }}_{{ .Os }}_{{ .Arch }}"
     files: [LICENSE]
   - id: kubectl-component
     ids: [kubectl-component]

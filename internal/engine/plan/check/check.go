@@ -106,9 +106,10 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 		notice.Unstable(p.Desired, p.Planned, p.Baseline.Record), notice.Renewed(p.Desired, p.Baseline.Record), notice.GeneratedFields(p.Desired),
 		notice.Source(p.Desired.Rendered),
 		notice.KeptInState(p), notice.AddedByHand(ctx, s, p, r.Changes), req.Awaited.Notices,
-		notice.KeepsRunning(p.Desired), checkRestores(ctx, s, p, r.Removals), k.checkPods(ctx, req, found, leaving))
-	r.Warnings = slices.Concat(notice.TakeoverWarning(p), notice.LooseWarning(p.Component), notice.Warnings(name, notices),
-		notice.LookupWarnings(k.Peers.Moves, name, p.Baseline.Owner, r.Changes, p.Desired.Rendered.Missed))
+		notice.KeepsRunning(p.Desired), checkRestores(ctx, s, p, r.Removals), k.checkPods(ctx, req, found, leaving),
+		alreadyFailed(s, p, r.Changes))
+	r.Warnings = slices.Concat(notice.TakeoverWarning(p), notice.LooseWarning(p.Component), notice.RollbackWarning(p.Component),
+		notice.Warnings(name, notices), notice.LookupWarnings(k.Peers.Moves, name, p.Baseline.Owner, r.Changes, p.Desired.Rendered.Missed))
 	strayed, err := safeguard.Relabelled(ctx, s, p.Baseline.Owner, name, slices.DeleteFunc(slices.Clone(r.Removals), unread), found.live)
 	if err != nil {
 		return r, err

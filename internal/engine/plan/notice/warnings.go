@@ -58,6 +58,7 @@ const (
 	topicRestartConfirmed
 	topicNoRestart
 	topicPodsWontStart
+	topicAlreadyFailed
 	topicUnchecked
 	topicUnstable
 	topicRenewed
@@ -230,6 +231,13 @@ var wordings = [...]wording{
 		closing: " Does an operator or another resource provide what is missing? " +
 			"If not, the pods do not start, and the apply waits for them in vain. " +
 			`To turn off this check, add "pod_start" to skip_checks.`,
+	},
+	topicAlreadyFailed: {
+		title: func(component string, n int) string {
+			return objectsOf(component, n) + fault.Plural(n, " has", " have") + " already failed"
+		},
+		closing: " The apply takes over these objects and waits for them. Unless this plan repairs them, the component does not become ready. " +
+			"Repair them first. If you delete a failed Job, the apply runs it again.",
 	},
 	topicUnchecked: {
 		title: func(component string, n int) string {

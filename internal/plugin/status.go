@@ -70,6 +70,7 @@ func ending(s *follow.Snapshot, diagnosis []string) []string {
 	} else if history := s.Record.History; s.Result.IsFinal() && len(history) > 0 && history[len(history)-1].Result == record.ReasonRolledBack {
 		lines = append(lines, "", "The last apply was rolled back to this revision.")
 	}
+	lines = append(lines, s.RejectionLines()...)
 	if len(diagnosis) > 0 {
 		lines = slices.Concat(lines, []string{"", "Not ready:"}, diagnosis)
 	}
@@ -109,10 +110,10 @@ func markOf(o follow.Object) string {
 	switch {
 	case o.Done:
 		return "✓"
+	case o.State == "Failed", o.State == follow.StateRejected:
+		return "✗"
 	case o.Scheduled:
 		return "·"
-	case o.State == "Failed":
-		return "✗"
 	}
 	return "…"
 }
@@ -124,6 +125,8 @@ type status struct {
 	Cause     string        `json:"cause,omitempty"`
 	Groups    []groupStatus `json:"groups"`
 	Diagnosis string        `json:"diagnosis,omitempty"`
+	// Rejections are the answers of the API server, by object.
+	Rejections map[string]string `json:"rejections,omitempty"`
 }
 
 type groupStatus struct {
@@ -142,7 +145,7 @@ type objectStatus struct {
 
 func statusOf(s *follow.Snapshot, diagnosis []string) status {
 	all := status{summary: summaryOf(s.Record, s.Report), Result: s.Result, Cause: s.Cause, Groups: []groupStatus{},
-		Diagnosis: strings.Join(diagnosis, "\n")}
+		Diagnosis: strings.Join(diagnosis, "\n"), Rejections: s.Rejections()}
 	for _, group := range s.Groups {
 		objects := make([]objectStatus, len(group.Objects))
 		for i, o := range group.Objects {

@@ -57,7 +57,7 @@ func (r *runner) finishFailed(ctx context.Context, failure error) error {
 		// The record belongs to the other run now.
 		return nil
 	}
-	r.ledger.CountError()
+	r.ledger.NoteError(failure)
 	reason := record.ReasonRolledBack
 	if r.rolledBack == nil {
 		reason = r.ledger.Fail(ctx.Err() != nil)

@@ -94,8 +94,12 @@ func (l *Ledger) Fail(interrupted bool) string {
 	return l.record.Reason
 }
 
-// CountError enters that the apply has failed, even if it was rolled back.
-func (l *Ledger) CountError() { l.record.Counts.Errors++ }
+// NoteError enters that the apply has failed, even if it was rolled back, and which objects the API server
+// has rejected.
+func (l *Ledger) NoteError(failure error) {
+	l.record.Counts.Errors++
+	l.record.Rejections = record.RejectionsIn(failure)
+}
 
 // Restore replaces the record with the result of a rollback.
 func (l *Ledger) Restore(rec *record.Record) {

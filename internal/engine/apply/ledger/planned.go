@@ -50,7 +50,7 @@ func Open(s *session.Access, p *plan.Plan) *Ledger {
 	rec.Settings = record.Settings{
 		AnnotationPrefix: s.Options.AnnotationPrefix, ReadyWhen: rules.ReadyWhen, FailedWhen: rules.FailedWhen, KstatusOnly: rules.KstatusOnly,
 	}
-	rec.Awaited = nil
+	rec.Awaited, rec.Rejections = nil, nil
 	for _, want := range p.Preview.Desired.Rendered.Awaited {
 		rec.Awaited = append(rec.Awaited, want.Key)
 	}

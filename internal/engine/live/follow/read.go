@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -124,6 +125,6 @@ func (s *Snapshot) Err(ctx context.Context, waited time.Duration) error {
 			break
 		}
 	}
-	lines = append(append(lines, ""), s.Diagnosis(ctx)...)
+	lines = slices.Concat(lines, s.RejectionLines(), []string{""}, s.Diagnosis(ctx))
 	return &fault.NotReadyError{Component: s.Report.Component, Waited: waited, Failed: s.Result == Failed, Lines: lines}
 }

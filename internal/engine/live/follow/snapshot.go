@@ -172,6 +172,8 @@ func objectOf(rec *record.Record, reported health.ObjectReport, marks component.
 		} else if o.Live.GetDeletionTimestamp() == nil {
 			o.State, o.Message, o.Scheduled = "Scheduled", "", true
 		}
+	case rec.Phase == record.Error && rec.Reason != record.ReasonRolledBack && rec.Rejections[item.ID.String()] != "":
+		o.State, o.Message, o.Scheduled = StateRejected, "", true
 	case rec.Phase != record.Ready && isUnwritten(item, reported, marks):
 		o.State, o.Message, o.Scheduled = "Scheduled", "", true
 	default:

@@ -45,6 +45,8 @@ type Record struct {
 	Settings Settings `json:"settings,omitzero"`
 	// History lists the last applies, the oldest first.
 	History []Entry `json:"history,omitempty"`
+	// Rejections are the masked answers of the API server that have failed the last apply, by object ID.
+	Rejections map[string]string `json:"rejections,omitempty"`
 	// Summary counts what the last change did.
 	Summary string `json:"summary,omitempty"`
 	// Applies counts the applies of the component.

@@ -1,0 +1,41 @@
+package follow
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// StateRejected is the state of an object that the last apply could not write.
+const StateRejected = "Rejected"
+
+// Rejections returns what the API server has said about the objects of the last apply, by their IDs.
+func (s *Snapshot) Rejections() map[string]string {
+	if s.Result == Deleted || s.Record.Phase != record.Error && s.Record.Phase != record.Ready {
+		return nil
+	}
+	masked := make(map[string]string, len(s.Record.Rejections))
+	for id, text := range s.Record.Rejections {
+		masked[id] = s.Report.SecretParts.Redact(s.access.Clean(text))
+	}
+	return masked
+}
+
+// RejectionLines returns a paragraph about the rejected objects; nil if there are none.
+func (s *Snapshot) RejectionLines() []string {
+	rejections := s.Rejections()
+	if len(rejections) == 0 {
+		return nil
+	}
+	lines, ids := []string{"", "Rejected by the API server:"}, slices.Sorted(maps.Keys(rejections))
+	for i, id := range ids {
+		if i == fault.ExplainLimit {
+			return append(lines, " and "+fault.Listed(ids[i:]))
+		}
+		lines = append(lines, " "+id+"   "+strings.Join(strings.Fields(rejections[id]), " "))
+	}
+	return lines
+}

@@ -35,6 +35,8 @@ type Remover struct {
 	Timeout time.Duration
 	// Spared gets the data that stays because the plan has not named it.
 	Spared *Spared
+	// ToHelm means that Helm becomes the manager of the objects that stay.
+	ToHelm bool
 	// Announce is called before each stage, so that the record can list its objects; nil for no call.
 	Announce func(context.Context, []*record.Removal) error
 
@@ -152,7 +154,7 @@ func (r *Remover) stage(ctx context.Context, stage []*record.Removal, more bool,
 
 // release lets an object leave the component without deleting it.
 func (r *Remover) release(ctx context.Context, removal *record.Removal, live *unstructured.Unstructured) error {
-	err := observe.RemoveMarks(ctx, r.Access, live, r.Owner, removal.Spared && !removal.Item.Adopted)
+	err := observe.RemoveMarks(ctx, r.Access, live, r.Owner, observe.Parting{Released: removal.Spared && !removal.Item.Adopted, ToHelm: r.ToHelm})
 	if err == nil {
 		r.gone(removal)
 	}

@@ -26,10 +26,17 @@ func DeleteOwned(
 	})
 }
 
+// Parting says in what state an object leaves its component.
+type Parting struct {
+	// Released means that the object remembers that a component has created it.
+	Released bool
+	// ToHelm means that Helm becomes the manager of its fields; see [ReturnsToHelm].
+	ToHelm bool
+}
+
 // RemoveMarks removes the marks of the component from an object that stays in the cluster. It
-// leaves the object alone if it belongs to another owner by now. With released, the object remembers
-// that a component has created it.
-func RemoveMarks(ctx context.Context, s *session.Access, live *unstructured.Unstructured, owner component.Owner, released bool) error {
+// leaves the object alone if it belongs to another owner by now.
+func RemoveMarks(ctx context.Context, s *session.Access, live *unstructured.Unstructured, owner component.Owner, how Parting) error {
 	id := object.IDOf(live)
 	served, err := s.Cluster.Catalog.AnyTypeFor(ctx, live.GroupVersionKind())
 	if err != nil {
@@ -41,11 +48,20 @@ func RemoveMarks(ctx context.Context, s *session.Access, live *unstructured.Unst
 		}
 		labels, annotations := s.Marks().KeysOn(live)
 		patch := nulls(annotations)
-		if released {
+		if how.Released {
 			key, value := s.Marks().Release(owner)
 			patch[key] = value
 		}
-		_, err := s.Cluster.SetMetadata(ctx, served, live, nulls(labels), patch, cluster.Persist)
+		metadata := map[string]any{
+			"uid": live.GetUID(), "resourceVersion": live.GetResourceVersion(), "labels": nulls(labels), "annotations": patch,
+		}
+		if managers := live.GetManagedFields(); how.ToHelm && len(managers) > 0 {
+			var err error
+			if metadata["managedFields"], err = handedToHelm(managers, s.Options.FieldManager); err != nil {
+				return err
+			}
+		}
+		_, err := s.Cluster.Merge(ctx, served, live, map[string]any{"metadata": metadata}, cluster.Persist)
 		return err
 	})
 	switch reason := cluster.ReasonOf(err); {

@@ -154,7 +154,8 @@ func (r *Remover) stage(ctx context.Context, stage []*record.Removal, more bool,
 
 // release lets an object leave the component without deleting it.
 func (r *Remover) release(ctx context.Context, removal *record.Removal, live *unstructured.Unstructured) error {
-	err := observe.RemoveMarks(ctx, r.Access, live, r.Owner, observe.Parting{Released: removal.Spared && !removal.Item.Adopted, ToHelm: r.ToHelm})
+	how := observe.Parting{Released: removal.Spared && !removal.Item.Adopted, ToHelm: r.ToHelm}
+	err := observe.RemoveMarks(ctx, r.Access, live, r.Owner, how)
 	if err == nil {
 		r.gone(removal)
 	}

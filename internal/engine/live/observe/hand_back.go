@@ -20,7 +20,8 @@ const helmManager = "helm"
 func ReturnsToHelm(s *session.Access, rec *record.Record) bool {
 	return rec.Chart && slices.Contains(s.Options.AdoptedFieldManagers, helmManager) &&
 		slices.ContainsFunc(rec.Inventory, func(item record.Item) bool {
-			return !item.DeleteExplicit && (item.DeletePolicy == component.DeleteOrphan || item.DeletePolicy == component.DeleteOrphanOnDelete)
+			return !item.DeleteExplicit &&
+				(item.DeletePolicy == component.DeleteOrphan || item.DeletePolicy == component.DeleteOrphanOnDelete)
 		})
 }
 

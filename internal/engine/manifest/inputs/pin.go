@@ -69,7 +69,8 @@ func (r *Reader) RefreshPin(ctx context.Context, prior record.Prior, rec *record
 	if rec.Artifact.Revision != "" {
 		prior.Artifact = component.Artifact(rec.Artifact)
 	}
-	moving, ok := r.connected(withInstalled(prior.Source, &prior, rec), component.Identity{Namespace: rec.Namespace, Name: rec.Name}, 0).(source.Moving)
+	from := withInstalled(prior.Source, &prior, rec)
+	moving, ok := r.connected(from, component.Identity{Namespace: rec.Namespace, Name: rec.Name}, 0).(source.Moving)
 	if !ok || moving.Reference().Name == "" {
 		return nil, nil
 	}

@@ -21,7 +21,8 @@ func (r ChartReference) Source() Source {
 	r.Repository, r.Name, r.Version = strings.TrimSpace(r.Repository), strings.TrimSpace(r.Name), strings.TrimSpace(r.Version)
 	from, err := r.locate()
 	if _, inRepository := from.(RepositoryChart); err == nil && !inRepository && r.Verify != (Verify{}) {
-		err = fmt.Errorf("verify requires a chart in a repository, but %q is a local chart or an archive. Remove verify, or set repository", r.Name)
+		err = fmt.Errorf("verify requires a chart in a repository, but %q is a local chart or an archive. "+
+			"Remove verify, or set repository", r.Name)
 	}
 	if err != nil {
 		return unlocated{err}

@@ -19,21 +19,23 @@ func TestChartReferences(t *testing.T) {
 	})
 	t.Chdir(folder)
 	t.Setenv("HELM_REPOSITORY_CONFIG", filepath.Join(folder, "repositories.yaml"))
-	inWeb, inOCI := RepositoryChart{Repository: web, Name: "app", Version: "1.0.0"}, RepositoryChart{Repository: oci, Name: "app", Version: "1.0.0"}
+	inWeb := RepositoryChart{Repository: web, Name: "app", Version: "1.0.0"}
+	inOCI := RepositoryChart{Repository: oci, Name: "app", Version: "1.0.0"}
 	for name, test := range map[string]struct {
 		repository, name, version string
 		want                      Source
 	}{
-		"a repository wins over a folder":       {web, "app", "1.0.0", inWeb},
-		"spaces do not count":                   {web, " app\n", " 1.0.0\n", inWeb},
-		"the name of a repository":              {"team", "app", "1.0.0", inWeb},
-		"a repository before the name":          {"", "team/app", "1.0.0", inWeb},
-		"a registry":                            {oci, "app", "1.0.0", inOCI},
-		"a registry in the name":                {"", oci + "/app", "1.0.0", inOCI},
-		"a part of the registry in the name":    {"oci://registry.example:5000/", "charts/app", "1.0.0", inOCI},
-		"a tag":                                 {"", oci + "/app:1.0.0", "", inOCI},
-		"a tag after a repository":              {oci, "app:1.0.0", "1.0.0", inOCI},
-		"a digest":                              {"", oci + "/app@sha256:0", "", RepositoryChart{Repository: oci, Name: "app", Digest: "sha256:0"}},
+		"a repository wins over a folder":    {web, "app", "1.0.0", inWeb},
+		"spaces do not count":                {web, " app\n", " 1.0.0\n", inWeb},
+		"the name of a repository":           {"team", "app", "1.0.0", inWeb},
+		"a repository before the name":       {"", "team/app", "1.0.0", inWeb},
+		"a registry":                         {oci, "app", "1.0.0", inOCI},
+		"a registry in the name":             {"", oci + "/app", "1.0.0", inOCI},
+		"a part of the registry in the name": {"oci://registry.example:5000/", "charts/app", "1.0.0", inOCI},
+		"a tag":                              {"", oci + "/app:1.0.0", "", inOCI},
+		"a tag after a repository":           {oci, "app:1.0.0", "1.0.0", inOCI},
+		"a digest": {"", oci + "/app@sha256:0", "",
+			RepositoryChart{Repository: oci, Name: "app", Digest: "sha256:0"}},
 		"an archive":                            {"", web + "/app.tgz", "1.0.0", HTTP{URL: web + "/app.tgz", Chart: true}},
 		"a folder":                              {"", "app", "", HelmChart{Path: "app"}},
 		"a path ignores repository and version": {web, "./app", "9.9.9", HelmChart{Path: "./app"}},
@@ -81,16 +83,19 @@ func TestVersionOfAChartReference(t *testing.T) {
 		"the latest of a registry":          {RepositoryChart{Repository: oci, Name: "page"}, "1.1.0+build"},
 		"the installed one of a repository": {RepositoryChart{Repository: web, Name: "page", Installed: "1.0.0"}, "1.0.0"},
 		"the installed one of a registry":   {RepositoryChart{Repository: oci, Name: "page", Installed: "1.0.0"}, "1.0.0"},
-		"a range ignores the installed one": {RepositoryChart{Repository: web, Name: "page", Version: "*", Installed: "1.0.0"}, "1.1.0+build"},
-		"so does a digest":                  {RepositoryChart{Repository: oci, Name: "page", Digest: first.Digest, Installed: "1.1.0+build"}, "1.0.0"},
-		"an archive":                        {HTTP{URL: web + "/page-1.0.0.tgz", Chart: true}, "1.0.0"},
+		"a range ignores the installed one": {RepositoryChart{Repository: web, Name: "page", Version: "*", Installed: "1.0.0"},
+			"1.1.0+build"},
+		"so does a digest": {RepositoryChart{Repository: oci, Name: "page", Digest: first.Digest, Installed: "1.1.0+build"},
+			"1.0.0"},
+		"an archive": {HTTP{URL: web + "/page-1.0.0.tgz", Chart: true}, "1.0.0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			artifact, err := test.from.With(access).Load(t.Context())
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got := read(t, artifact)["templates/page.yaml"]; !artifact.Chart || artifact.Revision != test.want || got != "version: "+test.want {
+			got := read(t, artifact)["templates/page.yaml"]
+			if !artifact.Chart || artifact.Revision != test.want || got != "version: "+test.want {
 				t.Errorf("revision %s with %q, want the chart %s", artifact.Revision, got, test.want)
 			}
 		})

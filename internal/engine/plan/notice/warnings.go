@@ -236,8 +236,8 @@ var wordings = [...]wording{
 		title: func(component string, n int) string {
 			return objectsOf(component, n) + fault.Plural(n, " has", " have") + " already failed"
 		},
-		closing: " The apply takes over these objects and waits for them. Unless this plan repairs them, the component does not become ready. " +
-			"Repair them first. If you delete a failed Job, the apply runs it again.",
+		closing: " The apply takes over these objects and waits for them. Unless this plan repairs them, " +
+			"the component does not become ready. Repair them first. If you delete a failed Job, the apply runs it again.",
 	},
 	topicUnchecked: {
 		title: func(component string, n int) string {

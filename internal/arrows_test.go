@@ -134,6 +134,7 @@ func allArrows() map[string][]string {
 		"internal/testneed":          {},
 		// The report reads what Terraform prints. It is installed without the provider.
 		"internal/report":    shared,
+		"internal/migrate":   {},
 		"internal/overview":  {"internal/diff", "internal/jsonvalue"},
 		"internal/diff":      {"internal/jsonvalue"},
 		"internal/redact":    {"internal/jsonvalue"},

@@ -39,7 +39,7 @@ func toFormat2(r *Record) {
 func toFormat8(r *Record) { r.SecretInputs = true }
 
 // toFormat9 drops the contents of patches, which may be secret. The format also adds the successors of
-// StatefulSets, the progress of single delete hooks, and the schemas of CRDs in private state.
+// StatefulSets, the progress of single delete hooks, rejected writes, and the schemas of CRDs in private state.
 func toFormat9(r *Record) {
 	for _, item := range r.Inventory {
 		if item.Undo != nil {

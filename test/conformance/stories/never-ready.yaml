@@ -48,7 +48,7 @@ steps:
           template:
             metadata: {labels: {app: node}, annotations: {cluster.test/fail: unschedulable}}
             spec: {containers: [{name: main, image: "example.invalid/node:1"}]}
-  ready_timeout: 5s
+  ready_timeout: 15s
   expect:
     components:
       c:

@@ -77,7 +77,8 @@ func AwaitDependents(
 		return warnings, err
 	}
 	return warnings, fault.ComponentErrorf(fmt.Sprintf("Component %s cannot be deleted yet", id),
-		"Other components depend on it: %s. Delete them first, or remove it from their dependencies. Nothing was deleted.", record.Names(left))
+		"Other components depend on it: %s. Delete them first, or remove it from their dependencies. "+
+			`With reconcile_policy = "Once", also remove that argument. Nothing was deleted.`, record.Names(left))
 }
 
 // awaitDeletions waits for the deletion of the components that of selects. It returns those that are

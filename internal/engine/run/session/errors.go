@@ -30,7 +30,8 @@ func (s *Access) ConnectionError(err error) error {
 		return &fault.ComponentError{
 			Title: "The " + s.clusterName() + " rejected the credentials", Err: &fault.AbortedError{
 				Err: err, Advice: "The token or certificate is invalid or has expired. " +
-					"To renew credentials automatically, use an exec plugin, or a file that another program updates.",
+					"To renew credentials automatically, use an exec plugin, or a file that another program updates. " +
+					"On EKS, the user or role also needs an access entry.",
 			},
 		}
 	case cluster.Forbidden:

@@ -3,11 +3,13 @@ package engine_test
 import (
 	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -195,7 +197,11 @@ func TestFieldsOfAnEmbeddedHelmAreTakenOver(t *testing.T) {
 			r.editAs("controller", "ConfigMap/x", `{"data": {"theirs": "1"}}`)
 			r.editAs(test.manager, "ConfigMap/x",
 				`{"metadata": {"annotations": {"meta.helm.sh/release-name": "old"}}, "data": {"removed": "1"}}`)
-			r.compare(!test.stays, strings.Contains(text(s.mustPlan().Checked.Warnings), ".data.removed"))
+			// One warning is about a later update.
+			ofThisApply := slices.DeleteFunc(s.mustPlan().Checked.Warnings, func(w fault.Warning) bool {
+				return strings.HasSuffix(w.Title, "has fields that are not in its manifest")
+			})
+			r.compare(!test.stays, strings.Contains(text(ofThisApply), ".data.removed"))
 			s.mustApply()
 			r.compare(test.stays, r.field("ConfigMap/x", "data.removed") != nil)
 			r.compare("1", r.field("ConfigMap/x", "data.theirs"))

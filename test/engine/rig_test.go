@@ -212,6 +212,10 @@ func (t *tap) RoundTrip(req *http.Request) (*http.Response, error) {
 	before, after, over, ended := w.before, w.after, w.over, w.ended
 	w.over = over || w.last != nil && w.last(request{req.Method, req.URL.Path, req.URL.RawQuery})
 	w.refused = w.refused || over
+	if w.over && !over && req.Method != http.MethodGet {
+		// The last write must arrive, even if the refusal of a parallel request ends the run first.
+		req = req.WithContext(context.WithoutCancel(req.Context()))
+	}
 	w.mu.Unlock()
 	if over {
 		if ended != nil {

@@ -102,7 +102,7 @@ func withoutAssigned(obj *unstructured.Unstructured) any {
 	return object.Without(obj.Object, assignedFields)
 }
 
-var drawnChoice = regexp.MustCompile(`<<(.*?)>>`)
+var drawnChoice = regexp.MustCompile(`(?s)<<(.*?)>>`)
 
 // drawnPair is an object with two manifests.
 type drawnPair struct{ kind, name, a, b string }

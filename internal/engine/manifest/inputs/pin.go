@@ -1,6 +1,7 @@
 package inputs
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path"
@@ -101,7 +102,11 @@ func withInstalled(from source.Source, prior *record.Prior, rec *record.Record) 
 	if !ok || prior == nil {
 		return from
 	}
-	if path.Base(prior.Artifact.URL) == chart.Name || rec != nil && rec.ChartName == chart.Name {
+	switch {
+	case rec != nil && rec.ChartName == chart.Name:
+		// Without a refresh, the state of a moved release has no version.
+		chart.Installed = cmp.Or(prior.Artifact.Revision, rec.Artifact.Revision)
+	case path.Base(prior.Artifact.URL) == chart.Name:
 		chart.Installed = prior.Artifact.Revision
 	}
 	return chart

@@ -3,10 +3,12 @@ package engine
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -19,14 +21,36 @@ func findFor(ctx context.Context, s *session.Access, id component.Identity, prio
 		return f, err
 	}
 	ofRelease, err := recordOfRelease(ctx, s, id, f.Owner, prior.Private.Release)
-	if ofRelease != nil && (f.Record == nil || sharesObjects(ofRelease, f.Record)) {
-		ofRelease.Instance = cmp.Or(prior.Private.Instance, ofRelease.Instance)
-		f.Record = ofRelease
+	if ofRelease == nil {
+		return f, err
 	}
-	return f, err
+	if f.Record != nil {
+		if err := checkReturned(ctx, s, f.Record, ofRelease); err != nil {
+			return f, err
+		}
+	}
+	ofRelease.Instance = cmp.Or(prior.Private.Instance, ofRelease.Instance)
+	f.Record = ofRelease
+	return f, nil
 }
 
-// sharesObjects reports whether two records list the same object. Otherwise, they only have the same name.
-func sharesObjects(one, other *record.Record) bool {
-	return slices.ContainsFunc(one.Inventory, func(item record.Item) bool { return other.Find(item.ID) != nil })
+// checkReturned fails unless Helm has marked an object of an existing component as part of the release. Otherwise,
+// the two only have the same name, and perhaps objects that Helm does not mark, such as those of crds/.
+func checkReturned(ctx context.Context, s *session.Access, existing, ofRelease *record.Record) error {
+	name := ofRelease.Release.Namespace + "/" + ofRelease.Release.Name
+	for i := range ofRelease.Inventory {
+		item := &ofRelease.Inventory[i]
+		if existing.Find(item.ID) == nil {
+			continue
+		}
+		live, err := observe.GetItem(ctx, s, item)
+		if err != nil || live != nil && release.Of(live.GetAnnotations()) == name {
+			return err
+		}
+	}
+	return fault.ComponentErrorf("The component already exists",
+		"The Helm release %s would become a component of the same name, but that is already in the cluster, with other objects. "+
+			"Rename that component in its configuration first, or keep the helm_release. "+
+			"If no state manages that component any more, delete its record Secret/%s/%s.",
+		name, existing.Namespace, record.SecretName(existing.Name))
 }

@@ -1,13 +1,15 @@
 package migrate
 
 import (
+	"slices"
 	"strings"
 
+	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
 // ignoreChanges converts the entries of ignore_changes. Terraform takes an ignored argument from the state,
-// and after a move, only the names and the version are certain to be there. Values that occur in a Secret are not.
+// and after a move, only the names, the version and the values are there. The values are one object, not a list.
 func (c *conversion) ignoreChanges(a *hclsyntax.Attribute) {
 	if a == nil {
 		return
@@ -32,6 +34,20 @@ func (c *conversion) ignoreChanges(a *hclsyntax.Attribute) {
 	c.edits = append(c.edits, edit{spanOf(a.SrcRange), comments + "ignore_changes = [" + strings.Join(kept, ", ") + "]"})
 }
 
+// isAllValues reports whether an entry names the argument values as a whole.
+func isAllValues(entry hclsyntax.Expression) bool {
+	quoted, _ := constantText(entry)
+	return quoted == "values" || hcl.ExprAsKeyword(entry) == "values"
+}
+
+// ignoresValues reports whether the argument values of the component will have placeholders.
+func (r *release) ignoresValues() bool {
+	return slices.ContainsFunc(r.Body.Blocks, func(b *hclsyntax.Block) bool {
+		list, ok := argument(b.Body, "ignore_changes").(*hclsyntax.TupleConsExpr)
+		return ok && slices.ContainsFunc(list.Exprs, isAllValues)
+	})
+}
+
 // ignored returns the counterpart of an entry, or nothing if the entry is dropped.
 func (c *conversion) ignored(entry hclsyntax.Expression) string {
 	name := pathOf(entry).name(0)
@@ -43,8 +59,14 @@ func (c *conversion) ignored(entry hclsyntax.Expression) string {
 		return name
 	case "version":
 		return "source.helm_chart.version"
+	case "values":
+		if isAllValues(entry) {
+			c.note(entry.Range(), "With ignore_changes, values keeps the values of the release. "+
+				"It can also keep those that you later remove from set or set_list.")
+			return name
+		}
 	case "", "*", "chart", "repository", "devel", "skip_crds", "postrender",
-		"values", "reuse_values", "set", "set_list", "set_sensitive", "set_wo":
+		"reuse_values", "set", "set_list", "set_sensitive", "set_wo":
 	default:
 		c.note(entry.Range(), "%s is dropped from ignore_changes. It does not affect the objects.", name)
 		return ""

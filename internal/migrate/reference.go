@@ -170,6 +170,8 @@ func (r *release) addAttribute(s site, p path, attribute int) {
 			"Name the fields that you need.")
 	case name == "metadata.values":
 		r.refuse(s.at(p), "This expression uses the merged values, for which a component has no attribute. Use the inputs instead.")
+	case name == "values" && r.ignoresValues():
+		r.refuse(s.at(p), "This expression uses values, which would have placeholders because of ignore_changes. Use the inputs instead.")
 	case !exists:
 		r.refuse(s.at(p), "This expression uses %s, which a component does not have in this form. Remove the reference.", name)
 	case c.differs != "" && s.Type != "output":

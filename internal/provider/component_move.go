@@ -8,10 +8,12 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
+	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // A moved single object has a state without a name. The provider is not configured at this point,
@@ -33,7 +35,7 @@ func (r *componentResource) MoveState(context.Context) []resource.StateMover {
 	return []resource.StateMover{{StateMover: moveState}}
 }
 
-// moveState moves only names, because Terraform calls it before it configures the provider. The
+// moveState moves only names and values, because Terraform calls it before it configures the provider. The
 // following read finds everything else in the cluster. A Helm release becomes a component with the
 // same name. The state of a single object does not name a component, so the new state is empty, and
 // the plan adopts the object.
@@ -56,7 +58,8 @@ func moveState(ctx context.Context, req resource.MoveStateRequest, resp *resourc
 			Value *string `json:"-" tfsdk:"value"`
 			Type  *string `json:"-" tfsdk:"type"`
 		} `json:"set_sensitive"`
-		SetWORevision *int64 `json:"set_wo_revision"`
+		SetWORevision *int64   `json:"set_wo_revision"`
+		Values        []string `json:"values"`
 	}
 	if req.SourceRawState == nil || json.Unmarshal(req.SourceRawState.JSON, &source) != nil || source.Name == "" {
 		resp.Diagnostics.AddError("The state of the Helm release cannot be read",
@@ -70,12 +73,31 @@ func moveState(ctx context.Context, req resource.MoveStateRequest, resp *resourc
 	writePrivate(ctx, resp.TargetPrivate, privateKey, record.Private{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}},
 		&resp.Diagnostics)
 	setNames(ctx, &resp.TargetState, id, &resp.Diagnostics)
+	moveValues(ctx, source.Values, resp)
 	// These two attributes tell the following read that the values of the release contain secrets.
 	resp.Diagnostics.Append(resp.TargetState.SetAttribute(ctx, path.Root("values_wo_revision"), source.SetWORevision)...)
 	if len(source.SetSensitive) > 0 {
 		resp.Diagnostics.Append(resp.TargetState.SetAttribute(ctx, path.Root(component.SetSensitiveInput), source.SetSensitive)...)
 	}
 	setIdentity(ctx, resp.TargetIdentity, id, &resp.Diagnostics)
+}
+
+// moveValues keeps the attribute "values" of a helm_release, as placeholders. With ignore_changes, the component
+// deploys them. The following read omits secret values, but the state has contained these ones already.
+func moveValues(ctx context.Context, texts []string, resp *resource.MoveStateResponse) {
+	layers, problems := types.ListValueFrom(ctx, types.StringType, texts)
+	resp.Diagnostics.Append(problems...)
+	merged, _, err := values.Of(types.DynamicValue(layers))
+	if err != nil {
+		resp.Diagnostics.AddWarning("The values of the helm_release were not moved",
+			"ignore_changes cannot keep them, so check the plan for changed objects. In the state: "+err.Error()+".")
+		return
+	}
+	if len(merged) > 0 {
+		inputs := map[string]any{"values": merged}
+		hideReleaseValues(ctx, inputs, resp.TargetPrivate, &resp.Diagnostics)
+		restore(ctx, componentSchema(), &resp.TargetState, inputs, &resp.Diagnostics)
+	}
 }
 
 // setNothing sets a state whose attributes are all null. To Terraform, this differs from a missing

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
@@ -112,12 +113,25 @@ func hasPlaceholder(value attr.Value) bool {
 }
 
 // hideReleaseValues moves the values among the inputs of a Helm release into private state.
-func hideReleaseValues(ctx context.Context, inputs map[string]any, private privateWriter, diags *diag.Diagnostics) {
-	if values, some := inputs["values"]; some {
+func hideReleaseValues(ctx context.Context, release map[string]any, private privateWriter, diags *diag.Diagnostics) {
+	if values, some := release["values"]; some {
 		hidden := releaseValues{}
-		inputs["values"] = hidden.hide("", values)
+		release["values"] = hidden.hide("", values)
 		writePrivate(ctx, private, releaseValuesKey, hidden, diags)
 	}
+}
+
+// addMovedValues completes the values among the inputs of a Helm release with those that a move has put into the state.
+func addMovedValues(ctx context.Context, release map[string]any, state types.Dynamic, private privateReader, diags *diag.Diagnostics) {
+	found, isMap := release["values"].(map[string]any)
+	var hidden releaseValues
+	if !isMap || !readPrivate(ctx, private, releaseValuesKey, &hidden, diags) {
+		return
+	}
+	revealed, _ := hidden.reveal(ctx, state).(types.Dynamic)
+	moved, _, err := values.Of(revealed)
+	addError(diags, err)
+	release["values"] = inputs.Merge(moved, found)
 }
 
 // revealReleaseValues replaces the placeholders in a planned model, which may be nil, and in a state with

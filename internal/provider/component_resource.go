@@ -158,6 +158,7 @@ func (r *componentResource) Read(ctx context.Context, req resource.ReadRequest, 
 			delete(refreshed.Inputs, "values")
 		}
 		if ofRelease {
+			addMovedValues(ctx, refreshed.Inputs, state.Values, resp.Private, &resp.Diagnostics)
 			hideReleaseValues(ctx, refreshed.Inputs, resp.Private, &resp.Diagnostics)
 		}
 		restore(ctx, componentSchema(), &resp.State, refreshed.Inputs, &resp.Diagnostics)

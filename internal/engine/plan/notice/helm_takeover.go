@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // withoutMarks removes the lines about the labels and annotations that Helm adds. The first line
@@ -53,20 +54,45 @@ func TakeoverWarning(p preview.Preview) []fault.Warning {
 	return append([]fault.Warning{{Title: title, Lines: lines}}, droppedValues(p)...)
 }
 
-// droppedValues returns a warning if the release has values, and the component has none.
+// droppedValues returns a warning if the release has values, and the component has none, or lacks secret ones.
 func droppedValues(p preview.Preview) []fault.Warning {
-	if len(p.Baseline.Record.ReleaseInput) == 0 || len(p.Inputs.Values) > 0 {
+	if len(p.Baseline.Record.ReleaseInput) == 0 {
 		return nil
 	}
 	of := p.Baseline.Record.Release
+	command := fmt.Sprintf("   helm get values %s --namespace %s --output yaml", of.Name, of.Namespace)
+	if len(p.Inputs.Values) > 0 {
+		return droppedSecrets(p, command)
+	}
 	return []fault.Warning{{
 		Title: fmt.Sprintf("Component %s drops the values of its Helm release", p.Component),
 		Lines: []string{
 			" The release has values, but the configuration gives none. The apply deploys the source without them.",
 			" To keep them, copy them into values or sensitive_values before you apply. This command prints them:",
-			fmt.Sprintf("   helm get values %s --namespace %s --output yaml", of.Name, of.Namespace),
+			command,
 		},
 	}}
+}
+
+// droppedSecrets returns a warning if the component lacks values that occur in a Secret of the release. An import
+// leaves them out of the state, so the difference of the attribute "values" does not show their loss.
+func droppedSecrets(p preview.Preview, command string) []fault.Warning {
+	imported, _ := p.Baseline.Record.Inputs["values"].(map[string]any)
+	for at := range jsonvalue.Leaves(p.Baseline.Record.ReleaseInput) {
+		_, public := object.ValueAt(imported, at.Pointer())
+		if _, given := object.ValueAt(p.Inputs.Values, at.Pointer()); public || given {
+			continue
+		}
+		return []fault.Warning{{
+			Title: fmt.Sprintf("Component %s drops secret values of its Helm release", p.Component),
+			Lines: []string{
+				" The release has values that occur in its Secrets, and the apply deploys the source without some of them.",
+				" To keep them, copy them into sensitive_values before you apply. ignore_changes does not keep them. This command prints them:",
+				command,
+			},
+		}}
+	}
+	return nil
 }
 
 // rollouts says which workloads replace their pods because of this plan. Helm does not record generated

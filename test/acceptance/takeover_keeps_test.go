@@ -1,0 +1,89 @@
+package acceptance
+
+import (
+	"encoding/base64"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+const loginSecret = `
+-- chart/templates/login.yaml --
+{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {login: "{{ .Values.db.login }}"}}
+`
+
+// With ignore_changes, a move keeps the values of the helm_release, also those in a Secret and beside set_sensitive.
+func TestAccMoveKeepsIgnoredSecrets(t *testing.T) {
+	for name, more := range map[string]string{
+		"set":           `set = [{ name = "level", value = "warning" }]`,
+		"set_sensitive": `set_sensitive = [{ name = "level", value = "warning" }]`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newStory(t, "movesecret")
+			s.files(loginChart + loginSecret)
+			s.helmRelease()
+			s.replace("main.tf", "wait ", `values = ["db: {login: first}", "db: {login: Hidden-42, port: 5432}"]`+"\n"+more+"\nwait ")
+			s.terraform(0, approved...)
+
+			s.chart(`values = ["db: {login: other}"]`, more, "lifecycle { ignore_changes = [values] }")
+			s.file("moved.tf", movedRelease)
+			s.expectSilent(s.apply(), "Hidden-42", "drops")
+			s.expectSettings(releasedURL, "warning")
+
+			s.replace("chart/templates/settings.yaml", "app:", "shop:")
+			s.apply()
+			s.expectSettings("shop:Hidden-42@db:5432", "warning")
+
+			if got := s.field("Secret/NAMESPACE/login", "data", "login"); got != base64.StdEncoding.EncodeToString([]byte("Hidden-42")) {
+				t.Errorf("the Secret has %v", got)
+			}
+
+			s.chart(`sensitive_values = "db: {login: Another-43}"`, more)
+			s.apply()
+			if state, err := os.ReadFile(filepath.Join(s.path, "terraform.tfstate")); err != nil || strings.Contains(string(state), "Helm value") {
+				t.Errorf("the state still has placeholders: %v", err)
+			}
+		})
+	}
+}
+
+// An import leaves the values in Secrets out of the state, so ignore_changes cannot keep them.
+func TestAccImportWarnsOfDroppedSecrets(t *testing.T) {
+	const warning, ignored = "drops secret values of its Helm release", "lifecycle { ignore_changes = [values] }"
+	s := newStory(t, "dropsecret")
+	s.files(loginChart + loginSecret)
+	s.install(filepath.Join(s.path, "chart"), "web", map[string]any{"db": map[string]any{"login": "Hidden-42"}, "level": "warn"})
+	s.file("import.tf", importedRelease)
+	s.chart(ignored)
+	said := s.plan()
+	s.expectSays(said, warning, "sensitive_values")
+	s.expectSilent(said, "Hidden-42")
+
+	s.chart(ignored, `sensitive_values = "db: {login: Hidden-42}"`)
+	s.expectSilent(s.plan(), warning)
+}
+
+// A release must not take the record of a component that only has the same name, and an object that Helm does not mark.
+func TestAccMoveOntoAnotherComponent(t *testing.T) {
+	const hook = `{apiVersion: v1, kind: ConfigMap, metadata: {name: shared, annotations: {helm.sh/hook: pre-install}}}`
+	for name, shared := range map[string]string{"nothing in common": "", "a hook in common": hook} {
+		t.Run(name, func(t *testing.T) {
+			s := newStory(t, "samename")
+			s.files(loginChart)
+			s.file("chart/templates/shared.yaml", shared)
+			s.helmRelease()
+			s.terraform(0, approved...)
+
+			other := s.another()
+			other.files(strings.Replace(loginChart, "name: settings", "name: theirs", 1))
+			other.file("chart/templates/shared.yaml", shared)
+			other.chart(`adoption_policy = "Always"`)
+			other.terraform(0, approved...)
+
+			s.chart()
+			s.file("moved.tf", movedRelease)
+			s.expectSays(s.refused(), "The component already exists", "with other objects")
+		})
+	}
+}

@@ -92,8 +92,32 @@ func (k chartKeys) isGlobal(path jsonvalue.Path) bool {
 // mayBeUsed reports whether a template may use a value, now or when some feature is switched on.
 func (k chartKeys) mayBeUsed(u *usage.Usage, path jsonvalue.Path) bool {
 	parent, key := path[:len(path)-1], path[len(path)-1]
-	return k.subcharts[parent.Pointer()] && u.MayUse(usage.Root, key) ||
-		len(parent) > 0 && u.MayUse(parent[len(parent)-1], key) || slices.ContainsFunc(parent, u.IsUsedWhole)
+	if k.subcharts[parent.Pointer()] && u.MayUse(usage.Root, key) {
+		return true
+	}
+	if len(parent) == 0 {
+		return false
+	}
+	if misspells(path, nearestKey(k.defaults, path)) {
+		// Some map of a name such as image is often passed on whole, which would excuse every typo.
+		return u.Reads(parent[len(parent)-1], key)
+	}
+	return u.MayUse(parent[len(parent)-1], key) || slices.ContainsFunc(parent, u.IsUsedWhole)
+}
+
+// misspells reports whether a key has swapped two letters of its sibling, or differs by one letter inside a
+// long word. Real keys differ in other ways, as port and ports, cpu and gpu, or ipv4Only and ipv6Only.
+func misspells(path, nearest jsonvalue.Path) bool {
+	if len(nearest) != len(path) {
+		return false
+	}
+	key, meant := path[len(path)-1], nearest[len(path)-1]
+	if editDistance(key, meant) != 1 || strings.ContainsAny(key+meant, "0123456789") {
+		return false
+	}
+	const longWord = 6
+	inside := min(len(key), len(meant)) >= longWord && key[0] == meant[0] && key[len(key)-1] == meant[len(meant)-1]
+	return inside || slices.Equal(slices.Sorted(slices.Values([]byte(key))), slices.Sorted(slices.Values([]byte(meant))))
 }
 
 // usageOf reads the templates of a chart, and the values and files that it can pass to tpl.

@@ -27,7 +27,7 @@ func TestUnusedValues(t *testing.T) {
 	chart := map[string]string{
 		"Chart.yaml": `{apiVersion: v2, name: app, version: 1.0.0, dependencies: [
 			{name: db, version: 1.0.0, alias: store, condition: store.enabled, tags: [data]}]}`,
-		"values.yaml": `{replicaCount: 1, image: {tag: a}, labels: {}, server: {port: 1}, backup: {enabled: false, context: {user: 1}},
+		"values.yaml": `{replicaCount: 1, image: {tag: a}, labels: {}, server: {port: 1}, backup: {enabled: false, context: {user: 1, account: a}},
 			one: {name: a}, two: {name: a}}`,
 		"templates/a.yaml": `# {{ .Values.replicaCount }} {{ .Values.image.tag }} {{ .Values.server.port }} {{ randAlpha 9 }} {{ now }}
 # {{ .Values.undocumented }} {{ index .Values (print "com" "puted") }}
@@ -40,8 +40,12 @@ func TestUnusedValues(t *testing.T) {
 		values string
 		want   []string
 	}{
-		"a typo":                          {"{replicaCont: 3}", []string{"replicaCont replicaCount"}},
-		"swapped letters":                 {"{image: {tga: b}}", []string{"image.tga image.tag"}},
+		"a typo":          {"{replicaCont: 3}", []string{"replicaCont replicaCount"}},
+		"swapped letters": {"{image: {tga: b}}", []string{"image.tga image.tag"}},
+		"typos in a map that is passed on": {
+			"{backup: {context: {usre: 1, acount: 1, users: 1, accounts: 1, account2: 1}}}",
+			[]string{"backup.context.acount backup.context.account", "backup.context.usre backup.context.user"},
+		},
 		"a key that has moved":            {"{port: 2}", []string{"port server.port"}},
 		"a key with two possible places":  {"{name: b}", []string{"name"}},
 		"a path as one key":               {"{image.tag: b}", []string{"image.tag"}},

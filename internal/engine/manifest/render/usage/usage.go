@@ -66,16 +66,24 @@ func (u *Usage) Add(name, text string) {
 // MayUse reports whether a template may use a key of a map with the given name. The name of the values
 // themselves is [Root].
 func (u *Usage) MayUse(parent, key string) bool {
-	for h := range u.holdersOf(holder(parent), anything) {
-		if u.reads[h][key] {
-			return true
-		}
+	if u.Reads(parent, key) {
+		return true
 	}
 	if parent == Root {
 		// Libraries look up paths in all values, so that alone says nothing about a key.
 		return u.mayCompute(key) && u.IsUsedWhole(Root)
 	}
 	return u.IsUsedWhole(parent) || u.computesPaths && u.mayCompute(key)
+}
+
+// Reads reports whether a template may read a key of a map by its name.
+func (u *Usage) Reads(parent, key string) bool {
+	for h := range u.holdersOf(holder(parent), anything) {
+		if u.reads[h][key] {
+			return true
+		}
+	}
+	return false
 }
 
 // keyFormat matches a format for printf whose result can be a key.

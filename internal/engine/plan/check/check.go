@@ -80,13 +80,12 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 		return Result{}, err
 	}
 	losses := p.Losses()
-	named := losses.Named()
+	named, purged := losses.Named(), purgedNew(req, found.Changes)
 	unwanted, err := k.findUnwanted(ctx, req, named)
 	if err != nil {
 		return Result{}, err
 	}
-	r := Result{ChangeSet: found.ChangeSet, Unwanted: unwanted.deleted, Named: slices.Concat(named, purgedNew(req, found.Changes)),
-		AbsentNamespaces: found.absent}
+	r := Result{ChangeSet: found.ChangeSet, Unwanted: unwanted.deleted, Named: slices.Concat(named, purged), AbsentNamespaces: found.absent}
 	r.Removals = removalsOf(s, p, r.Changes, found.live)
 	SpareUnnamed(r.Removals, found.live, named)
 	unread := func(removal *record.Removal) bool { return found.unreadable[removal.Item.ID.GroupKind()] != nil }
@@ -99,7 +98,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	leaving := slices.Concat(r.Removals, RemovalsOf(r.Unwanted))
 	announce(k.Peers, p.Baseline.Owner, r.Changes, leaving)
 	guard := safeguard.NewSafeguard(s, k.Peers, p.Baseline.Owner, p.Component, leaving)
-	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named, purgedNew(req, r.Changes))...)
+	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named, purged)...)
 	problems = append(problems, guard.Check(ctx, leaving), guard.CheckRecreated(ctx, r.Changes))
 
 	notices := slices.Concat(found.notices, notice.Shared(r.Changes), notice.Unchecked(r.Changes), notice.Server(s, r.Changes, heard),

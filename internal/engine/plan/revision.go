@@ -13,20 +13,18 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// preview computes the planned values. found are the exported values that the running apply has read.
+// preview computes the planned values. It renders the recorded revision, and the next one only if something
+// differs. found are the exported values that the running apply has read.
 func (pl Planner) preview(ctx context.Context, req desired.Request, found map[string]string) (preview.Preview, error) {
 	v, err := pl.unrendered(ctx, req, found)
 	if err != nil {
 		return v, err
 	}
-	next, proven := pl.provenNext(ctx, v)
-	if proven && !pl.Access.Options.CheckShortcuts {
-		v = next
-	} else if v, err = pl.recordedFirst(ctx, v, found); err != nil {
-		return v, err
+	if v, err = pl.revision(ctx, v, found); err == nil && v.Baseline.Prior != nil && v.Baseline.Prior.Private.Intended != nil {
+		v, err = pl.sameOrNext(ctx, v, found)
 	}
-	if proven && v.Release.Revision != next.Release.Revision {
-		return v, wrongShortcut(v.Component, "begins a new revision")
+	if err != nil {
+		return v, err
 	}
 	v.Planned = preview.Describe(v)
 	return v, nil
@@ -51,16 +49,6 @@ func (pl Planner) unrendered(ctx context.Context, req desired.Request, found map
 	return v, nil
 }
 
-// recordedFirst renders the recorded revision. Only if the objects differ from those of that revision, it
-// renders the next one.
-func (pl Planner) recordedFirst(ctx context.Context, v preview.Preview, found map[string]string) (preview.Preview, error) {
-	v, err := pl.revision(ctx, v, found)
-	if err != nil || v.Baseline.Prior == nil || v.Baseline.Prior.Private.Intended == nil {
-		return v, err
-	}
-	return pl.sameOrNext(ctx, v, found)
-}
-
 // sameOrNext takes the preview of the recorded revision. It returns that of the next revision if the
 // manifests have changed, or if changed inputs make the hooks of an upgrade run. Changed inputs also begin
 // a revision if templates print its number.
@@ -79,7 +67,9 @@ func (pl Planner) sameOrNext(ctx context.Context, v preview.Preview, found map[s
 	if same && !v.MayUpgrade() && !v.MayCountInputs() {
 		return v, nil
 	}
-	next, err := pl.revision(ctx, following(v), found)
+	next := v
+	next.Release.Revision, next.Release.Installed = v.Release.Revision+1, v.Baseline.Prior.Private.Installed
+	next, err := pl.revision(ctx, next, found)
 	if same && err == nil && v.MayCountInputs() {
 		if maps.Equal(v.Planned.Intended, next.Planned.Intended) {
 			return v, nil
@@ -90,12 +80,6 @@ func (pl Planner) sameOrNext(ctx context.Context, v preview.Preview, found map[s
 		return v, nil
 	}
 	return next, err
-}
-
-// following turns a request for the recorded revision into one for the next.
-func following(v preview.Preview) preview.Preview {
-	v.Release.Revision, v.Release.Installed = v.Release.Revision+1, v.Baseline.Prior.Private.Installed
-	return v
 }
 
 // hasDueHooks reports whether hooks run when a revision begins.

@@ -22,15 +22,6 @@ func (r *Renderer) InputOf(ctx context.Context, req Request) (sandbox.Input, err
 	return r.decrypted(ctx, req.Component, req.Inputs, input)
 }
 
-// Artifact identifies the files of a request. It renders nothing, so the revision is not the version of a chart.
-func (req Request) Artifact(ctx context.Context) (component.Artifact, error) {
-	files, err := inputs.Files(ctx, req.Component, req.Inputs, req.Release.SourceDigest)
-	if err != nil {
-		return component.Artifact{}, err
-	}
-	return artifactOf(files), nil
-}
-
 func artifactOf(files *source.Artifact) component.Artifact {
 	return component.Artifact{URL: object.StripCredentials(files.URL), Digest: files.Digest, Revision: files.Revision}
 }

@@ -49,7 +49,7 @@ func (r *Renderer) Render(
 		return nil, err
 	}
 	rendered, invalid := FromManifests(s, c, output)
-	rendered.LookedUp, rendered.Ignores = asked.Load(), output.Ignores
+	rendered.LookedUp = asked.Load()
 	if rendered.Generated = output.Generated; rendered.Generated == nil {
 		rendered.Generated = release.Generated
 	}
@@ -107,8 +107,6 @@ type Rendered struct {
 	// Input is what the objects were rendered from, and Calls are the questions that the rendering has asked.
 	Input sandbox.Input
 	Calls []sandbox.Call
-	// Ignores says which facts about the revision the source does not use.
-	Ignores render.RevisionFacts
 	// forCreate is [ReleaseState.Creates].
 	forCreate bool
 	// foundClaims are the volume claims that templates have looked up.

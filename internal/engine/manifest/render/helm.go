@@ -64,7 +64,6 @@ func renderChart(ctx context.Context, in Input, folder fs.FS) (*Output, error) {
 		return nil, err
 	}
 	out, invalid := first.output(in)
-	out.Ignores = r.chart.ignores
 	if err := errors.Join(err, invalid); err != nil || in.ForComparison || first.repeatable {
 		return out, err
 	}

@@ -108,7 +108,6 @@ func loadChart(in Input, folder fs.FS) (*loadedChart, error) {
 type configuredChart struct {
 	*helmlib.Configured
 	generating *generatingChart
-	ignores    RevisionFacts
 	// valid means that the values have passed the schemas.
 	valid bool
 }
@@ -123,10 +122,7 @@ func configure(in Input, loaded *loadedChart) (*configuredChart, error) {
 		if err != nil {
 			return nil, valuesError(err)
 		}
-		return &configuredChart{
-			Configured: configured, generating: newGeneratingChart(&loaded.templates, configured.Part, values),
-			ignores: ignoredByChart(configured.Part, values),
-		}, nil
+		return &configuredChart{Configured: configured, generating: newGeneratingChart(&loaded.templates, configured.Part, values)}, nil
 	})
 	if err != nil || chart.valid || in.SkipSchema {
 		return chart, err

@@ -162,8 +162,6 @@ type Output struct {
 	Generated Generated
 	// Independent means that the objects would certainly be the same with other generated values.
 	Independent bool
-	// Ignores are the facts about the revision that the source is known not to use.
-	Ignores RevisionFacts
 	// Notes are sentences for the user.
 	Notes []string
 	// Unused are notes about files that look like manifests, but are not deployed.
@@ -209,8 +207,6 @@ func render(ctx context.Context, in Input) (*Output, error) {
 	}
 	out, err := renderManifests(ctx, in)
 	if out != nil {
-		// A kustomization can contain charts.
-		out.Ignores = RevisionFacts{Number: out.ChartName == "", Installation: out.ChartName == ""}
 		err = errors.Join(append(object.Problems(err), out.unevaluated())...)
 	}
 	return out, in.notTemplates(err)

@@ -64,7 +64,7 @@ func (e *Engine) Render(ctx context.Context, c component.Component) (*Rendering,
 			}
 		}
 	}
-	rendering.Warnings = notice.Warnings(c.String(), notice.Unstable(desired.Set{Rendered: rendered}, planned, nil))
+	rendering.Warnings = notice.Warnings(c.String(), notice.Unstable(preview.Preview{Desired: desired.Set{Rendered: rendered}, Planned: planned}))
 	return rendering, nil
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -13,7 +12,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -54,7 +52,7 @@ func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base r
 		return nil
 	}
 	f := &record.Fingerprint{Environment: environment}
-	if restsOnOneRendering(v) && pl.complete(f, v) != nil {
+	if restsOnOneRendering(v) && pl.complete(ctx, f, v) != nil {
 		return nil
 	}
 	return f
@@ -84,21 +82,16 @@ func (pl Planner) withInputs(ctx context.Context, req desired.Request) (_ desire
 }
 
 // complete enters an empty plan in its fingerprint.
-func (pl Planner) complete(f *record.Fingerprint, v preview.Preview) (err error) {
+func (pl Planner) complete(ctx context.Context, f *record.Fingerprint, v preview.Preview) (err error) {
 	if f.Sum, err = sumOf(f.Environment, v, v.Desired.Rendered.Input); err != nil {
 		return err
 	}
-	kept := emptyPlan{Calls: v.Desired.Rendered.Calls, Warnings: pl.cleaned(warningsOfEmpty(v))}
+	kept := emptyPlan{Calls: v.Desired.Rendered.Calls, Warnings: pl.cleaned(pl.LastingWarnings(ctx, v))}
 	content, err := json.Marshal(kept)
 	if err != nil {
 		return err
 	}
 	return f.Seal(v.Baseline.Record.Key, content)
-}
-
-// warningsOfEmpty returns the warnings of an empty plan. others are the notices that depend on live objects.
-func warningsOfEmpty(v preview.Preview, others ...notice.Notice) []fault.Warning {
-	return notice.Warnings(v.Component.String(), append(append(notice.KeptInState(v), notice.Unused(v.Desired.Rendered)...), others...))
 }
 
 // cleaned removes secrets from warnings. A plan that does not render knows fewer of them.
@@ -118,7 +111,7 @@ func (pl Planner) knownEmpty(ctx context.Context, req desired.Request) *Plan {
 		return nil
 	}
 	f := req.Prior.Private.Fingerprint
-	if f == nil || f.Sum == "" || pl.isEdited(req.Baseline) {
+	if f == nil || f.Sum == "" || pl.NeedsObjects(req.Baseline) {
 		return nil
 	}
 	v, err := pl.unrendered(ctx, req, nil)
@@ -149,14 +142,6 @@ func (pl Planner) announceEmpty(ctx context.Context, p *Plan) error {
 		log(ctx, "component "+p.Preview.Component.String()+": its fingerprint is unchanged, so the plan renders nothing")
 	}
 	return pl.RefuseCycle(ctx, p.Preview)
-}
-
-// isEdited reports whether the refresh has found objects that [notice.AddedByHand] compares with their manifests.
-func (pl Planner) isEdited(base record.Baseline) bool {
-	edited, _ := pl.Access.Known.Edited.Load(base.Owner.ID)
-	return slices.ContainsFunc(base.Record.Inventory, func(item record.Item) bool {
-		return edited[item.ID] != nil && !item.Hook && item.Digest != record.OnceDigest
-	})
 }
 
 // environment returns [record.Fingerprint.Environment].

@@ -11,7 +11,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -98,12 +97,12 @@ func (pl Planner) checked(ctx context.Context, v preview.Preview, options Option
 	}
 	if p.NothingToDo && !options.Apply {
 		pl.Peers.Changing.Delete(session.Operation{Owner: p.Preview.Baseline.Owner.ID})
-		p.Checked.Warnings = warningsOfEmpty(p.Preview, append(notice.AddedByHand(ctx, pl.Access, p.Preview, nil), awaited.Notices...)...)
+		p.Checked.Warnings = pl.WarningsOfEmpty(ctx, p.Preview, awaited)
 		return p, nil
 	}
 	waits, unread := check.Dependencies(ctx, pl.Access, p.Preview.Component, p.Preview.Needs(), options.Apply)
 	p.Checked, err = pl.Run(ctx, check.Request{
-		Preview: p.Preview, Options: options, Awaited: awaited, NothingToDo: p.NothingToDo, Replaced: p.Replaced,
+		Preview: p.Preview, Options: options, Others: awaited, NothingToDo: p.NothingToDo, Replaced: p.Replaced,
 	})
 	p.Preview.Planned = p.Preview.Planned.WithAdoptions(p.Checked.Changes, options.Approved)
 	p.Preview.Baseline.Owner.FormerMarks = p.hasFormerMarks(pl.Access.Marks())
@@ -147,7 +146,7 @@ func (pl Planner) Continue(ctx context.Context, p *Plan, rec *record.Record, fou
 	}
 	awaited, unread := check.ReadAwaited(ctx, pl.Access, v.Component, v.Desired.Rendered, false)
 	result, err := pl.Run(ctx, check.Request{
-		Preview: v, Options: Options{Apply: true, Approved: approved}, Awaited: awaited, Replaced: p.Replaced, Done: done,
+		Preview: v, Options: Options{Apply: true, Approved: approved}, Others: awaited, Replaced: p.Replaced, Done: done,
 	})
 	v.Planned = v.Planned.WithAdoptions(result.Changes, approved)
 	return &Plan{Preview: v, Checked: result, Replaced: p.Replaced}, errors.Join(unread, err)

@@ -38,7 +38,8 @@ type Checker struct {
 type Request struct {
 	Preview preview.Preview
 	Options Options
-	Awaited Awaited
+	// Others are the objects that the component only waits for.
+	Others Awaited
 	// NothingToDo says that objects and state are already as they should be.
 	NothingToDo bool
 	// Replaced says that the existing component is deleted before this one is created.
@@ -62,65 +63,59 @@ type Result struct {
 	AbsentNamespaces sets.Set[string]
 }
 
-// Run reads the live objects, and lets the API server try each change in a dry-run.
+// Run reads the live objects, and lets the API server try each change in a dry run. Then it runs the [checks].
 //
 // It returns an error only for problems that no other resource of the same run can solve.
 // Everything else is a warning.
 func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
-	p := req.Preview
-	s, id, name := k.Access, p.Component.Identity(), p.Component.String()
+	p, s, now := req.Preview, k.Access, atApply
 	var rights sync.WaitGroup
 	if !req.Options.Apply {
-		rights.Go(func() { notice.PrefetchRights(ctx, s, id, p.Baseline.Record) })
+		now = atPlan
+		rights.Go(func() { notice.PrefetchRights(ctx, s, p.Component.Identity(), p.Baseline.Record) })
 	}
-	listening, heard := cluster.CollectWarnings(ctx)
-	found, err := k.examine(listening, req)
+	f, err := k.examine(ctx, req)
 	rights.Wait()
 	if err != nil {
 		return Result{}, err
 	}
-	losses, prefix := p.Losses(), s.Options.AnnotationPrefix
-	named, purged := losses.Named(), purgedNew(req, found.Changes)
-	unwanted, err := k.findUnwanted(ctx, req, named)
-	if err != nil {
+	f.losses = p.Losses()
+	named, purged := f.losses.Named(), purgedNew(req, f.Changes)
+	if err := f.findLeaving(ctx, named); err != nil {
 		return Result{}, err
 	}
-	r := Result{ChangeSet: found.ChangeSet, Unwanted: unwanted.deleted, Named: slices.Concat(named, purged), AbsentNamespaces: found.absent}
-	r.Removals = removalsOf(s, p, r.Changes, found.live)
-	SpareUnnamed(r.Removals, found.live, named)
-	unread := func(removal *record.Removal) bool { return found.unreadable[removal.Item.ID.GroupKind()] != nil }
-	existing := slices.DeleteFunc(slices.Clone(r.Removals), func(removal *record.Removal) bool {
-		return found.live[removal.Item.ID] == nil && !unread(removal) && !removal.Item.Patch
-	})
-	r.AdoptionWarnings = notice.Warnings(name, append(notice.Adoptions(found.notices), notice.Spared(existing)...))
-	problems := slices.Concat(found.problems, unwanted.problems,
-		checkLosses(k.Peers.Moves, p.Baseline.Owner, slices.Concat(existing, RemovalsOf(r.Unwanted)), req.Options.Apply, prefix))
-	leaving := slices.Concat(r.Removals, RemovalsOf(r.Unwanted))
-	announce(k.Peers, p.Baseline.Owner, r.Changes, leaving)
-	guard := safeguard.NewSafeguard(s, k.Peers, p.Baseline.Owner, p.Component, leaving)
-	problems = append(problems, refuseLosses(ctx, s, req, r.Changes, named, purged)...)
-	problems = append(problems, guard.Check(ctx, leaving), guard.CheckRecreated(ctx, r.Changes))
-
-	notices := slices.Concat(found.notices, notice.Shared(r.Changes), notice.Unchecked(r.Changes), notice.Server(s, r.Changes, heard),
-		notice.Unstable(p.Desired, p.Planned, p.Baseline.Record), notice.Renewed(p.Desired, p.Baseline.Record), notice.GeneratedFields(p.Desired),
-		notice.Source(p.Desired.Rendered),
-		notice.KeptInState(p), notice.AddedByHand(ctx, s, p, r.Changes), req.Awaited.Notices,
-		notice.KeepsRunning(p.Desired), checkRestores(ctx, s, p, r.Removals), k.checkPods(ctx, req, found, leaving),
-		alreadyFailed(s, p, r.Changes))
-	r.Warnings = slices.Concat(notice.TakeoverWarning(p), notice.LooseWarning(p.Component), notice.RollbackWarning(p.Component),
-		notice.Warnings(name, notices), notice.LookupWarnings(k.Peers.Moves, name, p.Baseline.Owner, r.Changes, p.Desired.Rendered.Missed))
-	strayed, err := safeguard.Relabelled(ctx, s, p.Baseline.Owner, name, slices.DeleteFunc(slices.Clone(r.Removals), unread), found.live)
-	if err != nil {
-		return r, err
+	guard := safeguard.NewSafeguard(s, k.Peers, p.Baseline.Owner, p.Component, f.leaving)
+	problems := slices.Concat(f.problems, refuseLosses(ctx, s, req, f.Changes, named, purged),
+		[]error{guard.Check(ctx, f.leaving), guard.CheckRecreated(ctx, f.Changes)}, desired.Duplicates(f.wants))
+	r := Result{
+		ChangeSet: f.ChangeSet, Unwanted: f.unwanted.deleted, Named: slices.Concat(named, purged), AbsentNamespaces: f.absent,
+		Warnings:         f.warnings(ctx, now),
+		AdoptionWarnings: notice.Warnings(p.Component.String(), append(notice.Adoptions(f.notices), notice.Spared(f.existing)...)),
 	}
-	last := slices.Concat(notice.Losses(losses, prefix), notice.Removals(existing, p.Baseline.Prior),
-		unwanted.notices, notice.Inherited(r.Changes))
-	if !req.Options.Apply {
-		last = append(last, notice.MissingRights(ctx, s, id, p.Baseline.Record, r.ChangeSet)...)
-	}
-	r.Warnings = slices.Concat(r.Warnings, strayed, notice.Warnings(name, last))
 	k.DryRuns.Save()
-	return r, errors.Join(append(problems, desired.Duplicates(found.wants)...)...)
+	return r, errors.Join(problems...)
+}
+
+// findLeaving adds the objects that leave the component or must be absent, and tells the other components of the run.
+func (f *findings) findLeaving(ctx context.Context, named loss.Named) (err error) {
+	s, p := f.Access, f.Preview
+	if f.unwanted, err = f.findUnwanted(ctx, f.Request, named); err != nil {
+		return err
+	}
+	f.Removals = removalsOf(s, p, f.Changes, f.live)
+	SpareUnnamed(f.Removals, f.live, named)
+	unread := func(removal *record.Removal) bool { return f.unreadable[removal.Item.ID.GroupKind()] != nil }
+	f.existing = slices.DeleteFunc(slices.Clone(f.Removals), func(removal *record.Removal) bool {
+		return f.live[removal.Item.ID] == nil && !unread(removal) && !removal.Item.Patch
+	})
+	unwanted := RemovalsOf(f.unwanted.deleted)
+	f.problems = slices.Concat(f.problems, f.unwanted.problems,
+		checkLosses(f.Peers.Moves, p.Baseline.Owner, slices.Concat(f.existing, unwanted), f.Options.Apply, s.Options.AnnotationPrefix))
+	f.leaving = slices.Concat(f.Removals, unwanted)
+	announce(f.Peers, p.Baseline.Owner, f.Changes, f.leaving)
+	strayed, err := safeguard.Relabelled(ctx, s, p.Baseline.Owner, p.Component.String(), slices.DeleteFunc(slices.Clone(f.Removals), unread), f.live)
+	f.notices = append(f.notices, notice.Relabelled(strayed)...)
+	return err
 }
 
 // ValidObjects looks for further problems of a component that has invalid objects, so that the user
@@ -136,8 +131,10 @@ func (k Checker) ValidObjects(ctx context.Context, req Request) error {
 	return errors.Join(append(found.problems, k.RefuseCycle(ctx, req.Preview))...)
 }
 
-// findings say what happens to the objects that a component should have.
+// findings are what a plan has learnt about the objects of a component. The [checks] look at them.
 type findings struct {
+	Checker
+	Request
 	decide.ChangeSet
 	wants   []*component.Want
 	live    observe.LiveObjects
@@ -147,9 +144,19 @@ type findings struct {
 	unreadable observe.Unreadable
 	// problems concern single objects. Any other error ends the plan.
 	problems []error
+	// heard are the warnings of the API server.
+	heard    *cluster.Warnings
+	losses   preview.Losses
+	unwanted unwantedFindings
+	// existing are the removals whose objects exist, and leaving all removals with the unwanted objects.
+	existing, leaving []*record.Removal
+	// forFingerprint leaves out the checks that depend on live objects.
+	forFingerprint bool
 }
 
-func (k Checker) examine(ctx context.Context, req Request) (f findings, err error) {
+func (k Checker) examine(ctx context.Context, req Request) (f *findings, err error) {
+	f = &findings{Checker: k, Request: req}
+	ctx, f.heard = cluster.CollectWarnings(ctx)
 	p := req.Preview
 	s, c := k.Access, p.Component
 	wants, unserved, undiscovered, err := resolve(ctx, s, p)
@@ -162,7 +169,7 @@ func (k Checker) examine(ctx context.Context, req Request) (f findings, err erro
 		return f, err
 	}
 	maps.Copy(f.unreadable, undiscovered)
-	f.Changes, f.Awaited = changesOf(p, f.wants, f.live), slices.Clone(req.Awaited.Changes)
+	f.Changes, f.Awaited = changesOf(p, f.wants, f.live), slices.Clone(req.Others.Changes)
 	for _, change := range f.Changes {
 		// The hooks of a replaced component count as done, so nothing else notices that their data stays.
 		change.CreateOrAdopt = req.Replaced && change.IsIdle() && loss.IsData(change.ID.GroupKind())

@@ -16,6 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
@@ -222,7 +223,7 @@ func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situati
 		return append(staying, notice.Restart(change, t.restarts[change.Key], change.Live)...), nil
 	}
 
-	effects, err := notice.Effects(ctx, t.access, change, predicted)
+	effects, err := t.effects(ctx, change, predicted)
 	if err != nil {
 		return nil, err
 	}
@@ -232,7 +233,7 @@ func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situati
 	}
 	effects = slices.Concat(effects, claims, notice.Staying(t.access, change, found.Staying),
 		notice.Restart(change, t.restarts[change.Key], found.Pods))
-	reset, err := notice.FieldsReset(ctx, t.access, t.base.Record, change)
+	reset, err := t.tryTakeover(ctx, change)
 	if err == nil && passed && len(effects) == 0 && !change.Immutable && !cluster.WasWarned(ctx, change.ID) {
 		t.dryRunPassed(change)
 	}
@@ -240,6 +241,23 @@ func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situati
 		notice.Resumed(t.access, change), notice.Adoption(ctx, t.access, t.base.Record, change, predicted, situation.Ownership, false),
 		effects, reset, notice.Recreated(change, situation),
 	), err
+}
+
+// effects reports what a change does that the difference of the manifests does not show. predicted is the
+// answer of the dry run, or nil if there is none.
+func (t dryRunner) effects(ctx context.Context, change *decide.Change, predicted *unstructured.Unstructured) ([]notice.Notice, error) {
+	switch {
+	case predicted == nil, change.Action == decide.Adopt && change.KeepsContent():
+		return nil, nil
+	case change.Action == decide.Adopt:
+		// The notice about the adoption shows all other differences.
+		return notice.ValuesReplaced(ctx, t.access, change, predicted), nil
+	}
+	projected, err := observe.Project(ctx, t.access, change.Object.Object, change.Live.Object)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", change.ID, err)
+	}
+	return notice.Update(ctx, t.access, change, projected, predicted), nil
 }
 
 // awaitsType reports whether the API server refuses an object only because its type changes in the

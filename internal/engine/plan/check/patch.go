@@ -24,7 +24,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -195,10 +194,10 @@ func switchError(change *decide.Change, prefix string) error {
 	return problem
 }
 
-// checkRestores lets the API server try to take back the patches that leave a component.
-func checkRestores(ctx context.Context, s *session.Access, p preview.Preview, removals []*record.Removal) []notice.Notice {
-	var notices []notice.Notice
-	for _, removal := range removals {
+// restoredPatches lets the API server try to take back the patches that leave a component.
+func restoredPatches(ctx context.Context, f *findings) (notices []notice.Notice) {
+	s, p := f.Access, f.Preview
+	for _, removal := range f.Removals {
 		if !removal.Restores {
 			continue
 		}

@@ -16,7 +16,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -50,15 +49,15 @@ type podChecker struct {
 	read session.Map[object.ID, *unstructured.Unstructured]
 }
 
-// checkPods returns a notice for each workload whose new pods would not start in the cluster as the run leaves it.
-func (k Checker) checkPods(ctx context.Context, req Request, f findings, leaving []*record.Removal) (notices []notice.Notice) {
-	p := req.Preview
-	if req.Options.Apply || p.Planned.UnknownNames || k.Access.Options.SkipChecks.Has(component.CheckPodStart) {
+// podsWontStart returns a notice for each workload whose new pods would not start in the cluster as the run leaves it.
+func podsWontStart(ctx context.Context, f *findings) (notices []notice.Notice) {
+	p := f.Preview
+	if p.Planned.UnknownNames {
 		return nil
 	}
 	c := &podChecker{
-		owners:  &owners{Checker: k, Circumstances: Circumstances{Baseline: p.Baseline}, options: req.Options, replaced: req.Replaced},
-		changes: slices.Concat(f.Changes, f.Awaited), leaving: leaving, absent: f.absent,
+		owners:  &owners{Checker: f.Checker, Circumstances: Circumstances{Baseline: p.Baseline}, options: f.Options, replaced: f.Replaced},
+		changes: slices.Concat(f.Changes, f.Awaited), leaving: f.leaving, absent: f.absent,
 	}
 	var trials []*podTrial
 	for _, change := range f.Changes {

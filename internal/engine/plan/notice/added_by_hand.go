@@ -18,6 +18,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+var topicAddedByHand = &topic{
+	title: "{n} {object|objects} of component {component} {has|have} fields that are not in {its manifest|their manifests}",
+	closing: ` The next update of an object removes these fields. To keep them, add them to the manifests or to ignore_fields, ` +
+		`or set update_policy = "SsaMerge".`,
+}
+
 // AddedByHand names the fields that reclaimed managers have added to objects which the apply does not write. They are
 // no drift, but the next update removes them. It uses the objects of the refresh, and sends no request.
 func AddedByHand(ctx context.Context, s *session.Access, p preview.Preview, changes []*decide.Change) (notices []Notice) {
@@ -48,7 +54,7 @@ func addedTo(ctx context.Context, s *session.Access, change *decide.Change) []No
 		return nil
 	}
 	managers := send.ManagersToTakeOver(s, change)
-	leaving, _, err := leavingFields(ctx, s, change)
+	leaving, _, err := send.LeavingFields(ctx, s, change)
 	if err != nil || len(managers) == 0 {
 		return nil
 	}
@@ -83,4 +89,12 @@ func isMark(s *session.Access, change *decide.Change, path fieldpath.Path) bool 
 		return slices.ContainsFunc(keys, func(key string) bool { return path.Equals(fieldpath.MakePathOrDie("metadata", field, key)) })
 	}
 	return among("labels", labels) || among("annotations", annotations)
+}
+
+// IsEdited reports whether the refresh has found objects that [AddedByHand] compares with their manifests.
+func IsEdited(s *session.Access, base record.Baseline) bool {
+	edited, _ := s.Known.Edited.Load(base.Owner.ID)
+	return slices.ContainsFunc(base.Record.Inventory, func(item record.Item) bool {
+		return edited[item.ID] != nil && !item.Hook && item.Digest != record.OnceDigest
+	})
 }

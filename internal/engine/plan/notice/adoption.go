@@ -18,6 +18,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+var topicAdopted = &topic{
+	title: "{n} existing {object|objects} will be adopted by component {component}",
+}
+
 // Adoption says who owns a live object that will be adopted, and compares the object with
 // what the dry-run made of it. predicted is nil if there was no dry-run. Then it compares the
 // object with its manifest. open says that its content is known only at apply.

@@ -16,6 +16,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
+// The warnings about a takeover have titles of their own.
+var topicTakeover = &topic{}
+
 // withoutMarks removes the lines about the labels and annotations that Helm adds. The first line
 // names the object. The result is nil if no other line is left.
 func withoutMarks(lines []string) []string {
@@ -33,9 +36,8 @@ func withoutMarks(lines []string) []string {
 	return append([]string{lines[0]}, kept...)
 }
 
-// TakeoverWarning returns a warning if the component takes over a Helm release. It says what
-// happens to the release.
-func TakeoverWarning(p preview.Preview) []fault.Warning {
+// Takeover says what happens to a Helm release that the component takes over.
+func Takeover(p preview.Preview) []Notice {
 	if !record.TakingOver(p.Baseline.Record) {
 		return nil
 	}
@@ -55,7 +57,7 @@ func TakeoverWarning(p preview.Preview) []fault.Warning {
 			"Before you apply, wait until Helm has finished. Hooks run again.")
 	}
 	title := fmt.Sprintf("The Helm release %s/%s will be taken over by component %s", of.Namespace, of.Name, p.Component)
-	return append([]fault.Warning{{Title: title, Lines: lines}}, droppedValues(p)...)
+	return append(whole(topicTakeover, fault.Warning{Title: title, Lines: lines}), whole(topicTakeover, droppedValues(p)...)...)
 }
 
 // droppedValues returns a warning if the release has values, and the component has none, or lacks secret ones.

@@ -15,6 +15,22 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+var (
+	topicKept = &topic{
+		title: "{n} {object|objects} of component {component} will not be updated to match {its manifest|their manifests}",
+		closing: " Because of the reconcile policy, the objects keep the values on the left. " +
+			"The values on the right, from the manifests, are not applied.",
+	}
+	topicAwaited = &topic{
+		title:   "Component {component} will wait for {n} {object|objects} that it does not manage",
+		closing: " The apply waits for each object in its wave, for up to ready_timeout.",
+	}
+	topicLost = &topic{
+		title:   "Component {component} needs {n} {object that is|objects that are} not ready",
+		closing: " The reconcile policy is never, so the provider does not repair such objects. The next change of the component waits for them.",
+	}
+)
+
 // Kept lists the fields in which an object that stays as it is differs from its
 // manifest. State does not show the object yet.
 func Kept(ctx context.Context, s *session.Access, change *decide.Change) []Notice {

@@ -6,20 +6,23 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
 
-// Templates that look up an object which the same run creates find nothing when the run is planned,
-// and something else later. A plan cannot prevent that, because templates may do anything with what they
-// find. So it warns.
+var topicLookedUp = &topic{
+	title: "Templates of component {component} look up {n} {object|objects} too early",
+	closing: " The templates do not find the objects, because this run creates them later. " +
+		"The next plan can show changes, and the apply can fail because its plan is stale. " +
+		"To use a value of such an object, export it. Outside Helm charts, mustLookup waits for the object.",
+}
 
-// LookupWarnings returns a warning about the objects that the templates of the component look up in vain,
-// although this run creates them. Components can be planned in any order, so the plan also warns about
-// those that were planned earlier and look up objects of this one.
-func LookupWarnings(tracker *moves.Tracker, name string, owner component.Owner, changes []*decide.Change, missed []object.ID) []fault.Warning {
+// Lookups names the objects that the templates of the component look up in vain, although this run creates them.
+// The templates find something else later. A plan cannot prevent that, because they may do anything with it.
+// Components can be planned in any order, so it also warns about earlier ones that look up objects of this one.
+func Lookups(tracker *moves.Tracker, p preview.Preview, changes []*decide.Change) []Notice {
+	name, owner := p.Component.String(), p.Baseline.Owner
 	own := map[object.ID]bool{}
 	earlier := map[string][]Notice{}
 	for _, change := range changes {
@@ -29,18 +32,17 @@ func LookupWarnings(tracker *moves.Tracker, name string, owner component.Owner, 
 		}
 	}
 	var notices []Notice
-	for _, id := range missed {
+	for _, id := range p.Desired.Rendered.Missed {
 		if own[id] {
 			notices = append(notices, lookupNotice(id, name)...)
 		} else if getter := tracker.Seek(moves.ObjectOf(owner, id), owner.ID); getter != "" {
 			notices = append(notices, lookupNotice(id, moves.ComponentOf(getter))...)
 		}
 	}
-	warnings := Warnings(name, notices)
 	for _, seeker := range slices.Sorted(maps.Keys(earlier)) {
-		warnings = append(warnings, Warnings(moves.ComponentOf(seeker), earlier[seeker])...)
+		notices = append(notices, whole(topicLookedUp, Warnings(moves.ComponentOf(seeker), earlier[seeker])...)...)
 	}
-	return warnings
+	return notices
 }
 
 func lookupNotice(id object.ID, creator string) []Notice {

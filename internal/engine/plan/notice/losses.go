@@ -13,7 +13,45 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
-var lossTopics = map[preview.Cause]topic{
+// reclaimed explains how a write destroys data.
+const reclaimed = " With whenScaled: Delete, Kubernetes deletes the PVCs of the replicas that a StatefulSet loses. " +
+	"With the reclaim policy Delete, it deletes a volume that is not bound to a PVC. To keep the data, first apply the policy Retain."
+
+// deletedWithData is the title of every warning that announces a loss of data.
+const deletedWithData = "{n} {object|objects} of component {component} will be deleted with {its|their} data"
+
+var (
+	topicEmptied = &topic{
+		title: deletedWithData,
+		closing: " The apply creates an empty object with the same name. " +
+			"To keep the data, remove the annotation PREFIX/update-policy: recreate.",
+		complete: true,
+	}
+	topicDataDeleted = &topic{
+		title: deletedWithData,
+		closing: ` Kubernetes also deletes the volumes, unless their reclaim policy is Retain. ` +
+			`To keep the data, first apply delete_policy = "Orphan", or the annotation PREFIX/delete-policy: orphan.`,
+		complete: true,
+	}
+	topicDataPurged = &topic{
+		title: deletedWithData,
+		closing: " The apply deletes each object when the waves up to its purge-order are ready. " +
+			"To keep the data, remove the annotation PREFIX/purge-order.",
+		complete: true,
+	}
+	topicDataReclaimed = &topic{
+		title:    deletedWithData,
+		closing:  reclaimed,
+		complete: true,
+	}
+	topicDataAtRisk = &topic{
+		title:    "{n} {object|objects} of component {component} may be deleted with {its|their} data",
+		closing:  " The manifests are known only at apply." + reclaimed,
+		complete: true,
+	}
+)
+
+var lossTopics = map[preview.Cause]*topic{
 	preview.Deletion: topicDataDeleted, preview.Recreation: topicEmptied, preview.Purge: topicDataPurged,
 	preview.PurgeOfNew: topicDataPurged, preview.Update: topicDataReclaimed, preview.MayUpdate: topicDataAtRisk,
 }

@@ -13,6 +13,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+var (
+	topicPatched = &topic{
+		title: "Component {component} will patch {n} {object|objects} that it does not own",
+	}
+	topicRestored = &topic{
+		title: "Component {component} will restore {n} patched {object|objects}",
+	}
+)
+
 // Patched compares a live object with what the dry run of its patch has made of it. The plan itself
 // compares only with the previous patch.
 func Patched(ctx context.Context, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) []Notice {
@@ -26,7 +35,7 @@ func Restored(s *session.Access, change *decide.Change, predicted *unstructured.
 	return differencesOf(topicRestored, s, change, predicted)
 }
 
-func differencesOf(about topic, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) []Notice {
+func differencesOf(about *topic, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) []Notice {
 	lines := display.ViewOf(s.Marks(), change).Differences(change.Live, predicted)
 	return append(noticeOf(about, blockOf(change.ID.String(), lines)...), Restart(change, preview.RestartNone, predicted)...)
 }

@@ -6,6 +6,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
+var topicPodsWontStart = &topic{
+	title: "The pods of {n} {object|objects} of component {component} are not expected to start",
+	closing: " Unless an operator or another resource provides what is missing, the pods cannot start, and the apply times out. " +
+		`To turn off this check, add "pod_start" to skip_checks.`,
+}
+
 // PodsWontStart lists the reasons why the new pods of a workload would not start.
 func PodsWontStart(id object.ID, reasons []string) []Notice {
 	var lines []string

@@ -8,6 +8,21 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
+var (
+	topicRecreated = &topic{
+		title:    "{n} {object|objects} of component {component} will be deleted and recreated",
+		complete: true,
+	}
+	topicClaimsGrow = &topic{
+		title:   "{n} {PVC|PVCs} of component {component} will grow",
+		closing: " Volumes cannot shrink again. Some storage drivers enlarge the file system only when the pod restarts.",
+	}
+	topicClaimsStay = &topic{
+		title:   "{n} {PVC|PVCs} of component {component} will keep {its|their} size",
+		closing: " Only new PVCs get the size of the template. Volumes cannot shrink, and the update policy recreate does not enlarge them.",
+	}
+)
+
 // Recreated says why an object is deleted and recreated.
 func Recreated(change *decide.Change, s decide.Situation) []Notice {
 	switch {

@@ -16,6 +16,19 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
+var (
+	topicStays = &topic{
+		title:    "{n} {object|objects} of component {component} will stay in the cluster",
+		complete: true,
+	}
+	topicInherited = &topic{
+		title:    "Component {component} will take over {n} {object|objects} from the component it replaces",
+		closing:  " Objects that contain data are not deleted together with the previous component.",
+		complete: true,
+	}
+	topicRelabelled = &topic{}
+)
+
 // DeletionWarnings returns the warnings about the deletion of a component: which data is deleted, and which
 // objects and namespaces stay in the cluster.
 func DeletionWarnings(component, prefix string, removals []*record.Removal, losses preview.Losses, prior *record.Prior) []fault.Warning {
@@ -104,3 +117,6 @@ func ReplacementWarning(id component.Identity, prior record.Prior) fault.Warning
 func Spared(removals []*record.Removal) []Notice {
 	return Removals(slices.DeleteFunc(slices.Clone(removals), func(removal *record.Removal) bool { return !removal.Spared }), nil)
 }
+
+// Relabelled passes on the warning about leaving objects that have lost the label of their owner.
+func Relabelled(warnings []fault.Warning) []Notice { return whole(topicRelabelled, warnings...) }

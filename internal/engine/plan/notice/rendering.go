@@ -5,20 +5,51 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
+var (
+	topicUnstable = &topic{
+		title: "{n} {object|objects} of component {component} will get generated values",
+		closing: " Templates generate these values, such as passwords, certificates and times. " +
+			"The apply stores them in the record of the component, and later plans reuse them.",
+		complete: true,
+	}
+	topicRenewed = &topic{
+		title: "{n} generated {value|values} of component {component} will be replaced",
+		closing: " Certificates are renewed before they expire. If a CA is renewed, so is everything that it has signed. " +
+			"Other values are replaced because regenerate has changed.",
+		complete: true,
+	}
+	topicGeneratedOver = &topic{
+		title:    "{n} existing {value|values} of component {component} will be replaced by generated ones",
+		closing:  " Passwords and certificates in these fields can be lost. To keep one, pass it to the source, for example in sensitive_values.",
+		complete: true,
+	}
+	topicGeneratedKept = &topic{
+		title: "{n} generated {field|fields} of component {component} will stay as in the cluster",
+		closing: " The provider keeps the whole live value of each field, even if the source has changed other parts of it. To " +
+			"render it again with new values, use regenerate.",
+		complete: true,
+	}
+	topicSource = &topic{
+		title:    "Notes about the source of component {component}",
+		complete: true,
+	}
+	topicLoose = &topic{
+		title:   "The source of component {component} is not pinned",
+		closing: " If it moves before the apply, the apply fails and changes nothing. To avoid that, pin the source to a revision or a digest.",
+	}
+)
+
 // Source passes on what the rendering says about the source.
-func Source(rendered *desired.Rendered) []Notice { return sourceNotices(rendered.Notes) }
+func Source(p preview.Preview) []Notice { return sourceNotices(p.Desired.Rendered.Notes) }
 
 // Unused names the files and annotations that have no effect. Without it, an empty plan would suggest that
 // they have one.
-func Unused(rendered *desired.Rendered) []Notice { return sourceNotices(rendered.Unused) }
+func Unused(p preview.Preview) []Notice { return sourceNotices(p.Desired.Rendered.Unused) }
 
 func sourceNotices(notes []string) []Notice {
 	var notices []Notice
@@ -29,14 +60,15 @@ func sourceNotices(notes []string) []Notice {
 }
 
 // Unstable names the objects that depend on values which do not exist yet.
-func Unstable(set desired.Set, planned preview.Planned, rec *record.Record) []Notice {
+func Unstable(p preview.Preview) []Notice {
+	set, rec := p.Desired, p.Baseline.Record
 	if values := set.Rendered.Generated; rec != nil && len(values) > 0 && len(generated.Without(values, rec.Generated)) == 0 {
 		// An unfinished apply has stored these values, and the next one uses them again.
 		return nil
 	}
 	var lines []string
 	for _, want := range set.Rendered.Wants {
-		if planned.UnknownContent[want.Key] && !set.UsesUnknown[want.Key] {
+		if p.Planned.UnknownContent[want.Key] && !set.UsesUnknown[want.Key] {
 			lines = append(lines, fmt.Sprintf(" %s   %s", want.Key, display.FieldNames(want.UnstableFields)))
 		}
 	}
@@ -44,29 +76,14 @@ func Unstable(set desired.Set, planned preview.Planned, rec *record.Record) []No
 	return noticePerLine(topicUnstable, lines)
 }
 
-// LooseWarning returns a warning if the source of the component can change without a change of
-// the configuration.
-func LooseWarning(c component.Component) []fault.Warning {
-	if !c.Loose || c.Pin == nil {
-		return nil
-	}
-	return []fault.Warning{{
-		Title: fmt.Sprintf("The source of component %s is not pinned", c),
-		Lines: []string{
-			fmt.Sprintf(" %s currently resolves to %s.", c.Pin.Reference, c.Pin.Revision),
-			" If it moves before the apply, the apply fails and changes nothing. To avoid that, pin the source to a revision or a digest.",
-		},
-	}}
-}
-
 // Renewed names the certificates and other values that the apply replaces.
-func Renewed(set desired.Set, rec *record.Record) []Notice {
-	if set.Renewed == nil {
+func Renewed(p preview.Preview) []Notice {
+	if p.Desired.Renewed == nil {
 		return nil
 	}
 	var lines []string
-	for id, after := range set.Rendered.Generated {
-		before, known := rec.Generated[id]
+	for id, after := range p.Desired.Rendered.Generated {
+		before, known := p.Baseline.Record.Generated[id]
 		if known && string(before.Value) == string(after.Value) {
 			continue
 		}
@@ -81,9 +98,9 @@ func Renewed(set desired.Set, rec *record.Record) []Notice {
 }
 
 // GeneratedFields names the existing fields that lose their values to generated ones, or keep them.
-func GeneratedFields(set desired.Set) []Notice {
-	return append(noticePerLine(topicGeneratedOver, generatedLines(set.Replaced)),
-		noticePerLine(topicGeneratedKept, generatedLines(set.Doubtful))...)
+func GeneratedFields(p preview.Preview) []Notice {
+	return append(noticePerLine(topicGeneratedOver, generatedLines(p.Desired.Replaced)),
+		noticePerLine(topicGeneratedKept, generatedLines(p.Desired.Doubtful))...)
 }
 
 func generatedLines(fields []desired.Field) []string {
@@ -93,4 +110,13 @@ func generatedLines(fields []desired.Field) []string {
 	}
 	slices.Sort(lines)
 	return slices.Compact(lines)
+}
+
+// Loose reports a source that can change without a change of the configuration.
+func Loose(p preview.Preview) []Notice {
+	c := p.Component
+	if !c.Loose || c.Pin == nil {
+		return nil
+	}
+	return noticeOf(topicLoose, fmt.Sprintf(" %s currently resolves to %s.", c.Pin.Reference, c.Pin.Revision))
 }

@@ -10,6 +10,20 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
+const willRestart = "{n} {object|objects} of component {component} will restart {its|their} pods"
+
+var (
+	topicRestarts = &topic{
+		title:   willRestart,
+		closing: " The pods read Secrets that have changed. The plan cannot show the changed values, because the component has no record.",
+	}
+	topicRestartConfirmed = &topic{title: willRestart}
+	topicNoRestart        = &topic{
+		title:   "{n} {object|objects} of component {component} will not restart {its|their} pods",
+		closing: " The API server stores the same pod template as before, so no pod is replaced.",
+	}
+)
+
 // Restarts names a workload that restarts its pods although the plan cannot show why.
 func Restarts(id object.ID) []Notice { return noticeOf(topicRestarts, " "+id.String()) }
 

@@ -19,6 +19,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+var topicRightMissing = &topic{
+	title: "Component {component} may lack {n} {permission|permissions}",
+	closing: " The provider's user, or the service account of the component, does not have these permissions yet. " +
+		"If another resource in this run grants them, add that resource to depends_on. Otherwise, the apply fails.",
+	complete: true,
+}
+
 // need is a permission that the apply requires and that no dry-run tests.
 type need struct {
 	cluster.Permission

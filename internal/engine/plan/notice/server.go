@@ -6,6 +6,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+var topicServer = &topic{
+	title: "The API server warns about {n} {object|objects} of component {component}",
+}
+
 // Server passes on the warnings of the API server. It leaves out those about objects that were tried
 // in another namespace, whose policies differ.
 func Server(s *session.Access, changes []*decide.Change, heard *cluster.Warnings) []Notice {

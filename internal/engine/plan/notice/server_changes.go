@@ -18,35 +18,38 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Effects reports what a change does that the difference of the manifests does not show.
-// predicted is the answer of the dry-run, or nil if there is none.
-func Effects(ctx context.Context, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) ([]Notice, error) {
-	switch {
-	case predicted == nil, change.Action == decide.Adopt && change.KeepsContent():
-		return nil, nil
-	case change.Action == decide.Adopt:
-		// The notice about the adoption shows all other differences.
-		return ValuesReplaced(ctx, s, change, predicted), nil
+var (
+	topicFieldsContested = &topic{
+		title: "{n} {object|objects} of component {component} {was|were} modified outside Terraform",
+		closing: " The apply resets these fields. If a controller manages them, add them to ignore_fields. " +
+			"Otherwise, the controller and the provider keep overwriting each other. " +
+			`If a tool manages the whole component, set reconcile_policy = "Once". ignore_changes has no effect on drift.`,
 	}
-	return updateNotices(ctx, s, change, predicted)
-}
+	topicChangedBeyondManifest = &topic{
+		title:   "{n} {object|objects} of component {component} will get changes that are not in {its manifest|their manifests}",
+		closing: " The manifests do not set these fields. The API server resets them to a default, or an admission policy changes them.",
+	}
+	topicUnchecked = &topic{
+		title: "{n} {object|objects} of component {component} could not be checked",
+		closing: " If another resource in this run provides what is missing, add that resource to depends_on. " +
+			"The apply waits for missing kinds, and fails if anything else is missing.",
+	}
+)
 
-// updateNotices compares the live object with what an update makes of it. It reports fields of
+// Update compares the live object with what an update makes of it. It reports fields of
 // ours that another manager has set since, fields that change although they are not in the
 // manifest, and fields of the manifest that get another value.
-func updateNotices(ctx context.Context, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) ([]Notice, error) {
-	projected, err := observe.Project(ctx, s, change.Object.Object, change.Live.Object)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", change.ID, err)
-	}
+func Update(
+	ctx context.Context, s *session.Access, change *decide.Change, projected *observe.Projection, predicted *unstructured.Unstructured,
+) []Notice {
 	after, err := projected.Typed(predicted)
 	if err != nil {
 		// The object does not fit the schema that was read earlier.
-		return nil, nil
+		return nil
 	}
 	comparison, err := projected.Live.Compare(after)
 	if err != nil {
-		return nil, nil
+		return nil
 	}
 	var notices []Notice
 	changes := withoutSwitch(s, change, comparison.Modified.Leaves())
@@ -64,7 +67,7 @@ func updateNotices(ctx context.Context, s *session.Access, change *decide.Change
 		fields.Iterate(func(path fieldpath.Path) { lines = append(lines, "     "+path.String()) })
 		notices = append(notices, noticeOf(topicFieldsContested, lines...)...)
 	}
-	return append(notices, ValuesReplaced(ctx, s, change, predicted)...), nil
+	return append(notices, ValuesReplaced(ctx, s, change, predicted)...)
 }
 
 // othersHolding returns the other managers that own some of the fields, and the fields that they

@@ -12,6 +12,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+var topicValuesStay = &topic{
+	title:   "{n} {object|objects} of component {component} will keep values that are not in {its manifest|their manifests}",
+	closing: " The cluster or another tool keeps the values on the left. The values on the right, from the manifests, are not applied.",
+}
+
 // Staying lists the fields that keep their live values although the manifest has dropped them. It also
 // says if a volume is larger than its manifest. dropped may be nil.
 func Staying(s *session.Access, change *decide.Change, dropped *fieldpath.Set) []Notice {

@@ -12,17 +12,29 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+var (
+	topicKeepsRunning = &topic{
+		title: "Component {component} is stopped, but {n} {object|objects} will keep {its|their} pods",
+		closing: " To stop DaemonSets, set stop_daemon_sets. Standalone Pods cannot be stopped. " +
+			"Objects with the reconcile policy once or if-absent are never changed.",
+	}
+	topicResumed = &topic{
+		title:   "{n} {object|objects} of component {component} will resume with {its|their} previous settings",
+		closing: " The manifests leave these fields to other tools. The apply restores the values from before the component was stopped.",
+	}
+)
+
 // KeepsRunning names the objects that keep their pods although the component is stopped.
-func KeepsRunning(set desired.Set) []Notice {
-	if set.Running == nil {
+func KeepsRunning(p preview.Preview) []Notice {
+	if p.Desired.Running == nil {
 		return nil
 	}
 	var lines []string
-	for _, want := range set.Rendered.Wants {
+	for _, want := range p.Desired.Rendered.Wants {
 		kind := want.ID.GroupKind()
 		_, stops := component.SwitchOf(kind)
 		if (stops || kind == object.DaemonSetKind || kind == object.PodKind) && !want.Stopped && !want.IsPatch() &&

@@ -8,6 +8,26 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/stored"
 )
 
+var (
+	topicDefinitionHeld = &topic{
+		title: "{n} {CRD|CRDs} of component {component} will stay as in the cluster",
+		closing: " A CRD from crds/ is not applied if it removes fields or versions that are in use. The apply keeps the live CRD, " +
+			"although the plan shows the chart's CRD. To replace it anyway, migrate the objects, and apply the chart's file with " +
+			"kubectl apply --server-side --force-conflicts.",
+		complete: true,
+	}
+	topicFieldsLost = &topic{
+		title: "{n} {CRD|CRDs} of component {component} will no longer fit {its|their} stored objects",
+		closing: " Values of removed fields disappear immediately. The API server can refuse changes to invalid objects. " +
+			`Correct the objects and their manifests first. To turn off this check, add "stored_objects" to skip_checks.`,
+		complete: true,
+	}
+	topicInstancesUnchecked = &topic{
+		title:   "Stored objects of {n} {CRD|CRDs} of component {component} were not all checked",
+		closing: ` These objects may lose values or become invalid. To turn off this check, add "stored_objects" to skip_checks.`,
+	}
+)
+
 // DefinitionHeld says why a definition keeps its live content.
 func DefinitionHeld(change *decide.Change, report stored.Report) []Notice {
 	return aboutInstances(topicDefinitionHeld, change, report.Obstacles())
@@ -23,7 +43,7 @@ func StoredObjects(change *decide.Change, report stored.Report) []Notice {
 	return notices
 }
 
-func aboutInstances(about topic, change *decide.Change, instances []string) []Notice {
+func aboutInstances(about *topic, change *decide.Change, instances []string) []Notice {
 	var lines []string
 	for _, line := range FirstObjects(instances) {
 		lines = append(lines, "     "+line)

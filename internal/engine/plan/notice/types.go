@@ -8,6 +8,20 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 )
 
+var (
+	topicShared = &topic{
+		title:    "Component {component} will use {n} existing {CRD|CRDs} without adopting {it|them}",
+		closing:  " Existing CRDs are used only if they have everything the component needs. The component neither changes nor deletes them.",
+		complete: true,
+	}
+	topicTypeDeleted = &topic{
+		title: "{n} {CRD|CRDs} of component {component} {was|were} deleted outside Terraform",
+		closing: " Deleting a CRD also deletes all of its custom resources, including those of other owners. The apply recreates the " +
+			"CRD and the custom resources of this component.",
+		complete: true,
+	}
+)
+
 // TypeDeleted reports a CustomResourceDefinition of the component that somebody deleted.
 func TypeDeleted(change *decide.Change) []Notice {
 	if change.ID.GroupKind() != crd.Kind || change.Recorded == nil || change.Recorded.Planned == "" {

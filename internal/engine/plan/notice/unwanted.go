@@ -2,6 +2,12 @@ package notice
 
 import "github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 
+var topicUnwanted = &topic{
+	title:    "Component {component} will delete {n} {object|objects} that must be absent",
+	closing:  " The manifests have the annotation PREFIX/reconcile-policy: absent.",
+	complete: true,
+}
+
 // Unwanted announces the deletion of an object with the reconcile policy absent.
 func Unwanted(id object.ID, prefix string) []Notice {
 	return withPrefix(prefix, noticeOf(topicUnwanted, " "+id.String()))

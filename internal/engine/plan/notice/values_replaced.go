@@ -17,6 +17,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+var topicValuesReplaced = &topic{
+	title: "{n} {object|objects} of component {component} will differ from {its manifest|their manifests}",
+	closing: " An admission policy or a webhook changes these values, or the API server does not know the fields. " +
+		"Later plans do not show this difference.",
+}
+
 // ValuesReplaced lists the fields of the manifest that the API server stores with another value, as its
 // dry-run shows. An admission policy or a webhook sets them, or the server drops fields that it does not
 // know. Another spelling of the same value does not count, nor do additional defaults.

@@ -1,25 +1,36 @@
 package notice
 
 import (
+	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
 func TestEachTopicBecomesOneWarningInOrder(t *testing.T) {
 	var notices []Notice
-	for about := range slices.Backward(wordings[:]) {
-		notices = append(notices, noticePerLine(topic(about), []string{strconv.Itoa(about), "second"})...)
+	for i, about := range slices.Backward(topics) {
+		if lines := []string{strconv.Itoa(i), "second"}; about.title == "" {
+			notices = append(notices, whole(about, fault.Warning{Title: "Component shop/web", Lines: lines})...)
+		} else {
+			notices = append(notices, noticePerLine(about, lines)...)
+		}
 	}
 	warnings := Warnings("shop/web", notices)
-	if len(warnings) != len(wordings) {
-		t.Fatalf("got %d warnings for %d topics", len(warnings), len(wordings))
+	if len(warnings) != len(topics) {
+		t.Fatalf("got %d warnings for %d topics", len(warnings), len(topics))
 	}
 	for i, warning := range warnings {
-		if !strings.Contains(warning.Title, "shop/web") || !slices.Equal(warning.Lines[:2], []string{strconv.Itoa(i), "second"}) {
+		if !strings.Contains(warning.Title, "shop/web") || strings.ContainsAny(warning.Title, "{|}") ||
+			!slices.Equal(warning.Lines[:2], []string{strconv.Itoa(i), "second"}) {
 			t.Errorf("warning %d is %v", i, warning)
 		}
 	}
@@ -27,7 +38,7 @@ func TestEachTopicBecomesOneWarningInOrder(t *testing.T) {
 
 func TestLongWarnings(t *testing.T) {
 	for name, c := range map[string]struct {
-		about topic
+		about *topic
 		want  bool
 	}{
 		"adoptions are shortened":         {topicAdopted, false},
@@ -40,5 +51,38 @@ func TestLongWarnings(t *testing.T) {
 				t.Error(diff)
 			}
 		})
+	}
+}
+
+func TestTitlesMatchTheNumberOfNotices(t *testing.T) {
+	for n, want := range map[int]string{
+		1: "1 object of component shop/web has fields that are not in its manifest",
+		2: "2 objects of component shop/web have fields that are not in their manifests",
+	} {
+		if got := Warnings("shop/web", noticePerLine(topicAddedByHand, slices.Repeat([]string{" object"}, n)))[0].Title; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+// A topic without a place would never be printed. An error would let a notice refuse a plan.
+func TestEveryTopicHasAPlaceAndNoNoticeRefuses(t *testing.T) {
+	names, err := filepath.Glob("*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	declared := 0
+	for _, name := range slices.DeleteFunc(names, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
+		source, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		declared += strings.Count(string(source), "= &topic{")
+		if returnsError := regexp.MustCompile(`(?m)^(func |\) ).*\berror\)? \{$`).Find(source); returnsError != nil {
+			t.Errorf("%s: move this to package check: %s", name, returnsError)
+		}
+	}
+	if listed := sets.New(topics...).Len(); listed != declared {
+		t.Errorf("the package declares %d topics, but the list in warnings.go has %d", declared, listed)
 	}
 }

@@ -1,0 +1,46 @@
+package send
+
+import (
+	"context"
+	"fmt"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// LeavingFields returns the fields of a live object that the component takes over, and that neither the
+// manifest nor another manager keeps.
+func LeavingFields(ctx context.Context, s *session.Access, change *decide.Change) (*fieldpath.Set, *observe.Projection, error) {
+	taken, held, err := TakenFields(change, TakesOver(s, change))
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", change.ID, err)
+	}
+	projected, err := observe.Project(ctx, s, change.Object.Object, change.Live.Object)
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", change.ID, err)
+	}
+	// An empty map that another manager has set, such as "resources", is no field any more if the
+	// manifest fills it.
+	leaving := taken.Union(projected.Fields).Union(held).Leaves().Difference(projected.Fields).Difference(held)
+	return withItems(leaving, held.Union(projected.Fields)), projected, nil
+}
+
+// withItems adds the list items of which no field is kept. Without the fields that identify it, an
+// item would make the whole list invalid.
+func withItems(leaving, kept *fieldpath.Set) *fieldpath.Set {
+	items := fieldpath.NewSet()
+	leaving.Iterate(func(path fieldpath.Path) {
+		below := kept
+		for i, element := range path[:len(path)-1] {
+			below = below.WithPrefix(element)
+			if element.FieldName == nil && below.Empty() && !kept.Has(path[:i+1]) {
+				items.Insert(path[:i+1].Copy())
+				return
+			}
+		}
+	})
+	return leaving.Union(items)
+}

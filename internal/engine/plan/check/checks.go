@@ -1,0 +1,132 @@
+package check
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// check looks at a whole plan, and can only warn. What the dry run of one object shows comes from [objectChecker].
+type check struct {
+	run  finder
+	when occasion
+	// name turns the check off if skip_checks contains it.
+	name component.Check
+	// needsObjects is for a check of empty plans that depends on live objects, so that no fingerprint can keep its
+	// result. It reports whether the check may find something. The plan then renders.
+	needsObjects func(*session.Access, record.Baseline) bool
+}
+
+type finder func(context.Context, *findings) []notice.Notice
+
+// occasion is a set of kinds of plans.
+type occasion int
+
+const (
+	// atPlan is a plan with changes that Terraform shows, or repeats before it applies.
+	atPlan occasion = 1 << iota
+	// atApply is the plan with which an apply begins or continues.
+	atApply
+	// inEmptyPlans is a plan without changes. It reads no objects, so the findings have only the preview.
+	inEmptyPlans
+
+	withChanges = atPlan | atApply
+)
+
+// checks run in this order. The order of their warnings is that of the topics in package notice.
+var checks = []check{
+	{run: ofPreview(notice.Takeover), when: withChanges},
+	{run: ofPreview(notice.Loose), when: withChanges},
+	{run: ofPreview(notice.NoRollback), when: withChanges},
+	{run: ofChanges(notice.Shared), when: withChanges},
+	{run: ofChanges(notice.Unchecked), when: withChanges},
+	{run: serverWarnings, when: withChanges},
+	{run: ofPreview(notice.Unstable), when: withChanges},
+	{run: ofPreview(notice.Renewed), when: withChanges},
+	{run: ofPreview(notice.GeneratedFields), when: withChanges},
+	{run: ofPreview(notice.Source), when: withChanges},
+	{run: ofPreview(notice.Unused), when: inEmptyPlans},
+	{run: ofPreview(notice.KeptInState), when: withChanges | inEmptyPlans},
+	{run: addedByHand, when: withChanges | inEmptyPlans, needsObjects: notice.IsEdited},
+	{run: awaitedObjects, when: withChanges | inEmptyPlans},
+	{run: ofPreview(notice.KeepsRunning), when: withChanges},
+	{run: restoredPatches, when: withChanges},
+	{run: podsWontStart, when: atPlan, name: component.CheckPodStart},
+	{run: alreadyFailed, when: withChanges},
+	{run: earlyLookups, when: withChanges},
+	{run: lostData, when: withChanges},
+	{run: stayingObjects, when: withChanges},
+	{run: ofChanges(notice.Inherited), when: withChanges},
+	{run: missingRights, when: atPlan},
+}
+
+// warnings runs the checks for an occasion. It also words the notices that the findings have already.
+func (f *findings) warnings(ctx context.Context, now occasion) []fault.Warning {
+	notices := slices.Clone(f.notices)
+	for _, c := range checks {
+		if c.when&now != 0 && !f.Access.Options.SkipChecks.Has(c.name) && (c.needsObjects == nil || !f.forFingerprint) {
+			notices = append(notices, c.run(ctx, f)...)
+		}
+	}
+	return notice.Warnings(f.Preview.Component.String(), notices)
+}
+
+// WarningsOfEmpty returns the warnings of a plan without changes.
+func (k Checker) WarningsOfEmpty(ctx context.Context, p preview.Preview, awaited Awaited) []fault.Warning {
+	return (&findings{Checker: k, Request: Request{Preview: p, Others: awaited}}).warnings(ctx, inEmptyPlans)
+}
+
+// LastingWarnings returns those warnings of a plan without changes that its fingerprint can keep.
+func (k Checker) LastingWarnings(ctx context.Context, p preview.Preview) []fault.Warning {
+	return (&findings{Checker: k, Request: Request{Preview: p}, forFingerprint: true}).warnings(ctx, inEmptyPlans)
+}
+
+// NeedsObjects reports whether a plan has to render although its fingerprint says that it is empty.
+func (k Checker) NeedsObjects(base record.Baseline) bool {
+	return slices.ContainsFunc(checks, func(c check) bool { return c.needsObjects != nil && c.needsObjects(k.Access, base) })
+}
+
+func ofPreview(find func(preview.Preview) []notice.Notice) finder {
+	return func(_ context.Context, f *findings) []notice.Notice { return find(f.Preview) }
+}
+
+func ofChanges(find func([]*decide.Change) []notice.Notice) finder {
+	return func(_ context.Context, f *findings) []notice.Notice { return find(f.Changes) }
+}
+
+func serverWarnings(_ context.Context, f *findings) []notice.Notice {
+	return notice.Server(f.Access, f.Changes, f.heard)
+}
+
+func addedByHand(ctx context.Context, f *findings) []notice.Notice {
+	return notice.AddedByHand(ctx, f.Access, f.Preview, f.Changes)
+}
+
+func awaitedObjects(_ context.Context, f *findings) []notice.Notice { return f.Others.Notices }
+
+func alreadyFailed(_ context.Context, f *findings) []notice.Notice {
+	return notice.AlreadyFailed(f.Access, f.Preview, f.Changes)
+}
+
+func earlyLookups(_ context.Context, f *findings) []notice.Notice {
+	return notice.Lookups(f.Peers.Moves, f.Preview, f.Changes)
+}
+
+func lostData(_ context.Context, f *findings) []notice.Notice {
+	return notice.Losses(f.losses, f.Access.Options.AnnotationPrefix)
+}
+
+func stayingObjects(_ context.Context, f *findings) []notice.Notice {
+	return slices.Concat(notice.Removals(f.existing, f.Preview.Baseline.Prior), f.unwanted.notices)
+}
+
+func missingRights(ctx context.Context, f *findings) []notice.Notice {
+	return notice.MissingRights(ctx, f.Access, f.Preview.Component.Identity(), f.Preview.Baseline.Record, f.ChangeSet)
+}

@@ -1,0 +1,121 @@
+package check
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+	"sigs.k8s.io/structured-merge-diff/v6/typed"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// tryTakeover finds the fields of a live object that change because the component takes over the fields of other
+// managers. These fields are not in the manifest, and no other manager owns them. A dry run of the apply cannot
+// show this, because the takeover is a separate request. Therefore, a second dry run replaces the live object by
+// one without these fields. If a field cannot be removed, the error is a problem of the object.
+func (t dryRunner) tryTakeover(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+	s := t.access
+	if len(send.ManagersToTakeOver(s, change)) == 0 || change.Immutable {
+		return nil, nil
+	}
+	leaving, projected, err := send.LeavingFields(ctx, s, change)
+	if err != nil || leaving.Empty() {
+		return nil, err
+	}
+	left, refused := withoutFields(ctx, s, change, projected, leaving)
+	if cluster.IsImmutable(refused) {
+		return nil, send.Rejection(s, change, refused)
+	}
+	if observe.BelongsToRelease(s, change.Live, t.base.Record) {
+		if leaving, err = withoutReleased(ctx, s, change, leaving, projected.Fields); err != nil {
+			return nil, fmt.Errorf("%s: %w", change.ID, err)
+		}
+	}
+	return notice.FieldsReset(s, t.base.Record, change, leaving, left), nil
+}
+
+// withoutFields returns what the API server would make of the live object without some fields. If
+// it refuses the object or cannot be asked, the fields are simply removed.
+func withoutFields(
+	ctx context.Context, s *session.Access, change *decide.Change, projected *observe.Projection, leaving *fieldpath.Set,
+) (left *typed.TypedValue, refused error) {
+	without := projected.Live.RemoveItems(withEmptied(leaving, projected.Live))
+	merged, err := without.Merge(projected.Applied)
+	if err != nil {
+		return without, nil
+	}
+	content, ok := merged.AsValue().Unstructured().(map[string]any)
+	if !ok {
+		return without, nil
+	}
+	predicted, err := observe.DryRunReplace(ctx, s, change.Type, &unstructured.Unstructured{Object: content})
+	if err != nil {
+		return without, err
+	}
+	put, err := projected.Typed(predicted)
+	if err != nil {
+		return without, nil
+	}
+	return put, nil
+}
+
+// withEmptied adds the parts of an object that lose all of their fields. An empty part can be invalid, such
+// as a probe without a handler.
+func withEmptied(leaving *fieldpath.Set, live *typed.TypedValue) *fieldpath.Set {
+	all, err := live.ToFieldSet()
+	if err != nil {
+		return leaving
+	}
+	rest, emptied := all.Leaves().RecursiveDifference(leaving), fieldpath.NewSet()
+	leaving.Iterate(func(path fieldpath.Path) {
+		for i := range path {
+			if !fields.Reaches(rest, path[:i+1]) {
+				emptied.Insert(path[:i+1].Copy())
+				return
+			}
+		}
+	})
+	return leaving.Union(emptied)
+}
+
+// withoutReleased returns the leaving fields without those that the manifest of a Helm release had. The plan
+// shows their removal, and no other tool has set them. kept are the fields of the new manifest.
+func withoutReleased(ctx context.Context, s *session.Access, change *decide.Change, leaving, kept *fieldpath.Set) (*fieldpath.Set, error) {
+	if change.Recorded == nil || change.Recorded.Planned == "" {
+		return leaving, nil
+	}
+	manifest, err := object.DecodeCanonical(change.Recorded.Planned)
+	if err != nil {
+		return nil, err
+	}
+	former, err := observe.Project(ctx, s, fields.Fill(manifest, change.Live.Object, change.Recorded.Ignored), change.Live.Object)
+	if err != nil {
+		return nil, err
+	}
+	byHelm, _, err := send.TakenFields(change, func(entry metav1.ManagedFieldsEntry) bool {
+		return strings.HasPrefix(entry.Manager, "helm") || observe.IsEmbeddedHelm(s, entry)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return fields.Filter(leaving, func(path fieldpath.Path) bool {
+		// Helm also owns the defaults within a part that the chart drops, such as those of a probe.
+		for i := range path {
+			if part := path[:i+1]; fields.Reaches(former.Fields, part) && !fields.Reaches(kept, part) && fields.Reaches(byHelm, path) {
+				return false
+			}
+		}
+		return true
+	}), nil
+}

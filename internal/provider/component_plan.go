@@ -62,30 +62,29 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 		return resp
 	}
 	options.SameArguments = plan.hasArgumentsOf(req.state)
-	planned := r.planComponent(ctx, component, prior, options, &plan, diags)
+	planned, result := r.planComponent(ctx, component, prior, options, plan, diags)
 	if diags.HasError() {
 		return resp
 	}
-	if leavesToApply(planned, plan) {
+	switch result {
+	case outcomePlanned:
+		r.setChanges(ctx, component, prior, planned, &plan, diags)
+		if !planned.Suspended && plan.Changes.IsUnknown() {
+			addWarnings(diags, r.dataWarnings(component, prior))
+		}
+		addWarnings(diags, r.unusedValues(ctx, planned, plan, req.state))
+	case outcomeEmpty:
+		addWarnings(diags, r.unusedValues(ctx, planned, plan, req.state))
+		if plan.keepComputed(req.state); !plan.equal(req.state) {
+			// Terraform updates other attributes anyway, so the artifact can be updated, too.
+			plan.Artifact, plan.chartModel = artifactValue(planned.Preview.Planned.Artifact), plannedChart(planned.Preview.Planned.ChartInfo)
+		}
+	case outcomeKnownAtApply:
 		addWarnings(diags, r.dataWarnings(component, prior))
-	}
-	if planned == nil {
-		return resp
-	}
-	addWarnings(diags, r.unusedValues(ctx, planned, plan, req.state))
-	if planned.NothingToDo || planned == unplanned {
+	case outcomeSkipped:
 		plan.keepComputed(req.state)
 	}
-	if planned.NothingToDo && !plan.equal(req.state) {
-		// Terraform updates other attributes anyway, so the artifact can be updated, too.
-		plan.Artifact, plan.chartModel = artifactValue(planned.Preview.Planned.Artifact), plannedChart(planned.Preview.Planned.ChartInfo)
-	}
 	return resp
-}
-
-// leavesToApply reports whether only the apply finds out what happens to the objects.
-func leavesToApply(planned *plan.Plan, m componentModel) bool {
-	return planned == nil || planned != unplanned && !planned.NothingToDo && !planned.Suspended && m.Changes.IsUnknown()
 }
 
 // instanceOf returns the instance that has a private state.
@@ -186,67 +185,78 @@ func (r *componentResource) component(
 	return c, append(unknown, open...)
 }
 
-// unplanned replaces the plan of a component whose cluster does not answer.
-var unplanned = &plan.Plan{}
+// planOutcome says what the plan of a component has found. Only the first two come with a plan of the engine.
+type planOutcome int
 
-// planComponent sets the planned values, unless there is nothing to do. It returns the plan of the
-// engine, or nil if an input does not exist yet. Then nothing is known about the objects.
+const (
+	// outcomePlanned means that objects or state change.
+	outcomePlanned planOutcome = iota
+	// outcomeEmpty means that both are already as they should be.
+	outcomeEmpty
+	// outcomeKnownAtApply means that an input does not exist yet, so nothing is known about the objects.
+	outcomeKnownAtApply
+	// outcomeSkipped means that the cluster does not answer, or that the plan has failed.
+	outcomeSkipped
+)
+
+// planComponent lets the engine plan a component, and adds its errors and warnings.
 func (r *componentResource) planComponent(
-	ctx context.Context, c component.Component, prior *record.Prior, options plan.Options, plan *componentModel, diags *diag.Diagnostics,
-) *plan.Plan {
-	cluster := plan.Cluster.ValueString()
-	settings := plan.unknownSettings(ctx)
-	options.Unchecked = len(settings) > 0
-	planned, err := r.enginePlan(ctx, c, prior, options, *plan, diags)
-	if diags.HasError() {
-		return nil
-	}
-	if unresolved := new(fault.UnresolvedError); errors.As(err, &unresolved) {
+	ctx context.Context, c component.Component, prior *record.Prior, options plan.Options, m componentModel, diags *diag.Diagnostics,
+) (*plan.Plan, planOutcome) {
+	options.Unchecked = len(m.unknownSettings(ctx)) > 0
+	planned, err := r.enginePlan(ctx, c, prior, options, m, diags)
+	unresolved, isUnresolved := errors.AsType[*fault.UnresolvedError](err)
+	switch missing := missingInputs(err); {
+	case diags.HasError():
+		return nil, outcomeSkipped
+	case isUnresolved:
 		warning := unknownWarning(c, variableNames(c.Unresolved))
 		warning.Lines = append(warning.Lines, " With other values in their place: "+strings.ReplaceAll(unresolved.Error(), "\n", " "))
 		addWarnings(diags, []fault.Warning{warning})
-		return nil
-	}
-	if missing := missingInputs(err); len(missing) > 0 {
+		return nil, outcomeKnownAtApply
+	case len(missing) > 0:
 		addWarnings(diags, []fault.Warning{missingWarning(c, missing)})
-		return nil
-	}
-	if prior != nil && r.data.skips(err) {
+		return nil, outcomeKnownAtApply
+	case prior != nil && r.data.skips(err):
 		// Terraform plans the configuration before it destroys, too.
-		diags.AddWarning("Component "+c.String()+" was not planned",
-			notPlanned)
-		return unplanned
-	}
-	if err != nil {
+		diags.AddWarning("Component "+c.String()+" was not planned", notPlanned)
+		return nil, outcomeSkipped
+	case err != nil:
 		addError(diags, err)
-		return nil
+		return nil, outcomeSkipped
 	}
 	addWarnings(diags, planned.Checked.Warnings)
 	if planned.NothingToDo {
-		return planned
+		return planned, outcomeEmpty
 	}
-	plan.setPlanned(planned.Preview.Planned)
-	addWarnings(diags, plan.setDetails(planned, r.data.settings.PlanDetails))
-	if c.OnNotReady == component.NotReadyIsWarning || plan.Wait.IsUnknown() || plan.OnNotReady.IsUnknown() {
+	return planned, outcomePlanned
+}
+
+// setChanges sets the computed attributes of a plan with changes, and warns about those that stay unknown.
+func (r *componentResource) setChanges(
+	ctx context.Context, c component.Component, prior *record.Prior, planned *plan.Plan, m *componentModel, diags *diag.Diagnostics,
+) {
+	m.setPlanned(planned.Preview.Planned)
+	addWarnings(diags, m.setDetails(planned, r.data.settings.PlanDetails))
+	if c.OnNotReady == component.NotReadyIsWarning || m.Wait.IsUnknown() || m.OnNotReady.IsUnknown() {
 		// The apply can also succeed with another status.
-		plan.Status = types.StringUnknown()
+		m.Status = types.StringUnknown()
 	}
-	if options.Unchecked {
+	if settings := m.unknownSettings(ctx); len(settings) > 0 {
 		addWarnings(diags, []fault.Warning{settingsWarning(c, settings)})
-		plan.Changes, plan.Summary = types.MapUnknown(types.StringType), types.StringUnknown()
+		m.Changes, m.Summary = types.MapUnknown(types.StringType), types.StringUnknown()
 	}
 	if open := planned.Preview.Desired.Unresolved(); len(open) > 0 {
 		addWarnings(diags, []fault.Warning{unresolvedWarning(c, planned.Preview.Planned.OpenExports, open)})
-		plan.Revision = types.Int64Unknown()
+		m.Revision = types.Int64Unknown()
 	}
-	if !r.data.known(cluster) {
+	if cluster := m.Cluster.ValueString(); !r.data.known(cluster) {
 		addWarnings(diags, []fault.Warning{offlineWarning(c, r.data.unknown(cluster))})
 	}
-	plan.doubtCluster(planned.Preview, prior)
-	return planned
+	m.markUnknownWithoutCluster(planned.Preview, prior)
 }
 
-// enginePlan lets the engine plan a component. A create is planned without a cluster that it cannot use yet.
+// enginePlan chooses the engine for a plan. A create is planned without a cluster that it cannot use yet.
 func (r *componentResource) enginePlan(
 	ctx context.Context, c component.Component, prior *record.Prior, options plan.Options, m componentModel, diags *diag.Diagnostics,
 ) (planned *plan.Plan, err error) {
@@ -269,9 +279,10 @@ func (r *componentResource) enginePlan(
 	return planned, err
 }
 
-// doubtCluster plans the values as unknown that depend on a cluster which the plan has not seen, or which is not
-// that of the state. Terraform would skip the apply in a new cluster if all values were those of the state.
-func (m *componentModel) doubtCluster(p preview.Preview, prior *record.Prior) {
+// markUnknownWithoutCluster plans the values as unknown that depend on a cluster which the plan has not seen, or
+// which is not that of the state.
+// Terraform would skip the apply in a new cluster if all values were those of the state.
+func (m *componentModel) markUnknownWithoutCluster(p preview.Preview, prior *record.Prior) {
 	offline := p.Baseline.ClusterID == ""
 	if offline || prior != nil && prior.Private.IsElsewhere(p.Baseline.ClusterID) {
 		m.Status = types.StringUnknown()
@@ -401,11 +412,8 @@ func unresolvedWarning(c component.Component, exports, objects []string) fault.W
 	for _, id := range objects {
 		lines = append(lines, "   "+id)
 	}
-	noun := "objects"
-	if len(objects) == 1 {
-		noun = "object"
-	}
-	return fault.Warning{Title: fmt.Sprintf("%d %s of component %s will be known only at apply", len(objects), noun, c), Lines: lines}
+	title := fmt.Sprintf("%s of component %s will be known only at apply", fault.Counted(len(objects), "object", "objects"), c)
+	return fault.Warning{Title: title, Lines: lines}
 }
 
 // missingInputs returns the problems of an error if all of them are missing inputs, which another

@@ -10,9 +10,6 @@ import (
 
 // unusedValues returns a warning about values that have no effect. state is nil for a create.
 func (r *componentResource) unusedValues(ctx context.Context, planned *plan.Plan, m componentModel, state *componentModel) []fault.Warning {
-	if planned == unplanned {
-		return nil
-	}
 	// A new key without effect changes no object, so only the attributes show it.
 	configured := state == nil || !m.Values.Equal(state.Values) || !m.Set.Equal(state.Set) || !m.SetList.Equal(state.SetList) ||
 		!m.ValuesFrom.Equal(state.ValuesFrom) || !m.Source.Equal(state.Source)

@@ -71,14 +71,13 @@ func (i *images) lines(c Change) []string {
 const runsAgain = "runs again"
 
 // podsOf returns what an entry of the attribute "changes" says about pods, such as "restarts 3 pods".
-func podsOf(entry string) string {
-	if strings.HasPrefix(entry, "ran again") {
+func podsOf(text string) string {
+	entry := ParseEntry(text)
+	if entry.Verb == RanAgain {
 		return runsAgain
 	}
-	return strings.TrimPrefix(restartSuffix.FindString(entry), "; ")
+	return entry.AboutPods()
 }
-
-var restartSuffix = regexp.MustCompile(`; (restarts|may restart) (its|\d+) pods?$`)
 
 // keptPods says which pods keep their former image after an update. It is empty if there are none.
 func keptPods(s states) string {

@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 var _ resource.ResourceWithUpgradeState = (*componentResource)(nil)
@@ -57,7 +57,7 @@ func attributesOfVersion1(stored []byte) ([]byte, error) {
 	}
 	changes := map[string]string{}
 	for key := range old.Objects {
-		changes[key] = record.ChangeImported
+		changes[key] = overview.Imported.String()
 	}
 	attributes["changes"] = changes
 	return json.Marshal(attributes)

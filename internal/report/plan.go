@@ -260,8 +260,8 @@ func (r *comparison) objects() []Object {
 func (r *comparison) object(id string) Object {
 	o, before, after := Object{ID: id}, r.before, r.after
 	old, young := before.Changes[id], after.Changes[id]
-	if strings.HasPrefix(old, "drifted") || old == "missing" {
-		o.Drift, _, _ = strings.Cut(old, ":")
+	if verb := overview.ParseEntry(old).Verb; verb == overview.Drifted || verb == overview.Missing {
+		o.Drift = verb.String()
 	}
 	_, stays := after.Objects[id]
 	_, existed := before.Objects[id]
@@ -285,7 +285,8 @@ func (r *comparison) object(id string) Object {
 		// The attribute "changes" leaves out such objects.
 		o.Action, o.Summary = "update", onlyLabels
 	default:
-		o.Action, o.Summary, o.Restarts = readChange(young)
+		entry := overview.ParseEntry(young)
+		o.Action, o.Summary, o.Restarts = cmp.Or(entry.Verb.Action(), entry.Verb.String()), entry.Fields, restartedPods(entry)
 	}
 	o.Fields = r.fields(id)
 	return o
@@ -315,52 +316,35 @@ func (r *comparison) fields(id string) []Field {
 }
 
 // hasLeft reports whether an object is not part of its component after the apply, by its entry in "changes".
-func hasLeft(young string, stays bool) bool { return young == "" && !stays || young == keptAbsent }
+func hasLeft(young string, stays bool) bool {
+	return young == "" && !stays || young == overview.KeptAbsent.String()
+}
 
 // removal returns the action for an object that has left its component. One that was only in "changes"
 // was kept for pods, waited for, or kept absent.
 func removal(old, young string, existed bool) string {
 	switch {
-	case existed, strings.HasPrefix(old, kept), old == "present" && young == keptAbsent:
+	case existed, overview.ParseEntry(old).Verb == overview.KeptForPods, old == overview.Present.String() && young == overview.KeptAbsent.String():
 		return "delete"
-	case young == keptAbsent && old != young:
+	case young == overview.KeptAbsent.String() && old != young:
 		return "delete if present"
 	}
 	return ""
 }
 
-// readChange reads an entry of the attribute "changes", such as
-// "updated (4): .data.a, .data.b; restarts 3 pods".
-func readChange(text string) (action, fields, restarts string) {
-	text, restarts, _ = strings.Cut(text, "; restarts ")
-	if certain, pods, possible := strings.Cut(text, "; may restart "); possible {
-		text, restarts = certain, "up to "+pods
-		if pods == "its pods" {
-			restarts = pods + " if necessary"
-		}
+// restartedPods returns [Object.Restarts].
+func restartedPods(entry overview.Entry) string {
+	switch {
+	case entry.Restart != overview.RestartPossible:
+		return entry.Pods
+	case entry.Pods == "its pods":
+		return entry.Pods + " if necessary"
 	}
-	text, fields, _ = strings.Cut(text, ": ")
-	verb, _, _ := strings.Cut(text, " (")
-	return cmp.Or(actions[verb], verb), fields, restarts
+	return "up to " + entry.Pods
 }
 
 // actionUnknown is the action of an object whose content is known only after apply.
 const actionUnknown = "known after apply"
-
-// kept is the verb for an object that was removed from the component, and that a later apply
-// deletes.
-const kept = "kept for running pods"
-
-// keptAbsent is the entry of an object that must not exist.
-const keptAbsent = "kept absent"
-
-// actions translates the verbs of the attribute "changes" to actions of a planned apply.
-var actions = map[string]string{
-	"created": "create", "adopted": "adopt", "updated": "update", "recreated": "recreate", "ran again": "run again",
-	"applied again": "apply again",
-	"taken over":    "take over", "created if absent": "create if absent", "waited for": "wait for",
-	"patched": "patch", "updated or recreated": "update or recreate", kept: "keep for now", "used again": "use again",
-}
 
 // byRisk lists the actions that reviewers should see first.
 var byRisk = []string{"delete", "delete if present", actionLeave, "recreate", "update or recreate", "run again", actionUnknown,

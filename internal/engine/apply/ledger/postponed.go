@@ -1,10 +1,9 @@
 package ledger
 
 import (
-	"fmt"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // Live returns the objects that the apply has written or kept. Don't change them.
@@ -14,6 +13,6 @@ func (l *Ledger) Live() observe.LiveObjects { return l.live }
 // gets the entry about this from the next refresh.
 func (l *Ledger) Postpone(removal *record.Removal, apply int64) {
 	if item := l.item(removal.Item.ID); item != nil {
-		item.Postponed, item.Phase, item.Changed = true, record.ItemReady, fmt.Sprintf("%s (%d)", record.ChangeKept, apply)
+		item.Postponed, item.Phase, item.Changed = true, record.ItemReady, overview.Entry{Verb: overview.KeptForPods, Apply: apply}.String()
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // Refresher compares the live objects of a component with its record.
@@ -77,7 +78,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	r.shown, r.hashes, r.Changes, r.failed = map[string]string{}, map[string]string{}, map[string]string{}, map[string]bool{}
 	r.Holders, r.Warnings = map[string]loss.Snapshot{}, unreadyWarnings(r.Access, r.Record, live)
 	for _, key := range r.Record.Awaited {
-		r.Changes[key] = record.ChangeAwaited
+		r.Changes[key] = overview.WaitedFor.String()
 	}
 	if err := r.findUnwanted(ctx); err != nil {
 		return nil, nil, err
@@ -371,9 +372,9 @@ func (r *Refresher) keep(item *record.Item, text, hash string) {
 	defer r.mu.Unlock()
 	r.shown[item.Key] = text
 	r.hashes[item.Key] = hash
-	r.Changes[item.Key] = cmp.Or(item.Changed, record.ChangeImported)
+	r.Changes[item.Key] = cmp.Or(item.Changed, overview.Imported.String())
 	if text != item.Planned && item.Digest != record.OnceDigest {
-		r.Changes[item.Key] = record.ChangeDrifted + ": " + fields.FewOf(fields.Changed(item.Planned, text))
+		r.Changes[item.Key] = overview.Entry{Verb: overview.Drifted, Fields: fields.FewOf(fields.Changed(item.Planned, text))}.String()
 	}
 }
 
@@ -381,7 +382,7 @@ func (r *Refresher) keep(item *record.Item, text, hash string) {
 func (r *Refresher) noteMissing(item *record.Item) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.Changes[item.Key] = record.ChangeMissing
+	r.Changes[item.Key] = overview.Missing.String()
 }
 
 // noteFailed notes that a Job has failed.

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // findUnwanted notes which of the objects exist that the component keeps out of the cluster
@@ -28,9 +28,9 @@ func (r *Refresher) findUnwanted(ctx context.Context) error {
 		if err != nil && cluster.ReasonOf(err) != cluster.Forbidden && !IsUnreadable(item.ID.GroupKind(), err) {
 			return err
 		}
-		r.Changes[unwanted.Key] = record.ChangeAbsent
+		r.Changes[unwanted.Key] = overview.KeptAbsent.String()
 		if live != nil && live.GetDeletionTimestamp() == nil {
-			r.Changes[unwanted.Key] = record.ChangePresent
+			r.Changes[unwanted.Key] = overview.Present.String()
 			if err := r.noteHolder(ctx, item, live); err != nil {
 				return err
 			}

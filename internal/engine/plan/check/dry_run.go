@@ -19,8 +19,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // Passed dry runs are remembered on disk for ten minutes, as keyed hashes. So the second planning
@@ -44,7 +44,7 @@ type dryRunner struct {
 	wants             []*component.Want
 	missingNamespaces component.MissingNamespacesPolicy
 	// restarts are those that the planned values announce, by the key of the object.
-	restarts map[string]preview.Restart
+	restarts map[string]overview.Restart
 	// excuse says why a refusal is no error; empty if it is one.
 	excuse string
 }

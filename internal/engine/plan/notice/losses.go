@@ -11,6 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // reclaimed explains how a write destroys data.
@@ -95,7 +96,7 @@ func DataWarning(p *record.Prior, c component.Component, prefix string) (fault.W
 			written = append(written, line+"   if it gets the reclaim policy Delete")
 		case ofSet:
 			pruned = append(pruned, line+"   of "+lost.Holder.String())
-		case p.Changes[lost.ID.String()] == record.ChangePresent:
+		case p.Changes[lost.ID.String()] == overview.Present.String():
 			pruned = append(pruned, line+"   if it must still be absent")
 		default:
 			pruned = append(pruned, line)

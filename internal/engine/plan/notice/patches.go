@@ -9,8 +9,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 var (
@@ -37,5 +37,5 @@ func Restored(s *session.Access, change *decide.Change, predicted *unstructured.
 
 func differencesOf(about *topic, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) []Notice {
 	lines := display.ViewOf(s.Marks(), change).Differences(change.Live, predicted)
-	return append(noticeOf(about, blockOf(change.ID.String(), lines)...), Restart(change, preview.RestartNone, predicted)...)
+	return append(noticeOf(about, blockOf(change.ID.String(), lines)...), Restart(change, overview.RestartNone, predicted)...)
 }

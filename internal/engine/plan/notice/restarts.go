@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 const willRestart = "{n} {object|objects} of component {component} will restart {its|their} pods"
@@ -29,14 +30,14 @@ func Restarts(id object.ID) []Notice { return noticeOf(topicRestarts, " "+id.Str
 
 // Restart says whether a change restarts pods, unless the attribute "changes" says that already.
 // predicted is the answer of the dry run, or nil if there is none.
-func Restart(change *decide.Change, announced preview.Restart, predicted *unstructured.Unstructured) []Notice {
+func Restart(change *decide.Change, announced overview.Restart, predicted *unstructured.Unstructured) []Notice {
 	if predicted == nil {
 		return nil
 	}
 	switch pods := preview.RestartedPods(change.Live.Object, predicted.Object); {
-	case pods != "" && announced != preview.RestartSure:
+	case pods != "" && announced != overview.RestartSure:
 		return noticeOf(topicRestartConfirmed, fmt.Sprintf(" %s   restarts %s", change.ID, pods))
-	case pods == "" && announced != preview.RestartNone:
+	case pods == "" && announced != overview.RestartNone:
 		return noticeOf(topicNoRestart, " "+change.ID.String())
 	}
 	return nil

@@ -1,11 +1,10 @@
 package preview
 
 import (
-	"fmt"
 	"maps"
-	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // Whether a new object is created or adopted is the one planned value that depends on live objects.
@@ -13,7 +12,7 @@ import (
 // the repeated plan has other values. So an object that appears in between is never overwritten.
 
 // IsCreation reports whether an entry of the attribute "changes" announces that an object is created.
-func IsCreation(entry string) bool { return strings.HasPrefix(entry, string(verbCreated)+" (") }
+func IsCreation(entry string) bool { return overview.ParseEntry(entry).Verb == overview.Created }
 
 // WithAdoptions returns the planned values with the entries of the objects that are adopted. approved
 // are the known entries of the plan that is being applied, which stay as they are.
@@ -29,7 +28,7 @@ func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]str
 		}
 		// The apply waits for the end of a deletion, and creates the object.
 		if change.Action == decide.Adopt && (change.Live == nil || change.Live.GetDeletionTimestamp() == nil) {
-			p.Changes[change.Key] = fmt.Sprintf("%s (%d)", verbAdopted, p.Apply)
+			p.Changes[change.Key] = overview.Entry{Verb: overview.Adopted, Apply: p.Apply}.String()
 		}
 		p.CreateOrAdopt[change.Key] = change.CreateOrAdopt
 	}
@@ -47,7 +46,7 @@ func (p Planned) WithoutCluster() Planned {
 
 // isNew reports whether this apply adds an object to the component.
 func (p Planned) isNew(key string) bool {
-	return p.Changes[key] == fmt.Sprintf("%s (%d)", verbCreated, p.Apply)
+	return p.Changes[key] == overview.Entry{Verb: overview.Created, Apply: p.Apply}.String()
 }
 
 // KnownChanges returns the entries of the attribute "changes" that the plan is sure of.

@@ -14,39 +14,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// The attribute "changes" says what last happened to each object. An apply sets what it does, and
-// a refresh sets drift. All other texts stay as they are. So a plan shows one line for each object
-// that it changes, and no later plan repeats that line.
-
-// verb says what an apply does to an object.
-type verb string
-
-// The verbs, as the plan prints them.
-const (
-	verbNone      verb = ""
-	verbCreated   verb = "created"
-	verbAdopted   verb = "adopted"
-	verbUpdated   verb = "updated"
-	verbRecreated verb = "recreated"
-	verbRan       verb = "ran again"
-	verbReapplied verb = "applied again"
-	verbPatched   verb = "patched"
-	verbTaken     verb = "taken over"
-	// verbUpdatedOrRecreated is the verb for an object that is recreated if the API server refuses its update.
-	verbUpdatedOrRecreated verb = "updated or recreated"
-	// verbIfAbsent is the verb for an object that is created unless somebody else has done so. State
-	// does not tell, and a plan must not depend on the cluster.
-	verbIfAbsent verb = "created if absent"
-	// verbUsedAgain is the verb for an object that had left the component, and was not deleted yet.
-	verbUsedAgain verb = "used again"
-	// verbNotRun is the verb for a hook that waits until its component starts again.
-	verbNotRun verb = "not run"
-)
-
-// outlook is what configuration and state tell about an object before an apply.
-type outlook struct {
+// expectedChange is what configuration and state tell about an object before an apply.
+type expectedChange struct {
 	// before and after are what state and plan show of the object. before is empty if state does
 	// not have the object.
 	before, after string
@@ -71,71 +43,68 @@ type outlook struct {
 	idle bool
 }
 
-// verb says what the apply does to the object.
-func (o outlook) verb() verb {
+// verb says what the apply does to the object. It is empty if nothing happens.
+func (o expectedChange) verb() overview.Verb {
 	switch {
 	case o.idle && o.ofHelm:
-		return verbTaken
+		return overview.TakenOver
 	case o.idle && o.before != o.after:
-		return verbNotRun
+		return overview.NotRun
 	case o.patch && o.before != o.after:
-		return verbPatched
+		return overview.Patched
 	case o.kept:
-		return verbUsedAgain
+		return overview.UsedAgain
 	case o.before == "" && o.ifAbsent:
-		return verbIfAbsent
+		return overview.CreatedIfAbsent
 	case o.before == "":
-		return verbCreated
+		return overview.Created
 	case o.before == o.after && !o.due && o.ofHelm:
-		return verbTaken
+		return overview.TakenOver
 	case o.before == o.after && !o.due:
-		return verbNone
+		return ""
 	case o.recreates && slices.Contains(runningKinds, o.kind):
-		return verbRan
+		return overview.RanAgain
 	case o.recreates:
-		return verbRecreated
+		return overview.Recreated
 	case o.before == o.after:
-		return verbReapplied
+		return overview.AppliedAgain
 	}
-	return verbUpdated
+	return overview.Updated
 }
 
 // runningKinds lists the kinds whose objects run to completion once they are created.
 var runningKinds = []string{"Job", "Pod"}
 
-// text returns the entry of the object after the apply with the given number.
-func (o outlook) text(apply int64) string {
-	happens := o.verb()
-	if happens == verbUpdated && o.mayRecreate {
-		happens = verbUpdatedOrRecreated
+// entry returns the entry of the object after the apply with the given number.
+func (o expectedChange) entry(apply int64) overview.Entry {
+	entry := overview.Entry{Verb: o.verb(), Apply: apply}
+	if entry.Verb == overview.Updated && o.mayRecreate {
+		entry.Verb = overview.UpdatedOrRecreated
 	}
-	text := fmt.Sprintf("%s (%d)", happens, apply)
 	if o.before == "" || o.before == o.after {
-		return text
+		return entry
 	}
 	// A hook is written with every upgrade, whatever its labels are.
-	if names := display.EntryFields(o.key, o.before, o.after); names != "" && (!o.hook || !display.OnlyVersionLabels(o.before, o.after)) {
-		text += ": " + names
+	if !o.hook || !display.OnlyVersionLabels(o.before, o.after) {
+		entry.Fields = display.EntryFields(o.key, o.before, o.after)
 	}
-	switch restart, pods := o.restart(); restart {
-	case RestartSure:
-		text += "; restarts " + pods
-	case RestartPossible:
-		text += "; may restart " + pods
-	}
-	return text
+	entry.Restart, entry.Pods = o.restart()
+	return entry
 }
 
 // onlyRelabelled reports whether an update changes nothing but version labels. Such an object keeps
 // the given entry, unless that is about drift: the attribute "details" counts these objects on one
 // line.
-func (o outlook) onlyRelabelled(entry string) bool {
-	return o.verb() == verbUpdated && !o.mayRecreate && strings.Contains(entry, " (") && display.OnlyVersionLabels(o.before, o.after)
+func (o expectedChange) onlyRelabelled(entry string) bool {
+	return o.verb() == overview.Updated && !o.mayRecreate && overview.ParseEntry(entry).Apply != 0 && display.OnlyVersionLabels(o.before, o.after)
 }
 
 // Describe returns the planned values with what the apply does to each object, and with the summary.
 // It depends only on prior state, private state and the record, so that Terraform gets the same texts
 // when it plans again.
+//
+// The attribute "changes" says what last happened to each object. An apply sets what it does, and a refresh sets
+// drift. All other texts stay. So a plan shows one line for each object that it changes, and no later plan repeats it.
 func Describe(p Preview) Planned {
 	d := &describer{Component: p.Component, Baseline: p.Baseline, Rendered: p.Desired.Rendered, Planned: p.Planned, stamper: p.Stamper(),
 		unchanged: p.UnchangedSinceUpgrade()}
@@ -179,30 +148,30 @@ func (d *describer) describe() {
 // announceChanges does the work of [Describe]. repeated holds the keys of the failed
 // Jobs that the apply runs again.
 func (d *describer) announceChanges(repeated map[string]bool) {
-	d.Planned.Changes, d.Planned.UnknownChange, d.Planned.Restarts = map[string]string{}, map[string]bool{}, map[string]Restart{}
+	d.Planned.Changes, d.Planned.UnknownChange, d.Planned.Restarts = map[string]string{}, map[string]bool{}, map[string]overview.Restart{}
 	var prior record.Prior
 	if d.Prior != nil {
 		prior = *d.Prior
 	}
-	counts := map[verb]int{}
+	counts := map[overview.Verb]int{}
 	recorded, remembered := d.recordedItems(), prior.Private.Items()
 	for _, want := range d.Rendered.Wants {
 		key := want.Key
-		seen := d.outlookOf(want, recorded[key], remembered[key], repeated[key])
+		seen := d.expectedChangeOf(want, recorded[key], remembered[key], repeated[key])
 		happens := seen.verb()
-		d.Planned.Changes[key] = cmp.Or(prior.Changes[key], record.ChangeImported)
-		if happens != verbNone && !seen.onlyRelabelled(prior.Changes[key]) {
-			d.Planned.Changes[key] = seen.text(d.Planned.Apply)
-			d.Planned.Restarts[key], _ = seen.restart()
+		d.Planned.Changes[key] = cmp.Or(prior.Changes[key], overview.Imported.String())
+		if happens != "" && !seen.onlyRelabelled(prior.Changes[key]) {
+			entry := seen.entry(d.Planned.Apply)
+			d.Planned.Changes[key], d.Planned.Restarts[key] = entry.String(), entry.Restart
 		}
 		d.Planned.UnknownChange[key] = seen.before != "" && d.isOpen(want, seen)
 		counts[countedAs(seen)]++
 	}
 	for _, want := range d.Rendered.Awaited {
-		d.Planned.Changes[want.Key] = record.ChangeAwaited
+		d.Planned.Changes[want.Key] = overview.WaitedFor.String()
 	}
 	for _, want := range d.Rendered.Unwanted {
-		d.Planned.Changes[want.Key] = record.ChangeAbsent
+		d.Planned.Changes[want.Key] = overview.KeptAbsent.String()
 	}
 	for _, item := range d.Planned.LeftOut {
 		if text, shown := prior.Changes[item.Key]; shown {
@@ -214,16 +183,16 @@ func (d *describer) announceChanges(repeated map[string]bool) {
 			d.Planned.Changes[item.Key] = text
 		}
 		if !remembered[item.Key].Postponed {
-			d.Planned.Changes[item.Key] = fmt.Sprintf("%s (%d)", record.ChangeKept, d.Planned.Apply)
+			d.Planned.Changes[item.Key] = overview.Entry{Verb: overview.KeptForPods, Apply: d.Planned.Apply}.String()
 		}
 	}
 	d.Planned.Summary = d.summary(counts)
 }
 
-// outlookOf returns what is known about an object. failed means that it is a failed Job that may run again.
-func (d *describer) outlookOf(want *component.Want, item *record.Item, remembered record.PrivateItem, failed bool) outlook {
+// expectedChangeOf returns what is known about an object. failed means that it is a failed Job that may run again.
+func (d *describer) expectedChangeOf(want *component.Want, item *record.Item, remembered record.PrivateItem, failed bool) expectedChange {
 	key := want.Key
-	seen := outlook{
+	seen := expectedChange{
 		before: d.Shown()[key], after: d.Planned.Objects[key], kind: want.ID.Kind, mayRecreate: want.MayBeRecreated(), patch: want.IsPatch(),
 		recreates: want.Policies.Update == component.UpdateRecreate || item != nil && item.Purged(),
 		due:       d.runsAgain(want, item) || failed && want.Policies.Update == component.UpdateRecreate,
@@ -253,7 +222,7 @@ func CompletesTakeover(want *component.Want, item record.PrivateItem) bool {
 }
 
 // isOpen reports whether what happens to an object that exists is known only at apply.
-func (d *describer) isOpen(want *component.Want, seen outlook) bool {
+func (d *describer) isOpen(want *component.Want, seen expectedChange) bool {
 	dependsOnComponent := want.Policies.Reconcile == component.ReconcileOnObjectOrComponentChange || seen.due
 	return d.Planned.UnknownContent[want.Key] || len(d.Component.Unresolved) > 0 && dependsOnComponent
 }
@@ -329,31 +298,31 @@ func OrphansOf(prior *record.Prior, policy component.DeletePolicy) map[string]bo
 
 // countedAs returns the verb under which the summary counts an object. An object that differs
 // counts as updated, however the update is carried out.
-func countedAs(seen outlook) verb {
+func countedAs(seen expectedChange) overview.Verb {
 	switch {
 	case seen.kept, seen.idle:
-		return verbNone
+		return ""
 	case seen.before == "" && !seen.patch:
-		return verbCreated
+		return overview.Created
 	case seen.before != seen.after:
-		return verbUpdated
+		return overview.Updated
 	case seen.due:
-		return verbRan
+		return overview.RanAgain
 	}
-	return verbNone
+	return ""
 }
 
 // summary counts what the apply does, for events, notifications and warnings.
-func (d *describer) summary(counts map[verb]int) string {
+func (d *describer) summary(counts map[overview.Verb]int) string {
 	deleted, left := d.leaving()
 	var parts []string
 	for _, part := range []struct {
 		n    int
 		what string
 	}{
-		{counts[verbCreated], "create"}, {counts[verbUpdated], "update"}, {len(deleted) + d.returned(), "delete"},
+		{counts[overview.Created], "create"}, {counts[overview.Updated], "update"}, {len(deleted) + d.returned(), "delete"},
 		{len(left), "leave in the cluster"},
-		{counts[verbRan], "run again"}, {d.Planned.forgets(d.Baseline), "forget"}, {d.Planned.hooksDiffer(d.Baseline), "keep for the deletion"},
+		{counts[overview.RanAgain], "run again"}, {d.Planned.forgets(d.Baseline), "forget"}, {d.Planned.hooksDiffer(d.Baseline), "keep for the deletion"},
 		{d.takes(), "take over"},
 	} {
 		if part.n > 0 {

@@ -55,53 +55,53 @@ func TestChangeOfAnObject(t *testing.T) {
 		agent2 = `{"apiVersion":"apps/v1","kind":"DaemonSet","spec":{"template":{"spec":{"hostPID":false}},"updateStrategy":{"type":"OnDelete"}}}`
 	)
 	for name, c := range map[string]struct {
-		outlook outlook
-		want    string
+		expectedChange expectedChange
+		want           string
 	}{
-		"an object that state does not have":    {outlook{after: one}, "created (7)"},
-		"one that stays as it is":               {outlook{before: one, after: one}, " (7)"},
-		"a few fields are named":                {outlook{before: one, after: few}, "updated (7): .data.a, .data.e, .data.f"},
-		"many are counted":                      {outlook{before: one, after: many}, "updated (7): .data.a, .data.b, .data.c and 2 more"},
-		"a field that comes or goes as a whole": {outlook{before: one, after: other}, "updated (7): .data, .immutable"},
-		"a secret value is named and not shown": {outlook{before: secret, after: secret2}, "updated (7): .data.password"},
-		"a replica more":                        {outlook{before: old, after: scaled}, "updated (7): .spec.replicas"},
-		"a new image": {outlook{before: old, after: young},
+		"an object that state does not have":    {expectedChange{after: one}, "created (7)"},
+		"one that stays as it is":               {expectedChange{before: one, after: one}, " (7)"},
+		"a few fields are named":                {expectedChange{before: one, after: few}, "updated (7): .data.a, .data.e, .data.f"},
+		"many are counted":                      {expectedChange{before: one, after: many}, "updated (7): .data.a, .data.b, .data.c and 2 more"},
+		"a field that comes or goes as a whole": {expectedChange{before: one, after: other}, "updated (7): .data, .immutable"},
+		"a secret value is named and not shown": {expectedChange{before: secret, after: secret2}, "updated (7): .data.password"},
+		"a replica more":                        {expectedChange{before: old, after: scaled}, "updated (7): .spec.replicas"},
+		"a new image": {expectedChange{before: old, after: young},
 			"updated (7): .spec.template.spec.containers[web].image; restarts 1 pod"},
-		"a new image and more pods": {outlook{before: scaled, after: grown},
+		"a new image and more pods": {expectedChange{before: scaled, after: grown},
 			"updated (7): .spec.replicas, .spec.template.spec.containers[web].image; restarts 2 pods"},
-		"a new image for the pods of an autoscaler": {outlook{before: scaled, after: others},
+		"a new image for the pods of an autoscaler": {expectedChange{before: scaled, after: others},
 			"updated (7): .spec.replicas, .spec.template.spec.containers[web].image; restarts its pods"},
-		"a limit in another spelling": {outlook{before: whole, after: milli},
+		"a limit in another spelling": {expectedChange{before: whole, after: milli},
 			"updated (7): .spec.template.spec.containers[web].resources.limits.cpu"},
-		"another limit": {outlook{before: milli, after: twice},
+		"another limit": {expectedChange{before: milli, after: twice},
 			"updated (7): .spec.template.spec.containers[web].resources.limits.cpu; restarts 1 pod"},
-		"a new image for no pods": {outlook{before: stopped, after: stopped2},
+		"a new image for no pods": {expectedChange{before: stopped, after: stopped2},
 			"updated (7): .spec.template.spec.containers[web].image"},
-		"a new image while the rollout is paused": {outlook{before: paused, after: paused2},
+		"a new image while the rollout is paused": {expectedChange{before: paused, after: paused2},
 			"updated (7): .spec.template.spec.containers[web].image"},
-		"a new image when the rollout is resumed": {outlook{before: paused, after: young},
+		"a new image when the rollout is resumed": {expectedChange{before: paused, after: young},
 			"updated (7): .spec.paused, .spec.template.spec.containers[web].image; restarts 1 pod"},
-		"a field that may be a default": {outlook{before: old,
+		"a field that may be a default": {expectedChange{before: old,
 			after: strings.Replace(old, `"image"`, `"imagePullPolicy":"Always","image"`, 1)},
 			"updated (7): .spec.template.spec.containers[web].imagePullPolicy; may restart 1 pod"},
-		"a new variable": {outlook{before: old,
+		"a new variable": {expectedChange{before: old,
 			after: strings.Replace(old, `"image"`, `"env":[{"name":"A"}],"image"`, 1)},
 			"updated (7): .spec.template.spec.containers[web].env; restarts 1 pod"},
-		"an object that the server may refuse to update": {outlook{before: one, after: few, mayRecreate: true},
+		"an object that the server may refuse to update": {expectedChange{before: one, after: few, mayRecreate: true},
 			"updated or recreated (7): .data.a, .data.e, .data.f"},
-		"pods that nobody restarts": {outlook{before: agent, after: agent2}, "updated (7): .spec.template.spec.hostPID"},
-		"an object that has to be deleted first": {outlook{before: one, after: few, recreates: true},
+		"pods that nobody restarts": {expectedChange{before: agent, after: agent2}, "updated (7): .spec.template.spec.hostPID"},
+		"an object that has to be deleted first": {expectedChange{before: one, after: few, recreates: true},
 			"recreated (7): .data.a, .data.e, .data.f"},
-		"a Job that changes": {outlook{before: one, after: few, kind: "Job", recreates: true},
+		"a Job that changes": {expectedChange{before: one, after: few, kind: "Job", recreates: true},
 			"ran again (7): .data.a, .data.e, .data.f"},
-		"a Job that runs whenever something changes": {outlook{before: one, after: one, kind: "Job", recreates: true, due: true},
+		"a Job that runs whenever something changes": {expectedChange{before: one, after: one, kind: "Job", recreates: true, due: true},
 			"ran again (7)"},
-		"another hook of that sort":        {outlook{before: one, after: one, kind: "ConfigMap", due: true}, "applied again (7)"},
-		"an object of a Helm release":      {outlook{before: one, after: one, ofHelm: true}, "taken over (7)"},
-		"one that changes at the takeover": {outlook{before: one, after: other, ofHelm: true}, "updated (7): .data, .immutable"},
+		"another hook of that sort":        {expectedChange{before: one, after: one, kind: "ConfigMap", due: true}, "applied again (7)"},
+		"an object of a Helm release":      {expectedChange{before: one, after: one, ofHelm: true}, "taken over (7)"},
+		"one that changes at the takeover": {expectedChange{before: one, after: other, ofHelm: true}, "updated (7): .data, .immutable"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(c.want, c.outlook.text(7)); diff != "" {
+			if diff := cmp.Diff(c.want, c.expectedChange.entry(7).String()); diff != "" {
 				t.Error(diff)
 			}
 		})

@@ -66,14 +66,14 @@ func (e Estimate) Lines() (lines []string, complete bool) {
 func names(c overview.Change) []string {
 	var lines []string
 	for _, key := range c.Keys() {
-		happens := string(verbUpdated)
+		happens := string(overview.Updated)
 		switch {
 		case slices.Contains(c.Deleted, key):
 			happens = "deleted"
 		case slices.Contains(c.Staying, key):
 			happens = "left in the cluster"
 		case c.Before[key] == "":
-			happens = string(verbCreated)
+			happens = string(overview.Created)
 		}
 		lines = append(lines, key+": "+happens)
 	}
@@ -98,9 +98,11 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 	c.Hooks = slices.DeleteFunc(c.Hooks, func(hook overview.Hook) bool { return !slices.Contains(steps, hook) })
 	for key := range m.pointers {
 		delete(c.Schemas, key)
-		if entry, set := c.Entries[key]; set && (e.Former == nil || e.Former.Planned.Restarts[key] != RestartSure) {
+		entry := overview.ParseEntry(c.Entries[key])
+		if entry.Restart == overview.RestartSure && (e.Former == nil || e.Former.Planned.Restarts[key] != overview.RestartSure) {
 			// The unknown value may turn out to be the former one.
-			c.Entries[key] = strings.Replace(entry, "; restarts ", "; may restart ", 1)
+			entry.Restart = overview.RestartPossible
+			c.Entries[key] = entry.String()
 		}
 	}
 	c.Privacy = func(key string) diff.Privacy {

@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // Loss is data that a plan names, so that its apply may destroy it.
@@ -173,7 +174,7 @@ func PossibleLosses(prior *record.Prior, policy component.DeletePolicy) Losses {
 		losses = append(losses, lossesOf(SnapshotOf(prior, removal.Item.Key, removal.Item.ID), worstRules, MayUpdate)...)
 	}
 	for key, live := range prior.Private.Holders {
-		if prior.Changes[key] == record.ChangePresent {
+		if prior.Changes[key] == overview.Present.String() {
 			losses = append(losses, lossesOf(live, nil, Deletion)...)
 		} else if live.Disposable {
 			losses = append(losses, lossesOf(live, nil, Recreation)...)

@@ -13,44 +13,33 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-)
-
-// Restart says how sure the attribute "changes" is that an update restarts pods. It knows only the
-// manifests, so a warning adds what the API server says.
-type Restart int
-
-// The answers.
-const (
-	RestartNone Restart = iota
-	// RestartPossible means that fields come or go which may have the default value.
-	RestartPossible
-	RestartSure
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // restart says whether an update restarts pods, and which ones, such as "3 pods".
-func (o outlook) restart() (Restart, string) {
-	if o.verb() != verbUpdated {
-		return RestartNone, ""
+func (o expectedChange) restart() (overview.Restart, string) {
+	if o.verb() != overview.Updated {
+		return overview.RestartNone, ""
 	}
 	before, errBefore := object.DecodeCanonical(o.before)
 	after, errAfter := object.DecodeCanonical(o.after)
 	if errBefore != nil || errAfter != nil || !rollsOut(after) {
-		return RestartNone, ""
+		return overview.RestartNone, ""
 	}
-	restart, rewritten := RestartNone, display.RewrittenResources(o.before, o.after)
+	restart, rewritten := overview.RestartNone, display.RewrittenResources(o.before, o.after)
 	for _, change := range fields.Compare(o.before, o.after, diff.Privacy{}, diff.Whole) {
 		switch name := change.Path.String(); {
 		case !strings.HasPrefix(name, podTemplate), slices.Contains(rewritten, fields.Short(name)):
 		case mayBeDefault(name, change):
-			restart = max(restart, RestartPossible)
+			restart = max(restart, overview.RestartPossible)
 		default:
-			restart = RestartSure
+			restart = overview.RestartSure
 		}
 	}
-	if pods := podsOf(before, after); restart != RestartNone && pods != "" {
+	if pods := podsOf(before, after); restart != overview.RestartNone && pods != "" {
 		return restart, pods
 	}
-	return RestartNone, ""
+	return overview.RestartNone, ""
 }
 
 // podTemplate begins the names of the fields of a pod template.

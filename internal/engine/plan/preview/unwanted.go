@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // AnnouncedAbsent returns the objects with the reconcile policy absent whose entry in "changes" this plan
@@ -12,14 +12,14 @@ import (
 // Objects of the inventory are left to the prune.
 func (p Preview) AnnouncedAbsent() []*component.Want {
 	return slices.DeleteFunc(slices.Clone(p.Desired.Rendered.Unwanted), func(want *component.Want) bool {
-		return p.Baseline.Prior != nil && p.Baseline.Prior.Changes[want.Key] == record.ChangeAbsent || isAmong(p.Baseline.Inventory(), want.Key)
+		return p.Baseline.Prior != nil && p.Baseline.Prior.Changes[want.Key] == overview.KeptAbsent.String() || isAmong(p.Baseline.Inventory(), want.Key)
 	})
 }
 
 // returned counts the objects that must be absent, and that the refresh has found.
 func (d *describer) returned() (n int) {
 	for _, want := range d.Rendered.Unwanted {
-		if d.Prior != nil && d.Prior.Changes[want.Key] == record.ChangePresent {
+		if d.Prior != nil && d.Prior.Changes[want.Key] == overview.Present.String() {
 			n++
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // Objects that are applied once appear in the plan as the last refresh found them. A warning
@@ -40,7 +41,7 @@ type Planned struct {
 	// UnknownChange holds the keys of the objects of which Changes are known only at apply.
 	UnknownChange map[string]bool
 	// Restarts holds what Changes announce about the pods of each object.
-	Restarts map[string]Restart
+	Restarts map[string]overview.Restart
 	// CreateOrAdopt holds the keys of the new objects that the apply either creates or adopts.
 	CreateOrAdopt map[string]bool
 	// OpenExports holds the names of the exported values that are known only at apply.

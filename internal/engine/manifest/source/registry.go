@@ -12,7 +12,9 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"oras.land/oras-go/v2/registry/remote/errcode"
@@ -119,7 +121,25 @@ func withoutCredentials(req *http.Request, via []*http.Request) error {
 	return nil
 }
 
+// transports contains a transport for each registry and its settings for TLS, so that requests share their
+// connections.
+var transports sync.Map
+
+// transport returns the transport of the registry. Callers must not change it.
 func (r Registry) transport() (*http.Transport, error) {
+	key := [...]string{r.URL, r.CACertificate, r.ClientCertificate, r.ClientKey, strconv.FormatBool(r.Insecure)}
+	known, found := transports.Load(key)
+	if !found {
+		transport, err := r.newTransport()
+		if err != nil {
+			return nil, err
+		}
+		known, _ = transports.LoadOrStore(key, transport)
+	}
+	return known.(*http.Transport), nil
+}
+
+func (r Registry) newTransport() (*http.Transport, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12, InsecureSkipVerify: r.Insecure} //nolint:gosec // the user asked for it
 	if r.CACertificate != "" {
 		config.RootCAs = x509.NewCertPool()

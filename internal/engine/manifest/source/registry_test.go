@@ -48,3 +48,23 @@ func TestWhichRegistryIsMeant(t *testing.T) {
 		}
 	}
 }
+
+func TestRequestsShareTheirConnection(t *testing.T) {
+	server := serving(t, httptest.NewTLSServer, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, _ = io.WriteString(w, r.RemoteAddr)
+	}))
+	clients := map[string]bool{}
+	for range 3 {
+		client, err := Registry{URL: server.URL, Insecure: true}.fetch(t.Context(), server.URL, server.URL, 100)
+		if err != nil {
+			t.Fatal(err)
+		}
+		clients[string(client)] = true
+	}
+	if len(clients) != 1 {
+		t.Errorf("the requests came from %v", clients)
+	}
+	// Other settings do not get that connection.
+	_, err := Registry{URL: server.URL}.fetch(t.Context(), server.URL, server.URL, 100)
+	wantError(t, err, "certificate")
+}

@@ -108,12 +108,24 @@ func (b Bucket) client(login *credentials.Credentials) (*minio.Client, error) {
 		return nil, err
 	}
 	client, err := minio.New(endpoint.Host, &minio.Options{
-		Creds: login, Secure: endpoint.Scheme == "https", Region: b.Region, Transport: boundedAnswers{transport}, MaxRetries: bucketTries,
+		Creds: login, Secure: endpoint.Scheme == "https", Region: b.Region, MaxRetries: bucketTries,
+		Transport: boundedAnswers{uncompressed{transport}},
 	})
 	if err != nil {
 		return nil, fmt.Errorf("the endpoint cannot be used: %w", err)
 	}
 	return client, nil
+}
+
+// uncompressed asks for files as they are stored. A server that compresses a file also changes its ETag, and
+// Go would unpack a file that is stored with Content-Encoding: gzip.
+type uncompressed struct{ next http.RoundTripper }
+
+// RoundTrip implements [http.RoundTripper].
+func (u uncompressed) RoundTrip(req *http.Request) (*http.Response, error) {
+	req = req.Clone(req.Context())
+	req.Header.Set("Accept-Encoding", "identity")
+	return u.next.RoundTrip(req)
 }
 
 // maxPage is the maximum size of a page of a list, which has a thousand names.

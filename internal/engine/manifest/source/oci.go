@@ -47,18 +47,31 @@ func (r Registries) repository(address string) (*remote.Repository, error) {
 	if err != nil {
 		return nil, err
 	}
-	credential := auth.StaticCredential(repository.Reference.Host(), auth.Credential{Username: known.Username, Password: known.Password, AccessToken: known.Token})
-	if !known.hasLogin() {
-		credential = storedCredential
-	}
 	repository.PlainHTTP = known.PlainHTTP
-	cache, _ := tokens.LoadOrStore([...]string{address, known.Username, known.Password, known.Token}, auth.NewCache())
-	repository.Client = &auth.Client{Client: client, Credential: credential, Cache: cache.(auth.Cache)}
+	if !known.hasLogin() {
+		repository.Client = storedLogins{client: client, key: tokenKey{address: address}}
+		return repository, nil
+	}
+	login := auth.Credential{Username: known.Username, Password: known.Password, AccessToken: known.Token}
+	repository.Client = &auth.Client{
+		Client: client, Credential: auth.StaticCredential(repository.Reference.Host(), login), Cache: tokenKey{address, login}.cache(),
+	}
 	return repository, nil
 }
 
-// tokens contains an [auth.Cache] for each repository and login, so that a process logs in once.
+// tokens contains an [auth.Cache] for each [tokenKey], so that a process logs in once.
 var tokens sync.Map
+
+// tokenKey is a repository and its configured login, which is empty if there is none.
+type tokenKey struct {
+	address string
+	login   auth.Credential
+}
+
+func (k tokenKey) cache() auth.Cache {
+	cache, _ := tokens.LoadOrStore(k, auth.NewCache())
+	return cache.(auth.Cache)
+}
 
 // manifestText returns the manifest for a tag or digest. It checks the digest.
 func manifestText(ctx context.Context, repository *remote.Repository, reference string) ([]byte, error) {
@@ -109,15 +122,12 @@ func layer(ctx context.Context, repository *remote.Repository, of ocispec.Descri
 // explain turns the response of a registry into an error for users, which lists the existing tags
 // if one is missing.
 func explain(ctx context.Context, repository *remote.Repository, err error) error {
-	var answer *errcode.ErrorResponse
 	var noTLS tls.RecordHeaderError
 	switch {
 	case errors.As(err, &noTLS), errors.Is(err, http.ErrSchemeMismatch):
 		return errors.New("the registry does not use TLS. If this is intended, set plain_http = true in a registry block of the provider")
-	case errors.Is(err, auth.ErrBasicCredentialNotFound):
-		return statusError(http.StatusUnauthorized)
-	case errors.As(err, &answer) && (answer.StatusCode == http.StatusUnauthorized || answer.StatusCode == http.StatusForbidden):
-		return statusError(answer.StatusCode)
+	case refusalIn(nil, err) != 0:
+		return refusalIn(nil, err)
 	case errors.Is(err, errdef.ErrNotFound):
 		tags, listing := tagsOf(ctx, repository)
 		if listing != nil {
@@ -126,6 +136,25 @@ func explain(ctx context.Context, repository *remote.Repository, err error) erro
 		return absent("the registry does not have this version; it has: " + some(tags))
 	}
 	return withoutURL(err)
+}
+
+// refusalIn returns the status with which a registry or its token service asks for another login; zero if it
+// does not. resp is nil if the request has failed.
+func refusalIn(resp *http.Response, err error) statusError {
+	status := 0
+	var answer *errcode.ErrorResponse
+	switch {
+	case resp != nil:
+		status = resp.StatusCode
+	case errors.Is(err, auth.ErrBasicCredentialNotFound):
+		status = http.StatusUnauthorized
+	case errors.As(err, &answer):
+		status = answer.StatusCode
+	}
+	if status != http.StatusUnauthorized && status != http.StatusForbidden {
+		return 0
+	}
+	return statusError(status)
 }
 
 // absent is the error for content that a server does not have. It is [fs.ErrNotExist].

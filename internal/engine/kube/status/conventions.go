@@ -76,24 +76,54 @@ func current(obj *unstructured.Unstructured) []ConditionState {
 	return slices.DeleteFunc(Conditions(obj), func(c ConditionState) bool { return c.isBefore(obj.GetGeneration()) })
 }
 
-// isPaused reports whether the operator was told to leave an object alone, so that its status stays.
+// isPaused reports whether the operator was told to leave an object alone, so that its status stays. The report
+// of a pause may be about a former spec, because some operators observe no generation during a pause.
 func isPaused(obj *unstructured.Unstructured) bool {
-	for _, field := range []string{"paused", "suspend"} {
-		if paused, _, _ := unstructured.NestedBool(obj.Object, "spec", field); paused {
-			return true
-		}
+	told, resumed := pauseInSpec(obj)
+	if told || resumed && isBehind(obj) {
+		return told
 	}
-	if seen, found, _ := unstructured.NestedInt64(obj.Object, "status", "observedGeneration"); found && seen < obj.GetGeneration() {
-		// The latest change may have ended the pause.
-		return false
-	}
-	return phaseThat(obj, func(phase name) bool { return phase.is(pauses) }) != "" || slices.ContainsFunc(current(obj),
+	seen := lastObserved(obj)
+	return phaseThat(obj, func(phase name) bool { return phase.is(pauses) }) != "" || slices.ContainsFunc(Conditions(obj),
 		func(c ConditionState) bool {
+			if c.isBefore(seen) {
+				return false // The operator has worked since then.
+			}
 			if nameOf(c.Type).endsWith(pauses) {
 				return c.Status == "True"
 			}
 			return nameOf(c.Reason).endsWith(pauses)
 		})
+}
+
+// mayResume reports whether an object counts as paused, although its latest change may have ended the pause.
+func mayResume(obj *unstructured.Unstructured) bool {
+	told, _ := pauseInSpec(obj)
+	return !told && isBehind(obj) && isPaused(obj)
+}
+
+// pauseInSpec reports whether the spec turns a pause on, and whether it turns one off.
+func pauseInSpec(obj *unstructured.Unstructured) (on, off bool) {
+	for _, field := range []string{"paused", "suspend"} {
+		paused, found, _ := unstructured.NestedBool(obj.Object, "spec", field)
+		on, off = on || paused, off || found && !paused
+	}
+	return on, off
+}
+
+// isBehind reports whether the status says that it is about a former spec.
+func isBehind(obj *unstructured.Unstructured) bool {
+	seen := lastObserved(obj)
+	return seen > 0 && seen < obj.GetGeneration()
+}
+
+// lastObserved returns the latest generation that the status or one of its conditions names; 0 for none.
+func lastObserved(obj *unstructured.Unstructured) int64 {
+	seen, _, _ := unstructured.NestedInt64(obj.Object, "status", "observedGeneration")
+	for _, c := range Conditions(obj) {
+		seen = max(seen, c.ObservedGeneration)
+	}
+	return min(seen, obj.GetGeneration())
 }
 
 // phaseThat returns the first of the phaseFields whose value passes a test; empty if there is none.

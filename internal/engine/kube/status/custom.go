@@ -61,7 +61,13 @@ func MayGetConditions(obj *unstructured.Unstructured, hints Hints) bool {
 // MayGetNews reports whether an object is a custom resource with a status that its operator may renew, or
 // may leave out of date forever. A wait can give the operator some time.
 func MayGetNews(obj *unstructured.Unstructured, hints Hints) bool {
-	return hints.knowsOperators(obj) && firstReason(ruleFor(obj, operatorRules()).Expects, obj) != "" && isReadyForNow(obj, hints)
+	if !hints.knowsOperators(obj) {
+		return false
+	}
+	if mayResume(withNumericGeneration(obj)) {
+		return Of(obj, hints).State == Ready
+	}
+	return firstReason(ruleFor(obj, operatorRules()).Expects, obj) != "" && isReadyForNow(obj, hints)
 }
 
 // isReadyForNow reports whether a custom resource is only ready because nothing speaks against that yet.

@@ -37,7 +37,7 @@ func TestGeneralRules(t *testing.T) {
 		"the latest repetition comes first": {`conditions: [{type: Ready, status: "True", lastTransitionTime: "2024-01-02T00:00:00Z"},
 {type: Ready, status: "False", lastTransitionTime: "2024-01-01T00:00:00Z"}]`, "", ""},
 		"it is paused and not Ready":          {`conditions: [{type: Ready, status: "False", reason: Suspended}]`, "", ""},
-		"the pause is about a former spec":    {`phase: Paused, observedGeneration: 1`, "kstatus", ""},
+		"the pause is about a former spec":    {`phase: Paused, observedGeneration: 1`, "", ""},
 		"a problem does not count if Running": {`phase: Running, conditions: [{type: Error, status: "True"}]`, "", ""},
 		"a problem":                           {`conditions: [{type: Invalid, status: "True"}]`, "conditions", "Invalid is True"},
 		"a negated problem":                   {`conditions: [{type: NoErrors, status: "True"}, {type: NotReady, status: "False"}]`, "", ""},
@@ -219,6 +219,30 @@ func TestTheTableIsValidAndDocumented(t *testing.T) {
 			if _, err := reasonsProgram(expression); err != nil {
 				t.Errorf("%s: %v", rule.Operator, err)
 			}
+		}
+	}
+}
+
+// The objects have generation 2.
+func TestAPauseOutlastsItsGeneration(t *testing.T) {
+	const paused = `{type: ReconciliationPaused, status: "True"}`
+	const pausedBefore = `{type: Paused, status: "True", observedGeneration: 1}`
+	for name, c := range map[string]struct {
+		fields string
+		want   State
+		grace  bool
+	}{
+		"the operator confirms the pause":      {`status: {observedGeneration: 2, conditions: [` + paused + `]}`, Ready, false},
+		"the operator keeps the generation":    {`status: {observedGeneration: 1, conditions: [` + paused + `]}`, Ready, true},
+		"the condition keeps the generation":   {`status: {conditions: [` + pausedBefore + `]}`, Ready, true},
+		"the spec asks for the pause":          {`spec: {paused: true}, status: {observedGeneration: 1, phase: Paused}`, Ready, false},
+		"the spec has ended the pause":         {`spec: {paused: false}, status: {observedGeneration: 1, phase: Paused}`, InProgress, false},
+		"the operator has worked since then":   {`status: {observedGeneration: 2, phase: Pending, conditions: [` + pausedBefore + `]}`, InProgress, false},
+		"the operator says that there is none": {`status: {observedGeneration: 1, conditions: [{type: Paused, status: "False"}]}`, InProgress, false},
+	} {
+		obj := custom(t, "Widget.example.org", c.fields)
+		if got, grace := Of(obj, Hints{}), MayGetNews(obj, Hints{}); got.State != c.want || grace != c.grace {
+			t.Errorf("%s: got %v with grace %v, want %s with %v", name, got, grace, c.want, c.grace)
 		}
 	}
 }

@@ -1,10 +1,14 @@
 package cluster
 
 import (
+	"bufio"
+	"bytes"
 	"context"
 	"io"
 	"net/http"
 	"strconv"
+	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/kubernetes/scheme"
@@ -20,19 +24,45 @@ func (c *Cluster) PodLog(ctx context.Context, namespace, pod, container string, 
 		Param("previous", strconv.FormatBool(previous)).
 		Param("tailLines", strconv.Itoa(lines)).
 		Param("limitBytes", strconv.Itoa(logBytes)).
+		Param("timestamps", "true").
 		DoRaw(ctx)
-	return string(text), err
+	var log strings.Builder
+	for line := range bytes.Lines(text) {
+		log.Write(writtenByContainer(line))
+	}
+	return log.String(), err
 }
 
 // StreamLog opens the log of a container, beginning with its last lines. With follow, the stream
-// continues until the container or the context ends.
+// continues until the container or the context ends. Split it with [ScanLog].
 func (c *Cluster) StreamLog(ctx context.Context, namespace, pod, container string, lines int, follow bool) (io.ReadCloser, error) {
 	return c.core.Get().
 		AbsPath("/api/v1/namespaces", namespace, "pods", pod, "log").
 		Param("container", container).
 		Param("follow", strconv.FormatBool(follow)).
 		Param("tailLines", strconv.Itoa(lines)).
+		Param("timestamps", "true").
 		Stream(ctx)
+}
+
+// ScanLog is the [bufio.SplitFunc] for [Cluster.StreamLog]. It returns the lines as the container has written them.
+func ScanLog(data []byte, atEOF bool) (advance int, line []byte, err error) {
+	advance, _, err = bufio.ScanLines(data, atEOF)
+	return advance, writtenByContainer(data[:advance]), err
+}
+
+// writtenByContainer returns a line of a log without its timestamp. It returns nil for the complaint of a kubelet
+// that has lost the log, which comes with status 200. Only a complaint has neither a timestamp nor a line break:
+// virtual nodes may ignore the request for timestamps.
+func writtenByContainer(line []byte) []byte {
+	stamp, text, _ := bytes.Cut(line, []byte(" "))
+	if _, err := time.Parse(time.RFC3339Nano, string(stamp)); err == nil {
+		return text
+	}
+	if bytes.HasSuffix(line, []byte("\n")) {
+		return line
+	}
+	return nil
 }
 
 // logBytes limits how much of a log is read.

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -35,8 +36,9 @@ func ReadLog(ctx context.Context, s *session.Access, pod *corev1.Pod, container 
 	defer stream.Close()
 	lines := bufio.NewScanner(stream)
 	lines.Buffer(nil, longestLine)
+	lines.Split(cluster.ScanLog)
 	for lines.Scan() {
-		if line := strings.TrimRight(s.Clean(lines.Text()), " \t\n"); line != "" {
+		if line := strings.TrimRight(s.Clean(strings.TrimRight(lines.Text(), "\r\n")), " \t\n"); line != "" {
 			each(clip(line))
 		}
 	}

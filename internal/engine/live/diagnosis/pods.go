@@ -227,9 +227,6 @@ func withImage(container corev1.ContainerStatus, message string) string {
 
 // indented returns the lines of a log as a message quotes them.
 func indented(log string, clean func(string) string) []string {
-	if strings.HasPrefix(log, "unable to retrieve container logs for ") {
-		return nil // The kubelet answers so if it has removed the container.
-	}
 	var lines []string
 	for line := range strings.Lines(log) {
 		if line = strings.TrimSpace(line); line != "" {

@@ -89,12 +89,6 @@ func TestARunningJobIsDescribedWithItsLog(t *testing.T) {
 	}
 }
 
-func TestALostLogIsNotQuoted(t *testing.T) {
-	if got := indented("unable to retrieve container logs for containerd://73ad", strings.Clone); got != nil {
-		t.Errorf("got %q", got)
-	}
-}
-
 // A secret that is cut in two could no longer be recognized.
 func TestTerminationMessagesAreMaskedBeforeTheyAreCut(t *testing.T) {
 	ended := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1, Message: strings.Repeat("-", lineLimit-4) + "hunter2"}}

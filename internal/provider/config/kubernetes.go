@@ -162,7 +162,7 @@ func connectionAttributes(environment func(string) string) map[string]schema.Att
 func execSchema() schema.SingleNestedBlock {
 	return schema.SingleNestedBlock{
 		MarkdownDescription: "Program that prints credentials, as in a kubeconfig. It runs again when they expire, also during an apply, " +
-			"and never has a terminal. You cannot combine it with `token`, `username`, `client_certificate` or `client_key`.",
+			"and never has a terminal. It does not run if `token`, `username` or `client_certificate` is set.",
 		Attributes: map[string]schema.Attribute{
 			"api_version": schema.StringAttribute{
 				Optional: true,

@@ -32,7 +32,7 @@ func TestValidateConfig(t *testing.T) {
 		"a list that is empty":           {attributes{"config_paths": []any{}}, []path.Path{at("config_paths")}},
 		"a list of nothing":              {attributes{"config_paths": []any{"/a", ""}}, []path.Path{at("config_paths")}},
 		"config_path and config_paths":   {attributes{"config_path": "/a", "config_paths": []any{"/b"}}, []path.Path{at("config_path")}},
-		"token and exec":                 {attributes{"host": "h", "token": "t", "exec": exec}, []path.Path{at("token")}},
+		"token and exec":                 {attributes{"host": "h", "token": "t", "exec": exec}, nil},
 		"a certificate without a key":    {attributes{"host": "h", "client_certificate": "c"}, []path.Path{at("client_certificate")}},
 		"exec without a command": {attributes{"host": "h", "exec": attributes{"api_version": "client.authentication.k8s.io/v1"}},
 			[]path.Path{at("exec").AtName("command")}},

@@ -98,15 +98,9 @@ func (c Config) checkProxy(proxy string) error {
 	return c.problem("proxy_url", "the proxy must be a URL that begins with http://, https:// or socks5://")
 }
 
+// checkCredentials accepts the combinations that client-go accepts. That prefers all other credentials to exec.
 func (c Config) checkCredentials(n Connection) error {
-	var errs []error
-	errs = append(errs, c.checkUser(n))
-	if n.Exec != nil && n.Token != "" {
-		errs = append(errs, c.contradiction("token", "exec", "set only one kind of credentials"))
-	}
-	if n.Exec != nil && (n.ClientCertificate != "" || n.ClientKey != "") {
-		errs = append(errs, c.contradiction("client_certificate", "exec", "set only one kind of credentials"))
-	}
+	errs := []error{c.checkUser(n)}
 	if strings.ContainsAny(strings.TrimSpace(n.Token), " \t\r\n") {
 		errs = append(errs, c.problem("token", "it contains white space"))
 	}
@@ -124,7 +118,6 @@ func (c Config) checkCredentials(n Connection) error {
 // checkUser checks the credentials of HTTP basic authentication.
 func (c Config) checkUser(n Connection) error {
 	var errs []error
-	const why = "set only one kind of credentials"
 	switch {
 	case n.Username == "" && n.Password == "":
 		return nil
@@ -134,10 +127,7 @@ func (c Config) checkUser(n Connection) error {
 		errs = append(errs, c.problem("password", "it requires username"))
 	}
 	if n.Token != "" {
-		errs = append(errs, c.contradiction("username", "token", why))
-	}
-	if n.Exec != nil {
-		errs = append(errs, c.contradiction("username", "exec", why))
+		errs = append(errs, c.contradiction("username", "token", "set only one kind of credentials"))
 	}
 	return errors.Join(errs...)
 }

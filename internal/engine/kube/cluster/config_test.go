@@ -4,9 +4,13 @@ import (
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
+	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
+	"fmt"
 	"math/big"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -70,6 +74,31 @@ func keyPair(t *testing.T) (certificate, key string) {
 	}
 	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})),
 		string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: keyDER}))
+}
+
+// The server is a fake, because the test checks which credentials are sent.
+func TestOtherCredentialsComeBeforeExec(t *testing.T) {
+	certificate, key := keyPair(t)
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, _ = fmt.Fprintf(w, "%d certificates, %s\n", len(r.TLS.PeerCertificates), r.Header.Get("Authorization"))
+	}))
+	server.TLS = &tls.Config{ClientAuth: tls.RequestClientCert}
+	server.StartTLS()
+	defer server.Close()
+	for want, n := range map[string]Connection{
+		"0 certificates, Bearer t\n":   {Token: "t"},
+		"0 certificates, Basic dTpw\n": {Username: "u", Password: "p"},
+		"1 certificates, \n":           {ClientCertificate: certificate, ClientKey: key},
+	} {
+		n.Host, n.Insecure, n.Exec = server.URL, true, &Exec{APIVersion: "client.authentication.k8s.io/v1", Command: "absent"}
+		config, err := Config{Connection: n}.REST()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := connect(t, config).PodLog(t.Context(), "shop", "web", "main", false, 1); err != nil || got != want {
+			t.Errorf("got %q, %v; want %q", got, err, want)
+		}
+	}
 }
 
 func TestREST(t *testing.T) {
@@ -259,19 +288,16 @@ func TestRESTErrors(t *testing.T) {
 			Config{Connection: Connection{Host: "http://h", Token: secret}}, []string{"host: ", "http://h", "does not use https"},
 		},
 		"a proxy that is no URL": {Config{Connection: Connection{Host: "h", ProxyURL: "user:" + secret + "@proxy"}}, []string{"proxy_url: "}},
-		"token and exec": {
+		"token and eks": {
 			Config{
-				Connection: Connection{Host: "h", Token: secret, Exec: &Exec{APIVersion: "client.authentication.k8s.io/v1", Command: "c"}},
+				Connection: Connection{Host: "h", Token: secret, EKS: &EKS{ClusterName: "c"}},
 				Origins:    map[string]string{"token": "the environment variable KUBE_TOKEN"},
 			},
-			[]string{"the environment variable KUBE_TOKEN and exec are both set"},
+			[]string{"the environment variable KUBE_TOKEN and eks are both set"},
 		},
-		"a user without a password": {Config{Connection: Connection{Host: "h", Username: "me"}}, []string{"username: it requires password"}},
-		"a password without a user": {Config{Connection: Connection{Host: "h", Password: secret}}, []string{"password: it requires username"}},
-		"a user and a token":        {Config{Connection: Connection{Host: "h", Username: "me", Password: secret, Token: "t"}}, []string{"username and token are both set"}},
-		"a user and exec": {
-			Config{Connection: Connection{Host: "h", Username: "me", Password: secret, Exec: &Exec{APIVersion: "client.authentication.k8s.io/v1", Command: "c"}}}, []string{"username and exec are both set"},
-		},
+		"a user without a password":      {Config{Connection: Connection{Host: "h", Username: "me"}}, []string{"username: it requires password"}},
+		"a password without a user":      {Config{Connection: Connection{Host: "h", Password: secret}}, []string{"password: it requires username"}},
+		"a user and a token":             {Config{Connection: Connection{Host: "h", Username: "me", Password: secret, Token: "t"}}, []string{"username and token are both set"}},
 		"a token with white space":       {Config{Connection: Connection{Host: "h", Token: secret + " x"}}, []string{"token: ", "white space"}},
 		"a certificate without a key":    {Config{Connection: Connection{Host: "h", ClientCertificate: certificate}}, []string{"client_certificate: ", "client_key"}},
 		"a key without a certificate":    {Config{Connection: Connection{Host: "h", ClientKey: key}}, []string{"client_key: ", "client_certificate"}},

@@ -2,8 +2,11 @@ package acceptance
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"k8s.io/client-go/tools/clientcmd"
 )
 
 // A create is planned without a cluster that it cannot use yet, and its apply fails if that remains so.
@@ -30,6 +33,44 @@ resource "terraform_data" "cluster" {
 	// An existing component has something to lose.
 	s.removeFile("later")
 	s.expectSays(s.refused(), "Error: Invalid connection settings")
+}
+
+// The user has no permission at all, not even to identify the cluster, until the run grants it.
+func TestAccAccessOfTheRun(t *testing.T) {
+	s := newStory(t, "access")
+	s.file("manifests/settings.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}")
+	config, err := clientcmd.LoadFromFile(s.kubeconfig)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, user := range config.AuthInfos {
+		user.Impersonate = s.namespace
+	}
+	if err := clientcmd.WriteToFile(*config, filepath.Join(s.path, "newcomer")); err != nil {
+		t.Fatal(err)
+	}
+	s.provider(`config_path = "./newcomer"`)
+	s.component()
+	s.expectSays(unwrapped(s.applyFails()), "1 to add", "cannot be used yet", "Error: The provider needs cluster_id")
+
+	s.file("access/binding.yaml", `{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: NAMESPACE},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}, subjects: [{kind: User, name: NAMESPACE}]}`)
+	s.file("access.tf", `
+provider "component" {
+  alias = "admin"
+  kubernetes { config_path = "KUBECONFIG" }
+}
+
+resource "component" "access" {
+  provider  = component.admin
+  name      = "access"
+  namespace = "NAMESPACE"
+  source    = { directory = "./access" }
+}
+`)
+	s.component("depends_on = [component.access]")
+	s.apply()
+	s.expectExists("ConfigMap/NAMESPACE/settings")
 }
 
 // Terraform's second plan must not fall back to fewer known values. Another alias still may.

@@ -23,7 +23,7 @@ func Find(ctx context.Context, s *session.Access, id component.Identity) (f Foun
 	reading.Go(func() { f.Record, unread = f.Store.Load(ctx) })
 	f.Owner, f.ClusterID, err = FindOwner(ctx, s, id.Namespace, id.Name)
 	reading.Wait()
-	if errors.Is(err, errUnidentified) && f.Record != nil {
+	if errors.Is(err, session.ErrUnidentified) && f.Record != nil {
 		clusterID, _, _, _ := component.LiveOwner{ID: f.Record.OwnerID}.Ours()
 		return f, unidentified(s, clusterID, "This is the ID with which the component was applied.")
 	}
@@ -73,9 +73,6 @@ func FindOwner(ctx context.Context, s *session.Access, namespace, name string) (
 	return component.NewOwner(id, namespace, name), id, nil
 }
 
-var errUnidentified = errors.New("the provider identifies a cluster by its namespace kube-system, and has no permission to read that " +
-	"namespace")
-
 // unidentified returns the error of a user who has to set cluster_id. No ID within a namespace can replace it: objects
 // move between the components of different namespaces, which must know that they are in the same cluster.
 func unidentified(s *session.Access, clusterID, about string) error {
@@ -84,7 +81,7 @@ func unidentified(s *session.Access, clusterID, about string) error {
 		block = fmt.Sprintf("cluster with the name %q", s.Options.ClusterName)
 	}
 	return fault.ComponentErrorf("The provider needs cluster_id", "%w. Add this line to the %s block:\n  cluster_id = %q\n%s",
-		errUnidentified, block, clusterID, about)
+		session.ErrUnidentified, block, clusterID, about)
 }
 
 // OpenStore returns the store for the record of a component. It uses the provider's own identity.

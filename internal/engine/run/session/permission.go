@@ -20,10 +20,14 @@ func MissingPermission(err error) error {
 	return &fault.ComponentError{Title: "Missing permission", Err: permissionError{err}}
 }
 
+// ErrUnidentified says that the user needs either a permission or cluster_id.
+var ErrUnidentified = errors.New("the provider identifies a cluster by its namespace kube-system, and has no permission to read that " +
+	"namespace")
+
 // IsUnusable reports whether an error says that the cluster does not answer, or does not admit the user. The
 // run may still create the cluster, or grant the access.
 func IsUnusable(err error) bool {
-	if _, lacks := errors.AsType[permissionError](err); lacks {
+	if _, lacks := errors.AsType[permissionError](err); lacks || errors.Is(err, ErrUnidentified) {
 		return true
 	}
 	aborted, ok := errors.AsType[*fault.AbortedError](err)

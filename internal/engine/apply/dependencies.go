@@ -7,6 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/dependency"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
@@ -57,12 +58,15 @@ func (r *runner) awaitReady(ctx context.Context, c component.Component) error {
 	for _, needed := range c.Dependencies {
 		for over := false; !over && waitCtx.Err() == nil; {
 			look, end := context.WithTimeout(waitCtx, dependency.CyclePause)
-			_ = record.AwaitHeaders(look, r.access.Own(), needed.Namespace, func(headers []record.Header) bool {
+			err := record.AwaitHeaders(look, r.access.Own(), needed.Namespace, func(headers []record.Header) bool {
 				circle = dependency.RefuseCycle(waitCtx, r.access, r.planner.Peers, c)
 				over = circle != nil || len(dependency.Unready([]component.Identity{needed}, headers)) == 0
 				return over
 			})
 			end()
+			if cluster.IsLoggedOut(err) {
+				return r.access.ConnectionError(err)
+			}
 		}
 		if circle != nil && waitCtx.Err() == nil {
 			return circle

@@ -7,6 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/restore"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
@@ -70,6 +71,9 @@ func (r *runner) finishFailed(ctx context.Context, failure error) error {
 	}
 	r.sink.Emit(brief, progress.Failed(reason, failure, r.budget.Elapsed()))
 	r.events.Wait()
+	if cluster.IsLoggedOut(err) && cluster.IsLoggedOut(failure) {
+		return nil // The failure already says so.
+	}
 	return r.access.ConnectionError(err)
 }
 

@@ -230,7 +230,7 @@ func (r *Remover) delete(ctx context.Context, served object.Type, live *unstruct
 
 // awaitDeletions watches all objects of a stage until they no longer exist. An object that was
 // replaced by another one with the same name counts as deleted. There is one watch for each type.
-// It fails without permission to list.
+// It fails without permission to list, or if the login is lost.
 func (r *Remover) awaitDeletions(ctx context.Context, waiting map[object.ID]*terminatingObject) error {
 	if err := r.dropGone(ctx, waiting); err != nil || len(waiting) == 0 {
 		return err
@@ -246,9 +246,7 @@ func (r *Remover) awaitDeletions(ctx context.Context, waiting map[object.ID]*ter
 	for e := range events {
 		switch e.Type {
 		case cluster.Refused:
-			if waitCtx.Err() == nil {
-				return r.Access.ConnectionError(fmt.Errorf("watching the deletion of objects: %w", e.Err))
-			}
+			return r.Access.ConnectionError(fmt.Errorf("watching the deletion of objects: %w", e.Err))
 		case cluster.Synced:
 			// Some objects may have disappeared before the watch started.
 			for id, leaving := range waiting {

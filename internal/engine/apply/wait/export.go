@@ -30,7 +30,7 @@ func (w *Waiter) Export(ctx context.Context, name string, export component.Expor
 	defer observe.Drain(cancel, events)
 	for e := range events {
 		switch {
-		case e.Type == cluster.Refused && waitCtx.Err() == nil:
+		case e.Type == cluster.Refused:
 			return "", w.Access.ConnectionError(fmt.Errorf("watching %s: %w", change.ID, e.Err))
 		case e.Type == cluster.Changed:
 			if value := export.ValueIn(e.Object.Object); value != "" {

@@ -47,8 +47,8 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 		left = slices.DeleteFunc(left, func(pod *corev1.Pod) bool { return !exists[pod.UID] })
 		return len(left) == 0
 	})
-	if err == nil {
-		return nil, nil
+	if err == nil || cluster.IsLoggedOut(err) {
+		return nil, w.Access.ConnectionError(err)
 	}
 	names := make([]string, len(left))
 	for i, pod := range left {

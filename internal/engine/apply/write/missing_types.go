@@ -34,6 +34,9 @@ func (w *Writer) AwaitTypes(ctx context.Context, open []*decide.Change) (served 
 	for {
 		found, rest, missing := w.lookForTypes(ctx, open)
 		served, open = append(served, found...), rest
+		if i := slices.IndexFunc(missing, cluster.IsLoggedOut); i >= 0 {
+			return served, missing[i]
+		}
 		now := w.Access.Now()
 		if w.Peers.Applying.Load() > 0 || slices.ContainsFunc(open, func(change *decide.Change) bool { return change.Managed }) {
 			hopeful = now

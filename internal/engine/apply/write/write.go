@@ -247,8 +247,8 @@ func (w *Writer) awaitDeletion(ctx context.Context, change *decide.Change) error
 	defer cancel()
 	id, live := change.ID, change.Live
 	err := w.Access.Cluster.AwaitGone(ctx, change.Type, id.Namespace, id.Name, live.GetUID())
-	if err == nil {
-		return nil
+	if err == nil || cluster.IsLoggedOut(err) {
+		return w.Access.ConnectionError(err)
 	}
 	if last, readErr := w.Access.Get(context.WithoutCancel(ctx), change.Type, id); readErr == nil && last != nil {
 		live = last

@@ -86,18 +86,20 @@ func AwaitDependents(
 func awaitDeletions(
 	ctx context.Context, s *session.Access, scope string, deadline time.Time, left []record.Header, of func([]record.Header) []record.Header,
 ) ([]record.Header, error) {
-	await := func(until time.Time, enough func([]record.Header) bool) {
+	await := func(until time.Time, enough func([]record.Header) bool) error {
 		waitCtx, cancel := context.WithDeadline(ctx, until)
 		defer cancel()
-		// The components that are left decide, not the way in which the wait ended.
-		_ = record.AwaitHeaders(waitCtx, s.Own(), scope, func(headers []record.Header) bool {
+		return record.AwaitHeaders(waitCtx, s.Own(), scope, func(headers []record.Header) bool {
 			left = of(headers)
 			return len(left) == 0 || enough(left)
 		})
 	}
-	await(s.Now().Add(dependentsGrace), func(left []record.Header) bool { return len(stay(left)) == 0 })
-	if len(left) > 0 && len(stay(left)) == 0 {
-		await(deadline, func(left []record.Header) bool { return len(stay(left)) > 0 })
+	err := await(s.Now().Add(dependentsGrace), func(left []record.Header) bool { return len(stay(left)) == 0 })
+	if len(left) > 0 && len(stay(left)) == 0 && !cluster.IsLoggedOut(err) {
+		err = await(deadline, func(left []record.Header) bool { return len(stay(left)) > 0 })
+	}
+	if cluster.IsLoggedOut(err) {
+		return left, s.ConnectionError(err)
 	}
 	if ctx.Err() != nil && !fault.IsOutOfTime(ctx) {
 		return left, fault.OrUnstarted(ctx, ctx.Err())

@@ -1,7 +1,9 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -11,7 +13,8 @@ import (
 )
 
 // AwaitMetadata watches the objects that [Cluster.ListMetadata] would return until a condition on
-// all of them holds. It fails if the context ends first. After a timeout, it reads them once more.
+// all of them holds. It fails if the context ends first, or if the login is lost. After a timeout, it
+// reads them once more.
 func (c *Cluster) AwaitMetadata(
 	ctx context.Context, t object.Type, namespace, selector string, holds func([]metav1.PartialObjectMetadata) bool,
 ) error {
@@ -19,7 +22,7 @@ func (c *Cluster) AwaitMetadata(
 }
 
 // AwaitGone watches one object until it is gone, or until another one with the same name has taken
-// its place. It fails when the context ends first.
+// its place. It fails if the context ends first, or if the login is lost.
 func (c *Cluster) AwaitGone(ctx context.Context, t object.Type, namespace, name string, uid types.UID) error {
 	return await(ctx, metadataFeed(c, Selection{Type: t, Namespace: namespace, Name: name}), func(found []metav1.PartialObjectMetadata) bool {
 		return !slices.ContainsFunc(found, func(obj metav1.PartialObjectMetadata) bool { return obj.UID == uid })
@@ -36,7 +39,7 @@ func metadataFeed(c *Cluster, selected Selection) feed {
 	return emptyIfUnserved{&discoveringFeed{catalog: c.Catalog, kind: selected.Type.GVK, open: open}}
 }
 
-// await watches objects until a condition on all of them holds. It outlasts every error.
+// await watches objects until a condition on all of them holds. It outlasts every error but a lost login.
 func await(ctx context.Context, objects feed, holds func([]metav1.PartialObjectMetadata) bool) error {
 	running, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -55,9 +58,13 @@ func await(ctx context.Context, objects feed, holds func([]metav1.PartialObjectM
 			publish()
 		}
 	}
+	var loggedOut error
 	i.listed = func(err error) {
 		if err == nil {
 			publish()
+		} else if IsLoggedOut(err) {
+			loggedOut = fmt.Errorf("waiting for objects: %w", err)
+			cancel()
 		}
 	}
 	go func() {
@@ -69,7 +76,7 @@ func await(ctx context.Context, objects feed, holds func([]metav1.PartialObjectM
 			return nil
 		}
 	}
-	return context.Cause(ctx)
+	return cmp.Or(loggedOut, context.Cause(ctx))
 }
 
 func metadataOf(known map[types.NamespacedName]metav1.Object) []metav1.PartialObjectMetadata {

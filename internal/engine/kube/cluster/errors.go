@@ -224,6 +224,10 @@ func IsGone(err error) bool {
 // IsUnreachable reports whether an error says that the API server does not answer.
 func IsUnreachable(err error) bool { return ReasonOf(err) == Unreachable }
 
+// IsLoggedOut reports whether an error says that the user has no valid credentials. The request has already
+// been repeated with new ones, so a wait must end.
+func IsLoggedOut(err error) bool { return ReasonOf(err) == Unauthorized }
+
 // IsOutage reports whether an error can come from an API server that restarts. Without a proxy, nothing
 // answers then. Behind a proxy, or without its storage, the answer is a transient error.
 func IsOutage(err error) bool {

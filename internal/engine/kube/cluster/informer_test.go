@@ -184,13 +184,37 @@ func TestAwaitReadsOnceMoreAtTheDeadline(t *testing.T) {
 
 func TestAWatchIsSyncedWhenAllListsHaveSucceeded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		late := &fakeFeed{err: apierrors.NewUnauthorized("expired")}
+		late := &fakeFeed{err: apierrors.NewServiceUnavailable("restarting")}
 		events := drained(t, merge(t.Context(), []feed{&fakeFeed{objects: "early@1"}, late}))
 		wantEvents(t, events, "early")
 		time.Sleep(time.Minute)
 		late.set("late@1", nil)
 		wantEvents(t, events, "late", "synced")
 	})
+}
+
+func TestALostLoginEndsEveryWait(t *testing.T) {
+	for name, lost := range map[string]error{
+		"the token has expired": apierrors.NewUnauthorized("expired"), "the plugin fails": &LoginError{Cause: "exit code 1"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				f, began := &fakeFeed{objects: "x@1"}, time.Now()
+				events := drained(t, merge(t.Context(), []feed{f}))
+				wantEvents(t, events, "x", "synced")
+				ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
+				defer cancel()
+				err := await(ctx, f, func([]metav1.PartialObjectMetadata) bool {
+					f.set("", lost)
+					return false
+				})
+				wantEvents(t, events, "refused")
+				if took := time.Since(began); !errors.Is(err, lost) || took > longestSilence {
+					t.Errorf("got %v after %s", err, took)
+				}
+			})
+		})
+	}
 }
 
 func TestWatchFailsWithoutPermission(t *testing.T) {

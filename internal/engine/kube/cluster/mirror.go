@@ -38,7 +38,7 @@ func (c *Cluster) Mirror(ctx context.Context, selected Selection, changed func()
 		case err == nil && !isSynced:
 			isSynced = true
 			close(synced)
-		case err != nil && !isSynced, apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
+		case err != nil && !isSynced, apierrors.IsForbidden(err), IsLoggedOut(err):
 			m.refuse(err)
 			stop()
 			changed()

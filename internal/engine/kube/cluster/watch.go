@@ -36,7 +36,7 @@ const (
 	Deleted
 	// Synced follows the objects that exist at the start. A watch sends it once.
 	Synced
-	// Refused means that the user has no permission to list the objects.
+	// Refused means that the user has no permission to list the objects, or has lost the login.
 	Refused
 )
 
@@ -70,7 +70,7 @@ func merge(ctx context.Context, feeds []feed) <-chan Event {
 		isSynced := false
 		i := &informer{feed: objects, changed: changed, listed: func(err error) {
 			switch {
-			case apierrors.IsForbidden(err):
+			case apierrors.IsForbidden(err), IsLoggedOut(err):
 				events <- Event{Type: Refused, Err: err}
 			case err == nil && !isSynced:
 				if isSynced = true; synced.Add(1) == int64(len(feeds)) {

@@ -165,8 +165,8 @@ func (s *objectStore) Delete(ctx context.Context) error {
 	err = s.access.Cluster.AwaitMetadata(wait, served, s.id.Namespace, "", func(all []metav1.PartialObjectMetadata) bool {
 		return !slices.ContainsFunc(all, func(one metav1.PartialObjectMetadata) bool { return one.UID == live.GetUID() })
 	})
-	if err == nil || ctx.Err() != nil {
-		return err
+	if err == nil || ctx.Err() != nil || cluster.IsLoggedOut(err) {
+		return s.access.ConnectionError(err)
 	}
 	return fault.ComponentErrorf("The blueprint is still in use",
 		"%s is being deleted, but still exists after %s, because it has the finalizers %s. "+

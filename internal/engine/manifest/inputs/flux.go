@@ -156,13 +156,16 @@ func (f FluxSource) await(ctx context.Context, live *unstructured.Unstructured, 
 	waitCtx, cancel := context.WithTimeout(ctx, f.patience)
 	defer cancel()
 	var problem error
-	_ = f.access.Cluster.AwaitMetadata(waitCtx, served, f.Namespace, "", func([]metav1.PartialObjectMetadata) bool {
+	err := f.access.Cluster.AwaitMetadata(waitCtx, served, f.Namespace, "", func([]metav1.PartialObjectMetadata) bool {
 		// The last call comes after the timeout.
 		live, _, problem = f.read(ctx)
 		return problem != nil || fluxStatus(live).State != status.InProgress
 	})
 	if ctx.Err() != nil {
 		return nil, fault.Interrupted(ctx)
+	}
+	if cluster.IsLoggedOut(err) {
+		return nil, f.access.ConnectionError(err)
 	}
 	return live, problem
 }

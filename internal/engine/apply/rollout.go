@@ -170,7 +170,7 @@ func (r *rollout) apply(ctx context.Context, change *decide.Change) (*wait.Targe
 	case !t.IsReady() && r.component.Stopped && change.Action == decide.Keep && change.Hook == nil:
 		// It may need the pods that were stopped. Its phase stays, so that the next start waits for it.
 		return nil, nil
-	case t.IsReady() || !wait.Required(r.component, change):
+	case t.IsReady() || !decide.NeedsWait(r.component, change):
 		r.ledger.Ready(change)
 		return nil, nil
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/wait"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
@@ -14,7 +15,7 @@ import (
 func (r *rollout) awaitStopped(ctx context.Context, step schedule.Step) error {
 	var unready []*wait.Target
 	for _, change := range step.Changes {
-		if !wait.Required(r.component, change) {
+		if !decide.NeedsWait(r.component, change) {
 			continue
 		}
 		t, err := r.waiter.AwaitNoPods(ctx, change)

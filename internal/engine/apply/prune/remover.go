@@ -16,7 +16,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -142,7 +141,7 @@ func (r *Remover) stage(ctx context.Context, stage []*record.Removal, more bool,
 			return err
 		})
 	}
-	if slices.ContainsFunc(stage, func(removal *record.Removal) bool { return BringsTypes(removal.Item.ID) }) {
+	if slices.ContainsFunc(stage, func(removal *record.Removal) bool { return object.BringsTypes(removal.Item.ID) }) {
 		// The next component of the run may install the same types.
 		defer r.Access.Cluster.Catalog.ForgetTypes(ctx)
 	}
@@ -162,13 +161,6 @@ func (r *Remover) release(ctx context.Context, removal *record.Removal, live *un
 	return err
 }
 
-// BringsTypes reports whether an object is a CRD or an APIService, which add types to the API
-// server.
-func BringsTypes(id object.ID) bool {
-	kind := id.GroupKind()
-	return kind == crd.Kind || kind == object.APIServiceKind
-}
-
 // terminatingObject is an object whose deletion was requested.
 type terminatingObject struct {
 	removal *record.Removal
@@ -184,7 +176,7 @@ func (r *Remover) remove(
 	ctx context.Context, removal *record.Removal, live *unstructured.Unstructured, dependents cluster.Propagation,
 ) (*terminatingObject, error) {
 	id := removal.Item.ID
-	if BringsTypes(id) || id.GroupKind() == object.NamespaceKind {
+	if object.BringsTypes(id) || id.GroupKind() == object.NamespaceKind {
 		// Others may have used the type or the Namespace in the meantime, and would lose their
 		// objects.
 		if err := r.Guard.UnderWay().Check(ctx, []*record.Removal{removal}); err != nil {

@@ -8,9 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/apply/prune"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
@@ -72,22 +70,10 @@ func (t *Target) isOthers() bool { return t.Change.Action == decide.Await || t.C
 // absent is the status of an object of somebody else that does not exist.
 var absent = status.Result{State: status.InProgress, Message: "it does not exist yet"}
 
-// Required reports whether the apply waits until an object is ready. With wait = "Applied", it
-// waits only for types, which other objects need, and for objects that are deleted once they are
-// ready. It does not wait for shared definitions, which are up to their owner. In a stopped
-// component, it does not wait for objects that need pods.
-func Required(c component.Component, change *decide.Change) bool {
-	if change.SharedWith != "" || c.Stopped && change.ID.GroupKind() == object.APIServiceKind {
-		return false
-	}
-	needed := prune.BringsTypes(change.ID) || change.Policies.PurgeOrder != nil || change.Policies.StatusHints.RunsOnce
-	return needed || c.Wait != component.WaitApplied && (!c.Stopped || change.Stopped)
-}
-
 // RequiredOfHook reports whether the next hook waits until this one is ready. Helm waits only for Jobs
 // and Pods, so other objects may need later hooks. Types and conditions of the user count as well.
 func RequiredOfHook(hook *decide.Change) bool {
 	hints := hook.Policies.StatusHints
-	return hook.IsTask() || prune.BringsTypes(hook.ID) || hints.HasReadyWhen() || hints.HasReadyCondition || hints.HasObservedGeneration ||
+	return hook.IsTask() || object.BringsTypes(hook.ID) || hints.HasReadyWhen() || hints.HasReadyCondition || hints.HasObservedGeneration ||
 		len(hints.Conditions) > 0
 }

@@ -80,29 +80,3 @@ func TestTheFirstDeadlineEndsTheWatchAfterALastRead(t *testing.T) {
 		}
 	}
 }
-
-func TestRequired(t *testing.T) {
-	var applied, stopped component.Component
-	applied.Wait, stopped.Stopped = component.WaitApplied, true
-	purged := component.Want{Policies: component.Policies{PurgeOrder: new(0)}}
-	service := object.ID{Group: object.APIServiceKind.Group, Kind: object.APIServiceKind.Kind}
-	for name, c := range map[string]struct {
-		component component.Component
-		object    component.Want
-		shared    string
-		want      bool
-	}{
-		"any object by default":            {want: true},
-		"no shared definition":             {shared: "other"},
-		"with Applied, no ordinary object": {component: applied},
-		"with Applied, a type":             {component: applied, object: component.Want{ID: service}, want: true},
-		"with Applied, a purged object":    {component: applied, object: purged, want: true},
-		"when stopped, no ordinary object": {component: stopped},
-		"when stopped, no APIService":      {component: stopped, object: component.Want{ID: service}},
-		"when stopped, a stopped workload": {component: stopped, object: component.Want{Stopped: true}, want: true},
-	} {
-		if got := Required(c.component, &decide.Change{Want: &c.object, SharedWith: c.shared}); got != c.want {
-			t.Errorf("%s: got %v", name, got)
-		}
-	}
-}

@@ -28,6 +28,13 @@ type Type struct {
 	Namespaced bool
 }
 
+// BringsTypes reports whether an object is a CRD or an APIService, which add types to the API
+// server.
+func BringsTypes(id ID) bool {
+	kind := id.GroupKind()
+	return kind == schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"} || kind == APIServiceKind
+}
+
 // ControlsPods reports whether objects of a kind create and delete pods.
 func ControlsPods(kind schema.GroupKind) bool {
 	return kind.Group == "apps" || kind.Group == "batch" || kind == schema.GroupKind{Kind: "ReplicationController"}

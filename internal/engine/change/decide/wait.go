@@ -1,0 +1,18 @@
+package decide
+
+import (
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// NeedsWait reports whether the apply waits until an object is ready. With wait = "Applied", it
+// waits only for types, which other objects need, and for objects that are deleted once they are
+// ready. It does not wait for shared definitions, which are up to their owner. In a stopped
+// component, it does not wait for objects that need pods.
+func NeedsWait(c component.Component, change *Change) bool {
+	if change.SharedWith != "" || c.Stopped && change.ID.GroupKind() == object.APIServiceKind {
+		return false
+	}
+	needed := object.BringsTypes(change.ID) || change.Policies.PurgeOrder != nil || change.Policies.StatusHints.RunsOnce
+	return needed || c.Wait != component.WaitApplied && (!c.Stopped || change.Stopped)
+}

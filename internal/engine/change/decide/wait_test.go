@@ -1,0 +1,34 @@
+package decide
+
+import (
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+func TestNeedsWait(t *testing.T) {
+	var applied, stopped component.Component
+	applied.Wait, stopped.Stopped = component.WaitApplied, true
+	purged := component.Want{Policies: component.Policies{PurgeOrder: new(0)}}
+	service := object.ID{Group: object.APIServiceKind.Group, Kind: object.APIServiceKind.Kind}
+	for name, c := range map[string]struct {
+		component component.Component
+		object    component.Want
+		shared    string
+		want      bool
+	}{
+		"any object by default":            {want: true},
+		"no shared definition":             {shared: "other"},
+		"with Applied, no ordinary object": {component: applied},
+		"with Applied, a type":             {component: applied, object: component.Want{ID: service}, want: true},
+		"with Applied, a purged object":    {component: applied, object: purged, want: true},
+		"when stopped, no ordinary object": {component: stopped},
+		"when stopped, no APIService":      {component: stopped, object: component.Want{ID: service}},
+		"when stopped, a stopped workload": {component: stopped, object: component.Want{Stopped: true}, want: true},
+	} {
+		if got := NeedsWait(c.component, &Change{Want: &c.object, SharedWith: c.shared}); got != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}

@@ -154,3 +154,41 @@ spec:
 	s.expectSays(said, "Component NAMESPACE/web does not roll back unready objects")
 	s.expectSilent(said, "already failed")
 }
+
+// Helm has not waited for the custom resource. The line of the warning gets the takeover past it.
+func TestAccTakeoverNamesUnreadyObjects(t *testing.T) {
+	s := newStory(t, "unready")
+	s.files(`
+-- chart/Chart.yaml --
+{apiVersion: v2, name: web, version: 1.0.0}
+-- chart/crds/permit.yaml --
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: permits.NAMESPACE.example.com}
+spec:
+  group: NAMESPACE.example.com
+  scope: Namespaced
+  names: {kind: Permit, plural: permits}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+-- chart/templates/permits.yaml --
+{{- range list "granted" "pending" }}
+---
+{apiVersion: NAMESPACE.example.com/v1, kind: Permit, metadata: {name: {{ . }}}}
+{{- end }}
+`)
+	s.install(filepath.Join(s.path, "chart"), "web", nil)
+	s.set("Permit.NAMESPACE.example.com/NAMESPACE/pending",
+		[]any{map[string]any{"type": "Ready", "status": "False", "message": "waits for a DNS record"}}, "status", "conditions")
+	s.file("import.tf", "import {\n  to = component.web\n  id = \"helm:NAMESPACE/web\"\n}\n")
+	s.chart()
+	const skip = `ready_when = { "Permit.NAMESPACE.example.com/pending" = "true" }`
+	said := warnings(s.plan())
+	s.expectSays(said, "1 object of component NAMESPACE/web is not ready", "waits for a DNS record", skip)
+	s.expectSilent(said, "granted:")
+
+	s.chart(`wait = "Applied"`)
+	s.expectSilent(warnings(s.plan()), "not ready")
+
+	s.chart(skip)
+	s.expectSilent(warnings(s.apply()), "not ready")
+}

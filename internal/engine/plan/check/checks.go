@@ -59,7 +59,7 @@ var checks = []check{
 	{run: ofPreview(notice.KeepsRunning), when: withChanges},
 	{run: restoredPatches, when: withChanges},
 	{run: podsWontStart, when: atPlan, name: component.CheckPodStart},
-	{run: alreadyFailed, when: withChanges},
+	{run: unreadyObjects, when: withChanges},
 	{run: earlyLookups, when: withChanges},
 	{run: lostData, when: withChanges},
 	{run: stayingObjects, when: withChanges},
@@ -111,8 +111,8 @@ func addedByHand(ctx context.Context, f *findings) []notice.Notice {
 
 func awaitedObjects(_ context.Context, f *findings) []notice.Notice { return f.Others.Notices }
 
-func alreadyFailed(_ context.Context, f *findings) []notice.Notice {
-	return notice.AlreadyFailed(f.Access, f.Preview, f.Changes)
+func unreadyObjects(ctx context.Context, f *findings) []notice.Notice {
+	return notice.Unready(ctx, f.Access, f.Preview, f.Changes)
 }
 
 func earlyLookups(_ context.Context, f *findings) []notice.Notice {

@@ -1,21 +1,31 @@
 package notice
 
 import (
+	"context"
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+const skipTheWait = " To skip the wait for an object, add its entry to ready_when in the resource."
+
 var (
 	topicAlreadyFailed = &topic{
 		title: "{n} {object|objects} of component {component} {has|have} already failed",
 		closing: " The apply takes over these objects and waits for them. Unless this plan repairs them, " +
-			"the component does not become ready. Repair them first. If you delete a failed Job, the apply runs it again.",
+			"the component does not become ready. Repair them first. If you delete a failed Job, the apply runs it again." + skipTheWait,
+	}
+	topicUnready = &topic{
+		title: "{n} {object|objects} of component {component} {is|are} not ready",
+		closing: " The apply takes over these objects and waits for them, even if Helm did not. " +
+			"If they do not become ready within ready_timeout, the takeover fails. Repair them first." + skipTheWait,
+		complete: true,
 	}
 	topicNoRollback = &topic{
 		title:   "Component {component} does not roll back unready objects",
@@ -31,20 +41,34 @@ func NoRollback(p preview.Preview) []Notice {
 	return noticeOf(topicNoRollback, ` on_not_ready is "rollback", but with wait = "Applied" the apply does not notice workloads that fail.`)
 }
 
-// AlreadyFailed returns a notice for each failed object that the component takes over, and then waits for.
-// Their former owner may not have waited: by default, Helm ignores Jobs.
-func AlreadyFailed(s *session.Access, p preview.Preview, changes []*decide.Change) (notices []Notice) {
-	if p.Component.Wait == component.WaitApplied || p.Component.Stopped {
-		return nil
-	}
+// Unready returns a notice for each object that the component takes over, and then may wait for in vain.
+// Helm does not wait for custom resources and APIServices, and by default not for Jobs. Objects of other
+// owners only count if they have failed.
+func Unready(ctx context.Context, s *session.Access, p preview.Preview, changes []*decide.Change) (notices []Notice) {
 	for _, change := range changes {
-		takenOver := change.Action == decide.Adopt || record.IsRelease(p.Baseline.Record) && change.Action != decide.Recreate
-		if !takenOver || change.Live == nil || change.Hook != nil || change.IsOthers() {
+		ofRelease := record.IsRelease(p.Baseline.Record) && change.Action != decide.Recreate
+		if !ofRelease && change.Action != decide.Adopt || !isAwaitedAsItIs(p.Component, change) {
 			continue
 		}
-		if result := s.Readiness(change.Live, change.Policies.StatusHints); result.State == status.Failed {
-			notices = append(notices, noticeOf(topicAlreadyFailed, fmt.Sprintf(" %s: %s", change.ID, s.Clean(result.Message)))...)
+		result := s.Readiness(change.Live, change.Policies.StatusHints)
+		lines := []string{fmt.Sprintf(" %s: %s", change.ID, s.Clean(result.Message)), fmt.Sprintf("   ready_when = { %q = \"true\" }", change.Key)}
+		if result.State == status.Failed {
+			notices = append(notices, noticeOf(topicAlreadyFailed, lines...)...)
+		} else if result.State == status.InProgress && ofRelease && !isUnusedClaim(ctx, s, change) {
+			notices = append(notices, noticeOf(topicUnready, lines...)...)
 		}
 	}
 	return notices
+}
+
+// isAwaitedAsItIs reports whether the apply waits for the live object of a change.
+func isAwaitedAsItIs(c component.Component, change *decide.Change) bool {
+	return change.Live != nil && change.Hook == nil && !change.IsOthers() && !change.Stopped && decide.NeedsWait(c, change)
+}
+
+// isUnusedClaim reports whether an object is a PVC that needs no volume until a pod uses it.
+func isUnusedClaim(ctx context.Context, s *session.Access, change *decide.Change) bool {
+	hints := change.Policies.StatusHints
+	hints.BindsLate, _ = diagnosis.BindsLate(ctx, s, change.Live) // The apply reports this error.
+	return s.Readiness(change.Live, hints).State == status.Ready
 }

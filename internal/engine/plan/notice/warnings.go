@@ -29,6 +29,7 @@ var topics = []*topic{
 	topicNoRestart,
 	topicPodsWontStart,
 	topicAlreadyFailed,
+	topicUnready,
 	topicUnchecked,
 	topicUnstable,
 	topicRenewed,

@@ -168,6 +168,8 @@ var fences = map[string][]string{
 	// One package talks to an API server. Helm's lookup has client-go's types in its interface.
 	"k8s.io/client-go/": {"internal/engine/kube/cluster", "internal/engine/manifest/render", "internal/engine/manifest/render/helmlib",
 		"internal/testcluster"},
+	// The scheme only lists the types of Kubernetes.
+	"k8s.io/client-go/kubernetes/scheme": {"internal/engine/kube/cluster", "internal/engine/manifest/postbuild", "internal/testcluster"},
 }
 
 // belowProvider returns the packages that know Kubernetes, which is all but main and the provider.

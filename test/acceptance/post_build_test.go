@@ -123,3 +123,32 @@ func TestAccComponentPostBuild(t *testing.T) {
 
 // pathOf takes a path such as "spec.replicas" apart.
 func pathOf(path string) []string { return strings.Split(path, ".") }
+
+func TestAccVariablesKeepTheirValues(t *testing.T) {
+	s := newStory(t, "values-kept")
+	s.makeNamespace()
+	s.create(s.manifests(`{apiVersion: v1, kind: Secret, metadata: {name: login, namespace: NAMESPACE}, stringData: {PASSWORD: "!Zq81 #xLw7"}}`)[0])
+	s.file("manifests/settings.yaml", `
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: settings, labels: {version: "${VERSION}"}}
+data: {title: "${TITLE}", password: "${PASSWORD}", empty: "${EMPTY}"}
+`)
+	s.component(`post_build {
+    substitute = { TITLE = "Shop #2", VERSION = "1.10", EMPTY = "" }
+    substitute_from {
+      kind = "Secret"
+      name = "login"
+    }
+  }`)
+	s.expectSilent(s.apply(), "Zq81", "xLw7")
+	const settings = "ConfigMap/NAMESPACE/settings"
+	for key, want := range map[string]string{"title": "Shop #2", "password": "!Zq81 #xLw7", "empty": ""} {
+		if got := s.field(settings, "data", key); got != want {
+			t.Errorf("%s is %#v, want %q", key, got, want)
+		}
+	}
+	if got := s.field(settings, "metadata", "labels", "version"); got != "1.10" {
+		t.Errorf("the label is %#v", got)
+	}
+}

@@ -161,9 +161,6 @@ func normaliseSecret(obj *unstructured.Unstructured) error {
 	return nil
 }
 
-// ErrNotString is the end of the error about a value in the data of a ConfigMap or Secret that has another type.
-var ErrNotString = errors.New("must be a string: quote it")
-
 // stringMap returns a value as a map of strings and nulls. Its error never contains a value,
 // because it may belong to a Secret.
 func stringMap(value any, field string) (map[string]any, error) {
@@ -176,7 +173,7 @@ func stringMap(value any, field string) (map[string]any, error) {
 	}
 	for key, entry := range entries {
 		if _, ok := entry.(string); !ok && entry != nil {
-			return nil, fmt.Errorf("%s: the value of %q %w", field, key, ErrNotString)
+			return nil, fmt.Errorf("%s: the value of %q must be a string: quote it", field, key)
 		}
 	}
 	return entries, nil

@@ -1,16 +1,18 @@
 package postbuild
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
+	"reflect"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/fluxcd/pkg/envsubst"
-	"go.yaml.in/yaml/v2"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
@@ -24,6 +26,8 @@ const (
 )
 
 var variableName = regexp.MustCompile(`^[_A-Za-z][_A-Za-z0-9]*$`)
+
+var lineBreaks = strings.NewReplacer("\n", "", "\r", "")
 
 // substituted replaces the variables in all objects.
 func substituted(ctx context.Context, manifests []object.Manifest, variables map[string]string, opts Options) ([]*item, []error, error) {
@@ -50,8 +54,8 @@ func substituted(ctx context.Context, manifests []object.Manifest, variables map
 	return items, problems, nil
 }
 
-// valuesOf checks the names of variables. It removes newlines from values, as Flux does. They would
-// end a line of YAML in the middle, and those of files in a Secret are usually unintended.
+// valuesOf checks the names of variables. It removes line breaks from values, as Flux does. Those of
+// files in a Secret are usually unintended.
 func valuesOf(variables map[string]string) (map[string]string, []error) {
 	var problems []error
 	values := make(map[string]string, len(variables))
@@ -61,7 +65,7 @@ func valuesOf(variables map[string]string) (map[string]string, []error) {
 				"the name of a variable can only contain letters, digits and underscores, and cannot begin with a digit")})
 			continue
 		}
-		values[name] = strings.ReplaceAll(variables[name], "\n", "")
+		values[name] = lineBreaks.Replace(variables[name])
 	}
 	return values, problems
 }
@@ -103,26 +107,91 @@ func mentions(value any, text string) bool {
 	return false
 }
 
-// substitute replaces the variables of one object. It prints the object with the same library as
-// Flux, replaces the variables in the text, and parses the text again. So a variable may stand for
-// a number, or for a part of a name.
+// substitute replaces the variables of one object, in each key and each string on its own. So a value
+// cannot change anything outside its field.
 func substitute(manifest object.Manifest, values map[string]string, opts Options) ([]object.Manifest, error) {
-	text, err := yaml.Marshal(manifest.Object.Object)
-	if err != nil {
-		return nil, err
-	}
-	used, err := usesOf(string(text))
-	if err != nil {
-		return nil, malformed(manifest.Object.Object, opts)
+	content := manifest.Object.Object
+	used := uses{}
+	if !used.addFields(content) {
+		return nil, malformed(content, opts)
 	}
 	if undefined := used.undefined(values); len(undefined) > 0 {
-		return nil, undefinedError(manifest.Object.Object, undefined, opts)
+		return nil, undefinedError(content, undefined, opts)
 	}
-	replaced, err := replace(string(text), values)
+	s := substitution{values: values}
+	apiVersion, _ := s.text(manifest.Object.GetAPIVersion(), aName).(string)
+	kind, _ := s.text(manifest.Object.GetKind(), aName).(string)
+	replaced := s.entries(content, position{field: typeOfKind(apiVersion, kind)})
+	if errors.Is(s.err, errMalformed) {
+		return nil, malformed(content, opts)
+	}
+	if s.err != nil {
+		return nil, fmt.Errorf("with the values of %s: %w", used, s.err)
+	}
+	found, err := object.FromMap(manifest.Origin, replaced)
 	if err != nil {
-		return nil, malformed(manifest.Object.Object, opts)
+		return nil, fmt.Errorf("with the values of %s: %s", used, withoutValues(err, content))
 	}
-	return read(manifest, replaced, used, values)
+	return found, nil
+}
+
+// aName is the position of a key, or of another string that says where a field is.
+var aName = position{field: stringField}
+
+// substitution copies the fields of an object, and replaces their variables.
+type substitution struct {
+	values map[string]string
+	// err is the first problem.
+	err error
+}
+
+func (s *substitution) value(value any, at position) any {
+	switch v := value.(type) {
+	case map[string]any:
+		return s.entries(v, at)
+	case []any:
+		items := make([]any, len(v))
+		for i, item := range v {
+			items[i] = s.value(item, at.item())
+		}
+		return items
+	case string:
+		return s.text(v, at)
+	}
+	return value
+}
+
+func (s *substitution) entries(entries map[string]any, at position) map[string]any {
+	replaced := make(map[string]any, len(entries))
+	written := make(map[string]string, len(entries))
+	for _, key := range slices.Sorted(maps.Keys(entries)) {
+		name, isName := s.text(key, aName).(string)
+		value := s.value(entries[key], at.entry(name))
+		if !isName {
+			s.err = cmp.Or(s.err, fmt.Errorf("the key %q is empty. Give its variable a value or a default", key))
+		} else if other, twice := written[name]; twice && !reflect.DeepEqual(value, replaced[name]) {
+			s.err = cmp.Or(s.err, fmt.Errorf("the keys %q and %q are the same. Change a variable, or remove one of the keys", other, key))
+		}
+		replaced[name], written[name] = value, key
+	}
+	return replaced
+}
+
+func (s *substitution) text(text string, at position) any {
+	if !strings.Contains(text, "$") {
+		return text
+	}
+	after, err := replace(text, s.values)
+	if err != nil {
+		s.err = cmp.Or(s.err, errMalformed)
+		return text
+	}
+	used, _ := usesOf(text) // replace has parsed the same text.
+	values := make(map[string]string, len(used))
+	for name := range used {
+		values[name] = s.values[name]
+	}
+	return replacement{before: text, after: after, values: values, at: at}.value()
 }
 
 // replace turns a panic of the library into an error.
@@ -138,26 +207,20 @@ func replace(text string, values map[string]string) (out string, err error) {
 	})
 }
 
-// read parses the resulting object. It omits messages of the parser that quote a value.
-func read(manifest object.Manifest, text string, used uses, values map[string]string) ([]object.Manifest, error) {
-	value, err := object.DecodeValue([]byte(text))
-	if err != nil {
-		return nil, fmt.Errorf("the values of %s make the object invalid YAML. Values with special characters, such as \": \" or \" #\", "+
-			"require a multi-line string or quotes. Write the quotes as a variable: ${q}${NAME}${q} with q = '\"'", used)
-	}
-	content, ok := value.(map[string]any)
+var quotedPart = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+
+// withoutValues returns the reason why the result is not an object. It omits a reason that quotes anything
+// but the manifest, because that is a part of a value.
+func withoutValues(err error, manifest map[string]any) string {
+	const general = "it is not a Kubernetes object"
+	known, ok := errors.AsType[*object.Error](err)
 	if !ok {
-		return nil, fmt.Errorf("with the values of %s, it is not a Kubernetes object (not a map)", used)
+		return general
 	}
-	found, err := object.FromMap(manifest.Origin, content)
-	if err == nil {
-		return found, nil
+	for _, quoted := range quotedPart.FindAllString(known.Err.Error(), -1) {
+		if text, err := strconv.Unquote(quoted); err != nil || !mentions(manifest, text) {
+			return general
+		}
 	}
-	reason := "it is not a Kubernetes object"
-	var known *object.Error
-	if errors.As(err, &known) && !used.quoted(known.Err.Error(), values) {
-		reason = known.Err.Error()
-	}
-	return nil, fmt.Errorf("with the values of %s: %s. Rendering removes the quotes of a manifest, so a field that consists of a variable can become "+
-		"a number or a boolean. To keep it a string, write ${q}${NAME}${q} with q = '\"'", used, reason)
+	return known.Err.Error()
 }

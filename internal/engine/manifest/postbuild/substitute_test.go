@@ -19,37 +19,41 @@ func TestSubstitute(t *testing.T) {
 	replaced := func(in, want string) outcome {
 		return outcome{objects: config(in), spec: Spec{Variables: variables}, want: config(want)}
 	}
+	// The type of a field in a custom resource is not known.
+	typed := func(in, want string) outcome {
+		return outcome{objects: widget(in), spec: Spec{Variables: variables}, want: widget(want)}
+	}
 	refused := func(in string, errs ...string) outcome {
 		return outcome{objects: config(in), spec: Spec{Variables: variables}, errs: errs}
 	}
 	tests := map[string]outcome{
-		"a variable is replaced":                           replaced("x-${NAME}-${_x1}", "x-shop-under"),
-		"a number is a number":                             replaced("${REPLICAS}", "3"),
-		"a long number is exact":                           replaced("${LONG}", "9007199254740993"),
-		"a boolean is a boolean":                           replaced("${ON}", "true"),
-		"a list is a list":                                 replaced("${LIST}", "[a, b]"),
-		"quotes of a manifest are lost in rendering":       replaced(`"${REPLICAS}"`, "3"),
-		"quotes that are a variable keep a text":           replaced("${q}${REPLICAS}${q}", `"3"`),
-		"an empty variable alone is null":                  replaced("${EMPTY}", "null"),
-		"line ends of a value are left out":                replaced("<${LINES}>", "<onetwo>"),
-		"a default for what is not defined":                replaced("${NONE:-a b}", "a b"),
-		"a default for what is empty":                      replaced("${EMPTY:=x}", "x"),
-		"no default for what is defined":                   replaced("${NAME:-x}", "shop"),
-		"an empty default":                                 replaced("<${NONE:-}>", "<>"),
-		"a default with a variable":                        replaced("${NONE:-${NAME}}", "shop"),
-		"upper case":                                       replaced("${NAME^^}", "SHOP"),
-		"a part":                                           replaced("${NAME:1:2}", "ho"),
-		"a replacement":                                    replaced("${NAME/shop/store}", "store"),
-		"without a prefix":                                 replaced("${NAME#sh}", "op"),
-		"the length":                                       replaced("<${#NAME}>", "<4>"),
-		"$$ is $":                                          replaced("cost $$5, $${NAME}", "cost $5, ${NAME}"),
-		"$ without braces is no variable":                  replaced("$NAME $(NAME) $5", "$NAME $(NAME) $5"),
-		"other texts stay texts":                           replaced("<$$>\n  b: \"0123\"\n  c: \"yes\"\n  d: \"2024-01-01\"\n  e: \"1e3\"\n  f: \"0x1f\"\n  g: \"12:30:45\"\n  h: \"null\"\n  i: \"~\"\n  j: \" x\"\n  k: \"a: b\"\n  l: \"#\"\n  m: \"=\"\n  s: \"<<\"\n  o: \"1_000\"\n  p: \".5\"\n  q: \"n\"\n  r: \"\\x7f\\t\\u2028\"", "<$>\n  b: \"0123\"\n  c: \"yes\"\n  d: \"2024-01-01\"\n  e: \"1e3\"\n  f: \"0x1f\"\n  g: \"12:30:45\"\n  h: \"null\"\n  i: \"~\"\n  j: \" x\"\n  k: \"a: b\"\n  l: \"#\"\n  m: \"=\"\n  s: \"<<\"\n  o: \"1_000\"\n  p: \".5\"\n  q: \"n\"\n  r: \"\\x7f\\t\\u2028\""),
-		"numbers beside a variable are exact":              replaced("${NAME}\n  n: 9223372036854775807\n  m: -9007199254740993\n  f: 0.1\n  g: 1e30", "shop\n  n: 9223372036854775807\n  m: -9007199254740993\n  f: 0.1\n  g: 1e30"),
-		"a text of several lines":                          replaced("|\n    #!/bin/sh\n    echo ${NAME} $$PATH\n\n    exit 0\n", "|\n    #!/bin/sh\n    echo shop $PATH\n\n    exit 0\n"),
-		"a long line is not cut":                           replaced(strings.Repeat("word ", 60)+"${NONE:-a  b} end", strings.Repeat("word ", 60)+"a  b end"),
-		"a value with a mark of YAML in a text of lines":   replaced("|\n    first\n    ${MAP}\n", "|\n    first\n    a: b: "+secret+"\n"),
-		"a value with a mark of YAML elsewhere is refused": refused("${MAP}", "ConfigMap/c, from a.yaml, document 1, line 1: the values of MAP make the object invalid YAML"),
+		"a variable is replaced":                         replaced("x-${NAME}-${_x1}", "x-shop-under"),
+		"a number is a number":                           typed("${REPLICAS}", "3"),
+		"a long number is exact":                         typed("${LONG}", "9007199254740993"),
+		"a boolean is a boolean":                         typed("${ON}", "true"),
+		"a list is a list":                               typed("${LIST}", "[a, b]"),
+		"quotes of a manifest are lost in rendering":     typed(`"${REPLICAS}"`, "3"),
+		"quotes that are a variable keep a text":         typed("${q}${REPLICAS}${q}", `"3"`),
+		"an empty variable alone is null":                replaced("${EMPTY}", "null"),
+		"line ends of a value are left out":              replaced("<${LINES}>", "<onetwo>"),
+		"a default for what is not defined":              replaced("${NONE:-a b}", "a b"),
+		"a default for what is empty":                    replaced("${EMPTY:=x}", "x"),
+		"no default for what is defined":                 replaced("${NAME:-x}", "shop"),
+		"an empty default":                               replaced("<${NONE:-}>", "<>"),
+		"a default with a variable":                      replaced("${NONE:-${NAME}}", "shop"),
+		"upper case":                                     replaced("${NAME^^}", "SHOP"),
+		"a part":                                         replaced("${NAME:1:2}", "ho"),
+		"a replacement":                                  replaced("${NAME/shop/store}", "store"),
+		"without a prefix":                               replaced("${NAME#sh}", "op"),
+		"the length":                                     replaced("<${#NAME}>", "<4>"),
+		"$$ is $":                                        replaced("cost $$5, $${NAME}", "cost $5, ${NAME}"),
+		"$ without braces is no variable":                replaced("$NAME $(NAME) $5", "$NAME $(NAME) $5"),
+		"other texts stay texts":                         replaced("<$$>\n  b: \"0123\"\n  c: \"yes\"\n  d: \"2024-01-01\"\n  e: \"1e3\"\n  f: \"0x1f\"\n  g: \"12:30:45\"\n  h: \"null\"\n  i: \"~\"\n  j: \" x\"\n  k: \"a: b\"\n  l: \"#\"\n  m: \"=\"\n  s: \"<<\"\n  o: \"1_000\"\n  p: \".5\"\n  q: \"n\"\n  r: \"\\x7f\\t\\u2028\"", "<$>\n  b: \"0123\"\n  c: \"yes\"\n  d: \"2024-01-01\"\n  e: \"1e3\"\n  f: \"0x1f\"\n  g: \"12:30:45\"\n  h: \"null\"\n  i: \"~\"\n  j: \" x\"\n  k: \"a: b\"\n  l: \"#\"\n  m: \"=\"\n  s: \"<<\"\n  o: \"1_000\"\n  p: \".5\"\n  q: \"n\"\n  r: \"\\x7f\\t\\u2028\""),
+		"numbers beside a variable are exact":            replaced("${NAME}\n  n: 9223372036854775807\n  m: -9007199254740993\n  f: 0.1\n  g: 1e30", "shop\n  n: 9223372036854775807\n  m: -9007199254740993\n  f: 0.1\n  g: 1e30"),
+		"a text of several lines":                        replaced("|\n    #!/bin/sh\n    echo ${NAME} $$PATH\n\n    exit 0\n", "|\n    #!/bin/sh\n    echo shop $PATH\n\n    exit 0\n"),
+		"a long line is not cut":                         replaced(strings.Repeat("word ", 60)+"${NONE:-a  b} end", strings.Repeat("word ", 60)+"a  b end"),
+		"a value with a mark of YAML in a text of lines": replaced("|\n    first\n    ${MAP}\n", "|\n    first\n    a: b: "+secret+"\n"),
+		"a value with a mark of YAML elsewhere":          replaced("${MAP}", `"a: b: `+secret+`"`),
 		"what is not defined is refused": refused("${NOPE}-${SECRET}\n  b: [{c: \"${ALSO/x/y} ${NOPE}\"}]",
 			"no value for ALSO (in data.b[0].c), NOPE (in data.a). Set it in substitute, or add a default with ${ALSO:-default}"),
 		"what is no variable is refused":     refused("x\n  run.sh: \"echo ${NAME ${SECRET}\"", `data.run.sh contains "${" without a valid variable`),
@@ -89,15 +93,17 @@ func TestSubstituteWholeObjects(t *testing.T) {
 			spec:    Spec{Variables: variables},
 			want:    "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\nstringData: {p: \"x" + secret + "\"}\n",
 		},
-		"a label that becomes a number is refused, and quotes are explained": {
-			objects: configWith("{name: c, labels: {version: \"${VERSION}\"}}", "x"),
+		"the kind decides the types, even if it is a variable": {
+			objects: "apiVersion: v1\nkind: ${KIND:-ConfigMap}\nmetadata: {name: c}\ndata: {a: \"${VERSION}\"}\n",
 			spec:    Spec{Variables: variables},
-			errs:    []string{`with the values of VERSION: metadata.labels: the value of "version" must be a string: quote it. Rendering removes the quotes`},
+			want:    config(`"1.25"`),
 		},
-		"a key that holds a value is not quoted": {
-			objects: configWith("{name: c, labels: {\"${SECRET}\": \"${VERSION}\"}}", "x"),
-			spec:    Spec{Variables: variables},
-			errs:    []string{"with the values of SECRET, VERSION: it is not a Kubernetes object. Rendering removes"},
+		"a key does not replace another one": {
+			objects: config("x\n  ${SECRET}: one\n  ${SECRET}${NOTHING}: two"), spec: Spec{Variables: variables},
+			errs: []string{`the keys "${SECRET}" and "${SECRET}${NOTHING}" are the same`},
+		},
+		"an empty key is refused": {
+			objects: config("x\n  ${NOTHING}: one"), spec: Spec{Variables: variables}, errs: []string{`the key "${NOTHING}" is empty`},
 		},
 		"an object without a name is refused": {
 			objects: strings.Replace(service, "${NAME}", "${NOTHING}", 1), spec: Spec{Variables: variables},
@@ -117,6 +123,18 @@ func TestSubstituteWholeObjects(t *testing.T) {
 	for title, test := range tests {
 		t.Run(title, test.check)
 	}
+}
+
+func TestErrorQuotesNoPartOfAValue(t *testing.T) {
+	manifests := manifestsOf(t, config("x"))
+	manifests[0].Object.Object["metadata"] = map[string]any{"name": "c", "labels": "${LABELS}"}
+	_, err := Apply(t.Context(), manifests, Spec{Variables: map[string]string{"LABELS": "{" + secret + ": [a]}"}}, options)
+	checkErrors(t, err, []string{"with the values of LABELS: it is not a Kubernetes object"})
+}
+
+// widget is a custom resource with one field.
+func widget(value string) string {
+	return "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: w}\nspec:\n  a: " + value + "\n"
 }
 
 // A script that is escaped comes out as it was, whatever it holds.

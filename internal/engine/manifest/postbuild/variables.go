@@ -31,14 +31,28 @@ func (u uses) undefined(values map[string]string) []string {
 	return names
 }
 
-// quoted reports whether a message contains the value of one of the variables.
-func (u uses) quoted(message string, values map[string]string) bool {
-	for name := range u {
-		if value := values[name]; value != "" && strings.Contains(message, value) {
+// addFields adds the variables in all keys and strings of a value. It reports whether all are well-formed.
+func (u uses) addFields(value any) bool {
+	switch v := value.(type) {
+	case map[string]any:
+		for key, item := range v {
+			if !u.addFields(key) || !u.addFields(item) {
+				return false
+			}
+		}
+	case []any:
+		return !slices.ContainsFunc(v, func(item any) bool { return !u.addFields(item) })
+	case string:
+		if !strings.Contains(v, "$") {
 			return true
 		}
+		found, err := usesOf(v)
+		for name, required := range found {
+			u[name] = u[name] || required
+		}
+		return err == nil
 	}
-	return false
+	return true
 }
 
 // usesOf finds the variables of a text. A panic of the parser is an error.

@@ -48,9 +48,6 @@ func normalise(in Input, manifests []object.Manifest) ([]object.Manifest, []erro
 		default:
 			err = object.Normalise(manifest.Object)
 		}
-		if in.Post != nil && errors.Is(err, object.ErrNotString) {
-			err = fmt.Errorf(`%w. A variable of post_build loses its quotes. To keep them, write ${q}${NAME}${q} with q = '"'`, err)
-		}
 		if err != nil {
 			problems = append(problems, &object.Error{ID: manifest.ID(), Origin: manifest.Origin, Err: err})
 			continue

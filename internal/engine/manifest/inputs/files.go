@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
-	"sync"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -15,8 +14,8 @@ import (
 )
 
 // Files returns the files of the source that the component needs, with their digest. They are not
-// decrypted yet. applied is the digest in the state, if there is one. If that is the digest of the whole
-// source, it stays until the source changes (CONTRACT.md, "Sources").
+// decrypted yet. applied is the digest in the state, if there is one. If it still describes the source, it
+// stays, with the files that it stands for (CONTRACT.md, "Sources").
 // All renderings with one set of inputs get the same files, which are read once.
 func Files(ctx context.Context, c component.Component, in *Set, applied string) (*source.Artifact, error) {
 	if known := in.files[applied]; known != nil {
@@ -44,12 +43,10 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	if err != nil {
 		return nil, &fault.InputError{Field: "source", Err: err}
 	}
-	used, wholeDigest := *whole, sync.OnceValue(selection.WholeDigest)
-	used.FS, used.Digest = selection.FS, selection.Digest
-	if whole.Digest != "" || applied != "" && applied != used.Digest && applied == wholeDigest() {
-		used.Digest = wholeDigest()
-	}
-	if want := c.SourceDigest; want != "" && want != selection.Digest && want != wholeDigest() {
+	forms := formsOf(ctx, c, in, whole, selection)
+	used := *whole
+	used.FS, used.Digest = forms.preferring(applied, whole.Digest != "")
+	if want := c.SourceDigest; want != "" && forms.with(want) == nil {
 		return nil, unexpected(whole.URL, "source_digest", want, used.Digest)
 	}
 	in.files = map[string]*source.Artifact{applied: &used}

@@ -89,6 +89,10 @@ func (d Directory) Texts(ctx context.Context) (map[string]string, error) {
 	files := make(map[string]string, len(all))
 	var problems []error
 	for _, name := range slices.Sorted(maps.Keys(all)) {
+		if isSystemFile(name) && !utf8.Valid(all[name]) {
+			// A blueprint can only contain text.
+			continue
+		}
 		files[name] = string(all[name])
 		if utf8.Valid(all[name]) && !norm.NFC.IsNormalString(name+" "+files[name]) {
 			problems = append(problems, fmt.Errorf("%s: Terraform would change the name or the text, for example a combining accent. "+

@@ -24,6 +24,10 @@ type Selection struct {
 	charts component.ChartRepositories
 	// own are the files of the source, and fetched those of added charts.
 	own, fetched map[string][]byte
+	// folders must exist, even without files.
+	folders []string
+	// uses is nil if the files are exactly those of the source.
+	uses FileUses
 }
 
 // selected contains a file system for each digest. The process that renders recognises a file system
@@ -46,14 +50,20 @@ func Select(ctx context.Context, from *Artifact, needs component.SourceNeeds, ch
 	if err != nil {
 		return nil, err
 	}
-	s := &Selection{from: from, charts: charts, own: own, fetched: map[string][]byte{}}
+	s := &Selection{from: from, charts: charts, own: own, fetched: map[string][]byte{}, folders: needs.Folders}
 	if charts != nil {
 		if err := s.fetch(ctx, needs); err != nil {
 			return nil, err
 		}
 	}
-	files := s.withFetched(s.own)
-	for _, folder := range needs.Folders {
+	s.assemble()
+	return s, nil
+}
+
+// assemble sets FS and Digest.
+func (s *Selection) assemble() {
+	files := s.normalise(s.withFetched(s.own))
+	for _, folder := range s.folders {
 		if !hasFolder(files, folder) {
 			// A folder only exists if it contains a file.
 			files[path.Join(folder, ".empty")] = nil
@@ -62,7 +72,6 @@ func Select(ctx context.Context, from *Artifact, needs component.SourceNeeds, ch
 	s.Digest = digestOfFiles(files)
 	tree, _ := selected.LoadOrStore(s.Digest, newTree(files))
 	s.FS = tree.(fs.FS)
-	return s, nil
 }
 
 // fetch adds the charts that the source refers to.
@@ -97,7 +106,7 @@ func (s *Selection) WholeDigest() string {
 			delete(all, name)
 		}
 	}
-	return digestOfFiles(s.withFetched(all))
+	return digestOfFiles(s.normalise(s.withFetched(all)))
 }
 
 func (s *Selection) withFetched(files map[string][]byte) map[string][]byte {

@@ -11,7 +11,7 @@ import (
 )
 
 // Generation returns the number of the current combination of source and inputs. It grows whenever
-// one of them changes. A new revision of the source with the same files is no change.
+// one of them changes. Another revision or location of the source with the same files is no change.
 //
 // Objects that run again without a change (on-object-or-component-change) are listed in changes, so
 // the plan is not empty. Nothing runs that no plan has announced. The record counts the changes of
@@ -30,11 +30,11 @@ func (p Preview) Generation() int64 {
 	}
 	reads := p.Inputs.Hashes(p.Baseline.Record.Key)
 	before, _ := object.EncodeCanonical([]any{
-		p.Baseline.Record.Artifact.URL, p.Baseline.Record.Artifact.Digest, inputsThatCount(p.Baseline.Record.Inputs),
+		p.Baseline.Record.Artifact.Digest, inputsThatCount(p.Baseline.Record.Inputs),
 		p.Baseline.Record.Sensitive, len(p.Baseline.Record.Reads), p.Baseline.Record.Reads,
 	})
 	after, _ := object.EncodeCanonical([]any{
-		p.Planned.Artifact.URL, p.Planned.Artifact.Digest, inputsThatCount(p.Component.Inputs),
+		p.Planned.Artifact.Digest, inputsThatCount(p.Component.Inputs),
 		p.Component.SensitiveHash(p.Baseline.Record.Key),
 		len(reads), reads,
 	})

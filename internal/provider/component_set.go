@@ -46,17 +46,17 @@ func setAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
 		component.SetInput: entries("Single values, as in `helm_release`. They override `values`.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Optional: true, MarkdownDescription: syntax + " Default: an empty string."}, "type": kind,
-		}),
+		}, keptBackslashes()),
 		component.SetListInput: entries("Lists of values, as in `helm_release`. They override `set`.", map[string]schema.Attribute{
 			"value": schema.ListAttribute{
 				Required: true, ElementType: types.StringType, MarkdownDescription: "Items of the list. Each is read like a value of `set`.",
 			},
-		}),
+		}, keptBackslashes()),
 		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. "+
 			"`objects` [masks](../guides/values-and-secrets.md#pass-a-secret) what derives from them. Terraform keeps them in its "+
 			"state.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Required: true, Sensitive: true, MarkdownDescription: syntax}, "type": kind,
-		}, wholeSecret()),
+		}, wholeSecret(), keptBackslashes()),
 	}
 }
 
@@ -70,6 +70,19 @@ func wholeSecret() validator.Object {
 			diags.AddWarning("A comma ends a value of set_sensitive", fmt.Sprintf(
 				`Helm reads the value of %q only up to its first comma, and the rest as further assignments. `+
 					`To keep commas, escape them with replace(value, ",", "\\,"), or use sensitive_values.`, a.Name))
+		}
+	})
+}
+
+// keptBackslashes warns about an entry from whose value Helm drops a backslash. It does not quote the value.
+func keptBackslashes() validator.Object {
+	const description = "Backslashes in the value are escaped."
+	return validate.Object(description, func(at path.Path, value types.Object, diags *diag.Diagnostics) {
+		if a := assignmentOf(value); a.DropsBackslash() {
+			// With the path of the attribute, Terraform would print its line of the configuration.
+			diags.AddWarning("A value loses a backslash", fmt.Sprintf(
+				`Helm reads a backslash in the value of %s (%q) as an escape, and drops it. `+
+					`To keep backslashes, double them with replace(value, "\\", "\\\\"), or use values or sensitive_values.`, at, a.Name))
 		}
 	})
 }

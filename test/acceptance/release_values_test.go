@@ -121,8 +121,8 @@ func TestAccCommaInASecretValue(t *testing.T) {
 	s := newStory(t, "comma")
 	s.files(loginChart)
 	s.file("chart/values.schema.json", `{"additionalProperties": false, "properties": {"db": {}, "level": {}}}`)
-	s.chart(`set_sensitive = [{ name = "db.login", value = "Zq81,xLw7Hn55=" }]`)
+	s.chart(`set_sensitive = [{ name = "db.login", value = "Zq81,xLw7Hn55=" }, { name = "level", value = "Pv63\\Tk20" }]`)
 	said := s.refused()
-	s.expectSays(said, "A comma ends a value of set_sensitive", "(sensitive)")
-	s.expectSilent(said, "Zq81", "xLw7Hn55")
+	s.expectSays(said, "A comma ends a value of set_sensitive", "(sensitive)", "A value loses a backslash", "set_sensitive[1]")
+	s.expectSilent(said, "Zq81", "xLw7Hn55", "Pv63", "Tk20")
 }

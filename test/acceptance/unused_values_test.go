@@ -41,3 +41,15 @@ func TestAccComponentUnusedValues(t *testing.T) {
 	s.file("skip_override.tf", `provider "component" { skip_checks = ["unused_values"] }`)
 	expectSilence(s.plan())
 }
+
+func TestAccValuesWithoutTemplates(t *testing.T) {
+	s := newStory(t, "untemplated")
+	s.file("manifests/a.yaml", `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: "${HOST}"}}`)
+	s.component(`values = { HOST = "a-value" }`, `sensitive_values = yamlencode({ hiddenKey = "hidden-value" })`)
+	said := warnings(s.plan())
+	s.expectSays(said, "The values of component NAMESPACE/web have no effect", "HOST", "(secret values)", "use substitute")
+	s.expectSilent(said, "a-value", "hidden")
+
+	s.replace("manifests/a.yaml", "${HOST}", "{{ .HOST }}")
+	s.expectSilent(s.plan(), "no effect")
+}

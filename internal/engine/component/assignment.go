@@ -1,6 +1,9 @@
 package component
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+)
 
 // The attributes with assignments.
 const (
@@ -33,3 +36,16 @@ type Assignment struct {
 
 // String names the entry without its value, which can be secret.
 func (a Assignment) String() string { return fmt.Sprintf("%s[%d] (%q)", a.Attribute, a.Index, a.Name) }
+
+// DropsBackslash reports whether Helm drops a backslash of the value that escapes nothing. Commas,
+// backslashes and the braces of a list have to be escaped, so a backslash before them is intended.
+func (a Assignment) DropsBackslash() bool {
+	if a.Type == AssignLiteral {
+		return false
+	}
+	escapes := []string{`\\`, "", `\,`, ""}
+	if strings.HasPrefix(strings.TrimPrefix(a.Value, `\`), "{") {
+		escapes = append(escapes, `\{`, "", `\}`, "")
+	}
+	return strings.Contains(strings.NewReplacer(escapes...).Replace(a.Value), `\`)
+}

@@ -11,21 +11,25 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
-// UnusedValues returns a warning about keys of the values that have no effect on the chart. It only looks
-// for them if the values or the chart change. configured says that the configuration changes one of them.
+// UnusedValues returns a warning about keys of the values that have no effect. It only looks
+// for them if the values or the source change. configured says that the configuration changes one of them.
 func (pl Planner) UnusedValues(ctx context.Context, p *Plan, configured bool) []fault.Warning {
 	v := p.Preview
 	if pl.Access.Options.SkipChecks.Has(component.CheckUnusedValues) || !configured && !p.readsOtherInputs() {
 		return nil
 	}
 	// The keys of secret inputs are secret, too. So are parts of a value that Helm has taken for keys.
-	unused := v.Desired.Rendered.UnusedValues(ctx, v.Inputs.PublicValues(pl.Access.Secrets))
+	public := v.Inputs.PublicValues(pl.Access.Secrets)
 	var stray []string
 	for _, a := range v.Component.Set {
 		stray = append(stray, inputs.StrayKeys(a)...)
 	}
+	if v.Desired.Rendered.IgnoresValues() {
+		names := slices.DeleteFunc(slices.Sorted(maps.Keys(public)), func(key string) bool { return slices.Contains(stray, key) })
+		return notice.NoTemplateWarning(v.Component, names, len(names) < len(v.Inputs.Values))
+	}
 	var keys []notice.UnusedKey
-	for _, value := range unused {
+	for _, value := range v.Desired.Rendered.UnusedValues(ctx, public) {
 		if !slices.Contains(stray, value.Path[len(value.Path)-1]) {
 			keys = append(keys, notice.UnusedKey(value))
 		}

@@ -22,3 +22,8 @@ func (r *Rendered) UnusedValues(ctx context.Context, among map[string]any) []ren
 	}
 	return out.UnusedValues
 }
+
+// IgnoresValues reports whether the component has values, but no template that could read them.
+func (r *Rendered) IgnoresValues() bool {
+	return len(r.Input.Values) > 0 && render.IgnoresValues(r.Input.Input)
+}

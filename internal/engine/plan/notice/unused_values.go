@@ -39,6 +39,24 @@ func UnusedValuesWarning(c component.Component, chart *desired.Rendered, keys []
 	}}
 }
 
+// NoTemplateWarning names the keys of values that manifests without templates cannot read. hidden says
+// that there are further keys, which are secret.
+func NoTemplateWarning(c component.Component, keys []string, hidden bool) []fault.Warning {
+	lines := []string{" No file of the source contains {{, so no template reads these values:"}
+	for _, key := range keys {
+		lines = append(lines, "   "+valuePath([]string{key}))
+	}
+	if hidden {
+		lines = append(lines, "   (secret values)")
+	}
+	return []fault.Warning{{
+		Title: fmt.Sprintf("The values of component %s have no effect", c),
+		Lines: append(lines, " To replace ${NAME} in manifests, use substitute or substitute_from in a post_build block. "+
+			"To use a value, write {{ .NAME }}.",
+			fmt.Sprintf(" To turn off this check, add %q to skip_checks of the provider.", component.CheckUnusedValues)),
+	}}
+}
+
 var plainValueKey = regexp.MustCompile(`^[A-Za-z0-9_-]+$`)
 
 // valuePath joins keys with dots. It quotes a key that has a dot itself, or other special characters.

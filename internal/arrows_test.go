@@ -40,7 +40,7 @@ var stages = map[string]string{
 	"manifest/source":          "kube/object component manifest/memfs",
 	"live/release":             "kube/object kube/cluster",
 	"manifest/render": "kube/object manifest/render/generate manifest/render/helmlib manifest/render/template component " +
-		"manifest/render/usage",
+		"manifest/render/usage manifest/memfs",
 	"manifest/sensitive": "kube/object component manifest/render",
 	"manifest/generated": "component kube/object manifest/render manifest/render/generate",
 	"component":          "kube/loss kube/object kube/status kube/crd",

@@ -90,9 +90,9 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 	return state
 }
 
-// refuseOtherSource returns an error if a reference has moved since Terraform repeated the plan.
+// refuseOtherSource returns an error if a reference or a base in git has moved since Terraform repeated the plan.
 func refuseOtherSource(c component.Component, approved component.Artifact, now *plan.Plan) error {
-	if now.NothingToDo || now.Preview.Component.Pin == nil || approved.Digest == "" {
+	if now.NothingToDo || now.Preview.Component.Pin == nil && !c.AllowRemoteBases || approved.Digest == "" {
 		return nil
 	}
 	return engine.RefuseMoved(c, approved, now.Preview.Planned.Artifact)

@@ -152,16 +152,19 @@ func (c *providerData) accessible(from source.Source, own ownAccess) (accessible
 
 const registryBlocks = "the registry blocks of the provider"
 
-// giveAccess adds credentials to the source of a component, and to the charts that it refers to. Those
-// of the resource are only for the source.
+// giveAccess adds credentials to the source of a component, and to the charts and bases that it refers to.
+// Those of the resource are only for the source.
 func (c *providerData) giveAccess(to *component.Component, own ownAccess) (unknown []string) {
 	to.Source, unknown = c.accessible(to.Source, own)
-	if to.Charts == nil {
+	if to.Charts == nil && !to.AllowRemoteBases {
 		return unknown
 	}
 	if c.settings.RegistriesUnknown {
 		return []string{registryBlocks}
 	}
-	to.Charts = source.Downloader{Registries: c.settings.Registries, Cache: c.sources, AcceptedDigests: own.acceptedDigests}
+	access := source.Downloader{Registries: c.settings.Registries, Cache: c.sources, AcceptedDigests: own.acceptedDigests}
+	if to.Bases = access; to.Charts != nil {
+		to.Charts = access
+	}
 	return unknown
 }

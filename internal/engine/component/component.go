@@ -23,6 +23,8 @@ type Component struct {
 
 	// Charts fetches the charts that the source refers to; nil if that is not allowed.
 	Charts ChartRepositories
+	// Bases fetches bases in git, if AllowRemoteBases is set; nil for no credentials and no cache.
+	Bases GitRepositories
 
 	// Inputs are the attributes as the record keeps them, without the secret ones.
 	Inputs map[string]any
@@ -72,7 +74,7 @@ type Content struct {
 	SkipHooks bool
 	// SkipCRDs leaves out the objects of the chart's crds/ folders.
 	SkipCRDs bool
-	// AllowRemoteBases lets kustomizations read single files over the network.
+	// AllowRemoteBases lets kustomizations read files and bases in git over the network.
 	AllowRemoteBases bool
 	// AllowKubeconfigLookups lets templates read other clusters with a kubeconfig of their own.
 	// They can send anything there.

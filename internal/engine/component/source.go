@@ -24,6 +24,8 @@ type SourceFiles struct {
 	URL string
 	// Packaged means that `helm package` has already applied the .helmignore in FS.
 	Packaged bool
+	// File is the only file of FS, if the user has named a file instead of a directory.
+	File string
 	// Attached are files of FS that an OCI artifact has beside its archive.
 	Attached []string
 	// Notes name the parts of the source that are not in FS.
@@ -47,6 +49,27 @@ type SourceNeeds struct {
 	// Folders must exist, even if none of their files is needed.
 	Folders []string
 	Remote  []RemoteChart
+	Bases   []GitBase
+}
+
+// GitBase is a folder in a git repository that a kustomization refers to.
+type GitBase struct {
+	// Name is the URL for messages. Unlike Repository and OrFile, it contains no credentials.
+	Name string
+	// Ref is a name that git can fetch, or a commit; empty for the default branch. Path is the folder
+	// in the repository.
+	Repository, Ref, Path string
+	Submodules            bool
+	// OrFile is set if the URL may just as well be that of a file, which then takes precedence.
+	OrFile string
+	// Folder is where the rendering expects the root of the repository.
+	Folder string
+}
+
+// GitRepositories downloads the bases that a kustomization refers to.
+type GitRepositories interface {
+	// FetchBase returns all files of the commit that the base currently stands for.
+	FetchBase(ctx context.Context, base GitBase) (*SourceFiles, error)
 }
 
 // RemoteChart is a chart that a kustomization expects in a folder which the source does not have.

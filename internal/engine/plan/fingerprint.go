@@ -162,7 +162,7 @@ func (pl Planner) environment(v preview.Preview) (string, error) {
 func sumOf(environment string, v preview.Preview, input sandbox.Input) (string, error) {
 	key, c := v.Baseline.Record.Key, v.Component
 	// The input has the files of the source. Hidden derives from the arguments.
-	c.Source, c.Charts, c.Loose, c.Hidden = nil, nil, false, component.Hidden{AllValues: c.Hidden.AllValues}
+	c.Source, c.Charts, c.Bases, c.Loose, c.Hidden = nil, nil, nil, false, component.Hidden{AllValues: c.Hidden.AllValues}
 	sent, unsent := input.Digest()
 	prior, unknown := v.Baseline.Prior.Decisive()
 	text, err := json.Marshal(struct {

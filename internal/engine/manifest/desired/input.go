@@ -36,7 +36,7 @@ func (r *Renderer) encryptedInput(
 		return sandbox.Input{}, nil, err
 	}
 	input := render.Input{
-		FS: artifact.FS, Inline: artifact.Inline, Attached: artifact.Attached, Chart: artifact.Chart, Path: c.Path,
+		FS: artifact.FS, Inline: artifact.Inline, Attached: artifact.Attached, Chart: artifact.Chart, Path: cmp.Or(artifact.File, c.Path),
 		SkipSchema: c.SkipSchema, SkipCRDs: c.SkipCRDs, HelmVersion: c.HelmVersion,
 		Name: c.ReleaseName(), Namespace: c.ObjectNamespace(), Component: c.Namespace + "/" + c.Name, Dependencies: c.DependencyNames(),
 		Revision: int(release.Revision), IsInstall: !release.Installed, IsUpgrade: release.Installed,

@@ -23,17 +23,25 @@ type form struct {
 type forms []form
 
 func formsOf(ctx context.Context, c component.Component, in *Set, whole *source.Artifact, exact *source.Selection) forms {
-	all := forms{{exact, sync.OnceValue(exact.WholeDigest)}}
+	input := render.Input{FS: exact.FS, Path: c.Path, Values: in.Values}
+	isFile := render.IsFile(input)
+	formOf := func(selection *source.Selection) form {
+		if isFile {
+			// The other files never count.
+			return form{selection, func() string { return selection.Digest }}
+		}
+		return form{selection, sync.OnceValue(selection.WholeDigest)}
+	}
+	all := forms{formOf(exact)}
 	// The cluster stores the files of a blueprint, under their exact digest.
 	if isBlueprint := whole.Digest != "" && !whole.Inline; isBlueprint || exact.IsPortable() {
 		return all
 	}
-	input := render.Input{FS: exact.FS, Path: c.Path, Values: in.Values}
 	if c.Decryption != nil {
 		input.FS = decrypt.OnDemand(ctx, exact.FS, in.keys)
 	}
 	portable := exact.Portable(render.UsesOf(input))
-	return append(forms{{portable, sync.OnceValue(portable.WholeDigest)}}, all...)
+	return append(forms{formOf(portable)}, all...)
 }
 
 // with returns the files that a digest stands for; nil if it is that of other files.

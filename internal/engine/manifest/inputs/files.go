@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"path"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -28,20 +29,15 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	if c.SourceRevision != "" && c.SourceRevision != whole.Revision {
 		return nil, unexpected(whole.URL, "source_revision", c.SourceRevision, cmp.Or(whole.Revision, "no revision"))
 	}
-	if c.Path == "" {
+	if whole.File != "" && path.Clean(c.Path) != "." {
+		return nil, &fault.InputError{Field: "path", Err: fmt.Errorf("directory names the file %q, so it has no %q. Remove path", whole.File, c.Path)}
+	}
+	if c.Path = cmp.Or(whole.File, c.Path); c.Path == "" {
 		whole = packagedChart(whole)
 	}
-	input := render.Input{FS: whole.FS, Path: c.Path, Inline: whole.Inline, Values: in.Values}
-	if c.Decryption != nil {
-		input.FS = decrypt.OnDemand(ctx, whole.FS, in.keys)
-	}
-	needs, err := render.Needs(input)
+	selection, err := selectFiles(ctx, c, in, whole)
 	if err != nil {
-		return nil, fault.SourceErrors(err)
-	}
-	selection, err := source.Select(ctx, whole, needs, c.Charts)
-	if err != nil {
-		return nil, &fault.InputError{Field: "source", Err: err}
+		return nil, err
 	}
 	forms := formsOf(ctx, c, in, whole, selection)
 	used := *whole
@@ -51,6 +47,29 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	}
 	in.files = map[string]*source.Artifact{applied: &used}
 	return &used, nil
+}
+
+// selectFiles reads the files that a rendering needs, with those of its bases in git.
+func selectFiles(ctx context.Context, c component.Component, in *Set, whole *source.Artifact) (*source.Selection, error) {
+	readable := func(files fs.FS) fs.FS {
+		if c.Decryption == nil {
+			return files
+		}
+		return decrypt.OnDemand(ctx, files, in.keys)
+	}
+	needs, err := render.Needs(render.Input{FS: readable(whole.FS), Path: c.Path, Inline: whole.Inline, Values: in.Values})
+	if err != nil {
+		return nil, fault.SourceErrors(err)
+	}
+	selection, err := source.Select(ctx, whole, needs, c.Charts)
+	if err == nil && c.AllowRemoteBases {
+		bases := baseReader{component: c, readable: readable, fetched: map[component.GitBase]*source.Artifact{}}
+		err = bases.addTo(ctx, selection, needs.Bases)
+	}
+	if err != nil {
+		return nil, &fault.InputError{Field: "source", Err: err}
+	}
+	return selection, nil
 }
 
 // packagedChart returns the only folder of an archive from `helm package`, and any other source as it is.

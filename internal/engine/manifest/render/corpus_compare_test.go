@@ -261,7 +261,6 @@ func difference(want, got objects) error {
 // refusals are fragments of our own messages for the kustomizations that must
 // fail, by variant. For charts, helm's own message is looked for.
 var refusals = map[string]string{
-	"load-restrictor": `"../bases/cluster-with-kcp.yaml" is outside the folder of this kustomization`,
 	"remote-base-git": `resources: "github.com/argoproj/argo-cd//manifests/cluster-install?ref=stable" is a remote repository`,
 	"remote-file-https": `resources: "https://github.com/fluxcd/helm-controller/releases/download/v1.6.3/helm-controller.crds.yaml" is a ` +
 		`remote file`,

@@ -20,6 +20,8 @@ import (
 type FileUses struct {
 	files     fs.FS
 	templates bool
+	// oneFile means that the user has named the only file as a manifest.
+	oneFile bool
 	// generated are the paths of the files that generators of kustomize read.
 	generated []string
 	// read are the paths that templates pass to readFile or .Files, without the folder that they are relative to.
@@ -31,7 +33,7 @@ type FileUses struct {
 // UsesOf examines the files that [Needs] has selected. It uses FS, Path and Values of the input.
 func UsesOf(in Input) *FileUses {
 	folder, err := subfolder(in)
-	u := &FileUses{files: in.FS, templates: err == nil && !IsChart(in) && in.hasTemplates(folder)}
+	u := &FileUses{files: in.FS, oneFile: IsFile(in), templates: err == nil && !IsChart(in) && in.hasTemplates(folder)}
 	err = fs.WalkDir(in.FS, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
@@ -127,7 +129,7 @@ func (u *FileUses) IsOnlyParsed(name string) bool {
 		return false
 	case inChart:
 		return !u.anyOfChart && chartManifest.MatchString(inner)
-	case object.IsManifestFile(name) || u.isKustomization(name):
+	case u.oneFile || object.IsManifestFile(name) || u.isKustomization(name):
 		return true
 	}
 	suffix := path.Ext(name)

@@ -69,9 +69,8 @@ func kustomized(ctx context.Context, seen *surveyed) ([]object.Manifest, error) 
 func kustomize(ctx context.Context, in Input, fetched map[string][]byte) (resmap.ResMap, error) {
 	options := krusty.MakeDefaultOptions()
 	options.PluginConfig = types.DisabledPluginConfig()
-	if in.AllowOutside {
-		options.LoadRestrictions = types.LoadRestrictionsNone
-	}
+	// The file system has nothing but the source.
+	options.LoadRestrictions = types.LoadRestrictionsNone
 	type outcome struct {
 		result resmap.ResMap
 		err    error
@@ -108,6 +107,9 @@ func resourcesOf(seen *surveyed, result resmap.ResMap) ([]object.Manifest, []err
 	for _, resource := range result.Resources() {
 		id := object.ID{Group: resource.GetGvk().Group, Kind: resource.GetKind(), Namespace: resource.GetNamespace(), Name: resource.GetName()}
 		where := seen.origin(id)
+		if err := seen.in.bases.restoreOrigins(seen.in.root(), resource); err != nil {
+			problems = append(problems, &object.Error{ID: id, Origin: where, Err: err})
+		}
 		found, err := manifestsOf(where, resource)
 		if err != nil {
 			var known *object.Error

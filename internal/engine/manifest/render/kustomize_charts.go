@@ -47,7 +47,7 @@ func chartFolder(folder string, k *types.Kustomization, entry types.HelmChart) (
 		home = path.Join(home, entry.Name+"-"+entry.Version)
 	}
 	at := path.Join(folder, home, entry.Name)
-	return at, entry.Name != "" && !path.IsAbs(home) && fs.ValidPath(at)
+	return at, entry.Name != "" && !path.IsAbs(home) && fs.ValidPath(at) && !leavesBase(folder, path.Join(home, entry.Name))
 }
 
 // inflate replaces the helmCharts of a kustomization file by a resource with their objects.

@@ -46,10 +46,7 @@ func entriesOf(k *types.Kustomization) []entryList {
 	for _, args := range generatorArgs(k) {
 		generated = append(generated, args.EnvSources...)
 		for _, file := range args.FileSources {
-			if _, after, named := strings.Cut(file, "="); named {
-				file = after
-			}
-			generated = append(generated, file)
+			generated = append(generated, withoutKey(file))
 		}
 	}
 	return []entryList{
@@ -109,23 +106,31 @@ func isRepository(entry string) bool {
 var pathFields = []string{"path", "paths", "file", "files", "env", "envs", "targetFilePath", "valuesFile", "additionalValuesFiles",
 	"argsFromFile"}
 
-func remotePaths(field string, value any) []string {
+// pluginPaths returns the paths and addresses in the settings of a plugin, in order.
+func pluginPaths(field string, value any) []string {
 	var found []string
 	switch v := value.(type) {
 	case map[string]any:
 		for key, item := range v {
-			found = append(found, remotePaths(key, item)...)
+			found = append(found, pluginPaths(key, item)...)
 		}
 	case []any:
 		for _, item := range v {
-			found = append(found, remotePaths(field, item)...)
+			found = append(found, pluginPaths(field, item)...)
 		}
 	case string:
-		_, after, named := strings.Cut(v, "=")
-		if slices.Contains(pathFields, field) && (isAddress(v) || named && isAddress(after)) {
+		if slices.Contains(pathFields, field) {
 			found = append(found, v)
 		}
 	}
 	slices.Sort(found)
 	return found
+}
+
+// withoutKey returns the path of an entry of a generator, which can have the form key=path.
+func withoutKey(entry string) string {
+	if _, after, named := strings.Cut(entry, "="); named {
+		return after
+	}
+	return entry
 }

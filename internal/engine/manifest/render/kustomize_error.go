@@ -45,7 +45,7 @@ func kustomizeError(seen *surveyed, err error) error {
 	for _, noise := range kustomizeNoise {
 		text = noise.pattern.ReplaceAllString(text, noise.replacement)
 	}
-	text = seen.remotes.addressesFor(seen.in.namesOfTemplates(strings.TrimSpace(shorten(text))))
+	text = seen.remotes.addressesFor(seen.in.namesOfTemplates(strings.TrimSpace(shorten(seen.in.bases.urlsFor(text)))))
 	return &object.Error{Origin: seen.root(), Err: errors.New(text)}
 }
 

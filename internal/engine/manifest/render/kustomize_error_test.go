@@ -130,7 +130,6 @@ generators: ["apiVersion: builtin\nkind: SecretGenerator\nmetadata: {name: g}\nf
 				`resources: "empty" is a folder without a kustomization file`,
 				`resources: "/abs" is an absolute path`,
 				`resources: "../../out" is outside the source`,
-				`resources: "../outside.yaml" is outside the folder of this kustomization`,
 				`components: "file.yaml" is a file, not the folder of a component`,
 				`components: "gone" does not exist`,
 				`transformers: "t" does not exist`,

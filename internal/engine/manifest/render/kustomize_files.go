@@ -63,6 +63,12 @@ func (s sourceFiles) isFetched(name string) bool { return s.fetched[inner(name)]
 
 // ReadFile implements [filesys.FileSystem].
 func (s sourceFiles) ReadFile(name string) ([]byte, error) {
+	switch _, file, err := s.CleanedAbs(name); {
+	case err != nil:
+		return nil, err
+	case file == "":
+		return nil, fmt.Errorf("'%s' must resolve to a file", name)
+	}
 	text, err := s.fetched[inner(name)], error(nil)
 	if text == nil {
 		text, err = fs.ReadFile(s.source, inner(name))

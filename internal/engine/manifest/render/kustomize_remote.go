@@ -2,14 +2,18 @@ package render
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/url"
 	"path"
+	"path/filepath"
+	"slices"
 	"strings"
 
-	"sigs.k8s.io/kustomize/kyaml/yaml"
+	"sigs.k8s.io/kustomize/api/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -31,30 +35,55 @@ type remotes struct {
 
 // remote checks an entry that is not in the source.
 func (s *surveyed) remote(folder, file string, list entryList, entry string) {
-	switch {
-	case !isAddress(entry) || looksLikeRepository(entry):
-		s.refuse(file, fmt.Errorf("%s: %q is a remote repository, which cannot be read during rendering. "+
-			"Use the repository as the source, or copy the necessary files into the source", list.field, entry))
-	case s.in.Fetch == nil:
-		s.refuse(file, fmt.Errorf("%w, or set allow_remote_bases = true", onNetwork(list.field, entry)))
-	case list.field != "resources":
-		s.refuse(file, fmt.Errorf("%w, because allow_remote_bases only applies to resources", onNetwork(list.field, entry)))
+	base, isBase := gitBase(list, entry)
+	var err error
+	switch allowed := s.in.Fetch != nil; {
+	case allowed && isBase && kustomizationFile(s.in.FS, path.Join(base.Folder, base.Path)) != "":
+		err = s.base(folder, file, entry, base)
+	case !mayBeFile(entry) || isBase && base.OrFile == "":
+		err = s.missingBase(list, entry, isBase)
+	case !allowed:
+		err = fmt.Errorf("%w, or set allow_remote_bases = true", onNetwork(list.field, entry))
+	case list.kind != manifestEntry:
+		err = fmt.Errorf("%w, because allow_remote_bases only applies to resources and to folders in git", onNetwork(list.field, entry))
 	default:
-		if err := s.fetchInto(folder, file, entry); err != nil {
-			s.refuse(file, fmt.Errorf("%s: %q cannot be read: %w", list.field, withoutSecrets(entry), err))
+		if err = s.fetchInto(folder, file, entry); err != nil {
+			err = fmt.Errorf("%s: %q cannot be read: %w", list.field, withoutSecrets(entry), err)
 		}
+	}
+	if err != nil {
+		s.refuse(file, err)
 	}
 }
 
-// looksLikeRepository reports whether kustomize would clone an address.
-func looksLikeRepository(entry string) bool {
-	parsed, err := url.Parse(strings.TrimSpace(entry))
+// base checks a base in git, and shows kustomize its folder instead of its URL.
+func (s *surveyed) base(folder, file, entry string, base component.GitBase) error {
+	s.in.bases[base.Folder] = base
+	target := path.Join(base.Folder, base.Path)
+	relative, err := filepath.Rel(folder, target)
 	if err != nil {
-		return false
+		return err
 	}
-	query := parsed.Query()
-	return strings.Contains(parsed.Path, "//") || strings.HasSuffix(parsed.Path, ".git") || strings.Contains(parsed.Path, ".git/") ||
-		strings.Contains(parsed.Path, "/_git/") || query.Has("ref") || query.Has("version")
+	s.folder(target)
+	return s.rename(file, entry, filepath.ToSlash(relative))
+}
+
+// missingBase returns the error for a repository that has not been downloaded.
+func (s *surveyed) missingBase(list entryList, entry string, isBase bool) error {
+	advice := "Write its URL without templates, so that the provider can download it before it evaluates them"
+	switch {
+	case !isBase:
+		advice = "Only a folder can come from git, with a URL such as https://HOST/REPOSITORY//FOLDER?ref=TAG"
+	case s.in.Fetch == nil:
+		advice = "Set allow_remote_bases = true, or copy its files into the source"
+	}
+	return fmt.Errorf("%s: %q is a remote repository, which cannot be read during rendering. %s", list.field, object.StripCredentials(entry), advice)
+}
+
+// MayBeManifests reports whether a text is meant as a file of manifests, although some may be invalid.
+func MayBeManifests(text []byte) bool {
+	found, err := object.Decode(object.Origin{}, quoteWords(object.UTF8(text)))
+	return err == nil || len(found) > 0
 }
 
 // withoutSecrets returns an address without the parts that may contain credentials.
@@ -77,16 +106,10 @@ func (s *surveyed) fetchInto(folder, file, entry string) error {
 		return err
 	}
 	name := path.Join(folder, fmt.Sprintf("component-remote-%d.yaml", len(s.remotes.addresses)+1))
-	kustomization, err := s.readFile(file)
-	if err != nil {
+	if err := s.rename(file, entry, path.Base(name)); err != nil {
 		return err
 	}
-	renamed, err := renameResource(kustomization, entry, path.Base(name))
-	if err != nil {
-		return err
-	}
-	s.remotes.files[file], s.remotes.files[name] = renamed, text
-	s.remotes.addresses[name] = withoutSecrets(entry)
+	s.remotes.files[name], s.remotes.addresses[name] = text, withoutSecrets(entry)
 	found, err := object.Decode(object.Origin{File: withoutSecrets(entry)}, quoteWords(text))
 	s.problems = append(s.problems, object.Problems(err)...)
 	for _, manifest := range found {
@@ -95,24 +118,22 @@ func (s *surveyed) fetchInto(folder, file, entry string) error {
 	return nil
 }
 
-// renameResource replaces the path of a resource in a kustomization file.
-func renameResource(kustomization []byte, entry, name string) ([]byte, error) {
-	root, err := yaml.Parse(string(kustomization))
-	if err != nil {
-		return nil, err
+// rename replaces the first entry with an address in a kustomization file by a path.
+func (s *surveyed) rename(file, entry, name string) error {
+	var k types.Kustomization
+	text, err := s.readFile(file)
+	if err := errors.Join(err, k.Unmarshal(text)); err != nil {
+		return err
 	}
-	resources, err := root.Pipe(yaml.Lookup("resources"))
-	if err != nil || resources == nil {
-		return nil, errors.New("the list of resources cannot be found")
-	}
-	for _, node := range resources.Content() {
-		if node.Value == entry {
-			node.Value, node.Style = name, 0
+	k.FixKustomization()
+	for _, list := range entriesOf(&k) {
+		if at := slices.Index(list.entries, entry); at >= 0 {
+			list.entries[at] = name
 			break
 		}
 	}
-	text, err := root.String()
-	return []byte(text), err
+	s.remotes.files[file], err = json.Marshal(k)
+	return err
 }
 
 // addressesFor replaces the names of downloaded files in a message by their addresses.

@@ -81,8 +81,7 @@ patches:
 	wantProblems(t, err,
 		`resources: "`+address+`/none.yaml" cannot be read: the server returned 404 Not Found`,
 		address+"/page, document 1, line 1: the document is not a Kubernetes object (not a map)",
-		`resources: "https://github.com/org/repo//base?ref=v1" is a remote repository, which cannot be read during rendering. `+
-			`Use the repository as the source`,
+		`resources: "https://github.com/org/repo//base?ref=v1" is a remote repository, which cannot be read during rendering`,
 		`resources: "https://example.org/repo.git" is a remote repository`,
 		`/_git/repo" is a remote repository`,
 		`resources: "git@example.org:org/repo" is a remote repository`,

@@ -32,6 +32,8 @@ type surveyed struct {
 	charts   inflated
 	// namespace is that of the current kustomization, or of the nearest one that leads to it.
 	namespace string
+	// plugging is the folder of the kustomization whose plugins are being read; empty outside of them.
+	plugging string
 }
 
 // writtenObject is an object in a file of the source, before kustomize changes its name or
@@ -45,6 +47,7 @@ type writtenObject struct {
 // the problems of missing files, remote files and invalid manifests together, with the file of
 // each. Kustomize would stop at the first problem, or ignore it.
 func survey(ctx context.Context, in Input, clock time.Time) *surveyed {
+	in.bases = gitBases{}
 	s := &surveyed{in: in, visited: map[string]bool{}, remotes: remotes{ctx: ctx, files: map[string][]byte{}, addresses: map[string]string{}}}
 	s.charts = inflated{namespaces: map[string]string{}, definitions: map[object.ID]bool{}, clock: clock}
 	s.charts.repeatable, s.charts.generated = true, rescoped(in.Generated, "", "")
@@ -92,9 +95,14 @@ func (s *surveyed) folder(folder string) {
 	outer, inheriting := s.namespace, s.charts.inheriting
 	s.namespace = cmp.Or(k.Namespace, outer)
 	for _, list := range entriesOf(&k) {
+		plugging := s.plugging
+		if list.kind == pluginEntry {
+			s.plugging = folder
+		}
 		for _, entry := range list.entries {
 			s.entry(folder, file, list, entry)
 		}
+		s.plugging = plugging
 	}
 	s.generated(file, &k)
 	s.notes = append(s.notes, s.in.unlisted(file)...)
@@ -125,14 +133,13 @@ func (s *surveyed) entry(folder, file string, list entryList, entry string) {
 		s.remote(folder, file, list, entry)
 	case path.IsAbs(entry):
 		s.refuse(file, fmt.Errorf("%s: %q is an absolute path. Use a path relative to the kustomization file", list.field, entry))
+	case leavesBase(folder, entry):
+		s.refuse(file, outsideBase(list.field, entry))
 	case !fs.ValidPath(target):
 		s.refuse(file, fmt.Errorf("%s: %q is outside the source. %s", list.field, entry, s.in.widerSource(target)))
-	case exists(s.in.FS, target) && !s.readable(folder, target):
-		s.refuse(file, fmt.Errorf("%s: %q is outside the folder of this kustomization, so kustomize does not read it. "+
-			"Add a kustomization file to its folder, and refer to that folder instead", list.field, entry))
 	case exists(s.in.FS, target):
 		s.content(file, target, list, entry)
-	case list.kind != fileEntry && kustomizationFile(s.in.FS, target) != "":
+	case list.kind != fileEntry && kustomizationFile(s.in.FS, target) != "" && !s.in.isLeftOut(target):
 		s.folder(target)
 	case list.kind != patchEntry:
 		s.refuse(file, fmt.Errorf("%s: %q %s", list.field, entry, s.absence(list, target)))
@@ -155,17 +162,13 @@ func (in Input) widerSource(target string) string {
 	return fmt.Sprintf("To include it, set source = { directory = %q } and path = %q", directory, folder)
 }
 
-// readable reports whether kustomize reads a file for a kustomization. By default, it only reads
-// files in the same folder and below.
-func (s *surveyed) readable(folder, target string) bool {
-	return s.in.AllowOutside || folder == "." || strings.HasPrefix(target, folder+"/")
-}
-
 // absence describes the problem of a target that is neither a file nor a kustomization.
 func (s *surveyed) absence(list entryList, target string) string {
 	info, err := fs.Stat(s.in.FS, target)
 	switch {
-	case err != nil && s.in.isLeftOut(target):
+	case s.in.isLeftOut(target) && (list.kind == fileEntry || object.IsManifestFile(target)):
+		return "does not exist, or a template computes this path. In that case, add the file to includedFiles in " + template.ConfigFile
+	case s.in.isLeftOut(target):
 		return "is outside the folder with the templates. Add it to includedKustomizations in " + template.ConfigFile
 	case err != nil || !info.IsDir():
 		return "does not exist"
@@ -212,8 +215,8 @@ func (s *surveyed) content(file, target string, list entryList, entry string) {
 	}
 }
 
-// pluginSettings rejects remote files in the settings of generators and transformers. Kustomize
-// checks everything else.
+// pluginSettings rejects files of other sources in the settings of generators and transformers.
+// Kustomize checks everything else.
 func (s *surveyed) pluginSettings(file string, text []byte) {
 	found, _ := object.Decode(object.Origin{}, quoteWords(text))
 	for _, manifest := range found {
@@ -222,14 +225,25 @@ func (s *surveyed) pluginSettings(file string, text []byte) {
 }
 
 func (s *surveyed) pluginSetting(file string, manifest object.Manifest) {
-	for _, entry := range remotePaths("", manifest.Object.Object) {
-		s.refuse(file, onNetwork(manifest.ID(), entry))
+	for _, entry := range pluginPaths("", manifest.Object.Object) {
+		switch name := withoutKey(entry); {
+		case isAddress(entry) || isAddress(name):
+			s.refuse(file, onNetwork(manifest.ID(), entry))
+		case leavesBase(s.plugging, name) && (strings.Contains(name, "..") || strings.HasPrefix(path.Clean(name), sourceRoot)):
+			// Other absolute paths are those of fields.
+			s.refuse(file, outsideBase(manifest.ID(), entry))
+		}
 	}
+}
+
+// outsideBase returns the error for a path that leads from a base in git to other files of the build.
+func outsideBase(of any, entry string) error {
+	return fmt.Errorf("%s: %q is outside the repository of this base. Use a version of the base that has all its files", of, entry)
 }
 
 // onNetwork returns the error for a remote file in a field or in a plugin.
 func onNetwork(of any, entry string) error {
-	return fmt.Errorf("%s: %q is a remote file, which cannot be read during rendering. Copy it into the source", of, entry)
+	return fmt.Errorf("%s: %q is a remote file, which cannot be read during rendering. Copy it into the source", of, object.StripCredentials(entry))
 }
 
 // generated records the objects of generators. Their origin is the kustomization file.

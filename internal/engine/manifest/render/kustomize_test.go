@@ -36,15 +36,6 @@ func TestKustomizeOrigins(t *testing.T) {
 	}
 }
 
-// TestKustomizeAllowOutside: the check of outside files can be switched off,
-// but nothing outside of the source is ever there.
-func TestKustomizeAllowOutside(t *testing.T) {
-	in := files(t, map[string]string{"k/kustomization.yaml": "resources: [../a.yaml]\n", "a.yaml": configMap("a")})
-	in.Path = "k"
-	in.AllowOutside = true
-	manifest(t, mustRender(t, in), "ConfigMap/a")
-}
-
 // TestKustomizeInParallel: kustomize has global state, which kustomizations
 // with schemas of their own change.
 func TestKustomizeInParallel(t *testing.T) {

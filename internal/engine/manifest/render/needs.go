@@ -1,14 +1,18 @@
 package render
 
 import (
+	"bytes"
 	"errors"
+	"fmt"
 	"io/fs"
 	"path"
 	"slices"
+	"strings"
 	"time"
 
 	"sigs.k8s.io/kustomize/api/konfig"
 	"sigs.k8s.io/kustomize/api/types"
+	"sigs.k8s.io/yaml"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -18,6 +22,9 @@ import (
 // Needs returns the parts of a source that [Renderer.Render] reads. It evaluates nothing, and only opens
 // kustomization files and the settings of templates. It uses FS, Path, Inline and Values of the input.
 func Needs(in Input) (component.SourceNeeds, error) {
+	if IsFile(in) {
+		return component.SourceNeeds{Files: []string{in.root()}}, nil
+	}
 	n := needs{files: in.FS, SourceNeeds: component.SourceNeeds{Folders: []string{in.root()}}}
 	folder, err := subfolder(in)
 	switch {
@@ -25,7 +32,7 @@ func Needs(in Input) (component.SourceNeeds, error) {
 	case exists(folder, "Chart.yaml"):
 		n.Charts = []string{in.root()}
 	case in.hasTemplates(folder):
-		n.Files, err = template.Needs(in.templateInput(time.Time{}))
+		err = n.templates(in)
 	case kustomizationFile(in.FS, in.root()) != "":
 		err = n.kustomization(in.root())
 	default:
@@ -34,10 +41,50 @@ func Needs(in Input) (component.SourceNeeds, error) {
 	return n.SourceNeeds, err
 }
 
+// NeedsOfBase is like [Needs], but for a base in a git repository, which can only be a kustomization.
+func NeedsOfBase(repository fs.FS, folder string) (component.SourceNeeds, error) {
+	n := needs{files: repository, SourceNeeds: component.SourceNeeds{Folders: []string{folder}}}
+	switch info, err := fs.Stat(repository, folder); {
+	case errors.Is(err, fs.ErrNotExist):
+		return n.SourceNeeds, fmt.Errorf("the repository has no folder %q. In the URL, // separates the repository from the folder", folder)
+	case err != nil:
+		return n.SourceNeeds, err
+	case !info.IsDir() || kustomizationFile(repository, folder) == "":
+		return n.SourceNeeds, fmt.Errorf("%q is not a folder with a kustomization file. For plain manifests, use source.git in another component", folder)
+	}
+	err := n.kustomization(folder)
+	return n.SourceNeeds, err
+}
+
 // needs follows the entries of kustomization files. It leaves their mistakes to [survey].
 type needs struct {
 	component.SourceNeeds
 	files fs.FS
+	// outlines replace the kustomization files of templates; nil without templates.
+	outlines map[string][]byte
+}
+
+// templates adds the files of templates, and what their kustomizations name without any evaluation.
+func (n *needs) templates(in Input) (err error) {
+	input := in.templateInput(time.Time{})
+	if n.Files, err = template.Needs(input); err != nil {
+		return err
+	}
+	if n.outlines, err = template.Outlines(input); err != nil {
+		return err
+	}
+	return n.outline(in.root())
+}
+
+func (n *needs) outline(folder string) error {
+	k, text := new(types.Kustomization), n.outlines[folder]
+	if object.CheckAliases(text) == nil {
+		// Blanks can have the wrong type, but the other fields are still read.
+		_ = yaml.Unmarshal(text, k)
+	}
+	k.FixKustomization()
+	k.HelmCharts = nil
+	return n.entries(folder, k)
 }
 
 func (n *needs) kustomization(folder string) error {
@@ -72,11 +119,57 @@ func (n *needs) entries(folder string, k *types.Kustomization) error {
 	}
 	for _, list := range entriesOf(k) {
 		for _, entry := range list.entries {
-			problems = append(problems, n.entry(path.Join(folder, entry)))
+			problems = append(problems, n.listed(folder, list, entry))
 		}
 		if list.kind == pluginEntry && len(list.entries) > 0 {
 			// The settings of plugins are only known during the build, and can name any file here.
 			problems = append(problems, n.everything(folder))
+		}
+	}
+	return errors.Join(problems...)
+}
+
+// listed adds what one entry of a kustomization file refers to.
+func (n *needs) listed(folder string, list entryList, entry string) error {
+	target := path.Join(folder, entry)
+	switch {
+	case list.kind == pluginEntry && strings.Contains(entry, "\n"):
+		return n.pluginFiles(folder, []byte(entry))
+	case n.outlines != nil && strings.Contains(entry, template.Blank):
+		return nil
+	case isRemote(n.files, entry, target):
+		if base, ok := gitBase(list, entry); ok {
+			n.Bases = append(n.Bases, base)
+		}
+		return nil
+	}
+	known := len(n.Files)
+	if err := n.entry(target); err != nil || list.kind != pluginEntry {
+		return err
+	}
+	var problems []error
+	for i, file := range n.Files {
+		if i >= known || strings.HasPrefix(file, target+"/") {
+			// A file that cannot be read is reported when it is selected.
+			settings, _ := fs.ReadFile(n.files, file)
+			problems = append(problems, n.pluginFiles(folder, settings))
+		}
+	}
+	return errors.Join(problems...)
+}
+
+// pluginFiles adds the files above a folder that the settings of its plugins name.
+func (n *needs) pluginFiles(folder string, settings []byte) error {
+	if settings = object.UTF8(settings); !bytes.Contains(settings, []byte("../")) {
+		return nil
+	}
+	var problems []error
+	found, _ := object.Decode(object.Origin{}, quoteWords(settings))
+	for _, manifest := range found {
+		for _, entry := range pluginPaths("", manifest.Object.Object) {
+			if name := withoutKey(entry); strings.Contains(name, "../") {
+				problems = append(problems, n.entry(path.Join(folder, name)))
+			}
 		}
 	}
 	return errors.Join(problems...)
@@ -89,9 +182,13 @@ func (n *needs) entry(target string) error {
 		return err
 	case !info.IsDir():
 		n.Files = append(n.Files, target)
-	case !slices.Contains(n.Folders, target):
+	case slices.Contains(n.Folders, target):
+	case n.outlines == nil:
 		n.Folders = append(n.Folders, target)
 		return n.kustomization(target)
+	case n.outlines[target] != nil:
+		n.Folders = append(n.Folders, target)
+		return n.outline(target)
 	}
 	return nil
 }

@@ -19,7 +19,7 @@ import (
 // isOptional reports whether a problem in a file is only a warning. Such files often lie beside
 // manifests for other reasons.
 func (in Input) isOptional(file string) bool {
-	return !object.IsYAMLFile(file) || slices.Contains(in.Attached, file)
+	return file != in.file && (!object.IsYAMLFile(file) || slices.Contains(in.Attached, file))
 }
 
 // addOptional adds the objects of optional files. It leaves out a file that is invalid or repeats an
@@ -70,10 +70,7 @@ func (in Input) decodeOptional(file string) ([]object.Manifest, error) {
 	if err != nil {
 		return nil, err
 	}
-	if strings.EqualFold(path.Ext(file), ".json") {
-		text = manifestsInJSON(object.UTF8(text))
-	}
-	found, err := in.decode(file, text)
+	found, err := in.decode(file, asYAML(file, text))
 	if !object.IsManifestFile(file) {
 		if len(found) > 0 {
 			return nil, errors.New("its name does not end in .yaml, .yml or .json")
@@ -94,6 +91,14 @@ func (in Input) decodeOptional(file string) ([]object.Manifest, error) {
 		return nil, errors.New("it is not a valid manifest. To see why, rename it to *.yaml")
 	}
 	return nil, errors.New(object.MessageOf(problems[0]))
+}
+
+// asYAML returns the text of a file in a form that the parser of YAML accepts.
+func asYAML(file string, text []byte) []byte {
+	if strings.EqualFold(path.Ext(file), ".json") {
+		return manifestsInJSON(object.UTF8(text))
+	}
+	return text
 }
 
 // manifestsInJSON returns the values with apiVersion and kind as YAML documents, because the parser of

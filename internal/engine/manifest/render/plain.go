@@ -43,17 +43,25 @@ func renderPlain(ctx context.Context, in Input) (*Output, error) {
 		if err != nil {
 			return nil, err
 		}
-		found, err := in.decode(file, text)
+		found, err := in.decode(file, asYAML(file, text))
 		manifests = append(manifests, found...)
 		problems = append(problems, object.Problems(err)...)
 	}
 	manifests, notes := in.addOptional(manifests, optional)
 	if len(manifests) == 0 && len(problems) == 0 && !in.mayBeEmpty(names) {
-		return nil, fmt.Errorf("%s contains no manifests: it has no Chart.yaml, no kustomization.yaml, and no object in a *.yaml, *.yml or *.json file%s",
-			in.folderName(), strings.Join(append([]string{""}, notes...), ". "))
+		return nil, in.withoutManifests(notes)
 	}
 	manifests, found := finish(ctx, in, manifests)
 	return &Output{Manifests: manifests, Unused: notes}, errors.Join(append(problems, found...)...)
+}
+
+// withoutManifests returns the error for a folder or a file without any object.
+func (in Input) withoutManifests(notes []string) error {
+	if in.file != "" {
+		return fmt.Errorf("%s contains no manifests. Name a file with objects that have apiVersion and kind", in.origin(in.file).File)
+	}
+	return fmt.Errorf("%s contains no manifests: it has no Chart.yaml, no kustomization.yaml, and no object in a *.yaml, *.yml or *.json file%s",
+		in.folderName(), strings.Join(append([]string{""}, notes...), ". "))
 }
 
 // manifestFiles returns the files of the folder that may contain manifests, in the order of their
@@ -66,6 +74,8 @@ func (in Input) manifestFiles() ([]string, error) {
 		}
 		hidden := strings.HasPrefix(entry.Name(), ".") && name != in.root()
 		switch {
+		case name == in.file:
+			names = append(names, name)
 		case hidden && entry.IsDir():
 			return fs.SkipDir
 		case !hidden && !entry.IsDir() && (in.Inline || object.IsManifestFile(name) || entry.Type() == fs.ModeIrregular) && !in.isIgnored(name):

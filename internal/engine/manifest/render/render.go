@@ -51,7 +51,7 @@ type Input struct {
 	SkipCRDs bool
 	// HelmVersion is 4 to render charts with Helm 4 instead of Helm 3.
 	HelmVersion int
-	// Path is the folder in FS to render. "" and "." are the root.
+	// Path is the folder or the file in FS to render. "" and "." are the root.
 	Path string
 	// Directory is the local directory of FS as the user wrote it, for messages. It is empty for other sources.
 	Directory string
@@ -113,11 +113,8 @@ type Input struct {
 	// FormerPolicies puts the policies that derive from a chart under [object.OperatorPrefix], which
 	// was the default prefix once. A hook whose annotations change would run again.
 	FormerPolicies bool
-	// AllowOutside allows a kustomization to read files outside its own folder, but never outside
-	// FS.
-	AllowOutside bool
 	// Fetch downloads a file that a kustomization uses as a resource. If it is nil, such resources
-	// are rejected.
+	// and bases in git are rejected.
 	Fetch func(ctx context.Context, address string) ([]byte, error)
 
 	// evaluated contains the evaluated templates; nil if there are none. In that case, FS contains
@@ -127,6 +124,9 @@ type Input struct {
 	// incomplete means that some files could not be evaluated.
 	incomplete bool
 	renderer   *Renderer
+	// file is the only file of FS, if the user has named one. Path is then its folder.
+	file  string
+	bases gitBases
 }
 
 // Alternative is an input with placeholders instead of secret values. Whatever differs in its
@@ -188,7 +188,12 @@ func (r *Renderer) Render(ctx context.Context, in Input) (*Output, error) {
 	return render(ctx, in)
 }
 
-func render(ctx context.Context, in Input) (*Output, error) {
+func render(ctx context.Context, in Input) (_ *Output, err error) {
+	if IsFile(in) {
+		if in, err = in.oneFile(); err != nil {
+			return nil, err
+		}
+	}
 	folder, err := subfolder(in)
 	if err != nil {
 		return nil, err
@@ -226,14 +231,11 @@ func subfolder(in Input) (fs.FS, error) {
 	if !fs.ValidPath(root) {
 		return nil, fmt.Errorf("path %q is outside the source. Use a folder inside the source", in.Path)
 	}
-	info, err := fs.Stat(in.FS, root)
-	switch {
+	switch _, err := fs.Stat(in.FS, root); {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("path %q does not exist in the source%s", in.Path, topFolder(in.FS))
 	case err != nil:
 		return nil, fmt.Errorf("path %q: %w", in.Path, err)
-	case !info.IsDir():
-		return nil, fmt.Errorf("path %q is a file. Use the folder that contains it", in.Path)
 	}
 	return fs.Sub(in.FS, root)
 }
@@ -261,6 +263,9 @@ func (in Input) folderName() string {
 
 // origin returns the location of a file of FS, as its author knows it.
 func (in Input) origin(name string) object.Origin {
+	if address, inBase := in.bases.nameOf(name); inBase {
+		return object.Origin{File: address}
+	}
 	if in.evaluated != nil {
 		name = in.evaluated.Source(name)
 	}

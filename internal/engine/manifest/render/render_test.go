@@ -105,7 +105,7 @@ func TestPath(t *testing.T) {
 		"a folder":                        {"apps/web", "ConfigMap/web"},
 		"a folder with needless parts":    {"./apps//web/", "ConfigMap/web"},
 		"a folder that is not there":      {"apps/api", `error: path "apps/api" does not exist in the source`},
-		"a file":                          {"a.yaml", `error: path "a.yaml" is a file. Use the folder`},
+		"a file":                          {"a.yaml", "ConfigMap/root"},
 		"a folder above the source":       {"../x", `error: path "../x" is outside the source`},
 		"a folder above, by a detour":     {"apps/../../x", "is outside the source"},
 		"a folder that looks like a root": {"/apps/web", "ConfigMap/web"},

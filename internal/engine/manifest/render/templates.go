@@ -117,7 +117,7 @@ func evaluateAgain(ctx context.Context, input template.Input) (*template.Result,
 // change in the cluster between two passes does not look like an unstable template.
 func (in Input) templateInput(now time.Time) template.Input {
 	input := template.Input{
-		FS: in.FS, Path: in.root(), Origin: in.origin, Outside: in.AllowOutside,
+		FS: in.FS, Path: in.root(), Origin: in.origin, Foreign: basesFolder,
 		KustomizationFiles: konfig.RecognizedKustomizationFileNames(),
 		Values:             in.Values, Name: in.Name, Namespace: in.Namespace, Revision: in.Revision, Digest: in.Digest,
 		Component: in.Component, Dependencies: in.Dependencies, ForComparison: in.ForComparison,
@@ -225,8 +225,11 @@ func (in Input) mayBeEmpty(files []string) bool {
 	return in.incomplete || in.evaluated != nil && slices.ContainsFunc(files, in.evaluated.Evaluated)
 }
 
-// isLeftOut reports whether a path is outside the evaluated folders.
-func (in Input) isLeftOut(name string) bool { return in.evaluated != nil && !in.evaluated.Covers(name) }
+// isLeftOut reports whether a path of the source itself is outside the evaluated folders.
+func (in Input) isLeftOut(name string) bool {
+	root, _ := treeOf(name)
+	return in.evaluated != nil && root == "." && !in.evaluated.Covers(name)
+}
 
 // namesOfTemplates replaces the names of evaluated files in a message by those of their templates.
 func (in Input) namesOfTemplates(text string) string {

@@ -379,22 +379,4 @@ func TestTemplateInputs(t *testing.T) {
 		"any server. If you trust the source, set allow_kubeconfig_lookups = true")
 }
 
-// TestOutsideOfTemplates: AllowOutside shows a templated kustomization the rest
-// of the source, unevaluated.
-func TestOutsideOfTemplates(t *testing.T) {
-	in := files(t, map[string]string{
-		"app/kustomization.yaml": "resources: [../base]\nconfigMapGenerator: [{name: {{ name }}, files: [../run.sh]}]\ngeneratorOptions: " +
-			"{disableNameSuffixHash: true}\n",
-		"base/a.yaml": configMapOf("a", "  a: '{{ x }}'\n"), "base/kustomization.yaml": "resources: [a.yaml]\n", "run.sh": "{{ y }}",
-	})
-	in.Path, in.AllowOutside, in.Values = "app", true, map[string]any{"a": "b"}
-	out := mustRender(t, in)
-	if diff := cmp.Diff(map[string]any{"run.sh": "{{ y }}"}, manifest(t, out, "ConfigMap/shop").Object.Object["data"]); diff != "" {
-		t.Errorf("data (-want +got):\n%s", diff)
-	}
-	if diff := cmp.Diff(map[string]any{"a": "{{ x }}"}, manifest(t, out, "ConfigMap/a").Object.Object["data"]); diff != "" {
-		t.Errorf("data (-want +got):\n%s", diff)
-	}
-}
-
 func thisYear() string { return time.Now().UTC().Format("2006") }

@@ -18,17 +18,40 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
-// Directory is a folder on the machine that runs Terraform.
+// Directory is a folder, or a single file, on the machine that runs Terraform.
 type Directory struct{ Path string }
 
 // Load opens the folder, without the internal files of git and Terraform. A symbolic link stands for
 // its target, which must be in the folder as well.
 func (d Directory) Load(ctx context.Context) (*Artifact, error) {
+	address := "directory:" + filepath.ToSlash(d.Path)
+	if info, err := os.Stat(d.Path); err == nil && info.Mode().IsRegular() {
+		content, err := readManifestFile(d.Path, info.Size())
+		if err != nil {
+			return nil, err
+		}
+		return &Artifact{FS: newTree(map[string][]byte{info.Name(): content}), File: info.Name(), URL: address}, nil
+	}
 	tree, err := openDirectory(ctx, d.Path)
 	if err != nil {
 		return nil, err
 	}
-	return &Artifact{FS: tree, URL: "directory:" + filepath.ToSlash(d.Path)}, nil
+	return &Artifact{FS: tree, URL: address}, nil
+}
+
+// readManifestFile reads a file of this machine. The user has named it, so it can be a link to any place.
+func readManifestFile(name string, size int64) ([]byte, error) {
+	if size > maxBytes {
+		return nil, tooLarge(fmt.Sprintf("the file %q", name), maxBytes)
+	}
+	content, err := os.ReadFile(name)
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("the file %q cannot be read: %w", name, withoutPath(err))
+	case bytes.HasPrefix(content, []byte("\x1f\x8b")), bytes.HasPrefix(content, []byte("PK\x03\x04")):
+		return nil, fmt.Errorf("%q is an archive, not a directory or a manifest. Unpack it, or use helm_chart for a packaged chart", name)
+	}
+	return content, nil
 }
 
 // openDirectory returns a folder of this machine. It can be listed until ctx ends.

@@ -12,8 +12,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-// Selection contains the files of a source that a rendering needs, and the charts that were fetched
-// for it.
+// Selection contains the files of a source that a rendering needs, and the charts and bases that were
+// fetched for it.
 type Selection struct {
 	// FS is in memory and never changes.
 	FS fs.FS
@@ -22,7 +22,7 @@ type Selection struct {
 
 	from   *Artifact
 	charts component.ChartRepositories
-	// own are the files of the source, and fetched those of added charts.
+	// own are the files of the source, and fetched those of added charts and bases.
 	own, fetched map[string][]byte
 	// folders must exist, even without files.
 	folders []string
@@ -60,6 +60,28 @@ func Select(ctx context.Context, from *Artifact, needs component.SourceNeeds, ch
 	return s, nil
 }
 
+// Add adds the files of another selection as a folder. They count for the digest and the limits.
+func (s *Selection) Add(folder string, other *Selection) error {
+	for name, content := range other.withFetched(other.own) {
+		s.fetched[path.Join(folder, name)] = content
+	}
+	for _, name := range other.folders {
+		s.folders = append(slices.Clip(s.folders), path.Join(folder, name))
+	}
+	files, size := s.withFetched(s.own), 0
+	for _, content := range files {
+		size += len(content)
+	}
+	switch what := "the used part of the source and its bases"; {
+	case len(files) > maxFiles:
+		return tooMany(what, maxFiles)
+	case size > maxBytes:
+		return tooLarge(what, maxBytes)
+	}
+	s.assemble()
+	return nil
+}
+
 // assemble sets FS and Digest.
 func (s *Selection) assemble() {
 	files := s.normalise(s.withFetched(s.own))
@@ -93,7 +115,7 @@ func (s *Selection) fetch(ctx context.Context, needs component.SourceNeeds) erro
 	return errors.Join(problems...)
 }
 
-// WholeDigest returns the digest of all files of the source, with the fetched charts. It is empty if
+// WholeDigest returns the digest of all files of the source, with the fetched ones. It is empty if
 // the source cannot be read as a whole within the limits for used files.
 func (s *Selection) WholeDigest() string {
 	all, err := readAll(s.from.FS, s.from.URL)

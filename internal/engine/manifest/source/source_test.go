@@ -198,7 +198,7 @@ func TestDirectoryRefusals(t *testing.T) {
 	}{
 		"an empty path":         {"", []string{"path of the directory is empty"}},
 		"a path that is not":    {filepath.Join(outside, "x"), []string{"directory", "x", "does not exist"}},
-		"a file":                {file, []string{"is a file, not a directory"}},
+		"an archive":            {filepath.Join(write(t, map[string]string{"a.tgz": "\x1f\x8b"}), "a.tgz"), []string{"is an archive", "helm_chart"}},
 		"links, all of them":    {links, []string{"abs: the symbolic link points outside the directory", "rel: the symbolic link points outside the directory", "dir/out: the symbolic link points outside the directory"}},
 		"a link to nothing":     {links, []string{"gone: the target of the symbolic link does not exist"}},
 		"a link to its own dir": {links, []string{"dir/loop: the symbolic link points to a folder that contains it"}},

@@ -22,6 +22,7 @@
 //     includedFiles are for readFile. includedKustomizations are evaluated as separate folders, with
 //     the values of the folder that includes them. Kustomize finds them at their original paths. If a
 //     kustomization is included twice, it must get the same values both times.
+//   - A kustomization can name single files outside these folders. They are not evaluated.
 //   - lookup with an empty name returns a list, as in Helm. The last argument of lookupList is a
 //     label selector, and its result are the objects.
 //   - apiResources returns the known kinds of each known group and version, without names, verbs and

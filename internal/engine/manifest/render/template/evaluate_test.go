@@ -106,7 +106,7 @@ func TestEvaluate(t *testing.T) {
 			files: map[string]string{"app/a.yaml": `{{ existsFile "../b" }}{{ existsFile "a.yaml" }}{{ existsFile "./a.yaml" }}`, "b": "x"}, path: "app",
 			want: map[string]string{"app/a.yaml": "falsetruetrue"},
 		},
-		"but may be shown to kustomize": {
+		"but kustomize sees them as they are": {
 			files: map[string]string{"app/a.yaml": "{{ name }}", "b": "{{"}, path: "app", outside: true,
 			want: map[string]string{"app/a.yaml": "shop", "b": "{{"},
 		},
@@ -247,7 +247,7 @@ func TestEvaluate(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			in := input(test.files)
-			in.Values, in.Outside, in.steps = test.values, test.outside, 50_000
+			in.Values, in.steps = test.values, 50_000
 			if test.path != "" {
 				in.Path = test.path
 			}
@@ -256,7 +256,9 @@ func TestEvaluate(t *testing.T) {
 			if test.problems != nil {
 				return
 			}
-			if diff := cmp.Diff(test.want, contents(t, result)); diff != "" {
+			got := contents(t, result)
+			maps.DeleteFunc(got, func(name, _ string) bool { return !test.outside && !result.Covers(name) })
+			if diff := cmp.Diff(test.want, got); diff != "" {
 				t.Errorf("files (-want +got):\n%s", diff)
 			}
 			if diff := cmp.Diff(test.notes, result.Notes); diff != "" {

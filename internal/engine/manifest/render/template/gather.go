@@ -140,8 +140,8 @@ func (g *group) list() error {
 	if err != nil {
 		return err
 	}
-	g.files = names
-	for _, name := range names {
+	g.files = slices.DeleteFunc(names, func(name string) bool { return inside(name, g.in.Foreign) })
+	for _, name := range g.files {
 		g.readable[g.relative(name)] = name
 	}
 	text, err := fs.ReadFile(g.in.FS, path.Join(g.folder, IgnoreFile))

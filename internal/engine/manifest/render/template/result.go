@@ -11,7 +11,7 @@ import (
 // Result is a source with evaluated templates.
 type Result struct {
 	// FS contains the evaluated folder and the included kustomizations, at their paths in the
-	// source, and nothing else.
+	// source. It has all other files as they are.
 	FS fs.FS
 	// Notes are sentences for the user.
 	Notes []string
@@ -86,16 +86,16 @@ func (r *Result) Equal(other *Result) bool {
 }
 
 // addOutside adds the files of the source outside the evaluated folders.
-func (r *Result) addOutside(source fs.FS) error {
-	names, err := filesBelow(source, ".")
+func (r *Result) addOutside(in Input) error {
+	names, err := filesBelow(in.FS, ".")
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
-		if r.Covers(name) {
+		if r.Covers(name) && !inside(name, in.Foreign) {
 			continue
 		}
-		content, err := fs.ReadFile(source, name)
+		content, err := fs.ReadFile(in.FS, name)
 		if err != nil {
 			return err
 		}

@@ -37,8 +37,8 @@ type Input struct {
 	// KustomizationFiles are the possible names of a kustomization file. An included folder without
 	// one gets a file with the first name.
 	KustomizationFiles []string
-	// Outside adds the rest of the source to the result, without evaluating it.
-	Outside bool
+	// Foreign is a folder of FS with the files of other sources, which are never templates.
+	Foreign string
 
 	// Values are the values of the user.
 	Values          map[string]any
@@ -122,10 +122,8 @@ func evaluate(ctx context.Context, in Input, groups []*group, session *generate.
 			result.files[out.name] = out
 		}
 	}
-	if in.Outside {
-		if err := result.addOutside(in.FS); err != nil {
-			return nil, err
-		}
+	if err := result.addOutside(in); err != nil {
+		return nil, err
 	}
 	contents := make(map[string][]byte, len(result.files))
 	for name, out := range result.files {

@@ -1,0 +1,95 @@
+package inputs
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+)
+
+// maxBases limits the bases in git of one component, because each can refer to further ones.
+const maxBases = 100
+
+// baseReader adds the bases in git that a kustomization refers to.
+type baseReader struct {
+	component component.Component
+	// readable returns the files of a repository as [render.Needs] can read them.
+	readable func(fs.FS) fs.FS
+	// fetched are the repositories so far. Folders of one branch must come from one commit.
+	fetched map[component.GitBase]*source.Artifact
+}
+
+// addTo adds the needed files of bases to a selection, and those of their own bases.
+func (r baseReader) addTo(ctx context.Context, selection *source.Selection, bases []component.GitBase) error {
+	seen := map[string]bool{}
+	for i := 0; i < len(bases); i++ {
+		base := bases[i]
+		if seen[base.Folder] {
+			continue
+		}
+		if seen[base.Folder] = true; len(seen) > maxBases {
+			return fmt.Errorf("the kustomization has more than %d bases in git. Split it into several components", maxBases)
+		}
+		further, err := r.add(ctx, selection, base)
+		if err != nil {
+			return fmt.Errorf("the base %s cannot be read: %w", base.Name, err)
+		}
+		bases = append(bases, further...)
+	}
+	return nil
+}
+
+// add adds one base, and returns those that it refers to. It leaves a single file to the rendering.
+func (r baseReader) add(ctx context.Context, selection *source.Selection, base component.GitBase) ([]component.GitBase, error) {
+	var noFile error
+	if base.OrFile != "" {
+		if noFile = checkManifestsAt(ctx, base.OrFile); noFile == nil {
+			return nil, nil
+		}
+	}
+	whole, err := r.fetch(ctx, base)
+	switch {
+	case err != nil && noFile != nil:
+		return nil, fmt.Errorf("as a file: %w. As a git repository: %w", noFile, err)
+	case err != nil:
+		return nil, err
+	}
+	needs, err := render.NeedsOfBase(r.readable(whole.FS), base.Path)
+	if err != nil {
+		return nil, err
+	}
+	used, err := source.Select(ctx, whole, needs, r.component.Charts)
+	if err != nil {
+		return nil, err
+	}
+	return needs.Bases, selection.Add(base.Folder, used)
+}
+
+func (r baseReader) fetch(ctx context.Context, base component.GitBase) (whole *source.Artifact, err error) {
+	key := component.GitBase{Repository: base.Repository, Ref: base.Ref, Submodules: base.Submodules}
+	if r.fetched[key] == nil {
+		repositories := r.component.Bases
+		if repositories == nil {
+			repositories = source.Downloader{}
+		}
+		r.fetched[key], err = repositories.FetchBase(ctx, base)
+	}
+	return r.fetched[key], err
+}
+
+// checkManifestsAt returns an error unless a URL has a file with objects. Git servers answer with a web
+// page there. Other mistakes in the file are left to the rendering.
+func checkManifestsAt(ctx context.Context, address string) error {
+	text, err := source.Fetch(ctx, address)
+	if err != nil {
+		return err
+	}
+	if !render.MayBeManifests(text) {
+		return errors.New("the answer of the server is not a valid manifest")
+	}
+	return nil
+}

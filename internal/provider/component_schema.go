@@ -92,7 +92,7 @@ func contentAttributes() map[string]schema.Attribute {
 		"source": sourceAttribute(),
 		"path": schema.StringAttribute{
 			Optional:            true,
-			MarkdownDescription: "Folder inside the source to render, such as `overlays/prod`. Default: the whole source.",
+			MarkdownDescription: "Folder or single manifest file inside the source, such as `overlays/prod`. Default: the whole source.",
 			Validators:          []validator.String{validate.InsidePath()},
 		},
 		"source_revision": schema.StringAttribute{
@@ -115,8 +115,8 @@ func contentAttributes() map[string]schema.Attribute {
 		},
 		"allow_remote_bases": schema.BoolAttribute{
 			Optional: true,
-			MarkdownDescription: "If `true`, a kustomization can refer to files with `http://` and `https://`. The provider reads them " +
-				"in each run. For git repositories, use `source.git` instead. Default: `false`.",
+			MarkdownDescription: "If `true`, a kustomization can refer to bases and components in git repositories, and to " +
+				"files with `http://` and `https://`. The provider checks them for changes in each run. Default: `false`.",
 		},
 		"helm_version": schema.Int64Attribute{
 			Optional: true,

@@ -59,7 +59,7 @@ func filesAttribute() schema.Attribute {
 func directoryAttribute() schema.Attribute {
 	return schema.StringAttribute{
 		Optional:            true,
-		MarkdownDescription: "Path of a local directory, such as `\"${path.module}/manifests\"`.",
+		MarkdownDescription: "Path of a local directory, such as `\"${path.module}/manifests\"`, or of a single manifest file.",
 		Validators:          []validator.String{stringvalidator.LengthAtLeast(1)},
 	}
 }

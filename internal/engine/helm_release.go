@@ -42,9 +42,8 @@ func recordOfRelease(
 	if err != nil {
 		return nil, err
 	}
-	shown, err := preview.ValuesOf(&desired.Rendered{Wants: wants, Hooks: rendered.Hooks}, int64(found.Revision), nil, display.Masker{
-		Key: found.Key,
-	})
+	// A plan shows the objects as they are rendered, without the namespaces that only the cluster knows.
+	shown, err := preview.ValuesOf(rendered, int64(found.Revision), nil, display.Masker{Key: found.Key})
 	if err != nil {
 		return nil, err
 	}

@@ -84,12 +84,23 @@ func marked(value, marks any) []any {
 func (a attributes) sensitivePointers(id string) []string {
 	var all []string
 	for pattern, pointers := range a.SensitiveFields {
-		if matches, _ := path.Match(pattern, id); matches || pattern == "*" {
+		if matchesID(pattern, id) {
 			// A pointer that is known only after apply is empty, and hides every field.
 			all = append(all, pointers...)
 		}
 	}
 	return all
+}
+
+// matchesID reports whether a pattern may name an object. The namespace of a custom resource, whose group has
+// a dot, only counts if both the pattern and the id have one.
+func matchesID(pattern, id string) bool {
+	patterns, ids := strings.Split(pattern, "/"), strings.Split(id, "/")
+	if custom := strings.Count(ids[0], ".") > 1; custom && len(patterns) > 1 && len(patterns) != len(ids) {
+		pattern, id = patterns[0]+"/"+patterns[len(patterns)-1], ids[0]+"/"+ids[len(ids)-1]
+	}
+	matches, _ := path.Match(pattern, id)
+	return matches || pattern == "*"
 }
 
 // redactNames removes secrets from the names of an object and its fields.

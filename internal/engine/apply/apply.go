@@ -194,9 +194,11 @@ func workOf(p *plan.Plan) schedule.Work {
 	work := schedule.Work{Changes: slices.Concat(withHookSteps(p), p.Checked.Awaited), Unresolved: map[string]bool{}, Exporting: map[string]bool{}}
 	for _, change := range work.Changes {
 		work.Unresolved[change.Key] = p.Preview.Desired.IsUnresolved(change.Key)
-	}
-	for _, export := range p.Preview.Component.Export {
-		work.Exporting[export.Object] = true
+		for _, export := range p.Preview.Component.Export {
+			if export.IsOf(change.Want) {
+				work.Exporting[change.Key] = true
+			}
+		}
 	}
 	return work
 }

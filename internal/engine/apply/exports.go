@@ -47,7 +47,7 @@ func (r *runner) readExports(ctx context.Context, changes []*decide.Change) erro
 	exports := r.plan.Preview.Component.Export
 	for _, name := range slices.Sorted(maps.Keys(exports)) {
 		for _, change := range changes {
-			if change.Key != exports[name].Object {
+			if !exports[name].IsOf(change.Want) {
 				continue
 			}
 			value, err := r.rollout.waiter.Export(ctx, name, exports[name], change)

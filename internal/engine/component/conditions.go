@@ -9,15 +9,15 @@ import (
 // [FieldPaths]. The values are expressions in CEL.
 type Conditions map[string]string
 
-// Of returns the condition for the object with an id; empty if there is none. If several patterns
-// match, all of their conditions must hold.
-func (c Conditions) Of(key string) string {
-	return combined(c, "&&", func(pattern string) bool { return MatchesID(pattern, key) })
+// Of returns the condition for an object, given by the spellings of its id; empty if there is none.
+// If several patterns match, all of their conditions must hold.
+func (c Conditions) Of(keys ...string) string {
+	return combined(c, "&&", func(pattern string) bool { return MatchesID(pattern, keys...) })
 }
 
 // AnyOf is like [Conditions.Of], but one of the conditions is enough.
-func (c Conditions) AnyOf(key string) string {
-	return combined(c, "||", func(pattern string) bool { return MatchesID(pattern, key) })
+func (c Conditions) AnyOf(keys ...string) string {
+	return combined(c, "||", func(pattern string) bool { return MatchesID(pattern, keys...) })
 }
 
 // CheckCondition reports what is wrong with a pattern of ids or an expression.

@@ -12,11 +12,14 @@ import (
 // Export is a field of a live object whose value others can use: the resource as an attribute, and
 // objects of later waves as a variable.
 type Export struct {
-	// Object is the id of the object, as the plan prints it.
+	// Object is the id of the object, in one of its [Component.Spellings].
 	Object string
 	// Field is a JSON pointer.
 	Field string
 }
+
+// IsOf reports whether the exported field belongs to an object.
+func (e Export) IsOf(want *Want) bool { return slices.Contains(want.Spellings(), e.Object) }
 
 // ValueIn returns the value of the exported field of a live object. It is empty if the field does not
 // exist yet.

@@ -18,21 +18,41 @@ import (
 // The values are JSON pointers, in which "*" matches every key or index.
 type FieldPaths map[string][]string
 
-// Of returns the pointers for the object with an id.
-func (p FieldPaths) Of(key string) []string {
+// Of returns the pointers for an object, given by the spellings of its id.
+func (p FieldPaths) Of(keys ...string) []string {
 	var pointers []string
 	for _, pattern := range slices.Sorted(maps.Keys(p)) {
-		if MatchesID(pattern, key) {
+		if MatchesID(pattern, keys...) {
 			pointers = append(pointers, p[pattern]...)
 		}
 	}
 	return pointers
 }
 
-// MatchesID reports whether a pattern of [FieldPaths] matches the id of an object.
-func MatchesID(pattern, key string) bool {
-	matched, _ := path.Match(pattern, key)
-	return matched || pattern == "*"
+// MatchesID reports whether a pattern of [FieldPaths] matches one of the spellings of an id.
+func MatchesID(pattern string, keys ...string) bool {
+	return slices.ContainsFunc(keys, func(key string) bool {
+		matched, _ := path.Match(pattern, key)
+		return matched || pattern == "*"
+	})
+}
+
+// Spellings returns a key, and the other spelling of the same id if there is one. A custom resource in
+// the namespace of the component's objects can be named with and without that namespace, because its key
+// has one only if its manifest or the component's own CRD says so.
+func (c Component) Spellings(key string) []string {
+	id, err := object.ParseID(key)
+	switch {
+	case err != nil, object.IsBuiltin(id.Group):
+		return []string{key}
+	case id.Namespace == "":
+		id.Namespace = c.ObjectNamespace()
+	case id.Namespace == c.ObjectNamespace():
+		id.Namespace = ""
+	default:
+		return []string{key}
+	}
+	return []string{key, id.String()}
 }
 
 // CheckFieldPath reports what is wrong with a pattern of ids or a pointer.

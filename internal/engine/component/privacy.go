@@ -19,7 +19,7 @@ type Hidden struct {
 
 // Privacy returns what plans do not print of the object with a key.
 func (c Component) Privacy(key string) diff.Privacy {
-	privacy := diff.Privacy{Pointers: c.SensitiveFields.Of(key), NoValues: c.Hidden.AllValues}
+	privacy := diff.Privacy{Pointers: c.SensitiveFields.Of(c.Spellings(key)...), NoValues: c.Hidden.AllValues}
 	if c.Hidden.Texts != nil || c.Hidden.Released != nil {
 		privacy.IsSecret = c.Hidden.finds
 	}

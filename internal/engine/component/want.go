@@ -1,6 +1,8 @@
 package component
 
 import (
+	"slices"
+
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
@@ -11,6 +13,8 @@ import (
 type Want struct {
 	// Key is the id in the plan. It does not depend on the cluster.
 	Key string
+	// Aliases are the other [Component.Spellings] of the key.
+	Aliases []string
 	// ID has the namespace that the object gets in the cluster. It equals Key until the cluster was
 	// asked.
 	ID     object.ID
@@ -37,6 +41,9 @@ type Want struct {
 	// Ignored are patterns for the fields that are left to others once the object exists; see
 	// [object.Expand].
 	Ignored []string
+	// NewlyIgnored are those of Ignored that earlier versions of the provider did not ignore. Stored
+	// digests may still include their fields.
+	NewlyIgnored []string
 	// Created identifies the initial values of the ignored fields; empty if there are none.
 	Created string
 	// Stopped means that the object runs no pods, because the component is stopped. Before is what the
@@ -50,6 +57,14 @@ type Want struct {
 	// UnstableFields are the JSON pointers to these values.
 	Unstable       Instability
 	UnstableFields []string
+}
+
+// Spellings returns the ids by which patterns and exports can name the object.
+func (w *Want) Spellings() []string { return append([]string{w.Key}, w.Aliases...) }
+
+// FormerlyIgnored returns the patterns that earlier versions of the provider have ignored, too.
+func (w *Want) FormerlyIgnored() []string {
+	return slices.DeleteFunc(slices.Clone(w.Ignored), func(pattern string) bool { return slices.Contains(w.NewlyIgnored, pattern) })
 }
 
 // MayBeRecreated reports whether the object is recreated if an immutable field changes.

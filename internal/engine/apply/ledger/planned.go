@@ -76,7 +76,7 @@ func (l *Ledger) Start(p *plan.Plan) {
 	rec.Exports = map[string]record.Export{}
 	for _, change := range slices.Concat(p.Checked.Changes, p.Checked.Awaited) {
 		for name, export := range p.Preview.Component.Export {
-			if export.Object == change.Key {
+			if export.IsOf(change.Want) {
 				l.Exported(name, export.Field, change)
 			}
 		}

@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -21,7 +22,9 @@ import (
 
 // Unready is an object that is not ready.
 type Unready struct {
-	ID  object.ID
+	ID object.ID
+	// Key is printed instead of the ID, unless it is empty.
+	Key string
 	UID types.UID
 	// Live is nil if the object does not exist.
 	Live *unstructured.Unstructured
@@ -44,7 +47,7 @@ func Explain(ctx context.Context, s *session.Access, unready []Unready) []string
 			lines = append(lines, fmt.Sprintf(" and %d more", len(unready)-fault.ExplainLimit))
 			break
 		}
-		own := append([]string{fmt.Sprintf(" %s   %s", u.ID, u.Status)}, ConditionLines(u.Live)...)
+		own := append([]string{fmt.Sprintf(" %s   %s", cmp.Or(u.Key, u.ID.String()), u.Status)}, ConditionLines(u.Live)...)
 		if namespace := u.ID.Namespace; namespace != "" {
 			if families[namespace] == nil {
 				families[namespace] = ReadDescendants(ctx, s, namespace)

@@ -98,7 +98,7 @@ func (s *Snapshot) Diagnosis(ctx context.Context) []string {
 		if o.Done || o.Scheduled {
 			continue
 		}
-		about := diagnosis.Unready{ID: o.Item.ID, Live: o.Live, Status: o.Status()}
+		about := diagnosis.Unready{ID: o.Item.ID, Key: o.Key, Live: o.Live, Status: o.Status()}
 		if o.Live != nil {
 			about.UID = o.Live.GetUID()
 		}

@@ -1,6 +1,7 @@
 package follow
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -12,14 +13,18 @@ import (
 // StateRejected is the state of an object that the last apply could not write.
 const StateRejected = "Rejected"
 
-// Rejections returns what the API server has said about the objects of the last apply, by their IDs.
+// Rejections returns what the API server has said about the objects of the last apply, by their keys.
 func (s *Snapshot) Rejections() map[string]string {
 	if s.Result == Deleted || s.Record.Phase != record.Error && s.Record.Phase != record.Ready {
 		return nil
 	}
+	keys := map[string]string{}
+	for _, item := range s.Record.Inventory {
+		keys[item.ID.String()] = item.Key
+	}
 	masked := make(map[string]string, len(s.Record.Rejections))
 	for id, text := range s.Record.Rejections {
-		masked[id] = s.Report.SecretParts.Redact(s.access.Clean(text))
+		masked[cmp.Or(keys[id], id)] = s.Report.SecretParts.Redact(s.access.Clean(text))
 	}
 	return masked
 }

@@ -76,10 +76,10 @@ func exportProblems(c component.Component, wants []*component.Want, prefix strin
 				refuse(errors.New("post_build.substitute has a variable with the same name. Rename one of them"))
 			}
 		}
-		i := slices.IndexFunc(wants, func(want *component.Want) bool { return want.Key == export.Object })
+		i := slices.IndexFunc(wants, export.IsOf)
 		if i < 0 {
-			refuse(fmt.Errorf("the component has no object %s. To export a value of an object that the component does not manage, add "+
-				"the object to the manifests with the annotation %s/reconcile-policy: never", export.Object, prefix))
+			refuse(fmt.Errorf("the component has no object %s%s. To export a value of an object that the component does not manage, add "+
+				"the object to the manifests with the annotation %s/reconcile-policy: never", export.Object, keysOfKind(export.Object, wants), prefix))
 			continue
 		}
 		for _, want := range wants {

@@ -5,8 +5,10 @@ import (
 	"iter"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -15,7 +17,8 @@ import (
 // chooseFields notes which fields of an object are left to others, and which are sensitive.
 func chooseFields(s *session.Access, c component.Component, want *component.Want) {
 	want.Ignored = slices.Concat(c.IgnoreFields.Of(want.Key), s.IgnoredMetadata(want.Object))
-	for _, pattern := range append(c.SensitiveFields.Of(want.Key), postbuild.SecretHashPointer(s.Options.AnnotationPrefix)) {
+	ignoreNewly(want, c.IgnoreFields.Of(want.Aliases...)...)
+	for _, pattern := range append(c.SensitiveFields.Of(want.Spellings()...), postbuild.SecretHashPointer(s.Options.AnnotationPrefix)) {
 		for _, pointer := range object.Expand(want.Object.Object, pattern) {
 			if want.Secrets == nil {
 				want.Secrets = map[string]bool{}
@@ -23,6 +26,15 @@ func chooseFields(s *session.Access, c component.Component, want *component.Want
 			want.Secrets[pointer] = false
 			value, _ := object.ValueAt(want.Object.Object, pointer)
 			s.Secrets.Add(value)
+		}
+	}
+}
+
+// ignoreNewly leaves fields to others that earlier versions of the provider have managed.
+func ignoreNewly(want *component.Want, patterns ...string) {
+	for _, pattern := range patterns {
+		if !slices.Contains(want.Ignored, pattern) {
+			want.Ignored, want.NewlyIgnored = append(slices.Clip(want.Ignored), pattern), append(slices.Clip(want.NewlyIgnored), pattern)
 		}
 	}
 }
@@ -36,7 +48,7 @@ func fieldNotes(c component.Component, wants []*component.Want) []string {
 	}{{"ignore_fields", maps.Keys(c.IgnoreFields)}, {"sensitive_fields", maps.Keys(c.SensitiveFields)}, {"ready_when", maps.Keys(c.ReadyWhen)},
 		{"failed_when", maps.Keys(c.FailedWhen)}} {
 		for _, pattern := range unused(attribute.patterns, wants) {
-			notes = append(notes, fmt.Sprintf("%s: no object matches %q", attribute.name, pattern))
+			notes = append(notes, fmt.Sprintf("%s: no object matches %q%s", attribute.name, pattern, keysOfKind(pattern, wants)))
 		}
 	}
 	return notes
@@ -46,9 +58,26 @@ func fieldNotes(c component.Component, wants []*component.Want) []string {
 func unused(patterns iter.Seq[string], wants []*component.Want) []string {
 	var unused []string
 	for _, pattern := range slices.Sorted(patterns) {
-		if !slices.ContainsFunc(wants, func(want *component.Want) bool { return component.MatchesID(pattern, want.Key) }) {
+		if !slices.ContainsFunc(wants, func(want *component.Want) bool { return component.MatchesID(pattern, want.Spellings()...) }) {
 			unused = append(unused, pattern)
 		}
 	}
 	return unused
+}
+
+// keysOfKind returns a remark in parentheses with the objects of the kind that a pattern or an id names;
+// empty if there are none. It disregards the API group and the case, which are often the mistake.
+func keysOfKind(pattern string, wants []*component.Want) string {
+	kind, _, _ := strings.Cut(pattern, "/")
+	kind, _, _ = strings.Cut(kind, ".")
+	var keys []string
+	for _, want := range wants {
+		if strings.EqualFold(kind, want.ID.Kind) {
+			keys = append(keys, want.Key)
+		}
+	}
+	if len(keys) == 0 {
+		return ""
+	}
+	return " (objects of this kind: " + fault.Shortened(keys) + ")"
 }

@@ -91,7 +91,7 @@ func (req Request) renewal(rendered *Rendered) *Renewal {
 			ids = slices.AppendSeq(ids, maps.Keys(stored))
 		}
 		for _, want := range rendered.Wants {
-			if component.MatchesID(pattern, want.Key) {
+			if component.MatchesID(pattern, want.Spellings()...) {
 				ids = append(ids, generated.Holders(stored, want.Object)...)
 				renewal.Fields[want.ID] = nil
 			}

@@ -82,7 +82,7 @@ func (req Request) recordedFields(rendered *Rendered) (kept, ended []component.K
 	regenerated := map[string]bool{}
 	for _, field := range req.Record.KeptFields {
 		for pattern, mark := range req.Component.Regenerate {
-			if req.Record.Regenerated[pattern] != mark && component.MatchesID(pattern, field.Object) {
+			if req.Record.Regenerated[pattern] != mark && component.MatchesID(pattern, req.Component.Spellings(field.Object)...) {
 				regenerated[field.Text] = true
 			}
 		}

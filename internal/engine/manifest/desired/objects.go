@@ -64,6 +64,9 @@ func newWant(s *session.Access, c component.Component, manifest object.Manifest,
 		Key: id.String(), ID: id, Object: obj, Origin: manifest.Origin, Rendered: manifest.ID(),
 		Managed: brought.includes(obj.GroupVersionKind()), Type: declared, Reads: reads,
 	}
+	if !known || declared.Namespaced {
+		want.Aliases = c.Spellings(want.Key)[1:]
+	}
 	policies, invalid := component.PoliciesOf(obj, s.Options.AnnotationPrefix, c.Defaults)
 	want.Policies, want.Hook = policies, manifest.Hook
 	if want.Hook != nil && len(want.Hook.Orders) > 0 {
@@ -73,7 +76,8 @@ func newWant(s *session.Access, c component.Component, manifest object.Manifest,
 		want.UnlessExists, want.Policies.Reconcile = true, component.ReconcileOnce
 	}
 	hints := &want.Policies.StatusHints
-	hints.ReadyWhen, hints.FailedWhen = cmp.Or(hints.ReadyWhen, c.ReadyWhen.Of(want.Key)), cmp.Or(hints.FailedWhen, c.FailedWhen.AnyOf(want.Key))
+	hints.ReadyWhen = cmp.Or(hints.ReadyWhen, c.ReadyWhen.Of(want.Spellings()...))
+	hints.FailedWhen = cmp.Or(hints.FailedWhen, c.FailedWhen.AnyOf(want.Spellings()...))
 	hints.Provider = s.Options.Readiness.For(id.GroupKind())
 	var problems []error
 	for _, err := range invalid {

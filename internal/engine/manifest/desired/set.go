@@ -53,6 +53,7 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 	if set.Rendered, err = set.Rendered.withoutRepeatedBindings(req); err != nil {
 		return set, err
 	}
+	set.Rendered = set.Rendered.withRecordedDigests(req.Record)
 	if len(set.KeptFields) > 0 {
 		noteSecrets(r.Inputs.Access, set.Rendered)
 	}

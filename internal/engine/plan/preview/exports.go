@@ -32,22 +32,22 @@ func (p Preview) LastingExports(found map[string]string) map[string]string {
 	lasting := maps.Clone(p.Component.Exported)
 	maps.DeleteFunc(lasting, func(name, _ string) bool {
 		_, read := found[name]
-		return !read && p.replacesObject(p.Component.Export[name].Object)
+		return !read && p.replacesObject(p.Component.Export[name])
 	})
 	return lasting
 }
 
-// replacesObject reports whether the apply creates or recreates an object of the component.
-func (p Preview) replacesObject(key string) bool {
-	if p.Desired.Rendered.Awaits(key) {
+// replacesObject reports whether the apply creates or recreates the object of an export.
+func (p Preview) replacesObject(export component.Export) bool {
+	if slices.ContainsFunc(p.Desired.Rendered.Awaited, export.IsOf) {
 		return false
 	}
-	i := slices.IndexFunc(p.Desired.Rendered.Wants, func(want *component.Want) bool { return want.Key == key })
-	before, exists := p.Baseline.Prior.Objects[key]
-	if i < 0 || !exists {
+	i := slices.IndexFunc(p.Desired.Rendered.Wants, export.IsOf)
+	if i < 0 {
 		return true
 	}
 	want := p.Desired.Rendered.Wants[i]
-	return (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated()) &&
-		(before != p.Planned.Objects[key] || p.Planned.UnknownContent[key])
+	before, exists := p.Baseline.Prior.Objects[want.Key]
+	return !exists || (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated()) &&
+		(before != p.Planned.Objects[want.Key] || p.Planned.UnknownContent[want.Key])
 }

@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"cmp"
 	"maps"
 	"strings"
 
@@ -37,5 +38,37 @@ func (p Preview) IntendedBefore() map[string]string {
 			intended[key] = p.Planned.Intended[key]
 		}
 	}
+	if p.Baseline.Record != nil && p.Generation() != p.Baseline.Record.HookRun.Generation {
+		return intended
+	}
+	// With the same source and inputs, only the provider can have changed which fields are shown.
+	rendered := cmp.Or(p.Desired.Running, p.Desired.Rendered)
+	enter := func(key string, want *component.Want) {
+		if before := intended[key]; before != "" && before != p.Planned.Intended[key] && before == p.formerDigest(key, want) {
+			intended[key] = p.Planned.Intended[key]
+		}
+	}
+	for _, want := range rendered.Wants {
+		enter(want.Key, want)
+	}
+	for _, hook := range rendered.Hooks {
+		enter(hook.InventoryKey(), hook.Want)
+	}
 	return intended
+}
+
+// formerDigest returns the digest of an object's text without the masks and the ignored fields that are new
+// since the last apply. It is empty if the content of the object is not known.
+func (p Preview) formerDigest(key string, want *component.Want) string {
+	masks, former := maskerOf(p.Request()), *want
+	former.Ignored, former.Secrets = want.FormerlyIgnored(), maps.Clone(want.Secrets)
+	maps.DeleteFunc(former.Secrets, func(pointer string, _ bool) bool {
+		_, masked := masks.Before[key][pointer]
+		return !masked
+	})
+	text, _, err := masks.Show(key, &former)
+	if err != nil || p.Planned.UnknownContent[key] {
+		return ""
+	}
+	return object.ShortDigest(text)
 }

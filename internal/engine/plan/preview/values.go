@@ -78,8 +78,8 @@ func (p Planned) Keys() []string { return slices.Sorted(maps.Keys(p.Objects)) }
 // prior and planned objects in one message of at most 256 MiB.
 const maxObjects = 64 << 20
 
-// Of returns the planned values of the objects of one revision.
-func Of(req desired.Request, set desired.Set) (Planned, error) {
+// maskerOf returns the masker that continues with the masks of the last apply.
+func maskerOf(req desired.Request) display.Masker {
 	masks := display.Masker{Revision: req.Component.WriteOnlyRevision}
 	if req.Record != nil {
 		masks.Key = req.Record.Key
@@ -87,6 +87,12 @@ func Of(req desired.Request, set desired.Set) (Planned, error) {
 	if req.Prior != nil {
 		masks.Before = req.Prior.Private.MaskedValues
 	}
+	return masks
+}
+
+// Of returns the planned values of the objects of one revision.
+func Of(req desired.Request, set desired.Set) (Planned, error) {
+	masks := maskerOf(req)
 	p, err := ValuesOf(set.Rendered, req.Release.Revision, req.Prior, masks)
 	if err == nil && set.Running != nil {
 		// The manifests say the same as before, so that stopping and starting begin no new revision.

@@ -89,6 +89,7 @@ func wantsOfRelease(
 		return nil, nil, fault.ComponentErrorf("The Helm release cannot be read", "Release %s: %w", found, err)
 	}
 	rendered, _ := desired.FromManifests(s, c, output)
+	rendered = rendered.WithAutoscalers(c.ObjectNamespace())
 	wants, _, err := observe.Resolve(ctx, s, c, rendered.Wants)
 	return wants, rendered, err
 }

@@ -27,7 +27,7 @@ type Switch struct {
 }
 
 var (
-	replicas = Switch{"/spec/replicas", int64(0), int64(1)}
+	replicas = Switch{object.Replicas, int64(0), int64(1)}
 	switches = map[schema.GroupKind]Switch{
 		{Group: "apps", Kind: "Deployment"}:  replicas,
 		{Group: "apps", Kind: "StatefulSet"}: replicas,
@@ -106,8 +106,12 @@ func (w *Want) Resumes(before string) (field Switch, value any, decided bool) {
 	ignored := slices.ContainsFunc(object.ExpandAll(w.Object.Object, w.Ignored), func(pointer string) bool {
 		return contains(pointer, field.Pointer)
 	})
-	if _, set := object.ValueAt(w.Object.Object, field.Pointer); set && !ignored {
+	initial, set := object.ValueAt(w.Object.Object, field.Pointer)
+	if set && !ignored {
 		return field, nil, true
+	}
+	if before == "" && set && w.Autoscaled {
+		before = object.LeafText(initial)
 	}
 	if before == "" {
 		return field, nil, false

@@ -44,6 +44,8 @@ type Want struct {
 	// NewlyIgnored are those of Ignored that earlier versions of the provider did not ignore. Stored
 	// digests may still include their fields.
 	NewlyIgnored []string
+	// Autoscaled means that an autoscaler of the component sets the replicas, so that they are ignored.
+	Autoscaled bool
 	// Created identifies the initial values of the ignored fields; empty if there are none.
 	Created string
 	// Stopped means that the object runs no pods, because the component is stopped. Before is what the

@@ -1,12 +1,14 @@
 package send
 
 import (
+	"cmp"
 	"context"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -20,7 +22,7 @@ func turn(s *session.Access, change *decide.Change, obj *unstructured.Unstructur
 	before, stopped := s.Marks().StoppedAt(change.Live)
 	switch {
 	case change.Stopped:
-		if !stopped {
+		if !stopped && !isScaledToZero(change) {
 			field, _ := component.SwitchOf(change.ID.GroupKind())
 			value, _ := object.ValueAt(change.Live.Object, field.Pointer)
 			before = object.LeafText(value)
@@ -29,7 +31,22 @@ func turn(s *session.Access, change *decide.Change, obj *unstructured.Unstructur
 		retainClaims(s, change, obj)
 	case stopped:
 		start(s, change, obj, before)
+	case change.Autoscaled && isScaledToZero(change):
+		// An autoscaler leaves a workload without replicas alone, so it gets those of a create.
+		replicas, _ := object.ValueAt(change.Object.Object, object.Replicas)
+		object.PutValueAt(obj.Object, object.Replicas, cmp.Or(replicas, any(int64(1))))
 	}
+}
+
+// isScaledToZero reports whether a workload has no replicas because its last manifest said so.
+func isScaledToZero(change *decide.Change) bool {
+	if change.Recorded == nil || !object.HasNoReplicas(change.Live.Object) {
+		return false
+	}
+	applied, _ := object.DecodeCanonical(change.Recorded.Planned) // An object that was never applied has no text.
+	replicas, _ := object.ValueAt(applied, object.Replicas)
+	secret := fields.IsMasked(replicas) && replicas != fields.IgnoredMask
+	return secret || object.HasNoReplicas(applied)
 }
 
 // retainClaims keeps Kubernetes from deleting the claims of a StatefulSet that is stopped. If others have set

@@ -53,7 +53,7 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 	if set.Rendered, err = set.Rendered.withoutRepeatedBindings(req); err != nil {
 		return set, err
 	}
-	set.Rendered = set.Rendered.withRecordedDigests(req.Record)
+	set.Rendered = set.Rendered.WithAutoscalers(c.ObjectNamespace()).withRecordedDigests(req.Record)
 	if len(set.KeptFields) > 0 {
 		noteSecrets(r.Inputs.Access, set.Rendered)
 	}
@@ -71,6 +71,7 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 	if set.UsesUnknown == nil {
 		set.UsesUnknown = map[string]bool{}
 	}
+	set.noteUnknownTargets(c.ObjectNamespace())
 	for _, name := range c.OpenExports() {
 		for _, want := range set.Rendered.Wants {
 			if slices.Contains(want.Reads, name) && !want.IsDormant() {

@@ -1,0 +1,40 @@
+package object
+
+import (
+	"cmp"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+// Replicas is the JSON pointer to the number of pods of a workload.
+const Replicas = "/spec/replicas"
+
+// autoscalers are the kinds that scale a workload, with the type of a target that names none.
+var autoscalers = map[schema.GroupKind]struct{ apiVersion, kind string }{
+	{Group: "autoscaling", Kind: "HorizontalPodAutoscaler"}: {},
+	{Group: "keda.sh", Kind: "ScaledObject"}:                {"apps/v1", "Deployment"},
+}
+
+// IsAutoscaler reports whether objects of a kind set the replicas of a workload.
+func IsAutoscaler(kind schema.GroupKind) bool {
+	_, is := autoscalers[kind]
+	return is
+}
+
+// ScaleTarget returns the workload that an autoscaler with an id and a content scales.
+func ScaleTarget(id ID, content map[string]any) ID {
+	text := func(field string) string {
+		value, _, _ := unstructured.NestedString(content, "spec", "scaleTargetRef", field)
+		return value
+	}
+	usual := autoscalers[id.GroupKind()]
+	kind := schema.FromAPIVersionAndKind(cmp.Or(text("apiVersion"), usual.apiVersion), cmp.Or(text("kind"), usual.kind))
+	return ID{Group: kind.Group, Kind: kind.Kind, Namespace: id.Namespace, Name: text("name")}
+}
+
+// HasNoReplicas reports whether a workload says replicas: 0.
+func HasNoReplicas(content map[string]any) bool {
+	replicas, _ := ValueAt(content, Replicas)
+	return replicas != nil && LeafText(replicas) == "0"
+}

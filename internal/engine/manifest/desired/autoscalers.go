@@ -1,0 +1,56 @@
+package desired
+
+import (
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// WithAutoscalers returns the rendering in which the replicas of a workload are left to the component's own
+// autoscaler (CONTRACT.md, "Autoscalers"). namespace is that of objects which have none.
+func (r Rendered) WithAutoscalers(namespace string) *Rendered {
+	targets := map[object.ID]bool{}
+	for _, want := range r.Wants {
+		if scales(want) {
+			targets[placedIn(object.ScaleTarget(want.ID, want.Object.Object), namespace)] = true
+		}
+	}
+	r.Wants = slices.Clone(r.Wants)
+	for i, want := range r.Wants {
+		// A patch is never created, so it would never set an ignored field.
+		if !targets[placedIn(want.ID, namespace)] || want.Hook != nil || want.IsPatch() || object.HasNoReplicas(want.Object.Object) {
+			continue
+		}
+		scaled := *want
+		scaled.Autoscaled = true
+		ignoreNewly(&scaled, object.Replicas)
+		_ = identify(&scaled) // It has a digest already, so it gets another one.
+		r.Wants[i] = &scaled
+	}
+	return &r
+}
+
+// scales reports whether an object is an autoscaler that outlasts the apply.
+func scales(want *component.Want) bool {
+	return object.IsAutoscaler(want.ID.GroupKind()) && want.Hook == nil && want.Policies.PurgeOrder == nil
+}
+
+// noteUnknownTargets marks the workloads that an autoscaler may turn out to scale, if the name of its target
+// is not known yet. Their texts depend on that.
+func (s Set) noteUnknownTargets(namespace string) {
+	for _, autoscaler := range s.Rendered.Wants {
+		if !scales(autoscaler) || !s.UsesUnknown[autoscaler.Key] {
+			continue
+		}
+		target := placedIn(object.ScaleTarget(autoscaler.ID, autoscaler.Object.Object), namespace)
+		if slices.ContainsFunc(s.Rendered.Wants, func(want *component.Want) bool { return placedIn(want.ID, namespace) == target }) {
+			continue
+		}
+		for _, want := range s.Rendered.Wants {
+			if _, set := object.ValueAt(want.Object.Object, object.Replicas); set && want.ID.GroupKind() == target.GroupKind() && want.Hook == nil {
+				s.UsesUnknown[want.Key] = true
+			}
+		}
+	}
+}

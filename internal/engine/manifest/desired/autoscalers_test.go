@@ -1,0 +1,70 @@
+package desired
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+func TestWhoseReplicasAnAutoscalerOwns(t *testing.T) {
+	const (
+		web     = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2}}"
+		rollout = "{apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: web}, spec: {replicas: 2}}"
+		toWeb   = "apiVersion: apps/v1, kind: Deployment, name: web"
+	)
+	hpa := func(metadata, target string) string {
+		return "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h, " + metadata + "}, spec: {scaleTargetRef: {" + target + "}}}"
+	}
+	keda := func(target string) string {
+		return "{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: k}, spec: {scaleTargetRef: {" + target + "}}}"
+	}
+	for name, c := range map[string]struct {
+		workload, autoscaler string
+		want                 bool
+	}{
+		"the target of an HPA":            {web, hpa("", toWeb), true},
+		"KEDA means a Deployment":         {web, keda("name: web"), true},
+		"KEDA names another kind":         {web, keda("kind: StatefulSet, name: web"), false},
+		"a custom resource":               {rollout, hpa("", "apiVersion: argoproj.io/v1alpha1, kind: Rollout, name: web"), true},
+		"another name":                    {web, keda("name: worker"), false},
+		"another group":                   {web, hpa("", "apiVersion: example.org/v1, kind: Deployment, name: web"), false},
+		"another namespace":               {web, hpa("namespace: other", toWeb), false},
+		"an autoscaler that must be gone": {web, hpa("annotations: {terraform-provider-component/reconcile-policy: absent}", toWeb), false},
+		"an autoscaler that is purged":    {web, hpa("annotations: {terraform-provider-component/purge-order: '0'}", toWeb), false},
+		"no replicas": {
+			"{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 0}}", hpa("", toWeb), false,
+		},
+		"a patch": {
+			"{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, annotations: {terraform-provider-component/update-policy: patch}}, " +
+				"spec: {replicas: 2}}", hpa("", toWeb), false,
+		},
+	} {
+		wants := build(t, component.Content{}, c.workload+"\n---\n"+c.autoscaler).Rendered.Wants
+		want := wants[slices.IndexFunc(wants, func(want *component.Want) bool { return want.ID.Name == "web" })]
+		if want.Autoscaled != c.want || slices.Contains(want.Ignored, object.Replicas) != c.want {
+			t.Errorf("%s: autoscaled is %t, and %v are ignored", name, want.Autoscaled, want.Ignored)
+		}
+	}
+}
+
+// The text of a workload says whether its replicas are ignored, so the plan must not guess that.
+func TestUnknownVariablesOfAutoscalers(t *testing.T) {
+	for name, c := range map[string]struct {
+		replicas, target, most string
+		unknown                bool
+	}{
+		"the replicas may be zero":       {"${V}", "web", "9", true},
+		"the target may be the workload": {"2", "${V}", "9", true},
+		"the limit does not matter":      {"2", "web", "${V}", false},
+	} {
+		set := build(t, component.Content{PostBuild: &component.PostBuild{}, Unresolved: []string{"V"}},
+			"{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: '"+c.replicas+"'}}\n---\n"+
+				"{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: k}, "+
+				"spec: {maxReplicaCount: '"+c.most+"', scaleTargetRef: {name: '"+c.target+"'}}}")
+		if got := set.IsUnresolved("Deployment.apps/app/web"); got != c.unknown {
+			t.Errorf("%s: the workload is unknown: %t", name, got)
+		}
+	}
+}

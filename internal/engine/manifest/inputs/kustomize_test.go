@@ -1,6 +1,7 @@
 package inputs
 
 import (
+	"fmt"
 	"io"
 	"maps"
 	"net/http"
@@ -319,5 +320,19 @@ func TestOneFile(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestNumberOfBasesIsLimited(t *testing.T) {
+	git, files := gitserver.New(t), map[string]string{}
+	host := serve(t, git)
+	leadingTo := func(i int) string { return fmt.Sprintf("resources: ['%s/team/app//%d']", host, i) }
+	for i := range maxBases {
+		files[fmt.Sprintf("%d/kustomization.yaml", i)] = leadingTo(i + 1)
+	}
+	git.Commit("team/app.git", "main", files)
+	_, _, err := built(t, withBases(""), &Set{Source: source.Files{"kustomization.yaml": leadingTo(0)}})
+	if err == nil || !strings.Contains(err.Error(), "more than 100 bases") {
+		t.Errorf("got %v", err)
 	}
 }

@@ -110,6 +110,12 @@ generators: ["apiVersion: builtin\nkind: SecretGenerator\nmetadata: {name: g}\nf
 				`configMapGenerator and secretGenerator: "https://example.org/f"`,
 			},
 		},
+		"variables with the line endings of the classic Mac OS": {
+			map[string]string{
+				"kustomization.yaml": "configMapGenerator: [{name: a, envs: [cr.env, crlf.env]}]", "cr.env": "A=1\rB=2\r", "crlf.env": "C=1\r\nD=2",
+			},
+			[]string{"cr.env: its lines end in CR, so kustomize would read only the first variable"},
+		},
 		"an address in a kustomization of plugins": {
 			map[string]string{
 				"kustomization.yaml":   "transformers: [t]\n",

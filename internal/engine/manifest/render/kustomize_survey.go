@@ -105,6 +105,7 @@ func (s *surveyed) folder(folder string) {
 		s.plugging = plugging
 	}
 	s.generated(file, &k)
+	s.envFiles(folder, &k)
 	s.notes = append(s.notes, s.in.unlisted(file)...)
 	if len(k.HelmCharts) > 0 {
 		if err := s.inflate(folder, file); err != nil {
@@ -254,6 +255,21 @@ func (s *surveyed) generated(file string, k *types.Kustomization) {
 	}
 	for _, args := range k.SecretGenerator {
 		s.written = append(s.written, writtenObject{object.ID{Kind: "Secret", Namespace: args.Namespace, Name: args.Name}, where})
+	}
+}
+
+// hiddenVariable matches a variable after a line that ends in CR alone.
+var hiddenVariable = regexp.MustCompile(`\r[\w.-]+=`)
+
+// envFiles rejects files of variables that kustomize would read as one line, and thus as one value.
+func (s *surveyed) envFiles(folder string, k *types.Kustomization) {
+	for _, args := range generatorArgs(k) {
+		for _, entry := range args.EnvSources {
+			file := path.Join(folder, entry)
+			if text, err := s.readFile(file); err == nil && !bytes.Contains(text, []byte("\n")) && hiddenVariable.Match(text) {
+				s.refuse(file, errors.New("its lines end in CR, so kustomize would read only the first variable. Save the file with LF or CRLF"))
+			}
+		}
 	}
 }
 

@@ -38,7 +38,7 @@ func MatchesID(pattern string, keys ...string) bool {
 }
 
 // Spellings returns a key, and the other spelling of the same id if there is one. A custom resource in
-// the namespace of the component's objects can be named with and without that namespace, because its key
+// the namespace of the component's objects can be named with and without that namespace. Its key
 // has one only if its manifest or the component's own CRD says so.
 func (c Component) Spellings(key string) []string {
 	id, err := object.ParseID(key)

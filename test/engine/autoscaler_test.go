@@ -34,7 +34,7 @@ func TestAnAutoscalerOwnsTheReplicas(t *testing.T) {
 			s.component.Defaults.Update = policy
 			s.deploy("replicas: 2,", 2)
 			// The field leaves the manifest while the provider still manages it.
-			s.deploy("", 2)
+			s.deploy("minReadySeconds: 2,", 2)
 			s.scale("Deployment.apps/web", "3")
 			s.wantNothingToDo()
 			s.deploy("replicas: 2, minReadySeconds: 1,", 3)

@@ -145,6 +145,7 @@ func TestAccHelmReleasePending(t *testing.T) {
 	}
 	s.chart()
 	s.file("import.tf", "import {\n  to = component.web\n  id = \"helm:NAMESPACE/web\"\n}\n")
+	s.eventually("the pod exists", func() bool { return s.field("Deployment.apps/NAMESPACE/web", "status", "updatedReplicas") != nil })
 	s.golden("helm-takeover-pending", warnings(s.plan()))
 	objects := s.uids(shopIDs[:5]...)
 	s.apply()

@@ -171,17 +171,17 @@ spec:
   names: {kind: Permit, plural: permits}
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
 -- chart/templates/permits.yaml --
-{{- range list "granted" "pending" }}
+{apiVersion: NAMESPACE.example.com/v1, kind: Permit, metadata: {name: granted}}
 ---
-{apiVersion: NAMESPACE.example.com/v1, kind: Permit, metadata: {name: {{ . }}}}
-{{- end }}
+apiVersion: NAMESPACE.example.com/v1
+kind: Permit
+metadata: {name: pending}
+status: {conditions: [{type: Ready, status: "False", message: waits for a DNS record}]}
 `)
 	s.install(filepath.Join(s.path, "chart"), "web", nil)
-	s.set("Permit.NAMESPACE.example.com/NAMESPACE/pending",
-		[]any{map[string]any{"type": "Ready", "status": "False", "message": "waits for a DNS record"}}, "status", "conditions")
 	s.file("import.tf", "import {\n  to = component.web\n  id = \"helm:NAMESPACE/web\"\n}\n")
 	s.chart()
-	const skip = `ready_when = { "Permit.NAMESPACE.example.com/pending" = "true" }`
+	const skip = `ready_when = { "Permit.NAMESPACE.example.com/NAMESPACE/pending" = "true" }`
 	said := warnings(s.plan())
 	s.expectSays(said, "1 object of component NAMESPACE/web is not ready", "waits for a DNS record", skip)
 	s.expectSilent(said, "granted:")

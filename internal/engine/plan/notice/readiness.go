@@ -24,7 +24,7 @@ var (
 	topicUnready = &topic{
 		title: "{n} {object|objects} of component {component} {is|are} not ready",
 		closing: " The apply takes over these objects and waits for them, even if Helm did not. " +
-			"If they do not become ready within ready_timeout, the takeover fails. Repair them first." + skipTheWait,
+			"Unless this plan repairs them, or they recover within ready_timeout, the takeover fails." + skipTheWait,
 		complete: true,
 	}
 	topicNoRollback = &topic{

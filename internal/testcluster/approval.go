@@ -23,7 +23,7 @@ func Named(printed string) Approval {
 	for line := range strings.Lines(decoration.ReplaceAllString(printed, "")) {
 		if strings.HasPrefix(line, "Warning: ") || strings.HasPrefix(line, "Error: ") {
 			loses = lossTitle.MatchString(line)
-		} else if key := dataLine.FindStringSubmatch(line); loses && key != nil {
+		} else if key := dataLine.FindStringSubmatch(line); loses && key != nil && !strings.Contains(line, "holds no data") {
 			a.named[key[1]] = ""
 		}
 	}

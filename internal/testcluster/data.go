@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // Scope is the part of a cluster in which a test has data.
@@ -106,7 +108,8 @@ func (w *DataWatch) ExpectNamed(tb testing.TB, approved Approval) []Loss {
 }
 
 // losses compares the data with that before the apply. A volume that is deleted with its claim is not
-// listed. Neither are ephemeral claims, data that was doomed before, and claims that others have deleted.
+// listed. Neither are ephemeral claims, claims that were never bound, data that was doomed before, and claims
+// that others have deleted.
 func (w *DataWatch) losses(tb testing.TB, approved Approval) []Loss {
 	tb.Helper()
 	after := w.look(tb)
@@ -118,20 +121,11 @@ func (w *DataWatch) losses(tb testing.TB, approved Approval) []Loss {
 	slices.Sort(keys)
 	for _, key := range slices.Backward(slices.Compact(keys)) {
 		old, now := w.before[key], after[key]
-		loss := Loss{Key: key, Named: approved.covers(key, "")}
-		switch {
-		case old.uid != "" && old.doom == "" && (now.uid != old.uid || now.doom != ""):
-			loss.Why, loss.Named = "it was deleted", approved.covers(key, old.uid)
-			if now.uid == old.uid {
-				loss.Why = now.doom
-			}
-		case now.uid != old.uid && now.doom != "" && log.creation(key) >= 0:
-			loss.Why = "it was created during the apply, and " + now.doom
-		case log.deletesNew(key, old.uid != ""):
-			loss.Why = "it was deleted before any plan could see it"
-		default:
+		why, uid := log.whyLost(key, old, now)
+		if why == "" {
 			continue
 		}
+		loss := Loss{Key: key, Why: why, Named: approved.covers(key, uid)}
 		lost[key] = true
 		if strings.HasPrefix(key, volumeKind+"/") {
 			if lost[old.partner] {
@@ -145,6 +139,25 @@ func (w *DataWatch) losses(tb testing.TB, approved Approval) []Loss {
 	}
 	slices.Reverse(losses)
 	return losses
+}
+
+// whyLost says what has become of a claim or a volume; empty if no data is lost. uid is empty if the first look
+// has not seen the lost object.
+func (log requests) whyLost(key string, old, now datum) (why string, uid types.UID) {
+	existed := old.uid != "" && old.doom == ""
+	switch {
+	case existed && now.uid != old.uid && !old.unbound:
+		return "it was deleted", old.uid
+	case existed && now.uid == old.uid && now.doom != "" && !now.unbound:
+		return now.doom, old.uid
+	case existed && now.uid == old.uid && now.stranded && !old.stranded:
+		return "the CRD of its owner was deleted", old.uid
+	case now.uid != old.uid && now.doom != "" && log.creation(key) >= 0:
+		return "it was created during the apply, and " + now.doom, ""
+	case log.deletesNew(key, old.uid != ""):
+		return "it was deleted before any plan could see it", ""
+	}
+	return "", ""
 }
 
 // requests returns the writes in the scope that the API server has carried out.

@@ -33,9 +33,10 @@ func TestNamed(t *testing.T) {
 		"a line begins with the key": {
 			lossWarning + " " + claim + "   of Namespace/other\n Namespace/shop\n", []string{"Namespace/shop", claim},
 		},
-		"the manifests are unknown": {"Warning: Component shop/db may lose data\n PersistentVolume/v\n", []string{"PersistentVolume/v"}},
-		"a claim is recreated":      {"Warning: 1 object will be deleted and recreated\n " + claim + "\n", []string{claim}},
-		"variables are unknown":     {"Warning: 1 object may be deleted with its data\n " + claim + "\n", []string{claim}},
+		"the manifests are unknown":     {"Warning: Component shop/db may lose data\n PersistentVolume/v\n", []string{"PersistentVolume/v"}},
+		"a claim is recreated":          {"Warning: 1 object will be deleted and recreated\n " + claim + "\n", []string{claim}},
+		"an unbound claim is recreated": {"Warning: 1 object will be deleted and recreated\n " + claim + "   it holds no data\n", nil},
+		"variables are unknown":         {"Warning: 1 object may be deleted with its data\n " + claim + "\n", []string{claim}},
 		"colours and frames do not matter": {
 			"\x1b[33m│\x1b[0m \x1b[0m\x1b[1m\x1b[33mWarning: \x1b[0m\x1b[1mComponent a/b may lose data\x1b[0m\n" +
 				"\x1b[33m│\x1b[0m \x1b[0m " + claim + "\n",
@@ -78,7 +79,7 @@ func (a actor) must(err error) {
 }
 
 func (a actor) at(resource schema.GroupVersionResource) dynamic.ResourceInterface {
-	if resource == volumes || resource == namespaces {
+	if resource == volumes || resource == namespaces || resource == definitions {
 		return a.client.Resource(resource)
 	}
 	return a.client.Resource(resource).Namespace(a.namespace)
@@ -159,6 +160,34 @@ func (a actor) ephemeralPod() {
 	a.await(claims, "p-scratch", "status.phase", "Bound")
 }
 
+var definitions = schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}
+
+// caches is a custom type whose plural does not follow from its kind.
+func (a actor) caches() schema.GroupVersionResource {
+	return schema.GroupVersionResource{Group: a.namespace + ".example", Version: "v1", Resource: "redis"}
+}
+
+// customOwner creates the custom resource "cache", which owns the claim "data".
+func (a actor) customOwner() {
+	a.Helper()
+	group := a.caches().Group
+	a.create(`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: redis.` + group + `},
+  spec: {group: ` + group + `, scope: Namespaced, names: {kind: Redis, plural: redis, singular: cache},
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}`)
+	a.Cleanup(func() { _ = a.at(definitions).Delete(context.Background(), "redis."+group, metav1.DeleteOptions{}) })
+	owner := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": group + "/v1", "kind": "Redis", "metadata": map[string]any{"name": "cache"},
+	}}
+	a.must(wait.PollUntilContextTimeout(a.Context(), 20*time.Millisecond, 2*time.Minute, true, func(ctx context.Context) (bool, error) {
+		created, err := a.at(a.caches()).Create(ctx, owner, metav1.CreateOptions{})
+		if err == nil {
+			owner = created
+		}
+		return err == nil, nil
+	}))
+	a.claim(fmt.Sprintf("ownerReferences: [{apiVersion: %s/v1, kind: Redis, name: cache, uid: %s}]", group, owner.GetUID()))
+}
+
 // scene is a test of the check. The actor "we" has the user agent of the provider.
 type scene struct {
 	we, others actor
@@ -185,6 +214,8 @@ func TestDataWatch(t *testing.T) {
 	set := func(policy string) func(*scene) { return func(s *scene) { s.we.set(policy) } }
 	deleteClaim := func(s *scene) { s.we.delete(claims, "data", background) }
 	deleteNamespace := func(s *scene) { s.we.delete(namespaces, s.we.namespace, background) }
+	customOwner := func(s *scene) { s.others.customOwner() }
+	deleteOwner := func(s *scene) { s.we.delete(s.we.caches(), "cache", background) }
 	ownedBy := func(names ...string) func(*scene) {
 		return func(s *scene) {
 			var owners []string
@@ -214,8 +245,18 @@ func TestDataWatch(t *testing.T) {
 			s.others.dropClaim()
 			s.others.claim("")
 		}, deleteClaim, "", []string{data}},
-		"the only owner is deleted": {ownedBy("a"), func(s *scene) { s.we.delete(configMaps, "a", background) }, "", []string{data}},
-		"another owner stays":       {ownedBy("a", "b"), func(s *scene) { s.we.delete(configMaps, "a", background) }, "", nil},
+		"the only owner is deleted":                 {ownedBy("a"), func(s *scene) { s.we.delete(configMaps, "a", background) }, "", []string{data}},
+		"another owner stays":                       {ownedBy("a", "b"), func(s *scene) { s.we.delete(configMaps, "a", background) }, "", nil},
+		"a custom resource takes its claim with it": {customOwner, deleteOwner, "", []string{data}},
+		"the claim of a custom resource is named":   {customOwner, deleteOwner, data, nil},
+		"a custom resource is deleted with its CRD": {customOwner, func(s *scene) {
+			name := s.we.caches().GroupResource().String()
+			s.we.delete(definitions, name, background)
+			s.we.await(definitions, name, "kind", "<nil>")
+		}, "", []string{data}},
+		"a claim was never bound": {func(s *scene) {
+			s.we.create("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: absent, " + claimSpec[1:] + "}")
+		}, deleteClaim, "", nil},
 		"a StatefulSet takes its claims with it": {
 			set("whenDeleted: Delete"), func(s *scene) { s.we.delete(statefulSets, "db", background) }, first, []string{second},
 		},

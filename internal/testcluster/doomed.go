@@ -2,7 +2,6 @@ package testcluster
 
 import (
 	"context"
-	"errors"
 	"reflect"
 	"slices"
 	"strconv"
@@ -13,12 +12,12 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -47,12 +46,22 @@ type datum struct {
 	// owners are the names in the owner references.
 	owners    []string
 	ephemeral bool
+	// unbound means that a claim has never had a volume, and so holds no data.
+	unbound bool
+	// stranded means that the cluster serves the kind of none of the owners. Kubernetes collects such a claim at
+	// the latest when the kind returns.
+	stranded bool
 }
 
 // reader reads a cluster as its administrator.
 type reader struct {
-	ctx    context.Context
-	client dynamic.Interface
+	ctx context.Context
+	connection
+}
+
+type connection struct {
+	client    dynamic.Interface
+	discovery discovery.DiscoveryInterface
 }
 
 // clients caches the connections by kubeconfig.
@@ -67,9 +76,9 @@ func readerOf(tb testing.TB, kubeconfig string) reader {
 			tb.Fatal(err)
 		}
 		config.QPS, config.WarningHandler = -1, rest.NoWarnings{}
-		client, _ = clients.LoadOrStore(kubeconfig, dynamic.NewForConfigOrDie(config))
+		client, _ = clients.LoadOrStore(kubeconfig, connection{dynamic.NewForConfigOrDie(config), discovery.NewDiscoveryClientForConfigOrDie(config)})
 	}
-	return reader{context.WithoutCancel(tb.Context()), client.(dynamic.Interface)}
+	return reader{context.WithoutCancel(tb.Context()), client.(connection)}
 }
 
 // get returns nil for an object that does not exist.
@@ -121,11 +130,9 @@ func (r reader) claimsIn(namespace string, names []string) (map[string]datum, er
 		if claim == nil {
 			continue
 		}
-		d := datum{uid: claim.GetUID(), doom: doom}
-		d.partner, _, _ = unstructured.NestedString(claim.Object, "spec", "volumeName")
-		for _, owner := range claim.GetOwnerReferences() {
-			d.owners = append(d.owners, owner.Name)
-			d.ephemeral = d.ephemeral || owner.Kind == "Pod" && strings.HasPrefix(name, owner.Name+"-")
+		d, err := r.describe(claim, doom)
+		if err != nil {
+			return nil, err
 		}
 		switch {
 		case home == nil || home.GetDeletionTimestamp() != nil:
@@ -136,6 +143,22 @@ func (r reader) claimsIn(namespace string, names []string) (map[string]datum, er
 		found[claimKey(namespace, name)] = d
 	}
 	return found, nil
+}
+
+// describe returns what a claim and its owner references say.
+func (r reader) describe(claim *unstructured.Unstructured, doom string) (datum, error) {
+	d := datum{uid: claim.GetUID(), doom: doom, stranded: len(claim.GetOwnerReferences()) > 0}
+	d.partner, _, _ = unstructured.NestedString(claim.Object, "spec", "volumeName")
+	d.unbound = d.partner == ""
+	for _, owner := range claim.GetOwnerReferences() {
+		served, err := r.typeOf(owner)
+		if err != nil {
+			return d, err
+		}
+		d.owners, d.stranded = append(d.owners, owner.Name), d.stranded && served == nil
+		d.ephemeral = d.ephemeral || owner.Kind == "Pod" && strings.HasPrefix(claim.GetName(), owner.Name+"-")
+	}
+	return d, nil
 }
 
 func claimKey(namespace, name string) string { return claimKind + "/" + namespace + "/" + name }
@@ -217,22 +240,37 @@ func (r reader) collected(
 
 // holds reports whether an owner reference keeps an object of a namespace from being collected.
 func (r reader) holds(owner metav1.OwnerReference, namespace string, depth int) (bool, error) {
-	resource, _ := meta.UnsafeGuessKindToResource(schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind))
-	for _, namespace := range []string{namespace, ""} {
-		_, err := r.client.Resource(resource).Namespace(namespace).Get(r.ctx, owner.Name, metav1.GetOptions{})
-		if status, ok := errors.AsType[*apierrors.StatusError](err); ok && apierrors.IsNotFound(err) {
-			if details := status.Status().Details; details == nil || details.Name != owner.Name || apierrors.IsUnexpectedServerError(err) {
-				continue // The type is not served at this path.
-			}
-		}
-		live, doom, err := r.collected(resource, namespace, owner.Name, depth)
-		if live == nil || live.GetUID() != owner.UID {
-			return false, err
-		}
-		return doom == "" || slices.Contains(live.GetFinalizers(), metav1.FinalizerOrphanDependents), err
+	served, err := r.typeOf(owner)
+	if served == nil {
+		// The garbage collector leaves an object alone if it does not know the type of its owner.
+		return true, err
 	}
-	// The garbage collector leaves an object alone if it does not know the type of its owner.
-	return true, nil
+	if !served.Namespaced {
+		namespace = ""
+	}
+	resource := schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).GroupVersion().WithResource(served.Name)
+	live, doom, err := r.collected(resource, namespace, owner.Name, depth)
+	if live == nil || live.GetUID() != owner.UID {
+		return false, err
+	}
+	return doom == "" || slices.Contains(live.GetFinalizers(), metav1.FinalizerOrphanDependents), err
+}
+
+// typeOf returns the type of an owner; nil if the cluster does not serve it. The plural of a custom kind
+// cannot be guessed.
+func (r reader) typeOf(owner metav1.OwnerReference) (*metav1.APIResource, error) {
+	list, err := r.discovery.ServerResourcesForGroupVersion(owner.APIVersion)
+	if apierrors.IsNotFound(err) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	for i, served := range list.APIResources {
+		if served.Kind == owner.Kind && !strings.Contains(served.Name, "/") {
+			return &list.APIResources[i], nil
+		}
+	}
+	return nil, nil
 }
 
 // volume reads a volume. known are the claims that were read before it. ok is false if the volume does

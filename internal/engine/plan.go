@@ -6,6 +6,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
@@ -57,9 +58,10 @@ func (e *Engine) Plan(ctx context.Context, c component.Component, prior *record.
 }
 
 // PlanDelete plans the deletion of a component. The warnings name the objects that are deleted with
-// their data, and those that remain in the cluster. It sends no request.
+// their data, and those that remain in the cluster. Only the list of objects that are in the way of a
+// Namespace or a CRD needs requests.
 func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior record.Prior) (planned *DeletionPlan, warnings []fault.Warning) {
-	owner := component.Owner{ID: prior.Private.Owner}
+	owner := component.OwnerWithID(prior.Private.Owner)
 	planned = &DeletionPlan{Released: map[string]string{}, Policy: prior.DeletePolicy}
 	check.AnnounceDestroy(e.peers, id, prior)
 	e.peers.Moves.EndPlan(owner.ID)
@@ -85,9 +87,26 @@ func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior re
 		removal.Stays(record.TakenOverBy(moves.ComponentOf(getter)))
 	}
 	losses, prefix := preview.RemovalLosses(&prior, removals), e.access.Options.AnnotationPrefix
-	planned.Named, warnings = losses.Named(), notice.DeletionWarnings(id.String(), prefix, removals, losses, &prior)
+	planned.Named = losses.Named()
+	c := component.Component{Namespace: id.Namespace, Name: id.Name, Handling: component.Handling{SkipSafeguards: prior.SkipSafeguards}}
+	guard := safeguard.NewDeletionSafeguard(e.access, e.peers, owner, c, rec)
+	obstacles := e.inTheWay(cluster.Approve(ctx, planned.Named), guard, removals)
+	warnings = notice.DeletionWarnings(id.String(), prefix, removals, losses, obstacles, &prior)
 	if warning, ok := safeguard.KeptWithinWarning(id.String(), prefix, removals); ok {
 		warnings = append(warnings, warning)
 	}
 	return planned, warnings
+}
+
+// inTheWay returns the objects that would block a deletion now, as far as the cluster tells in time. The plan
+// of a deletion never fails: the deletion checks again, and reports the errors.
+func (e *Engine) inTheWay(ctx context.Context, guard safeguard.Safeguard, removals []*record.Removal) safeguard.Obstacles {
+	if e.access.Cluster == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, e.access.Silence)
+	defer cancel()
+	guard.Expect(removals)
+	obstacles, _ := guard.InTheWay(ctx, removals)
+	return obstacles
 }

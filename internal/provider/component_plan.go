@@ -135,6 +135,7 @@ func (r *componentResource) planDelete(ctx context.Context, req planRequest, dia
 	if isOnce(req.state) {
 		prior.DeletePolicy = component.DeletePolicy(req.state.DeletePolicy.ValueString())
 	}
+	prior.SkipSafeguards = req.state.SkipSafeguards.ValueBool()
 	planned, warnings := e.PlanDelete(ctx, req.state.identity(), prior)
 	addWarnings(diags, warnings)
 	writePrivate(ctx, req.private, deletionKey, planned, diags)

@@ -40,8 +40,8 @@ func TestAccDeposedInstanceDeletesNothing(t *testing.T) {
 	})
 }
 
-// dataChart has a claim and a Secret of the same name for each database. It needs no pods, and fails
-// without waiting: its last wave goes to a namespace that does not exist.
+// dataChart has a claim and a Secret of the same name for each database, and a custom resource that will own
+// another claim. It needs no pods, and fails without waiting: its last wave goes to a namespace that does not exist.
 const dataChart = `
 -- chart/Chart.yaml --
 {apiVersion: v2, name: databases, version: 1.0.0}
@@ -53,6 +53,8 @@ const dataChart = `
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: {{ . }}}, stringData: {password: {{ randAlphaNum 20 | quote }}}}
 {{ end }}
+---
+{apiVersion: GROUP/v1, kind: Database, metadata: {name: orders}}
 {{ if .Values.fails }}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: last, namespace: NAMESPACE-absent,
@@ -143,6 +145,31 @@ type database struct {
 type dataHistory struct {
 	*story
 	known map[string]database
+	// owner is the custom resource that owns a claim.
+	owner types.UID
+}
+
+const (
+	dataOwner = "Database.GROUP/NAMESPACE/orders"
+	dataType  = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: databases.GROUP},
+  spec: {group: GROUP, scope: Namespaced, names: {kind: Database, plural: databases},
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}`
+)
+
+// operate gives the custom resource a claim, as its operator does.
+func (h *dataHistory) operate() {
+	h.owner = h.get(dataOwner).GetUID()
+	h.create(h.manifests(`{apiVersion: v1, kind: PersistentVolumeClaim, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}},
+  metadata: {name: orders-1, ownerReferences: [{apiVersion: GROUP/v1, kind: Database, name: orders, uid: ` + string(h.owner) + `}]}}`)[0])
+}
+
+// checkOwner fails if the custom resource is deleted by anything but a destroy that has named its claim.
+func (h *dataHistory) checkOwner(step dataStep, plan, output string, applied bool) {
+	survives := h.exists(dataOwner) && h.get(dataOwner).GetUID() == h.owner
+	named := step.action == "destroy" && strings.Contains(plan, h.place("PersistentVolumeClaim/NAMESPACE/orders-1   of "))
+	if !survives && !named || survives && named && applied {
+		h.Fatalf("the owner of a claim survives: %t, and the plan names the claim: %t\n%s\n%s", survives, named, plan, output)
+	}
 }
 
 func playData(t *testing.T, steps []dataStep) {
@@ -150,15 +177,18 @@ func playData(t *testing.T, steps []dataStep) {
 	h.onOneMachine()
 	h.makeNamespace()
 	h.files(dataChart)
+	h.create(h.manifests(dataType)[0])
 	install := dataStep{name: "db", createFirst: steps[0].createFirst}
 	h.file("main.tf", install.configuration(0))
 	h.check(install, "", h.terraform(0, "apply", "-no-color", "-auto-approve"), true)
+	h.operate()
 	troubled := false
 	for i, step := range steps {
 		t.Logf("step %d: %+v", i+1, step)
 		h.file("main.tf", step.configuration(i+1))
 		plan, output, ok := h.play(step)
 		h.check(step, plan, output, ok)
+		h.checkOwner(step, plan, output, ok)
 		troubled = troubled || step.newHome || step.unknown
 		switch {
 		case ok && !step.fails, !ok && step.fails && strings.Contains(output, "Namespace does not exist"):

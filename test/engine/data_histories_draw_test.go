@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// databaseConfig is the configuration of a component with a StatefulSet, a claim and a hook with a claim.
+// databaseConfig is the configuration of a component with a StatefulSet, a claim, a hook with a claim and a
+// custom resource that owns claims.
 type databaseConfig struct {
 	// pruned means that the StatefulSet is not in the manifests.
 	pruned bool
@@ -19,6 +20,8 @@ type databaseConfig struct {
 	// hook are the events of the hook; empty for none.
 	hook    string
 	stopped bool
+	// custom is the update policy of the custom resource; empty if the manifests have none.
+	custom string
 }
 
 const historyClaim = "{accessModes: [ReadWriteOnce], resources: {requests: {storage: %dGi}}}"
@@ -48,6 +51,10 @@ func (c databaseConfig) template(fails bool) string {
 	case "purged":
 		claim("files", "terraform-provider-component/purge-order: '0'")
 	}
+	if c.custom != "" {
+		parts = append(parts, fmt.Sprintf("{apiVersion: %s/v1, kind: Database, spec: {image: %d}, metadata: {name: orders, "+
+			"annotations: {terraform-provider-component/update-policy: %s}}}", historyGroup, c.image, c.custom))
+	}
 	if c.hook != "" {
 		policy := ", helm.sh/hook-delete-policy: 'before-hook-creation,hook-succeeded'"
 		claim("backup", "helm.sh/hook: '"+c.hook+"', helm.sh/hook-weight: '-1'"+policy)
@@ -66,8 +73,10 @@ type databaseStep struct {
 	// scale are the replicas that others set before the plan; 0 for none.
 	scale int
 	// late is the number of replicas that others add between plan and apply.
-	late   int
-	config databaseConfig
+	late int
+	// lateClaim means that the operator gives the custom resource another claim between plan and apply.
+	lateClaim bool
+	config    databaseConfig
 	// destroys makes the command a destroy. rollsBack makes it an apply that fails and rolls back.
 	destroys, rollsBack bool
 	mishap              mishap
@@ -88,6 +97,7 @@ func (s databaseStep) String() string {
 	add(s.destroys, "destroy")
 	add(!s.destroys, "apply %+v", s.config)
 	add(s.late > 0, "others add %d replicas after the plan", s.late)
+	add(s.lateClaim, "the operator adds a claim after the plan")
 	add(s.rollsBack, "the last wave fails and is rolled back")
 	add(s.mishap.kind != "", "%s", s.mishap)
 	add(s.reverts, "a failure is reverted")
@@ -139,7 +149,20 @@ func drawDatabaseSteps(seed uint64) []databaseStep {
 			step.mishap = d.mishap()
 		}
 	}
+	// Dice of their own keep the rest of a history the same for each seed.
+	databaseDice{rand.New(rand.NewPCG(seed, 1))}.addCustom(steps)
 	return steps
+}
+
+// addCustom draws what happens to the custom resource in each step.
+func (d databaseDice) addCustom(steps []databaseStep) {
+	custom := "ssa-override"
+	for i := range steps {
+		steps[i].config.custom, steps[i].lateClaim = custom, i > 0 && d.oneIn(3)
+		if d.oneIn(2) {
+			custom = anyOf(d, "", "", "ssa-override", "recreate")
+		}
+	}
 }
 
 // others draws what others do to the StatefulSet.

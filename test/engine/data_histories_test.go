@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -28,9 +29,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-// TestDataInRandomHistories plays random histories of a component with a StatefulSet, a claim and a hook. It
-// is stopped, scaled, enlarged, pruned, purged, rolled back and destroyed. Others change its replicas and
-// retention policies, and any request can meet a kill, Ctrl-C or a 500.
+// TestDataInRandomHistories plays random histories of a component with a StatefulSet, a claim, a hook and a
+// custom resource. It is stopped, scaled, enlarged, pruned, purged, rolled back and destroyed. Others change its
+// replicas and retention policies, an operator adds claims, and any request can meet a kill, Ctrl-C or a 500.
 //
 //   - Only data that the plan has named is deleted.
 //   - A stop or a start never costs a volume of the StatefulSet.
@@ -44,6 +45,8 @@ func TestDataInRandomHistories(t *testing.T) {
 	// The cluster is the test's own, because its default storage class has to allow growth.
 	shared := newRigIn(t, testcluster.Start(t), engine.Options{})
 	shared.edit("StorageClass.storage.k8s.io/standard", `{"allowVolumeExpansion": true}`)
+	shared.create(strings.ReplaceAll(databaseType, "GROUP", historyGroup))
+	shared.create("{apiVersion: " + historyGroup + "/v1, kind: Database, metadata: {name: served}}")
 	config := shared.config()
 	config.UserAgent = cluster.UserAgent
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return unlucky{next} })
@@ -68,7 +71,11 @@ func TestDataInRandomHistories(t *testing.T) {
 	}
 }
 
-const historySet = "StatefulSet.apps/db"
+const (
+	historySet    = "StatefulSet.apps/db"
+	historyGroup  = "history.example"
+	historyCustom = "Database." + historyGroup + "/orders"
+)
 
 // databaseHistory is one random history.
 type databaseHistory struct {
@@ -80,6 +87,8 @@ type databaseHistory struct {
 	applied databaseConfig
 	// theirs are the replicas that others have set and that must survive; 0 for none.
 	theirs int64
+	// claims counts those that the operator has created.
+	claims int
 	count  func(what string)
 	log    []string
 }
@@ -137,6 +146,11 @@ func (h *databaseHistory) step(step databaseStep) {
 		return
 	}
 	h.applied = step.config
+	if owner := h.live(historyCustom); owner != nil && !slices.ContainsFunc(h.allClaims(), func(claim unstructured.Unstructured) bool {
+		return metav1.IsControlledBy(&claim, owner)
+	}) {
+		h.addClaim()
+	}
 	h.process()
 	h.wantNothingToDo()
 	if h.theirs > 0 && !step.config.stopped {
@@ -162,6 +176,17 @@ func (h *databaseHistory) scaleByOthers(step databaseStep, to func(now int64) in
 		h.theirs = to(now)
 	}
 	h.settle()
+	return true
+}
+
+// addClaim gives the custom resource another claim as its operator does, and reports whether it did.
+func (h *databaseHistory) addClaim() bool {
+	if h.live(historyCustom) == nil {
+		return false
+	}
+	h.claims++
+	h.giveClaim(historyCustom, fmt.Sprintf("orders-%d", h.claims))
+	h.count("claims of the operator")
 	return true
 }
 
@@ -199,6 +224,7 @@ func (h *databaseHistory) command(step databaseStep) (disturbed bool, err error)
 	h.process()
 	run, err := h.planStep(step)
 	late := run != nil && step.late > 0 && h.scaleByOthers(step, func(now int64) int64 { return now + int64(step.late) })
+	late = run != nil && step.lateClaim && h.addClaim() || late
 	if step.destroys || step.config.pruned || step.config.replicas > 0 {
 		h.theirs = 0
 	}
@@ -317,21 +343,25 @@ func (h *databaseHistory) unsettled() string {
 	if set != nil && !hasItsPods(set) {
 		return fmt.Sprintf("the StatefulSet has the status %v", set.Object["status"])
 	}
-	claims := h.others.Dynamic().Resource(corev1.SchemeGroupVersion.WithResource("persistentvolumeclaims"))
-	list, err := claims.Namespace(h.namespace).List(h.Context(), metav1.ListOptions{})
-	h.must(err)
-	for _, claim := range list.Items {
+	for _, claim := range h.allClaims() {
 		phase, _, _ := unstructured.NestedString(claim.Object, "status", "phase")
 		if phase != string(corev1.ClaimBound) || claim.GetDeletionTimestamp() != nil {
 			return fmt.Sprintf("the claim %s is %s, with the deletion time %v", claim.GetName(), phase, claim.GetDeletionTimestamp())
 		}
 		for _, owner := range claim.GetOwnerReferences() {
-			if set == nil || owner.UID != set.GetUID() {
+			// No later step depends on when the claims of a custom resource are collected.
+			if owner.Kind != "Database" && (set == nil || owner.UID != set.GetUID()) {
 				return fmt.Sprintf("the claim %s belongs to %s %s", claim.GetName(), owner.Kind, owner.Name)
 			}
 		}
 	}
 	return ""
+}
+
+func (h *databaseHistory) allClaims() []unstructured.Unstructured {
+	claims, err := h.others.List(h.Context(), cluster.ClaimType, h.namespace, "")
+	h.must(err)
+	return claims
 }
 
 func hasItsPods(set *unstructured.Unstructured) bool {

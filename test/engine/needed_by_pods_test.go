@@ -17,7 +17,7 @@ const nightlyReport = `
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: VERSION}}
 ---
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: VERSION},
-  spec: {storageClassName: late, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 ---
 {apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "0 3 1 1 *", suspend: true, jobTemplate: {spec: {template: ` +
 	nightlyPod + `}}}}`

@@ -325,14 +325,15 @@ func TestForeignInstancesBlock(t *testing.T) {
 		s.mustDestroy()
 	})
 
-	t.Run("the prune of the type, at plan", func(t *testing.T) {
+	t.Run("the prune of the type, whose plan warns", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
 		s := r.story("c", crdAndInstance)
 		s.mustApply()
 		foreign(r, 1)
 		s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}")
-		_, err := s.plan()
+		r.wantMentions(text(s.mustPlan().Checked.Warnings), "with all its custom resources\n   1 object is in the way: NAMESPACE/theirs-00\n")
+		_, err := s.apply()
 		r.wantError(err, "Objects of component NAMESPACE/c cannot be removed yet", "1 custom resource", "NAMESPACE/theirs-00")
 		r.mustLive("Widget.GROUP/ours")
 		r.remove("Widget.GROUP/theirs-00")
@@ -612,7 +613,8 @@ func TestNamespacesOfOthersBlock(t *testing.T) {
 		s.mustApply()
 		r.create("{apiVersion: v1, kind: Secret, metadata: {name: theirs, namespace: NAMESPACE-more}}")
 		s.write("{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
-		_, err := s.plan()
+		r.wantMentions(text(s.mustPlan().Checked.Warnings), "with all objects in it\n   1 object is in the way: Secret/theirs\n")
+		_, err := s.apply()
 		r.wantError(err, "cannot be removed yet", "Secret/theirs")
 		r.mustLive("ConfigMap/NAMESPACE-more/x")
 		r.remove("Secret/NAMESPACE-more/theirs")

@@ -162,7 +162,10 @@ func (d *deletion) prepare(ctx context.Context) error {
 		return err
 	}
 	observe.ReadMarks(d.access, d.ledger.Record().Inventory, live)
-	kept := d.spare(live)
+	kept, err := d.spare(ctx, live)
+	if err != nil {
+		return err
+	}
 	removals := d.removals(nil)
 	strayed, err := safeguard.Relabelled(ctx, d.access, d.owner, d.Identity.String(), removals, live)
 	if err != nil {

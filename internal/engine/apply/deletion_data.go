@@ -1,6 +1,7 @@
 package apply
 
 import (
+	"context"
 	"maps"
 	"slices"
 
@@ -34,27 +35,34 @@ func (d Deletion) named() loss.Named {
 
 // spare decides which objects outlive the deletion because the approved plan has not named their data
 // (CONTRACT.md, "Objects with data"). It returns a line about each.
-func (d *deletion) spare(live observe.LiveObjects) (lines []string) {
+func (d *deletion) spare(ctx context.Context, live observe.LiveObjects) (lines []string, _ error) {
 	if d.Approved != nil {
 		record.KeepReleased(d.ledger.Record().Inventory, d.Approved.Released)
 		record.KeepUnder(d.ledger.Record().Inventory, d.Approved.Policy)
 	}
-	removals, passwords := d.ledger.Record().Removals(), d.passwords(live)
-	for _, removal := range check.SpareUnnamed(removals, live, d.named()) {
+	removals := d.ledger.Record().Removals()
+	spared, err := check.SpareUnnamed(ctx, d.access, removals, live, d.named())
+	if err != nil {
+		return nil, err
+	}
+	for _, removal := range spared {
 		d.spared, lines = append(d.spared, removal.Item.ID), append(lines, removal.Item.Key)
 	}
+	passwords := d.passwords(live)
 	for _, removal := range removals {
 		if !removal.Orphan && slices.Contains(passwords, removal.Item.ID) {
 			d.spared, lines = append(d.spared, removal.Item.ID), append(lines, removal.Item.Key+"   may contain a generated password for the data")
 		}
 	}
-	return lines
+	return lines, nil
 }
 
 // passwords returns the Secrets that a replacement keeps together with volumes. The create reads the
 // generated values from them.
 func (d *deletion) passwords(live observe.LiveObjects) []object.ID {
-	hasVolumes := slices.ContainsFunc(d.ledger.Record().Inventory, func(item record.Item) bool { return object.HasVolumes(item.ID.GroupKind()) })
+	hasVolumes := slices.ContainsFunc(d.ledger.Record().Inventory, func(item record.Item) bool {
+		return object.HasVolumes(item.ID.GroupKind()) || loss.IsCustom(item.ID.GroupKind()) && slices.Contains(d.spared, item.ID)
+	})
 	switch {
 	case d.Approved != nil, !hasVolumes:
 		return nil

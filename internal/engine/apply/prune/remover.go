@@ -16,7 +16,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -190,7 +189,7 @@ func (r *Remover) remove(
 	err = r.DeleteSparing(ctx, served, live, r.deadline, func() error { return r.delete(ctx, served, live, dependents) })
 	_, explained := errors.AsType[*fault.ObjectError](err)
 	switch reason := cluster.ReasonOf(err); {
-	case cluster.IsUnnamed(err) && loss.IsData(id.GroupKind()):
+	case cluster.IsUnnamed(err) && id.GroupKind() != object.StatefulSetKind:
 		removal.Spare()
 		r.Spared.Add(removal.Item.Key)
 		return nil, r.release(ctx, removal, live)

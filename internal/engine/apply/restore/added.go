@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -42,7 +43,11 @@ func (r *Rollback) deleteAdded(ctx context.Context, chosen func(object.ID) bool)
 	if err != nil {
 		return err
 	}
-	passwords := r.passwordsOfVolumes(live)
+	owners, err := r.claimOwners(ctx, live)
+	if err != nil {
+		return err
+	}
+	passwords := r.passwordsOfVolumes(live, owners)
 	byID := map[object.ID]*addedObject{}
 	var plain, holders []*record.Removal
 	var created loss.Named
@@ -53,8 +58,10 @@ func (r *Rollback) deleteAdded(ctx context.Context, chosen func(object.ID) bool)
 		o.exists = true
 		removal := record.RemovalOf(o.item, false)
 		switch kind := o.item.ID.GroupKind(); {
-		case kind == object.ClaimKind, kind == object.VolumeKind:
+		case kind == object.ClaimKind, kind == object.VolumeKind, slices.Contains(owners, o.item.ID):
 			o.stays = "it may contain data"
+		case slices.ContainsFunc(owners, func(owner object.ID) bool { return slices.Contains(crd.HostsOf(owner), o.item.ID) }):
+			o.stays = "it has a custom resource that may contain data"
 		case slices.Contains(passwords, o.item.ID):
 			o.stays = "it may contain the password for a volume that stays"
 		case r.Access.Marks().IsAdopted(live[o.item.ID]):
@@ -101,10 +108,25 @@ func (r *Rollback) removeAdded(
 	return nil
 }
 
+// claimOwners returns the custom resources that own claims.
+func (r *Rollback) claimOwners(ctx context.Context, live observe.LiveObjects) (owners []object.ID, _ error) {
+	var claims cluster.ClaimLists
+	for id, obj := range live {
+		hasData, err := observe.HasData(ctx, r.Access, &claims, obj)
+		if err != nil {
+			return nil, err
+		}
+		if hasData && loss.IsCustom(id.GroupKind()) {
+			owners = append(owners, id)
+		}
+	}
+	return owners, nil
+}
+
 // passwordsOfVolumes returns the Secrets with generated values, if the update has also added
 // volumes. The record keeps these values, too, but does not survive a replacement.
-func (r *Rollback) passwordsOfVolumes(live observe.LiveObjects) []object.ID {
-	if !slices.ContainsFunc(r.outcome.added,
+func (r *Rollback) passwordsOfVolumes(live observe.LiveObjects, claimOwners []object.ID) []object.ID {
+	if len(claimOwners) == 0 && !slices.ContainsFunc(r.outcome.added,
 		func(o *addedObject) bool { return live[o.item.ID] != nil && object.HasVolumes(o.item.ID.GroupKind()) }) {
 		return nil
 	}

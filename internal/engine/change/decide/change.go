@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -48,6 +49,8 @@ type Change struct {
 	Immutable bool
 	// Inherited says that this component takes over the object from the component that it replaces.
 	Inherited bool
+	// HasData says that the object outlives the component that this one replaces, because of its data.
+	HasData bool
 	// CreateOrAdopt says that the plan cannot tell whether the apply creates the object or adopts it.
 	CreateOrAdopt bool
 	// HelmRelease is the installed Helm release that the object belongs to. The object may not be
@@ -99,6 +102,10 @@ func (c *Change) KeepsContent() bool {
 	}
 	return c.Policies.Reconcile.WritesOnce() && c.Live != nil && (c.Action == Adopt || c.Action == Keep || c.Action == Await)
 }
+
+// MayBeRecreated reports whether the object is recreated if an immutable field changes. A claim that has never
+// been bound needs no update policy for that.
+func (c *Change) MayBeRecreated() bool { return c.Want.MayBeRecreated() || loss.IsUnbound(c.Live) }
 
 // IsOthers reports whether the object belongs to somebody else, and is at most patched.
 func (c *Change) IsOthers() bool { return c.SharedWith != "" || c.Action == Await || c.IsPatch() }

@@ -138,8 +138,8 @@ func (g Safeguard) unknown(question string, cause error, advice string) error {
 
 const skipAdvice = "To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting."
 
-// foreignContent lists the foreign objects in a Namespace. Objects that Kubernetes or the platform
-// creates do not count, nor do those of owners in the same Namespace.
+// foreignContent lists the foreign objects in a Namespace. Objects that Kubernetes or other programs
+// create do not count, nor do those of owners in the same Namespace.
 func (g Safeguard) foreignContent(ctx context.Context, namespace string) ([]string, error) {
 	e := g.access
 	question := "namespace " + namespace + " contains other objects"
@@ -164,9 +164,9 @@ func (g Safeguard) foreignContent(ctx context.Context, namespace string) ([]stri
 			if err != nil {
 				return g.unchecked(question, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))
 			}
-			list = g.withoutPlatform(ctx, served, slices.DeleteFunc(list, func(item metav1.PartialObjectMetadata) bool {
-				return g.belongs(item, served) || ownersAll(item, ownedInside)
-			}))
+			list = slices.DeleteFunc(list, func(item metav1.PartialObjectMetadata) bool {
+				return g.belongs(ctx, item, served) || ownersAll(item, ownedInside)
+			})
 			mu.Lock()
 			defer mu.Unlock()
 			for _, item := range list {
@@ -180,7 +180,7 @@ func (g Safeguard) foreignContent(ctx context.Context, namespace string) ([]stri
 }
 
 // belongs reports whether an object in a Namespace does not need protection.
-func (g Safeguard) belongs(item metav1.PartialObjectMetadata, served object.Type) bool {
+func (g Safeguard) belongs(ctx context.Context, item metav1.PartialObjectMetadata, served object.Type) bool {
 	switch {
 	case !g.foreign(item, served), item.GetDeletionTimestamp() != nil:
 		return true
@@ -188,8 +188,12 @@ func (g Safeguard) belongs(item metav1.PartialObjectMetadata, served object.Type
 		return true
 	case served.GVK.Kind == "Secret" && item.GetAnnotations()["kubernetes.io/service-account.name"] != "":
 		return true
-	case object.ComesWithNamespace(served.GVK.Kind, item.GetName()):
+	case object.ComesWithNamespace(served.GVK.Kind, item.GetName()), isOfPrograms(g.access, item, served.GVK.GroupKind()):
 		return true
+	case served.GVK.GroupKind() == object.ClaimKind:
+		// A claim that a component has in its manifests stays or goes by that component's policy.
+		id := object.ID{Kind: served.GVK.Kind, Namespace: item.Namespace, Name: item.Name}
+		return cluster.IsNamed(ctx, id, item.UID) && g.access.Marks().OwnerOf(&item).Hash == ""
 	}
 	switch served.GVK.Kind {
 	case "Event", "Endpoints", "EndpointSlice", "Lease":

@@ -4,11 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"golang.org/x/sync/errgroup"
-	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -22,7 +23,8 @@ import (
 )
 
 // Safeguard refuses to delete a type or a Namespace if that would also delete objects of others, or
-// objects that the component keeps (CONTRACT.md, "Safeguards").
+// objects that the component keeps (CONTRACT.md, "Safeguards"). A Namespace may contain claims that the
+// context of a check approves one by one.
 type Safeguard struct {
 	access    *session.Access
 	moves     *moves.Tracker
@@ -96,23 +98,82 @@ func (g Safeguard) Check(ctx context.Context, removals []*record.Removal) error 
 	if g.off {
 		return g.checkKept(ctx, removals)
 	}
-	findings := make([][]string, len(removals))
+	obstacles, err := g.obstacles(ctx, removals)
+	if err != nil {
+		return err
+	}
+	return g.refusal(obstacles.lines(removals))
+}
+
+// Obstacles are the objects that are in the way of a deletion, by their Namespace, CRD or APIService.
+type Obstacles map[object.ID][]string
+
+// lines returns a line about each of the removals that is blocked.
+func (o Obstacles) lines(removals []*record.Removal) (lines []string) {
+	for _, removal := range removals {
+		lines = append(lines, inUseLine(removal.Item.ID.String(), contentOf(removal.Item.ID), o[removal.Item.ID])...)
+	}
+	return lines
+}
+
+// Foresee is [Safeguard.Check] for a plan. It returns the obstacles of Namespaces and CRDs instead of an error,
+// because the run may remove them first. The run cannot remove objects that the component keeps or still has.
+func (g Safeguard) Foresee(ctx context.Context, removals []*record.Removal, changes []*decide.Change) (Obstacles, error) {
+	if g.off {
+		return nil, g.checkKept(ctx, removals)
+	}
+	obstacles, err := g.obstacles(ctx, removals)
+	if err != nil {
+		return nil, err
+	}
+	own := keptBy(removals)
+	for _, change := range changes {
+		for _, host := range crd.HostsOf(change.ID) {
+			if !change.IsOthers() {
+				own[host] = append(own[host], change.Key)
+			}
+		}
+	}
+	for host := range obstacles {
+		if len(own[host]) > 0 || host.GroupKind() == object.APIServiceKind {
+			return nil, g.refusal(obstacles.lines(removals))
+		}
+	}
+	return obstacles, nil
+}
+
+// InTheWay returns what would now block the deletion of the Namespaces and CRDs among the removals. After an
+// error, it returns what it has found.
+func (g Safeguard) InTheWay(ctx context.Context, removals []*record.Removal) (Obstacles, error) {
+	if g.off {
+		return nil, nil
+	}
+	return g.obstacles(ctx, slices.DeleteFunc(slices.Clone(removals), func(r *record.Removal) bool {
+		return r.Item.ID.GroupKind() == object.APIServiceKind
+	}))
+}
+
+func (g Safeguard) obstacles(ctx context.Context, removals []*record.Removal) (Obstacles, error) {
+	found := Obstacles{}
+	var mu sync.Mutex
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(g.access.Options.Workers)
-	for i, removal := range removals {
+	for _, removal := range removals {
 		if removal.Orphan {
 			continue
 		}
 		group.Go(func() error {
-			what, foreign, err := g.inUse(ctx, removal)
-			findings[i] = inUseLine(removal.Item.ID.String(), what, foreign)
+			foreign, err := g.inUse(ctx, removal)
+			mu.Lock()
+			defer mu.Unlock()
+			if len(foreign) > 0 {
+				found[removal.Item.ID] = slices.Sorted(slices.Values(foreign))
+			}
 			return err
 		})
 	}
-	if err := group.Wait(); err != nil {
-		return err
-	}
-	return g.refusal(slices.Concat(findings...))
+	err := group.Wait()
+	return found, err
 }
 
 // checkKept refuses to delete a type or Namespace with an object that the component has to keep.
@@ -137,17 +198,7 @@ func (g Safeguard) checkKept(ctx context.Context, removals []*record.Removal) er
 // keptWithin returns a line about each type or Namespace that is deleted, but contains objects that
 // the component has to keep. It sends no request.
 func keptWithin(removals []*record.Removal) []string {
-	kept := map[object.ID][]string{}
-	for _, removal := range removals {
-		if id := removal.Item.ID; removal.Orphan && !removal.Item.Done() {
-			resource, _ := meta.UnsafeGuessKindToResource(id.GroupKind().WithVersion(""))
-			for _, host := range []object.ID{
-				{Kind: "Namespace", Name: id.Namespace}, {Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: resource.GroupResource().String()},
-			} {
-				kept[host] = append(kept[host], removal.Item.Key)
-			}
-		}
-	}
+	kept := keptBy(removals)
 	var lines []string
 	for _, removal := range removals {
 		if !removal.Orphan {
@@ -155,6 +206,19 @@ func keptWithin(removals []*record.Removal) []string {
 		}
 	}
 	return lines
+}
+
+// keptBy returns the keys of the component's own objects that stay, by their Namespace and CRD.
+func keptBy(removals []*record.Removal) map[object.ID][]string {
+	kept := map[object.ID][]string{}
+	for _, removal := range removals {
+		if removal.Orphan && !removal.Item.Shared && !removal.Item.Done() {
+			for _, host := range crd.HostsOf(removal.Item.ID) {
+				kept[host] = append(kept[host], removal.Item.Key)
+			}
+		}
+	}
+	return kept
 }
 
 // KeptWithinWarning returns a warning if the provider will refuse to destroy a component, because of
@@ -180,9 +244,15 @@ func (g Safeguard) CheckAll(ctx context.Context, removals []*record.Removal) err
 	if err != nil {
 		return err
 	}
+	// A custom resource that stays for its data is no reason to refuse: its successor takes it over.
+	own := g
+	own.deleted = maps.Clone(g.deleted)
+	for _, removal := range removals {
+		own.deleted[removal.Item.ID] = own.deleted[removal.Item.ID] || removal.Spared
+	}
 	var findings []string
 	for _, served := range types {
-		foreign, err := g.foreignOf(ctx, served)
+		foreign, err := own.foreignOf(ctx, served)
 		if err != nil {
 			return err
 		}
@@ -196,20 +266,25 @@ type noun struct{ one, many string }
 
 var instances = noun{"custom resource", "custom resources"}
 
+// contentOf returns the word for the objects in a type or Namespace.
+func contentOf(host object.ID) noun {
+	if host.GroupKind() == object.NamespaceKind {
+		return noun{"object in it", "objects in it"}
+	}
+	return instances
+}
+
 // inUse lists the foreign objects in a type or Namespace.
-func (g Safeguard) inUse(ctx context.Context, removal *record.Removal) (what noun, foreign []string, err error) {
+func (g Safeguard) inUse(ctx context.Context, removal *record.Removal) ([]string, error) {
 	switch removal.Item.ID.GroupKind() {
 	case crd.Kind:
-		foreign, err = g.foreignInstances(ctx, removal)
-		return instances, foreign, err
+		return g.foreignInstances(ctx, removal)
 	case object.APIServiceKind:
-		foreign, err = g.foreignAggregated(ctx, removal)
-		return instances, foreign, err
+		return g.foreignAggregated(ctx, removal)
 	case object.NamespaceKind:
-		foreign, err = g.foreignContent(ctx, removal.Item.ID.Name)
-		return noun{"object in it", "objects in it"}, foreign, err
+		return g.foreignContent(ctx, removal.Item.ID.Name)
 	}
-	return noun{}, nil, nil
+	return nil, nil
 }
 
 // inUseLine returns the line about a type or Namespace, or nothing if it has no foreign objects.

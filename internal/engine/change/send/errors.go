@@ -56,7 +56,7 @@ func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerEr
 	switch {
 	case cluster.IsImmutable(err) && change.IsPatch():
 		rejected.Advice = "The field is immutable, and a patch never recreates its object. Remove the field from the patch."
-	case cluster.IsImmutable(err) && loss.IsData(change.ID.GroupKind()):
+	case cluster.IsImmutable(err) && loss.IsData(change.ID.GroupKind()) && !loss.IsUnbound(change.Live):
 		rejected.Advice = "The change affects an immutable field, and recreating the object would delete its data. " +
 			"Revert the field, or add an object with another name and copy the data to it."
 	case hasShrunk(change):
@@ -81,7 +81,7 @@ func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerEr
 
 // hasShrunk reports whether the manifest of a claim asks for less than the claim has.
 func hasShrunk(change *decide.Change) bool {
-	return change.ID.GroupKind() == object.ClaimKind && change.Live != nil && len(change.Filled) == 0 &&
+	return change.ID.GroupKind() == object.ClaimKind && change.Live != nil && !loss.IsUnbound(change.Live) && len(change.Filled) == 0 &&
 		object.CompareSizes(sizeOf(change.Object.Object), sizeOf(change.Live.Object)) < 0
 }
 

@@ -8,6 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
@@ -27,6 +28,11 @@ func approved(ctx context.Context) loss.Named {
 	return named
 }
 
+// IsNamed reports whether a context approves the deletion of an object itself, and not only of its Namespace.
+func IsNamed(ctx context.Context, id object.ID, uid types.UID) bool {
+	return approved(ctx).Has(loss.Data{ID: id, UID: uid})
+}
+
 // errUnnamed is the cause of every [Refusal].
 var errUnnamed = errors.New("which the plan did not announce")
 
@@ -43,10 +49,6 @@ func Refusal(live loss.Holder, after loss.Rules, named loss.Named) error {
 	if len(lost) == 0 {
 		return nil
 	}
-	ids := make([]string, len(lost))
-	for i, data := range lost {
-		ids[i] = data.ID.String()
-	}
 	cause, advice := "deleting it", "Run terraform plan again, with a refresh. It names the data that the apply deletes."
 	switch kind := live.ID.GroupKind(); {
 	case after == nil:
@@ -62,7 +64,7 @@ func Refusal(live loss.Holder, after loss.Rules, named loss.Named) error {
 		advice = "If the object has changed since the plan, run terraform plan again. " + advice
 	}
 	return &fault.ObjectError{ID: live.ID, Title: UnnamedTitle,
-		Err: fmt.Errorf("%s would destroy the data of %s, %w", cause, fault.Listed(ids), errUnnamed), Advice: advice}
+		Err: fmt.Errorf("%s would destroy the data of %s, %w", cause, fault.Listed(loss.Keys(lost)), errUnnamed), Advice: advice}
 }
 
 // A sender sends one write. If version is not empty and the write has no precondition of its own, the
@@ -133,6 +135,10 @@ func (c *Cluster) delete(
 		if *conditions.UID == live.GetUID() {
 			if err := checkDeletion(ctx, c, live); err != nil {
 				return err
+			}
+			if loss.IsUnbound(live) && conditions.ResourceVersion == nil {
+				// The claim can get a volume at any moment.
+				conditions.ResourceVersion = new(live.GetResourceVersion())
 			}
 		}
 	}

@@ -1,8 +1,10 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"sync"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -11,14 +13,58 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Holder returns what decides about the data of a live object. For a StatefulSet, it reads the claims.
-// Without permission for that, it assumes those of the replicas.
+// Holder returns what decides about the data of a live object. For a StatefulSet or a custom resource, it reads
+// the claims. Without permission for that, it assumes those of the replicas, and none for a custom resource.
 func (c *Cluster) Holder(ctx context.Context, live *unstructured.Unstructured) (loss.Holder, error) {
-	holder, prefixes := loss.HolderOf(live), loss.ClaimPrefixes(live.GetName(), live.Object)
+	return new(ClaimLists).Holder(ctx, c, live)
+}
+
+// ClaimLists lists the claims of each namespace once, for a step that asks about many objects. The zero value
+// is ready for concurrent use.
+type ClaimLists struct {
+	mu    sync.Mutex
+	lists map[string]*claimList
+}
+
+type claimList struct {
+	once    sync.Once
+	claims  []metav1.PartialObjectMetadata
+	allowed bool
+	err     error
+}
+
+// in returns the claims of a namespace, or those of all namespaces for the empty name.
+func (l *ClaimLists) in(ctx context.Context, c *Cluster, namespace string) (_ []metav1.PartialObjectMetadata, allowed bool, _ error) {
+	l.mu.Lock()
+	if l.lists == nil {
+		l.lists = map[string]*claimList{}
+	}
+	list := cmp.Or(l.lists[namespace], &claimList{})
+	l.lists[namespace] = list
+	l.mu.Unlock()
+	list.once.Do(func() { list.claims, list.allowed, list.err = listIfAllowed(ctx, c, ClaimType, namespace) })
+	return list.claims, list.allowed, list.err
+}
+
+// FindOwned gives a custom resource the claims that it owns. If it has no namespace, they can be in any.
+func (l *ClaimLists) FindOwned(ctx context.Context, c *Cluster, holder *loss.Holder) error {
+	claims, _, err := l.in(ctx, c, holder.ID.Namespace)
+	holder.FindOwned(claims)
+	return err
+}
+
+// Holder is like [Cluster.Holder].
+func (l *ClaimLists) Holder(ctx context.Context, c *Cluster, live *unstructured.Unstructured) (loss.Holder, error) {
+	holder := loss.HolderOf(live)
+	if loss.IsCustom(holder.ID.GroupKind()) {
+		err := l.FindOwned(ctx, c, &holder)
+		return holder, err
+	}
+	prefixes := loss.ClaimPrefixes(live.GetName(), live.Object)
 	if len(prefixes) == 0 {
 		return holder, nil
 	}
-	claims, allowed, err := listIfAllowed(ctx, c, ClaimType, live.GetNamespace())
+	claims, allowed, err := l.in(ctx, c, live.GetNamespace())
 	if holder.FindClaims(prefixes, claims); !allowed {
 		holder.AssumeClaims(prefixes)
 	}
@@ -43,6 +89,9 @@ func listIfAllowed(ctx context.Context, c *Cluster, t object.Type, namespace str
 		return all, true, nil
 	case ReasonOf(err) == Forbidden:
 		return nil, false, nil
+	}
+	if namespace == "" {
+		return nil, true, fmt.Errorf("listing the %s in all namespaces: %w", t.Resource.Resource, err)
 	}
 	return nil, true, fmt.Errorf("listing the %s in namespace %s: %w", t.Resource.Resource, namespace, err)
 }

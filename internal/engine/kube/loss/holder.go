@@ -1,6 +1,7 @@
 package loss
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -9,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -24,30 +26,64 @@ type Holder struct {
 	// Released means that a volume has lost its claim, whose UID is Claim.
 	Released bool      `json:"released,omitempty"`
 	Claim    types.UID `json:"claim,omitempty"`
-	// Claims are those of a StatefulSet.
+	// Unbound means that a claim has never had a volume.
+	Unbound bool `json:"unbound,omitempty"`
+	// Claims are those of a StatefulSet or a custom resource.
 	Claims []Claim `json:"claims,omitempty"`
 }
 
-// Claim is a claim that a StatefulSet has created from one of its templates.
+// Claim is a claim that a StatefulSet has created from one of its templates, or that a custom resource owns.
 type Claim struct {
-	Name    string    `json:"name"`
-	UID     types.UID `json:"uid,omitempty"`
-	Ordinal int       `json:"ordinal"`
-	// Owned means that the claim has an owner reference to the StatefulSet.
+	// Namespace is empty if it is that of the holder.
+	Namespace string    `json:"namespace,omitempty"`
+	Name      string    `json:"name"`
+	UID       types.UID `json:"uid,omitempty"`
+	Ordinal   int       `json:"ordinal"`
+	// Owned means that the claim has an owner reference to the holder.
 	Owned bool `json:"owned,omitempty"`
 	// Surplus means that the claim still has a pod, although the StatefulSet no longer has that replica.
 	Surplus bool `json:"surplus,omitempty"`
 }
 
-// HolderOf returns the holder for a live object, without the claims of a StatefulSet.
+// HolderOf returns the holder for a live object, without its claims.
 func HolderOf(live *unstructured.Unstructured) Holder {
-	holder := Holder{ID: object.IDOf(live), UID: live.GetUID(), Gone: live.GetDeletionTimestamp() != nil, Rules: RulesOf(live.Object)}
+	holder := Holder{ID: object.IDOf(live), UID: live.GetUID(), Gone: live.GetDeletionTimestamp() != nil, Unbound: IsUnbound(live)}
+	if !IsCustom(holder.ID.GroupKind()) {
+		// Only its operator knows what the fields of a custom resource mean.
+		holder.Rules = RulesOf(live.Object)
+	}
 	phase, _, _ := unstructured.NestedString(live.Object, "status", "phase")
 	if holder.ID.GroupKind() == object.VolumeKind && (phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)) {
 		claim, _, _ := unstructured.NestedString(live.Object, "spec", "claimRef", "uid")
 		holder.Released, holder.Claim = true, types.UID(claim)
 	}
 	return holder
+}
+
+// IsUnbound reports whether an object, which may be nil, is a claim that has never had a volume. A claim keeps
+// the name of its volume even if that is lost.
+func IsUnbound(live *unstructured.Unstructured) bool {
+	if live == nil || live.GroupVersionKind().GroupKind() != object.ClaimKind {
+		return false
+	}
+	volume, _, _ := unstructured.NestedString(live.Object, "spec", "volumeName")
+	return volume == ""
+}
+
+// HasData reports whether the object has to stay for its data to stay. A StatefulSet does not, because its
+// claims can be detached.
+func (h *Holder) HasData() bool { return IsData(h.ID.GroupKind()) && !h.Unbound || h.OwnsClaims() }
+
+// OwnsClaims reports whether the object is a custom resource with claims.
+func (h *Holder) OwnsClaims() bool { return IsCustom(h.ID.GroupKind()) && len(h.Claims) > 0 }
+
+// FindOwned picks the claims that a custom resource owns directly, unless they are being deleted.
+func (h *Holder) FindOwned(claims []metav1.PartialObjectMetadata) {
+	for i := range claims {
+		if claim := &claims[i]; claim.DeletionTimestamp == nil && h.owns(claim) {
+			h.Claims = append(h.Claims, Claim{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Owned: true})
+		}
+	}
 }
 
 // ClaimPrefixes returns how the names of the claims of a StatefulSet begin, such as "data-db-".
@@ -113,20 +149,34 @@ func (h *Holder) AssumePods(live *unstructured.Unstructured) {
 	}
 }
 
+// owns reports whether an object has an owner reference to the holder. Without a UID, it goes by kind and name.
 func (h *Holder) owns(dependent metav1.Object) bool {
-	return slices.ContainsFunc(dependent.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == h.UID })
+	return slices.ContainsFunc(dependent.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
+		if h.UID != "" {
+			return ref.UID == h.UID
+		}
+		return ref.Name == h.ID.Name && schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind() == h.ID.GroupKind()
+	})
 }
 
 // runs reports whether a claim has a pod, or can get one at any time. The controller of a StatefulSet
 // applies the retention policy only to such claims.
 func (h *Holder) runs(claim Claim) bool { return claim.Surplus || h.Rules.hasReplica(claim.Ordinal) }
 
+// AllClaims returns the claims of the holder, whether or not Kubernetes deletes them with it.
+func (h *Holder) AllClaims() []Data { return h.claims(func(Claim) bool { return true }) }
+
 func (h *Holder) claims(chosen func(Claim) bool) []Data {
 	var all []Data
 	for _, claim := range h.Claims {
-		if chosen(claim) {
-			all = append(all, Data{ID: object.ID{Kind: object.ClaimKind.Kind, Namespace: h.ID.Namespace, Name: claim.Name}, UID: claim.UID})
+		if !chosen(claim) {
+			continue
 		}
+		data := Data{ID: object.ID{Kind: object.ClaimKind.Kind, Namespace: cmp.Or(claim.Namespace, h.ID.Namespace), Name: claim.Name}, UID: claim.UID}
+		if h.OwnsClaims() {
+			data.Owner = h.ID
+		}
+		all = append(all, data)
 	}
 	return all
 }

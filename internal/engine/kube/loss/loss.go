@@ -19,21 +19,29 @@ type Data struct {
 	UID types.UID `json:"uid,omitempty"`
 	// Claim is the claim that a released volume was bound to, if a write destroys the volume.
 	Claim types.UID `json:"claim,omitempty"`
+	// Owner is the custom resource with which a claim is deleted.
+	Owner object.ID `json:"-"`
 }
 
-// IsData reports whether deleting an object of a kind always deletes data or objects of others.
+// IsData reports whether the objects of a kind are data themselves, or contain objects of others. For a live
+// object, ask [Holder.HasData].
 func IsData(kind schema.GroupKind) bool {
 	return kind == object.ClaimKind || kind == object.VolumeKind || kind == object.NamespaceKind || kind == crd.Kind
 }
 
 // IsHolder reports whether a request for an object of a kind can destroy data.
-func IsHolder(kind schema.GroupKind) bool { return IsData(kind) || kind == object.StatefulSetKind }
+func IsHolder(kind schema.GroupKind) bool {
+	return IsData(kind) || kind == object.StatefulSetKind || IsCustom(kind)
+}
+
+// IsCustom reports whether the objects of a kind are custom resources, which hold the claims that they own.
+func IsCustom(kind schema.GroupKind) bool { return !object.IsBuiltin(kind.Group) }
 
 // Of returns the data that a request destroys. after are the rules of the object after the request;
 // nil for a deletion.
 func Of(live Holder, after Rules) []Data {
 	switch kind := live.ID.GroupKind(); {
-	case live.Gone && after == nil:
+	case live.Unbound, live.Gone && after == nil:
 		return nil
 	case kind == object.StatefulSetKind && after == nil:
 		// A claim without a pod keeps its owner reference when the policy changes to Retain.
@@ -43,6 +51,8 @@ func Of(live Holder, after Rules) []Data {
 			doomed := live.Rules.DeletesSurplusClaims() && !live.Rules.hasReplica(claim.Ordinal)
 			return live.runs(claim) && !doomed && !after.hasReplica(claim.Ordinal)
 		})
+	case IsCustom(kind) && after == nil:
+		return live.AllClaims()
 	case IsData(kind) && after == nil:
 		return []Data{{ID: live.ID, UID: live.UID}}
 	case live.Released && after.Reclaims() && !live.Rules.Reclaims():
@@ -54,15 +64,30 @@ func Of(live Holder, after Rules) []Data {
 // Named is the data that a plan names.
 type Named []Data
 
-// Covers reports whether data is named. A Namespace covers its claims, and a claim its volume. A newer
-// object with the same name is other data.
-func (n Named) Covers(data Data) bool {
+// Has reports whether data is named itself. A newer object with the same name is other data.
+func (n Named) Has(data Data) bool {
 	return slices.ContainsFunc(n, func(named Data) bool {
-		same := named.ID == data.ID && (named.UID == data.UID || named.UID == "" || data.UID == "")
+		return named.ID == data.ID && (named.UID == data.UID || named.UID == "" || data.UID == "")
+	})
+}
+
+// Covers reports whether data is named, or is part of named data. A Namespace and a custom resource cover
+// their claims, and a claim covers its volume.
+func (n Named) Covers(data Data) bool {
+	return n.Has(data) || slices.ContainsFunc(n, func(named Data) bool {
 		inside := named.ID.GroupKind() == object.NamespaceKind && named.ID.Name == data.ID.Namespace
-		return same || inside || data.Claim != "" && data.Claim == named.UID
+		return inside || named.ID == data.Owner || data.Claim != "" && data.Claim == named.UID
 	})
 }
 
 // Lacks returns the data that is not named.
 func (n Named) Lacks(lost []Data) []Data { return slices.DeleteFunc(slices.Clone(lost), n.Covers) }
+
+// Keys returns the IDs of data as a plan prints them.
+func Keys(all []Data) []string {
+	keys := make([]string, len(all))
+	for i, data := range all {
+		keys[i] = data.ID.String()
+	}
+	return keys
+}

@@ -17,6 +17,7 @@ import (
 var (
 	setID    = object.ID{Group: "apps", Kind: "StatefulSet", Namespace: "shop", Name: "db"}
 	claimID  = object.ID{Kind: "PersistentVolumeClaim", Namespace: "shop", Name: "data"}
+	ownerID  = object.ID{Group: "example.org", Kind: "Database", Namespace: "shop", Name: "orders"}
 	volumeID = object.ID{Kind: "PersistentVolume", Name: "disk"}
 )
 
@@ -51,6 +52,10 @@ func TestOf(t *testing.T) {
 		"a claim is deleted":                      {Holder{ID: claimID}, nil, "data"},
 		"a claim is written":                      {Holder{ID: claimID}, Rules{}, ""},
 		"a claim is being deleted already":        {Holder{ID: claimID, Gone: true}, nil, ""},
+		"a claim was never bound":                 {Holder{ID: claimID, Unbound: true}, nil, ""},
+		"a custom resource is deleted":            {Holder{ID: ownerID, Claims: []Claim{{Name: "a"}, {Name: "b"}}}, nil, "a b"},
+		"a custom resource is written":            {Holder{ID: ownerID, Claims: []Claim{{Name: "a"}}}, Rules{Replicas: "0", WhenScaled: Delete}, ""},
+		"a custom resource owns no claim":         {Holder{ID: ownerID}, nil, ""},
 		"a ConfigMap is deleted":                  {Holder{ID: object.ID{Kind: "ConfigMap", Name: "x"}}, nil, ""},
 		"a StatefulSet retains its claims":        {set(scaling, nil), nil, ""},
 		"a StatefulSet takes its claims with it":  {set(Rules{Replicas: "3", WhenDeleted: Delete}, nil), nil, "0 1 2"},
@@ -106,6 +111,8 @@ func TestCovers(t *testing.T) {
 		"a claim in the Namespace":       {Data{ID: object.ID{Kind: "Namespace", Name: "shop"}}, claim, true},
 		"a claim in another Namespace":   {Data{ID: object.ID{Kind: "Namespace", Name: "bank"}}, claim, false},
 		"the volume of the claim":        {claim, Data{ID: volumeID, Claim: "first"}, true},
+		"the claim of a custom resource": {Data{ID: ownerID}, Data{ID: claimID, Owner: ownerID}, true},
+		"a claim without that owner":     {Data{ID: ownerID}, claim, false},
 		"another volume":                 {Data{ID: claimID}, Data{ID: volumeID}, false},
 	} {
 		if got := (Named{test.named}).Covers(test.lost); got != test.want {
@@ -131,5 +138,29 @@ func TestFindClaimsAndPods(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, holder.Claims); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestFindOwned(t *testing.T) {
+	claim := func(name string, ref metav1.OwnerReference) metav1.PartialObjectMetadata {
+		return metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: "bank", Name: name, OwnerReferences: []metav1.OwnerReference{ref}}}
+	}
+	own := metav1.OwnerReference{APIVersion: "example.org/v2", Kind: "Database", Name: "orders", UID: "own"}
+	former, other := own, own
+	former.UID, other.UID, other.APIVersion = "former", "other", "example.com/v2"
+	claims := []metav1.PartialObjectMetadata{claim("own", own), claim("former", former), claim("other", other), claim("leaving", own)}
+	claims[3].DeletionTimestamp = &metav1.Time{}
+	global := object.ID{Group: ownerID.Group, Kind: ownerID.Kind, Name: ownerID.Name}
+	for name, test := range map[string]struct {
+		holder Holder
+		want   []string
+	}{
+		"by UID":           {Holder{ID: global, UID: "own"}, []string{"PersistentVolumeClaim/bank/own"}},
+		"by kind and name": {Holder{ID: global}, []string{"PersistentVolumeClaim/bank/own", "PersistentVolumeClaim/bank/former"}},
+	} {
+		test.holder.FindOwned(claims)
+		if diff := cmp.Diff(test.want, Keys(Of(test.holder, nil))); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
 	}
 }

@@ -42,7 +42,7 @@ func IsTakenOver(s *session.Access, entry metav1.ManagedFieldsEntry, overrides, 
 	}
 }
 
-// SnapshotOf returns the snapshot of a live object, without the claims of a StatefulSet. adopts means that
+// SnapshotOf returns the snapshot of a live object, without its claims. adopts means that
 // the next update adopts the object.
 func SnapshotOf(s *session.Access, live *unstructured.Unstructured, adopts bool) loss.Snapshot {
 	// Invalid annotations were refused before the object was applied.
@@ -101,9 +101,10 @@ func droppedFields(s *session.Access, live *unstructured.Unstructured, overrides
 	return dropped
 }
 
-// noteHolder stores the snapshot of an object that can hold data. live is nil if it does not exist.
+// noteHolder stores the snapshot of an object that can hold data. live is nil if it does not exist. A custom
+// resource gets its claims from [AddOwnedClaims].
 func (r *Refresher) noteHolder(ctx context.Context, item *record.Item, live *unstructured.Unstructured) (err error) {
-	if !loss.IsHolder(item.ID.GroupKind()) {
+	if kind := item.ID.GroupKind(); !loss.IsHolder(kind) || loss.IsCustom(kind) && (live == nil || item.Shared) {
 		return nil
 	}
 	if live == nil && item.Patch {
@@ -119,11 +120,26 @@ func (r *Refresher) noteHolder(ctx context.Context, item *record.Item, live *uns
 	default:
 		snapshot = SnapshotOf(r.Access, live, record.TakingOver(r.Record))
 	}
-	if err == nil && (snapshot.Rules.DeletesClaims() || snapshot.Rules.DeletesSurplusClaims()) {
+	if err == nil && live != nil && r.mayLoseClaims(snapshot.Holder) {
 		snapshot.Holder, err = r.Access.Cluster.Holder(ctx, live)
+	}
+	if loss.IsCustom(item.ID.GroupKind()) {
+		if snapshot.Holder, err = r.Access.Cluster.Holder(ctx, live); !snapshot.OwnsClaims() {
+			return r.Access.ConnectionError(err)
+		}
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.Holders[item.Key] = snapshot
 	return r.Access.ConnectionError(err)
+}
+
+// mayLoseClaims reports whether a plan may have to name the claims of a StatefulSet. Even if it retains
+// them, they are deleted with a Namespace of the component.
+func (r *Refresher) mayLoseClaims(holder loss.Holder) bool {
+	if holder.ID.GroupKind() != object.StatefulSetKind {
+		return false
+	}
+	namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: holder.ID.Namespace}
+	return holder.Rules.DeletesClaims() || holder.Rules.DeletesSurplusClaims() || r.Record.Find(namespace) != nil
 }

@@ -61,7 +61,8 @@ type Private struct {
 	PendingHooks []string `json:"pendingHooks,omitempty"`
 	// Inventory lists the objects, in case the record is lost.
 	Inventory []PrivateItem `json:"inventory,omitempty"`
-	// Holders are the objects that can hold data, by key, as the last refresh has seen them. An apply drops them.
+	// Holders are the objects that can hold data, by key, as the last refresh has seen them. An apply
+	// leaves only the custom resources that own claims.
 	Holders map[string]loss.Snapshot `json:"holders,omitempty"`
 	// Schemas are the packed schemas of the CRDs, by key, as the last refresh has seen them. An apply drops them.
 	Schemas map[string][]byte `json:"schemas,omitempty"`
@@ -191,4 +192,6 @@ type Prior struct {
 	Sticky time.Duration
 	// DeletePolicy is that of the state, if no apply may have recorded it. Only the plan of a deletion uses it.
 	DeletePolicy component.DeletePolicy
+	// SkipSafeguards is that of the state. Only the plan of a deletion uses it.
+	SkipSafeguards bool
 }

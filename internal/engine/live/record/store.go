@@ -68,6 +68,9 @@ func IsRecord(obj *unstructured.Unstructured) bool {
 	return kind == secretType
 }
 
+// HasLabels reports whether labels are those of a record, a backup or a blueprint.
+func HasLabels(labels map[string]string) bool { return labels[managedByLabel] == managedBy }
+
 // BelongsTo reports whether labels are those of a record with the given owner id.
 func BelongsTo(labels map[string]string, ownerID string) bool {
 	return labels[managedByLabel] == managedBy && labels[ownerLabel] == ownerHash(ownerID)

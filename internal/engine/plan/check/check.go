@@ -85,8 +85,14 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 		return Result{}, err
 	}
 	guard := safeguard.NewSafeguard(s, k.Peers, p.Baseline.Owner, p.Component, f.leaving)
+	var inUse error
+	if req.Options.Apply {
+		inUse = guard.Check(cluster.Approve(ctx, named), f.leaving)
+	} else {
+		f.obstacles, inUse = guard.Foresee(cluster.Approve(ctx, named), f.leaving, f.Changes)
+	}
 	problems := slices.Concat(f.problems, refuseLosses(ctx, s, req, f.Changes, named, purged),
-		[]error{guard.Check(ctx, f.leaving), guard.CheckRecreated(ctx, f.Changes)}, desired.Duplicates(f.wants))
+		[]error{inUse, guard.CheckRecreated(ctx, f.Changes)}, desired.Duplicates(f.wants))
 	r := Result{
 		ChangeSet: f.ChangeSet, Unwanted: f.unwanted.deleted, Named: slices.Concat(named, purged), AbsentNamespaces: f.absent,
 		Warnings:         f.warnings(ctx, now),
@@ -103,7 +109,9 @@ func (f *findings) findLeaving(ctx context.Context, named loss.Named) (err error
 		return err
 	}
 	f.Removals = removalsOf(s, p, f.Changes, f.live)
-	SpareUnnamed(f.Removals, f.live, named)
+	if _, err := SpareUnnamed(ctx, s, f.Removals, f.live, named); err != nil {
+		return err
+	}
 	unread := func(removal *record.Removal) bool { return f.unreadable[removal.Item.ID.GroupKind()] != nil }
 	f.existing = slices.DeleteFunc(slices.Clone(f.Removals), func(removal *record.Removal) bool {
 		return f.live[removal.Item.ID] == nil && !unread(removal) && !removal.Item.Patch
@@ -150,6 +158,8 @@ type findings struct {
 	unwanted unwantedFindings
 	// existing are the removals whose objects exist, and leaving all removals with the unwanted objects.
 	existing, leaving []*record.Removal
+	// obstacles would block the deletion of Namespaces and CRDs, unless the run removes them first.
+	obstacles safeguard.Obstacles
 	// forFingerprint leaves out the checks that depend on live objects.
 	forFingerprint bool
 }
@@ -172,7 +182,8 @@ func (k Checker) examine(ctx context.Context, req Request) (f *findings, err err
 	f.Changes, f.Awaited = changesOf(p, f.wants, f.live), slices.Clone(req.Others.Changes)
 	for _, change := range f.Changes {
 		// The hooks of a replaced component count as done, so nothing else notices that their data stays.
-		change.CreateOrAdopt = req.Replaced && change.IsIdle() && loss.IsData(change.ID.GroupKind())
+		kind := change.ID.GroupKind()
+		change.CreateOrAdopt = req.Replaced && change.IsIdle() && (loss.IsData(kind) || loss.IsCustom(kind))
 	}
 	restarting := keySecretHashes(p, f.Changes, postbuild.SecretHashPointer(s.Options.AnnotationPrefix))
 	if f.absent, err = MissingNamespaces(ctx, s.Self(), f.Changes); err != nil {

@@ -120,11 +120,12 @@ func earlyLookups(_ context.Context, f *findings) []notice.Notice {
 }
 
 func lostData(_ context.Context, f *findings) []notice.Notice {
-	return notice.Losses(f.losses, f.Access.Options.AnnotationPrefix)
+	return notice.Losses(f.losses, f.obstacles, f.Access.Options.AnnotationPrefix)
 }
 
 func stayingObjects(_ context.Context, f *findings) []notice.Notice {
-	return slices.Concat(notice.Removals(f.existing, f.Preview.Baseline.Prior), f.unwanted.notices)
+	removals := slices.Concat(f.existing, RemovalsOf(f.unwanted.deleted))
+	return slices.Concat(notice.Removals(removals, f.losses, f.Preview.Baseline.Prior), f.unwanted.notices)
 }
 
 func missingRights(ctx context.Context, f *findings) []notice.Notice {

@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/patch"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -15,13 +16,13 @@ import (
 )
 
 // purgedNew returns the objects with data that the apply purges after it has created them, or that a failed
-// create has left to be purged.
+// create has left to be purged. No plan can name the claims that such a custom resource will own.
 func purgedNew(req Request, changes []*decide.Change) (own loss.Named) {
 	for _, change := range changes {
 		left := req.Preview.Baseline.Prior == nil && change.Recorded != nil && change.Recorded.PurgeOrder != nil
 		replaced := change.Action == decide.Recreate || change.Live != nil && change.Live.GetDeletionTimestamp() != nil
 		switch {
-		case change.Policies.PurgeOrder == nil || !loss.IsData(change.ID.GroupKind()):
+		case change.Policies.PurgeOrder == nil || !loss.IsData(change.ID.GroupKind()) && !loss.IsCustom(change.ID.GroupKind()):
 		case change.Live == nil, left, replaced && req.Preview.Baseline.Prior != nil:
 			own = append(own, loss.Data{ID: change.ID})
 		}
@@ -32,6 +33,7 @@ func purgedNew(req Request, changes []*decide.Change) (own loss.Named) {
 // refuseLosses returns an error for each write that would destroy data which the plan does not name. The
 // apply would refuse these writes, too, but only after it has changed other objects.
 func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, named, purged loss.Named) (problems []error) {
+	var claims cluster.ClaimLists
 	for _, change := range changes {
 		if req.Replaced || change.Live == nil || !loss.IsHolder(change.ID.GroupKind()) {
 			continue // A replacement first releases the data, and then plans again.
@@ -42,7 +44,11 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 		if change.Action != decide.Recreate && purged.Covers(loss.Data{ID: change.ID}) {
 			continue
 		}
-		err := refuseLoss(ctx, s, req, change, named)
+		if err := refuseDeletion(ctx, s, &claims, change, named); err != nil || !loss.HasRules(change.ID.GroupKind()) {
+			problems = append(problems, err)
+			continue
+		}
+		err := refuseWrite(ctx, s, req, change, named)
 		if cluster.IsUnnamed(err) && change.Action == decide.Update && !req.Preview.Announces(change.Key) {
 			// Only its reapply interval has passed, which no plan can announce.
 			change.Action, err = decide.Keep, nil
@@ -52,18 +58,39 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 	return problems
 }
 
-func refuseLoss(ctx context.Context, s *session.Access, req Request, change *decide.Change, named loss.Named) (err error) {
-	live := observe.SnapshotOf(s, change.Live, change.Action == decide.Adopt)
+// refuseDeletion returns an error if an object is recreated or purged with data that the plan does not name.
+func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.ClaimLists, change *decide.Change, named loss.Named) error {
 	deleted := change.Action == decide.Recreate || change.Policies.PurgeOrder != nil && !change.IsOthers()
-	if deleted && loss.IsData(change.ID.GroupKind()) && len(named.Lacks(loss.Of(live.Holder, nil))) > 0 {
-		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedTitle,
-			Err: fmt.Errorf("its annotation %[1]s/update-policy: recreate or %[1]s/purge-order would delete its data. The plan has "+
-				"not announced that, because the object is newer than the plan, is not yet part of the component, or has a delete policy that "+
-				"keeps it",
-				s.Options.AnnotationPrefix),
-			Advice: "To keep the data, remove the annotation. To delete it, first apply the object as it is, with the annotation " +
-				s.Options.AnnotationPrefix + "/delete-policy: delete. Then plan the change again."}
+	if !deleted || change.ID.GroupKind() == object.StatefulSetKind {
+		return nil
 	}
+	holder, err := claims.Holder(ctx, s.Cluster, change.Live)
+	lost := named.Lacks(loss.Of(holder, nil))
+	if err != nil || len(lost) == 0 {
+		return s.ConnectionError(err)
+	}
+	prefix, what := s.Options.AnnotationPrefix, "its data"
+	if holder.OwnsClaims() {
+		what = "the data of " + fault.Listed(loss.Keys(lost))
+	}
+	if change.Immutable {
+		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedTitle,
+			Err: fmt.Errorf("the change affects an immutable field, and recreating the object would delete %s", what),
+			Advice: "Revert the field, or add an object with another name and copy the data to it. " +
+				"To delete the data, annotate the object with " + prefix + "/update-policy: recreate."}
+	}
+	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedTitle,
+		Err: fmt.Errorf("its annotation %[1]s/update-policy: recreate or %[1]s/purge-order would delete %[2]s. The plan has "+
+			"not announced that, because the object is newer than the plan, is not yet part of the component, or has a delete policy that "+
+			"keeps it",
+			prefix, what),
+		Advice: "To keep the data, remove the annotation. To delete it, first apply the object as it is, with the annotation " +
+			prefix + "/delete-policy: delete. Then plan the change again."}
+}
+
+// refuseWrite returns an error if a write of a StatefulSet or a volume destroys data that the plan does not name.
+func refuseWrite(ctx context.Context, s *session.Access, req Request, change *decide.Change, named loss.Named) (err error) {
+	live := observe.SnapshotOf(s, change.Live, change.Action == decide.Adopt)
 	switch change.Action {
 	case decide.Patch:
 		var undo *patch.Undo
@@ -88,13 +115,23 @@ func refuseLoss(ctx context.Context, s *session.Access, req Request, change *dec
 
 // SpareUnnamed keeps the existing objects with data that a plan has not named, and returns their removals.
 // The safeguards need to know that before the first deletion.
-func SpareUnnamed(removals []*record.Removal, live observe.LiveObjects, named loss.Named) (spared []*record.Removal) {
+func SpareUnnamed(
+	ctx context.Context, s *session.Access, removals []*record.Removal, live observe.LiveObjects, named loss.Named,
+) (spared []*record.Removal, _ error) {
+	var claims cluster.ClaimLists
 	for _, removal := range removals {
 		obj := live[removal.Item.ID]
-		if obj != nil && !removal.Orphan && loss.IsData(removal.Item.ID.GroupKind()) && cluster.Refusal(loss.HolderOf(obj), nil, named) != nil {
+		if obj == nil || removal.Orphan || removal.Item.ID.GroupKind() == object.StatefulSetKind {
+			continue
+		}
+		holder, err := claims.Holder(ctx, s.Cluster, obj)
+		if err != nil {
+			return nil, s.ConnectionError(err)
+		}
+		if cluster.Refusal(holder, nil, named) != nil {
 			removal.Spare()
 			spared = append(spared, removal)
 		}
 	}
-	return spared
+	return spared, nil
 }

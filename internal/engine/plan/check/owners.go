@@ -8,8 +8,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
@@ -24,6 +24,7 @@ type owners struct {
 	// replaced says that the existing component is deleted before this one is created.
 	replaced bool
 	releases helmReleases
+	claims   cluster.ClaimLists
 }
 
 // decideExisting decides what happens to an object that exists, or that the component has completed.
@@ -37,20 +38,21 @@ func (o *owners) decideExisting(ctx context.Context, change *decide.Change) (dec
 		return decide.Situation{}, err
 	}
 	replaced := o.goesBefore(change, ownership)
-	if replaced && ownership == component.Foreign {
-		o.Hints.Replace(o.Owner.ID, o.Access.Marks().OwnerOf(change.Live).ID)
-	}
+	inherited := o.inherits(change, ownership, replaced)
 	// The object may be gone when the apply gets to it, or it may have lost its owner.
 	change.CreateOrAdopt = replaced || ownership == component.Ours && meetsComplete(o.Baseline) ||
 		ownership != component.Ours && change.Live != nil && change.Live.GetDeletionTimestamp() != nil
-	if replaced && !loss.IsData(change.ID.GroupKind()) {
+	if inherited {
+		if change.HasData, err = observe.HasData(ctx, o.Access, &o.claims, change.Live); err != nil {
+			return decide.Situation{}, err
+		}
+	}
+	if replaced && !change.HasData {
 		change.Action, change.Live = decide.Create, nil
 		return decide.Situation{}, nil
 	}
 	situation := o.Situation(o.Access, change, ownership)
-	change.Action = decide.On(situation)
-	change.Inherited = replaced || ownership == component.Foreign && o.Prior == nil &&
-		o.Hints.Replaces(o.Owner.ID, o.Access.Marks().OwnerOf(change.Live).ID)
+	change.Action, change.Inherited = decide.On(situation), inherited
 	if change.Inherited && ownership == component.Foreign {
 		change.Action = decide.Adopt
 	}
@@ -58,6 +60,19 @@ func (o *owners) decideExisting(ctx context.Context, change *decide.Change) (dec
 		return situation, nil
 	}
 	return situation, o.checkOwner(ctx, change, ownership)
+}
+
+// inherits reports whether a live object comes from the component that this one replaces. replaced means that
+// this plan knows that. It leaves a hint for the plans of the apply, which do not.
+func (o *owners) inherits(change *decide.Change, ownership component.Ownership, replaced bool) bool {
+	if ownership != component.Foreign {
+		return replaced
+	}
+	former := o.Access.Marks().OwnerOf(change.Live).ID
+	if replaced {
+		o.Hints.Replace(o.Owner.ID, former)
+	}
+	return replaced || o.Prior == nil && o.Hints.Replaces(o.Owner.ID, former)
 }
 
 // checkRecord refuses an object that is a record of the provider.

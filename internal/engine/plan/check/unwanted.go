@@ -68,17 +68,17 @@ func (k Checker) findUnwanted(ctx context.Context, req Request, named loss.Named
 			f.problems = append(f.problems, err)
 			continue
 		}
-		holder, err := k.Access.Cluster.Holder(ctx, live)
+		holder, err := o.claims.Holder(ctx, k.Access.Cluster, live)
 		if err != nil {
 			return f, k.Access.ConnectionError(err)
 		}
 		lost := loss.Of(holder, nil)
-		if len(named.Lacks(lost)) > 0 && (loss.IsData(want.ID.GroupKind()) || holder.Rules.DeletesClaims()) {
+		if len(named.Lacks(lost)) > 0 && (holder.HasData() || holder.Rules.DeletesClaims()) {
 			// The object has appeared or changed after the refresh.
 			f.notices = append(f.notices, notice.UnwantedStays(want.ID)...)
 			continue
 		}
-		if f.deleted = append(f.deleted, Unwanted{removal, want.Type, live}); !loss.IsData(want.ID.GroupKind()) {
+		if f.deleted = append(f.deleted, Unwanted{removal, want.Type, live}); !loss.IsData(want.ID.GroupKind()) || holder.Unbound {
 			f.notices = append(f.notices, notice.Unwanted(want.ID, o.Access.Options.AnnotationPrefix)...)
 		}
 	}

@@ -32,7 +32,7 @@ func Adoption(
 	if change.Action != decide.Adopt || observe.BelongsToRelease(s, change.Live, rec) {
 		return nil
 	}
-	if change.Inherited && loss.IsData(change.ID.GroupKind()) {
+	if change.Inherited && change.HasData {
 		return nil // See Inherited.
 	}
 	head := fmt.Sprintf(" %s   %s", change.ID, describeOwner(s, change, ownership))

@@ -28,6 +28,12 @@ var (
 			"To keep the data, remove the annotation PREFIX/update-policy: recreate.",
 		complete: true,
 	}
+	topicOwnerRecreated = &topic{
+		title: deletedWithData,
+		closing: " The apply recreates the custom resource, and Kubernetes deletes the PVCs that it owns. " +
+			"To keep the data, give the custom resource the annotation PREFIX/update-policy: ssa-override.",
+		complete: true,
+	}
 	topicDataDeleted = &topic{
 		title: deletedWithData,
 		closing: ` Kubernetes also deletes the volumes, unless their reclaim policy is Retain. ` +
@@ -57,8 +63,9 @@ var lossTopics = map[preview.Cause]*topic{
 	preview.PurgeOfNew: topicDataPurged, preview.Update: topicDataReclaimed, preview.MayUpdate: topicDataAtRisk,
 }
 
-// Losses names the data that an apply or a deletion destroys.
-func Losses(losses preview.Losses, prefix string) []Notice {
+// Losses names the data that an apply or a deletion destroys. obstacles are the objects that would now block the
+// deletion of a Namespace or a CRD.
+func Losses(losses preview.Losses, obstacles map[object.ID][]string, prefix string) []Notice {
 	var notices []Notice
 	for _, lost := range distinct(losses) {
 		line := " " + lost.ID.String()
@@ -70,9 +77,25 @@ func Losses(losses preview.Losses, prefix string) []Notice {
 		case kind == crd.Kind:
 			line += "   with all its custom resources"
 		}
-		notices = append(notices, noticeOf(lossTopics[lost.Cause], line)...)
+		about := lossTopics[lost.Cause]
+		if lost.Cause == preview.Recreation && lost.ID != lost.Holder {
+			about = topicOwnerRecreated
+		}
+		notices = append(notices, noticeOf(about, append([]string{line}, inTheWay(obstacles[lost.ID])...)...)...)
 	}
 	return withPrefix(prefix, notices)
+}
+
+// inTheWay returns the lines about the objects that block the deletion of a Namespace or a CRD, if there are any.
+func inTheWay(obstacles []string) []string {
+	if len(obstacles) == 0 {
+		return nil
+	}
+	them := fault.Plural(len(obstacles), "it", "them")
+	return []string{
+		fmt.Sprintf("   %s in the way: %s", fault.Counted(len(obstacles), "object is", "objects are"), fault.Listed(obstacles)),
+		fmt.Sprintf("   Unless this run removes %[1]s first, the apply fails. Delete or move %[1]s before you apply.", them),
+	}
 }
 
 // distinct sorts losses, and keeps the first one of each object.

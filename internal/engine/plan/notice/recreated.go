@@ -6,6 +6,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 )
 
 var (
@@ -30,6 +31,8 @@ func Recreated(change *decide.Change, s decide.Situation) []Notice {
 		return nil
 	case change.Immutable && send.KeepsPods(change):
 		return noticeOf(topicRecreated, fmt.Sprintf(" %s   an immutable field changes; its pods and PVCs stay", change.ID))
+	case change.Immutable && loss.IsUnbound(change.Live):
+		return noticeOf(topicRecreated, fmt.Sprintf(" %s   an immutable field changes; it has never been bound, and holds no data", change.ID))
 	case change.Immutable:
 		return noticeOf(topicRecreated, fmt.Sprintf(" %s   an immutable field changes", change.ID))
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -31,7 +32,9 @@ var (
 
 // DeletionWarnings returns the warnings about the deletion of a component: which data is deleted, and which
 // objects and namespaces stay in the cluster.
-func DeletionWarnings(component, prefix string, removals []*record.Removal, losses preview.Losses, prior *record.Prior) []fault.Warning {
+func DeletionWarnings(
+	component, prefix string, removals []*record.Removal, losses preview.Losses, obstacles map[object.ID][]string, prior *record.Prior,
+) []fault.Warning {
 	var stay []string
 	for _, name := range prior.Private.Namespaces {
 		id := object.ID{Kind: object.NamespaceKind.Kind, Name: name}
@@ -40,17 +43,24 @@ func DeletionWarnings(component, prefix string, removals []*record.Removal, loss
 		}
 	}
 	slices.Sort(stay)
-	return Warnings(component, slices.Concat(Losses(losses, prefix), noticePerLine(topicStays, stay), Removals(removals, prior)))
+	return Warnings(component, slices.Concat(Losses(losses, obstacles, prefix), noticePerLine(topicStays, stay), Removals(removals, losses, prior)))
 }
 
 // Removals returns notices about what stays in the cluster when objects leave a component. prior is nil for a
-// create.
-func Removals(removals []*record.Removal, prior *record.Prior) []Notice {
+// create. Nothing stays in a Namespace or CRD that is deleted: it either goes with it, or blocks the deletion.
+// Neither does what the losses name, such as a claim whose owner is deleted.
+func Removals(removals []*record.Removal, losses preview.Losses, prior *record.Prior) []Notice {
 	prior = cmp.Or(prior, &record.Prior{})
+	deleted := map[object.ID]bool{}
+	for _, removal := range removals {
+		deleted[removal.Item.ID] = !removal.Orphan
+	}
+	named := losses.Named()
 	var stay []string
 	for _, removal := range removals {
 		switch item, shown := removal.Item, prior.Objects[removal.Item.Key]; {
-		case item.Done():
+		case item.Done(), named.Has(loss.Data{ID: item.ID}):
+		case slices.ContainsFunc(crd.HostsOf(item.ID), func(host object.ID) bool { return deleted[host] }):
 		case removal.Restores && strings.Contains(shown, `"template":`) && object.ControlsPods(item.ID.GroupKind()):
 			stay = append(stay, fmt.Sprintf(" %s   %s, which may restart its pods", item.Key, removal.Why))
 		case removal.Orphan:
@@ -78,7 +88,7 @@ func claimsThatStay(item record.Item, shown string) []string {
 func Inherited(changes []*decide.Change) []Notice {
 	var lines []string
 	for _, change := range changes {
-		if change.Inherited && loss.IsData(change.ID.GroupKind()) {
+		if change.Inherited && change.HasData {
 			lines = append(lines, " "+change.Key)
 		}
 	}
@@ -90,11 +100,16 @@ func Inherited(changes []*decide.Change) []Notice {
 func ReplacementWarning(id component.Identity, prior record.Prior) fault.Warning {
 	var kept []string
 	for _, key := range slices.Sorted(maps.Keys(prior.Objects)) {
-		switch parsed, err := object.ParseID(key); {
-		case err != nil:
-		case loss.IsData(parsed.GroupKind()):
+		parsed, err := object.ParseID(key)
+		if err != nil {
+			continue
+		}
+		switch live := preview.SnapshotOf(&prior, key, parsed); {
+		case live.OwnsClaims():
+			kept = append(kept, "   "+key+"   with "+fault.Listed(loss.Keys(live.AllClaims())))
+		case live.HasData():
 			kept = append(kept, "   "+key)
-		case preview.SnapshotOf(&prior, key, parsed).Rules.DeletesClaims():
+		case live.Rules.DeletesClaims():
 			kept = append(kept, "   the PVCs of "+key)
 		}
 	}
@@ -115,7 +130,7 @@ func ReplacementWarning(id component.Identity, prior record.Prior) fault.Warning
 
 // Spared names the objects with data that a create releases instead of pruning them.
 func Spared(removals []*record.Removal) []Notice {
-	return Removals(slices.DeleteFunc(slices.Clone(removals), func(removal *record.Removal) bool { return !removal.Spared }), nil)
+	return Removals(slices.DeleteFunc(slices.Clone(removals), func(removal *record.Removal) bool { return !removal.Spared }), nil, nil)
 }
 
 // Relabelled passes on the warning about leaving objects that have lost the label of their owner.

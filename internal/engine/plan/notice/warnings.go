@@ -45,6 +45,7 @@ var topics = []*topic{
 	topicLookedUp,
 	topicRelabelled,
 	topicEmptied,
+	topicOwnerRecreated,
 	topicUnwanted,
 	topicRightMissing,
 	topicDataDeleted,

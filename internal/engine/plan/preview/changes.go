@@ -201,6 +201,7 @@ func (d *describer) expectedChangeOf(want *component.Want, item *record.Item, re
 		kept:      remembered.Postponed,
 		key:       key, hook: want.Hook != nil,
 	}
+	seen.mayRecreate = seen.mayRecreate || correctsUnbound(d.Prior, want, seen.after)
 	if d.unchanged[key] {
 		seen.before = seen.after
 	}

@@ -48,6 +48,7 @@ func (p Preview) replacesObject(export component.Export) bool {
 	}
 	want := p.Desired.Rendered.Wants[i]
 	before, exists := p.Baseline.Prior.Objects[want.Key]
-	return !exists || (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated()) &&
+	return !exists || (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated() ||
+		correctsUnbound(p.Baseline.Prior, want, p.Planned.Objects[want.Key])) &&
 		(before != p.Planned.Objects[want.Key] || p.Planned.UnknownContent[want.Key])
 }

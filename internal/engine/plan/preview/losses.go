@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"reflect"
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
@@ -56,6 +57,9 @@ func lossesOf(live loss.Snapshot, after loss.Rules, cause Cause) Losses {
 	if live.Gone || live.ID.GroupKind() == object.StatefulSetKind && !deletes {
 		return nil
 	}
+	if cause == Purge {
+		live.Unbound = false // The apply itself may bind the claim.
+	}
 	var losses Losses
 	for _, data := range loss.Of(live.Holder, after) {
 		losses = append(losses, Loss{Data: data, Holder: live.ID, Cause: cause})
@@ -72,7 +76,7 @@ func SnapshotOf(prior *record.Prior, key string, id object.ID) loss.Snapshot {
 	if seen, found := prior.Private.Holders[key]; found {
 		return seen
 	}
-	if !loss.IsHolder(id.GroupKind()) {
+	if !loss.IsHolder(id.GroupKind()) || loss.IsCustom(id.GroupKind()) {
 		return loss.Snapshot{Holder: loss.Holder{ID: id}}
 	}
 	content, _ := object.DecodeCanonical(prior.Objects[key]) // State has no text of a postponed object.
@@ -94,7 +98,39 @@ func RemovalLosses(prior *record.Prior, removals []*record.Removal) Losses {
 			losses = append(losses, lossesOf(live, nil, Deletion)...)
 		}
 	}
+	return append(losses, claimsInNamespaces(prior, removals, losses.Named())...)
+}
+
+// claimsInNamespaces returns the claims of the deleted StatefulSets whose Namespaces are deleted, too. A safeguard
+// lets these claims go only if the plan names each one. Claims with a manifest have their own policy.
+func claimsInNamespaces(prior *record.Prior, removals []*record.Removal, named loss.Named) (losses Losses) {
+	for _, removal := range removals {
+		id := removal.Item.ID
+		namespace := loss.Data{ID: object.ID{Kind: object.NamespaceKind.Kind, Name: id.Namespace}}
+		if removal.Orphan || id.GroupKind() != object.StatefulSetKind || !named.Has(namespace) {
+			continue
+		}
+		set := SnapshotOf(prior, removal.Item.Key, id)
+		for _, claim := range set.AllClaims() {
+			hasManifest := slices.ContainsFunc(prior.Private.Inventory, func(item record.PrivateItem) bool { return item.ID == claim.ID.String() })
+			if !hasManifest && !named.Has(claim) {
+				losses = append(losses, Loss{Data: claim, Holder: id, Cause: Deletion})
+			}
+		}
+	}
 	return losses
+}
+
+// correctsUnbound reports whether the spec changes of a claim that had never been bound at the last refresh. The
+// apply recreates such a claim if the API server refuses the update.
+func correctsUnbound(prior *record.Prior, want *component.Want, after string) bool {
+	if prior == nil || !prior.Private.Holders[want.Key].Unbound || want.IsPatch() {
+		return false
+	}
+	// A text that is not known yet differs from any other.
+	was, _ := object.DecodeCanonical(prior.Objects[want.Key])
+	is, _ := object.DecodeCanonical(after)
+	return !reflect.DeepEqual(was["spec"], is["spec"])
 }
 
 // removalsOf returns what a prune would do with each object that can hold data.
@@ -155,7 +191,7 @@ func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want, kept bo
 		losses = lossesOf(live, nil, Purge)
 	}
 	switch recreates := want.Policies.Update == component.UpdateRecreate; {
-	case !writes, recreates && (!isData || !deletable): // A recreated StatefulSet keeps its claims.
+	case !writes, recreates && (!live.HasData() || !deletable): // A recreated StatefulSet keeps its claims.
 		return losses
 	case recreates:
 		return append(losses, lossesOf(live, nil, Recreation)...)
@@ -177,6 +213,7 @@ func PossibleLosses(prior *record.Prior, policy component.DeletePolicy) Losses {
 		if prior.Changes[key] == overview.Present.String() {
 			losses = append(losses, lossesOf(live, nil, Deletion)...)
 		} else if live.Disposable {
+			live.Unbound = false // The apply may bind the claim before it purges it.
 			losses = append(losses, lossesOf(live, nil, Recreation)...)
 		}
 	}

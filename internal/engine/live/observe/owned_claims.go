@@ -1,0 +1,60 @@
+package observe
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// HasData is [loss.Holder.HasData] for a live object, which may be nil. It reads claims only for a custom resource.
+func HasData(ctx context.Context, s *session.Access, claims *cluster.ClaimLists, live *unstructured.Unstructured) (bool, error) {
+	if live == nil {
+		return false, nil
+	}
+	holder := loss.HolderOf(live)
+	if loss.IsCustom(holder.ID.GroupKind()) {
+		if err := claims.FindOwned(ctx, s.Cluster, &holder); err != nil {
+			return false, s.ConnectionError(err)
+		}
+	}
+	return holder.HasData(), nil
+}
+
+// AddOwnedClaims gives the snapshots of custom resources their claims, and drops those that own none. It lists
+// the claims of each namespace once.
+func AddOwnedClaims(ctx context.Context, s *session.Access, holders map[string]loss.Snapshot) error {
+	var claims cluster.ClaimLists
+	for key, snapshot := range holders {
+		if !loss.IsCustom(snapshot.ID.GroupKind()) {
+			continue
+		}
+		if err := claims.FindOwned(ctx, s.Cluster, &snapshot.Holder); err != nil {
+			return s.ConnectionError(err)
+		}
+		if holders[key] = snapshot; !snapshot.OwnsClaims() {
+			delete(holders, key)
+		}
+	}
+	return nil
+}
+
+// ClaimOwners returns the snapshots of the custom resources that own claims after an apply, by key. The state
+// does not show these claims, so a plan without a refresh could not name them otherwise. After an error, it
+// returns none, so that their data stays.
+func ClaimOwners(ctx context.Context, s *session.Access, inventory []record.Item) map[string]loss.Snapshot {
+	owners := map[string]loss.Snapshot{}
+	for _, item := range inventory {
+		if loss.IsCustom(item.ID.GroupKind()) && !item.Shared && !item.Purged() {
+			owners[item.Key] = loss.Snapshot{Holder: loss.Holder{ID: item.ID}}
+		}
+	}
+	if AddOwnedClaims(ctx, s, owners) != nil || len(owners) == 0 {
+		return nil
+	}
+	return owners
+}

@@ -1,0 +1,204 @@
+package engine_test
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+)
+
+const (
+	databaseType = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: databases.GROUP},
+  spec: {group: GROUP, scope: Namespaced, names: {kind: Database, plural: databases}, versions: [{name: v1, served: true, storage: true,
+  schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, x-kubernetes-preserve-unknown-fields: true,
+    properties: {engine: {type: string, x-kubernetes-validations: [{rule: self == oldSelf, message: is immutable}]}}}}}}}]}}`
+	ordersID    = "Database.GROUP/orders"
+	ordersClaim = "PersistentVolumeClaim/NAMESPACE/orders-1"
+	ordersNamed = "deleted with its data\n " + ordersClaim + "   of Database.GROUP/NAMESPACE/orders\n"
+)
+
+// orders returns a custom resource with one annotation of the provider, if that is not empty.
+func orders(annotation, spec string) string {
+	if annotation != "" {
+		annotation = "terraform-provider-component/" + annotation
+	}
+	return "{apiVersion: GROUP/v1, kind: Database, metadata: {name: orders, annotations: {" + annotation + "}}, spec: {" + spec + "}}\n---\n"
+}
+
+// giveClaim creates a bound claim that an object owns, as an operator does.
+func (r *rig) giveClaim(id, name string) {
+	r.Helper()
+	owner := r.mustLive(id)
+	r.create(strings.Replace(volumeClaim, "name: data", fmt.Sprintf(
+		"name: %s, ownerReferences: [{apiVersion: %s, kind: %s, name: %s, uid: %s, controller: true}]",
+		name, owner.GetAPIVersion(), owner.GetKind(), owner.GetName(), owner.GetUID()), 1))
+	r.awaitBound(name)
+}
+
+func (r *rig) awaitBound(claim string) {
+	r.Helper()
+	r.eventually(claim+" is bound", func() bool { return r.field("PersistentVolumeClaim/"+claim, "status.phase") == "Bound" })
+}
+
+// installDatabases installs the type Database, and waits until it is served.
+func (r *rig) installDatabases(definition string) {
+	r.Helper()
+	r.create(definition)
+	r.create("{apiVersion: GROUP/v1, kind: Database, metadata: {name: probe}}")
+	r.remove("Database.GROUP/probe")
+}
+
+// databaseStory applies a custom resource and a ConfigMap. An operator then gives the former a claim.
+func databaseStory(t *testing.T, annotation string) *story {
+	t.Helper()
+	r := newRig(t)
+	r.installDatabases(databaseType)
+	s := r.story("c", orders(annotation, "engine: a")+configMap("x"))
+	s.mustApply()
+	r.giveClaim(ordersID, "orders-1")
+	return s
+}
+
+func (s *story) deletionWarnings() string {
+	_, warnings := s.engine.PlanDelete(s.Context(), s.identity(), *s.prior)
+	return text(warnings)
+}
+
+func TestAPlanNamesTheClaimsOfACustomResource(t *testing.T) {
+	t.Parallel()
+	for name, manifest := range map[string]string{
+		"a prune":      "",
+		"a recreation": orders("update-policy: recreate", "engine: b"),
+		"a purge":      orders("purge-order: '0'", "engine: a"),
+		"absent":       orders("reconcile-policy: absent", ""),
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := databaseStory(t, "")
+			s.write(manifest + configMap("x"))
+			s.unannounced = []string{s.place(ordersID)} // A purge first updates it.
+			s.wantMentions(text(s.mustPlan().Checked.Warnings), ordersNamed)
+			s.mustApply()
+			s.compare(1, len(s.lost))
+		})
+	}
+	t.Run("a destroy, with the claims of the last apply if there is no refresh", func(t *testing.T) {
+		t.Parallel()
+		s := databaseStory(t, "")
+		s.write(orders("", "engine: a") + configMap("y"))
+		_, err := s.apply()
+		s.must(err)
+		s.wantMentions(s.deletionWarnings(), ordersNamed)
+		s.mustDestroy()
+		s.compare(1, len(s.lost))
+	})
+	t.Run("of a custom resource without a namespace", func(t *testing.T) {
+		t.Parallel()
+		r := newRig(t)
+		r.installDatabases(strings.Replace(databaseType, "Namespaced", "Cluster", 1))
+		s := r.story("c", orders("", ""))
+		s.mustApply()
+		r.giveClaim(ordersID, "orders-1")
+		s.refresh()
+		r.wantMentions(s.deletionWarnings(), "deleted with its data\n "+ordersClaim+"   of Database.GROUP/orders\n")
+		s.mustDestroy()
+		r.compare(1, len(s.lost))
+	})
+}
+
+func TestAReplacementKeepsACustomResourceWithClaims(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.installDatabases(databaseType)
+	files := maps.Clone(generating)
+	files["templates/db.yaml"] = r.place(orders("", "") + strings.Replace(orders("", ""), "orders", "empty", 1))
+	s := r.charted("c", files)
+	s.component.Defaults.Adoption = component.AdoptNever
+	s.mustApply()
+	r.giveClaim(ordersID, "orders-1")
+	uid, password := r.mustLive(ordersID).GetUID(), r.field("Secret/login", "data.password")
+
+	r.wantMentions(s.deleteUnplanned(), "stays in the cluster", ordersID)
+	if r.live("Database.GROUP/empty") != nil {
+		t.Error("a custom resource without claims was kept")
+	}
+	s.component.Name = "renamed"
+	s.mustApply()
+	r.compare(uid, r.mustLive(ordersID).GetUID())
+	r.compare(password, r.field("Secret/login", "data.password"))
+	s.mustDestroy()
+	r.compare(1, len(s.lost))
+}
+
+func TestAClaimThatCameAfterThePlanKeepsItsOwner(t *testing.T) {
+	t.Parallel()
+	t.Run("in a prune", func(t *testing.T) {
+		t.Parallel()
+		s := databaseStory(t, "")
+		s.write(configMap("y"))
+		s.mustPlan()
+		s.wire.onceBefore(writesTo("configmaps/y"), func() { s.giveClaim(ordersID, "orders-2") })
+		result, err := s.execute(t.Context(), nil)
+		s.must(err)
+		s.wantMentions(text(result.Warnings), "stays in the cluster\n "+ordersID)
+		s.compare(0, len(s.lost))
+	})
+	t.Run("and its CRD, even without safeguards", func(t *testing.T) {
+		t.Parallel()
+		r := newRig(t)
+		s := r.story("c", orders("", "")+databaseType)
+		s.mustApply()
+		request := engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience, SkipSafeguards: true}
+		r.giveClaim(ordersID, "orders-1")
+		_, err := s.runDeletion(t.Context(), request)
+		r.wantError(err, "cannot be deleted yet", "Database.GROUP/NAMESPACE/orders", "Nothing was deleted")
+		s.mustDestroy()
+	})
+}
+
+func TestAnImmutableFieldDoesNotCostTheClaimsOfACustomResource(t *testing.T) {
+	t.Parallel()
+	s := databaseStory(t, "update-policy: recreate-if-immutable")
+	s.write(orders("update-policy: recreate-if-immutable", "engine: b") + configMap("x"))
+	_, err := s.plan()
+	s.wantError(err, "would delete the data of "+ordersClaim, "Revert the field")
+}
+
+func TestARollbackKeepsANewCustomResourceWithClaims(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", configMap("x"))
+	s.component.OnNotReady, s.component.MissingNamespaces = component.NotReadyRollsBack, component.DoNotCreateMissingNamespaces
+	s.component.SkipSafeguards = true
+	s.mustApply()
+	r.leaves(r.named("CustomResourceDefinition.apiextensions.k8s.io/databases.GROUP"))
+	s.write(orders("", "") + databaseType + "\n---\n" + configMap("x") + "\n---\n" +
+		configMap("next, annotations: {terraform-provider-component/apply-order: '1'}") + "\n---\n" +
+		configMap("last, namespace: NAMESPACE-absent, annotations: {terraform-provider-component/apply-order: '2'}"))
+	r.wire.onceBefore(writesTo("configmaps/next"), func() { r.giveClaim(ordersID, "orders-1") })
+	_, err := s.execute(t.Context(), nil)
+	r.wantError(err, "was rolled back", "Database.GROUP/NAMESPACE/orders stays")
+	r.mustLive(ordersID)
+}
+
+// This test checks which requests are sent.
+func TestARefreshListsClaimsOnceAndOnlyForCustomResources(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.installDatabases(databaseType)
+	lists := func(q request) bool {
+		return q.method == http.MethodGet && strings.HasSuffix(q.path, "/persistentvolumeclaims")
+	}
+	s := r.story("c", configMap("x")+"\n---\n"+dbWith(""))
+	s.mustApply()
+	r.compare(0, len(r.wire.all(lists)))
+	s.write(orders("", "") + strings.Replace(orders("", ""), "orders", "second", 1))
+	s.mustApply()
+	r.wire.clear()
+	s.wantNothingToDo()
+	r.compare(2, len(r.wire.all(lists)))
+}

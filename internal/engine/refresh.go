@@ -104,7 +104,7 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	if lost {
 		refreshed.withoutRecord(id, prior)
 	}
-	refreshed.Private.MovesTo, refreshed.Private.Holders = r.MovesTo, r.Holders
+	refreshed.Private.MovesTo, refreshed.Private.Holders, refreshed.Private.SecretFields = r.MovesTo, r.Holders, r.SecretFields
 	return refreshed, nil
 }
 

@@ -37,9 +37,11 @@ func credentials(key string, value any) []string {
 
 // IsCredential reports whether a key suggests that its value is a secret, and not the name of one.
 func IsCredential(key string) bool {
-	words := strings.ToLower(wordStart.ReplaceAllString(key, "${1}_$2"))
+	words := snakeCase(key)
 	return credentialKey.MatchString(words) && !referenceKey.MatchString(words)
 }
+
+func snakeCase(key string) string { return strings.ToLower(wordStart.ReplaceAllString(key, "${1}_$2")) }
 
 var (
 	wordStart     = regexp.MustCompile(`([a-z0-9])([A-Z])`)

@@ -189,6 +189,7 @@ func (r resourceChange) component(resource Resource, secrets []any, noValues boo
 		noValues = noValues || hasPlaceholder(secretInputs(r.Change.After, r.Change.AfterSensitive))
 		all := comparison{resourceChange: r, before: before, after: after}
 		all.change = r.change(before, after, diff.Privacy{IsSecret: own.Finds, NoValues: noValues})
+		r.hideOwnSecrets(&all.change, after.Details)
 		if r.isSensitive("details") {
 			after.Details = ""
 		}

@@ -13,6 +13,8 @@ type Hidden struct {
 	Texts *redact.Redactor
 	// Released finds the values of the Helm release that the plan takes over; nil for none.
 	Released *redact.Redactor
+	// Own finds the secrets of the component's own Secrets; nil for none.
+	Own *OwnSecrets
 	// AllValues means that plans name fields without their values.
 	AllValues bool
 }
@@ -20,12 +22,12 @@ type Hidden struct {
 // Privacy returns what plans do not print of the object with a key.
 func (c Component) Privacy(key string) diff.Privacy {
 	privacy := diff.Privacy{Pointers: c.SensitiveFields.Of(c.Spellings(key)...), NoValues: c.Hidden.AllValues}
-	if c.Hidden.Texts != nil || c.Hidden.Released != nil {
+	if c.Hidden.Texts != nil || c.Hidden.Released != nil || c.Hidden.Own != nil {
 		privacy.IsSecret = c.Hidden.finds
 	}
 	return privacy
 }
 
 func (h Hidden) finds(text string) bool {
-	return h.Texts != nil && h.Texts.Finds(text) || h.Released != nil && h.Released.Finds(text)
+	return h.Texts != nil && h.Texts.Finds(text) || h.Released != nil && h.Released.Finds(text) || h.Own.Finds(text)
 }

@@ -26,6 +26,7 @@ func (pl Planner) preview(ctx context.Context, req desired.Request, found map[st
 	if err != nil {
 		return v, err
 	}
+	v.Component.Hidden.Own = v.OwnSecrets()
 	v.Planned = preview.Describe(v)
 	return v, nil
 }

@@ -2,7 +2,9 @@ package restore
 
 import (
 	"context"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/ledger"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
@@ -136,11 +138,18 @@ func (b *Backup) original(change *decide.Change) record.Original {
 // hideFormerSecrets masks the previous secret values of the objects in all messages. The API server
 // may quote them when it rejects an object.
 func (b *Backup) hideFormerSecrets(backup *record.Backup) {
+	names := slices.Collect(maps.Keys(backup.Record.Keys()))
 	for _, original := range backup.Originals {
 		if original.Object == nil {
 			continue
 		}
-		b.access.Secrets.AddChoices(object.SecretData(original.Object))
+		b.access.Secrets.AddChoices(object.SecretsIn(original.Object, names))
+		if backup.Record.SecretInputs {
+			// The former inputs are unknown, so any value can be one.
+			b.access.Secrets.AddChoices(slices.DeleteFunc(object.SecretData(original.Object), func(text string) bool {
+				return strings.Contains(strings.TrimSpace(text), "\n")
+			}))
+		}
 		for pointer := range backup.Record.MaskedValues[original.Key] {
 			if value, has := object.ValueAt(original.Object.Object, pointer); has {
 				b.access.Secrets.AddChoices(value)

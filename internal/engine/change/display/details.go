@@ -34,6 +34,11 @@ func Details(c overview.Change, manifests bool) string {
 			lines = slices.Concat(opening.Lines, []string{""}, lines)
 		}
 	}
+	return Text(lines)
+}
+
+// Text joins lines of the attribute "details".
+func Text(lines []string) string {
 	var all []string
 	for _, line := range lines {
 		all = append(all, overview.Wrap(visible(strings.TrimRight(line, " ")))...)

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // DataOf returns the decoded data of a Secret or ConfigMap.
@@ -36,6 +38,15 @@ func SecretData(obj *unstructured.Unstructured) []string {
 		texts = append(texts, string(content))
 	}
 	return texts
+}
+
+// SecretsIn returns what looks like a secret in a Secret; see [redact.InSecret]. It returns nothing for
+// other objects.
+func SecretsIn(obj *unstructured.Unstructured, names []string) []string {
+	if obj.GroupVersionKind().GroupKind() != SecretKind {
+		return nil
+	}
+	return redact.InSecret(DataOf(obj), names)
 }
 
 // SecretPointers returns the pointers to the data of a Secret, which is never shown. It returns

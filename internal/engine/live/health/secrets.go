@@ -2,8 +2,11 @@ package health
 
 import (
 	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
@@ -13,7 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// Masks tells a redactor the secrets of a component that the cluster has: the data of Secrets, other
+// Masks tells a redactor the secrets of a component that the cluster has: those in its Secrets, other
 // masked fields, and generated values. An apply also knows the secret inputs themselves; see
 // [record.Record.SecretInputs].
 type Masks struct {
@@ -42,15 +45,31 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 			}
 		}
 	}
+	names := slices.Collect(maps.Keys(rec.Keys()))
 	for _, item := range rec.Inventory {
 		secrets.Allow(item.ID.Name, item.ID.Namespace)
+		if obj := live[item.ID]; obj != nil && m.isNew(obj) {
+			secrets.AddChoices(object.SecretsIn(obj, names))
+		}
 	}
 	for _, text := range maskedTexts(rec, live) {
 		add(text)
 	}
 }
 
-// maskedTexts returns the live texts of the fields that plans mask.
+// isNew reports whether an object is a Secret with data that no earlier call has seen.
+func (m *Masks) isNew(obj *unstructured.Unstructured) bool {
+	if obj.GroupVersionKind().GroupKind() != object.SecretKind {
+		return false
+	}
+	data := object.LeafText(obj.Object["data"])
+	seen := m.seen[data]
+	m.seen[data] = true
+	return !seen
+}
+
+// maskedTexts returns the live texts of the fields that plans mask. They include all decoded data of Secrets if
+// that can be a secret input.
 func maskedTexts(rec *record.Record, live observe.LiveObjects) []string {
 	var texts []string
 	for _, item := range rec.Inventory {
@@ -58,7 +77,9 @@ func maskedTexts(rec *record.Record, live observe.LiveObjects) []string {
 		if obj == nil {
 			continue
 		}
-		texts = append(texts, object.SecretData(obj)...)
+		if rec.SecretInputs {
+			texts = append(texts, object.SecretData(obj)...)
+		}
 		for pointer := range rec.MaskedValues[item.Key] {
 			value, _ := object.ValueAt(obj.Object, pointer)
 			for _, text := range jsonvalue.Texts(value) {

@@ -49,6 +49,8 @@ type Refresher struct {
 	Holders map[string]loss.Snapshot
 	// Schemas are the result of [PackedSchemas]: first that in private state, and then the new one.
 	Schemas map[string][]byte
+	// SecretFields become [record.Private.SecretFields].
+	SecretFields map[string][]string
 	// Warnings are about the live objects.
 	Warnings []fault.Warning
 	// failed are the keys of failed Jobs.
@@ -72,6 +74,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	if err != nil {
 		return nil, nil, err
 	}
+	secrets := r.noteSecrets(live)
 	ReadMarks(r.Access, r.Record.Inventory, live)
 	noteEdited(r.Access, r.Owner, live)
 	r.MovesTo = wantedElsewhere(r.Moves, r.Owner, r.Record.Inventory, live)
@@ -95,7 +98,9 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 		group.Go(func() error { return r.refresh(ctx, item, live[item.ID]) })
 		group.Go(func() error { return r.noteHolder(ctx, item, live[item.ID]) })
 	}
-	return r.shown, r.hashes, group.Wait()
+	err = group.Wait()
+	r.SecretFields = secretFields(r.shown, secrets)
+	return r.shown, r.hashes, err
 }
 
 // refresh compares one object.

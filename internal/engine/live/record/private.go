@@ -66,6 +66,9 @@ type Private struct {
 	Holders map[string]loss.Snapshot `json:"holders,omitempty"`
 	// Schemas are the packed schemas of the CRDs, by key, as the last refresh has seen them. An apply drops them.
 	Schemas map[string][]byte `json:"schemas,omitempty"`
+	// SecretFields are the JSON pointers to the fields of the state's objects that repeat a secret of a live Secret, by
+	// key, as the last refresh has seen them. An apply drops them.
+	SecretFields map[string][]string `json:"secretFields,omitempty"`
 	// Namespaces are those that the provider has created without a manifest.
 	Namespaces []string `json:"namespaces,omitempty"`
 	// Fingerprint lets a plan without changes skip the rendering; nil if there is none.

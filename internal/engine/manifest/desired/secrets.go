@@ -14,17 +14,22 @@ import (
 )
 
 // noteSecrets makes sure that no message contains a value that the plan masks. Programs may log
-// such values, and the API server may quote them. Values that the plan also shows elsewhere are not
-// secret.
+// such values, and the API server may quote them. Of a Secret, only what looks like a secret counts.
+// Other masked values count unless the plan shows them elsewhere.
 func noteSecrets(s *session.Access, rendered *Rendered) {
 	wants := slices.Concat(rendered.Wants, rendered.Awaited)
 	for _, hook := range rendered.Hooks {
 		wants = append(wants, hook.Want)
 	}
+	names := make([]string, len(wants))
+	for i, want := range wants {
+		names[i] = want.Key
+	}
 	masked, hidden := map[*component.Want][]string{}, map[string]bool{}
 	for _, want := range wants {
 		s.Secrets.Allow(want.ID.Name, want.ID.Namespace)
-		for _, text := range object.SecretData(want.Object) {
+		s.Secrets.AddChoices(object.SecretsIn(want.Object, names))
+		for _, text := range derivedData(want) {
 			hidden[text] = true
 		}
 		masked[want] = fields.PointersToMask(want.Object, want.Secrets)
@@ -43,6 +48,23 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 		}
 	}
 	s.Secrets.AddChoices(slices.Collect(maps.Keys(hidden)))
+}
+
+// derivedData returns the values of a Secret that derive from secret inputs, whatever they look like. It leaves out
+// documents, in which the inputs themselves are found.
+func derivedData(want *component.Want) []string {
+	if want.ID.GroupKind() != object.SecretKind {
+		return nil
+	}
+	var texts []string
+	derived := slices.Collect(maps.Keys(want.Secrets))
+	for key, value := range object.DataOf(want.Object) {
+		text := strings.TrimSpace(string(value))
+		if fields.IsWithin("/data/"+object.EscapePointer(key), derived) && !strings.Contains(text, "\n") {
+			texts = append(texts, text)
+		}
+	}
+	return texts
 }
 
 // noteGenerated makes sure that no message contains a generated value, unless it is a part of the name

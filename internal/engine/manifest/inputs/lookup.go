@@ -5,6 +5,7 @@ import (
 	"errors"
 	"sync/atomic"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -44,7 +45,7 @@ func lookupObject(ctx context.Context, s *session.Access, apiVersion, kind, name
 	if err != nil || live == nil {
 		return nil, err
 	}
-	s.Secrets.AddChoices(object.SecretData(live))
+	noteLookedUp(s, live)
 	return live.Object, nil
 }
 
@@ -55,10 +56,20 @@ func lookupList(ctx context.Context, s *session.Access, served object.Type, name
 	}
 	items := make([]any, len(list))
 	for i := range list {
-		s.Secrets.AddChoices(object.SecretData(&list[i]))
+		noteLookedUp(s, &list[i])
 		items[i] = list[i].Object
 	}
 	return map[string]any{"apiVersion": served.GVK.GroupVersion().String(), "kind": served.GVK.Kind + "List", "items": items}, nil
+}
+
+// noteLookedUp keeps the data of a Secret out of all messages. Charts look up their own Secrets to keep a
+// password, and that does not turn the words beside it into secret inputs.
+func noteLookedUp(s *session.Access, live *unstructured.Unstructured) {
+	if s.Marks().OwnerOf(live).Hash == "" {
+		s.Secrets.AddChoices(object.SecretData(live))
+	} else {
+		s.Secrets.AddChoices(object.SecretsIn(live, []string{live.GetNamespace(), live.GetName()}))
+	}
 }
 
 // LocalLookup returns the function for lookups in the main cluster; nil if that is the cluster of

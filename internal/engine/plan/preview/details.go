@@ -15,6 +15,9 @@ import (
 func (p Preview) Details(manifests bool) (text string, known bool) {
 	c := p.Change()
 	text = display.Details(c, manifests)
+	if own := p.Component.Hidden.Own; own != nil {
+		text += display.Text(c.SecretLines(own.Finds))
+	}
 	updates := p.Baseline.Prior != nil
 	// Settings decide which objects stay, and what the overview says about pods.
 	leaves := len(c.Deleted)+len(c.Staying)+len(p.Planned.Postponed) > 0
@@ -27,7 +30,9 @@ func (p Preview) Details(manifests bool) (text string, known bool) {
 	}
 	// An unknown object may bring images or permissions. Unknown variables may also turn out to be unchanged,
 	// so that nothing runs again.
-	open := len(p.Desired.Unresolved()) > 0 && (manifests || updates) || updates && (len(c.Hooks) > 0 || overview.Opens(text))
+	// An unknown Secret may hide fields of other objects, and an unknown object may repeat a Secret.
+	printsObjects := manifests || updates || len(p.secrets()) > 0
+	open := len(p.Desired.Unresolved()) > 0 && printsObjects || updates && (len(c.Hooks) > 0 || overview.Opens(text))
 	// Once a password is known, it hides every field that contains it.
 	return text, !open && (text == "" || !slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential))
 }

@@ -1,0 +1,103 @@
+package preview
+
+import (
+	"encoding/base64"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// OwnSecrets returns the search for the secrets in the component's own Secrets, before and after the apply. It
+// is nil if there are none. It uses no live object, because the attribute "details" depends on it.
+func (p Preview) OwnSecrets() *component.OwnSecrets {
+	own := &component.OwnSecrets{Texts: redact.New(), Fields: map[string]bool{}}
+	own.Texts.Allow(p.Component.Namespace, p.Component.Name)
+	names := p.Planned.Keys()
+	for _, want := range p.secrets() {
+		data := object.DataOf(want.Object)
+		// A write-only value can differ when Terraform plans again. What derives from it has a mask anyway.
+		maps.DeleteFunc(data, func(key string, _ []byte) bool {
+			return want.Secrets["/data"] || want.Secrets["/data/"+object.EscapePointer(key)]
+		})
+		own.Texts.AddChoices(redact.InSecret(data, names))
+	}
+	if prior := p.Baseline.Prior; prior != nil {
+		own.Texts.AddChoices(p.formerSecrets())
+		for key, pointers := range prior.Private.SecretFields {
+			content, _ := object.DecodeCanonical(prior.Objects[key])
+			for _, pointer := range pointers {
+				if value, exists := object.ValueAt(content, pointer); exists && !fields.IsMasked(value) {
+					own.Fields[fmt.Sprint(value)] = true
+				}
+			}
+		}
+	}
+	if own.Texts.Empty() && len(own.Fields) == 0 {
+		return nil
+	}
+	return own
+}
+
+// secrets returns the Secrets among the rendered objects and hooks.
+func (p Preview) secrets() []*component.Want {
+	wants := slices.Clone(p.Desired.Rendered.Wants)
+	for _, hook := range p.Desired.Rendered.Hooks {
+		wants = append(wants, hook.Want)
+	}
+	return slices.DeleteFunc(wants, func(want *component.Want) bool { return want.ID.GroupKind() != object.SecretKind })
+}
+
+// formerSecrets returns the secrets of the last apply that occur in changing objects. It recognises them by their
+// keyed hashes. So it needs no refresh, and also finds a value that moves from a Secret to another object.
+func (p Preview) formerSecrets() []string {
+	prior, dataKeys := p.Baseline.Prior, p.formerDataKeys()
+	if len(dataKeys) == 0 {
+		return nil
+	}
+	candidates := map[string]bool{}
+	for _, sides := range [][2]map[string]string{{prior.Objects, p.Planned.Objects}, {p.Planned.Objects, prior.Objects}} {
+		for key, text := range sides[0] {
+			if text == sides[1][key] || p.Planned.UnknownContent[key] && text != prior.Objects[key] {
+				continue
+			}
+			content, _ := object.DecodeCanonical(text)
+			for _, leaf := range jsonvalue.Texts(content) {
+				for _, candidate := range redact.Candidates(leaf) {
+					candidates[candidate] = true
+				}
+			}
+		}
+	}
+	var found []string
+	names := slices.Collect(maps.Keys(prior.Objects))
+	for candidate := range candidates {
+		hash := object.KeyedHash(p.Baseline.Record.Key, object.LeafText(base64.StdEncoding.EncodeToString([]byte(candidate))))
+		for _, key := range dataKeys[hash] {
+			found = append(found, redact.InSecret(map[string][]byte{key: []byte(candidate)}, names)...)
+		}
+	}
+	return found
+}
+
+// formerDataKeys returns the keys in the data of the Secrets that were applied last, by the hashes of their values.
+func (p Preview) formerDataKeys() map[string][]string {
+	if p.Baseline.Record == nil {
+		return nil
+	}
+	keys := map[string][]string{}
+	for id, leaves := range p.Baseline.Prior.Private.MaskedValues {
+		for pointer, leaf := range leaves {
+			if key, ok := strings.CutPrefix(pointer, "/data/"); ok && leaf.Hash != "" && strings.HasPrefix(id, object.SecretKind.Kind+"/") {
+				keys[leaf.Hash] = append(keys[leaf.Hash], object.UnescapePointer(key))
+			}
+		}
+	}
+	return keys
+}

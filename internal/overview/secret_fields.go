@@ -1,0 +1,91 @@
+package overview
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// A saved plan has no data of Secrets, so the report cannot tell which other fields repeat it. The attribute
+// "details" names one field for each such text, and the report hides that text everywhere.
+
+// These say on which side of a change a field contains a secret.
+const (
+	secretBefore = "had"
+	secretAfter  = "gets"
+	secretBoth   = "has"
+)
+
+var secretLine = regexp.MustCompile(`(?m)^(\S.*?): (` + secretBefore + `|` + secretAfter + `|` + secretBoth + `) a secret at (/.*)$`)
+
+// SecretLines returns the lines of "details" about the fields that contain a secret although "objects" does not
+// mask them. It leaves out objects whose changes print no such field.
+func (c Change) SecretLines(isSecret func(text string) bool) []string {
+	var lines []string
+	named := map[string]bool{}
+	for _, key := range c.Keys() {
+		if c.Unknown[key] || c.After[key] == "" || c.Privacy(key).NoValues {
+			continue
+		}
+		before, after := decoded(c.Before[key]), decoded(c.After[key])
+		old, young := textsOf(before, isSecret), textsOf(after, isSecret)
+		if len(old)+len(young) == 0 || !printsSecret(before, after, isSecret) {
+			continue
+		}
+		for _, pointer := range jsonvalue.Union(slices.Sorted(maps.Keys(old)), slices.Sorted(maps.Keys(young))) {
+			was, is := old[pointer], young[pointer]
+			side := secretBoth
+			switch {
+			case named[cmp.Or(was, is)] && named[cmp.Or(is, was)]:
+				continue
+			case was == "":
+				side = secretAfter
+			case is == "":
+				side = secretBefore
+			}
+			named[was], named[is] = true, true
+			lines = append(lines, key+": "+side+" a secret at "+pointer)
+		}
+	}
+	return lines
+}
+
+// printsSecret reports whether the changes of an object contain a secret, in a value or in a path.
+func printsSecret(before, after any, isSecret func(string) bool) bool {
+	privacy := diff.Privacy{IsSecret: isSecret}
+	printed := func(before, after any) string { return fmt.Sprint(diff.Compare(before, after, diff.Whole)) }
+	return printed(before, after) != printed(privacy.Cover(before), privacy.Cover(after))
+}
+
+// textsOf returns the chosen values of an object as texts, by JSON pointer. It leaves out masks.
+func textsOf(content any, choose func(text string) bool) map[string]string {
+	texts := map[string]string{}
+	for at, leaf := range jsonvalue.Leaves(content) {
+		if text := fmt.Sprint(leaf); leaf != nil && !diff.IsHidden(leaf) && choose(text) {
+			texts[at.Pointer()] = text
+		}
+	}
+	return texts
+}
+
+// SecretTexts returns the texts of the fields that the lines of [Change.SecretLines] name. complete is false if
+// a line names a field that does not exist.
+func (c Change) SecretTexts(details string) (texts map[string]bool, complete bool) {
+	texts, complete = map[string]bool{}, true
+	for _, match := range secretLine.FindAllStringSubmatch(wrappedLine.ReplaceAllString(details, ""), -1) {
+		key, side, pointer := match[1], match[2], strings.TrimSpace(match[3])
+		for other, objects := range map[string]map[string]string{secretAfter: c.Before, secretBefore: c.After} {
+			if side != other {
+				text, exists := textsOf(decoded(objects[key]), func(string) bool { return true })[pointer]
+				texts[text], complete = exists, complete && exists
+			}
+		}
+	}
+	return texts, complete
+}

@@ -1,0 +1,222 @@
+package redact
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// InSecret returns the texts in the data of a Secret that look like a password, a token or a key. names
+// are the IDs of the objects beside the Secret. This is a guess, so it must only affect what is printed.
+//
+// A value counts if its key suggests a secret. Any other value counts unless it is an ordinary word, a
+// name, or the host of a Service. Of a document, only the values count that have such a key or look random.
+func InSecret(data map[string][]byte, names []string) []string {
+	g := guess{names: strings.Join(names, "\n")}
+	for key, value := range data {
+		g.entry(key, string(value))
+	}
+	slices.Sort(g.found)
+	return slices.Compact(g.found)
+}
+
+// Candidates returns a text, and the parts of it that can be the value of a Secret.
+func Candidates(text string) []string {
+	all := slices.Concat([]string{text}, unquoted.FindAllString(text, -1), undelimited.FindAllString(text, -1), urlPasswords(text))
+	for _, match := range assignment.FindAllStringSubmatch(text, -1) {
+		all = append(all, unquote(match[2]))
+	}
+	slices.Sort(all)
+	return slices.DeleteFunc(slices.Compact(all), func(part string) bool { return len(part) < shortest })
+}
+
+// guess collects the secrets in the data of one Secret.
+type guess struct {
+	names string
+	found []string
+}
+
+var (
+	certificate = regexp.MustCompile(`-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]*-----END CERTIFICATE-----`)
+	// structure tells a configuration from a mere list of lines.
+	structure = regexp.MustCompile(`(?m):(\s|$)|=[^=\r\n]|[{<]|^-----`)
+	// assignment matches a key and its value anywhere, and setting only if they fill a line.
+	assignment = regexp.MustCompile(`([\w.-]+)["']?[ \t]*[:=>][ \t]*("[^"\n]*"|'[^'\n]*'|[^\s,;&<]+)`)
+	setting    = regexp.MustCompile(`(?m)^[ \t]*(?:export )?([\w.-]+)(?:[ \t]*=[ \t]*(\S.*)|[ \t]+(\S+)[ \t\r]*$)`)
+	// reference matches what a program replaces with a secret from elsewhere.
+	reference   = regexp.MustCompile(`^(\$\w*[{(].*[})]|\$[A-Z_]+|\{\{.*)$`)
+	userinfo    = regexp.MustCompile(`(?:://|^)[^\s:/@]*:([^\s/]+)@`)
+	unquoted    = regexp.MustCompile("[^\\s\"'`,]+")
+	undelimited = regexp.MustCompile("[^\\s\"'`,;:=@/\\\\&?(){}\\[\\]<>|]+")
+)
+
+func (g *guess) add(texts ...string) {
+	for _, text := range texts {
+		if text = strings.TrimSpace(text); len(text) >= shortest && !isCommon(text) && !reference.MatchString(text) {
+			g.found = append(g.found, text)
+		}
+	}
+}
+
+// entry judges one value of a Secret.
+func (g *guess) entry(key, value string) {
+	if !utf8.ValidString(value) {
+		g.add(value)
+		return
+	}
+	value = strings.TrimSpace(certificate.ReplaceAllString(value, ""))
+	isJSON := strings.IndexAny(value, "{[") == 0 && json.Valid([]byte(value))
+	if isJSON || strings.Contains(value, "\n") && structure.MatchString(value) {
+		g.document(value)
+		return
+	}
+	for line := range strings.Lines(value) {
+		line = strings.TrimSpace(line)
+		if len(line) >= shortest && (isSecretEntry(key) || !g.isPublic(key, line)) {
+			g.found = append(g.found, line)
+		}
+		g.scan(line)
+	}
+}
+
+// isPublic reports whether a whole value is harmless, given that its key does not suggest a secret.
+func (g *guess) isPublic(key, value string) bool {
+	if address, err := url.Parse(value); err == nil && address.Host != "" {
+		// The secrets in such a URL are found one by one. Elsewhere, the address itself can be the secret.
+		return g.isService(address.Hostname()) || !strings.Contains(address.Host, ".")
+	}
+	return isCommon(value) || isLoneWord(value) || measure.MatchString(value) || g.isName(value) || isNameKey(key) && !looksRandom(value)
+}
+
+// document finds the secrets in a configuration file of any format.
+func (g *guess) document(text string) {
+	g.scan(text)
+	if len(text) >= largeText {
+		return
+	}
+	for decoder := yaml.NewDecoder(strings.NewReader(text)); ; {
+		var content any
+		if decoder.Decode(&content) != nil {
+			return
+		}
+		g.add(Credentials(content)...)
+	}
+}
+
+// scan finds the secrets inside a text: by the key before them, by their place in a URL, or by their looks.
+func (g *guess) scan(text string) {
+	g.add(urlPasswords(text)...)
+	for _, match := range setting.FindAllStringSubmatch(text, -1) {
+		if isSecretSetting(match[1]) {
+			g.add(unquote(match[2] + match[3]))
+		}
+	}
+	g.assignments(text)
+	for _, field := range unquoted.FindAllString(text, -1) {
+		random := slices.DeleteFunc(undelimited.FindAllString(field, -1), func(part string) bool {
+			return len(part) < shortest || !looksRandom(part) || g.isName(part)
+		})
+		if g.add(random...); len(random) > 0 && !strings.ContainsAny(field, ":{[") {
+			// The delimiters can be part of the secret, as in base64.
+			g.add(field)
+		}
+	}
+}
+
+// assignments finds the values behind keys that suggest a secret.
+func (g *guess) assignments(text string) {
+	for {
+		at := assignment.FindStringSubmatchIndex(text)
+		if at == nil {
+			return
+		}
+		key, value, next := text[at[2]:at[3]], unquote(text[at[4]:at[5]]), at[5]
+		switch {
+		case key == "auth":
+			// Docker stores "user:password" in base64.
+			login, _ := base64.StdEncoding.DecodeString(value)
+			if _, password, ok := strings.Cut(string(login), ":"); ok {
+				g.add(value, password)
+			}
+		case isSecretSetting(key) && strings.IndexAny(value, "{[") != 0:
+			g.add(value)
+		case len(value) < largeValue:
+			// The value can contain further keys, as the query of a URL does.
+			next = at[4]
+		}
+		text = text[next:]
+	}
+}
+
+// largeValue is the size in bytes from which a value is not searched for keys. That keeps the search linear.
+const largeValue = 2 << 10
+
+// unquote returns a value without its quotes. A value without any ends before the brackets that close around it.
+func unquote(value string) string {
+	value = strings.TrimSpace(value)
+	if len(value) >= 2 && strings.ContainsAny(value[:1], `"'`) && value[len(value)-1] == value[0] {
+		return value[1 : len(value)-1]
+	}
+	if strings.ContainsAny(value, "{[(") {
+		return value
+	}
+	return strings.TrimRight(value, `}])"'`)
+}
+
+// urlPasswords returns the passwords of the URLs in a text, as they are written and without their escapes.
+func urlPasswords(text string) []string {
+	var all []string
+	for _, match := range userinfo.FindAllStringSubmatch(text, -1) {
+		all = append(all, match[1])
+		if plain, err := url.PathUnescape(match[1]); err == nil {
+			all = append(all, plain)
+		}
+	}
+	return all
+}
+
+var (
+	hostAndPort = regexp.MustCompile(`^([a-z0-9.-]+)(:\d+)?$`)
+	inCluster   = regexp.MustCompile(`\.svc(\.cluster\.local\.?)?$`)
+	ordinal     = regexp.MustCompile(`-\d+$`)
+)
+
+// isName reports whether a text is printed anyway as a part of the ID of an object, or is the address of a Service.
+func (g *guess) isName(text string) bool {
+	match := hostAndPort.FindStringSubmatch(text)
+	return hasWord(g.names, text) || match != nil && g.isService(match[1])
+}
+
+// isService reports whether a host is that of a Service or of one of its pods.
+func (g *guess) isService(host string) bool {
+	return inCluster.MatchString(host) || !slices.ContainsFunc(strings.Split(host, "."), func(label string) bool {
+		label = ordinal.ReplaceAllString(label, "")
+		return label == "" || !hasWord(g.names, label)
+	})
+}
+
+var (
+	secretEntry   = regexp.MustCompile(`passw|pass$|secret|token|credential|(^|[-_.])(pass|pwd?|keys?|pin|salt|auth|cookie|seed)\d*($|[-_.])`)
+	secretSetting = regexp.MustCompile(`password\d$|^password[-_.](admin|root)$|(^|[-_.])(pin|salt|pw|requirepass|masterauth|bindpw|key_base)$`)
+	nameKey       = regexp.MustCompile(
+		`(user|name|namespace|host|server|port|database|bucket|region|image|repository|version|file|path|type|method|mode|level|mail)s?$`)
+)
+
+// isSecretEntry reports whether a key of a Secret suggests a secret. Most do, so it accepts more than [IsCredential].
+func isSecretEntry(key string) bool {
+	return IsCredential(key) || secretEntry.MatchString(snakeCase(key)) && !isNameKey(key)
+}
+
+// isSecretSetting reports whether a key inside a document suggests a secret.
+func isSecretSetting(key string) bool {
+	return IsCredential(key) || secretSetting.MatchString(snakeCase(key))
+}
+
+// isNameKey reports whether a key suggests a name or a choice.
+func isNameKey(key string) bool { return nameKey.MatchString(strings.ToLower(key)) }

@@ -1,0 +1,82 @@
+package redact
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	// measure matches versions, IP addresses, durations and sizes.
+	measure = regexp.MustCompile(`^(v?\d+(\.\d+)+(:\d+)?|(\d{1,7}([mun]?s|[mhdwy]|[kKMGT]i?[Bb]?))+)$`)
+	// technical matches the usual terms with digits.
+	technical = regexp.MustCompile(
+		`(?i)^((sha|base|utf|ipv|http|oauth|u?int|float|amd|arm|rfc|tlsv?|aes|rsa|[hre]s)\d+|x509|log4j|route53|v\d+((alpha|beta)\d+)?)$`)
+	number = regexp.MustCompile(`^\d+$`)
+	// camelPart matches one word of a name in camel case, or an abbreviation before it.
+	camelPart   = regexp.MustCompile(`[A-Z]?[a-z]+|[A-Z]`)
+	consonants  = regexp.MustCompile(`[^aeiouy]{5}`)
+	vowel       = regexp.MustCompile(`[aeiouy]`)
+	letters     = regexp.MustCompile(`^[A-Za-z]+$`)
+	innerSymbol = regexp.MustCompile(`[A-Za-z0-9][!#$%^*~+]+[A-Za-z0-9]`)
+	// decorated matches a capitalised word with a number, as people choose for passwords.
+	decorated = regexp.MustCompile(`[A-Z][a-z]{2}.*[-_.!]\d|\d[-_.!].*[A-Z][a-z]{2}`)
+	telling   = regexp.MustCompile(`(?i)..(secret|passw)|(secret|password)..|changeme`)
+)
+
+// Lengths of ordinary texts, in bytes.
+const (
+	// longestAbbreviation is the length up to which letters need no vowel, as in "https".
+	longestAbbreviation = 5
+	// longestWord limits a word that is a whole value.
+	longestWord = 14
+	// longestNumber limits numbers that are sizes or counts.
+	longestNumber = 7
+)
+
+// looksRandom reports whether a text is more than words, numbers and the punctuation between them.
+func looksRandom(text string) bool {
+	return innerSymbol.MatchString(text) || decorated.MatchString(text) || slices.ContainsFunc(words.FindAllString(text, -1), func(run string) bool {
+		if number.MatchString(run) {
+			return len(run) > longestNumber
+		}
+		return len(run) >= shortest && !isWords(run) && !technical.MatchString(run) && !measure.MatchString(run) ||
+			len(run) == shortest-1 && isScrambled(run)
+	})
+}
+
+// isScrambled reports whether a text mixes both cases and digits.
+func isScrambled(text string) bool {
+	return strings.ToLower(text) != text && strings.ToUpper(text) != text && strings.ContainsAny(text, "0123456789")
+}
+
+// isLoneWord reports whether a value is one ordinary word, which does not call itself a secret.
+func isLoneWord(text string) bool {
+	return len(text) <= longestWord && isWords(text) && !telling.MatchString(text)
+}
+
+// isWords reports whether a text is a word, or several in camel case.
+func isWords(text string) bool {
+	if !letters.MatchString(text) {
+		return false
+	}
+	if text == strings.ToUpper(text) {
+		return isPronounceable(text)
+	}
+	// Random letters change their case after two or three of them.
+	inWords := 0
+	for _, part := range camelPart.FindAllString(text, -1) {
+		if !isPronounceable(part) {
+			return false
+		}
+		if len(part) >= shortest && (len(part) == len(text) || vowel.MatchString(strings.ToLower(part))) {
+			inWords += len(part)
+		}
+	}
+	return 2*inWords > len(text)
+}
+
+func isPronounceable(word string) bool {
+	word = strings.ToLower(word)
+	return len(word) <= longestAbbreviation || !consonants.MatchString(word) && 6*len(vowel.FindAllString(word, -1)) >= len(word)
+}

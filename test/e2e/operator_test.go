@@ -13,11 +13,7 @@ import (
 // One chart contains an operator with webhooks, its instance, and an application that needs the instance.
 func TestLifeOfAnOperator(t *testing.T) {
 	w := newWorkspace(t, "operator")
-	w.dir = w.dir.With(fmt.Sprint("TF_VAR_parts=", w.storeOperator()))
-	group := w.namespace + ".example.com"
-	t.Cleanup(func() {
-		w.kubectl("delete", "--ignore-not-found", "--wait=false", "validatingwebhookconfiguration/"+group, "mutatingwebhookconfiguration/"+group, "crd/databases."+group)
-	})
+	group := w.prepareOperator()
 	settings := func(release string, capacity int, more ...string) []string {
 		return append([]string{"-var=release=" + release, fmt.Sprint("-var=capacity=", capacity)}, more...)
 	}
@@ -64,7 +60,7 @@ func TestLifeOfAnOperator(t *testing.T) {
 	if pods := w.kubectl("get", "pods", "-l", "app", "-o", "name"); pods != "" {
 		t.Errorf("these pods are left: %s", pods)
 	}
-	w.kubectl("delete", "databases.v1."+group, "other")
+	w.kubectl("delete", "--wait=false", "databases.v1."+group, "other") // Its finalizer needs the operator.
 	apply(0, settings("three", 30))
 
 	t.Log("destroy")
@@ -72,6 +68,17 @@ func TestLifeOfAnOperator(t *testing.T) {
 	if left := w.kubectl("get", "--ignore-not-found", "-o", "name", "crd/databases."+group, "validatingwebhookconfiguration/"+group, "deployment/operator", "deployment/web"); left != "" {
 		t.Errorf("these objects are left: %s", left)
 	}
+}
+
+// prepareOperator lets the chart of the operator find its program. It returns the API group of the kind Database.
+func (w *workspace) prepareOperator() (group string) {
+	w.Helper()
+	w.dir, group = w.dir.With(fmt.Sprint("TF_VAR_parts=", w.storeOperator())), w.namespace+".example.com"
+	w.Cleanup(func() {
+		w.kubectl("delete", "--ignore-not-found", "--wait=false", "validatingwebhookconfiguration/"+group, "mutatingwebhookconfiguration/"+group,
+			"crd/databases."+group, "clusterrole/"+group, "clusterrolebinding/"+group)
+	})
+	return group
 }
 
 // storeOperator builds the operator, and stores it in the ConfigMaps program-0, program-1 and so on. So

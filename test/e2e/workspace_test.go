@@ -12,6 +12,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubewave/terraform-provider-component/test/tfcli"
 )
@@ -28,7 +31,8 @@ type workspace struct {
 	kubeconfig, namespace, busybox string
 }
 
-func newWorkspace(t *testing.T, name string) *workspace {
+// newWorkspace copies a folder of testdata. Borrowed folders of other configurations keep their base name.
+func newWorkspace(t *testing.T, name string, borrowed ...string) *workspace {
 	t.Helper()
 	if os.Getenv(kubeconfigEnv) == "" {
 		t.Skip("needs a throw-away cluster that runs containers: set " + kubeconfigEnv + ", and run make test-e2e")
@@ -40,6 +44,9 @@ func newWorkspace(t *testing.T, name string) *workspace {
 	w.must(tfcli.BuildProvider(t.Context(), filepath.Join("..", ".."), provider))
 	w.must(os.CopyFS(path, os.DirFS(filepath.Join("testdata", name))))
 	w.must(os.CopyFS(path, os.DirFS(filepath.Join("testdata", "common"))))
+	for _, folder := range borrowed {
+		w.must(os.CopyFS(filepath.Join(path, filepath.Base(folder)), os.DirFS(filepath.Join("testdata", folder))))
+	}
 	dir, err := tfcli.New(path, terraform, provider)
 	w.must(err)
 	w.dir = dir.With("TF_VAR_kubeconfig="+w.kubeconfig, "TF_VAR_namespace="+w.namespace, "TF_VAR_busybox="+w.busybox)
@@ -72,6 +79,43 @@ func (w *workspace) kubectl(args ...string) string {
 	out, err := w.tryKubectl(nil, args...)
 	w.must(err)
 	return out
+}
+
+// uid returns the UID of an object, which must not be terminating. The arguments are those of kubectl get.
+func (w *workspace) uid(args ...string) string {
+	w.Helper()
+	uid, deleted, _ := strings.Cut(w.kubectl(append([]string{"get", "-o", "jsonpath={.metadata.uid} {.metadata.deletionTimestamp}"}, args...)...), " ")
+	if deleted != "" {
+		w.Fatalf("%v is being deleted", args)
+	}
+	return uid
+}
+
+// eventually waits until a command of kubectl succeeds, and prints a text.
+func (w *workspace) eventually(want string, args ...string) {
+	w.Helper()
+	var got string
+	var failure error
+	err := wait.PollUntilContextTimeout(w.Context(), 500*time.Millisecond, 2*time.Minute, true, func(context.Context) (bool, error) {
+		got, failure = w.tryKubectl(nil, args...)
+		return failure == nil && got == want, nil
+	})
+	if err != nil {
+		w.Fatalf("kubectl %v prints %q, %v; want %q", args, got, failure, want)
+	}
+}
+
+// addVolume creates a volume of a storage class, in a folder of a node. So the tests need no provisioner.
+func (w *workspace) addVolume(class string) {
+	w.Helper()
+	name := fmt.Sprintf("%s-%06x", class, rand.N(1<<24))
+	nodes := w.kubectl("get", "nodes", "-o", `go-template={{range .items}}{{if not .spec.taints}}{{index .metadata.labels "kubernetes.io/hostname"}} {{end}}{{end}}`)
+	node, _, _ := strings.Cut(nodes, " ")
+	w.create(fmt.Sprintf(`---
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: %s}, spec: {storageClassName: %s, accessModes: [ReadWriteOnce],
+  capacity: {storage: 1Gi}, hostPath: {path: /var/lib/component-e2e/%[1]s, type: DirectoryOrCreate},
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [%[3]q]}]}]}}}}`, name, class, node))
+	w.Cleanup(func() { w.kubectl("delete", "persistentvolume", name, "--wait=false") })
 }
 
 // create creates an object in the namespace.

@@ -1,5 +1,5 @@
 // Command operator is a small operator for the end-to-end tests. It serves the admission and conversion
-// webhooks of the kind Database, and creates a Secret for each Database of its namespace.
+// webhooks of the kind Database, and gives each Database two Secrets, a PVC and a finalizer.
 package main
 
 import (
@@ -22,7 +22,7 @@ func main() {
 	}
 	go func() {
 		for range time.Tick(500 * time.Millisecond) {
-			if err := api.reconcile(*group, *version); err != nil {
+			if err := (operator{api, *group, *version}).reconcileAll(); err != nil {
 				log.Print(err)
 			}
 		}

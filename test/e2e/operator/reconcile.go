@@ -1,57 +1,37 @@
 package main
 
 import (
-	"crypto/tls"
-	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"net"
 	"net/http"
-	"os"
-	"strings"
-	"time"
 )
 
 // database contains the fields of a Database that the operator reads.
 type database struct {
 	Metadata struct {
-		Name, UID  string
-		Generation int
+		Namespace, Name, UID, DeletionTimestamp string
+		Generation                              int
+		Finalizers                              []string
 	}
-	Spec   struct{ Capacity int }
+	Spec struct {
+		Capacity     int
+		StorageClass string
+	}
 	Status struct {
 		ObservedGeneration int
 		Operator           string
 	}
 }
 
-// client sends requests to the API server as the service account of the pod.
-type client struct {
-	http                   *http.Client
-	host, token, namespace string
+// operator looks after the Databases of all namespaces. It uses the stored version v1, which needs no conversion.
+type operator struct {
+	*client
+	group, version string
 }
 
-func inCluster() (*client, error) {
-	const account = "/var/run/secrets/kubernetes.io/serviceaccount/"
-	ca, noCA := os.ReadFile(account + "ca.crt")
-	token, noToken := os.ReadFile(account + "token")
-	namespace, noNamespace := os.ReadFile(account + "namespace")
-	roots := x509.NewCertPool()
-	roots.AppendCertsFromPEM(ca)
-	return &client{
-		http:  &http.Client{Timeout: 10 * time.Second, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}}},
-		host:  "https://" + net.JoinHostPort(os.Getenv("KUBERNETES_SERVICE_HOST"), os.Getenv("KUBERNETES_SERVICE_PORT")),
-		token: string(token), namespace: string(namespace),
-	}, errors.Join(noCA, noToken, noNamespace)
-}
-
-// reconcile gives each Database its Secret, and then reports it as ready. It uses the stored version
-// v1, which needs no conversion.
-func (c *client) reconcile(group, version string) error {
-	databases := fmt.Sprintf("/apis/%s/v1/namespaces/%s/databases", group, c.namespace)
-	answer, err := c.send(http.MethodGet, databases, "")
+func (o operator) reconcileAll() error {
+	answer, err := o.send(http.MethodGet, "/apis/"+o.group+"/v1/databases", "")
 	if err != nil {
 		return err
 	}
@@ -60,42 +40,65 @@ func (c *client) reconcile(group, version string) error {
 		return err
 	}
 	for _, db := range list.Items {
-		name, generation := db.Metadata.Name, db.Metadata.Generation
-		if db.Status.ObservedGeneration == generation && db.Status.Operator == version {
-			continue
-		}
-		_, err := c.send(http.MethodPatch, fmt.Sprintf("/api/v1/namespaces/%s/secrets/%s-login?fieldManager=operator", c.namespace, name), fmt.Sprintf(
-			`{apiVersion: v1, kind: Secret, stringData: {DATABASE: %q}, metadata: {name: %s-login, ownerReferences: [{apiVersion: %s/v1, kind: Database, name: %q, uid: %q}]}}`,
-			name, name, group, name, db.Metadata.UID))
-		if err != nil {
-			return err
-		}
-		_, err = c.send(http.MethodPatch, databases+"/"+name+"/status?fieldManager=operator", fmt.Sprintf(
-			`{apiVersion: %s/v1, kind: Database, metadata: {name: %q}, status: {operator: %q, observedGeneration: %d, conditions: [{type: Ready, status: "True"}]}}`,
-			group, name, version, generation))
-		if err != nil {
-			return err
-		}
+		err = errors.Join(err, o.reconcile(db))
 	}
-	return nil
+	return err
 }
 
-// send makes a request. A body is a manifest for server-side apply.
-func (c *client) send(method, path, body string) ([]byte, error) {
-	request, err := http.NewRequest(method, c.host+path, strings.NewReader(body))
-	if err != nil {
-		return nil, err
+// reconcile gives a Database its finalizer and its objects, and then reports it as ready.
+func (o operator) reconcile(db database) error {
+	if db.Metadata.DeletionTimestamp != "" {
+		return o.setFinalizers(db, "")
 	}
-	request.Header.Set("Authorization", "Bearer "+c.token)
-	request.Header.Set("Content-Type", "application/apply-patch+yaml")
-	response, err := c.http.Do(request)
-	if err != nil {
-		return nil, err
+	if len(db.Metadata.Finalizers) == 0 {
+		if err := o.setFinalizers(db, o.group+"/shut-down"); err != nil {
+			return err
+		}
 	}
-	defer response.Body.Close()
-	answer, err := io.ReadAll(response.Body)
-	if err == nil && response.StatusCode >= http.StatusMultipleChoices {
-		err = fmt.Errorf("%s %s: %s", method, path, answer)
+	if err := o.issueCertificate(db); err != nil {
+		return err
 	}
-	return answer, err
+	if db.Status.ObservedGeneration == db.Metadata.Generation && db.Status.Operator == o.version {
+		return nil
+	}
+	if err := o.createOwned(db); err != nil {
+		return err
+	}
+	return o.apply(o.pathOf(db)+"/status", `{apiVersion: %s/v1, kind: Database, metadata: {name: %q},
+  status: {operator: %q, observedGeneration: %d, conditions: [{type: Ready, status: "True"}]}}`,
+		o.group, db.Metadata.Name, o.version, db.Metadata.Generation)
+}
+
+// setFinalizers sends the UID, so that it cannot bring back a Database that is gone.
+func (o operator) setFinalizers(db database, finalizers string) error {
+	return o.apply(o.pathOf(db), `{apiVersion: %s/v1, kind: Database, metadata: {name: %q, uid: %q, finalizers: [%s]}}`,
+		o.group, db.Metadata.Name, db.Metadata.UID, finalizers)
+}
+
+// issueCertificate behaves like cert-manager. Its Secret has no owner, returns if somebody deletes it, and
+// outlives the Database.
+func (o operator) issueCertificate(db database) error {
+	name := db.Metadata.Name + "-tls"
+	return o.apply(corePath(db, "secrets", name), `{apiVersion: v1, kind: Secret, metadata: {name: %q}, data: {tls.crt: Y2VydA==}}`, name)
+}
+
+// createOwned creates what Kubernetes deletes with a Database: its login and, with a storage class, its PVC.
+func (o operator) createOwned(db database) error {
+	name := db.Metadata.Name
+	owner := fmt.Sprintf(`ownerReferences: [{apiVersion: %s/v1, kind: Database, name: %q, uid: %q, controller: true}]`, o.group, name, db.Metadata.UID)
+	err := o.apply(corePath(db, "secrets", name+"-login"),
+		`{apiVersion: v1, kind: Secret, metadata: {name: %s-login, %s}, stringData: {DATABASE: %[1]q}}`, name, owner)
+	if err != nil || db.Spec.StorageClass == "" {
+		return err
+	}
+	return o.apply(corePath(db, "persistentvolumeclaims", name+"-data"), `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s-data, %s},
+  spec: {storageClassName: %q, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}`, name, owner, db.Spec.StorageClass)
+}
+
+func (o operator) pathOf(db database) string {
+	return fmt.Sprintf("/apis/%s/v1/namespaces/%s/databases/%s", o.group, db.Metadata.Namespace, db.Metadata.Name)
+}
+
+func corePath(db database, resource, name string) string {
+	return fmt.Sprintf("/api/v1/namespaces/%s/%s/%s", db.Metadata.Namespace, resource, name)
 }

@@ -25,7 +25,7 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, properties: {size: {type: integer}, admittedBy: {type: string}}}
+            spec: {type: object, properties: {size: {type: integer}, storageClass: {type: string}, admittedBy: {type: string}}}
             status: {type: object, x-kubernetes-preserve-unknown-fields: true}
     - name: v2
       served: true
@@ -35,7 +35,7 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, properties: {capacity: {type: integer}, admittedBy: {type: string}}}
+            spec: {type: object, properties: {capacity: {type: integer}, storageClass: {type: string}, admittedBy: {type: string}}}
             status: {type: object, x-kubernetes-preserve-unknown-fields: true}
 ---
 # It limits the capacity.
@@ -85,16 +85,16 @@ kind: ServiceAccount
 metadata: {name: operator}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: {name: operator}
+kind: ClusterRole
+metadata: {name: {{ $group }}}
 rules:
   - {apiGroups: [{{ $group }}], resources: [databases, databases/status], verbs: [list, patch]}
-  - {apiGroups: [""], resources: [secrets], verbs: [create, patch]}
+  - {apiGroups: [""], resources: [secrets, persistentvolumeclaims], verbs: [create, patch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata: {name: operator}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: operator}
+kind: ClusterRoleBinding
+metadata: {name: {{ $group }}}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $group }}}
 subjects:
   - {kind: ServiceAccount, name: operator, namespace: {{ .Release.Namespace }}}
 ---

@@ -1,3 +1,4 @@
+{{- if .Values.capacity }}
 apiVersion: {{ .Release.Namespace }}.example.com/v2
 kind: Database
 metadata: {name: orders}
@@ -19,3 +20,4 @@ spec:
           image: {{ .Values.busybox }}
           command: [sleep, "3600"]
           envFrom: [{secretRef: {name: orders-login}}]
+{{- end }}

@@ -78,6 +78,9 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	if err != nil {
 		return nil, err
 	}
+	if err := observe.AddOwnedClaims(ctx, e.access, r.Holders); err != nil {
+		return nil, err
+	}
 	if lost && len(objects) == 0 {
 		e.peers.Moves.EndPlan(owner.ID)
 		return &Refreshed{Gone: true}, nil

@@ -200,5 +200,5 @@ func TestARefreshListsClaimsOnceAndOnlyForCustomResources(t *testing.T) {
 	s.mustApply()
 	r.wire.clear()
 	s.wantNothingToDo()
-	r.compare(2, len(r.wire.all(lists)))
+	r.compare(1, len(r.wire.all(lists)))
 }

@@ -123,11 +123,6 @@ func (r *Refresher) noteHolder(ctx context.Context, item *record.Item, live *uns
 	if err == nil && live != nil && r.mayLoseClaims(snapshot.Holder) {
 		snapshot.Holder, err = r.Access.Cluster.Holder(ctx, live)
 	}
-	if loss.IsCustom(item.ID.GroupKind()) {
-		if snapshot.Holder, err = r.Access.Cluster.Holder(ctx, live); !snapshot.OwnsClaims() {
-			return r.Access.ConnectionError(err)
-		}
-	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.Holders[item.Key] = snapshot

@@ -34,7 +34,8 @@ func isOfPrograms(s *session.Access, item metav1.PartialObjectMetadata, kind sch
 	writers := slices.DeleteFunc(slices.Clone(item.ManagedFields), func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource != "" })
 	return len(writers) > 0 && !slices.ContainsFunc(writers, func(entry metav1.ManagedFieldsEntry) bool {
 		manager := strings.ToLower(entry.Manager)
-		return !observe.IsController(s, entry) || slices.ContainsFunc(toolPrefixes, func(prefix string) bool { return strings.HasPrefix(manager, prefix) })
+		isTool := slices.ContainsFunc(toolPrefixes, func(prefix string) bool { return strings.HasPrefix(manager, prefix) })
+		return isTool || !observe.IsController(s, entry)
 	})
 }
 

@@ -284,7 +284,7 @@ func (r *componentResource) enginePlan(
 // which is not that of the state.
 // Terraform would skip the apply in a new cluster if all values were those of the state.
 func (m *componentModel) markUnknownWithoutCluster(p preview.Preview, prior *record.Prior) {
-	offline := p.Baseline.ClusterID == ""
+	offline := p.Baseline.IsOffline()
 	if offline || prior != nil && prior.Private.IsElsewhere(p.Baseline.ClusterID) {
 		m.Status = types.StringUnknown()
 	}

@@ -42,7 +42,7 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 		r.sink = r.sink.With(r.events.Write)
 	}
 	defer r.events.Wait()
-	if p.Preview.Baseline.Prior == nil {
+	if p.Preview.Baseline.IsCreate() {
 		planner.Hints.Create(r.ledger.Record().Instance)
 		defer planner.Hints.Replaced(p.Preview.Baseline.Owner.ID)
 	}
@@ -69,7 +69,7 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 		fmt.Sprintf("revision %d: %s", p.Preview.Planned.Revision, p.Preview.Planned.Summary)))
 	if err = r.awaitDependencies(ctx); err == nil {
 		err = r.run(ctx)
-	} else if p.Preview.Baseline.Prior != nil && p.Preview.Baseline.Record != nil && !record.IsRelease(p.Preview.Baseline.Record) &&
+	} else if p.Preview.Baseline.HasOwnRecord() &&
 		!errors.Is(context.Cause(ctx), fault.ErrLostLease) {
 		return &Result{}, r.withdraw(ctx, p.Preview.Baseline.Record, fault.OrUnstarted(ctx, err))
 	}

@@ -19,7 +19,7 @@ func (r *runner) handle(ctx context.Context, cause error) error {
 	if cause == nil || r.backup.Content() == nil {
 		if notReady, ok := errors.AsType[*fault.NotReadyError](cause); ok {
 			notReady.Lines = append(notReady.Lines,
-				applyAdvice(r.plan.Preview.Baseline.Prior == nil && r.plan.Preview.Component.OnNotReady != component.NotReadyIsWarning)...)
+				applyAdvice(r.plan.Preview.Baseline.IsCreate() && r.plan.Preview.Component.OnNotReady != component.NotReadyIsWarning)...)
 		}
 		return cause
 	}

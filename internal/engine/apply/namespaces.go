@@ -8,14 +8,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 )
 
 // ensureRecordNamespace creates the Namespace of the record if it does not exist. If the component
 // has a manifest for this Namespace, it is created from that.
 func (r *runner) ensureRecordNamespace(ctx context.Context) error {
-	if r.plan.Preview.Baseline.Record != nil && !record.IsRelease(r.plan.Preview.Baseline.Record) {
+	if r.plan.Preview.Baseline.Record != nil && !r.plan.Preview.Baseline.IsRelease() {
 		return nil // the record is in it
 	}
 	name := r.plan.Preview.Component.Namespace

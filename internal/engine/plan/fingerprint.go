@@ -30,7 +30,7 @@ type emptyPlan struct {
 // Fingerprint returns the fingerprint for the next plan of a component; nil if it cannot be made now. It
 // renders, unless the renderer remembers the result. in is nil if the inputs are not read yet.
 func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base record.Baseline, in *inputs.Set) *record.Fingerprint {
-	if !isRecorded(base) || base.Prior.Status != c.GoodStatus() || c.Suspend || c.Reconcile == component.ReconcileOnce {
+	if !base.HasOwnRecord() || base.Prior.Status != c.GoodStatus() || c.Suspend || c.Reconcile == component.ReconcileOnce {
 		return nil
 	}
 	req := desired.Request{Component: c, Baseline: base, Inputs: in, Release: desired.ReleaseState{Written: true}}
@@ -62,11 +62,6 @@ func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base r
 // if it has also tried the next revision, or if it compares the objects that it waits for with their manifests.
 func restsOnOneRendering(v preview.Preview) bool {
 	return v.Desired.FollowsFromInput(v.Baseline.Record) && !v.MayUpgrade() && !v.MayCountInputs() && len(v.Desired.Rendered.Awaited) == 0
-}
-
-// isRecorded reports whether a component has a state and a record of its own, not that of a Helm release.
-func isRecorded(base record.Baseline) bool {
-	return base.Prior != nil && base.Record != nil && !record.IsRelease(base.Record)
 }
 
 // withInputs fixes the revision of the source and reads the inputs, unless the request has them.
@@ -107,7 +102,7 @@ func (pl Planner) cleaned(warnings []fault.Warning) []fault.Warning {
 // knownEmpty returns the plan for a request if its fingerprint says that it is empty, or else nil. The plan has
 // neither objects nor planned values.
 func (pl Planner) knownEmpty(ctx context.Context, req desired.Request) *Plan {
-	if !isRecorded(req.Baseline) {
+	if !req.Baseline.HasOwnRecord() {
 		return nil
 	}
 	f := req.Prior.Private.Fingerprint

@@ -86,7 +86,7 @@ func (pl Planner) checked(ctx context.Context, v preview.Preview, options Option
 		p.Checked.Warnings = append(p.Checked.Warnings, existing...)
 		return p, exists
 	}
-	if p.Preview.Baseline.Prior != nil && p.Preview.Planned.IsSettled(p.Preview.Baseline) {
+	if !p.Preview.Baseline.IsCreate() && p.Preview.Planned.IsSettled(p.Preview.Baseline) {
 		// The manifests may now contain what somebody changed in the cluster before. State keeps its
 		// revision, even if the apply writes the record.
 		p.NothingToDo, p.Preview.Planned.Revision = true, p.Preview.Baseline.Prior.Revision

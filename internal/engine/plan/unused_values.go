@@ -41,7 +41,7 @@ func (pl Planner) UnusedValues(ctx context.Context, p *Plan, configured bool) []
 // those of the last apply. Without an apply these stay different, so every plan would look again.
 func (p *Plan) readsOtherInputs() bool {
 	base := p.Preview.Baseline
-	if base.Prior == nil || base.Record == nil {
+	if base.IsCreate() || base.LacksRecord() {
 		return true
 	}
 	return !p.NothingToDo && !p.Suspended && (base.Prior.Artifact.Digest != p.Preview.Planned.Artifact.Digest ||

@@ -34,7 +34,7 @@ func Open(s *session.Access, p *plan.Plan) *Ledger {
 			rec.History = rec.HistoryWith(record.ReasonInterrupted, rec.Updated)
 		}
 	}
-	if rec.Instance == "" || p.Preview.Baseline.Prior == nil {
+	if rec.Instance == "" || p.Preview.Baseline.IsCreate() {
 		rec.Instance = string(uuid.NewUUID())
 	}
 	rec.OwnerID, rec.Holder, rec.ProviderVersion, rec.Updated = p.Preview.Baseline.Owner.ID, record.Holder(), s.Options.Version, s.Now().UTC()

@@ -45,9 +45,9 @@ func (b *Backup) Content() *record.Backup { return b.content }
 // has no state to return to. The apply that takes over a Helm release cannot be rolled back,
 // because it changes the records of Helm first.
 func rollsBack(p *plan.Plan) bool {
-	return p.Preview.Component.OnNotReady == component.NotReadyRollsBack && p.Preview.Baseline.Prior != nil &&
+	return p.Preview.Component.OnNotReady == component.NotReadyRollsBack && !p.Preview.Baseline.IsCreate() &&
 		p.Preview.Baseline.Prior.Status != record.StatusClusterChanged &&
-		p.Preview.Baseline.Record != nil && p.Preview.Baseline.Record.Installed && !record.TakingOver(p.Preview.Baseline.Record)
+		p.Preview.Baseline.WasInstalled() && !p.Preview.Baseline.IsTakingOver()
 }
 
 // Take stores the objects that the apply changes, before it changes the first one. If an earlier

@@ -16,6 +16,31 @@ func NewBaseline(found Found, prior *Prior) Baseline {
 	return Baseline{Found: found, Prior: prior, newKey: NewKey()}
 }
 
+// IsCreate reports whether Terraform has no state of the component.
+func (b Baseline) IsCreate() bool { return b.Prior == nil }
+
+// CreateFindsRecord reports whether a create meets a component of the same name, such as an unfinished one.
+func (b Baseline) CreateFindsRecord() bool { return b.IsCreate() && b.Record != nil }
+
+// LacksRecord reports whether a component has a state but no record. It is lost, or the plan is offline or about
+// another cluster.
+func (b Baseline) LacksRecord() bool { return !b.IsCreate() && b.Record == nil }
+
+// HasOwnRecord reports whether a component has a state and a record, which is not that of a Helm release.
+func (b Baseline) HasOwnRecord() bool { return !b.IsCreate() && b.Record != nil && !b.IsRelease() }
+
+// IsRelease reports whether the component is a Helm release of which nothing has been taken over yet.
+func (b Baseline) IsRelease() bool { return IsRelease(b.Record) }
+
+// IsTakingOver reports whether the Helm release of the component still exists, also after a failed apply.
+func (b Baseline) IsTakingOver() bool { return TakingOver(b.Record) }
+
+// IsOffline reports whether the plan has not seen a cluster.
+func (b Baseline) IsOffline() bool { return b.ClusterID == "" }
+
+// WasInstalled reports whether the record says that the component was ready once.
+func (b Baseline) WasInstalled() bool { return b.Record != nil && b.Record.Installed }
+
 // HashKey returns the key of the record. If there is no record yet, it is the key that the record
 // will have.
 func (b Baseline) HashKey() []byte {
@@ -38,7 +63,7 @@ func (b Baseline) Inventory() []Item {
 
 // Shown returns the objects of prior state.
 func (b Baseline) Shown() map[string]string {
-	if b.Prior == nil {
+	if b.IsCreate() {
 		return nil
 	}
 	return b.Prior.Objects

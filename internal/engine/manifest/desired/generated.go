@@ -24,11 +24,11 @@ import (
 // recordedRelease returns the release of the request, with what its baseline adds.
 func (req Request) recordedRelease() ReleaseState {
 	release := req.Release
-	if req.Prior != nil && req.Record != nil {
+	if !req.IsCreate() && req.Record != nil {
 		release.Generated = req.Record.Generated
 	}
-	release.Creates = req.Prior == nil
-	if record.TakingOver(req.Record) {
+	release.Creates = req.IsCreate()
+	if req.IsTakingOver() {
 		for _, item := range req.Record.Inventory {
 			release.Held = append(release.Held, item.ID)
 		}
@@ -66,7 +66,7 @@ func (r *Renderer) renderGenerated(ctx context.Context, req Request) (Set, error
 		return Set{Rendered: again}, err
 	}
 	set, err := req.withKeptFields(Set{Rendered: again}, taken)
-	if req.Prior == nil && len(known)+len(set.KeptFields) > 0 {
+	if req.IsCreate() && len(known)+len(set.KeptFields) > 0 {
 		// A create has no state. Between plan and apply, the values may change or disappear.
 		set.Rendered = set.Rendered.UnstableSince(rendered)
 	}
@@ -77,7 +77,7 @@ func (r *Renderer) renderGenerated(ctx context.Context, req Request) (Set, error
 // regenerate asks for. It returns nil if there are none. rendered are the objects with the stored
 // values. An apply that continues has replaced them already.
 func (req Request) renewal(rendered *Rendered) *Renewal {
-	if req.Prior == nil || req.Record == nil || record.IsRelease(req.Record) || req.Continued {
+	if !req.HasOwnRecord() || req.Continued {
 		return nil
 	}
 	stored := req.Record.Generated
@@ -122,7 +122,7 @@ func (r *Renderer) knownBefore(
 		return nil, nil, nil
 	}
 	var resumed render.Generated
-	if req.Prior == nil && req.Record != nil {
+	if req.CreateFindsRecord() {
 		resumed = req.Record.Generated
 	}
 	if rendered.FoundOwn && !record.KeepsGenerated(req.Record) {

@@ -68,7 +68,7 @@ func (r Rendered) WithHooksFor(req Request) *Rendered {
 			want = &resting
 		}
 		// The planned objects of a create must be the same before and after the deletion that it follows.
-		if !want.IsDormant() || shown || req.Prior == nil && !req.Component.SkipHooks {
+		if !want.IsDormant() || shown || req.IsCreate() && !req.Component.SkipHooks {
 			r.Wants = append(r.Wants, want)
 		}
 	}
@@ -78,7 +78,7 @@ func (r Rendered) WithHooksFor(req Request) *Rendered {
 // isPast reports whether a hook is only for an installation that has finished. A missing hook runs again
 // if the record is lost, or if a deletion that was given up has removed it.
 func isPast(hook *component.Want, base record.Baseline) bool {
-	if base.Prior == nil || !base.Prior.Private.Installed || !hook.Policies.Reconcile.WritesOnce() {
+	if base.IsCreate() || !base.Prior.Private.Installed || !hook.Policies.Reconcile.WritesOnce() {
 		return false
 	}
 	_, recorded := base.Prior.Private.Items()[hook.Key]

@@ -7,7 +7,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 )
 
@@ -114,7 +113,7 @@ func (req Request) withKeptCertificates(ids []string, rendered *Rendered) []stri
 
 // isSameRelease reports whether the component takes over a Helm release with its version and values.
 func (req Request) isSameRelease(rendered *Rendered) bool {
-	return record.IsRelease(req.Record) && req.Record.Artifact.Revision == rendered.Artifact.Revision &&
+	return req.IsRelease() && req.Record.Artifact.Revision == rendered.Artifact.Revision &&
 		req.Record.ReleaseValues == ValuesDigest(req.Inputs.Values)
 }
 

@@ -14,7 +14,7 @@ import (
 // RefuseStale returns an error if inputs have changed since the refresh before the plan. An apply must
 // not use inputs that nobody has approved.
 func (in *Set) RefuseStale(c component.Component, base record.Baseline) error {
-	if base.Prior == nil || base.Record == nil {
+	if base.IsCreate() || base.LacksRecord() {
 		return nil
 	}
 	var changed []string

@@ -21,14 +21,14 @@ import (
 func (k Checker) Existing(p preview.Preview, options Options, disposition replacements.Disposition) ([]fault.Warning, error) {
 	rec := p.Baseline.Record
 	switch {
-	case rec == nil, disposition == replacements.Replaced, p.Baseline.Prior != nil &&
+	case rec == nil, disposition == replacements.Replaced, !p.Baseline.IsCreate() &&
 		(!p.Baseline.Moved() || rec.Instance == p.Baseline.Prior.Private.Instance):
 		return nil, nil
 	case disposition == replacements.Managed:
 		return nil, ExistsError(p.Component, rec)
 	case k.resumes(rec):
 		return []fault.Warning{resumption(p)}, nil
-	case p.Baseline.Prior != nil:
+	case !p.Baseline.IsCreate():
 		return nil, ExistsError(p.Component, rec)
 	case k.Hints.Replaces(p.Baseline.Owner.ID, rec.OwnerID):
 		return nil, nil
@@ -75,7 +75,7 @@ func existsAdvice(c component.Component) string {
 
 // meetsComplete reports whether a create finds a complete component under its name.
 func meetsComplete(base record.Baseline) bool {
-	return base.Prior == nil && base.Record != nil && record.IsComplete(base.Record)
+	return base.CreateFindsRecord() && record.IsComplete(base.Record)
 }
 
 // resumption returns the warning that the create resumes an unfinished installation.

@@ -20,7 +20,7 @@ import (
 func observeComponent(
 	ctx context.Context, s *session.Access, base record.Baseline, wants []*component.Want,
 ) (observe.LiveObjects, observe.Unreadable, error) {
-	if base.Record == nil && base.Prior == nil {
+	if base.Record == nil && base.IsCreate() {
 		return observe.LiveObjects{}, observe.Unreadable{}, nil
 	}
 	items := slices.Clone(base.Inventory())
@@ -90,7 +90,7 @@ func removalsOf(s *session.Access, p preview.Preview, changes []*decide.Change, 
 		}
 		removals = append(removals, removal)
 	}
-	if p.Baseline.Prior == nil && p.Baseline.Record != nil {
+	if p.Baseline.CreateFindsRecord() {
 		sparePasswords(removals, p.Baseline.Record.Generated, objects)
 	}
 	return removals

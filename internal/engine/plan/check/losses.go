@@ -19,11 +19,11 @@ import (
 // create has left to be purged. No plan can name the claims that such a custom resource will own.
 func purgedNew(req Request, changes []*decide.Change) (own loss.Named) {
 	for _, change := range changes {
-		left := req.Preview.Baseline.Prior == nil && change.Recorded != nil && change.Recorded.PurgeOrder != nil
+		left := req.Preview.Baseline.IsCreate() && change.Recorded != nil && change.Recorded.PurgeOrder != nil
 		replaced := change.Action == decide.Recreate || change.Live != nil && change.Live.GetDeletionTimestamp() != nil
 		switch {
 		case change.Policies.PurgeOrder == nil || !loss.IsData(change.ID.GroupKind()) && !loss.IsCustom(change.ID.GroupKind()):
-		case change.Live == nil, left, replaced && req.Preview.Baseline.Prior != nil:
+		case change.Live == nil, left, replaced && !req.Preview.Baseline.IsCreate():
 			own = append(own, loss.Data{ID: change.ID})
 		}
 	}

@@ -41,7 +41,7 @@ func (o Options) replaces(owner string) bool {
 // component that was never ready is not replaced: the create resumes it.
 func (o Options) DispositionOf(base record.Baseline) replacements.Disposition {
 	switch {
-	case base.Prior != nil || base.Record == nil:
+	case !base.CreateFindsRecord():
 		return replacements.Unclaimed
 	case o.Replaces != nil && o.Replaces.Instance == base.Record.Instance:
 		return replacements.Replaced

@@ -72,7 +72,7 @@ func (o *owners) inherits(change *decide.Change, ownership component.Ownership, 
 	if replaced {
 		o.Hints.Replace(o.Owner.ID, former)
 	}
-	return replaced || o.Prior == nil && o.Hints.Replaces(o.Owner.ID, former)
+	return replaced || o.IsCreate() && o.Hints.Replaces(o.Owner.ID, former)
 }
 
 // checkRecord refuses an object that is a record of the provider.

@@ -136,7 +136,7 @@ func (x objectChecker) replaces(other string) bool {
 		o.Hints.Replace(o.Owner.ID, other)
 		return true
 	}
-	return o.Prior == nil && !o.options.Apply && o.Hints.Replaces(o.Owner.ID, other)
+	return o.IsCreate() && !o.options.Apply && o.Hints.Replaces(o.Owner.ID, other)
 }
 
 // settersOf returns the fields that components set in the live object of a change, by component. The owner
@@ -172,7 +172,7 @@ func (x objectChecker) switchesPatch(change *decide.Change) bool {
 		return change.Recorded.Patch != change.IsPatch()
 	}
 	// Private state has the answer if the record is lost.
-	return x.owners.Prior != nil && x.owners.Record == nil &&
+	return x.owners.LacksRecord() &&
 		slices.ContainsFunc(x.owners.Prior.Private.Inventory, func(item record.PrivateItem) bool {
 			return item.Key == change.Key && item.Patch != change.IsPatch()
 		})

@@ -9,7 +9,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
@@ -38,7 +37,7 @@ func withoutMarks(lines []string) []string {
 
 // Takeover says what happens to a Helm release that the component takes over.
 func Takeover(p preview.Preview) []Notice {
-	if !record.TakingOver(p.Baseline.Record) {
+	if !p.Baseline.IsTakingOver() {
 		return nil
 	}
 	of := p.Baseline.Record.Release
@@ -52,7 +51,7 @@ func Takeover(p preview.Preview) []Notice {
 	if len(p.Baseline.Record.ReleaseInput) > 0 && desired.ValuesDigest(p.Inputs.Values) == p.Baseline.Record.ReleaseValues {
 		lines = append(lines, " The chart gets the same values as before, even if the plan shows entries of values as changed or removed.")
 	}
-	if !p.Baseline.Record.Installed && record.IsRelease(p.Baseline.Record) {
+	if !p.Baseline.Record.Installed && p.Baseline.IsRelease() {
 		lines = append(lines, " Helm has not finished the release: it failed, or Helm is still working on it. "+
 			"Before you apply, wait until Helm has finished. Hooks run again.")
 	}

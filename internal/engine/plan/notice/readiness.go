@@ -8,7 +8,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -46,7 +45,7 @@ func NoRollback(p preview.Preview) []Notice {
 // owners only count if they have failed.
 func Unready(ctx context.Context, s *session.Access, p preview.Preview, changes []*decide.Change) (notices []Notice) {
 	for _, change := range changes {
-		ofRelease := record.IsRelease(p.Baseline.Record) && change.Action != decide.Recreate
+		ofRelease := p.Baseline.IsRelease() && change.Action != decide.Recreate
 		if !ofRelease && change.Action != decide.Adopt || !isAwaitedAsItIs(p.Component, change) {
 			continue
 		}

@@ -132,7 +132,7 @@ func (d *describer) describe() {
 	d.Planned.Hooks = d.hookHistory().plan(d.Rendered.Steps(), d.Component.Stopped)
 	d.postpone()
 	d.announceChanges(nil)
-	if d.Prior == nil || d.Planned.IsSettled(d.Baseline) {
+	if d.IsCreate() || d.Planned.IsSettled(d.Baseline) {
 		return
 	}
 	// Failed Jobs and postponed deletions are no reason for an apply, but every apply takes care of them.
@@ -197,7 +197,7 @@ func (d *describer) expectedChangeOf(want *component.Want, item *record.Item, re
 		recreates: want.Policies.Update == component.UpdateRecreate || item != nil && item.Purged(),
 		due:       d.runsAgain(want, item) || failed && want.Policies.Update == component.UpdateRecreate,
 		ifAbsent:  want.Policies.Reconcile == component.ReconcileIfAbsent,
-		ofHelm:    record.IsRelease(d.Record) && item != nil || CompletesTakeover(want, remembered),
+		ofHelm:    d.IsRelease() && item != nil || CompletesTakeover(want, remembered),
 		kept:      remembered.Postponed,
 		key:       key, hook: want.Hook != nil,
 	}
@@ -206,7 +206,7 @@ func (d *describer) expectedChangeOf(want *component.Want, item *record.Item, re
 		seen.before = seen.after
 	}
 	if written := d.Planned.Hooks.Written[key]; want.Hook != nil {
-		seen.due, seen.idle, seen.ofHelm = written, !written && d.Prior != nil, record.IsRelease(d.Record)
+		seen.due, seen.idle, seen.ofHelm = written, !written && !d.IsCreate(), d.IsRelease()
 		seen.recreates = want.Policies.Update == component.UpdateRecreate || remembered.Absent
 	} else if written {
 		// A hook with the same ID replaces the object for a while.
@@ -239,14 +239,14 @@ func (d *describer) recordedItems() map[string]*record.Item {
 // runsAgain reports whether an unchanged object is applied because the component changes
 // (reconcile-policy on-object-or-component-change).
 func (d *describer) runsAgain(want *component.Want, item *record.Item) bool {
-	return want.Policies.Reconcile == component.ReconcileOnObjectOrComponentChange && d.Prior != nil && item != nil &&
+	return want.Policies.Reconcile == component.ReconcileOnObjectOrComponentChange && !d.IsCreate() && item != nil &&
 		item.Digest != d.stamper.Stamp(want)
 }
 
 // forgets counts the objects that only the record still lists: they are neither in state nor in the
 // manifests.
 func (p Planned) forgets(base record.Baseline) int {
-	if base.Prior == nil {
+	if base.IsCreate() {
 		return 0
 	}
 	forgets := 0
@@ -262,7 +262,7 @@ func (p Planned) forgets(base record.Baseline) int {
 // leaving returns the sorted keys of the objects that leave the component: those that are deleted, and
 // those that stay in the cluster.
 func (d *describer) leaving() (deleted, left []string) {
-	if d.Prior == nil {
+	if d.IsCreate() {
 		return nil, nil
 	}
 	orphans := OrphansOf(d.Prior, d.Component.Defaults.Delete)

@@ -25,7 +25,7 @@ func (p Preview) KeptHooks() []record.Hook {
 // hooksDiffer counts the deletion hooks that differ from those in the record. A change of them
 // changes no object in the cluster.
 func (p Planned) hooksDiffer(base record.Baseline) int {
-	if base.Prior == nil {
+	if base.IsCreate() {
 		return 0
 	}
 	before, after := desired.HookDigests(base.Prior.Private.Intended), desired.HookDigests(p.Intended)

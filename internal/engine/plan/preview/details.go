@@ -18,7 +18,7 @@ func (p Preview) Details(manifests bool) (text string, known bool) {
 	if own := p.Component.Hidden.Own; own != nil {
 		text += display.Text(c.SecretLines(own.Finds))
 	}
-	updates := p.Baseline.Prior != nil
+	updates := !p.Baseline.IsCreate()
 	// Settings decide which objects stay, and what the overview says about pods.
 	leaves := len(c.Deleted)+len(c.Staying)+len(p.Planned.Postponed) > 0
 	if p.OpenSettings && (leaves || overview.Opens(text)) {

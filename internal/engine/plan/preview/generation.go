@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -21,7 +20,7 @@ func (p Preview) Generation() int64 {
 	if p.Baseline.Record == nil {
 		return 1
 	}
-	if record.IsRelease(p.Baseline.Record) {
+	if p.Baseline.IsRelease() {
 		// Helm records what was applied, but not the inputs of the component.
 		if p.Planned.Revision > p.Baseline.Record.Revision {
 			return p.Baseline.Record.Generation + 1
@@ -47,7 +46,7 @@ func (p Preview) Generation() int64 {
 // MayCountInputs reports whether the source or an input has changed, and the manifests may be templates
 // that count such changes with componentRevision.
 func (p Preview) MayCountInputs() bool {
-	return !p.Desired.Rendered.Chart && p.Baseline.Record != nil && !record.IsRelease(p.Baseline.Record) &&
+	return !p.Desired.Rendered.Chart && p.Baseline.Record != nil && !p.Baseline.IsRelease() &&
 		p.Generation() != p.Baseline.Record.HookRun.Generation
 }
 

@@ -13,7 +13,7 @@ import (
 
 // takes counts the objects that still belong to a Helm release.
 func (d *describer) takes() int {
-	if !record.IsRelease(d.Record) {
+	if !d.IsRelease() {
 		return 0
 	}
 	return len(d.Record.Inventory)
@@ -22,7 +22,7 @@ func (d *describer) takes() int {
 // ReleasedValues returns the values of the Helm release that the plan takes over, or nil. Helm does not
 // say which of them are sensitive, so the plan prints none.
 func (p Preview) ReleasedValues() *redact.Redactor {
-	if !record.IsRelease(p.Baseline.Record) {
+	if !p.Baseline.IsRelease() {
 		return nil
 	}
 	values := redact.New()

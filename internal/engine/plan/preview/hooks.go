@@ -76,7 +76,7 @@ func (h hookHistory) plan(steps []desired.EventHook, stopped bool) Hooks {
 		hooks.Written[step.Key] = hooks.Written[step.Key] || step.IsTwin() || due && (earlier || !h.isRunning(step))
 		hooks.Steps = append(hooks.Steps, step)
 	}
-	if stopped && !h.begins && h.Prior != nil {
+	if stopped && !h.begins && !h.IsCreate() {
 		return Hooks{Pending: hooks.Pending}
 	}
 	return hooks
@@ -100,19 +100,19 @@ func (h hookHistory) isDue(step desired.EventHook) bool {
 // isMissing reports whether nothing shows that a hook has run.
 func (h hookHistory) isMissing(key string) bool {
 	switch item := h.items[key]; {
-	case h.Prior == nil:
+	case h.IsCreate():
 		return item == nil || item.Planned == "" || item.Phase == record.ItemDeleting
-	case h.Record == nil:
+	case h.LacksRecord():
 		return h.Prior.Objects[key] != h.planned[key]
 	}
 	// Helm has run the hooks of a release, possibly under other names.
-	return h.Prior.Objects[key] == "" && !record.TakingOver(h.Record)
+	return h.Prior.Objects[key] == "" && !h.IsTakingOver()
 }
 
 // isRunning reports whether an earlier apply has started a step, so that this one only waits for it.
 func (h hookHistory) isRunning(step desired.EventHook) bool {
 	item, seen := h.items[step.Key], h.remembered[step.Key]
-	return !h.begins && h.Prior != nil && item != nil && (item.Phase == record.Creating || item.Phase == record.Updating) && !seen.Failed &&
+	return !h.begins && !h.IsCreate() && item != nil && (item.Phase == record.Creating || item.Phase == record.Updating) && !seen.Failed &&
 		!seen.Absent
 }
 
@@ -120,7 +120,7 @@ func (h hookHistory) isRunning(step desired.EventHook) bool {
 // not depend on a record that a deletion may remove first.
 func (p Preview) runningHooks() []overview.Hook {
 	steps := slices.DeleteFunc(slices.Clone(p.Planned.Hooks.Steps), func(step desired.EventHook) bool { return !p.Planned.Hooks.IsDue(step) })
-	if p.Baseline.Prior == nil && !p.Component.Suspend {
+	if p.Baseline.IsCreate() && !p.Component.Suspend {
 		steps = p.Desired.Rendered.Steps()
 	}
 	var hooks []overview.Hook
@@ -134,7 +134,7 @@ func (p Preview) runningHooks() []overview.Hook {
 // hooks with generated values do not count: Helm has run them with values that it did not keep.
 func (p Preview) IsRecordedRevision() bool {
 	before, after := maps.Clone(p.IntendedBefore()), maps.Clone(p.Planned.Intended)
-	if record.IsRelease(p.Baseline.Record) && p.Baseline.Record.Installed {
+	if p.Baseline.IsRelease() && p.Baseline.Record.Installed {
 		for _, want := range p.Desired.Rendered.Wants {
 			if want.Hook != nil && want.Unstable != "" {
 				delete(before, want.Key)

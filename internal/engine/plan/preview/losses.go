@@ -171,7 +171,7 @@ func (p Preview) Losses() Losses {
 
 // Announces reports whether the planned values say that an object is written.
 func (p Preview) Announces(key string) bool {
-	return p.Baseline.Prior == nil || p.Planned.UnknownChange[key] ||
+	return p.Baseline.IsCreate() || p.Planned.UnknownChange[key] ||
 		p.Baseline.Prior.Objects[key] != p.Planned.Objects[key] || p.Baseline.Prior.Changes[key] != p.Planned.Changes[key]
 }
 

@@ -22,7 +22,7 @@ import (
 // depends on the configuration and on prior state only, as "changes" does.
 func (d *describer) postpone() {
 	d.Planned.Postponed = nil
-	if d.Prior == nil {
+	if d.IsCreate() {
 		return
 	}
 	remembered, orphans := d.Prior.Private.Items(), OrphansOf(d.Prior, d.Component.Defaults.Delete)
@@ -40,7 +40,7 @@ func (d *describer) postpone() {
 // deletePostponed leaves the objects that no pod reads any more to this apply. It reports whether there
 // are any.
 func (d *describer) deletePostponed() bool {
-	if d.Prior == nil {
+	if d.IsCreate() {
 		return false
 	}
 	remembered, before := d.Prior.Private.Items(), len(d.Planned.Postponed)

@@ -46,10 +46,10 @@ func (p Preview) Stamper() record.Stamper {
 // Needs returns the components that must be ready before the apply starts: the dependencies and,
 // until the component was ready once, the prerequisites. To stop a component, none is needed.
 func (p Preview) Needs() []component.Identity {
-	if p.Component.Stopped && p.Baseline.Prior != nil {
+	if p.Component.Stopped && !p.Baseline.IsCreate() {
 		return nil
 	}
-	if p.Baseline.Record != nil && p.Baseline.Record.Installed || p.Baseline.Prior != nil && p.Baseline.Prior.Private.Installed {
+	if p.Baseline.WasInstalled() || p.Baseline.Prior != nil && p.Baseline.Prior.Private.Installed {
 		return p.Component.Dependencies
 	}
 	return slices.Concat(p.Component.Dependencies, p.Component.Prerequisites)

@@ -13,7 +13,7 @@ import (
 // applied from the same manifests, and that have not drifted. This version may mask other fields of
 // them. That changes the state, but begins no revision and runs no Job again.
 func (p Preview) UnchangedSinceUpgrade() map[string]bool {
-	if p.Baseline.Prior == nil || p.Baseline.Record == nil || p.Baseline.Record.MigratedFrom == 0 || p.Component.Stopped {
+	if p.Baseline.IsCreate() || p.Baseline.LacksRecord() || p.Baseline.Record.MigratedFrom == 0 || p.Component.Stopped {
 		return nil
 	}
 	unchanged, recorded, stamper := map[string]bool{}, p.Baseline.Record.Keys(), p.Stamper()

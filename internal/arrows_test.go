@@ -109,7 +109,7 @@ const (
 )
 
 // shared are the packages that the engine and the report have in common. They import neither.
-var shared = []string{"internal/diff", "internal/redact", "internal/jsonvalue", "internal/overview"}
+var shared = []string{"internal/diff", "internal/redact", "internal/jsonvalue", "internal/overview", "internal/phrase", "internal/parallel"}
 
 // providerParts are the packages below the provider, from the ground up.
 var providerParts = []string{
@@ -136,7 +136,8 @@ func allArrows() map[string][]string {
 		// The report reads what Terraform prints. It is installed without the provider.
 		"internal/report":    shared,
 		"internal/migrate":   {},
-		"internal/overview":  {"internal/diff", "internal/jsonvalue"},
+		"internal/phrase":    {},
+		"internal/overview":  {"internal/phrase", "internal/diff", "internal/jsonvalue"},
 		"internal/diff":      {"internal/jsonvalue"},
 		"internal/redact":    {"internal/jsonvalue"},
 		"internal/jsonvalue": {},

@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // anotherCluster returns the error about a component that was applied to another cluster, according
@@ -86,7 +87,7 @@ func refreshElsewhere(s *session.Access, id component.Identity, prior record.Pri
 			Title: fmt.Sprintf("Component %s/%s will move to a different cluster", id.Namespace, id.Name),
 			Lines: []string{fmt.Sprintf(" It was in the cluster with ID %s, but the provider now points to the cluster with ID %s "+
 				"(allow_cluster_change).", former, clusterID),
-				fmt.Sprintf(" Its %s in the previous cluster will remain there unmanaged.", fault.Counted(len(prior.Objects), "object", "objects"))},
+				fmt.Sprintf(" Its %s in the previous cluster will remain there unmanaged.", phrase.Counted(len(prior.Objects), "object", "objects"))},
 		}},
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // images collects the images that change, and the workloads that restart for other reasons.
@@ -65,7 +66,7 @@ func (i *images) lines(c Change) []string {
 		previous = keys
 		lines = append(lines, line)
 	}
-	return append(titled("Images:", lines), listed("Without a new image", i.restarts)...)
+	return append(phrase.Titled("Images:", lines), listed("Without a new image", i.restarts)...)
 }
 
 const runsAgain = "runs again"

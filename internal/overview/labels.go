@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // versionLabel matches the labels that charts set to their version, so that they change with every
@@ -59,5 +60,5 @@ func (l *Labels) Line() string {
 		return ""
 	}
 	changes := slices.Compact(slices.Sorted(slices.Values(l.changes)))
-	return "Version labels of " + counted(l.objects, "object") + ": " + strings.Join(changes, ", ")
+	return "Version labels of " + phrase.Counted(l.objects, "object", "objects") + ": " + strings.Join(changes, ", ")
 }

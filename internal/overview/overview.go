@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Overview is the summary of a change.
@@ -38,7 +39,7 @@ func Of(c Change) Overview {
 		listed("Other changes", c.names(all.changed)),
 	)
 	if all.relabelled > 0 {
-		lines = append(lines, "Only new version labels: "+counted(all.relabelled, "object"))
+		lines = append(lines, "Only new version labels: "+phrase.Counted(all.relabelled, "object", "objects"))
 	}
 	return Overview{Lines: lines, Essential: all.images.essential}
 }
@@ -109,7 +110,7 @@ func (c Change) staying() []string {
 	}
 	for _, group := range definitions.keys {
 		if keys := definitions.values[group]; len(keys) > 1 {
-			names = append(names, counted(len(keys), "CRD")+" of "+group)
+			names = append(names, phrase.Counted(len(keys), "CRD", "CRDs")+" of "+group)
 		} else {
 			names = append(names, c.name(keys[0]))
 		}
@@ -132,9 +133,9 @@ func (c Change) hooks() []string {
 		}
 		line := listed(event, c.names(running))[0]
 		if others := len(all) - len(running); others > 0 {
-			line += ", with " + counted(others, "other object")
+			line += ", with " + phrase.Counted(others, "other object", "other objects")
 		}
 		lines = append(lines, line)
 	}
-	return titled("Hooks:", lines)
+	return phrase.Titled("Hooks:", lines)
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 const rbacGroup = "rbac.authorization.k8s.io"
@@ -210,5 +211,5 @@ func permissionLines(c Change, all []Permissions) []string {
 		}
 		lines = append(lines, p.summary(c.name(p.key)))
 	}
-	return titled("Permissions:", lines)
+	return phrase.Titled("Permissions:", lines)
 }

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Schema says how the schema of one version of a CRD changes. Each list holds paths of fields.
@@ -39,7 +41,7 @@ func (s Schema) Lines() []string {
 // Brief is like [Schema.Lines], but only counts the added fields. It has at least one line.
 func (s Schema) Brief() []string {
 	if n := len(s.Added); n > 0 {
-		s.Added = []string{counted(n, "field")}
+		s.Added = []string{phrase.Counted(n, "field", "fields")}
 	}
 	if lines := s.Lines(); len(lines) > 0 {
 		return lines
@@ -80,7 +82,7 @@ func (c Change) schemaLines() []string {
 	lines := slices.Concat(listed("schemas lose fields", removed), listed("schemas get stricter", stricter),
 		listed("schemas get new defaults", defaults))
 	if added > 0 {
-		lines = append(lines, "schemas get "+counted(added, "new field"))
+		lines = append(lines, "schemas get "+phrase.Counted(added, "new field", "new fields"))
 	}
 	return lines
 }

@@ -20,30 +20,6 @@ func listed(title string, all []string) []string {
 	return []string{line}
 }
 
-// titled indents lines below a title. Without lines there is no title.
-func titled(title string, lines []string) []string {
-	if len(lines) == 0 {
-		return nil
-	}
-	return append([]string{title}, indented(lines)...)
-}
-
-func indented(lines []string) []string {
-	all := make([]string, len(lines))
-	for i, line := range lines {
-		all[i] = "  " + line
-	}
-	return all
-}
-
-// counted returns a number with a noun whose plural ends in "s".
-func counted(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}
-
 // groups collects values by key, and keeps the keys in the order of their first use.
 type groups[K comparable] struct {
 	keys   []K

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 func isCRD(key string) bool {
@@ -65,5 +67,5 @@ func (t *types) lines(c Change) []string {
 	for _, version := range t.unserved.keys {
 		lines = append(lines, listed(version+" is no longer served", t.unserved.values[version])...)
 	}
-	return append(listed("CRDs", counts), indented(append(lines, c.schemaLines()...))...)
+	return append(listed("CRDs", counts), phrase.Indented("  ", append(lines, c.schemaLines()...))...)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/operate"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
@@ -52,7 +53,7 @@ func actionSchema(description string, more map[string]schema.Attribute) schema.S
 		},
 		"timeout": schema.StringAttribute{
 			Optional: true, Validators: []validator.String{validate.PositiveDuration()},
-			MarkdownDescription: "Time limit. Default: `" + fault.ShortDuration(defaultReadyTimeout) + "`.",
+			MarkdownDescription: "Time limit. Default: `" + phrase.ShortDuration(defaultReadyTimeout) + "`.",
 		},
 		"show_logs": schema.BoolAttribute{
 			Optional: true, MarkdownDescription: "Shows logs even if they [cannot be masked](../guides/watching.md#logs-and-secrets).",

@@ -20,6 +20,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // plan plans all computed values. Terraform calls it at plan and again at apply, and fails if the
@@ -410,10 +411,8 @@ func unresolvedWarning(c component.Component, exports, objects []string) fault.W
 		names = append(names, "exports."+name)
 	}
 	lines := []string{" They depend on these variables: " + strings.Join(names, ", ") + ". The apply checks them before it changes anything."}
-	for _, id := range objects {
-		lines = append(lines, "   "+id)
-	}
-	title := fmt.Sprintf("%s of component %s will be known only at apply", fault.Counted(len(objects), "object", "objects"), c)
+	lines = append(lines, phrase.Indented("   ", objects)...)
+	title := fmt.Sprintf("%s of component %s will be known only at apply", phrase.Counted(len(objects), "object", "objects"), c)
 	return fault.Warning{Title: title, Lines: lines}
 }
 
@@ -432,13 +431,9 @@ func missingInputs(err error) []string {
 }
 
 func missingWarning(c component.Component, missing []string) fault.Warning {
-	lines := make([]string, len(missing))
-	for i, text := range missing {
-		lines[i] = " " + text
-	}
 	return fault.Warning{
 		Title: fmt.Sprintf("The objects of component %s are not known yet", c),
-		Lines: append(lines, " The apply waits for missing inputs for at most ready_timeout. "+
+		Lines: append(phrase.Indented(" ", missing), " The apply waits for missing inputs for at most ready_timeout. "+
 			"It renders and checks the objects before it changes anything.", adoptionLine),
 	}
 }

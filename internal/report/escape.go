@@ -4,26 +4,14 @@ import (
 	"fmt"
 	"strings"
 	"unicode"
-)
 
-// visible replaces characters that cannot be seen, such as control characters and those that change
-// the direction of text, by their codes.
-func visible(text string) string {
-	var b strings.Builder
-	for _, r := range text {
-		if r == '\t' || unicode.IsPrint(r) {
-			b.WriteRune(r)
-		} else {
-			fmt.Fprintf(&b, `\u%04x`, r)
-		}
-	}
-	return b.String()
-}
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
 
 // inline returns Markdown that shows a text as code, in a paragraph or in a table. Inside code,
 // neither Markdown nor mentions and links have an effect.
 func inline(text string) string {
-	text = visible(text)
+	text = phrase.Visible(text)
 	if text != "" && text == strings.TrimSpace(text) && !strings.ContainsAny(text, "`|\\\t") {
 		return "`" + text + "`"
 	}
@@ -34,7 +22,7 @@ func inline(text string) string {
 // prose returns Markdown that shows a text as it is. GitHub and GitLab look for mentions and
 // references to issues in the rendered text, so an invisible space separates their signs from names.
 func prose(text string) string {
-	return strings.NewReplacer("&#64;", "&#64;&#8203;", "&#35;", "&#35;&#8203;", "&#33;", "&#33;&#8203;").Replace(references(visible(text)))
+	return strings.NewReplacer("&#64;", "&#64;&#8203;", "&#35;", "&#35;&#8203;", "&#33;", "&#33;&#8203;").Replace(references(phrase.Visible(text)))
 }
 
 // references replaces each character that can have a meaning in Markdown or HTML by a character

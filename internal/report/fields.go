@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Field is a field of an object that changes, or a list of fields if the path is empty.
@@ -53,7 +54,7 @@ func inOneList(fields []Field) []Field {
 			continue
 		}
 		for _, line := range f.Lines {
-			list.Lines = append(list.Lines, diff.Line{Sign: line.Sign, Text: visible(f.Path) + ": " + line.Text})
+			list.Lines = append(list.Lines, diff.Line{Sign: line.Sign, Text: phrase.Visible(f.Path) + ": " + line.Text})
 		}
 	}
 	if len(list.Lines) > 0 {
@@ -99,7 +100,7 @@ func lineDiff(before, after any) []diff.Line {
 		}
 	}
 	for i := range lines {
-		lines[i].Text = visible(lines[i].Text)
+		lines[i].Text = phrase.Visible(lines[i].Text)
 	}
 	return lines
 }

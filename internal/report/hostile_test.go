@@ -12,6 +12,7 @@ import (
 	"github.com/yuin/goldmark/text"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // hostile are texts that try to end the code they are in, to call people, and to run commands of
@@ -86,7 +87,7 @@ func hostileReport(h string) *Report {
 		Others: []Resource{{Address: h, Action: "update"}},
 		Components: []Component{{
 			Resource: Resource{Address: h, Action: "update"},
-			Overview: []string{visible(h)}, Labels: visible(h),
+			Overview: []string{phrase.Visible(h)}, Labels: phrase.Visible(h),
 			Objects: []Object{{ID: h, Action: "update", Summary: h, Fields: append(
 				fieldsOf(compared(`{"a":""}`, "{\"a\":"+encodedForTest(h)+"}", diff.Privacy{}), diff.Privacy{}),
 				Field{Path: h, Lines: lineDiff("x\n", h+"\n"+h)})}},

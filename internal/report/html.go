@@ -5,13 +5,15 @@ import (
 	"html/template"
 	"io"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 //go:embed report.html
 var source string
 
 var pageTemplate = template.Must(template.New("report").Funcs(template.FuncMap{
-	"visible":     visible,
+	"visible":     phrase.Visible,
 	"capitalised": capitalised,
 	"class":       func(action string) string { return strings.ReplaceAll(action, " ", "-") },
 	"sign": func(sign string) string {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // CommentLimit is the number of characters that a comment on GitHub can have.
@@ -134,7 +136,7 @@ func leftOut(missing map[kind]int) string {
 		{kindOther, "other resource", "other resources"}, {kindFields, "list of changed fields", "lists of changed fields"},
 	} {
 		if n := missing[entry.kind]; n > 0 {
-			parts = append(parts, plural(n, entry.one, entry.many))
+			parts = append(parts, phrase.Counted(n, entry.one, entry.many))
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -226,7 +228,7 @@ func (o Object) diff() string {
 	var b strings.Builder
 	for _, field := range o.Fields {
 		if field.Path != "" {
-			fmt.Fprintf(&b, "@@ %s @@\n", visible(field.Path))
+			fmt.Fprintf(&b, "@@ %s @@\n", phrase.Visible(field.Path))
 		}
 		for _, line := range field.Lines {
 			b.WriteString(line.Sign + " " + line.Text + "\n")

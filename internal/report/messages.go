@@ -8,6 +8,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Message is a warning or an error of Terraform or a provider.
@@ -56,10 +58,10 @@ func (m Message) Text() string {
 		if indented {
 			line = strings.TrimPrefix(line, " ")
 		}
-		lines[i] = visible(line)
+		lines[i] = phrase.Visible(line)
 	}
 	if m.Address != "" {
-		lines = append(lines, "", "Resource: "+visible(m.Address))
+		lines = append(lines, "", "Resource: "+phrase.Visible(m.Address))
 	}
 	return strings.TrimPrefix(strings.Join(lines, "\n"), "\n")
 }

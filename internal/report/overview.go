@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -50,7 +51,9 @@ func (a attributes) version() overview.Version {
 }
 
 // printable returns a line without secrets and invisible characters.
-func printable(line string, secrets *redact.Redactor) string { return visible(secrets.Redact(line)) }
+func printable(line string, secrets *redact.Redactor) string {
+	return phrase.Visible(secrets.Redact(line))
+}
 
 // permissionFields returns the permissions of a role or binding as a field. same means that only their
 // spelling changes.
@@ -63,7 +66,7 @@ func permissionFields(permissions overview.Permissions, same bool) []Field {
 		return nil
 	}
 	for i := range lines {
-		lines[i].Text = visible(lines[i].Text)
+		lines[i].Text = phrase.Visible(lines[i].Text)
 	}
 	return []Field{{Path: "permissions", Lines: lines}}
 }
@@ -72,7 +75,7 @@ func permissionFields(permissions overview.Permissions, same bool) []Field {
 func notes(texts ...string) []diff.Line {
 	lines := make([]diff.Line, len(texts))
 	for i, text := range texts {
-		lines[i] = diff.Line{Sign: " ", Text: visible(text)}
+		lines[i] = diff.Line{Sign: " ", Text: phrase.Visible(text)}
 	}
 	return lines
 }

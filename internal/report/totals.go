@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Totals counts what happens to the objects of a component.
@@ -32,7 +34,7 @@ func (c Component) Totals() string {
 	}
 	text := strings.Join(parts, ", ")
 	if restarts > 0 {
-		text += "; " + plural(restarts, "workload restarts its pods", "workloads restart their pods")
+		text += "; " + phrase.Counted(restarts, "workload restarts its pods", "workloads restart their pods")
 	}
 	return text + "."
 }
@@ -47,12 +49,12 @@ func (r *Report) Headline() string {
 	}
 	var parts []string
 	if n := len(r.Components); n > 0 {
-		parts = append(parts, plural(n, "component", "components"))
+		parts = append(parts, phrase.Counted(n, "component", "components"))
 	}
 	if n := len(r.Others); n > 0 && len(r.Components) > 0 {
-		parts = append(parts, plural(n, "other resource", "other resources"))
+		parts = append(parts, phrase.Counted(n, "other resource", "other resources"))
 	} else if n > 0 {
-		parts = append(parts, plural(n, "resource", "resources"))
+		parts = append(parts, phrase.Counted(n, "resource", "resources"))
 	}
 	return "Changes " + strings.Join(parts, " and ") + "."
 }
@@ -66,13 +68,6 @@ func (r *Report) Deletes() bool {
 
 // deletionNote explains the action "delete".
 const deletionNote = "Objects whose delete policy is Orphan stay in the cluster when they leave their component."
-
-func plural(n int, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return fmt.Sprintf("%d %s", n, many)
-}
 
 func capitalised(word string) string {
 	return strings.ToUpper(word[:1]) + word[1:]

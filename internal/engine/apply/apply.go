@@ -25,6 +25,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Run carries out a plan. It fails if the planned objects differ from approved, which are those
@@ -104,7 +105,7 @@ func refuseStale(plan *plan.Plan, approved map[string]string) error {
 	slices.Sort(changed)
 	return fault.ComponentErrorf("The plan is stale",
 		"These rendered objects have changed since the plan: %s (source %s, digest %s). Nothing was applied. Run terraform plan again.",
-		fault.Listed(changed), plan.Preview.Planned.Artifact.URL, plan.Preview.Planned.Artifact.Digest)
+		phrase.Listed(changed), plan.Preview.Planned.Artifact.URL, plan.Preview.Planned.Artifact.Digest)
 }
 
 // runner carries out the steps of one plan.

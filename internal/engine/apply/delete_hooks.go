@@ -24,6 +24,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // The record contains the hooks of a deletion in full, including values of Secrets, because nothing
@@ -47,7 +48,7 @@ func (d *deletion) runHooks(ctx context.Context, event string) error {
 	if err := d.ledger.Persist(ctx, writer.Budget); err != nil {
 		return err
 	}
-	d.sink.Emit(ctx, progress.Entered(record.ReasonDeleting, fault.Counted(len(changes), event+" hook", event+" hooks")))
+	d.sink.Emit(ctx, progress.Entered(record.ReasonDeleting, phrase.Counted(len(changes), event+" hook", event+" hooks")))
 	writer.Webhooks = write.HasWebhooks(changes)
 	hooks := newRollout(writer, d.ledger)
 	hooks.remover.Spared = &d.kept
@@ -119,7 +120,7 @@ func (d *deletion) hookChanges(ctx context.Context, c component.Component, event
 	}
 	if len(skipped) > 0 {
 		d.warnings = append(d.warnings, fault.Warning{
-			Title: fmt.Sprintf("%s of component %s did not run", fault.Counted(len(skipped), event+" hook", event+" hooks"), c), Lines: skipped,
+			Title: fmt.Sprintf("%s of component %s did not run", phrase.Counted(len(skipped), event+" hook", event+" hooks"), c), Lines: skipped,
 		})
 	}
 	return changes, errors.Join(problems...)
@@ -176,7 +177,7 @@ func lostHooks(d Deletion) []fault.Warning {
 		lines = append(lines, " "+key)
 	}
 	return []fault.Warning{{
-		Title: fmt.Sprintf("%s of component %s/%s did not run", fault.Counted(len(hooks), "hook", "hooks"), d.Identity.Namespace, d.Identity.Name),
+		Title: fmt.Sprintf("%s of component %s/%s did not run", phrase.Counted(len(hooks), "hook", "hooks"), d.Identity.Namespace, d.Identity.Name),
 		Lines: append(lines, " They were stored in the record of the component, which no longer exists."),
 	}}
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Deletion is a request to delete a component. Terraform gives the provider no configuration for it,
@@ -188,7 +189,7 @@ func (d *deletion) prepare(ctx context.Context) error {
 	if d.recorded {
 		d.remover.Announce = d.ledger.Deleting
 	}
-	d.sink.Emit(ctx, progress.Entered(record.ReasonDeleting, fault.Counted(len(removals), "object", "objects")))
+	d.sink.Emit(ctx, progress.Entered(record.ReasonDeleting, phrase.Counted(len(removals), "object", "objects")))
 	return nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // awaitDependencies waits until all dependencies and prerequisites are ready, for at most the
@@ -43,7 +44,7 @@ func (r *runner) awaitDependencies(ctx context.Context) error {
 		return fault.ComponentErrorf("Dependencies are not ready",
 			" Component %s waited %s for other components:\n   %s\n Nothing was applied. "+
 				"Apply these components first, or find out why they are not ready.",
-			c, fault.ShortDuration(c.ReadyTimeout), strings.Join(lines, "\n   "))
+			c, phrase.ShortDuration(c.ReadyTimeout), strings.Join(lines, "\n   "))
 	}
 	r.budget.Renew()
 	return r.enter(ctx, record.Processing, record.ReasonApplying, "all dependencies are ready")

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // A plan cannot know which pods will exist when the apply prunes. A CronJob may start one at any time. So
@@ -32,7 +33,7 @@ func (r *runner) postponeNeeded(ctx context.Context) ([]*record.Removal, error) 
 	if len(lines) > 0 {
 		slices.Sort(lines)
 		r.warnings = append(r.warnings, fault.Warning{
-			Title: fmt.Sprintf("Component %s keeps %s for running pods", r.plan.Preview.Component, fault.Counted(len(kept), "object", "objects")),
+			Title: fmt.Sprintf("Component %s keeps %s for running pods", r.plan.Preview.Component, phrase.Counted(len(kept), "object", "objects")),
 			Lines: append(lines, "", " When no pod needs such an object any more, the next apply deletes it."),
 		})
 	}

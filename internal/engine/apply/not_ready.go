@@ -17,6 +17,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // notReady returns the error about objects that have failed or are not ready in time. The apply or the
@@ -105,12 +106,12 @@ func (r *rollout) failedJobs(unready []*wait.Target) []string {
 // progressLines returns the current wave, how many of its objects are ready, and which are held back.
 func progressLines(wave progress.Wave, unready int, unapplied []*decide.Change) []string {
 	lines := []string{fmt.Sprintf(" Wave %d of %d (apply-order %d): %d of %s ready.",
-		wave.Number, wave.Total, wave.Order, wave.Objects-len(unapplied)-unready, fault.Counted(wave.Objects, "object is", "objects are"))}
+		wave.Number, wave.Total, wave.Order, wave.Objects-len(unapplied)-unready, phrase.Counted(wave.Objects, "object is", "objects are"))}
 	if wave.Event != "" {
 		lines[0] = fmt.Sprintf(" The %s did not succeed.", wave)
 	}
 	if wave.Later > 0 {
-		lines[0] += fmt.Sprintf(" %s not applied yet.", fault.Counted(wave.Later, "object of later waves was", "objects of later waves were"))
+		lines[0] += fmt.Sprintf(" %s not applied yet.", phrase.Counted(wave.Later, "object of later waves was", "objects of later waves were"))
 	}
 	if len(unapplied) == 0 {
 		return lines
@@ -119,8 +120,8 @@ func progressLines(wave progress.Wave, unready int, unapplied []*decide.Change) 
 	for i, change := range unapplied {
 		names[i] = change.ID.String()
 	}
-	return append(lines, fmt.Sprintf(" %s held back: %s.", fault.Counted(len(names), "object of this wave is", "objects of this wave are"),
-		fault.Listed(names)))
+	return append(lines, fmt.Sprintf(" %s held back: %s.", phrase.Counted(len(names), "object of this wave is", "objects of this wave are"),
+		phrase.Listed(names)))
 }
 
 // applyAdvice returns what to do about an apply that is not ready, and is not rolled back. tainted

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // ObjectError is a problem of one object. Problems of the same kind have the same Title. Err begins
@@ -27,7 +28,7 @@ func (e *ObjectError) Error() string {
 	}
 	text = ended(text + ": " + e.Err.Error())
 	if len(e.Others) > 0 {
-		text += " The same is true of " + Listed(e.Others) + "."
+		text += " The same is true of " + phrase.Listed(e.Others) + "."
 	}
 	if e.Advice != "" {
 		text += "\n\n" + e.Advice

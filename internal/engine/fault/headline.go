@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Headline returns the titles of an error's problems in one line. It omits the texts of servers and
@@ -15,7 +16,7 @@ func Headline(err error) string {
 		texts = append(texts, headlineOf(problem))
 	}
 	slices.Sort(texts)
-	return Listed(slices.Compact(texts))
+	return phrase.Listed(slices.Compact(texts))
 }
 
 func headlineOf(problem error) string {

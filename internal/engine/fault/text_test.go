@@ -3,6 +3,8 @@ package fault
 import (
 	"testing"
 	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 func TestDurationsAreSpelled(t *testing.T) {
@@ -11,7 +13,7 @@ func TestDurationsAreSpelled(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := ShortDuration(duration); got != want {
+		if got := phrase.ShortDuration(duration); got != want {
 			t.Errorf("%s is spelled %s, want %s", text, got, want)
 		}
 	}

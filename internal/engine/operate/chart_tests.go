@@ -26,6 +26,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -60,7 +61,7 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 	if o.Access.HidesLogs() {
 		o.Say(hiddenLogs)
 	}
-	o.Say(fault.Counted(run.passed, "test has", "tests have") + " passed")
+	o.Say(phrase.Counted(run.passed, "test has", "tests have") + " passed")
 	return nil, nil
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // restartedAt is the annotation of kubectl rollout restart. Applies leave it alone.
@@ -79,7 +80,7 @@ func workloadsOf(rec *record.Record, patterns []string) ([]record.Item, error) {
 	}
 	for _, pattern := range patterns {
 		if !slices.ContainsFunc(keys, func(key string) bool { return component.MatchesID(pattern, key) }) {
-			return nil, fault.ComponentErrorf("There is nothing to restart", "No workload of component %s matches %q. It has these: %s.", rec.Identity(), pattern, fault.Listed(keys))
+			return nil, fault.ComponentErrorf("There is nothing to restart", "No workload of component %s matches %q. It has these: %s.", rec.Identity(), pattern, phrase.Listed(keys))
 		}
 	}
 	return slices.DeleteFunc(all, func(item record.Item) bool {

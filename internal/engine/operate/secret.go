@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Secret returns one value of a Secret of the component. name is the name of the Secret, or its key
@@ -32,7 +33,7 @@ func (o Operator) Secret(ctx context.Context, name, key string) (string, error) 
 	value, found := data[key]
 	switch {
 	case !found:
-		return "", follow.AbsentError{Err: fault.ComponentErrorf("The Secret has no such key", "%s has no key %q. It has these: %s.", item.ID, key, fault.Listed(slices.Sorted(maps.Keys(data))))}
+		return "", follow.AbsentError{Err: fault.ComponentErrorf("The Secret has no such key", "%s has no key %q. It has these: %s.", item.ID, key, phrase.Listed(slices.Sorted(maps.Keys(data))))}
 	case !utf8.Valid(value):
 		return "", fault.ComponentErrorf("The value is not a string",
 			"The key %q of %s contains binary data, which Terraform cannot represent.", key, item.ID)
@@ -59,5 +60,5 @@ func secretOf(rec *record.Record, name string) (*record.Item, error) {
 	case len(all) == 0:
 		return nil, follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "Component %s has no Secrets.", rec.Identity())}
 	}
-	return nil, follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "Component %s has no Secret %q. It has these: %s.", rec.Identity(), name, fault.Listed(all))}
+	return nil, follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "Component %s has no Secret %q. It has these: %s.", rec.Identity(), name, phrase.Listed(all))}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // lingering are objects outside the component that are being deleted, and may need its operator for that.
@@ -36,7 +37,7 @@ func (r *Remover) awaitLingering(ctx context.Context, read func() (lingering, er
 		}
 		if !told {
 			told = true
-			r.Sink.Emit(ctx, progress.Waiting("for the deletion of %s", fault.Listed(namesOf(left))))
+			r.Sink.Emit(ctx, progress.Waiting("for the deletion of %s", phrase.Listed(namesOf(left))))
 		}
 		select {
 		case <-ctx.Done():
@@ -63,8 +64,8 @@ func namesOf(left lingering) []string {
 }
 
 func (r *Remover) stillLingering(left lingering) error {
-	return fault.ComponentErrorf(fmt.Sprintf("Custom resources are still terminating after %s", fault.ShortDuration(r.waited())),
+	return fault.ComponentErrorf(fmt.Sprintf("Custom resources are still terminating after %s", phrase.ShortDuration(r.waited())),
 		"An operator has not finished the deletion of %s. The provider removes no finalizer, because the operator may have to "+
 			"delete something outside the cluster. Check that the operator works. %s",
-		fault.Listed(namesOf(left)), fault.TerminatingAdvice(slices.MinFunc(slices.Collect(maps.Keys(left)), object.ID.Compare)))
+		phrase.Listed(namesOf(left)), fault.TerminatingAdvice(slices.MinFunc(slices.Collect(maps.Keys(left)), object.ID.Compare)))
 }

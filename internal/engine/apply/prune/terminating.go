@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // terminating returns an error for each object that still exists at the deadline, with the reason.
@@ -23,7 +24,7 @@ func (r *Remover) terminating(ctx context.Context, waiting map[object.ID]*termin
 		last := waiting[id].last
 		text := strings.Join(append([]string{diagnosis.WhyTerminating(id, last)}, diagnosis.TerminatingInside(ctx, r.Access, id, last)...), "\n")
 		problems = append(problems, &fault.ObjectError{
-			ID: id, Title: fmt.Sprintf("Object is still terminating after %s", fault.ShortDuration(r.waited())), Err: errors.New(text),
+			ID: id, Title: fmt.Sprintf("Object is still terminating after %s", phrase.ShortDuration(r.waited())), Err: errors.New(text),
 			Advice: fault.TerminatingAdvice(id),
 		})
 	}

@@ -7,10 +7,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/stored"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // holdDefinition reports whether an object is a definition from crds/ that has to keep its new content.
@@ -32,6 +32,6 @@ func (r *Rollback) holdDefinition(ctx context.Context, o *formerObject, live *un
 	if err != nil || !report.TakesAway() {
 		return false, err
 	}
-	o.differs = "it keeps its new content, which is in use (" + fault.Listed(report.Obstacles()) + ")"
+	o.differs = "it keeps its new content, which is in use (" + phrase.Listed(report.Obstacles()) + ")"
 	return true, nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Outcome is what a rollback has achieved.
@@ -211,10 +212,5 @@ func firstLine(text string) string {
 const mostShown = 50
 
 func indented(entries []string) string {
-	more := ""
-	if len(entries) > mostShown {
-		more = fmt.Sprintf("\n   and %d more", len(entries)-mostShown)
-		entries = entries[:mostShown]
-	}
-	return "   " + strings.Join(entries, "\n   ") + more
+	return "   " + strings.Join(phrase.FirstLines(entries, mostShown), "\n   ")
 }

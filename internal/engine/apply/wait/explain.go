@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Explain returns the lines of [diagnosis.Explain] about objects that are not ready.
@@ -27,5 +27,5 @@ func ownTime(s *session.Access, t *Target) string {
 	if t.Change.Policies.ReadyTimeout == 0 || s.Now().Before(t.Deadline) {
 		return ""
 	}
-	return fmt.Sprintf(" (exceeded its own ready-timeout of %s)", fault.ShortDuration(t.Change.Policies.ReadyTimeout))
+	return fmt.Sprintf(" (exceeded its own ready-timeout of %s)", phrase.ShortDuration(t.Change.Policies.ReadyTimeout))
 }

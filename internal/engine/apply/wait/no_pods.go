@@ -10,12 +10,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // AwaitNoPods waits until the pods of a stopped workload are gone. If some are left at the deadline,
@@ -55,7 +55,7 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 		names[i] = pod.Name
 	}
 	t.Result = status.Result{
-		State: status.InProgress, Message: fault.Counted(len(names), "pod is", "pods are") + " still terminating: " + fault.Listed(names),
+		State: status.InProgress, Message: phrase.Counted(len(names), "pod is", "pods are") + " still terminating: " + phrase.Listed(names),
 	}
 	return t, ErrNotReady
 }

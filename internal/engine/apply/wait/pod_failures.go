@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // The status of a workload does not say why its pods are not ready. So a wait reads the pods, to end a
@@ -90,7 +91,7 @@ func (f *podFailures) verdict(pods []*corev1.Pod, now time.Time, limit time.Dura
 			case key.trouble == invalidImage:
 				return said
 			case limit > 0 && now.Sub(f.since[key]) >= limit:
-				return fmt.Sprintf("%s for %s (pod_failure_timeout)", said, fault.ShortDuration(limit))
+				return fmt.Sprintf("%s for %s (pod_failure_timeout)", said, phrase.ShortDuration(limit))
 			}
 		}
 	}

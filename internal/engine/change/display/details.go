@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"sigs.k8s.io/yaml"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // lineLimit is the length up to which a map is printed on one line.
@@ -71,7 +71,7 @@ func allFieldLines(c overview.Change, manifests bool) []string {
 			lines = append(lines, manifestLines(key, c.After[key], privacy)...)
 		case c.Before == nil:
 		case old == "" || c.After[key] == "":
-			lines = append(lines, titled(key, permissionLines(c.Permissions(key), false))...)
+			lines = append(lines, phrase.Titled(key, permissionLines(c.Permissions(key), false))...)
 		default:
 			permissions := c.Permissions(key)
 			changes, same := permissions.Without(labels.Without(fields.Compare(old, c.After[key], privacy, diff.Whole), privacy))
@@ -96,7 +96,7 @@ func permissionLines(permissions overview.Permissions, same bool) []string {
 	if same {
 		return []string{"permissions: " + overview.SamePermissions}
 	}
-	return titled("permissions:", signed(permissions.Lines()))
+	return phrase.Titled("permissions:", signed(permissions.Lines()))
 }
 
 func signed(all []diff.Line) []string {
@@ -157,7 +157,7 @@ func changeLines(all overview.Change, key string, changes []diff.Change) []strin
 		case len(schema.Lines()) == 0:
 			lines = append(lines, path+": "+overview.SameFields)
 		default:
-			lines = append(lines, titled(path+":", schema.Lines())...)
+			lines = append(lines, phrase.Titled(path+":", schema.Lines())...)
 		}
 	}
 	return lines
@@ -168,19 +168,7 @@ func objectLines(title string, lines []string) []string {
 	if len(lines) == 1 && len(title+": "+lines[0]) <= overview.LineLimit {
 		return []string{title + ": " + lines[0]}
 	}
-	return titled(title, lines)
-}
-
-// titled indents lines below a title. Without lines there is no title.
-func titled(title string, lines []string) []string {
-	if len(lines) == 0 {
-		return nil
-	}
-	all := []string{title}
-	for _, line := range lines {
-		all = append(all, "  "+line)
-	}
-	return all
+	return phrase.Titled(title, lines)
 }
 
 // manifestLines returns the lines about a new object.
@@ -193,7 +181,7 @@ func manifestLines(key, text string, privacy diff.Privacy) []string {
 	if err != nil {
 		return nil
 	}
-	return titled(key, textLines(string(manifest)))
+	return phrase.Titled(key, textLines(string(manifest)))
 }
 
 // fieldLines returns the old and the new value of a field: on one line if they are short, else line by
@@ -207,7 +195,7 @@ func fieldLines(c diff.Change, privacy diff.Privacy) []string {
 	}
 	switch lines := signed(diff.Lines(old, young)); {
 	case len(lines) > 0:
-		return titled(title, lines)
+		return phrase.Titled(title, lines)
 	case diff.JSON(c.Before) == diff.JSON(c.After):
 		return []string{title + " a sensitive value changes"}
 	}
@@ -272,13 +260,5 @@ func visible(line string) string {
 	if !object.Deceives(line) {
 		return line
 	}
-	var b strings.Builder
-	for _, r := range line {
-		if r == '\t' || unicode.IsPrint(r) {
-			b.WriteRune(r)
-		} else {
-			fmt.Fprintf(&b, `\u%04x`, r)
-		}
-	}
-	return b.String()
+	return phrase.Visible(line)
 }

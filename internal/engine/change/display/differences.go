@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Limits that keep long warnings readable.
@@ -24,12 +24,12 @@ func Limit(found [][]string) []string {
 	var lines []string
 	for i, block := range found {
 		if len(lines) >= linesOfWarning {
-			return append(lines, fmt.Sprintf(" and %d more %s", len(found)-i, fault.Plural(len(found)-i, "object", "objects")))
+			return append(lines, fmt.Sprintf(" and %d more %s", len(found)-i, phrase.Plural(len(found)-i, "object", "objects")))
 		}
 		fields := block[1:]
 		lines = append(append(lines, block[0]), fields[:min(linesOfObject, len(fields))]...)
 		if more := len(fields) - linesOfObject; more > 0 {
-			lines = append(lines, fmt.Sprintf("     and %d more %s", more, fault.Plural(more, "field", "fields")))
+			lines = append(lines, fmt.Sprintf("     and %d more %s", more, phrase.Plural(more, "field", "fields")))
 		}
 	}
 	return lines
@@ -77,5 +77,5 @@ func FieldNames(pointers []string) string {
 			names[i] += "." + object.UnescapePointer(token)
 		}
 	}
-	return fault.Listed(names)
+	return phrase.Listed(names)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Relabelled returns a warning about objects that leave the component, but no longer have the label
@@ -48,7 +49,7 @@ func Relabelled(
 	}
 	slices.Sort(lines)
 	return []fault.Warning{{
-		Title: fmt.Sprintf("%s to component %s", fault.Counted(len(lines), "object no longer belongs", "objects no longer belong"), component),
+		Title: fmt.Sprintf("%s to component %s", phrase.Counted(len(lines), "object no longer belongs", "objects no longer belong"), component),
 		Lines: append(lines, " These objects have lost the component's ownership label. The provider does not delete them, and no "+
 			"longer manages them."),
 	}}, nil

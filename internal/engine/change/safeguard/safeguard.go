@@ -20,6 +20,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Safeguard refuses to delete a type or a Namespace if that would also delete objects of others, or
@@ -293,7 +294,7 @@ func inUseLine(host string, what noun, foreign []string) []string {
 		return nil
 	}
 	slices.Sort(foreign)
-	return []string{fmt.Sprintf("   %s    %s: %s", host, fault.Counted(len(foreign), what.one, what.many), fault.Listed(foreign))}
+	return []string{fmt.Sprintf("   %s    %s: %s", host, phrase.Counted(len(foreign), what.one, what.many), phrase.Listed(foreign))}
 }
 
 // refusal returns the error about findings, or nil if there are none.
@@ -307,7 +308,7 @@ func (g Safeguard) refusal(findings []string) error {
 	}
 	return &fault.ComponentError{
 		Title: g.title,
-		Err: errors.New(" " + fault.Counted(len(findings), "CRD, APIService or namespace is", "CRDs, APIServices or namespaces are") +
+		Err: errors.New(" " + phrase.Counted(len(findings), "CRD, APIService or namespace is", "CRDs, APIServices or namespaces are") +
 			" still in use. The deletion would also delete these objects:\n" +
 			strings.Join(findings, "\n") + "\n " + advice + " " + g.outcome()),
 	}

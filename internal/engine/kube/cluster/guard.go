@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 type namedKey struct{}
@@ -64,7 +65,7 @@ func Refusal(live loss.Holder, after loss.Rules, named loss.Named) error {
 		advice = "If the object has changed since the plan, run terraform plan again. " + advice
 	}
 	return &fault.ObjectError{ID: live.ID, Title: UnnamedTitle,
-		Err: fmt.Errorf("%s would destroy the data of %s, %w", cause, fault.Listed(loss.Keys(lost)), errUnnamed), Advice: advice}
+		Err: fmt.Errorf("%s would destroy the data of %s, %w", cause, phrase.Listed(loss.Keys(lost)), errUnnamed), Advice: advice}
 }
 
 // A sender sends one write. If version is not empty and the write has no precondition of its own, the

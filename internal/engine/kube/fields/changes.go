@@ -1,11 +1,11 @@
 package fields
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // fieldsOfChange is the maximum number of fields in the entry of a changed object.
@@ -13,8 +13,8 @@ const fieldsOfChange = 3
 
 // FewOf joins the first of some field names and counts the rest.
 func FewOf(fields []string) string {
-	if more := len(fields) - fieldsOfChange; more > 1 {
-		return fmt.Sprintf("%s and %d more", strings.Join(fields[:fieldsOfChange], ", "), more)
+	if len(fields) > fieldsOfChange+1 {
+		return phrase.FirstOf(fields, fieldsOfChange)
 	}
 	return strings.Join(fields, ", ")
 }

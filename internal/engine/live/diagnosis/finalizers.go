@@ -11,18 +11,18 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // WhyTerminating says why an object that is being deleted still exists.
 func WhyTerminating(id object.ID, live *unstructured.Unstructured) string {
 	text := "it is still terminating"
 	if finalizers := live.GetFinalizers(); len(finalizers) > 0 {
-		text = "it still has " + fault.Plural(len(finalizers), "the finalizer ", "the finalizers ") + strings.Join(finalizers, ", ")
+		text = "it still has " + phrase.Plural(len(finalizers), "the finalizer ", "the finalizers ") + strings.Join(finalizers, ", ")
 		if slices.Equal(finalizers, []string{metav1.FinalizerDeleteDependents}) {
 			text = "the objects that it owns, such as pods, are still terminating"
 		}
@@ -78,7 +78,7 @@ func terminatingObjects(ctx context.Context, s *session.Access, resource schema.
 			return append(lines, fmt.Sprintf("   and more objects of %s", resource))
 		}
 		id := object.ID{Group: served.GVK.Group, Kind: served.GVK.Kind, Namespace: item.GetNamespace(), Name: item.GetName()}
-		lines = append(lines, fmt.Sprintf("   %s still has %s %s", id, fault.Plural(len(finalizers), "the finalizer", "the finalizers"),
+		lines = append(lines, fmt.Sprintf("   %s still has %s %s", id, phrase.Plural(len(finalizers), "the finalizer", "the finalizers"),
 			strings.Join(finalizers, ", ")))
 	}
 	return lines

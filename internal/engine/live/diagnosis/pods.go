@@ -12,9 +12,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Limits for what a message says about objects that are not ready.
@@ -91,7 +91,7 @@ func describePods(pods []*corev1.Pod, clean func(string) string, logOf func(*cor
 		}
 	}
 	if troubled > podLimit {
-		lines = append(lines, fmt.Sprintf("   and %s more", fault.Counted(troubled-podLimit, "pod", "pods")))
+		lines = append(lines, fmt.Sprintf("   and %s more", phrase.Counted(troubled-podLimit, "pod", "pods")))
 	}
 	return lines, logs > 0
 }

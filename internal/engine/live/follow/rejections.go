@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // StateRejected is the state of an object that the last apply could not write.
@@ -38,7 +39,7 @@ func (s *Snapshot) RejectionLines() []string {
 	lines, ids := []string{"", "Rejected by the API server:"}, slices.Sorted(maps.Keys(rejections))
 	for i, id := range ids {
 		if i == fault.ExplainLimit {
-			return append(lines, " and "+fault.Listed(ids[i:]))
+			return append(lines, " and "+phrase.Listed(ids[i:]))
 		}
 		lines = append(lines, " "+id+"   "+strings.Join(strings.Fields(rejections[id]), " "))
 	}

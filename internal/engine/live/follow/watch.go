@@ -8,11 +8,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Observer receives the progress of a rollout. Its functions are called one at a time.
@@ -216,7 +216,7 @@ func (w *watcher) noteTroubled(now *Snapshot) {
 
 func (w *watcher) finish(last *Snapshot) *Snapshot {
 	if last.Cause == rolledBack && len(w.troubled) > 0 {
-		last.Cause += " These pods were not ready: " + fault.Listed(slices.Sorted(maps.Values(w.troubled))) + "."
+		last.Cause += " These pods were not ready: " + phrase.Listed(slices.Sorted(maps.Values(w.troubled))) + "."
 	}
 	w.logs.drain(w.observer.Logged)
 	w.observer.Changed(last)

@@ -16,6 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // A custom type can depend on pods: on its conversion webhook, or on its aggregated API server. If
@@ -102,14 +103,14 @@ func (u Unreadable) Warnings(s *session.Access, id component.Identity, items []r
 			}
 		}
 		count += len(keys)
-		lines = append(lines, fmt.Sprintf(" %s: %s", fault.Listed(keys), s.Clean(cluster.Message(err, false))))
+		lines = append(lines, fmt.Sprintf(" %s: %s", phrase.Listed(keys), s.Clean(cluster.Message(err, false))))
 	}
 	if count == 0 {
 		return nil
 	}
 	slices.Sort(lines)
 	return []fault.Warning{{
-		Title: fmt.Sprintf("%s of component %s cannot be read now", fault.Counted(count, "object", "objects"), id),
+		Title: fmt.Sprintf("%s of component %s cannot be read now", phrase.Counted(count, "object", "objects"), id),
 		Lines: append(lines, " The plan assumes that these objects are as they were last applied. "+
 			"An apply writes the other objects of their wave first, so it can repair their operator."),
 	}}

@@ -8,8 +8,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // The metadata of a record contains the phase and the dependencies. So other components find them
@@ -97,5 +97,5 @@ func Names(headers []Header) string {
 	for _, header := range headers {
 		texts = append(texts, fmt.Sprintf("%s (%s)", header, header.Phase))
 	}
-	return fault.Listed(texts)
+	return phrase.Listed(texts)
 }

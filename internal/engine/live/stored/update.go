@@ -11,11 +11,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Limit is the number of objects that are read in each version of a definition.
@@ -68,7 +68,7 @@ func (r Report) Obstacles() []string {
 	if len(r.Dropped) > 0 {
 		line := "status.storedVersions has " + strings.Join(r.Dropped, ", ")
 		if len(r.Names) > 0 {
-			line += ", for the objects " + fault.Listed(r.Names)
+			line += ", for the objects " + phrase.Listed(r.Names)
 		}
 		lines = append(lines, line)
 	}
@@ -92,7 +92,7 @@ func (r Report) lines(selects func(Effect) bool) []string {
 			}
 		}
 		if len(texts) > 0 {
-			lines = append(lines, name+": "+fault.Listed(texts))
+			lines = append(lines, name+": "+phrase.Listed(texts))
 		}
 	}
 	return lines

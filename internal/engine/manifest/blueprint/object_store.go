@@ -19,6 +19,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // objectStore keeps a blueprint in an object of component-operator. The object has only the current
@@ -171,7 +172,7 @@ func (s *objectStore) Delete(ctx context.Context) error {
 	return fault.ComponentErrorf("The blueprint is still in use",
 		"%s is being deleted, but still exists after %s, because it has the finalizers %s. "+
 			"component-operator removes its finalizer when no Component uses the blueprint. Delete these Components first.",
-		s.objectID(), fault.ShortDuration(deletionLimit), strings.Join(live.GetFinalizers(), ", "))
+		s.objectID(), phrase.ShortDuration(deletionLimit), strings.Join(live.GetFinalizers(), ", "))
 }
 
 // read returns the object; nil if the object or its type does not exist.

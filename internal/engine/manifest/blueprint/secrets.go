@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // A blueprint consists of two kinds of records: one that lists the versions, and an immutable one
@@ -32,7 +33,7 @@ func SecretsInClear(b Blueprint) []fault.Warning {
 	}
 	slices.Sort(lines)
 	return []fault.Warning{{
-		Title: fmt.Sprintf("%s of blueprint %s %s to contain an unencrypted Secret", fault.Counted(len(lines), "file", "files"), b.Identity, fault.Plural(len(lines), "seems", "seem")),
+		Title: fmt.Sprintf("%s of blueprint %s %s to contain an unencrypted Secret", phrase.Counted(len(lines), "file", "files"), b.Identity, phrase.Plural(len(lines), "seems", "seem")),
 		Lines: append(lines, " Terraform shows the files of a blueprint in plans, and stores them in its state. Insert the values with a template (sensitive_values, values_wo, values_from), or encrypt the file with SOPS."),
 	}}
 }

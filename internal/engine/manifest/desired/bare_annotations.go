@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // bareAnnotationNotes returns a note for each annotation of this provider that objects have without its
@@ -26,7 +26,7 @@ func bareAnnotationNotes(rendered *Rendered, prefix string) []string {
 	for _, name := range slices.Sorted(maps.Keys(objects)) {
 		keys := slices.Compact(slices.Sorted(slices.Values(objects[name])))
 		notes = append(notes, fmt.Sprintf("%s: the annotation %s has no effect without its prefix. Write %s/%s",
-			fault.Listed(keys), name, prefix, name))
+			phrase.Listed(keys), name, prefix, name))
 	}
 	return notes
 }

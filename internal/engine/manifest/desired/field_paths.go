@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // chooseFields notes which fields of an object are left to others, and which are sensitive.
@@ -79,5 +79,5 @@ func keysOfKind(pattern string, wants []*component.Want) string {
 	if len(keys) == 0 {
 		return ""
 	}
-	return " (objects of this kind: " + fault.Shortened(keys) + ")"
+	return " (objects of this kind: " + phrase.Shortened(keys) + ")"
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // inputPause is the time between two checks for a missing input.
@@ -34,7 +35,7 @@ func Await(ctx context.Context, s *session.Access, c component.Component, step f
 		}
 		if !slices.Equal(absent, told) {
 			told = absent
-			s.Sink(c.Identity()).Emit(ctx, progress.Waiting("for %s, which does not exist yet", fault.Listed(absent)))
+			s.Sink(c.Identity()).Emit(ctx, progress.Waiting("for %s, which does not exist yet", phrase.Listed(absent)))
 		}
 		select {
 		case <-ctx.Done():

@@ -6,6 +6,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // The inputs that a component reads from the cluster are read again in each plan, and compared with
@@ -30,5 +31,5 @@ func (in *Set) RefuseStale(c component.Component, base record.Baseline) error {
 	return fault.ComponentErrorf("The plan is stale",
 		"Inputs of component %s have changed in the cluster since the last refresh: %s. Nothing was applied. "+
 			"Run terraform plan again, with a refresh.",
-		c, fault.Listed(changed))
+		c, phrase.Listed(changed))
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // readValues reads the layers of values_from. It reports all problems together.
@@ -88,7 +89,7 @@ func KeysOf(data map[string][]byte) string {
 	if len(data) == 0 {
 		return "none"
 	}
-	return fault.Listed(slices.Sorted(maps.Keys(data)))
+	return phrase.Listed(slices.Sorted(maps.Keys(data)))
 }
 
 // MergeValues merges layers of values as a component does. Later layers take precedence, see

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/resid"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // selector is a parsed [Target].
@@ -103,17 +104,13 @@ func similar(items []*item, kind, name string) string {
 			sameName = append(sameName, id.String())
 		}
 	}
-	const some = 5
 	names := sameKind
 	if len(names) == 0 {
 		names = sameName
 	}
 	slices.Sort(names)
-	switch {
-	case len(names) == 0:
+	if len(names) == 0 {
 		return ""
-	case len(names) > some:
-		return fmt.Sprintf(" (similar objects: %s and %d more)", strings.Join(names[:some], ", "), len(names)-some)
 	}
-	return fmt.Sprintf(" (similar objects: %s)", strings.Join(names, ", "))
+	return " (similar objects: " + phrase.FirstOf(names, 5) + ")"
 }

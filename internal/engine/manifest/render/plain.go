@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/kustomize/api/konfig"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Plain YAML is read directly, not through a generated kustomization. The objects are the same, and
@@ -117,9 +118,7 @@ func (in Input) nestedFolders(names []string) error {
 	if len(folders) == 0 {
 		return nil
 	}
-	if more := len(folders) - listedFolders; more > 0 {
-		folders = append(folders[:listedFolders], fmt.Sprintf("and %d more", more))
-	}
 	return fmt.Errorf("%s has a chart or kustomization only in subfolders: %s. To deploy one, set path to it, beside source and "+
-		"not inside it. To combine several folders, add a kustomization.yaml above them", in.folderName(), strings.Join(folders, ", "))
+		"not inside it. To combine several folders, add a kustomization.yaml above them", in.folderName(),
+		strings.Join(phrase.FirstLines(folders, listedFolders), ", "))
 }

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"crypto"
 	"encoding/base64"
@@ -14,6 +15,8 @@ import (
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 	"oras.land/oras-go/v2/errdef"
 	"oras.land/oras-go/v2/registry/remote"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Formats of cosign: signatures at a tag that derives from the digest or, since version 3, bundles
@@ -121,7 +124,7 @@ func judge(claims []claim, keys []crypto.PublicKey, digest string) error {
 	case !isSigned:
 		return fmt.Errorf("the artifact is not signed: the registry has no cosign signature for %s", digest)
 	case len(others) > 0:
-		return fmt.Errorf("the signature is for a different artifact: expected %s, got %s", digest, some(others))
+		return fmt.Errorf("the signature is for a different artifact: expected %s, got %s", digest, cmp.Or(phrase.Listed(others), "none"))
 	}
 	return errors.New("the artifact is signed, but not with cosign_key")
 }

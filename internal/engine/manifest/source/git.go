@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Git is a commit of a git repository, with all its files.
@@ -103,7 +104,7 @@ func (g Git) find(refs *packp.AdvRefs) (name, commit string, err error) {
 	}
 	hash, ok := refs.References[folder+name]
 	if !ok {
-		return "", "", fmt.Errorf("the repository has no such %s; it has: %s", kind, some(have))
+		return "", "", fmt.Errorf("the repository has no such %s; it has: %s", kind, cmp.Or(phrase.Listed(have), "none"))
 	}
 	// An annotated tag is an object of its own.
 	if peeled, ok := refs.Peeled[folder+name]; ok {

@@ -14,6 +14,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/protocol/packp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // FetchBase implements [component.GitRepositories].
@@ -84,5 +85,5 @@ func commitOf(refs *packp.AdvRefs, name string) (string, error) {
 		}
 	}
 	return "", fmt.Errorf("the repository has no branch or tag %q; it has: %s. Set ref to one of them, or to the full hash of a commit",
-		name, some(have))
+		name, cmp.Or(phrase.Listed(have), "none"))
 }

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"encoding/json"
@@ -17,6 +18,8 @@ import (
 	"oras.land/oras-go/v2/registry/remote"
 	"oras.land/oras-go/v2/registry/remote/auth"
 	"oras.land/oras-go/v2/registry/remote/errcode"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // OCI registries are read with oras-go, which accepts a context. Helm's client does not. The tests
@@ -133,7 +136,7 @@ func explain(ctx context.Context, repository *remote.Repository, err error) erro
 		if listing != nil {
 			return absent("the registry has no such repository")
 		}
-		return absent("the registry does not have this version; it has: " + some(tags))
+		return absent("the registry does not have this version; it has: " + cmp.Or(phrase.Listed(tags), "none"))
 	}
 	return withoutURL(err)
 }

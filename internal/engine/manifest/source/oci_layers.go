@@ -2,6 +2,7 @@ package source
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // layers collects the files of an OCI artifact.
@@ -119,11 +121,11 @@ func contentLayers(all []ocispec.Descriptor, mediaType string) (archives, files 
 	switch {
 	case len(archives) > 1 && slices.ContainsFunc(archives, func(of ocispec.Descriptor) bool { return titleOf(of) == "" }):
 		return nil, nil, fmt.Errorf("the artifact has %d archives, but only one can be used. Select it with media_type. Existing types: %s",
-			len(archives), some(types))
+			len(archives), cmp.Or(phrase.Listed(types), "none"))
 	case len(archives)+len(files) > 0:
 		return archives, files, nil
 	case mediaType != "":
-		return nil, nil, fmt.Errorf("the artifact has no layer of type %s. Existing types: %s", mediaType, some(types))
+		return nil, nil, fmt.Errorf("the artifact has no layer of type %s. Existing types: %s", mediaType, cmp.Or(phrase.Listed(types), "none"))
 	}
 	return nil, nil, errors.New("the artifact has neither an archive (a layer of type tar+gzip) nor files with titles")
 }

@@ -2,6 +2,7 @@ package source
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"helm.sh/helm/v3/pkg/provenance"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // armorStart is the beginning of an armored public key.
@@ -64,7 +66,7 @@ func checkProvenance(archive, file []byte, keyring string) error {
 	}
 	digests := slices.Sorted(maps.Values(signed.Files))
 	if digest := digestOf(archive); !slices.Contains(digests, digest) {
-		return fmt.Errorf("the chart does not match its provenance file: expected digest %s, got %s", some(digests), digest)
+		return fmt.Errorf("the chart does not match its provenance file: expected digest %s, got %s", cmp.Or(phrase.Listed(digests), "none"), digest)
 	}
 	return nil
 }

@@ -17,6 +17,7 @@ import (
 	"helm.sh/helm/v3/pkg/repo"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // maxIndex is the maximum size of the index of a repository.
@@ -289,7 +290,7 @@ func (c RepositoryChart) entry(ctx context.Context, version string) (*repo.Chart
 	}
 	versions, ok := index.Entries[c.Name]
 	if !ok {
-		return nil, fmt.Errorf("the repository has no such chart; it has: %s", some(slices.Sorted(maps.Keys(index.Entries))))
+		return nil, fmt.Errorf("the repository has no such chart; it has: %s", cmp.Or(phrase.Listed(slices.Sorted(maps.Keys(index.Entries))), "none"))
 	}
 	have := make([]string, len(versions))
 	for i, known := range versions {
@@ -302,7 +303,7 @@ func (c RepositoryChart) entry(ctx context.Context, version string) (*repo.Chart
 		return chosen, nil
 	}
 	if isExact(version) {
-		return nil, fmt.Errorf("the repository does not have this version; it has: %s", some(have))
+		return nil, fmt.Errorf("the repository does not have this version; it has: %s", cmp.Or(phrase.Listed(have), "none"))
 	}
 	return nil, noMatch(have, version)
 }
@@ -336,16 +337,4 @@ func parseIndex(content []byte) (*repo.IndexFile, error) {
 	}
 	index.SortEntries()
 	return index, nil
-}
-
-// some returns the first names of a list, for a message.
-func some(names []string) string {
-	const shown = 10
-	if len(names) == 0 {
-		return "none"
-	}
-	if len(names) > shown {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:shown], ", "), len(names)-shown)
-	}
-	return strings.Join(names, ", ")
 }

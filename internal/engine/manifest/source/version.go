@@ -1,12 +1,15 @@
 package source
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // isExact reports whether a text is a single version, and not a range.
@@ -46,7 +49,7 @@ func noMatch(names []string, constraint string) error {
 	if _, err := semver.NewConstraint(constraint); err != nil {
 		return fmt.Errorf("%q is neither a version nor a range of versions", constraint)
 	}
-	return fmt.Errorf("no version matches the range %q. Existing versions: %s", constraint, some(names))
+	return fmt.Errorf("no version matches the range %q. Existing versions: %s", constraint, cmp.Or(phrase.Listed(names), "none"))
 }
 
 // buildNumber matches tags such as 4815162 and 20260101-rc: builds, dates and short commits.

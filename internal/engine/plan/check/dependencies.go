@@ -11,6 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // RefuseCycle returns an error if the component depends on itself: its apply would wait forever.
@@ -43,14 +44,11 @@ func Dependencies(
 	if err != nil {
 		return nil, err
 	}
-	if lines := dependency.Unready(needs, headers); len(lines) > 0 {
-		for i := range lines {
-			lines[i] = " " + lines[i]
-		}
+	if lines := phrase.Indented(" ", dependency.Unready(needs, headers)); len(lines) > 0 {
 		warnings = append(warnings, fault.Warning{
-			Title: fmt.Sprintf("Component %s will wait for %s", c, fault.Counted(len(lines), "dependency", "dependencies")),
+			Title: fmt.Sprintf("Component %s will wait for %s", c, phrase.Counted(len(lines), "dependency", "dependencies")),
 			Lines: append(lines, fmt.Sprintf(" The apply starts when they are ready, and fails if that takes longer than ready_timeout (%s).",
-				fault.ShortDuration(c.ReadyTimeout))),
+				phrase.ShortDuration(c.ReadyTimeout))),
 		})
 	}
 	return warnings, nil

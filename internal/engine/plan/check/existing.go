@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Existing decides about a create that finds a component under its name (CONTRACT.md, "Existing
@@ -64,7 +65,7 @@ func ExistsError(c component.Component, rec *record.Record) error {
 
 func describe(c component.Component, rec *record.Record) string {
 	return fmt.Sprintf("Component %s is already in the cluster (revision %d, %s).", c, rec.Revision,
-		fault.Counted(len(rec.Inventory), "object", "objects"))
+		phrase.Counted(len(rec.Inventory), "object", "objects"))
 }
 
 func existsAdvice(c component.Component) string {
@@ -88,9 +89,7 @@ func resumption(p preview.Preview) fault.Warning {
 	}
 	if leaving := leftBehind(rec, p.Planned); len(leaving) > 0 {
 		lines = append(lines, " These objects were applied, but are no longer in the manifests. The apply prunes them, unless they contain data:")
-		for _, key := range leaving {
-			lines = append(lines, "   "+key)
-		}
+		lines = append(lines, phrase.Indented("   ", leaving)...)
 	} else {
 		lines = append(lines, " Objects that were already applied stay, and nothing is destroyed.")
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // helmReleases remembers for one plan which Helm releases are installed.
@@ -74,7 +75,7 @@ func releaseProblem(c component.Component, of string, objects []string, byTerraf
 	const title = "Objects belong to a Helm release"
 	namespace, name, _ := strings.Cut(of, "/")
 	id := component.Identity{Cluster: c.Cluster, Namespace: namespace, Name: name}
-	problem := fmt.Sprintf("Component %s contains objects of the installed Helm release %s: %s.", c, of, fault.Listed(objects))
+	problem := fmt.Sprintf("Component %s contains objects of the installed Helm release %s: %s.", c, of, phrase.Listed(objects))
 	advice := "To take over the release,"
 	if id != c.Identity() {
 		advice += " give the component the same namespace and name, and"

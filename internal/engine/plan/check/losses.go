@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // purgedNew returns the objects with data that the apply purges after it has created them, or that a failed
@@ -71,7 +72,7 @@ func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.Clai
 	}
 	prefix, what := s.Options.AnnotationPrefix, "its data"
 	if holder.OwnsClaims() {
-		what = "the data of " + fault.Listed(loss.Keys(lost))
+		what = "the data of " + phrase.Listed(loss.Keys(lost))
 	}
 	if change.Immutable {
 		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedTitle,

@@ -26,6 +26,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // checkPatch does the work of [objectChecker.checkChange] for a patch. open says that its content is known only
@@ -118,7 +119,7 @@ func (x objectChecker) checkRivals(change *decide.Change, asked *fieldpath.Set) 
 		}
 		if both := patch.Overlap(asked, rivals[owner]); !both.Empty() && !x.replaces(strings.TrimSuffix(x.owners.Owner.ID, own)+owner) {
 			return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Two components set the same field",
-				Err: fmt.Errorf("component %s also sets %s", owner, fault.Listed(display.ViewOf(x.access.Marks(), change).Names(both, change.Object))),
+				Err: fmt.Errorf("component %s also sets %s", owner, phrase.Listed(display.ViewOf(x.access.Marks(), change).Names(both, change.Object))),
 				Advice: "Remove the field from one of the two components. To move it, apply its removal first. " +
 					"A component with patches cannot be renamed with create_before_destroy."}
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // The warnings about a takeover have titles of their own.
@@ -44,7 +45,7 @@ func Takeover(p preview.Preview) []Notice {
 	objects := len(p.Baseline.Record.Inventory)
 	lines := []string{
 		fmt.Sprintf(" The %s that Helm has recorded %s, except for the changes in this plan. %s",
-			fault.Counted(objects, "object", "objects"), fault.Plural(objects, "stays unchanged", "stay unchanged"), rollouts(p)),
+			phrase.Counted(objects, "object", "objects"), phrase.Plural(objects, "stays unchanged", "stay unchanged"), rollouts(p)),
 		fmt.Sprintf(" The apply marks the release as uninstalled. "+
 			"When the component is Ready, the records of the release (Secret/%s/sh.helm.release.v1.%s.*) are deleted.", of.Namespace, of.Name),
 	}
@@ -120,5 +121,5 @@ func rollouts(p preview.Preview) string {
 		return "No workload starts a rolling update."
 	}
 	slices.Sort(workloads)
-	return fault.Plural(len(workloads), "This workload starts", "These workloads start") + " a rolling update: " + fault.Listed(workloads) + "."
+	return phrase.Plural(len(workloads), "This workload starts", "These workloads start") + " a rolling update: " + phrase.Listed(workloads) + "."
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // reclaimed explains how a write destroys data.
@@ -91,9 +92,9 @@ func inTheWay(obstacles []string) []string {
 	if len(obstacles) == 0 {
 		return nil
 	}
-	them := fault.Plural(len(obstacles), "it", "them")
+	them := phrase.Plural(len(obstacles), "it", "them")
 	return []string{
-		fmt.Sprintf("   %s in the way: %s", fault.Counted(len(obstacles), "object is", "objects are"), fault.Listed(obstacles)),
+		fmt.Sprintf("   %s in the way: %s", phrase.Counted(len(obstacles), "object is", "objects are"), phrase.Listed(obstacles)),
 		fmt.Sprintf("   Unless this run removes %[1]s first, the apply fails. Delete or move %[1]s before you apply.", them),
 	}
 }
@@ -127,7 +128,7 @@ func DataWarning(p *record.Prior, c component.Component, prefix string) (fault.W
 	}
 	const unknown = " The manifests are known only at apply. "
 	if len(pruned) > 0 {
-		objects := fault.Plural(len(pruned), "this object, it is deleted with its", "these objects, they are deleted with their")
+		objects := phrase.Plural(len(pruned), "this object, it is deleted with its", "these objects, they are deleted with their")
 		pruned = append(pruned, unknown+"If they no longer contain "+objects+" data. "+
 			"To prevent that, first apply delete_policy = \"Orphan\", or the annotation "+prefix+"/delete-policy: orphan.")
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Notice is something that a plan reports about one object, beyond the difference of its manifest.
@@ -80,6 +81,6 @@ func (t *topic) warning(component string, notices []Notice) fault.Warning {
 	if t.closing != "" {
 		lines = append(lines, strings.ReplaceAll(t.closing, "PREFIX", notices[0].prefix))
 	}
-	title := singularOrPlural.ReplaceAllString(t.title, fault.Plural(len(notices), "$1", "$2"))
+	title := singularOrPlural.ReplaceAllString(t.title, phrase.Plural(len(notices), "$1", "$2"))
 	return fault.Warning{Title: strings.NewReplacer("{component}", component, "{n}", strconv.Itoa(len(notices))).Replace(title), Lines: lines}
 }

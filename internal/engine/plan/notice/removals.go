@@ -15,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 var (
@@ -106,7 +107,7 @@ func ReplacementWarning(id component.Identity, prior record.Prior) fault.Warning
 		}
 		switch live := preview.SnapshotOf(&prior, key, parsed); {
 		case live.OwnsClaims():
-			kept = append(kept, "   "+key+"   with "+fault.Listed(loss.Keys(live.AllClaims())))
+			kept = append(kept, "   "+key+"   with "+phrase.Listed(loss.Keys(live.AllClaims())))
 		case live.HasData():
 			kept = append(kept, "   "+key)
 		case live.Rules.DeletesClaims():
@@ -114,7 +115,7 @@ func ReplacementWarning(id component.Identity, prior record.Prior) fault.Warning
 		}
 	}
 	lines := []string{
-		" A change of the name or namespace replaces the component. Its " + fault.Counted(len(prior.Objects), "object is", "objects are") +
+		" A change of the name or namespace replaces the component. Its " + phrase.Counted(len(prior.Objects), "object is", "objects are") +
 			" deleted first, except for objects with data.",
 		" Then the objects of the new component are created.",
 	}

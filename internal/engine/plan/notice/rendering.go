@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 var (
@@ -45,18 +46,14 @@ var (
 )
 
 // Source passes on what the rendering says about the source.
-func Source(p preview.Preview) []Notice { return sourceNotices(p.Desired.Rendered.Notes) }
+func Source(p preview.Preview) []Notice {
+	return noticePerLine(topicSource, phrase.Indented(" ", p.Desired.Rendered.Notes))
+}
 
 // Unused names the files and annotations that have no effect. Without it, an empty plan would suggest that
 // they have one.
-func Unused(p preview.Preview) []Notice { return sourceNotices(p.Desired.Rendered.Unused) }
-
-func sourceNotices(notes []string) []Notice {
-	var notices []Notice
-	for _, note := range notes {
-		notices = append(notices, noticeOf(topicSource, " "+note)...)
-	}
-	return notices
+func Unused(p preview.Preview) []Notice {
+	return noticePerLine(topicSource, phrase.Indented(" ", p.Desired.Rendered.Unused))
 }
 
 // Unstable names the objects that depend on values which do not exist yet.

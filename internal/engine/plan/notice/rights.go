@@ -11,12 +11,12 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 var topicRightMissing = &topic{
@@ -115,7 +115,7 @@ func needsOf(ctx context.Context, s *session.Access, ofRecord need, set decide.C
 			n.names, named = append(n.names, id.Name), append(named, id.String())
 		}
 		slices.Sort(named)
-		n.purpose = "delete " + fault.Listed(named)
+		n.purpose = "delete " + phrase.Listed(named)
 		needs = append(needs, n)
 	}
 	slices.SortFunc(needs, func(a, b need) int { return strings.Compare(a.purpose, b.purpose) })

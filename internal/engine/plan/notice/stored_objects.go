@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/stored"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 var (
@@ -44,11 +44,7 @@ func StoredObjects(change *decide.Change, report stored.Report) []Notice {
 }
 
 func aboutInstances(about *topic, change *decide.Change, instances []string) []Notice {
-	var lines []string
-	for _, line := range FirstObjects(instances) {
-		lines = append(lines, "     "+line)
-	}
-	return noticeOf(about, blockOf(change.ID.String(), lines)...)
+	return noticeOf(about, blockOf(change.ID.String(), phrase.Indented("     ", FirstObjects(instances)))...)
 }
 
 // instancesShown is the number of stored objects that a message lists for one definition.
@@ -60,5 +56,5 @@ func FirstObjects(lines []string) []string {
 	if more <= 0 {
 		return lines
 	}
-	return append(lines[:instancesShown:instancesShown], fmt.Sprintf("and %d more %s", more, fault.Plural(more, "object", "objects")))
+	return append(lines[:instancesShown:instancesShown], fmt.Sprintf("and %d more %s", more, phrase.Plural(more, "object", "objects")))
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // UnusedKey is the path of a value without effect, and the path that was probably meant, if there is one.
@@ -28,12 +29,9 @@ func UnusedValuesWarning(c component.Component, chart *desired.Rendered, keys []
 		}
 		lines = append(lines, line)
 	}
-	verb := "have"
-	if len(keys) == 1 {
-		verb = "has"
-	}
 	return []fault.Warning{{
-		Title: fmt.Sprintf("%s of component %s %s no effect", fault.Counted(len(keys), "value", "values"), c, verb),
+		Title: fmt.Sprintf("%s of component %s %s no effect", phrase.Counted(len(keys), "value", "values"), c,
+			phrase.Plural(len(keys), "has", "have")),
 		Lines: append(lines, fmt.Sprintf(" Correct or remove them. To turn off this check, add %q to skip_checks of the provider.",
 			component.CheckUnusedValues)),
 	}}

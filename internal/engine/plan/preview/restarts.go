@@ -10,10 +10,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // restart says whether an update restarts pods, and which ones, such as "3 pods".
@@ -93,7 +93,7 @@ func podsOf(before, after map[string]any) string {
 	case known && was == 0, too && is == 0, selectsNoNode(before), selectsNoNode(after):
 		return ""
 	case known && too:
-		return fault.Counted(int(min(was, is)), "pod", "pods")
+		return phrase.Counted(int(min(was, is)), "pod", "pods")
 	}
 	return "its pods"
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Kind says what has happened.
@@ -56,7 +57,7 @@ func (w Wave) String() string {
 	return fmt.Sprintf("wave %d of %d", w.Number, w.Total)
 }
 
-func objects(n int) string { return fault.Counted(n, "object", "objects") }
+func objects(n int) string { return phrase.Counted(n, "object", "objects") }
 
 // Entered reports a new phase of the component.
 func Entered(reason, note string) Event { return Event{Kind: KindPhase, Reason: reason, Note: note} }
@@ -92,7 +93,7 @@ func Waiting(format string, args ...any) Event {
 
 // Unready reports the objects that are not ready yet, each with its status.
 func Unready(w Wave, statuses []string) Event {
-	e := Waiting("for %d: %s", len(statuses), fault.Shortened(statuses))
+	e := Waiting("for %d: %s", len(statuses), phrase.Shortened(statuses))
 	if w.Total > 0 {
 		e.Wave, e.Line = w, w.String()+": "+e.Line
 	}
@@ -106,9 +107,9 @@ func Retrying(cause error) Event {
 
 // Deleting reports a stage of a deletion. left are the objects that stay in the cluster.
 func Deleting(deleted, left []string) Event {
-	line := fmt.Sprintf("deleting %d: %s", len(deleted), fault.Shortened(deleted))
+	line := fmt.Sprintf("deleting %d: %s", len(deleted), phrase.Shortened(deleted))
 	if len(left) > 0 {
-		line += fmt.Sprintf("; leaving %d: %s", len(left), fault.Shortened(left))
+		line += fmt.Sprintf("; leaving %d: %s", len(left), phrase.Shortened(left))
 	}
 	return Event{Kind: KindDeleting, Line: line}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Rendering is the result of [Engine.Render].
@@ -75,7 +76,7 @@ func withoutUnstable(shown string, pointers []string) (string, error) {
 		return "", err
 	}
 	for _, pointer := range pointers {
-		object.SetValueAt(content, pointer, unstableMask)
+		jsonvalue.SetValueAt(content, pointer, unstableMask)
 	}
 	return object.EncodeForState(content)
 }

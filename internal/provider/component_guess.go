@@ -9,7 +9,6 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
@@ -107,7 +106,7 @@ func (g *guesser) values(given, former map[string]any) map[string]any {
 		if leaf != values.UnknownMarker {
 			return leaf
 		}
-		return g.value(object.ValueAt(former, at.Pointer()))
+		return g.value(jsonvalue.ValueAt(former, at.Pointer()))
 	}).(map[string]any)
 }
 

@@ -13,7 +13,6 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
@@ -131,7 +130,7 @@ func addMovedValues(ctx context.Context, release map[string]any, state types.Dyn
 	revealed, _ := hidden.reveal(ctx, state).(types.Dynamic)
 	moved, _, err := values.Of(revealed)
 	addError(diags, err)
-	release["values"] = inputs.Merge(moved, found)
+	release["values"] = jsonvalue.Merge(moved, found)
 }
 
 // revealReleaseValues replaces the placeholders in a planned model, which may be nil, and in a state with

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 func quotaOf(hard string) string {
@@ -57,7 +57,7 @@ func TestAReplacementFreesItsPortAndItsQuota(t *testing.T) {
 	r := newRig(t)
 	former := r.story("former", serviceOn("former", 0))
 	former.mustApply()
-	port, _ := object.ValueAt(r.mustLive("Service/former").Object, "/spec/ports/0/nodePort")
+	port, _ := jsonvalue.ValueAt(r.mustLive("Service/former").Object, "/spec/ports/0/nodePort")
 	next := r.story("next", serviceOn("next", port))
 	_, err := next.plan()
 	r.wantError(err, "already allocated", "Service/NAMESPACE/former has this port or address")

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // wantWarnings checks that the warnings of the next plan say all of these.
@@ -177,7 +177,7 @@ func TestAnInjectedBundleStays(t *testing.T) {
 			s.mustApply()
 			bundles := map[any]any{}
 			for _, entry := range r.field(r.place(id), "webhooks").([]any) {
-				bundle, _ := object.ValueAt(entry, "/clientConfig/caBundle")
+				bundle, _ := jsonvalue.ValueAt(entry, "/clientConfig/caBundle")
 				bundles[entry.(map[string]any)["name"]] = bundle
 			}
 			r.compare(map[any]any{"injected.example.com": "Y2VydA==", "own.example.com": "dHdv"}, bundles)
@@ -202,7 +202,7 @@ func TestADryRunKnowsTheRestOfTheApply(t *testing.T) {
 	s.wantWarnings("Pod/NAMESPACE/tool: it needs ServiceAccount/NAMESPACE/tool")
 	s.mustApply()
 
-	port, _ := object.ValueAt(r.mustLive("Service/old").Object, "/spec/ports/0/nodePort")
+	port, _ := jsonvalue.ValueAt(r.mustLive("Service/old").Object, "/spec/ports/0/nodePort")
 	s.write(pod + account + fmt.Sprintf(service, "new", port))
 	_, err = s.plan()
 	r.wantError(err, "already allocated", r.place("concerns Service/NAMESPACE/old"), "a separate apply")

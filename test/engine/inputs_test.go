@@ -14,9 +14,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 func TestInputsAreMerged(t *testing.T) {
@@ -48,7 +48,7 @@ func TestInputsAreMerged(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(test.want, inputs.Merge(test.under, test.over)); diff != "" {
+			if diff := cmp.Diff(test.want, jsonvalue.Merge(test.under, test.over)); diff != "" {
 				t.Errorf("merged (-want +got):\n%s", diff)
 			}
 		})

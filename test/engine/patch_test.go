@@ -12,10 +12,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 const (
@@ -259,7 +259,7 @@ func TestAPatchKeepsTheOrderOfLists(t *testing.T) {
 	r.create(strings.Replace(theirAgent, "{name: A, value: a}",
 		"{name: A, value: a}, {name: B, value: b}, {name: D, value: one}, {name: D, value: two}", 1))
 	variables := func() (all string) {
-		env, _ := object.ValueAt(r.mustLive("Deployment.apps/agent").Object, "/spec/template/spec/containers/0/env")
+		env, _ := jsonvalue.ValueAt(r.mustLive("Deployment.apps/agent").Object, "/spec/template/spec/containers/0/env")
 		for _, variable := range env.([]any) {
 			all += fmt.Sprint(variable.(map[string]any)["name"], "=", variable.(map[string]any)["value"], " ")
 		}

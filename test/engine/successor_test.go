@@ -16,8 +16,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
@@ -373,7 +373,7 @@ func (s succession) storeReplicas(replicas int64) {
 	store := record.NewStore(s.others, s.namespace, "c")
 	rec, err := store.Load(s.Context())
 	if err == nil {
-		object.SetValueAt(rec.Successors[0].Object.Object, "/spec/replicas", replicas)
+		jsonvalue.SetValueAt(rec.Successors[0].Object.Object, "/spec/replicas", replicas)
 		err = store.Save(s.Context(), rec)
 	}
 	if err != nil {

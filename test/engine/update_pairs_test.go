@@ -18,6 +18,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
@@ -95,11 +96,11 @@ var assignedFields = []string{
 // update of a StatefulSet only if the first manifest had no type.
 func withoutAssigned(obj *unstructured.Unstructured) any {
 	const rolling = "/spec/updateStrategy/rollingUpdate"
-	if settings, _ := object.ValueAt(obj.Object, rolling); cmp.Equal(settings,
+	if settings, _ := jsonvalue.ValueAt(obj.Object, rolling); cmp.Equal(settings,
 		map[string]any{"maxUnavailable": int64(1), "partition": int64(0)}) {
-		return object.Without(obj.Object, append([]string{rolling}, assignedFields...))
+		return jsonvalue.Without(obj.Object, append([]string{rolling}, assignedFields...))
 	}
-	return object.Without(obj.Object, assignedFields)
+	return jsonvalue.Without(obj.Object, assignedFields)
 }
 
 var drawnChoice = regexp.MustCompile(`(?s)<<(.*?)>>`)

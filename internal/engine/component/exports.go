@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Export is a field of a live object whose value others can use: the resource as an attribute, and
@@ -24,7 +25,7 @@ func (e Export) IsOf(want *Want) bool { return slices.Contains(want.Spellings(),
 // ValueIn returns the value of the exported field of a live object. It is empty if the field does not
 // exist yet.
 func (e Export) ValueIn(live map[string]any) string {
-	value, _ := object.ValueAt(live, e.Field)
+	value, _ := jsonvalue.ValueAt(live, e.Field)
 	if value == nil {
 		return ""
 	}
@@ -45,7 +46,7 @@ func CheckExport(name string, export Export) error {
 	if id.GroupKind() == object.SecretKind {
 		return fmt.Errorf("%s is a Secret, and Terraform would store its value in state. Use secretKeyRef instead, or substitute_from in another component", export.Object)
 	}
-	return object.CheckPointer(export.Field)
+	return jsonvalue.CheckPointer(export.Field)
 }
 
 // OpenExports returns the sorted names of the exported values that are not known yet.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Ignored annotations and labels become pointers to ignored fields. The provider does that for a
@@ -60,7 +61,7 @@ func CheckFieldPath(pattern, pointer string) error {
 	if err := CheckIDPattern(pattern); err != nil {
 		return err
 	}
-	return object.CheckPointer(pointer)
+	return jsonvalue.CheckPointer(pointer)
 }
 
 // CheckIDPattern reports what is wrong with a pattern of ids.

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // IsPatch reports whether a manifest has the update policy patch.
@@ -23,7 +24,7 @@ func (w *Want) IsPatch() bool { return w.Policies.Update == UpdatePatch }
 // PatchContent returns a copy of a manifest without the annotations for this provider, and without the
 // ignored fields.
 func PatchContent(manifest map[string]any, prefix string, ignored []string) map[string]any {
-	content, _ := object.Without(manifest, ignored).(map[string]any)
+	content, _ := jsonvalue.Without(manifest, ignored).(map[string]any)
 	metadata, _ := content["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)
 	maps.DeleteFunc(annotations, func(key string, _ any) bool { return object.IsOurKey(key, prefix) || key == DependsOnAnnotation })

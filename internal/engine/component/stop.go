@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Stopping is the last change of the rendered objects, so the plan shows it like any other change.
@@ -59,10 +60,10 @@ func (w *Want) Stop(daemonSets bool) *Want {
 	}
 	stopped := *w
 	stopped.Stopped, stopped.Object = true, w.Object.DeepCopy()
-	if before, set := object.ValueAt(w.Object.Object, field.Pointer); set {
+	if before, set := jsonvalue.ValueAt(w.Object.Object, field.Pointer); set {
 		stopped.Before = object.LeafText(before)
 	}
-	object.PutValueAt(stopped.Object.Object, field.Pointer, runtime.DeepCopyJSONValue(field.Off))
+	jsonvalue.PutValueAt(stopped.Object.Object, field.Pointer, runtime.DeepCopyJSONValue(field.Off))
 	if loss.RulesOf(w.Object.Object).DeletesSurplusClaims() {
 		loss.WhenScaled.Set(stopped.Object.Object, loss.Retain)
 	}
@@ -77,7 +78,7 @@ func (w *Want) Stop(daemonSets bool) *Want {
 func without(content map[string]any, patterns []string, pointer string) []string {
 	var rest []string
 	for _, pattern := range patterns {
-		matched := object.Expand(content, pattern)
+		matched := jsonvalue.Expand(content, pattern)
 		if !slices.ContainsFunc(matched, func(other string) bool { return contains(other, pointer) || contains(pointer, other) }) {
 			rest = append(rest, pattern)
 			continue
@@ -103,10 +104,10 @@ func contains(outer, inner string) bool { return strings.HasPrefix(inner+"/", ou
 // the manifest sets the value itself.
 func (w *Want) Resumes(before string) (field Switch, value any, decided bool) {
 	field, _ = SwitchOf(w.ID.GroupKind())
-	ignored := slices.ContainsFunc(object.ExpandAll(w.Object.Object, w.Ignored), func(pointer string) bool {
+	ignored := slices.ContainsFunc(jsonvalue.ExpandAll(w.Object.Object, w.Ignored), func(pointer string) bool {
 		return contains(pointer, field.Pointer)
 	})
-	initial, set := object.ValueAt(w.Object.Object, field.Pointer)
+	initial, set := jsonvalue.ValueAt(w.Object.Object, field.Pointer)
 	if set && !ignored {
 		return field, nil, true
 	}

@@ -39,7 +39,7 @@ type Want struct {
 	// Managed means that the component itself provides the type of the object.
 	Managed bool
 	// Ignored are patterns for the fields that are left to others once the object exists; see
-	// [object.Expand].
+	// [jsonvalue.Expand].
 	Ignored []string
 	// NewlyIgnored are those of Ignored that earlier versions of the provider did not ignore. Stored
 	// digests may still include their fields.

@@ -13,9 +13,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -120,8 +120,8 @@ func obstacle(item record.Item, live *unstructured.Unstructured) string {
 	if live == nil {
 		return "it does not exist"
 	}
-	paused, _ := object.ValueAt(live.Object, "/spec/paused")
-	strategy, _ := object.ValueAt(live.Object, "/spec/updateStrategy/type")
+	paused, _ := jsonvalue.ValueAt(live.Object, "/spec/paused")
+	strategy, _ := jsonvalue.ValueAt(live.Object, "/spec/updateStrategy/type")
 	switch {
 	case paused == true:
 		return "it is paused"

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/patch"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // item returns the entry of an object in the record; nil if there is none. The caller must hold mu
@@ -75,7 +76,7 @@ func (l *Ledger) Applied(change *decide.Change, live *unstructured.Unstructured)
 	if text, planned := l.planned.Objects[change.Key]; planned {
 		item.Planned, item.Changed = text, l.planned.Changes[change.Key]
 	}
-	item.Ignored = object.ExpandAll(change.Object.Object, change.Ignored)
+	item.Ignored = jsonvalue.ExpandAll(change.Object.Object, change.Ignored)
 	item.Shared = change.IsOthers()
 	if change.Action == decide.Keep && change.Live == nil && !change.Unreadable {
 		// The object has done its work, and does not need to exist.

@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Open returns the ledger of an apply. It copies the existing record or starts a new one, and enters
@@ -134,7 +135,7 @@ func leaves(p *plan.Plan, key []byte) map[string]map[string]record.MaskedValue {
 // manifest.
 func noteSent(leaves map[string]record.MaskedValue, sent map[string]any, key []byte) {
 	for pointer, leaf := range leaves {
-		value, ok := object.ValueAt(sent, pointer)
+		value, ok := jsonvalue.ValueAt(sent, pointer)
 		if hash := object.KeyedHash(key, object.LeafText(value)); ok && hash != leaf.Hash {
 			leaf.Sent = hash
 			leaves[pointer] = leaf

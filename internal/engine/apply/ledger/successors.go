@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Successors returns copies of the StatefulSets that are being recreated. It masks their secret values in
@@ -19,7 +20,7 @@ func (l *Ledger) Successors() map[object.ID]*unstructured.Unstructured {
 	for _, successor := range l.record.Successors {
 		all[object.IDOf(successor.Object)] = successor.Object.DeepCopy()
 		for _, pointer := range successor.Masked {
-			if value, has := object.ValueAt(successor.Object.Object, pointer); has {
+			if value, has := jsonvalue.ValueAt(successor.Object.Object, pointer); has {
 				l.access.Secrets.AddChoices(value)
 			}
 		}

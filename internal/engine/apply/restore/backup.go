@@ -15,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Backup keeps the objects that an update changes, as they were before.
@@ -151,7 +152,7 @@ func (b *Backup) hideFormerSecrets(backup *record.Backup) {
 			}))
 		}
 		for pointer := range backup.Record.MaskedValues[original.Key] {
-			if value, has := object.ValueAt(original.Object.Object, pointer); has {
+			if value, has := jsonvalue.ValueAt(original.Object.Object, pointer); has {
 				b.access.Secrets.AddChoices(value)
 			}
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // A rollback restores whole objects, not only the fields that the component owned. An update can
@@ -79,12 +80,12 @@ func keepSize(before, live *unstructured.Unstructured) bool {
 	if live.GroupVersionKind().GroupKind() != object.ClaimKind {
 		return false
 	}
-	was, _ := object.ValueAt(before.Object, object.ClaimSize)
-	is, _ := object.ValueAt(live.Object, object.ClaimSize)
+	was, _ := jsonvalue.ValueAt(before.Object, object.ClaimSize)
+	is, _ := jsonvalue.ValueAt(live.Object, object.ClaimSize)
 	if object.CompareSizes(was, is) == 0 {
 		return false
 	}
-	object.SetValueAt(before.Object, object.ClaimSize, is)
+	jsonvalue.SetValueAt(before.Object, object.ClaimSize, is)
 	return true
 }
 
@@ -118,12 +119,12 @@ func differences(path string, is, wanted map[string]any, except ...string) []clu
 	var operations []cluster.Operation
 	for key, value := range wanted {
 		if current, has := is[key]; !slices.Contains(except, key) && (!has || !equality.Semantic.DeepEqual(current, value)) {
-			operations = append(operations, cluster.Operation{Op: "add", Path: path + object.EscapePointer(key), Value: value})
+			operations = append(operations, cluster.Operation{Op: "add", Path: path + jsonvalue.Escape(key), Value: value})
 		}
 	}
 	for key := range is {
 		if _, stays := wanted[key]; !stays && !slices.Contains(except, key) {
-			operations = append(operations, cluster.Operation{Op: "remove", Path: path + object.EscapePointer(key)})
+			operations = append(operations, cluster.Operation{Op: "remove", Path: path + jsonvalue.Escape(key)})
 		}
 	}
 	return operations

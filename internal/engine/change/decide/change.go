@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Change is what happens to one object that the component should have.
@@ -78,15 +79,15 @@ func (c *Change) WithoutIgnored(obj map[string]any) map[string]any {
 	filled := runtime.DeepCopyJSON(obj)
 	fields.PutAdditions(filled, c.Additions)
 	gone := slices.Clone(c.Filled)
-	for _, pointer := range object.ExpandAll(obj, c.Ignored) {
-		value, there := object.ValueAt(c.Live.Object, pointer)
+	for _, pointer := range jsonvalue.ExpandAll(obj, c.Ignored) {
+		value, there := jsonvalue.ValueAt(c.Live.Object, pointer)
 		if there && slices.Contains(c.IgnoredParts, pointer) {
-			object.SetValueAt(filled, pointer, runtime.DeepCopyJSONValue(value))
+			jsonvalue.SetValueAt(filled, pointer, runtime.DeepCopyJSONValue(value))
 		} else {
 			gone = append(gone, pointer)
 		}
 	}
-	kept, _ := object.Without(filled, gone).(map[string]any)
+	kept, _ := jsonvalue.Without(filled, gone).(map[string]any)
 	return kept
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -74,7 +74,7 @@ func FieldNames(pointers []string) string {
 	names := make([]string, len(pointers))
 	for i, pointer := range pointers {
 		for _, token := range strings.Split(pointer, "/")[1:] {
-			names[i] += "." + object.UnescapePointer(token)
+			names[i] += "." + jsonvalue.Unescape(token)
 		}
 	}
 	return phrase.Listed(names)

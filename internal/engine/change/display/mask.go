@@ -5,6 +5,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Masker turns objects into what the plan shows.
@@ -25,7 +26,7 @@ type Masker struct {
 func (m Masker) Show(key string, want *component.Want) (string, map[string]record.MaskedValue, error) {
 	var leaves map[string]record.MaskedValue
 	text, err := fields.Show(want.Object, want.Secrets, want.Ignored, func(pointer string) string {
-		value, _ := object.ValueAt(want.Object.Object, pointer)
+		value, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
 		leaf := m.number(m.Before[key][pointer], object.LeafText(value))
 		text := fields.Mask(leaf.Version)
 		if want.Secrets[pointer] {

@@ -11,8 +11,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // parsed reads one object.
@@ -229,20 +229,20 @@ func TestPointers(t *testing.T) {
 	for pointer, want := range map[string]any{
 		"/a/b~1c": "one", "/a/d~0e": "two", "/a/f.g": "three", "/a/~01": "four", "/a/": "five", "/list/0/x": "six", "/list/1": "seven",
 	} {
-		if got, ok := object.ValueAt(content, pointer); !ok || got != want {
-			t.Errorf("object.ValueAt(%q) = %v, %v, want %v", pointer, got, ok, want)
+		if got, ok := jsonvalue.ValueAt(content, pointer); !ok || got != want {
+			t.Errorf("jsonvalue.ValueAt(%q) = %v, %v, want %v", pointer, got, ok, want)
 		}
-		object.SetValueAt(content, pointer, "changed")
-		if got, _ := object.ValueAt(content, pointer); got != "changed" {
+		jsonvalue.SetValueAt(content, pointer, "changed")
+		if got, _ := jsonvalue.ValueAt(content, pointer); got != "changed" {
 			t.Errorf("%q was not set", pointer)
 		}
 	}
 	before := parsed(t, `{a: {b: c}, list: [d]}`).Object
 	for _, pointer := range []string{"/x", "/a/x", "/a/b/x", "/list/1", "/list/-1", "/list/x", "/list/0/0"} {
-		if got, ok := object.ValueAt(before, pointer); ok {
-			t.Errorf("object.ValueAt(%q) = %v, want nothing", pointer, got)
+		if got, ok := jsonvalue.ValueAt(before, pointer); ok {
+			t.Errorf("jsonvalue.ValueAt(%q) = %v, want nothing", pointer, got)
 		}
-		object.SetValueAt(before, pointer, "new")
+		jsonvalue.SetValueAt(before, pointer, "new")
 	}
 	if diff := cmp.Diff(parsed(t, `{a: {b: c}, list: [d]}`).Object, before); diff != "" {
 		t.Errorf("a value was set where there is none:\n%s", diff)

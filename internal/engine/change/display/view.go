@@ -1,12 +1,12 @@
 package display
 
 import (
-	appsv1 "k8s.io/api/apps/v1"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
@@ -17,6 +17,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -36,7 +37,7 @@ func ViewOf(marks component.Marks, change *decide.Change) View {
 		// An object that was never applied has no text, and no masks.
 		recorded, _ := object.DecodeCanonical(change.Recorded.Planned)
 		for _, pointer := range fields.MaskedPointers(recorded) {
-			if value, _ := object.ValueAt(recorded, pointer); diff.IsHidden(value) {
+			if value, _ := jsonvalue.ValueAt(recorded, pointer); diff.IsHidden(value) {
 				pointers = append(pointers, pointer)
 			}
 		}

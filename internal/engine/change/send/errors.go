@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // OwnerError returns the error of an object that may not be adopted. It says who owns the object.
@@ -60,7 +61,7 @@ func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerEr
 		rejected.Advice = "The change affects an immutable field, and recreating the object would delete its data. " +
 			"Revert the field, or add an object with another name and copy the data to it."
 	case hasShrunk(change):
-		size, _ := object.ValueAt(change.Live.Object, object.ClaimSize)
+		size, _ := jsonvalue.ValueAt(change.Live.Object, object.ClaimSize)
 		rejected.Advice = fmt.Sprintf("The PVC has %s, and cannot shrink. Set this size in the manifest, or add %s to ignore_fields.",
 			object.LeafText(size), object.ClaimSize)
 	case cluster.IsImmutable(err) && change.Action == decide.Adopt:

@@ -11,6 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // The claim templates of a StatefulSet are immutable, but its pods can outlive it. An update first
@@ -28,7 +29,7 @@ func KeepsPods(change *decide.Change) bool {
 		return false
 	}
 	selector := func(obj *unstructured.Unstructured) string {
-		value, _ := object.ValueAt(obj.Object, "/spec/selector")
+		value, _ := jsonvalue.ValueAt(obj.Object, "/spec/selector")
 		return object.LeafText(value)
 	}
 	service := func(obj *unstructured.Unstructured) string {
@@ -42,8 +43,8 @@ func KeepsPods(change *decide.Change) bool {
 // templatesOf returns the claim templates of a StatefulSet by name.
 func templatesOf(set *unstructured.Unstructured) map[string]map[string]any {
 	templates := map[string]map[string]any{}
-	for _, pointer := range object.Expand(set.Object, claimTemplates+"/*") {
-		value, _ := object.ValueAt(set.Object, pointer)
+	for _, pointer := range jsonvalue.Expand(set.Object, claimTemplates+"/*") {
+		value, _ := jsonvalue.ValueAt(set.Object, pointer)
 		if template, ok := value.(map[string]any); ok {
 			name, _, _ := unstructured.NestedString(template, "metadata", "name")
 			templates[name] = template
@@ -53,7 +54,7 @@ func templatesOf(set *unstructured.Unstructured) map[string]map[string]any {
 }
 
 func sizeOf(claim map[string]any) any {
-	size, _ := object.ValueAt(claim, object.ClaimSize)
+	size, _ := jsonvalue.ValueAt(claim, object.ClaimSize)
 	return size
 }
 
@@ -78,7 +79,7 @@ func WithoutGrowth(s *session.Access, change *decide.Change) *decide.Change {
 	update, live, grows := asUpdate(s, change), templatesOf(change.Live), false
 	for name, template := range templatesOf(update.Object) {
 		if was := sizeOf(live[name]); object.CompareSizes(sizeOf(template), was) > 0 {
-			object.SetValueAt(template, object.ClaimSize, was)
+			jsonvalue.SetValueAt(template, object.ClaimSize, was)
 			grows = true
 		}
 	}
@@ -103,10 +104,10 @@ func Predecessor(wanted, live *unstructured.Unstructured) *unstructured.Unstruct
 func withInheritable(set, from *unstructured.Unstructured) *unstructured.Unstructured {
 	to := set.DeepCopy()
 	for _, pointer := range inheritable {
-		if value, has := object.ValueAt(from.Object, pointer); has {
-			object.PutValueAt(to.Object, pointer, runtime.DeepCopyJSONValue(value))
+		if value, has := jsonvalue.ValueAt(from.Object, pointer); has {
+			jsonvalue.PutValueAt(to.Object, pointer, runtime.DeepCopyJSONValue(value))
 		} else {
-			to.Object, _ = object.Without(to.Object, []string{pointer}).(map[string]any)
+			to.Object, _ = jsonvalue.Without(to.Object, []string{pointer}).(map[string]any)
 		}
 	}
 	return to

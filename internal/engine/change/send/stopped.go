@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // turn completes an object that is stopped or started. When it is stopped, it keeps in mind how many
@@ -24,7 +25,7 @@ func turn(s *session.Access, change *decide.Change, obj *unstructured.Unstructur
 	case change.Stopped:
 		if !stopped && !isScaledToZero(change) {
 			field, _ := component.SwitchOf(change.ID.GroupKind())
-			value, _ := object.ValueAt(change.Live.Object, field.Pointer)
+			value, _ := jsonvalue.ValueAt(change.Live.Object, field.Pointer)
 			before = object.LeafText(value)
 		}
 		s.Marks().Stop(obj, before)
@@ -33,8 +34,8 @@ func turn(s *session.Access, change *decide.Change, obj *unstructured.Unstructur
 		start(s, change, obj, before)
 	case change.Autoscaled && isScaledToZero(change):
 		// An autoscaler leaves a workload without replicas alone, so it gets those of a create.
-		replicas, _ := object.ValueAt(change.Object.Object, object.Replicas)
-		object.PutValueAt(obj.Object, object.Replicas, cmp.Or(replicas, any(int64(1))))
+		replicas, _ := jsonvalue.ValueAt(change.Object.Object, object.Replicas)
+		jsonvalue.PutValueAt(obj.Object, object.Replicas, cmp.Or(replicas, any(int64(1))))
 	}
 }
 
@@ -44,7 +45,7 @@ func isScaledToZero(change *decide.Change) bool {
 		return false
 	}
 	applied, _ := object.DecodeCanonical(change.Recorded.Planned) // An object that was never applied has no text.
-	replicas, _ := object.ValueAt(applied, object.Replicas)
+	replicas, _ := jsonvalue.ValueAt(applied, object.Replicas)
 	secret := fields.IsMasked(replicas) && replicas != fields.IgnoredMask
 	return secret || object.HasNoReplicas(applied)
 }
@@ -67,8 +68,8 @@ func retainClaims(s *session.Access, change *decide.Change, obj *unstructured.Un
 // so that a later update does not reset these values if the apply is interrupted in between.
 func start(s *session.Access, change *decide.Change, obj *unstructured.Unstructured, before string) {
 	if field, value, decided := change.Resumes(before); !decided {
-		if object.PutValueAt(obj.Object, field.Pointer, value); value == nil {
-			obj.Object, _ = object.Without(obj.Object, []string{field.Pointer}).(map[string]any)
+		if jsonvalue.PutValueAt(obj.Object, field.Pointer, value); value == nil {
+			obj.Object, _ = jsonvalue.Without(obj.Object, []string{field.Pointer}).(map[string]any)
 		}
 	}
 	policy := resumedRetention(s, change)

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // TakeOver transfers fields of other managers to this provider, so that the next apply removes
@@ -86,7 +87,7 @@ func disown(
 	operations := []Operation{{Op: "add", Path: "/metadata/managedFields", Value: entries}}
 	for _, key := range annotations {
 		if _, has := live.GetAnnotations()[key]; has {
-			operations = append(operations, Operation{Op: "remove", Path: "/metadata/annotations/" + object.EscapePointer(key)})
+			operations = append(operations, Operation{Op: "remove", Path: "/metadata/annotations/" + jsonvalue.Escape(key)})
 		}
 	}
 	return c.PatchUnchanged(ctx, t, live, operations)

@@ -45,13 +45,13 @@ func Fold(text string) string {
 func Show(obj *unstructured.Unstructured, secrets map[string]bool, ignored []string, mask func(pointer string) string) (string, error) {
 	content := runtime.DeepCopyJSON(obj.Object)
 	foldStrings(content, IsMasked)
-	ignored = object.ExpandAll(content, ignored)
+	ignored = jsonvalue.ExpandAll(content, ignored)
 	for _, pointer := range ignored {
-		object.SetValueAt(content, pointer, IgnoredMask)
+		jsonvalue.SetValueAt(content, pointer, IgnoredMask)
 	}
 	for _, pointer := range PointersToMask(obj, secrets) {
 		if !IsWithin(pointer, ignored) {
-			object.SetValueAt(content, pointer, mask(pointer))
+			jsonvalue.SetValueAt(content, pointer, mask(pointer))
 		}
 	}
 	FoldLarge(content)
@@ -79,7 +79,7 @@ func PointersToMask(obj *unstructured.Unstructured, secrets map[string]bool) []s
 	slices.Sort(all)
 	all = slices.Compact(all)
 	return slices.DeleteFunc(slices.Clone(all), func(pointer string) bool {
-		_, exists := object.ValueAt(obj.Object, pointer)
+		_, exists := jsonvalue.ValueAt(obj.Object, pointer)
 		return !exists || slices.ContainsFunc(all, func(outer string) bool { return strings.HasPrefix(pointer, outer+"/") })
 	})
 }
@@ -144,8 +144,8 @@ func isFolded(value any) bool {
 func FoldedHashes(key []byte, shown, live map[string]any) map[string]string {
 	var hashes map[string]string
 	for _, pointer := range MaskedPointers(shown) {
-		value, _ := object.ValueAt(shown, pointer)
-		found, ok := object.ValueAt(live, pointer)
+		value, _ := jsonvalue.ValueAt(shown, pointer)
+		found, ok := jsonvalue.ValueAt(live, pointer)
 		if !ok || !isFolded(value) {
 			continue
 		}
@@ -174,20 +174,20 @@ func MaskedPointers(value any) []string {
 func Fill(shown map[string]any, live map[string]any, ignored []string) map[string]any {
 	filled := runtime.DeepCopyJSON(shown)
 	for _, pointer := range MaskedPointers(shown) {
-		if value, ok := object.ValueAt(live, pointer); ok {
-			object.SetValueAt(filled, pointer, runtime.DeepCopyJSONValue(value))
+		if value, ok := jsonvalue.ValueAt(live, pointer); ok {
+			jsonvalue.SetValueAt(filled, pointer, runtime.DeepCopyJSONValue(value))
 		}
 	}
 	var lost []string
 	for _, pointer := range ignored {
-		if value, _ := object.ValueAt(filled, pointer); value == IgnoredMask {
+		if value, _ := jsonvalue.ValueAt(filled, pointer); value == IgnoredMask {
 			lost = append(lost, pointer)
 		}
 	}
 	if len(lost) == 0 {
 		return filled
 	}
-	kept, _ := object.Without(filled, lost).(map[string]any)
+	kept, _ := jsonvalue.Without(filled, lost).(map[string]any)
 	return kept
 }
 
@@ -196,8 +196,8 @@ func Fill(shown map[string]any, live map[string]any, ignored []string) map[strin
 func CoverSecrets(content map[string]any) {
 	obj := &unstructured.Unstructured{Object: content}
 	for _, pointer := range object.SecretPointers(obj) {
-		if value, _ := object.ValueAt(content, pointer); !IsMasked(value) {
-			object.SetValueAt(content, pointer, DriftedMask)
+		if value, _ := jsonvalue.ValueAt(content, pointer); !IsMasked(value) {
+			jsonvalue.SetValueAt(content, pointer, DriftedMask)
 		}
 	}
 }

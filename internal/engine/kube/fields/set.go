@@ -5,7 +5,7 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Identity are the fields that only say which object a manifest is about. Don't change the set.
@@ -45,7 +45,7 @@ func Sibling(path fieldpath.Path, name string) fieldpath.Path {
 func PathOf(pointer string) fieldpath.Path {
 	var path fieldpath.Path
 	for _, token := range strings.Split(pointer, "/")[1:] {
-		path = append(path, fieldpath.PathElement{FieldName: new(object.UnescapePointer(token))})
+		path = append(path, fieldpath.PathElement{FieldName: new(jsonvalue.Unescape(token))})
 	}
 	return path
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Holder is what [Of] needs to know about a live object.
@@ -89,8 +90,8 @@ func (h *Holder) FindOwned(claims []metav1.PartialObjectMetadata) {
 // ClaimPrefixes returns how the names of the claims of a StatefulSet begin, such as "data-db-".
 func ClaimPrefixes(set string, content map[string]any) []string {
 	var prefixes []string
-	for _, pointer := range object.Expand(content, "/spec/volumeClaimTemplates/*/metadata/name") {
-		name, _ := object.ValueAt(content, pointer)
+	for _, pointer := range jsonvalue.Expand(content, "/spec/volumeClaimTemplates/*/metadata/name") {
+		name, _ := jsonvalue.ValueAt(content, pointer)
 		prefixes = append(prefixes, fmt.Sprintf("%v-%s-", name, set))
 	}
 	return prefixes

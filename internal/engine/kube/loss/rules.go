@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Field is the JSON pointer to a field that decides whether Kubernetes deletes data.
@@ -40,7 +41,7 @@ type Rules map[Field]string
 func RulesOf(content map[string]any) Rules {
 	rules := Rules{}
 	for _, field := range []Field{Replicas, FirstOrdinal, WhenScaled, WhenDeleted, ReclaimPolicy} {
-		if value, _ := object.ValueAt(content, string(field)); value != nil {
+		if value, _ := jsonvalue.ValueAt(content, string(field)); value != nil {
 			rules[field] = object.LeafText(value)
 		}
 	}

@@ -5,6 +5,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Replicas is the JSON pointer to the number of pods of a workload.
@@ -35,6 +37,6 @@ func ScaleTarget(id ID, content map[string]any) ID {
 
 // HasNoReplicas reports whether a workload says replicas: 0.
 func HasNoReplicas(content map[string]any) bool {
-	replicas, _ := ValueAt(content, Replicas)
+	replicas, _ := jsonvalue.ValueAt(content, Replicas)
 	return replicas != nil && LeafText(replicas) == "0"
 }

@@ -1,6 +1,10 @@
 package object
 
-import "cmp"
+import (
+	"cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
 
 // ConfigRead is what pods read of a ConfigMap or Secret: some of its keys, or all if there are none.
 type ConfigRead struct {
@@ -18,16 +22,16 @@ func IsConfig(id ID) bool {
 func ConfigReadBy(pod map[string]any) []ConfigRead {
 	var all []ConfigRead
 	note := func(holder map[string]any) { all = append(all, readingsIn(holder)...) }
-	EachMap(pod["volumes"], func(volume map[string]any) {
+	jsonvalue.EachMap(pod["volumes"], func(volume map[string]any) {
 		note(volume)
 		if projected, ok := volume["projected"].(map[string]any); ok {
-			EachMap(projected["sources"], note)
+			jsonvalue.EachMap(projected["sources"], note)
 		}
 	})
 	for _, containers := range []string{"initContainers", "containers"} {
-		EachMap(pod[containers], func(container map[string]any) {
-			EachMap(container["envFrom"], note)
-			EachMap(container["env"], func(variable map[string]any) {
+		jsonvalue.EachMap(pod[containers], func(container map[string]any) {
+			jsonvalue.EachMap(container["envFrom"], note)
+			jsonvalue.EachMap(container["env"], func(variable map[string]any) {
 				if from, ok := variable["valueFrom"].(map[string]any); ok {
 					note(from)
 				}
@@ -56,21 +60,11 @@ func readingsIn(holder map[string]any) []ConfigRead {
 		if key, ok := from["key"].(string); ok {
 			read.Keys = []string{key}
 		}
-		EachMap(from["items"], func(item map[string]any) {
+		jsonvalue.EachMap(from["items"], func(item map[string]any) {
 			key, _ := item["key"].(string)
 			read.Keys = append(read.Keys, key)
 		})
 		found = append(found, read)
 	}
 	return found
-}
-
-// EachMap calls a function for each item of a list that is a map.
-func EachMap(list any, call func(map[string]any)) {
-	items, _ := list.([]any)
-	for _, item := range items {
-		if content, ok := item.(map[string]any); ok {
-			call(content)
-		}
-	}
 }

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // serverFields are the fields of metadata that only the API server sets.
@@ -53,7 +55,7 @@ func Normalise(obj *unstructured.Unstructured) error {
 
 // NormalisePatch is [Normalise] for a part of an object, in which null removes a field.
 func NormalisePatch(obj *unstructured.Unstructured) error {
-	if labels, has := ValueAt(obj.Object, "/metadata/labels"); has && labels == nil {
+	if labels, has := jsonvalue.ValueAt(obj.Object, "/metadata/labels"); has && labels == nil {
 		return errors.New("a patch cannot remove all labels. Set each label to null, or leave out metadata.labels")
 	}
 	annotations := obj.GetAnnotations()
@@ -62,8 +64,8 @@ func NormalisePatch(obj *unstructured.Unstructured) error {
 			return fmt.Errorf(`the patch sets the annotation %s to the string "null", which kustomize writes instead of null. To remove an annotation, use a source without kustomize`, key)
 		}
 	}
-	nulls := slices.DeleteFunc(ExpandAll(obj.Object, []string{"/metadata/labels/*", "/metadata/annotations/*", "/stringData/*"}), func(pointer string) bool {
-		value, _ := ValueAt(obj.Object, pointer)
+	nulls := slices.DeleteFunc(jsonvalue.ExpandAll(obj.Object, []string{"/metadata/labels/*", "/metadata/annotations/*", "/stringData/*"}), func(pointer string) bool {
+		value, _ := jsonvalue.ValueAt(obj.Object, pointer)
 		return value != nil
 	})
 	err := Normalise(obj)
@@ -71,7 +73,7 @@ func NormalisePatch(obj *unstructured.Unstructured) error {
 		if key, ok := strings.CutPrefix(pointer, "/stringData/"); ok {
 			pointer = "/data/" + key
 		}
-		SetValueAt(obj.Object, pointer, nil)
+		jsonvalue.SetValueAt(obj.Object, pointer, nil)
 	}
 	return err
 }

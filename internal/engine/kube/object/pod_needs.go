@@ -3,6 +3,8 @@ package object
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 var (
@@ -29,8 +31,8 @@ func NeededByPods(obj *unstructured.Unstructured) []ID {
 		ids = append(ids, ID{Kind: config.Kind, Namespace: obj.GetNamespace(), Name: config.Name})
 	}
 	add(accountKind.Kind, pod, "serviceAccountName")
-	EachMap(pod["imagePullSecrets"], func(secret map[string]any) { add(SecretKind.Kind, secret, "name") })
-	EachMap(pod["volumes"], func(volume map[string]any) {
+	jsonvalue.EachMap(pod["imagePullSecrets"], func(secret map[string]any) { add(SecretKind.Kind, secret, "name") })
+	jsonvalue.EachMap(pod["volumes"], func(volume map[string]any) {
 		add(ClaimKind.Kind, volume, "persistentVolumeClaim", "claimName")
 		add(SecretKind.Kind, volume, "csi", "nodePublishSecretRef", "name")
 		add(SecretKind.Kind, volume, "azureFile", "secretName")

@@ -9,6 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // PodTemplateAt returns the JSON pointer to the pod template in objects of a kind. For a Pod, it is empty. ok is
@@ -33,7 +35,7 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 	}
 	content := obj.Object
 	if pointer != "" {
-		value, _ := ValueAt(obj.Object, pointer)
+		value, _ := jsonvalue.ValueAt(obj.Object, pointer)
 		content, _ = value.(map[string]any)
 	}
 	var template corev1.PodTemplateSpec
@@ -49,8 +51,8 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 		APIVersion: obj.GetAPIVersion(), Kind: controller, Name: obj.GetName(),
 		UID: "00000000-0000-0000-0000-000000000000", Controller: new(true),
 	}}
-	claims, _ := ValueAt(obj.Object, "/spec/volumeClaimTemplates")
-	EachMap(claims, func(claim map[string]any) {
+	claims, _ := jsonvalue.ValueAt(obj.Object, "/spec/volumeClaimTemplates")
+	jsonvalue.EachMap(claims, func(claim map[string]any) {
 		name, _, _ := unstructured.NestedString(claim, "metadata", "name")
 		pod.Spec.Volumes = append(slices.DeleteFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == name }), corev1.Volume{
 			Name: name, VolumeSource: corev1.VolumeSource{
@@ -67,7 +69,7 @@ func firstClaim(template, set string) string { return template + "-" + set + "-0
 // isIdle reports whether a workload has no replicas, or is suspended or paused.
 func isIdle(obj *unstructured.Unstructured) bool {
 	is := func(pointer, text string) bool {
-		value, found := ValueAt(obj.Object, pointer)
+		value, found := jsonvalue.ValueAt(obj.Object, pointer)
 		return found && LeafText(value) == text
 	}
 	return is("/spec/replicas", "0") || is("/spec/suspend", "true") || is("/spec/paused", "true")

@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -59,7 +60,7 @@ func SecretPointers(obj *unstructured.Unstructured) []string {
 	var pointers []string
 	for key, value := range data {
 		if value != nil || !isPatch(obj) {
-			pointers = append(pointers, "/data/"+EscapePointer(key))
+			pointers = append(pointers, "/data/"+jsonvalue.Escape(key))
 		}
 	}
 	slices.Sort(pointers)

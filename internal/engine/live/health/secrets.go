@@ -81,7 +81,7 @@ func maskedTexts(rec *record.Record, live observe.LiveObjects) []string {
 			texts = append(texts, object.SecretData(obj)...)
 		}
 		for pointer := range rec.MaskedValues[item.Key] {
-			value, _ := object.ValueAt(obj.Object, pointer)
+			value, _ := jsonvalue.ValueAt(obj.Object, pointer)
 			for _, text := range jsonvalue.Texts(value) {
 				texts = append(texts, text)
 			}

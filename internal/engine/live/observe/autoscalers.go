@@ -6,6 +6,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // IgnoreAutoscaled makes the entries that an earlier version of the provider has written leave their replicas
@@ -27,10 +28,10 @@ func IgnoreAutoscaled(items []record.Item) {
 		}
 		content, _ := object.DecodeCanonical(item.Planned)
 		// A masked number may be zero.
-		if replicas, set := object.ValueAt(content, object.Replicas); !set || fields.IsMasked(replicas) || object.HasNoReplicas(content) {
+		if replicas, set := jsonvalue.ValueAt(content, object.Replicas); !set || fields.IsMasked(replicas) || object.HasNoReplicas(content) {
 			continue
 		}
-		object.SetValueAt(content, object.Replicas, fields.IgnoredMask)
+		jsonvalue.SetValueAt(content, object.Replicas, fields.IgnoredMask)
 		if text, err := object.EncodeForState(content); err == nil {
 			item.Planned, item.Ignored = text, append(slices.Clip(item.Ignored), object.Replicas)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Some fields get their values from the cluster, although manifests contain a placeholder or an
@@ -20,7 +21,7 @@ import (
 
 // filledField is a field that the cluster fills in.
 type filledField struct {
-	// pattern is a JSON pointer; see [object.Expand].
+	// pattern is a JSON pointer; see [jsonvalue.Expand].
 	pattern string
 	// stays reports whether a live value at the path outranks the manifest.
 	stays func(manifest map[string]any, at fieldpath.Path, live *unstructured.Unstructured) bool
@@ -88,7 +89,7 @@ func isClosedByIstio(manifest map[string]any, at fieldpath.Path, live *unstructu
 func Filled(
 	ctx context.Context, s *session.Access, manifest map[string]any, live *unstructured.Unstructured,
 ) (*fieldpath.Set, []string, error) {
-	if !slices.ContainsFunc(filledFieldsOf(live), func(f filledField) bool { return len(object.Expand(live.Object, f.pattern)) > 0 }) {
+	if !slices.ContainsFunc(filledFieldsOf(live), func(f filledField) bool { return len(jsonvalue.Expand(live.Object, f.pattern)) > 0 }) {
 		return fieldpath.NewSet(), nil, nil
 	}
 	ours, err := OwnFields(s, live)
@@ -120,7 +121,7 @@ func (p *Projection) filled(
 		})
 		all = all.Union(found)
 		// An item can have another index in the manifest.
-		for _, pointer := range object.Expand(manifest, field.pattern) {
+		for _, pointer := range jsonvalue.Expand(manifest, field.pattern) {
 			asked, err := p.without(p.Applied, []string{pointer})
 			if err != nil {
 				return nil, nil, err

@@ -9,9 +9,9 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // IsEmbeddedHelm reports whether a field manager is Helm under another name, and the component takes
@@ -53,5 +53,5 @@ func hasHelmFields(s *session.Access, live *unstructured.Unstructured) bool {
 // Helm then keeps the annotation even after a complete takeover.
 func IgnoresReleaseName(ignored []string) bool {
 	marked := map[string]any{"metadata": map[string]any{"annotations": map[string]any{release.NameAnnotation: "name"}}}
-	return len(object.ExpandAll(marked, ignored)) > 0
+	return len(jsonvalue.ExpandAll(marked, ignored)) > 0
 }

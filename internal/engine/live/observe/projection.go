@@ -19,6 +19,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Projection is a live object reduced to the fields that the component applies. The provider
@@ -189,7 +190,7 @@ func (p *Projection) Select(patterns []string) (fields *fieldpath.Set, parts []s
 		return nil, nil, err
 	}
 	content, _ := p.Applied.AsValue().Unstructured().(map[string]any)
-	for _, pointer := range object.ExpandAll(content, patterns) {
+	for _, pointer := range jsonvalue.ExpandAll(content, patterns) {
 		found, err := p.without(p.Applied, []string{pointer})
 		if err != nil {
 			return nil, nil, err
@@ -205,7 +206,7 @@ func (p *Projection) Select(patterns []string) (fields *fieldpath.Set, parts []s
 // without returns the leaves that disappear from a value if everything that matches the patterns is
 // removed.
 func (p *Projection) without(value *typed.TypedValue, patterns []string) (*fieldpath.Set, error) {
-	content, ok := object.Without(value.AsValue().Unstructured(), patterns).(map[string]any)
+	content, ok := jsonvalue.Without(value.AsValue().Unstructured(), patterns).(map[string]any)
 	if !ok {
 		return fieldpath.NewSet(), nil
 	}

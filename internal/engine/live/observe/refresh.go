@@ -21,6 +21,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
@@ -226,14 +227,14 @@ func (r *Refresher) examine(
 		content = fields.Fill(planned, live.Object, item.Ignored)
 	}
 	for _, pointer := range fields.MaskedPointers(planned) {
-		shown, _ := object.ValueAt(planned, pointer)
-		object.SetValueAt(content, pointer, shown)
+		shown, _ := jsonvalue.ValueAt(planned, pointer)
+		jsonvalue.SetValueAt(content, pointer, shown)
 	}
 	for pointer, text := range drifted {
-		object.SetValueAt(content, pointer, text)
+		jsonvalue.SetValueAt(content, pointer, text)
 	}
 	for _, pointer := range item.Ignored {
-		object.PutValueAt(content, pointer, fields.IgnoredMask)
+		jsonvalue.PutValueAt(content, pointer, fields.IgnoredMask)
 	}
 	fields.CoverSecrets(content)
 	r.coverKnown(item, content)
@@ -286,7 +287,7 @@ func (r *Refresher) predict(
 		return nil, err
 	}
 	fields.PutAdditions(content, additions)
-	content, _ = object.Without(content, filled).(map[string]any)
+	content, _ = jsonvalue.Without(content, filled).(map[string]any)
 	want := &component.Want{ID: item.ID, Type: served, Object: &unstructured.Unstructured{Object: content}, Digest: item.Digest}
 	if served.Namespaced {
 		want.Object.SetNamespace(item.ID.Namespace)
@@ -305,7 +306,7 @@ func (r *Refresher) predict(
 // blankLost replaces the masks of values that the live object has lost. Any other value shows that.
 func blankLost(content map[string]any) {
 	for _, pointer := range fields.MaskedPointers(content) {
-		object.SetValueAt(content, pointer, "")
+		jsonvalue.SetValueAt(content, pointer, "")
 	}
 }
 
@@ -329,7 +330,7 @@ func (r *Refresher) driftedValues(item *record.Item, live *unstructured.Unstruct
 // changed returns a live value as text. ok is false if it still has the given hash, or does not
 // exist.
 func (r *Refresher) changed(live *unstructured.Unstructured, pointer, hash string) (text string, ok bool) {
-	value, ok := object.ValueAt(live.Object, pointer)
+	value, ok := jsonvalue.ValueAt(live.Object, pointer)
 	text = object.LeafText(value)
 	return text, ok && object.KeyedHash(r.Record.Key, text) != hash
 }

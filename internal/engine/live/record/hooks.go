@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // HookRun says how far the hooks of the last installation or upgrade have come.
@@ -53,7 +54,7 @@ func hooksAsSteps(r *Record) {
 		item := &r.Inventory[i]
 		// An object that was never applied has no text. If it is a hook, it runs for that reason.
 		content, _ := object.DecodeCanonical(item.Planned)
-		_, item.Hook = object.ValueAt(content, "/metadata/annotations/helm.sh~1hook")
+		_, item.Hook = jsonvalue.ValueAt(content, "/metadata/annotations/helm.sh~1hook")
 		if item.Hook && slices.Contains([]ItemPhase{Scheduled, Creating, Updating}, item.Phase) {
 			item.Phase = Scheduled
 			for _, event := range events {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // WithAutoscalers returns the rendering in which the replicas of a workload are left to the component's own
@@ -48,7 +49,7 @@ func (s Set) noteUnknownTargets(namespace string) {
 			continue
 		}
 		for _, want := range s.Rendered.Wants {
-			if _, set := object.ValueAt(want.Object.Object, object.Replicas); set && want.ID.GroupKind() == target.GroupKind() && want.Hook == nil {
+			if _, set := jsonvalue.ValueAt(want.Object.Object, object.Replicas); set && want.ID.GroupKind() == target.GroupKind() && want.Hook == nil {
 				s.UsesUnknown[want.Key] = true
 			}
 		}

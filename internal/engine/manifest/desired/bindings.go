@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // bindingFields are the fields of a claim that the cluster fills in.
@@ -36,17 +37,17 @@ func withFormerBlanks(want component.Want, former, live map[string]any) *compone
 	want.Object = want.Object.DeepCopy()
 	for _, pointer := range bindingFields {
 		text := func(content map[string]any) string {
-			value, _ := object.ValueAt(content, pointer)
+			value, _ := jsonvalue.ValueAt(content, pointer)
 			text, _ := value.(string)
 			return text
 		}
 		if text(former) != "" || text(want.Object.Object) != text(live) {
 			continue
 		}
-		if blank, had := object.ValueAt(former, pointer); had {
-			object.PutValueAt(want.Object.Object, pointer, blank)
+		if blank, had := jsonvalue.ValueAt(former, pointer); had {
+			jsonvalue.PutValueAt(want.Object.Object, pointer, blank)
 		} else {
-			want.Object.Object, _ = object.Without(want.Object.Object, []string{pointer}).(map[string]any)
+			want.Object.Object, _ = jsonvalue.Without(want.Object.Object, []string{pointer}).(map[string]any)
 		}
 	}
 	return &want

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // clusterView answers the lookups of templates. All renderings for one plan get the same answers,
@@ -147,8 +148,8 @@ func (v *clusterView) replace(id object.ID, from map[string]any, pointers []stri
 	}
 	content := runtime.DeepCopyJSON(live)
 	for _, pointer := range pointers {
-		if value, ok := object.ValueAt(from, pointer); ok {
-			object.PutValueAt(content, pointer, value)
+		if value, ok := jsonvalue.ValueAt(from, pointer); ok {
+			jsonvalue.PutValueAt(content, pointer, value)
 		}
 	}
 	v.expected[id] = content

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -19,12 +19,12 @@ func chooseFields(s *session.Access, c component.Component, want *component.Want
 	want.Ignored = slices.Concat(c.IgnoreFields.Of(want.Key), s.IgnoredMetadata(want.Object))
 	ignoreNewly(want, c.IgnoreFields.Of(want.Aliases...)...)
 	for _, pattern := range append(c.SensitiveFields.Of(want.Spellings()...), postbuild.SecretHashPointer(s.Options.AnnotationPrefix)) {
-		for _, pointer := range object.Expand(want.Object.Object, pattern) {
+		for _, pointer := range jsonvalue.Expand(want.Object.Object, pattern) {
 			if want.Secrets == nil {
 				want.Secrets = map[string]bool{}
 			}
 			want.Secrets[pointer] = false
-			value, _ := object.ValueAt(want.Object.Object, pointer)
+			value, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
 			s.Secrets.Add(value)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Field is a field of an object, given by key and JSON pointer.
@@ -54,7 +55,7 @@ func overwritten(want *component.Want, shown string) []string {
 	}
 	content, _ := object.DecodeCanonical(shown)
 	return slices.DeleteFunc(slices.Clone(want.UnstableFields), func(pointer string) bool {
-		_, exists := object.ValueAt(content, pointer)
+		_, exists := jsonvalue.ValueAt(content, pointer)
 		return !exists
 	})
 }
@@ -141,7 +142,7 @@ func (r Rendered) keeping(kept []component.KeptField) (*Rendered, error) {
 			continue
 		}
 		want.Object = want.Object.DeepCopy()
-		object.SetValueAt(want.Object.Object, pointer, field.Text)
+		jsonvalue.SetValueAt(want.Object.Object, pointer, field.Text)
 		want.UnstableFields = slices.DeleteFunc(slices.Clone(want.UnstableFields), func(other string) bool { return other == pointer })
 		if len(want.UnstableFields) == 0 {
 			want.Unstable = ""

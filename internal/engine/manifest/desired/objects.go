@@ -15,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // FromManifests returns the objects for rendered manifests, with their namespaces, policies and
@@ -131,7 +132,7 @@ func withoutIgnored(obj *unstructured.Unstructured, patterns []string) *unstruct
 	if len(patterns) == 0 {
 		return obj
 	}
-	content, _ := object.Without(obj.Object, patterns).(map[string]any)
+	content, _ := jsonvalue.Without(obj.Object, patterns).(map[string]any)
 	return &unstructured.Unstructured{Object: content}
 }
 

@@ -34,7 +34,7 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 		}
 		masked[want] = fields.PointersToMask(want.Object, want.Secrets)
 		for _, pointer := range masked[want] {
-			value, _ := object.ValueAt(want.Object.Object, pointer)
+			value, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
 			for _, text := range jsonvalue.Texts(value) {
 				hidden[text] = true
 			}
@@ -60,7 +60,7 @@ func derivedData(want *component.Want) []string {
 	derived := slices.Collect(maps.Keys(want.Secrets))
 	for key, value := range object.DataOf(want.Object) {
 		text := strings.TrimSpace(string(value))
-		if fields.IsWithin("/data/"+object.EscapePointer(key), derived) && !strings.Contains(text, "\n") {
+		if fields.IsWithin("/data/"+jsonvalue.Escape(key), derived) && !strings.Contains(text, "\n") {
 			texts = append(texts, text)
 		}
 	}

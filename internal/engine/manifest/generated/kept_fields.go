@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Keep returns the fields that keep their live texts, and the pointers to those that lose them. open
@@ -42,7 +43,7 @@ func (p Pair) Keep(values render.Generated, open []string, unchanged bool) (kept
 }
 
 func stringAt(obj *unstructured.Unstructured, pointer string) (string, bool) {
-	value, _ := object.ValueAt(obj.Object, pointer)
+	value, _ := jsonvalue.ValueAt(obj.Object, pointer)
 	text, ok := value.(string)
 	return text, ok
 }
@@ -52,7 +53,7 @@ var listIndex = regexp.MustCompile(`/\d+(/|$)`)
 // Locate returns the pointer to a kept field in a rendered object, even if its item has moved in a
 // list. It is empty if the rendered text has changed.
 func Locate(field component.KeptField, obj *unstructured.Unstructured) string {
-	moved := object.Expand(obj.Object, listIndex.ReplaceAllString(field.Pointer, "/*$1"))
+	moved := jsonvalue.Expand(obj.Object, listIndex.ReplaceAllString(field.Pointer, "/*$1"))
 	for _, pointer := range append([]string{field.Pointer}, moved...) {
 		if text, ok := stringAt(obj, pointer); ok && object.ShortDigest(text) == field.Rendered {
 			return pointer

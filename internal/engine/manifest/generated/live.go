@@ -7,8 +7,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Pair is a rendered object with its counterpart in the cluster.
@@ -55,7 +55,7 @@ func (p Pair) read(forms map[string]spot) map[spot]string {
 		if !slices.ContainsFunc(p.Fields, func(field string) bool { return pointer == field || strings.HasPrefix(pointer, field+"/") }) {
 			return
 		}
-		value, exists := object.ValueAt(p.Live.Object, pointer)
+		value, exists := jsonvalue.ValueAt(p.Live.Object, pointer)
 		if !exists {
 			return
 		}

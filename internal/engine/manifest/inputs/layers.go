@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
@@ -36,9 +35,9 @@ func layersOf(c component.Content) []layer {
 func (l layer) over(values map[string]any, hide bool) (map[string]any, error) {
 	if l.assignment == nil {
 		if hide {
-			return Merge(values, sensitive.Placeholder(l.values).(map[string]any)), nil
+			return jsonvalue.Merge(values, sensitive.Placeholder(l.values).(map[string]any)), nil
 		}
-		return Merge(values, l.values), nil
+		return jsonvalue.Merge(values, l.values), nil
 	}
 	assigned, err := render.Assign(values, *l.assignment)
 	if err != nil {
@@ -47,7 +46,7 @@ func (l layer) over(values map[string]any, hide bool) (map[string]any, error) {
 	if hide {
 		for at, leaf := range jsonvalue.Leaves(l.own()) {
 			if leaf != nil {
-				object.SetValueAt(assigned, at.Pointer(), sensitive.Placeholder(leaf))
+				jsonvalue.SetValueAt(assigned, at.Pointer(), sensitive.Placeholder(leaf))
 			}
 		}
 	}
@@ -153,7 +152,7 @@ func secretsOf(layers []layer) map[string]any {
 		if !l.isHidden() {
 			continue
 		}
-		secrets = Merge(secrets, l.own())
+		secrets = jsonvalue.Merge(secrets, l.own())
 		if l.assignment != nil {
 			// Otherwise, the next assignment to an item of the same list would replace this one.
 			secrets[l.assignment.String()] = l.own()

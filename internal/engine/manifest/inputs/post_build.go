@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // PostBuildOf returns the changes to the rendered objects; nil if there are none.
@@ -68,7 +69,7 @@ func readVariables(ctx context.Context, s *session.Access, c component.Component
 		}
 	}
 	if len(secrets) > 0 {
-		in.Sensitive = Merge(in.Sensitive, map[string]any{"post_build." + component.SubstituteFromInput: secrets})
+		in.Sensitive = jsonvalue.Merge(in.Sensitive, map[string]any{"post_build." + component.SubstituteFromInput: secrets})
 		in.hideVariables()
 	}
 	return errors.Join(problems...)

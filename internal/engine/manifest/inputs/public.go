@@ -3,7 +3,6 @@ package inputs
 import (
 	"reflect"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
@@ -17,8 +16,8 @@ func (in *Set) PublicValues(secrets *redact.Redactor) map[string]any {
 	shown := secrets.Values(in.public)
 	for at, leaf := range jsonvalue.Leaves(in.public) {
 		pointer := at.Pointer()
-		if used, _ := object.ValueAt(in.Values, pointer); leaf != nil && !reflect.DeepEqual(used, leaf) {
-			object.SetValueAt(shown, pointer, redact.Redacted)
+		if used, _ := jsonvalue.ValueAt(in.Values, pointer); leaf != nil && !reflect.DeepEqual(used, leaf) {
+			jsonvalue.SetValueAt(shown, pointer, redact.Redacted)
 		}
 	}
 	return shown

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -93,27 +94,11 @@ func KeysOf(data map[string][]byte) string {
 }
 
 // MergeValues merges layers of values as a component does. Later layers take precedence, see
-// [Merge].
+// [jsonvalue.Merge].
 func MergeValues(layers ...map[string]any) map[string]any {
 	all := map[string]any{}
 	for _, layer := range layers {
-		all = Merge(all, layer)
-	}
-	return all
-}
-
-// Merge merges maps recursively and replaces all other values. It changes neither of its arguments.
-func Merge(under, over map[string]any) map[string]any {
-	all := make(map[string]any, len(under)+len(over))
-	maps.Copy(all, under)
-	for key, value := range over {
-		below, isMap := all[key].(map[string]any)
-		above, alsoMap := value.(map[string]any)
-		if isMap && alsoMap {
-			all[key] = Merge(below, above)
-			continue
-		}
-		all[key] = value
+		all = jsonvalue.Merge(all, layer)
 	}
 	return all
 }

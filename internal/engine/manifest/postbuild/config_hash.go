@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Post-build adds the hashes of the configuration. So the comparisons that find secrets, generated
@@ -155,5 +156,5 @@ func annotate(workload map[string]any, key, value string) {
 
 // SecretHashPointer returns the JSON pointer to the annotation of a workload that derives from Secrets.
 func SecretHashPointer(annotationPrefix string) string {
-	return "/spec/template/metadata/annotations/" + object.EscapePointer(annotationPrefix+"/"+SecretHash)
+	return "/spec/template/metadata/annotations/" + jsonvalue.Escape(annotationPrefix+"/"+SecretHash)
 }

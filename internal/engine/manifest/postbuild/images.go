@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // containerFields are the lists whose items have an image, at any depth, because custom resources
@@ -77,9 +77,9 @@ func (i *images) visit(value any, call func(holder map[string]any, field, image 
 	switch v := value.(type) {
 	case map[string]any:
 		for _, name := range containerFields {
-			object.EachMap(v[name], func(container map[string]any) { visitText(container, "image", call) })
+			jsonvalue.EachMap(v[name], func(container map[string]any) { visitText(container, "image", call) })
 		}
-		object.EachMap(v["volumes"], func(volume map[string]any) {
+		jsonvalue.EachMap(v["volumes"], func(volume map[string]any) {
 			if source, ok := volume["image"].(map[string]any); ok {
 				visitText(source, "reference", call)
 			}

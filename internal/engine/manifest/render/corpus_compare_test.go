@@ -17,6 +17,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // objects are the objects of a build by id; of one that is there twice, the
@@ -175,7 +176,7 @@ func (b corpusBuild) sameInstability(pass *rendered, want, got objects, out *Out
 func dotted(pointer string) string {
 	tokens := strings.Split(pointer, "/")
 	for i, token := range tokens {
-		tokens[i] = object.UnescapePointer(token)
+		tokens[i] = jsonvalue.Unescape(token)
 	}
 	return strings.Join(tokens, ".")
 }

@@ -7,7 +7,6 @@ import (
 	"encoding/pem"
 	"fmt"
 	"maps"
-
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,6 +16,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // dataOf are the values of all ConfigMaps of a rendering, by the name of the object and the key.
@@ -509,8 +509,8 @@ func TestCorpusUpgrades(t *testing.T) {
 			}
 			for id, pointers := range before.UnstableFields {
 				for _, pointer := range pointers {
-					was, _ := object.ValueAt(had[id].Object.Object, pointer)
-					is, exists := object.ValueAt(manifest(t, after, id.String()).Object.Object, pointer)
+					was, _ := jsonvalue.ValueAt(had[id].Object.Object, pointer)
+					is, exists := jsonvalue.ValueAt(manifest(t, after, id.String()).Object.Object, pointer)
 					if exists && id.Kind == "Secret" && !cmp.Equal(was, is) {
 						t.Errorf("%s %s has another value", id, pointer)
 					}

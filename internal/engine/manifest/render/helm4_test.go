@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
@@ -22,7 +22,7 @@ func printing(t *testing.T, expression, defaults string) Input {
 
 func printed(t *testing.T, out *Output) any {
 	t.Helper()
-	value, _ := object.ValueAt(manifest(t, out, "ConfigMap/a").Object.Object, "/data/a")
+	value, _ := jsonvalue.ValueAt(manifest(t, out, "ConfigMap/a").Object.Object, "/data/a")
 	return value
 }
 

@@ -53,8 +53,8 @@ func whyUnassigned(a component.Assignment) error {
 func (in Input) chartValues() map[string]any {
 	values := helmValues(in.Values)
 	for _, pointer := range in.Integers {
-		if number, ok := object.ValueAt(in.Values, pointer); ok {
-			object.SetValueAt(values, pointer, number)
+		if number, ok := jsonvalue.ValueAt(in.Values, pointer); ok {
+			jsonvalue.SetValueAt(values, pointer, number)
 		}
 	}
 	return values

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -14,7 +13,7 @@ import (
 // similar key in the same map, or else the same key in another one.
 func nearestKey(defaults map[string]any, path jsonvalue.Path) jsonvalue.Path {
 	parent, key := path[:len(path)-1], path[len(path)-1]
-	content, _ := object.ValueAt(defaults, parent.Pointer())
+	content, _ := jsonvalue.ValueAt(defaults, parent.Pointer())
 	siblings, _ := content.(map[string]any)
 	var nearest jsonvalue.Path
 	// A third of the letters may differ.

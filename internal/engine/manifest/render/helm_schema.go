@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // checkSchemas validates the values of a chart and its subcharts like Helm does, with one error per
@@ -120,7 +121,7 @@ func isSensitive(sensitive map[string]any, pointer string) bool {
 		if !ok {
 			break
 		}
-		key = object.UnescapePointer(key)
+		key = jsonvalue.Unescape(key)
 		if value, ok = fields[key]; !ok {
 			return false
 		}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -83,7 +82,7 @@ func (t *trials) without(paths []jsonvalue.Path) (map[string]string, Generated, 
 	in := t.in
 	in.Values = jsonvalue.Map(in.Values, func(leaf any) any { return leaf }).(map[string]any)
 	for _, path := range paths {
-		parent, _ := object.ValueAt(in.Values, path[:len(path)-1].Pointer())
+		parent, _ := jsonvalue.ValueAt(in.Values, path[:len(path)-1].Pointer())
 		if siblings, ok := parent.(map[string]any); ok {
 			delete(siblings, path[len(path)-1])
 		}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // lookedUp answers the lookups of templates and remembers the answers. Values that a template reads
@@ -133,7 +134,7 @@ func (l *lookedUp) secrets() map[string]string {
 // pointerTo returns the pointer for a value of a Secret.
 func pointerTo(secret map[string]any, key string) string {
 	obj := unstructured.Unstructured{Object: secret}
-	return "/Secret/" + obj.GetNamespace() + "/" + obj.GetName() + "/" + object.EscapePointer(key)
+	return "/Secret/" + obj.GetNamespace() + "/" + obj.GetName() + "/" + jsonvalue.Escape(key)
 }
 
 // enterOwn adds the Secrets of a rendering that its templates have looked up, but not found. The

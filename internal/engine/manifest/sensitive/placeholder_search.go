@@ -82,7 +82,7 @@ func (s *placeholderSearch) differing(ctx context.Context) map[object.ID][]strin
 func (s *placeholderSearch) values() map[string]any {
 	values := map[string]any{}
 	for _, pointer := range changedLeaves(s.in.Values, s.hidden, "") {
-		values[pointer], _ = object.ValueAt(s.in.Values, pointer)
+		values[pointer], _ = jsonvalue.ValueAt(s.in.Values, pointer)
 	}
 	if s.lookups != nil {
 		for pointer, text := range s.lookups.secrets() {
@@ -152,7 +152,7 @@ func (s *placeholderSearch) isFirst() bool { return s.lookups != nil && s.lookup
 
 // named returns 1 if the message of an error contains the last key of a pointer, and 0 otherwise.
 func named(err error, pointer string) int {
-	key := object.UnescapePointer(pointer[strings.LastIndex(pointer, "/")+1:])
+	key := jsonvalue.Unescape(pointer[strings.LastIndex(pointer, "/")+1:])
 	if strings.Contains(err.Error(), key) {
 		return 1
 	}
@@ -207,8 +207,8 @@ func (s *placeholderSearch) noteTelling(rendered *render.Output, missing []objec
 	placeholders := redact.New()
 	var swaps []swap
 	for _, pointer := range changedLeaves(s.in.Values, s.hidden, "") {
-		secret, _ := object.ValueAt(s.in.Values, pointer)
-		placeholder, _ := object.ValueAt(s.hidden, pointer)
+		secret, _ := jsonvalue.ValueAt(s.in.Values, pointer)
+		placeholder, _ := jsonvalue.ValueAt(s.hidden, pointer)
 		placeholders.Add(placeholder)
 		swaps = append(swaps, swap{nameOf(secret), nameOf(placeholder)})
 	}
@@ -286,7 +286,7 @@ func (s *placeholderSearch) notes() []string {
 	if len(s.stayed) > 0 {
 		names := make([]string, len(s.stayed))
 		for i, pointer := range s.stayed {
-			names[i] = object.UnescapePointer(strings.ReplaceAll(strings.TrimPrefix(pointer, "/"), "/", "."))
+			names[i] = jsonvalue.Unescape(strings.ReplaceAll(strings.TrimPrefix(pointer, "/"), "/", "."))
 		}
 		notes = append(notes, fmt.Sprintf("The source only accepts certain values for the sensitive %s. "+
 			"Values that derive from it are masked %s. If it is not secret, set it in values.",
@@ -311,7 +311,7 @@ func changedLeaves(a, b any, at string) []string {
 	case map[string]any:
 		w, _ := b.(map[string]any)
 		for _, key := range slices.Sorted(maps.Keys(v)) {
-			found = append(found, changedLeaves(v[key], w[key], at+"/"+object.EscapePointer(key))...)
+			found = append(found, changedLeaves(v[key], w[key], at+"/"+jsonvalue.Escape(key))...)
 		}
 	case []any:
 		w, _ := b.([]any)
@@ -334,7 +334,7 @@ func withReal(given, hidden any, at string, shown map[string]bool) any {
 		w, _ := given.(map[string]any)
 		copied := make(map[string]any, len(v))
 		for key, item := range v {
-			copied[key] = withReal(w[key], item, at+"/"+object.EscapePointer(key), shown)
+			copied[key] = withReal(w[key], item, at+"/"+jsonvalue.Escape(key), shown)
 		}
 		return copied
 	case []any:

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -50,7 +51,7 @@ func holding(value any, at string, secrets *redact.Redactor) []string {
 			if secrets.HoldsPart(key) && !render.IsIdentity(at) {
 				return []string{at}
 			}
-			found = append(found, holding(item, at+"/"+object.EscapePointer(key), secrets)...)
+			found = append(found, holding(item, at+"/"+jsonvalue.Escape(key), secrets)...)
 		}
 		return found
 	case []any:

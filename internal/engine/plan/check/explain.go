@@ -19,6 +19,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/order"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // A dry run sees the cluster as it is before the apply. So its refusal may be about another object that
@@ -107,8 +108,8 @@ func mentions(message string, id object.ID) bool {
 func sharesAddress(a, b *unstructured.Unstructured) bool {
 	addresses := func(service *unstructured.Unstructured) sets.Set[string] {
 		found := sets.New[string]()
-		for _, pointer := range object.ExpandAll(service.Object, []string{"/spec/clusterIP", "/spec/ports/*/nodePort", "/spec/healthCheckNodePort"}) {
-			value, _ := object.ValueAt(service.Object, pointer)
+		for _, pointer := range jsonvalue.ExpandAll(service.Object, []string{"/spec/clusterIP", "/spec/ports/*/nodePort", "/spec/healthCheckNodePort"}) {
+			value, _ := jsonvalue.ValueAt(service.Object, pointer)
 			found.Insert(object.LeafText(value))
 		}
 		return found.Delete("", "0", "null", "None")

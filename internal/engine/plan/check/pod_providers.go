@@ -32,8 +32,8 @@ func mayProvide(obj *unstructured.Unstructured, id object.ID) bool {
 		return setsUp(obj, id)
 	case kind.Kind == "Ingress", kind.Kind == "Service":
 		// Controllers issue certificates for these.
-		annotations, _ := object.ValueAt(obj.Object, "/metadata/annotations")
-		tls, _ := object.ValueAt(obj.Object, "/spec/tls")
+		annotations, _ := jsonvalue.ValueAt(obj.Object, "/metadata/annotations")
+		tls, _ := jsonvalue.ValueAt(obj.Object, "/spec/tls")
 		return id.GroupKind() == object.SecretKind && jsonvalue.ContainsText([]any{annotations, tls}, isName)
 	}
 	return false
@@ -44,7 +44,7 @@ func letsCreate(obj *unstructured.Unstructured, resource string) (lets bool) {
 	has := func(list any, word string) bool {
 		return jsonvalue.ContainsText(list, func(text string) bool { return text == word || text == "*" })
 	}
-	object.EachMap(obj.Object["rules"], func(rule map[string]any) {
+	jsonvalue.EachMap(obj.Object["rules"], func(rule map[string]any) {
 		lets = lets || has(rule["apiGroups"], "") && has(rule["resources"], resource) && has(rule["verbs"], "create")
 	})
 	role, _, _ := unstructured.NestedString(obj.Object, "roleRef", "name")

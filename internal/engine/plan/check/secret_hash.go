@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // keySecretHashes replaces the hashes of Secrets in pod templates by keyed ones. Otherwise, everybody
@@ -18,7 +19,7 @@ func keySecretHashes(p preview.Preview, changes []*decide.Change, pointer string
 		return nil
 	}
 	for _, change := range changes {
-		hash, ok := object.ValueAt(change.Object.Object, pointer)
+		hash, ok := jsonvalue.ValueAt(change.Object.Object, pointer)
 		if !ok {
 			continue
 		}
@@ -32,7 +33,7 @@ func keySecretHashes(p preview.Preview, changes []*decide.Change, pointer string
 		}
 		keyed := *change.Want
 		keyed.Object = change.Object.DeepCopy()
-		object.SetValueAt(keyed.Object.Object, pointer, next)
+		jsonvalue.SetValueAt(keyed.Object.Object, pointer, next)
 		change.Want = &keyed
 	}
 	return restarting
@@ -43,7 +44,7 @@ func formerHash(change *decide.Change, pointer string) any {
 	if change.Live == nil {
 		return nil
 	}
-	hash, _ := object.ValueAt(change.Live.Object, pointer)
+	hash, _ := jsonvalue.ValueAt(change.Live.Object, pointer)
 	return hash
 }
 
@@ -67,6 +68,6 @@ func sameSecrets(p preview.Preview, changes []*decide.Change, change *decide.Cha
 // shownAt returns a value of an object as a plan or prior state shows it.
 func shownAt(text, pointer string) any {
 	content, _ := object.DecodeCanonical(text)
-	value, _ := object.ValueAt(content, pointer)
+	value, _ := jsonvalue.ValueAt(content, pointer)
 	return value
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 var topicAddedByHand = &topic{
@@ -79,7 +80,7 @@ func addedTo(ctx context.Context, s *session.Access, change *decide.Change) []No
 // isOfTools reports whether nobody misses a field: the status, or the notes of kubectl.
 func isOfTools(path fieldpath.Path) bool {
 	return fields.IsBelow(path, fields.PathOf("/status")) ||
-		path.Equals(fields.PathOf("/metadata/annotations/"+object.EscapePointer(object.LastAppliedAnnotation)))
+		path.Equals(fields.PathOf("/metadata/annotations/"+jsonvalue.Escape(object.LastAppliedAnnotation)))
 }
 
 // isMark reports whether a field is a mark of the component. An object whose content is kept gets them without an apply.

@@ -85,8 +85,8 @@ func droppedValues(p preview.Preview) []fault.Warning {
 func droppedSecrets(p preview.Preview, command string) []fault.Warning {
 	imported, _ := p.Baseline.Record.Inputs["values"].(map[string]any)
 	for at := range jsonvalue.Leaves(p.Baseline.Record.ReleaseInput) {
-		_, public := object.ValueAt(imported, at.Pointer())
-		if _, given := object.ValueAt(p.Inputs.Values, at.Pointer()); public || given {
+		_, public := jsonvalue.ValueAt(imported, at.Pointer())
+		if _, given := jsonvalue.ValueAt(p.Inputs.Values, at.Pointer()); public || given {
 			continue
 		}
 		return []fault.Warning{{

@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 var (
@@ -54,7 +55,7 @@ func keptFieldsIn(c component.Component, planned preview.Planned, want *componen
 	if err != nil {
 		return nil
 	}
-	return blockOf(want.ID.String(), display.Differences(object.Without(has, want.UnstableFields), object.Without(asked, want.UnstableFields),
+	return blockOf(want.ID.String(), display.Differences(jsonvalue.Without(has, want.UnstableFields), jsonvalue.Without(asked, want.UnstableFields),
 		c.Privacy(want.Key)))
 }
 

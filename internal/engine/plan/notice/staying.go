@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 var topicValuesStay = &topic{
@@ -22,8 +23,8 @@ var topicValuesStay = &topic{
 func Staying(s *session.Access, change *decide.Change, dropped *fieldpath.Set) []Notice {
 	staying := cmp.Or(dropped, fieldpath.NewSet())
 	for _, pointer := range change.Filled {
-		asked, _ := object.ValueAt(change.Object.Object, pointer)
-		if size, _ := object.ValueAt(change.Live.Object, pointer); object.CompareSizes(size, asked) > 0 {
+		asked, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
+		if size, _ := jsonvalue.ValueAt(change.Live.Object, pointer); object.CompareSizes(size, asked) > 0 {
 			staying = staying.Union(fieldpath.NewSet(fields.PathOf(pointer)))
 		}
 	}

@@ -175,16 +175,16 @@ func (m *masking) mask(key string, others []map[string]string) {
 		return
 	}
 	for _, pointer := range pointers {
-		if value, _ := object.ValueAt(other, pointer); len(others) > 1 {
+		if value, _ := jsonvalue.ValueAt(other, pointer); len(others) > 1 {
 			if text, isText := value.(string); isText {
 				m.formerTexts[text] = true
 			}
 		}
-		object.SetValueAt(after, pointer, unknownMask)
+		jsonvalue.SetValueAt(after, pointer, unknownMask)
 		// The keys of a map can derive from the value, too.
-		switch old, _ := object.ValueAt(before, pointer); old.(type) {
+		switch old, _ := jsonvalue.ValueAt(before, pointer); old.(type) {
 		case map[string]any, []any:
-			object.SetValueAt(before, pointer, formerMask)
+			jsonvalue.SetValueAt(before, pointer, formerMask)
 		}
 	}
 	m.pointers[key] = pointers

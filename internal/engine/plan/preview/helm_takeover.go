@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -70,10 +71,10 @@ func maskedAs(text string, want *component.Want, masked string) (string, error) 
 	unmasked := fields.Folded(want.Object.Object)
 	for pointer := range want.Secrets {
 		pointer = foldAround(unmasked, pointer)
-		value, shown := object.ValueAt(content, pointer)
-		wanted, _ := object.ValueAt(unmasked, pointer)
-		if mask, ok := object.ValueAt(like, pointer); ok && shown && object.LeafText(value) == object.LeafText(wanted) {
-			object.SetValueAt(content, pointer, mask)
+		value, shown := jsonvalue.ValueAt(content, pointer)
+		wanted, _ := jsonvalue.ValueAt(unmasked, pointer)
+		if mask, ok := jsonvalue.ValueAt(like, pointer); ok && shown && object.LeafText(value) == object.LeafText(wanted) {
+			jsonvalue.SetValueAt(content, pointer, mask)
 		}
 	}
 	return object.EncodeForState(content)
@@ -83,7 +84,7 @@ func maskedAs(text string, want *component.Want, masked string) (string, error) 
 // digest of a fold changes with the masks inside. For any other field, it returns the given pointer.
 func foldAround(folded map[string]any, pointer string) string {
 	for outer := pointer; outer != ""; outer = outer[:max(strings.LastIndex(outer, "/"), 0)] {
-		if value, _ := object.ValueAt(folded, outer); fields.IsMasked(value) {
+		if value, _ := jsonvalue.ValueAt(folded, outer); fields.IsMasked(value) {
 			return outer
 		}
 	}

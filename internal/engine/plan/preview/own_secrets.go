@@ -24,7 +24,7 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 		data := object.DataOf(want.Object)
 		// A write-only value can differ when Terraform plans again. What derives from it has a mask anyway.
 		maps.DeleteFunc(data, func(key string, _ []byte) bool {
-			return want.Secrets["/data"] || want.Secrets["/data/"+object.EscapePointer(key)]
+			return want.Secrets["/data"] || want.Secrets["/data/"+jsonvalue.Escape(key)]
 		})
 		own.Texts.AddChoices(redact.InSecret(data, names))
 	}
@@ -33,7 +33,7 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 		for key, pointers := range prior.Private.SecretFields {
 			content, _ := object.DecodeCanonical(prior.Objects[key])
 			for _, pointer := range pointers {
-				if value, exists := object.ValueAt(content, pointer); exists && !fields.IsMasked(value) {
+				if value, exists := jsonvalue.ValueAt(content, pointer); exists && !fields.IsMasked(value) {
 					own.Fields[fmt.Sprint(value)] = true
 				}
 			}
@@ -95,7 +95,7 @@ func (p Preview) formerDataKeys() map[string][]string {
 	for id, leaves := range p.Baseline.Prior.Private.MaskedValues {
 		for pointer, leaf := range leaves {
 			if key, ok := strings.CutPrefix(pointer, "/data/"); ok && leaf.Hash != "" && strings.HasPrefix(id, object.SecretKind.Kind+"/") {
-				keys[leaf.Hash] = append(keys[leaf.Hash], object.UnescapePointer(key))
+				keys[leaf.Hash] = append(keys[leaf.Hash], jsonvalue.Unescape(key))
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
@@ -67,8 +68,8 @@ func mayBeDefault(name string, change diff.Change) bool {
 // RestartedPods says which pods a controller replaces when a live object becomes the predicted one, such as
 // "3 pods". It is empty if there are none.
 func RestartedPods(live, predicted map[string]any) string {
-	was, _ := object.ValueAt(live, "/spec/template")
-	is, _ := object.ValueAt(predicted, "/spec/template")
+	was, _ := jsonvalue.ValueAt(live, "/spec/template")
+	is, _ := jsonvalue.ValueAt(predicted, "/spec/template")
 	resumes := !rollsOut(live) && hasOutdatedPods(live)
 	if !rollsOut(predicted) || !resumes && reflect.DeepEqual(was, is) {
 		return ""

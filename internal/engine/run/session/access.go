@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -152,7 +153,7 @@ func (s *Access) IgnoredMetadata(obj *unstructured.Unstructured) []string {
 		for key := range keys {
 			if !object.IsOurKey(key, s.Options.AnnotationPrefix) &&
 				slices.ContainsFunc(patterns, func(p *regexp.Regexp) bool { return p.MatchString(key) }) {
-				pointers = append(pointers, "/metadata/"+field+"/"+object.EscapePointer(key))
+				pointers = append(pointers, "/metadata/"+field+"/"+jsonvalue.Escape(key))
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package object
+package jsonvalue
 
 import (
 	"strings"

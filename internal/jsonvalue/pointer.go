@@ -1,12 +1,10 @@
-package object
+package jsonvalue
 
 import (
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // anyToken is the token of a pointer pattern that matches every key of a map and every item of a
@@ -28,13 +26,8 @@ func CheckPointer(pointer string) error {
 // A Replacer is slow to build and safe to share.
 var pointerUnescapes = strings.NewReplacer("~1", "/", "~0", "~")
 
-// EscapePointer returns a key as a token of a JSON pointer.
-func EscapePointer(key string) string {
-	return jsonvalue.Escape(key)
-}
-
-// UnescapePointer returns the key that a token of a JSON pointer stands for.
-func UnescapePointer(token string) string {
+// Unescape returns the key that a token of a JSON pointer stands for.
+func Unescape(token string) string {
 	return pointerUnescapes.Replace(token)
 }
 
@@ -43,7 +36,7 @@ func ValueAt(content any, pointer string) (any, bool) {
 	for _, token := range strings.Split(pointer, "/")[1:] {
 		switch v := content.(type) {
 		case map[string]any:
-			item, ok := v[UnescapePointer(token)]
+			item, ok := v[Unescape(token)]
 			if !ok {
 				return nil, false
 			}
@@ -71,8 +64,8 @@ func SetValueAt(content any, pointer string, value any) {
 	token := pointer[last+1:]
 	switch v := parent.(type) {
 	case map[string]any:
-		if _, ok := v[UnescapePointer(token)]; ok {
-			v[UnescapePointer(token)] = value
+		if _, ok := v[Unescape(token)]; ok {
+			v[Unescape(token)] = value
 		}
 	case []any:
 		if i, err := strconv.Atoi(token); err == nil && i >= 0 && i < len(v) {
@@ -86,7 +79,7 @@ func PutValueAt(content any, pointer string, value any) {
 	last := strings.LastIndex(pointer, "/")
 	parent, _ := ValueAt(content, pointer[:last])
 	if fields, ok := parent.(map[string]any); ok {
-		fields[UnescapePointer(pointer[last+1:])] = value
+		fields[Unescape(pointer[last+1:])] = value
 		return
 	}
 	SetValueAt(content, pointer, value)
@@ -118,7 +111,7 @@ func children(value any, visit func(token string, child any)) {
 	switch v := value.(type) {
 	case map[string]any:
 		for key, child := range v {
-			visit(EscapePointer(key), child)
+			visit(Escape(key), child)
 		}
 	case []any:
 		for i, child := range v {
@@ -133,8 +126,7 @@ func ExpandAll(content map[string]any, patterns []string) []string {
 	for _, pattern := range patterns {
 		pointers = append(pointers, Expand(content, pattern)...)
 	}
-	slices.Sort(pointers)
-	return slices.Compact(pointers)
+	return Union(pointers)
 }
 
 // Without returns a copy of a value without everything that matches one of the patterns; see
@@ -154,7 +146,7 @@ func without(value any, at string, gone map[string]bool) any {
 	case map[string]any:
 		kept := make(map[string]any, len(v))
 		for key, item := range v {
-			if pointer := at + "/" + EscapePointer(key); !gone[pointer] {
+			if pointer := at + "/" + Escape(key); !gone[pointer] {
 				kept[key] = without(item, pointer, gone)
 			}
 		}

@@ -1,11 +1,14 @@
 package jsonvalue
 
-import "maps"
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+)
 
 // EachMap calls a function for each item of a list that is a map.
 func EachMap(list any, call func(map[string]any)) {
-	items, _ := list.([]any)
-	for _, item := range items {
+	for _, item := range Items(list) {
 		if content, ok := item.(map[string]any); ok {
 			call(content)
 		}
@@ -26,4 +29,41 @@ func Merge(under, over map[string]any) map[string]any {
 		all[key] = value
 	}
 	return all
+}
+
+// At returns a field inside of maps, or nil.
+func At(value any, path ...string) any {
+	for _, name := range path {
+		fields, _ := value.(map[string]any)
+		value = fields[name]
+	}
+	return value
+}
+
+// Items returns the items of a list. Other values have none.
+func Items(value any) []any {
+	list, _ := value.([]any)
+	return list
+}
+
+// MapIn returns the map under a key; nil if there is none.
+func MapIn(parent map[string]any, key string) map[string]any {
+	child, _ := parent[key].(map[string]any)
+	return child
+}
+
+// Decoder reads JSON without rounding its numbers.
+func Decoder(text []byte) *json.Decoder {
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.UseNumber()
+	return decoder
+}
+
+// Object decodes a JSON object with exact numbers. It returns nil for any other text.
+func Object(text string) any {
+	var content map[string]any
+	if Decoder([]byte(text)).Decode(&content) != nil {
+		return nil
+	}
+	return content
 }

@@ -1,6 +1,7 @@
 package jsonvalue
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
@@ -25,10 +26,7 @@ func TestExpand(t *testing.T) {
 		"/data/a.b/c":   nil,
 		"/nothing/here": nil,
 	} {
-		value, err := DecodeCanonical(pointed)
-		if err != nil {
-			t.Fatal(err)
-		}
+		value := Object(pointed)
 		if diff := cmp.Diff(want, Expand(value, pattern)); diff != "" {
 			t.Errorf("%s: %s", pattern, diff)
 		}
@@ -44,15 +42,12 @@ func TestWithout(t *testing.T) {
 		"/list/*/v /data/*":     `{"data":{},"list":[{"n":"x"},{"n":"y"}]}`,
 		"/nothing /list/7/what": pointed,
 	} {
-		value, err := DecodeCanonical(pointed)
-		if err != nil {
-			t.Fatal(err)
-		}
-		got, err := EncodeCanonical(Without(value, strings.Fields(patterns)))
-		if err != nil || got != want {
+		value := Object(pointed)
+		got, err := json.Marshal(Without(value, strings.Fields(patterns)))
+		if err != nil || string(got) != want {
 			t.Errorf("%s: %s, %v", patterns, got, err)
 		}
-		if unchanged, _ := EncodeCanonical(value); unchanged != pointed {
+		if unchanged, _ := json.Marshal(value); string(unchanged) != pointed {
 			t.Errorf("%s: the value itself became %s", patterns, unchanged)
 		}
 	}

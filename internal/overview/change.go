@@ -1,12 +1,12 @@
 package overview
 
 import (
-	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Change is what configuration and state tell about an apply. A key is the ID of an object in the plan,
@@ -58,37 +58,11 @@ type states struct {
 
 func (c Change) statesOf(key string) states {
 	privacy := c.Privacy(key)
-	return states{key, privacy.Cover(decoded(c.Before[key])), privacy.Cover(decoded(c.After[key])), privacy.NoValues}
+	return states{key, privacy.Cover(jsonvalue.Object(c.Before[key])), privacy.Cover(jsonvalue.Object(c.After[key])), privacy.NoValues}
 }
 
 // verb says what happens to a part of the object, without its values.
 func (s states) verb() string { return diff.Change{Before: s.before, After: s.after}.Verb() }
-
-// decoded returns an object with exact numbers, or nil if the text is none.
-func decoded(text string) any {
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.UseNumber()
-	var content map[string]any
-	if decoder.Decode(&content) != nil {
-		return nil
-	}
-	return content
-}
-
-// at returns a field inside of maps, or nil.
-func at(value any, path ...string) any {
-	for _, name := range path {
-		fields, _ := value.(map[string]any)
-		value = fields[name]
-	}
-	return value
-}
-
-// items returns the items of a list. Other values have none.
-func items(value any) []any {
-	list, _ := value.([]any)
-	return list
-}
 
 // plain returns a value without quotes. A secret gives its placeholder, and nil an empty text.
 func plain(value any) string {

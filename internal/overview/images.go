@@ -82,14 +82,14 @@ func podsOf(text string) string {
 
 // keptPods says which pods keep their former image after an update. It is empty if there are none.
 func keptPods(s states) string {
-	strategy := at(s.after, "spec", "updateStrategy")
-	partition := plain(at(strategy, "rollingUpdate", "partition"))
+	strategy := jsonvalue.At(s.after, "spec", "updateStrategy")
+	partition := plain(jsonvalue.At(strategy, "rollingUpdate", "partition"))
 	switch {
-	case idOf(s.key).group != "apps" || plain(at(s.after, "spec", "replicas")) == "0":
+	case idOf(s.key).group != "apps" || plain(jsonvalue.At(s.after, "spec", "replicas")) == "0":
 		return ""
-	case at(s.after, "spec", "paused") == true:
+	case jsonvalue.At(s.after, "spec", "paused") == true:
 		return "pods keep the old image while the rollout is paused"
-	case at(strategy, "type") == "OnDelete":
+	case jsonvalue.At(strategy, "type") == "OnDelete":
 		return "pods keep the old image until you delete them (OnDelete)"
 	case partition == "" || partition == "0":
 		return ""
@@ -127,7 +127,7 @@ func imageChanges(s states) []string {
 
 // masksIn counts the masked values in the spec of an object.
 func masksIn(content any) (n int) {
-	for _, leaf := range jsonvalue.Leaves(at(content, "spec")) {
+	for _, leaf := range jsonvalue.Leaves(jsonvalue.At(content, "spec")) {
 		if diff.IsHidden(leaf) {
 			n++
 		}
@@ -157,8 +157,8 @@ func imagesOf(key string, content any) map[string]any {
 		fields, _ := value.(map[string]any)
 		for name, field := range fields {
 			walk(place+"."+name, field)
-			for i, item := range items(field) {
-				title, _ := at(item, "name").(string)
+			for i, item := range jsonvalue.Items(field) {
+				title, _ := jsonvalue.At(item, "name").(string)
 				if title == "" || diff.IsHidden(title) {
 					title = fmt.Sprint(i)
 				}
@@ -167,8 +167,8 @@ func imagesOf(key string, content any) map[string]any {
 					walk(inner, item)
 					continue
 				}
-				enter(inner, at(item, "image"))
-				for _, argument := range items(at(item, "args")) {
+				enter(inner, jsonvalue.At(item, "image"))
+				for _, argument := range jsonvalue.Items(jsonvalue.At(item, "args")) {
 					if match := imageFlag.FindStringSubmatch(plain(argument)); match != nil && strings.Contains(match[2], ":") {
 						enter(inner+match[1], match[2])
 					}
@@ -177,8 +177,8 @@ func imagesOf(key string, content any) map[string]any {
 		}
 	}
 	if !isCRD(key) {
-		enter(".image", at(content, "spec", "image"))
-		walk("", at(content, "spec"))
+		enter(".image", jsonvalue.At(content, "spec", "image"))
+		walk("", jsonvalue.At(content, "spec"))
 	}
 	return found
 }

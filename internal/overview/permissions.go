@@ -66,7 +66,7 @@ func (c Change) Permissions(key string) Permissions {
 
 // granting returns the fields of a role or a binding that grant permissions.
 func granting(content any) any {
-	return []any{at(content, "rules"), at(content, "subjects"), at(content, "roleRef")}
+	return []any{jsonvalue.At(content, "rules"), jsonvalue.At(content, "subjects"), jsonvalue.At(content, "roleRef")}
 }
 
 // isMasked reports whether a placeholder replaces a part of the fields that grant permissions.
@@ -99,7 +99,7 @@ func (c Change) onlyBoundBy(o id, binding, other any, objects, otherObjects map[
 	}
 	if privacy := c.Privacy(key); objects[key] != "" && otherObjects[key] != "" && !c.Unknown[key] && !privacy.NoValues {
 		if s := c.statesOf(key); !isMasked(s.before) && !isMasked(s.after) {
-			grants[len(grants)-1].includes = allowedBy(decoded(objects[key])).grants()
+			grants[len(grants)-1].includes = allowedBy(jsonvalue.Object(objects[key])).grants()
 		}
 	}
 	return grants, objects[key] == ""
@@ -107,15 +107,15 @@ func (c Change) onlyBoundBy(o id, binding, other any, objects, otherObjects map[
 
 // boundBy returns the role of a binding and its sorted subjects.
 func boundBy(o id, binding any) (role string, subjects []string) {
-	for _, subject := range items(at(binding, "subjects")) {
-		kind, name := plain(at(subject, "kind")), plain(at(subject, "name"))
+	for _, subject := range jsonvalue.Items(jsonvalue.At(binding, "subjects")) {
+		kind, name := plain(jsonvalue.At(subject, "kind")), plain(jsonvalue.At(subject, "name"))
 		if kind == "ServiceAccount" {
-			name = cmp.Or(plain(at(subject, "namespace")), o.namespace) + "/" + name
+			name = cmp.Or(plain(jsonvalue.At(subject, "namespace")), o.namespace) + "/" + name
 		}
 		subjects = append(subjects, kind+" "+name)
 	}
 	slices.Sort(subjects)
-	return plain(at(binding, "roleRef", "kind")) + " " + plain(at(binding, "roleRef", "name")), slices.Compact(subjects)
+	return plain(jsonvalue.At(binding, "roleRef", "kind")) + " " + plain(jsonvalue.At(binding, "roleRef", "name")), slices.Compact(subjects)
 }
 
 var grantingField = regexp.MustCompile(`^\.(rules|subjects|roleRef)($|[.\[])`)

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // urlGroup stands for the group of URLs that are no resources.
@@ -24,17 +26,17 @@ type permissionSet map[permission]bool
 // allowedBy returns what the rules of a role allow, without the permissions that wider ones include.
 func allowedBy(role any) permissionSet {
 	all := permissionSet{}
-	for _, rule := range items(at(role, "rules")) {
-		names := items(at(rule, "resourceNames"))
+	for _, rule := range jsonvalue.Items(jsonvalue.At(role, "rules")) {
+		names := jsonvalue.Items(jsonvalue.At(rule, "resourceNames"))
 		if len(names) == 0 {
 			names = []any{""}
 		}
-		for _, verb := range items(at(rule, "verbs")) {
-			for _, url := range items(at(rule, "nonResourceURLs")) {
+		for _, verb := range jsonvalue.Items(jsonvalue.At(rule, "verbs")) {
+			for _, url := range jsonvalue.Items(jsonvalue.At(rule, "nonResourceURLs")) {
 				all[permission{group: urlGroup, resource: plain(url), verb: plain(verb)}] = true
 			}
-			for _, group := range items(at(rule, "apiGroups")) {
-				for _, resource := range items(at(rule, "resources")) {
+			for _, group := range jsonvalue.Items(jsonvalue.At(rule, "apiGroups")) {
+				for _, resource := range jsonvalue.Items(jsonvalue.At(rule, "resources")) {
 					for _, name := range names {
 						all[permission{group: plain(group), resource: plain(resource), name: plain(name), verb: plain(verb)}] = true
 					}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -66,7 +67,7 @@ func (c Change) schemaLines() []string {
 	for _, key := range slices.Sorted(maps.Keys(c.Schemas)) {
 		var all Schema
 		for _, s := range c.Schemas[key] {
-			all = Schema{union(all.Added, s.Added), union(all.Removed, s.Removed), union(all.Stricter, s.Stricter), union(all.Defaults, s.Defaults)}
+			all = Schema{jsonvalue.Union(all.Added, s.Added), jsonvalue.Union(all.Removed, s.Removed), jsonvalue.Union(all.Stricter, s.Stricter), jsonvalue.Union(all.Defaults, s.Defaults)}
 		}
 		added += len(all.Added)
 		if n := len(all.Removed); n > 0 {
@@ -85,8 +86,4 @@ func (c Change) schemaLines() []string {
 		lines = append(lines, "schemas get "+phrase.Counted(added, "new field", "new fields"))
 	}
 	return lines
-}
-
-func union(a, b []string) []string {
-	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
 }

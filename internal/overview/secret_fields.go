@@ -33,7 +33,7 @@ func (c Change) SecretLines(isSecret func(text string) bool) []string {
 		if c.Unknown[key] || c.After[key] == "" || c.Privacy(key).NoValues {
 			continue
 		}
-		before, after := decoded(c.Before[key]), decoded(c.After[key])
+		before, after := jsonvalue.Object(c.Before[key]), jsonvalue.Object(c.After[key])
 		old, young := textsOf(before, isSecret), textsOf(after, isSecret)
 		if len(old)+len(young) == 0 || !printsSecret(before, after, isSecret) {
 			continue
@@ -82,7 +82,7 @@ func (c Change) SecretTexts(details string) (texts map[string]bool, complete boo
 		key, side, pointer := match[1], match[2], strings.TrimSpace(match[3])
 		for other, objects := range map[string]map[string]string{secretAfter: c.Before, secretBefore: c.After} {
 			if side != other {
-				text, exists := textsOf(decoded(objects[key]), func(string) bool { return true })[pointer]
+				text, exists := textsOf(jsonvalue.Object(objects[key]), func(string) bool { return true })[pointer]
 				texts[text], complete = exists, complete && exists
 			}
 		}

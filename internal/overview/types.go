@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -48,9 +49,9 @@ func (t *types) add(s states) {
 // servedBy returns the versions that a CRD serves, or may serve behind a mask.
 func servedBy(definition any) []string {
 	var names []string
-	for _, version := range items(at(definition, "spec", "versions")) {
-		if served := at(version, "served"); served != false && served != nil {
-			names = append(names, plain(at(version, "name")))
+	for _, version := range jsonvalue.Items(jsonvalue.At(definition, "spec", "versions")) {
+		if served := jsonvalue.At(version, "served"); served != false && served != nil {
+			names = append(names, plain(jsonvalue.At(version, "name")))
 		}
 	}
 	return names

@@ -1,9 +1,7 @@
 package provider
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"strconv"
 	"strings"
@@ -31,9 +29,7 @@ type releaseValues map[string]any
 
 // UnmarshalJSON keeps numbers exact.
 func (r *releaseValues) UnmarshalJSON(text []byte) error {
-	decoder := json.NewDecoder(bytes.NewReader(text))
-	decoder.UseNumber()
-	return decoder.Decode((*map[string]any)(r))
+	return jsonvalue.Decoder(text).Decode((*map[string]any)(r))
 }
 
 // hide returns a value with placeholders for its texts and numbers, and keeps those. Numbers that are

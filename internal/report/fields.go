@@ -1,11 +1,11 @@
 package report
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -63,20 +63,6 @@ func inOneList(fields []Field) []Field {
 	return long
 }
 
-// decoded reads the JSON of an object, with exact numbers.
-func decoded(text string) (value any, ok bool) {
-	if text == "" {
-		return nil, true
-	}
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.UseNumber()
-	var object map[string]any
-	if err := decoder.Decode(&object); err != nil {
-		return nil, false
-	}
-	return object, true
-}
-
 // lineDiff prints two values. Texts of several lines are compared line by line, and lists item by item.
 func lineDiff(before, after any) []diff.Line {
 	var lines []diff.Line
@@ -121,4 +107,10 @@ func textLines(text string) []string {
 		return nil
 	}
 	return strings.Split(strings.TrimSuffix(text, "\n"), "\n")
+}
+
+// decoded reads the JSON of an object. An empty text stands for one that does not exist.
+func decoded(text string) (value any, ok bool) {
+	value = jsonvalue.Object(text)
+	return value, value != nil || text == ""
 }

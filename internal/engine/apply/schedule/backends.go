@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // A write is repeated while its webhook does not answer. That is not enough: a webhook with the
@@ -52,7 +53,8 @@ func backendsOf(changes []*decide.Change) backends {
 		case change.ID.GroupKind() == object.APIServiceKind:
 			add([]string{servedGroup(change)}, content, "spec", "service")
 		case IsWebhook(change.ID):
-			for _, webhook := range mapsIn(content, "webhooks") {
+			for _, item := range jsonvalue.Items(content["webhooks"]) {
+				webhook, _ := item.(map[string]any)
 				add(groupsOf(webhook), webhook, "clientConfig", "service")
 			}
 		}
@@ -106,7 +108,8 @@ func (b backend) runsIn(change *decide.Change) bool {
 // groupsOf returns the API groups for which an admission webhook is called.
 func groupsOf(webhook map[string]any) []string {
 	var groups []string
-	for _, rule := range mapsIn(webhook, "rules") {
+	for _, item := range jsonvalue.Items(webhook["rules"]) {
+		rule, _ := item.(map[string]any)
 		named, _, _ := unstructured.NestedStringSlice(rule, "apiGroups")
 		groups = append(groups, named...)
 	}
@@ -124,16 +127,4 @@ func contentOf(change *decide.Change) map[string]any {
 		return nil
 	}
 	return change.Object.Object
-}
-
-// mapsIn returns the maps in the list under a key.
-func mapsIn(content map[string]any, key string) []map[string]any {
-	list, _ := content[key].([]any)
-	var found []map[string]any
-	for _, entry := range list {
-		if m, ok := entry.(map[string]any); ok {
-			found = append(found, m)
-		}
-	}
-	return found
 }

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Changes are the differences between two schemas, as sorted paths such as ".spec.ports[].name". They
@@ -43,10 +45,10 @@ func (c *Changes) compare(path string, before, after map[string]any) {
 		c.Stricter = append(c.Stricter, fmt.Sprintf("%s.%v", path, name))
 	}
 	c.compareProperties(path, before, after)
-	if was, is := mapAt(before, "items"), mapAt(after, "items"); was != nil && is != nil {
+	if was, is := jsonvalue.MapIn(before, "items"), jsonvalue.MapIn(after, "items"); was != nil && is != nil {
 		c.compare(path+"[]", was, is)
 	}
-	if was, is := mapAt(before, "additionalProperties"), mapAt(after, "additionalProperties"); was != nil && is != nil {
+	if was, is := jsonvalue.MapIn(before, "additionalProperties"), jsonvalue.MapIn(after, "additionalProperties"); was != nil && is != nil {
 		c.compare(path+".*", was, is)
 	}
 	if keepsAnyKey(before) && !keepsAnyKey(after) {
@@ -55,7 +57,7 @@ func (c *Changes) compare(path string, before, after map[string]any) {
 }
 
 func (c *Changes) compareProperties(path string, before, after map[string]any) {
-	old, young := mapAt(before, "properties"), mapAt(after, "properties")
+	old, young := jsonvalue.MapIn(before, "properties"), jsonvalue.MapIn(after, "properties")
 	for name := range old {
 		if young[name] == nil && !keepsAnyKey(after) {
 			c.Removed = append(c.Removed, path+"."+name)
@@ -63,12 +65,12 @@ func (c *Changes) compareProperties(path string, before, after map[string]any) {
 	}
 	for name := range young {
 		if old[name] != nil {
-			c.compare(path+"."+name, mapAt(old, name), mapAt(young, name))
+			c.compare(path+"."+name, jsonvalue.MapIn(old, name), jsonvalue.MapIn(young, name))
 			continue
 		}
 		c.Added = append(c.Added, path+"."+name)
 		// The defaults of its parts reach a stored object only through a default of the field itself.
-		if mapAt(young, name)["default"] != nil {
+		if jsonvalue.MapIn(young, name)["default"] != nil {
 			c.Defaults = append(c.Defaults, path+"."+name)
 		}
 	}

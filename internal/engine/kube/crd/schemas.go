@@ -7,6 +7,8 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Schemas are the schemas of a CustomResourceDefinition by version, without their documentation.
@@ -36,7 +38,7 @@ func undocumented(schema map[string]any) map[string]any {
 		case keyword == "properties" && isMap:
 			properties := make(map[string]any, len(child))
 			for name := range child {
-				properties[name] = undocumented(mapAt(child, name))
+				properties[name] = undocumented(jsonvalue.MapIn(child, name))
 			}
 			kept[keyword] = properties
 		case (keyword == "items" || keyword == "additionalProperties") && isMap:
@@ -75,12 +77,6 @@ func Unpack(packed []byte) (schemas Schemas, err error) {
 		return nil, fmt.Errorf("unpacking schemas: %w", err)
 	}
 	return schemas, nil
-}
-
-// mapAt returns the map under a key; nil if there is none.
-func mapAt(parent map[string]any, key string) map[string]any {
-	child, _ := parent[key].(map[string]any)
-	return child
 }
 
 // sameJSON reports whether two values are equal, whichever Go types their numbers have.

@@ -10,6 +10,8 @@ import (
 
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/yaml"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // DecodeValue reads one YAML or JSON document into maps, slices, strings, bools, int64, float64 and
@@ -37,10 +39,8 @@ func decodeAsJSON(toJSON func([]byte) ([]byte, error), text []byte) (any, error)
 	if err != nil {
 		return nil, err
 	}
-	decoder := json.NewDecoder(bytes.NewReader(asJSON))
-	decoder.UseNumber()
 	var value any
-	if err := decoder.Decode(&value); err != nil {
+	if err := jsonvalue.Decoder(asJSON).Decode(&value); err != nil {
 		return nil, err
 	}
 	return exactNumbers(value, longNumbers(text))

@@ -1,13 +1,12 @@
 package record
 
 import (
-	"bytes"
 	"crypto/rand"
-	"encoding/json"
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Record is what the provider knows about one component. Only Hooks, Tests, Generated, Successors and
@@ -216,9 +215,7 @@ type Inputs map[string]any
 
 // UnmarshalJSON reads numbers without rounding them.
 func (i *Inputs) UnmarshalJSON(text []byte) error {
-	decoder := json.NewDecoder(bytes.NewReader(text))
-	decoder.UseNumber()
-	return decoder.Decode((*map[string]any)(i))
+	return jsonvalue.Decoder(text).Decode((*map[string]any)(i))
 }
 
 // Reference refers to a Secret or ConfigMap with inputs of a component.

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // isOptional reports whether a problem in a file is only a warning. Such files often lie beside
@@ -108,8 +109,7 @@ func manifestsInJSON(text []byte) []byte {
 		return nil
 	}
 	var documents [][]byte
-	decoder := json.NewDecoder(bytes.NewReader(text))
-	decoder.UseNumber()
+	decoder := jsonvalue.Decoder(text)
 	for {
 		var content map[string]any
 		err := decoder.Decode(&content)

@@ -1,7 +1,6 @@
 package template
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -87,8 +86,7 @@ func toRawJSON(value any) (string, error) {
 }
 
 func fromJSON(text string) (any, error) {
-	decoder := json.NewDecoder(bytes.NewReader([]byte(text)))
-	decoder.UseNumber()
+	decoder := jsonvalue.Decoder([]byte(text))
 	var value any
 	if err := decoder.Decode(&value); err != nil {
 		if errors.Is(err, io.EOF) {

@@ -4,49 +4,32 @@ import (
 	"encoding/json"
 	"math"
 	"strconv"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// merge merges values. Maps are merged, and all other values above replace those below, including
-// null. It does not change or keep its arguments.
+// merge merges values, and converts their numbers. It does not change or keep its arguments.
 func merge(below, above map[string]any) map[string]any {
-	merged := make(map[string]any, len(below)+len(above))
-	for key, value := range below {
-		merged[key] = exact(value)
-	}
-	for key, value := range above {
-		over, isMap := value.(map[string]any)
-		under, wasMap := merged[key].(map[string]any)
-		if isMap && wasMap {
-			merged[key] = merge(under, over)
-			continue
-		}
-		merged[key] = exact(value)
-	}
+	merged, _ := exact(jsonvalue.Merge(below, above)).(map[string]any)
 	return merged
 }
 
 // exact copies a value. It converts numbers to the type that keeps all digits: int64 for whole
 // numbers.
 func exact(value any) any {
-	switch v := value.(type) {
-	case map[string]any:
-		return merge(v, nil)
-	case []any:
-		copied := make([]any, len(v))
-		for i, item := range v {
-			copied[i] = exact(item)
-		}
-		return copied
-	case int:
-		return int64(v)
-	case float64:
-		if v == math.Trunc(v) && math.Abs(v) < 1<<53 {
+	return jsonvalue.Map(value, func(leaf any) any {
+		switch v := leaf.(type) {
+		case int:
 			return int64(v)
+		case float64:
+			if v == math.Trunc(v) && math.Abs(v) < 1<<53 {
+				return int64(v)
+			}
+		case json.Number:
+			return exactNumber(v)
 		}
-	case json.Number:
-		return exactNumber(v)
-	}
-	return value
+		return leaf
+	})
 }
 
 // exactNumber converts a number to a type that prints the same digits, or keeps its text if there

@@ -10,6 +10,9 @@ import (
 type ConfigRead struct {
 	Kind, Name string
 	Keys       []string
+	// Volume is the name of the volume; empty for variables.
+	Volume   string
+	Optional bool
 }
 
 // IsConfig reports whether an object is a ConfigMap or a Secret.
@@ -21,13 +24,16 @@ func IsConfig(id ID) bool {
 // the specification of the pod.
 func ConfigReadBy(pod map[string]any) []ConfigRead {
 	var all []ConfigRead
-	note := func(holder map[string]any) { all = append(all, readingsIn(holder)...) }
+	var mounted string
+	note := func(parent map[string]any) { all = append(all, readingsIn(parent, mounted)...) }
 	jsonvalue.EachMap(pod["volumes"], func(volume map[string]any) {
+		mounted, _ = volume["name"].(string)
 		note(volume)
 		if projected, ok := volume["projected"].(map[string]any); ok {
 			jsonvalue.EachMap(projected["sources"], note)
 		}
 	})
+	mounted = ""
 	for _, containers := range []string{"initContainers", "containers"} {
 		jsonvalue.EachMap(pod[containers], func(container map[string]any) {
 			jsonvalue.EachMap(container["envFrom"], note)
@@ -48,14 +54,14 @@ var readBy = map[string]string{
 }
 
 // readingsIn returns what a volume or a variable reads.
-func readingsIn(holder map[string]any) []ConfigRead {
+func readingsIn(parent map[string]any, volume string) []ConfigRead {
 	var found []ConfigRead
 	for field, kind := range readBy {
-		from, ok := holder[field].(map[string]any)
+		from, ok := parent[field].(map[string]any)
 		if !ok {
 			continue
 		}
-		read := ConfigRead{Kind: kind}
+		read := ConfigRead{Kind: kind, Volume: volume, Optional: from["optional"] == true}
 		read.Name, _ = cmp.Or(from["name"], from["secretName"]).(string)
 		if key, ok := from["key"].(string); ok {
 			read.Keys = []string{key}

@@ -85,15 +85,24 @@ type Requirement struct {
 // RequiredBy returns what a Pod of [PodOf] requires, each object once. Unlike [NeededByPods], it leaves out optional
 // references, secrets for pulling images, volumes that no container mounts, and the claims that a StatefulSet creates.
 func RequiredBy(pod *corev1.Pod) []Requirement {
-	r := requirements{namespace: pod.Namespace}
+	var r requirements
+	spec, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&pod.Spec) // A typed value always converts.
+	reads := ConfigReadBy(spec)
+	addReads := func(volume string) {
+		for _, read := range reads {
+			if read.Volume == volume && !read.Optional {
+				r.add(ID{Kind: read.Kind, Namespace: pod.Namespace, Name: read.Name}, read.Keys...)
+			}
+		}
+	}
 	r.add(ID{Kind: accountKind.Kind, Namespace: pod.Namespace, Name: cmp.Or(pod.Spec.ServiceAccountName, pod.Spec.DeprecatedServiceAccount)})
 	r.add(ID{Group: "scheduling.k8s.io", Kind: "PriorityClass", Name: pod.Spec.PriorityClassName})
 	if class := pod.Spec.RuntimeClassName; class != nil {
 		r.add(ID{Group: "node.k8s.io", Kind: "RuntimeClass", Name: *class})
 	}
+	addReads("")
 	mounted := map[string]bool{}
 	for _, container := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
-		r.addEnvironment(container)
 		for _, mount := range container.VolumeMounts {
 			mounted[mount.Name] = true
 		}
@@ -102,68 +111,18 @@ func RequiredBy(pod *corev1.Pod) []Requirement {
 		if claim := volume.PersistentVolumeClaim; claim != nil && claim.ClaimName != firstClaim(volume.Name, pod.Name) {
 			r.add(ID{Kind: ClaimKind.Kind, Namespace: pod.Namespace, Name: claim.ClaimName})
 		} else if mounted[volume.Name] {
-			r.addVolume(volume)
+			addReads(volume.Name)
 		}
 	}
 	return r.all
 }
 
-type requirements struct {
-	namespace string
-	all       []Requirement
-}
+type requirements struct{ all []Requirement }
 
 func (r *requirements) add(id ID, keys ...string) {
 	if i := slices.IndexFunc(r.all, func(known Requirement) bool { return known.ID == id }); i >= 0 {
 		r.all[i].Keys = append(r.all[i].Keys, keys...)
 	} else if id.Name != "" {
 		r.all = append(r.all, Requirement{id, keys})
-	}
-}
-
-func (r *requirements) addConfig(kind, name string, optional *bool, items ...corev1.KeyToPath) {
-	var keys []string
-	for _, item := range items {
-		keys = append(keys, item.Key)
-	}
-	if optional == nil || !*optional {
-		r.add(ID{Kind: kind, Namespace: r.namespace, Name: name}, keys...)
-	}
-}
-
-func (r *requirements) addEnvironment(container corev1.Container) {
-	for _, from := range container.EnvFrom {
-		if ref := from.ConfigMapRef; ref != nil {
-			r.addConfig("ConfigMap", ref.Name, ref.Optional)
-		}
-		if ref := from.SecretRef; ref != nil {
-			r.addConfig("Secret", ref.Name, ref.Optional)
-		}
-	}
-	for _, variable := range container.Env {
-		from := cmp.Or(variable.ValueFrom, &corev1.EnvVarSource{})
-		if ref := from.ConfigMapKeyRef; ref != nil {
-			r.addConfig("ConfigMap", ref.Name, ref.Optional, corev1.KeyToPath{Key: ref.Key})
-		}
-		if ref := from.SecretKeyRef; ref != nil {
-			r.addConfig("Secret", ref.Name, ref.Optional, corev1.KeyToPath{Key: ref.Key})
-		}
-	}
-}
-
-func (r *requirements) addVolume(volume corev1.Volume) {
-	if ref := volume.ConfigMap; ref != nil {
-		r.addConfig("ConfigMap", ref.Name, ref.Optional, ref.Items...)
-	}
-	if ref := volume.Secret; ref != nil {
-		r.addConfig("Secret", ref.SecretName, ref.Optional, ref.Items...)
-	}
-	for _, from := range cmp.Or(volume.Projected, &corev1.ProjectedVolumeSource{}).Sources {
-		if ref := from.ConfigMap; ref != nil {
-			r.addConfig("ConfigMap", ref.Name, ref.Optional, ref.Items...)
-		}
-		if ref := from.Secret; ref != nil {
-			r.addConfig("Secret", ref.Name, ref.Optional, ref.Items...)
-		}
 	}
 }

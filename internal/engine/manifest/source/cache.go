@@ -1,14 +1,13 @@
 package source
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
-	"time"
 )
 
 // Fetched files are kept on disk under their digest, with at most 2 GiB, so that plan and apply
@@ -37,23 +36,14 @@ func NewCache(dir string) *Cache {
 
 // Get returns the content that was stored under a key. It ignores damaged content.
 func (c *Cache) Get(key string) ([]byte, bool) {
-	if c == nil {
+	stored, err := c.open(key)
+	if err != nil {
 		return nil, false
 	}
-	path := c.file(key)
-	stored, err := os.ReadFile(path)
-	if err != nil || len(stored) < sha256.Size {
-		return nil, false
-	}
-	content := stored[sha256.Size:]
-	if sum := sha256.Sum256(content); !bytes.Equal(sum[:], stored[:sha256.Size]) {
-		_ = os.Remove(path)
-		return nil, false
-	}
-	// The least recently used files are deleted first.
-	now := time.Now()
-	_ = os.Chtimes(path, now, now)
-	return content, true
+	defer stored.file.Close()
+	content := make([]byte, stored.Size())
+	_, err = io.ReadFull(stored, content)
+	return content, err == nil
 }
 
 // Put stores content under a key. If the cache is too large, Put deletes the least recently used
@@ -62,15 +52,9 @@ func (c *Cache) Put(key string, content []byte) {
 	if c == nil || int64(len(content)) > c.limit/4 || os.MkdirAll(c.dir, 0o700) != nil {
 		return
 	}
-	temporary, err := os.CreateTemp(c.dir, "new-*")
-	if err != nil {
-		return
-	}
-	sum := sha256.Sum256(content)
-	_, err = temporary.Write(append(sum[:], content...))
-	if closed := temporary.Close(); err != nil || closed != nil || os.Rename(temporary.Name(), c.file(key)) != nil {
-		_ = os.Remove(temporary.Name())
-		return
+	name, err := c.sealed(func(file *os.File) error { _, err := file.Write(content); return err })
+	if err != nil || os.Rename(name, c.file(key)) != nil {
+		_ = os.Remove(name)
 	}
 	c.trim()
 }

@@ -1,41 +1,64 @@
 package source
 
 import (
-	"encoding/binary"
+	"bytes"
+	"crypto/sha256"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io"
 	"os"
 	"time"
 )
 
+// sealedFile is the content of a file that ends with its SHA-256.
+type sealedFile struct {
+	*io.SectionReader
+	file *os.File
+}
+
 // keptFile returns content that is too large for the memory. If the cache does not have it, write
 // puts it into a file. The file stays open as long as the result is used.
 func (c *Cache) keptFile(key string, write func(*os.File) error) (*io.SectionReader, error) {
-	if c != nil {
-		if stored, err := openSealed(c.file(key)); err == nil {
-			now := time.Now()
-			_ = os.Chtimes(c.file(key), now, now)
-			return stored, nil
-		}
+	stored, err := c.open(key)
+	if err == nil {
+		return stored.SectionReader, nil
 	}
-	file, err := c.temporary()
+	name, err := c.sealed(write)
+	defer func(temporary string) { _ = os.Remove(temporary) }(name)
 	if err != nil {
-		return nil, fmt.Errorf("the download needs a temporary file: %w", err)
-	}
-	defer func() { _ = os.Remove(file.Name()) }()
-	if err = write(file); err == nil {
-		err = seal(file)
-	}
-	if err := errors.Join(err, file.Close()); err != nil {
 		return nil, err
 	}
-	if c == nil || os.Rename(file.Name(), c.file(key)) != nil {
-		return openSealed(file.Name())
+	if c != nil && os.Rename(name, c.file(key)) == nil {
+		name = c.file(key)
+		defer c.trim()
 	}
-	defer c.trim()
+	stored, err = openSealed(name)
+	return stored.SectionReader, err
+}
+
+// open returns what is stored under a key, and marks it as recently used.
+func (c *Cache) open(key string) (sealedFile, error) {
+	if c == nil {
+		return sealedFile{}, os.ErrNotExist
+	}
+	now := time.Now()
+	_ = os.Chtimes(c.file(key), now, now)
 	return openSealed(c.file(key))
+}
+
+// sealed returns the name of a temporary file with some content and its checksum.
+func (c *Cache) sealed(write func(*os.File) error) (string, error) {
+	file, err := c.temporary()
+	if err != nil {
+		return "", fmt.Errorf("the download needs a temporary file: %w", err)
+	}
+	if err = write(file); err == nil {
+		size, unknown := file.Seek(0, io.SeekEnd)
+		sum, unread := checksum(file, size)
+		_, err = file.Write(sum)
+		err = errors.Join(unknown, unread, err)
+	}
+	return file.Name(), errors.Join(err, file.Close())
 }
 
 // temporary creates a file in the cache or, if that fails, in the folder for temporary files.
@@ -48,50 +71,23 @@ func (c *Cache) temporary() (*os.File, error) {
 	return os.CreateTemp("", "component-*")
 }
 
-// seal appends a checksum to a file.
-func seal(file *os.File) error {
-	if _, err := file.Seek(0, io.SeekStart); err != nil {
-		return err
-	}
-	sum, err := checksum(file)
-	return errors.Join(err, binary.Write(file, binary.BigEndian, sum))
-}
-
-// openSealed returns the content of a file, if it has the checksum that [seal] has appended.
-func openSealed(name string) (content *io.SectionReader, err error) {
+// openSealed opens a file of [Cache.sealed], unless it is damaged.
+func openSealed(name string) (sealedFile, error) {
 	file, err := os.Open(name)
 	if err != nil {
-		return nil, err
+		return sealedFile{}, err
 	}
-	defer func() {
-		if err != nil {
-			_ = file.Close()
-		}
-	}()
-	size, err := file.Seek(0, io.SeekEnd)
-	if err != nil {
-		return nil, err
+	end, unknown := file.Seek(-sha256.Size, io.SeekEnd)
+	want, unread := io.ReadAll(file)
+	sum, err := checksum(file, end)
+	if err = errors.Join(unknown, unread, err); err != nil || !bytes.Equal(sum, want) {
+		return sealedFile{}, errors.Join(fmt.Errorf("the file %s is damaged", name), err, file.Close())
 	}
-	want, content, err := cutNumber(io.NewSectionReader(file, 0, size))
-	if err != nil {
-		return nil, err
-	}
-	if sum, err := checksum(io.NewSectionReader(content, 0, content.Size())); err != nil || sum != want {
-		return nil, errors.Join(fmt.Errorf("the file %s is damaged", name), err)
-	}
-	return content, nil
+	return sealedFile{io.NewSectionReader(file, 0, end), file}, nil
 }
 
-func checksum(content io.Reader) (int64, error) {
-	hash := crc32.NewIEEE()
-	_, err := io.Copy(hash, content)
-	return int64(hash.Sum32()), err
-}
-
-// cutNumber returns the number at the end of some content, and what precedes it.
-func cutNumber(content *io.SectionReader) (number int64, rest *io.SectionReader, err error) {
-	const length = 8
-	size := max(content.Size()-length, 0)
-	err = binary.Read(io.NewSectionReader(content, size, length), binary.BigEndian, &number)
-	return number, io.NewSectionReader(content, 0, size), err
+func checksum(file *os.File, size int64) ([]byte, error) {
+	hash := sha256.New()
+	_, err := io.Copy(hash, io.NewSectionReader(file, 0, size))
+	return hash.Sum(nil), err
 }

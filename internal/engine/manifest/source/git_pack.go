@@ -164,3 +164,11 @@ func changedSize(delta []byte) int64 {
 	size, _ := binary.Uvarint(delta[max(length, 0):])
 	return int64(min(size, maxObjects+1))
 }
+
+// cutNumber returns the number at the end of some content, and what precedes it.
+func cutNumber(content *io.SectionReader) (number int64, rest *io.SectionReader, err error) {
+	const length = 8
+	size := max(content.Size()-length, 0)
+	err = binary.Read(io.NewSectionReader(content, size, length), binary.BigEndian, &number)
+	return number, io.NewSectionReader(content, 0, size), err
+}

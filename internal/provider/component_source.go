@@ -36,37 +36,40 @@ func (m componentModel) source(ctx context.Context) (givenSource, []string) {
 			return givenSource{}, []string{"source"}
 		}
 	}
-	switch {
+	switch namespace := m.Namespace.ValueString(); {
 	case !model.Files.IsNull():
 		files, unknown := filesSource(model.Files)
 		return givenSource{files: files}, unknown
 	case !model.Directory.IsNull():
 		return givenSource{files: source.Directory{Path: model.Directory.ValueString()}}, nil
 	case !model.HelmChart.IsNull():
-		chart, unknown := chartSource(ctx, model.HelmChart)
-		skip, _ := model.HelmChart.Attributes()["skip_crds"].(types.Bool)
-		update, _ := model.HelmChart.Attributes()["dependency_update"].(types.Bool)
-		return givenSource{files: chart, dependencyUpdate: update.ValueBool(), skipCRDs: skip.ValueBool()}, unknown
+		return readSource[helmChartModel](ctx, "helm_chart", model.HelmChart, namespace)
 	case !model.HTTP.IsNull():
-		file, unknown := httpSource(ctx, model.HTTP)
-		return givenSource{files: file}, unknown
+		return readSource[httpModel](ctx, "http", model.HTTP, namespace)
 	case !model.OCI.IsNull():
-		artifact, unknown := ociSource(ctx, model.OCI)
-		return givenSource{files: artifact}, unknown
+		return readSource[ociModel](ctx, "oci", model.OCI, namespace)
 	case !model.Git.IsNull():
-		repository, unknown := gitSource(ctx, model.Git)
-		return givenSource{files: repository}, unknown
+		return readSource[gitModel](ctx, "git", model.Git, namespace)
 	case !model.Blueprint.IsNull():
-		blueprint, unknown := blueprintSource(ctx, model.Blueprint, m.Namespace.ValueString())
-		return givenSource{blueprint: blueprint}, unknown
+		return readSource[blueprintSourceModel](ctx, "blueprint", model.Blueprint, namespace)
 	case !model.Bucket.IsNull():
-		bucket, unknown := bucketSource(ctx, model.Bucket)
-		return givenSource{files: bucket}, unknown
+		return readSource[bucketModel](ctx, "bucket", model.Bucket, namespace)
 	case !model.Flux.IsNull():
-		object, unknown := fluxSource(ctx, model.Flux, m.Namespace.ValueString())
-		return givenSource{files: object}, unknown
+		return readSource[fluxSourceModel](ctx, "flux", model.Flux, namespace)
 	}
 	return givenSource{}, nil
+}
+
+// readSource converts a child of the attribute source, unless parts of it are unknown. namespace is that of the
+// component, which is the default for objects in the cluster.
+func readSource[M interface{ given(string) givenSource }](
+	ctx context.Context, name string, child types.Object, namespace string,
+) (givenSource, []string) {
+	model, unknown := values.ObjectAs[M](child), unknownIn(ctx, "source."+name, child)
+	if model == nil || len(unknown) > 0 {
+		return givenSource{}, unknown
+	}
+	return (*model).given(namespace), nil
 }
 
 // unknownIn returns the paths of the unknown parts of an object.
@@ -92,46 +95,31 @@ func filesSource(files types.Map) (source.Source, []string) {
 	return content, unknown
 }
 
-func chartSource(ctx context.Context, object types.Object) (source.Source, []string) {
-	chart := values.ObjectAs[helmChartModel](object)
-	unknown := unknownIn(ctx, "source.helm_chart", object)
-	if chart == nil || len(unknown) > 0 {
-		return nil, unknown
+func (m helmChartModel) given(string) givenSource {
+	given := givenSource{
+		files: source.HelmChart{Path: m.Path.ValueString()}, dependencyUpdate: m.DependencyUpdate.ValueBool(), skipCRDs: m.SkipCRDs.ValueBool(),
 	}
-	if local := chart.Path.ValueString(); local != "" {
-		return source.HelmChart{Path: local}, nil
+	if m.Path.ValueString() == "" {
+		given.files = source.ChartReference{
+			Repository: m.Repository.ValueString(), Name: m.Name.ValueString(), Version: m.Version.ValueString(), Verify: verifyOf(m.Verify),
+		}.Source()
 	}
-	return source.ChartReference{
-		Repository: chart.Repository.ValueString(), Name: chart.Name.ValueString(), Version: chart.Version.ValueString(),
-		Verify: verifyOf(chart.Verify),
-	}.Source(), nil
+	return given
 }
 
-// httpSource reads the attribute source.http.
-func httpSource(ctx context.Context, object types.Object) (source.Source, []string) {
-	file := values.ObjectAs[httpModel](object)
-	unknown := unknownIn(ctx, "source.http", object)
-	if file == nil || len(unknown) > 0 {
-		return nil, unknown
-	}
-	return source.HTTP{
-		URL: file.URL.ValueString(), Digest: file.Digest.ValueString(), Headers: values.Texts(file.Headers),
-		DigestHeader: file.DigestHeader.ValueString(), RevisionHeader: file.RevisionHeader.ValueString(),
-	}, nil
+func (m httpModel) given(string) givenSource {
+	return givenSource{files: source.HTTP{
+		URL: m.URL.ValueString(), Digest: m.Digest.ValueString(), Headers: values.Texts(m.Headers),
+		DigestHeader: m.DigestHeader.ValueString(), RevisionHeader: m.RevisionHeader.ValueString(),
+	}}
 }
 
-// ociSource reads the attribute source.oci.
-func ociSource(ctx context.Context, object types.Object) (source.Source, []string) {
-	artifact := values.ObjectAs[ociModel](object)
-	unknown := unknownIn(ctx, "source.oci", object)
-	if artifact == nil || len(unknown) > 0 {
-		return nil, unknown
-	}
-	return source.OCI{
-		URL: artifact.URL.ValueString(), Digest: artifact.Digest.ValueString(), Tag: artifact.Tag.ValueString(),
-		Version:   artifact.Version.ValueString(),
-		MediaType: artifact.MediaType.ValueString(), Verify: verifyOf(artifact.Verify),
-	}, nil
+func (m ociModel) given(string) givenSource {
+	return givenSource{files: source.OCI{
+		URL: m.URL.ValueString(), Digest: m.Digest.ValueString(), Tag: m.Tag.ValueString(),
+		Version:   m.Version.ValueString(),
+		MediaType: m.MediaType.ValueString(), Verify: verifyOf(m.Verify),
+	}}
 }
 
 // verifyOf reads a known attribute verify. Not all sources support all keys.
@@ -143,53 +131,28 @@ func verifyOf(object types.Object) source.Verify {
 	return source.Verify{CosignKey: text("cosign_key"), Keyring: text("keyring")}
 }
 
-// gitSource reads the attribute source.git.
-func gitSource(ctx context.Context, object types.Object) (source.Source, []string) {
-	repository := values.ObjectAs[gitModel](object)
-	unknown := unknownIn(ctx, "source.git", object)
-	if repository == nil || len(unknown) > 0 {
-		return nil, unknown
-	}
-	return source.Git{
-		URL: repository.URL.ValueString(), Branch: repository.Branch.ValueString(), Tag: repository.Tag.ValueString(),
-		Commit: repository.Commit.ValueString(), Version: repository.Version.ValueString(), Submodules: repository.Submodules.ValueBool(),
-	}, nil
+func (m gitModel) given(string) givenSource {
+	return givenSource{files: source.Git{
+		URL: m.URL.ValueString(), Branch: m.Branch.ValueString(), Tag: m.Tag.ValueString(),
+		Commit: m.Commit.ValueString(), Version: m.Version.ValueString(), Submodules: m.Submodules.ValueBool(),
+	}}
 }
 
-// blueprintSource reads the attribute source.blueprint. Its default namespace is that of the
-// component.
-func blueprintSource(ctx context.Context, object types.Object, namespace string) (*component.BlueprintRef, []string) {
-	blueprint := values.ObjectAs[blueprintSourceModel](object)
-	unknown := unknownIn(ctx, "source.blueprint", object)
-	if blueprint == nil || len(unknown) > 0 {
-		return nil, unknown
-	}
-	return &component.BlueprintRef{
-		Namespace: values.StringOr(blueprint.Namespace, namespace), Name: blueprint.Name.ValueString(), Digest: blueprint.Digest.ValueString(),
-	}, nil
+func (m blueprintSourceModel) given(namespace string) givenSource {
+	return givenSource{blueprint: &component.BlueprintRef{
+		Namespace: values.StringOr(m.Namespace, namespace), Name: m.Name.ValueString(), Digest: m.Digest.ValueString(),
+	}}
 }
 
-// bucketSource reads the attribute source.bucket.
-func bucketSource(ctx context.Context, object types.Object) (source.Source, []string) {
-	bucket := values.ObjectAs[bucketModel](object)
-	unknown := unknownIn(ctx, "source.bucket", object)
-	if bucket == nil || len(unknown) > 0 {
-		return nil, unknown
-	}
-	return source.Bucket{
-		Endpoint: bucket.Endpoint.ValueString(), Name: bucket.Bucket.ValueString(), Prefix: bucket.Prefix.ValueString(),
-		Region: bucket.Region.ValueString(),
-	}, nil
+func (m bucketModel) given(string) givenSource {
+	return givenSource{files: source.Bucket{
+		Endpoint: m.Endpoint.ValueString(), Name: m.Bucket.ValueString(), Prefix: m.Prefix.ValueString(),
+		Region: m.Region.ValueString(),
+	}}
 }
 
-// fluxSource reads the attribute source.flux. Its default namespace is that of the component.
-func fluxSource(ctx context.Context, object types.Object, namespace string) (source.Source, []string) {
-	flux := values.ObjectAs[fluxSourceModel](object)
-	unknown := unknownIn(ctx, "source.flux", object)
-	if flux == nil || len(unknown) > 0 {
-		return nil, unknown
-	}
-	return inputs.FluxSource{
-		Kind: flux.Kind.ValueString(), Namespace: values.StringOr(flux.Namespace, namespace), Name: flux.Name.ValueString(),
-	}, nil
+func (m fluxSourceModel) given(namespace string) givenSource {
+	return givenSource{files: inputs.FluxSource{
+		Kind: m.Kind.ValueString(), Namespace: values.StringOr(m.Namespace, namespace), Name: m.Name.ValueString(),
+	}}
 }

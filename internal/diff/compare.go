@@ -54,12 +54,12 @@ func (d Depth) compare(at Path, before, after any) []Change {
 	if reflect.DeepEqual(before, after) {
 		return nil
 	}
-	old, young := d.children(before, after)
-	steps := slices.AppendSeq(slices.Collect(maps.Keys(old)), maps.Keys(young))
+	was, is := d.children(before, after)
+	steps := slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(is))
 	slices.SortFunc(steps, func(a, b Step) int { return strings.Compare(a.name, b.name) })
 	var changes []Change
 	for _, step := range slices.Compact(steps) {
-		changes = append(changes, d.compare(append(slices.Clip(at), step), old[step], young[step])...)
+		changes = append(changes, d.compare(append(slices.Clip(at), step), was[step], is[step])...)
 	}
 	if len(changes) > 0 || len(steps) > 0 && !steps[0].item {
 		return changes
@@ -82,7 +82,7 @@ func Between(before, after any) (change Change, differs bool) {
 
 // children returns the parts of two maps or lists. There are none if the values have to be compared as
 // a whole.
-func (d Depth) children(before, after any) (old, young map[Step]any) {
+func (d Depth) children(before, after any) (from, to map[Step]any) {
 	if was, is, ok := both[map[string]any](before, after, d >= IntoMaps); ok {
 		return d.fields(was), d.fields(is)
 	}
@@ -91,23 +91,23 @@ func (d Depth) children(before, after any) (old, young map[Step]any) {
 		return nil, nil
 	}
 	for _, key := range itemKeys {
-		old, young = itemsBy(key, was), itemsBy(key, is)
-		if len(old) == len(was) && len(young) == len(is) {
-			return old, young
+		from, to = itemsBy(key, was), itemsBy(key, is)
+		if len(from) == len(was) && len(to) == len(is) {
+			return from, to
 		}
 	}
-	old, young = itemsByIndex(was), itemsByIndex(is)
-	if len(was) == len(is) && len(old) == len(was) && len(young) == len(is) {
-		return old, young
+	from, to = itemsByIndex(was), itemsByIndex(is)
+	if len(was) == len(is) && len(from) == len(was) && len(to) == len(is) {
+		return from, to
 	}
 	return nil, nil
 }
 
 // both returns two values of the same type. If optional is set, one of them can be absent.
-func both[T any](before, after any, optional bool) (old, young T, ok bool) {
-	old, was := before.(T)
-	young, is := after.(T)
-	return old, young, was && is || optional && (was && after == nil || is && before == nil)
+func both[T any](before, after any, optional bool) (from, to T, ok bool) {
+	from, was := before.(T)
+	to, is := after.(T)
+	return from, to, was && is || optional && (was && after == nil || is && before == nil)
 }
 
 func (d Depth) fields(all map[string]any) map[Step]any {

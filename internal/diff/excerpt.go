@@ -20,11 +20,11 @@ var word = regexp.MustCompile(`[^ ,;&]*[ ,;&]|[^ ,;&]+`)
 
 // Excerpts returns the old and the new form of a line. If they are long, it returns a pair for each part
 // that differs instead, and "…" stands for the rest.
-func Excerpts(old, young string) []Line {
-	if len(old) <= longLine && len(young) <= longLine || old == young {
-		return []Line{{"-", old}, {"+", young}}
+func Excerpts(from, to string) []Line {
+	if len(from) <= longLine && len(to) <= longLine || from == to {
+		return []Line{{"-", from}, {"+", to}}
 	}
-	was, is := word.FindAllString(old, -1), word.FindAllString(young, -1)
+	was, is := word.FindAllString(from, -1), word.FindAllString(to, -1)
 	var lines []Line
 	for _, group := range difflib.NewMatcher(was, is).GetGroupedOpCodes(contextWords) {
 		first, last := group[0], group[len(group)-1]

@@ -10,8 +10,8 @@ import (
 func TestLongLinesAreCutToWhatChanges(t *testing.T) {
 	words, blob, wide := strings.Repeat("a,b,c,d,", 20), strings.Repeat("x", 200), strings.Repeat("ä", 200)
 	for name, test := range map[string]struct {
-		old, young string
-		want       []string
+		before, after string
+		want          []string
 	}{
 		"a short line stays whole": {"a,b,c,d,e,f,1", "a,b,c,d,e,f,2", []string{"-a,b,c,d,e,f,1", "+a,b,c,d,e,f,2"}},
 		"one word changes":         {words + "1," + words, words + "2," + words, []string{"-…b,c,d,1,a,b,c,…", "+…b,c,d,2,a,b,c,…"}},
@@ -22,7 +22,7 @@ func TestLongLinesAreCutToWhatChanges(t *testing.T) {
 		"a long neighbour is cut":  {blob + "\n1", blob + "\n2", []string{" " + blob[:longLine] + "…", "-1", "+2"}},
 	} {
 		var got []string
-		for _, line := range Lines(strings.Split(test.old, "\n"), strings.Split(test.young, "\n")) {
+		for _, line := range Lines(strings.Split(test.before, "\n"), strings.Split(test.after, "\n")) {
 			got = append(got, line.Sign+line.Text)
 		}
 		if diff := cmp.Diff(test.want, got); diff != "" {

@@ -33,19 +33,19 @@ const contextLines = 2
 
 // Lines returns the lines in which two texts differ, and those around them. It cuts long lines as
 // [Excerpts] does.
-func Lines(old, young []string) []Line {
+func Lines(before, after []string) []Line {
 	var lines []Line
 	enter := func(sign string, texts ...string) {
 		for _, text := range texts {
 			lines = append(lines, Line{sign, text})
 		}
 	}
-	for i, group := range difflib.NewMatcher(old, young).GetGroupedOpCodes(contextLines) {
+	for i, group := range difflib.NewMatcher(before, after).GetGroupedOpCodes(contextLines) {
 		if i > 0 {
 			enter(" ", "…")
 		}
 		for _, code := range group {
-			was, is := old[code.I1:code.I2], young[code.J1:code.J2]
+			was, is := before[code.I1:code.I2], after[code.J1:code.J2]
 			switch {
 			case code.Tag == 'e':
 				for _, text := range was {

@@ -50,7 +50,7 @@ func (e *Engine) ApplyBlueprint(
 	if err != nil {
 		return nil, nil, err
 	}
-	if _, err := observe.EnsureNamespace(ctx, e.access.Self(), b.Namespace); err != nil {
+	if _, err := observe.EnsureNamespace(ctx, e.access.AsProvider(), b.Namespace); err != nil {
 		return nil, nil, err
 	}
 	ctx, lease, err := record.NewBlueprintLease(e.access, b.Identity).Hold(ctx)
@@ -92,7 +92,7 @@ func (e *Engine) ReadBlueprint(ctx context.Context, id component.Identity, prior
 		return nil, err
 	}
 	if o.Record == nil {
-		return &blueprint.State{Gone: true}, e.access.ConnectionError(e.access.Own().ConfirmID(ctx))
+		return &blueprint.State{Gone: true}, e.access.ConnectionError(e.access.ProviderCluster().ConfirmID(ctx))
 	}
 	digest := o.Record.Current()
 	files, err := o.Store.LoadVersion(ctx, digest)
@@ -192,7 +192,7 @@ func (e *Engine) BlueprintReplaced(ctx context.Context, id component.Identity) [
 	if e.access.Cluster == nil {
 		return nil
 	}
-	headers, err := record.Headers(ctx, e.access.Own(), "")
+	headers, err := record.Headers(ctx, e.access.ProviderCluster(), "")
 	users := record.UsersOfBlueprint(id, headers)
 	if err != nil || len(users) == 0 {
 		return nil

@@ -92,8 +92,8 @@ func (e *Engine) Delete(ctx context.Context, request Deletion) ([]fault.Warning,
 				"  terraform import component.NAME %s",
 			id.Namespace, id.Name, id)
 	}
-	if request.CheckSuccessor != nil {
-		if err := request.CheckSuccessor(ctx); err != nil {
+	if request.CheckReplacement != nil {
+		if err := request.CheckReplacement(ctx); err != nil {
 			return nil, err
 		}
 	}

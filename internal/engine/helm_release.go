@@ -26,7 +26,7 @@ import (
 func recordOfRelease(
 	ctx context.Context, s *session.Access, id component.Identity, owner component.Owner, ref *record.Release,
 ) (*record.Record, error) {
-	found, err := release.Find(ctx, s.Own(), ref.Namespace, ref.Name)
+	found, err := release.Find(ctx, s.ProviderCluster(), ref.Namespace, ref.Name)
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}

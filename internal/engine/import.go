@@ -47,7 +47,7 @@ func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Priv
 // Components lists the components with a record in a namespace, or in all namespaces if it is
 // empty.
 func (e *Engine) Components(ctx context.Context, namespace string) ([]component.Identity, error) {
-	headers, err := record.Headers(ctx, e.access.Own(), namespace)
+	headers, err := record.Headers(ctx, e.access.ProviderCluster(), namespace)
 	if err != nil {
 		return nil, e.access.ConnectionError(err)
 	}
@@ -66,7 +66,7 @@ func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (priv
 	if err != nil {
 		return record.Private{}, false, err
 	}
-	found, err := release.Find(ctx, e.access.Own(), id.Namespace, id.Name)
+	found, err := release.Find(ctx, e.access.ProviderCluster(), id.Namespace, id.Name)
 	if err != nil {
 		return record.Private{}, false, e.access.ConnectionError(err)
 	}
@@ -85,11 +85,11 @@ func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (priv
 // nothingToImport returns an error that lists what can be imported instead.
 func nothingToImport(ctx context.Context, s *session.Access, id component.Identity) error {
 	var names []string
-	headers, err := record.Headers(ctx, s.Own(), id.Namespace)
+	headers, err := record.Headers(ctx, s.ProviderCluster(), id.Namespace)
 	for _, header := range headers {
 		names = append(names, component.Identity{Cluster: id.Cluster, Namespace: header.Namespace, Name: header.Name}.String())
 	}
-	releases, releasesErr := release.Names(ctx, s.Own(), id.Namespace)
+	releases, releasesErr := release.Names(ctx, s.ProviderCluster(), id.Namespace)
 	for _, name := range releases {
 		names = append(names, "helm:"+component.Identity{Cluster: id.Cluster, Namespace: id.Namespace, Name: name}.String())
 	}

@@ -41,7 +41,7 @@ func (e *Engine) inThisCluster(
 	if err != nil {
 		return nil, nil, err
 	}
-	found.Private.Holders = nil // The approved plan has not seen this data.
+	found.Private.DataOwners = nil // The approved plan has not seen this data.
 	return &record.Prior{State: found.State, Private: found.Private}, found.Warnings, nil
 }
 
@@ -54,7 +54,7 @@ func (e *Engine) MovesFrom(ctx context.Context, clusterID string) bool {
 	if e.access.Cluster == nil {
 		return true
 	}
-	now, err := e.access.Own().ID(ctx)
+	now, err := e.access.ProviderCluster().ID(ctx)
 	return err == nil && now != clusterID
 }
 

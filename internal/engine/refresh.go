@@ -57,7 +57,7 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 		}
 	}
 	if rec.Chart {
-		e.access.Own().Catalog.PrefetchVersion(ctx)
+		e.access.ProviderCluster().Catalog.PrefetchVersion(ctx)
 	}
 	reads, err := inputs.RefreshHashes(ctx, e.access, rec)
 	if err != nil {
@@ -78,7 +78,7 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	if err != nil {
 		return nil, err
 	}
-	if err := observe.AddOwnedClaims(ctx, e.access, r.Holders); err != nil {
+	if err := observe.AddOwnedClaims(ctx, e.access, r.DataOwners); err != nil {
 		return nil, err
 	}
 	if lost && len(objects) == 0 {
@@ -108,7 +108,7 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	if lost {
 		refreshed.withoutRecord(id, prior)
 	}
-	refreshed.Private.MovesTo, refreshed.Private.Holders, refreshed.Private.SecretFields = r.MovesTo, r.Holders, r.SecretFields
+	refreshed.Private.MovesTo, refreshed.Private.DataOwners, refreshed.Private.SecretFields = r.MovesTo, r.DataOwners, r.SecretFields
 	return refreshed, nil
 }
 

@@ -14,12 +14,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 )
 
-// CheckSuccessor returns an error if it is already known that the create of a replacement will fail.
+// CheckReplacement returns an error if it is already known that the create of a replacement will fail.
 // Terraform deletes the replaced component before it plans that create again.
 //
 // c needs only its identity, its adoption policy and its source. planned is the artifact of the
 // approved plan; empty if that did not know it.
-func (e *Engine) CheckSuccessor(ctx context.Context, c component.Component, replaced component.Identity, planned component.Artifact) error {
+func (e *Engine) CheckReplacement(ctx context.Context, c component.Component, replaced component.Identity, planned component.Artifact) error {
 	if c.Identity() != replaced {
 		found, err := record.Find(ctx, e.access, c.Identity())
 		if err != nil {

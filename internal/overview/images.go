@@ -213,15 +213,15 @@ func (r reference) String() string {
 
 // fromTo describes the change of an image. It prints a repository that stays only once.
 func fromTo(before, after string) string {
-	old, young := referenceOf(before), referenceOf(after)
+	was, is := referenceOf(before), referenceOf(after)
 	switch {
 	case before == "":
-		return young.String() + " (new)"
+		return is.String() + " (new)"
 	case after == "":
-		return old.String() + " (removed)"
-	case old.repository != young.repository || diff.IsHidden(before) || before == after:
-		return old.String() + " -> " + young.String()
+		return was.String() + " (removed)"
+	case was.repository != is.repository || diff.IsHidden(before) || before == after:
+		return was.String() + " -> " + is.String()
 	}
-	sameTag := old.tag == young.tag
-	return old.repository + " " + cmp.Or(old.version(sameTag), "(no tag)") + " -> " + cmp.Or(young.version(sameTag), "(no tag)")
+	sameTag := was.tag == is.tag
+	return was.repository + " " + cmp.Or(was.version(sameTag), "(no tag)") + " -> " + cmp.Or(is.version(sameTag), "(no tag)")
 }

@@ -77,10 +77,10 @@ func (s permissionSet) hasWider(p permission) bool {
 // compareRoles returns what a role gains and loses. If a wildcard is replaced by some verbs, these are
 // listed as gained, because nothing else would name what remains.
 func compareRoles(before, after any) (gained, lost []grant) {
-	old, young := allowedBy(before), allowedBy(after)
-	plus, minus := maps.Clone(young), maps.Clone(old)
-	maps.DeleteFunc(plus, func(p permission, _ bool) bool { return old[p] })
-	maps.DeleteFunc(minus, func(p permission, _ bool) bool { return young[p] || young.hasWider(p) })
+	was, is := allowedBy(before), allowedBy(after)
+	plus, minus := maps.Clone(is), maps.Clone(was)
+	maps.DeleteFunc(plus, func(p permission, _ bool) bool { return was[p] })
+	maps.DeleteFunc(minus, func(p permission, _ bool) bool { return is[p] || is.hasWider(p) })
 	return plus.grants(), minus.grants()
 }
 

@@ -34,12 +34,12 @@ func (c Change) SecretLines(isSecret func(text string) bool) []string {
 			continue
 		}
 		before, after := jsonvalue.Object(c.Before[key]), jsonvalue.Object(c.After[key])
-		old, young := textsOf(before, isSecret), textsOf(after, isSecret)
-		if len(old)+len(young) == 0 || !printsSecret(before, after, isSecret) {
+		from, to := textsOf(before, isSecret), textsOf(after, isSecret)
+		if len(from)+len(to) == 0 || !printsSecret(before, after, isSecret) {
 			continue
 		}
-		for _, pointer := range jsonvalue.Union(slices.Sorted(maps.Keys(old)), slices.Sorted(maps.Keys(young))) {
-			was, is := old[pointer], young[pointer]
+		for _, pointer := range jsonvalue.Union(slices.Sorted(maps.Keys(from)), slices.Sorted(maps.Keys(to))) {
+			was, is := from[pointer], to[pointer]
 			side := secretBoth
 			switch {
 			case named[cmp.Or(was, is)] && named[cmp.Or(is, was)]:

@@ -63,7 +63,7 @@ func (p *Plugin) List(ctx context.Context) error {
 
 // summaries reads the objects once for all components whose providers have the same settings.
 func (p *Plugin) summaries(ctx context.Context) ([]summary, error) {
-	records, err := record.List(ctx, p.Access.Own(), p.Namespace)
+	records, err := record.List(ctx, p.Access.ProviderCluster(), p.Namespace)
 	if err != nil {
 		return nil, p.Access.ConnectionError(err)
 	}

@@ -13,33 +13,33 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-// Terraform deletes a replaced component before it plans its successor again. If that plan fails, the
+// Terraform deletes a replaced component before it plans the new one again. If that plan fails, the
 // component is gone. But the deletion gets the private state of the approved plan of the create. So that
-// plan passes on enough of the successor for the deletion to check it first.
+// plan passes on enough of the replacement for the deletion to check it first.
 
-// successor is a planned component without its values and objects.
-type successor struct {
-	// Attributes are those that [successorAttributes] names, in Terraform's encoding.
+// replacement is a planned component without its values and objects.
+type replacement struct {
+	// Attributes are those that [replacementAttributes] names, in Terraform's encoding.
 	Attributes []byte `json:"attributes"`
 	// Templates means that the component has values, which decides which files it uses.
 	Templates bool `json:"templates,omitempty"`
 }
 
-// successorAttributes say where a component is, and how its source is read.
-var successorAttributes = []string{
+// replacementAttributes say where a component is, and how its source is read.
+var replacementAttributes = []string{
 	"name", "namespace", "cluster", "adoption_policy", "service_account_name", "artifact", "source", "path", "dependency_update", "decryption",
 	"repository_username", "repository_password", "repository_ca_file", "repository_cert_file", "repository_key_file", "pass_credentials",
 	"accept_chart_digests", "allow_remote_bases",
 }
 
-// writeSuccessor stores the plan of a create for a deletion that may precede it.
-func writeSuccessor(ctx context.Context, private privateWriter, planned tfsdk.Plan, templates bool, diags *diag.Diagnostics) {
+// writeReplacement stores the plan of a create for a deletion that may precede it.
+func writeReplacement(ctx context.Context, private privateWriter, planned tfsdk.Plan, templates bool, diags *diag.Diagnostics) {
 	kind, _ := planned.Schema.Type().TerraformType(ctx).(tftypes.Object)
 	var all map[string]tftypes.Value
 	err := planned.Raw.As(&all)
 	kept := make(map[string]tftypes.Value, len(all))
 	for name, value := range all {
-		if !slices.Contains(successorAttributes, name) {
+		if !slices.Contains(replacementAttributes, name) {
 			value = tftypes.NewValue(kind.AttributeTypes[name], nil)
 		}
 		kept[name] = value
@@ -52,16 +52,16 @@ func writeSuccessor(ctx context.Context, private privateWriter, planned tfsdk.Pl
 		diags.AddError("Private state cannot be written", err.Error())
 		return
 	}
-	writePrivate(ctx, private, successorKey, successor{Attributes: encoded.MsgPack, Templates: templates}, diags)
+	writePrivate(ctx, private, replacementKey, replacement{Attributes: encoded.MsgPack, Templates: templates}, diags)
 }
 
-// successorCheck returns the function with which a deletion checks the component that replaces it. It
+// replacementCheck returns the function with which a deletion checks the component that replaces it. It
 // returns nil if there is none, or if its cluster is not known.
-func (r *componentResource) successorCheck(
+func (r *componentResource) replacementCheck(
 	ctx context.Context, replaced component.Identity, private privateReader, diags *diag.Diagnostics,
 ) func(context.Context) error {
-	var stored successor
-	if !readPrivate(ctx, private, successorKey, &stored, diags) {
+	var stored replacement
+	if !readPrivate(ctx, private, replacementKey, &stored, diags) {
 		return nil
 	}
 	planned := tfsdk.Plan{Schema: componentSchema()}
@@ -83,5 +83,5 @@ func (r *componentResource) successorCheck(
 	if stored.Templates {
 		c.Values = map[string]any{}
 	}
-	return func(ctx context.Context) error { return e.CheckSuccessor(ctx, c, replaced, m.artifact()) }
+	return func(ctx context.Context) error { return e.CheckReplacement(ctx, c, replaced, m.artifact()) }
 }

@@ -81,7 +81,7 @@ func (r *componentResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 		}
 	}
 	if response.planned != nil && request.state == nil && !response.planned.ID.IsUnknown() {
-		writeSuccessor(ctx, resp.Private, resp.Plan, response.templates, &resp.Diagnostics)
+		writeReplacement(ctx, resp.Private, resp.Plan, response.templates, &resp.Diagnostics)
 	}
 }
 
@@ -234,7 +234,7 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 	r.data.hide(state)
 	stored := readComponentPrivate(ctx, private, diags)
 	planned := readPlanned(ctx, private, diags)
-	checkSuccessor := r.successorCheck(ctx, state.identity(), private, diags)
+	checkReplacement := r.replacementCheck(ctx, state.identity(), private, diags)
 	var approved *engine.DeletionPlan
 	readPrivate(ctx, private, deletionKey, &approved, diags)
 	if !r.data.known(state.Cluster.ValueString()) {
@@ -250,7 +250,7 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 	warnings, err := e.Delete(ctx, engine.Deletion{
 		Identity: state.identity(), Planned: planned, Prior: state.prior(stored), Refreshed: wasRefreshed(ctx, private, diags),
 		Timeout: durationOr(state.ReadyTimeout, defaultReadyTimeout), SkipSafeguards: state.SkipSafeguards.ValueBool(),
-		SkipDeleteHooks: state.SkipDeleteHooks.ValueBool(), Approved: approved, CheckSuccessor: checkSuccessor,
+		SkipDeleteHooks: state.SkipDeleteHooks.ValueBool(), Approved: approved, CheckReplacement: checkReplacement,
 	})
 	addWarnings(diags, warnings)
 	if r.data.forgets(err) {

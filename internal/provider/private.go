@@ -22,8 +22,8 @@ const (
 	// replaces a tainted component, the deletion gets nothing else (CONTRACT.md, "Delete
 	// requests").
 	plannedKey = "planned"
-	// successorKey contains the [successor] of a replaced component.
-	successorKey = "successor"
+	// replacementKey contains the [replacement] of a replaced component.
+	replacementKey = "successor"
 	// deletionKey contains the [engine.DeletionPlan] of a destroyed component.
 	deletionKey = "deletion"
 	// refreshedKey says that the last refresh has read the component, and that no apply has followed.
@@ -94,7 +94,7 @@ func writePrivate(ctx context.Context, private privateWriter, key string, value 
 
 // forgetPlan removes what a plan has stored for its apply. A later deletion would believe it.
 func forgetPlan(ctx context.Context, private privateWriter, diags *diag.Diagnostics) {
-	for _, key := range []string{plannedKey, successorKey, deletionKey, refreshedKey} {
+	for _, key := range []string{plannedKey, replacementKey, deletionKey, refreshedKey} {
 		diags.Append(private.SetKey(ctx, key, nil)...)
 	}
 }

@@ -18,12 +18,12 @@ type Field struct {
 // compared compares two objects as the attribute "objects" has them. An object that does not
 // exist is "". There are no changes if the attribute has only digests.
 func compared(before, after string, privacy diff.Privacy) []diff.Change {
-	old, wasObject := decoded(before)
-	young, isObject := decoded(after)
+	was, wasObject := decoded(before)
+	is, isObject := decoded(after)
 	if !wasObject || !isObject {
 		return nil
 	}
-	return diff.Compare(privacy.Cover(old), privacy.Cover(young), diff.IntoLists)
+	return diff.Compare(privacy.Cover(was), privacy.Cover(is), diff.IntoLists)
 }
 
 // fieldsOf returns the lines about each change.
@@ -66,16 +66,16 @@ func inOneList(fields []Field) []Field {
 // lineDiff prints two values. Texts of several lines are compared line by line, and lists item by item.
 func lineDiff(before, after any) []diff.Line {
 	var lines []diff.Line
-	old, wasText := before.(string)
-	young, isText := after.(string)
-	if (wasText || before == nil) && (isText || after == nil) && strings.Contains(old+young, "\n") {
-		lines = diff.Lines(textLines(old), textLines(young))
+	from, wasText := before.(string)
+	to, isText := after.(string)
+	if (wasText || before == nil) && (isText || after == nil) && strings.Contains(from+to, "\n") {
+		lines = diff.Lines(textLines(from), textLines(to))
 	}
 	if was, is := itemLines(before), itemLines(after); len(was) > 0 && len(is) > 0 {
 		lines = diff.Lines(was, is)
 	}
 	if len(lines) == 0 && wasText && isText {
-		lines = diff.Excerpts(diff.JSON(old), diff.JSON(young))
+		lines = diff.Excerpts(diff.JSON(from), diff.JSON(to))
 	}
 	if len(lines) == 0 {
 		if before != nil {

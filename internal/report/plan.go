@@ -260,8 +260,8 @@ func (r *comparison) objects() []Object {
 // object describes what happens to one object. The action is empty if nothing happens.
 func (r *comparison) object(id string) Object {
 	o, before, after := Object{ID: id}, r.before, r.after
-	old, young := before.Changes[id], after.Changes[id]
-	if verb := overview.ParseEntry(old).Verb; verb == overview.Drifted || verb == overview.Missing {
+	was, is := before.Changes[id], after.Changes[id]
+	if verb := overview.ParseEntry(was).Verb; verb == overview.Drifted || verb == overview.Missing {
 		o.Drift = verb.String()
 	}
 	_, stays := after.Objects[id]
@@ -276,17 +276,17 @@ func (r *comparison) object(id string) Object {
 	case slices.Contains(r.change.Staying, id):
 		o.Action = actionLeave
 		return o
-	case hasLeft(young, stays):
-		o.Action = removal(old, young, existed)
+	case hasLeft(is, stays):
+		o.Action = removal(was, is, existed)
 	case existed && stays && replaced:
 		o.Action = "recreate"
-	case old == young && before.Objects[id] == after.Objects[id]:
+	case was == is && before.Objects[id] == after.Objects[id]:
 		return o
-	case old == young:
+	case was == is:
 		// The attribute "changes" leaves out such objects.
 		o.Action, o.Summary = "update", onlyLabels
 	default:
-		entry := overview.ParseEntry(young)
+		entry := overview.ParseEntry(is)
 		o.Action, o.Summary, o.Restarts = cmp.Or(entry.Verb.Action(), entry.Verb.String()), entry.Fields, restartedPods(entry)
 	}
 	o.Fields = r.fields(id)
@@ -317,17 +317,17 @@ func (r *comparison) fields(id string) []Field {
 }
 
 // hasLeft reports whether an object is not part of its component after the apply, by its entry in "changes".
-func hasLeft(young string, stays bool) bool {
-	return young == "" && !stays || young == overview.KeptAbsent.String()
+func hasLeft(after string, stays bool) bool {
+	return after == "" && !stays || after == overview.KeptAbsent.String()
 }
 
 // removal returns the action for an object that has left its component. One that was only in "changes"
 // was kept for pods, waited for, or kept absent.
-func removal(old, young string, existed bool) string {
+func removal(before, after string, existed bool) string {
 	switch {
-	case existed, overview.ParseEntry(old).Verb == overview.KeptForPods, old == overview.Present.String() && young == overview.KeptAbsent.String():
+	case existed, overview.ParseEntry(before).Verb == overview.KeptForPods, before == overview.Present.String() && after == overview.KeptAbsent.String():
 		return "delete"
-	case young == overview.KeptAbsent.String() && old != young:
+	case after == overview.KeptAbsent.String() && before != after:
 		return "delete if present"
 	}
 	return ""

@@ -226,8 +226,8 @@ func (log requests) blamesOthers(key string, owners []string) bool {
 		}
 		ours := write.UserAgent == provider
 		set := strings.TrimSuffix(write.Resource, "/scale") == "statefulsets.apps" && isClaimOf(name, write.Name)
-		holder := set || write.Resource == namespaces.Resource || slices.Contains(owners, write.Name)
-		if write.Verb == "delete" && (holder || write.isOn(key)) {
+		dataOwner := set || write.Resource == namespaces.Resource || slices.Contains(owners, write.Name)
+		if write.Verb == "delete" && (dataOwner || write.isOn(key)) {
 			return !ours
 		}
 		theirSet, ourSet = theirSet || set && !ours, ourSet || set && ours

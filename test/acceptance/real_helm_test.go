@@ -256,10 +256,10 @@ func (s *story) compareWithHelm(mustInstall bool) {
 	if err != nil {
 		s.Fatal(err)
 	}
-	old, young := string(text), regexp.MustCompile(`(?m)^version:.*`).ReplaceAllString(string(text), "version: 999.0.0")
+	before, after := string(text), regexp.MustCompile(`(?m)^version:.*`).ReplaceAllString(string(text), "version: 999.0.0")
 	s.helmRelease()
 	var ofHelm []leaves
-	for _, version := range []string{old, young, old} {
+	for _, version := range []string{before, after, before} {
 		s.file("chart/Chart.yaml", version)
 		result, err := s.dir.Run(s.ctx, approved...)
 		if err != nil || result.ExitCode != 0 && mustInstall {
@@ -285,7 +285,7 @@ func (s *story) compareWithHelm(mustInstall bool) {
 		s.Errorf("%d records of Helm are left", left)
 	}
 
-	s.file("chart/Chart.yaml", young)
+	s.file("chart/Chart.yaml", after)
 	s.terraform(0, approved...)
 	want, got := ofHelm[1], regular(s.owned("web"))
 	// What Helm renders differently for the same version derives from generated values.

@@ -291,7 +291,7 @@ metadata: {name: two}
 	s.component()
 	s.apply()
 	before := s.uids("ConfigMap/NAMESPACE/one", "ConfigMap/NAMESPACE/two")
-	for _, typo := range []struct{ old, young string }{
+	for _, typo := range []struct{ was, is string }{
 		{"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: two}", "piVersion: v1\nkind: ConfigMap\nmetadata: {name: two}"},
 		{"piVersion: v1\nkind: ConfigMap\nmetadata: {name: two}", "apiVersion: v1\nmetadata: {name: two}"},
 		{"apiVersion: v1\nmetadata: {name: two}", "apiVersion: v1\nkind: ConfigMap\nmetadata: {nam: two}"},
@@ -299,7 +299,7 @@ metadata: {name: two}
 		// Only the API server refuses this one.
 		{"metadata: {generateName: two}", "metadata: {name: Two}"},
 	} {
-		s.replace("manifests/app.yaml", typo.old, typo.young)
+		s.replace("manifests/app.yaml", typo.was, typo.is)
 		s.expectSays(s.applyFails(), "app.yaml", "document 2")
 		s.expectSame(before)
 	}

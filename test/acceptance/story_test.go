@@ -295,17 +295,17 @@ func (s *story) removeFile(name string) {
 }
 
 // replace changes a file of the configuration.
-func (s *story) replace(name, old, young string) {
+func (s *story) replace(name, before, after string) {
 	s.Helper()
 	path := filepath.Join(s.path, name)
 	content, err := os.ReadFile(path)
 	if err != nil {
 		s.Fatal(err)
 	}
-	if !strings.Contains(string(content), s.place(old)) {
-		s.Fatalf("%s does not contain %q", name, old)
+	if !strings.Contains(string(content), s.place(before)) {
+		s.Fatalf("%s does not contain %q", name, before)
 	}
-	s.file(name, strings.ReplaceAll(string(content), s.place(old), s.place(young)))
+	s.file(name, strings.ReplaceAll(string(content), s.place(before), s.place(after)))
 }
 
 // provider configures the provider's connection.

@@ -37,18 +37,18 @@ func (s *story) drift(id string) []string {
 // changes lists the fields in which two objects differ. Lists of the same
 // length are compared item by item.
 func changes(path string, before, after any) []string {
-	switch old := before.(type) {
+	switch from := before.(type) {
 	case map[string]any:
-		young, ok := after.(map[string]any)
+		to, ok := after.(map[string]any)
 		if !ok {
 			break
 		}
-		keys := maps.Clone(old)
-		maps.Copy(keys, young)
+		keys := maps.Clone(from)
+		maps.Copy(keys, to)
 		var found []string
 		for _, key := range slices.Sorted(maps.Keys(keys)) {
-			was, had := old[key]
-			is, has := young[key]
+			was, had := from[key]
+			is, has := to[key]
 			switch {
 			case !had:
 				found = append(found, path+"."+key+": nothing -> "+canonical(is))
@@ -60,13 +60,13 @@ func changes(path string, before, after any) []string {
 		}
 		return found
 	case []any:
-		young, ok := after.([]any)
-		if !ok || len(old) != len(young) {
+		to, ok := after.([]any)
+		if !ok || len(from) != len(to) {
 			break
 		}
 		var found []string
-		for i := range old {
-			found = append(found, changes(fmt.Sprintf("%s[%d]", path, i), old[i], young[i])...)
+		for i := range from {
+			found = append(found, changes(fmt.Sprintf("%s[%d]", path, i), from[i], to[i])...)
 		}
 		return found
 	}

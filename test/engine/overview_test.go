@@ -56,9 +56,9 @@ func TestOverviewOfPublicUpgrades(t *testing.T) {
 					t.Errorf("%s does not show this overview (%v):\n%s", page, err, opening)
 				}
 			}
-			old, young := helmTemplate(t, helm, pair, "old.tgz"), helmTemplate(t, helm, pair, "new.tgz")
-			expectImages(t, opening, old.images, young.images)
-			own.compare(permissionChanges(old.permissions, young.permissions), printedPermissions(fields))
+			before, after := helmTemplate(t, helm, pair, "old.tgz"), helmTemplate(t, helm, pair, "new.tgz")
+			expectImages(t, opening, before.images, after.images)
+			own.compare(permissionChanges(before.permissions, after.permissions), printedPermissions(fields))
 		})
 	}
 }
@@ -152,9 +152,9 @@ func combinations(first []string, others ...[]string) []string {
 }
 
 // expectImages looks for a line with the object, the repository and the tag of each image that comes or goes.
-func expectImages(t *testing.T, opening string, old, young map[string]bool) {
+func expectImages(t *testing.T, opening string, before, after map[string]bool) {
 	t.Helper()
-	changed := slices.Concat(onlyIn(old, young, ""), onlyIn(young, old, ""))
+	changed := slices.Concat(onlyIn(before, after, ""), onlyIn(after, before, ""))
 	if len(changed) == 0 {
 		t.Error("Helm renders the same images in both versions")
 	}
@@ -180,8 +180,8 @@ func onlyIn(some, others map[string]bool, sign string) []string {
 	return only
 }
 
-func permissionChanges(old, young map[string]bool) []string {
-	return slices.Concat(onlyIn(young, old, "+"), onlyIn(old, young, "-"))
+func permissionChanges(before, after map[string]bool) []string {
+	return slices.Concat(onlyIn(after, before, "+"), onlyIn(before, after, "-"))
 }
 
 // printedPermissions returns the permissions that the fields of a plan name, in the form of [permissionChanges].

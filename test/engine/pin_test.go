@@ -96,11 +96,11 @@ func TestACreateReadsTheCurrentSource(t *testing.T) {
 	s := r.story("c", "")
 	s.component.Source = source.HTTP{URL: server.URL + "/a.yaml", Access: source.Downloader{Cache: r.options.Sources}}
 	abandoned := s.mustPlan().Preview.Planned.Artifact
-	if err := s.engine.CheckSuccessor(t.Context(), s.component, s.identity(), abandoned); err != nil {
+	if err := s.engine.CheckReplacement(t.Context(), s.component, s.identity(), abandoned); err != nil {
 		t.Error(err)
 	}
 	version.Add(1)
-	r.wantError(s.engine.CheckSuccessor(t.Context(), s.component, s.identity(), abandoned), "The plan is stale", "Nothing was changed")
+	r.wantError(s.engine.CheckReplacement(t.Context(), s.component, s.identity(), abandoned), "The plan is stale", "Nothing was changed")
 	if _, err := s.execute(t.Context(), nil); err != nil {
 		t.Fatal(err)
 	}

@@ -39,13 +39,13 @@ func TestOneRunRaisesAQuotaAndUsesIt(t *testing.T) {
 	app.wantWarnings("could not be checked", "because of ResourceQuota/NAMESPACE/team, which component NAMESPACE/tenant changes in this run")
 
 	// The apply checks again before it changes anything.
-	grace := r.engine.Access().CureGrace
-	r.engine.Access().CureGrace = 0
+	grace := r.engine.Access().RecheckGrace
+	r.engine.Access().RecheckGrace = 0
 	result, err := app.apply()
 	r.wantError(err, "exceeded quota: team", "add the resource of that component to depends_on")
 	r.compare(false, result.Started)
 
-	r.engine.Access().CureGrace = max(grace, patience)
+	r.engine.Access().RecheckGrace = max(grace, patience)
 	if _, err := tenant.execute(t.Context(), raised.Preview.Planned.Objects); err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func TestAReplacementFreesItsPortAndItsQuota(t *testing.T) {
 	r.wantError(err, "The API server rejected an object")
 
 	next.write(serviceOn("next", port))
-	r.engine.Access().CureGrace = patience
+	r.engine.Access().RecheckGrace = patience
 	former.mustDestroy()
 	next.mustApply()
 }

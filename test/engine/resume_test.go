@@ -74,8 +74,8 @@ const mostWrites = 20
 func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 	testneed.Acceptance(t)
 	t.Parallel()
-	old := strings.ReplaceAll(waves, "VALUE", "old") + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: pruned}}"
-	young := strings.ReplaceAll(waves, "VALUE", "new")
+	was := strings.ReplaceAll(waves, "VALUE", "old") + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: pruned}}"
+	is := strings.ReplaceAll(waves, "VALUE", "new")
 	// ready checks that the component has its objects and no others.
 	ready := func(s *story, value string, names ...string) {
 		s.Helper()
@@ -130,7 +130,7 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 		t.Parallel()
 		each(t, func(t *testing.T, dies func(*rig) context.Context) bool {
 			r := newRig(t)
-			s, cache := r.story("c", old), t.TempDir()
+			s, cache := r.story("c", was), t.TempDir()
 			s.engine = r.newEngine(engine.Options{Hints: hint.OpenFor(cache, "state")}, nil)
 			approved := s.mustPlan().Preview.Planned.Objects
 			_, err := s.execute(dies(r), approved)
@@ -155,10 +155,10 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 		t.Parallel()
 		each(t, func(t *testing.T, dies func(*rig) context.Context) bool {
 			r := newRig(t)
-			s := r.story("c", old)
+			s := r.story("c", was)
 			s.mustApply()
 			before := *s.prior
-			s.write(young)
+			s.write(is)
 			approved := s.mustPlan().Preview.Planned.Objects
 			_, err := s.execute(dies(r), approved)
 			died := err != nil
@@ -183,7 +183,7 @@ func TestAnOperationThatDiesAfterAnyWriteGoesOn(t *testing.T) {
 		t.Parallel()
 		each(t, func(t *testing.T, dies func(*rig) context.Context) bool {
 			r := newRig(t)
-			s := r.story("c", old)
+			s := r.story("c", was)
 			s.mustApply()
 			s.refresh()
 			_, err := s.runDeletion(dies(r),

@@ -57,17 +57,17 @@ func (w *workspace) terraform(args ...string) string {
 }
 
 // replace changes a file of the example.
-func (w *workspace) replace(name, old, young string) {
+func (w *workspace) replace(name, before, after string) {
 	w.Helper()
 	path := filepath.Join(w.path, name)
 	content, err := os.ReadFile(path)
 	if err != nil {
 		w.Fatal(err)
 	}
-	if !strings.Contains(string(content), old) {
-		w.Fatalf("%s does not contain %q", name, old)
+	if !strings.Contains(string(content), before) {
+		w.Fatalf("%s does not contain %q", name, before)
 	}
-	if err := os.WriteFile(path, []byte(strings.Replace(string(content), old, young, 1)), 0o600); err != nil {
+	if err := os.WriteFile(path, []byte(strings.Replace(string(content), before, after, 1)), 0o600); err != nil {
 		w.Fatal(err)
 	}
 }

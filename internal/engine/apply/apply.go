@@ -78,7 +78,7 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 	failure := r.finish(ctx, err)
 	r.warnings = append(r.warnings, r.spared.Warnings(p.Preview.Component.Identity())...)
 	result := r.result()
-	if warnings := excused(p.Preview.Component.OnNotReady, err); warnings != nil {
+	if warnings := asWarnings(p.Preview.Component.OnNotReady, err); warnings != nil {
 		// Terraform requires the planned values. The next refresh reads the real ones.
 		result.Objects, result.Changes, result.Warnings, err = r.plan.Preview.Planned.Objects, r.plan.Preview.Planned.Changes,
 			append(warnings, result.Warnings...), nil

@@ -12,7 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
-func TestExcused(t *testing.T) {
+func TestAsWarnings(t *testing.T) {
 	notReady := &fault.NotReadyError{}
 	for name, c := range map[string]struct {
 		policy   component.NotReadyPolicy
@@ -23,7 +23,7 @@ func TestExcused(t *testing.T) {
 		"warn excuses nothing beside another error": {component.NotReadyIsWarning, errors.Join(notReady, context.Canceled), 0},
 		"error excuses nothing":                     {component.NotReadyIsError, notReady, 0},
 	} {
-		if got := excused(c.policy, c.err); len(got) != c.warnings {
+		if got := asWarnings(c.policy, c.err); len(got) != c.warnings {
 			t.Errorf("%s: got %v", name, got)
 		}
 	}

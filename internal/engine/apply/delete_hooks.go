@@ -129,7 +129,7 @@ func (d *deletion) hookChanges(ctx context.Context, c component.Component, event
 // hookChange decides about one hook. It returns nil if the Namespace of the hook does not exist.
 func (d *deletion) hookChange(ctx context.Context, c component.Component, want *component.Want, event string) (*decide.Change, error) {
 	if want.ID.Namespace != "" {
-		absent, err := check.MissingNamespaces(ctx, d.access.Self(), []*decide.Change{{Want: want}})
+		absent, err := check.MissingNamespaces(ctx, d.access.AsProvider(), []*decide.Change{{Want: want}})
 		if err != nil || absent.Has(want.ID.Namespace) {
 			return nil, err
 		}

@@ -37,8 +37,8 @@ type Deletion struct {
 	Refreshed bool
 	// Approved is nil for a replacement, whose deletion Terraform does not plan.
 	Approved *DeletionPlan
-	// CheckSuccessor returns an error if the create of a replacement is known to fail. It may be nil.
-	CheckSuccessor func(context.Context) error
+	// CheckReplacement returns an error if the create of a replacement is known to fail. It may be nil.
+	CheckReplacement func(context.Context) error
 	// Timeout is how long each step of the deletion may take.
 	Timeout time.Duration
 	// SkipSafeguards and SkipDeleteHooks are the settings of the [component.Component].

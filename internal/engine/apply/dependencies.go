@@ -59,7 +59,7 @@ func (r *runner) awaitReady(ctx context.Context, c component.Component) error {
 	for _, needed := range c.Dependencies {
 		for over := false; !over && waitCtx.Err() == nil; {
 			look, end := context.WithTimeout(waitCtx, dependency.CyclePause)
-			err := record.AwaitHeaders(look, r.access.Own(), needed.Namespace, func(headers []record.Header) bool {
+			err := record.AwaitHeaders(look, r.access.ProviderCluster(), needed.Namespace, func(headers []record.Header) bool {
 				circle = dependency.RefuseCycle(waitCtx, r.access, r.planner.Peers, c)
 				over = circle != nil || len(dependency.Unready([]component.Identity{needed}, headers)) == 0
 				return over

@@ -27,7 +27,7 @@ func supersede(ctx context.Context, s *session.Access, rec *record.Record, owner
 		return nil
 	}
 	by := "component " + rec.Namespace + "/" + rec.Name
-	if err := release.Supersede(ctx, s.Own(), rec.Release.Namespace, rec.Release.Name, by); err != nil {
+	if err := release.Supersede(ctx, s.ProviderCluster(), rec.Release.Namespace, rec.Release.Name, by); err != nil {
 		return s.ConnectionError(err)
 	}
 	group, ctx := errgroup.WithContext(ctx)
@@ -76,7 +76,7 @@ func removeRelease(ctx context.Context, s *session.Access, l *ledger.Ledger) err
 	if !record.TakingOver(rec) {
 		return nil
 	}
-	if err := release.Remove(ctx, s.Own(), rec.Release.Namespace, rec.Release.Name); err != nil {
+	if err := release.Remove(ctx, s.ProviderCluster(), rec.Release.Namespace, rec.Release.Name); err != nil {
 		return s.ConnectionError(err)
 	}
 	l.ReleaseRemoved()

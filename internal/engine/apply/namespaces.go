@@ -33,7 +33,7 @@ func (r *runner) ensureRecordNamespace(ctx context.Context) error {
 	if r.plan.Checked.AbsentNamespaces.Has(name) {
 		ensure = observe.CreateNamespace
 	}
-	created, err := ensure(ctx, r.access.Self(), name)
+	created, err := ensure(ctx, r.access.AsProvider(), name)
 	r.ledger.NoteNamespace(name, created)
 	return err
 }

@@ -34,7 +34,7 @@ import (
 // created, whatever their delete policy is, because no apply and no destroy knows them.
 func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error) {
 	rec := o.Record
-	if warnings := o.resting("Its tests did not run."); warnings != nil {
+	if warnings := o.skippedWarning("Its tests did not run."); warnings != nil {
 		return warnings, nil
 	}
 	if !rec.KeepsTestsAndValues() {
@@ -44,7 +44,7 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 		return []fault.Warning{{Title: fmt.Sprintf("Component %s has no tests", rec.Identity()),
 			Lines: []string{" Its source has no Helm test hook."}}}, nil
 	}
-	live, err := health.ReadLive(ctx, o.Access.Self(), rec, rec.Owner())
+	live, err := health.ReadLive(ctx, o.Access.AsProvider(), rec, rec.Owner())
 	if err != nil {
 		return nil, fault.OrUnstarted(ctx, err)
 	}

@@ -28,7 +28,7 @@ type Operator struct {
 
 // Await waits until a running apply has ended, and all objects are ready.
 func (o Operator) Await(ctx context.Context) error {
-	s, started := o.Access.Self(), o.Access.Now()
+	s, started := o.Access.AsProvider(), o.Access.Now()
 	var narrator follow.Narrator
 	last, err := follow.Watch(ctx, s, o.Record, o.Timeout, follow.Observer{
 		Changed: func(now *follow.Snapshot) {
@@ -47,9 +47,9 @@ func (o Operator) Await(ctx context.Context) error {
 	return withLogAdvice(last.Err(ctx, s.Now().Sub(started)), last.HidesLogs())
 }
 
-// resting returns a warning if the component is suspended or stopped. An error would fail the apply
+// skippedWarning returns a warning if the component is suspended or stopped. An error would fail the apply
 // that has done so, if that triggers the action.
-func (o Operator) resting(omitted string) []fault.Warning {
+func (o Operator) skippedWarning(omitted string) []fault.Warning {
 	if reason := o.Record.Reason; reason == record.StatusSuspended || reason == component.StatusStopped {
 		return []fault.Warning{{Title: "Component " + o.Record.Identity().String() + " is " + strings.ToLower(reason),
 			Lines: []string{" " + omitted}}}

@@ -25,7 +25,7 @@ const restartedAt = "kubectl.kubernetes.io/restartedAt"
 // Restart replaces the pods of the workloads whose keys match one of the patterns, or of all workloads.
 // Then it waits like [Operator.Await].
 func (o Operator) Restart(ctx context.Context, patterns []string) ([]fault.Warning, error) {
-	if warnings := o.resting("Nothing was restarted."); warnings != nil {
+	if warnings := o.skippedWarning("Nothing was restarted."); warnings != nil {
 		return warnings, nil
 	}
 	if err := o.restartAll(ctx, patterns); err != nil {

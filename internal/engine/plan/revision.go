@@ -113,7 +113,7 @@ func (pl Planner) revision(ctx context.Context, v preview.Preview, found map[str
 // PrefetchCapabilities starts to read what a plan has to know about the cluster.
 func PrefetchCapabilities(ctx context.Context, s *session.Access, prior *record.Prior) {
 	if prior == nil || !prior.Private.Capabilities.Known() {
-		s.Own().Catalog.PrefetchVersion(ctx)
+		s.ProviderCluster().Catalog.PrefetchVersion(ctx)
 	}
 }
 

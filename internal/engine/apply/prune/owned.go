@@ -53,7 +53,7 @@ func (r *Remover) readFamily(ctx context.Context, stage []*record.Removal) *fami
 	}
 	ctx, cancel := context.WithTimeout(ctx, r.Access.Silence)
 	defer cancel()
-	all, _ := r.Access.Own().Catalog.DeletableTypes(ctx, func(gv schema.GroupVersion) bool { return namespaces[gv.Group] != nil })
+	all, _ := r.Access.ProviderCluster().Catalog.DeletableTypes(ctx, func(gv schema.GroupVersion) bool { return namespaces[gv.Group] != nil })
 	for _, served := range all {
 		if slices.Contains(namespaces[served.GVK.Group], "") {
 			f.members[scope{served, ""}] = nil
@@ -75,7 +75,7 @@ func (r *Remover) reread(ctx context.Context, f *family) {
 	group.SetLimit(r.Access.Options.Workers)
 	for _, in := range slices.Collect(maps.Keys(f.members)) {
 		group.Go(func() error {
-			items, err := r.Access.Own().ListStored(ctx, in.served, in.namespace, "")
+			items, err := r.Access.ProviderCluster().ListStored(ctx, in.served, in.namespace, "")
 			mu.Lock()
 			defer mu.Unlock()
 			if err == nil {

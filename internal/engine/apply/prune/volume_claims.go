@@ -67,12 +67,12 @@ func detachClaims(
 	if err != nil || live == nil || live.GetUID() != set.GetUID() {
 		return nil, err
 	}
-	holder, err := s.Cluster.Holder(ctx, live)
-	claims := loss.Of(holder, nil)
+	dataOwner, err := s.Cluster.DataOwner(ctx, live)
+	claims := loss.Of(dataOwner, nil)
 	if err != nil || len(claims) == 0 {
 		return nil, err
 	}
-	if holder.Rules.DeletesClaims() {
+	if dataOwner.Rules.DeletesClaims() {
 		if err := s.Cluster.SetField(ctx, served, live, loss.Retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"); err != nil {
 			return nil, err
 		}

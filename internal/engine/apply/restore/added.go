@@ -49,7 +49,7 @@ func (r *Rollback) deleteAdded(ctx context.Context, chosen func(object.ID) bool)
 	}
 	passwords := r.passwordsOfVolumes(live, owners)
 	byID := map[object.ID]*addedObject{}
-	var plain, holders []*record.Removal
+	var plain, dataOwners []*record.Removal
 	var created loss.Named
 	for _, o := range r.outcome.added {
 		if o.deleted || o.stays != "" || live[o.item.ID] == nil || !chosen(o.item.ID) {
@@ -69,26 +69,26 @@ func (r *Rollback) deleteAdded(ctx context.Context, chosen func(object.ID) bool)
 		case removal.Orphan:
 			o.stays = removal.Why
 		case loss.IsData(kind), kind == object.APIServiceKind:
-			holders = append(holders, removal)
+			dataOwners = append(dataOwners, removal)
 			created = append(created, loss.Data{ID: o.item.ID, UID: live[o.item.ID].GetUID()})
 		default:
 			plain = append(plain, removal)
 		}
 		byID[o.item.ID] = o
 	}
-	return r.removeAdded(ctx, plain, holders, created, byID)
+	return r.removeAdded(ctx, plain, dataOwners, created, byID)
 }
 
 // removeAdded deletes the plain objects together, and then each object that holds others. No plan has named
 // the latter, but the update itself has created them.
 func (r *Rollback) removeAdded(
-	ctx context.Context, plain, holders []*record.Removal, created loss.Named, byID map[object.ID]*addedObject,
+	ctx context.Context, plain, dataOwners []*record.Removal, created loss.Named, byID map[object.ID]*addedObject,
 ) error {
 	gone := func(removal *record.Removal) { byID[removal.Item.ID].deleted = true }
 	// A safeguard may refuse to delete a type or a namespace. The rollback still deletes the rest.
 	groups := [][]*record.Removal{plain}
-	for _, holder := range holders {
-		groups = append(groups, []*record.Removal{holder})
+	for _, dataOwner := range dataOwners {
+		groups = append(groups, []*record.Removal{dataOwner})
 	}
 	for i, group := range groups {
 		if i == 1 {

@@ -79,7 +79,7 @@ func AwaitServer(ctx context.Context, s *session.Access, id component.Identity) 
 	_, err := cluster.Eventually(ctx, func() (struct{}, error) {
 		_, err := record.OpenStore(s, id.Namespace, id.Name).Load(ctx)
 		if err == nil {
-			err = s.Own().ConfirmID(ctx)
+			err = s.ProviderCluster().ConfirmID(ctx)
 		}
 		return struct{}{}, err
 	}, cluster.Unreachable)

@@ -26,7 +26,7 @@ func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstruc
 	if t.Change.Action != decide.Create && t.Change.Action != decide.Recreate || !status.MayGetConditions(live, t.hints) {
 		return false
 	}
-	s, served := w.Access.Self(), t.Change.Type
+	s, served := w.Access.AsProvider(), t.Change.Type
 	declares, _ := s.Known.DeclaresConditions.LoadOrMake(served.GVK, func() (bool, error) {
 		definitions, err := s.Cluster.Catalog.TypeFor(ctx, crd.Kind.WithVersion("v1"))
 		if err != nil {
@@ -43,7 +43,7 @@ func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstruc
 // see enters the current version of the object.
 func (t *Target) see(live *unstructured.Unstructured) {
 	t.last, t.Result = live, status.Of(live, t.hints)
-	if t.fresh && status.MayGetConditions(live, t.hints) || t.written && status.MayGetNews(live, t.hints) {
+	if t.fresh && status.MayGetConditions(live, t.hints) || t.written && status.StatusMayBeStale(live, t.hints) {
 		t.Result = unanswered
 	}
 }

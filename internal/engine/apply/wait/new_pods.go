@@ -59,7 +59,7 @@ func latestRevision(ctx context.Context, s *session.Access, live *unstructured.U
 		return nil, ""
 	}
 	const revision = "deployment.kubernetes.io/revision"
-	sets, _ := s.Own().ListMetadata(ctx, replicaSetType, live.GetNamespace(), selector)
+	sets, _ := s.ProviderCluster().ListMetadata(ctx, replicaSetType, live.GetNamespace(), selector)
 	for i := range sets {
 		if metav1.IsControlledBy(&sets[i], live) && sets[i].Annotations[revision] == live.GetAnnotations()[revision] {
 			return &sets[i], selector

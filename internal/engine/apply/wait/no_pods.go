@@ -39,7 +39,7 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 	t, _ := w.Target(ctx, change, nil)
 	untilDeadline, cancel := context.WithDeadline(ctx, t.Deadline)
 	defer cancel()
-	err = w.Access.Own().AwaitMetadata(untilDeadline, cluster.PodType, id.Namespace, selector, func(found []metav1.PartialObjectMetadata) bool {
+	err = w.Access.ProviderCluster().AwaitMetadata(untilDeadline, cluster.PodType, id.Namespace, selector, func(found []metav1.PartialObjectMetadata) bool {
 		exists := map[types.UID]bool{}
 		for _, pod := range found {
 			exists[pod.UID] = true

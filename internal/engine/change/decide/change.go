@@ -44,7 +44,7 @@ type Change struct {
 	// CRDChanges says that the type of the object changes in the same run, so that the API
 	// server could not try the object at plan.
 	CRDChanges bool
-	// NeedsFirst is the object whose earlier write is likely to cure a refusal of the dry run; nil for none.
+	// NeedsFirst is the object whose earlier write is likely to resolve a refusal of the dry run; nil for none.
 	NeedsFirst *object.ID
 	// Immutable says that the object is recreated because the API server refuses its update.
 	Immutable bool

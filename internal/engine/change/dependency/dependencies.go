@@ -46,7 +46,7 @@ func Headers(ctx context.Context, s *session.Access, dependencies []component.Id
 }
 
 func headersIn(ctx context.Context, s *session.Access, namespace string) ([]record.Header, error) {
-	headers, err := record.Headers(ctx, s.Own(), namespace)
+	headers, err := record.Headers(ctx, s.ProviderCluster(), namespace)
 	if err != nil {
 		return nil, s.ConnectionError(fmt.Errorf("reading the records of the dependencies in namespace %s: %w", namespace, err))
 	}

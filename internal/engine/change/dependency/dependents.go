@@ -89,7 +89,7 @@ func awaitDeletions(
 	await := func(until time.Time, enough func([]record.Header) bool) error {
 		waitCtx, cancel := context.WithDeadline(ctx, until)
 		defer cancel()
-		return record.AwaitHeaders(waitCtx, s.Own(), scope, func(headers []record.Header) bool {
+		return record.AwaitHeaders(waitCtx, s.ProviderCluster(), scope, func(headers []record.Header) bool {
 			left = of(headers)
 			return len(left) == 0 || enough(left)
 		})
@@ -146,11 +146,11 @@ func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) (
 func dependentsInSight(
 	ctx context.Context, s *session.Access, id component.Identity,
 ) (scope string, warnings []fault.Warning, headers []record.Header, err error) {
-	headers, err = record.Headers(ctx, s.Own(), "")
+	headers, err = record.Headers(ctx, s.ProviderCluster(), "")
 	if err == nil || cluster.ReasonOf(err) != cluster.Forbidden {
 		return "", nil, headers, s.ConnectionError(err)
 	}
-	headers, err = record.Headers(ctx, s.Own(), id.Namespace)
+	headers, err = record.Headers(ctx, s.ProviderCluster(), id.Namespace)
 	if err != nil {
 		return id.Namespace, nil, nil, s.ConnectionError(err)
 	}

@@ -42,8 +42,8 @@ func PendingChanges(before, after map[string]string, unknown map[string]bool, pr
 	maps.Copy(all, after)
 	var lines []string
 	for _, key := range slices.Sorted(maps.Keys(all)) {
-		old, existed := before[key]
-		young, stays := after[key]
+		from, existed := before[key]
+		to, stays := after[key]
 		switch {
 		case unknown[key]:
 			lines = append(lines, " ~ "+key+"   (known after apply)")
@@ -51,9 +51,9 @@ func PendingChanges(before, after map[string]string, unknown map[string]bool, pr
 			lines = append(lines, " + "+key)
 		case !stays:
 			lines = append(lines, " - "+key)
-		case old != young:
-			was, _ := object.DecodeCanonical(old)
-			is, _ := object.DecodeCanonical(young)
+		case from != to:
+			was, _ := object.DecodeCanonical(from)
+			is, _ := object.DecodeCanonical(to)
 			lines = append(append(lines, " ~ "+key), Differences(was, is, privacy(key))...)
 		}
 	}

@@ -188,12 +188,12 @@ func manifestLines(key, text string, privacy diff.Privacy) []string {
 // line.
 func fieldLines(c diff.Change, privacy diff.Privacy) []string {
 	title := c.Path.String() + ":"
-	old, young := valueLines(c.Before), valueLines(c.After)
+	before, after := valueLines(c.Before), valueLines(c.After)
 	line := title + " " + fromTo(c, privacy)
-	if privacy.NoValues || len(old) <= 1 && len(young) <= 1 && len("  "+line) <= overview.LineLimit {
+	if privacy.NoValues || len(before) <= 1 && len(after) <= 1 && len("  "+line) <= overview.LineLimit {
 		return []string{line}
 	}
-	switch lines := signed(diff.Lines(old, young)); {
+	switch lines := signed(diff.Lines(before, after)); {
 	case len(lines) > 0:
 		return phrase.Titled(title, lines)
 	case diff.JSON(c.Before) == diff.JSON(c.After):

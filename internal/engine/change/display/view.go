@@ -75,21 +75,21 @@ func (v View) FieldDifferences(set *fieldpath.Set, before, after *unstructured.U
 		return nil
 	}
 	var lines []string
-	old, young, seen := v.comparable(before), v.comparable(after), fieldpath.NewSet()
+	from, to, seen := v.comparable(before), v.comparable(after), fieldpath.NewSet()
 	set.Iterate(func(path fieldpath.Path) {
-		if path = outermost(path, old, young); seen.Has(path) {
+		if path = outermost(path, from, to); seen.Has(path) {
 			return
 		}
 		seen.Insert(path)
-		was, _ := fields.At(old, path)
-		is, _ := fields.At(young, path)
+		was, _ := fields.At(from, path)
+		is, _ := fields.At(to, path)
 		var changes []diff.Change
 		if path[len(path)-1].FieldName != nil {
 			changes = diff.Compare(was, is, diff.IntoMaps)
 		} else if whole, differs := diff.Between(was, is); differs {
 			changes = []diff.Change{whole}
 		}
-		lines = append(lines, warningLines(nameOf(path, old, young), changes, v.privacy)...)
+		lines = append(lines, warningLines(nameOf(path, from, to), changes, v.privacy)...)
 	})
 	return lines
 }

@@ -47,7 +47,7 @@ func ownersAll(item metav1.PartialObjectMetadata, holds func(kind schema.GroupKi
 // foreignInstances lists the foreign instances of a CRD.
 func (g Safeguard) foreignInstances(ctx context.Context, removal *record.Removal) ([]string, error) {
 	e := g.access
-	crdType, err := e.Own().Catalog.AnyTypeFor(ctx, crd.Kind.WithVersion("v1"))
+	crdType, err := e.ProviderCluster().Catalog.AnyTypeFor(ctx, crd.Kind.WithVersion("v1"))
 	if err != nil {
 		return nil, e.ConnectionError(err)
 	}
@@ -91,7 +91,7 @@ func apiServiceOf(gv schema.GroupVersion) object.ID {
 // typesIn returns the deletable types of some groups, and fails if one of them does not answer. The
 // exception is an API that the deletion itself may have stopped, after the first check had passed.
 func (g Safeguard) typesIn(ctx context.Context, selected func(schema.GroupVersion) bool) ([]object.Type, error) {
-	catalog := g.access.Own().Catalog
+	catalog := g.access.ProviderCluster().Catalog
 	types, err := catalog.DeletableTypes(ctx, selected)
 	if cluster.IsUndiscovered(err) && (g.begun || g.resumed) {
 		return catalog.DeletableTypes(ctx, func(gv schema.GroupVersion) bool { return selected(gv) && !g.deleted[apiServiceOf(gv)] })
@@ -101,7 +101,7 @@ func (g Safeguard) typesIn(ctx context.Context, selected func(schema.GroupVersio
 
 // foreignOf lists the foreign objects of a type.
 func (g Safeguard) foreignOf(ctx context.Context, served object.Type) ([]string, error) {
-	list, err := g.access.Own().ListStored(ctx, served, "", "")
+	list, err := g.access.ProviderCluster().ListStored(ctx, served, "", "")
 	if err != nil {
 		return nil, g.unchecked(object.ShortKind(served.GVK.GroupKind())+" has other custom resources", err)
 	}
@@ -160,7 +160,7 @@ func (g Safeguard) foreignContent(ctx context.Context, namespace string) ([]stri
 	group.SetLimit(e.Options.Workers)
 	for _, served := range types {
 		group.Go(func() error {
-			list, err := e.Own().ListStored(ctx, served, namespace, "")
+			list, err := e.ProviderCluster().ListStored(ctx, served, namespace, "")
 			if err != nil {
 				return g.unchecked(question, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))
 			}

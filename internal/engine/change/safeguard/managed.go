@@ -36,7 +36,7 @@ func (g Safeguard) Leaving(ctx context.Context) (map[object.ID]metav1.PartialObj
 	types, err := g.managedTypes(ctx)
 	found := map[object.ID]metav1.PartialObjectMetadata{}
 	for _, served := range types {
-		list, err := g.access.Own().ListStored(ctx, served, "", "")
+		list, err := g.access.ProviderCluster().ListStored(ctx, served, "", "")
 		if err != nil {
 			return nil, g.unchecked(object.ShortKind(served.GVK.GroupKind())+" has other custom resources", err)
 		}

@@ -13,10 +13,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Holder returns what decides about the data of a live object. For a StatefulSet or a custom resource, it reads
+// DataOwner returns what decides about the data of a live object. For a StatefulSet or a custom resource, it reads
 // the claims. Without permission for that, it assumes those of the replicas, and none for a custom resource.
-func (c *Cluster) Holder(ctx context.Context, live *unstructured.Unstructured) (loss.Holder, error) {
-	return new(ClaimLists).Holder(ctx, c, live)
+func (c *Cluster) DataOwner(ctx context.Context, live *unstructured.Unstructured) (loss.DataOwner, error) {
+	return new(ClaimLists).DataOwner(ctx, c, live)
 }
 
 // ClaimLists lists the claims of each namespace once, for a step that asks about many objects. The zero value
@@ -47,35 +47,35 @@ func (l *ClaimLists) in(ctx context.Context, c *Cluster, namespace string) (_ []
 }
 
 // FindOwned gives a custom resource the claims that it owns. If it has no namespace, they can be in any.
-func (l *ClaimLists) FindOwned(ctx context.Context, c *Cluster, holder *loss.Holder) error {
-	claims, _, err := l.in(ctx, c, holder.ID.Namespace)
-	holder.FindOwned(claims)
+func (l *ClaimLists) FindOwned(ctx context.Context, c *Cluster, dataOwner *loss.DataOwner) error {
+	claims, _, err := l.in(ctx, c, dataOwner.ID.Namespace)
+	dataOwner.FindOwned(claims)
 	return err
 }
 
-// Holder is like [Cluster.Holder].
-func (l *ClaimLists) Holder(ctx context.Context, c *Cluster, live *unstructured.Unstructured) (loss.Holder, error) {
-	holder := loss.HolderOf(live)
-	if loss.IsCustom(holder.ID.GroupKind()) {
-		err := l.FindOwned(ctx, c, &holder)
-		return holder, err
+// DataOwner is like [Cluster.DataOwner].
+func (l *ClaimLists) DataOwner(ctx context.Context, c *Cluster, live *unstructured.Unstructured) (loss.DataOwner, error) {
+	dataOwner := loss.DataOwnerOf(live)
+	if loss.IsCustom(dataOwner.ID.GroupKind()) {
+		err := l.FindOwned(ctx, c, &dataOwner)
+		return dataOwner, err
 	}
 	prefixes := loss.ClaimPrefixes(live.GetName(), live.Object)
 	if len(prefixes) == 0 {
-		return holder, nil
+		return dataOwner, nil
 	}
 	claims, allowed, err := l.in(ctx, c, live.GetNamespace())
-	if holder.FindClaims(prefixes, claims); !allowed {
-		holder.AssumeClaims(prefixes)
+	if dataOwner.FindClaims(prefixes, claims); !allowed {
+		dataOwner.AssumeClaims(prefixes)
 	}
-	if err != nil || !holder.HasFormerReplicas() {
-		return holder, err
+	if err != nil || !dataOwner.HasFormerReplicas() {
+		return dataOwner, err
 	}
 	pods, allowed, err := listIfAllowed(ctx, c, PodType, live.GetNamespace())
-	if holder.FindPods(pods); !allowed {
-		holder.AssumePods(live)
+	if dataOwner.FindPods(pods); !allowed {
+		dataOwner.AssumePods(live)
 	}
-	return holder, err
+	return dataOwner, err
 }
 
 // listIfAllowed lists objects as the provider's own user, like the safeguards.

@@ -45,7 +45,7 @@ func IsUnnamed(err error) bool { return errors.Is(err, errUnnamed) }
 
 // Refusal returns the error about a request for an object that would destroy data which the plan has not
 // named; nil if there is no such data. after is nil for a deletion.
-func Refusal(live loss.Holder, after loss.Rules, named loss.Named) error {
+func Refusal(live loss.DataOwner, after loss.Rules, named loss.Named) error {
 	lost := named.Lacks(loss.Of(live, after))
 	if len(lost) == 0 {
 		return nil
@@ -113,18 +113,18 @@ func checkWrite(ctx context.Context, c *Cluster, t object.Type, send sender) (ve
 	if err != nil {
 		return "", err
 	}
-	holder, err := c.Holder(ctx, live)
+	dataOwner, err := c.DataOwner(ctx, live)
 	if err != nil {
 		return "", err
 	}
-	return written.GetResourceVersion(), Refusal(holder, after, approved(ctx))
+	return written.GetResourceVersion(), Refusal(dataOwner, after, approved(ctx))
 }
 
 // delete sends a deletion, unless it would destroy data that is not approved. Every deletion passes here.
 func (c *Cluster) delete(
 	ctx context.Context, t object.Type, namespace, name string, dependents Propagation, conditions *metav1.Preconditions,
 ) error {
-	if kind := t.GVK.GroupKind(); loss.IsData(kind) || loss.IsHolder(kind) && dependents != Orphan {
+	if kind := t.GVK.GroupKind(); loss.IsData(kind) || loss.IsDataOwner(kind) && dependents != Orphan {
 		live, err := readAgain(ctx, c, t, namespace, name)
 		if err != nil {
 			return err
@@ -151,11 +151,11 @@ func (c *Cluster) delete(
 }
 
 func checkDeletion(ctx context.Context, c *Cluster, live *unstructured.Unstructured) error {
-	holder, err := c.Holder(ctx, live)
+	dataOwner, err := c.DataOwner(ctx, live)
 	if err != nil {
 		return err
 	}
-	return Refusal(holder, nil, approved(ctx))
+	return Refusal(dataOwner, nil, approved(ctx))
 }
 
 // readAgain reads an object. Unlike [Cluster.Get], it never reuses an earlier answer.

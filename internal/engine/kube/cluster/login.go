@@ -65,5 +65,5 @@ func (t loggingIn) RoundTrip(request *http.Request) (*http.Response, error) {
 	if strings.HasPrefix(cause, "decoding stdout") {
 		cause = "the output of the credential plugin is not a valid ExecCredential" // The decoder quotes the output.
 	}
-	return nil, &LoginError{Cause: t.plugin.mask(strings.TrimPrefix(cause, "exec: ")), Output: t.plugin.complaint(ctx)}
+	return nil, &LoginError{Cause: t.plugin.mask(strings.TrimPrefix(cause, "exec: ")), Output: t.plugin.stderr(ctx)}
 }

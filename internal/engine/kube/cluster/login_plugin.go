@@ -26,41 +26,41 @@ type credentialPlugin struct {
 	config *rest.Config
 
 	mu sync.Mutex
-	// lines are the complaint of the last run, which ended at the given time.
+	// lines are the stderr of the last run, which ended at the given time.
 	lines []string
 	ended time.Time
 }
 
 const (
-	// complaintLasts is how long all failed requests share the output of one run.
-	complaintLasts = time.Minute
+	// stderrLasts is how long all failed requests share the output of one run.
+	stderrLasts = time.Minute
 	// pluginLimit ends a plugin that waits for a person.
 	pluginLimit = 10 * time.Second
-	// complaintLines and complaintWidth limit what an error quotes.
-	complaintLines, complaintWidth = 10, 500
+	// stderrLines and stderrWidth limit what an error quotes.
+	stderrLines, stderrWidth = 10, 500
 )
 
-// complaint returns the last lines that the plugin prints to stderr.
-func (p *credentialPlugin) complaint(ctx context.Context) []string {
+// stderr returns the last lines that the plugin prints to stderr.
+func (p *credentialPlugin) stderr(ctx context.Context) []string {
 	if p.config.ExecProvider == nil {
 		return nil
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if time.Since(p.ended) < complaintLasts {
+	if time.Since(p.ended) < stderrLasts {
 		return p.lines
 	}
 	var lines []string
 	for line := range strings.Lines(p.mask(p.run(ctx))) {
-		if letters := []rune(strings.TrimSpace(line)); len(letters) > complaintWidth {
+		if letters := []rune(strings.TrimSpace(line)); len(letters) > stderrWidth {
 			// Later masking finds only whole secrets, so no word is cut.
-			start := string(letters[:complaintWidth])
+			start := string(letters[:stderrWidth])
 			lines = append(lines, start[:strings.LastIndex(start, " ")+1]+"…")
 		} else if len(letters) > 0 {
 			lines = append(lines, string(letters))
 		}
 	}
-	p.lines, p.ended = lines[max(0, len(lines)-complaintLines):], time.Now()
+	p.lines, p.ended = lines[max(0, len(lines)-stderrLines):], time.Now()
 	return p.lines
 }
 

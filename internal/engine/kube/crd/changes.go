@@ -57,20 +57,20 @@ func (c *Changes) compare(path string, before, after map[string]any) {
 }
 
 func (c *Changes) compareProperties(path string, before, after map[string]any) {
-	old, young := jsonvalue.MapIn(before, "properties"), jsonvalue.MapIn(after, "properties")
-	for name := range old {
-		if young[name] == nil && !keepsAnyKey(after) {
+	was, is := jsonvalue.MapIn(before, "properties"), jsonvalue.MapIn(after, "properties")
+	for name := range was {
+		if is[name] == nil && !keepsAnyKey(after) {
 			c.Removed = append(c.Removed, path+"."+name)
 		}
 	}
-	for name := range young {
-		if old[name] != nil {
-			c.compare(path+"."+name, jsonvalue.MapIn(old, name), jsonvalue.MapIn(young, name))
+	for name := range is {
+		if was[name] != nil {
+			c.compare(path+"."+name, jsonvalue.MapIn(was, name), jsonvalue.MapIn(is, name))
 			continue
 		}
 		c.Added = append(c.Added, path+"."+name)
 		// The defaults of its parts reach a stored object only through a default of the field itself.
-		if jsonvalue.MapIn(young, name)["default"] != nil {
+		if jsonvalue.MapIn(is, name)["default"] != nil {
 			c.Defaults = append(c.Defaults, path+"."+name)
 		}
 	}
@@ -125,13 +125,13 @@ func rulesOf(schema map[string]any) []any {
 
 // gained returns the items that only the second list has.
 func gained(before, after any) []any {
-	old, _ := before.([]any)
-	young, _ := after.([]any)
+	was, _ := before.([]any)
+	is, _ := after.([]any)
 	only := map[string]any{}
-	for _, item := range young {
+	for _, item := range is {
 		only[jsonText(item)] = item
 	}
-	for _, item := range old {
+	for _, item := range was {
 		delete(only, jsonText(item))
 	}
 	return slices.Collect(maps.Values(only))

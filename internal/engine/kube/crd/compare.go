@@ -39,11 +39,11 @@ func compareSchemas(path string, before, after map[string]any) []string {
 		return []string{fmt.Sprintf("%s is of type %v, expected %v", path, is, was)}
 	}
 	var lost []string
-	old, _ := before["properties"].(map[string]any)
-	young, _ := after["properties"].(map[string]any)
-	for _, name := range slices.Sorted(maps.Keys(old)) {
-		was, _ := old[name].(map[string]any)
-		is, stays := young[name].(map[string]any)
+	from, _ := before["properties"].(map[string]any)
+	to, _ := after["properties"].(map[string]any)
+	for _, name := range slices.Sorted(maps.Keys(from)) {
+		was, _ := from[name].(map[string]any)
+		is, stays := to[name].(map[string]any)
 		if !stays {
 			if after["x-kubernetes-preserve-unknown-fields"] != true {
 				lost = append(lost, path+"."+name+" is missing")

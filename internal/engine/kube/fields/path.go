@@ -68,14 +68,14 @@ func IsAmbiguous(content any, path fieldpath.Path) bool {
 func Put(content map[string]any, path fieldpath.Path, to any) {
 	above, last := path[:len(path)-1], path[len(path)-1]
 	parent, _ := At(content, above)
-	switch holder := parent.(type) {
+	switch container := parent.(type) {
 	case map[string]any:
 		if last.FieldName != nil {
-			holder[*last.FieldName] = to
+			container[*last.FieldName] = to
 		}
 	case []any:
-		if i := indexOf(holder, last); i >= 0 {
-			holder[i] = to
+		if i := indexOf(container, last); i >= 0 {
+			container[i] = to
 		}
 	case nil:
 		if last.FieldName != nil {
@@ -88,14 +88,14 @@ func Put(content map[string]any, path fieldpath.Path, to any) {
 func Remove(content map[string]any, path fieldpath.Path) {
 	above, last := path[:len(path)-1], path[len(path)-1]
 	parent, _ := At(content, above)
-	switch holder := parent.(type) {
+	switch container := parent.(type) {
 	case map[string]any:
 		if last.FieldName != nil {
-			delete(holder, *last.FieldName)
+			delete(container, *last.FieldName)
 		}
 	case []any:
-		if i := indexOf(holder, last); i >= 0 {
-			Put(content, above, slices.Delete(holder, i, i+1))
+		if i := indexOf(container, last); i >= 0 {
+			Put(content, above, slices.Delete(container, i, i+1))
 		}
 	}
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Holder is what [Of] needs to know about a live object.
-type Holder struct {
+// DataOwner is what [Of] needs to know about a live object.
+type DataOwner struct {
 	ID  object.ID `json:"id"`
 	UID types.UID `json:"uid,omitempty"`
 	// Gone means that the object does not exist, or is being deleted.
@@ -35,30 +35,30 @@ type Holder struct {
 
 // Claim is a claim that a StatefulSet has created from one of its templates, or that a custom resource owns.
 type Claim struct {
-	// Namespace is empty if it is that of the holder.
+	// Namespace is empty if it is that of the data owner.
 	Namespace string    `json:"namespace,omitempty"`
 	Name      string    `json:"name"`
 	UID       types.UID `json:"uid,omitempty"`
 	Ordinal   int       `json:"ordinal"`
-	// Owned means that the claim has an owner reference to the holder.
+	// Owned means that the claim has an owner reference to the data owner.
 	Owned bool `json:"owned,omitempty"`
 	// Surplus means that the claim still has a pod, although the StatefulSet no longer has that replica.
 	Surplus bool `json:"surplus,omitempty"`
 }
 
-// HolderOf returns the holder for a live object, without its claims.
-func HolderOf(live *unstructured.Unstructured) Holder {
-	holder := Holder{ID: object.IDOf(live), UID: live.GetUID(), Gone: live.GetDeletionTimestamp() != nil, Unbound: IsUnbound(live)}
-	if !IsCustom(holder.ID.GroupKind()) {
+// DataOwnerOf returns the data owner for a live object, without its claims.
+func DataOwnerOf(live *unstructured.Unstructured) DataOwner {
+	dataOwner := DataOwner{ID: object.IDOf(live), UID: live.GetUID(), Gone: live.GetDeletionTimestamp() != nil, Unbound: IsUnbound(live)}
+	if !IsCustom(dataOwner.ID.GroupKind()) {
 		// Only its operator knows what the fields of a custom resource mean.
-		holder.Rules = RulesOf(live.Object)
+		dataOwner.Rules = RulesOf(live.Object)
 	}
 	phase, _, _ := unstructured.NestedString(live.Object, "status", "phase")
-	if holder.ID.GroupKind() == object.VolumeKind && (phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)) {
+	if dataOwner.ID.GroupKind() == object.VolumeKind && (phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)) {
 		claim, _, _ := unstructured.NestedString(live.Object, "spec", "claimRef", "uid")
-		holder.Released, holder.Claim = true, types.UID(claim)
+		dataOwner.Released, dataOwner.Claim = true, types.UID(claim)
 	}
-	return holder
+	return dataOwner
 }
 
 // IsUnbound reports whether an object, which may be nil, is a claim that has never had a volume. A claim keeps
@@ -73,13 +73,13 @@ func IsUnbound(live *unstructured.Unstructured) bool {
 
 // HasData reports whether the object has to stay for its data to stay. A StatefulSet does not, because its
 // claims can be detached.
-func (h *Holder) HasData() bool { return IsData(h.ID.GroupKind()) && !h.Unbound || h.OwnsClaims() }
+func (h *DataOwner) HasData() bool { return IsData(h.ID.GroupKind()) && !h.Unbound || h.OwnsClaims() }
 
 // OwnsClaims reports whether the object is a custom resource with claims.
-func (h *Holder) OwnsClaims() bool { return IsCustom(h.ID.GroupKind()) && len(h.Claims) > 0 }
+func (h *DataOwner) OwnsClaims() bool { return IsCustom(h.ID.GroupKind()) && len(h.Claims) > 0 }
 
 // FindOwned picks the claims that a custom resource owns directly, unless they are being deleted.
-func (h *Holder) FindOwned(claims []metav1.PartialObjectMetadata) {
+func (h *DataOwner) FindOwned(claims []metav1.PartialObjectMetadata) {
 	for i := range claims {
 		if claim := &claims[i]; claim.DeletionTimestamp == nil && h.owns(claim) {
 			h.Claims = append(h.Claims, Claim{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Owned: true})
@@ -99,7 +99,7 @@ func ClaimPrefixes(set string, content map[string]any) []string {
 
 // FindClaims picks the claims of a StatefulSet from those of its namespace. It leaves out the claims
 // that Kubernetes deletes anyway.
-func (h *Holder) FindClaims(prefixes []string, claims []metav1.PartialObjectMetadata) {
+func (h *DataOwner) FindClaims(prefixes []string, claims []metav1.PartialObjectMetadata) {
 	for i := range claims {
 		claim := &claims[i]
 		ownedByPod := slices.ContainsFunc(claim.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == object.PodKind.Kind })
@@ -112,7 +112,7 @@ func (h *Holder) FindClaims(prefixes []string, claims []metav1.PartialObjectMeta
 }
 
 // AssumeClaims gives a StatefulSet the claims of its replicas, if the real ones cannot be read.
-func (h *Holder) AssumeClaims(prefixes []string) {
+func (h *DataOwner) AssumeClaims(prefixes []string) {
 	first, end := h.Rules.ordinals()
 	for _, prefix := range prefixes {
 		for ordinal := first; ordinal < end; ordinal++ {
@@ -122,12 +122,12 @@ func (h *Holder) AssumeClaims(prefixes []string) {
 }
 
 // HasFormerReplicas reports whether a StatefulSet has claims of replicas that it no longer has.
-func (h *Holder) HasFormerReplicas() bool {
+func (h *DataOwner) HasFormerReplicas() bool {
 	return slices.ContainsFunc(h.Claims, func(claim Claim) bool { return !h.Rules.hasReplica(claim.Ordinal) })
 }
 
 // FindPods notes the former replicas that still have a pod which the StatefulSet controls or would adopt.
-func (h *Holder) FindPods(pods []metav1.PartialObjectMetadata) {
+func (h *DataOwner) FindPods(pods []metav1.PartialObjectMetadata) {
 	var ordinals []int
 	for i := range pods {
 		pod := &pods[i]
@@ -142,7 +142,7 @@ func (h *Holder) FindPods(pods []metav1.PartialObjectMetadata) {
 }
 
 // AssumePods gives all former replicas a pod, if the pods cannot be read and the StatefulSet has too many.
-func (h *Holder) AssumePods(live *unstructured.Unstructured) {
+func (h *DataOwner) AssumePods(live *unstructured.Unstructured) {
 	first, end := h.Rules.ordinals()
 	pods, _, _ := unstructured.NestedInt64(live.Object, "status", "replicas")
 	for i, claim := range h.Claims {
@@ -150,8 +150,8 @@ func (h *Holder) AssumePods(live *unstructured.Unstructured) {
 	}
 }
 
-// owns reports whether an object has an owner reference to the holder. Without a UID, it goes by kind and name.
-func (h *Holder) owns(dependent metav1.Object) bool {
+// owns reports whether an object has an owner reference to the data owner. Without a UID, it goes by kind and name.
+func (h *DataOwner) owns(dependent metav1.Object) bool {
 	return slices.ContainsFunc(dependent.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
 		if h.UID != "" {
 			return ref.UID == h.UID
@@ -162,12 +162,12 @@ func (h *Holder) owns(dependent metav1.Object) bool {
 
 // runs reports whether a claim has a pod, or can get one at any time. The controller of a StatefulSet
 // applies the retention policy only to such claims.
-func (h *Holder) runs(claim Claim) bool { return claim.Surplus || h.Rules.hasReplica(claim.Ordinal) }
+func (h *DataOwner) runs(claim Claim) bool { return claim.Surplus || h.Rules.hasReplica(claim.Ordinal) }
 
-// AllClaims returns the claims of the holder, whether or not Kubernetes deletes them with it.
-func (h *Holder) AllClaims() []Data { return h.claims(func(Claim) bool { return true }) }
+// AllClaims returns the claims of the data owner, whether or not Kubernetes deletes them with it.
+func (h *DataOwner) AllClaims() []Data { return h.claims(func(Claim) bool { return true }) }
 
-func (h *Holder) claims(chosen func(Claim) bool) []Data {
+func (h *DataOwner) claims(chosen func(Claim) bool) []Data {
 	var all []Data
 	for _, claim := range h.Claims {
 		if !chosen(claim) {
@@ -188,9 +188,9 @@ func ordinalIn(name, prefix string) (int, bool) {
 	return ordinal, found && err == nil && ordinal >= 0 && strconv.Itoa(ordinal) == digits
 }
 
-// Snapshot is a holder as a refresh has seen it, with all that a plan needs to predict its rules.
+// Snapshot is a data owner as a refresh has seen it, with all that a plan needs to predict its rules.
 type Snapshot struct {
-	Holder
+	DataOwner
 	// Merged and Overridden are the fields that lose their value if the manifest does not set them:
 	// with the update policy ssa-merge, and with ssa-override.
 	Merged     []Field `json:"merged,omitempty"`

@@ -24,13 +24,13 @@ type Data struct {
 }
 
 // IsData reports whether the objects of a kind are data themselves, or contain objects of others. For a live
-// object, ask [Holder.HasData].
+// object, ask [DataOwner.HasData].
 func IsData(kind schema.GroupKind) bool {
 	return kind == object.ClaimKind || kind == object.VolumeKind || kind == object.NamespaceKind || kind == crd.Kind
 }
 
-// IsHolder reports whether a request for an object of a kind can destroy data.
-func IsHolder(kind schema.GroupKind) bool {
+// IsDataOwner reports whether a request for an object of a kind can destroy data.
+func IsDataOwner(kind schema.GroupKind) bool {
 	return IsData(kind) || kind == object.StatefulSetKind || IsCustom(kind)
 }
 
@@ -39,7 +39,7 @@ func IsCustom(kind schema.GroupKind) bool { return !object.IsBuiltin(kind.Group)
 
 // Of returns the data that a request destroys. after are the rules of the object after the request;
 // nil for a deletion.
-func Of(live Holder, after Rules) []Data {
+func Of(live DataOwner, after Rules) []Data {
 	switch kind := live.ID.GroupKind(); {
 	case live.Unbound, live.Gone && after == nil:
 		return nil

@@ -22,15 +22,15 @@ var (
 )
 
 // set returns a StatefulSet with four claims. change may describe the last one.
-func set(rules Rules, change func(*Claim)) Holder {
-	holder := Holder{ID: setID, UID: "set", Rules: rules}
+func set(rules Rules, change func(*Claim)) DataOwner {
+	dataOwner := DataOwner{ID: setID, UID: "set", Rules: rules}
 	for ordinal := range 4 {
-		holder.Claims = append(holder.Claims, Claim{Name: strconv.Itoa(ordinal), Ordinal: ordinal})
+		dataOwner.Claims = append(dataOwner.Claims, Claim{Name: strconv.Itoa(ordinal), Ordinal: ordinal})
 	}
 	if change != nil {
-		change(&holder.Claims[3])
+		change(&dataOwner.Claims[3])
 	}
-	return holder
+	return dataOwner
 }
 
 func names(lost []Data) string {
@@ -45,18 +45,18 @@ func TestOf(t *testing.T) {
 	three, scaling := Rules{Replicas: "3"}, Rules{Replicas: "3", WhenScaled: Delete}
 	owned, surplus := func(c *Claim) { c.Owned = true }, func(c *Claim) { c.Surplus = true }
 	for name, test := range map[string]struct {
-		live  Holder
+		live  DataOwner
 		after Rules
 		want  string
 	}{
-		"a claim is deleted":                      {Holder{ID: claimID}, nil, "data"},
-		"a claim is written":                      {Holder{ID: claimID}, Rules{}, ""},
-		"a claim is being deleted already":        {Holder{ID: claimID, Gone: true}, nil, ""},
-		"a claim was never bound":                 {Holder{ID: claimID, Unbound: true}, nil, ""},
-		"a custom resource is deleted":            {Holder{ID: ownerID, Claims: []Claim{{Name: "a"}, {Name: "b"}}}, nil, "a b"},
-		"a custom resource is written":            {Holder{ID: ownerID, Claims: []Claim{{Name: "a"}}}, Rules{Replicas: "0", WhenScaled: Delete}, ""},
-		"a custom resource owns no claim":         {Holder{ID: ownerID}, nil, ""},
-		"a ConfigMap is deleted":                  {Holder{ID: object.ID{Kind: "ConfigMap", Name: "x"}}, nil, ""},
+		"a claim is deleted":                      {DataOwner{ID: claimID}, nil, "data"},
+		"a claim is written":                      {DataOwner{ID: claimID}, Rules{}, ""},
+		"a claim is being deleted already":        {DataOwner{ID: claimID, Gone: true}, nil, ""},
+		"a claim was never bound":                 {DataOwner{ID: claimID, Unbound: true}, nil, ""},
+		"a custom resource is deleted":            {DataOwner{ID: ownerID, Claims: []Claim{{Name: "a"}, {Name: "b"}}}, nil, "a b"},
+		"a custom resource is written":            {DataOwner{ID: ownerID, Claims: []Claim{{Name: "a"}}}, Rules{Replicas: "0", WhenScaled: Delete}, ""},
+		"a custom resource owns no claim":         {DataOwner{ID: ownerID}, nil, ""},
+		"a ConfigMap is deleted":                  {DataOwner{ID: object.ID{Kind: "ConfigMap", Name: "x"}}, nil, ""},
 		"a StatefulSet retains its claims":        {set(scaling, nil), nil, ""},
 		"a StatefulSet takes its claims with it":  {set(Rules{Replicas: "3", WhenDeleted: Delete}, nil), nil, "0 1 2"},
 		"an owner reference outlives the policy":  {set(three, owned), nil, "3"},
@@ -68,9 +68,9 @@ func TestOf(t *testing.T) {
 		"the policy comes after the pods":         {set(three, nil), scaling, ""},
 		"the policy comes while a pod terminates": {set(three, surplus), scaling, "3"},
 		"others have doomed the claim":            {set(scaling, surplus), scaling, ""},
-		"a released volume is reclaimed":          {Holder{ID: volumeID, Released: true}, Rules{ReclaimPolicy: Delete}, "disk"},
-		"a released volume is recycled":           {Holder{ID: volumeID, Released: true}, Rules{ReclaimPolicy: "Recycle"}, "disk"},
-		"a bound volume gets the policy":          {Holder{ID: volumeID}, Rules{ReclaimPolicy: Delete}, ""},
+		"a released volume is reclaimed":          {DataOwner{ID: volumeID, Released: true}, Rules{ReclaimPolicy: Delete}, "disk"},
+		"a released volume is recycled":           {DataOwner{ID: volumeID, Released: true}, Rules{ReclaimPolicy: "Recycle"}, "disk"},
+		"a bound volume gets the policy":          {DataOwner{ID: volumeID}, Rules{ReclaimPolicy: Delete}, ""},
 	} {
 		if got := names(Of(test.live, test.after)); got != test.want {
 			t.Errorf("%s: the request destroys %q, want %q", name, got, test.want)
@@ -126,17 +126,17 @@ func TestFindClaimsAndPods(t *testing.T) {
 		return metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: name, OwnerReferences: owners}}
 	}
 	own, former := metav1.OwnerReference{UID: "set", Controller: new(true)}, metav1.OwnerReference{UID: "former", Controller: new(true)}
-	holder := Holder{ID: setID, UID: "set", Rules: Rules{}}
-	holder.FindClaims([]string{"data-db-"}, slices.Concat(
+	dataOwner := DataOwner{ID: setID, UID: "set", Rules: Rules{}}
+	dataOwner.FindClaims([]string{"data-db-"}, slices.Concat(
 		[]metav1.PartialObjectMetadata{named("data-db-0", own), named("data-db-1"), named("data-db-2"), named("data-db-3")},
 		[]metav1.PartialObjectMetadata{named("data-db-4", metav1.OwnerReference{Kind: "Pod"}), named("data-db-01"), named("data-db-copy-0")},
 	))
-	holder.FindPods([]metav1.PartialObjectMetadata{named("db-0", own), named("db-1", own), named("db-2"), named("db-3", former)})
+	dataOwner.FindPods([]metav1.PartialObjectMetadata{named("db-0", own), named("db-1", own), named("db-2"), named("db-3", former)})
 	want := []Claim{
 		{Name: "data-db-0", Owned: true}, {Name: "data-db-1", Ordinal: 1, Surplus: true},
 		{Name: "data-db-2", Ordinal: 2, Surplus: true}, {Name: "data-db-3", Ordinal: 3},
 	}
-	if diff := cmp.Diff(want, holder.Claims); diff != "" {
+	if diff := cmp.Diff(want, dataOwner.Claims); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -152,14 +152,14 @@ func TestFindOwned(t *testing.T) {
 	claims[3].DeletionTimestamp = &metav1.Time{}
 	global := object.ID{Group: ownerID.Group, Kind: ownerID.Kind, Name: ownerID.Name}
 	for name, test := range map[string]struct {
-		holder Holder
-		want   []string
+		dataOwner DataOwner
+		want      []string
 	}{
-		"by UID":           {Holder{ID: global, UID: "own"}, []string{"PersistentVolumeClaim/bank/own"}},
-		"by kind and name": {Holder{ID: global}, []string{"PersistentVolumeClaim/bank/own", "PersistentVolumeClaim/bank/former"}},
+		"by UID":           {DataOwner{ID: global, UID: "own"}, []string{"PersistentVolumeClaim/bank/own"}},
+		"by kind and name": {DataOwner{ID: global}, []string{"PersistentVolumeClaim/bank/own", "PersistentVolumeClaim/bank/former"}},
 	} {
-		test.holder.FindOwned(claims)
-		if diff := cmp.Diff(test.want, Keys(Of(test.holder, nil))); diff != "" {
+		test.dataOwner.FindOwned(claims)
+		if diff := cmp.Diff(test.want, Keys(Of(test.dataOwner, nil))); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}
 	}

@@ -21,8 +21,8 @@ func PodsMayNeed(id ID) bool {
 // ConfigMaps, Secrets, volume claims and the service account.
 func NeededByPods(obj *unstructured.Unstructured) []ID {
 	var ids []ID
-	add := func(kind string, holder map[string]any, path ...string) {
-		if name, _, _ := unstructured.NestedString(holder, path...); name != "" {
+	add := func(kind string, parent map[string]any, path ...string) {
+		if name, _, _ := unstructured.NestedString(parent, path...); name != "" {
 			ids = append(ids, ID{Kind: kind, Namespace: obj.GetNamespace(), Name: name})
 		}
 	}

@@ -13,32 +13,32 @@ import (
 var phaseFields = []string{"phase", "state", "status", "health", "currentPhase", "currentState", "currentStatus"}
 
 // byConventions returns the first general rule that objects to a custom resource.
-func byConventions(obj *unstructured.Unstructured) objection {
+func byConventions(obj *unstructured.Unstructured) notReadyReason {
 	if replicas, found, _ := unstructured.NestedInt64(obj.Object, "spec", "replicas"); found && replicas == 0 {
 		// Without pods, many operators say that the object is not available.
-		return objection{}
+		return notReadyReason{}
 	}
 	conditions := current(obj)
 	confirmed := slices.ContainsFunc(conditions, func(c ConditionState) bool { return c.Status == "True" && nameOf(c.Type).is(summaries) })
 	settled := confirmed || phaseThat(obj, func(phase name) bool { return phase.is(goals) }) != ""
 	for _, c := range conditions {
 		if contradicts(c) || !settled && reportsTrouble(c) {
-			return objection{"the general rule for conditions", c.text()}
+			return notReadyReason{"the general rule for conditions", c.text()}
 		}
 	}
 	if confirmed {
 		// Other fields often describe something else, such as the result of a check.
-		return objection{}
+		return notReadyReason{}
 	}
 	if field := phaseThat(obj, func(phase name) bool { return phase.isTrouble() || phase.beginsWith(activities) }); field != "" {
-		return objection{"the general rule for phases", withOperatorMessage(obj, fmt.Sprintf("status.%s is %s", field, statusText(obj, field)))}
+		return notReadyReason{"the general rule for phases", withOperatorMessage(obj, fmt.Sprintf("status.%s is %s", field, statusText(obj, field)))}
 	}
 	for _, field := range []string{"ready", "healthy"} {
 		if value, found, _ := unstructured.NestedBool(obj.Object, "status", field); found && !value {
-			return objection{"the general rule for flags", withOperatorMessage(obj, "status."+field+" is false")}
+			return notReadyReason{"the general rule for flags", withOperatorMessage(obj, "status."+field+" is false")}
 		}
 	}
-	return objection{}
+	return notReadyReason{}
 }
 
 // contradicts reports whether a condition makes an object unready, whatever else its status says.
@@ -53,7 +53,7 @@ func reportsTrouble(c ConditionState) bool { return c.Status == "True" && nameOf
 
 // byGeneration objects to conditions that describe a former spec. Operators only renew the conditions
 // that they evaluate. So Ready counts or, without it, the latest one.
-func byGeneration(obj *unstructured.Unstructured) objection {
+func byGeneration(obj *unstructured.Unstructured) notReadyReason {
 	var latest ConditionState
 	for _, c := range Conditions(obj) {
 		if c.Type == "Ready" && c.ObservedGeneration > 0 {
@@ -65,9 +65,9 @@ func byGeneration(obj *unstructured.Unstructured) objection {
 		}
 	}
 	if !latest.isBefore(obj.GetGeneration()) {
-		return objection{}
+		return notReadyReason{}
 	}
-	return objection{"the general rule for generations", fmt.Sprintf(
+	return notReadyReason{"the general rule for generations", fmt.Sprintf(
 		"the object has generation %d, but its condition %s is about generation %d", obj.GetGeneration(), latest.Type, latest.ObservedGeneration)}
 }
 

@@ -12,8 +12,8 @@ import (
 // the rules for custom resources only object to what they know. They never say that an object has
 // failed, because operators recover from most errors.
 
-// objection is the reason why a rule takes an object for unready. It is zero if the rule does not.
-type objection struct{ rule, message string }
+// notReadyReason is the reason why a rule takes an object for unready. It is zero if the rule does not.
+type notReadyReason struct{ rule, message string }
 
 // ofCustom returns the readiness of a custom resource by kstatus and the given rules for operators. It
 // also returns the name of the rule that waits; empty if none does. What is known about an object comes
@@ -21,7 +21,7 @@ type objection struct{ rule, message string }
 func ofCustom(obj *unstructured.Unstructured, known []operatorRule) (Result, string) {
 	obj = withUsualStatus(obj)
 	rule := ruleFor(obj, known)
-	if why := rule.resting(obj); why != "" {
+	if why := rule.pausedReason(obj); why != "" {
 		return Result{Ready, why}, ""
 	}
 	plain, found := ofKstatus(obj), byGeneration(obj)
@@ -31,7 +31,7 @@ func ofCustom(obj *unstructured.Unstructured, known []operatorRule) (Result, str
 	case !hasStatus(obj):
 		return plain, ""
 	case found.rule == "":
-		found = rule.objection(obj)
+		found = rule.notReadyReason(obj)
 	}
 	if found.rule == "" {
 		return plain, ""
@@ -58,9 +58,9 @@ func MayGetConditions(obj *unstructured.Unstructured, hints Hints) bool {
 	return len(Conditions(obj)) == 0 && isReadyForNow(obj, hints)
 }
 
-// MayGetNews reports whether an object is a custom resource with a status that its operator may renew, or
+// StatusMayBeStale reports whether an object is a custom resource with a status that its operator may renew, or
 // may leave out of date forever. A wait can give the operator some time.
-func MayGetNews(obj *unstructured.Unstructured, hints Hints) bool {
+func StatusMayBeStale(obj *unstructured.Unstructured, hints Hints) bool {
 	if !hints.knowsOperators(obj) {
 		return false
 	}
@@ -72,7 +72,7 @@ func MayGetNews(obj *unstructured.Unstructured, hints Hints) bool {
 
 // isReadyForNow reports whether a custom resource is only ready because nothing speaks against that yet.
 func isReadyForNow(obj *unstructured.Unstructured, hints Hints) bool {
-	return hints.knowsOperators(obj) && ruleFor(obj, operatorRules()).resting(obj) == "" && Of(obj, hints).State == Ready
+	return hints.knowsOperators(obj) && ruleFor(obj, operatorRules()).pausedReason(obj) == "" && Of(obj, hints).State == Ready
 }
 
 // knowsOperators reports whether the rules for custom resources apply to an object.

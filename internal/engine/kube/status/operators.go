@@ -43,21 +43,21 @@ func ruleFor(obj *unstructured.Unstructured, known []operatorRule) operatorRule 
 	return operatorRule{}
 }
 
-// resting says why an object stays as it is until somebody acts; empty if it does not.
-func (r operatorRule) resting(obj *unstructured.Unstructured) string {
+// pausedReason says why an object stays as it is until somebody acts; empty if it does not.
+func (r operatorRule) pausedReason(obj *unstructured.Unstructured) string {
 	if isPaused(obj) {
 		return "it is paused"
 	}
 	return firstReason(r.Ready, obj)
 }
 
-// objection returns the objection of the rule, or else that of the general rules.
-func (r operatorRule) objection(obj *unstructured.Unstructured) objection {
+// notReadyReason returns the reason of the rule, or else that of the general rules.
+func (r operatorRule) notReadyReason(obj *unstructured.Unstructured) notReadyReason {
 	if message := r.missing(obj); message != "" {
-		return objection{"the rule for " + r.Operator, message}
+		return notReadyReason{"the rule for " + r.Operator, message}
 	}
 	if r.Alone {
-		return objection{}
+		return notReadyReason{}
 	}
 	return byConventions(obj)
 }

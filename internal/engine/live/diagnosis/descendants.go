@@ -42,7 +42,7 @@ func ReadDescendants(ctx context.Context, s *session.Access, namespace string) *
 	for _, pod := range f.pods {
 		owners = append(owners, f.enter(pod)...)
 	}
-	_ = f.readOwners(ctx, s.Own(), namespace, owners) // The explanation does with the pods that it finds.
+	_ = f.readOwners(ctx, s.ProviderCluster(), namespace, owners) // The explanation does with the pods that it finds.
 	f.readWarnings(ctx, s, namespace)
 	return f
 }
@@ -103,7 +103,7 @@ func (f *Descendants) readOwners(ctx context.Context, c *cluster.Cluster, namesp
 }
 
 func (f *Descendants) readWarnings(ctx context.Context, s *session.Access, namespace string) {
-	items, err := s.Own().List(ctx, cluster.EventType, namespace, "")
+	items, err := s.ProviderCluster().List(ctx, cluster.EventType, namespace, "")
 	f.hide("events", err)
 	for _, item := range items {
 		var event corev1.Event

@@ -60,11 +60,11 @@ func TerminatingInside(ctx context.Context, s *session.Access, id object.ID, liv
 var remaining = regexp.MustCompile(`([a-z0-9]+)\.([a-z0-9.-]*) has \d+ resource instances`)
 
 func terminatingObjects(ctx context.Context, s *session.Access, resource schema.GroupResource, namespace string) []string {
-	served, err := s.Own().Catalog.TypeOf(ctx, resource)
+	served, err := s.ProviderCluster().Catalog.TypeOf(ctx, resource)
 	if err != nil {
 		return nil
 	}
-	items, err := s.Own().ListMetadata(ctx, served, namespace, "")
+	items, err := s.ProviderCluster().ListMetadata(ctx, served, namespace, "")
 	if err != nil {
 		return nil
 	}

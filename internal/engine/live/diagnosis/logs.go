@@ -29,7 +29,7 @@ func StartedContainers(pod *corev1.Pod) []corev1.ContainerStatus {
 // ReadLog passes the masked lines of a container's log to a function. With follow, it continues
 // until the container or the context ends.
 func ReadLog(ctx context.Context, s *session.Access, pod *corev1.Pod, container string, follow bool, each func(line string)) error {
-	stream, err := s.Own().StreamLog(ctx, pod.Namespace, pod.Name, container, pastLines, follow)
+	stream, err := s.ProviderCluster().StreamLog(ctx, pod.Namespace, pod.Name, container, pastLines, follow)
 	if err != nil {
 		return err
 	}

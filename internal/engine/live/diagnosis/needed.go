@@ -30,14 +30,14 @@ func AskPods(ctx context.Context, s *session.Access, ancestors map[object.ID]*un
 	needed := Needed{}
 	var failures []error
 	for _, namespace := range slices.Sorted(maps.Keys(namespaces)) {
-		pods, err := s.Own().List(ctx, cluster.PodType, namespace, "")
+		pods, err := s.ProviderCluster().List(ctx, cluster.PodType, namespace, "")
 		pods = slices.DeleteFunc(pods, func(pod unstructured.Unstructured) bool { return len(needsOf(&pod, asked)) == 0 })
 		family := &Descendants{parents: map[types.UID][]types.UID{}}
 		var owners []metav1.OwnerReference
 		for i := range pods {
 			owners = append(owners, family.enter(&pods[i])...)
 		}
-		unread := family.readOwners(ctx, s.Own(), namespace, owners)
+		unread := family.readOwners(ctx, s.ProviderCluster(), namespace, owners)
 		failures = append(failures, err, unread)
 		maps.Copy(needed, family.neededBy(pods, ancestors, asked, unread != nil))
 	}

@@ -59,7 +59,7 @@ func DescribePods(ctx context.Context, s *session.Access, pods []*corev1.Pod) (l
 		return describePods(pods, func(string) string { return "message hidden" }, func(*corev1.Pod, podLine) string { return "" })
 	}
 	return describePods(pods, s.Clean, func(pod *corev1.Pod, line podLine) string {
-		text, err := s.Own().PodLog(ctx, pod.Namespace, pod.Name, line.Container, line.Previous, logLines)
+		text, err := s.ProviderCluster().PodLog(ctx, pod.Namespace, pod.Name, line.Container, line.Previous, logLines)
 		if err != nil {
 			return "" // There is no log, or no permission to read it.
 		}

@@ -15,7 +15,7 @@ import (
 
 // ListPods reads the pods of a namespace that match a label selector, as the provider's own user.
 func ListPods(ctx context.Context, s *session.Access, namespace, selector string) ([]*corev1.Pod, error) {
-	items, err := s.Own().List(ctx, cluster.PodType, namespace, selector)
+	items, err := s.ProviderCluster().List(ctx, cluster.PodType, namespace, selector)
 	var pods []*corev1.Pod
 	for i := range items {
 		if pod := new(corev1.Pod); runtime.DefaultUnstructuredConverter.FromUnstructured(items[i].Object, pod) == nil {

@@ -28,7 +28,7 @@ func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstru
 	if err != nil {
 		return false, s.ConnectionError(err)
 	}
-	class, err := s.Own().Get(ctx, served, "", name)
+	class, err := s.ProviderCluster().Get(ctx, served, "", name)
 	if err != nil {
 		switch cluster.ReasonOf(err) {
 		case cluster.Forbidden:
@@ -52,7 +52,7 @@ func awaitsConsumer(ctx context.Context, s *session.Access, claim *unstructured.
 		if volume, _, _ := unstructured.NestedString(claim.Object, "spec", "volumeName"); volume != "" {
 			return false
 		}
-		events, err := s.Own().List(ctx, cluster.EventType, claim.GetNamespace(), "")
+		events, err := s.ProviderCluster().List(ctx, cluster.EventType, claim.GetNamespace(), "")
 		if err != nil {
 			return true
 		}

@@ -44,7 +44,7 @@ func (m *mirrors) notify() {
 // objects returns the selected objects. Their watch lasts as long as the context of the first call.
 func (m *mirrors) objects(ctx context.Context, selected cluster.Selection) ([]*unstructured.Unstructured, error) {
 	if m.open[selected] == nil && m.refused[selected] == nil {
-		m.open[selected], m.refused[selected] = m.access.Own().Mirror(ctx, selected, m.notify)
+		m.open[selected], m.refused[selected] = m.access.ProviderCluster().Mirror(ctx, selected, m.notify)
 	}
 	if err := m.refused[selected]; err != nil {
 		return nil, err
@@ -78,7 +78,7 @@ func (m *mirrors) live(ctx context.Context, rec *record.Record, version string) 
 		return live, nil
 	}
 	m.discovered = fmt.Sprint(state)
-	m.access.Own().Catalog.ForgetTypes(ctx)
+	m.access.ProviderCluster().Catalog.ForgetTypes(ctx)
 	live, _, err = m.served(ctx, rec)
 	return live, err
 }
@@ -92,7 +92,7 @@ func (m *mirrors) served(ctx context.Context, rec *record.Record) (live observe.
 	}
 	live, read := observe.LiveObjects{}, map[cluster.Selection]bool{}
 	for _, item := range items {
-		served, err := m.access.Own().Catalog.AnyTypeFor(ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind))
+		served, err := m.access.ProviderCluster().Catalog.AnyTypeFor(ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind))
 		if err != nil {
 			unserved = true
 			continue

@@ -25,7 +25,7 @@ func Load(ctx context.Context, s *session.Access, id component.Identity) (*recor
 		return rec, nil
 	}
 	advice := "Check the name, the namespace and the cluster."
-	if headers, _ := record.Headers(ctx, s.Own(), id.Namespace); len(headers) > 0 { // only a hint
+	if headers, _ := record.Headers(ctx, s.ProviderCluster(), id.Namespace); len(headers) > 0 { // only a hint
 		advice = "The namespace has these components: " + record.Names(headers) + "."
 	}
 	return nil, AbsentError{fault.ComponentErrorf("The component does not exist", "Component %s has no record in the cluster. %s", id, advice)}

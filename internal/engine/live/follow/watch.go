@@ -162,7 +162,7 @@ func (w *watcher) lease(ctx context.Context) lease {
 
 // expire marks the Lease as expired, unless a read finds a renewal that the watch has not reported.
 func (w *watcher) expire(ctx context.Context) {
-	live, err := w.access.Own().Get(ctx, cluster.LeaseType, w.record.Namespace, record.SecretName(w.record.Name))
+	live, err := w.access.ProviderCluster().Get(ctx, cluster.LeaseType, w.record.Namespace, record.SecretName(w.record.Name))
 	if err == nil && live.GetResourceVersion() != w.renewal && live.GetResourceVersion() != w.reread {
 		w.reread, w.expires = live.GetResourceVersion(), time.After(w.access.Leases.Duration)
 		return

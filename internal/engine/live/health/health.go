@@ -37,7 +37,7 @@ var Words = []Word{Down, Failed, Degraded, Updating, Creating, Suspended, Scalin
 // Good reports whether all is as it should be.
 func (w Word) Good() bool { return !w.Worse(Suspended) }
 
-// Worse reports whether a word wins over another one.
+// Worse reports whether this health is worse than another.
 func (w Word) Worse(other Word) bool { return w.rank() < other.rank() }
 
 // rank is the position in [Words]. An object that does not count comes last.

@@ -99,7 +99,7 @@ func OfLive(
 // ReadAll is like [Read] for all components with a record in a namespace or, if it is empty, in the
 // cluster.
 func ReadAll(ctx context.Context, s *session.Access, namespace string, grace time.Duration) ([]*Report, error) {
-	records, err := record.List(ctx, s.Own(), namespace)
+	records, err := record.List(ctx, s.ProviderCluster(), namespace)
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}

@@ -9,11 +9,11 @@ import (
 
 // Capabilities reads what a chart may ask about the cluster.
 func Capabilities(ctx context.Context, s *session.Access) (component.Capabilities, error) {
-	version, err := s.Own().Catalog.Version(ctx)
+	version, err := s.ProviderCluster().Catalog.Version(ctx)
 	if err != nil {
 		return component.Capabilities{}, s.ConnectionError(err)
 	}
-	versions, err := s.Own().Catalog.APIVersions(ctx)
+	versions, err := s.ProviderCluster().Catalog.APIVersions(ctx)
 	if err != nil {
 		return component.Capabilities{}, s.ConnectionError(err)
 	}

@@ -24,7 +24,7 @@ import (
 // another type cannot be read, because the component would forget its objects.
 func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner) (items []record.Item, partial bool, _ error) {
 	_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.Ours()
-	types, err := s.Own().Catalog.DeletableTypes(ctx, cluster.AllGroups)
+	types, err := s.ProviderCluster().Catalog.DeletableTypes(ctx, cluster.AllGroups)
 	if err != nil {
 		return nil, false, unsearched(s, err)
 	}
@@ -36,10 +36,10 @@ func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner)
 	for _, served := range types {
 		for _, selector := range s.Marks().Selectors(owner) {
 			group.Go(func() error {
-				list, err := s.Own().ListStored(ctx, served, "", selector)
+				list, err := s.ProviderCluster().ListStored(ctx, served, "", selector)
 				refused := isRefused(err)
 				if refused && served.Namespaced {
-					list, err = s.Own().ListStored(ctx, served, namespace, selector)
+					list, err = s.ProviderCluster().ListStored(ctx, served, namespace, selector)
 				}
 				if err != nil && !isRefused(err) {
 					return unsearched(s, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))

@@ -29,7 +29,7 @@ func CreateNamespace(ctx context.Context, s *session.Access, name string) (creat
 	_, err = s.Cluster.Create(ctx, cluster.NamespaceType, ns, cluster.Persist)
 	switch reason := cluster.ReasonOf(err); {
 	case err == nil:
-		s.Self().Known.CreatedNamespaces.Store(name, true)
+		s.AsProvider().Known.CreatedNamespaces.Store(name, true)
 		return true, nil
 	case reason == cluster.Conflict:
 		return false, nil

@@ -11,33 +11,33 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// HasData is [loss.Holder.HasData] for a live object, which may be nil. It reads claims only for a custom resource.
+// HasData is [loss.DataOwner.HasData] for a live object, which may be nil. It reads claims only for a custom resource.
 func HasData(ctx context.Context, s *session.Access, claims *cluster.ClaimLists, live *unstructured.Unstructured) (bool, error) {
 	if live == nil {
 		return false, nil
 	}
-	holder := loss.HolderOf(live)
-	if loss.IsCustom(holder.ID.GroupKind()) {
-		if err := claims.FindOwned(ctx, s.Cluster, &holder); err != nil {
+	dataOwner := loss.DataOwnerOf(live)
+	if loss.IsCustom(dataOwner.ID.GroupKind()) {
+		if err := claims.FindOwned(ctx, s.Cluster, &dataOwner); err != nil {
 			return false, s.ConnectionError(err)
 		}
 	}
-	return holder.HasData(), nil
+	return dataOwner.HasData(), nil
 }
 
 // AddOwnedClaims gives the snapshots of custom resources their claims, and drops those that own none. It lists
 // the claims of each namespace once.
-func AddOwnedClaims(ctx context.Context, s *session.Access, holders map[string]loss.Snapshot) error {
+func AddOwnedClaims(ctx context.Context, s *session.Access, dataOwners map[string]loss.Snapshot) error {
 	var claims cluster.ClaimLists
-	for key, snapshot := range holders {
+	for key, snapshot := range dataOwners {
 		if !loss.IsCustom(snapshot.ID.GroupKind()) {
 			continue
 		}
-		if err := claims.FindOwned(ctx, s.Cluster, &snapshot.Holder); err != nil {
+		if err := claims.FindOwned(ctx, s.Cluster, &snapshot.DataOwner); err != nil {
 			return s.ConnectionError(err)
 		}
-		if holders[key] = snapshot; !snapshot.OwnsClaims() {
-			delete(holders, key)
+		if dataOwners[key] = snapshot; !snapshot.OwnsClaims() {
+			delete(dataOwners, key)
 		}
 	}
 	return nil
@@ -50,7 +50,7 @@ func ClaimOwners(ctx context.Context, s *session.Access, inventory []record.Item
 	owners := map[string]loss.Snapshot{}
 	for _, item := range inventory {
 		if loss.IsCustom(item.ID.GroupKind()) && !item.Shared && !item.Purged() {
-			owners[item.Key] = loss.Snapshot{Holder: loss.Holder{ID: item.ID}}
+			owners[item.Key] = loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID}}
 		}
 	}
 	if AddOwnedClaims(ctx, s, owners) != nil || len(owners) == 0 {

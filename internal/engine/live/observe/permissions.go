@@ -25,7 +25,7 @@ func IsAllowed(ctx context.Context, s *session.Access, access cluster.Permission
 // service account. Every request would fail.
 func CheckImpersonation(ctx context.Context, s *session.Access) error {
 	impersonate := cluster.Permission{Verb: "impersonate", Type: cluster.ServiceAccountType, Namespace: s.Account.Namespace, Name: s.Account.Name}
-	if s.Account.Name == "" || IsAllowed(ctx, s.Self(), impersonate) {
+	if s.Account.Name == "" || IsAllowed(ctx, s.AsProvider(), impersonate) {
 		return nil
 	}
 	return session.MissingPermission(fmt.Errorf(

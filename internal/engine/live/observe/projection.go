@@ -132,9 +132,9 @@ func (p *Projection) withLive(owned *fieldpath.Set) (map[string]any, error) {
 	live := p.reduced(p.Live).AsValue().Unstructured()
 	for _, list := range lists {
 		items, applied := fields.At(live, list)
-		holder, _ := fields.At(content, list[:len(list)-1])
-		if holder, ok := holder.(map[string]any); ok && applied {
-			holder[*list[len(list)-1].FieldName] = items
+		parent, _ := fields.At(content, list[:len(list)-1])
+		if parent, ok := parent.(map[string]any); ok && applied {
+			parent[*list[len(list)-1].FieldName] = items
 		}
 	}
 	return content, nil

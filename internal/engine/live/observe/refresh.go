@@ -46,8 +46,8 @@ type Refresher struct {
 	// Changes are the last changes of the objects, by key. For drifted objects they name the
 	// fields.
 	Changes map[string]string
-	// Holders are the objects that can hold data, by key.
-	Holders map[string]loss.Snapshot
+	// DataOwners are the objects that can hold data, by key.
+	DataOwners map[string]loss.Snapshot
 	// Schemas are the result of [PackedSchemas]: first that in private state, and then the new one.
 	Schemas map[string][]byte
 	// SecretFields become [record.Private.SecretFields].
@@ -80,7 +80,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	noteEdited(r.Access, r.Owner, live)
 	r.MovesTo = wantedElsewhere(r.Moves, r.Owner, r.Record.Inventory, live)
 	r.shown, r.hashes, r.Changes, r.failed = map[string]string{}, map[string]string{}, map[string]string{}, map[string]bool{}
-	r.Holders, r.Warnings = map[string]loss.Snapshot{}, unreadyWarnings(r.Access, r.Record, live)
+	r.DataOwners, r.Warnings = map[string]loss.Snapshot{}, unreadyWarnings(r.Access, r.Record, live)
 	for _, key := range r.Record.Awaited {
 		r.Changes[key] = overview.WaitedFor.String()
 	}
@@ -97,7 +97,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 		item := &r.Record.Inventory[i]
 		r.helmFields[item.Key] = hasHelmFields(r.Access, live[item.ID])
 		group.Go(func() error { return r.refresh(ctx, item, live[item.ID]) })
-		group.Go(func() error { return r.noteHolder(ctx, item, live[item.ID]) })
+		group.Go(func() error { return r.noteDataOwner(ctx, item, live[item.ID]) })
 	}
 	err = group.Wait()
 	r.SecretFields = secretFields(r.shown, secrets)

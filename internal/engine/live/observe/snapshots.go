@@ -47,7 +47,7 @@ func IsTakenOver(s *session.Access, entry metav1.ManagedFieldsEntry, overrides, 
 func SnapshotOf(s *session.Access, live *unstructured.Unstructured, adopts bool) loss.Snapshot {
 	// Invalid annotations were refused before the object was applied.
 	policies, _ := component.PoliciesOf(live, s.Options.AnnotationPrefix, component.Defaults{})
-	snapshot := loss.Snapshot{Holder: loss.HolderOf(live), Disposable: policies.Update == component.UpdateRecreate || policies.PurgeOrder != nil}
+	snapshot := loss.Snapshot{DataOwner: loss.DataOwnerOf(live), Disposable: policies.Update == component.UpdateRecreate || policies.PurgeOrder != nil}
 	if !loss.HasRules(snapshot.ID.GroupKind()) {
 		return snapshot
 	}
@@ -63,7 +63,7 @@ func SnapshotOf(s *session.Access, live *unstructured.Unstructured, adopts bool)
 
 // PatchedSnapshotOf is [SnapshotOf] for an object that an owner patches. undo is nil before the first patch.
 func PatchedSnapshotOf(live *unstructured.Unstructured, owner component.Owner, undo *patch.Undo) (loss.Snapshot, error) {
-	snapshot := loss.Snapshot{Holder: loss.HolderOf(live), Former: loss.Rules{}}
+	snapshot := loss.Snapshot{DataOwner: loss.DataOwnerOf(live), Former: loss.Rules{}}
 	restored, err := patch.Change(live, component.PatchManager(moves.ComponentOf(owner.ID)), undo, patch.Patch{})
 	if err != nil {
 		return snapshot, err
@@ -101,10 +101,10 @@ func droppedFields(s *session.Access, live *unstructured.Unstructured, overrides
 	return dropped
 }
 
-// noteHolder stores the snapshot of an object that can hold data. live is nil if it does not exist. A custom
+// noteDataOwner stores the snapshot of an object that can hold data. live is nil if it does not exist. A custom
 // resource gets its claims from [AddOwnedClaims].
-func (r *Refresher) noteHolder(ctx context.Context, item *record.Item, live *unstructured.Unstructured) (err error) {
-	if kind := item.ID.GroupKind(); !loss.IsHolder(kind) || loss.IsCustom(kind) && (live == nil || item.Shared) {
+func (r *Refresher) noteDataOwner(ctx context.Context, item *record.Item, live *unstructured.Unstructured) (err error) {
+	if kind := item.ID.GroupKind(); !loss.IsDataOwner(kind) || loss.IsCustom(kind) && (live == nil || item.Shared) {
 		return nil
 	}
 	if live == nil && item.Patch {
@@ -112,7 +112,7 @@ func (r *Refresher) noteHolder(ctx context.Context, item *record.Item, live *uns
 			return err
 		}
 	}
-	snapshot := loss.Snapshot{Holder: loss.Holder{ID: item.ID, Gone: true}}
+	snapshot := loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID, Gone: true}}
 	switch {
 	case live == nil:
 	case item.Patch:
@@ -120,21 +120,21 @@ func (r *Refresher) noteHolder(ctx context.Context, item *record.Item, live *uns
 	default:
 		snapshot = SnapshotOf(r.Access, live, record.TakingOver(r.Record))
 	}
-	if err == nil && live != nil && r.mayLoseClaims(snapshot.Holder) {
-		snapshot.Holder, err = r.Access.Cluster.Holder(ctx, live)
+	if err == nil && live != nil && r.mayLoseClaims(snapshot.DataOwner) {
+		snapshot.DataOwner, err = r.Access.Cluster.DataOwner(ctx, live)
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.Holders[item.Key] = snapshot
+	r.DataOwners[item.Key] = snapshot
 	return r.Access.ConnectionError(err)
 }
 
 // mayLoseClaims reports whether a plan may have to name the claims of a StatefulSet. Even if it retains
 // them, they are deleted with a Namespace of the component.
-func (r *Refresher) mayLoseClaims(holder loss.Holder) bool {
-	if holder.ID.GroupKind() != object.StatefulSetKind {
+func (r *Refresher) mayLoseClaims(dataOwner loss.DataOwner) bool {
+	if dataOwner.ID.GroupKind() != object.StatefulSetKind {
 		return false
 	}
-	namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: holder.ID.Namespace}
-	return holder.Rules.DeletesClaims() || holder.Rules.DeletesSurplusClaims() || r.Record.Find(namespace) != nil
+	namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: dataOwner.ID.Namespace}
+	return dataOwner.Rules.DeletesClaims() || dataOwner.Rules.DeletesSurplusClaims() || r.Record.Find(namespace) != nil
 }

@@ -31,7 +31,7 @@ func (r *Refresher) findUnwanted(ctx context.Context) error {
 		r.Changes[unwanted.Key] = overview.KeptAbsent.String()
 		if live != nil && live.GetDeletionTimestamp() == nil {
 			r.Changes[unwanted.Key] = overview.Present.String()
-			if err := r.noteHolder(ctx, item, live); err != nil {
+			if err := r.noteDataOwner(ctx, item, live); err != nil {
 				return err
 			}
 		}

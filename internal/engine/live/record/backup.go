@@ -55,7 +55,7 @@ type BackupStore struct{ secretStore }
 // and sends no request.
 func OpenBackup(s *session.Access, namespace, name string) *BackupStore {
 	return &BackupStore{secretStore{
-		cluster: s.Own(), namespace: namespace, name: BackupSecret(name), what: "backup",
+		cluster: s.ProviderCluster(), namespace: namespace, name: BackupSecret(name), what: "backup",
 		repair: "Delete it, and run terraform apply again. If that update fails, it is rolled back to the current objects",
 	}}
 }

@@ -45,7 +45,7 @@ func (e *Events) Write(ctx context.Context, happened progress.Event) {
 		}
 		ctx, cancel := context.WithTimeout(ctx, eventTimeout)
 		defer cancel()
-		_, _ = e.access.Own().Create(ctx, cluster.EventType, event, cluster.Persist)
+		_, _ = e.access.ProviderCluster().Create(ctx, cluster.EventType, event, cluster.Persist)
 	}()
 }
 

@@ -15,8 +15,8 @@ import (
 // Find reads the record of a component. It fails if another cluster has taken the place of the one
 // that the run began with.
 func Find(ctx context.Context, s *session.Access, id component.Identity) (f Found, err error) {
-	known := s.Own().IsIdentified()
-	s.Own().Catalog.Prefetch(ctx)
+	known := s.ProviderCluster().IsIdentified()
+	s.ProviderCluster().Catalog.Prefetch(ctx)
 	f.Store = OpenStore(s, id.Namespace, id.Name)
 	var unread error
 	var reading sync.WaitGroup
@@ -36,7 +36,7 @@ func Find(ctx context.Context, s *session.Access, id component.Identity) (f Foun
 	f.Owner.FormerMarks = f.Record == nil || f.Record.FormerMarks
 	if f.Record == nil && known {
 		// The API server may have lost its data, or another one may have its address now.
-		err := s.Own().ConfirmID(ctx)
+		err := s.ProviderCluster().ConfirmID(ctx)
 		if errors.Is(err, cluster.ErrDifferentCluster) {
 			return f, fault.ComponentErrorf("The provider points to a different cluster",
 				"Component %s was not read, because %w. Nothing was changed. Run terraform plan again.", id, err)
@@ -61,7 +61,7 @@ type Found struct {
 
 // FindOwner returns the owner for a component in this cluster, and the identity of the cluster.
 func FindOwner(ctx context.Context, s *session.Access, namespace, name string) (component.Owner, string, error) {
-	id, err := s.Own().ID(ctx)
+	id, err := s.ProviderCluster().ID(ctx)
 	if cluster.ReasonOf(err) == cluster.Forbidden {
 		return component.Owner{}, "", unidentified(s, "my-cluster", "Any name without a slash works, but use a different one for "+
 			"each cluster. If this state already has resources in the cluster, ask an administrator for the UID of kube-system, "+
@@ -86,5 +86,5 @@ func unidentified(s *session.Access, clusterID, about string) error {
 
 // OpenStore returns the store for the record of a component. It uses the provider's own identity.
 func OpenStore(s *session.Access, namespace, name string) *Store {
-	return NewStore(s.Own(), namespace, name)
+	return NewStore(s.ProviderCluster(), namespace, name)
 }

@@ -47,7 +47,7 @@ func NewBlueprintLease(s *session.Access, id component.Identity) *Lease {
 
 func newLease(s *session.Access, subject, namespace, name string) *Lease {
 	return &Lease{
-		access: s.Self(), subject: subject, namespace: namespace, name: name,
+		access: s.AsProvider(), subject: subject, namespace: namespace, name: name,
 		holder: Holder() + RunInfix + ProcessSpace() + "-" + string(uuid.NewUUID())[:8],
 	}
 }

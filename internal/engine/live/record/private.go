@@ -61,9 +61,9 @@ type Private struct {
 	PendingHooks []string `json:"pendingHooks,omitempty"`
 	// Inventory lists the objects, in case the record is lost.
 	Inventory []PrivateItem `json:"inventory,omitempty"`
-	// Holders are the objects that can hold data, by key, as the last refresh has seen them. An apply
+	// DataOwners are the objects that can hold data, by key, as the last refresh has seen them. An apply
 	// leaves only the custom resources that own claims.
-	Holders map[string]loss.Snapshot `json:"holders,omitempty"`
+	DataOwners map[string]loss.Snapshot `json:"holders,omitempty"`
 	// Schemas are the packed schemas of the CRDs, by key, as the last refresh has seen them. An apply drops them.
 	Schemas map[string][]byte `json:"schemas,omitempty"`
 	// SecretFields are the JSON pointers to the fields of the state's objects that repeat a secret of a live Secret, by

@@ -25,7 +25,7 @@ type transition struct {
 
 // transitions returns the changes of schemas that can affect stored objects.
 func transitions(live, manifest *unstructured.Unstructured) []transition {
-	old, young := crd.SchemasOf(live), crd.SchemasOf(manifest)
+	was, is := crd.SchemasOf(live), crd.SchemasOf(manifest)
 	kept, _, _ := unstructured.NestedBool(live.Object, "spec", "preserveUnknownFields")
 	if keeps, says, _ := unstructured.NestedBool(manifest.Object, "spec", "preserveUnknownFields"); keeps || kept && !says {
 		return nil // The API server neither prunes nor defaults such objects.
@@ -33,18 +33,18 @@ func transitions(live, manifest *unstructured.Unstructured) []transition {
 	read, storage := crd.ReadVersion(live), crd.StorageVersion(manifest)
 	var all []transition
 	add := func(from, to string) {
-		if young[to] == nil || !kept && equality.Semantic.DeepEqual(old[from], young[to]) {
+		if is[to] == nil || !kept && equality.Semantic.DeepEqual(was[from], is[to]) {
 			return
 		}
-		changes := crd.Compare(old[from], young[to])
+		changes := crd.Compare(was[from], is[to])
 		all = append(all, transition{
 			from: from, validates: to == storage || to == read,
-			before:  sync.OnceValue(func() *schema { return compile(old[from]) }),
-			after:   sync.OnceValue(func() *schema { return compile(young[to]) }),
+			before:  sync.OnceValue(func() *schema { return compile(was[from]) }),
+			after:   sync.OnceValue(func() *schema { return compile(is[to]) }),
 			mayLose: kept || len(changes.Removed) > 0, mayInvalidate: len(changes.Stricter) > 0,
 		})
 	}
-	for _, version := range slices.Sorted(maps.Keys(young)) {
+	for _, version := range slices.Sorted(maps.Keys(is)) {
 		if crd.Serves(live, version) && (crd.Serves(manifest, version) || version == storage) {
 			add(version, version)
 		}

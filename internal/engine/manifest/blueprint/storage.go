@@ -41,7 +41,7 @@ type store interface {
 
 // storesOf returns the store of a blueprint, or all possible ones if storage is empty.
 func (l *Library) storesOf(id component.Identity, storage Storage) []store {
-	secrets, objects := record.NewBlueprintStore(l.Access.Own(), id.Namespace, id.Name), &objectStore{access: l.Access, cache: l.Cache, id: id}
+	secrets, objects := record.NewBlueprintStore(l.Access.ProviderCluster(), id.Namespace, id.Name), &objectStore{access: l.Access, cache: l.Cache, id: id}
 	switch storage {
 	case InSecrets:
 		return []store{secrets}
@@ -67,18 +67,18 @@ func (l *Library) IsAlsoElsewhere(ctx context.Context, id component.Identity, st
 
 // Names lists the blueprints in one namespace or, if it is empty, in all, as "namespace/name".
 func Names(ctx context.Context, s *session.Access, namespace string) ([]string, error) {
-	names, err := record.Blueprints(ctx, s.Own(), namespace)
+	names, err := record.Blueprints(ctx, s.ProviderCluster(), namespace)
 	if err != nil {
 		return nil, err
 	}
-	served, err := s.Own().Catalog.TypeFor(ctx, objectKind)
+	served, err := s.ProviderCluster().Catalog.TypeFor(ctx, objectKind)
 	if err != nil && cluster.ReasonOf(err) == cluster.NotServed {
 		return names, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	objects, err := s.Own().ListMetadata(ctx, served, namespace, "")
+	objects, err := s.ProviderCluster().ListMetadata(ctx, served, namespace, "")
 	if err != nil && cluster.ReasonOf(err) == cluster.Forbidden {
 		return names, nil
 	}
@@ -105,7 +105,7 @@ func CheckObject(ctx context.Context, s *session.Access, b Blueprint) ([]fault.W
 	if s.Cluster == nil {
 		return nil, nil
 	}
-	_, err := s.Own().Catalog.TypeFor(ctx, objectKind)
+	_, err := s.ProviderCluster().Catalog.TypeFor(ctx, objectKind)
 	if err == nil {
 		return nil, nil
 	}

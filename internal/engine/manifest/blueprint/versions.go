@@ -80,7 +80,7 @@ func CollectVersions(ctx context.Context, s *session.Access, o Opened, b Bluepri
 	if len(o.Record.Versions) <= b.HistoryLimit+1 {
 		return nil, nil
 	}
-	headers, err := record.Headers(ctx, s.Own(), "")
+	headers, err := record.Headers(ctx, s.ProviderCluster(), "")
 	if cluster.ReasonOf(err) == cluster.Forbidden {
 		return []fault.Warning{{
 			Title: fmt.Sprintf("Previous versions of blueprint %s are kept", b.Identity),

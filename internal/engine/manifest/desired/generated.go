@@ -92,7 +92,7 @@ func (req Request) renewal(rendered *Rendered) *Renewal {
 		}
 		for _, want := range rendered.Wants {
 			if component.MatchesID(pattern, want.Spellings()...) {
-				ids = append(ids, generated.Holders(stored, want.Object)...)
+				ids = append(ids, generated.ContainedIn(stored, want.Object)...)
 				renewal.Fields[want.ID] = nil
 			}
 		}

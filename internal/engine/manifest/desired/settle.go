@@ -243,7 +243,7 @@ func ownerOf(ctx context.Context, s *session.Access, c component.Component, rele
 		if s.Marks().IsReleased(live) || slices.Contains(release.Held, object.IDOf(live)) || release.Creates && isLeftOver(s, c, live) {
 			return true
 		}
-		id, err := s.Own().ID(ctx)
+		id, err := s.ProviderCluster().ID(ctx)
 		return err == nil && s.Marks().OwnerOf(live).Hash == component.NewOwner(id, c.Namespace, c.Name).Hash
 	}
 }

@@ -15,15 +15,15 @@ import (
 func Secrets(values render.Generated, objects map[object.ID]*unstructured.Unstructured) []object.ID {
 	values = Without(values, Times(values))
 	found := map[string]bool{}
-	var all, holders []object.ID
+	var all, containing []object.ID
 	for id, obj := range objects {
 		if id.GroupKind() != object.SecretKind {
 			continue
 		}
 		all = append(all, id)
-		held := Holders(values, obj)
+		held := ContainedIn(values, obj)
 		if len(held) > 0 {
-			holders = append(holders, id)
+			containing = append(containing, id)
 		}
 		for _, identity := range held {
 			found[identity] = true
@@ -32,7 +32,7 @@ func Secrets(values render.Generated, objects map[object.ID]*unstructured.Unstru
 	if len(found) < len(values) {
 		return all
 	}
-	return holders
+	return containing
 }
 
 // Restored returns the values after a rollback: the former ones, and those that the failed update has
@@ -59,7 +59,7 @@ func Unmatched(taken, fresh render.Generated, absent []*unstructured.Unstructure
 	lost := Without(fresh, taken)
 	var needed []string
 	for _, obj := range absent {
-		needed = append(needed, Holders(lost, obj)...)
+		needed = append(needed, ContainedIn(lost, obj)...)
 	}
 	unmatched := render.Generated{}
 	for _, id := range WithSigned(fresh, needed) {

@@ -29,8 +29,8 @@ type found struct {
 // must be the whole text.
 const shortest = 6
 
-// Holders returns the identities of the values that an object contains.
-func Holders(values render.Generated, obj *unstructured.Unstructured) []string {
+// ContainedIn returns the identities of the values that an object contains.
+func ContainedIn(values render.Generated, obj *unstructured.Unstructured) []string {
 	var ids []string
 	forms := formsOf(values)
 	eachText(obj, func(_, text string) {

@@ -82,7 +82,7 @@ func (f FluxSource) Load(ctx context.Context) (*source.Artifact, error) {
 // connected returns the source with the access that it needs if it is in the cluster.
 func (r *Reader) connected(from source.Source, component component.Identity, patience time.Duration) source.Source {
 	if flux, ok := from.(FluxSource); ok {
-		flux.access, flux.cache, flux.component, flux.patience = r.Access.Self(), r.Cache, component, patience
+		flux.access, flux.cache, flux.component, flux.patience = r.Access.AsProvider(), r.Cache, component, patience
 		return flux
 	}
 	return from

@@ -68,12 +68,12 @@ func (i *images) changes(value any) bool {
 }
 
 func (i *images) set(value any) {
-	i.visit(value, func(holder map[string]any, field, image string) { holder[field] = i.renamed(image) })
+	i.visit(value, func(parent map[string]any, field, image string) { parent[field] = i.renamed(image) })
 }
 
 // visit calls a function for every image of an object: images of containers, and images that are
 // mounted as volumes.
-func (i *images) visit(value any, call func(holder map[string]any, field, image string)) {
+func (i *images) visit(value any, call func(parent map[string]any, field, image string)) {
 	switch v := value.(type) {
 	case map[string]any:
 		for _, name := range containerFields {
@@ -94,9 +94,9 @@ func (i *images) visit(value any, call func(holder map[string]any, field, image 
 	}
 }
 
-func visitText(holder map[string]any, field string, call func(holder map[string]any, field, image string)) {
-	if text, ok := holder[field].(string); ok {
-		call(holder, field, text)
+func visitText(parent map[string]any, field string, call func(parent map[string]any, field, image string)) {
+	if text, ok := parent[field].(string); ok {
+		call(parent, field, text)
 	}
 }
 

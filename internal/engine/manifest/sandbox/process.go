@@ -109,7 +109,7 @@ func (p *process) render(ctx context.Context, in Input) (*render.Output, error) 
 	defer context.AfterFunc(ctx, p.kill)()
 	clock := newStopwatch(p.limits.Time, func() { expired.Store(true); p.kill() })
 	defer clock.pause()
-	answer, err := p.converse(ctx, encoder, clock)
+	answer, err := p.exchange(ctx, encoder, clock)
 	if err == nil {
 		var out *render.Output
 		var failure error
@@ -144,8 +144,8 @@ func (p *process) explain(source string, err error) error {
 		source, p.command.ProcessState, err)
 }
 
-// converse sends the input of a rendering, and answers calls until the result arrives.
-func (p *process) converse(ctx context.Context, sent *encoder, clock *stopwatch) (*decoder, error) {
+// exchange sends the input of a rendering, and answers calls until the result arrives.
+func (p *process) exchange(ctx context.Context, sent *encoder, clock *stopwatch) (*decoder, error) {
 	kind, text := byte(aRendering), sent.text
 	for {
 		if err := write(p.input, kind, text); err != nil {

@@ -73,7 +73,7 @@ func (g Git) Resolve(ctx context.Context) (Pin, error) {
 		return Pin{Revision: "sha1:" + g.Commit, Digest: g.Commit}, nil
 	}
 	var name, commit string
-	err := g.talk(ctx, func(_ gitServer, refs *packp.AdvRefs) (err error) {
+	err := g.withServer(ctx, func(_ gitServer, refs *packp.AdvRefs) (err error) {
 		name, commit, err = g.find(refs)
 		return err
 	})
@@ -152,11 +152,11 @@ func (g Git) fetch(ctx context.Context) (map[string]memfs.Node, error) {
 	return u.files, errors.Join(checkTree(u.files), checkFiles(u.files))
 }
 
-// talk connects to the server and reads its branches and tags.
-func (g Git) talk(ctx context.Context, about func(gitServer, *packp.AdvRefs) error) error {
+// withServer connects to the server and reads its branches and tags.
+func (g Git) withServer(ctx context.Context, about func(gitServer, *packp.AdvRefs) error) error {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	err := g.converse(ctx, about)
+	err := g.connectOnce(ctx, about)
 	if err != nil && ctx.Err() != nil {
 		// The errors of an interrupted connection are not useful.
 		return ctx.Err()
@@ -164,7 +164,7 @@ func (g Git) talk(ctx context.Context, about func(gitServer, *packp.AdvRefs) err
 	return err
 }
 
-func (g Git) converse(ctx context.Context, about func(gitServer, *packp.AdvRefs) error) error {
+func (g Git) connectOnce(ctx context.Context, about func(gitServer, *packp.AdvRefs) error) error {
 	server, err := g.Access.gitServer(ctx, g.URL)
 	if err != nil {
 		return err

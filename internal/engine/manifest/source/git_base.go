@@ -25,7 +25,7 @@ func (a Downloader) FetchBase(ctx context.Context, base component.GitBase) (*Art
 	}
 	g.Commit, g.Submodules = strings.ToLower(base.Ref), base.Submodules
 	if !plumbing.IsHash(g.Commit) {
-		err := g.talk(ctx, func(_ gitServer, refs *packp.AdvRefs) (err error) {
+		err := g.withServer(ctx, func(_ gitServer, refs *packp.AdvRefs) (err error) {
 			g.Commit, err = commitOf(refs, cmp.Or(base.Ref, "HEAD"))
 			return err
 		})

@@ -39,7 +39,7 @@ func (g Git) objects(ctx context.Context) (*gitPack, error) {
 // download writes the commit into a file, without its history if possible.
 func (g Git) download(ctx context.Context, file *os.File) error {
 	withHistory := false
-	err := g.talk(ctx, func(server gitServer, refs *packp.AdvRefs) error {
+	err := g.withServer(ctx, func(server gitServer, refs *packp.AdvRefs) error {
 		request := requestFor(refs, g.commit())
 		withHistory = request.Depth.IsZero()
 		return fetchPack(ctx, server, request, file)

@@ -88,7 +88,7 @@ func (l *layers) addFile(of ocispec.Descriptor, attached bool) error {
 	return err
 }
 
-// reserve returns an error if there is no place for a file.
+// reserve counts a file against the limits, and refuses an empty or repeated name.
 func (l *layers) reserve(name string, size int64) error {
 	switch _, taken := l.files[name]; {
 	case name == ".":

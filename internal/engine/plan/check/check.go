@@ -186,7 +186,7 @@ func (k Checker) examine(ctx context.Context, req Request) (f *findings, err err
 		change.CreateOrAdopt = req.Replaced && change.IsIdle() && (loss.IsData(kind) || loss.IsCustom(kind))
 	}
 	restarting := keySecretHashes(p, f.Changes, postbuild.SecretHashPointer(s.Options.AnnotationPrefix))
-	if f.absent, err = MissingNamespaces(ctx, s.Self(), f.Changes); err != nil {
+	if f.absent, err = MissingNamespaces(ctx, s.AsProvider(), f.Changes); err != nil {
 		return f, err
 	}
 	outOfOrder, err := checkDependsOn(ctx, s, p.Desired.Rendered, &f.ChangeSet)
@@ -195,7 +195,7 @@ func (k Checker) examine(ctx context.Context, req Request) (f *findings, err err
 	}
 	var undecided []notice.Notice
 	if !req.Options.Apply && req.Options.Replaces == nil { // A replacement deletes before it checks again.
-		outOfOrder, undecided = excuseAbsent(outOfOrder)
+		outOfOrder, undecided = deferAbsent(outOfOrder)
 	}
 	notices, problems, err := objectChecker{
 		access: s, planned: p.Planned, unreadable: f.unreadable, live: f.live,

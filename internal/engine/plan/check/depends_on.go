@@ -73,8 +73,8 @@ func (a absentDependency) Error() string {
 	return fmt.Sprintf("it depends on %s, which exists neither in the component nor in the cluster", object.ID(a))
 }
 
-// excuseAbsent turns the problems about absent dependencies into notices, because the run may still create these objects.
-func excuseAbsent(problems []error) (rest []error, notices []notice.Notice) {
+// deferAbsent turns the problems about absent dependencies into notices, because the run may still create these objects.
+func deferAbsent(problems []error) (rest []error, notices []notice.Notice) {
 	for _, problem := range problems {
 		of, _ := errors.AsType[*fault.ObjectError](problem)
 		if absent, ok := errors.AsType[absentDependency](problem); ok {

@@ -45,13 +45,13 @@ type dryRunner struct {
 	missingNamespaces component.MissingNamespacesPolicy
 	// restarts are those that the planned values announce, by the key of the object.
 	restarts map[string]overview.Restart
-	// excuse says why a refusal is no error; empty if it is one.
-	excuse string
+	// deferReason says why a refusal is no error; empty if it is one.
+	deferReason string
 }
 
 // dryRun lets the API server try a change of an existing object, and returns what the object
 // would become. That is not known if the same change passed a short while ago. passed is false if
-// the server refuses the change, although the apply may cure that. Such an answer must not be
+// the server refuses the change, although the apply may resolve that. Such an answer must not be
 // remembered: the next plan has to get it again.
 func (t dryRunner) dryRun(ctx context.Context, change *decide.Change) (found send.Prediction, passed bool, err error) {
 	if change.Action != decide.Adopt && t.passed.Knows(t.updateKey(change)) {
@@ -79,7 +79,7 @@ func (t dryRunner) updateKey(change *decide.Change) string {
 }
 
 // judgeRefusal returns what the refusal of a dry-run means: an error of the object or of the
-// connection, or nil if the apply may cure it. In that case the change says why the object is
+// connection, or nil if the apply may resolve it. In that case the change says why the object is
 // unchecked.
 func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 	switch cluster.ReasonOf(err) {
@@ -109,8 +109,8 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 	if t.awaitsType(change, err) {
 		return nil
 	}
-	if t.excuse != "" {
-		change.Unchecked = t.excuse
+	if t.deferReason != "" {
+		change.Unchecked = t.deferReason
 		return nil
 	}
 	if problem, ok := errors.AsType[*fault.ObjectError](err); ok {
@@ -153,7 +153,7 @@ func (t dryRunner) tryCreate(ctx context.Context, change *decide.Change) (*unstr
 		return nil, nil, t.tryInOtherNamespace(ctx, change)
 	}
 	key, tried := t.dryRunKey(change, ""), ""
-	if _, created := t.access.Self().Known.CreatedNamespaces.Load(change.ID.Namespace); created {
+	if _, created := t.access.AsProvider().Known.CreatedNamespaces.Load(change.ID.Namespace); created {
 		// The plan has tried the object elsewhere, because its namespace did not exist.
 		tried = t.dryRunKey(change, trialNamespace)
 	}

@@ -26,7 +26,7 @@ import (
 // the same apply writes or deletes.
 
 // explain looks for such an object. It returns the object if the apply writes it first, which is likely to
-// cure the refusal. Otherwise, it names the object in the advice of the problem, and returns nil.
+// resolve the refusal. Otherwise, it names the object in the advice of the problem, and returns nil.
 func explain(problem error, change *decide.Change, changes []*decide.Change, live observe.LiveObjects, prefix string) *object.ID {
 	rejected, _ := errors.AsType[*fault.ObjectError](problem)
 	refusal, ok := errors.AsType[*fault.ServerError](problem)
@@ -91,7 +91,7 @@ func concerns(message, namespace string, id object.ID) bool {
 	return strings.Contains(message, id.Name) && mentions(message, id)
 }
 
-// limitRangeWords match the refusals that a LimitRange causes, or whose cure are its defaults.
+// limitRangeWords match the refusals that a LimitRange causes, or that its defaults resolve.
 var limitRangeWords = regexp.MustCompile(`(usage|ratio) per (Container|Pod|PersistentVolumeClaim)|failed quota: \S+ must specify`)
 
 // mentions reports whether a message has the kind of an object, followed by its name. The last word of the

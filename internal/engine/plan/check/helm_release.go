@@ -36,7 +36,7 @@ func (o *owners) installedRelease(ctx context.Context, change *decide.Change) (s
 	defer o.releases.mu.Unlock()
 	installed, known := o.releases.installed[of]
 	if !known {
-		found, err := release.Find(ctx, o.Access.Own(), annotations[release.NamespaceAnnotation], annotations[release.NameAnnotation])
+		found, err := release.Find(ctx, o.Access.ProviderCluster(), annotations[release.NamespaceAnnotation], annotations[release.NameAnnotation])
 		if err != nil && cluster.ReasonOf(err) != cluster.Forbidden {
 			return "", o.Access.ConnectionError(err)
 		}

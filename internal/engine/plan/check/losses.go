@@ -36,7 +36,7 @@ func purgedNew(req Request, changes []*decide.Change) (own loss.Named) {
 func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, named, purged loss.Named) (problems []error) {
 	var claims cluster.ClaimLists
 	for _, change := range changes {
-		if req.Replaced || change.Live == nil || !loss.IsHolder(change.ID.GroupKind()) {
+		if req.Replaced || change.Live == nil || !loss.IsDataOwner(change.ID.GroupKind()) {
 			continue // A replacement first releases the data, and then plans again.
 		}
 		if req.Preview.Desired.UsesUnknown[change.Key] || req.Done[change.ID] || change.KeepsContent() {
@@ -65,13 +65,13 @@ func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.Clai
 	if !deleted || change.ID.GroupKind() == object.StatefulSetKind {
 		return nil
 	}
-	holder, err := claims.Holder(ctx, s.Cluster, change.Live)
-	lost := named.Lacks(loss.Of(holder, nil))
+	dataOwner, err := claims.DataOwner(ctx, s.Cluster, change.Live)
+	lost := named.Lacks(loss.Of(dataOwner, nil))
 	if err != nil || len(lost) == 0 {
 		return s.ConnectionError(err)
 	}
 	prefix, what := s.Options.AnnotationPrefix, "its data"
-	if holder.OwnsClaims() {
+	if dataOwner.OwnsClaims() {
 		what = "the data of " + phrase.Listed(loss.Keys(lost))
 	}
 	if change.Immutable {
@@ -107,11 +107,11 @@ func refuseWrite(ctx context.Context, s *session.Access, req Request, change *de
 	}
 	after := decide.RulesAfter(live, change.Want)
 	if after.DeletesSurplusClaims() {
-		if live.Holder, err = s.Cluster.Holder(ctx, change.Live); err != nil {
+		if live.DataOwner, err = s.Cluster.DataOwner(ctx, change.Live); err != nil {
 			return s.ConnectionError(err)
 		}
 	}
-	return cluster.Refusal(live.Holder, after, named)
+	return cluster.Refusal(live.DataOwner, after, named)
 }
 
 // SpareUnnamed keeps the existing objects with data that a plan has not named, and returns their removals.
@@ -125,11 +125,11 @@ func SpareUnnamed(
 		if obj == nil || removal.Orphan || removal.Item.ID.GroupKind() == object.StatefulSetKind {
 			continue
 		}
-		holder, err := claims.Holder(ctx, s.Cluster, obj)
+		dataOwner, err := claims.DataOwner(ctx, s.Cluster, obj)
 		if err != nil {
 			return nil, s.ConnectionError(err)
 		}
-		if cluster.Refusal(holder, nil, named) != nil {
+		if cluster.Refusal(dataOwner, nil, named) != nil {
 			removal.Spare()
 			spared = append(spared, removal)
 		}

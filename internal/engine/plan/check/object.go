@@ -62,7 +62,7 @@ func (x objectChecker) checkAll(
 		}
 		noteCRDChanges(x.owners.Peers, changes)
 	}
-	if err := x.reconsider(ctx, changes, found, problems); err != nil {
+	if err := x.recheckRefused(ctx, changes, found, problems); err != nil {
 		return nil, nil, err
 	}
 	return slices.Concat(found...), MergeNotServed(problems), nil

@@ -97,14 +97,14 @@ func (o *owners) awaitPlans(ctx context.Context) {
 	o.Peers.Moves.AwaitPlans(ctx)
 }
 
-// reconsider checks those objects again whose refusal the run may cure, and updates their notices and problems.
-func (x objectChecker) reconsider(ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error) error {
-	grace, cancel := context.WithTimeout(ctx, x.access.CureGrace)
+// recheckRefused checks those objects again whose refusal the run may resolve, and updates their notices and problems.
+func (x objectChecker) recheckRefused(ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error) error {
+	grace, cancel := context.WithTimeout(ctx, x.access.RecheckGrace)
 	defer cancel()
 	awaitPlans := sync.OnceFunc(func() { x.owners.awaitPlans(ctx) })
 	for i, change := range changes {
 		if change.NeedsFirst = explain(problems[i], change, changes, x.live, x.access.Options.AnnotationPrefix); change.NeedsFirst != nil {
-			found[i], problems[i] = x.checkExcused(ctx, change, "it needs "+change.NeedsFirst.String()+", which the apply writes first")
+			found[i], problems[i] = x.checkDeferred(ctx, change, "it needs "+change.NeedsFirst.String()+", which the apply writes first")
 		} else if refusal, ok := errors.AsType[*fault.ServerError](problems[i]); ok && dependsOnOthers(refusal) {
 			awaitPlans()
 			found[i], problems[i] = x.checkAfterOthers(ctx, grace, change, problems[i])
@@ -121,43 +121,43 @@ func dependsOnOthers(err error) bool {
 	return cluster.IsTaken(err) || cluster.ReasonOf(err) == cluster.Denied || cluster.IsGone(err)
 }
 
-// checkExcused checks an object whose refusal is only a warning, with the given reason.
-func (x objectChecker) checkExcused(ctx context.Context, change *decide.Change, excuse string) ([]notice.Notice, error) {
-	x.dryRunner.excuse = excuse
+// checkDeferred checks an object whose refusal is only a warning, with the given reason.
+func (x objectChecker) checkDeferred(ctx context.Context, change *decide.Change, deferReason string) ([]notice.Notice, error) {
+	x.dryRunner.deferReason = deferReason
 	return x.check(ctx, change, nil, false)
 }
 
-// checkAfterOthers checks a refused object again if another component of the run may cure the problem. An apply
+// checkAfterOthers checks a refused object again if another component of the run may resolve the problem. An apply
 // repeats that until grace ends.
 func (x objectChecker) checkAfterOthers(ctx, grace context.Context, change *decide.Change, problem error) ([]notice.Notice, error) {
 	refusal, _ := errors.AsType[*fault.ServerError](problem)
-	holders := holdersOf(ctx, x.access, change, refusal)
-	cure, found := x.owners.cureOf(change, refusal, holders)
+	portOwners := portOwnersOf(ctx, x.access, change, refusal)
+	resolving, found := x.owners.resolvedBy(change, refusal, portOwners)
 	switch {
 	case !found:
-		advise(problem, adviceWithoutCure(refusal, holders))
+		advise(problem, adviceIfUnresolved(refusal, portOwners))
 		return nil, problem
 	case !x.owners.options.Apply:
-		return x.checkExcused(ctx, change, "the API server refuses it now because of "+cure.String())
+		return x.checkDeferred(ctx, change, "the API server refuses it now because of "+resolving.String())
 	}
 	retries := cluster.RetryPolicy{cluster.ReasonOf(refusal): cluster.UntilDeadline}
 	notices, err := cluster.Repeat(grace, retries, func() ([]notice.Notice, error) { return x.check(ctx, change, nil, false) })
 	advise(err, fmt.Sprintf("The refusal concerns %s. If that change is enough, add the resource of that component to depends_on, "+
-		"and run terraform apply again.", cure))
+		"and run terraform apply again.", resolving))
 	return notices, err
 }
 
-// cureOf returns the change of another component that a refusal is about.
-func (o *owners) cureOf(change *decide.Change, refusal *fault.ServerError, holders observe.LiveObjects) (otherChange, bool) {
-	for id, holder := range holders {
-		if owner := o.Access.Marks().OwnerOf(holder).ID; owner != "" && o.options.replaces(owner) {
+// resolvedBy returns the change of another component that a refusal is about.
+func (o *owners) resolvedBy(change *decide.Change, refusal *fault.ServerError, portOwners observe.LiveObjects) (otherChange, bool) {
+	for id, service := range portOwners {
+		if owner := o.Access.Marks().OwnerOf(service).ID; owner != "" && o.options.replaces(owner) {
 			return otherChange{id, owner, true}, true
 		}
 	}
 	for _, other := range o.otherChanges() {
 		makesRoom := other.deleted && exceedsQuota(refusal) &&
 			other.id.GroupKind() == change.ID.GroupKind() && other.id.Namespace == change.ID.Namespace
-		if makesRoom || other.id != change.ID && isAbout(refusal, change, other.id, holders[other.id]) {
+		if makesRoom || other.id != change.ID && isAbout(refusal, change, other.id, portOwners[other.id]) {
 			return other, true
 		}
 	}
@@ -168,29 +168,29 @@ func exceedsQuota(err error) bool {
 	return cluster.IsTaken(err) && cluster.ReasonOf(err) == cluster.Denied
 }
 
-// holdersOf returns the Services that have the address or port of a refused one, as far as the user may list them.
-func holdersOf(ctx context.Context, s *session.Access, change *decide.Change, refusal error) observe.LiveObjects {
+// portOwnersOf returns the Services that have the address or port of a refused one, as far as the user may list them.
+func portOwnersOf(ctx context.Context, s *session.Access, change *decide.Change, refusal error) observe.LiveObjects {
 	if !cluster.IsTaken(refusal) || exceedsQuota(refusal) {
 		return nil
 	}
-	services, err := s.Own().List(ctx, cluster.ServiceType, "", "")
+	services, err := s.ProviderCluster().List(ctx, cluster.ServiceType, "", "")
 	if err != nil {
-		services, _ = s.Own().List(ctx, cluster.ServiceType, change.ID.Namespace, "") // The refusal is the error to report.
+		services, _ = s.ProviderCluster().List(ctx, cluster.ServiceType, change.ID.Namespace, "") // The refusal is the error to report.
 	}
-	holders := observe.LiveObjects{}
+	portOwners := observe.LiveObjects{}
 	for i := range services {
 		if id := object.IDOf(&services[i]); id != change.ID && sharesAddress(change.Object, &services[i]) {
-			holders[id] = &services[i]
+			portOwners[id] = &services[i]
 		}
 	}
-	return holders
+	return portOwners
 }
 
-// adviceWithoutCure says how to get past a refusal that no known change of the run is about.
-func adviceWithoutCure(refusal error, holders observe.LiveObjects) string {
+// adviceIfUnresolved says how to get past a refusal that no known change of the run is about.
+func adviceIfUnresolved(refusal error, portOwners observe.LiveObjects) string {
 	const inThisRun = "If a component of this run does that, add its resource to depends_on. " +
 		"If another resource does, first run terraform apply -target=ADDRESS."
-	switch ids := slices.SortedFunc(maps.Keys(holders), object.ID.Compare); {
+	switch ids := slices.SortedFunc(maps.Keys(portOwners), object.ID.Compare); {
 	case len(ids) > 0:
 		return fmt.Sprintf("%s has this port or address. Choose another one, or change that Service. %s", ids[0], inThisRun)
 	case exceedsQuota(refusal):

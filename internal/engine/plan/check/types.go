@@ -19,7 +19,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// A type that changes in the same run excuses errors of the API server about its instances at plan.
+// A type that changes in the same run defers errors of the API server about its instances at plan.
 // So the provider checks types first. It also tells components that the same process plans later.
 //
 // An object of component-operator is an error at plan if its kind is not served, unlike objects of

@@ -68,17 +68,17 @@ func (k Checker) findUnwanted(ctx context.Context, req Request, named loss.Named
 			f.problems = append(f.problems, err)
 			continue
 		}
-		holder, err := o.claims.Holder(ctx, k.Access.Cluster, live)
+		dataOwner, err := o.claims.DataOwner(ctx, k.Access.Cluster, live)
 		if err != nil {
 			return f, k.Access.ConnectionError(err)
 		}
-		lost := loss.Of(holder, nil)
-		if len(named.Lacks(lost)) > 0 && (holder.HasData() || holder.Rules.DeletesClaims()) {
+		lost := loss.Of(dataOwner, nil)
+		if len(named.Lacks(lost)) > 0 && (dataOwner.HasData() || dataOwner.Rules.DeletesClaims()) {
 			// The object has appeared or changed after the refresh.
 			f.notices = append(f.notices, notice.UnwantedStays(want.ID)...)
 			continue
 		}
-		if f.deleted = append(f.deleted, Unwanted{removal, want.Type, live}); !loss.IsData(want.ID.GroupKind()) || holder.Unbound {
+		if f.deleted = append(f.deleted, Unwanted{removal, want.Type, live}); !loss.IsData(want.ID.GroupKind()) || dataOwner.Unbound {
 			f.notices = append(f.notices, notice.Unwanted(want.ID, o.Access.Options.AnnotationPrefix)...)
 		}
 	}

@@ -71,15 +71,15 @@ func Losses(losses preview.Losses, obstacles map[object.ID][]string, prefix stri
 	for _, lost := range distinct(losses) {
 		line := " " + lost.ID.String()
 		switch kind := lost.ID.GroupKind(); {
-		case lost.ID != lost.Holder:
-			line += "   of " + lost.Holder.String()
+		case lost.ID != lost.DataOwner:
+			line += "   of " + lost.DataOwner.String()
 		case kind == object.NamespaceKind:
 			line += "   with all objects in it"
 		case kind == crd.Kind:
 			line += "   with all its custom resources"
 		}
 		about := lossTopics[lost.Cause]
-		if lost.Cause == preview.Recreation && lost.ID != lost.Holder {
+		if lost.Cause == preview.Recreation && lost.ID != lost.DataOwner {
 			about = topicOwnerRecreated
 		}
 		notices = append(notices, noticeOf(about, append([]string{line}, inTheWay(obstacles[lost.ID])...)...)...)
@@ -111,15 +111,15 @@ func distinct(losses preview.Losses) preview.Losses {
 func DataWarning(p *record.Prior, c component.Component, prefix string) (fault.Warning, bool) {
 	var pruned, written []string
 	for _, lost := range distinct(preview.PossibleLosses(p, c.Defaults.Delete)) {
-		switch line, ofSet := " "+lost.ID.String(), lost.ID != lost.Holder; {
+		switch line, ofSet := " "+lost.ID.String(), lost.ID != lost.DataOwner; {
 		case lost.Cause == preview.Recreation:
 			written = append(written, line+"   if the annotation "+prefix+"/update-policy: recreate or "+prefix+"/purge-order takes effect")
 		case lost.Cause == preview.MayUpdate && ofSet:
-			written = append(written, line+"   if "+lost.Holder.String()+" gets fewer replicas, and keeps whenScaled: Delete")
+			written = append(written, line+"   if "+lost.DataOwner.String()+" gets fewer replicas, and keeps whenScaled: Delete")
 		case lost.Cause != preview.Deletion && !ofSet:
 			written = append(written, line+"   if it gets the reclaim policy Delete")
 		case ofSet:
-			pruned = append(pruned, line+"   of "+lost.Holder.String())
+			pruned = append(pruned, line+"   of "+lost.DataOwner.String())
 		case p.Changes[lost.ID.String()] == overview.Present.String():
 			pruned = append(pruned, line+"   if it must still be absent")
 		default:

@@ -48,7 +48,7 @@ func MissingRights(ctx context.Context, s *session.Access, id component.Identity
 		group.Go(func() error {
 			asks := s
 			if need.provider {
-				asks = s.Self()
+				asks = s.AsProvider()
 			}
 			if missing := lacks(ctx, asks, need); missing != "" {
 				lines[i] = fmt.Sprintf(" %s   needed to %s", missing, need.purpose)
@@ -146,5 +146,5 @@ func recordNames(rec *record.Record, component string) []string {
 
 // PrefetchRights asks for the permission that every apply needs. [MissingRights] finds the answer.
 func PrefetchRights(ctx context.Context, s *session.Access, id component.Identity, rec *record.Record) {
-	observe.IsAllowed(ctx, s.Self(), needOfRecord(id, rec).Permission)
+	observe.IsAllowed(ctx, s.AsProvider(), needOfRecord(id, rec).Permission)
 }

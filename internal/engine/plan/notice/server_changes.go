@@ -61,8 +61,8 @@ func Update(
 		lines := display.ViewOf(s.Marks(), change).FieldDifferences(beyond, change.Live, display.ObjectOf(after))
 		notices = noticeOf(topicChangedBeyondManifest, append([]string{fmt.Sprintf(" %s", change.ID)}, lines...)...)
 	}
-	if holders, fields := othersHolding(s, change.Live, changes.Intersection(projected.Fields)); len(holders) > 0 {
-		lines := []string{fmt.Sprintf(" %s   set by %s:", change.ID, strings.Join(holders, ", "))}
+	if managers, fields := othersHolding(s, change.Live, changes.Intersection(projected.Fields)); len(managers) > 0 {
+		lines := []string{fmt.Sprintf(" %s   set by %s:", change.ID, strings.Join(managers, ", "))}
 		// The plan shows their values.
 		fields.Iterate(func(path fieldpath.Path) { lines = append(lines, "     "+path.String()) })
 		notices = append(notices, noticeOf(topicFieldsContested, lines...)...)

@@ -23,11 +23,11 @@ func TestChangeOfAnObject(t *testing.T) {
 		secret  = `{"apiVersion":"v1","data":{"password":"(sensitive, v1)"},"kind":"Secret"}`
 		secret2 = `{"apiVersion":"v1","data":{"password":"(sensitive, v2)"},"kind":"Secret"}`
 
-		old = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+		was = `{"apiVersion":"apps/v1","kind":"Deployment",` +
 			`"spec":{"replicas":1,"template":{"spec":{"containers":[{"image":"a:1","name":"web"}]}}}}`
 		scaled = `{"apiVersion":"apps/v1","kind":"Deployment",` +
 			`"spec":{"replicas":2,"template":{"spec":{"containers":[{"image":"a:1","name":"web"}]}}}}`
-		young = `{"apiVersion":"apps/v1","kind":"Deployment",` +
+		is = `{"apiVersion":"apps/v1","kind":"Deployment",` +
 			`"spec":{"replicas":1,"template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
 		grown = `{"apiVersion":"apps/v1","kind":"Deployment",` +
 			`"spec":{"replicas":5,"template":{"spec":{"containers":[{"image":"a:2","name":"web"}]}}}}`
@@ -64,8 +64,8 @@ func TestChangeOfAnObject(t *testing.T) {
 		"many are counted":                      {expectedChange{before: one, after: many}, "updated (7): .data.a, .data.b, .data.c and 2 more"},
 		"a field that comes or goes as a whole": {expectedChange{before: one, after: other}, "updated (7): .data, .immutable"},
 		"a secret value is named and not shown": {expectedChange{before: secret, after: secret2}, "updated (7): .data.password"},
-		"a replica more":                        {expectedChange{before: old, after: scaled}, "updated (7): .spec.replicas"},
-		"a new image": {expectedChange{before: old, after: young},
+		"a replica more":                        {expectedChange{before: was, after: scaled}, "updated (7): .spec.replicas"},
+		"a new image": {expectedChange{before: was, after: is},
 			"updated (7): .spec.template.spec.containers[web].image; restarts 1 pod"},
 		"a new image and more pods": {expectedChange{before: scaled, after: grown},
 			"updated (7): .spec.replicas, .spec.template.spec.containers[web].image; restarts 2 pods"},
@@ -79,13 +79,13 @@ func TestChangeOfAnObject(t *testing.T) {
 			"updated (7): .spec.template.spec.containers[web].image"},
 		"a new image while the rollout is paused": {expectedChange{before: paused, after: paused2},
 			"updated (7): .spec.template.spec.containers[web].image"},
-		"a new image when the rollout is resumed": {expectedChange{before: paused, after: young},
+		"a new image when the rollout is resumed": {expectedChange{before: paused, after: is},
 			"updated (7): .spec.paused, .spec.template.spec.containers[web].image; restarts 1 pod"},
-		"a field that may be a default": {expectedChange{before: old,
-			after: strings.Replace(old, `"image"`, `"imagePullPolicy":"Always","image"`, 1)},
+		"a field that may be a default": {expectedChange{before: was,
+			after: strings.Replace(was, `"image"`, `"imagePullPolicy":"Always","image"`, 1)},
 			"updated (7): .spec.template.spec.containers[web].imagePullPolicy; may restart 1 pod"},
-		"a new variable": {expectedChange{before: old,
-			after: strings.Replace(old, `"image"`, `"env":[{"name":"A"}],"image"`, 1)},
+		"a new variable": {expectedChange{before: was,
+			after: strings.Replace(was, `"image"`, `"env":[{"name":"A"}],"image"`, 1)},
 			"updated (7): .spec.template.spec.containers[web].env; restarts 1 pod"},
 		"an object that the server may refuse to update": {expectedChange{before: one, after: few, mayRecreate: true},
 			"updated or recreated (7): .data.a, .data.e, .data.f"},

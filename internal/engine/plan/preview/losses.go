@@ -15,9 +15,9 @@ import (
 // Loss is data that a plan names, so that its apply may destroy it.
 type Loss struct {
 	loss.Data
-	// Holder is the object whose request destroys the data.
-	Holder object.ID
-	Cause  Cause
+	// DataOwner is the object whose request destroys the data.
+	DataOwner object.ID
+	Cause     Cause
 }
 
 // Cause is the kind of request that destroys data.
@@ -61,8 +61,8 @@ func lossesOf(live loss.Snapshot, after loss.Rules, cause Cause) Losses {
 		live.Unbound = false // The apply itself may bind the claim.
 	}
 	var losses Losses
-	for _, data := range loss.Of(live.Holder, after) {
-		losses = append(losses, Loss{Data: data, Holder: live.ID, Cause: cause})
+	for _, data := range loss.Of(live.DataOwner, after) {
+		losses = append(losses, Loss{Data: data, DataOwner: live.ID, Cause: cause})
 	}
 	return losses
 }
@@ -73,17 +73,17 @@ var worstRules = loss.Rules{loss.Replicas: "0", loss.WhenScaled: loss.Delete, lo
 // SnapshotOf returns an object as the last refresh has seen it. If there was none since the last apply, the
 // object is taken to be as state shows it.
 func SnapshotOf(prior *record.Prior, key string, id object.ID) loss.Snapshot {
-	if seen, found := prior.Private.Holders[key]; found {
+	if seen, found := prior.Private.DataOwners[key]; found {
 		return seen
 	}
-	if !loss.IsHolder(id.GroupKind()) || loss.IsCustom(id.GroupKind()) {
-		return loss.Snapshot{Holder: loss.Holder{ID: id}}
+	if !loss.IsDataOwner(id.GroupKind()) || loss.IsCustom(id.GroupKind()) {
+		return loss.Snapshot{DataOwner: loss.DataOwner{ID: id}}
 	}
 	content, _ := object.DecodeCanonical(prior.Objects[key]) // State has no text of a postponed object.
 	known := slices.ContainsFunc(prior.Private.Inventory, func(item record.PrivateItem) bool { return item.Key == key })
-	holder := loss.Holder{ID: id, Rules: loss.RulesOf(content), Gone: !known}
-	holder.AssumeClaims(loss.ClaimPrefixes(id.Name, content))
-	return loss.Snapshot{Holder: holder}
+	dataOwner := loss.DataOwner{ID: id, Rules: loss.RulesOf(content), Gone: !known}
+	dataOwner.AssumeClaims(loss.ClaimPrefixes(id.Name, content))
+	return loss.Snapshot{DataOwner: dataOwner}
 }
 
 // RemovalLosses returns the data that is destroyed when objects leave their component.
@@ -114,7 +114,7 @@ func claimsInNamespaces(prior *record.Prior, removals []*record.Removal, named l
 		for _, claim := range set.AllClaims() {
 			hasManifest := slices.ContainsFunc(prior.Private.Inventory, func(item record.PrivateItem) bool { return item.ID == claim.ID.String() })
 			if !hasManifest && !named.Has(claim) {
-				losses = append(losses, Loss{Data: claim, Holder: id, Cause: Deletion})
+				losses = append(losses, Loss{Data: claim, DataOwner: id, Cause: Deletion})
 			}
 		}
 	}
@@ -124,7 +124,7 @@ func claimsInNamespaces(prior *record.Prior, removals []*record.Removal, named l
 // correctsUnbound reports whether the spec changes of a claim that had never been bound at the last refresh. The
 // apply recreates such a claim if the API server refuses the update.
 func correctsUnbound(prior *record.Prior, want *component.Want, after string) bool {
-	if prior == nil || !prior.Private.Holders[want.Key].Unbound || want.IsPatch() {
+	if prior == nil || !prior.Private.DataOwners[want.Key].Unbound || want.IsPatch() {
 		return false
 	}
 	// A text that is not known yet differs from any other.
@@ -138,7 +138,7 @@ func removalsOf(prior *record.Prior, policy component.DeletePolicy) []*record.Re
 	var removals []*record.Removal
 	for _, remembered := range prior.Private.Inventory {
 		item, err := remembered.Item()
-		if err == nil && loss.IsHolder(item.ID.GroupKind()) && prior.Private.MovesTo[item.Key] == "" {
+		if err == nil && loss.IsDataOwner(item.ID.GroupKind()) && prior.Private.MovesTo[item.Key] == "" {
 			removals = append(removals, record.RemovalOf(decide.UnderPolicy(item, policy), false))
 		}
 	}
@@ -155,12 +155,12 @@ func (p Preview) Losses() Losses {
 	var losses Losses
 	for _, want := range p.Desired.Rendered.Wants {
 		wanted[want.Key] = true
-		if loss.IsHolder(want.ID.GroupKind()) {
+		if loss.IsDataOwner(want.ID.GroupKind()) {
 			losses = append(losses, p.lossesOfWant(prior, want, kept[want.Key])...)
 		}
 	}
 	for _, want := range p.AnnouncedAbsent() {
-		if live, seen := prior.Private.Holders[want.Key]; seen {
+		if live, seen := prior.Private.DataOwners[want.Key]; seen {
 			losses = append(losses, lossesOf(live, nil, Deletion)...)
 		}
 	}
@@ -179,14 +179,14 @@ func (p Preview) Announces(key string) bool {
 // the object.
 func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want, kept bool) (losses Losses) {
 	live, isData := SnapshotOf(prior, want.Key, want.ID), loss.IsData(want.ID.GroupKind())
-	_, refreshed := prior.Private.Holders[want.Key]
+	_, refreshed := prior.Private.DataOwners[want.Key]
 	writes := p.Announces(want.Key) && (want.Hook == nil || p.Planned.Hooks.Written[want.Key])
 	// A plan with unknown manifests names a kept object only if it is disposable already.
 	deletable := !kept || live.Disposable
 	switch {
 	case want.Policies.PurgeOrder == nil:
 	case live.Gone && writes && isData:
-		return Losses{{Data: loss.Data{ID: want.ID}, Holder: want.ID, Cause: PurgeOfNew}}
+		return Losses{{Data: loss.Data{ID: want.ID}, DataOwner: want.ID, Cause: PurgeOfNew}}
 	case deletable && (writes || refreshed):
 		losses = lossesOf(live, nil, Purge)
 	}
@@ -209,7 +209,7 @@ func PossibleLosses(prior *record.Prior, policy component.DeletePolicy) Losses {
 	for _, removal := range removals {
 		losses = append(losses, lossesOf(SnapshotOf(prior, removal.Item.Key, removal.Item.ID), worstRules, MayUpdate)...)
 	}
-	for key, live := range prior.Private.Holders {
+	for key, live := range prior.Private.DataOwners {
 		if prior.Changes[key] == overview.Present.String() {
 			losses = append(losses, lossesOf(live, nil, Deletion)...)
 		} else if live.Disposable {

@@ -18,15 +18,15 @@ func (p Preview) schemaChanges() map[string]map[string]overview.Schema {
 		if packed == nil || before == after || len(want.Secrets) > 0 || p.Planned.UnknownContent[key] {
 			continue
 		}
-		old, err := crd.Unpack(packed)
+		was, err := crd.Unpack(packed)
 		if err != nil {
 			continue
 		}
 		changed := fields.Changed(before, after)
 		all[key] = map[string]overview.Schema{}
-		for version, young := range crd.SchemasOf(want.Object) {
-			if old[version] != nil && slices.Contains(changed, ".spec.versions["+version+"].schema") {
-				all[key][version] = overview.Schema(crd.Compare(old[version], young))
+		for version, is := range crd.SchemasOf(want.Object) {
+			if was[version] != nil && slices.Contains(changed, ".spec.versions["+version+"].schema") {
+				all[key][version] = overview.Schema(crd.Compare(was[version], is))
 			}
 		}
 	}

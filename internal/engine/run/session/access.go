@@ -29,7 +29,7 @@ type Access struct {
 	Secrets *redact.Redactor
 	// Account is the service account that the provider impersonates; zero for its own identity.
 	Account Account
-	// Known spares requests.
+	// Known caches what this user has read from the cluster during the run.
 	Known Facts
 	// provider is the access with the provider's own identity, if this one has an Account.
 	provider *Access
@@ -41,9 +41,9 @@ type Facts struct {
 	Granted Map[cluster.Permission, bool]
 	// BindsLate says which storage classes bind a claim only when a pod uses it.
 	BindsLate Map[string, bool]
-	// DeclaresConditions says which custom types have conditions. Only [Access.Self] has them.
+	// DeclaresConditions says which custom types have conditions. Only [Access.AsProvider] has them.
 	DeclaresConditions Map[schema.GroupVersionKind, bool]
-	// CreatedNamespaces are those that this run has created. Only [Access.Self] has them.
+	// CreatedNamespaces are those that this run has created. Only [Access.AsProvider] has them.
 	CreatedNamespaces Map[string, bool]
 	// Edited are the objects in which the last refresh has seen fields of reclaimed managers, by owner ID.
 	Edited Map[string, map[object.ID]*unstructured.Unstructured]
@@ -110,16 +110,16 @@ func (s *Access) With(change func(*Options)) *Access {
 // HidesLogs reports whether messages must not quote containers.
 func (s *Access) HidesLogs() bool { return s.Options.Logs == LogsHidden }
 
-// Self returns the access with the provider's own identity.
-func (s *Access) Self() *Access {
+// AsProvider returns the access with the provider's own identity.
+func (s *Access) AsProvider() *Access {
 	if s.provider != nil {
 		return s.provider
 	}
 	return s
 }
 
-// Own returns the connection with the provider's own identity.
-func (s *Access) Own() *cluster.Cluster { return s.Self().Cluster }
+// ProviderCluster returns the connection with the provider's own identity.
+func (s *Access) ProviderCluster() *cluster.Cluster { return s.AsProvider().Cluster }
 
 // Marks returns the labels and annotations that mark the objects of components.
 func (s *Access) Marks() component.Marks {

@@ -17,8 +17,8 @@ type Timing struct {
 	// WebhookGrace is how long an apply repeats a write whose webhook does not answer, if no
 	// component of the run can provide the webhook.
 	WebhookGrace time.Duration
-	// CureGrace is how long an apply repeats a dry run whose refusal another component of the run may end.
-	CureGrace time.Duration
+	// RecheckGrace is how long an apply repeats a dry run whose refusal another component of the run may end.
+	RecheckGrace time.Duration
 	// OperatorGrace is how long an apply waits for the first condition of a new custom resource.
 	OperatorGrace time.Duration
 	// Silence is how long the objects of a custom type may take to be read. After that, the type counts
@@ -38,6 +38,6 @@ var defaultTiming = Timing{
 	WebhookGrace: 2 * time.Minute,  // This covers the restart of a webhook's pods.
 	Silence:      10 * time.Second, // The API server itself waits 30 seconds for a conversion webhook.
 
-	CureGrace:     45 * time.Second, // The controller of quotas pauses for up to 30 seconds.
+	RecheckGrace:  45 * time.Second, // The controller of quotas pauses for up to 30 seconds.
 	OperatorGrace: 10 * time.Second,
 }

@@ -50,16 +50,16 @@ var errCircle = errors.New("the map would contain itself")
 
 // holds reports whether a value is the given map, or contains it at any depth.
 func holds(value any, wanted map[string]any) bool {
-	h := holder{wanted: reflect.ValueOf(wanted).Pointer(), seen: map[[2]uintptr]bool{}}
+	h := search{wanted: reflect.ValueOf(wanted).Pointer(), seen: map[[2]uintptr]bool{}}
 	return wanted != nil && h.in(value)
 }
 
-type holder struct {
+type search struct {
 	wanted uintptr
 	seen   map[[2]uintptr]bool // by address and length: parts may be shared
 }
 
-func (h holder) in(value any) bool {
+func (h search) in(value any) bool {
 	v := reflect.ValueOf(value)
 	if kind := v.Kind(); kind != reflect.Map && kind != reflect.Slice || v.Len() == 0 {
 		return kind == reflect.Map && v.Pointer() == h.wanted

@@ -2,8 +2,8 @@ package usage
 
 import "slices"
 
-// call notes what a function of Helm does with its arguments, and returns the holders of its result.
-func (u *Usage) call(function string, arguments []operand) []holder {
+// call notes what a function of Helm does with its arguments, and returns the variables of its result.
+func (u *Usage) call(function string, arguments []operand) []variable {
 	if len(arguments) == 0 {
 		return nil
 	}
@@ -39,32 +39,32 @@ func (u *Usage) call(function string, arguments []operand) []holder {
 }
 
 // opaque stands for a function that may do anything with its arguments.
-func (u *Usage) opaque(arguments []operand) []holder {
+func (u *Usage) opaque(arguments []operand) []variable {
 	u.consume(valuesOf(arguments))
-	return []holder{anything}
+	return []variable{anything}
 }
 
 // include passes an argument to a template. A computed name is usually that of a file, whose argument
 // counts as unknown anyway.
-func (u *Usage) include(name operand, argument []holder) []holder {
+func (u *Usage) include(name operand, argument []variable) []variable {
 	if name.text != "" {
 		u.pass(argument, argumentOf(name.text))
 	}
-	return []holder{anything}
+	return []variable{anything}
 }
 
 // store notes that a value becomes a part of a map.
-func (u *Usage) store(value []holder, in operand) {
+func (u *Usage) store(value []variable, in operand) {
 	for _, to := range in.value {
 		u.pass(value, to)
 	}
 }
 
 // entries notes that values get keys, which alternate with them. It returns the values.
-func (u *Usage) entries(arguments []operand) []holder {
+func (u *Usage) entries(arguments []operand) []variable {
 	for i := 1; i < len(arguments); i += 2 {
 		if key := arguments[i-1].text; key != "" {
-			u.pass(arguments[i].value, holder(key))
+			u.pass(arguments[i].value, variable(key))
 		} else {
 			u.consume(arguments[i].value)
 		}
@@ -73,7 +73,7 @@ func (u *Usage) entries(arguments []operand) []holder {
 }
 
 // lookUp follows keys from a map or a list. A computed key can be any.
-func (u *Usage) lookUp(in operand, keys []operand) []holder {
+func (u *Usage) lookUp(in operand, keys []operand) []variable {
 	value := in.value
 	for _, key := range keys {
 		switch {
@@ -82,7 +82,7 @@ func (u *Usage) lookUp(in operand, keys []operand) []holder {
 		case len(key.value) > 0:
 			u.consume(value)
 			u.computesPaths = u.computesPaths || slices.Contains(value, anything)
-			value = append([]holder{anything}, value...)
+			value = append([]variable{anything}, value...)
 		}
 	}
 	return value

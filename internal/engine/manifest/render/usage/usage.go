@@ -15,21 +15,21 @@ import (
 // Root is the name of the map with all values of a chart.
 const Root = "Values"
 
-// A holder is something that can have a map as its value. It is a field of this name, a variable, or the
+// A variable is anything that can have a map as its value. It is a field of this name, a $variable, or the
 // argument of a template.
-type holder string
+type variable string
 
 // anything is a value of unknown origin, such as the result of fromYaml.
-const anything holder = "*"
+const anything variable = "*"
 
 // Usage is what some templates do with maps. The zero value is not usable; call [New].
 type Usage struct {
-	// flows are the holders to which the value of a holder is passed.
-	flows map[holder][]holder
-	// reads are the keys that are read from a holder.
-	reads map[holder]map[string]bool
-	// whole are the holders whose values are used with all of their keys, as by toYaml and range.
-	whole map[holder]bool
+	// flows are the variables to which the value of a variable is passed.
+	flows map[variable][]variable
+	// reads are the keys that are read from a variable.
+	reads map[variable]map[string]bool
+	// whole are the variables whose values are used with all of their keys, as by toYaml and range.
+	whole map[variable]bool
 	// quoted are the texts in quotes, split at dots. A template can compute a key from them.
 	quoted map[string]bool
 	// formats are the texts before and after the verb in formats such as "%sLabels".
@@ -40,7 +40,7 @@ type Usage struct {
 
 // New returns the usage of no templates.
 func New() *Usage {
-	return &Usage{flows: map[holder][]holder{}, reads: map[holder]map[string]bool{}, whole: map[holder]bool{}, quoted: map[string]bool{}}
+	return &Usage{flows: map[variable][]variable{}, reads: map[variable]map[string]bool{}, whole: map[variable]bool{}, quoted: map[string]bool{}}
 }
 
 // Add reads the templates of a text. It ignores a text that is no valid template, which cannot use anything.
@@ -54,11 +54,11 @@ func (u *Usage) Add(name, text string) {
 		return
 	}
 	for defined, tree := range trees {
-		s := scope{Usage: u, template: name + " " + defined, dot: []holder{argumentOf(defined)}}
+		s := scope{Usage: u, template: name + " " + defined, dot: []variable{argumentOf(defined)}}
 		if defined == name {
-			s.dot = []holder{anything}
+			s.dot = []variable{anything}
 		}
-		u.pass(s.dot, s.variable("$"))
+		u.pass(s.dot, s.declared("$"))
 		s.node(tree.Root)
 	}
 }
@@ -78,7 +78,7 @@ func (u *Usage) MayUse(parent, key string) bool {
 
 // Reads reports whether a template may read a key of a map by its name.
 func (u *Usage) Reads(parent, key string) bool {
-	for h := range u.holdersOf(holder(parent), anything) {
+	for h := range u.variablesOf(variable(parent), anything) {
 		if u.reads[h][key] {
 			return true
 		}
@@ -108,7 +108,7 @@ func (u *Usage) mayCompute(key string) bool {
 
 // IsUsedWhole reports whether a template may use everything below a map with the given name.
 func (u *Usage) IsUsedWhole(name string) bool {
-	for h := range u.holdersOf(holder(name)) {
+	for h := range u.variablesOf(variable(name)) {
 		if u.whole[h] {
 			return true
 		}
@@ -116,9 +116,9 @@ func (u *Usage) IsUsedWhole(name string) bool {
 	return false
 }
 
-// holdersOf returns some holders, and all those that their values can reach.
-func (u *Usage) holdersOf(open ...holder) map[holder]bool {
-	reached := map[holder]bool{}
+// variablesOf returns some variables, and all those that their values can reach.
+func (u *Usage) variablesOf(open ...variable) map[variable]bool {
+	reached := map[variable]bool{}
 	for ; len(open) > 0; open = open[1:] {
 		if h := open[0]; !reached[h] {
 			reached[h] = true
@@ -128,15 +128,15 @@ func (u *Usage) holdersOf(open ...holder) map[holder]bool {
 	return reached
 }
 
-// pass notes that a value arrives at a holder.
-func (u *Usage) pass(value []holder, to holder) {
+// pass notes that a value arrives at a variable.
+func (u *Usage) pass(value []variable, to variable) {
 	for _, from := range value {
 		u.flows[from] = append(u.flows[from], to)
 	}
 }
 
 // read notes that a path of keys is read from a value, and returns the result.
-func (u *Usage) read(value []holder, keys ...string) []holder {
+func (u *Usage) read(value []variable, keys ...string) []variable {
 	for _, key := range keys {
 		if key == "AsMap" { // Helm's method returns the values themselves.
 			continue
@@ -147,16 +147,16 @@ func (u *Usage) read(value []holder, keys ...string) []holder {
 			}
 			u.reads[from][key] = true
 		}
-		value = []holder{holder(key)}
+		value = []variable{variable(key)}
 	}
 	return value
 }
 
 // consume notes that a value is used with all of its keys.
-func (u *Usage) consume(value []holder) {
+func (u *Usage) consume(value []variable) {
 	for _, h := range value {
 		u.whole[h] = true
 	}
 }
 
-func argumentOf(template string) holder { return holder("argument of " + template) }
+func argumentOf(template string) variable { return variable("argument of " + template) }

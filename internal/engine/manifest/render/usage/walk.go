@@ -10,16 +10,16 @@ import (
 type scope struct {
 	*Usage
 	template string
-	dot      []holder
+	dot      []variable
 }
 
 // operand is an argument of a function. text is only set for a text in quotes.
 type operand struct {
-	value []holder
+	value []variable
 	text  string
 }
 
-func (s scope) variable(name string) holder { return holder(name + " in " + s.template) }
+func (s scope) declared(name string) variable { return variable(name + " in " + s.template) }
 
 func (s scope) node(node parse.Node) {
 	switch n := node.(type) {
@@ -44,21 +44,21 @@ func (s scope) node(node parse.Node) {
 		value := s.pipe(n.Pipe)
 		s.consume(value)
 		for _, declared := range n.Pipe.Decl {
-			s.pass([]holder{anything}, s.variable(declared.Ident[0]))
+			s.pass([]variable{anything}, s.declared(declared.Ident[0]))
 		}
 		s.branches(n.BranchNode, append(value, anything))
 	}
 }
 
 // branches walks both branches of a block. The first one has another dot.
-func (s scope) branches(block parse.BranchNode, dot []holder) {
+func (s scope) branches(block parse.BranchNode, dot []variable) {
 	s.node(block.ElseList)
 	s.dot = slices.Clip(dot)
 	s.node(block.List)
 }
 
-// pipe returns the holders that the value of a pipeline can come from.
-func (s scope) pipe(pipe *parse.PipeNode) []holder {
+// pipe returns the variables that the value of a pipeline can come from.
+func (s scope) pipe(pipe *parse.PipeNode) []variable {
 	if pipe == nil {
 		return nil
 	}
@@ -68,7 +68,7 @@ func (s scope) pipe(pipe *parse.PipeNode) []holder {
 	}
 	value := slices.Clip(valuesOf(piped))
 	for _, declared := range pipe.Decl {
-		s.pass(value, s.variable(declared.Ident[0]))
+		s.pass(value, s.declared(declared.Ident[0]))
 	}
 	return value
 }
@@ -88,13 +88,13 @@ func (s scope) command(command *parse.CommandNode, piped []operand) operand {
 	}
 	// A method can be given a key, as in .Values.Table "image".
 	for _, argument := range arguments {
-		s.read([]holder{anything}, strings.Split(argument.text, ".")...)
+		s.read([]variable{anything}, strings.Split(argument.text, ".")...)
 	}
 	return operand{value: s.opaque(arguments)}
 }
 
 func (s scope) operand(node parse.Node) operand {
-	var value []holder
+	var value []variable
 	switch n := node.(type) {
 	case *parse.StringNode:
 		s.quote(n.Text)
@@ -104,7 +104,7 @@ func (s scope) operand(node parse.Node) operand {
 	case *parse.FieldNode:
 		value = s.read(s.dot, n.Ident...)
 	case *parse.VariableNode:
-		value = s.read([]holder{s.variable(n.Ident[0])}, n.Ident[1:]...)
+		value = s.read([]variable{s.declared(n.Ident[0])}, n.Ident[1:]...)
 	case *parse.ChainNode:
 		value = s.read(s.operand(n.Node).value, n.Field...)
 	case *parse.PipeNode:
@@ -113,8 +113,8 @@ func (s scope) operand(node parse.Node) operand {
 	return operand{value: value}
 }
 
-func valuesOf(operands []operand) []holder {
-	var all []holder
+func valuesOf(operands []operand) []variable {
+	var all []variable
 	for _, one := range operands {
 		all = append(all, one.value...)
 	}

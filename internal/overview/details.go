@@ -6,10 +6,6 @@ import (
 	"strings"
 )
 
-// A saved plan has all objects, but only the attribute "details" says which ones stay, which hooks run and
-// how schemas change. This file has the lines that the provider writes and the report reads. Values are
-// always indented or follow a key, so they cannot be taken for such a line.
-
 // stayingSuffix follows the key of an object that stays.
 const stayingSuffix = ": leaves the component, but stays in the cluster"
 
@@ -31,6 +27,10 @@ func Opens(details string) bool { return strings.HasPrefix(details, heading+":")
 
 // ReadDetails completes a change with what only the attribute "details" says. It moves the objects that stay
 // out of Deleted.
+//
+// A saved plan has all objects, but only the attribute "details" says which ones stay, which hooks run and
+// how schemas change. These are the lines that the provider writes and the report reads. Values are
+// always indented or follow a key, so they cannot be taken for such a line.
 func (c *Change) ReadDetails(details string) {
 	details = wrappedLine.ReplaceAllString(details, "")
 	c.readSchemas(details)

@@ -12,9 +12,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// A saved plan has no data of Secrets, so the report cannot tell which other fields repeat it. The attribute
-// "details" names one field for each such text, and the report hides that text everywhere.
-
 // These say on which side of a change a field contains a secret.
 const (
 	secretBefore = "had"
@@ -26,6 +23,9 @@ var secretLine = regexp.MustCompile(`(?m)^(\S.*?): (` + secretBefore + `|` + sec
 
 // SecretLines returns the lines of "details" about the fields that contain a secret although "objects" does not
 // mask them. It leaves out objects whose changes print no such field.
+//
+// A saved plan has no data of Secrets, so the report cannot tell which other fields repeat it. The attribute
+// "details" names one field for each such text, and the report hides that text everywhere.
 func (c Change) SecretLines(isSecret func(text string) bool) []string {
 	var lines []string
 	named := map[string]bool{}

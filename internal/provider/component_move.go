@@ -16,10 +16,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
-// A moved single object has a state without a name. The provider is not configured at this point,
-// and the object does not say which component it joins. Terraform plans the update that follows as
-// a create, and the create adopts the object.
-
 // movable lists the resource types of other providers that a moved block can turn into a component,
 // with the ends of their providers' addresses. OpenTofu 1.11 sends only the name of the provider.
 var movable = map[string][]string{
@@ -31,6 +27,10 @@ var movable = map[string][]string{
 
 // MoveState turns resources of other providers into components (Terraform 1.8 and
 // later).
+//
+// A moved single object has a state without a name. The provider is not configured at this point,
+// and the object does not say which component it joins. Terraform plans the update that follows as
+// a create, and the create adopts the object.
 func (r *componentResource) MoveState(context.Context) []resource.StateMover {
 	return []resource.StateMover{{StateMover: moveState}}
 }

@@ -15,9 +15,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
-// With reconcile_policy = "Once", the engine neither plans nor applies a component that was ready
-// once. Its computed attributes stay as they are, and an update only stores the configuration.
-
 func reconcilePolicyAttribute() schema.Attribute {
 	return schema.StringAttribute{
 		Optional: true,
@@ -48,6 +45,9 @@ func (r *componentResource) isLeftAlone(
 }
 
 // planByPolicy plans a component as usual, unless it is left alone.
+//
+// With reconcile_policy = "Once", the engine neither plans nor applies a component that was ready
+// once. Its computed attributes stay as they are, and an update only stores the configuration.
 func (r *componentResource) planByPolicy(ctx context.Context, req planRequest, diags *diag.Diagnostics) planResponse {
 	if r.data.destroying || !r.isLeftAlone(ctx, req.state, req.proposed, req.private, diags) {
 		revealDrift(ctx, req.state, req.private, diags)

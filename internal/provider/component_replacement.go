@@ -13,11 +13,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
+// replacement is a planned component without its values and objects.
+//
 // Terraform deletes a replaced component before it plans the new one again. If that plan fails, the
 // component is gone. But the deletion gets the private state of the approved plan of the create. So that
 // plan passes on enough of the replacement for the deletion to check it first.
-
-// replacement is a planned component without its values and objects.
 type replacement struct {
 	// Attributes are those that [replacementAttributes] names, in Terraform's encoding.
 	Attributes []byte `json:"attributes"`

@@ -14,11 +14,6 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 )
 
-// Terraform drops unknown keys of source before the provider sees them. So the schema declares those that
-// other tools have there, only to warn about them. They accept any value, and are planned as null.
-// So they reach neither a plan nor the state. Write-only attributes would need Terraform 1.11, and every
-// create would print them, even if they are not set.
-
 // misplacedKey is a key that has no effect in source.
 type misplacedKey struct {
 	// advice says what to write instead.
@@ -46,6 +41,11 @@ func misplacedKeys(kind string) map[string]misplacedKey {
 }
 
 // withMisplacedKeys adds the misplaced keys to the kinds of source, and beside them.
+//
+// Terraform drops unknown keys of source before the provider sees them. So the schema declares those that
+// other tools have there, only to warn about them. They accept any value, and are planned as null.
+// So they reach neither a plan nor the state. Write-only attributes would need Terraform 1.11, and every
+// create would print them, even if they are not set.
 func withMisplacedKeys(kinds map[string]schema.Attribute) map[string]schema.Attribute {
 	declare := func(kind string, attributes map[string]schema.Attribute) {
 		for name, key := range misplacedKeys(kind) {

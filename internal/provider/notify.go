@@ -14,10 +14,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
-// Events are sent in the background. The provider waits for them only when Terraform ends the
-// provider, so a receiver that hangs costs 1.5 seconds once. The address is secret, because the
-// path of a webhook is.
-
 // notifyTime limits the time to send an event.
 const notifyTime = 5 * time.Second
 
@@ -47,6 +43,10 @@ const eventGroup = "terraform-provider-component"
 
 // notify sends an event about a component to events_address. It returns immediately, and only logs
 // errors. Before the provider exits, it waits for unsent events.
+//
+// Events are sent in the background. The provider waits for them only when Terraform ends the
+// provider, so a receiver that hangs costs 1.5 seconds once. The address is secret, because the
+// path of a webhook is.
 func (c *providerData) notify(ctx context.Context, id component.Identity, end outcome) {
 	if c.settings.EventsAddress == "" {
 		return

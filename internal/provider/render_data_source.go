@@ -12,12 +12,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-// The data source renders without a cluster, even if there is one. A policy or a test must have the
-// same result everywhere. The schema of the resource defines the inputs of the data source.
-
 var _ datasource.DataSourceWithConfigure = (*renderDataSource)(nil)
 
 // renderDataSource is the data source component_render.
+//
+// The data source renders without a cluster, even if there is one. A policy or a test must have the
+// same result everywhere. The schema of the resource defines the inputs of the data source.
 type renderDataSource struct {
 	data *providerData
 }

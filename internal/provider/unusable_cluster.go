@@ -16,11 +16,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 )
 
-// A create has nothing to lose. If it cannot use its cluster, the run may still create the cluster, write its
-// kubeconfig or grant the access. So the create is planned without the cluster, and its apply fails if the reason remains.
-
 // engineForCreate returns an engine without a cluster, and a warning about what is planned with it, if err says that
 // the cluster cannot be used yet. err is that of [providerData.engineOf] or of a plan. The engine is nil for other errors.
+//
+// A create has nothing to lose. If it cannot use its cluster, the run may still create the cluster, write its
+// kubeconfig or grant the access. So the create is planned without the cluster, and its apply fails if the reason remains.
 func (c *providerData) engineForCreate(ctx context.Context, name, what string, err error) (*engine.Engine, []fault.Warning) {
 	create := c.addressOf(name) + what
 	if err == nil && c.known(name) {

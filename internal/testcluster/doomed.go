@@ -23,9 +23,6 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-// Controllers delete data after the request that causes it. This file predicts what they will do, so
-// that no test has to wait for them. It shares no code with the provider, whose predictions it checks.
-
 const claimKind, volumeKind = "PersistentVolumeClaim", "PersistentVolume"
 
 var (
@@ -54,6 +51,9 @@ type datum struct {
 }
 
 // reader reads a cluster as its administrator.
+//
+// Controllers delete data after the request that causes it. It predicts what they will do, so
+// that no test has to wait for them. It shares no code with the provider, whose predictions it checks.
 type reader struct {
 	ctx context.Context
 	connection

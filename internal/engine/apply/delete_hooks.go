@@ -27,13 +27,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
+// runHooks applies the hooks of an event that no earlier run has finished. All of them have to be ready
+// within the timeout. Hooks become objects of the component, and are deleted with it.
+//
 // The record contains the hooks of a deletion in full, including values of Secrets, because nothing
 // else has them when the chart no longer exists. objects does not contain them, since no apply
 // writes them. A changed hook increases the revision. If a hook cannot run, skip_delete_hooks skips
 // it.
-
-// runHooks applies the hooks of an event that no earlier run has finished. All of them have to be ready
-// within the timeout. Hooks become objects of the component, and are deleted with it.
 func (d *deletion) runHooks(ctx context.Context, event string) error {
 	rec := d.ledger.Record()
 	if slices.Contains(rec.HooksDone, event) {

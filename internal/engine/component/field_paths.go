@@ -10,13 +10,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Ignored annotations and labels become pointers to ignored fields. The provider does that for a
-// manifest when it is rendered, and for a live object when it is compared. So one mechanism decides
-// which fields belong to others.
-
 // FieldPaths select fields of objects. Each key is a pattern for the ids of objects as the plan
 // prints them. In it, "*" matches any characters except a slash; "*" alone matches every object.
 // The values are JSON pointers, in which "*" matches every key or index.
+//
+// Ignored annotations and labels become pointers to ignored fields. The provider does that for a
+// manifest when it is rendered, and for a live object when it is compared. So one mechanism decides
+// which fields belong to others.
 type FieldPaths map[string][]string
 
 // Of returns the pointers for an object, given by the spellings of its id.

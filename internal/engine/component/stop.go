@@ -13,12 +13,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Stopping is the last change of the rendered objects, so the plan shows it like any other change.
-// An annotation on each object contains its former replicas. So a start needs neither the former
-// state nor the record. After the start, the provider gives up the field. Otherwise, an apply of a
-// manifest without replicas would reset those of an autoscaler. The digests that decide about a new
-// revision are those of the running component.
-
 // Switch is the field of a workload that decides whether it runs pods.
 type Switch struct {
 	// Pointer is the JSON pointer to the field. Off is its value in a stopped component, and Default
@@ -52,6 +46,12 @@ func SwitchOf(kind schema.GroupKind) (field Switch, ok bool) {
 // Stop returns an object as a stopped component has it (CONTRACT.md, "Stopped components"). Hooks,
 // patches, and objects without a switch stay as they are. So do objects that are never changed after their
 // creation, because nothing would start them again. DaemonSets are only stopped on request.
+//
+// Stopping is the last change of the rendered objects, so the plan shows it like any other change.
+// An annotation on each object contains its former replicas. So a start needs neither the former
+// state nor the record. After the start, the provider gives up the field. Otherwise, an apply of a
+// manifest without replicas would reset those of an autoscaler. The digests that decide about a new
+// revision are those of the running component.
 func (w *Want) Stop(daemonSets bool) *Want {
 	field, ok := SwitchOf(w.ID.GroupKind())
 	if !ok || w.IsPatch() || w.Policies.StatusHints.RunsOnce || w.Policies.Reconcile.WritesOnce() ||

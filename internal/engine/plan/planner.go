@@ -16,9 +16,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// An unreadable manifest does not end the plan. The provider checks all other manifests, also in
-// dry runs, and reports all problems together. It only skips the objects that an apply would prune.
-
 // Planner makes plans as one user.
 type Planner struct {
 	Renderer *desired.Renderer
@@ -57,6 +54,9 @@ func (pl Planner) Plan(ctx context.Context, c component.Component, base record.B
 }
 
 // rendered returns the plan for a request. try runs the rendering, and may wait for missing inputs.
+//
+// An unreadable manifest does not end the plan. The provider checks all other manifests, also in
+// dry runs, and reports all problems together. It only skips the objects that an apply would prune.
 func (pl Planner) rendered(ctx context.Context, req desired.Request, options Options, try func(func() error) error) (*Plan, error) {
 	var v preview.Preview
 	if invalid := try(func() (err error) { v, err = pl.preview(ctx, req, nil); return err }); invalid != nil {

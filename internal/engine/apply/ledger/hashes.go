@@ -11,6 +11,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
+// TakeHashes records hashes of the written objects as they are in the cluster, now that all are
+// ready. They let the next refresh tell drift from what the API server has added. Objects that were
+// not written keep their hash, because changes of others are drift. The unseen objects get no hash.
+//
 // Hashes of the applied fields are kept in the record and in private state. The record has them for
 // an import, and private state has the renewed ones. After an upgrade of Kubernetes, the server may
 // print an unchanged object differently. A refresh then asks once with a dry run, and remembers the
@@ -18,10 +22,6 @@ import (
 //
 // An apply reads its objects again at the end only if it had to wait. Otherwise, the answers to its
 // writes say what the API server has made of them.
-
-// TakeHashes records hashes of the written objects as they are in the cluster, now that all are
-// ready. They let the next refresh tell drift from what the API server has added. Objects that were
-// not written keep their hash, because changes of others are drift. The unseen objects get no hash.
 func (l *Ledger) TakeHashes(ctx context.Context, unseen map[object.ID]bool) error {
 	live, err := l.finalObjects(ctx)
 	if err != nil {

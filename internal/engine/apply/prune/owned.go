@@ -15,10 +15,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
+// family holds the objects with owners in the API groups of some custom resources.
+//
 // A custom resource can be gone long before the objects that it owned, such as the machines of a pool. Their
 // operator must outlive them, and the next stage or component may delete it. So a stage waits for them.
-
-// family holds the objects with owners in the API groups of some custom resources.
 type family struct {
 	// heads are the custom resources.
 	heads   map[object.ID]bool

@@ -16,11 +16,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// A rollback restores whole objects, not only the fields that the component owned. An update can
-// also take fields from others, such as the replicas of an autoscaler. An apply of the former
-// manifest would reset them to defaults. The field managers show what others have changed since.
-// Therefore a rollback writes an object twice: first its content, and then its field managers.
-
 // Result says how an object was restored.
 type Result struct {
 	// Live is the object as it is now.
@@ -37,6 +32,11 @@ type Result struct {
 
 // Object restores an object that still exists. It can be repeated after an interruption. If the
 // object changes in the meantime, it returns a conflict. Then read the object again and repeat.
+//
+// A rollback restores whole objects, not only the fields that the component owned. An update can
+// also take fields from others, such as the replicas of an autoscaler. An apply of the former
+// manifest would reset them to defaults. The field managers show what others have changed since.
+// Therefore a rollback writes an object twice: first its content, and then its field managers.
 func Object(
 	ctx context.Context, s *session.Access, served object.Type, original record.Original, live *unstructured.Unstructured,
 ) (Result, error) {

@@ -20,10 +20,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+// savePatch adds the patch to a backup that a change is about to replace.
+//
 // The values of a patch may be secret, so the record does not have them. A backup reads them from the
 // patched object.
-
-// savePatch adds the patch to a backup that a change is about to replace.
 func (b *Backup) savePatch(ctx context.Context, owner component.Owner, change *decide.Change, backup *record.Backup) error {
 	before := backup.Record.Find(change.ID)
 	if change.Action != decide.Patch || change.Unreadable || before == nil || before.Undo == nil || backup.Patches[before.Key] != nil {

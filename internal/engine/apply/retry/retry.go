@@ -14,11 +14,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+// Budget is the time that an operation has. Don't renew it while requests are running.
+//
 // The provider waits for an outage in the middle of an apply, but not before the first write. So it
 // reports a wrong address immediately. If a component has no record, the provider reads the
 // identity of the cluster again, because another cluster may have replaced the first one.
-
-// Budget is the time that an operation has. Don't renew it while requests are running.
 type Budget struct {
 	access            *session.Access
 	sink              progress.Sink

@@ -12,12 +12,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
+// backends are the Services of a component that the API server calls.
+//
 // A write is repeated while its webhook does not answer. That is not enough: a webhook with the
 // failurePolicy Ignore would miss the object, and during an update the former pods would judge it. So an
 // instance waits for the workloads that the API server calls for its API group. The manifests say which
 // these are.
-
-// backends are the Services of a component that the API server calls.
 type backends []backend
 
 // backend is a Service behind a webhook or an aggregated API.

@@ -12,11 +12,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 )
 
-// A new custom resource has no status, and nothing says that it is not ready. If its CRD declares
-// conditions, the wait gives the operator some time to set the first one. Some kinds never get any. So
-// the object is ready when this grace is over. The same holds after an update, for a status that the
-// operator may never renew.
-
 // unanswered is the status of an object during its grace.
 var unanswered = status.Result{State: status.InProgress, Message: "its operator has not reported on it yet"}
 
@@ -50,6 +45,11 @@ func (t *Target) see(live *unstructured.Unstructured) {
 
 // startGrace starts the grace with the wait, so that all objects of a wave share it. It leaves a quarter
 // of the remaining time to later waves.
+//
+// A new custom resource has no status, and nothing says that it is not ready. If its CRD declares
+// conditions, the wait gives the operator some time to set the first one. Some kinds never get any. So
+// the object is ready when this grace is over. The same holds after an update, for a status that the
+// operator may never renew.
 func (t *Target) startGrace(grace time.Duration) {
 	t.graceEnd = time.Now().Add(min(grace, time.Until(t.Deadline)*3/4))
 }

@@ -16,9 +16,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// The status of a workload does not say why its pods are not ready. So a wait reads the pods, to end a
-// hopeless rollout before its deadline. A pod without a node has no containers yet, and never counts.
-
 // trouble is what keeps a container from running.
 type trouble string
 
@@ -62,6 +59,9 @@ type troubleKey struct {
 }
 
 // podFailures is what a wait knows about the failing pods of a workload.
+//
+// The status of a workload does not say why its pods are not ready. So a wait reads the pods, to end a
+// hopeless rollout before its deadline. A pod without a node has no containers yet, and never counts.
 type podFailures struct {
 	// began is when the wait first asked, and next is when it reads the pods again.
 	began, next time.Time

@@ -15,9 +15,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// A StatefulSet updates a pod only when that pod is ready. So the pod of a bad revision stays after a
-// correction or a rollback, until somebody deletes it. This file says which pods are stuck in that way.
-
 // statefulSet is a live StatefulSet. The zero value has no stuck pods.
 type statefulSet struct{ appsv1.StatefulSet }
 
@@ -46,6 +43,9 @@ func (s *statefulSet) mayBeStuck() bool {
 }
 
 // stuck returns the unready pods of revisions that were superseded before they were rolled out.
+//
+// A StatefulSet updates a pod only when that pod is ready. So the pod of a bad revision stays after a
+// correction or a rollback, until somebody deletes it.
 func (s *statefulSet) stuck(pods []*corev1.Pod) []*corev1.Pod {
 	if !s.mayBeStuck() {
 		return nil

@@ -14,16 +14,16 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
-// A missing kind can still appear while the run applies another component. So the apply waits for
-// it. Components that wait for kinds themselves do not count, because they would wait for each
-// other.
-
 // typesPause is the pause between two searches for missing types.
 const typesPause = time.Second
 
 // AwaitTypes waits for types that the cluster did not serve during the plan. It returns the objects
 // whose types are served now, and an error for each other type. It waits until the deadline, as
 // long as this component or another running apply may install the types.
+//
+// A missing kind can still appear while the run applies another component. So the apply waits for
+// it. Components that wait for kinds themselves do not count, because they would wait for each
+// other.
 func (w *Writer) AwaitTypes(ctx context.Context, open []*decide.Change) (served []*decide.Change, err error) {
 	// Components that wait for types do not install any.
 	w.Peers.Applying.Add(-1)

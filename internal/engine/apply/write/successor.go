@@ -19,10 +19,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// A StatefulSet whose pods stay is recreated with three requests: the deletion, the create, and the
-// return of its fields to their managers. The record holds the successor during all three. Whoever
-// comes to the StatefulSet next, in this run or a later one, first sends the remaining requests.
-
 // SuccessorLog keeps the StatefulSets that replace others. It must be safe for concurrent use.
 type SuccessorLog interface {
 	Successors() map[object.ID]*unstructured.Unstructured
@@ -32,6 +28,10 @@ type SuccessorLog interface {
 }
 
 // succeed replaces a StatefulSet by one that adopts its pods.
+//
+// A StatefulSet whose pods stay is recreated with three requests: the deletion, the create, and the
+// return of its fields to their managers. The record holds the successor during all three. Whoever
+// comes to the StatefulSet next, in this run or a later one, first sends the remaining requests.
 func (w *Writer) succeed(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
 	updated, err := w.update(ctx, send.MutablePart(w.Access, change))
 	if err != nil {

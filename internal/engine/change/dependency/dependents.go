@@ -13,11 +13,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// A deletion waits for dependents that are being deleted. For other dependents, it waits ten
-// seconds, because Terraform starts all deletions of a run at about the same time. Without
-// permission to list records in all namespaces, the provider looks for dependents in one namespace
-// only, and shows a warning. The alternative would be to refuse every deletion.
-
 // dependentsGrace is how long a deletion waits for dependents that nobody deletes yet. Terraform
 // starts all deletions of a run at about the same time.
 const dependentsGrace = 10 * time.Second
@@ -61,6 +56,11 @@ func stay(headers []record.Header) []record.Header {
 
 // AwaitDependents waits until no component depends on the one that is to be deleted. It returns an
 // error if a dependent remains that nobody deletes. It calls pending before it waits.
+//
+// A deletion waits for dependents that are being deleted. For other dependents, it waits ten
+// seconds, because Terraform starts all deletions of a run at about the same time. Without
+// permission to list records in all namespaces, the provider looks for dependents in one namespace
+// only, and shows a warning. The alternative would be to refuse every deletion.
 func AwaitDependents(
 	ctx context.Context, s *session.Access, id component.Identity, deadline time.Time, pending func(names string) error,
 ) ([]fault.Warning, error) {

@@ -11,9 +11,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 )
 
-// When a manifest chooses another alternative, defaults and injected fields of the former one stay, and the
-// API server refuses the merge. No schema says which fields exclude each other. So dry runs find out.
-
 // suspects returns the fields that may belong to a former alternative. These are the maps that the manifest
 // has dropped, and the defaults and CA bundles beside a field that it changes.
 func (l leftovers) suspects() *fieldpath.Set {
@@ -53,6 +50,9 @@ func outermost(path fieldpath.Path, condition func(fieldpath.Path) bool) fieldpa
 
 // withoutAlternatives looks for a valid replacement that also lacks some suspects. It keeps each suspect
 // that the API server accepts. It returns the result and all that is removed; nil if it finds none.
+//
+// When a manifest chooses another alternative, defaults and injected fields of the former one stay, and the
+// API server refuses the merge. No schema says which fields exclude each other. So dry runs find out.
 func (m merge) withoutAlternatives(ctx context.Context) (*unstructured.Unstructured, *fieldpath.Set) {
 	known := m.removed()
 	suspects := m.suspects().Difference(known)

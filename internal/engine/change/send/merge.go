@@ -15,10 +15,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// A server-side apply merges, so it cannot make every change: the API server restores a removed field,
-// or refuses the merged object. Then a replacement removes the leftovers first. It has the content of
-// the whole update, so that pods restart only once. Dry runs tell whether it is needed.
-
 // Prediction is what the API server would make of a change. Its objects are nil if that is not known.
 type Prediction struct {
 	// Written is the answer to the write. It can still have the fields that a takeover removes.
@@ -146,6 +142,10 @@ func (m merge) withoutDefaults(ctx context.Context, set *fieldpath.Set) *fieldpa
 }
 
 // Merge writes an object with server-side apply. taken is the live object after the takeover of fields.
+//
+// A server-side apply merges, so it cannot make every change: the API server restores a removed field,
+// or refuses the merged object. Then a replacement removes the leftovers first. It has the content of
+// the whole update, so that pods restart only once. Dry runs tell whether it is needed.
 func Merge(
 	ctx context.Context, s *session.Access, change *decide.Change, obj, taken *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {

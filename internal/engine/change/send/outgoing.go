@@ -15,13 +15,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+// Outgoing returns the object that is sent to change the live one.
+//
 // Ignored fields are never compared. objects shows a placeholder for them, and the digest does not
 // include them. The API server removes a field when its manager stops applying it. So an apply
 // sends the live value of those fields that the provider still owns, and leaves out the others. The
 // schema of the server resolves pointers, so an item of a list stays the same item when its index
 // changes.
-
-// Outgoing returns the object that is sent to change the live one.
 func Outgoing(ctx context.Context, s *session.Access, by Author, change *decide.Change) (*unstructured.Unstructured, error) {
 	obj, err := withLiveFields(ctx, s, by, change)
 	if err == nil && change.Live != nil {

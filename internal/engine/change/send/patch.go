@@ -20,10 +20,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+// Patch is a prepared change of an object of somebody else.
+//
 // A patch is a replacement of the live object, because a server-side apply can neither remove a field of
 // others nor restore one. A second request then says who manages the fields.
-
-// Patch is a prepared change of an object of somebody else.
 type Patch struct {
 	patch.Result
 	access  *session.Access

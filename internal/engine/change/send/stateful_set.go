@@ -14,16 +14,16 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// The claim templates of a StatefulSet are immutable, but its pods can outlive it. An update first
-// changes all other fields. Then it deletes the StatefulSet without its pods, and creates a successor
-// that adopts them.
-
 // inheritable are the immutable fields of a StatefulSet that do not concern its existing pods.
 var inheritable = []string{claimTemplates, "/spec/podManagementPolicy", "/spec/revisionHistoryLimit"}
 
 const claimTemplates = "/spec/volumeClaimTemplates"
 
 // KeepsPods reports whether the object is a StatefulSet whose pods stay when it is recreated.
+//
+// The claim templates of a StatefulSet are immutable, but its pods can outlive it. An update first
+// changes all other fields. Then it deletes the StatefulSet without its pods, and creates a successor
+// that adopts them.
 func KeepsPods(change *decide.Change) bool {
 	if change.ID.GroupKind() != object.StatefulSetKind || change.Policies.Update == component.UpdateRecreate {
 		return false

@@ -12,12 +12,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
+// TakenFields returns the fields that the component takes over, and those that other managers
+// keep.
+//
 // Before an update, the provider takes over the fields of kubectl (ssa-override). The plan uses the
 // managed fields to list which fields disappear because of that. The annotation of kubectl rollout
 // restart stays.
-
-// TakenFields returns the fields that the component takes over, and those that other managers
-// keep.
 func TakenFields(change *decide.Change, takes func(metav1.ManagedFieldsEntry) bool) (taken, held *fieldpath.Set, err error) {
 	taken, held = fieldpath.NewSet(), fieldpath.NewSet()
 	for _, entry := range change.Live.GetManagedFields() {

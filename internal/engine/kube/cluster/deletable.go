@@ -14,14 +14,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Callers of these functions act on what they do not find. So each answer is complete, or an error.
-
 // AllGroups selects all groups for [Catalog.DeletableTypes].
 func AllGroups(schema.GroupVersion) bool { return true }
 
 // DeletableTypes returns the types of the selected groups, each in one version, if their objects can be
 // listed and deleted. Objects of other types, such as metrics, are computed. It does not use the cache,
 // and fails if a selected group does not answer.
+//
+// Callers of these functions act on what they do not find. So each answer is complete, or an error.
 func (c *Catalog) DeletableTypes(ctx context.Context, selected func(schema.GroupVersion) bool) ([]object.Type, error) {
 	lists, err := discovery.ServerPreferredResourcesWithContext(ctx, c.discovery)
 	if failed, partial := discovery.GroupDiscoveryFailedErrorGroups(err); partial {

@@ -18,10 +18,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
+// credentialPlugin explains the failures of the exec plugin of a configuration, if it has one.
+//
 // client-go connects a credential plugin to the stderr of the process, which Terraform does not show,
 // and has no option to change that. So the provider runs a failed plugin once more to read its stderr.
-
-// credentialPlugin explains the failures of the exec plugin of a configuration, if it has one.
 type credentialPlugin struct {
 	config *rest.Config
 

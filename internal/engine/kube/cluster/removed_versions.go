@@ -12,9 +12,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Each entry of managedFields names the API version of its write, and the API server converts the object
-// to all of them. If the CRD no longer has one, a server-side apply fails, and other writes can drop all entries.
-
 const removedVersionWords = "request to convert CR to an invalid group/version"
 
 // IsRemovedVersion reports whether a write has failed because managedFields names a version that the CRD
@@ -25,6 +22,9 @@ func IsRemovedVersion(err error) bool {
 
 // RenewVersions moves the entries of managedFields whose version is no longer served to the version of a
 // type. It returns the object afterwards, and sends no request if all entries have that version.
+//
+// Each entry of managedFields names the API version of its write, and the API server converts the object
+// to all of them. If the CRD no longer has one, a server-side apply fails, and other writes can drop all entries.
 func RenewVersions(ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	if object.IsBuiltin(t.GVK.Group) {
 		return live, nil

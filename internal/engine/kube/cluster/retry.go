@@ -10,11 +10,11 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// The transport retries discovery and schema requests, below the libraries that send them. The
-// caller retries all other requests.
-
 // retry repeats a request while repeating can help, and returns the last answer. It honours
 // Retry-After. Requests that are not safe to repeat carry preconditions.
+//
+// The transport retries discovery and schema requests, below the libraries that send them. The
+// caller retries all other requests.
 func retry[T any](ctx context.Context, request func() (T, error)) (T, error) {
 	pace := backoff()
 	for attempt := 1; ; attempt++ {

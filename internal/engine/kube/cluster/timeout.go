@@ -11,9 +11,6 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// Every request except a watch or a followed log ends after 90 seconds. An API server itself gives up after 60
-// seconds, so a longer request has lost its connection.
-
 // requestLimit is the time limit for every request except a watch. API servers give up after a
 // minute (--request-timeout); only a connection that broke unnoticed takes longer.
 const requestLimit = 90 * time.Second

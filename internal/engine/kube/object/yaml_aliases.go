@@ -8,11 +8,11 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// The size of YAML aliases is checked before a text is parsed, wherever the provider itself reads
-// YAML. The YAML library counts values, but not what aliases expand to.
-
 // CheckAliases returns an error if the aliases of a YAML text would take much more memory than the
 // text itself. Invalid YAML passes: whoever parses it reports the error.
+//
+// The size of YAML aliases is checked before a text is parsed, wherever the provider itself reads
+// YAML. The YAML library counts values, but not what aliases expand to.
 func CheckAliases(text []byte) error {
 	// The parser also reads UTF-16, in which names look different.
 	if bytes.IndexByte(text, 0) < 0 && (!hasName(text, '&') || !hasName(text, '*')) {

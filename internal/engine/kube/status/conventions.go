@@ -7,12 +7,12 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// The general rules follow conventions that many operators share. They name no operator.
-
 // phaseFields are the fields of a status that describe the object in a word.
 var phaseFields = []string{"phase", "state", "status", "health", "currentPhase", "currentState", "currentStatus"}
 
 // byConventions returns the first general rule that objects to a custom resource.
+//
+// The general rules follow conventions that many operators share. They name no operator.
 func byConventions(obj *unstructured.Unstructured) notReadyReason {
 	if replicas, found, _ := unstructured.NestedInt64(obj.Object, "spec", "replicas"); found && replicas == 0 {
 		// Without pods, many operators say that the object is not available.

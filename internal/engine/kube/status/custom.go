@@ -8,16 +8,16 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Waiting for a healthy object is the worse mistake, because it breaks an apply that would work. So
-// the rules for custom resources only object to what they know. They never say that an object has
-// failed, because operators recover from most errors.
-
 // notReadyReason is the reason why a rule takes an object for unready. It is zero if the rule does not.
 type notReadyReason struct{ rule, message string }
 
 // ofCustom returns the readiness of a custom resource by kstatus and the given rules for operators. It
 // also returns the name of the rule that waits; empty if none does. What is known about an object comes
 // first, because kstatus and the conventions cannot tell that it rests by design.
+//
+// Waiting for a healthy object is the worse mistake, because it breaks an apply that would work. So
+// the rules for custom resources only object to what they know. They never say that an object has
+// failed, because operators recover from most errors.
 func ofCustom(obj *unstructured.Unstructured, known []operatorRule) (Result, string) {
 	obj = withUsualStatus(obj)
 	rule := ruleFor(obj, known)

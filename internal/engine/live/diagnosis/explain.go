@@ -16,10 +16,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// The provider explains a failed wait only afterwards. It then reads the pods and events of the
-// namespace, and once each kind that owns any of them. So it can explain objects of any kind, and
-// reads nothing while everything works. The exceptions are in package wait.
-
 // Unready is an object that is not ready.
 type Unready struct {
 	ID object.ID
@@ -37,6 +33,10 @@ type Unready struct {
 // Explain returns lines about objects that are not ready. They contain the status and conditions of
 // each object, the state of its containers, their last log lines, and recent warning
 // events. They also say which permissions are missing for that.
+//
+// The provider explains a failed wait only afterwards. It then reads the pods and events of the
+// namespace, and once each kind that owns any of them. So it can explain objects of any kind, and
+// reads nothing while everything works. The exceptions are in package wait.
 func Explain(ctx context.Context, s *session.Access, unready []Unready) []string {
 	ctx, cancel := context.WithTimeout(ctx, ExplainTime)
 	defer cancel()

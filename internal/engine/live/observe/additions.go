@@ -17,9 +17,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Selectors and many lists are one value to the API server. So a controller that appends an entry becomes
-// the manager of the whole value. Such an entry is no drift, and an update keeps it.
-
 // IsController reports whether a field manager is neither this provider, nor a tool with which people
 // edit or deploy objects.
 func IsController(s *session.Access, entry metav1.ManagedFieldsEntry) bool {
@@ -36,6 +33,9 @@ func MayHaveAdditions(s *session.Access, live *unstructured.Unstructured) bool {
 }
 
 // Additions returns what controllers have added to the values of an object since it was applied.
+//
+// Selectors and many lists are one value to the API server. So a controller that appends an entry becomes
+// the manager of the whole value. Such an entry is no drift, and an update keeps it.
 func Additions(ctx context.Context, s *session.Access, applied map[string]any, live *unstructured.Unstructured) ([]fields.Addition, error) {
 	if !MayHaveAdditions(s, live) {
 		return nil, nil

@@ -15,11 +15,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
+// filledField is a field that the cluster fills in.
+//
 // Some fields get their values from the cluster, although manifests contain a placeholder or an
 // initial value. Such a value is no drift, and an update leaves it alone, like an ignored field. Plan
 // and digest still follow the manifest.
-
-// filledField is a field that the cluster fills in.
 type filledField struct {
 	// pattern is a JSON pointer; see [jsonvalue.Expand].
 	pattern string

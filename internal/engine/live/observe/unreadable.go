@@ -19,11 +19,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
+// Unreadable are the kinds that cannot be read now, each with the reason.
+//
 // A custom type can depend on pods: on its conversion webhook, or on its aggregated API server. If
 // these pods belong to the component, only an apply can repair them. So an object of such a type has a
 // third state besides present and gone: it cannot be read now (CONTRACT.md, "Unreadable types").
-
-// Unreadable are the kinds that cannot be read now, each with the reason.
 type Unreadable map[schema.GroupKind]error
 
 // IsUnreadable reports whether an error says that a custom type cannot be read now.

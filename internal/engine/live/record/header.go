@@ -12,9 +12,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// The metadata of a record contains the phase and the dependencies. So other components find them
-// with one LIST, and need no permission to read more than that.
-
 // Annotations of the Secret, for those who look for records without reading
 // their content.
 const (
@@ -27,6 +24,9 @@ const (
 )
 
 // Header is what the metadata of a record tells about a component.
+//
+// The metadata of a record contains the phase and the dependencies. So other components find them
+// with one LIST, and need no permission to read more than that.
 type Header struct {
 	Namespace, Name string
 	Phase           Phase

@@ -5,9 +5,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 )
 
-// The strictest delete policy wins. An object stays if the component says Orphan now, or said so at
-// the last apply, or if the live object has the annotation.
-
 // Removal is what happens to an object that leaves the component.
 type Removal struct {
 	Item Item
@@ -24,6 +21,9 @@ type Removal struct {
 // RemovalOf decides what happens to an object that leaves the component, according to the policy of
 // the last apply. deletion means that the whole component is being deleted (CONTRACT.md, "What
 // stays").
+//
+// The strictest delete policy wins. An object stays if the component says Orphan now, or said so at
+// the last apply, or if the live object has the annotation.
 func RemovalOf(item Item, deletion bool) *Removal {
 	removal := &Removal{Item: item}
 	policy := item.DeletePolicy

@@ -10,10 +10,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
-// A blueprint of component-operator has one version in the cluster, because the operator deletes
-// versions that its own components do not use. An annotation of the object contains the data of the
-// record. The provider keeps files that it has read on disk, for plans that use them.
-
 // OperatorGroup is the API group of component-operator, which manages components from inside the
 // cluster.
 const OperatorGroup = "core.cs.sap.com"
@@ -26,6 +22,10 @@ const OperatorMissing = "component-operator is not installed"
 
 // OperatorRevision returns what component-operator calls the current version of a blueprint, and the
 // digest of that version. Both are empty if the blueprint is no object, or cannot be read.
+//
+// A blueprint of component-operator has one version in the cluster, because the operator deletes
+// versions that its own components do not use. An annotation of the object contains the data of the
+// record. The provider keeps files that it has read on disk, for plans that use them.
 func (l *Library) OperatorRevision(ctx context.Context, id component.Identity) (revision, digest string) {
 	live, _, err := (&objectStore{access: l.Access, id: id}).read(ctx)
 	if err != nil || live == nil {

@@ -10,11 +10,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// A blueprint consists of two kinds of records: one that lists the versions, and an immutable one
-// for each version. So a version is in the cluster before anything refers to it. Names of versions
-// contain 32 digits of the digest, and the content contains all of them. -- separates the name of
-// the blueprint from the digits, so names of blueprints cannot contain it.
-
 // SecretsInClear returns a warning if files seem to contain values of Secrets. Terraform shows the
 // files of a blueprint in plans and keeps them in its state.
 func SecretsInClear(b Blueprint) []fault.Warning {

@@ -11,15 +11,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Without a digest, a component uses the version that the refresh found. Versions do not change, so
-// plan and apply use the same files even if the blueprint changes in the meantime.
-//
-// A version that this run plans is passed on in memory, by its digest. So the plan of a component
-// shows the effect of a blueprint that is not stored yet.
-//
-// The records of components name the versions that they use, in their metadata. Only this decides
-// which versions are deleted, and whether a blueprint can be deleted.
-
 // CurrentVersion returns the digest of the current version of a blueprint; empty if the blueprint
 // does not exist.
 func (l *Library) CurrentVersion(ctx context.Context, ref component.BlueprintRef) (string, error) {

@@ -10,10 +10,6 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// One file can contain documents that were encrypted separately. The provider then decrypts each on
-// its own. SOPS encrypts a file as a whole, and gives all its documents the same checksum. That is
-// how the provider distinguishes the two cases.
-
 // separator is a line that begins a YAML document.
 var separator = regexp.MustCompile(`(?m)^---(?:\s|$)`)
 
@@ -66,6 +62,10 @@ func field(node *yaml.Node, name string) *yaml.Node {
 
 // encryptedAlone reports whether the documents of a file were encrypted one by one and combined
 // later. SOPS itself gives all documents of a file the same checksum.
+//
+// One file can contain documents that were encrypted separately. The provider then decrypts each on
+// its own. SOPS encrypts a file as a whole, and gives all its documents the same checksum. That is
+// how the provider distinguishes the two cases.
 func encryptedAlone(documents [][]byte) (bool, error) {
 	var seen []string
 	for _, document := range documents {

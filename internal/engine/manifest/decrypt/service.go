@@ -26,10 +26,6 @@ import (
 	"google.golang.org/grpc"
 )
 
-// SOPS does not get the keys that the user passes. A key service in the provider uses age and
-// go-crypto in memory, so neither a file nor gpg is necessary. The messages and logs of SOPS quote
-// values, so the provider does not pass them on.
-
 // linePattern matches the line at which a parser failed.
 var linePattern = regexp.MustCompile(`\bline \d+`)
 
@@ -37,6 +33,10 @@ var errNoKey = errors.New("no key matches")
 
 // client decrypts data keys for the library of SOPS. It uses the keys in memory and, if that is
 // allowed, those of the environment.
+//
+// SOPS does not get the keys that the user passes. A key service in the provider uses age and
+// go-crypto in memory, so neither a file nor gpg is necessary. The messages and logs of SOPS quote
+// values, so the provider does not pass them on.
 type client struct {
 	// ctx is a field, because the library does not pass a context.
 	ctx  context.Context

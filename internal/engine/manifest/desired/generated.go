@@ -17,10 +17,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Templates generate passwords, certificates, ids and times. The record keeps these values, and
-// later renderings use them again. An object that depends on a value that does not exist yet is
-// known only at apply: Terraform plans again then, and nothing passes the value on.
-
 // recordedRelease returns the release of the request, with what its baseline adds.
 func (req Request) recordedRelease() ReleaseState {
 	release := req.Release
@@ -37,6 +33,10 @@ func (req Request) recordedRelease() ReleaseState {
 }
 
 // renderGenerated renders the component with the values that its templates have generated before.
+//
+// Templates generate passwords, certificates, ids and times. The record keeps these values, and
+// later renderings use them again. An object that depends on a value that does not exist yet is
+// known only at apply: Terraform plans again then, and nothing passes the value on.
 func (r *Renderer) renderGenerated(ctx context.Context, req Request) (Set, error) {
 	lookup, release := inputs.Lookup(ctx, r.Inputs.Access), req.recordedRelease()
 	rendered, err := r.Render(ctx, req.Component, req.Inputs, release, lookup)

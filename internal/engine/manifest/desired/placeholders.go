@@ -10,11 +10,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 )
 
-// Unknown variables of the post-build get two different placeholders. Objects that differ between
-// the two renderings depend on the variables. This does not work for values of templates, because a
-// template may do anything with a value. The plan could then announce objects that the apply does
-// not create, which Terraform reports as a bug of the provider.
-
 // placeholders are pairs of values for variables that are not known yet. Whatever differs between
 // the two renderings of a pair depends on the variables. The first pair is for texts, the second
 // for numbers. All of them may be parts of names.
@@ -50,6 +45,11 @@ func resolvedWith(c component.Component, value string) component.Component {
 
 // renderUnresolved renders a component with unknown variables twice, with different placeholders,
 // to find the objects that depend on them.
+//
+// Unknown variables of the post-build get two different placeholders. Objects that differ between
+// the two renderings depend on the variables. This does not work for values of templates, because a
+// template may do anything with a value. The plan could then announce objects that the apply does
+// not create, which Terraform reports as a bug of the provider.
 func (r *Renderer) renderUnresolved(ctx context.Context, req Request) (Set, error) {
 	var first, second *Rendered
 	var err error

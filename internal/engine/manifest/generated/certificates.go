@@ -11,11 +11,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
-// The refresh decides which certificates are renewed, and notes that in private state, because
-// planned values must not depend on the clock. Templates generate no new value while they can look
-// up the old one. So to replace such a value, the provider first renders the source like a new
-// installation.
-
 // earliest is the maximum time before its end at which a certificate is renewed.
 const earliest = 30 * 24 * time.Hour
 
@@ -35,6 +30,11 @@ func Certificate(value render.GeneratedValue) *x509.Certificate {
 // Expiring returns the sorted identities of the certificates to renew. These are the certificates
 // in the last third of their lifetime, at most 30 days before their end, and all that belong to
 // them.
+//
+// The refresh decides which certificates are renewed, and notes that in private state, because
+// planned values must not depend on the clock. Templates generate no new value while they can look
+// up the old one. So to replace such a value, the provider first renders the source like a new
+// installation.
 func Expiring(values render.Generated, now time.Time) []string {
 	var ids []string
 	for id, value := range values {

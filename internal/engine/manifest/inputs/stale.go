@@ -9,11 +9,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// The inputs that a component reads from the cluster are read again in each plan, and compared with
-// a keyed hash from the refresh. If they differ, the plan is out of date.
-
 // RefuseStale returns an error if inputs have changed since the refresh before the plan. An apply must
 // not use inputs that nobody has approved.
+//
+// The inputs that a component reads from the cluster are read again in each plan, and compared with
+// a keyed hash from the refresh. If they differ, the plan is out of date.
 func (in *Set) RefuseStale(c component.Component, base record.Baseline) error {
 	if base.IsCreate() || base.LacksRecord() {
 		return nil

@@ -16,11 +16,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
+// ConfigHash describes how to find the configuration of a workload.
+//
 // Post-build adds the hashes of the configuration. So the comparisons that find secrets, generated
 // values and unknown variables also find them in the hashes. Exported values are only known later.
 // Until then, the hash contains their names.
-
-// ConfigHash describes how to find the configuration of a workload.
 type ConfigHash struct {
 	// Namespace is the namespace of objects that do not specify one.
 	Namespace string

@@ -12,11 +12,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
+// replacement is a string of a manifest, before and after its variables were replaced.
+//
 // Flux prints an object, replaces the variables in that text, and parses it again. Manifests rely on
 // this for numbers, lists and quotes, but it also cuts "Shop #2" short. So each field is read as YAML on
 // its own, and only if that loses nothing. Otherwise, its value is the literal text.
-
-// replacement is a string of a manifest, before and after its variables were replaced.
 type replacement struct {
 	before, after string
 	// values are those of the variables in before.

@@ -9,9 +9,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// JSON patches are applied to JSON text, because kustomize rounds whole numbers of more than 53
-// bits. Strategic merge patches are those of kustomize. Tests compare both with kustomize.
-
 // jsonSteps parses the operations of a JSON patch. They are applied to JSON text instead of by
 // kustomize, which rounds whole numbers of more than 53 bits.
 func jsonSteps(field string, target *selector, operations []any, documents int) ([]step, error) {
@@ -70,6 +67,9 @@ func checkOperation(operation any) error {
 }
 
 // applyOperations turns a panic of the library into an error.
+//
+// JSON patches are applied to JSON text, because kustomize rounds whole numbers of more than 53
+// bits. Strategic merge patches are those of kustomize. Tests compare both with kustomize.
 func applyOperations(patch jsonpatch.Patch, content map[string]any) (out map[string]any, err error) {
 	defer func() {
 		if recover() != nil {

@@ -18,14 +18,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
+// Spec describes the changes. The zero value changes nothing.
+//
 // Post-build is stricter than Flux and kustomize. These are errors: an undefined variable without a
 // default, a patch that matches nothing, and a JSON patch that renames an object. Otherwise, the
 // cluster would get an object that nobody asked for.
 //
 // Post-build runs before normalisation. Variables and patches work in the stringData of a Secret,
 // but not in its base64 data.
-
-// Spec describes the changes. The zero value changes nothing.
 type Spec struct {
 	// Variables are the values of ${NAME} in the objects. Without variables, nothing is replaced,
 	// and "$" has no meaning.

@@ -10,10 +10,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// A key of the values is unused if the defaults of the chart lack it, no template may read it, and the
-// chart renders the same without it. The rendering alone would also blame the keys of a feature that is
-// switched off. The templates alone do not show what a computed key reads.
-
 // UnusedValue is a key of the values that has no effect.
 type UnusedValue struct {
 	Path []string
@@ -25,6 +21,10 @@ type UnusedValue struct {
 const maxTrials = 8
 
 // unusedValues returns the keys of [Input.Examine] that have no effect on a chart.
+//
+// A key of the values is unused if the defaults of the chart lack it, no template may read it, and the
+// chart renders the same without it. The rendering alone would also blame the keys of a feature that is
+// switched off. The templates alone do not show what a computed key reads.
 func unusedValues(ctx context.Context, in Input, folder fs.FS) ([]UnusedValue, error) {
 	loaded, err := loadChart(in, folder)
 	if err != nil {

@@ -15,13 +15,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// A base in git is downloaded before the rendering, so that the digest of the source covers it. [Needs]
-// names the base and a folder for its files. Kustomize sees the path of that folder instead of the URL.
-
 // basesFolder has a folder for each base in git. It stands for the root of the repository.
 const basesFolder = ".component-bases"
 
 // gitBase returns the base that an entry of a kustomization file refers to, if it can be one in git.
+//
+// A base in git is downloaded before the rendering, so that the digest of the source covers it. [Needs]
+// names the base and a folder for its files. Kustomize sees the path of that folder instead of the URL.
 func gitBase(list entryList, entry string) (component.GitBase, bool) {
 	address := strings.TrimSpace(entry)
 	if strings.HasPrefix(strings.ToLower(address), "git::") {

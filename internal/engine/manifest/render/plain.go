@@ -15,12 +15,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// Plain YAML is read directly, not through a generated kustomization. The objects are the same, and
-// an error can name the file, the document and the line.
-
 // renderPlain reads all manifests in a folder and its subfolders. The result is that of a
 // kustomization for these files, but with the file, document and line of each object. It ignores
 // names that begin with a dot, because they are settings of tools.
+//
+// Plain YAML is read directly, not through a generated kustomization. The objects are the same, and
+// an error can name the file, the document and the line.
 func renderPlain(ctx context.Context, in Input) (*Output, error) {
 	names, err := in.manifestFiles()
 	if err != nil {

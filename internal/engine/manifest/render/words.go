@@ -9,9 +9,6 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 )
 
-// Boolean words of YAML 1.1 (y, no, on) in plain manifests are texts, as in a kustomization. The
-// provider quotes them before it reads a manifest, in the same places as the reader of kustomize.
-
 // booleanWord matches a word that is a boolean in YAML 1.1, which our parser uses, but a string in
 // YAML 1.2, which kustomize uses.
 var (
@@ -21,6 +18,9 @@ var (
 
 // quoteWords quotes such words, so that a manifest has the same meaning with and without a
 // kustomization (CONTRACT.md, "Rendering").
+//
+// Boolean words of YAML 1.1 (y, no, on) in plain manifests are texts, as in a kustomization. The
+// provider quotes them before it reads a manifest, in the same places as the reader of kustomize.
 func quoteWords(text []byte) []byte {
 	if !booleanWords.Match(text) {
 		return text

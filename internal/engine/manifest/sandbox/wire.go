@@ -16,10 +16,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
-// Both processes run the same program, so values are sent without names: the exported fields in
-// their order. Unlike gob and JSON, this preserves the type of every number, and distinguishes an
-// empty list from none.
-
 // dynamic are the possible types of a value of type any. Their indexes are sent.
 var dynamic = []reflect.Type{
 	nil, // no value
@@ -56,6 +52,10 @@ const maxDepth = 10_000
 
 // encoder writes values. Functions stay in this process. The other one receives their numbers, to
 // call them.
+//
+// Both processes run the same program, so values are sent without names: the exported fields in
+// their order. Unlike gob and JSON, this preserves the type of every number, and distinguishes an
+// empty list from none.
 type encoder struct {
 	text      []byte
 	functions []reflect.Value

@@ -16,11 +16,11 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
+// Bucket is a bucket, or a folder in one, on a server with the API of Amazon S3.
+//
 // A bucket has no versions. A digest over the names and ETags of one LIST identifies its content,
 // and the provider keeps that content on disk as one entry. All servers are accessed with the S3
 // protocol.
-
-// Bucket is a bucket, or a folder in one, on a server with the API of Amazon S3.
 type Bucket struct {
 	// Endpoint is the URL of the server, without a path.
 	Endpoint string

@@ -10,16 +10,16 @@ import (
 	"slices"
 )
 
-// Fetched files are kept on disk under their digest, with at most 2 GiB, so that plan and apply
-// fetch them once. If the digest is not known yet, the provider asks the server with the ETag. So
-// the server checks the credentials each time.
-
 // maxCache is the maximum size of a cache on disk, in bytes.
 const maxCache = 2 << 30
 
 // Cache stores downloads on disk, so that a plan and its apply download them only once, and work if
 // the server is temporarily unavailable. Errors of the disk are ignored, because the cache only
 // saves time. Several processes can use the same folder. A nil cache is empty.
+//
+// Fetched files are kept on disk under their digest, with at most 2 GiB, so that plan and apply
+// fetch them once. If the digest is not known yet, the provider asks the server with the ETag. So
+// the server checks the credentials each time.
 type Cache struct {
 	dir   string
 	limit int64

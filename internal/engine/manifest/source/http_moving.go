@@ -11,12 +11,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
+// Reference returns the URL, with everything else that determines the response of the server. It is
+// empty if the configuration specifies the digest.
+//
 // A URL is pinned by the digest of its content. An ETag only says that the content has not changed
 // since this machine fetched it. Several servers behind one name can have different ETags for the
 // same file.
-
-// Reference returns the URL, with everything else that determines the response of the server. It is
-// empty if the configuration specifies the digest.
 func (h HTTP) Reference() Reference {
 	if h.Digest != "" {
 		return Reference{}

@@ -22,9 +22,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// OCI registries are read with oras-go, which accepts a context. Helm's client does not. The tests
-// use the registry of go-containerregistry, because it is the only one without further modules.
-
 const (
 	ociScheme = "oci://"
 	// maxManifest is the maximum size of the manifest of an artifact.
@@ -36,6 +33,9 @@ const (
 // repository returns a client for a repository in an OCI registry, "oci://host/path". Its
 // credentials come from the configuration of the provider or, if there are none, from this
 // machine.
+//
+// OCI registries are read with oras-go, which accepts a context. Helm's client does not. The tests
+// use the registry of go-containerregistry, because it is the only one without further modules.
 func (r Registries) repository(address string) (*remote.Repository, error) {
 	known := r.For(address)
 	repository, err := remote.NewRepository(strings.TrimPrefix(strings.TrimSuffix(address, "/"), ociScheme))

@@ -8,10 +8,10 @@ import (
 	"unicode/utf8"
 )
 
+// FileUses says how a rendering uses the selected files.
+//
 // Checkouts of one commit differ between machines: git on Windows writes CRLF, and file managers leave
 // files behind. Neither may change the digest, because a new digest runs the hooks of an upgrade.
-
-// FileUses says how a rendering uses the selected files.
 type FileUses interface {
 	// IsOnlyParsed reports whether a file is a manifest or a template whose bytes reach no object.
 	IsOnlyParsed(name string) bool

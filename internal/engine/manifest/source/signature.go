@@ -14,11 +14,11 @@ import (
 	"strings"
 )
 
+// Verify contains the keys of trusted signers. The zero value requires no signature.
+//
 // Signatures are checked only with keys, by the standard library and go-crypto. The libraries of
 // sigstore add transparency logs and hundreds of modules. The provider also checks files that it
 // has kept on disk.
-
-// Verify contains the keys of trusted signers. The zero value requires no signature.
 type Verify struct {
 	// CosignKey contains public keys of cosign in PEM format. One of them must have signed the
 	// artifact.

@@ -14,12 +14,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
+// checkDefinition compares the manifest of an existing definition with the stored objects. It does nothing
+// for other kinds.
+//
 // Helm never updates the definitions in crds/, so they cannot block the way back to a former chart. The
 // provider updates them, but holds one back if it would take away a stored version or a value. A held
 // definition gets the digest of its manifest. So later applies leave it alone until the manifest changes.
-
-// checkDefinition compares the manifest of an existing definition with the stored objects. It does nothing
-// for other kinds.
 func (x objectChecker) checkDefinition(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	if change.Held = false; !replacesDefinition(change) {
 		return nil, nil

@@ -23,15 +23,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// Passed dry runs are remembered on disk for ten minutes, as keyed hashes. So the second planning
-// and an apply soon afterwards do not repeat them.
-//
-// A passed dry run does not say whether an object exists. So the provider reads each new object
-// with one GET instead of repeating the dry run.
-//
-// The first create learns from the dry run which objects exist. An apply with resourceVersion: "1"
-// returns 409 for an existing object, and the provider reads only those.
-
 // dryRunner lets the API server try the changes of one component.
 type dryRunner struct {
 	access *session.Access

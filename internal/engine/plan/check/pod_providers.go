@@ -13,10 +13,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
+// mayProvide reports whether a manifest can make a program create an object that pods require.
+//
 // Programs create many of the Secrets and ConfigMaps that pods require, after the apply has started them. No manifest
 // announces these objects, so the plan stays silent wherever the manifests give a sign of that.
-
-// mayProvide reports whether a manifest can make a program create an object that pods require.
 func mayProvide(obj *unstructured.Unstructured, id object.ID) bool {
 	kind, inNamespace := obj.GroupVersionKind().GroupKind(), obj.GetNamespace() == "" || obj.GetNamespace() == id.Namespace
 	isName := func(text string) bool { return text == id.Name }

@@ -24,10 +24,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// The API server accepts a workload even if none of its pods can start. So a plan tries a Pod of each new or changed
-// template in a dry run, and reads the objects that it requires. All these requests are sent at the same time. An
-// answer that proves nothing, such as a missing permission, gives no warning.
-
 // podTrial is the check of one pod template.
 type podTrial struct {
 	change   *decide.Change
@@ -50,6 +46,10 @@ type podChecker struct {
 }
 
 // podsWontStart returns a notice for each workload whose new pods would not start in the cluster as the run leaves it.
+//
+// The API server accepts a workload even if none of its pods can start. So a plan tries a Pod of each new or changed
+// template in a dry run, and reads the objects that it requires. All these requests are sent at the same time. An
+// answer that proves nothing, such as a missing permission, gives no warning.
 func podsWontStart(ctx context.Context, f *findings) (notices []notice.Notice) {
 	p := f.Preview
 	if p.Planned.UnknownNames {

@@ -21,9 +21,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// A refusal may also be about an object that another component of the run writes or deletes. The plan then
-// only warns. The apply repeats the dry run before it changes anything, until the API server has noticed the change.
-
 // announce tells the other components of the run which objects this one writes and deletes.
 func announce(peers *session.Peers, owner component.Owner, changes []*decide.Change, removals []*record.Removal) {
 	changing := deletedBy(removals)
@@ -98,6 +95,9 @@ func (o *owners) awaitPlans(ctx context.Context) {
 }
 
 // recheckRefused checks those objects again whose refusal the run may resolve, and updates their notices and problems.
+//
+// A refusal may also be about an object that another component of the run writes or deletes. The plan then
+// only warns. The apply repeats the dry run before it changes anything, until the API server has noticed the change.
 func (x objectChecker) recheckRefused(ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error) error {
 	grace, cancel := context.WithTimeout(ctx, x.access.RecheckGrace)
 	defer cancel()

@@ -17,11 +17,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Objects in a missing namespace are tested in the namespace default. Only errors about the object
-// itself count there (422, but not 403 or 409). In the missing namespace, the API server would
-// validate nothing, and would delay each request by 50 ms. That was most of the time of a first
-// apply.
-
 // trialNamespace is the namespace in which objects are tried if their own one does not exist yet.
 // Every cluster has it, and nobody can delete it.
 const trialNamespace = corev1.NamespaceDefault
@@ -60,6 +55,11 @@ func MissingNamespaces(ctx context.Context, s *session.Access, changes []*decide
 // tryInOtherNamespace lets the API server try to create an object in [trialNamespace], because
 // its own namespace does not exist yet. Only problems of the object itself count: the rights,
 // the policies and the other objects there say nothing about its own namespace.
+//
+// Objects in a missing namespace are tested in the namespace default. Only errors about the object
+// itself count there (422, but not 403 or 409). In the missing namespace, the API server would
+// validate nothing, and would delay each request by 50 ms. That was most of the time of a first
+// apply.
 func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Change) error {
 	if !t.bringsNamespace(change.ID.Namespace) {
 		change.Unchecked = namespaceMissing(change.ID.Namespace)

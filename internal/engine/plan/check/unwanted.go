@@ -18,10 +18,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
+// Unwanted is an existing object that the apply deletes, because it must be absent.
+//
 // An object with the reconcile policy absent is deleted if the component could adopt it, and would then
 // prune it (CONTRACT.md, "Absent objects"). If the inventory still has it, the prune does that.
-
-// Unwanted is an existing object that the apply deletes, because it must be absent.
 type Unwanted struct {
 	Removal *record.Removal
 	Type    object.Type

@@ -7,15 +7,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// Whether a new object is created or adopted is the one planned value that depends on live objects.
-// Terraform passes nothing of the approved plan to the apply of a create, but it refuses the apply if
-// the repeated plan has other values. So an object that appears in between is never overwritten.
-
 // IsCreation reports whether an entry of the attribute "changes" announces that an object is created.
 func IsCreation(entry string) bool { return overview.ParseEntry(entry).Verb == overview.Created }
 
 // WithAdoptions returns the planned values with the entries of the objects that are adopted. approved
 // are the known entries of the plan that is being applied, which stay as they are.
+//
+// Whether a new object is created or adopted is the one planned value that depends on live objects.
+// Terraform passes nothing of the approved plan to the apply of a create, but it refuses the apply if
+// the repeated plan has other values. So an object that appears in between is never overwritten.
 func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]string) Planned {
 	p.Changes, p.CreateOrAdopt = maps.Clone(p.Changes), map[string]bool{}
 	for _, change := range changes {

@@ -13,11 +13,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
+// Estimate is the expected change of a component with unknown values. It is no planned value.
+//
 // An unknown value may be a password, and so may the value that it replaces. Two renderings with
 // different placeholders show which fields derive from it. A third one with the former value shows what
 // a template has made of that, such as a part of a URL that no placeholder has.
-
-// Estimate is the expected change of a component with unknown values. It is no planned value.
 type Estimate struct {
 	// Placeholders are previews with two different values for each unknown one.
 	Placeholders [2]Preview

@@ -8,13 +8,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
+// KnownExports returns the values with which the first rendering begins. found are those that the
+// running apply has read.
+//
 // The value of an exported field is planned as the last refresh saw it, unless the apply creates or
 // recreates its object. Then the value is known only at apply, and so are the objects that read it. The
 // apply stops before the first wave with such an object, and plans the rest with the values that it
 // has found.
-
-// KnownExports returns the values with which the first rendering begins. found are those that the
-// running apply has read.
 func KnownExports(c component.Component, prior *record.Prior, found map[string]string) map[string]string {
 	known := map[string]string{}
 	for name := range c.Export {

@@ -11,12 +11,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
+// WithLeftOut adds the hooks and purged objects that a chart no longer renders to the planned values
+// of the recorded revision.
+//
 // Some charts render a hook only until it has done its work: a Job that creates a Secret, as long as that
 // Secret does not exist. Once the hook is purged, the cluster is the same with and without it. So its
 // absence from the manifests is no reason for an apply, and state keeps it until the next revision.
-
-// WithLeftOut adds the hooks and purged objects that a chart no longer renders to the planned values
-// of the recorded revision.
 func (p Planned) WithLeftOut(base record.Baseline) Planned {
 	p.Objects, p.Intended = maps.Clone(p.Objects), maps.Clone(p.Intended)
 	for _, item := range base.Inventory() {

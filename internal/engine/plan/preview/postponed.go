@@ -10,6 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
+// postpone finds out which objects leave the component, or have left it, but stay for running pods. It
+// depends on the configuration and on prior state only, as "changes" does.
+//
 // Each change of a ConfigMap with a hash in its name creates a new object, and removes the old one. If the
 // apply ends while pods of the former revision still run, they need the old object to start again. So it
 // stays in the cluster until a refresh finds that no pod reads it, and the next apply deletes it. That alone
@@ -17,9 +20,6 @@ import (
 //
 // A plan can only foresee that from the configuration. The apply also asks the pods, and postpones whatever
 // else they need.
-
-// postpone finds out which objects leave the component, or have left it, but stay for running pods. It
-// depends on the configuration and on prior state only, as "changes" does.
 func (d *describer) postpone() {
 	d.Planned.Postponed = nil
 	if d.IsCreate() {

@@ -14,11 +14,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// Objects that are applied once appear in the plan as the last refresh found them. A warning
-// compares them with their manifests. An apply adopts an existing object by adding only the marks.
-// It cannot return the live object, because Terraform requires the planned values in the state. The
-// next refresh does that.
-
 // Planned holds the values that Terraform shows and keeps, as they are after the apply if nothing
 // fails.
 type Planned struct {
@@ -172,6 +167,11 @@ func ValuesOf(rendered *desired.Rendered, revision int64, prior *record.Prior, m
 
 // createdOnce returns the keys of the objects that were created once and are never changed
 // afterwards.
+//
+// Objects that are applied once appear in the plan as the last refresh found them. A warning
+// compares them with their manifests. An apply adopts an existing object by adding only the marks.
+// It cannot return the live object, because Terraform requires the planned values in the state. The
+// next refresh does that.
 func createdOnce(prior *record.Prior) map[string]bool {
 	once := map[string]bool{}
 	if prior != nil {

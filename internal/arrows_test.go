@@ -136,6 +136,7 @@ func allArrows() map[string][]string {
 		// The report reads what Terraform prints. It is installed without the provider.
 		"internal/report":    shared,
 		"internal/migrate":   {},
+		"internal/parallel":  {},
 		"internal/phrase":    {},
 		"internal/overview":  {"internal/phrase", "internal/diff", "internal/jsonvalue"},
 		"internal/diff":      {"internal/jsonvalue"},

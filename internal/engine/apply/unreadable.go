@@ -5,10 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // read reads the objects that the plan could not read, and decides what happens to them. A stopped
@@ -23,16 +22,7 @@ func (r *rollout) read(ctx context.Context, changes []*decide.Change) error {
 		}
 	}
 	r.ledger.Waited()
-	failures := make([]error, len(changes))
-	var group errgroup.Group
-	group.SetLimit(r.access.Options.Workers)
-	for i, change := range changes {
-		group.Go(func() error {
-			failures[i] = r.writer.Read(ctx, change)
-			return nil
-		})
-	}
-	_ = group.Wait()
+	failures := parallel.Collect(ctx, r.access.Options.Workers, changes, func(change *decide.Change) error { return r.writer.Read(ctx, change) })
 	if ctx.Err() != nil {
 		return errors.Join(fault.Interrupted(ctx), explained(ctx, failures))
 	}

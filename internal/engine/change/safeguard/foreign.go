@@ -7,9 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 
-	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -18,6 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // foreign reports whether an object would be deleted only because its type or Namespace is deleted.
@@ -154,29 +153,19 @@ func (g Safeguard) foreignContent(ctx context.Context, namespace string) ([]stri
 	}
 	// An owner in the same Namespace is either deleted, too, or listed itself.
 	ownedInside := func(kind schema.GroupKind, _ string) bool { return inside[kind] }
-	var mu sync.Mutex
-	var foreign []string
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(e.Options.Workers)
-	for _, served := range types {
-		group.Go(func() error {
-			list, err := e.ProviderCluster().ListStored(ctx, served, namespace, "")
-			if err != nil {
-				return g.unchecked(question, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))
-			}
-			list = slices.DeleteFunc(list, func(item metav1.PartialObjectMetadata) bool {
-				return g.belongs(ctx, item, served) || ownersAll(item, ownedInside)
-			})
-			mu.Lock()
-			defer mu.Unlock()
-			for _, item := range list {
+	found, err := parallel.Map(ctx, e.Options.Workers, types, func(ctx context.Context, served object.Type) (foreign []string, _ error) {
+		list, err := e.ProviderCluster().ListStored(ctx, served, namespace, "")
+		if err != nil {
+			return nil, g.unchecked(question, fmt.Errorf("listing %s: %w", object.ShortKind(served.GVK.GroupKind()), err))
+		}
+		for _, item := range list {
+			if !g.belongs(ctx, item, served) && !ownersAll(item, ownedInside) {
 				foreign = append(foreign, served.GVK.Kind+"/"+item.GetName())
 			}
-			return nil
-		})
-	}
-	err = group.Wait()
-	return foreign, err
+		}
+		return foreign, nil
+	})
+	return slices.Concat(found...), err
 }
 
 // belongs reports whether an object in a Namespace does not need protection.

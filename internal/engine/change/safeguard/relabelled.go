@@ -4,15 +4,13 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"sync"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -21,30 +19,18 @@ import (
 func Relabelled(
 	ctx context.Context, s *session.Access, owner component.Owner, component string, removals []*record.Removal, live observe.LiveObjects,
 ) ([]fault.Warning, error) {
-	var lines []string
-	var mu sync.Mutex
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(s.Options.Workers)
-	for _, removal := range removals {
+	found, err := parallel.Map(ctx, s.Options.Workers, removals, func(ctx context.Context, removal *record.Removal) ([]string, error) {
 		if removal.Orphan || removal.Item.Done() || live[removal.Item.ID] != nil {
-			continue
+			return nil, nil
 		}
-		group.Go(func() error {
-			found, err := observe.GetItem(ctx, s, &removal.Item)
-			if err != nil || found == nil {
-				return err
-			}
-			has := s.Marks().OwnerOf(found)
-			if has.Hash == owner.Hash {
-				return nil
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			lines = append(lines, fmt.Sprintf(" %s   %s", removal.Item.ID, has.Describe()))
-			return nil
-		})
-	}
-	if err := group.Wait(); err != nil || len(lines) == 0 {
+		found, err := observe.GetItem(ctx, s, &removal.Item)
+		if err != nil || found == nil || s.Marks().OwnerOf(found).Hash == owner.Hash {
+			return nil, err
+		}
+		return []string{fmt.Sprintf(" %s   %s", removal.Item.ID, s.Marks().OwnerOf(found).Describe())}, nil
+	})
+	lines := slices.Concat(found...)
+	if err != nil || len(lines) == 0 {
 		return nil, err
 	}
 	slices.Sort(lines)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -13,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // AddReleased adds the objects of the Helm release that do not have the component's marks yet. It
@@ -22,19 +22,14 @@ func AddReleased(ctx context.Context, s *session.Access, rec *record.Record, liv
 		return nil
 	}
 	unmarked := slices.DeleteFunc(slices.Clone(rec.Inventory), func(item record.Item) bool { return live[item.ID] != nil })
-	found := make([]*unstructured.Unstructured, len(unmarked))
-	group, reads := errgroup.WithContext(ctx)
-	group.SetLimit(s.Options.Workers)
-	for i := range unmarked {
-		group.Go(func() (err error) {
-			found[i], err = GetItem(reads, s, &unmarked[i])
-			if cluster.ReasonOf(err) == cluster.Forbidden {
-				return nil
-			}
-			return err
-		})
-	}
-	if err := group.Wait(); err != nil {
+	found, err := parallel.Map(ctx, s.Options.Workers, unmarked, func(ctx context.Context, item record.Item) (*unstructured.Unstructured, error) {
+		live, err := GetItem(ctx, s, &item)
+		if cluster.ReasonOf(err) == cluster.Forbidden {
+			return live, nil
+		}
+		return live, err
+	})
+	if err != nil {
 		return err
 	}
 	for i, object := range found {

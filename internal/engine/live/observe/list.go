@@ -5,9 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"sync"
 
-	"golang.org/x/sync/errgroup"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -17,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // ListOwned reads the live objects of an owner, with one LIST for each type and namespace. Without
@@ -67,24 +66,17 @@ func ListOfAll(ctx context.Context, s *session.Access, records []*record.Record)
 }
 
 func list(ctx context.Context, s *session.Access, selector string, items []record.Item, read lister) (LiveObjects, error) {
-	found := LiveObjects{}
-	var mu sync.Mutex
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(s.Options.Workers)
-	for _, target := range listTargets(items) {
-		group.Go(func() error {
-			list, err := read(ctx, target, selector)
-			mu.Lock()
-			defer mu.Unlock()
-			for i := range list {
-				if id := object.IDOf(&list[i]); !record.IsRecord(&list[i]) {
-					found[id] = &list[i]
-				}
-			}
-			return err
+	lists, err := parallel.Map(ctx, s.Options.Workers, listTargets(items),
+		func(ctx context.Context, target listTarget) ([]unstructured.Unstructured, error) {
+			return read(ctx, target, selector)
 		})
+	found := LiveObjects{}
+	for _, live := range slices.Concat(lists...) {
+		if !record.IsRecord(&live) {
+			found[object.IDOf(&live)] = &live
+		}
 	}
-	return found, group.Wait()
+	return found, err
 }
 
 // LiveObjects are live objects by identity.

@@ -12,10 +12,9 @@ import (
 	"io/fs"
 	"slices"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // Decrypted is a source in clear text.
@@ -51,16 +50,8 @@ func Files(ctx context.Context, source fs.FS, keys Keys) (*Decrypted, error) {
 		return nil, err
 	}
 	silenceLibrary()
-	results := make([]result, len(names))
-	var group errgroup.Group
-	group.SetLimit(concurrency)
-	for i, name := range names {
-		group.Go(func() error {
-			results[i] = decryptFile(ctx, source, name, ring)
-			return ctx.Err()
-		})
-	}
-	if err := group.Wait(); err != nil {
+	results := parallel.Collect(ctx, concurrency, names, func(name string) result { return decryptFile(ctx, source, name, ring) })
+	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
 	return collect(source, names, results)

@@ -9,11 +9,11 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
-	"golang.org/x/sync/errgroup"
+
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // Bucket is a bucket, or a folder in one, on a server with the API of Amazon S3.
@@ -204,23 +204,18 @@ func (b Bucket) fetch(ctx context.Context) (map[string][]byte, error) {
 	if digestOfList(listed) != b.pin.Digest {
 		return nil, errMoved
 	}
-	var mu sync.Mutex
+	contents, err := parallel.Map(ctx, bucketWorkers, listed, func(ctx context.Context, file minio.ObjectInfo) ([]byte, error) {
+		content, err := b.file(ctx, client, file)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", file.Key, err)
+		}
+		return content, nil
+	})
 	files := make(map[string][]byte, len(listed))
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(bucketWorkers)
-	for _, file := range listed {
-		group.Go(func() error {
-			content, err := b.file(ctx, client, file)
-			if err != nil {
-				return fmt.Errorf("%s: %w", file.Key, err)
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			files[strings.TrimPrefix(file.Key, b.folder())] = content
-			return nil
-		})
+	for i, file := range listed {
+		files[strings.TrimPrefix(file.Key, b.folder())] = contents[i]
 	}
-	return files, group.Wait()
+	return files, err
 }
 
 // errMoved means that the files of a bucket have changed since they were listed.

@@ -2,10 +2,9 @@ package check
 
 import (
 	"context"
+	"slices"
 	"strings"
-	"sync"
 
-	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -15,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // trialNamespace is the namespace in which objects are tried if their own one does not exist yet.
@@ -31,25 +31,16 @@ func MissingNamespaces(ctx context.Context, s *session.Access, changes []*decide
 			named.Insert(change.ID.Namespace)
 		}
 	}
-	absent := sets.New[string]()
-	var mu sync.Mutex
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(s.Options.Workers)
-	for name := range named {
-		group.Go(func() error {
-			live, err := s.Get(ctx, cluster.NamespaceType, object.ID{Kind: "Namespace", Name: name})
-			// Without the right to read namespaces, assume that it exists: the dry-run of the first
-			// object in it will tell.
-			if err != nil && cluster.ReasonOf(err) == cluster.Forbidden || live != nil {
-				return nil
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			absent.Insert(name)
-			return err
-		})
-	}
-	return absent, group.Wait()
+	absent, err := parallel.Map(ctx, s.Options.Workers, named.UnsortedList(), func(ctx context.Context, name string) ([]string, error) {
+		live, err := s.Get(ctx, cluster.NamespaceType, object.ID{Kind: "Namespace", Name: name})
+		// Without the right to read namespaces, assume that it exists: the dry-run of the first
+		// object in it will tell.
+		if cluster.ReasonOf(err) == cluster.Forbidden || live != nil {
+			return nil, nil
+		}
+		return []string{name}, err
+	})
+	return sets.New(slices.Concat(absent...)...), err
 }
 
 // tryInOtherNamespace lets the API server try to create an object in [trialNamespace], because

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
@@ -16,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -40,23 +40,16 @@ type need struct {
 // have yet. Another resource of the run may grant it. If the API server does not answer such questions
 // for the user, there is no notice, and the apply fails instead.
 func MissingRights(ctx context.Context, s *session.Access, id component.Identity, rec *record.Record, set decide.ChangeSet) []Notice {
-	needs := needsOf(ctx, s, needOfRecord(id, rec), set)
-	lines := make([]string, len(needs))
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(s.Options.Workers)
-	for i, need := range needs {
-		group.Go(func() error {
-			asks := s
-			if need.provider {
-				asks = s.AsProvider()
-			}
-			if missing := lacks(ctx, asks, need); missing != "" {
-				lines[i] = fmt.Sprintf(" %s   needed to %s", missing, need.purpose)
-			}
-			return nil
-		})
-	}
-	_ = group.Wait() // nothing in it fails
+	lines := parallel.Collect(ctx, s.Options.Workers, needsOf(ctx, s, needOfRecord(id, rec), set), func(n need) string {
+		asks := s
+		if n.provider {
+			asks = s.AsProvider()
+		}
+		if missing := lacks(ctx, asks, n); missing != "" {
+			return fmt.Sprintf(" %s   needed to %s", missing, n.purpose)
+		}
+		return ""
+	})
 	return noticePerLine(topicRightMissing, slices.DeleteFunc(lines, func(line string) bool { return line == "" }))
 }
 

@@ -194,15 +194,14 @@ func resolve(text string) (value any, ok bool) {
 }
 
 // scalar returns the number, boolean or null that a plain scalar means in this field. In a field of
-// unknown type, a value must read the same as the text: 8080 is a number, but 1.10, 007 and no are strings.
+// unknown type, a number must read the same as the text: 8080 is one, but 1.10 and 007 are strings. A word
+// such as no stays a boolean there, because a chart would take the string for true.
 func (f fieldType) scalar(text string) (value any, typed bool) {
 	value, typed = resolve(text)
 	if !typed || f.isString() {
 		return nil, typed && value == nil && f.optional
 	}
 	switch v := value.(type) {
-	case bool:
-		typed = f.isBool() || strings.EqualFold(text, strconv.FormatBool(v))
 	case int64:
 		typed = f.takesNumber() || text == strconv.FormatInt(v, 10)
 	case float64:

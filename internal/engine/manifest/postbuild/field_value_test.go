@@ -108,7 +108,7 @@ func TestValueOfAField(t *testing.T) {
 		"a version keeps its zero":                {inUnknown, "${V}", "1.10", "1.10"},
 		"leading zeros stay":                      {inUnknown, "${V}", "007", "007"},
 		"a commit is no number":                   {inUnknown, "${V}", "12e3", "12e3"},
-		"a word is no boolean":                    {inUnknown, "${V}", "no", "no"},
+		"a word can be a boolean":                 {inUnknown, "${V}", "no", false},
 		"a number too long for 64 bits":           {inUnknown, "${V}", "123456789012345678901", "123456789012345678901"},
 		"a list with a comment":                   {inUnknown, "${V}", "[a] #b", "[a] #b"},
 		"a list with a tag":                       {inUnknown, "${V}", "[!a b]", "[!a b]"},
@@ -170,7 +170,7 @@ func checkKept(t *testing.T, value string) {
 	got := inUnknown.substituted(t, "${V}", value)["spec"].(map[string]any)["a"]
 	inUnknown.expect(t, "${V}", value, got)
 	switch got.(type) {
-	case []any, map[string]any:
+	case []any, map[string]any, bool:
 	default:
 		if text := object.LeafText(got); text != value && !ownQuotes && value != "~" {
 			t.Errorf("%q has become %s", value, text)
@@ -231,6 +231,6 @@ func TestOrdinaryValuesAsInFlux(t *testing.T) {
 	compare(inSelector, alone, []string{"{}", "{disk: ssd}", `{"a":"#1"}`})
 	compare(inListItem, alone, []string{"operator: Exists", "{key: a, tolerationSeconds: 5}"})
 	for _, at := range []place{inUnknown, inAnyItem} {
-		compare(at, alone, []string{"8080", "-1", "0.25", "9007199254740993", "true", "False", "null", "~", "[1, a]", `{"a": {"b": [1.0, null]}}`, "{a: yes}"})
+		compare(at, alone, []string{"8080", "-1", "0.25", "9007199254740993", "true", "False", "no", "on", "null", "~", "[1, a]", `{"a": {"b": [1.0, null]}}`, "{a: yes}"})
 	}
 }

@@ -91,7 +91,7 @@ steps:
             spec: {containers: [{name: main, image: "example.invalid/operator:1"}]}
   expect:
     components:
-      c: {refused: [widgets.GROUP, NAMESPACE/foreign-01]}
+      c: {warnings: [in the way, NAMESPACE/foreign-01], error: [widgets.GROUP, NAMESPACE/foreign-01]}
 - do: the instances are deleted; delete the component
   others:
   - delete: Widget/foreign-01

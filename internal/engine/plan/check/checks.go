@@ -24,6 +24,8 @@ type check struct {
 	needsObjects func(*session.Access, record.Baseline) bool
 }
 
+type checklist []check
+
 type finder func(context.Context, *findings) []notice.Notice
 
 // occasion is a set of kinds of plans.
@@ -41,7 +43,7 @@ const (
 )
 
 // checks run in this order. The order of their warnings is that of the topics in package notice.
-var checks = []check{
+var checks = checklist{
 	{run: ofPreview(notice.Takeover), when: withChanges},
 	{run: ofPreview(notice.Loose), when: withChanges},
 	{run: ofPreview(notice.NoRollback), when: withChanges},
@@ -68,9 +70,9 @@ var checks = []check{
 }
 
 // warnings runs the checks for an occasion. It also words the notices that the findings have already.
-func (f *findings) warnings(ctx context.Context, now occasion) []fault.Warning {
+func (l checklist) warnings(ctx context.Context, f *findings, now occasion) []fault.Warning {
 	notices := slices.Clone(f.notices)
-	for _, c := range checks {
+	for _, c := range l {
 		if c.when&now != 0 && !f.Access.Options.SkipChecks.Has(c.name) && (c.needsObjects == nil || !f.forFingerprint) {
 			notices = append(notices, c.run(ctx, f)...)
 		}
@@ -80,12 +82,12 @@ func (f *findings) warnings(ctx context.Context, now occasion) []fault.Warning {
 
 // WarningsOfEmpty returns the warnings of a plan without changes.
 func (k Checker) WarningsOfEmpty(ctx context.Context, p preview.Preview, awaited Awaited) []fault.Warning {
-	return (&findings{Checker: k, Request: Request{Preview: p, Others: awaited}}).warnings(ctx, inEmptyPlans)
+	return checks.warnings(ctx, &findings{Checker: k, Request: Request{Preview: p, Others: awaited}}, inEmptyPlans)
 }
 
 // LastingWarnings returns those warnings of a plan without changes that its fingerprint can keep.
 func (k Checker) LastingWarnings(ctx context.Context, p preview.Preview) []fault.Warning {
-	return (&findings{Checker: k, Request: Request{Preview: p}, forFingerprint: true}).warnings(ctx, inEmptyPlans)
+	return checks.warnings(ctx, &findings{Checker: k, Request: Request{Preview: p}, forFingerprint: true}, inEmptyPlans)
 }
 
 // NeedsObjects reports whether a plan has to render although its fingerprint says that it is empty.

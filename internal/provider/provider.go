@@ -1,5 +1,3 @@
-// Package provider connects Terraform with the engine. It defines the schemas, converts
-// configuration and state, and reports errors as diagnostics.
 package provider
 
 import (

@@ -6,4 +6,7 @@
 //   - package desired renders the objects,
 //   - package preview computes what Terraform shows,
 //   - package check compares that with the live objects.
+//
+// A revision is always rendered as it was the first time, as an installation or as an upgrade. Otherwise, a chart
+// that prints its revision or asks for "IsInstall" would have changes in the next plan.
 package plan

@@ -4,4 +4,16 @@
 //
 // Begin with [Find], with which every operation starts, then [Record] and [Item]. The package stores
 // and reads; it does not compare a record with the objects in the cluster.
+//
+// Only one process writes a component. The Lease beside the record lasts 15 seconds, and its holder renews it
+// every five. The renewals show whether the holder is alive, so clocks need not agree. If the holder was a process
+// on the same machine, the provider also sees that it has ended. Without permission for Leases, the
+// "resourceVersion" of the record still refuses a second writer, but later.
+//
+// Digests on objects are keyed hashes with the key of the record, and begin with a name of that key. If the key is
+// lost, the provider does not write the object for that reason. The API server says whether a write would change
+// anything.
+//
+// A user without access to "kube-system" must set "cluster_id". An identity from the user's namespace would differ
+// between the components of one cluster. They could no longer see that an object moves.
 package record

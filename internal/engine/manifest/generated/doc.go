@@ -3,4 +3,8 @@
 // which certificates to renew.
 //
 // The package makes no requests. The record keeps the values.
+//
+// A takeover keeps fields where it cannot read values back. No search can undo "lower" or "sha256sum". The record
+// stores the live text with a digest of the rendered one, so a real change still arrives. Reading values back
+// comes first, because templates can then use them in new places.
 package generated

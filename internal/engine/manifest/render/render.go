@@ -17,6 +17,13 @@
 //   - The renderings that search for secrets use the values of the main one, and store none.
 //
 // Package generate describes how a call is recognised in the next version of a chart.
+//
+// Templates are evaluated twice, with different generated values and at different times. Objects that differ
+// depend on such values. Kustomize runs a second time only if its files differ. During one evaluation the time
+// stands still, and it is in UTC. So a laptop and a pipeline get the same plan.
+//
+// A chart is loaded, rewritten and decoded once, although a plan renders it many times. The renderer finds this
+// work by content, and only in memory. It leaves out the second pass if no call can have generated a value.
 package render
 
 import (

@@ -10,6 +10,10 @@
 //
 // Every program that imports this package can become such a process, including tests; see init.
 // Processes are reused for later renderings, and end together with this one.
+//
+// A process is necessary because kustomize and Helm have no switch for everything that they can start, open and
+// read, and a list of dangerous fields is never complete. Killing it also ends a rendering that ignores its
+// context. It is reused because a start takes 90 ms of CPU time.
 package sandbox
 
 import (

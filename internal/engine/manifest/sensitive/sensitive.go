@@ -1,6 +1,9 @@
 // Package sensitive renders a source, and finds what derives from secret input: sensitive values,
 // Secrets that templates look up, and decrypted files. It renders the source again with placeholders
 // of the same shape. Whatever differs, in objects or in errors, derives from a secret.
+//
+// So a revision with secret inputs is rendered three times instead of twice. A search for the values alone would
+// mask half of the plan.
 package sensitive
 
 import (

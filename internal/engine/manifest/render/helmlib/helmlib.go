@@ -3,6 +3,8 @@
 //
 // The steps are separate, so that a caller can repeat a later one without the earlier ones. No step
 // changes the result of an earlier one. Charts are not safe for concurrent use.
+//
+// Both libraries of Helm are linked. They treat null values differently, so no single rendering matches both.
 package helmlib
 
 import (

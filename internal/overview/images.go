@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
@@ -48,12 +48,20 @@ func (i *images) add(c Change, s states) bool {
 	return true
 }
 
-// lines names every image. Objects with the same change share a line, and only their first line
-// says what happens to their pods.
+// lines names every image, those in ConfigMaps last. Objects with the same change share a line, and only
+// their first line says what happens to their pods.
 func (i *images) lines(c Change) []string {
 	var lines []string
 	var previous []string
+	var running, configured []imageChange
 	for _, change := range i.changes.keys {
+		if isConfigMap(i.changes.values[change][0]) {
+			configured = append(configured, change)
+		} else {
+			running = append(running, change)
+		}
+	}
+	for _, change := range slices.Concat(running, configured) {
 		keys := i.changes.values[change]
 		line := strings.Join(c.names(keys), ", ") + ": " + change.image
 		switch {
@@ -104,19 +112,25 @@ func imageChanges(s states) []string {
 	before, after := imagesOf(s.key, s.before), imagesOf(s.key, s.after)
 	places := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
 	slices.Sort(places)
-	// If only one side masks an image, the other one would reveal it. A mask for an argument or a whole list has no place here.
-	newMasks := masksIn(s.after) - masksIn(s.before)
-	var texts []string
+	var pairs [][2]any
 	for _, place := range slices.Compact(places) {
-		change, differs := diff.Between(before[place], after[place])
-		added, removed := change.Before == nil, change.After == nil
+		was, is := before[place], after[place]
 		// A further container with a known image brings nothing new, nor does another name.
-		if !differs || added && hasImage(before, after[place]) || removed && hasImage(after, before[place]) {
+		if known := was == nil && hasImage(before, is) || is == nil && hasImage(after, was); !known {
+			pairs = append(pairs, [2]any{was, is})
+		}
+	}
+	withheld := sync.OnceValue(s.withheldWords)
+	var texts []string
+	for _, pair := range append(pairs, mentionChanges(s, before, after)...) {
+		change, differs := diff.Between(pair[0], pair[1])
+		if !differs {
 			continue
 		}
-		text := "image " + change.Verb()
-		if mayBeMasked := removed && newMasks > 0 || added && newMasks < 0; !s.noValues && !mayBeMasked {
-			text = fromTo(plain(change.Before), plain(change.After))
+		was, is := plain(change.Before), plain(change.After)
+		text := fromTo(was, is)
+		if s.noValues || withheld()[was] || withheld()[is] {
+			text = "image " + change.Verb()
 		}
 		if !slices.Contains(texts, text) {
 			texts = append(texts, text)
@@ -125,23 +139,30 @@ func imageChanges(s states) []string {
 	return texts
 }
 
-// masksIn counts the masked values in the spec of an object.
-func masksIn(content any) (n int) {
-	for _, leaf := range jsonvalue.Leaves(jsonvalue.At(content, "spec")) {
-		if diff.IsHidden(leaf) {
-			n++
+// withheldWords returns the words that the changed fields do not print. If only one side masks a value, the
+// other one would reveal it.
+func (s states) withheldWords() map[string]bool {
+	withheld, printed := map[string]bool{}, map[string]bool{}
+	enter := func(words map[string]bool, value any) {
+		for _, text := range jsonvalue.Texts(value) {
+			for _, one := range word.FindAllString(text, -1) {
+				words[one] = true
+			}
 		}
 	}
-	return n
+	for _, change := range diff.Compare(s.before, s.after, diff.Whole) {
+		sides := []any{change.Before, change.After}
+		enter(printed, sides)
+		enter(withheld, diff.Reveal(sides))
+	}
+	maps.DeleteFunc(withheld, func(one string, _ bool) bool { return printed[one] })
+	return withheld
 }
 
 // hasImage reports whether an image is among others. Equal masks can stand for different images.
 func hasImage(all map[string]any, image any) bool {
 	return !diff.IsHidden(image) && slices.Contains(slices.Collect(maps.Values(all)), image)
 }
-
-// imageFlag matches an argument that tells an operator which image to run.
-var imageFlag = regexp.MustCompile(`^(--[\w.-]*image)=(\S+)$`)
 
 // imagesOf returns the images of an object by their place. It finds containers at any depth, so that custom
 // resources count, too.
@@ -168,11 +189,6 @@ func imagesOf(key string, content any) map[string]any {
 					continue
 				}
 				enter(inner, jsonvalue.At(item, "image"))
-				for _, argument := range jsonvalue.Items(jsonvalue.At(item, "args")) {
-					if match := imageFlag.FindStringSubmatch(plain(argument)); match != nil && strings.Contains(match[2], ":") {
-						enter(inner+match[1], match[2])
-					}
-				}
 			}
 		}
 	}

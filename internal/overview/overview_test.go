@@ -102,9 +102,9 @@ func TestImages(t *testing.T) {
 		"all containers get a mask": {
 			before: workload("web:1"), after: "{spec: {template: {spec: {containers: '(sensitive, v1)'}}}}", want: "image removed; restarts 2 pods",
 		},
-		"an argument beside a mask": {
+		"an argument takes the place of a mask": {
 			before: fmt.Sprintf(pod, "{name: a, args: ['(sensitive, v1)']}"),
-			after:  fmt.Sprintf(pod, "{name: a, args: ['--solver-image=s:1', '(sensitive, v1)']}"), want: "s:1 (new); restarts 2 pods",
+			after:  fmt.Sprintf(pod, "{name: a, args: ['--solver-image=s:1', '(sensitive, v1)']}"), want: "image added; restarts 2 pods",
 		},
 		"the new tag is a secret": {
 			before: workload("web:1"), after: workload("web:hunter2"), want: "(sensitive) -> (sensitive); restarts 2 pods",
@@ -153,7 +153,7 @@ func TestPermissions(t *testing.T) {
 		},
 		"a wildcard loses nothing": {change: update(role, rules(core("pods", "get")), rules(core("pods", "'*'"))), want: "+ pods: *"},
 		"a wildcard is narrowed": {change: update(role, rules(core("pods", "'*'")), rules(core("pods", "get"))),
-			want: "+ pods: get; - pods: *"},
+			want: "- pods: *; keeps pods: get"},
 		"a redundant rule adds nothing": {change: update(role, rules(core("'*'", "get")), rules(core("'*'", "get"), core("pods", "get")))},
 		"a limit to names is lifted": {
 			change: update(role, rules("{apiGroups: [apps], resources: [deployments], resourceNames: [a], verbs: [get]}"),

@@ -19,6 +19,8 @@ const rbacGroup = "rbac.authorization.k8s.io"
 type Permissions struct {
 	key          string
 	gained, lost []grant
+	// kept is what remains of lost wildcards, and of lost permissions for all names.
+	kept []grant
 	// differ means that the sets differ, or may differ behind a mask.
 	differ bool
 	// hidden replaces the sets if they cannot be printed, with a word such as "changed".
@@ -50,7 +52,7 @@ func (c Change) Permissions(key string) Permissions {
 		p.gained, p.foreign = c.onlyBoundBy(o, s.after, s.before, c.After, c.Before)
 		p.lost, _ = c.onlyBoundBy(o, s.before, s.after, c.Before, c.After)
 	} else {
-		p.gained, p.lost = compareRoles(s.before, s.after)
+		p.gained, p.lost, p.kept = compareRoles(s.before, s.after)
 	}
 	p.differ = len(p.gained)+len(p.lost) > 0
 	// If only one side masks a value, the other one would reveal it.
@@ -59,7 +61,7 @@ func (c Change) Permissions(key string) Permissions {
 		_, p.differ = diff.Between(granting(s.before), granting(s.after))
 	}
 	if p.compared = !masked && !s.noValues; !p.compared {
-		p.gained, p.lost, p.hidden = nil, nil, s.verb()
+		p.gained, p.lost, p.kept, p.hidden = nil, nil, nil, s.verb()
 	}
 	return p
 }
@@ -132,7 +134,7 @@ func WholeSet(key, path string) string {
 // Replace reports whether [Permissions.Lines] says all about a changed field.
 func (p Permissions) Replace(path string) bool { return p.compared && grantingField.MatchString(path) }
 
-// Lines returns all permissions that are gained, and then those that are lost.
+// Lines returns all permissions that are gained, then those that are lost, and then what remains of these.
 func (p Permissions) Lines() []diff.Line {
 	var lines []diff.Line
 	for i, grants := range [][]grant{p.gained, p.lost} {
@@ -144,11 +146,17 @@ func (p Permissions) Lines() []diff.Line {
 			}
 		}
 	}
+	for _, g := range p.kept {
+		lines = append(lines, diff.Line{Sign: " ", Text: keeps + " " + g.text})
+	}
 	return lines
 }
 
 // signs mark what is gained, and what is lost.
 var signs = [2]string{"+", "-"}
+
+// keeps marks what remains of a lost permission.
+const keeps = "keeps"
 
 // SamePermissions describes a change after which a role or binding grants the same.
 const SamePermissions = "the same, only written differently"
@@ -167,19 +175,22 @@ func (p Permissions) summary(name string) string {
 	}
 	var parts []string
 	room := width - len(name)
-	for i, grants := range [][]grant{p.gained, p.lost} {
+	for _, list := range []struct {
+		grants     []grant
+		mark, verb string
+	}{{p.gained, signs[0], "gains"}, {p.lost, signs[1], "loses"}, {p.kept, keeps, keeps}} {
 		more, named := 0, false
-		for _, g := range grants {
+		for _, g := range list.grants {
 			if more == 0 && (len(parts) == 0 || len(g.text) <= room) {
-				parts, room, named = append(parts, signs[i]+" "+g.text), room-len(g.text)-len("; + "), true
+				parts, room, named = append(parts, list.mark+" "+g.text), room-len(g.text)-len("; + "), true
 			} else {
 				more += g.count
 			}
 		}
 		if more > 0 && named {
-			parts = append(parts, fmt.Sprintf("%s %d more", signs[i], more))
+			parts = append(parts, fmt.Sprintf("%s %d more", list.mark, more))
 		} else if more > 0 {
-			parts = append(parts, fmt.Sprintf("loses %d", more))
+			parts = append(parts, fmt.Sprintf("%s %d", list.verb, more))
 		}
 	}
 	return name + ": " + strings.Join(parts, "; ")

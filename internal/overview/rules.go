@@ -74,14 +74,14 @@ func (s permissionSet) hasWider(p permission) bool {
 	return false
 }
 
-// compareRoles returns what a role gains and loses. If a wildcard is replaced by some verbs, these are
-// listed as gained, because nothing else would name what remains.
-func compareRoles(before, after any) (gained, lost []grant) {
+// compareRoles returns what a role gains and loses, and what it keeps of the wider permissions that it loses.
+func compareRoles(before, after any) (gained, lost, kept []grant) {
 	was, is := allowedBy(before), allowedBy(after)
-	plus, minus := maps.Clone(is), maps.Clone(was)
-	maps.DeleteFunc(plus, func(p permission, _ bool) bool { return was[p] })
+	plus, minus, narrowed := maps.Clone(is), maps.Clone(was), maps.Clone(is)
+	maps.DeleteFunc(plus, func(p permission, _ bool) bool { return was[p] || was.hasWider(p) })
 	maps.DeleteFunc(minus, func(p permission, _ bool) bool { return is[p] || is.hasWider(p) })
-	return plus.grants(), minus.grants()
+	maps.DeleteFunc(narrowed, func(p permission, _ bool) bool { return !was.hasWider(p) })
+	return plus.grants(), minus.grants(), narrowed.grants()
 }
 
 // grants joins the resources of a group that have the same verbs. The most powerful ones come first.

@@ -1,0 +1,119 @@
+package overview
+
+import (
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+var (
+	// word matches a part of a command line or of a configuration file.
+	word = regexp.MustCompile(`[^\s"'=,;()\[\]{}<>\\]+`)
+	// imageForm matches an image with a tag or a digest. Its groups are the registry, the path and the version.
+	imageForm = regexp.MustCompile(`^([a-z\d-]+(?:(?:\.[a-z\d-]+)+(?::\d+)?|:\d+)/)?([a-z\d][a-z\d._/-]*)` +
+		`(:\w[\w.-]*|(?::\w[\w.-]*)?@sha\d+:[a-f\d]+)$`)
+	// imageSetting matches the name of a variable, flag or key whose value is an image.
+	imageSetting = regexp.MustCompile(`(?i)images?:?$|^related_image_`)
+	// releaseTag matches a version that cannot be a port.
+	releaseTag = regexp.MustCompile(`^:v?\d+\.\d|^:latest$|@`)
+)
+
+// isImage reports whether a word is an image. Addresses such as "kube-system/dns:53" and taints such as
+// "example.com/gpu:NoSchedule" have the same form, so the name of the setting or the version must confirm it.
+func isImage(setting, text string) bool {
+	match := imageForm.FindStringSubmatch(text)
+	if match == nil {
+		return false
+	}
+	registry, repository, version := match[1], match[2], match[3]
+	const digits = "0123456789"
+	switch {
+	case strings.Trim(repository, digits+".") == "":
+		return false
+	case imageSetting.MatchString(setting):
+		return true
+	case registry != "" && strings.ContainsAny(version, digits):
+		return true
+	}
+	return strings.Contains(registry+repository, "/") && releaseTag.MatchString(version)
+}
+
+// imagesIn returns the images among the words of all texts in a value. setting is the name of the value.
+func imagesIn(setting string, value any) (found []string) {
+	switch v := value.(type) {
+	case string:
+		for _, text := range word.FindAllString(v, -1) {
+			if strings.Contains(text, ":") && isImage(setting, text) {
+				found = append(found, text)
+			}
+			// In JSON, a colon stands alone between a key and its value.
+			if text != ":" {
+				setting = text
+			}
+		}
+	case []any:
+		for _, item := range v {
+			found = append(found, imagesIn(setting, item)...)
+			if flag, _ := item.(string); strings.HasPrefix(flag, "-") {
+				setting = flag
+			}
+		}
+	case map[string]any:
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			setting = key
+			if variable, ok := v["name"].(string); ok && key == "value" {
+				setting = variable
+			}
+			found = append(found, imagesIn(setting, v[key])...)
+		}
+	}
+	return found
+}
+
+// mentionedImages returns the images in the spec of an object or in the data of a ConfigMap. Operators get the
+// images that they run in this way: through variables, commands and configuration files.
+func mentionedImages(key string, content any) []string {
+	switch {
+	case isCRD(key):
+		return nil
+	case isConfigMap(key):
+		return imagesIn("", jsonvalue.At(content, "data"))
+	}
+	return imagesIn("", jsonvalue.At(content, "spec"))
+}
+
+func isConfigMap(key string) bool { return strings.HasPrefix(key, "ConfigMap/") }
+
+// mentionChanges returns the former and the new image for each mention that changes, apart from the images of
+// containers. A mention has no fixed place, so the last part of the repository says which two belong together.
+func mentionChanges(s states, containersBefore, containersAfter map[string]any) (pairs [][2]any) {
+	only := func(these, others []string) (images []string) {
+		for _, image := range these {
+			if !slices.Contains(others, image) && !slices.Contains(images, image) &&
+				!hasImage(containersBefore, image) && !hasImage(containersAfter, image) {
+				images = append(images, image)
+			}
+		}
+		return images
+	}
+	before, after := mentionedImages(s.key, s.before), mentionedImages(s.key, s.after)
+	removed := only(before, after)
+	for _, image := range only(after, before) {
+		pair := [2]any{nil, image}
+		if i := slices.IndexFunc(removed, func(former string) bool { return shortName(former) == shortName(image) }); i >= 0 {
+			pair[0] = removed[i]
+			removed = slices.Delete(removed, i, i+1)
+		}
+		pairs = append(pairs, pair)
+	}
+	for _, image := range removed {
+		pairs = append(pairs, [2]any{image, nil})
+	}
+	return pairs
+}
+
+func shortName(image string) string { return path.Base(referenceOf(image).repository) }

@@ -138,22 +138,15 @@ func (c *Cluster) SetMetadata(
 func (c *Cluster) Merge(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, content map[string]any, mode Mode,
 ) (*unstructured.Unstructured, error) {
-	patch, err := json.Marshal(content)
-	if err != nil {
-		return nil, err
-	}
-	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
-		options := metav1.PatchOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-		return c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), types.MergePatchType, patch, options)
-	})
+	return c.patch(ctx, t, live, types.MergePatchType, content, mode)
 }
 
 // SetField replaces an existing field of an object. It fails if another object has taken its name,
 // but accepts other changes, because [Cluster.TakeOver] may have made some.
 func (c *Cluster) SetField(ctx context.Context, t object.Type, live *unstructured.Unstructured, value any, path ...string) error {
-	_, err := c.patch(ctx, t, live, []Operation{
+	_, err := c.patch(ctx, t, live, types.JSONPatchType, []Operation{
 		{Op: "test", Path: "/metadata/uid", Value: live.GetUID()}, {Op: "replace", Path: "/" + strings.Join(path, "/"), Value: value},
-	})
+	}, Persist)
 	return err
 }
 
@@ -169,20 +162,20 @@ type Operation struct {
 func (c *Cluster) PatchUnchanged(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, operations []Operation,
 ) (*unstructured.Unstructured, error) {
-	return c.patch(ctx, t, live, append(slices.Clone(operations), Operation{
+	return c.patch(ctx, t, live, types.JSONPatchType, append(slices.Clone(operations), Operation{
 		Op: "replace", Path: "/metadata/resourceVersion", Value: live.GetResourceVersion(),
-	}))
+	}), Persist)
 }
 
 func (c *Cluster) patch(
-	ctx context.Context, t object.Type, live *unstructured.Unstructured, operations []Operation,
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, format types.PatchType, content any, mode Mode,
 ) (*unstructured.Unstructured, error) {
-	patch, err := json.Marshal(operations)
+	patch, err := json.Marshal(content)
 	if err != nil {
 		return nil, err
 	}
-	return c.write(ctx, t, Persist, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
+	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
 		options := metav1.PatchOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-		return c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), types.JSONPatchType, patch, options)
+		return c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), format, patch, options)
 	})
 }

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sync"
 
-	"golang.org/x/sync/errgroup"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
 // Call is a question that a rendering has asked through a function of its input, such as a lookup.
@@ -73,12 +73,8 @@ var errOtherAnswer = errors.New("the call has another answer")
 
 // AnswersAlike repeats calls with the functions of an input, and reports whether all get their former answers.
 func (in Input) AnswersAlike(ctx context.Context, calls []Call) bool {
-	var group errgroup.Group
-	group.SetLimit(maxRepeated)
-	for _, call := range calls {
-		group.Go(func() error { return in.repeat(ctx, call) })
-	}
-	return group.Wait() == nil
+	errs := parallel.Collect(ctx, maxRepeated, calls, func(call Call) error { return in.repeat(ctx, call) })
+	return errors.Join(errs...) == nil
 }
 
 func (in Input) repeat(ctx context.Context, call Call) error {

@@ -41,12 +41,9 @@ type involvedObject struct {
 // eventGroup is the API group of the involved object. Flux only passes on metadata with this prefix.
 const eventGroup = "terraform-provider-component"
 
-// notify sends an event about a component to events_address. It returns immediately, and only logs
-// errors. Before the provider exits, it waits for unsent events.
-//
-// Events are sent in the background. The provider waits for them only when Terraform ends the
-// provider, so a receiver that hangs costs 1.5 seconds once. The address is secret, because the
-// path of a webhook is.
+// notify sends an event about a component to events_address, which is secret like the path of any webhook. It
+// returns immediately, and only logs errors. The provider waits for unsent events only before it exits, so a
+// receiver that hangs costs 1.5 seconds once.
 func (c *providerData) notify(ctx context.Context, id component.Identity, end outcome) {
 	if c.settings.EventsAddress == "" {
 		return

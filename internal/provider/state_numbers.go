@@ -10,14 +10,9 @@ import (
 	"github.com/vmihailenco/msgpack/v5/msgpcode"
 )
 
-// numbersAsText replaces the numbers of a state by texts, which the protocol allows. Terraform then
-// parses them like the numbers in its state file. It stores integers with a different precision.
-// When it compares both states, it takes that for a change, and `terraform plan -refresh-only
-// -detailed-exitcode` ends with exit code 2.
-//
-// Numbers in a refreshed state are sent as text. With -refresh-only, Terraform compares both states
-// by reflection. It parses integers from the protocol with a different precision than those in its
-// state file. So every number would count as a change.
+// numbersAsText replaces the numbers of a refreshed state by texts, which the protocol allows. Terraform then
+// parses them like those in its state file. Integers of the protocol get another precision, which it takes for a
+// change. Then `terraform plan -refresh-only -detailed-exitcode` would end with exit code 2.
 func numbersAsText(state *tfprotov6.DynamicValue) error {
 	if state == nil || len(state.MsgPack) == 0 {
 		return nil

@@ -17,11 +17,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// supersede marks the release as uninstalled, so that Helm no longer changes its objects. It also
-// marks the objects as owned by the component, except for those that the apply writes anyway.
-//
-// The records of Helm are deleted last, when everything is ready. Until then their status is
-// uninstalled. Only with this status does Helm neither upgrade a release nor delete its objects.
+// supersede marks the release as uninstalled, until its records are deleted at the end. Only with this status does
+// Helm neither upgrade a release nor delete its objects. It also marks the objects as owned by the component,
+// except for those that the apply writes anyway.
 func supersede(ctx context.Context, s *session.Access, rec *record.Record, owner component.Owner, writes func(object.ID) bool) error {
 	if !record.TakingOver(rec) {
 		return nil

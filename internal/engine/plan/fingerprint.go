@@ -23,11 +23,8 @@ type emptyPlan struct {
 	Warnings []fault.Warning `json:"warnings,omitempty"`
 }
 
-// Fingerprint returns the fingerprint for the next plan of a component; nil if it cannot be made now. It
-// renders, unless the renderer remembers the result. in is nil if the inputs are not read yet.
-//
-// A plan is a function of its inputs and its baseline. So if it was empty once, it is empty again as long as
-// these are the same. A fingerprint is only made from a plan that has really been rendered and found empty.
+// Fingerprint returns the fingerprint for the next plan of a component; nil if it cannot be made now. It renders,
+// unless the renderer remembers the result, and requires an empty plan. in is nil if the inputs are not read yet.
 // If anything goes wrong with a fingerprint, the plan renders, and reports its own errors.
 func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base record.Baseline, in *inputs.Set) *record.Fingerprint {
 	if !base.HasOwnRecord() || base.Prior.Status != c.GoodStatus() || c.Suspend || c.Reconcile == component.ReconcileOnce {

@@ -8,11 +8,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
-// FromKubeconfig returns a connection for a kubeconfig that comes from a value or a Secret, and not
-// from the user of this machine. The kubeconfig must be self-contained: it may neither run programs
-// nor refer to files. No request is sent yet.
-//
-// A kubeconfig from a Secret is not the user's own. So it cannot run programs or read files.
+// FromKubeconfig returns a connection for a kubeconfig that comes from a value or a Secret, and not from the user
+// of this machine. So it may neither run programs nor refer to files. No request is sent yet.
 func FromKubeconfig(text, fieldManager string) (*Cluster, error) {
 	config, err := clientcmd.Load([]byte(text))
 	if err != nil {

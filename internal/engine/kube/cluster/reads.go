@@ -8,14 +8,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// Reads are the answers to the GET and LIST requests of one step, for the step that follows at once.
-// Both see the same cluster then, and the second one sends fewer requests. Each answer is used once,
-// so that a step which repeats a request gets a new answer.
-//
-// Each step reuses the answers that the previous step got. Terraform plans a component right after
-// its refresh, and applies it right after it has repeated the plan. The answers of the first step
-// count for two seconds and for one use, and are forgotten when the component is written. Besides
-// fewer requests, refresh and plan see the same objects.
+// Reads are the answers to the GET and LIST requests of one step, for the step that follows at once. Terraform
+// plans a component right after its refresh, and applies it right after the repeated plan. Both steps then see the
+// same cluster, and the second one sends fewer requests. An answer counts for two seconds and for one use, and is
+// forgotten when the component is written.
 type Reads struct {
 	mu      sync.Mutex
 	answers map[request][]unstructured.Unstructured

@@ -60,12 +60,8 @@ func field(node *yaml.Node, name string) *yaml.Node {
 	return nil
 }
 
-// encryptedAlone reports whether the documents of a file were encrypted one by one and combined
-// later. SOPS itself gives all documents of a file the same checksum.
-//
-// One file can contain documents that were encrypted separately. The provider then decrypts each on
-// its own. SOPS encrypts a file as a whole, and gives all its documents the same checksum. That is
-// how the provider distinguishes the two cases.
+// encryptedAlone reports whether the documents of a file were encrypted one by one and combined later, so that
+// each is decrypted on its own. SOPS itself gives all documents of a file the same checksum.
 func encryptedAlone(documents [][]byte) (bool, error) {
 	var seen []string
 	for _, document := range documents {

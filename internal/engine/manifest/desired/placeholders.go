@@ -43,13 +43,9 @@ func resolvedWith(c component.Component, value string) component.Component {
 	return c
 }
 
-// renderUnresolved renders a component with unknown variables twice, with different placeholders,
-// to find the objects that depend on them.
-//
-// Unknown variables of the post-build get two different placeholders. Objects that differ between
-// the two renderings depend on the variables. This does not work for values of templates, because a
-// template may do anything with a value. The plan could then announce objects that the apply does
-// not create, which Terraform reports as a bug of the provider.
+// renderUnresolved renders a component with unknown variables twice, with different placeholders, to find the
+// objects that depend on them. This does not work for values, because a template may do anything with a value. The
+// plan could then announce objects that the apply does not create, which Terraform reports as a bug.
 func (r *Renderer) renderUnresolved(ctx context.Context, req Request) (Set, error) {
 	var first, second *Rendered
 	var err error

@@ -17,13 +17,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// remotes are remote files that a kustomization refers to. They are downloaded here, and kustomize
-// sees them as files of the source. Its own loader would interpret addresses that it cannot read as
-// git repositories, and run git.
-//
-// The provider fetches remote resources of a kustomization, and shows them to kustomize as files.
-// The loader of kustomize would fall back to running git. For the same reason, every entry that
-// kustomize sees begins with ./.
+// remotes are remote files that a kustomization refers to. They are downloaded here, and kustomize sees them as
+// files of the source. Its own loader would interpret addresses that it cannot read as git repositories, and run
+// git. For the same reason, every entry that kustomize sees begins with "./".
 type remotes struct {
 	ctx context.Context
 	// files contains the downloaded files by their paths in the source. It also contains the

@@ -16,11 +16,8 @@ var (
 	booleanWords = regexp.MustCompile(`(?im)(?:^|[\s,\[{])(?:y|n|yes|no|on|off)(?:[\s,\]}:]|$)`)
 )
 
-// quoteWords quotes such words, so that a manifest has the same meaning with and without a
-// kustomization (CONTRACT.md, "Rendering").
-//
-// Boolean words of YAML 1.1 (y, no, on) in plain manifests are texts, as in a kustomization. The
-// provider quotes them before it reads a manifest, in the same places as the reader of kustomize.
+// quoteWords quotes the boolean words of YAML 1.1, such as "no", in the same places as the reader of kustomize. So
+// a manifest has the same meaning with and without a kustomization (CONTRACT.md, "Rendering").
 func quoteWords(text []byte) []byte {
 	if !booleanWords.Match(text) {
 		return text

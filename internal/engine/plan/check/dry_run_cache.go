@@ -14,18 +14,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// DryRunCache remembers which objects the API server accepted in a dry-run, so that an apply right
-// after a plan does not try them again. Entries are keyed hashes of object, cluster and live UID.
-// The cache only saves time: if it cannot be read or written, it is empty.
+// DryRunCache remembers for ten minutes which objects the API server has accepted in a dry run. So the repeated
+// plan and the apply do not try them again. Entries are keyed hashes of object, cluster and live UID. The cache
+// only saves time: if it cannot be read or written, it is empty.
 //
-// Passed dry runs are remembered on disk for ten minutes, as keyed hashes. So the second planning
-// and an apply soon afterwards do not repeat them.
-//
-// A passed dry run does not say whether an object exists. So the provider reads each new object
-// with one GET instead of repeating the dry run.
-//
-// The first create learns from the dry run which objects exist. An apply with resourceVersion: "1"
-// returns 409 for an existing object, and the provider reads only those.
+// The dry run of a create also shows whether the object exists: with resourceVersion "1", the answer is then 409.
+// An entry does not say that, so the provider reads each new object with one GET instead.
 type DryRunCache struct {
 	dir string
 

@@ -22,11 +22,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// explain looks for such an object. It returns the object if the apply writes it first, which is likely to
-// resolve the refusal. Otherwise, it names the object in the advice of the problem, and returns nil.
-//
-// A dry run sees the cluster as it is before the apply. So its refusal may be about another object that
-// the same apply writes or deletes.
+// explain looks for another object of the same apply that a refusal is about, because a dry run sees the cluster
+// as it is before. It returns the object if the apply writes it first, which is likely to resolve the refusal.
+// Otherwise, it names the object in the advice of the problem, and returns nil.
 func explain(problem error, change *decide.Change, changes []*decide.Change, live observe.LiveObjects, prefix string) *object.ID {
 	rejected, _ := errors.AsType[*fault.ObjectError](problem)
 	refusal, ok := errors.AsType[*fault.ServerError](problem)

@@ -11,16 +11,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 )
 
-// shareOrRefuse decides about an object that the component cannot adopt. Only definitions can be
-// shared.
-//
-// A shared definition appears in the plan like any other object, because planned values cannot
-// depend on the cluster. The record marks it as shared. So a refresh keeps it while it exists, and
-// no deletion deletes it.
-//
-// A CustomResourceDefinition exists once in a cluster, but many sources contain the same one. A
-// component can share the definition of another owner if that has everything the component needs. It
-// neither changes nor deletes a shared definition.
+// shareOrRefuse decides about an object that the component cannot adopt. Many sources contain the same CRD, so a
+// component can share that of another owner if it has everything the component needs. The plan shows it like any
+// other object, because planned values cannot depend on the cluster. The record marks it as shared, so that a
+// refresh keeps it while it exists, and the component neither changes nor deletes it.
 func (o *owners) shareOrRefuse(change *decide.Change, ownership component.Ownership) error {
 	if change.ID.GroupKind() != crd.Kind || ownership == component.Unowned && len(crd.Missing(change.Live, change.Object)) > 0 {
 		return send.OwnerError(o.Access, change, ownership)

@@ -43,14 +43,9 @@ func MissingNamespaces(ctx context.Context, s *session.Access, changes []*decide
 	return sets.New(slices.Concat(absent...)...), err
 }
 
-// tryInOtherNamespace lets the API server try to create an object in [trialNamespace], because
-// its own namespace does not exist yet. Only problems of the object itself count: the rights,
-// the policies and the other objects there say nothing about its own namespace.
-//
-// Objects in a missing namespace are tested in the namespace default. Only errors about the object
-// itself count there (422, but not 403 or 409). In the missing namespace, the API server would
-// validate nothing, and would delay each request by 50 ms. That was most of the time of a first
-// apply.
+// tryInOtherNamespace lets the API server try to create an object in [trialNamespace], because its own namespace
+// does not exist yet. There, the server would validate nothing, and delay each request by 50 ms. Only problems of
+// the object itself count (422, but not 403 or 409): rights, policies and neighbours differ between namespaces.
 func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Change) error {
 	if !t.bringsNamespace(change.ID.Namespace) {
 		change.Unchecked = namespaceMissing(change.ID.Namespace)

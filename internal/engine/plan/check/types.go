@@ -36,15 +36,10 @@ func checkVerbs(ctx context.Context, s *session.Access, change *decide.Change) e
 		Advice: "Remove the object from the manifests. A post-build patch with $patch: delete removes it from a chart."}
 }
 
-// checkUnserved decides about an object of a kind that the cluster does not serve. Another
-// component of the run may provide the kind, unless it belongs to a built-in group.
-//
-// A type that changes in the same run defers errors of the API server about its instances at plan.
-// So the provider checks types first. It also tells components that the same process plans later.
-//
-// An object of component-operator is an error at plan if its kind is not served, unlike objects of
-// other kinds. It would wait for a controller that nobody has planned. The provider knows that the
-// run installs the kind if a component of the run does so, or if api_versions says so.
+// checkUnserved decides about an object of a kind that the cluster does not serve. Another component of the run
+// may provide the kind, unless it belongs to a built-in group. An object of component-operator would wait for a
+// controller that nobody has planned. So it is an error, unless a component of the run or api_versions has its
+// kind.
 func checkUnserved(peers *session.Peers, c component.Component, change *decide.Change, notServed *cluster.NotServedError) error {
 	if change.Managed {
 		change.Action = decide.Create

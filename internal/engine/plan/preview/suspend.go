@@ -10,10 +10,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// Suspend returns planned values that change no object, and a warning about the pending changes.
-//
-// The planned objects of a suspended component are those of the state, so the plan is empty. A
-// warning lists the pending changes. The record keeps the inventory and what was applied last.
+// Suspend returns the planned values of the state, so that the plan is empty, and a warning about the pending
+// changes. The record keeps the inventory and what was applied last.
 func (p Planned) Suspend(c component.Component, prior *record.Prior) (_ Planned, warnings []fault.Warning) {
 	before := record.Prior{State: record.State{Revision: 1}}
 	if prior != nil {

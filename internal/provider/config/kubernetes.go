@@ -304,11 +304,19 @@ func (b kubernetesBlock) exec() *cluster.Exec {
 func (b kubernetesBlock) emptyOptions() error {
 	var errs []error
 	for _, name := range slices.Sorted(maps.Keys(b.Attributes())) {
-		if isEmpty(b.option(name)) {
+		if isEmpty(b.option(name)) && !b.needsNo(name) {
 			errs = append(errs, b.problem(name, "the option %s is empty: set a value, or null to use the default", name))
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// needsNo reports whether an option is a credential that a block with a host and another login can do without.
+// The providers of clouds return empty strings for the kinds of credentials that a cluster does not use.
+func (b kubernetesBlock) needsNo(name string) bool {
+	has := func(name string) bool { return b.isSet(name) && !isEmpty(b.option(name)) }
+	return slices.Contains([]string{"token", "username", "password", "client_certificate", "client_key"}, name) && b.text(name) == "" &&
+		has("host") && slices.ContainsFunc([]string{"exec", "eks", "token", "username", "client_certificate"}, has)
 }
 
 // isEmpty reports whether a value is an empty text, an empty list, or a list with an empty text.

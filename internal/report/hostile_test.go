@@ -69,8 +69,8 @@ func TestMarkdownIsInert(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(cells) != 6 || cells[4] != inline(h) {
-			t.Errorf("%q: the table has the cells %q", h, cells)
+		if len(cells) != 21 || cells[6] != inline(h) || cells[19] != inline(h) {
+			t.Errorf("%q: the tables have the cells %q", h, cells)
 		}
 		if html := page(t, r); strings.Contains(html, "<script") || strings.Contains(html, "<img") {
 			t.Errorf("%q: HTML in the page:\n%s", h, html)
@@ -91,7 +91,7 @@ func hostileReport(h string) *Report {
 			Objects: []Object{{ID: h, Action: "update", Summary: h, Fields: append(
 				fieldsOf(compared(`{"a":""}`, "{\"a\":"+encodedForTest(h)+"}", diff.Privacy{}), diff.Privacy{}),
 				Field{Path: h, Lines: lineDiff("x\n", h+"\n"+h)})}},
-		}},
+		}, {Resource: Resource{Address: h, Action: "update"}, Note: "No object changes."}},
 	}
 }
 

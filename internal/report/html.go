@@ -15,7 +15,10 @@ var source string
 var pageTemplate = template.Must(template.New("report").Funcs(template.FuncMap{
 	"visible":     phrase.Visible,
 	"capitalised": capitalised,
-	"class":       func(action string) string { return strings.ReplaceAll(action, " ", "-") },
+	"counted":     phrase.Counted,
+	// A long address wraps after these parts.
+	"steps": func(address string) []string { return strings.SplitAfter(phrase.Visible(address), ".") },
+	"class": func(action string) string { return strings.ReplaceAll(action, " ", "-") },
 	"sign": func(sign string) string {
 		return map[string]string{"+": "added", "-": "removed"}[sign]
 	},

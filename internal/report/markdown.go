@@ -36,10 +36,11 @@ type part struct {
 type kind int
 
 const (
-	kindHeading kind = iota
+	kindRow kind = iota
+	kindMessage
+	kindHeading
 	kindOverview
 	kindObject
-	kindMessage
 	kindOther
 	kindFields
 )
@@ -48,14 +49,18 @@ const (
 // leaves out details first, and says so.
 func (r *Report) Markdown(limit int) string {
 	head := fmt.Sprintf("## %s\n\n%s\n\n", prose(cmp.Or(r.Title, "Terraform plan")), r.Headline())
-	blocks := []*block{messageBlock("❌", "<details open>", r.Errors())}
-	for _, c := range r.Components {
-		blocks = append(blocks, c.blocks()...)
+	blocks := []*block{messageBlock("❌", r.Errors()), messageBlock(warningSign, r.Warnings())}
+	sections := r.Sections()
+	if r.Several() {
+		blocks = append(blocks, componentTable(sections))
+	}
+	for _, s := range sections {
+		blocks = append(blocks, s.blocks()...)
 	}
 	if r.Deletes() {
-		blocks = append(blocks, &block{parts: []*part{{text: deletionNote + "\n\n"}}})
+		blocks = append(blocks, &block{parts: []*part{{text: deletionNote + "\n\n", kind: kindHeading}}})
 	}
-	blocks = append(blocks, messageBlock("⚠️", "<details>", r.Warnings()), r.otherBlock())
+	blocks = append(blocks, r.otherBlock())
 	left := fit(blocks, limit-len(head)-noteLength)
 	var b strings.Builder
 	b.WriteString(head)
@@ -131,6 +136,7 @@ func leftOut(missing map[kind]int) string {
 		kind      kind
 		one, many string
 	}{
+		{kindRow, "row of the first table", "rows of the first table"},
 		{kindHeading, "component", "components"}, {kindOverview, "overview", "overviews"},
 		{kindObject, "object", "objects"}, {kindMessage, "message", "messages"},
 		{kindOther, "other resource", "other resources"}, {kindFields, "list of changed fields", "lists of changed fields"},
@@ -142,14 +148,16 @@ func leftOut(missing map[kind]int) string {
 	return strings.Join(parts, ", ")
 }
 
-// messageBlock returns messages with their details. The tag decides whether these are folded.
-func messageBlock(sign, tag string, messages []Message) *block {
+const warningSign = "⚠️"
+
+// messageBlock returns messages with their details, unfolded.
+func messageBlock(sign string, messages []Message) *block {
 	all := &block{}
 	for _, m := range messages {
 		title := sign + " " + prose(m.Summary)
 		p := &part{text: title + "\n\n", short: title + "\n\n", kind: kindMessage}
 		if detail := m.Text(); detail != "" {
-			p.text = tag + "<summary>" + title + "</summary>\n\n" + fenced("text", wrapped(detail, "")) + "\n</details>\n\n"
+			p.text = "<details open><summary>" + title + "</summary>\n\n" + fenced("text", wrapped(detail, "")) + "\n</details>\n\n"
 		}
 		all.parts = append(all.parts, p)
 	}
@@ -177,33 +185,67 @@ func wrapped(text, hanging string) string {
 	return strings.Join(lines, "\n")
 }
 
+// componentTable returns a table with one row for each component.
+func componentTable(sections []Section) *block {
+	table := &block{open: "| Action | Component | Objects | Restarts | Warnings |\n| --- | --- | --- | --- | --- |\n", end: "\n"}
+	for _, s := range sections {
+		var counts []string
+		for _, count := range s.Counts() {
+			text := strings.ReplaceAll(prose(count.String()), " ", "&nbsp;")
+			if count.Destroys() {
+				text = "**" + text + "**"
+			}
+			counts = append(counts, text)
+		}
+		var restarts, warnings string
+		if n := s.Restarts(); n > 0 {
+			restarts = phrase.Counted(n, "workload", "workloads")
+		}
+		if s.Warnings > 0 {
+			warnings = fmt.Sprintf("%s&nbsp;%d", warningSign, s.Warnings)
+		}
+		text := row(s.Action, s.Address, cmp.Or(s.Note, strings.Join(counts, ", ")), restarts, warnings)
+		table.parts = append(table.parts, &part{text: text, kind: kindRow})
+	}
+	return table
+}
+
+// row returns the line of a table about a component or an object. The further cells are Markdown.
+func row(action, name string, cells ...string) string {
+	return fmt.Sprintf("| %s&nbsp;%s | %s | %s |\n", cmp.Or(signs[action], "⚪"), strings.ReplaceAll(prose(action), " ", "&nbsp;"),
+		inline(name), strings.Join(cells, " | "))
+}
+
 // blocks returns the overview of a component, the table of its objects, and their changed fields.
-func (c Component) blocks() []*block {
-	heading := fmt.Sprintf("### %s %s\n\n%s\n\n", prose(capitalised(c.Action)), inline(c.Address), c.Totals())
+func (s Section) blocks() []*block {
+	heading := fmt.Sprintf("### %s %s\n\n%s\n\n", prose(capitalised(s.Action)), inline(s.Address), s.Totals())
 	table := &block{open: "| Action | Object | Details |\n| --- | --- | --- |\n", end: "\n"}
+	if s.Folded {
+		table.open, table.end = "<details><summary>Objects</summary>\n\n"+table.open, "\n</details>\n\n"
+	}
 	folded := &block{open: "<details><summary>Changed fields</summary>\n\n", end: "</details>\n\n"}
-	for _, o := range c.Rows() {
-		row := fmt.Sprintf("| %s&nbsp;%s | %s | %s |\n", cmp.Or(signs[o.Action], "⚪"), strings.ReplaceAll(prose(o.Action), " ", "&nbsp;"),
-			inline(o.ID), o.remarks())
-		table.parts = append(table.parts, &part{text: row, kind: kindObject})
+	for _, o := range s.Rows() {
+		table.parts = append(table.parts, &part{text: row(o.Action, o.ID, o.remarks()), kind: kindObject})
 		if len(o.Fields) > 0 {
 			text := inline(o.ID) + "\n" + fenced("diff", o.diff()) + "\n"
 			folded.parts = append(folded.parts, &part{text: text, kind: kindFields})
 		}
 	}
-	if c.Labels != "" {
-		folded.parts = append(folded.parts, &part{text: fenced("text", wrapped(c.Labels, "    ")) + "\n", kind: kindFields})
+	if s.Labels != "" {
+		folded.parts = append(folded.parts, &part{text: fenced("text", wrapped(s.Labels, "    ")) + "\n", kind: kindFields})
 	}
-	opening := &block{parts: []*part{{text: heading}}}
-	if len(c.Overview) > 0 {
-		text := fenced("text", wrapped(strings.Join(c.Overview, "\n"), "    ")) + "\n"
+	opening := &block{parts: []*part{{text: heading, kind: kindHeading}}}
+	if len(s.Overview) > 0 {
+		text := fenced("text", wrapped(strings.Join(s.Overview, "\n"), "    ")) + "\n"
 		opening.parts = append(opening.parts, &part{text: text, kind: kindOverview})
 	}
 	return []*block{opening, table, folded}
 }
 
 // signs mark the actions with colours.
-var signs = map[string]string{"delete": "🔴", "recreate": "🟣", "update or recreate": "🟣", "run again": "🔵", "update": "🟠", "create": "🟢"}
+var signs = map[string]string{
+	"delete": "🔴", "replace": "🟣", "recreate": "🟣", "update or recreate": "🟣", "run again": "🔵", "update": "🟠", "create": "🟢",
+}
 
 // remarks returns further information about an object for reviewers.
 func (o Object) remarks() string {

@@ -210,17 +210,6 @@ func TestMarkdownIsLimited(t *testing.T) {
 	}
 }
 
-func TestOnlyWarningsAreFolded(t *testing.T) {
-	for severity, open := range map[string]bool{"error": true, "warning": false} {
-		r := &Report{Messages: []Message{{Severity: severity, Summary: "Title", Detail: "The cause."}}}
-		for _, text := range []string{r.Markdown(CommentLimit), page(t, r)} {
-			if !strings.Contains(text, "The cause.") || strings.Contains(text, " open><summary>") != open {
-				t.Errorf("%s: want the cause, with open = %t:\n%s", severity, open, text)
-			}
-		}
-	}
-}
-
 func TestWrongFiles(t *testing.T) {
 	for text, want := range map[string]string{
 		"Terraform will perform": "not the output of terraform show -json",

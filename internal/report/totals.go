@@ -8,41 +8,77 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// Totals counts what happens to the objects of a component.
+// Count is the number of objects with one action.
+type Count struct {
+	Action  string
+	Objects int
+}
+
+func (c Count) String() string {
+	if c.Action == actionUnknown {
+		return fmt.Sprintf("%d %s", c.Objects, c.Action)
+	}
+	return fmt.Sprintf("%d to %s", c.Objects, c.Action)
+}
+
+// Destroys reports whether the action can delete an object.
+func (c Count) Destroys() bool {
+	return slices.Contains([]string{"delete", "delete if present", "recreate", "update or recreate"}, c.Action)
+}
+
+// Counts counts the objects of a component by their action.
+func (c Component) Counts() []Count {
+	var counts []Count
+	for _, o := range c.Objects {
+		if i := slices.IndexFunc(counts, func(count Count) bool { return count.Action == o.Action }); i >= 0 {
+			counts[i].Objects++
+		} else {
+			counts = append(counts, Count{o.Action, 1})
+		}
+	}
+	return counts
+}
+
+// Restarts counts the workloads that restart their pods.
+func (c Component) Restarts() (n int) {
+	for _, o := range c.Objects {
+		if o.Restarts != "" {
+			n++
+		}
+	}
+	return n
+}
+
+// Totals says in one sentence what happens to the objects of a component.
 func (c Component) Totals() string {
 	if c.Note != "" {
 		return c.Note
 	}
-	var actions []string
-	counts, restarts := map[string]int{}, 0
-	for _, o := range c.Objects {
-		if !slices.Contains(actions, o.Action) {
-			actions = append(actions, o.Action)
-		}
-		counts[o.Action]++
-		if o.Restarts != "" {
-			restarts++
-		}
-	}
 	var parts []string
-	for _, action := range actions {
-		if action == actionUnknown {
-			parts = append(parts, fmt.Sprintf("%d %s", counts[action], action))
-			continue
-		}
-		parts = append(parts, fmt.Sprintf("%d to %s", counts[action], action))
+	for _, count := range c.Counts() {
+		parts = append(parts, count.String())
 	}
 	text := strings.Join(parts, ", ")
-	if restarts > 0 {
-		text += "; " + phrase.Counted(restarts, "workload restarts its pods", "workloads restart their pods")
+	if n := c.Restarts(); n > 0 {
+		text += "; " + phrase.Counted(n, "workload restarts its pods", "workloads restart their pods")
 	}
 	return text + "."
 }
 
-// Headline summarises the plan in one sentence.
+// Headline summarises the plan, and counts its warnings.
 func (r *Report) Headline() string {
+	if n := len(r.Warnings()); n > 0 && !r.failed() {
+		return r.outcome() + " The plan has " + phrase.Counted(n, "warning", "warnings") + "."
+	}
+	return r.outcome()
+}
+
+func (r *Report) failed() bool { return r.Incomplete || len(r.Errors()) > 0 }
+
+// outcome says in one sentence what the plan changes.
+func (r *Report) outcome() string {
 	switch {
-	case r.Incomplete || len(r.Errors()) > 0:
+	case r.failed():
 		return "The plan failed."
 	case len(r.Components)+len(r.Others) == 0:
 		return "No changes."

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 	"github.com/kubewave/terraform-provider-component/test/tfcli"
 )
 
@@ -92,11 +93,23 @@ func (s *story) report(exitCode int) string {
 		}
 		reports = append(reports, string(text))
 	}
-	return strings.ReplaceAll(overrideWarning.ReplaceAllString(reports[0], ""), s.suffix, "-xxxxxx")
+	return strings.ReplaceAll(withoutOverride(reports[0]), s.suffix, "-xxxxxx")
 }
 
-// overrideWarning is about how the tests install the provider.
-var overrideWarning = regexp.MustCompile(`(?s)<details><summary>⚠️ Provider development overrides.*?</details>\n\n`)
+var (
+	overrideWarning = regexp.MustCompile(`(?s)<details open><summary>⚠️ Provider development overrides.*?</details>\n\n`)
+	warningCount    = regexp.MustCompile(` The plan has \d+ warnings?\.`)
+)
+
+// withoutOverride removes the warning about how the tests install the provider, also from the count.
+func withoutOverride(report string) string {
+	report = overrideWarning.ReplaceAllString(report, "")
+	count := ""
+	if others := strings.Count(report, "⚠️"); others > 0 {
+		count = " The plan has " + phrase.Counted(others, "warning", "warnings") + "."
+	}
+	return warningCount.ReplaceAllString(report, count)
+}
 
 // keepPlan writes the last plan and its log for the tests of the report.
 func (s *story) keepPlan() {

@@ -92,21 +92,38 @@ func (k chartKeys) isGlobal(path jsonvalue.Path) bool {
 // mayBeUsed reports whether a template may use a value, now or when some feature is switched on.
 func (k chartKeys) mayBeUsed(u *usage.Usage, path jsonvalue.Path) bool {
 	parent, key := path[:len(path)-1], path[len(path)-1]
-	if k.subcharts[parent.Pointer()] && u.MayUse(usage.Root, key) {
-		return true
+	// A map that is passed on whole would excuse every typo, also while its feature is switched off.
+	isTypo := misspells(path, nearestKey(k.defaults, path))
+	for start := range path {
+		if !k.subcharts[path[:start].Pointer()] {
+			continue
+		}
+		// Each chart on the way to the value has its own path for it.
+		inChart := parent[start:]
+		if isTypo && len(inChart) > 0 {
+			if u.Reads(inChart, key) {
+				return true
+			}
+		} else if u.MayUse(inChart, key) || isPassedOn(u, inChart) {
+			return true
+		}
 	}
-	if len(parent) == 0 {
-		return false
-	}
-	if misspells(path, nearestKey(k.defaults, path)) {
-		// Some map of a name such as image is often passed on whole, which would excuse every typo.
-		return u.Reads(parent[len(parent)-1], key)
-	}
-	return u.MayUse(parent[len(parent)-1], key) || slices.ContainsFunc(parent, u.IsUsedWhole)
+	return false
 }
 
-// misspells reports whether a key has swapped two letters of its sibling, or differs by one letter inside a
-// long word. Real keys differ in other ways, as port and ports, cpu and gpu, or ipv4Only and ipv6Only.
+// isPassedOn reports whether a template may use the whole of a map that contains the one at a path.
+func isPassedOn(u *usage.Usage, path jsonvalue.Path) bool {
+	for end := 1; end < len(path); end++ {
+		if u.IsUsedWhole(path[:end]) {
+			return true
+		}
+	}
+	return false
+}
+
+// misspells reports whether a key has swapped two letters of its sibling, differs by one letter inside a
+// long word, or confuses enable and enabled. Real keys differ in other ways, as port and ports, cpu and gpu,
+// or ipv4Only and ipv6Only.
 func misspells(path, nearest jsonvalue.Path) bool {
 	if len(nearest) != len(path) {
 		return false
@@ -117,7 +134,8 @@ func misspells(path, nearest jsonvalue.Path) bool {
 	}
 	const longWord = 6
 	inside := min(len(key), len(meant)) >= longWord && key[0] == meant[0] && key[len(key)-1] == meant[len(meant)-1]
-	return inside || slices.Equal(slices.Sorted(slices.Values([]byte(key))), slices.Sorted(slices.Values([]byte(meant))))
+	isSwitch := min(key, meant) == "enable" && max(key, meant) == "enabled"
+	return inside || isSwitch || slices.Equal(slices.Sorted(slices.Values([]byte(key))), slices.Sorted(slices.Values([]byte(meant))))
 }
 
 // usageOf reads the templates of a chart, and the values and files that it can pass to tpl.

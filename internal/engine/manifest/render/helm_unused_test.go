@@ -28,10 +28,12 @@ func TestUnusedValues(t *testing.T) {
 		"Chart.yaml": `{apiVersion: v2, name: app, version: 1.0.0, dependencies: [
 			{name: db, version: 1.0.0, alias: store, condition: store.enabled, tags: [data]}]}`,
 		"values.yaml": `{replicaCount: 1, image: {tag: a}, labels: {}, server: {port: 1}, backup: {enabled: false, context: {user: 1, account: a}},
-			one: {name: a}, two: {name: a}}`,
+			one: {name: a}, two: {name: a}, probe: {enabled: false}}`,
 		"templates/a.yaml": `# {{ .Values.replicaCount }} {{ .Values.image.tag }} {{ .Values.server.port }} {{ randAlpha 9 }} {{ now }}
 # {{ .Values.undocumented }} {{ index .Values (print "com" "puted") }}
-{{ if .Values.backup.enabled }}# {{ .Values.backup.schedule }} {{ toJson .Values.backup.context }} {{ tpl .Values.backup.text . }}{{ end }}`,
+{{ if .Values.backup.enabled }}# {{ .Values.backup.schedule }} {{ toJson .Values.backup.context }} {{ tpl .Values.backup.text . }}{{ end }}
+# {{ toJson .Values.labels.server }}
+{{ if .Values.probe.enabled }}# {{ toJson .Values.probe }}{{ end }}`,
 		"charts/db/Chart.yaml":       "{apiVersion: v2, name: db, version: 1.0.0}",
 		"charts/db/values.yaml":      "{size: 1}",
 		"charts/db/templates/a.yaml": "# {{ .Values.size }} {{ .Values.class }}",
@@ -46,21 +48,23 @@ func TestUnusedValues(t *testing.T) {
 			"{backup: {context: {usre: 1, acount: 1, users: 1, accounts: 1, account2: 1}}}",
 			[]string{"backup.context.acount backup.context.account", "backup.context.usre backup.context.user"},
 		},
-		"a key that has moved":            {"{port: 2}", []string{"port server.port"}},
-		"a key with two possible places":  {"{name: b}", []string{"name"}},
-		"a path as one key":               {"{image.tag: b}", []string{"image.tag"}},
-		"a map that nothing uses":         {"{metrics: {enabled: true, port: 1}}", []string{"metrics"}},
-		"a typo for a subchart":           {"{store: {sise: 2}}", []string{"store.sise store.size"}},
-		"a subchart without its alias":    {"{db: {size: 2}}", []string{"db"}},
-		"a key beside a computed one":     {"{aaa: 1, computed: 1, zzz: 1}", []string{"aaa", "zzz"}},
-		"keys of the defaults":            {"{replicaCount: 1, one: {name: b}}", nil},
-		"a key of an empty map":           {"{labels: {a: b}}", nil},
-		"a key that only a template has":  {"{undocumented: null, store: {class: a}}", nil},
-		"a feature that is switched off":  {"{backup: {schedule: a, context: {group: 1}}}", nil},
-		"a key that a value refers to":    {"{own: a, backup: {text: '{{ .Values.own }}'}}", nil},
-		"a subchart that is switched off": {"{store: {enabled: false, class: a}}", nil},
-		"switches with their defaults":    {"{store: {enabled: true}, tags: {data: true}}", nil},
-		"null, anchors and global":        {"{removed: null, x-common: 1, global: {a: 1}}", nil},
+		"enable in a map that is passed on":   {"{probe: {enable: true, path: a}}", []string{"probe.enable probe.enabled"}},
+		"a map with the key of a printed one": {"{server: {resources: 1}}", []string{"server.resources"}},
+		"a key that has moved":                {"{port: 2}", []string{"port server.port"}},
+		"a key with two possible places":      {"{name: b}", []string{"name"}},
+		"a path as one key":                   {"{image.tag: b}", []string{"image.tag"}},
+		"a map that nothing uses":             {"{metrics: {enabled: true, port: 1}}", []string{"metrics"}},
+		"a typo for a subchart":               {"{store: {sise: 2}}", []string{"store.sise store.size"}},
+		"a subchart without its alias":        {"{db: {size: 2}}", []string{"db"}},
+		"a key beside a computed one":         {"{aaa: 1, computed: 1, zzz: 1}", []string{"aaa", "zzz"}},
+		"keys of the defaults":                {"{replicaCount: 1, one: {name: b}}", nil},
+		"a key of an empty map":               {"{labels: {a: b}}", nil},
+		"a key that only a template has":      {"{undocumented: null, store: {class: a}}", nil},
+		"a feature that is switched off":      {"{backup: {schedule: a, context: {group: 1}}}", nil},
+		"a key that a value refers to":        {"{own: a, backup: {text: '{{ .Values.own }}'}}", nil},
+		"a subchart that is switched off":     {"{store: {enabled: false, class: a}}", nil},
+		"switches with their defaults":        {"{store: {enabled: true}, tags: {data: true}}", nil},
+		"null, anchors and global":            {"{removed: null, x-common: 1, global: {a: 1}}", nil},
 	} {
 		for _, helm := range []int{3, 4} {
 			t.Run(fmt.Sprintf("%s with Helm %d", name, helm), func(t *testing.T) {

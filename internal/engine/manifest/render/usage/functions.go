@@ -49,13 +49,19 @@ func (u *Usage) opaque(arguments []operand) []variable {
 func (u *Usage) include(name operand, argument []variable) []variable {
 	if name.text != "" {
 		u.pass(argument, argumentOf(name.text))
+	} else {
+		u.pass(argument, elsewhere)
 	}
 	return []variable{anything}
 }
 
-// store notes that a value becomes a part of a map.
+// store notes that a value becomes a part of a map. Templates can have other names for that map.
 func (u *Usage) store(value []variable, in operand) {
+	u.pass(value, elsewhere)
 	for _, to := range in.value {
+		if to.key != "" {
+			to = everyField(to.key)
+		}
 		u.pass(value, to)
 	}
 }
@@ -64,7 +70,7 @@ func (u *Usage) store(value []variable, in operand) {
 func (u *Usage) entries(arguments []operand) []variable {
 	for i := 1; i < len(arguments); i += 2 {
 		if key := arguments[i-1].text; key != "" {
-			u.pass(arguments[i].value, variable(key))
+			u.pass(arguments[i].value, everyField(key))
 		} else {
 			u.consume(arguments[i].value)
 		}

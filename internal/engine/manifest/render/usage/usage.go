@@ -1,8 +1,9 @@
 // Package usage reads Go templates without evaluating them, and says which keys of a map they may use. So
 // it also sees the branches that the current values switch off.
 //
-// It follows values through variables, blocks and included templates. It knows a map only by its own key,
-// not by its path. If a map goes to a function that it does not know, all keys of that map may be used.
+// It follows values through variables, blocks and included templates. It knows a map by its own key, and by
+// that of its parent if a template names both. If a map goes to a function that it does not know, all keys of
+// that map may be used.
 package usage
 
 import (
@@ -12,15 +13,20 @@ import (
 	"text/template/parse"
 )
 
-// Root is the name of the map with all values of a chart.
-const Root = "Values"
+// A variable is anything that can have a map as its value.
+type variable struct {
+	// key is that of a field. parent is the key of the map that has the field; empty if that is not known.
+	parent, key string
+	// name is that of any other variable, such as a $variable or the argument of a template.
+	name string
+}
 
-// A variable is anything that can have a map as its value. It is a field of this name, a $variable, or the
-// argument of a template.
-type variable string
-
-// anything is a value of unknown origin, such as the result of fromYaml.
-const anything variable = "*"
+var (
+	// anything is a value of unknown origin, such as the result of fromYaml.
+	anything = variable{name: "anything"}
+	// elsewhere gets the maps that templates may find under another key than their own.
+	elsewhere = variable{name: "elsewhere"}
+)
 
 // Usage is what some templates do with maps. The zero value is not usable; call [New].
 type Usage struct {
@@ -63,22 +69,22 @@ func (u *Usage) Add(name, text string) {
 	}
 }
 
-// MayUse reports whether a template may use a key of a map with the given name. The name of the values
-// themselves is [Root].
-func (u *Usage) MayUse(parent, key string) bool {
-	if u.Reads(parent, key) {
+// MayUse reports whether a template may use a key of the map at a path. The empty path is that of the
+// values themselves.
+func (u *Usage) MayUse(path []string, key string) bool {
+	if u.Reads(path, key) {
 		return true
 	}
-	if parent == Root {
+	if len(path) == 0 {
 		// Libraries look up paths in all values, so that alone says nothing about a key.
-		return u.mayCompute(key) && u.IsUsedWhole(Root)
+		return u.mayCompute(key) && u.IsUsedWhole(path)
 	}
-	return u.IsUsedWhole(parent) || u.computesPaths && u.mayCompute(key)
+	return u.IsUsedWhole(path) || u.computesPaths && u.mayCompute(key)
 }
 
-// Reads reports whether a template may read a key of a map by its name.
-func (u *Usage) Reads(parent, key string) bool {
-	for h := range u.variablesOf(variable(parent), anything) {
+// Reads reports whether a template may read a key of the map at a path by its name.
+func (u *Usage) Reads(path []string, key string) bool {
+	for h := range u.variablesOf(append(u.fieldsAt(path), anything)...) {
 		if u.reads[h][key] {
 			return true
 		}
@@ -106,14 +112,34 @@ func (u *Usage) mayCompute(key string) bool {
 	})
 }
 
-// IsUsedWhole reports whether a template may use everything below a map with the given name.
-func (u *Usage) IsUsedWhole(name string) bool {
-	for h := range u.variablesOf(variable(name)) {
+// IsUsedWhole reports whether a template may use everything below the map at a path.
+func (u *Usage) IsUsedWhole(path []string) bool {
+	for h := range u.variablesOf(u.fieldsAt(path)...) {
 		if u.whole[h] {
 			return true
 		}
 	}
 	return false
+}
+
+// fieldsAt returns the fields that can be the map at a path. Its parent can have other keys than its own,
+// such as one that dict has given it.
+func (u *Usage) fieldsAt(path []string) []variable {
+	fields := []variable{everyField("Values")}
+	for _, key := range path {
+		if u.variablesOf(fields...)[elsewhere] {
+			fields = []variable{everyField(key)}
+			continue
+		}
+		parents := u.variablesOf(append(fields, anything)...)
+		fields = []variable{{key: key}}
+		for parent := range parents {
+			if parent.key != "" {
+				fields = append(fields, variable{parent: parent.key, key: key})
+			}
+		}
+	}
+	return fields
 }
 
 // variablesOf returns some variables, and all those that their values can reach.
@@ -141,13 +167,22 @@ func (u *Usage) read(value []variable, keys ...string) []variable {
 		if key == "AsMap" { // Helm's method returns the values themselves.
 			continue
 		}
+		if len(value) == 0 {
+			value = []variable{{name: "an empty map"}}
+		}
+		var fields []variable
 		for _, from := range value {
 			if u.reads[from] == nil {
 				u.reads[from] = map[string]bool{}
 			}
-			u.reads[from][key] = true
+			field := variable{parent: from.key, key: key}
+			if !u.reads[from][key] {
+				u.reads[from][key] = true
+				u.pass([]variable{everyField(key)}, field)
+			}
+			fields = append(fields, field)
 		}
-		value = []variable{variable(key)}
+		value = slices.Clip(fields)
 	}
 	return value
 }
@@ -159,4 +194,7 @@ func (u *Usage) consume(value []variable) {
 	}
 }
 
-func argumentOf(template string) variable { return variable("argument of " + template) }
+func argumentOf(template string) variable { return variable{name: "argument of " + template} }
+
+// everyField returns the variable whose value arrives at all fields with a key, whatever their parent is.
+func everyField(key string) variable { return variable{name: "every field " + key} }

@@ -37,7 +37,37 @@ func TestMayUse(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			u := New()
-			if u.Add("file", test.text); u.MayUse("a", "key") != test.want {
+			if u.Add("file", test.text); u.MayUse([]string{"a"}, "key") != test.want {
+				t.Errorf("%s: want %t", test.text, test.want)
+			}
+		})
+	}
+}
+
+func TestMapsWithTheSameKey(t *testing.T) {
+	const prints = `{{ define "t" }}{{ toYaml .x.b }}{{ end }}`
+	for name, test := range map[string]struct {
+		text string
+		want bool
+	}{
+		"the map itself":                      {`{{ toYaml .Values.a.b }}`, true},
+		"a parent in a variable":              {`{{ $p := .Values.a }}{{ toYaml $p.b }}`, true},
+		"a parent under another key":          {prints + `{{ include "t" (dict "x" .Values.a) }}`, true},
+		"a computed parent under another key": {prints + `{{ include "t" (dict "x" (index .Values .name)) }}`, true},
+		"a parent for a computed template":    {prints + `{{ include .name (dict "x" .Values.a) }}`, true},
+		"a parent as a fallback":              {`{{ toYaml (.Values.z | default .Values.a).b }}`, true},
+		"a parent that is merged":             {`{{ $z := .Values.z }}{{ $_ := merge $z .Values.a }}{{ toYaml .Values.z.b }}`, true},
+		"a parent that is set":                {`{{ $_ := set .Values "z" .Values.a }}{{ toYaml .Values.z.b }}`, true},
+		"a map that is merged":                {`{{ $_ := merge .Values.y.z .Values.a.b }}{{ $y := .Values.y }}{{ toYaml $y.z }}`, true},
+		"a map in a new one":                  {`{{ toYaml (merge (dict "z" .Values.a.b) .Values.y).z }}`, true},
+		"the map of another parent":           {`{{ toYaml .Values.z.b }}{{ .Values.z.b.key }}`, false},
+		"a map at the top":                    {`{{ toYaml .Values.b }}`, false},
+		"another parent as the dot":           {`{{ with .Values.z }}{{ toYaml .b }}{{ end }}`, false},
+		"another parent under another key":    {prints + `{{ include "t" (dict "x" .Values.z) }}`, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			u := New()
+			if u.Add("file", test.text); u.MayUse([]string{"a", "b"}, "key") != test.want {
 				t.Errorf("%s: want %t", test.text, test.want)
 			}
 		})
@@ -47,7 +77,7 @@ func TestMayUse(t *testing.T) {
 func TestPathsInQuotes(t *testing.T) {
 	u := New()
 	u.Add("file", `{{ define "at" }}{{ index .context.Values .path }}{{ end }}{{ include "at" (dict "context" $ "path" "auth") }}`)
-	if !u.MayUse(Root, "auth") || u.MayUse(Root, "other") {
-		t.Errorf("auth: %t, other: %t", u.MayUse(Root, "auth"), u.MayUse(Root, "other"))
+	if !u.MayUse(nil, "auth") || u.MayUse(nil, "other") {
+		t.Errorf("auth: %t, other: %t", u.MayUse(nil, "auth"), u.MayUse(nil, "other"))
 	}
 }

@@ -19,7 +19,7 @@ type operand struct {
 	text  string
 }
 
-func (s scope) declared(name string) variable { return variable(name + " in " + s.template) }
+func (s scope) declared(name string) variable { return variable{name: name + " in " + s.template} }
 
 func (s scope) node(node parse.Node) {
 	switch n := node.(type) {

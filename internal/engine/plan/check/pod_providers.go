@@ -7,11 +7,24 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
+
+// passiveKinds are custom resources that only configure a program, by their group. They usually have the name
+// of their release, as Secrets and claims do.
+var passiveKinds = map[string][]string{
+	"gateway.networking.k8s.io": {"HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRoute", "ReferenceGrant", "BackendTLSPolicy"},
+	"monitoring.coreos.com":     {"ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig", "PrometheusRule"},
+}
+
+// mayCreateObjects reports whether an operator may create other objects for those of a kind.
+func mayCreateObjects(kind schema.GroupKind) bool {
+	return !object.IsBuiltin(kind.Group) && !slices.Contains(passiveKinds[kind.Group], kind.Kind)
+}
 
 // mayProvide reports whether a manifest can make a program create an object that pods require.
 //
@@ -21,13 +34,11 @@ func mayProvide(obj *unstructured.Unstructured, id object.ID) bool {
 	kind, inNamespace := obj.GroupVersionKind().GroupKind(), obj.GetNamespace() == "" || obj.GetNamespace() == id.Namespace
 	isName := func(text string) bool { return text == id.Name }
 	switch _, isWorkload := object.PodTemplateAt(kind); {
-	case !object.IsBuiltin(kind.Group):
+	case mayCreateObjects(kind):
 		// An operator gets the name, as for a certificate, or derives it from that of the instance.
 		return inNamespace && (strings.Contains(id.Name, obj.GetName()) || jsonvalue.ContainsText(obj.Object, isName))
 	case !inNamespace:
 		return false
-	case kind.Group == rbacv1.GroupName:
-		return object.IsConfig(id) && letsCreate(obj, strings.ToLower(id.Kind)+"s")
 	case isWorkload:
 		return setsUp(obj, id)
 	case kind.Kind == "Ingress", kind.Kind == "Service":
@@ -37,6 +48,54 @@ func mayProvide(obj *unstructured.Unstructured, id object.ID) bool {
 		return id.GroupKind() == object.SecretKind && jsonvalue.ContainsText([]any{annotations, tls}, isName)
 	}
 	return false
+}
+
+// roleMayProvide reports whether a role lets a program of the component create an object that pods require.
+//
+// A name in the user's values is usually that of an object which the user provides. Then it takes a further
+// sign: the role is a hook, or some program gets to know the name.
+func roleMayProvide(changes []*decide.Change, id object.ID, values map[string]any) bool {
+	roles := slices.DeleteFunc(slices.Clone(changes), func(change *decide.Change) bool {
+		namespace := change.Object.GetNamespace()
+		return change.ID.Group != rbacv1.GroupName || namespace != "" && namespace != id.Namespace ||
+			!object.IsConfig(id) || !letsCreate(change.Object, strings.ToLower(id.Kind)+"s")
+	})
+	return len(roles) > 0 && (!isChosen(id.Name, values) ||
+		slices.ContainsFunc(roles, func(role *decide.Change) bool { return role.Hook != nil }) ||
+		slices.ContainsFunc(changes, func(change *decide.Change) bool { return tellsName(change.Object, id.Name) }))
+}
+
+// isChosen reports whether values contain a name. The name of a release does not count, because programs
+// name their objects after it.
+func isChosen(name string, values map[string]any) bool {
+	isName := func(text string) bool { return text == name }
+	for key, value := range values {
+		if inner, isMap := value.(map[string]any); isMap {
+			if isChosen(name, inner) {
+				return true
+			}
+		} else if key != "fullnameOverride" && key != "nameOverride" && jsonvalue.ContainsText(value, isName) {
+			return true
+		}
+	}
+	return false
+}
+
+// tellsName reports whether a manifest passes a name to a program, or grants access to an object of that name.
+// A mere reference of a pod does neither.
+func tellsName(obj *unstructured.Unstructured, name string) bool {
+	hasName := func(text string) bool { return strings.Contains(text, name) }
+	var texts []string
+	if pod := object.PodOf(obj); pod != nil {
+		for _, c := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+			texts = slices.Concat(texts, c.Command, c.Args)
+			for _, variable := range c.Env {
+				texts = append(texts, variable.Value)
+			}
+		}
+	}
+	return slices.ContainsFunc(texts, hasName) ||
+		jsonvalue.ContainsText([]any{obj.Object["data"], obj.Object["stringData"], obj.Object["rules"]}, hasName)
 }
 
 // letsCreate reports whether a role, or the binding of a built-in one, allows to create a resource of the core group.
@@ -64,12 +123,12 @@ func setsUp(workload *unstructured.Unstructured, id object.ID) bool {
 }
 
 // requirementsOf returns what the pods of a workload require, and what the manifests of their component do not provide.
-func requirementsOf(pod *corev1.Pod, changes []*decide.Change) []object.Requirement {
+func requirementsOf(pod *corev1.Pod, changes []*decide.Change, values map[string]any) []object.Requirement {
 	// The driver of a secret store can write Secrets when it mounts its volume.
 	syncs := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.CSI != nil })
 	return slices.DeleteFunc(object.RequiredBy(pod), func(r object.Requirement) bool {
 		return object.ComesWithNamespace(r.ID.Kind, r.ID.Name) || syncs && r.ID.GroupKind() == object.SecretKind ||
-			slices.ContainsFunc(changes, func(change *decide.Change) bool { return change.ID == r.ID }) ||
+			slices.ContainsFunc(changes, func(change *decide.Change) bool { return change.ID == r.ID }) || roleMayProvide(changes, r.ID, values) ||
 			slices.ContainsFunc(changes, func(change *decide.Change) bool { return mayProvide(change.Object, r.ID) })
 	})
 }

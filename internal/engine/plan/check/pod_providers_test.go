@@ -17,7 +17,30 @@ func TestRequirementsOfPods(t *testing.T) {
 		role   = "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: r, namespace: n}, " +
 			"rules: [{apiGroups: [''], resources: [secrets], "
 	)
-	for name, c := range map[string]struct{ pod, spec, beside, want string }{
+	chosen := map[string]any{"db": map[string]any{"existingSecret": "db-login"}}
+	for name, c := range map[string]struct {
+		pod, spec, beside, want string
+		values                  map[string]any
+		// hook means that the manifest beside the workload is a hook.
+		hook bool
+	}{
+		"a route": {pod: reads, want: secret,
+			beside: "{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: db, namespace: n}}"},
+		"a monitor with the name": {pod: reads, want: secret,
+			beside: "{apiVersion: monitoring.coreos.com/v1, kind: PodMonitor, metadata: {name: x, namespace: n}, spec: {secret: db-login}}"},
+		"a gateway": {pod: reads,
+			beside: "{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: db, namespace: n}}"},
+		"a role, and a name from the values":        {pod: reads, beside: role + "verbs: [create]}]}", values: chosen, want: secret},
+		"a hook's role, and a name from the values": {pod: reads, beside: role + "verbs: [create]}]}", values: chosen, hook: true},
+		"a role, and the name of the release": {
+			pod: reads, beside: role + "verbs: [create]}]}", values: map[string]any{"fullnameOverride": "db-login"},
+		},
+		"a role with a name from the values": {
+			pod: reads, beside: role + "verbs: [create]}, {verbs: [update], resourceNames: [db-login]}]}", values: chosen,
+		},
+		"a role, and a program that gets the name": {
+			pod: reads + ", initContainers: [{name: i, env: [{name: SECRET, value: db-login}]}]", beside: role + "verbs: [create]}]}", values: chosen,
+		},
 		"a Secret in the environment": {pod: reads, want: secret},
 		"an optional Secret":          {pod: "containers: [{name: c, envFrom: [{secretRef: {name: s, optional: true}}]}]"},
 		"a Secret for pulling":        {pod: "imagePullSecrets: [{name: s}]"},
@@ -50,9 +73,12 @@ func TestRequirementsOfPods(t *testing.T) {
 			for _, manifest := range manifests {
 				changes = append(changes, &decide.Change{Want: &component.Want{ID: object.IDOf(manifest.Object), Object: manifest.Object}})
 			}
+			if c.hook {
+				changes[1].Hook = &object.Hook{}
+			}
 			var got []string
 			if pod := object.PodOf(changes[0].Object); pod != nil {
-				for _, required := range requirementsOf(pod, changes) {
+				for _, required := range requirementsOf(pod, changes, c.values) {
 					got = append(got, required.ID.String())
 				}
 			}

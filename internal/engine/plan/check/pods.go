@@ -62,7 +62,7 @@ func podsWontStart(ctx context.Context, f *findings) (notices []notice.Notice) {
 	var trials []*podTrial
 	for _, change := range f.Changes {
 		if pod := newPodOf(p, change); pod != nil {
-			trials = append(trials, &podTrial{change: change, pod: pod, required: requirementsOf(pod, c.changes)})
+			trials = append(trials, &podTrial{change: change, pod: pod, required: requirementsOf(pod, c.changes, p.Inputs.Values)})
 		}
 	}
 	c.ask(ctx, trials)
@@ -205,7 +205,7 @@ func missingKeys(live *unstructured.Unstructured, keys []string) []string {
 // othersProvide reports whether another component of the run writes an object, or a custom resource that may bring it.
 func (c *podChecker) othersProvide(id object.ID) bool {
 	return slices.ContainsFunc(c.otherChanges(), func(other otherChange) bool {
-		mayBring := !object.IsBuiltin(other.id.Group) && (other.id.Namespace == id.Namespace || strings.Contains(id.Name, other.id.Name))
+		mayBring := mayCreateObjects(other.id.GroupKind()) && (other.id.Namespace == id.Namespace || strings.Contains(id.Name, other.id.Name))
 		return !other.deleted && (other.id == id || mayBring)
 	})
 }

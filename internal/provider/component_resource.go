@@ -69,6 +69,9 @@ func (r *componentResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 	if r.data == nil || resp.Diagnostics.HasError() {
 		return
 	}
+	if r.refuseDuplicate(request, &resp.Diagnostics); resp.Diagnostics.HasError() {
+		return
+	}
 	response := r.planByPolicy(ctx, request, &resp.Diagnostics)
 	for _, name := range response.replaced {
 		resp.RequiresReplace.Append(path.Root(name))

@@ -43,6 +43,8 @@ type Tracker struct {
 	created atomic.Bool
 	// unapplied has the IDs of the components for which a change was planned, but not applied.
 	unapplied sync.Map
+	// creates has the IDs of the components for which a create was planned.
+	creates sync.Map
 
 	mu     sync.Mutex
 	owners map[string]string // by instance
@@ -70,6 +72,16 @@ func (t *Tracker) Creating() { t.created.Store(true) }
 // HasCreated reports whether Terraform has requested a create, so that it is applying an approved plan. A
 // deletion that it plans now may be that of a deposed instance, which nobody approves.
 func (t *Tracker) HasCreated() bool { return t.created.Load() }
+
+// PlansCreate notes that the create of a component is planned. It reports whether another resource has planned
+// the same create.
+//
+// Each resource has at most one plan without a state, also if it is replaced or tainted. Before Terraform repeats
+// that plan at apply, it configures the provider again, which makes a new tracker.
+func (t *Tracker) PlansCreate(component string) (twice bool) {
+	_, twice = t.creates.LoadOrStore(component, true)
+	return twice
+}
 
 // Changes notes that a change of a component is planned.
 func (t *Tracker) Changes(component string) { t.unapplied.Store(component, true) }

@@ -95,3 +95,14 @@ func TestAClaimIsRefusedInAnyOrder(t *testing.T) {
 		}
 	}
 }
+
+func TestPlansCreate(t *testing.T) {
+	tracker := NewTracker()
+	var got []bool
+	for _, component := range []string{"shop/web", "eu:shop/web", "shop/db", "shop/web"} {
+		got = append(got, tracker.PlansCreate(component))
+	}
+	if want := []bool{false, false, false, true}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}

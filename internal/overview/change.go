@@ -14,6 +14,10 @@ import (
 type Change struct {
 	// Namespace is that of the component. Names in the overview leave it out.
 	Namespace string
+	// Counts is the attribute "summary", such as "2 to update". It is empty if that is not known.
+	Counts string
+	// CreatesNamespaces means that the apply creates the missing namespaces of objects.
+	CreatesNamespaces bool
 	// From and To are the versions of the source.
 	From, To Version
 	// Before and After are the objects by key, as the attribute "objects" has them. Before is nil for a create.

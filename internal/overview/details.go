@@ -3,6 +3,7 @@ package overview
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -21,9 +22,6 @@ var (
 	schemaLines     = regexp.MustCompile(`(?:^:|\n ) \.spec\.versions\[([^\]]+)\]\.schema:((?:\n    \w.*)+| ` + SameFields + `)`)
 	wrappedLine     = regexp.MustCompile(`\n +` + continuation)
 )
-
-// Opens reports whether an overview opens the attribute "details".
-func Opens(details string) bool { return strings.HasPrefix(details, heading+":") }
 
 // ReadDetails completes a change with what only the attribute "details" says. It moves the objects that stay
 // out of Deleted.
@@ -44,7 +42,7 @@ func (c *Change) ReadDetails(details string) {
 	}
 }
 
-// readSchemas reads the lines of [Schema.Lines], and [SameFields].
+// readSchemas reads the lines of [Schema.Brief].
 func (c *Change) readSchemas(details string) {
 	c.Schemas = map[string]map[string]Schema{}
 	for _, definition := range definitionLines.FindAllStringSubmatch(details, -1) {
@@ -55,6 +53,9 @@ func (c *Change) readSchemas(details string) {
 				title, fields, _ := strings.Cut(strings.TrimSpace(line), ": ")
 				if i := slices.Index(schemaTitles, title); i >= 0 {
 					*schema.lists()[i] = strings.Split(fields, ", ")
+				} else if title == addedTitle {
+					count, _, _ := strings.Cut(fields, " ")
+					schema.Added, _ = strconv.Atoi(count) // It is 0 without a number.
 				}
 			}
 			c.Schemas[definition[1]][version[1]] = schema
@@ -62,7 +63,7 @@ func (c *Change) readSchemas(details string) {
 	}
 }
 
-// LineLimit is the length in bytes that no line of "details" exceeds.
+// LineLimit is the length in bytes that no line of "details" or "what_changes" exceeds.
 const LineLimit = 280
 
 // continuation begins the rest of a long line.

@@ -1,6 +1,6 @@
-// Package overview says what matters most about a change of a component: its versions, the objects
-// that leave, images, permissions, CRDs and hooks. The attribute "details" and the report both begin
-// with it.
+// Package overview says what matters most about a change of a component: its counts and versions, the
+// objects that leave, images, permissions, volumes, CRDs and hooks. It is the text of the attribute
+// "what_changes", and the report shows it, too.
 //
 // [Of] is a pure function of a [Change]. It prints values only as [diff.Privacy] allows.
 package overview

@@ -8,52 +8,58 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// Overview is the summary of a change.
-type Overview struct {
-	// Lines begin with a heading. None of them is empty.
-	Lines []string
-	// Essential means that the changed fields do not tell everything: a new object brings an image, or pods
-	// keep a former one. So even a small change needs its overview.
-	Essential bool
-}
-
-// heading begins the first line.
-const heading = "Overview"
-
-// Of returns the overview of a change. Parts without content are left out.
-func Of(c Change) Overview {
+// Of returns the lines of the overview of a change, beginning with a heading. Parts without content are left out.
+func Of(c Change) []string {
 	var all parts
 	for _, key := range c.Keys() {
 		all.add(c, key)
 	}
 	lines := slices.Concat(
-		[]string{c.versions()},
 		listed("Deleted", c.names(c.Deleted)),
 		c.staying(),
+		listed("Adopted", c.names(all.adopted)),
+		c.namespaceLines(),
+	)
+	notable := slices.Concat(
 		all.images.lines(c),
 		permissionLines(c, all.permissions),
+		phrase.Titled("Volumes:", all.volumes),
 		all.types.lines(c),
 		c.hooks(),
+	)
+	created, changed := "Other new objects", "Other changes"
+	if len(notable) == 0 {
+		created, changed = "New", "Changed"
+	}
+	lines = slices.Concat(lines, notable,
 		listed("Known after apply", c.names(all.unknown)),
-		listed("Other new objects", c.names(all.created)),
-		listed("Other changes", c.names(all.changed)),
+		listed(created, c.names(all.created)),
+		listed(changed, c.names(all.changed)),
 	)
 	if all.relabelled > 0 {
 		lines = append(lines, "Only new version labels: "+phrase.Counted(all.relabelled, "object", "objects"))
 	}
-	return Overview{Lines: lines, Essential: all.images.essential}
+	return append([]string{c.heading()}, shortened(lines, maxLines-1)...)
 }
+
+// maxLines is the height of the largest overview. It fits on a screen with the prompt of a plan.
+const maxLines = 25
 
 // parts sorts the objects of a change into the parts of the overview.
 type parts struct {
-	images                    images
-	permissions               []Permissions
-	types                     types
-	unknown, created, changed []string
-	relabelled                int
+	images                             images
+	permissions                        []Permissions
+	volumes                            []string
+	types                              types
+	unknown, adopted, created, changed []string
+	relabelled                         int
 }
 
 func (p *parts) add(c Change, key string) {
+	verb := ParseEntry(c.Entries[key]).Verb
+	if verb == Adopted {
+		p.adopted = append(p.adopted, key)
+	}
 	if c.Unknown[key] {
 		p.unknown = append(p.unknown, key)
 		return
@@ -67,6 +73,16 @@ func (p *parts) add(c Change, key string) {
 	}
 	s := c.statesOf(key)
 	named := p.images.add(c, s) || permissions.differ
+	if volumes := newVolumes(s); len(volumes) > 0 {
+		p.volumes, named = append(p.volumes, listed(c.name(key), volumes)...), true
+	}
+	if verb != Adopted {
+		p.addFields(s, permissions, named, verb == Patched)
+	}
+}
+
+// addFields enters an object by its changed fields. named means that another part has a line for it.
+func (p *parts) addFields(s states, permissions Permissions, named, patched bool) {
 	changes := diff.Compare(s.before, s.after, diff.Whole)
 	isLabel := func(change diff.Change) bool { return IsVersionLabel(change.Path.String()) }
 	others := slices.DeleteFunc(slices.Clone(changes), func(change diff.Change) bool {
@@ -77,24 +93,31 @@ func (p *parts) add(c Change, key string) {
 		if !named && slices.ContainsFunc(changes, isLabel) {
 			p.relabelled++
 		}
-	case isCRD(key):
+	case s.before == nil && patched:
+		p.changed = append(p.changed, s.key)
+	case isCRD(s.key):
 		p.types.add(s)
 	case s.before != nil:
-		p.changed = append(p.changed, key)
+		p.changed = append(p.changed, s.key)
 	case !named:
-		p.created = append(p.created, key)
+		p.created = append(p.created, s.key)
 	}
 }
 
-// versions returns the heading, with the versions that change.
-func (c Change) versions() string {
-	var changes []string
-	for _, v := range [][3]string{{"version", c.From.Source, c.To.Source}, {"app version", c.From.App, c.To.App}} {
-		if v[1] != "" && v[2] != "" && v[1] != v[2] {
-			changes = append(changes, " "+v[0]+" "+v[1]+" -> "+v[2])
+// heading returns the first line, with the counts and the versions.
+func (c Change) heading() string {
+	var versions []string
+	for _, v := range []struct{ title, from, to string }{{"version", c.From.Source, c.To.Source}, {"app version", c.From.App, c.To.App}} {
+		switch {
+		case v.to == "":
+		case v.from == "" || v.from == v.to:
+			versions = append(versions, v.title+" "+v.to)
+		default:
+			versions = append(versions, v.title+" "+v.from+" -> "+v.to)
 		}
 	}
-	return heading + ":" + strings.Join(changes, ",")
+	facts := slices.DeleteFunc([]string{c.Counts, strings.Join(versions, ", ")}, func(fact string) bool { return fact == "" })
+	return strings.TrimSpace("Overview: " + strings.Join(facts, "; "))
 }
 
 // staying names the objects that leave the component without a deletion. Several CRDs of a group are counted.

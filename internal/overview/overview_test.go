@@ -37,6 +37,11 @@ func complete(t *testing.T, c Change, privacy diff.Privacy) Change {
 	return c
 }
 
+// unfolded joins the lines of an overview, with the only item of a small one below its title.
+func unfolded(lines []string) string {
+	return strings.NewReplacer("\nImages: ", "\nImages:\n  ", "\nPermissions: ", "\nPermissions:\n  ").Replace(strings.Join(lines, "\n"))
+}
+
 func workload(image string, spec ...string) string {
 	return fmt.Sprintf("{spec: {template: {spec: {containers: [{name: main, image: %q}]}}, %s}}", image, strings.Join(spec, ", "))
 }
@@ -59,7 +64,6 @@ func TestImages(t *testing.T) {
 		before, after string
 		privacy       diff.Privacy
 		want          string
-		essential     bool
 	}{
 		"a tag": {before: workload("r:5000/web:1" + digest("1")), after: workload("r:5000/web:2" + digest("2")),
 			want: "r:5000/web 1 -> 2; restarts 2 pods"},
@@ -67,7 +71,7 @@ func TestImages(t *testing.T) {
 			want: "web 1@sha256:111111111111 -> 1@sha256:222222222222; restarts 2 pods"},
 		"the registry":   {before: workload("a/web:1"), after: workload("b/web:1"), want: "a/web:1 -> b/web:1; restarts 2 pods"},
 		"a first tag":    {before: workload("r:5000/web"), after: workload("r:5000/web:1"), want: "r:5000/web (no tag) -> 1; restarts 2 pods"},
-		"a new object":   {after: workload("web:1"), want: "web:1 (new)", essential: true},
+		"a new object":   {after: workload("web:1"), want: "web:1 (new)"},
 		"a custom field": {before: "{spec: {image: 'web:1'}}", after: "{spec: {image: 'web:2'}}", want: "web 1 -> 2; restarts 2 pods"},
 		"an argument": {
 			before: fmt.Sprintf(pod, "{name: a, args: ['--solver-image=s:1']}"), after: fmt.Sprintf(pod, "{name: a, args: [-v, '--solver-image=s:2']}"),
@@ -78,15 +82,15 @@ func TestImages(t *testing.T) {
 			want: "log (new); restarts 2 pods",
 		},
 		"OnDelete": {
-			before: workload("web:1"), after: workload("web:2", "updateStrategy: {type: OnDelete}"), essential: true,
+			before: workload("web:1"), after: workload("web:2", "updateStrategy: {type: OnDelete}"),
 			want: "web 1 -> 2; pods keep the old image until you delete them (OnDelete)",
 		},
 		"a partition": {
-			before: workload("web:1"), after: workload("web:2", "updateStrategy: {rollingUpdate: {partition: 2}}"), essential: true,
+			before: workload("web:1"), after: workload("web:2", "updateStrategy: {rollingUpdate: {partition: 2}}"),
 			want: "web 1 -> 2; pods below partition 2 keep the old image",
 		},
 		"a pause": {
-			before: workload("web:1"), after: workload("web:2", "paused: true"), essential: true,
+			before: workload("web:1"), after: workload("web:2", "paused: true"),
 			want: "web 1 -> 2; pods keep the old image while the rollout is paused",
 		},
 		"an image gets a mask": {before: workload("web:1"), after: workload("(sensitive, v1)"),
@@ -116,10 +120,8 @@ func TestImages(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := complete(t, update(web, test.before, test.after), test.privacy)
 			c.Entries = texts{web: "updated (2): .x; restarts 2 pods"}
-			got := Of(c)
-			if want := "Images:\n  Deployment web: " + test.want + "\n"; !strings.Contains(strings.Join(got.Lines, "\n")+"\n", want) ||
-				got.Essential != test.essential {
-				t.Errorf("got %+v, want %q and essential %v", got, want, test.essential)
+			if got, want := unfolded(Of(c)), "Images:\n  Deployment web: "+test.want+"\n"; !strings.Contains(got+"\n", want) {
+				t.Errorf("got %q, want %q", got, want)
 			}
 		})
 	}
@@ -183,7 +185,7 @@ func TestPermissions(t *testing.T) {
 		"without values":        {change: update(binding, "", binds("edit", group)), privacy: diff.Privacy{NoValues: true}, want: "added"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, got, _ := strings.Cut(strings.Join(Of(complete(t, test.change, test.privacy)).Lines, "\n"), "Permissions:\n")
+			_, got, _ := strings.Cut(unfolded(Of(complete(t, test.change, test.privacy))), "Permissions:\n")
 			got, _, _ = strings.Cut(got, "\n")
 			if _, got, _ = strings.Cut(got, " app: "); got != test.want {
 				t.Errorf("got %q, want %q", got, test.want)
@@ -208,7 +210,7 @@ func TestManyPermissionsAreCounted(t *testing.T) {
 	for i := range 20 {
 		c.After[fmt.Sprintf("%s%02d", role, i)] = "{rules: [{apiGroups: [a, b, c, d, e, f, g, h], resources: [widgets], verbs: [get, list]}]}"
 	}
-	got := Of(complete(t, c, diff.Privacy{})).Lines
+	got := Of(complete(t, c, diff.Privacy{}))
 	if len(got) != 3+permissionsShown || !strings.Contains(got[2], "ClusterRole admin") || !strings.HasSuffix(got[3], "; + 8 more") ||
 		got[len(got)-1] != "  and 13 more roles and bindings" {
 		t.Errorf("got:\n%s", strings.Join(got, "\n"))
@@ -238,11 +240,11 @@ func TestAllParts(t *testing.T) {
 		Deleted: []string{"Secret/shop/old"}, Staying: []string{gadgets, gizmos, "Namespace/shop"},
 		Hooks: []Hook{{"pre-upgrade", "ServiceAccount/shop/migrate"}, {"pre-upgrade", "Job.batch/shop/migrate"}, {"post-upgrade", "Secret/shop/b"}},
 		Schemas: map[string]map[string]Schema{widgets: {
-			"v1": {Added: []string{".a"}, Removed: []string{".r"}},
-			"v2": {Added: []string{".a", ".b"}, Stricter: []string{".s"}, Defaults: []string{".b"}},
+			"v1": {Added: 1, Removed: []string{".r"}},
+			"v2": {Added: 2, Stricter: []string{".s"}, Defaults: []string{".b"}},
 		}},
 	}, diff.Privacy{})
-	const want = `Overview: version 1.0 -> 2.0
+	const want = `Overview: version 1.0 -> 2.0, app version 7
 Deleted: Secret old
 Left in the cluster: 2 CRDs of a.io, Namespace shop
 Images:
@@ -261,7 +263,7 @@ Known after apply: Secret a
 Other new objects: Service new
 Other changes: ConfigMap other/a
 Only new version labels: 1 object`
-	if diff := cmp.Diff(want, strings.Join(Of(c).Lines, "\n")); diff != "" {
+	if diff := cmp.Diff(want, strings.Join(Of(c), "\n")); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -13,42 +13,47 @@ import (
 
 // Schema says how the schema of one version of a CRD changes. Each list holds paths of fields.
 type Schema struct {
-	Added, Removed, Stricter []string
+	Removed, Stricter []string
 	// Defaults are the fields with a new or different default, which stored objects can get.
 	Defaults []string
+	// Added counts the new fields. They affect no stored object, and there can be hundreds.
+	Added int
 }
 
 // schemaTitles are the titles of the lists of a schema, in the order of [Schema.lists].
-var schemaTitles = []string{"removed", "stricter", "new default", "added"}
+var schemaTitles = []string{"removed", "stricter", "new default"}
+
+// addedTitle begins the line that counts the new fields.
+const addedTitle = "added"
 
 func (s *Schema) lists() []*[]string {
-	return []*[]string{&s.Removed, &s.Stricter, &s.Defaults, &s.Added}
+	return []*[]string{&s.Removed, &s.Stricter, &s.Defaults}
 }
 
 // SameFields describes a change of a schema that has no lines, such as one of descriptions.
 const SameFields = "no field is added, removed or stricter, and none gets a default"
 
-// Lines returns a line for each kind of change, which names the fields.
-func (s Schema) Lines() []string {
+// Brief returns a line for each kind of change, and at least one.
+func (s Schema) Brief() []string {
 	var lines []string
 	for i, fields := range s.lists() {
 		if len(*fields) > 0 {
 			lines = append(lines, schemaTitles[i]+": "+strings.Join(*fields, ", "))
 		}
 	}
+	if s.Added > 0 {
+		lines = append(lines, addedTitle+": "+phrase.Counted(s.Added, "field", "fields"))
+	}
+	if len(lines) == 0 {
+		return []string{SameFields}
+	}
 	return lines
 }
 
-// Brief is like [Schema.Lines], but only counts the added fields. It has at least one line.
-func (s Schema) Brief() []string {
-	if n := len(s.Added); n > 0 {
-		s.Added = []string{phrase.Counted(n, "field", "fields")}
-	}
-	if lines := s.Lines(); len(lines) > 0 {
-		return lines
-	}
-	return []string{SameFields}
-}
+var versionField = regexp.MustCompile(`^\.spec\.versions\[[^\]]+\]$`)
+
+// IsVersionOfType reports whether a field of an object is a whole version of a CRD.
+func IsVersionOfType(key, path string) bool { return isCRD(key) && versionField.MatchString(path) }
 
 var schemaField = regexp.MustCompile(`^\.spec\.versions\[([^\]]+)\]\.schema$`)
 
@@ -60,16 +65,19 @@ func (c Change) SchemaAt(key, path string) (schema Schema, known bool) {
 	return schema, known
 }
 
-// schemaLines sums up the changes of all schemas. A field counts once, even if several versions have it.
+// schemaLines sums up the changes of all schemas. Versions tend to get the same fields, so they do not add up.
 func (c Change) schemaLines() []string {
 	var added int
 	var removed, stricter, defaults []string
 	for _, key := range slices.Sorted(maps.Keys(c.Schemas)) {
 		var all Schema
 		for _, s := range c.Schemas[key] {
-			all = Schema{jsonvalue.Union(all.Added, s.Added), jsonvalue.Union(all.Removed, s.Removed), jsonvalue.Union(all.Stricter, s.Stricter), jsonvalue.Union(all.Defaults, s.Defaults)}
+			all = Schema{
+				Removed: jsonvalue.Union(all.Removed, s.Removed), Stricter: jsonvalue.Union(all.Stricter, s.Stricter),
+				Defaults: jsonvalue.Union(all.Defaults, s.Defaults), Added: max(all.Added, s.Added),
+			}
 		}
-		added += len(all.Added)
+		added += all.Added
 		if n := len(all.Removed); n > 0 {
 			removed = append(removed, fmt.Sprintf("%s (%d)", pluralOf(key), n))
 		}

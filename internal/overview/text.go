@@ -1,6 +1,10 @@
 package overview
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
 
 // width is the length up to which a line of the overview lists things. It counts the rest.
 const width = 130
@@ -10,14 +14,73 @@ func listed(title string, all []string) []string {
 	if len(all) == 0 {
 		return nil
 	}
-	line := title + ": " + all[0]
+	return []string{title + ": " + fitting(all, width-len(title+": "))}
+}
+
+// fitting joins as many items as fit into a length, but at least one, and counts the rest.
+func fitting(all []string, room int) string {
+	line := all[0]
 	for i, item := range all[1:] {
-		if len(line)+len(item) > width {
-			return []string{fmt.Sprintf("%s and %d more", line, len(all)-1-i)}
+		if len(line)+len(item) > room {
+			return fmt.Sprintf("%s and %d more", line, len(all)-1-i)
 		}
 		line += ", " + item
 	}
-	return []string{line}
+	return line
+}
+
+// section is a line with the indented lines below it.
+type section struct {
+	title string
+	items []string
+	// omitted counts what the section does not name.
+	omitted int
+}
+
+// omittedLine ends a section that does not name everything.
+const omittedLine = "  and %d more"
+
+// shortened returns at most limit lines. The longest sections give up their last items, and count them. A
+// single item takes one line with its title, if there is nothing else.
+func shortened(lines []string, limit int) []string {
+	if len(lines) == 2 && strings.HasSuffix(lines[0], ":") {
+		return []string{lines[0] + " " + strings.TrimSpace(lines[1])}
+	}
+	var sections []*section
+	for _, line := range lines {
+		if strings.HasPrefix(line, " ") {
+			last := sections[len(sections)-1]
+			last.items = append(last.items, line)
+		} else {
+			sections = append(sections, &section{title: line})
+		}
+	}
+	for height := len(lines); height > limit; {
+		longest := slices.MaxFunc(sections, func(a, b *section) int { return len(a.items) - len(b.items) })
+		if len(longest.items) <= 1 {
+			break
+		}
+		if longest.omitted > 0 {
+			height--
+		}
+		longest.omitLast()
+	}
+	var all []string
+	for _, s := range sections {
+		if all = append(append(all, s.title), s.items...); s.omitted > 0 {
+			all = append(all, fmt.Sprintf(omittedLine, s.omitted))
+		}
+	}
+	return all
+}
+
+// omitLast counts the last item instead of naming it. That item may be a count itself.
+func (s *section) omitLast() {
+	last, n := len(s.items)-1, 0
+	if _, err := fmt.Sscanf(s.items[last], omittedLine, &n); err != nil {
+		n = 1
+	}
+	s.items, s.omitted = s.items[:last], s.omitted+n
 }
 
 // groups collects values by key, and keeps the keys in the order of their first use.

@@ -27,14 +27,16 @@ func pluralOf(key string) string {
 
 // types collects the CRDs that are new or change.
 type types struct {
-	created, changed int
+	// created holds the new resources of each API group.
+	created groups[string]
+	changed int
 	// unserved holds the resources for each API version that is no longer served.
 	unserved groups[string]
 }
 
 func (t *types) add(s states) {
 	if s.before == nil {
-		t.created++
+		t.created.add(groupOf(s.key), pluralOf(s.key))
 		return
 	}
 	t.changed++
@@ -59,14 +61,17 @@ func servedBy(definition any) []string {
 
 func (t *types) lines(c Change) []string {
 	var counts, lines []string
-	if t.created > 0 {
-		counts = append(counts, fmt.Sprintf("%d new", t.created))
-	}
 	if t.changed > 0 {
 		counts = append(counts, fmt.Sprintf("%d changed", t.changed))
 	}
+	for _, group := range t.created.keys {
+		counts = append(counts, fmt.Sprintf("%d new in %s", len(t.created.values[group]), group))
+	}
 	for _, version := range t.unserved.keys {
 		lines = append(lines, listed(version+" is no longer served", t.unserved.values[version])...)
+	}
+	if len(counts) == 0 {
+		return nil
 	}
 	return append(listed("CRDs", counts), phrase.Indented("  ", append(lines, c.schemaLines()...))...)
 }

@@ -73,6 +73,9 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 		if state.Details.IsUnknown() {
 			state.Details = types.StringNull()
 		}
+		if state.WhatChanges.IsUnknown() {
+			state.WhatChanges = types.StringNull()
+		}
 		if state.Summary.IsUnknown() {
 			state.Summary = types.StringValue(plan.Preview.Planned.Summary)
 		}

@@ -2,23 +2,26 @@ package provider
 
 import (
 	"encoding/json"
+	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 )
 
-// detailsAttribute is the name of the attribute.
-//
-// The attribute "details" describes a plan: which fields the apply changes. State has to keep what
-// was planned, so the next plan would print the old text as removed. To prevent that, the text is
-// removed whenever Terraform reads the state.
-const detailsAttribute = "details"
+// The attributes "details" and "what_changes" describe a plan. State has to keep what was planned, so
+// the next plan would print the old texts as removed. To prevent that, they are removed whenever
+// Terraform reads the state.
+const (
+	detailsAttribute = "details"
+	// overviewAttribute sorts after all arguments, so Terraform prints it last.
+	overviewAttribute = "what_changes"
+)
 
-// forgetDetails removes the details from a stored state. Terraform upgrades each state before it
+// forgetDetails removes both texts from a stored state. Terraform upgrades each state before it
 // refreshes and plans, even if the version of the schema is the same. So it takes this for no change.
 func forgetDetails(req *tfprotov6.UpgradeResourceStateRequest) {
 	if req.TypeName != "component" || req.RawState == nil {
@@ -29,20 +32,29 @@ func forgetDetails(req *tfprotov6.UpgradeResourceStateRequest) {
 		// The framework reports an invalid state.
 		return
 	}
-	state[detailsAttribute] = json.RawMessage("null")
+	state[detailsAttribute], state[overviewAttribute] = json.RawMessage("null"), json.RawMessage("null")
 	if text, err := json.Marshal(state); err == nil {
 		req.RawState.JSON = text
 	}
 }
 
-// setDetails sets the details of a plan. If they are known only at apply, it returns a warning with
-// the changes that are known already.
-func (m *componentModel) setDetails(planned *plan.Plan, option string) []fault.Warning {
-	text, known := planned.Preview.Details(option == config.DetailsOfManifests)
-	if known && option != "" {
-		m.Details = textOrNull(text)
-		return nil
+// setDetails sets the details and the overview of a plan. If they are known only at apply, it returns a
+// warning with the changes that are known already.
+func (m *componentModel) setDetails(p preview.Preview, option string) []fault.Warning {
+	var shown []string
+	planned := func(text string, known bool) types.String {
+		if known && option != "" {
+			return textOrNull(text)
+		}
+		if text != "" {
+			shown = append(shown, text)
+		}
+		return types.StringUnknown()
 	}
-	m.Details = types.StringUnknown()
-	return detailsWarning(planned.Preview.Component, text)
+	m.Details = planned(p.Details(option == config.DetailsOfManifests))
+	// Without its cluster, a plan cannot know the objects that depend on it.
+	if m.WhatChanges = types.StringUnknown(); !p.Baseline.IsOffline() || p.Baseline.Prior == nil && !p.AsksCluster() {
+		m.WhatChanges = planned(p.Overview())
+	}
+	return detailsWarning(p.Component, strings.Join(shown, "\n"))
 }

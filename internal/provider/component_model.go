@@ -111,14 +111,15 @@ type componentModel struct {
 // computedModel contains the attributes that an apply or a refresh sets.
 type computedModel struct {
 	chartModel
-	Exports  types.Map    `tfsdk:"exports"`
-	Changes  types.Map    `tfsdk:"changes"`
-	Details  types.String `tfsdk:"details"`
-	Objects  types.Map    `tfsdk:"objects"`
-	Summary  types.String `tfsdk:"summary"`
-	Status   types.String `tfsdk:"status"`
-	Artifact types.Object `tfsdk:"artifact"`
-	Revision types.Int64  `tfsdk:"revision"`
+	Exports     types.Map    `tfsdk:"exports"`
+	Changes     types.Map    `tfsdk:"changes"`
+	Details     types.String `tfsdk:"details"`
+	Objects     types.Map    `tfsdk:"objects"`
+	Summary     types.String `tfsdk:"summary"`
+	Status      types.String `tfsdk:"status"`
+	Artifact    types.Object `tfsdk:"artifact"`
+	Revision    types.Int64  `tfsdk:"revision"`
+	WhatChanges types.String `tfsdk:"what_changes"`
 }
 
 // sourceModel is the attribute source. Its children can be unknown.

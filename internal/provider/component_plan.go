@@ -239,7 +239,7 @@ func (r *componentResource) setChanges(
 	ctx context.Context, c component.Component, prior *record.Prior, planned *plan.Plan, m *componentModel, diags *diag.Diagnostics,
 ) {
 	m.setPlanned(planned.Preview.Planned)
-	addWarnings(diags, m.setDetails(planned, r.data.settings.PlanDetails))
+	addWarnings(diags, m.setDetails(planned.Preview, r.data.settings.PlanDetails))
 	if c.OnNotReady == component.NotReadyIsWarning || m.Wait.IsUnknown() || m.OnNotReady.IsUnknown() {
 		// The apply can also succeed with another status.
 		m.Status = types.StringUnknown()
@@ -315,7 +315,7 @@ func (m *componentModel) setPlanned(p preview.Planned) {
 	m.Objects, m.Changes = plannedTexts(p, p.Objects, p.UnknownContent), plannedTexts(p, p.Changes, p.UnknownChange, p.CreateOrAdopt)
 	m.Exports = m.exportsOf(p.Exports, types.StringUnknown())
 	m.Summary = types.StringValue(p.Summary)
-	if slices.ContainsFunc(p.Keys(), func(key string) bool { return p.UnknownNames || p.UnknownChange[key] }) {
+	if !p.KnowsAdoptions() || slices.ContainsFunc(p.Keys(), func(key string) bool { return p.UnknownNames || p.UnknownChange[key] }) {
 		m.Summary = types.StringUnknown()
 	}
 }
@@ -344,7 +344,7 @@ func (m *componentModel) setUnknown() {
 	m.Details, m.Summary, m.Status = types.StringUnknown(), types.StringUnknown(), types.StringUnknown()
 	m.Artifact = types.ObjectUnknown(artifactTypes())
 	m.AppVersion, m.ChartNotes = types.StringUnknown(), types.StringUnknown()
-	m.Revision = types.Int64Unknown()
+	m.Revision, m.WhatChanges = types.Int64Unknown(), types.StringUnknown()
 }
 
 // dataWarnings returns a warning if the apply may delete data, because the objects are not known

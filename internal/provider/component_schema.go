@@ -380,6 +380,11 @@ func computedAttributes() map[string]schema.Attribute {
 			MarkdownDescription: "Fields that the plan changes, with their old and new values. The text is meant for people, and is " +
 				"removed when the next plan begins. To see the manifests of new objects as well, set `plan_details` of the provider.",
 		},
+		overviewAttribute: schema.StringAttribute{
+			Computed: true,
+			MarkdownDescription: "Overview of the plan in at most 25 lines: counts, versions, images, permissions, volumes, CRDs and hooks. " +
+				"The text is meant for people, and is removed when the next plan begins. See [Lines of the overview](#lines-of-the-overview).",
+		},
 		"objects": schema.MapAttribute{
 			Computed:    true,
 			Sensitive:   true,
@@ -391,7 +396,7 @@ func computedAttributes() map[string]schema.Attribute {
 		},
 		"summary": schema.StringAttribute{
 			Computed:            true,
-			MarkdownDescription: "What the last change did, such as `3 to create, 1 to update`. `changes` names the objects.",
+			MarkdownDescription: "What the last change did, such as `3 to create, 1 to adopt, 1 to update`. `changes` names the objects.",
 		},
 		"status": schema.StringAttribute{
 			Computed: true,

@@ -39,7 +39,7 @@ func TestComponentSchema(t *testing.T) {
 		slices.Sort(names)
 	}
 	want := [][]string{
-		{"app_version", "artifact", "changes", "chart_notes", "details", "exports", "id", "objects", "revision", "status", "summary"},
+		{"app_version", "artifact", "changes", "chart_notes", "details", "exports", "id", "objects", "revision", "status", "summary", "what_changes"},
 		{"name", "namespace", "source"},
 		{
 			"accept_chart_digests",

@@ -13,12 +13,13 @@ import (
 // actionLeave is the action of an object that leaves its component without a deletion.
 const actionLeave = "leave in the cluster"
 
-// change returns the input of the overview. The report builds that itself instead of quoting "details",
+// change returns the input of the overview. The report builds that itself instead of quoting "what_changes",
 // because only the plan's JSON says which values Terraform has marked as sensitive.
 func (r resourceChange) change(before, after attributes, privacy diff.Privacy) overview.Change {
 	c := overview.Change{
 		Namespace: after.Namespace, From: before.version(), To: after.version(), Before: before.Objects, After: after.Objects,
 		Unknown: map[string]bool{}, Entries: map[string]string{},
+		Counts: after.Summary, CreatesNamespaces: after.MissingNamespaces != "DoNotCreate",
 	}
 	for id, entry := range after.Changes {
 		if entry != before.Changes[id] {

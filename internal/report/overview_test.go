@@ -29,18 +29,17 @@ func upgrade(t *testing.T, details, secret string) *Report {
 		}
 		return map[string]any{
 			"namespace": "shop", "objects": objects, "changes": changes, "artifact": texts{"revision": version}, "details": details, "values": secret,
+			"what_changes": "Overview:\n", "summary": "5 to update",
 		}
 	}
 	return planOf(t, []string{"update"}, map[string]any{"before": at("1"), "after": at("2"), "after_sensitive": map[string]any{"values": true}})
 }
 
-const upgradeDetails = `Overview:
-
-A/stays: leaves the component, but stays in the cluster
+const upgradeDetails = `A/stays: leaves the component, but stays in the cluster
 CustomResourceDefinition.apiextensions.k8s.io/widgets.a.io
   .spec.versions[v1].schema:
     stricter: .spec.size
-    added: .spec.a, .spec.b
+    added: 2 fields
 pre-upgrade hook: Job.batch/shop/migrate
 `
 
@@ -48,7 +47,7 @@ func TestAnUpgradeHasAnOverviewAndFoldsLabels(t *testing.T) {
 	r := upgrade(t, upgradeDetails, "hunter2")
 	c := r.Components[0]
 	c.Objects = c.Rows()
-	const want = `Overview: version 1 -> 2
+	const want = `Overview: 5 to update; version 1 -> 2
 Deleted: A gone
 Left in the cluster: A stays
 Images:

@@ -38,7 +38,7 @@ type Resource struct {
 // Component is a component that the plan changes.
 type Component struct {
 	Resource
-	// Overview has the lines of the overview. It is empty for a small change.
+	// Overview has the lines of the overview. It is empty if the plan has none.
 	Overview []string
 	Objects  []Object
 	// Labels is the line about the version labels of all objects. Their fields leave these labels out.
@@ -102,14 +102,17 @@ type resourceChange struct {
 
 // attributes are the attributes of a component that a report reads.
 type attributes struct {
-	Changes         map[string]string   `json:"changes"`
-	Objects         map[string]string   `json:"objects"`
-	SensitiveFields map[string][]string `json:"sensitive_fields"`
-	Status          string              `json:"status"`
-	Namespace       string              `json:"namespace"`
-	Details         string              `json:"details"`
-	AppVersion      string              `json:"app_version"`
-	Artifact        struct {
+	Changes           map[string]string   `json:"changes"`
+	Objects           map[string]string   `json:"objects"`
+	SensitiveFields   map[string][]string `json:"sensitive_fields"`
+	Status            string              `json:"status"`
+	Namespace         string              `json:"namespace"`
+	Details           string              `json:"details"`
+	WhatChanges       string              `json:"what_changes"`
+	Summary           string              `json:"summary"`
+	MissingNamespaces string              `json:"missing_namespaces_policy"`
+	AppVersion        string              `json:"app_version"`
+	Artifact          struct {
 		Revision string `json:"revision"`
 	} `json:"artifact"`
 }
@@ -193,8 +196,8 @@ func (r resourceChange) component(resource Resource, secrets []any, noValues boo
 		if r.isSensitive("details") {
 			after.Details = ""
 		}
-		if all.change.ReadDetails(after.Details); overview.Opens(after.Details) {
-			for _, line := range overview.Of(all.change).Lines {
+		if all.change.ReadDetails(after.Details); after.WhatChanges != "" {
+			for _, line := range overview.Of(all.change) {
 				c.Overview = append(c.Overview, printable(line, own))
 			}
 		}

@@ -43,7 +43,6 @@ func TestAnUpgradeContinuesAfterItsLastFinishedHook(t *testing.T) {
 	// Only an input changes. The run dies right after it has started the last hook before the waves.
 	s.component.Inputs = map[string]any{"values": "2"}
 	details, _ := s.mustPlan().Preview.Details(false)
-	_, details, _ = strings.Cut(details, "\n\n") // The new images of the hooks need an overview.
 	r.compare(r.place("pre-upgrade hook: ConfigMap/NAMESPACE/access\npre-upgrade hook: Job.batch/NAMESPACE/backup\n"+
 		"pre-upgrade hook: Job.batch/NAMESPACE/migrate\npost-upgrade hook: Job.batch/NAMESPACE/migrate\n"), details)
 	r.compare("access backup migrate", r.createdDuring(func() {

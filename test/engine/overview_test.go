@@ -41,18 +41,17 @@ func TestOverviewOfPublicUpgrades(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			own, pair := *r, filepath.Join(folder, name)
 			own.T, own.namespace = t, name
-			details := own.upgradeDetails(pair)
-			opening, fields, _ := strings.Cut(details, "\n\n")
-			if n := strings.Count(opening, "\n") + 1; !strings.HasPrefix(opening, "Overview: version ") || n > 25 {
+			opening, fields := own.upgradeTexts(pair)
+			if n := strings.Count(opening, "\n"); !upgradeHeading.MatchString(opening) || n > 25 {
 				t.Errorf("expected an overview of at most 25 lines, got %d:\n%s", n, opening)
 			}
-			for line := range strings.Lines(details) {
+			for line := range strings.Lines(opening + fields) {
 				if len(line) > 300 {
 					t.Errorf("a line has %d characters: %s", len(line), line)
 				}
 			}
 			if page := quotesOverview[name]; page != "" {
-				if text, err := os.ReadFile(page); err != nil || string(text) != opening+"\n" {
+				if text, err := os.ReadFile(page); err != nil || string(text) != opening {
 					t.Errorf("%s does not show this overview (%v):\n%s", page, err, opening)
 				}
 			}
@@ -63,14 +62,16 @@ func TestOverviewOfPublicUpgrades(t *testing.T) {
 	}
 }
 
+var upgradeHeading = regexp.MustCompile(`^Overview: \d+ to .*; version \S+ -> `)
+
 // quotesOverview names the files from which the manual quotes the overview of a chart.
 var quotesOverview = map[string]string{
 	"traefik":       "../../examples/plans/overview-traefik.txt",
 	"ingress-nginx": "../../examples/plans/overview-ingress-nginx.txt",
 }
 
-// upgradeDetails installs the old chart of a folder, and returns the details of the plan for the new one.
-func (r *rig) upgradeDetails(pair string) string {
+// upgradeTexts installs the old chart of a folder, and returns the overview and the details of the plan for the new one.
+func (r *rig) upgradeTexts(pair string) (overview, details string) {
 	s := r.story(r.namespace, "")
 	s.component.Source, s.component.TargetName = source.HelmChart{Path: filepath.Join(pair, "old.tgz")}, r.namespace
 	s.component.Wait, s.component.MissingNamespaces = component.WaitApplied, component.CreateMissingNamespaces
@@ -85,8 +86,10 @@ func (r *rig) upgradeDetails(pair string) string {
 		r.Fatal(err)
 	}
 	s.component.Source = source.HelmChart{Path: filepath.Join(pair, "new.tgz")}
-	details, _ := s.mustPlan().Preview.Details(false)
-	return details
+	planned := s.mustPlan().Preview
+	overview, _ = planned.Overview()
+	details, _ = planned.Details(false)
+	return overview, details
 }
 
 // templated is what Helm renders for an upgrade. Each text begins with the kind and the name of its object.
@@ -230,7 +233,7 @@ schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, prope
 	}
 	s.refresh()
 	want := r.place("CustomResourceDefinition.apiextensions.k8s.io/widgets.NAMESPACE.example.com\n" +
-		"  .spec.versions[v1].schema:\n    removed: .spec.size\n    new default: .spec.purge\n    added: .spec.purge\n")
+		"  .spec.versions[v1].schema:\n    removed: .spec.size\n    new default: .spec.purge\n    added: 1 field\n")
 	r.compare(want, details(s))
 
 	// Terraform plans again with the same state, whatever has happened in the cluster.
@@ -263,5 +266,8 @@ func TestDetailsAreUnknownIfAnUnknownSettingDecidesWhatStays(t *testing.T) {
 	}
 	if _, known := planned.Preview.Details(false); known {
 		t.Error("the details are known, although the delete policy may not be")
+	}
+	if text, known := planned.Preview.Overview(); known || text != "" {
+		t.Errorf("the overview says what happens, although the delete policy may not be known: %q", text)
 	}
 }

@@ -20,24 +20,11 @@ const lineLimit = 100
 // PrivacyOf says what is not printed of the object with a key.
 type PrivacyOf func(key string) diff.Privacy
 
-// smallChange is the number of lines up to which a change needs no overview.
-const smallChange = 20
+// Details returns a text for people about a change: the fields in which objects differ, and the hooks. With
+// manifests, the text also contains the manifests of new objects.
+func Details(c overview.Change, manifests bool) string { return Text(allFieldLines(c, manifests)) }
 
-// Details returns a text for people about a change: the fields in which objects differ, and the hooks. An
-// overview comes first, unless the change is small. With manifests, the text also contains the manifests of
-// new objects.
-func Details(c overview.Change, manifests bool) string {
-	lines := allFieldLines(c, manifests)
-	// A create has an entry in "changes" for everything.
-	if c.Before != nil {
-		if opening := overview.Of(c); opening.Essential || len(lines) > smallChange {
-			lines = slices.Concat(opening.Lines, []string{""}, lines)
-		}
-	}
-	return Text(lines)
-}
-
-// Text joins lines of the attribute "details".
+// Text joins lines of the attributes "details" and "what_changes".
 func Text(lines []string) string {
 	var all []string
 	for _, line := range lines {
@@ -50,7 +37,7 @@ func Text(lines []string) string {
 	return strings.TrimRight(strings.Join(all, "\n"), "\n") + "\n"
 }
 
-// allFieldLines returns the lines below the overview. The version labels of all objects take one line together.
+// allFieldLines returns the lines of [Details]. The version labels of all objects take one line together.
 func allFieldLines(c overview.Change, manifests bool) []string {
 	var lines []string
 	var labels overview.Labels
@@ -152,12 +139,14 @@ func changeLines(all overview.Change, key string, changes []diff.Change) []strin
 		schema, compared := all.SchemaAt(key, path)
 		switch {
 		case path == ".metadata.name":
+		case overview.IsVersionOfType(key, path) && (c.Before == nil || c.After == nil):
+			lines = append(lines, path+": "+c.Verb())
 		case !compared:
 			lines = append(lines, fieldLines(c, privacy)...)
-		case len(schema.Lines()) == 0:
+		case schema.Brief()[0] == overview.SameFields:
 			lines = append(lines, path+": "+overview.SameFields)
 		default:
-			lines = append(lines, phrase.Titled(path+":", schema.Lines())...)
+			lines = append(lines, phrase.Titled(path+":", schema.Brief())...)
 		}
 	}
 	return lines

@@ -57,26 +57,13 @@ func TestDetailsOfOneObject(t *testing.T) {
 			"A/a", "{spec: {selector: {chart: a}}}", "{spec: {selector: {chart: b}}}", `A/a: .spec.selector.chart: "a" -> "b"` + "\n",
 		},
 		"a long line changes": {"A/a", "{x: '" + long + "1'}", "{x: '" + long + "2'}", "A/a\n  .x:\n    - …a,b,c,1\"\n    + …a,b,c,2\"\n"},
-		"a new image needs the overview": {
-			"Pod/shop/a", "", "{spec: {containers: [{name: a, image: 'web:1'}]}}", "Overview:\nImages:\n  Pod a: web:1 (new)\n",
+		"a CRD gains and loses a version": {
+			widgetsKey, "{spec: {versions: [{name: v0, served: false}, {name: v1}]}}", "{spec: {versions: [{name: v1}, {name: v2, served: true}]}}",
+			widgetsKey + "\n  .spec.versions[v0]: removed\n  .spec.versions[v2]: added\n",
 		},
 	} {
 		if diff := cmp.Diff(test.want, Details(changeOf(t, test.key, test.before, test.after), false)); diff != "" {
 			t.Errorf("%s: %s", name, diff)
-		}
-	}
-}
-
-func TestOnlyALargeChangeHasAnOverview(t *testing.T) {
-	t.Parallel()
-	for lines, want := range map[int]bool{smallChange: false, smallChange + 1: true} {
-		var fields []string
-		for i := range lines - 1 {
-			fields = append(fields, fmt.Sprintf("f%d: 1", i))
-		}
-		text := Details(changeOf(t, "A/a", "{}", "{"+strings.Join(fields, ", ")+"}"), false)
-		if got := strings.HasPrefix(text, "Overview:\nOther changes: A a\n\nA/a\n"); got != want {
-			t.Errorf("%d lines give:\n%s", lines, text)
 		}
 	}
 }
@@ -86,7 +73,7 @@ func TestTheReportReadsWhatDetailsWrite(t *testing.T) {
 	const two, one = "{spec: {versions: [{name: v1, schema: %[1]s}, {name: v2, schema: %[1]s}]}}", "{spec: {versions: [{name: v1, schema: %s}]}}"
 	for manifest, schemas := range map[string]map[string]overview.Schema{
 		two: {"v1": {},
-			"v2": {Added: slices.Repeat([]string{".spec.field"}, 99), Removed: []string{".a"}, Stricter: []string{".b"}, Defaults: []string{".c"}}},
+			"v2": {Added: 7, Removed: slices.Repeat([]string{".spec.field"}, 99), Stricter: []string{".b"}, Defaults: []string{".c"}}},
 		one: {"v1": {}},
 	} {
 		c := changeOf(t, widgetsKey, fmt.Sprintf(manifest, "a"), fmt.Sprintf(manifest, "b"))

@@ -32,7 +32,25 @@ func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]str
 		}
 		p.CreateOrAdopt[change.Key] = change.CreateOrAdopt
 	}
+	p.Summary = p.countsWith(nil).String()
 	return p
+}
+
+// KnowsAdoptions reports whether the plan can tell for each new object if it is created or adopted.
+func (p Planned) KnowsAdoptions() bool { return !anyOf(p.CreateOrAdopt) }
+
+// countsWith divides the new objects into created, adopted and undecided ones.
+func (p Planned) countsWith(undecided map[string]bool) counts {
+	all, adopted := p.counts, overview.Entry{Verb: overview.Adopted, Apply: p.Apply}.String()
+	for key, entry := range p.Changes {
+		switch {
+		case undecided[key]:
+			all.created, all.undecided = all.created-1, all.undecided+1
+		case entry == adopted:
+			all.created, all.adopted = all.created-1, all.adopted+1
+		}
+	}
+	return all
 }
 
 // WithoutCluster returns the planned values of a plan that cannot look for existing objects.

@@ -2,10 +2,8 @@ package preview
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
@@ -153,7 +151,7 @@ func (d *describer) announceChanges(repeated map[string]bool) {
 	if d.Prior != nil {
 		prior = *d.Prior
 	}
-	counts := map[overview.Verb]int{}
+	var all counts
 	recorded, remembered := d.recordedItems(), prior.Private.Items()
 	for _, want := range d.Rendered.Wants {
 		key := want.Key
@@ -165,7 +163,7 @@ func (d *describer) announceChanges(repeated map[string]bool) {
 			d.Planned.Changes[key], d.Planned.Restarts[key] = entry.String(), entry.Restart
 		}
 		d.Planned.UnknownChange[key] = seen.before != "" && d.isOpen(want, seen)
-		counts[countedAs(seen)]++
+		all.add(seen, d.Planned.UnknownContent[key])
 	}
 	for _, want := range d.Rendered.Awaited {
 		d.Planned.Changes[want.Key] = overview.WaitedFor.String()
@@ -186,7 +184,10 @@ func (d *describer) announceChanges(repeated map[string]bool) {
 			d.Planned.Changes[item.Key] = overview.Entry{Verb: overview.KeptForPods, Apply: d.Planned.Apply}.String()
 		}
 	}
-	d.Planned.Summary = d.summary(counts)
+	deleted, left := d.leaving()
+	all.deleted, all.left, all.taken = len(deleted)+d.returned(), len(left), d.takes()
+	all.forgotten, all.keptHooks = d.Planned.forgets(d.Baseline), d.Planned.hooksDiffer(d.Baseline)
+	d.Planned.counts, d.Planned.Summary = all, all.String()
 }
 
 // expectedChangeOf returns what is known about an object. failed means that it is a failed Job that may run again.
@@ -295,40 +296,4 @@ func OrphansOf(prior *record.Prior, policy component.DeletePolicy) map[string]bo
 		}
 	}
 	return orphans
-}
-
-// countedAs returns the verb under which the summary counts an object. An object that differs
-// counts as updated, however the update is carried out.
-func countedAs(seen expectedChange) overview.Verb {
-	switch {
-	case seen.kept, seen.idle:
-		return ""
-	case seen.before == "" && !seen.patch:
-		return overview.Created
-	case seen.before != seen.after:
-		return overview.Updated
-	case seen.due:
-		return overview.RanAgain
-	}
-	return ""
-}
-
-// summary counts what the apply does, for events, notifications and warnings.
-func (d *describer) summary(counts map[overview.Verb]int) string {
-	deleted, left := d.leaving()
-	var parts []string
-	for _, part := range []struct {
-		n    int
-		what string
-	}{
-		{counts[overview.Created], "create"}, {counts[overview.Updated], "update"}, {len(deleted) + d.returned(), "delete"},
-		{len(left), "leave in the cluster"},
-		{counts[overview.RanAgain], "run again"}, {d.Planned.forgets(d.Baseline), "forget"}, {d.Planned.hooksDiffer(d.Baseline), "keep for the deletion"},
-		{d.takes(), "take over"},
-	} {
-		if part.n > 0 {
-			parts = append(parts, fmt.Sprintf("%d to %s", part.n, part.what))
-		}
-	}
-	return cmp.Or(strings.Join(parts, ", "), "nothing to change")
 }

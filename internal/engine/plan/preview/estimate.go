@@ -35,7 +35,7 @@ const (
 	unknownMask = "(sensitive, known after apply)"
 )
 
-// Lines returns the overview and the changed fields. complete is false if objects are left out, because
+// Lines returns the overview. complete is false if objects are left out, because
 // their names or their existence depend on unknown values.
 func (e Estimate) Lines() (lines []string, complete bool) {
 	c, complete := e.change()
@@ -45,21 +45,7 @@ func (e Estimate) Lines() (lines []string, complete bool) {
 	if len(c.Keys()) == 0 {
 		return nil, complete
 	}
-	text, opening := "", overview.Of(c).Lines
-	if c.Before != nil {
-		text = strings.TrimSuffix(display.Details(c, false), "\n")
-	}
-	// The details of a small change lack the overview, because "changes" names the objects. Here it is unknown.
-	if !strings.HasPrefix(text, opening[0]) {
-		for _, line := range opening {
-			lines = append(lines, overview.Wrap(line)...)
-		}
-		if text == "" {
-			return lines, complete
-		}
-		lines = append(lines, "")
-	}
-	return append(lines, strings.Split(text, "\n")...), complete
+	return strings.Split(strings.TrimSuffix(display.Text(overview.Of(c)), "\n"), "\n"), complete
 }
 
 // names returns a line for each object that changes.
@@ -89,8 +75,9 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 		prior.Objects, p.Baseline.Prior = m.before, &prior
 	}
 	p.Planned = Describe(p)
-	c = p.Change()
-	c.Unknown = maps.Clone(c.Unknown)
+	if c = p.withoutGenerated(p.Change()); len(m.doubtful) == 0 {
+		c.Counts = p.Planned.Summary
+	}
 	maps.DeleteFunc(c.Unknown, func(key string, _ bool) bool { return m.doubtful[key] })
 	isDoubtful := func(key string) bool { return m.doubtful[key] }
 	c.Deleted, c.Staying = slices.DeleteFunc(c.Deleted, isDoubtful), slices.DeleteFunc(c.Staying, isDoubtful)
@@ -105,8 +92,9 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 			c.Entries[key] = entry.String()
 		}
 	}
+	others := c.Privacy
 	c.Privacy = func(key string) diff.Privacy {
-		privacy := p.Component.Privacy(key)
+		privacy := others(key)
 		isSecret := privacy.IsSecret
 		privacy.Pointers = slices.Concat(privacy.Pointers, m.pointers[key])
 		privacy.IsSecret = func(text string) bool {

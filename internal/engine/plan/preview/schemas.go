@@ -26,7 +26,8 @@ func (p Preview) schemaChanges() map[string]map[string]overview.Schema {
 		all[key] = map[string]overview.Schema{}
 		for version, is := range crd.SchemasOf(want.Object) {
 			if was[version] != nil && slices.Contains(changed, ".spec.versions["+version+"].schema") {
-				all[key][version] = overview.Schema(crd.Compare(was[version], is))
+				c := crd.Compare(was[version], is)
+				all[key][version] = overview.Schema{Removed: c.Removed, Stricter: c.Stricter, Defaults: c.Defaults, Added: len(c.Added)}
 			}
 		}
 	}

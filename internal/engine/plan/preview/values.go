@@ -53,6 +53,8 @@ type Planned struct {
 	Apply int64
 	// Summary counts what the apply does.
 	Summary string
+	// counts are those of Summary, with all new objects as created.
+	counts counts
 }
 
 // AppliedDigests returns Intended as it is after the apply, when all objects are known.

@@ -1,0 +1,46 @@
+package preview
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+)
+
+// counts are the numbers of objects for each thing that an apply does.
+type counts struct {
+	// undecided objects are created or adopted.
+	created, adopted, undecided                                   int
+	updated, deleted, left, ranAgain, forgotten, keptHooks, taken int
+}
+
+// add counts an object of the manifests. One that differs counts as updated, however the update is carried out.
+// So does one with unknown content, so that two plans agree.
+func (c *counts) add(seen expectedChange, unknown bool) {
+	switch {
+	case seen.kept, seen.idle:
+	case seen.before == "" && !seen.patch:
+		c.created++
+	case seen.before != seen.after, unknown:
+		c.updated++
+	case seen.due:
+		c.ranAgain++
+	}
+}
+
+// String returns the summary for plans, events, notifications and warnings.
+func (c counts) String() string {
+	var parts []string
+	for _, part := range []struct {
+		n    int
+		what string
+	}{
+		{c.created, "create"}, {c.adopted, "adopt"}, {c.undecided, "create or adopt"}, {c.updated, "update"}, {c.deleted, "delete"},
+		{c.left, "leave in the cluster"}, {c.ranAgain, "run again"}, {c.forgotten, "forget"}, {c.keptHooks, "keep for the deletion"},
+		{c.taken, "take over"},
+	} {
+		if part.n > 0 {
+			parts = append(parts, fmt.Sprintf("%d to %s", part.n, part.what))
+		}
+	}
+	return cmp.Or(strings.Join(parts, ", "), "nothing to change")
+}

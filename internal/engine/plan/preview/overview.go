@@ -1,0 +1,66 @@
+package preview
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// Overview returns what the attribute "what_changes" says about the apply. It is empty if no object changes.
+// known is false if the text can differ when Terraform plans again. It then says what is known already.
+func (p Preview) Overview() (text string, known bool) {
+	if p.Component.Suspend {
+		return "", true
+	}
+	c := p.withoutGenerated(p.Change())
+	sure := !p.OpenSettings && !p.dependsOnVariables(c)
+	if sure {
+		c.Counts = p.Planned.countsWith(p.Planned.CreateOrAdopt).String()
+	}
+	maps.DeleteFunc(c.Entries, func(key, _ string) bool { return p.Planned.CreateOrAdopt[key] })
+	if p.OpenSettings {
+		// Settings decide which objects stay, and what happens to pods.
+		c.Deleted, c.Staying, c.Entries = nil, nil, nil
+	}
+	if p.Planned.counts == (counts{}) || !sure && len(c.Keys())+len(c.Hooks) == 0 {
+		return "", sure
+	}
+	return display.Text(overview.Of(c)), sure && p.Planned.KnowsAdoptions()
+}
+
+// dependsOnVariables reports whether variables that are known only at apply can alter the overview.
+func (p Preview) dependsOnVariables(c overview.Change) bool {
+	if len(p.Component.Unresolved) == 0 {
+		return false
+	}
+	// They may turn out to be unchanged, so that nothing runs again.
+	mayRun := !p.Baseline.IsCreate() && len(c.Hooks) > 0 || anyOf(p.Planned.UnknownChange)
+	// Once a password is known, it hides every field that contains it.
+	return mayRun || len(p.Desired.Unresolved()) > 0 || slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential)
+}
+
+// withoutGenerated treats new objects as known, except for their fields with generated values. Otherwise, the
+// checksum of a password would keep the image of a workload out of the first overview.
+func (p Preview) withoutGenerated(c overview.Change) overview.Change {
+	generated, unresolved, others := map[string][]string{}, p.Desired.Unresolved(), c.Privacy
+	c.Unknown = maps.Clone(c.Unknown)
+	for _, want := range p.Desired.Rendered.Wants {
+		if key := want.Key; c.Unknown[key] && c.Before[key] == "" && len(want.UnstableFields) > 0 && !slices.Contains(unresolved, key) {
+			generated[key] = want.UnstableFields
+			delete(c.Unknown, key)
+		}
+	}
+	c.Privacy = func(key string) diff.Privacy {
+		privacy := others(key)
+		privacy.Pointers = slices.Concat(privacy.Pointers, generated[key])
+		return privacy
+	}
+	return c
+}
+
+// anyOf reports whether a set has a member.
+func anyOf(set map[string]bool) bool { return slices.Contains(slices.Collect(maps.Values(set)), true) }

@@ -30,6 +30,7 @@ func main() {
 		options = append(options, tf6server.WithManagedDebug())
 	} else {
 		provider.LimitLogs()
+		provider.DelayTermination()
 	}
 	err := tf6server.Serve("registry.terraform.io/kubewave/component", provider.Server(version, &shutdown), options...)
 	shutdown.Run(context.Background())

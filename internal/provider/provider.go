@@ -12,8 +12,10 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/provider"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 
+	"github.com/kubewave/terraform-provider-component/internal/console"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
@@ -76,6 +78,9 @@ func (p *componentProvider) Configure(ctx context.Context, req provider.Configur
 	if shared.destroying = hint.IsDestroying(); !shared.destroying {
 		shared.moves = moves.New()
 		shared.moves.Journal = shared.hints.Journal()
+	}
+	if !have.Quiet && console.IsAttended(os.Getenv) {
+		shared.terminal = progress.NewTerminal(console.WriteLine)
 	}
 	p.shutdown.OnExit(func(context.Context) { shared.hints.Close() })
 	shared.secrets.Add(have.Secrets())

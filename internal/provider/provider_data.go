@@ -20,6 +20,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/provider/config"
@@ -47,6 +48,8 @@ type providerData struct {
 	secrets *redact.Redactor
 	// sources caches fetched files.
 	sources *source.Cache
+	// terminal shows what components wait for; nil if nobody would read it.
+	terminal *progress.Terminal
 
 	mu      sync.Mutex
 	engines map[string]*engine.Engine
@@ -181,6 +184,7 @@ func (c *providerData) options(cluster string) engine.Options {
 		ClusterName:            cluster,
 		Secrets:                c.secrets,
 		Progress:               c.log,
+		Terminal:               c.terminal,
 		AnnotationPrefix:       c.settings.AnnotationPrefix,
 		FieldManager:           c.settings.FieldManager,
 		ReclaimedFieldManagers: c.settings.ReclaimedFieldManagers,

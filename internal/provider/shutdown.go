@@ -2,7 +2,10 @@ package provider
 
 import (
 	"context"
+	"os"
+	"os/signal"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -35,4 +38,19 @@ func (e *Shutdown) Run(ctx context.Context) {
 	}
 	all.Wait()
 	e.steps = nil
+}
+
+// terminationGrace covers the longest end of an interrupted apply, which includes a rollback.
+const terminationGrace = 30 * time.Second
+
+// DelayTermination keeps the provider alive for a while after SIGTERM. Pipelines send that signal to
+// Terraform and its providers at once. Terraform then interrupts the provider, and needs its answers.
+func DelayTermination() {
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, syscall.SIGTERM)
+	go func() {
+		<-signals
+		time.Sleep(terminationGrace)
+		os.Exit(1)
+	}()
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -34,6 +35,8 @@ type step struct {
 	output          []string
 	// screens replace each other, before the output.
 	screens [][]string
+	// waiting are lines that appear one by one, before the output.
+	waiting []string
 	// works is the time in seconds between the first line of the output and the others. reading is
 	// the time that the viewer needs to read them.
 	works, reading float64
@@ -45,9 +48,9 @@ func story(root string) ([]scene, error) {
 	source := examples.between("getting-started/shop.tf", `resource "component"`, "}")
 	plan := examples.plan("plans/getting-started-upgrade.txt", "changes", "details")
 	apply := examples.between("plans/getting-started-apply.txt", "component.shop: Modifying", "Apply complete!")
-	failure := append(examples.between("plans/getting-started-error.txt", "Error: ", "Error: "),
-		examples.between("plans/getting-started-error.txt", " Deployment", "   Pod")...)
-	failure = append(failure, examples.between("plans/getting-started-error.txt", " The provider has recorded", " The provider has recorded")...)
+	waiting := examples.between("plans/getting-started-waiting.txt", "component.shop: Modifying", "component shop/shop: ")
+	failure := slices.Concat([]string{"^C"}, examples.between("plans/getting-started-interrupted.txt", "Error: ", "Error: "),
+		examples.between("plans/getting-started-interrupted.txt", " Deployment", "   Pod"))
 	watch := examples.screens("plans/getting-started-watch.txt")
 	last := len(watch) - 1
 	return []scene{
@@ -56,7 +59,7 @@ func story(root string) ([]scene, error) {
 		{
 			{remark: "A new version of the chart: what does it change?", command: "terraform plan", output: plan, works: 0.5, reading: 4.5},
 			{command: "terraform apply -auto-approve", output: apply, works: 1, reading: 1},
-			{remark: "Somebody mistypes the tag of the image.", command: "terraform apply -auto-approve", output: failure, works: 0.5, reading: 4},
+			{remark: "Somebody mistypes the tag of the image.", command: "terraform apply -auto-approve", waiting: waiting, output: failure, reading: 4},
 			{remark: "With the right tag, the apply continues.", command: "terraform apply -auto-approve", output: apply, works: 1, reading: 0},
 		},
 	}, examples.err
@@ -69,8 +72,8 @@ type excerpts struct {
 }
 
 // placeholders replaces the placeholders in the files, which are the same after each test, by
-// examples of real output. The failed apply takes as long as ready_timeout allows.
-var placeholders = strings.NewReplacer("not ready after SECONDS", "not ready after 5m0s", "SECONDS", "8s", "HASH", "5d8c7b9f64-x2kqv")
+// examples of real output.
+var placeholders = strings.NewReplacer("SECONDS", "8s")
 
 func (e *excerpts) lines(file string) []string {
 	text, err := os.ReadFile(filepath.Join(e.folder, filepath.FromSlash(file)))

@@ -22,6 +22,7 @@ const (
 	perCharacter = 0.03
 	beforeOutput = 0.2
 	perScreen    = 0.7
+	perWait      = 1.5
 )
 
 // style draws the terminal in the same colours on light and dark pages. Only animations hide lines,
@@ -69,7 +70,7 @@ func draw(scenes []scene) string {
 	}
 	width, height := 2*padding+columns*charWidth, titleBar+2*padding+float64(rows)*lineHeight
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %.0f %.0f" width="%.0f" height="%.0f" role="img" aria-labelledby="title">
-<title id="title">A rollout shows its progress, the plan names the changed fields, and a failed apply names the pod and the cause.</title>
+<title id="title">A rollout shows its progress, the plan names the changed fields, and an apply that hangs says which pod it waits for, and why.</title>
 <style>%s</style>
 <rect x="0.5" y="0.5" width="%.0f" height="%.0f" rx="8" fill="#151b23" stroke="#3d444d"/>
 <circle cx="20" cy="16" r="5" fill="#ff5f57"/><circle cx="38" cy="16" r="5" fill="#febc2e"/><circle cx="56" cy="16" r="5" fill="#28c840"/>
@@ -91,15 +92,24 @@ func (s *screen) play(step step) {
 	for _, lines := range step.screens {
 		s.flash(lines)
 	}
+	for _, line := range step.waiting {
+		s.output(line)
+		s.now += perWait
+	}
 	for i, line := range step.output {
-		for _, row := range wrapped(line) {
-			s.print(coloured(row), s.now)
-		}
+		s.output(line)
 		if i == 0 {
 			s.now += step.works
 		}
 	}
 	s.now += step.reading
+}
+
+// output prints a line of a command.
+func (s *screen) output(line string) {
+	for _, row := range wrapped(line) {
+		s.print(coloured(row), s.now)
+	}
 }
 
 // flash shows lines for a moment, and erases them.

@@ -1,3 +1,5 @@
+//go:build unix
+
 package acceptance
 
 import (
@@ -60,9 +62,43 @@ spec:
 	applied()
 	s.expectSays(strings.Join(shown, ""), "0/1 hooks", "creating table orders", "2/3 wave 1 of 1", "Running, not ready",
 		"shop/shop, revision 1: Ready, Healthy")
-	if *update {
-		if err := os.WriteFile(plansOfTheGuide+"getting-started-watch.txt", []byte(strings.Join(shown, "--\n")), 0o644); err != nil {
-			t.Fatal(err)
-		}
+	s.record("getting-started-watch.txt", strings.Join(shown, "--\n"))
+}
+
+// TestAccWaitOfTheRecording mistypes the image of the guide "Getting started", and presses Ctrl-C when the
+// terminal says so. With -update, it stores the output for the README.
+func TestAccWaitOfTheRecording(t *testing.T) {
+	testneed.Long(t)
+	s := newStory(t, "shop")
+	if _, err := chartutil.Create("shop", s.path); err != nil {
+		t.Fatal(err)
+	}
+	s.file("main.tf", `resource "component" "shop" {
+  name      = "shop"
+  namespace = "NAMESPACE"
+  source    = { helm_chart = { path = "./shop" } }
+  values    = { replicaCount = 3 }
+}`)
+	s.apply()
+	// The pods of the test cluster run with any image, unless they say otherwise.
+	s.replace("main.tf", "replicaCount = 3", `replicaCount = 3, image = { tag = "1.99" }, podAnnotations = { "cluster.test/fail" = "image-pull" }`)
+	apply := s.applyInTerminal()
+	s.awaitText(apply.shown, "ImagePullBackOff (nginx:1.99)\r\n")
+	screen := apply.screen.String()
+	said := apply.endedBy(apply.pressCtrlC)
+	s.expectSays(said, "Error: Component NAMESPACE/shop is not ready", "ImagePullBackOff")
+	plain := strings.NewReplacer(s.suffix, "", "\r\n", "\n")
+	s.record("getting-started-waiting.txt", plain.Replace(screen[strings.Index(screen, "component.shop: Modifying"):]))
+	s.record("getting-started-interrupted.txt", plain.Replace(said[strings.Index(said, "Error: Component"):]))
+}
+
+// record stores an output for the README, with -update.
+func (s *story) record(file, text string) {
+	s.Helper()
+	if !*update {
+		return
+	}
+	if err := os.WriteFile(plansOfTheGuide+file, []byte(text), 0o644); err != nil {
+		s.Fatal(err)
 	}
 }

@@ -240,8 +240,9 @@ func TestAccComponentInterrupted(t *testing.T) {
 	s.files(unable)
 	s.component()
 	said := s.interrupted(func() bool { return s.exists("Deployment.apps/NAMESPACE/web") })
-	// What Terraform says of itself, once or twice, is its own.
-	s.golden("interrupted", said[strings.LastIndex(said, "Error: The operation"):])
+	// What Terraform says of itself is its own, and what follows depends on how far the rollout has come.
+	first, _, _ := strings.Cut(said[strings.LastIndex(said, "Error: The operation"):], "\nError: ")
+	s.golden("interrupted", first)
 	s.expectState(state{Status: "Interrupted", Tainted: true})
 	before := s.uids(unableIDs...)
 	s.heal()

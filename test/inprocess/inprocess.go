@@ -3,6 +3,7 @@ package inprocess
 
 import (
 	"context"
+	"os"
 	"sync"
 	"testing"
 
@@ -15,6 +16,10 @@ import (
 // Factories returns the provider for a test case. The test fails if an apply or a destroy deletes data
 // in the namespace that its plan has not named.
 func Factories(tb testing.TB, kubeconfig, namespace string) map[string]func() (tfprotov6.ProviderServer, error) {
+	// Otherwise, the provider would write to the terminal of the developer. Parallel tests cannot use tb.Setenv.
+	if err := os.Setenv("TF_IN_AUTOMATION", "1"); err != nil {
+		tb.Fatal(err)
+	}
 	promise := &dataPromise{tb: tb, scope: testcluster.Scope{Kubeconfig: kubeconfig, Namespace: namespace}}
 	return map[string]func() (tfprotov6.ProviderServer, error){
 		"component": func() (tfprotov6.ProviderServer, error) {

@@ -30,6 +30,8 @@ type Dir struct {
 	listener io.Writer
 	// observer sees all commands; nil for none.
 	observer Observer
+	// prepare changes each command before it starts; may be nil.
+	prepare func(*exec.Cmd)
 }
 
 // An Observer is called before a command starts. It returns the function that gets the result.
@@ -139,6 +141,13 @@ func (d *Dir) ObservedBy(observer Observer) *Dir {
 	return &same
 }
 
+// PreparedBy returns the same directory for commands that a function changes before they start.
+func (d *Dir) PreparedBy(prepare func(*exec.Cmd)) *Dir {
+	same := *d
+	same.prepare = prepare
+	return &same
+}
+
 // Run runs one command of the CLI. A command that ends with another exit code than 0 is no error:
 // the caller knows which codes it expects.
 func (d *Dir) Run(ctx context.Context, args ...string) (Result, error) {
@@ -178,6 +187,9 @@ func (d *Dir) run(cmd *exec.Cmd) (Result, error) {
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	if d.listener != nil {
 		cmd.Stdout = io.MultiWriter(&stdout, d.listener)
+	}
+	if d.prepare != nil {
+		d.prepare(cmd)
 	}
 	ended := func(Result) {}
 	if d.observer != nil {

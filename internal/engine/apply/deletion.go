@@ -150,7 +150,9 @@ func (d *deletion) do(ctx context.Context, step schedule.Step) error {
 // them is not being deleted.
 func (d *deletion) awaitDependents(ctx context.Context) (err error) {
 	d.warnings, err = dependency.AwaitDependents(ctx, d.access, d.Identity, d.deadline(), func(names string) error {
-		return d.postpone(ctx, dependency.ReasonDependents, "other components depend on it: "+names)
+		err := d.postpone(ctx, dependency.ReasonDependents, "other components depend on it: "+names)
+		d.sink.Emit(ctx, progress.Pending("waiting for the deletion of components that depend on it: %s", names))
+		return err
 	})
 	return err
 }

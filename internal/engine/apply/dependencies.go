@@ -2,6 +2,7 @@ package apply
 
 import (
 	"context"
+	"errors"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/dependency"
@@ -9,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -34,9 +36,6 @@ func (r *runner) awaitDependencies(ctx context.Context) error {
 	if err := r.awaitReady(ctx, c); err != nil {
 		return err
 	}
-	if ctx.Err() != nil {
-		return ctx.Err()
-	}
 	if headers, err = dependency.Headers(ctx, r.access, c.Dependencies); err != nil {
 		return err
 	}
@@ -56,12 +55,16 @@ func (r *runner) awaitReady(ctx context.Context, c component.Component) error {
 	waitCtx, cancel := context.WithDeadline(ctx, r.budget.Deadline())
 	defer cancel()
 	var circle error
+	var unready []string
 	for _, needed := range c.Dependencies {
 		for over := false; !over && waitCtx.Err() == nil; {
 			look, end := context.WithTimeout(waitCtx, dependency.CyclePause)
 			err := record.AwaitHeaders(look, r.access.ProviderCluster(), needed.Namespace, func(headers []record.Header) bool {
 				circle = dependency.RefuseCycle(waitCtx, r.access, r.planner.Peers, c)
-				over = circle != nil || len(dependency.Unready([]component.Identity{needed}, headers)) == 0
+				unready = dependency.Unready([]component.Identity{needed}, headers)
+				if over = circle != nil || len(unready) == 0; !over {
+					r.sink.Emit(waitCtx, progress.Pending("waiting for component %s", unready[0]))
+				}
 				return over
 			})
 			end()
@@ -73,5 +76,9 @@ func (r *runner) awaitReady(ctx context.Context, c component.Component) error {
 			return circle
 		}
 	}
-	return nil
+	if ctx.Err() == nil || len(unready) == 0 {
+		return ctx.Err()
+	}
+	return errors.Join(fault.OrUnstarted(ctx, ctx.Err()),
+		fault.ComponentErrorf("Dependencies are not ready", "Component %s was waiting for component %s.", c, unready[0]))
 }

@@ -21,10 +21,13 @@ import (
 )
 
 // notReady returns the error about objects that have failed or are not ready in time. The apply or the
-// deletion adds its advice.
-func (r *rollout) notReady(ctx context.Context, wave progress.Wave, unready []*wait.Target) *fault.NotReadyError {
-	lines := slices.Concat(progressLines(wave, len(unready), r.unapplied), []string{""}, wait.Explain(ctx, r.access, unready),
-		r.deleteFailed(ctx, unready), r.failedJobs(unready), r.waiter.Sooner(ctx, unready))
+// deletion adds its advice. overdue is false after Ctrl-C, when a hook has not failed, and so stays.
+func (r *rollout) notReady(ctx context.Context, wave progress.Wave, unready []*wait.Target, overdue bool) *fault.NotReadyError {
+	lines := slices.Concat(progressLines(wave, len(unready), r.unapplied), []string{""}, wait.Explain(ctx, r.access, unready))
+	if overdue {
+		lines = append(lines, r.deleteFailed(ctx, unready)...)
+	}
+	lines = slices.Concat(lines, r.failedJobs(unready), r.waiter.Sooner(ctx, unready))
 	return &fault.NotReadyError{
 		Component: r.component.String(), Waited: r.budget.Elapsed(), Failed: slices.ContainsFunc(unready, (*wait.Target).HasFailed), Lines: lines,
 	}
@@ -65,7 +68,7 @@ func (r *rollout) blameUnready(ctx context.Context, step schedule.Step, err erro
 	if len(unready) == 0 {
 		return err
 	}
-	notReady := r.notReady(ctx, step.Wave, unready)
+	notReady := r.notReady(ctx, step.Wave, unready, true)
 	for _, problem := range object.Problems(err) {
 		notReady.Lines = append(notReady.Lines, "", " "+strings.ReplaceAll(problem.Error(), "\n", "\n "))
 	}

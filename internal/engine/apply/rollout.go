@@ -20,7 +20,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -131,7 +130,7 @@ func (r *rollout) applyAll(ctx context.Context, changes []*decide.Change) error 
 		}
 	}
 	if ctx.Err() != nil {
-		return errors.Join(fault.Interrupted(ctx), explained(ctx, failures))
+		return fault.InterruptedAt(ctx, failures...)
 	}
 	applied := map[*decide.Change]bool{}
 	for i, change := range changes {
@@ -140,16 +139,6 @@ func (r *rollout) applyAll(ctx context.Context, changes []*decide.Change) error 
 	r.unapplied = slices.DeleteFunc(r.unapplied, func(change *decide.Change) bool { return applied[change] })
 	r.pending = append(r.pending, slices.DeleteFunc(targets, func(t *wait.Target) bool { return t == nil })...)
 	return errors.Join(failures...)
-}
-
-// explained returns the failures that explain why an operation has run out of time.
-func explained(ctx context.Context, failures []error) error {
-	if !fault.IsOutOfTime(ctx) {
-		return nil
-	}
-	return errors.Join(slices.DeleteFunc(failures, func(err error) bool {
-		return errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
-	})...)
 }
 
 // apply writes one object and enters it into the ledger. It returns nil if there is no need to wait
@@ -195,7 +184,7 @@ func (r *rollout) await(ctx context.Context, step schedule.Step) error {
 		return nil
 	}
 	r.ledger.Waited()
-	err := r.waiter.Await(ctx, targets, wait.Options{Wave: step.Wave, Vanished: r.recreate})
+	err := r.waiter.Await(ctx, targets, wait.Options{Wave: step.Wave, Later: len(r.pending) + len(r.unapplied), Vanished: r.recreate})
 	ready, unready := split(targets, (*wait.Target).IsReady)
 	for _, t := range ready {
 		r.ledger.Ready(t.Change)
@@ -208,14 +197,15 @@ func (r *rollout) afterWait(ctx context.Context, wave progress.Wave, unready []*
 	switch {
 	case err == nil:
 		return nil
-	case fault.IsOutOfTime(ctx):
-		brief, cancel := context.WithTimeout(context.WithoutCancel(ctx), record.LastWriteTimeout)
-		defer cancel()
-		return errors.Join(fault.Interrupted(ctx), r.notReady(brief, wave, append(unready, r.stillUnready(brief)...)))
 	case ctx.Err() != nil:
-		return fault.Interrupted(ctx)
+		return fault.Explained(ctx, func(brief context.Context) error {
+			if unready = append(unready, r.stillUnready(brief)...); len(unready) == 0 {
+				return nil
+			}
+			return r.notReady(brief, wave, unready, fault.IsOutOfTime(ctx))
+		})
 	case errors.Is(err, wait.ErrNotReady):
-		return r.notReady(ctx, wave, append(unready, r.stillUnready(ctx)...))
+		return r.notReady(ctx, wave, append(unready, r.stillUnready(ctx)...), true)
 	}
 	return err
 }

@@ -24,7 +24,7 @@ func (r *rollout) read(ctx context.Context, changes []*decide.Change) error {
 	r.ledger.Waited()
 	failures := parallel.Collect(ctx, r.access.Options.Workers, changes, func(change *decide.Change) error { return r.writer.Read(ctx, change) })
 	if ctx.Err() != nil {
-		return errors.Join(fault.Interrupted(ctx), explained(ctx, failures))
+		return fault.InterruptedAt(ctx, failures...)
 	}
 	return errors.Join(failures...)
 }

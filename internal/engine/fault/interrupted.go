@@ -3,6 +3,8 @@ package fault
 import (
 	"context"
 	"errors"
+	"slices"
+	"time"
 )
 
 // Interrupted returns the error of an operation whose context has ended.
@@ -46,7 +48,37 @@ func endedBy(ctx context.Context, err error) bool {
 var ErrLostLease = errors.New("another run has taken over the component")
 
 // IsOutOfTime reports whether an operation ended because it reached the limit in the timeouts
-// block. Unlike a cancelled operation, it should explain what it waited for.
+// block.
 func IsOutOfTime(ctx context.Context) bool {
 	return errors.Is(context.Cause(ctx), context.DeadlineExceeded)
+}
+
+// The time that an operation has to explain what it waited for. After Ctrl-C, an impatient user may
+// press it again, and then Terraform loses the new state.
+const (
+	afterTimeout = 5 * time.Second
+	afterCancel  = 2 * time.Second
+)
+
+// Explained returns the error of [Interrupted], followed by what the operation was waiting for. explain
+// gets a little time to find that out, unless another run has taken over the component.
+func Explained(ctx context.Context, explain func(context.Context) error) error {
+	if errors.Is(context.Cause(ctx), ErrLostLease) {
+		return Interrupted(ctx)
+	}
+	limit := afterCancel
+	if IsOutOfTime(ctx) {
+		limit = afterTimeout
+	}
+	brief, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
+	defer cancel()
+	return errors.Join(Interrupted(ctx), explain(brief))
+}
+
+// InterruptedAt is like [Explained] for an operation that already knows its problems. It leaves out
+// those that only say that the context has ended.
+func InterruptedAt(ctx context.Context, problems ...error) error {
+	return Explained(ctx, func(context.Context) error {
+		return errors.Join(slices.DeleteFunc(slices.Clone(problems), func(err error) bool { return endedBy(ctx, err) })...)
+	})
 }

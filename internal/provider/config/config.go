@@ -64,6 +64,7 @@ type providerModel struct {
 	AllowClusterChange     types.Bool   `tfsdk:"allow_cluster_change"`
 	OnUnreachable          types.String `tfsdk:"on_unreachable"`
 	PlanDetails            types.String `tfsdk:"plan_details"`
+	TerminalProgress       types.Bool   `tfsdk:"terminal_progress"`
 	SkipChecks             types.Set    `tfsdk:"skip_checks"`
 	ReadinessRules         types.String `tfsdk:"readiness_rules"`
 	ReadyWhen              types.Map    `tfsdk:"ready_when"`
@@ -187,6 +188,11 @@ func Schema() schema.Schema {
 					"without values, in warnings as well.",
 				Validators: []validator.String{validate.OneOf(DetailsOfFields, DetailsOfChanges, DetailsOfManifests)},
 			},
+			"terminal_progress": schema.BoolAttribute{
+				Optional: true,
+				MarkdownDescription: "If `true`, a component that has waited for 15 seconds says on your terminal what it waits for. " +
+					"It is always silent without a terminal, in the background, and if `TF_IN_AUTOMATION` or `CI` is set. Default: `true`.",
+			},
 			"max_concurrent_requests": schema.Int64Attribute{
 				Optional: true,
 				MarkdownDescription: "Number of parallel requests for each component, from 1 to 1000. The provider has no other limit, " +
@@ -205,6 +211,7 @@ func (m providerModel) settings(ctx context.Context, getenv func(string) string)
 		AllowClusterChange:     m.AllowClusterChange.ValueBool(),
 		OnUnreachable:          values.StringOr(m.OnUnreachable, UnreachableIsError),
 		PlanDetails:            values.StringOr(m.PlanDetails, DetailsOfChanges),
+		Quiet:                  m.TerminalProgress.Equal(types.BoolValue(false)),
 		AnnotationPrefix:       values.StringOr(m.AnnotationPrefix, defaultAnnotationPrefix),
 		FieldManager:           values.StringOr(m.FieldManager, defaultFieldManager),
 		ReclaimedFieldManagers: values.StringsOr(m.ReclaimedFieldManagers, defaultReclaimedFieldManagers()),

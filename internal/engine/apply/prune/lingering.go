@@ -2,7 +2,6 @@ package prune
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -41,10 +40,7 @@ func (r *Remover) awaitLingering(ctx context.Context, read func() (lingering, er
 		}
 		select {
 		case <-ctx.Done():
-			if fault.IsOutOfTime(ctx) {
-				return errors.Join(fault.Interrupted(ctx), r.stillLingering(left))
-			}
-			return fault.Interrupted(ctx)
+			return fault.InterruptedAt(ctx, r.stillLingering(left))
 		case <-time.After(min(pause, remaining)):
 		}
 	}

@@ -251,14 +251,12 @@ func (r *Remover) awaitDeletions(ctx context.Context, waiting map[object.ID]*ter
 		if len(waiting) == 0 {
 			return nil
 		}
+		r.tellTerminating(waitCtx, waiting)
 	}
-	switch {
-	case ctx.Err() == nil:
+	if ctx.Err() == nil {
 		return r.terminating(ctx, waiting)
-	case fault.IsOutOfTime(ctx):
-		return errors.Join(fault.Interrupted(ctx), r.terminating(context.WithoutCancel(ctx), waiting))
 	}
-	return fault.Interrupted(ctx)
+	return fault.Explained(ctx, func(brief context.Context) error { return r.terminating(brief, waiting) })
 }
 
 // observe enters a change of an object that is being deleted. live is nil if it no longer exists.

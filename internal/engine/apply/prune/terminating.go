@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -29,6 +30,15 @@ func (r *Remover) terminating(ctx context.Context, waiting map[object.ID]*termin
 		})
 	}
 	return errors.Join(problems...)
+}
+
+// tellTerminating tells a terminal how many objects still exist, and why the first one does.
+func (r *Remover) tellTerminating(ctx context.Context, waiting map[object.ID]*terminatingObject) {
+	if r.Sink.HasTerminal() {
+		id := slices.MinFunc(slices.Collect(maps.Keys(waiting)), object.ID.Compare)
+		r.Sink.Emit(ctx, progress.Pending("waiting for the deletion of %s. %s: %s",
+			phrase.Counted(len(waiting), "object", "objects"), id, diagnosis.WhyTerminating(id, waiting[id].last)))
+	}
 }
 
 // waited returns how long the deletion has taken. The whole operation may have run out of time before it has.

@@ -56,7 +56,7 @@ func (b *Budget) Repeat(
 		written, err := write()
 		if reason := cluster.ReasonOf(err); err != nil && reason != told && (cluster.IsOutage(err) || reason == cluster.Webhook) {
 			told = reason
-			b.sink.Emit(ctx, progress.Retrying(err))
+			b.sink.Emit(untilDeadline, progress.Retrying(err))
 		}
 		return written, err
 	})

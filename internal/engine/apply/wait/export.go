@@ -6,14 +6,13 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
-// Export waits until an exported field exists, and returns its value. At the deadline, it returns
-// [ErrNotReady].
+// Export waits until an exported field exists, and returns its value. At the deadline, or when the
+// context ends, it returns [ErrNotReady].
 func (w *Waiter) Export(ctx context.Context, name string, export component.Export, change *decide.Change) (string, error) {
 	live, err := w.Access.Get(ctx, change.Type, change.ID)
 	if err != nil {
@@ -24,8 +23,8 @@ func (w *Waiter) Export(ctx context.Context, name string, export component.Expor
 			return value, nil
 		}
 	}
-	w.Sink.Emit(ctx, progress.Waiting("for the exported value %s: %s has no %s yet", name, export.Object, export.Field))
 	waitCtx, cancel := context.WithDeadline(ctx, w.Budget.Deadline())
+	w.Sink.Emit(waitCtx, progress.Waiting("for the exported value %s: %s has no %s yet", name, export.Object, export.Field))
 	events := observe.Watch(waitCtx, w.Access, w.Owner, []observe.Watched{{ID: change.ID, Version: change.Type.GVK.Version, Others: true}})
 	defer observe.Drain(cancel, events)
 	for e := range events {
@@ -37,9 +36,6 @@ func (w *Waiter) Export(ctx context.Context, name string, export component.Expor
 				return value, nil
 			}
 		}
-	}
-	if ctx.Err() != nil {
-		return "", fault.Interrupted(ctx)
 	}
 	return "", ErrNotReady
 }

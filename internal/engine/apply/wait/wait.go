@@ -37,11 +37,15 @@ type Waiter struct {
 type Options struct {
 	// Wave is the wave that progress events name.
 	Wave progress.Wave
-	// Patient continues to wait for objects that have failed.
+	// Later counts the objects of the wave that later steps apply or wait for.
+	Later int
+	// Patient continues to wait for objects that have failed. It is for rollbacks.
 	Patient bool
 	// Vanished recreates an object that others have deleted. It returns the new target, or nil if there
 	// is no need to wait. Without this function, the wait continues until the deadline.
 	Vanished func(context.Context, *decide.Change) (*Target, error)
+	// tell emits the status of the wait.
+	tell func()
 }
 
 // ErrNotReady means that an object has failed, or that the wait has ended before it was ready.
@@ -61,6 +65,11 @@ func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) 
 		return nil
 	}
 	defer w.keepJobLogs(ctx, targets)()
+	waiting, end := context.WithCancel(ctx)
+	defer end()
+	line := &statusLine{waiter: w, targets: targets, options: options, began: time.Now()}
+	options.tell = func() { line.tell(waiting) }
+	options.tell()
 	for len(pending) > 0 {
 		if err := w.watch(ctx, pending, options); err != nil || len(pending) == 0 {
 			return err
@@ -111,6 +120,9 @@ func (w *Waiter) follow(
 		case <-look.C:
 			if err := w.lookAtPods(ctx, pending, options); err != nil {
 				return err
+			}
+			if options.tell != nil {
+				options.tell()
 			}
 		case <-due:
 			timedOut = true

@@ -50,7 +50,7 @@ func (w *Writer) AwaitTypes(ctx context.Context, open []*decide.Change) (served 
 		}
 		select {
 		case <-ctx.Done():
-			return nil, fault.Interrupted(ctx)
+			return nil, fault.InterruptedAt(ctx, missing...)
 		case <-tick.C:
 		}
 	}

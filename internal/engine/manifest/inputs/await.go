@@ -35,12 +35,13 @@ func Await(ctx context.Context, s *session.Access, c component.Component, step f
 		}
 		if !slices.Equal(absent, told) {
 			told = absent
-			s.Sink(c.Identity()).Emit(ctx, progress.Waiting("for %s, which does not exist yet", phrase.Listed(absent)))
+			s.Sink(c.Identity()).Emit(waiting, progress.Waiting("for %s, which does not exist yet", phrase.Listed(absent)))
 		}
 		select {
-		case <-ctx.Done():
-			return fault.Interrupted(ctx)
 		case <-waiting.Done():
+			if ctx.Err() != nil {
+				return fault.InterruptedAt(ctx, err)
+			}
 			return waitedFor(err, c.ReadyTimeout)
 		case <-tick.C:
 		}

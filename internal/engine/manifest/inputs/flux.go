@@ -152,9 +152,9 @@ func (f FluxSource) await(ctx context.Context, live *unstructured.Unstructured, 
 	if fluxStatus(live).State != status.InProgress {
 		return live, nil
 	}
-	f.access.Sink(f.component).Emit(ctx, progress.Waiting("for its source %s", f.id()))
 	waitCtx, cancel := context.WithTimeout(ctx, f.patience)
 	defer cancel()
+	f.access.Sink(f.component).Emit(waitCtx, progress.Waiting("for its source %s", f.id()))
 	var problem error
 	err := f.access.Cluster.AwaitMetadata(waitCtx, served, f.Namespace, "", func([]metav1.PartialObjectMetadata) bool {
 		// The last call comes after the timeout.

@@ -35,6 +35,9 @@ type Event struct {
 	Wave Wave
 	// Line is the text for a log; empty for none.
 	Line string
+	// Status says what the component waits for, for a terminal; empty for nothing new. The wait lasts
+	// until the context of the event ends, or until the component does something else.
+	Status string
 	// Reason and Note are the content of a Kubernetes event; empty for none. Warning is its type.
 	Reason, Note string
 	Warning      bool
@@ -88,12 +91,18 @@ func HookStarted(w Wave, key string) Event {
 
 // Waiting reports a wait. The text continues the word "waiting".
 func Waiting(format string, args ...any) Event {
-	return Event{Kind: KindWaiting, Line: "waiting " + fmt.Sprintf(format, args...)}
+	line := "waiting " + fmt.Sprintf(format, args...)
+	return Event{Kind: KindWaiting, Line: line, Status: line}
 }
 
-// Unready reports the objects that are not ready yet, each with its status.
+// Pending reports the current status of a wait. It may be repeated often, because no log gets it.
+func Pending(format string, args ...any) Event {
+	return Event{Kind: KindWaiting, Status: fmt.Sprintf(format, args...)}
+}
+
+// Unready reports the objects that are not ready yet to a log, each with its status.
 func Unready(w Wave, statuses []string) Event {
-	e := Waiting("for %d: %s", len(statuses), phrase.Shortened(statuses))
+	e := Event{Kind: KindWaiting, Line: fmt.Sprintf("waiting for %d: %s", len(statuses), phrase.Shortened(statuses))}
 	if w.Total > 0 {
 		e.Wave, e.Line = w, w.String()+": "+e.Line
 	}
@@ -102,7 +111,8 @@ func Unready(w Wave, statuses []string) Event {
 
 // Retrying reports a write that got no answer.
 func Retrying(cause error) Event {
-	return Event{Kind: KindRetrying, Line: fmt.Sprintf("retrying, because the API server or one of its webhooks does not answer: %v", cause)}
+	line := fmt.Sprintf("retrying, because the API server or one of its webhooks does not answer: %v", cause)
+	return Event{Kind: KindRetrying, Line: line, Status: line}
 }
 
 // Deleting reports a stage of a deletion. left are the objects that stay in the cluster.

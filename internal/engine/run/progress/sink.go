@@ -1,5 +1,6 @@
 // Package progress tells others how an apply or a deletion advances. The engine emits each [Event]
-// into a [Sink], which masks secrets. The log and the events of Kubernetes subscribe to the sink.
+// into a [Sink], which masks secrets. The log, the [Terminal] and the events of Kubernetes subscribe
+// to the sink.
 package progress
 
 import (
@@ -15,6 +16,7 @@ type Sink struct {
 	component   string
 	mask        func(string) string
 	subscribers []Subscriber
+	hasTerminal bool
 }
 
 // NewSink returns a sink without subscribers. mask removes the secrets from a text.
@@ -28,12 +30,29 @@ func (s Sink) With(subscriber Subscriber) Sink {
 	return s
 }
 
+// WithTerminal returns a sink to which a terminal subscribes, unless that is nil. cluster is the name
+// of the component's cluster; empty for the main cluster.
+func (s Sink) WithTerminal(terminal *Terminal, cluster string) Sink {
+	if terminal == nil {
+		return s
+	}
+	name := "component " + s.component
+	if cluster != "" {
+		name += " in cluster " + cluster
+	}
+	s.hasTerminal = true
+	return s.With(terminal.subscriber(componentKey{cluster, s.component}, func() string { return s.mask(name) }))
+}
+
+// HasTerminal reports whether the status of a wait has a reader, and thus is worth a request.
+func (s Sink) HasTerminal() bool { return s.hasTerminal }
+
 // Emit masks an event and passes it to all subscribers.
 func (s Sink) Emit(ctx context.Context, e Event) {
 	if len(s.subscribers) == 0 {
 		return
 	}
-	e.Component, e.Line, e.Note = s.mask(s.component), s.mask(e.Line), s.mask(e.Note)
+	e.Component, e.Line, e.Status, e.Note = s.mask(s.component), s.mask(e.Line), s.mask(e.Status), s.mask(e.Note)
 	for _, subscriber := range s.subscribers {
 		subscriber(ctx, e)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -39,6 +40,8 @@ type Options struct {
 	Workers int
 	// Progress receives messages about the progress of components, for a log; may be nil.
 	Progress func(ctx context.Context, message string) `json:"-"`
+	// Terminal shows what components wait for; may be nil.
+	Terminal *progress.Terminal `json:"-"`
 	// ClusterName is the name of the cluster in the provider's configuration; empty for the main
 	// cluster.
 	ClusterName string

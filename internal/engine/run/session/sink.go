@@ -5,9 +5,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
-// Sink returns the sink for the progress of a component. The provider's log subscribes to it.
+// Sink returns the sink for the progress of a component. The provider's log and terminal subscribe to it.
 func (s *Access) Sink(id component.Identity) progress.Sink {
-	sink := progress.NewSink(id.String(), s.Secrets.Clean)
+	sink := progress.NewSink(id.String(), s.Secrets.Clean).WithTerminal(s.Options.Terminal, s.Options.ClusterName)
 	if s.Options.Progress == nil {
 		return sink
 	}

@@ -1,0 +1,71 @@
+package wait
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// causeEvery is how often a wait reads the pods that its line on the terminal is about.
+const causeEvery = 2 * lookEvery
+
+// statusLine tells a terminal what a wait is waiting for.
+type statusLine struct {
+	waiter  *Waiter
+	targets []*Target
+	options Options
+	began   time.Time
+	// cause is what kept the pods of subject from running when they were last read.
+	subject *Target
+	cause   string
+	read    time.Time
+}
+
+// tell emits the status of the wait. It reads pods only if a terminal is about to show them.
+func (l *statusLine) tell(ctx context.Context) {
+	if !l.waiter.Sink.HasTerminal() {
+		return
+	}
+	unready := slices.DeleteFunc(slices.Clone(l.targets), (*Target).IsReady)
+	if len(unready) == 0 {
+		return
+	}
+	first := unready[0]
+	if first != l.subject {
+		l.subject, l.cause, l.read = first, "", time.Time{}
+	}
+	if time.Since(l.began) >= progress.Silence-causeEvery && time.Since(l.read) >= causeEvery {
+		brief, cancel := context.WithTimeout(ctx, lookEvery)
+		defer cancel()
+		if pods := newPods(brief, l.waiter.Access, first); brief.Err() == nil {
+			l.cause = diagnosis.PodCause(pods)
+		}
+		l.read = time.Now()
+	}
+	reason := cmp.Or(l.cause, strings.TrimSuffix(first.Result.Message, "."))
+	l.waiter.Sink.Emit(ctx, progress.Pending("%s. %s: %s", position(l.options, len(l.targets), len(unready)), first.Change.ID, reason))
+}
+
+// position says how far a wait has come.
+func position(options Options, targets, unready int) string {
+	wave := options.Wave
+	if wave.Event != "" {
+		return "waiting for the " + wave.String()
+	}
+	total := max(wave.Objects, targets+options.Later)
+	text := fmt.Sprintf("%d of %s ready", total-options.Later-unready, phrase.Counted(total, "object", "objects"))
+	switch {
+	case options.Patient:
+		return "rollback: " + text
+	case wave.Total > 1:
+		return wave.String() + ": " + text
+	}
+	return text
+}

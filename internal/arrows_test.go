@@ -105,7 +105,7 @@ const (
 		"manifest/generated component manifest/sandbox run/moves run/session live/record live/health manifest/blueprint change/display " +
 		"change/dependency change/safeguard live/observe manifest/inputs manifest/desired plan apply plan/check plan/notice plan/preview"
 	terraform = "run/replacements operate live/follow run/hint kube/object fault kube/cluster manifest/source component run/moves " +
-		"run/session live/record live/health manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
+		"run/progress run/session live/record live/health manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
 )
 
 // shared are the packages that the engine and the report have in common. They import neither.
@@ -123,7 +123,8 @@ func allArrows() map[string][]string {
 	all := map[string][]string{
 		"main":                       {"internal/provider", "internal/collector"},
 		"internal/collector":         {},
-		"internal/provider":          slices.Concat(inEngine(terraform), providerParts, []string{"internal/engine"}),
+		"internal/console":           {},
+		"internal/provider":          slices.Concat(inEngine(terraform), providerParts, []string{"internal/engine", "internal/console"}),
 		"internal/provider/wording":  {},
 		"internal/provider/values":   inEngine("kube/object manifest/inputs"),
 		"internal/provider/validate": append(inEngine("kube/object component manifest/blueprint manifest/source"), providerParts[:2]...),

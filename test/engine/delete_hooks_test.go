@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"context"
 	"strings"
 	"testing"
 
@@ -199,6 +200,26 @@ func TestFailedHooksAreClearedAway(t *testing.T) {
 		t.Error("a first installation that failed and was repaired is none any more")
 	}
 	s.mustDestroy()
+}
+
+// A hook that is still running has not failed, so Ctrl-C names it, and leaves it alone.
+func TestAnInterruptedHookStays(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	slow := strings.ReplaceAll(hookJob("migrate", "pre-install", `, helm.sh/hook-delete-policy: hook-failed`),
+		"template: {spec", "template: {metadata: {annotations: {cluster.test/ready-after: 1h}}, spec")
+	s := r.chartStory("c", settings+slow)
+	approved := s.mustPlan().Preview.Planned.Objects
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	r.wire.onceBefore(func(q request) bool {
+		return strings.HasSuffix(q.path, "/jobs") && strings.Contains(q.query, "watch=true")
+	}, cancel)
+	_, err := s.execute(ctx, approved)
+	r.wantError(err, "The operation was interrupted", "Job.batch/NAMESPACE/migrate")
+	if job := r.live("Job.batch/migrate"); job == nil || job.GetDeletionTimestamp() != nil {
+		t.Error("the hook was deleted")
+	}
 }
 
 // A Pod that is a hook has to run to its end, as under Helm.

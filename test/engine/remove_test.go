@@ -829,7 +829,7 @@ func TestAnInterruptedDeletionGoesOn(t *testing.T) {
 		cancel()
 	})
 	_, err := s.runDeletion(ctx, engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
-	r.wantError(err, "The operation was interrupted")
+	r.wantError(err, "The operation was interrupted", "ConfigMap/NAMESPACE/one", "example.org/hold")
 	if took := time.Since(at); took > promptly {
 		t.Errorf("it took %v to stop", took)
 	}

@@ -87,6 +87,16 @@ func TestSmallChanges(t *testing.T) {
 	}
 }
 
+func TestWorkloadsWithOneImageShareAShortLine(t *testing.T) {
+	c := Change{Before: texts{}, After: texts{}}
+	for i := range 200 {
+		c.After[fmt.Sprintf("%s%03d", web, i)] = workload("web:1")
+	}
+	if got := Of(complete(t, c, diff.Privacy{}))[1]; len(got) > LineLimit || !strings.HasSuffix(got, " more: web:1 (new)") {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestALargeOverviewCountsWhatDoesNotFit(t *testing.T) {
 	for _, n := range []int{5, 8, 9, 10, 200} {
 		c := installation()

@@ -16,9 +16,8 @@ import (
 // images collects the images that change, and the workloads that restart for other reasons.
 type images struct {
 	// changes holds the keys of the objects for each change.
-	changes   groups[imageChange]
-	restarts  []string
-	essential bool
+	changes  groups[imageChange]
+	restarts []string
 }
 
 // imageChange is a change of an image, and what happens to the pods.
@@ -41,7 +40,6 @@ func (i *images) add(c Change, s states) bool {
 	} else if kept != "" {
 		pods = kept
 	}
-	i.essential = i.essential || s.before == nil || kept != ""
 	for _, change := range changes {
 		i.changes.add(imageChange{change, pods}, s.key)
 	}
@@ -63,7 +61,7 @@ func (i *images) lines(c Change) []string {
 	}
 	for _, change := range slices.Concat(running, configured) {
 		keys := i.changes.values[change]
-		line := strings.Join(c.names(keys), ", ") + ": " + change.image
+		line := fitting(c.names(keys), width) + ": " + change.image
 		switch {
 		case change.pods == "", slices.Equal(keys, previous):
 		case len(keys) > 1 && !strings.HasPrefix(change.pods, "pods "):

@@ -1,0 +1,25 @@
+package acceptance
+
+import "testing"
+
+// Terraform plans again before the apply, and then finds what the first plan could not see.
+func TestAccComponentOverviewOfAdoptions(t *testing.T) {
+	const one = "{apiVersion: v1, kind: ConfigMap, metadata: {name: one}}"
+	s := newStory(t, "overview")
+	s.files("-- manifests/app.yaml --\n" + one + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: two}}\n")
+	s.component()
+	s.makeNamespace()
+	s.create(s.manifests(one)[0])
+	s.expectSays(s.plan(), `summary = "1 to create, 1 to adopt"`, `what_changes = <<-EOT
+		Overview: 1 to create, 1 to adopt
+		Adopted: ConfigMap one
+		Namespace NAMESPACE: created if missing
+		New: ConfigMap two
+		EOT
+		} Plan:`)
+
+	s.file("cluster.tf", s.clusterData())
+	s.provider("config_path = terraform_data.cluster.output.config_path")
+	s.expectSays(s.apply(), "summary = (known after apply)", "what_changes = (known after apply)", "Overview: 2 to create or adopt",
+		"1 existing object will be adopted")
+}

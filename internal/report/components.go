@@ -31,6 +31,15 @@ func (r *Report) Sections() []Section {
 // Several reports whether the plan changes more than one component. The report then has a table of them.
 func (r *Report) Several() bool { return len(r.Components) > 1 }
 
+// Lead returns the sentence below the heading. An overview has its own counts, but those of a replacement say
+// nothing about the former objects.
+func (s Section) Lead() string {
+	if len(s.Overview) > 0 && s.Action != "replace" {
+		return ""
+	}
+	return s.Totals()
+}
+
 // danger ranks a component by how much a reviewer needs to see it.
 func (s Section) danger() int {
 	switch {

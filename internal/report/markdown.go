@@ -218,7 +218,10 @@ func row(action, name string, cells ...string) string {
 
 // blocks returns the overview of a component, the table of its objects, and their changed fields.
 func (s Section) blocks() []*block {
-	heading := fmt.Sprintf("### %s %s\n\n%s\n\n", prose(capitalised(s.Action)), inline(s.Address), s.Totals())
+	heading := fmt.Sprintf("### %s %s\n\n", prose(capitalised(s.Action)), inline(s.Address))
+	if lead := s.Lead(); lead != "" {
+		heading += lead + "\n\n"
+	}
 	table := &block{open: "| Action | Object | Details |\n| --- | --- | --- |\n", end: "\n"}
 	if s.Folded {
 		table.open, table.end = "<details><summary>Objects</summary>\n\n"+table.open, "\n</details>\n\n"

@@ -2,9 +2,13 @@ package report
 
 import (
 	"fmt"
+	"reflect"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
@@ -13,8 +17,40 @@ import (
 // actionLeave is the action of an object that leaves its component without a deletion.
 const actionLeave = "leave in the cluster"
 
-// change returns the input of the overview. The report builds that itself instead of quoting "what_changes",
-// because only the plan's JSON says which values Terraform has marked as sensitive.
+// overview returns the lines of the plan's overview. The provider does not know which values Terraform has marked
+// as sensitive. So the report builds the lines again if it has something to hide, or if the plan lacks them.
+// Quoting is better, because only the provider knows the content of objects with generated values.
+func (r resourceChange) overview(c overview.Change, planned string, secrets []any) []string {
+	if planned == "" || r.isSensitive("what_changes") || hidesAnything(c) || hasSecretPart(planned, secrets) {
+		return overview.Of(c)
+	}
+	return textLines(planned)
+}
+
+// hidesAnything reports whether the objects of a change have a value that must not be printed.
+func hidesAnything(c overview.Change) bool {
+	return slices.ContainsFunc(c.Keys(), func(id string) bool {
+		privacy := c.Privacy(id)
+		return privacy.NoValues || slices.ContainsFunc([]string{c.Before[id], c.After[id]}, func(text string) bool {
+			content := jsonvalue.Object(text)
+			return !reflect.DeepEqual(content, privacy.Cover(content))
+		})
+	})
+}
+
+// imageWord matches an image with a repository or a tag.
+var imageWord = regexp.MustCompile(`[\w.-]+(?:[/:][\w.-]+)+`)
+
+// hasSecretPart reports whether an overview contains a secret, or an image that is part of one. This finds
+// the secrets of unknown objects, even if the overview leaves out the digest of an image.
+func hasSecretPart(text string, secrets []any) bool {
+	own := redact.New()
+	own.AddChoices(secrets)
+	all := fmt.Sprint(secrets)
+	return own.Finds(text) || slices.ContainsFunc(imageWord.FindAllString(text, -1), func(image string) bool { return strings.Contains(all, image) })
+}
+
+// change returns what happens to the objects, and which of their values are not printed.
 func (r resourceChange) change(before, after attributes, privacy diff.Privacy) overview.Change {
 	c := overview.Change{
 		Namespace: after.Namespace, From: before.version(), To: after.version(), Before: before.Objects, After: after.Objects,
@@ -44,6 +80,11 @@ func (r resourceChange) change(before, after attributes, privacy diff.Privacy) o
 		own.NoValues = own.NoValues || r.hides(id) || before.Objects[id] != "" && before.Status == "HelmRelease"
 		return own
 	}
+	r.hideOwnSecrets(&c, after.Details)
+	if r.isSensitive("details") {
+		after.Details = ""
+	}
+	c.ReadDetails(after.Details)
 	return c
 }
 

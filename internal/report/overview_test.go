@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -29,7 +30,7 @@ func upgrade(t *testing.T, details, secret string) *Report {
 		}
 		return map[string]any{
 			"namespace": "shop", "objects": objects, "changes": changes, "artifact": texts{"revision": version}, "details": details, "values": secret,
-			"what_changes": "Overview:\n", "summary": "5 to update",
+			"summary": "5 to update",
 		}
 	}
 	return planOf(t, []string{"update"}, map[string]any{"before": at("1"), "after": at("2"), "after_sensitive": map[string]any{"values": true}})
@@ -74,8 +75,7 @@ Version labels of 3 objects: chart "1" -> "2"`
 		t.Error(diff)
 	}
 	for _, text := range []string{r.Markdown(CommentLimit), page(t, r)} {
-		for _, part := range []string{"Left in the cluster: A stays", "1 to delete, 1 to leave in the cluster, 5 to update",
-			"Version labels of 3 objects"} {
+		for _, part := range []string{"Left in the cluster: A stays", "Version labels of 3 objects"} {
 			if !strings.Contains(text, part) {
 				t.Errorf("%q is missing:\n%s", part, text)
 			}
@@ -90,5 +90,46 @@ func TestTheOverviewHidesMarkedValues(t *testing.T) {
 		if text := r.Markdown(CommentLimit) + page(t, r); strings.Contains(text, part) || !strings.Contains(text, "Overview:") {
 			t.Errorf("expected an overview without %q:\n%s", part, text)
 		}
+	}
+}
+
+func TestTheOverviewIsThatOfThePlan(t *testing.T) {
+	const (
+		pod     = `{"spec":{"containers":[{"name":"a","image":"example/web:2"}]}}`
+		planned = "Overview: 2 to create\nImages:\n  Pod db: example/db:7 (new)\n  Pod web: example/web:2 (new)"
+		built   = "Overview: 2 to create\nImages:\n  Pod web: %s (new)\nKnown after apply: Pod db"
+	)
+	former := state(texts{"Secret/default/a": "created (1)"}, texts{"Secret/default/a": "{}", "Pod/default/web": strings.Replace(pod, ":2", ":1", 1)})
+	for name, test := range map[string]struct {
+		before                map[string]any
+		planned, secret, want string
+	}{
+		"a create":                   {planned: planned, secret: "hunter2", want: planned},
+		"a replacement":              {before: former, planned: planned, secret: "hunter2", want: planned},
+		"the text is unknown":        {secret: "hunter2", want: fmt.Sprintf(built, "example/web:2")},
+		"a replacement without text": {before: former, secret: "hunter2", want: fmt.Sprintf(built, "example/web:2")},
+		"a marked image":             {planned: planned, secret: "example/web:2", want: fmt.Sprintf(built, "(sensitive)")},
+		"a marked image in an unknown object": {
+			planned: planned, secret: "example/db:7@sha256:0f", want: fmt.Sprintf(built, "example/web:2"),
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			actions := []string{"create"}
+			if test.before != nil {
+				actions = []string{"delete", "create"}
+			}
+			r := planOf(t, actions, map[string]any{
+				"before": test.before,
+				"after": map[string]any{
+					"namespace": "default", "summary": "2 to create", "what_changes": test.planned, "values": test.secret,
+					"changes": texts{"Pod/default/web": "created (1)", "Pod/default/db": "created (1)"}, "objects": texts{"Pod/default/web": pod},
+				},
+				"after_unknown":   map[string]any{"objects": map[string]any{"Pod/default/db": true}},
+				"after_sensitive": map[string]any{"values": true},
+			})
+			if diff := cmp.Diff(test.want, strings.Join(r.Components[0].Overview, "\n")); diff != "" {
+				t.Error(diff)
+			}
+		})
 	}
 }

@@ -38,7 +38,7 @@ type Resource struct {
 // Component is a component that the plan changes.
 type Component struct {
 	Resource
-	// Overview has the lines of the overview. It is empty if the plan has none.
+	// Overview has the lines of the overview. It is empty for a deletion, and if no object changes.
 	Overview []string
 	Objects  []Object
 	// Labels is the line about the version labels of all objects. Their fields leave these labels out.
@@ -190,18 +190,19 @@ func (r resourceChange) component(resource Resource, secrets []any, noValues boo
 		own.AddChoices(secrets)
 		// The report cannot look for a password if the plan has only its placeholder.
 		noValues = noValues || hasPlaceholder(secretInputs(r.Change.After, r.Change.AfterSensitive))
-		all := comparison{resourceChange: r, before: before, after: after}
-		all.change = r.change(before, after, diff.Privacy{IsSecret: own.Finds, NoValues: noValues})
-		r.hideOwnSecrets(&all.change, after.Details)
-		if r.isSensitive("details") {
-			after.Details = ""
+		privacy := diff.Privacy{IsSecret: own.Finds, NoValues: noValues}
+		all := comparison{resourceChange: r, before: before, after: after, change: r.change(before, after, privacy)}
+		c.Objects = all.objects()
+		planned := all.change
+		if resource.Action == "replace" {
+			// The overview of a replacement is that of a create.
+			planned = r.change(attributes{}, after, privacy)
 		}
-		if all.change.ReadDetails(after.Details); after.WhatChanges != "" {
-			for _, line := range overview.Of(all.change) {
+		if after.WhatChanges != "" || after.Objects != nil && len(c.Objects) > 0 {
+			for _, line := range r.overview(planned, after.WhatChanges, secrets) {
 				c.Overview = append(c.Overview, printable(line, own))
 			}
 		}
-		c.Objects = all.objects()
 		c.Labels = printable(all.labels.Line(), own)
 		for i := range c.Objects {
 			c.Objects[i].redactNames(own)

@@ -46,7 +46,7 @@ type step struct {
 func story(root string) ([]scene, error) {
 	examples := excerpts{folder: filepath.Join(root, "examples")}
 	source := examples.between("getting-started/shop.tf", `resource "component"`, "}")
-	plan := examples.plan("plans/getting-started-upgrade.txt", "changes", "details")
+	plan := examples.plan("plans/getting-started-upgrade.txt", "details", "what_changes")
 	apply := examples.between("plans/getting-started-apply.txt", "component.shop: Modifying", "Apply complete!")
 	waiting := examples.between("plans/getting-started-waiting.txt", "component.shop: Modifying", "component shop/shop: ")
 	failure := slices.Concat([]string{"^C"}, examples.between("plans/getting-started-interrupted.txt", "Error: ", "Error: "),

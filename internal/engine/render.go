@@ -5,12 +5,10 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
@@ -22,7 +20,6 @@ type Rendering struct {
 	// Digest is the digest of the source.
 	Digest    string
 	Notes     []string
-	Warnings  []fault.Warning
 	ChartInfo component.ChartInfo
 }
 
@@ -65,7 +62,6 @@ func (e *Engine) Render(ctx context.Context, c component.Component) (*Rendering,
 			}
 		}
 	}
-	rendering.Warnings = notice.Warnings(c.String(), notice.Unstable(preview.Preview{Desired: desired.Set{Rendered: rendered}, Planned: planned}))
 	return rendering, nil
 }
 

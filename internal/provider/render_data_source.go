@@ -77,7 +77,6 @@ func (d *renderDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		addError(&resp.Diagnostics, err)
 		return
 	}
-	addWarnings(&resp.Diagnostics, rendering.Warnings)
 	model.ID, model.Digest = types.StringValue(component.String()), types.StringValue(rendering.Digest)
 	model.Objects, model.chartModel = textsValue(rendering.Objects), chartModelOf(rendering.ChartInfo)
 	notes, problems := types.ListValueFrom(ctx, types.StringType, append([]string{}, rendering.Notes...))

@@ -68,7 +68,6 @@ func TestAccGeneratedValues(t *testing.T) {
 	s := newStory(t, "generated")
 	s.files(generatingChart)
 	s.chart()
-	s.expectSays(s.plan(), "4 objects of component NAMESPACE/web will get generated values", "Secret/NAMESPACE/login   .data.password")
 	s.apply()
 	values, pods := s.generated(), s.pods()
 	s.expectSettled()

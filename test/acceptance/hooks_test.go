@@ -44,15 +44,17 @@ spec:
 	s.chart(`values = { greeting = "good morning", unused = true }`)
 	said := s.plan()
 	s.expectChanges(said, `~ "Job.batch/NAMESPACE/migrate" = "ran again (3)" -> "ran again (4)"`)
-	s.expectSays(said, "1 object of component NAMESPACE/web will be deleted and recreated", "Job.batch/NAMESPACE/migrate")
+	if strings.Contains(said, "deleted and recreated") {
+		t.Errorf("a hook that runs again gives a warning: %s", warnings(said))
+	}
 	s.apply()
 	s.expectOther(before)
 	before = s.uids(job)
 
 	// Healing what somebody changed is no change of the component.
 	s.set("ConfigMap/NAMESPACE/settings", "theirs", "data", "greeting")
-	if said := s.plan(); strings.Contains(said, "deleted and recreated") {
-		t.Errorf("the plan that heals says %s", warnings(said))
+	if said := s.plan(); strings.Contains(said, "ran again (5)") {
+		t.Errorf("the plan that heals runs the hook:\n%s", said)
 	}
 	s.apply()
 	s.expectSame(before)

@@ -144,7 +144,7 @@ data "component_render" "web" {
 }
 `)
 	s.file("provider.tf", strings.ReplaceAll(providerWith, "config_path = \"CONFIG\"", ""))
-	s.expectSays(s.apply(), "will get generated values", "ConfigMap/NAMESPACE/a   .data.token")
+	s.apply()
 	if text := s.dataObjects()[s.place("ConfigMap/NAMESPACE/a")]; !strings.Contains(text, `"token":"(generated)"`) ||
 		!strings.Contains(text, `"other":"same"`) {
 		t.Errorf("the object is %s", text)

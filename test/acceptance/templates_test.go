@@ -97,11 +97,9 @@ func TestAccComponentTemplates(t *testing.T) {
 	s.expectNoLeak("the plan", said, "hidden-greeting")
 	s.apply()
 
-	// A random value is generated once, and announced.
+	// A random value is generated once.
 	s.component(`values = { greeting = "hello" }`)
 	s.replace("manifests/app.yaml.tpl", "{{ .greeting | quote }}", "{{ randAlphaNum 8 | quote }}")
-	s.golden("template-random", warnings(s.plan()))
-
 	s.apply()
 	value := s.field("ConfigMap/NAMESPACE/app", "data")
 	s.component(`values = { greeting = "hello" }`, `ready_timeout = "9m"`)

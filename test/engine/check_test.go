@@ -194,9 +194,12 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 			s.mustApply()
 			s.write(typed(", colour: {type: string}",
 				"{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w, namespace: "+namespace+"}, spec: {size: 1, colour: red}}"))
+			s.wantNoWarning()
+			s.mustApply()
+			s.write(typed(", colour: {type: string}, shape: {type: string}",
+				"{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w, namespace: "+namespace+"}, spec: {size: large, shape: round}}"))
 			process := func(options engine.Options) *engine.Engine { return r.newEngine(options, nil) }
 			saysTwice(s, "its CRD changes in the same run", process)
-			s.mustApply()
 		})
 	}
 }

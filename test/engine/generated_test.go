@@ -146,9 +146,7 @@ func TestGeneratedValues(t *testing.T) {
 		}
 	}
 	r.compare("Secret/login ConfigMap/app Secret/own ConfigMap/user Secret/tls ConfigMap/ca", strings.Join(open, " "))
-	if said := text(first.Checked.Warnings); !strings.Contains(said, "6 objects of component "+r.namespace+"/web will get generated values") {
-		t.Errorf("the plan says %s", said)
-	}
+	r.compare("", text(first.Checked.Warnings))
 
 	s.mustApply()
 	s.settles()

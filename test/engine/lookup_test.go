@@ -104,12 +104,11 @@ data:
 	reader.component.Source = source.HelmChart{
 		Path: r.chart(map[string]string{"Chart.yaml": "{apiVersion: v2, name: reader, version: 1.0.0}", "templates/all.yaml": lookups}),
 	}
-	own, foreign := r.place(" Service/NAMESPACE/own   component NAMESPACE/reader creates it"), r.place(
-		" ConfigMap/NAMESPACE/other   component NAMESPACE/other creates it")
+	foreign := r.place(" ConfigMap/NAMESPACE/other   component NAMESPACE/other creates it")
 	for name, order := range map[string][]*story{"the reader first": {reader, other}, "the reader last": {other, reader}} {
 		run(t, reader, other)
 		said := text(order[0].mustPlan().Checked.Warnings) + text(order[1].mustPlan().Checked.Warnings)
-		if !strings.Contains(said, r.place("Templates of component NAMESPACE/reader look up")) || strings.Count(said, own) != 1 ||
+		if !strings.Contains(said, r.place("Templates of component NAMESPACE/reader look up")) || strings.Contains(said, "Service/") ||
 			strings.Count(said, foreign) != 1 || strings.Contains(said, "nobody") {
 			t.Errorf("%s:\n%s", name, said)
 		}

@@ -199,7 +199,7 @@ func TestADryRunKnowsTheRestOfTheApply(t *testing.T) {
 	r.wantError(err, r.place("concerns ServiceAccount/NAMESPACE/tool"), "lower apply-order")
 
 	s.write(pod + account + fmt.Sprintf(service, "old", 0))
-	s.wantWarnings("Pod/NAMESPACE/tool: it needs ServiceAccount/NAMESPACE/tool")
+	s.wantNoWarning()
 	s.mustApply()
 
 	port, _ := jsonvalue.ValueAt(r.mustLive("Service/old").Object, "/spec/ports/0/nodePort")

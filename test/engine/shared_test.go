@@ -64,10 +64,7 @@ func TestADefinitionIsShared(t *testing.T) {
 	}
 	b.wantNothingToDo()
 	// It is there when c is planned.
-	if said := text(c.mustPlan().Checked.Warnings); !strings.Contains(said,
-		r.place("will use 1 existing CRD without adopting it\n "+id+"   belongs to component NAMESPACE/a")) {
-		t.Errorf("the plan says %q", said)
-	}
+	c.wantNoWarning()
 	c.mustApply()
 	c.mustDestroy()
 	r.compare(before, r.versions(id))

@@ -19,6 +19,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
@@ -228,7 +229,8 @@ func announcesRestart(p *plan.Plan, key string) bool {
 			return false
 		}
 	}
-	return strings.Contains(p.Preview.Planned.Changes[key], "; restarts ") || strings.Contains(p.Preview.Planned.Changes[key], "; may restart ")
+	entry := overview.ParseEntry(p.Preview.Planned.Changes[key])
+	return entry.Restart != overview.RestartNone || entry.Verb == overview.Recreated || entry.Verb == overview.RanAgain
 }
 
 // runningPods returns the pods that are not being deleted, by their label app.

@@ -60,7 +60,6 @@ steps:
         metadata: {name: w}
         spec: {old: a, young: b}
   expect:
-    components: {c: {warnings: [could not be checked, Widget.GROUP/NAMESPACE/w, its CRD changes in the same run]}}
     objects:
       CustomResourceDefinition/widgets.GROUP: {owner: c, uid: same, written: true}
       Widget/w: {owner: c, uid: same, written: true, fields: {spec: {old: a, young: b}}}

@@ -38,6 +38,10 @@ type Change struct {
 	// Unchecked says why the API server could not try the object at plan. It is empty if there
 	// was nothing to try, or if it could.
 	Unchecked string
+	// Forbidden says that the object is unchecked because the user may not write it.
+	Forbidden bool
+	// Unserved says that the object is unchecked because the cluster does not serve its kind.
+	Unserved bool
 	// Unreadable says that the type of the object could not be read at plan. The action is only what the
 	// record suggests, until the apply has read the object and decided again.
 	Unreadable bool

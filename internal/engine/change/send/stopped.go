@@ -94,7 +94,7 @@ func resumedRetention(s *session.Access, change *decide.Change) string {
 
 // resumedFields returns the pointers to the fields that a start restores.
 func resumedFields(s *session.Access, change *decide.Change) (pointers []string) {
-	if pointer, value := Resumed(s, change); value != nil {
+	if pointer, value := resumed(s, change); value != nil {
 		pointers = append(pointers, pointer)
 	}
 	if resumedRetention(s, change) != "" {
@@ -115,9 +115,9 @@ func GiveBack(
 	return s.Cluster.Disown(ctx, change.Type, written, pointers, s.Marks().OfStop())
 }
 
-// Resumed returns the field of a stopped object that an update sets as it was before, and leaves to
+// resumed returns the field of a stopped object that an update sets as it was before, and leaves to
 // others again. The value is nil if there is no such field.
-func Resumed(s *session.Access, change *decide.Change) (pointer string, value any) {
+func resumed(s *session.Access, change *decide.Change) (pointer string, value any) {
 	before, stopped := s.Marks().StoppedAt(change.Live)
 	if !stopped || change.Stopped {
 		return "", nil

@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -56,6 +57,9 @@ func (warningHandler) HandleWarningHeaderWithContext(ctx context.Context, code i
 	id, writes := ctx.Value(subjectKey{}).(object.ID)
 	if !collects || !writes || code != ofKubernetes || text == "" {
 		return
+	}
+	if id.Kind == "CustomResourceDefinition" && strings.Contains(text, "unrecognized format") {
+		return // Generators of CRDs write formats such as int64. The API server only skips their validation.
 	}
 	if id.GroupKind() == object.SecretKind {
 		text = "the server's message is omitted, because it may contain secret values"

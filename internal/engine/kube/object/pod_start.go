@@ -45,6 +45,9 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 	pod := &corev1.Pod{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: PodKind.Kind}, Spec: template.Spec}
 	// A fixed name keeps the answers of the API server the same in every plan.
 	pod.Name, pod.Namespace, pod.Labels, pod.Annotations = obj.GetName(), obj.GetNamespace(), template.Labels, template.Annotations
+	if kind != PodKind {
+		pod.Name += "-0" // Policies often make exceptions for names such as web-*.
+	}
 	// Policies often refuse pods without a controller.
 	controller := cmp.Or(map[string]string{"Deployment": "ReplicaSet", "CronJob": "Job"}[kind.Kind], kind.Kind)
 	pod.OwnerReferences = []metav1.OwnerReference{{
@@ -56,15 +59,21 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 		name, _, _ := unstructured.NestedString(claim, "metadata", "name")
 		pod.Spec.Volumes = append(slices.DeleteFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == name }), corev1.Volume{
 			Name: name, VolumeSource: corev1.VolumeSource{
-				PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: firstClaim(name, obj.GetName())},
+				PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claimOf(pod, name)},
 			},
 		})
 	})
 	return pod
 }
 
-// firstClaim returns the name of the claim that a StatefulSet creates from a template for its first pod.
-func firstClaim(template, set string) string { return template + "-" + set + "-0" }
+// claimOf returns the name of the claim that a StatefulSet creates from a template for a Pod of [PodOf]. It is empty
+// for the pods of other workloads.
+func claimOf(pod *corev1.Pod, template string) string {
+	if owner := metav1.GetControllerOf(pod); owner == nil || owner.Kind != StatefulSetKind.Kind {
+		return ""
+	}
+	return template + "-" + pod.Name
+}
 
 // isIdle reports whether a workload has no replicas, or is suspended or paused.
 func isIdle(obj *unstructured.Unstructured) bool {
@@ -108,7 +117,7 @@ func RequiredBy(pod *corev1.Pod) []Requirement {
 		}
 	}
 	for _, volume := range pod.Spec.Volumes {
-		if claim := volume.PersistentVolumeClaim; claim != nil && claim.ClaimName != firstClaim(volume.Name, pod.Name) {
+		if claim := volume.PersistentVolumeClaim; claim != nil && claim.ClaimName != claimOf(pod, volume.Name) {
 			r.add(ID{Kind: ClaimKind.Kind, Namespace: pod.Namespace, Name: claim.ClaimName})
 		} else if mounted[volume.Name] {
 			addReads(volume.Name)

@@ -112,6 +112,25 @@ func (p *Projection) difference(predicted *unstructured.Unstructured) (*fieldpat
 	return comparison.Added.Union(comparison.Modified).Union(comparison.Removed), nil
 }
 
+// changedByOthers returns the drifted fields without a dry run, which a user who may only read cannot send. The live
+// object must stem from the applied one. Whoever changes or removes a field takes it from its manager. So a field that
+// the provider still manages has not drifted, even if the API server has dropped, completed or respelled its value.
+func (p *Projection) changedByOthers(s *session.Access, live *unstructured.Unstructured) (*fieldpath.Set, error) {
+	own, err := OwnFields(s, live)
+	if err != nil {
+		return nil, err
+	}
+	comparison, err := p.reduced(p.Live).Compare(p.reduced(p.Applied))
+	if err != nil {
+		return nil, err
+	}
+	differing := comparison.Added.Union(comparison.Modified).Union(comparison.Removed)
+	return fields.Filter(differing.Difference(own.Leaves()), func(path fieldpath.Path) bool {
+		asked, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
+		return asked != nil // The others are defaults.
+	}), nil
+}
+
 // withLive returns the applied object with the live values of the given fields. A list that has
 // several live items with the same key cannot be merged item by item, and is taken as a whole.
 func (p *Projection) withLive(owned *fieldpath.Set) (map[string]any, error) {

@@ -258,9 +258,12 @@ func (r *Refresher) liveFields(
 	if err == nil {
 		fields, err = projected.difference(predicted)
 	}
+	if err != nil && live.GetAnnotations()[r.Access.Marks().Digest()] == item.Digest {
+		fields, err = projected.changedByOthers(r.Access, live)
+	}
 	switch {
 	case err != nil:
-		// Without an answer of the server, show the live values of all fields.
+		// Nothing tells which fields have drifted, so show the live values of all.
 		return projected.asLive()
 	case fields.Empty():
 		return nil, nil

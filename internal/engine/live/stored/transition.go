@@ -77,3 +77,10 @@ func Fits(definition, obj *unstructured.Unstructured) bool {
 	version := obj.GroupVersionKind().Version
 	return crd.Serves(definition, version) && len(compile(crd.SchemasOf(definition)[version]).lost(obj.Object, nil)) == 0
 }
+
+// Accepts reports whether an object [Fits] a definition, and is valid under its schema.
+func Accepts(ctx context.Context, definition, obj *unstructured.Unstructured) bool {
+	version := obj.GroupVersionKind().Version
+	compiled := compile(crd.SchemasOf(definition)[version])
+	return crd.Serves(definition, version) && len(compiled.lost(obj.Object, nil)) == 0 && len(compiled.violations(ctx, obj.Object)) == 0
+}

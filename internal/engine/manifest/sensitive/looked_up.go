@@ -257,7 +257,5 @@ func (r *Renderer) lookedUpLeaves(ctx context.Context, in render.Input, out *ren
 		return nil
 	}
 	hidden := &placeholderSearch{renderer: &r.plain, in: in, out: out, hidden: in.Values, lookups: seen}
-	found := hidden.differing(ctx)
-	out.Notes = append(out.Notes, hidden.notes()...)
-	return found
+	return hidden.differing(ctx)
 }

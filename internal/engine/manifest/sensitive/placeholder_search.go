@@ -278,9 +278,6 @@ func (s *placeholderSearch) secretNames() []error {
 
 // notes returns notes about values that may not be masked everywhere.
 func (s *placeholderSearch) notes() []string {
-	if s.isFirst() {
-		return nil
-	}
 	const found = "only where the provider finds the value itself, or a common encoding or checksum of it"
 	var notes []string
 	if len(s.stayed) > 0 {

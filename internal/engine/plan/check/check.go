@@ -70,16 +70,17 @@ type Result struct {
 func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	p, s, now := req.Preview, k.Access, atApply
 	var rights sync.WaitGroup
+	var readOnly []notice.Notice
 	if !req.Options.Apply {
 		now = atPlan
-		rights.Go(func() { notice.PrefetchRights(ctx, s, p.Component.Identity(), p.Baseline.Record) })
+		rights.Go(func() { readOnly = notice.ReadOnly(ctx, s, p.Component.Identity(), p.Baseline.Record) })
 	}
 	f, err := k.examine(ctx, req)
 	rights.Wait()
 	if err != nil {
 		return Result{}, err
 	}
-	f.losses = p.Losses()
+	f.losses, f.readOnly = p.Losses(), readOnly
 	named, purged := f.losses.Named(), purgedNew(req, f.Changes)
 	if err := f.findLeaving(ctx, named); err != nil {
 		return Result{}, err
@@ -160,6 +161,8 @@ type findings struct {
 	existing, leaving []*record.Removal
 	// obstacles would block the deletion of Namespaces and CRDs, unless the run removes them first.
 	obstacles safeguard.Obstacles
+	// readOnly is the notice that the user could not apply the plan; nil if the user could.
+	readOnly []notice.Notice
 	// forFingerprint leaves out the checks that depend on live objects.
 	forFingerprint bool
 }

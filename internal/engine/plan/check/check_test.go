@@ -144,7 +144,7 @@ func TestRefusedDryRuns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			k, change := checker(), &decide.Change{Want: &component.Want{ID: id}}
 			if c.typeChanges {
-				k.Peers.ChangingTypes.Store(id.GroupKind(), true)
+				k.Peers.ChangingTypes.Store(id.GroupKind(), &unstructured.Unstructured{})
 			}
 			wantText(t, textOf(dryRunner{access: k.Access, peers: k.Peers}.judgeRefusal(change, c.answer)), c.refusal)
 			wantText(t, change.Unchecked, c.unchecked)

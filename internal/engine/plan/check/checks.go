@@ -47,10 +47,8 @@ var checks = checklist{
 	{run: ofPreview(notice.Takeover), when: withChanges},
 	{run: ofPreview(notice.Loose), when: withChanges},
 	{run: ofPreview(notice.NoRollback), when: withChanges},
-	{run: ofChanges(notice.Shared), when: withChanges},
-	{run: ofChanges(notice.Unchecked), when: withChanges},
+	{run: uncheckedObjects, when: withChanges},
 	{run: serverWarnings, when: withChanges},
-	{run: ofPreview(notice.Unstable), when: withChanges},
 	{run: ofPreview(notice.Renewed), when: withChanges},
 	{run: ofPreview(notice.GeneratedFields), when: withChanges},
 	{run: ofPreview(notice.Source), when: withChanges},
@@ -131,5 +129,8 @@ func stayingObjects(_ context.Context, f *findings) []notice.Notice {
 }
 
 func missingRights(ctx context.Context, f *findings) []notice.Notice {
-	return notice.MissingRights(ctx, f.Access, f.Preview.Component.Identity(), f.Preview.Baseline.Record, f.ChangeSet)
+	if f.readOnly != nil {
+		return f.readOnly
+	}
+	return notice.MissingRights(ctx, f.Access, f.ChangeSet)
 }

@@ -78,7 +78,7 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 		return t.access.ConnectionError(err)
 	case cluster.NotServed:
 		if !change.Managed {
-			change.Unchecked = "its kind is not served yet"
+			change.Unchecked, change.Unserved = "its kind is not served yet", true
 		}
 		return nil
 	case cluster.NamespaceMissing:
@@ -90,7 +90,7 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 		change.Unchecked = fmt.Sprintf("namespace %q is being deleted", change.ID.Namespace)
 		return nil
 	case cluster.Forbidden, cluster.Webhook, cluster.Transient:
-		change.Unchecked = t.access.ServerText(change.ID, err)
+		change.Unchecked, change.Forbidden = t.access.ServerText(change.ID, err), cluster.ReasonOf(err) == cluster.Forbidden
 		return nil
 	}
 	if cluster.LacksDryRun(err) {
@@ -180,7 +180,7 @@ func (t dryRunner) findRefused(ctx context.Context, change *decide.Change, refus
 	live, err := t.access.Get(ctx, change.Type, change.ID)
 	switch reason := cluster.ReasonOf(err); {
 	case live != nil:
-		change.Unchecked, change.CRDChanges = "", false
+		change.Unchecked, change.CRDChanges, change.Forbidden = "", false, false
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return nil, err
 	case err != nil:
@@ -229,7 +229,7 @@ func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situati
 		t.dryRunPassed(change)
 	}
 	return slices.Concat(
-		notice.Resumed(t.access, change), notice.Adoption(ctx, t.access, t.base.Record, change, predicted, situation.Ownership, false),
+		notice.Adoption(ctx, t.access, t.base.Record, change, predicted, situation.Ownership, false),
 		effects, reset, notice.Recreated(change, situation),
 	), err
 }

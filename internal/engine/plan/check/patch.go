@@ -213,7 +213,7 @@ func restoredPatches(ctx context.Context, f *findings) (notices []notice.Notice)
 				notices = append(notices, notice.Restored(s, change, predicted)...)
 			}
 		}
-		if err != nil {
+		if err != nil && (cluster.ReasonOf(err) != cluster.Forbidden || f.readOnly == nil) {
 			change.Unchecked = "the apply may fail to restore its previous values: " + s.ServerText(change.ID, err)
 			notices = append(notices, notice.Unchecked([]*decide.Change{change})...)
 		}

@@ -155,7 +155,8 @@ func (c *podChecker) try(ctx context.Context, t *podTrial) {
 		return
 	}
 	_, err = c.Access.Cluster.Create(ctx, cluster.PodType, &unstructured.Unstructured{Object: content}, cluster.DryRun)
-	if err == nil {
+	// The first pod of a StatefulSet has the same name. Admission comes before that conflict.
+	if err == nil || cluster.ReasonOf(err) == cluster.Conflict {
 		c.DryRuns.Add(key)
 	} else if cluster.ReasonOf(err) == cluster.Denied {
 		t.refusal = err

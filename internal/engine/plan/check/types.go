@@ -50,7 +50,7 @@ func checkUnserved(peers *session.Peers, c component.Component, change *decide.C
 			Advice: "Use an apiVersion that kubectl api-resources lists, or a version of the chart that does. " + fault.TargetFirst}
 	}
 	// Whoever provides the kind may also create the object.
-	change.Action, change.Unchecked, change.CreateOrAdopt = decide.Create, notServed.Error(), true
+	change.Action, change.Unchecked, change.Unserved, change.CreateOrAdopt = decide.Create, notServed.Error(), true, true
 	return withoutOperator(peers, c, change, notServed)
 }
 
@@ -62,7 +62,7 @@ func noteCRDChanges(peers *session.Peers, changes []*decide.Change) {
 			continue
 		}
 		if changes := change.Action == decide.Create || change.Action == decide.Update || change.Action == decide.Adopt; changes && !change.Held {
-			peers.ChangingTypes.Store(crd.DefinedKind(change.Object), true)
+			peers.ChangingTypes.Store(crd.DefinedKind(change.Object), change.Object)
 		} else {
 			peers.ChangingTypes.Delete(crd.DefinedKind(change.Object))
 		}

@@ -18,7 +18,9 @@ var topicLookedUp = &topic{
 		"To use a value of such an object, export it. Outside Helm charts, mustLookup waits for the object.",
 }
 
-// Lookups names the objects that the templates of the component look up in vain, although this run creates them.
+// Lookups names the objects that the templates of the component look up in vain, although another component of
+// this run creates them.
+//
 // The templates find something else later. A plan cannot prevent that, because they may do anything with it.
 // Components can be planned in any order, so it also warns about earlier ones that look up objects of this one.
 func Lookups(tracker *moves.Tracker, p preview.Preview, changes []*decide.Change) []Notice {
@@ -34,8 +36,9 @@ func Lookups(tracker *moves.Tracker, p preview.Preview, changes []*decide.Change
 	var notices []Notice
 	for _, id := range p.Desired.Rendered.Missed {
 		if own[id] {
-			notices = append(notices, lookupNotice(id, name)...)
-		} else if getter := tracker.Seek(moves.ObjectOf(owner, id), owner.ID); getter != "" {
+			continue // Charts commonly look up their own objects, to keep what the cluster has filled in.
+		}
+		if getter := tracker.Seek(moves.ObjectOf(owner, id), owner.ID); getter != "" {
 			notices = append(notices, lookupNotice(id, moves.ComponentOf(getter))...)
 		}
 	}

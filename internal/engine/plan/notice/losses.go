@@ -129,7 +129,8 @@ func DataWarning(p *record.Prior, c component.Component, prefix string) (fault.W
 	const unknown = " The manifests are known only at apply. "
 	if len(pruned) > 0 {
 		objects := phrase.Plural(len(pruned), "this object, it is deleted with its", "these objects, they are deleted with their")
-		pruned = append(pruned, unknown+"If they no longer contain "+objects+" data. "+
+		pruned = append(pruned, unknown+"Even if an estimate shows no deletion, the real values can cause one. "+
+			"If the manifests no longer contain "+objects+" data. "+
 			"To prevent that, first apply delete_policy = \"Orphan\", or the annotation "+prefix+"/delete-policy: orphan.")
 	}
 	if len(written) > 0 {

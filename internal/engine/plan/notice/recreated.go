@@ -5,7 +5,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 )
 
@@ -24,35 +23,29 @@ var (
 	}
 )
 
-// Recreated says why an object is deleted and recreated.
+// Recreated says why an object is deleted and recreated. It is silent about what the manifests ask for, such as a hook
+// that runs again, unless the object can hold data.
 func Recreated(change *decide.Change, s decide.Situation) []Notice {
-	switch {
-	case change.Action != decide.Recreate:
+	var why string
+	switch hasData := loss.IsData(change.ID.GroupKind()); {
+	case change.Action != decide.Recreate, change.Hook != nil && !hasData:
 		return nil
 	case change.Immutable && send.KeepsPods(change):
-		return noticeOf(topicRecreated, fmt.Sprintf(" %s   an immutable field changes; its pods and PVCs stay", change.ID))
+		why = "an immutable field changes; its pods and PVCs stay"
 	case change.Immutable && loss.IsUnbound(change.Live):
-		return noticeOf(topicRecreated, fmt.Sprintf(" %s   an immutable field changes; it has never been bound, and holds no data", change.ID))
+		why = "an immutable field changes; it has never been bound, and holds no data"
 	case change.Immutable:
-		return noticeOf(topicRecreated, fmt.Sprintf(" %s   an immutable field changes", change.ID))
-	}
-	return noticeOf(topicRecreated, fmt.Sprintf(" %s   %s", change.ID, whyRecreated(s)))
-}
-
-// whyRecreated says why an object of ours with update-policy recreate is due.
-func whyRecreated(s decide.Situation) string {
-	switch {
+		why = "an immutable field changes"
 	case s.LiveDigest == s.Digest && s.Drifted:
-		return "it was changed outside Terraform"
+		why = "it was changed outside Terraform"
 	case s.FailedJob:
-		return "it failed"
-	case s.LiveDigest != s.Digest && (s.Drifted || s.Policies.Reconcile != component.ReconcileOnObjectOrComponentChange):
-		return "its manifest changes"
-	case s.LiveDigest != s.Digest:
-		return "it runs again whenever the component changes, because its reconcile policy is on-object-or-component-change"
+		why = "it failed"
+	case hasData:
+		why = "its update policy is recreate"
 	default:
-		return "its reapply interval has passed"
+		return nil
 	}
+	return noticeOf(topicRecreated, fmt.Sprintf(" %s   %s", change.ID, why))
 }
 
 // Claims says what happens to the claims of a StatefulSet whose templates get other sizes.

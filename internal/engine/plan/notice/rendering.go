@@ -12,12 +12,6 @@ import (
 )
 
 var (
-	topicUnstable = &topic{
-		title: "{n} {object|objects} of component {component} will get generated values",
-		closing: " Templates generate these values, such as passwords, certificates and times. " +
-			"The apply stores them in the record of the component, and later plans reuse them.",
-		complete: true,
-	}
 	topicRenewed = &topic{
 		title: "{n} generated {value|values} of component {component} will be replaced",
 		closing: " Certificates are renewed before they expire. If a CA is renewed, so is everything that it has signed. " +
@@ -54,23 +48,6 @@ func Source(p preview.Preview) []Notice {
 // they have one.
 func Unused(p preview.Preview) []Notice {
 	return noticePerLine(topicSource, phrase.Indented(" ", p.Desired.Rendered.Unused))
-}
-
-// Unstable names the objects that depend on values which do not exist yet.
-func Unstable(p preview.Preview) []Notice {
-	set, rec := p.Desired, p.Baseline.Record
-	if values := set.Rendered.Generated; rec != nil && len(values) > 0 && len(generated.Without(values, rec.Generated)) == 0 {
-		// An unfinished apply has stored these values, and the next one uses them again.
-		return nil
-	}
-	var lines []string
-	for _, want := range set.Rendered.Wants {
-		if p.Planned.UnknownContent[want.Key] && !set.UsesUnknown[want.Key] {
-			lines = append(lines, fmt.Sprintf(" %s   %s", want.Key, display.FieldNames(want.UnstableFields)))
-		}
-	}
-	slices.Sort(lines)
-	return noticePerLine(topicUnstable, lines)
 }
 
 // Renewed names the certificates and other values that the apply replaces.

@@ -19,6 +19,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
+var topicReadOnly = &topic{
+	title: "Component {component} was planned without permission to write",
+	closing: " The API server checks only the changes that this user may make. Apply as a user who may write. " +
+		"If another resource in this run grants the permission, add it to depends_on.",
+}
+
 var topicRightMissing = &topic{
 	title: "Component {component} may lack {n} {permission|permissions}",
 	closing: " The provider's user, or the service account of the component, does not have these permissions yet. " +
@@ -30,22 +36,16 @@ var topicRightMissing = &topic{
 type need struct {
 	cluster.Permission
 	// names are the objects that need the permission. A role may be limited to them.
-	names []string
-	// provider says that the provider's own user needs the permission, not the service account.
-	provider bool
-	purpose  string
+	names   []string
+	purpose string
 }
 
 // MissingRights returns a notice for each permission that the apply needs and that the user does not
 // have yet. Another resource of the run may grant it. If the API server does not answer such questions
 // for the user, there is no notice, and the apply fails instead.
-func MissingRights(ctx context.Context, s *session.Access, id component.Identity, rec *record.Record, set decide.ChangeSet) []Notice {
-	lines := parallel.Collect(ctx, s.Options.Workers, needsOf(ctx, s, needOfRecord(id, rec), set), func(n need) string {
-		asks := s
-		if n.provider {
-			asks = s.AsProvider()
-		}
-		if missing := lacks(ctx, asks, n); missing != "" {
+func MissingRights(ctx context.Context, s *session.Access, set decide.ChangeSet) []Notice {
+	lines := parallel.Collect(ctx, s.Options.Workers, needsOf(ctx, s, set), func(n need) string {
+		if missing := lacks(ctx, s, n); missing != "" {
 			return fmt.Sprintf(" %s   needed to %s", missing, n.purpose)
 		}
 		return ""
@@ -81,9 +81,8 @@ func describeAccess(access cluster.Permission) string {
 	return text
 }
 
-// needsOf returns the permissions that the apply requires, each of them once. They are needed to write the
-// record, and to delete objects that leave the component or are recreated.
-func needsOf(ctx context.Context, s *session.Access, ofRecord need, set decide.ChangeSet) []need {
+// needsOf returns the permissions to delete the objects that leave the component or are recreated, each of them once.
+func needsOf(ctx context.Context, s *session.Access, set decide.ChangeSet) []need {
 	ids := map[cluster.Permission][]object.ID{}
 	for _, change := range set.Changes {
 		if change.Action == decide.Recreate {
@@ -100,7 +99,7 @@ func needsOf(ctx context.Context, s *session.Access, ofRecord need, set decide.C
 		access := cluster.Permission{Verb: "delete", Type: served, Namespace: item.ID.Namespace}
 		ids[access] = append(ids[access], item.ID)
 	}
-	needs := []need{ofRecord}
+	var needs []need
 	for access, of := range ids {
 		n := need{Permission: access}
 		var named []string
@@ -115,29 +114,17 @@ func needsOf(ctx context.Context, s *session.Access, ofRecord need, set decide.C
 	return needs
 }
 
-// needOfRecord returns the permission to write the record.
-func needOfRecord(id component.Identity, rec *record.Record) need {
-	verb := "create"
+// ReadOnly returns a notice if the provider's user may not write the record, and so could not apply anything. Many
+// pipelines plan with such a user. The notice replaces all others about permissions to write.
+func ReadOnly(ctx context.Context, s *session.Access, id component.Identity, rec *record.Record) []Notice {
+	n := need{Permission: cluster.Permission{Verb: "create", Type: record.SecretType, Namespace: id.Namespace}}
 	if rec != nil {
-		verb = "update"
+		// A role may grant access to an existing record by its name.
+		n.Verb, n.names = "update", []string{record.SecretName(id.Name)}
 	}
-	return need{
-		Permission: cluster.Permission{Verb: verb, Type: record.SecretType, Namespace: id.Namespace},
-		names:      recordNames(rec, id.Name),
-		provider:   true, purpose: fmt.Sprintf("write the record of the component (Secret/%s/%s)", id.Namespace, record.SecretName(id.Name)),
-	}
-}
-
-// recordNames returns the name of an existing record, because a role may grant access to it by
-// name. A role cannot do that for a record that is still to be created.
-func recordNames(rec *record.Record, component string) []string {
-	if rec == nil {
+	missing := lacks(ctx, s.AsProvider(), n)
+	if missing == "" {
 		return nil
 	}
-	return []string{record.SecretName(component)}
-}
-
-// PrefetchRights asks for the permission that every apply needs. [MissingRights] finds the answer.
-func PrefetchRights(ctx context.Context, s *session.Access, id component.Identity, rec *record.Record) {
-	observe.IsAllowed(ctx, s.AsProvider(), needOfRecord(id, rec).Permission)
+	return noticeOf(topicReadOnly, " The provider's user may not "+missing+", which the record of the component requires.")
 }

@@ -57,7 +57,8 @@ func Update(
 		// Only the entries of the manifest change.
 		changes = changes.Difference(fieldpath.NewSet(addition.Path))
 	}
-	if beyond := changes.Difference(projected.Fields).Difference(fields.Filter(changes, cluster.IsBookkeeping)); !beyond.Empty() {
+	derived := fields.Filter(changes, func(path fieldpath.Path) bool { return cluster.IsBookkeeping(path) || isAccountAlias(predicted, path) })
+	if beyond := changes.Difference(projected.Fields).Difference(derived); !beyond.Empty() {
 		lines := display.ViewOf(s.Marks(), change).FieldDifferences(beyond, change.Live, display.ObjectOf(after))
 		notices = noticeOf(topicChangedBeyondManifest, append([]string{fmt.Sprintf(" %s", change.ID)}, lines...)...)
 	}
@@ -68,6 +69,15 @@ func Update(
 		notices = append(notices, noticeOf(topicFieldsContested, lines...)...)
 	}
 	return append(notices, ValuesReplaced(ctx, s, change, predicted)...)
+}
+
+// isAccountAlias reports whether a field is serviceAccount in the spec of a pod. The API server copies serviceAccountName to it.
+func isAccountAlias(obj *unstructured.Unstructured, path fieldpath.Path) bool {
+	if name := path[len(path)-1].FieldName; name == nil || *name != "serviceAccount" {
+		return false
+	}
+	_, found := fields.At(obj.Object, fields.Sibling(path, "serviceAccountName"))
+	return found
 }
 
 // othersHolding returns the other managers that own some of the fields, and the fields that they

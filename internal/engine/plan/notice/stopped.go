@@ -1,13 +1,9 @@
 package notice
 
 import (
-	"fmt"
-
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
-	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
@@ -16,17 +12,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-var (
-	topicKeepsRunning = &topic{
-		title: "Component {component} is stopped, but {n} {object|objects} will keep {its|their} pods",
-		closing: " To stop DaemonSets, set stop_daemon_sets. Standalone Pods cannot be stopped. " +
-			"Objects with the reconcile policy once or if-absent are never changed.",
-	}
-	topicResumed = &topic{
-		title:   "{n} {object|objects} of component {component} will resume with {its|their} previous settings",
-		closing: " The manifests leave these fields to other tools. The apply restores the values from before the component was stopped.",
-	}
-)
+var topicKeepsRunning = &topic{
+	title: "Component {component} is stopped, but {n} {object|objects} will keep {its|their} pods",
+	closing: " To stop DaemonSets, set stop_daemon_sets. Standalone Pods cannot be stopped. " +
+		"Objects with the reconcile policy once or if-absent are never changed.",
+}
 
 // KeepsRunning names the objects that keep their pods although the component is stopped.
 func KeepsRunning(p preview.Preview) []Notice {
@@ -43,19 +33,6 @@ func KeepsRunning(p preview.Preview) []Notice {
 		}
 	}
 	return noticePerLine(topicKeepsRunning, lines)
-}
-
-// Resumed says which value an object gets back from before its component was stopped. The plan
-// does not show the value, because the manifest leaves it to others.
-func Resumed(s *session.Access, change *decide.Change) []Notice {
-	pointer, value := send.Resumed(s, change)
-	if value == nil {
-		return nil
-	}
-	if change.Privacy.NoValues {
-		value = "changed"
-	}
-	return noticeOf(topicResumed, fmt.Sprintf(" %s   %s: %v", change.ID, display.FieldNames([]string{pointer}), value))
 }
 
 // withoutSwitch returns fields of a live object without those that a stop and a start change. Whoever set

@@ -2,13 +2,13 @@ package notice
 
 import "github.com/kubewave/terraform-provider-component/internal/engine/fault"
 
-// topics are in the order of their warnings.
+// topics are in the order of their warnings. Each names something that the user can and should do, or is about data
+// or drift. A correct plan has no warning.
 var topics = []*topic{
 	topicTakeover,
 	topicLoose,
 	topicNoRollback,
 	topicAdopted,
-	topicShared,
 	topicPatched,
 	topicRestored,
 	topicFieldsReset,
@@ -31,7 +31,6 @@ var topics = []*topic{
 	topicAlreadyFailed,
 	topicUnready,
 	topicUnchecked,
-	topicUnstable,
 	topicRenewed,
 	topicGeneratedOver,
 	topicGeneratedKept,
@@ -41,12 +40,12 @@ var topics = []*topic{
 	topicAwaited,
 	topicLost,
 	topicKeepsRunning,
-	topicResumed,
 	topicLookedUp,
 	topicRelabelled,
 	topicEmptied,
 	topicOwnerRecreated,
 	topicUnwanted,
+	topicReadOnly,
 	topicRightMissing,
 	topicDataDeleted,
 	topicDataPurged,

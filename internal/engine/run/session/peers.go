@@ -3,6 +3,7 @@ package session
 import (
 	"sync/atomic"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -15,8 +16,8 @@ import (
 type Peers struct {
 	// Moves knows which objects move between components; nil if this does not matter.
 	Moves *moves.Tracker
-	// ChangingTypes are the types that this run changes.
-	ChangingTypes Map[schema.GroupKind, bool]
+	// ChangingTypes are the types that this run creates or changes, with the manifests of their CRDs.
+	ChangingTypes Map[schema.GroupKind, *unstructured.Unstructured]
 	// Changing are the objects that the components of this run write (false) or delete (true).
 	Changing Map[Operation, map[object.ID]bool]
 	// Dependencies are those that this run has planned, by the key of the component.

@@ -1,0 +1,36 @@
+package check
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/stored"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+)
+
+// uncheckedObjects names the objects that the API server could not try, if the user has something to do about it.
+func uncheckedObjects(ctx context.Context, f *findings) []notice.Notice {
+	var open []*decide.Change
+	for _, change := range f.Changes {
+		switch {
+		case change.Unchecked == "":
+		case change.NeedsFirst != nil, f.getsFittingCRD(ctx, change):
+		case change.Forbidden && !change.CreateOrAdopt && f.readOnly != nil:
+		default:
+			open = append(open, change)
+		}
+	}
+	return notice.Unchecked(open)
+}
+
+// getsFittingCRD reports whether an object only lacks a CRD that the run brings in time. The apply waits for a missing
+// kind. But if another component changes the schema, only depends_on makes sure that this happens first.
+func (f *findings) getsFittingCRD(ctx context.Context, change *decide.Change) bool {
+	definition, comes := f.Peers.ChangingTypes.Load(change.ID.GroupKind())
+	if !comes {
+		return false
+	}
+	own := slices.ContainsFunc(f.Changes, func(other *decide.Change) bool { return other.Object == definition })
+	return (change.Unserved || change.CRDChanges && own) && stored.Accepts(ctx, definition, change.Object)
+}

@@ -59,7 +59,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 		writePrivate(ctx, req.private, plannedKey, plan.identity(), diags)
 	}
 	if len(unknown) > 0 {
-		addWarnings(diags, append(r.unknownWarnings(ctx, component, unknown, prior, plan, req.state), r.dataWarnings(component, prior)...))
+		addWarnings(diags, append(r.unknownWarnings(ctx, component, unknown, prior, plan, req.state), r.data.dataWarnings(component, prior)...))
 		return resp
 	}
 	options.SameArguments = plan.hasArgumentsOf(req.state)
@@ -71,17 +71,17 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	case outcomePlanned:
 		r.setChanges(ctx, component, prior, planned, &plan, diags)
 		if !planned.Suspended && plan.Changes.IsUnknown() {
-			addWarnings(diags, r.dataWarnings(component, prior))
+			addWarnings(diags, r.data.dataWarnings(component, prior))
 		}
-		addWarnings(diags, r.unusedValues(ctx, planned, plan, req.state))
+		addWarnings(diags, r.data.unusedValues(ctx, planned, plan, req.state))
 	case outcomeEmpty:
-		addWarnings(diags, r.unusedValues(ctx, planned, plan, req.state))
+		addWarnings(diags, r.data.unusedValues(ctx, planned, plan, req.state))
 		if plan.keepComputed(req.state); !plan.equal(req.state) {
 			// Terraform updates other attributes anyway, so the artifact can be updated, too.
 			plan.Artifact, plan.chartModel = artifactValue(planned.Preview.Planned.Artifact), plannedChart(planned.Preview.Planned.ChartInfo)
 		}
 	case outcomeKnownAtApply:
-		addWarnings(diags, r.dataWarnings(component, prior))
+		addWarnings(diags, r.data.dataWarnings(component, prior))
 	case outcomeSkipped:
 		plan.keepComputed(req.state)
 	}
@@ -349,11 +349,11 @@ func (m *componentModel) setUnknown() {
 
 // dataWarnings returns a warning if the apply may delete data, because the objects are not known
 // yet.
-func (r *componentResource) dataWarnings(c component.Component, prior *record.Prior) []fault.Warning {
+func (d *providerData) dataWarnings(c component.Component, prior *record.Prior) []fault.Warning {
 	if prior == nil {
 		return nil
 	}
-	if warning, ok := notice.DataWarning(prior, c, r.data.settings.AnnotationPrefix); ok {
+	if warning, ok := notice.DataWarning(prior, c, d.settings.AnnotationPrefix); ok {
 		return []fault.Warning{warning}
 	}
 	return nil

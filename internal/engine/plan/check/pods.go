@@ -37,7 +37,7 @@ type podTrial struct {
 
 // podChecker finds out why the pods of one component would not start.
 type podChecker struct {
-	*owners
+	owners  *owners
 	changes []*decide.Change
 	leaving []*record.Removal
 	absent  sets.Set[string]
@@ -69,7 +69,7 @@ func podsWontStart(ctx context.Context, f *findings) (notices []notice.Notice) {
 	if !slices.ContainsFunc(trials, func(t *podTrial) bool { return len(c.reasons(t, p)) > 0 }) {
 		return nil
 	}
-	c.awaitPlans(ctx)
+	c.owners.awaitPlans(ctx)
 	for _, t := range trials {
 		notices = append(notices, notice.PodsWontStart(t.change.ID, c.reasons(t, p))...)
 	}
@@ -99,10 +99,10 @@ func newPodOf(p preview.Preview, change *decide.Change) *corev1.Pod {
 
 // ask sends the requests of all trials. It does not wait long, because webhooks for pods can be slow or down.
 func (c *podChecker) ask(ctx context.Context, trials []*podTrial) {
-	ctx, cancel := context.WithTimeout(ctx, c.Access.Silence)
+	ctx, cancel := context.WithTimeout(ctx, c.owners.Access.Silence)
 	defer cancel()
 	var group errgroup.Group
-	group.SetLimit(c.Access.Options.Workers)
+	group.SetLimit(c.owners.Access.Options.Workers)
 	ids := sets.New[object.ID]()
 	for _, t := range trials {
 		for _, required := range t.required {
@@ -124,11 +124,11 @@ func (c *podChecker) lookFor(ctx context.Context, id object.ID) {
 		c.read.Store(id, nil)
 		return
 	}
-	served, err := c.Access.Cluster.Catalog.TypeFor(ctx, id.GroupKind().WithVersion("v1"))
+	served, err := c.owners.Access.Cluster.Catalog.TypeFor(ctx, id.GroupKind().WithVersion("v1"))
 	if err != nil {
 		return
 	}
-	if live, err := c.Access.Get(ctx, served, id); err == nil {
+	if live, err := c.owners.Access.Get(ctx, served, id); err == nil {
 		c.read.Store(id, live)
 	}
 }
@@ -150,11 +150,11 @@ func (c *podChecker) try(ctx context.Context, t *podTrial) {
 		}
 	}
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(pod)
-	key := c.DryRuns.Key(c.ClusterID, c.Access.Account.User(), "pod of", t.change.ID.String(), t.change.Content)
+	key := c.DryRuns.Key(c.ClusterID, c.owners.Access.Account.User(), "pod of", t.change.ID.String(), t.change.Content)
 	if err != nil || c.DryRuns.Knows(key) {
 		return
 	}
-	_, err = c.Access.Cluster.Create(ctx, cluster.PodType, &unstructured.Unstructured{Object: content}, cluster.DryRun)
+	_, err = c.owners.Access.Cluster.Create(ctx, cluster.PodType, &unstructured.Unstructured{Object: content}, cluster.DryRun)
 	// The first pod of a StatefulSet has the same name. Admission comes before that conflict.
 	if err == nil || cluster.ReasonOf(err) == cluster.Conflict {
 		c.DryRuns.Add(key)
@@ -205,7 +205,7 @@ func missingKeys(live *unstructured.Unstructured, keys []string) []string {
 
 // othersProvide reports whether another component of the run writes an object, or a custom resource that may bring it.
 func (c *podChecker) othersProvide(id object.ID) bool {
-	return slices.ContainsFunc(c.otherChanges(), func(other otherChange) bool {
+	return slices.ContainsFunc(c.owners.otherChanges(), func(other otherChange) bool {
 		mayBring := mayCreateObjects(other.id.GroupKind()) && (other.id.Namespace == id.Namespace || strings.Contains(id.Name, other.id.Name))
 		return !other.deleted && (other.id == id || mayBring)
 	})
@@ -217,7 +217,7 @@ func (c *podChecker) refusalOf(t *podTrial) string {
 	if t.refusal == nil {
 		return ""
 	}
-	message := strings.TrimPrefix(c.Access.ServerText(t.change.ID, t.refusal), `pods "`+t.pod.Name+`" is forbidden: `)
+	message := strings.TrimPrefix(c.owners.Access.ServerText(t.change.ID, t.refusal), `pods "`+t.pod.Name+`" is forbidden: `)
 	inDoubt := append([]string{`serviceaccount "default" not found`, "status unknown for quota"}, t.omitted...)
 	if slices.ContainsFunc(inDoubt, func(words string) bool { return strings.Contains(strings.ToLower(message), words) }) {
 		return ""
@@ -226,7 +226,7 @@ func (c *podChecker) refusalOf(t *podTrial) string {
 	if quota && !needsRoom(t.change) {
 		return ""
 	}
-	for _, other := range append(c.otherChanges(), c.ownChanges(t.change)...) {
+	for _, other := range append(c.owners.otherChanges(), c.ownChanges(t.change)...) {
 		_, isWorkload := object.PodTemplateAt(other.id.GroupKind())
 		makesRoom := quota && isWorkload && other.id.Namespace == t.pod.Namespace
 		// Policies select namespaces by their labels.

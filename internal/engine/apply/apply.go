@@ -32,20 +32,21 @@ import (
 // that the user has approved; nil if they are not known. It writes the record before the first
 // object, after each wave, and at the end.
 func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[string]string) (*Result, error) {
+	base := p.Preview.Baseline
 	if err := refuseStale(p, approved); err != nil {
 		return &Result{}, err
 	}
 	s, ctx := planner.Access, cluster.Approve(ctx, p.Checked.Named)
 	r := &runner{planner: planner, access: s, ledger: ledger.Open(s, p), sink: s.Sink(p.Preview.Component.Identity()),
-		events: record.NewEvents(s, p.Preview.Baseline.Store), exports: map[string]string{}}
+		events: record.NewEvents(s, base.Store), exports: map[string]string{}}
 	r.sink = r.sink.With(r.warnOfDeletedPod)
 	if !p.NothingToDo {
 		r.sink = r.sink.With(r.events.Write)
 	}
 	defer r.events.Wait()
-	if p.Preview.Baseline.IsCreate() {
+	if base.IsCreate() {
 		planner.Hints.Create(r.ledger.Record().Instance)
-		defer planner.Hints.Replaced(p.Preview.Baseline.Owner.ID)
+		defer planner.Hints.Replaced(base.Owner.ID)
 	}
 	r.budget = retry.Start(s, r.sink, p.Preview.Component.ReadyTimeout)
 	r.follow(p)
@@ -70,9 +71,8 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 		fmt.Sprintf("revision %d: %s", p.Preview.Planned.Revision, p.Preview.Planned.Summary)))
 	if err = r.awaitDependencies(ctx); err == nil {
 		err = r.run(ctx)
-	} else if p.Preview.Baseline.HasOwnRecord() &&
-		!errors.Is(context.Cause(ctx), fault.ErrLostLease) {
-		return &Result{}, r.withdraw(ctx, p.Preview.Baseline.Record, fault.OrUnstarted(ctx, err))
+	} else if base.HasOwnRecord() && !errors.Is(context.Cause(ctx), fault.ErrLostLease) {
+		return &Result{}, r.withdraw(ctx, base.Record, fault.OrUnstarted(ctx, err))
 	}
 	err = r.handle(ctx, fault.OrInterrupted(ctx, err))
 	failure := r.finish(ctx, err)

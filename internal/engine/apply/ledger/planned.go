@@ -20,30 +20,31 @@ import (
 // Open returns the ledger of an apply. It copies the existing record or starts a new one, and enters
 // the configuration.
 func Open(s *session.Access, p *plan.Plan) *Ledger {
+	base := p.Preview.Baseline
 	rec := &record.Record{
-		Key: p.Preview.Baseline.HashKey(), Namespace: p.Preview.Component.Namespace, Name: p.Preview.Component.Name,
+		Key: base.HashKey(), Namespace: p.Preview.Component.Namespace, Name: p.Preview.Component.Name,
 		Revision: p.Preview.Planned.Revision, Install: !p.Preview.Release.Installed,
 	}
-	if p.Preview.Baseline.Prior != nil {
-		rec.Instance, rec.Namespaces = p.Preview.Baseline.Prior.Private.Instance, p.Preview.Baseline.Prior.Private.Namespaces
+	if base.Prior != nil {
+		rec.Instance, rec.Namespaces = base.Prior.Private.Instance, base.Prior.Private.Namespaces
 	}
-	if p.Preview.Baseline.Record != nil {
-		copied := *p.Preview.Baseline.Record
+	if base.Record != nil {
+		copied := *base.Record
 		rec = &copied
 		if rec.Phase == record.Processing && !record.IsRelease(rec) {
 			// The last apply was killed.
 			rec.History = rec.HistoryWith(record.ReasonInterrupted, rec.Updated)
 		}
 	}
-	if rec.Instance == "" || p.Preview.Baseline.IsCreate() {
+	if rec.Instance == "" || base.IsCreate() {
 		rec.Instance = string(uuid.NewUUID())
 	}
-	rec.OwnerID, rec.Holder, rec.ProviderVersion, rec.Updated = p.Preview.Baseline.Owner.ID, record.Holder(), s.Options.Version, s.Now().UTC()
+	rec.OwnerID, rec.Holder, rec.ProviderVersion, rec.Updated = base.Owner.ID, record.Holder(), s.Options.Version, s.Now().UTC()
 	rec.Generation, rec.Chart, rec.Inputs = p.Preview.Generation(), p.Preview.Desired.Rendered.Chart, p.Preview.RecordedInputs()
 	rec.Reads, rec.References = p.Preview.Inputs.Hashes(rec.Key), record.ReferencesOf(p.Preview.Component)
 	rec.Sensitive = p.Preview.Component.SensitiveHash(rec.Key)
 	rec.Hooks, rec.HooksDone = p.Preview.KeptHooks(), nil
-	rec.FormerMarks, rec.FormerPolicies = p.Preview.Baseline.Owner.FormerMarks, p.Preview.Release.FormerPolicies
+	rec.FormerMarks, rec.FormerPolicies = base.Owner.FormerMarks, p.Preview.Release.FormerPolicies
 	if !p.NothingToDo {
 		rec.Summary = p.Preview.Planned.Summary
 	}
@@ -56,7 +57,7 @@ func Open(s *session.Access, p *plan.Plan) *Ledger {
 		rec.Awaited = append(rec.Awaited, want.Key)
 	}
 	rec.Dependencies, rec.ManagedTypes = p.Preview.Component.DependencyNames(), p.Preview.Component.AdditionalManagedTypes
-	return New(s, p.Preview.Baseline.Store, rec, p.Preview.Baseline.Owner)
+	return New(s, base.Store, rec, base.Owner)
 }
 
 // Start prepares the record for the first write. Its inventory contains both the previous and the new

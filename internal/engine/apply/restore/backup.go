@@ -46,9 +46,9 @@ func (b *Backup) Content() *record.Backup { return b.content }
 // has no state to return to. The apply that takes over a Helm release cannot be rolled back,
 // because it changes the records of Helm first.
 func rollsBack(p *plan.Plan) bool {
-	return p.Preview.Component.OnNotReady == component.NotReadyRollsBack && !p.Preview.Baseline.IsCreate() &&
-		p.Preview.Baseline.Prior.Status != record.StatusClusterChanged &&
-		p.Preview.Baseline.WasInstalled() && !p.Preview.Baseline.IsTakingOver()
+	base := p.Preview.Baseline
+	installed := base.HasOwnRecord() && base.WasInstalled() && !base.Moved() && !base.IsTakingOver()
+	return installed && p.Preview.Component.OnNotReady == component.NotReadyRollsBack
 }
 
 // Take stores the objects that the apply changes, before it changes the first one. If an earlier
@@ -61,7 +61,7 @@ func (b *Backup) Take(ctx context.Context, p *plan.Plan) error {
 	if !rollsBack(p) {
 		return b.Discard(ctx)
 	}
-	backup, err := b.unfinished(ctx, p)
+	backup, err := b.unfinished(ctx, p.Preview.Baseline)
 	if err != nil {
 		return b.access.ConnectionError(err)
 	}
@@ -96,15 +96,15 @@ func (b *Backup) save(ctx context.Context, p *plan.Plan, changes []*decide.Chang
 
 // unfinished returns the backup of an earlier run that was killed, or a new one. A backup
 // beside the record of a component that is Ready is left over, and not used.
-func (b *Backup) unfinished(ctx context.Context, p *plan.Plan) (*record.Backup, error) {
-	if p.Preview.Baseline.Record.HasBackup {
+func (b *Backup) unfinished(ctx context.Context, base record.Baseline) (*record.Backup, error) {
+	if base.Record.HasBackup {
 		backup, err := b.store.Load(ctx)
-		if err != nil || backup != nil && p.Preview.Baseline.Record.Phase != record.Ready {
+		if err != nil || backup != nil && base.Record.Phase != record.Ready {
 			return backup, err
 		}
 	}
-	return &record.Backup{Record: p.Preview.Baseline.Record, Objects: p.Preview.Baseline.Prior.Objects,
-		Changes: p.Preview.Baseline.Prior.Changes}, nil
+	return &record.Backup{Record: base.Record, Objects: base.Prior.Objects,
+		Changes: base.Prior.Changes}, nil
 }
 
 // writes reports whether an apply may write an object.

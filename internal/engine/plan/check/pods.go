@@ -150,14 +150,14 @@ func (c *podChecker) try(ctx context.Context, t *podTrial) {
 		}
 	}
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(pod)
-	key := c.DryRuns.Key(c.ClusterID, c.owners.Access.Account.User(), "pod of", t.change.ID.String(), t.change.Content)
-	if err != nil || c.DryRuns.Knows(key) {
+	key := c.owners.DryRuns.Key(c.owners.ClusterID, c.owners.Access.Account.User(), "pod of", t.change.ID.String(), t.change.Content)
+	if err != nil || c.owners.DryRuns.Knows(key) {
 		return
 	}
 	_, err = c.owners.Access.Cluster.Create(ctx, cluster.PodType, &unstructured.Unstructured{Object: content}, cluster.DryRun)
 	// The first pod of a StatefulSet has the same name. Admission comes before that conflict.
 	if err == nil || cluster.ReasonOf(err) == cluster.Conflict {
-		c.DryRuns.Add(key)
+		c.owners.DryRuns.Add(key)
 	} else if cluster.ReasonOf(err) == cluster.Denied {
 		t.refusal = err
 	}

@@ -53,7 +53,8 @@ Other changes: ConfigMap theirs/a`
 
 func TestACreateHidesValues(t *testing.T) {
 	for name, privacy := range map[string]diff.Privacy{
-		"no values": {NoValues: true}, "sensitive fields": {Pointers: []string{"/spec", "/roleRef"}}, "secrets": {IsSecret: func(string) bool { return true }},
+		"no values": {NoValues: true}, "sensitive fields": {Pointers: []string{"/spec", "/roleRef"}},
+		"secrets": {IsSecret: func(string) bool { return true }},
 	} {
 		text := strings.Join(Of(complete(t, installation(), privacy)), "\n")
 		for _, value := range []string{"web:1", "cluster-admin", "/run", "8Gi", "fast"} {

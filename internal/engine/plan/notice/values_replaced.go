@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/netip"
 	"strconv"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -28,8 +29,15 @@ var topicValuesReplaced = &topic{
 // know. Another spelling of the same value does not count, nor do additional defaults.
 func ValuesReplaced(ctx context.Context, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) []Notice {
 	differing, asked := unlike(ctx, s, change, predicted)
+	differing = fields.Filter(differing, func(path fieldpath.Path) bool { return !asksForDefault(asked, path) })
 	return noticeOf(topicValuesReplaced,
 		blockOf(change.ID.String(), display.ViewOf(s.Marks(), change).FieldDifferences(differing, asked, predicted))...)
+}
+
+// asksForDefault reports whether a manifest leaves a field to the API server, with an empty string or the node port 0.
+func asksForDefault(manifest *unstructured.Unstructured, path fieldpath.Path) bool {
+	value, _ := fields.At(manifest.Object, path)
+	return value == "" || object.LeafText(value) == "0" && strings.HasSuffix(strings.ToLower(path.String()), "nodeport")
 }
 
 // unlike returns the fields of the manifest that have another value in a stored object. It also

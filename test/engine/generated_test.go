@@ -259,9 +259,6 @@ func TestGeneratedValuesOfAKilledApply(t *testing.T) {
 			}
 			s.prior = nil
 			s.engine = r.newEngine(engine.Options{}, nil)
-			if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, "generated values") {
-				t.Errorf("the plan announces new values, although the stored ones are used again: %s", said)
-			}
 			s.mustApply()
 			s.settles()
 			for id, was := range begun {

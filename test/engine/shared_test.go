@@ -37,9 +37,11 @@ func TestADefinitionIsSharedByAComponentWithAnUnreadableRecord(t *testing.T) {
 	r.leaves(r.parse(strings.Replace(toolType, "MORE", "", 1))[0])
 	a.mustApply()
 	r.edit("Secret/component.a", `{"data": {"record": "ZGFtYWdlZA=="}}`)
-	if said := text(b.mustPlan().Checked.Warnings); !strings.Contains(said, r.place("belongs to component NAMESPACE/a")) {
-		t.Errorf("the plan says %q", said)
+	var owners string
+	for _, change := range b.mustPlan().Checked.Changes {
+		owners += change.SharedWith
 	}
+	r.wantMentions(owners, r.place("component NAMESPACE/a"))
 	b.mustApply()
 	b.mustDestroy()
 }

@@ -66,7 +66,7 @@ steps:
         metadata: {name: s}
         spec: {selector: {app: other}, ports: [{port: 80}]}
   expect:
-    components: {c: {warnings: [2 objects of component NAMESPACE/c will be deleted and recreated]}}
+    components: {c: {plan: 2 to update}}
     objects:
       ResourceQuota/one-service: {owner: none}
       Deployment/d: {owner: c, uid: new}

@@ -122,3 +122,11 @@ func TestALargeOverviewCountsWhatDoesNotFit(t *testing.T) {
 		}
 	}
 }
+
+func TestTheImageOfAnAdoptedObjectIsNotCalledNew(t *testing.T) {
+	c := installation()
+	c.Entries[web] = "adopted (1)"
+	if got := strings.Join(Of(complete(t, c, diff.Privacy{})), "\n"); !strings.Contains(got, "Deployment web: web:1\n") {
+		t.Error(got)
+	}
+}

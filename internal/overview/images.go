@@ -41,6 +41,9 @@ func (i *images) add(c Change, s states) bool {
 		pods = kept
 	}
 	for _, change := range changes {
+		if ParseEntry(c.Entries[s.key]).Verb == Adopted {
+			change = strings.TrimSuffix(change, " (new)") // The object may run it already.
+		}
 		i.changes.add(imageChange{change, pods}, s.key)
 	}
 	return true

@@ -1,6 +1,7 @@
 package acceptance
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -162,7 +163,9 @@ func TestAccComponentImportEverything(t *testing.T) {
 		"data": map[string]any{"values": "greeting: hello"}})
 	s.file("main.tf", everything)
 	s.apply()
-	before := s.terraform(0, "state", "show", "-no-color", "component.web")
+	// The overview describes a plan, and the next one drops it.
+	before := regexp.MustCompile(`(?s) *what_changes += <<-EOT\n.*?EOT\n`).
+		ReplaceAllString(s.terraform(0, "state", "show", "-no-color", "component.web"), "")
 	s.removeFile("terraform.tfstate")
 	s.file("import.tf", "import {\n  for_each = { web = \"NAMESPACE/web\" }\n  to       = component.web\n  id       = each.value\n}\n")
 	versions := s.versions()

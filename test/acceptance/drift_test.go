@@ -64,7 +64,7 @@ func TestAccComponentDrift(t *testing.T) {
 		container["args"] = []any{"--listen=:8080", "--metrics"}
 		container["image"] = "registry.example/web:hacked"
 	})
-	s.set("Secret/NAMESPACE/password", "aGFja2Vk", "data", "password")
+	s.set("Secret/NAMESPACE/password", "aW50cnVkZXI=", "data", "password")
 	s.edit("Service/NAMESPACE/web", func(object map[string]any) {
 		ports, _, _ := unstructured.NestedSlice(object, "spec", "ports")
 		if err := unstructured.SetNestedSlice(object, ports[:1], "spec", "ports"); err != nil {

@@ -349,11 +349,11 @@ func (m *componentModel) setUnknown() {
 
 // dataWarnings returns a warning if the apply may delete data, because the objects are not known
 // yet.
-func (d *providerData) dataWarnings(c component.Component, prior *record.Prior) []fault.Warning {
+func (c *providerData) dataWarnings(of component.Component, prior *record.Prior) []fault.Warning {
 	if prior == nil {
 		return nil
 	}
-	if warning, ok := notice.DataWarning(prior, c, d.settings.AnnotationPrefix); ok {
+	if warning, ok := notice.DataWarning(prior, of, c.settings.AnnotationPrefix); ok {
 		return []fault.Warning{warning}
 	}
 	return nil

@@ -146,11 +146,7 @@ func (h *databaseHistory) step(step databaseStep) {
 		return
 	}
 	h.applied = step.config
-	if owner := h.live(historyCustom); owner != nil && !slices.ContainsFunc(h.allClaims(), func(claim unstructured.Unstructured) bool {
-		return metav1.IsControlledBy(&claim, owner)
-	}) {
-		h.addClaim()
-	}
+	h.operate()
 	h.process()
 	h.wantNothingToDo()
 	if h.theirs > 0 && !step.config.stopped {
@@ -158,6 +154,15 @@ func (h *databaseHistory) step(step databaseStep) {
 			h.Errorf("the StatefulSet has %v replicas instead of the %d that others have set", now, h.theirs)
 		}
 		h.count("replicas of others")
+	}
+}
+
+// operate gives the custom resource a claim if it has none, as its operator would.
+func (h *databaseHistory) operate() {
+	if owner := h.live(historyCustom); owner != nil && !slices.ContainsFunc(h.allClaims(), func(claim unstructured.Unstructured) bool {
+		return metav1.IsControlledBy(&claim, owner)
+	}) {
+		h.addClaim()
 	}
 }
 
@@ -223,8 +228,7 @@ func (h *databaseHistory) command(step databaseStep) (disturbed bool, err error)
 	}
 	h.process()
 	run, err := h.planStep(step)
-	late := run != nil && step.late > 0 && h.scaleByOthers(step, func(now int64) int64 { return now + int64(step.late) })
-	late = run != nil && step.lateClaim && h.addClaim() || late
+	late := run != nil && h.changeAfterPlan(step)
 	if step.destroys || step.config.pruned || step.config.replicas > 0 {
 		h.theirs = 0
 	}
@@ -260,6 +264,12 @@ func (h *databaseHistory) command(step databaseStep) (disturbed bool, err error)
 		h.settle()
 	}
 	return hit != "" || late || step.rollsBack, err
+}
+
+// changeAfterPlan lets others scale the StatefulSet or add a claim, and reports whether they did.
+func (h *databaseHistory) changeAfterPlan(step databaseStep) bool {
+	scaled := step.late > 0 && h.scaleByOthers(step, func(now int64) int64 { return now + int64(step.late) })
+	return step.lateClaim && h.addClaim() || scaled
 }
 
 // afterMishap notes the request at which a mishap has happened, and ends the Lease of the process.

@@ -58,9 +58,9 @@ func MayGetConditions(obj *unstructured.Unstructured, hints Hints) bool {
 	return len(Conditions(obj)) == 0 && isReadyForNow(obj, hints)
 }
 
-// StatusMayBeStale reports whether an object is a custom resource with a status that its operator may renew, or
+// MayBeStale reports whether an object is a custom resource with a status that its operator may renew, or
 // may leave out of date forever. A wait can give the operator some time.
-func StatusMayBeStale(obj *unstructured.Unstructured, hints Hints) bool {
+func MayBeStale(obj *unstructured.Unstructured, hints Hints) bool {
 	if !hints.knowsOperators(obj) {
 		return false
 	}

@@ -193,7 +193,7 @@ func TestStaleEntriesOfGatewaysOnlyGetTheGrace(t *testing.T) {
 			"refused now":     {`status: "False", observedGeneration: 2`, InProgress, false},
 		} {
 			obj := custom(t, kind+".gateway.networking.k8s.io", "status: {"+entries+": [{conditions: [{type: Accepted, "+c.condition+"}]}]}")
-			if got, news := Of(obj, Hints{}), StatusMayBeStale(obj, Hints{}); got.State != c.want || news != c.news {
+			if got, news := Of(obj, Hints{}), MayBeStale(obj, Hints{}); got.State != c.want || news != c.news {
 				t.Errorf("%s, %s: it is %s, and may get news: %t", kind, name, got.State, news)
 			}
 		}
@@ -241,7 +241,7 @@ func TestAPauseOutlastsItsGeneration(t *testing.T) {
 		"the operator says that there is none": {`status: {observedGeneration: 1, conditions: [{type: Paused, status: "False"}]}`, InProgress, false},
 	} {
 		obj := custom(t, "Widget.example.org", c.fields)
-		if got, grace := Of(obj, Hints{}), StatusMayBeStale(obj, Hints{}); got.State != c.want || grace != c.grace {
+		if got, grace := Of(obj, Hints{}), MayBeStale(obj, Hints{}); got.State != c.want || grace != c.grace {
 			t.Errorf("%s: got %v with grace %v, want %s with %v", name, got, grace, c.want, c.grace)
 		}
 	}

@@ -301,7 +301,7 @@ func TestOneFile(t *testing.T) {
 				}
 				folder := directory(t, files)
 				for kind, from := range map[string]source.Source{
-					"files": source.Files(files), "folder": folder, "chart": source.HelmChart{Path: folder.Path},
+					"files": source.Files(files), "folder": folder, "chart": source.HelmChart(folder),
 					"file": source.Directory{Path: filepath.Join(folder.Path, "m", test.file)},
 				} {
 					var c component.Component

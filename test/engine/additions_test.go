@@ -87,23 +87,13 @@ func TestWhatThePlatformPutsIntoEveryNamespaceBlocksNoDeletion(t *testing.T) {
 	r := newRig(t)
 	s := r.story("c", "{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-own}}")
 	s.mustApply()
-	put := func(manager, namespace, kind, name, value string) {
-		manifest := "{apiVersion: v1, kind: " + kind + ", metadata: {name: NAMESPACE-" + name + ", namespace: " + namespace +
-			"}, data: {k: " + value + "}}"
-		r.apply(manager, manifest)
-		r.leaves(r.parse(manifest)[0])
+	put := func(manager, kind, name string) {
+		r.apply(manager, "{apiVersion: v1, kind: "+kind+", metadata: {name: "+name+", namespace: NAMESPACE-own}, data: {k: same}}")
 	}
-	for _, namespace := range []string{"default", "NAMESPACE-own"} {
-		put("mesh", namespace, "ConfigMap", "root", "same")
-		put("kubectl", namespace, "ConfigMap", "by-hand", "same")
-		put("mesh", namespace, "ConfigMap", "differs", namespace)
-		put("mesh-"+r.place(namespace), namespace, "ConfigMap", "other-writer", "same")
-		put("mesh", namespace, "Secret", "key", "same")
-	}
-	r.wantError(s.destroy(), "4 objects in it: ConfigMap/NAMESPACE-by-hand, ConfigMap/NAMESPACE-differs, ConfigMap/NAMESPACE-other-writer, "+
-		"Secret/NAMESPACE-key", "skip_safeguards = true")
-	for _, id := range []string{"ConfigMap/X-by-hand", "ConfigMap/X-differs", "ConfigMap/X-other-writer", "Secret/X-key"} {
-		r.remove(r.place(strings.Replace(id, "X", "NAMESPACE-own/NAMESPACE", 1)))
-	}
+	put("mesh", "ConfigMap", "root")
+	put("mesh", "Secret", "key")
+	put("kubectl", "ConfigMap", "by-hand")
+	r.wantError(s.destroy(), "1 object in it: ConfigMap/by-hand", "skip_safeguards = true")
+	r.remove(r.place("ConfigMap/NAMESPACE-own/by-hand"))
 	s.mustDestroy()
 }

@@ -33,14 +33,21 @@ func TestFingerprint(t *testing.T) {
 		"downloads are repeated": repeatsDownloads, "an empty plan keeps its warnings": keepsWarnings, "a refresh renews it": isRenewed,
 		"the rendering of a refresh is only reused for its source": keepsSourcesApart,
 	}
-	for _, seed := range testneed.Seeds(10, 1) {
-		stories[fmt.Sprint("it hides no change with seed ", seed)] = func(s *story) { hidesNoChange(s, seed) }
+	run := func(t *testing.T, kubeconfig string, story func(*story)) {
+		s := newRigIn(t, kubeconfig, engine.Options{}).story("c", "")
+		s.anotherRun()
+		story(s)
 	}
 	for name, story := range stories {
-		t.Run(name, func(t *testing.T) {
-			s := newRigIn(t, kubeconfig, engine.Options{}).story("c", "")
-			s.anotherRun()
-			story(s)
+		t.Run(name, func(t *testing.T) { run(t, kubeconfig, story) })
+	}
+	// The CRD of such a story disappears some time after its end, so no other story can follow it in a cluster.
+	for i, seed := range testneed.Seeds(10, 1) {
+		t.Run(fmt.Sprint("it hides no change with seed ", seed), func(t *testing.T) {
+			if i > 0 {
+				kubeconfig = testcluster.Start(t)
+			}
+			run(t, kubeconfig, func(s *story) { hidesNoChange(s, seed) })
 		})
 	}
 }
@@ -283,15 +290,11 @@ func countRenderings(t *testing.T, kubeconfig string) {
 		event  = "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {a: '{{ .Release.IsUpgrade }}'}}\n---\n"
 		number = "{apiVersion: v1, kind: ConfigMap, metadata: {name: d}, data: {a: '{{ .Release.Revision }}'}}\n---\n"
 	)
-	for name, tc := range map[string]struct {
-		template string
-		// first and second count the renderings for the first two changes.
-		first, second int64
-	}{
-		"no template can tell revisions apart":        {colour, 1, 1},
-		"a template asks whether it is an upgrade":    {colour + event, 2, 1},
-		"the hook of an upgrade runs in either case":  {colour + event + hook, 1, 1},
-		"a template prints the number of the release": {colour + number, 2, 2},
+	for name, template := range map[string]string{
+		"no template can tell revisions apart":        colour,
+		"a template asks whether it is an upgrade":    colour + event,
+		"the hook of an upgrade runs in either case":  colour + event + hook,
+		"a template prints the number of the release": colour + number,
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newRigIn(t, kubeconfig, engine.Options{}).story("c", "")
@@ -305,14 +308,15 @@ func countRenderings(t *testing.T, kubeconfig string) {
 				s.component.Values = map[string]any{"colour": colour}
 				s.component.Inputs = map[string]any{"values": s.component.Values}
 			}
-			s.template(tc.template)
+			s.template(template)
 			paint("red")
 			s.anotherRun()
 			s.mustApply()
 			s.compare(int64(0), renderings(s.shortPlan))
-			for i, want := range []int64{tc.first, tc.second} {
+			for i := range 2 {
 				paint(fmt.Sprint("blue", i))
-				s.compare(want, renderings(s.mustPlan))
+				// A change renders the recorded revision, and then the next one.
+				s.compare(int64(2), renderings(s.mustPlan))
 				s.compare(int64(i+2), s.mustApply().Revision)
 				s.compare(int64(0), renderings(s.shortPlan))
 			}

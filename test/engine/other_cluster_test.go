@@ -58,7 +58,7 @@ func TestTheChangeOfTheClusterIsAllowed(t *testing.T) {
 	r.compare(s.mustPlan().Preview.Planned.Changes, blind.Preview.Planned.Changes)
 
 	plan := s.mustPlan()
-	if plan.Preview.Planned.Summary != "2 to create" ||
+	if plan.Preview.Planned.Summary != "2 to adopt" ||
 		!slices.Equal(slices.Sorted(maps.Values(actions(plan))), []decide.Action{decide.Adopt, decide.Adopt}) {
 		t.Errorf("the plan is %s, %v", plan.Preview.Planned.Summary, actions(plan))
 	}

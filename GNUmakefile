@@ -58,7 +58,7 @@ lint: ## Check formatting, the Go code for all systems, the workflows and the re
 
 fmt: ## Format Go and Terraform files
 	gofmt -w $$(git ls-files -co --exclude-standard '*.go')
-	"$$(scripts/terraform-path)" fmt -recursive examples
+	"$$(scripts/terraform-path)" fmt -recursive examples test/excerpts
 
 generate: ## Write docs/ from the schema, templates/ and examples/
 	scripts/generate docs

@@ -44,14 +44,15 @@ type step struct {
 
 // story reads the scenes from the files of a repository.
 func story(root string) ([]scene, error) {
-	examples := excerpts{folder: filepath.Join(root, "examples")}
-	source := examples.between("getting-started/shop.tf", `resource "component"`, "}")
-	plan := examples.plan("plans/getting-started-upgrade.txt", "details", "what_changes")
-	apply := examples.between("plans/getting-started-apply.txt", "component.shop: Modifying", "Apply complete!")
-	waiting := examples.between("plans/getting-started-waiting.txt", "component.shop: Modifying", "component shop/shop: ")
-	failure := slices.Concat([]string{"^C"}, examples.between("plans/getting-started-interrupted.txt", "Error: ", "Error: "),
-		examples.between("plans/getting-started-interrupted.txt", " Deployment", "   Pod"))
-	watch := examples.screens("plans/getting-started-watch.txt")
+	const plans = "test/excerpts/plans/"
+	files := excerpts{folder: root}
+	source := files.between("examples/getting-started/shop.tf", `resource "component"`, "}")
+	plan := files.plan(plans+"getting-started-upgrade.txt", "details", "what_changes")
+	apply := files.between(plans+"getting-started-apply.txt", "component.shop: Modifying", "Apply complete!")
+	waiting := files.between(plans+"getting-started-waiting.txt", "component.shop: Modifying", "component shop/shop: ")
+	failure := slices.Concat([]string{"^C"}, files.between(plans+"getting-started-interrupted.txt", "Error: ", "Error: "),
+		files.between(plans+"getting-started-interrupted.txt", " Deployment", "   Pod"))
+	watch := files.screens(plans+"getting-started-watch.txt")
 	last := len(watch) - 1
 	return []scene{
 		{{command: "cat main.tf", output: source, reading: 3}},
@@ -62,7 +63,7 @@ func story(root string) ([]scene, error) {
 			{remark: "Somebody mistypes the tag of the image.", command: "terraform apply -auto-approve", waiting: waiting, output: failure, reading: 4},
 			{remark: "With the right tag, the apply continues.", command: "terraform apply -auto-approve", output: apply, works: 1, reading: 0},
 		},
-	}, examples.err
+	}, files.err
 }
 
 // excerpts reads parts of files, and stores the first error.

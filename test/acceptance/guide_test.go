@@ -6,7 +6,7 @@ import (
 )
 
 // plansOfTheGuide is where the plans are that the guides show.
-const plansOfTheGuide = "../../examples/plans/"
+const plansOfTheGuide = "../excerpts/plans/"
 
 // guide keeps a plan for the documentation.
 func (s *story) guide(name, text string) {

@@ -26,7 +26,12 @@ func (s *story) pluginPage(name string, exitCode int, args string) {
 // fileOfExample returns a file below examples/.
 func (s *story) fileOfExample(name string) string {
 	s.Helper()
-	text, err := os.ReadFile(filepath.Join(root, "examples", name))
+	return s.fileOfRepository("examples/" + name)
+}
+
+func (s *story) fileOfRepository(name string) string {
+	s.Helper()
+	text, err := os.ReadFile(filepath.Join(root, name))
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -38,7 +43,8 @@ func (s *story) failingRollout(example string) {
 	s.Helper()
 	// The example waits for two minutes. The pods of the test cluster run with any image, unless they say otherwise.
 	s.file("main.tf", strings.NewReplacer(`namespace = "shop"`, `namespace = "NAMESPACE"`, `"2m"`, `"2s"`,
-		`image =`, `podAnnotations = { "cluster.test/fail" = "image-pull" }, image =`).Replace(s.fileOfExample(example+"/shop.tf")))
+		`image =`, `podAnnotations = { "cluster.test/fail" = "image-pull" }, image =`).
+		Replace(s.fileOfRepository("test/excerpts/"+example+"/shop.tf")))
 	said := s.applyFails()
 	said = strings.NewReplacer(s.suffix, "", "for 2s", "for 2m").Replace(said[strings.LastIndex(said, "\nError: "):])
 	s.guide(example, printedPod.ReplaceAllString(said, "shop-HASH"))
@@ -51,7 +57,7 @@ func TestAccFailedRolloutOfTheGuides(t *testing.T) {
 		t.Fatal(err)
 	}
 	working := strings.NewReplacer(`namespace = "shop"`, `namespace = "NAMESPACE"`, "1.99", "1.29").
-		Replace(s.fileOfExample("failed-rollout/shop.tf"))
+		Replace(s.fileOfRepository("test/excerpts/failed-rollout/shop.tf"))
 	s.file("main.tf", working)
 	s.apply()
 

@@ -13,7 +13,7 @@ import (
 var inputLanguages = []string{"terraform", "hcl", "sh", "shell", "bash", "yaml", "json", "rego", "mermaid", "diff"}
 
 // uncompared holds screens that differ from run to run. A test writes it, but cannot compare it.
-const uncompared = "examples/plans/getting-started-watch.txt"
+const uncompared = "test/excerpts/plans/getting-started-watch.txt"
 
 // TestOutputsComeFromTests checks that each plan, error and output on a page is part of a file that a test compares.
 func TestOutputsComeFromTests(t *testing.T) {
@@ -25,14 +25,14 @@ func TestOutputsComeFromTests(t *testing.T) {
 		}
 		t.Run(name, func(t *testing.T) {
 			for _, s := range typedOutputs(page, outputs) {
-				t.Errorf("%s:%d: no test compares this output. Include it with codefile from messages/ or examples/plans/:\n%s",
+				t.Errorf("%s:%d: no test compares this output. Include it with codefile from messages/ or test/excerpts/plans/:\n%s",
 					name, s.Line, s.Text)
 			}
 		})
 	}
 }
 
-// comparedOutputs returns the golden texts of the stories, and the outputs in examples/ that a test names.
+// comparedOutputs returns the golden texts of the stories, and the outputs in examples/ and test/excerpts/ that a test names.
 func comparedOutputs(t *testing.T) []string {
 	t.Helper()
 	var outputs []string
@@ -40,16 +40,19 @@ func comparedOutputs(t *testing.T) []string {
 		outputs = append(outputs, strings.ReplaceAll(golden, "-xxxxxx", ""))
 	}
 	tests := sourceOfTests(t)
-	for name, content := range read(t, path.Join(root, "examples")) {
-		file := path.Base(name)
-		tested := strings.Contains(tests, file+`"`) && file != "README.md"
-		if path.Dir(name) == "plans" {
-			if tested = tested || strings.Contains(tests, `"`+strings.TrimSuffix(file, ".txt")+`"`); !tested {
-				t.Errorf("examples/%s: no test names this file, so nothing keeps it true", name)
+	for _, folder := range []string{"examples", "test/excerpts"} {
+		for name, content := range read(t, path.Join(root, folder)) {
+			name = path.Join(folder, name)
+			file := path.Base(name)
+			tested := strings.Contains(tests, file+`"`) && file != "README.md"
+			if path.Dir(name) == "test/excerpts/plans" {
+				if tested = tested || strings.Contains(tests, `"`+strings.TrimSuffix(file, ".txt")+`"`); !tested {
+					t.Errorf("%s: no test names this file, so nothing keeps it true", name)
+				}
 			}
-		}
-		if tested && "examples/"+name != uncompared && slices.Contains([]string{".txt", ".md"}, path.Ext(name)) {
-			outputs = append(outputs, content)
+			if tested && name != uncompared && slices.Contains([]string{".txt", ".md"}, path.Ext(name)) {
+				outputs = append(outputs, content)
+			}
 		}
 	}
 	return outputs

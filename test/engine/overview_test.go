@@ -66,8 +66,8 @@ var upgradeHeading = regexp.MustCompile(`^Overview: \d+ to .*; version \S+ -> `)
 
 // quotesOverview names the files from which the manual quotes the overview of a chart.
 var quotesOverview = map[string]string{
-	"traefik":       "../../examples/plans/overview-traefik.txt",
-	"ingress-nginx": "../../examples/plans/overview-ingress-nginx.txt",
+	"traefik":       "../excerpts/plans/overview-traefik.txt",
+	"ingress-nginx": "../excerpts/plans/overview-ingress-nginx.txt",
 }
 
 // upgradeTexts installs the old chart of a folder, and returns the overview and the details of the plan for the new one.

@@ -192,14 +192,17 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 			}
 			s := r.story("c", typed("", "{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}, spec: {size: 1}}"))
 			s.mustApply()
-			s.write(typed(", colour: {type: string}",
-				"{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w, namespace: "+namespace+"}, spec: {size: 1, colour: red}}"))
-			s.wantNoWarning()
-			s.mustApply()
-			s.write(typed(", colour: {type: string}, shape: {type: string}",
-				"{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w, namespace: "+namespace+"}, spec: {size: large, shape: round}}"))
+			paint := func(colour string) {
+				s.write(typed(", colour: {type: string}",
+					"{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w, namespace: "+namespace+"}, spec: {size: 1, colour: "+colour+"}}"))
+			}
+			// Only one field may be wrong: the API server walks a map in random order, and stops at an unknown field.
+			paint("7")
 			process := func(options engine.Options) *engine.Engine { return r.newEngine(options, nil) }
 			saysTwice(s, "its CRD changes in the same run", process)
+			paint("red")
+			s.wantNoWarning()
+			s.mustApply()
 		})
 	}
 }

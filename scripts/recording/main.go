@@ -52,7 +52,7 @@ func story(root string) ([]scene, error) {
 	waiting := files.between(plans+"getting-started-waiting.txt", "component.shop: Modifying", "component shop/shop: ")
 	failure := slices.Concat([]string{"^C"}, files.between(plans+"getting-started-interrupted.txt", "Error: ", "Error: "),
 		files.between(plans+"getting-started-interrupted.txt", " Deployment", "   Pod"))
-	watch := files.screens(plans+"getting-started-watch.txt")
+	watch := files.screens(plans + "getting-started-watch.txt")
 	last := len(watch) - 1
 	return []scene{
 		{{command: "cat main.tf", output: source, reading: 3}},

@@ -201,14 +201,15 @@ func TestStaleEntriesOfGatewaysOnlyGetTheGrace(t *testing.T) {
 }
 
 func TestTheTableIsValidAndDocumented(t *testing.T) {
-	contract, err := os.ReadFile("../../../../CONTRACT.md")
+	const page = "templates/guides/known-operators.md.tmpl"
+	manual, err := os.ReadFile("../../../../" + page)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, rule := range operatorRules() {
-		listed := strings.Contains(string(contract), "| "+rule.Operator+" |")
+		listed := strings.Contains(string(manual), "| "+rule.Operator+" |")
 		if len(rule.Kinds) == 0 || len(rule.Ready)+len(rule.Needs)+len(rule.Waits) == 0 || !listed {
-			t.Errorf("%s: the entry is incomplete, or CONTRACT.md does not list the operator", rule.Operator)
+			t.Errorf("%s: the entry is incomplete, or %s does not list the operator", rule.Operator, page)
 		}
 		for _, pattern := range rule.Kinds {
 			if _, err := path.Match(pattern, ""); err != nil {

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/Masterminds/sprig/v3"
 	"github.com/google/go-cmp/cmp"
 )
 
@@ -252,6 +254,30 @@ func TestFunctionList(t *testing.T) {
 		if _, err := one(t, nil, fmt.Sprintf("{{ %s %q }}", name, "HOME")); err == nil || !strings.Contains(err.Error(),
 			fmt.Sprintf("the function %q does not exist", name)) {
 			t.Errorf("%s gives %v", name, err)
+		}
+	}
+}
+
+// TestFunctionsAreDocumented checks that the tables of the manual have all functions beyond those of sprig and Go, and
+// none that does not exist.
+func TestFunctionsAreDocumented(t *testing.T) {
+	const page = "templates/guides/template-functions.md.tmpl"
+	manual, err := os.ReadFile("../../../../../" + page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	firstCells := strings.Join(regexp.MustCompile(`(?m)^\|[^|]+`).FindAllString(string(manual), -1), "")
+	known := []string{"html", "js", "print", "printf", "println", "urlquery"}
+	known = slices.AppendSeq(known, maps.Keys(sprig.TxtFuncMap()))
+	for _, match := range regexp.MustCompile("`(\\w+)[^`]*`").FindAllStringSubmatch(firstCells, -1) {
+		known = append(known, match[1])
+		if _, exists := calls[match[1]]; !exists {
+			t.Errorf("%s lists %s, which does not exist", page, match[1])
+		}
+	}
+	for name := range calls {
+		if !slices.Contains(known, name) {
+			t.Errorf("%s does not list %s", page, name)
 		}
 	}
 }

@@ -37,11 +37,12 @@ var translated = []struct {
 	{regexp.MustCompile(`(?i)\bnot a type that others still use\b`), "keeps CRDs that other instances still use"},
 }
 
-// TestLanguage checks the documentation with the descriptions of all attributes, and the texts in the root folder.
+// TestLanguage checks the documentation with the descriptions of all attributes, the texts in the root folder, and the
+// index of the examples.
 func TestLanguage(t *testing.T) {
 	pages := read(t, filepath.Join(root, "docs"))
 	maps.DeleteFunc(pages, func(name, _ string) bool { return filepath.Ext(name) != ".md" })
-	for _, name := range []string{"README.md", "CHANGELOG.md", "CONTRACT.md", "CONTRIBUTING.md", "DESIGN.md"} {
+	for _, name := range []string{"README.md", "CHANGELOG.md", "CONTRACT.md", "CONTRIBUTING.md", "DESIGN.md", exampleIndex} {
 		text, err := os.ReadFile(filepath.Join(root, name))
 		if err != nil {
 			t.Fatal(err)

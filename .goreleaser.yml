@@ -13,7 +13,7 @@ builds:
     ldflags: &ldflags
       - -s -w -X main.version={{ .Version }}
     mod_timestamp: "{{ .CommitTimestamp }}"
-    # scripts/release reads this line, and replaces it for a dry run.
+    # scripts/lib.sh reads this line, and scripts/release replaces it for a dry run.
     targets: &targets [darwin_amd64, darwin_arm64, linux_amd64, linux_arm64, windows_amd64, windows_arm64]
   - id: component-report
     main: ./cmd/component-report

@@ -140,17 +140,30 @@ build_provider() {
   fi
 }
 
-# install_provider builds version 0.0.1 of the provider into a folder with the layout of the
+# release_platforms prints the platforms that a release has, such as linux_amd64.
+release_platforms() {
+  sed -n 's/.*&targets \[\(.*\)\].*/\1/p' "$root/.goreleaser.yml" | tr -d ,
+}
+
+# source_version is the version of all builds that users make from source.
+source_version=0.0.1
+
+# build_source_version FILE builds the provider with that version, for the platform in GOOS and GOARCH.
+build_source_version() {
+  (cd "$root" && go build -ldflags "-s -w -X main.version=$source_version" -o "$1" .)
+}
+
+# install_provider builds that version of the provider into a folder with the layout of the
 # registries of Terraform and OpenTofu.
 install_provider() {
-  local registry folder name=terraform-provider-component_v0.0.1 built=
+  local registry folder name=terraform-provider-component_v$source_version built=
   for registry in registry.terraform.io registry.opentofu.org; do
-    folder=$1/$registry/kubewave/component/0.0.1/$(go env GOOS)_$(go env GOARCH)
+    folder=$1/$registry/kubewave/component/$source_version/$(go env GOOS)_$(go env GOARCH)
     mkdir -p "$folder"
     rm -f "$folder/$name"
     if [[ -z $built ]]; then
       built=$folder/$name
-      (cd "$root" && go build -ldflags '-s -w -X main.version=0.0.1' -o "$built" .)
+      build_source_version "$built"
     else
       ln -f "$built" "$folder/$name"
     fi

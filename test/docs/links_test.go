@@ -36,6 +36,15 @@ func TestLinks(t *testing.T) {
 	}
 }
 
+// The registry serves the first page without a final slash, so a relative link would lead one level too high.
+func TestFirstPageHasNoRelativeLinks(t *testing.T) {
+	for _, match := range linkTarget.FindAllStringSubmatch(withoutCode(t, os.DirFS(root), "docs/index.md"), -1) {
+		if target := match[1]; !strings.HasPrefix(target, "https://") && !strings.HasPrefix(target, "#") {
+			t.Errorf("docs/index.md: make the link to %s absolute", target)
+		}
+	}
+}
+
 // brokenLinks returns the targets of a page's links that do not exist. It skips other sites.
 func brokenLinks(t *testing.T, files fs.FS, page string) []string {
 	t.Helper()

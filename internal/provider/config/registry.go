@@ -53,7 +53,7 @@ func registriesSchema() schema.ListNestedBlock {
 	return schema.ListNestedBlock{
 		MarkdownDescription: "Credentials and certificates for the servers of sources. For each source, the provider uses the block with " +
 			"the longest matching `url`. Without one, it falls back to [the logins of Docker, Helm and " +
-			"AWS](guides/sources.md#credentials).",
+			"AWS](" + guides + "sources.md#credentials).",
 		NestedObject: schema.NestedBlockObject{Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "Beginning of the source URLs, such as `https://charts.example.com/team`, " +

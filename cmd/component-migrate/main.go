@@ -30,8 +30,8 @@ func main() {
 const usage = `Usage: component-migrate [-write] DIRECTORY
 
 Rewrites the helm_release resources in DIRECTORY and below it into components,
-and prints the diff. Standard error lists each dropped argument, and each release
-that stays as it is, with the reason.
+and prints the diff. Standard error lists what you have to do or check, and each
+release that stays as it is, with the reason.
 
 Releases without a namespace get the one in HELM_NAMESPACE, or else "default".
 
@@ -88,7 +88,8 @@ func summary(result *migrate.Result, written bool) string {
 	total := result.Converted + result.Kept
 	switch {
 	case total == 0:
-		return "Found no helm_release block. No file was changed."
+		return "Found no helm_release block. No file was changed.\n" +
+			"If your modules are outside this directory, run the command at the top of the repository."
 	case result.Converted == 0:
 		return fmt.Sprintf("Can convert 0 of %d helm_release blocks. No file was changed.", total)
 	case !written:

@@ -3,9 +3,11 @@ package migrate
 import (
 	"fmt"
 	"math/big"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 )
@@ -13,10 +15,7 @@ import (
 // A rule converts one argument of helm_release.
 type rule func(*conversion, *hclsyntax.Attribute)
 
-const (
-	postrenderReason = "postrender runs a program, which a component cannot do. Express its changes with post_build."
-	noEffect         = "It has no effect here."
-)
+const postrenderReason = "postrender runs a program, which a component cannot do. Express its changes with post_build."
 
 // arguments has a rule for each argument of the Helm provider 2.17 and 3.1, and for Terraform's own.
 var arguments = map[string]rule{
@@ -58,29 +57,36 @@ var arguments = map[string]rule{
 	"reuse_values": (*conversion).reuseValues,
 	"verify":       (*conversion).verify,
 
-	"cleanup_on_fail": dropped("After a failed update, new objects stay until an apply no longer contains them."),
-	"create_namespace": dropped("A component creates its namespace if it is missing. To prevent that, set " +
-		"missing_namespaces_policy = \"DoNotCreate\"."),
-	"description":                dropped("A component has no description."),
-	"disable_crd_hooks":          dropped("It has no effect since Helm 3."),
-	"disable_openapi_validation": dropped("The API server validates the objects."),
-	"force_update":               dropped("To replace objects instead of patching them, set update_policy."),
-	"keyring":                    dropped("It has no effect without verify."),
-	"lint":                       dropped("Each plan renders the chart, and checks its objects."),
-	"max_history":                dropped("A component has a single record."),
-	"recreate_pods":              dropped("To restart pods when their configuration changes, set post_build.config_hash."),
-	"render_subchart_notes":      dropped("chart_notes contains only the notes of the main chart."),
-	"replace":                    dropped("The name of a deleted component can always be used again."),
-	"reset_values":               dropped("The values are always those of the configuration."),
-	"set_wo_revision":            dropped("It has no effect without set_wo."),
-	"upgrade_install":            dropped("To take over a release that is in no state, use an import block."),
-	"wait_for_jobs":              dropped("A component that waits also waits for its Jobs."),
+	"force_update":  lost("To keep replacing objects instead of patching them, set update_policy."),
+	"recreate_pods": lost("To restart pods when their configuration changes, set post_build.config_hash."),
+
+	// Nothing has to take the place of these. The guide describes what a component does instead.
+	"cleanup_on_fail":            (*conversion).drop,
+	"create_namespace":           (*conversion).drop,
+	"description":                (*conversion).drop,
+	"disable_crd_hooks":          (*conversion).drop,
+	"disable_openapi_validation": (*conversion).drop,
+	"keyring":                    (*conversion).drop,
+	"lint":                       (*conversion).drop,
+	"max_history":                (*conversion).drop,
+	"render_subchart_notes":      (*conversion).drop,
+	"replace":                    (*conversion).drop,
+	"reset_values":               (*conversion).drop,
+	"set_wo_revision":            (*conversion).drop,
+	"upgrade_install":            (*conversion).drop,
+	"wait_for_jobs":              (*conversion).drop,
 }
 
 func keep(*conversion, *hclsyntax.Attribute) {}
 
-func dropped(why string) rule {
-	return func(c *conversion, a *hclsyntax.Attribute) { c.drop(a, why) }
+// lost drops a boolean that changes how updates work. If it can be true, a note says what to set instead.
+func lost(advice string) rule {
+	return func(c *conversion, a *hclsyntax.Attribute) {
+		c.drop(a)
+		if c.condition(a.Name, never) != never {
+			c.note(a.NameRange, "%s is dropped. %s", a.Name, advice)
+		}
+	}
 }
 
 func renamed(name string) rule {
@@ -100,11 +106,35 @@ func choice(name, yes, no string) rule {
 func unlessNull(reason string) rule {
 	return func(c *conversion, a *hclsyntax.Attribute) {
 		if list, ok := a.Expr.(*hclsyntax.TupleConsExpr); isNull(a.Expr) || ok && len(list.Exprs) == 0 {
-			c.drop(a, noEffect)
+			c.drop(a)
 		} else {
-			c.refuse(a.NameRange, "%s", reason)
+			c.refuseArgument(a, reason)
 		}
 	}
+}
+
+// refuseArgument keeps a release because of an option. Modules often pass on options that no caller uses.
+func (c *conversion) refuseArgument(a *hclsyntax.Attribute, reason string) {
+	switch a.Expr.(type) {
+	case *hclsyntax.ObjectConsExpr, *hclsyntax.TupleConsExpr:
+	default:
+		if len(a.Expr.Variables()) > 0 {
+			reason = c.unlessUnused(a.Name, a.SrcRange, reason)
+		}
+	}
+	c.refuse(a.NameRange, "%s", reason)
+}
+
+
+// unlessUnused says what to delete, before a reason that only applies if a computed option is in use. It quotes
+// the code, because the numbers of lines change when other releases of the file are converted.
+func (c *conversion) unlessUnused(option string, at hcl.Range, reason string) string {
+	first, _, several := strings.Cut(c.file.source[at.Start.Byte:at.End.Byte], "\n")
+	lines := "the line `" + strings.Join(strings.Fields(first), " ") + "`"
+	if several {
+		lines += " and the " + strconv.Itoa(at.End.Line-at.Start.Line) + " after it"
+	}
+	return fmt.Sprintf("If you never turn %s on, delete %s, and run the command again. Otherwise: %s", option, lines, reason)
 }
 
 func (c *conversion) provider(a *hclsyntax.Attribute) {
@@ -119,8 +149,8 @@ func (c *conversion) namespace(a *hclsyntax.Attribute) {
 	fallback := strconv.Quote(c.options.Namespace)
 	if text, known := constantText(a.Expr); known && text == "" {
 		c.become(a, a.Name, fallback)
-	} else if !c.module.neverNull(a.Expr) {
-		c.become(a, a.Name, c.orDefault(a.Expr, fallback))
+	} else if code := c.orDefault(a.Expr, fallback); code != c.file.code(a.Expr) {
+		c.become(a, a.Name, code)
 	}
 }
 
@@ -130,7 +160,7 @@ func (c *conversion) addNamespace() {
 	}
 	end := c.file.trailingEnd(c.Body.Attributes["name"].SrcRange.End.Byte)
 	c.edits = append(c.edits, edit{span{end, end}, fmt.Sprintf("\n%snamespace = %q", c.unit, c.options.Namespace)})
-	c.note(c.DefRange(), "namespace is required, and is now %q. If Terraform runs with another HELM_NAMESPACE, correct it.",
+	c.note(c.DefRange(), "namespace is required, and is now %q. Check that the release is there, or the plan replaces it.",
 		c.options.Namespace)
 }
 
@@ -155,7 +185,7 @@ func (c *conversion) timeout(a *hclsyntax.Attribute) {
 	}
 	switch {
 	case seconds <= 0:
-		c.drop(a, "ready_timeout needs a positive duration, and its default is ten minutes.")
+		c.drop(a)
 	case seconds%60 == 0:
 		c.become(a, name, fmt.Sprintf(`"%dm"`, seconds/60))
 	default:
@@ -165,41 +195,37 @@ func (c *conversion) timeout(a *hclsyntax.Attribute) {
 
 // timeouts is an object in the Helm provider, and a block without read in a component.
 func (c *conversion) timeouts(a *hclsyntax.Attribute) {
-	if isNull(a.Expr) {
-		c.drop(a, noEffect)
+	fields, names := c.file.fieldsOf(a.Expr), []string{"create", "update", "delete"}
+	if isNull(a.Expr) || !slices.ContainsFunc(names, fields.mayHave) {
+		c.drop(a)
 		return
 	}
-	fields := c.file.fieldsOf(a.Expr)
-	if fields.mayHave("read") {
-		c.note(a.NameRange, "timeouts.read is dropped. A component has no time limit for a refresh.")
-	}
-	names := []string{"create", "update", "delete"}
 	c.put(spanOf(a.SrcRange), c.file.commentsIn(spanOf(a.SrcRange), fields.copied(names)...)+"timeouts {\n"+fields.arguments(names)+"}")
 }
 
 // devel has no counterpart, because a range of versions would upgrade the release during the takeover.
 func (c *conversion) devel(a *hclsyntax.Attribute) {
 	if knownPrefix(argument(c.Body, "version")) != "" || c.condition(a.Name, never) == never {
-		c.drop(a, noEffect)
+		c.drop(a)
 	} else {
-		c.refuse(a.NameRange, "devel can select a prerelease, which a component does only if version names it. Set version, and remove devel.")
+		c.refuseArgument(a, "devel can select a prerelease, which a component does only if version names it. Set version, and remove devel.")
 	}
 }
 
 func (c *conversion) reuseValues(a *hclsyntax.Attribute) {
 	if c.condition(a.Name, never) == never || c.condition("reset_values", never) == always {
-		c.drop(a, noEffect)
+		c.drop(a)
 	} else {
-		c.refuse(a.NameRange, "With reuse_values, the release can have values that the configuration lacks. "+
+		c.refuseArgument(a, "With reuse_values, the release can have values that the configuration lacks. "+
 			"Add those that helm get values prints, and remove reuse_values.")
 	}
 }
 
 func (c *conversion) verify(a *hclsyntax.Attribute) {
 	if c.condition(a.Name, never) == never {
-		c.drop(a, noEffect)
+		c.drop(a)
 	} else {
-		c.refuse(a.NameRange, "verify reads a binary keyring, and source.helm_chart.verify needs armored keys. Convert this release by hand.")
+		c.refuseArgument(a, "verify reads a binary keyring, and source.helm_chart.verify needs armored keys. Convert this release by hand.")
 	}
 }
 

@@ -36,6 +36,9 @@ func changesOf(root string, modules []*module) ([]Change, error) {
 				return nil, err
 			}
 			content := f.content()
+			if content == f.original && !m.deploys() {
+				continue // The folder may only hold files to which modules link.
+			}
 			name, err := filepath.Rel(realRoot, target)
 			earlier, seen := contents[target]
 			contents[target] = content

@@ -91,50 +91,45 @@ func keyOf(item hclsyntax.ObjectConsItem) string {
 	return text
 }
 
-// neverNull reports whether an expression certainly has a value. Otherwise, the default of helm_release can apply.
-func (m *module) neverNull(e hclsyntax.Expression) bool {
+// showsNull reports whether the code of the module shows that an expression can be null: it ends in a null,
+// or in a variable whose default is null. seen has the local values that were already examined.
+func (m *module) showsNull(e hclsyntax.Expression, seen map[string]bool) bool {
+	shows := func(e hclsyntax.Expression) bool { return m.showsNull(e, seen) }
 	switch e := e.(type) {
-	case *hclsyntax.TemplateExpr, *hclsyntax.BinaryOpExpr, *hclsyntax.UnaryOpExpr:
-		return true
-	case *hclsyntax.LiteralValueExpr:
-		return !e.Val.IsNull()
+	case nil:
+		return false
 	case *hclsyntax.ParenthesesExpr:
-		return m.neverNull(e.Expression)
+		return shows(e.Expression)
+	case *hclsyntax.TemplateWrapExpr:
+		return shows(e.Wrapped)
 	case *hclsyntax.ConditionalExpr:
-		return m.neverNull(e.TrueResult) && m.neverNull(e.FalseResult)
+		// The condition usually guards a variable in a result against null.
+		return isNull(e.TrueResult) || isNull(e.FalseResult)
 	case *hclsyntax.FunctionCallExpr:
-		return e.Name == "coalesce"
+		return e.Name == "try" && slices.ContainsFunc(e.Args, shows) || e.Name == "lookup" && len(e.Args) == 3 && shows(e.Args[2])
 	}
-	root, rest, _ := strings.Cut(dotted(e), ".")
-	switch root {
-	case "kubernetes_namespace", "kubernetes_namespace_v1", releaseType, componentType:
-		return true
-	case "each":
-		return rest == "key"
-	case "var":
-		return slices.ContainsFunc(m.blocks("variable", rest), func(b block) bool {
-			nullable, _ := constantText(argument(b.Body, "nullable"))
-			return nullable == "false"
+	switch p := pathOf(e); {
+	case len(p) != 2:
+		return isNull(e)
+	case p.name(0) == "var":
+		return slices.ContainsFunc(m.blocks("variable", p.name(1)), func(b block) bool {
+			fallback := argument(b.Body, "default")
+			return fallback != nil && isNull(fallback)
 		})
-	case "local":
-		return slices.ContainsFunc(m.blocks("locals"), func(b block) bool {
-			text, _ := constantText(argument(b.Body, rest))
-			return text != ""
-		})
+	case p.name(0) == "local" && !seen[p.name(1)]:
+		seen[p.name(1)] = true
+		return slices.ContainsFunc(m.blocks("locals"), func(b block) bool { return shows(argument(b.Body, p.name(1))) })
 	}
 	return false
 }
 
-// orDefault returns the code for the value of an expression, or for a default if that is null.
+// orDefault returns the code of an expression, with a fallback if a null is plain to see. Any other null
+// fails the plan, because the result is a required argument, a condition, or a part of a template.
 func (b block) orDefault(e hclsyntax.Expression, fallback string) string {
-	code := b.file.code(e)
-	if !b.module.neverNull(e) {
-		return "coalesce(" + code + ", " + fallback + ")"
+	if b.module.showsNull(e, map[string]bool{}) {
+		return "coalesce(" + b.file.code(e) + ", " + fallback + ")"
 	}
-	if _, ambiguous := e.(*hclsyntax.ConditionalExpr); ambiguous {
-		return "(" + code + ")"
-	}
-	return code
+	return b.file.code(e)
 }
 
 // A condition is the code of a boolean expression.
@@ -151,7 +146,11 @@ func (b block) condition(name string, fallback condition) condition {
 	value, known := constant(e, cty.Bool)
 	switch {
 	case !known:
-		return condition(b.orDefault(e, string(fallback)))
+		code := b.orDefault(e, string(fallback))
+		if _, ambiguous := e.(*hclsyntax.ConditionalExpr); ambiguous && code == b.file.code(e) {
+			code = "(" + code + ")"
+		}
+		return condition(code)
 	case value.IsNull():
 		return fallback
 	case value.True():

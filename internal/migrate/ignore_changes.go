@@ -10,7 +10,8 @@ import (
 
 // ignoreChanges converts the entries of ignore_changes. Terraform takes an ignored argument from the state,
 // and after a move, only the names, the version and the values are there. The values are one object, not a list.
-func (c *conversion) ignoreChanges(a *hclsyntax.Attribute) {
+func (c *conversion) ignoreChanges(lifecycle *hclsyntax.Block) {
+	a := lifecycle.Body.Attributes["ignore_changes"]
 	if a == nil {
 		return
 	}
@@ -26,12 +27,17 @@ func (c *conversion) ignoreChanges(a *hclsyntax.Attribute) {
 			kept, edits = append(kept, code), append(edits, edit{spanOf(entry.Range()), code})
 		}
 	}
-	if len(kept) == len(list.Exprs) {
+	switch {
+	case len(kept) == 0 && len(lifecycle.Body.Attributes)+len(lifecycle.Body.Blocks) == 1:
+		c.remove(lifecycle.Range())
+	case len(kept) == 0:
+		c.remove(a.SrcRange)
+	case len(kept) == len(list.Exprs):
 		c.edits = append(c.edits, edits...)
-		return
+	default:
+		comments := strings.ReplaceAll(c.file.commentsIn(spanOf(a.SrcRange)), "\n", "\n"+c.file.indentation(a.SrcRange.Start.Byte))
+		c.edits = append(c.edits, edit{spanOf(a.SrcRange), comments + "ignore_changes = [" + strings.Join(kept, ", ") + "]"})
 	}
-	comments := strings.ReplaceAll(c.file.commentsIn(spanOf(a.SrcRange)), "\n", "\n"+c.file.indentation(a.SrcRange.Start.Byte))
-	c.edits = append(c.edits, edit{spanOf(a.SrcRange), comments + "ignore_changes = [" + strings.Join(kept, ", ") + "]"})
 }
 
 // isAllValues reports whether an entry names the argument values as a whole.
@@ -61,14 +67,15 @@ func (c *conversion) ignored(entry hclsyntax.Expression) string {
 		return "source.helm_chart.version"
 	case "values":
 		if isAllValues(entry) {
-			c.note(entry.Range(), "With ignore_changes, values keeps the values of the release. "+
-				"It can also keep those that you later remove from set or set_list.")
 			return name
 		}
 	case "", "*", "chart", "repository", "devel", "skip_crds", "postrender",
 		"reuse_values", "set", "set_list", "set_sensitive", "set_wo":
-	default:
-		c.note(entry.Range(), "%s is dropped from ignore_changes. It does not affect the objects.", name)
+	case "repository_password":
+		c.note(entry.Range(), "ignore_changes cannot keep repository_password, so each new password causes an update. "+
+			"Move a short-lived token into a registry block of the provider.")
+		return ""
+	default: // The argument does not affect the objects.
 		return ""
 	}
 	c.refuse(entry.Range(), "ignore_changes names %s, whose previous value a move cannot keep. "+

@@ -1,7 +1,8 @@
 // Package migrate rewrites the helm_release resources of a Terraform configuration into components.
 //
 // It works on the text alone, and knows neither the state nor the values of variables. So it converts a
-// release only if the result deploys the same objects for all values, and leaves every other one as it is.
+// release only if no value makes the result deploy other objects. A null that the code does not show fails the plan.
+// The exception is the order of computed set blocks, which the Helm provider 2.x does not define. They get a note.
 package migrate
 
 import (
@@ -26,7 +27,7 @@ type Result struct {
 	Converted, Kept int
 }
 
-// A Note tells the user why a release stays, or what a conversion has dropped or changed.
+// A Note tells the user why a release stays, or what to do or check after a conversion. Nothing else gets a note.
 type Note struct {
 	File    string
 	Line    int

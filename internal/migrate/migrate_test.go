@@ -185,8 +185,9 @@ func TestErrors(t *testing.T) {
 			want: []string{"outside the directory"},
 		},
 		"a linked file that only one module changes": {
-			given: files{"in/a/main.tf": release, "in/b/helm.tf": `provider "helm" {}`}, links: map[string]string{"in/a/helm.tf": "../b/helm.tf"},
-			want: []string{"replace the links by copies"},
+			given: files{"in/a/main.tf": release, "in/b/helm.tf": `provider "helm" {}`, "in/b/main.tf": `resource "a" "b" {}`},
+			links: map[string]string{"in/a/helm.tf": "../b/helm.tf"},
+			want:  []string{"replace the links by copies"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -203,6 +204,25 @@ func TestErrors(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestStacksShareTheirProviders(t *testing.T) {
+	root := files{"a/main.tf": releaseWith(""), "b/main.tf": releaseWith(""), "common/helm.tf": `provider "helm" {}`}.write(t, t.TempDir())
+	for _, stack := range []string{"a", "b"} {
+		if err := os.Symlink(filepath.Join(root, "common", "helm.tf"), filepath.Join(root, stack, "helm.tf")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	result, err := migrate.Directory(root, migrate.Options{})
+	if err != nil || result.Converted != 2 {
+		t.Fatalf("got %+v, %v", result, err)
+	}
+	if err := result.Write(); err != nil {
+		t.Fatal(err)
+	}
+	if got := read(t, root)["common/helm.tf"]; strings.Count(got, `provider "component"`) != 1 {
+		t.Errorf("the shared file is now:\n%s", got)
 	}
 }
 

@@ -142,6 +142,11 @@ func (m *module) blocks(kind string, labels ...string) []block {
 	return found
 }
 
+// deploys reports whether the module can have resources, of its own or in other modules.
+func (m *module) deploys() bool {
+	return len(m.blocks("resource"))+len(m.blocks("module"))+len(m.json) > 0
+}
+
 // unreadNotes names the files that mention releases, but are not rewritten.
 func (m *module) unreadNotes() []Note {
 	r := report{subject: releaseType}

@@ -1,6 +1,7 @@
 package migrate
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -16,17 +17,13 @@ var (
 	registryOptions = []string{"url", "username", "password"}
 )
 
-// unneededOptions says for options of the Helm provider why they are not copied.
-var unneededOptions = map[string]string{
-	"version":                "It selects the version of the Helm provider.",
-	"debug":                  "Set TF_LOG instead.",
-	"experiments":            "Plans always show the objects.",
-	"plugins_path":           "A component runs no Helm plugins.",
-	"burst_limit":            "There is no rate limit. To limit parallel requests, set max_concurrent_requests.",
-	"qps":                    "There is no rate limit. To limit parallel requests, set max_concurrent_requests.",
-	"registry_config_path":   "To use the logins in that file, set HELM_REGISTRY_CONFIG.",
-	"repository_config_path": "To use the repositories in that file, set HELM_REPOSITORY_CONFIG.",
-	"repository_cache":       "The provider has its own cache.",
+// unneededOptions are the options of the Helm provider that nothing has to replace.
+var unneededOptions = strings.Fields("version debug experiments plugins_path burst_limit qps repository_cache")
+
+// environmentOptions are the options of the Helm provider that this one only reads from Helm's variables.
+var environmentOptions = map[string]string{
+	"registry_config_path":   "HELM_REGISTRY_CONFIG",
+	"repository_config_path": "HELM_REPOSITORY_CONFIG",
 }
 
 func providerName(provider, alias string) string { return strings.TrimSuffix(provider+"."+alias, ".") }
@@ -61,16 +58,15 @@ func convertProvider(helm block, r *report) string {
 		case "kubernetes":
 			parts = append(parts, connectionBlock(helm.file.fieldsOf(a.Expr)))
 		case "registries":
-			parts = append(parts, registryBlocks(helm.file, a.Expr)...)
+			parts = append(parts, registryBlocks(helm, a.Expr)...)
 		case "helm_driver":
 			if driver, known := constantText(a.Expr); !known || !strings.HasPrefix("secrets", strings.ToLower(driver)) {
 				r.refuse(a.NameRange, "Its provider sets helm_driver, and a takeover only finds releases in Secrets.")
 			}
-			r.note(a.NameRange, "helm_driver is not copied. Records are always Secrets.")
 		default:
-			if why, known := unneededOptions[a.Name]; known {
-				r.note(a.NameRange, "%s is not copied. %s", a.Name, why)
-			} else {
+			if variable, known := environmentOptions[a.Name]; known {
+				r.note(a.NameRange, "%s is not copied. To use that file, set the environment variable %s.", a.Name, variable)
+			} else if !slices.Contains(unneededOptions, a.Name) {
 				r.refuse(a.NameRange, "Its provider sets %s, which is not an option of the Helm provider 2.17 or 3.1.", a.Name)
 			}
 		}
@@ -80,7 +76,6 @@ func convertProvider(helm block, r *report) string {
 		case "kubernetes", "registry":
 			parts = append(parts, helm.file.text(spanOf(b.Range())))
 		case "experiments":
-			r.note(b.DefRange(), "%s is not copied. %s", kind, unneededOptions[kind])
 		default:
 			r.refuse(b.DefRange(), "Its provider has a %s block, which is not an option of the Helm provider 2.17 or 3.1.", kind)
 		}
@@ -107,14 +102,14 @@ func connectionBlock(connection fields) string {
 	return text + "\n" + dynamicBlock("exec", collection+"[*]", execOptions) + "\n}"
 }
 
-func registryBlocks(f *file, registries hclsyntax.Expression) []string {
+func registryBlocks(helm block, registries hclsyntax.Expression) []string {
 	list, ok := registries.(*hclsyntax.TupleConsExpr)
 	if !ok {
-		return []string{dynamicBlock("registry", "coalesce("+f.code(registries)+", [])", registryOptions)}
+		return []string{dynamicBlock("registry", helm.orDefault(registries, "[]"), registryOptions)}
 	}
 	var blocks []string
 	for _, registry := range list.Exprs {
-		blocks = append(blocks, "registry {\n"+f.fieldsOf(registry).arguments(registryOptions)+"}")
+		blocks = append(blocks, "registry {\n"+helm.file.fieldsOf(registry).arguments(registryOptions)+"}")
 	}
 	return blocks
 }

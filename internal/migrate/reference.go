@@ -177,9 +177,6 @@ func (r *release) addAttribute(s site, p path, attribute int) {
 	case c.differs != "" && s.Type != "output":
 		r.refuse(s.at(p), "This expression uses %s, whose value could change. %s", name, c.differs)
 	default:
-		if c.differs != "" {
-			r.note(s.at(p), "This output uses %s, whose value can change. %s", name, c.differs)
-		}
 		r.references = append(r.references, reference{file: s.file, path: p, attribute: attribute, end: end, code: c.code})
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
@@ -113,9 +114,13 @@ func (r *release) convert() *conversion {
 		switch kind := kindOf(b); kind {
 		case "set", "set_list", "set_sensitive", "provisioner", "connection":
 		case "lifecycle":
-			c.ignoreChanges(b.Body.Attributes["ignore_changes"])
+			c.ignoreChanges(b)
 		case "postrender":
-			c.refuse(b.DefRange(), postrenderReason)
+			reason := postrenderReason
+			if b.Type == "dynamic" {
+				reason = c.unlessUnused(kind, b.Range(), reason)
+			}
+			c.refuse(b.DefRange(), "%s", reason)
 		default:
 			c.refuse(b.DefRange(), "%s is not a block of the Helm provider 2.17 or 3.1.", kind)
 		}
@@ -142,9 +147,9 @@ func (c *conversion) become(a *hclsyntax.Attribute, name, code string) {
 	c.put(spanOf(a.SrcRange), c.file.commentsIn(spanOf(a.SrcRange), copied...)+name+" = "+code)
 }
 
-// remove removes an argument, but none of its comments.
-func (c *conversion) remove(a *hclsyntax.Attribute) {
-	s := span{a.SrcRange.Start.Byte, c.file.trailingEnd(a.SrcRange.End.Byte)}
+// remove removes an argument or a block, but none of its comments.
+func (c *conversion) remove(part hcl.Range) {
+	s := span{part.Start.Byte, c.file.trailingEnd(part.End.Byte)}
 	if comments := c.file.commentsIn(s); comments != "" {
 		c.put(s, comments)
 	} else {
@@ -152,13 +157,13 @@ func (c *conversion) remove(a *hclsyntax.Attribute) {
 	}
 }
 
-// drop removes an argument, and reports why.
-func (c *conversion) drop(a *hclsyntax.Attribute, why string) {
-	c.remove(a)
-	c.note(a.NameRange, "%s is dropped. %s", a.Name, why)
+// drop removes an argument, and reports if the release loses a dependency with it.
+func (c *conversion) drop(a *hclsyntax.Attribute) {
+	c.remove(a.SrcRange)
 	for _, used := range a.Expr.Variables() {
 		if !slices.Contains([]string{"var", "local", "each", "count", "path", "terraform"}, used.RootName()) {
-			c.note(a.NameRange, "%s has referred to another resource or module. If the order matters, add that to depends_on.", a.Name)
+			c.note(a.NameRange, "%s is dropped, with its reference to another resource or module. "+
+				"If the order matters, add that to depends_on.", a.Name)
 		}
 	}
 }

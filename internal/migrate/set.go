@@ -91,35 +91,56 @@ func (c *conversion) forExpression(b *hclsyntax.Block, whole span) string {
 		fmt.Sprintf("[for %s in %s : %s]", variables, c.file.code(collection), c.file.text(object, edits...))
 }
 
+// An entry is a block set or set_sensitive, with what is known about the name that it sets.
+type entry struct {
+	*hclsyntax.Block
+	// name is the whole name if that is constant, and otherwise its beginning.
+	name     string
+	constant bool
+}
+
+func entryOf(b *hclsyntax.Block) entry {
+	name := argument(b.Body, "name")
+	if b.Type == "dynamic" && len(b.Body.Blocks) > 0 {
+		name = argument(b.Body.Blocks[0].Body, "name")
+	}
+	if text, known := constantText(name); known {
+		return entry{b, text, true}
+	}
+	return entry{b, knownPrefix(name), false}
+}
+
+// canCover reports whether the entry can set the value of another one, or a value that contains it.
+func (e entry) canCover(other entry) bool {
+	rest, found := strings.CutPrefix(other.name, e.name)
+	return found && (!e.constant || rest == "" || rest[0] == '.' || rest[0] == '[')
+}
+
+// isFixed reports whether the entry always exists, and always has the same name.
+func (e entry) isFixed() bool { return e.constant && e.Type != "dynamic" }
+
 // checkOrder looks for entries that override each other. The Helm provider 2.x applies its blocks in the
 // order of their hashes, so the last entry of a list may not be the one that has won.
 func (c *conversion) checkOrder(kind string, blocks []*hclsyntax.Block) {
-	inside := func(inner, outer string) bool {
-		return strings.HasPrefix(inner, outer+".") || strings.HasPrefix(inner, outer+"[")
-	}
-	entry := func(b *hclsyntax.Block) string {
-		return strings.Join(strings.Fields(c.file.text(spanOf(b.Body.Range()))), " ")
-	}
-	var earlier []*hclsyntax.Block
+	text := func(e entry) string { return strings.Join(strings.Fields(c.file.text(spanOf(e.Body.Range()))), " ") }
+	var earlier []entry
 	noted := false
 	for _, b := range blocks {
-		name, _ := constantText(argument(b.Body, "name"))
-		if name == "" {
-			if len(blocks) > 1 && !noted {
+		e := entryOf(b)
+		for _, other := range earlier {
+			switch line := other.DefRange().Start.Line; {
+			case !e.canCover(other) && !other.canCover(e):
+			case e.isFixed() && other.isFixed():
+				if text(e) != text(other) {
+					c.refuse(b.DefRange(), "This block and the one in line %d both set %s, "+
+						"and the Helm provider 2.x has no order for them. Remove one.", line, e.name)
+				}
+			case !noted:
 				noted = true
 				c.note(b.DefRange(), "If two entries of %s have the same name, the last one now wins. "+
-					"The Helm provider 2.x has no such order.", kind)
-			}
-			continue
-		}
-		for _, other := range earlier {
-			otherName, _ := constantText(argument(other.Body, "name"))
-			if name == otherName && entry(b) != entry(other) || inside(name, otherName) || inside(otherName, name) {
-				c.refuse(b.DefRange(), "This block and the one in line %d both set %s, "+
-					"and the Helm provider 2.x has no order for them. Remove one.",
-					other.DefRange().Start.Line, name)
+					"The Helm provider 2.x has no such order, so check that the plan changes no value.", kind)
 			}
 		}
-		earlier = append(earlier, b)
+		earlier = append(earlier, e)
 	}
 }

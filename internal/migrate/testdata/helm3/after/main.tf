@@ -114,7 +114,7 @@ resource "component" "any" {
   for_each = toset(["a", "b"])
 
   name      = each.key
-  namespace = coalesce(try(var.release.namespace, component.database.namespace), "default")
+  namespace = try(var.release.namespace, component.database.namespace)
   source = {
     helm_chart = {
       name       = "app"
@@ -124,9 +124,9 @@ resource "component" "any" {
     }
   }
   ready_timeout   = "${coalesce(try(var.release.timeout, null), 300)}s"
-  wait            = coalesce(try(var.release.wait, false), true) || coalesce(try(var.release.atomic, false), false) ? "Ready" : "Applied"
-  on_not_ready    = coalesce(try(var.release.atomic, false), false) ? "rollback" : "error"
-  adoption_policy = coalesce(try(var.release.take_ownership, false), false) ? "Always" : "IfUnowned"
+  wait            = try(var.release.wait, false) || try(var.release.atomic, false) ? "Ready" : "Applied"
+  on_not_ready    = try(var.release.atomic, false) ? "rollback" : "error"
+  adoption_policy = try(var.release.take_ownership, false) ? "Always" : "IfUnowned"
   skip_hooks      = try(var.release.disable_webhooks, false)
   values          = [yamlencode({ database = component.database.name })]
 }

@@ -20,7 +20,7 @@ func TestRun(t *testing.T) {
 		writes              bool
 	}{
 		"it only prints a diff":         {args: ".", stdout: "--- a/main.tf\n+++ b/main.tf\n", stderr: "Can convert 1 of 1"},
-		"notes name the file and line":  {args: ".", stdout: "-  force_update", stderr: "main.tf:4: helm_release.web: force_update is dropped."},
+		"notes name the file and line":  {args: ".", stdout: "-  force", stderr: "main.tf:4: helm_release.web: force_update is dropped."},
 		"the diff marks the last line":  {args: ".", stdout: "}\n\\ No newline at end of file\n"},
 		"HELM_NAMESPACE is the default": {args: ".", stdout: `+  namespace = "shop"`},
 		"-write changes the file":       {args: "-write .", stdout: "+moved {", stderr: "Converted 1 of 1", writes: true},

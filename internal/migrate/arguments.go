@@ -125,7 +125,6 @@ func (c *conversion) refuseArgument(a *hclsyntax.Attribute, reason string) {
 	c.refuse(a.NameRange, "%s", reason)
 }
 
-
 // unlessUnused says what to delete, before a reason that only applies if a computed option is in use. It quotes
 // the code, because the numbers of lines change when other releases of the file are converted.
 func (c *conversion) unlessUnused(option string, at hcl.Range, reason string) string {

@@ -7,49 +7,75 @@ import (
 	"strings"
 )
 
-// A workload is a public chart that both providers take through its life.
+// A workload is a configuration with public charts that both providers take through its life.
 type workload struct {
-	name, release string
+	name     string
+	releases []release
+	// groups are the API groups of the charts' definitions, which can stay in the cluster after a destroy.
+	groups []string
+	// changes are the steps between the plan without changes and the destroy.
+	changes []step
+	// published means that the charts come from a Helm repository, which is as distant as the cluster.
+	published bool
+}
+
+// A release is one installation of a chart.
+type release struct {
+	name string
 	// path is relative to the corpus, or to the folder with charts in two versions.
 	path       string
 	inVersions bool
-	// values are in HCL. They can use local.namespace, and local.mark, which a change replaces.
+	// values are in HCL. They can use local.namespace, and local.mark or local.own_mark, which changes replace.
 	values string
-	// groups are the API groups of the chart's definitions, which can stay in the cluster after a destroy.
-	groups []string
-	// releases is how often the chart is installed, if more than once.
-	releases int
+}
+
+// located returns the releases of a workload with absolute paths.
+func (w workload) located(corpus, versions string) []release {
+	releases := slices.Clone(w.releases)
+	for i, r := range releases {
+		releases[i].path = filepath.Join(corpus, r.path)
+		if r.inVersions {
+			releases[i].path = filepath.Join(versions, r.path)
+		}
+	}
+	return releases
+}
+
+// single returns the workload with one release.
+func single(name string, r release, groups ...string) workload {
+	return workload{name: name, releases: []release{r}, groups: groups, changes: changeEach}
+}
+
+// copies returns the workload that installs podinfo several times.
+func copies(count int) workload {
+	w := workload{name: fmt.Sprintf("%d releases of podinfo", count), changes: changeEach}
+	for i := range count {
+		w.releases = append(w.releases,
+			release{name: fmt.Sprint("podinfo-", i), path: "charts/podinfo/chart", values: `{ podAnnotations = local.mark }`})
+	}
+	return w
 }
 
 func workloads(releases int) []workload {
-	return []workload{{
-		name: "cert-manager", release: "cert-manager", path: "charts/cert-manager/chart",
-		groups: []string{"cert-manager.io", "acme.cert-manager.io"},
-		values: `{
+	return []workload{
+		single("cert-manager", release{name: "cert-manager", path: "charts/cert-manager/chart", values: `{
     crds            = { enabled = true, keep = false }
     startupapicheck = { enabled = false }
     global          = { leaderElection = { namespace = local.namespace } }
     podAnnotations  = local.mark
-  }`,
-	}, {
-		name: "bitnami-redis", release: "bitnami-redis", path: "charts/bitnami-redis/chart",
-		values: `{ master = { podAnnotations = local.mark } }`,
-	}, {
-		name: "kube-prometheus-stack", release: "monitoring", path: "../large/kube-prometheus-stack",
-		groups: []string{"monitoring.coreos.com"},
-		values: `{
+  }`}, "cert-manager.io", "acme.cert-manager.io"),
+		single("bitnami-redis", release{
+			name: "bitnami-redis", path: "charts/bitnami-redis/chart", values: `{ master = { podAnnotations = local.mark } }`,
+		}),
+		single("kube-prometheus-stack", release{name: "monitoring", path: "../large/kube-prometheus-stack", values: `{
     # The simulated pods answer no webhooks.
     prometheusOperator = { admissionWebhooks = { enabled = false }, tls = { enabled = false }, podAnnotations = local.mark }
-  }`,
-	}, {
-		name: "traefik", release: "traefik", path: "traefik/new.tgz", inVersions: true,
-		groups: []string{"traefik.io", "hub.traefik.io"},
-		values: `{ deployment = { podAnnotations = local.mark } }`,
-	}, {
-		name: "aws-load-balancer-controller", release: "aws-load-balancer-controller",
-		path: "aws-load-balancer-controller/new.tgz", inVersions: true,
-		groups: []string{"elbv2.k8s.aws", "gateway.k8s.aws", "aga.k8s.aws"},
-		values: `{
+  }`}, "monitoring.coreos.com"),
+		single("traefik", release{
+			name: "traefik", path: "traefik/new.tgz", inVersions: true, values: `{ deployment = { podAnnotations = local.mark } }`,
+		}, "traefik.io", "hub.traefik.io"),
+		single("aws-load-balancer-controller", release{
+			name: "aws-load-balancer-controller", path: "aws-load-balancer-controller/new.tgz", inVersions: true, values: `{
     clusterName    = "example"
     podAnnotations = local.mark
     # Otherwise, only helm_release would generate new certificates for the change.
@@ -57,10 +83,9 @@ func workloads(releases int) []workload {
     # The simulated pods answer no webhooks.
     enableServiceMutatorWebhook = false
   }`,
-	}, {
-		name: fmt.Sprintf("%d releases of podinfo", releases), release: "podinfo", path: "charts/podinfo/chart", releases: releases,
-		values: `{ podAnnotations = local.mark }`,
-	}}
+		}, "elbv2.k8s.aws", "gateway.k8s.aws", "aga.k8s.aws"),
+		copies(releases),
+	}
 }
 
 // chosenWorkloads returns the workloads whose names contain a part of a text such as "redis,traefik".
@@ -74,77 +99,4 @@ func chosenWorkloads(texts string, releases int) ([]workload, error) {
 	return slices.DeleteFunc(all, func(w workload) bool {
 		return !slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(w.name, part) })
 	}), nil
-}
-
-// A contender is a resource that installs charts.
-type contender struct {
-	name string
-	// settings is a format for the path of the kubeconfig, and resource for the name, the path and the values of a release.
-	settings, resource string
-}
-
-var (
-	component = contender{"component", `terraform {
-  required_providers {
-    component = { source = "kubewave/component" }
-  }
-}
-
-provider "component" {
-  kubernetes {
-    config_path = %q
-  }
-}
-`, `
-resource "component" %[1]q {
-  name      = %[1]q
-  namespace = local.namespace
-  source    = { helm_chart = { path = %[2]q } }
-  wait      = "Applied"
-  values    = [yamlencode(%[3]s)]
-}
-`}
-	helmRelease = contender{"helm_release", `provider "helm" {
-  kubernetes = { config_path = %q }
-}
-`, `
-resource "helm_release" %[1]q {
-  name             = %[1]q
-  namespace        = local.namespace
-  create_namespace = true
-  chart            = %[2]q
-  wait             = false
-  values           = [yamlencode(%[3]s)]
-}
-`}
-)
-
-// header returns the beginning of a configuration. Setting the variable level is a change.
-func (c contender) header(kubeconfig, namespace string) string {
-	return fmt.Sprintf(c.settings, kubeconfig) + fmt.Sprintf(`
-variable "level" {
-  default = "info"
-}
-
-locals {
-  namespace = %q
-  mark      = { level = var.level }
-}
-`, namespace)
-}
-
-// resources returns a resource for each release of a workload.
-func (c contender) resources(w workload, corpus, versions string) string {
-	path := filepath.Join(corpus, w.path)
-	if w.inVersions {
-		path = filepath.Join(versions, w.path)
-	}
-	if w.releases <= 1 {
-		return fmt.Sprintf(c.resource, w.release, path, w.values)
-	}
-	var text strings.Builder
-	for i := range w.releases {
-		fmt.Fprintf(&text, c.resource, fmt.Sprintf("%s-%d", w.release, i), path, w.values)
-	}
-	return text.String()
 }

@@ -29,10 +29,9 @@ var distances = []distance{
 	{"on the same machine", "Local", 0, map[string]float64{create: 1, plan: 1.5, change: 0.5}},
 }
 
-var errNoMaterial = errors.New("the table charts needs the public charts and the programs of make neighbours")
+var errNoMaterial = errors.New("it needs the public charts and the programs of make neighbours")
 
-// measureCharts compares the provider with helm_release. Without that provider or the charts, it
-// says so and returns an empty table.
+// measureCharts compares the provider with helm_release for one chart at a time.
 func (b *bench) measureCharts(ctx context.Context) (table, error) {
 	chosen, err := chosenWorkloads(b.chart, b.releases)
 	if err != nil {
@@ -42,15 +41,11 @@ func (b *bench) measureCharts(ctx context.Context) (table, error) {
 	for _, w := range chosen {
 		c := comparison{workload: w}
 		for _, d := range distances {
-			lives, err := b.repeat(ctx, b.lifeOf(w, d, component), b.lifeOf(w, d, helmRelease))
-			if errors.Is(err, errNoMaterial) {
-				fmt.Fprintln(os.Stderr, "leaving out", err)
-				return table{}, nil
-			}
+			p, err := b.compare(ctx, w, d)
 			if err != nil {
 				return table{}, err
 			}
-			c.pairs = append(c.pairs, pair{ours: lives[0], helm: lives[1]})
+			c.pairs = append(c.pairs, p)
 		}
 		fmt.Fprintln(os.Stderr, comparisonTable([]comparison{c}).grid())
 		all = append(all, c)
@@ -58,39 +53,58 @@ func (b *bench) measureCharts(ctx context.Context) (table, error) {
 	return comparisonTable(all), nil
 }
 
-// lifeOf returns the experiment in which a contender takes a workload through its life.
-func (b *bench) lifeOf(w workload, d distance, c contender) experiment {
-	return experiment{fmt.Sprintf("%s, %s, %s", w.name, d.name, c.name), func(ctx context.Context) (sample, error) {
-		if d.roundTrip == 0 {
-			return b.measureLife(ctx, w, c, b.kubeconfig)
-		}
-		kubeconfig := filepath.Join(b.dir, "distant.kubeconfig")
-		relay, err := startClusterRelay(b.kubeconfig, kubeconfig, d.roundTrip)
-		if err != nil {
-			return nil, err
-		}
-		defer relay.close()
-		return b.measureLife(ctx, w, c, kubeconfig)
-	}}
+// compare lets both contenders take a workload through its life.
+func (b *bench) compare(ctx context.Context, w workload, d distance) (pair, error) {
+	lifeOf := func(c contender) experiment {
+		return experiment{fmt.Sprintf("%s, %s, %s", w.name, d.name, c.name), func(ctx context.Context) (sample, error) {
+			return b.measureLife(ctx, w, d, c)
+		}}
+	}
+	lives, err := b.repeat(ctx, lifeOf(component), lifeOf(helmRelease))
+	if err != nil {
+		return pair{}, err
+	}
+	return pair{ours: lives[0], helm: lives[1]}, nil
 }
 
-// measureLife starts with empty caches and a new namespace, and removes what the destroy leaves behind.
-// So the next contender has to create the same objects.
-func (b *bench) measureLife(ctx context.Context, w workload, c contender, kubeconfig string) (sample, error) {
+// measureLife starts the servers that make the cluster and the charts distant, and measures one life.
+func (b *bench) measureLife(ctx context.Context, w workload, d distance, c contender) (sample, error) {
 	corpus, noCorpus := testcorpus.Find()
 	versions, noVersions := testcorpus.FindVersions()
 	program, noProgram := exec.LookPath("terraform-provider-helm_v" + helmVersion)
 	if err := errors.Join(noCorpus, noVersions, noProgram); err != nil {
 		return nil, fmt.Errorf("%w:\n%w", errNoMaterial, err)
 	}
+	kubeconfig, releases := b.kubeconfig, w.located(corpus, versions)
+	if d.roundTrip > 0 {
+		kubeconfig = filepath.Join(b.dir, "distant.kubeconfig")
+		relay, err := startClusterRelay(b.kubeconfig, kubeconfig, d.roundTrip)
+		if err != nil {
+			return nil, err
+		}
+		defer relay.close()
+	}
+	var from *repository
+	if w.published {
+		var err error
+		if from, err = startRepository(filepath.Join(b.dir, "repository"), releases, d.roundTrip); err != nil {
+			return nil, err
+		}
+		defer from.close()
+	}
 	namespace := b.cluster.newNamespace()
-	dir, err := b.newWorkspace(c.header(kubeconfig, namespace) + c.resources(w, corpus, versions))
+	dir, err := b.newWorkspace(c.header(kubeconfig, namespace) + c.resources(releases, from))
 	if err != nil {
 		return nil, err
 	}
 	if err := dir.cli.Override("hashicorp/helm", filepath.Dir(program)); err != nil {
 		return nil, err
 	}
+	return b.liveAlone(ctx, dir, w, namespace)
+}
+
+// liveAlone removes what the destroy leaves behind. So the next contender has to create the same objects.
+func (b *bench) liveAlone(ctx context.Context, dir *workspace, w workload, namespace string) (sample, error) {
 	existing, err := b.cluster.definitions(ctx, w.groups)
 	if err != nil {
 		return nil, err
@@ -98,7 +112,7 @@ func (b *bench) measureLife(ctx context.Context, w workload, c contender, kubeco
 	if len(existing) > 0 {
 		return nil, fmt.Errorf("the cluster already has the CustomResourceDefinition %s. Use a new cluster", existing[0])
 	}
-	measured, err := dir.live(ctx)
+	measured, err := dir.live(ctx, w.changes)
 	if err != nil {
 		return nil, errors.Join(err, b.cluster.deleteDefinitions(ctx, w.groups))
 	}

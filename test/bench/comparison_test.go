@@ -13,7 +13,7 @@ func TestComparisonTable(t *testing.T) {
 	helm := life(10000, 1000, 10000, 2000, 300)
 	got := comparisonTable([]comparison{
 		{workload{name: "shop"}, []pair{{life(8000, 1400, 2504, 1000, 300), helm}, {life(8000, 1400, 5000, 3000, 600), helm}}},
-		{workload{name: "2 shops", releases: 2}, []pair{{life(9000, 2000, 9000, 1000, 300), helm}, {helm, helm}}},
+		{workload{name: "2 shops", releases: make([]release, 2)}, []pair{{life(9000, 2000, 9000, 1000, 300), helm}, {helm, helm}}},
 	})
 	rows := [][]string{
 		{"shop", "create", "8.00 s", "10.00 s", "0.80", "0.7: OVER", "8.00 s", "10.00 s", "0.80", "1: within"},
@@ -27,12 +27,7 @@ func TestComparisonTable(t *testing.T) {
 		t.Error(diff)
 	}
 	losses := []string{
-		"**Create, 40 ms away.** Misses the target of 0.7 for shop.",
-		"**Plan without changes, 40 ms away.** Needs more than `helm_release` for shop (1.40), 2 shops (2.00). " +
-			"Misses the target of 1.25 for shop.",
-		"**Plan without changes, on the same machine.** Needs more than `helm_release` for shop (1.40).",
-		"**Destroy, on the same machine.** Needs more than `helm_release` for shop (1.50).",
-		"**Peak memory, on the same machine.** Needs more than `helm_release` for shop (2.00). Misses the target of 500 MB for shop.",
+		"**Plan without changes:** shop (1.40); 2 shops (2.00).", "**Destroy:** shop (1.50).", "**Peak memory:** shop (2.00).",
 	}
 	if diff := cmp.Diff(losses, got.losses); diff != "" {
 		t.Error(diff)

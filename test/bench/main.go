@@ -29,6 +29,7 @@ type measurement struct {
 }
 
 var measurements = []measurement{
+	{"platform", (*bench).measurePlatform},
 	{"charts", (*bench).measureCharts},
 	{"growth", (*bench).measureGrowth},
 	{"trips", (*bench).measureTrips},
@@ -62,13 +63,13 @@ func main() {
 	flag.StringVar(&b.kubeconfig, "kubeconfig", "", "`file` that names a throw-away cluster")
 	flag.StringVar(&b.terraform, "terraform", "", "`path` of Terraform or OpenTofu")
 	flag.StringVar(&b.provider, "provider", "", "`directory` of the provider")
-	flag.StringVar(&b.only, "only", "charts,growth,trips,many,monorepo", "`tables` to measure")
+	flag.StringVar(&b.only, "only", "platform,charts,growth,trips,many,monorepo", "`tables` to measure")
 	flag.StringVar(&b.chart, "chart", "", "compare only the charts with one of these `texts` in their names, separated by commas")
 	flag.StringVar(&b.write, "write", "", "`directory` for README.md and benchmarks.svg, with the chosen tables")
 	flag.StringVar(&b.resultsFile, "results", "", "JSON `file` that keeps each run; the runs in it are not measured again")
 	flag.IntVar(&b.runs, "runs", fewestRuns, "`number` of runs of which each figure is the median")
 	flag.IntVar(&b.releases, "releases", 40, "`number` of releases of podinfo in the table charts")
-	flag.IntVar(&b.components, "components", 100, "`number` of components in the table many")
+	flag.IntVar(&b.components, "components", 160, "largest `number` of components in the table many")
 	flag.DurationVar(&b.delay, "delay", 200*time.Millisecond, "`time` that each request of the table trips takes longer")
 	flag.BoolVar(&b.verbose, "v", false, "list the requests of the table trips")
 	flag.Parse()
@@ -123,13 +124,15 @@ func (b *bench) run(ctx context.Context) (err error) {
 	var tables []table
 	for _, m := range chosen {
 		t, err := m.measure(b, ctx)
+		if errors.Is(err, errNoMaterial) {
+			fmt.Fprintf(os.Stderr, "leaving out the table %s: %v\n", m.name, err)
+			continue
+		}
 		if err != nil {
 			return err
 		}
-		if len(t.rows) > 0 {
-			fmt.Println(t.markdown())
-			tables = append(tables, t)
-		}
+		fmt.Println(t.markdown())
+		tables = append(tables, t)
 	}
 	fmt.Print(losses(tables))
 	if b.write == "" {

@@ -21,10 +21,8 @@ func (b *bench) writePage(tables []table) error {
 		return err
 	}
 	files := map[string]string{"README.md": page(b.results.Setup, b.runs, commandLine(flag.CommandLine), tables)}
-	for _, t := range tables {
-		if len(t.plot) > 0 {
-			files["benchmarks.svg"] = plot(plotTitle, t.plot)
-		}
+	if groups := plotOf(tables); len(groups) > 0 {
+		files["benchmarks.svg"] = plot(plotTitle, groups)
 	}
 	for name, text := range files {
 		if err := os.WriteFile(filepath.Join(b.write, name), []byte(text), 0o644); err != nil {
@@ -36,7 +34,15 @@ func (b *bench) writePage(tables []table) error {
 
 const plotTitle = "Time of Terraform commands with component and with helm_release"
 
-// page returns the page with the tables. The table with the plot is the comparison with helm_release.
+// plotOf returns the parts of the plot. Only the comparisons with helm_release have some.
+func plotOf(tables []table) (groups []barGroup) {
+	for _, t := range tables {
+		groups = append(groups, t.plot...)
+	}
+	return groups
+}
+
+// page returns the page with the tables. The first one comes before the summary of all.
 func page(s setup, runs int, command string, tables []table) string {
 	var out strings.Builder
 	fmt.Fprintf(&out, `# Benchmarks
@@ -48,15 +54,14 @@ Hardware: %s. Terraform and the
 cluster share this machine.
 
 `, cmp.Or(s.Commit, "unknown"), runs, s.Hardware)
-	for _, t := range tables {
-		if len(t.plot) > 0 {
-			fmt.Fprintf(&out, "![%s. The tables below contain the numbers.](benchmarks.svg)\n\n", plotTitle)
-		}
-	}
-	out.WriteString(losses(tables) + "\n")
-	for _, t := range tables {
+	for i, t := range tables {
 		out.WriteString(t.markdown() + "\n")
-		if len(t.plot) > 0 {
+		if i > 0 {
+			continue
+		}
+		out.WriteString(losses(tables) + "\n")
+		if len(plotOf(tables)) > 0 {
+			fmt.Fprintf(&out, "![%s. The tables contain the numbers.](benchmarks.svg)\n\n", plotTitle)
 			fmt.Fprintf(&out, "## Where the time goes\n\n%s\n\n", strings.TrimSpace(whereTheTimeGoes))
 		}
 	}
@@ -69,7 +74,7 @@ cluster share this machine.
 	return out.String()
 }
 
-// losses returns the section that says where helm_release is ahead, and which targets and budgets are missed.
+// losses returns the section that says where helm_release is ahead, and how many targets and budgets are missed.
 func losses(tables []table) string {
 	var out strings.Builder
 	out.WriteString("## Where the provider loses\n\n")
@@ -79,13 +84,10 @@ func losses(tables []table) string {
 		met, missed := t.verdicts()
 		within, all = within+met, all+met+missed
 		items = append(items, t.losses...)
-		if missed > 0 && len(t.losses) == 0 {
-			items = append(items, fmt.Sprintf("**%s.** Misses %d of %d budgets.", t.title, missed, met+missed))
-		}
 	}
-	fmt.Fprintf(&out, "The provider meets %d of the %d targets and budgets on this page.\n", within, all)
+	fmt.Fprintf(&out, "The provider meets %d of the %d targets and budgets on this page. The tables mark the others.\n", within, all)
 	if len(items) > 0 {
-		fmt.Fprintf(&out, "\n- %s\n", strings.Join(items, "\n- "))
+		fmt.Fprintf(&out, "It needs more than `helm_release` in these cases, by the ratio in parentheses:\n\n- %s\n", strings.Join(items, "\n- "))
 	}
 	return out.String()
 }

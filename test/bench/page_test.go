@@ -34,14 +34,14 @@ func TestPage(t *testing.T) {
 	}{
 		"without the comparison, there is neither plot nor explanation": {
 			[]table{within},
-			[]string{"commit `abc`", "median of 5 runs", "2 CPUs", "meets 1 of the 1 targets", "## Trips\n", "make bench"},
+			[]string{"commit `abc`", "median of 5 runs", "2 CPUs", "## Trips\n", "meets 1 of the 1 targets", "make bench"},
 			[]string{"benchmarks.svg", "Where the time goes", "\n- "},
 		},
-		"the losses of all tables come before the tables": {
+		"the losses of all tables follow the first table": {
 			[]table{compared, over},
 			[]string{
-				"benchmarks.svg", "meets 1 of the 3 targets", "\n- Slow.\n- **Growth.** Misses 1 of 2 budgets.\n",
-				"## Times\n", "## Where the time goes\n\n" + whereTheTimeGoes, "## Growth\n",
+				"## Times\n", "meets 1 of the 3 targets", "\n- Slow.\n", "benchmarks.svg",
+				"## Where the time goes\n\n" + whereTheTimeGoes, "## Growth\n",
 			},
 			nil,
 		},

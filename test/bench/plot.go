@@ -16,10 +16,12 @@ type bars [len(seriesNames)]time.Duration
 // A barGroup is a part of the plot with its own title and scale.
 type barGroup struct {
 	title string
-	rows  []barRow
+	// panels are the headings of the panels for this group and the following ones; nil to keep them.
+	panels []string
+	rows   []barRow
 }
 
-// A barRow has the bars of one command, with a panel for each of the distances.
+// A barRow has the bars of one command, with two panels side by side.
 type barRow struct {
 	label  string
 	panels []bars
@@ -66,7 +68,7 @@ text { font: 12px system-ui, -apple-system, "Segoe UI", Helvetica, Arial, sans-s
 }
 `
 
-// plot draws the distances side by side. All bars of a group have the same scale.
+// plot draws the groups below each other. All bars of a group have the same scale.
 func plot(title string, groups []barGroup) string {
 	var body strings.Builder
 	text := func(x, y int, class, content string) {
@@ -81,11 +83,14 @@ func plot(title string, groups []barGroup) string {
 		text(x+17, y+10, "", name)
 	}
 	text(barStart+panelWidth, y+10, "", "Shorter is better. Each chart has its own scale.")
-	y += barHeight + titleStep
-	for i, d := range distances {
-		text(barStart+i*panelWidth, y, "title", "Cluster "+d.name)
-	}
+	y += barHeight
 	for _, group := range groups {
+		if len(group.panels) > 0 {
+			y += titleStep
+		}
+		for i, heading := range group.panels {
+			text(barStart+i*panelWidth, y, "title", heading)
+		}
 		y += titleStep - rowGap
 		text(plotMargin, y, "title", group.title)
 		y += rowGap + 4

@@ -14,8 +14,11 @@ import (
 // group, and nothing leaves the page.
 func TestPlot(t *testing.T) {
 	drawn := plot("Times & more", []barGroup{
-		{"one <component>", []barRow{{"create", []bars{{8 * time.Second, 4 * time.Second}, {2 * time.Second, time.Microsecond}}}}},
-		{"many", []barRow{{"plan", []bars{{time.Second, time.Second}, {time.Second, 2 * time.Second}}}}},
+		{
+			"one <component>", []string{"Cluster 40 ms away", "Cluster on the same machine"},
+			[]barRow{{"create", []bars{{8 * time.Second, 4 * time.Second}, {2 * time.Second, time.Microsecond}}}},
+		},
+		{"many", nil, []barRow{{"plan", []bars{{time.Second, time.Second}, {time.Second, 2 * time.Second}}}}},
 	})
 	type element struct {
 		X      float64 `xml:"x,attr"`

@@ -18,7 +18,7 @@ type table struct {
 	rows   [][]string
 	// plot is the part of the plot with these numbers, if there is one.
 	plot []barGroup
-	// losses say in Markdown where helm_release is ahead, and which targets are missed.
+	// losses say in Markdown where helm_release is ahead.
 	losses []string
 }
 

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -47,36 +46,6 @@ func (w *workspace) run(ctx context.Context, command string, args ...string) (ti
 		return 0, fmt.Errorf("terraform %s: %w", command, err)
 	}
 	return took, nil
-}
-
-// The figures of a life.
-const (
-	create  = "create"
-	plan    = "plan without changes"
-	change  = "change"
-	destroy = "destroy"
-	memory  = "peak memory"
-)
-
-// live creates, plans, changes and destroys the configuration. It destroys after a failure, too.
-func (w *workspace) live(ctx context.Context) (sample, error) {
-	measured := sample{}
-	step := func(figure, command string, args ...string) error {
-		took, err := w.run(ctx, command, args...)
-		measured[figure] = int64(took)
-		return err
-	}
-	peak := watchMemory()
-	err := step(create, "apply", "-auto-approve")
-	if err == nil {
-		err = step(plan, "plan", "-detailed-exitcode")
-	}
-	if err == nil {
-		err = step(change, "apply", "-auto-approve", "-var=level=debug")
-	}
-	err = errors.Join(err, step(destroy, "destroy", "-auto-approve", "-var=level=debug"))
-	measured[memory] = peak()
-	return measured, err
 }
 
 const chartYAML = "apiVersion: v2\nname: bench\nversion: 1.0.0\n"

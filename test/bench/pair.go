@@ -1,0 +1,53 @@
+package main
+
+import (
+	"fmt"
+	"math"
+	"strings"
+)
+
+// A pair has the medians of both contenders for one workload.
+type pair struct {
+	ours, helm sample
+}
+
+// ratio is rounded as the page shows it, so that no verdict contradicts its number.
+func (p pair) ratio(figure string) float64 {
+	return math.Round(100*float64(p.ours[figure])/float64(p.helm[figure])) / 100
+}
+
+// cells returns the two numbers of a figure, and their ratio.
+func (p pair) cells(figure string) []string {
+	ratio := fmt.Sprintf("%.2f", p.ratio(figure))
+	if isMemory(figure) {
+		return []string{megabytes(p.ours[figure]), megabytes(p.helm[figure]), ratio}
+	}
+	return []string{seconds(p.ours.time(figure)), seconds(p.helm.time(figure)), ratio}
+}
+
+// barsOf returns the bars of a figure, with a panel for each pair.
+func barsOf(figure string, pairs ...pair) barRow {
+	row := barRow{label: figure}
+	for _, p := range pairs {
+		row.panels = append(row.panels, bars{p.ours.time(figure), p.helm.time(figure)})
+	}
+	return row
+}
+
+// losses names the figures that are higher than those of helm_release, in one line or none.
+func (p pair) losses(title string, figures []string) []string {
+	var higher []string
+	for _, figure := range figures {
+		if p.helm[figure] > 0 && p.ratio(figure) > 1 {
+			higher = append(higher, fmt.Sprintf("%s (%.2f)", figure, p.ratio(figure)))
+		}
+	}
+	return lossLine(title, higher)
+}
+
+func lossLine(title string, higher []string) []string {
+	if len(higher) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("**%s:** %s.", title, strings.Join(higher, "; "))}
+}

@@ -98,8 +98,8 @@ func (p *process) end() {
 	p.output.Close()
 }
 
-// render renders a source in the process.
-func (p *process) render(ctx context.Context, in Input) (*render.Output, error) {
+// render renders a source in the process. calls runs while the process waits for this one.
+func (p *process) render(ctx context.Context, in Input, calls *stopwatch) (*render.Output, error) {
 	encoder := &encoder{known: p.known}
 	if err := encoder.encode(reflect.ValueOf(in)); err != nil {
 		return nil, err
@@ -109,7 +109,7 @@ func (p *process) render(ctx context.Context, in Input) (*render.Output, error) 
 	defer context.AfterFunc(ctx, p.kill)()
 	clock := newStopwatch(p.limits.Time, func() { expired.Store(true); p.kill() })
 	defer clock.pause()
-	answer, err := p.exchange(ctx, encoder, clock)
+	answer, err := p.exchange(ctx, encoder, clock, calls)
 	if err == nil {
 		var out *render.Output
 		var failure error
@@ -145,7 +145,7 @@ func (p *process) explain(source string, err error) error {
 }
 
 // exchange sends the input of a rendering, and answers calls until the result arrives.
-func (p *process) exchange(ctx context.Context, sent *encoder, clock *stopwatch) (*decoder, error) {
+func (p *process) exchange(ctx context.Context, sent *encoder, clock, calls *stopwatch) (*decoder, error) {
 	kind, text := byte(aRendering), sent.text
 	for {
 		if err := write(p.input, kind, text); err != nil {
@@ -164,7 +164,10 @@ func (p *process) exchange(ctx context.Context, sent *encoder, clock *stopwatch)
 			return nil, ctx.Err()
 		}
 		kind = aCall
-		if text, err = sent.answer(ctx, answer); err != nil {
+		calls.run()
+		text, err = sent.answer(ctx, answer)
+		calls.pause()
+		if err != nil {
 			return nil, err
 		}
 	}

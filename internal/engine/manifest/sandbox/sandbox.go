@@ -9,7 +9,7 @@
 // process requests it from this one.
 //
 // Every program that imports this package can become such a process, including tests; see init.
-// Processes are reused for later renderings, and end together with this one.
+// Processes are reused for later renderings, and end together with this one. A [Pool] decides how many run.
 //
 // A process is necessary because kustomize and Helm have no switch for everything that they can start, open and
 // read, and a list of dangerous fields is never complete. Killing it also ends a rendering that ignores its
@@ -20,7 +20,6 @@ import (
 	"context"
 	"fmt"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -60,7 +59,7 @@ func (p *PostBuild) apply(ctx context.Context, manifests []object.Manifest, alte
 	return postbuild.Apply(ctx, manifests, spec, p.Options)
 }
 
-// Limits are the limits of one rendering.
+// Limits are the limits of one rendering, and of the processes of a [Pool].
 type Limits struct {
 	// Memory is the maximum memory in bytes.
 	Memory int64
@@ -69,12 +68,15 @@ type Limits struct {
 	Time time.Duration
 	// Output is the maximum size of the rendered objects in bytes.
 	Output int64
-	// Processes is the maximum number of simultaneous renderings.
-	Processes int
+	// Processes is the maximum number of processes, and Cores that of the renderings that compute at the
+	// same time.
+	Processes, Cores int
+	// Idle is the time after which an unused process is ended.
+	Idle time.Duration
 }
 
 // defaults are far above the needs of the largest public charts.
-var defaults = Limits{Memory: 2 << 30, Time: 5 * time.Minute, Output: 64 << 20, Processes: 4}
+var defaults = Limits{Memory: 2 << 30, Time: 5 * time.Minute, Output: 64 << 20, Processes: 4, Cores: 4, Idle: 30 * time.Second}
 
 // LimitError means that a rendering has exceeded a limit.
 type LimitError struct {
@@ -89,105 +91,13 @@ func (e *LimitError) Error() string {
 		"Check its templates for endless loops, and its YAML files for aliases that multiply each other", e.Source, e.What)
 }
 
-var shared = NewPool(defaults)
+var shared = sync.OnceValue(func() *Pool { return NewPool(defaults.within(thisMachine())) })
 
 // Warm starts a process, once, so that it is ready when the first source is rendered.
-var Warm = sync.OnceFunc(func() {
-	if worker, err := start(shared.limits); err == nil {
-		shared.put(worker)
-	}
-})
+var Warm = sync.OnceFunc(func() { shared().warm() })
 
 // Render calls [sensitive.Render] in a separate process.
-func Render(ctx context.Context, in Input) (*render.Output, error) { return shared.Render(ctx, in) }
+func Render(ctx context.Context, in Input) (*render.Output, error) { return shared().Render(ctx, in) }
 
 // Renderings returns how often [Render] was called.
-func Renderings() int64 { return shared.renderings.Load() }
-
-// Pool is a pool of processes that render.
-type Pool struct {
-	limits Limits
-	slots  chan struct{}
-	idle   chan *process
-
-	renderings atomic.Int64
-}
-
-// NewPool returns an empty pool.
-func NewPool(limits Limits) *Pool {
-	return &Pool{limits: limits, slots: make(chan struct{}, limits.Processes), idle: make(chan *process, limits.Processes)}
-}
-
-// Render renders in an idle process, or in a new one.
-func (p *Pool) Render(ctx context.Context, in Input) (*render.Output, error) {
-	p.renderings.Add(1)
-	select {
-	case p.slots <- struct{}{}:
-		defer func() { <-p.slots }()
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
-	worker, err := p.take(ctx)
-	if err != nil {
-		return nil, err
-	}
-	out, err := worker.render(ctx, in)
-	if worker.broken {
-		worker.end()
-	} else {
-		p.put(worker)
-	}
-	return out, err
-}
-
-// put keeps a process for later renderings, unless there are enough.
-func (p *Pool) put(worker *process) {
-	select {
-	case p.idle <- worker:
-	default:
-		worker.end()
-	}
-}
-
-// startTime is about how long a process needs to start. Most sources are rendered in less time.
-const startTime = 100 * time.Millisecond
-
-// take returns an idle process, or a new one. It waits some time for the processes of other
-// renderings before it starts another.
-func (p *Pool) take(ctx context.Context) (*process, error) {
-	var patience time.Duration
-	if len(p.idle) > 0 || len(p.slots) > 1 {
-		patience = startTime
-	}
-	over := time.NewTimer(patience)
-	defer over.Stop()
-	for {
-		select {
-		case worker := <-p.idle:
-			if worker.alive() {
-				return worker, nil
-			}
-			worker.end()
-		case <-over.C:
-			worker, err := start(p.limits)
-			if err != nil {
-				return nil, fmt.Errorf("the process that renders sources cannot be started: %w", err)
-			}
-			return worker, nil
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		}
-	}
-}
-
-// Close ends the idle processes.
-func (p *Pool) Close() {
-	for {
-		select {
-		case worker := <-p.idle:
-			worker.end()
-		default:
-			return
-		}
-	}
-}
+func Renderings() int64 { return shared().renderings.Load() }

@@ -286,7 +286,8 @@ func TestLimits(t *testing.T) {
 				t.Skip("it takes some seconds of computing: set COMPONENT_TEST_LONG")
 			}
 			t.Parallel()
-			limits := Limits{Memory: 256 << 20, Time: 5 * time.Minute, Output: 16 << 20, Processes: 1}
+			limits := defaults
+			limits.Memory, limits.Output, limits.Processes = 256<<20, 16<<20, 1
 			if name == "time" {
 				limits.Time = 2 * time.Second
 			}

@@ -77,6 +77,10 @@ func watchMemory(most uint64) *time.Ticker {
 	return watch
 }
 
+// restTime is how long a process is idle before it returns its garbage to the system. Go would keep that for
+// minutes, but during a rollout, the provider needs the memory.
+const restTime = time.Second
+
 // server renders for the process that has started this one.
 type server struct {
 	output io.Writer
@@ -98,8 +102,11 @@ func serve(input io.Reader, output io.Writer, memory uint64) {
 	s.memory.Stop()
 	work := make(chan []byte)
 	go func() {
+		rest := time.AfterFunc(restTime, debug.FreeOSMemory)
 		for text := range work {
+			rest.Stop()
 			s.render(text)
+			rest.Reset(restTime)
 		}
 	}()
 	buffered := bufio.NewReaderSize(input, 64<<10)

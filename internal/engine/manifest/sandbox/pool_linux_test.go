@@ -1,0 +1,39 @@
+package sandbox
+
+import (
+	"fmt"
+	"os"
+	"testing"
+)
+
+func TestIdleProcessesReturnTheirGarbage(t *testing.T) {
+	t.Parallel()
+	const garbage = 64 << 20
+	pool := sized(t, 1, 1)
+	in := input(t, map[string]string{
+		"Chart.yaml":       "apiVersion: v2\nname: c\nversion: 1.0.0\n",
+		"templates/a.yaml": configMap("a") + fmt.Sprintf(`{{ $x := repeat %d "x" }}{{ $_ := lookup "v1" "Pod" "ns" "a" }}# {{ len $x }}`, garbage),
+	})
+	pool.warm()
+	statm := fmt.Sprintf("/proc/%d/statm", pool.idle[0].command.Process.Pid)
+	own := func() int {
+		var size, resident, shared int
+		text, err := os.ReadFile(statm)
+		if err == nil {
+			_, err = fmt.Sscan(string(text), &size, &resident, &shared)
+		}
+		if err != nil {
+			t.Error(err)
+		}
+		return (resident - shared) * os.Getpagesize()
+	}
+	var during int
+	in.Lookup = func(string, string, string, string) (map[string]any, error) { during = own(); return nil, nil }
+	renderAll(t, pool, 1, in)
+	eventually(t, func() error {
+		if now := own(); now > during-garbage/2 {
+			return fmt.Errorf("the process has %s, and had %s during the rendering", size(int64(now)), size(int64(during)))
+		}
+		return nil
+	})
+}

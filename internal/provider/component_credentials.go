@@ -145,9 +145,11 @@ func (c *providerData) accessible(from source.Source, own ownAccess) (accessible
 	if c.settings.RegistriesUnknown {
 		return from, []string{registryBlocks}
 	}
-	return fetched.With(source.Downloader{
-		Registries: withCredentials(c.settings.Registries, own.Registry, from), Cache: c.sources, AcceptedDigests: own.acceptedDigests,
-	}), nil
+	return fetched.With(c.downloader(withCredentials(c.settings.Registries, own.Registry, from), own)), nil
+}
+
+func (c *providerData) downloader(registries source.Registries, own ownAccess) source.Downloader {
+	return source.Downloader{Registries: registries, Cache: c.sources, Indexes: &c.indexes, AcceptedDigests: own.acceptedDigests}
 }
 
 const registryBlocks = "the registry blocks of the provider"
@@ -162,7 +164,7 @@ func (c *providerData) giveAccess(to *component.Component, own ownAccess) (unkno
 	if c.settings.RegistriesUnknown {
 		return []string{registryBlocks}
 	}
-	access := source.Downloader{Registries: c.settings.Registries, Cache: c.sources, AcceptedDigests: own.acceptedDigests}
+	access := c.downloader(c.settings.Registries, own)
 	if to.Bases = access; to.Charts != nil {
 		to.Charts = access
 	}

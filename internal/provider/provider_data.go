@@ -48,6 +48,8 @@ type providerData struct {
 	secrets *redact.Redactor
 	// sources caches fetched files.
 	sources *source.Cache
+	// indexes are those of the Helm repositories that this run has read.
+	indexes source.Indexes
 	// terminal shows what components wait for; nil if nobody would read it.
 	terminal *progress.Terminal
 

@@ -157,12 +157,12 @@ func TestBucketThatMoves(t *testing.T) {
 		t.Errorf("after a change it is %+v, %v; it was %+v", second, err, first)
 	}
 	// As another process would.
-	artifacts.Delete(from.String() + "@" + first.Digest)
+	artifacts.values.Delete(from.String() + "@" + first.Digest)
 	again, err := from.At(first).Load(t.Context())
 	if err != nil || wholeDigest(again) != wholeDigest(before) {
 		t.Errorf("the former files are %+v, %v", again, err)
 	}
-	artifacts.Delete(from.String() + "@" + first.Digest)
+	artifacts.values.Delete(from.String() + "@" + first.Digest)
 	from.Access.Cache = nil
 	_, err = from.At(first).Load(t.Context())
 	wantError(t, err, "its files have changed in the meantime")

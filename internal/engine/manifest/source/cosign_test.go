@@ -109,7 +109,7 @@ func TestCosignOfWhatIsKept(t *testing.T) {
 		Access: Downloader{Registries: known, Cache: NewCache(t.TempDir())}}
 	load := func(verify Verify) error {
 		// As another process would.
-		artifacts.Clear()
+		artifacts.values.Clear()
 		from.Verify = verify
 		_, err := from.Load(t.Context())
 		return err

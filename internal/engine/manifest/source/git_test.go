@@ -141,7 +141,7 @@ func TestGitCache(t *testing.T) {
 }
 
 // forget what this process has loaded, as if it were another one.
-func forget() { artifacts.Clear() }
+func forget() { artifacts.values.Clear() }
 
 func TestGitSubmodules(t *testing.T) {
 	server := gitserver.New(t)

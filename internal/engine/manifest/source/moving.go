@@ -8,9 +8,6 @@ import (
 	"fmt"
 	"io/fs"
 	"net/http"
-	"sync"
-
-	"golang.org/x/sync/singleflight"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
@@ -62,6 +59,8 @@ type Downloader struct {
 	Registries
 	// Cache stores downloads; nil for no cache.
 	Cache *Cache
+	// Indexes are shared by the components of a run; nil to ask a repository each time.
+	Indexes *Indexes
 	// AcceptedDigests are those of chart archives that are used although their index states another one.
 	AcceptedDigests []string
 }
@@ -126,31 +125,8 @@ func (a Downloader) keptFiles(key string, fetch func() (map[string][]byte, error
 
 // artifacts contains the artifacts that this process has loaded, by a key for their content. A plan
 // loads its source several times.
-var artifacts sync.Map
-
-// loading makes concurrent callers for the same content wait for the first one.
-var loading singleflight.Group
+var artifacts shared[*Artifact]
 
 func loadOnce(ctx context.Context, key string, load func() (*Artifact, error)) (*Artifact, error) {
-	for {
-		isFirst := false
-		loaded, err, _ := loading.Do(key, func() (any, error) {
-			isFirst = true
-			if known, ok := artifacts.Load(key); ok {
-				return known, nil
-			}
-			artifact, err := load()
-			if err == nil {
-				artifacts.Store(key, artifact)
-			}
-			return artifact, err
-		})
-		if err == nil {
-			return loaded.(*Artifact), nil
-		}
-		// The first one may have been interrupted, and this one not.
-		if isFirst || ctx.Err() != nil || !errors.Is(err, context.Canceled) {
-			return nil, err
-		}
-	}
+	return artifacts.get(ctx, key, load)
 }

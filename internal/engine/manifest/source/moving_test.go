@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -98,7 +97,7 @@ func TestCacheSavesRequests(t *testing.T) {
 			t.Fatal(err)
 		}
 		// As another process would.
-		artifacts.Delete(chart.address() + "@" + pin.Digest)
+		artifacts.values.Delete(chart.address() + "@" + pin.Digest)
 		if _, err := chart.At(pin).Load(t.Context()); err != nil {
 			t.Fatal(err)
 		}
@@ -154,36 +153,6 @@ func stat(t *testing.T, path string) os.FileInfo {
 		t.Fatal(err)
 	}
 	return info
-}
-
-// Many components may want charts of one repository at the same time.
-func TestAnIndexIsParsedOnce(t *testing.T) {
-	const many = 8
-	var all sync.WaitGroup
-	all.Add(many)
-	text := "apiVersion: v1\nentries:\n  page:\n" + strings.Repeat("  - {name: page, version: 1.0.0, urls: [page.tgz]}\n", 5000)
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		all.Done()
-		all.Wait()
-		_, _ = io.WriteString(w, text)
-	}))
-	t.Cleanup(server.Close)
-	parsed := make(chan *repo.IndexFile, many)
-	for range many {
-		go func() {
-			index, err := RepositoryChart{Repository: server.URL, Name: "page"}.index(t.Context())
-			if err != nil {
-				t.Error(err)
-			}
-			parsed <- index
-		}()
-	}
-	first := <-parsed
-	for range many - 1 {
-		if <-parsed != first {
-			t.Fatal("it was parsed again")
-		}
-	}
 }
 
 // Many components may want one source at the same time.

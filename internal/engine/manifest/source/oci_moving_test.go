@@ -77,7 +77,7 @@ func TestMovingOCI(t *testing.T) {
 			load := func() {
 				t.Helper()
 				// As another process would.
-				artifacts.Clear()
+				artifacts.values.Clear()
 				artifact, err := from.At(pin).Load(t.Context())
 				if err != nil {
 					t.Fatal(err)

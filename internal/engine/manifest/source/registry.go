@@ -156,6 +156,8 @@ func (r Registry) newTransport() (*http.Transport, error) {
 	}
 	transport := http.DefaultTransport.(*http.Transport).Clone()
 	transport.TLSClientConfig = config
+	// Terraform handles ten components at a time. With HTTP/1.1, Go would close all connections but two.
+	transport.MaxIdleConnsPerHost = 10
 	return transport, nil
 }
 

@@ -9,19 +9,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	"helm.sh/helm/v3/pkg/repo"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
-
-// maxIndex is the maximum size of the index of a repository.
-const maxIndex = 128 << 20
 
 // RepositoryChart is a Helm chart in a repository, or in an OCI registry.
 type RepositoryChart struct {
@@ -279,62 +273,4 @@ func (c RepositoryChart) urlOf(entry *repo.ChartVersion) (string, error) {
 		return "", fmt.Errorf("the index contains an invalid URL for the chart: %w", withoutURL(err))
 	}
 	return at, nil
-}
-
-// entry returns the version of the chart that Helm would choose from the index. If there is none, the
-// error lists the existing ones.
-func (c RepositoryChart) entry(ctx context.Context, version string) (*repo.ChartVersion, error) {
-	index, err := c.index(ctx)
-	if err != nil {
-		return nil, err
-	}
-	versions, ok := index.Entries[c.Name]
-	if !ok {
-		return nil, fmt.Errorf("the repository has no such chart; it has: %s", cmp.Or(phrase.Listed(slices.Sorted(maps.Keys(index.Entries))), "none"))
-	}
-	have := make([]string, len(versions))
-	for i, known := range versions {
-		have[i] = known.Version
-	}
-	if at := slices.Index(have, version); at >= 0 {
-		return versions[at], nil
-	}
-	if chosen, err := index.Get(c.Name, version); err == nil {
-		return chosen, nil
-	}
-	if isExact(version) {
-		return nil, fmt.Errorf("the repository does not have this version; it has: %s", cmp.Or(phrase.Listed(have), "none"))
-	}
-	return nil, noMatch(have, version)
-}
-
-// indexes contains the indexes that this process has parsed, by digest. Parsing a large one takes
-// seconds and hundreds of megabytes, and many components may need it at the same time.
-var indexes sync.Map
-
-// index reads the index of an HTTP repository.
-func (c RepositoryChart) index(ctx context.Context) (*repo.IndexFile, error) {
-	at, err := repo.ResolveReferenceURL(c.Repository, "index.yaml")
-	if err != nil {
-		return nil, errors.New("the URL is not valid")
-	}
-	content, err := c.Access.withHelmLogin(c.Repository).current(ctx, at, c.Repository, maxIndex)
-	if err != nil {
-		return nil, fmt.Errorf("reading index.yaml: %w", err)
-	}
-	parsed, _ := indexes.LoadOrStore(digestOf(content), sync.OnceValues(func() (*repo.IndexFile, error) { return parseIndex(content) }))
-	return parsed.(func() (*repo.IndexFile, error))()
-}
-
-// parseIndex parses an index. It skips versions without metadata.
-func parseIndex(content []byte) (*repo.IndexFile, error) {
-	index := &repo.IndexFile{}
-	if err := object.UnmarshalYAML(content, index); err != nil || index.APIVersion == "" {
-		return nil, errors.New("index.yaml is not the index of a Helm repository")
-	}
-	for name, versions := range index.Entries {
-		index.Entries[name] = slices.DeleteFunc(versions, func(known *repo.ChartVersion) bool { return known == nil || known.Metadata == nil })
-	}
-	index.SortEntries()
-	return index, nil
 }

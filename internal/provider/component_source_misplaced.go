@@ -45,7 +45,8 @@ func misplacedKeys(kind string) map[string]misplacedKey {
 // Terraform drops unknown keys of source before the provider sees them. So the schema declares those that
 // other tools have there, only to warn about them. They accept any value, and are planned as null.
 // So they reach neither a plan nor the state. Write-only attributes would need Terraform 1.11, and every
-// create would print them, even if they are not set.
+// create would print them, even if they are not set. scripts/reference leaves them out of the manual, by the
+// beginning of their description.
 func withMisplacedKeys(kinds map[string]schema.Attribute) map[string]schema.Attribute {
 	declare := func(kind string, attributes map[string]schema.Attribute) {
 		for name, key := range misplacedKeys(kind) {

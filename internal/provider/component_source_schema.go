@@ -98,9 +98,8 @@ func chartAttribute() schema.Attribute {
 			},
 			"dependency_update": schema.BoolAttribute{
 				Optional: true,
-				MarkdownDescription: "If `true`, the provider fetches the dependencies in `Chart.yaml` that are missing in " +
-					"`charts/`. It uses the versions in `Chart.lock`, and the credentials in the provider's `registry` blocks. " +
-					"It does not change the chart. Default: `false`, so a missing dependency is an error.",
+				MarkdownDescription: "The same as `dependency_update` beside `source`. Prefer that argument, which works for every " +
+					"kind of source.",
 			},
 			"skip_crds": schema.BoolAttribute{
 				Optional: true,

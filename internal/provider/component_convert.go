@@ -87,7 +87,7 @@ func (m componentModel) component(
 	for _, name := range texts(m.Prerequisites) {
 		c.Prerequisites = append(c.Prerequisites, identityOf(name))
 	}
-	c.Inputs = inputsOf(m, componentSchema())
+	c.Inputs = inputsOf(withCanonicalPolicies(m), componentSchema())
 	return c, unknown
 }
 

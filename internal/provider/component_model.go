@@ -7,7 +7,6 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
@@ -17,18 +16,6 @@ const (
 	defaultReadyTimeout    = 10 * time.Minute
 	defaultReapplyInterval = 60 * time.Minute
 )
-
-// policyValues lists the accepted values of a policy attribute. The first one is the default.
-func policyValues(attribute string) []string {
-	return map[string][]string{
-		"adoption_policy":           component.AdoptionPolicies,
-		"update_policy":             component.UpdatePolicies,
-		"delete_policy":             component.DeletePolicies,
-		"missing_namespaces_policy": component.MissingNamespacesPolicies,
-		"wait":                      component.WaitPolicies,
-		"on_not_ready":              component.NotReadyPolicies,
-	}[attribute]
-}
 
 // renderModel contains the attributes that decide what the objects of a component are. The resource
 // and the data source component_render share them.
@@ -218,11 +205,6 @@ func artifactTypes() map[string]attr.Type {
 	return map[string]attr.Type{"url": types.StringType, "digest": types.StringType, "revision": types.StringType}
 }
 
-// policy returns the value of a policy attribute, or its default.
-func policy(attribute string, value types.String) string {
-	return values.StringOr(value, policyValues(attribute)[0])
-}
-
 // durationOr returns the value of a duration attribute, or its default.
 func durationOr(value types.String, otherwise time.Duration) time.Duration {
 	duration, err := time.ParseDuration(value.ValueString())
@@ -240,5 +222,11 @@ func (m *componentModel) keepEquivalent(state componentModel) {
 	}
 	if values.SameText(m.SensitiveValues, state.SensitiveValues) {
 		m.SensitiveValues = state.SensitiveValues
+	}
+	former := policiesOf(&state)
+	for name, value := range policiesOf(m) {
+		if canonicalPolicy(name, *value).Equal(canonicalPolicy(name, *former[name])) {
+			*value = *former[name]
+		}
 	}
 }

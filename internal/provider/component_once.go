@@ -20,15 +20,15 @@ func reconcilePolicyAttribute() schema.Attribute {
 		Optional: true,
 		MarkdownDescription: "With `Once`, the provider installs the component, and stops updating its objects once the component " +
 			"has been ready. It then ignores drift, and only warns about changed inputs. You can still destroy the component. " +
-			"See [Install once](../guides/shared-objects.md#install-once-then-let-go). Default: every apply reconciles the " +
-			"objects.",
-		Validators: []validator.String{validate.OneOf(string(component.ReconcileOnce))},
+			"See [Install once](../guides/shared-objects.md#install-once-then-let-go). Accepted value, in any letter case: `Once`. " +
+			"Default: every apply reconciles the objects.",
+		Validators: []validator.String{validate.OneOfInAnyCase(nil, policyValues("reconcile_policy")...)},
 	}
 }
 
 // isOnce reports whether a model, which may be nil, has the policy.
 func isOnce(m *componentModel) bool {
-	return m != nil && m.ReconcilePolicy.ValueString() == string(component.ReconcileOnce)
+	return m != nil && canonicalPolicy("reconcile_policy", m.ReconcilePolicy).ValueString() == string(component.ReconcileOnce)
 }
 
 // isLeftAlone reports whether the step from a state to a planned model leaves the cluster as it is.

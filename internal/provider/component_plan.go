@@ -134,7 +134,7 @@ func (r *componentResource) planDelete(ctx context.Context, req planRequest, dia
 	}
 	prior := req.state.prior(readComponentPrivate(ctx, req.private, diags))
 	if isOnce(req.state) {
-		prior.DeletePolicy = component.DeletePolicy(req.state.DeletePolicy.ValueString())
+		prior.DeletePolicy = component.DeletePolicy(canonicalPolicy("delete_policy", req.state.DeletePolicy).ValueString())
 	}
 	prior.SkipSafeguards = req.state.SkipSafeguards.ValueBool()
 	planned, warnings := e.PlanDelete(ctx, req.state.identity(), prior)
@@ -170,7 +170,7 @@ func (r *componentResource) priorOf(
 	if stored.Instance != "" {
 		return nil, plan.Options{Replaces: &stored}
 	}
-	consent := component.AdoptionPolicy(p.AdoptionPolicy.ValueString()) == component.AdoptAlways
+	consent := component.AdoptionPolicy(policy("adoption_policy", p.AdoptionPolicy)) == component.AdoptAlways
 	return nil, plan.Options{
 		IsReplaced: func(owner string) bool { return r.data.replacements.IsReplaced(ctx, owner) },
 		Claim:      func(owner string) replacements.Disposition { return r.data.replacements.Claim(owner, consent) },

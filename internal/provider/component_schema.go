@@ -110,8 +110,8 @@ func contentAttributes() map[string]schema.Attribute {
 		"dependency_update": schema.BoolAttribute{
 			Optional: true,
 			MarkdownDescription: "If `true`, the provider fetches the chart's dependencies that are missing in `charts/`, in the " +
-				"versions from `Chart.lock`. This works for every kind of source. Default: `false`, so a missing dependency is " +
-				"an error.",
+				"versions from `Chart.lock`. It uses the credentials in its `registry` blocks, and does not change your files. This " +
+				"works for every kind of source. Default: `false`, so a missing dependency is an error.",
 		},
 		"allow_remote_bases": schema.BoolAttribute{
 			Optional: true,
@@ -346,9 +346,10 @@ var helmValues = map[string]map[string]string{
 func policyAttribute(name, description string) schema.StringAttribute {
 	accepted := policyValues(name)
 	return schema.StringAttribute{
-		Optional:            true,
-		MarkdownDescription: description + " Accepted values: " + wording.Codes(accepted) + ". Default: " + wording.Code(accepted[0]) + ".",
-		Validators:          []validator.String{validate.OneOfInstead(helmValues[name], accepted...)},
+		Optional: true,
+		MarkdownDescription: description + " Accepted values, in any letter case: " + wording.Codes(accepted) + ". Default: " +
+			wording.Code(accepted[0]) + ".",
+		Validators: []validator.String{validate.OneOfInAnyCase(helmValues[name], accepted...)},
 	}
 }
 
@@ -373,7 +374,7 @@ func computedAttributes() map[string]schema.Attribute {
 			Computed:    true,
 			ElementType: types.StringType,
 			MarkdownDescription: "What last happened to each object, such as `created (1)` or `updated (4): .spec.replicas`. Here, 4 " +
-				"means the component's fourth apply. See [Entries of changes](#entries-of-changes).",
+				"means the component's fourth apply, and not its `revision`. See [Entries of changes](#entries-of-changes).",
 		},
 		detailsAttribute: schema.StringAttribute{
 			Computed: true,
@@ -428,8 +429,9 @@ func computedAttributes() map[string]schema.Attribute {
 		"app_version": schema.StringAttribute{Computed: true, MarkdownDescription: appVersionDescription},
 		"chart_notes": schema.StringAttribute{Computed: true, Sensitive: true, MarkdownDescription: chartNotesDescription},
 		"revision": schema.Int64Attribute{
-			Computed:            true,
-			MarkdownDescription: "Number of changes that were applied, starting at 1. Templates see it as `.Release.Revision`.",
+			Computed: true,
+			MarkdownDescription: "Revision of the rendered objects, starting at 1. Charts see it as `.Release.Revision`. An apply that " +
+				"only repairs drift or changes a timeout keeps the revision, so it can be lower than the numbers in `changes`.",
 		},
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 )
 
-func TestPoliciesHaveOneSpelling(t *testing.T) {
+func TestSpellingsOfAPolicy(t *testing.T) {
 	check := policyAttribute("update_policy", "").Validators[0]
 	accepts := func(value types.String) bool {
 		var resp validator.StringResponse
@@ -19,8 +19,8 @@ func TestPoliciesHaveOneSpelling(t *testing.T) {
 		return !resp.Diagnostics.HasError()
 	}
 	for text, want := range map[string]bool{
-		"SsaOverride": true, "SsaMerge": true, "Replace": true, "Recreate": true,
-		"": false, "ssa-override": false, "ssaOverride": false, "Override": false,
+		"SsaOverride": true, "SsaMerge": true, "Replace": true, "Recreate": true, "ssaOverride": true,
+		"": false, "ssa-override": false, "Override": false,
 	} {
 		if accepts(types.StringValue(text)) != want {
 			t.Errorf("%q: want accepted to be %v", text, want)

@@ -55,7 +55,7 @@ func (r resourceChange) change(before, after attributes, privacy diff.Privacy) o
 	c := overview.Change{
 		Namespace: after.Namespace, From: before.version(), To: after.version(), Before: before.Objects, After: after.Objects,
 		Unknown: map[string]bool{}, Entries: map[string]string{},
-		Counts: after.Summary, CreatesNamespaces: after.MissingNamespaces != "DoNotCreate",
+		Counts: after.Summary, CreatesNamespaces: !strings.EqualFold(after.MissingNamespaces, "DoNotCreate"),
 	}
 	for id, entry := range after.Changes {
 		if entry != before.Changes[id] {

@@ -133,3 +133,14 @@ func TestTheOverviewIsThatOfThePlan(t *testing.T) {
 		})
 	}
 }
+
+func TestTheOverviewReadsThePolicyForNamespacesInAnyCase(t *testing.T) {
+	for policy, creates := range map[string]bool{"Create": true, "create": true, "DoNotCreate": false, "donotcreate": false} {
+		after := state(texts{"ConfigMap/shop/a": "created (1)"}, texts{"ConfigMap/shop/a": "{}"})
+		after["namespace"], after["missing_namespaces_policy"] = "default", policy
+		text := planOf(t, []string{"create"}, map[string]any{"after": after}).Markdown(CommentLimit)
+		if strings.Contains(text, "created if missing") != creates {
+			t.Errorf("%s: want a created namespace: %v, got:\n%s", policy, creates, text)
+		}
+	}
+}

@@ -104,7 +104,7 @@ func TestAccComponentInstalledOnceIsOrphaned(t *testing.T) {
 	s.files(onceChart)
 	s.chart(once, `values = { tag = "1" }`)
 	s.apply()
-	s.chart(once, `values = { tag = "1" }`, `delete_policy = "Orphan"`)
+	s.chart(`reconcile_policy = "once"`, `values = { tag = "1" }`, `delete_policy = "orphan"`)
 	s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve")
 	s.expectSays(s.destroy(), "its delete policy is Orphan")
 	s.expectExists(onceTool, onceExtra)

@@ -143,7 +143,7 @@ func (r *annotationReader) policy(name string, allowed []string, byDefault strin
 		return byDefault
 	}
 	for _, candidate := range allowed {
-		if value == candidate || value == kebab(candidate) || value == camel(candidate) {
+		if strings.EqualFold(value, candidate) || strings.EqualFold(value, kebab(candidate)) {
 			return candidate
 		}
 	}
@@ -245,9 +245,4 @@ func kebab(pascal string) string {
 		out.WriteRune(unicode.ToLower(r))
 	}
 	return out.String()
-}
-
-// camel returns "ifUnowned" for "IfUnowned".
-func camel(pascal string) string {
-	return strings.ToLower(pascal[:1]) + pascal[1:]
 }

@@ -35,7 +35,7 @@ func TestPolicyAnnotationsInEverySpelling(t *testing.T) {
 	for annotation, values := range map[string]map[string]string{
 		"adoption-policy": {
 			"if-unowned": "IfUnowned", "ifUnowned": "IfUnowned", "IfUnowned": "IfUnowned",
-			"never": "Never", "Never": "Never", "always": "Always", "Always": "Always",
+			"ifunowned": "IfUnowned", "IF-UNOWNED": "IfUnowned", "never": "Never", "Never": "Never", "always": "Always", "Always": "Always",
 		},
 		"reconcile-policy": {
 			"on-object-change": "OnObjectChange", "onObjectChange": "OnObjectChange", "OnObjectChange": "OnObjectChange",
@@ -45,10 +45,10 @@ func TestPolicyAnnotationsInEverySpelling(t *testing.T) {
 		"update-policy": {
 			"ssa-override": "SsaOverride", "ssaOverride": "SsaOverride", "SsaOverride": "SsaOverride",
 			"ssa-merge": "SsaMerge", "ssaMerge": "SsaMerge", "SsaMerge": "SsaMerge",
-			"replace": "Replace", "Replace": "Replace", "recreate": "Recreate", "Recreate": "Recreate",
+			"SSA-merge": "SsaMerge", "replace": "Replace", "Replace": "Replace", "recreate": "Recreate", "Recreate": "Recreate",
 		},
 		"delete-policy": {
-			"delete": "Delete", "Delete": "Delete", "orphan": "Orphan", "Orphan": "Orphan",
+			"delete": "Delete", "Delete": "Delete", "orphan": "Orphan", "Orphan": "Orphan", "ORPHAN": "Orphan",
 			"orphan-on-apply": "OrphanOnApply", "orphanOnApply": "OrphanOnApply", "OrphanOnApply": "OrphanOnApply",
 			"orphan-on-delete": "OrphanOnDelete", "orphanOnDelete": "OrphanOnDelete", "OrphanOnDelete": "OrphanOnDelete",
 		},
@@ -140,7 +140,7 @@ func TestPoliciesOfComponentOperatorAreUnderstood(t *testing.T) {
 
 func TestEveryBadAnnotationIsReported(t *testing.T) {
 	obj := annotated(configMapKind, map[string]string{
-		"adoption-policy": "sometimes", "reconcile-policy": "", "update-policy": "SSA-override", "delete-policy": "keep",
+		"adoption-policy": "sometimes", "reconcile-policy": "", "update-policy": "ssa_override", "delete-policy": "keep",
 		"apply-order": "32768", "delete-order": "1.5", "purge-order": "last", "reapply-interval": "-1m",
 		"status-hint": "has-ready-condition,has-unready-condition",
 	})
@@ -152,7 +152,7 @@ func TestEveryBadAnnotationIsReported(t *testing.T) {
 	want := []string{
 		`adoption-policy: "sometimes" is not one of if-unowned, never, always`,
 		`reconcile-policy: "" is not one of on-object-change, on-object-or-component-change, once, if-absent, never, absent`,
-		`update-policy: "SSA-override" is not one of ssa-override, ssa-merge, replace, recreate, recreate-if-immutable, patch`,
+		`update-policy: "ssa_override" is not one of ssa-override, ssa-merge, replace, recreate, recreate-if-immutable, patch`,
 		`delete-policy: "keep" is not one of delete, orphan, orphan-on-apply, orphan-on-delete`,
 		`reapply-interval: "-1m" is not a positive duration such as 10m or 1h30m`,
 		`apply-order: "32768" is not a whole number from -32768 to 32767`,

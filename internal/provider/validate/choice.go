@@ -10,10 +10,17 @@ import (
 )
 
 // OneOf accepts the given values.
-func OneOf(accepted ...string) validator.String { return OneOfInstead(nil, accepted...) }
+func OneOf(accepted ...string) validator.String {
+	return choice(func(a, b string) bool { return a == b }, nil, accepted)
+}
 
-// OneOfInstead is like [OneOf]. For the keys of instead, which are likely mistakes, the error also says what to write.
-func OneOfInstead(instead map[string]string, accepted ...string) validator.String {
+// OneOfInAnyCase is like [OneOf], but ignores the letter case. For the keys of instead, which are likely mistakes,
+// the error also says what to write.
+func OneOfInAnyCase(instead map[string]string, accepted ...string) validator.String {
+	return choice(strings.EqualFold, instead, accepted)
+}
+
+func choice(same func(a, b string) bool, instead map[string]string, accepted []string) validator.String {
 	quoted := make([]string, len(accepted))
 	for i, value := range accepted {
 		quoted[i] = strconv.Quote(value)
@@ -24,7 +31,7 @@ func OneOfInstead(instead map[string]string, accepted ...string) validator.Strin
 	}
 	must := "must be " + choices
 	return Text("The value "+must+".", func(text string) error {
-		if slices.Contains(accepted, text) {
+		if slices.ContainsFunc(accepted, func(value string) bool { return same(value, text) }) {
 			return nil
 		}
 		if right, ok := instead[text]; ok {

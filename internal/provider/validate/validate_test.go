@@ -32,6 +32,12 @@ func TestTextValidators(t *testing.T) {
 			[]string{"1s", "90s", "1h30m", "0.5h", "1ms"},
 			[]string{"", "10", "3 minutes", "0s", "-1m", "1d", "5M"},
 		},
+		"oneOf": {OneOf("Secret"), []string{"Secret"}, []string{"", "secret"}},
+		"oneOfInAnyCase": {
+			OneOfInAnyCase(nil, "IfUnowned", "warn"),
+			[]string{"IfUnowned", "ifunowned", "IFUNOWNED", "Warn"},
+			[]string{"", "If Unowned", "warn ", "warning"},
+		},
 		"insidePath": {
 			InsidePath(),
 			[]string{"a", "overlays/prod", "./a", "a/", "..a", "a..b"},

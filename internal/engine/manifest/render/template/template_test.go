@@ -96,6 +96,8 @@ func TestFields(t *testing.T) {
 		"a default of a missing field":                {text: `{{ default "d" .missing }}{{ .map.missing | default "e" }}{{ (.missing) | default "f" }}{{ $.missing | default "g" }}`, want: "defg"},
 		"a default of null":                           {text: `{{ .null | default "d" }}`, want: "d"},
 		"coalesce, empty, ternary":                    {text: `{{ coalesce .missing .set }}{{ empty .missing }}{{ ternary "a" "b" (empty .missing) }}`, want: "xtruea"},
+		"a missing choice of ternary":                 {text: `{{ ternary .set .missing true }}`, want: "x"},
+		"a missing condition of ternary":              {text: `{{ ternary "a" "b" .missing }}`, problem: "a.yaml, line 1: invalid value; expected bool"},
 		"a missing field is required":                 {text: `{{ required "give a name" .missing }}`, problem: "a.yaml, line 1: give a name"},
 		"a required field":                            {text: `{{ .set | required "give a name" }}`, want: "x"},
 		"a missing field is assigned":                 {text: `{{ $x := .missing }}{{ if $x }}a{{ end }}{{ $x = .set }}{{ $x }}`, want: "x"},

@@ -1,0 +1,87 @@
+package provider
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/hashicorp/terraform-plugin-framework/diag"
+	"github.com/hashicorp/terraform-plugin-framework/path"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
+	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
+	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/kubewave/terraform-provider-component/test/tfvalue"
+)
+
+// modelWith returns a component with one more argument.
+func modelWith(t *testing.T, name string, value any) componentModel {
+	t.Helper()
+	config := tfsdk.Config{Schema: componentSchema(), Raw: tfvalue.Raw(t, componentSchema().Type().TerraformType(t.Context()), attributes{
+		"name": "web", "namespace": "shop", "source": attributes{"directory": "."}, name: value,
+	})}
+	var model componentModel
+	if diags := config.Get(t.Context(), &model); diags.HasError() {
+		t.Fatal(diags)
+	}
+	return model
+}
+
+// eachSpelling calls check for each value of each policy in the schema, in lower and in upper case.
+func eachSpelling(t *testing.T, check func(t *testing.T, name, canonical, written string)) {
+	for name := range componentSchema().Attributes {
+		if strings.HasSuffix(name, "_policy") && policyValues(name) == nil {
+			t.Errorf("policyValues lacks %s", name)
+		}
+		for _, canonical := range policyValues(name) {
+			for _, written := range []string{strings.ToLower(canonical), strings.ToUpper(canonical)} {
+				t.Run(name+"="+written, func(t *testing.T) { check(t, name, canonical, written) })
+			}
+		}
+	}
+}
+
+func TestPoliciesAreValidInAnyCase(t *testing.T) {
+	eachSpelling(t, func(t *testing.T, name, _, written string) {
+		for text, valid := range map[string]bool{written: true, written + "s": false} {
+			var resp validator.StringResponse
+			for _, v := range componentSchema().Attributes[name].(schema.StringAttribute).Validators {
+				v.ValidateString(t.Context(), validator.StringRequest{Path: path.Root(name), ConfigValue: types.StringValue(text)}, &resp)
+			}
+			if resp.Diagnostics.HasError() == valid {
+				t.Errorf("%q: want valid: %v, got %v", text, valid, resp.Diagnostics)
+			}
+		}
+	})
+}
+
+func TestTheEngineGetsOneSpellingOfAPolicy(t *testing.T) {
+	seen := func(t *testing.T, m componentModel) []any {
+		var diags diag.Diagnostics
+		c, _ := m.component(t.Context(), types.DynamicNull(), &diags)
+		if diags.HasError() {
+			t.Fatal(diags)
+		}
+		return []any{c.Defaults, c.Handling, c.Inputs, isOnce(&m)}
+	}
+	eachSpelling(t, func(t *testing.T, name, canonical, written string) {
+		if diff := cmp.Diff(seen(t, modelWith(t, name, canonical)), seen(t, modelWith(t, name, written))); diff != "" {
+			t.Error(diff)
+		}
+	})
+}
+
+func TestAnotherCaseOfAPolicyIsNoChange(t *testing.T) {
+	eachSpelling(t, func(t *testing.T, name, canonical, written string) {
+		for _, former := range append([]string{""}, policyValues(name)...) {
+			plan, state, want := modelWith(t, name, written), modelWith(t, name, canonical), written
+			if *policiesOf(&state)[name] = textOrNull(former); former == canonical {
+				want = former
+			}
+			if plan.keepEquivalent(state); policiesOf(&plan)[name].ValueString() != want {
+				t.Errorf("after %q, the plan has %s, want %q", former, policiesOf(&plan)[name], want)
+			}
+		}
+	})
+}

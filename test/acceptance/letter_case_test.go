@@ -1,0 +1,26 @@
+package acceptance
+
+import "testing"
+
+func TestAccPoliciesInAnyLetterCase(t *testing.T) {
+	s := newStory(t, "lettercase")
+	s.files(onceChart)
+	s.chart(`values = { tag = "1" }`, `wait = "applied"`, `on_not_ready = "Error"`, `delete_policy = "orphan"`)
+	s.file("outputs.tf", `output "policy" { value = component.web.delete_policy }`)
+	s.expectSays(s.apply(), `policy = "orphan"`)
+	if status := s.web().Status; status != "Applied" {
+		t.Errorf("the status is %s", status)
+	}
+	s.removeFile("outputs.tf")
+	s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve")
+
+	s.chart(`values = { tag = "1" }`, `wait = "Applied"`, `on_not_ready = "ERROR"`, `delete_policy = "ORPHAN"`)
+	s.expectEmptyPlan()
+
+	s.removeFile("terraform.tfstate")
+	s.terraform(0, "import", "-no-color", "-input=false", "component.web", s.place("NAMESPACE/web"))
+	s.expectEmptyPlan()
+
+	s.destroy()
+	s.expectExists(onceTool, onceExtra)
+}

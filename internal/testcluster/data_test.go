@@ -179,6 +179,11 @@ func (a actor) customOwner() {
 		"apiVersion": group + "/v1", "kind": "Redis", "metadata": map[string]any{"name": "cache"},
 	}}
 	a.must(wait.PollUntilContextTimeout(a.Context(), 20*time.Millisecond, 2*time.Minute, true, func(ctx context.Context) (bool, error) {
+		// The check finds the type of an owner in discovery, which can lag behind the first create.
+		served, err := readerOf(a.T, Kubeconfig(a.T)).typeOf(metav1.OwnerReference{APIVersion: group + "/v1", Kind: "Redis"})
+		if served == nil {
+			return false, err
+		}
 		created, err := a.at(a.caches()).Create(ctx, owner, metav1.CreateOptions{})
 		if err == nil {
 			owner = created

@@ -161,6 +161,7 @@ func (h *dataHistory) operate() {
 	h.owner = h.get(dataOwner).GetUID()
 	h.create(h.manifests(`{apiVersion: v1, kind: PersistentVolumeClaim, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}},
   metadata: {name: orders-1, ownerReferences: [{apiVersion: GROUP/v1, kind: Database, name: orders, uid: ` + string(h.owner) + `}]}}`)[0])
+	h.eventually("the claim is bound", func() bool { return h.field("PersistentVolumeClaim/NAMESPACE/orders-1", "status", "phase") == "Bound" })
 }
 
 // checkOwner fails if the custom resource is deleted by anything but a destroy that has named its claim.
@@ -178,6 +179,7 @@ func playData(t *testing.T, steps []dataStep) {
 	h.makeNamespace()
 	h.files(dataChart)
 	h.create(h.manifests(dataType)[0])
+	h.mapping(h.place("Database.GROUP"))
 	install := dataStep{name: "db", createFirst: steps[0].createFirst}
 	h.file("main.tf", install.configuration(0))
 	h.check(install, "", h.terraform(0, "apply", "-no-color", "-auto-approve"), true)

@@ -35,7 +35,7 @@ spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minRe
   spec: {group: GROUP, scope: Namespaced, names: {kind: Widget, plural: widgets},
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}`)[0])
 	const definition = "CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP"
-	s.eventually("the type is served", func() bool { return s.field(definition, "status", "acceptedNames", "kind") == "Widget" })
+	s.mapping(s.place("Widget.GROUP")) // Helm does not wait for discovery.
 	s.install(filepath.Join(s.path, "chart"), "web", nil)
 	s.scale(scalableID, 3)
 	s.chart()

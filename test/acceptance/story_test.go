@@ -570,13 +570,17 @@ func (s *story) resource(id string) (dynamic.ResourceInterface, string) {
 	return resource, parts[1]
 }
 
-// mapping says how a kind such as "Deployment.apps" is served.
+// mapping says how a kind such as "Deployment.apps" is served. It waits for a new kind, which appears in
+// discovery some time after its CRD.
 func (s *story) mapping(kind string) *meta.RESTMapping {
 	s.Helper()
 	mapping, err := s.types.RESTMapping(schema.ParseGroupKind(kind))
 	if meta.IsNoMatchError(err) {
-		s.types.Reset()
-		mapping, err = s.types.RESTMapping(schema.ParseGroupKind(kind))
+		s.eventually(kind+" is served", func() bool {
+			s.types.Reset()
+			mapping, err = s.types.RESTMapping(schema.ParseGroupKind(kind))
+			return !meta.IsNoMatchError(err)
+		})
 	}
 	if err != nil {
 		s.Fatal(err)

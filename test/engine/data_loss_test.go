@@ -297,7 +297,6 @@ func TestAPatchThatSavesAVolume(t *testing.T) {
 			t.Parallel()
 			r := newRig(t)
 			r.create(volumeClaim)
-			r.eventually("the claim is bound", func() bool { return r.field("PersistentVolumeClaim/data", "status.phase") == "Bound" })
 			name, _ := r.field("PersistentVolumeClaim/data", "spec.volumeName").(string)
 			volume := "PersistentVolume/" + name
 			r.leaves(r.named(volume))

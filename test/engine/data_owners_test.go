@@ -36,12 +36,6 @@ func (r *rig) giveClaim(id, name string) {
 	r.create(strings.Replace(volumeClaim, "name: data", fmt.Sprintf(
 		"name: %s, ownerReferences: [{apiVersion: %s, kind: %s, name: %s, uid: %s, controller: true}]",
 		name, owner.GetAPIVersion(), owner.GetKind(), owner.GetName(), owner.GetUID()), 1))
-	r.awaitBound(name)
-}
-
-func (r *rig) awaitBound(claim string) {
-	r.Helper()
-	r.eventually(claim+" is bound", func() bool { return r.field("PersistentVolumeClaim/"+claim, "status.phase") == "Bound" })
 }
 
 // installDatabases installs the type Database, and waits until it is served.

@@ -315,7 +315,8 @@ func (r *rig) typeOf(obj *unstructured.Unstructured) object.Type {
 	return served
 }
 
-// create makes objects as somebody else. Cluster-scoped ones go with the test.
+// create makes objects as somebody else. Cluster-scoped ones go with the test. A claim of the default
+// class is bound when create returns, because only a bound claim counts as data.
 func (r *rig) create(manifests string) []*unstructured.Unstructured {
 	r.Helper()
 	var created []*unstructured.Unstructured
@@ -332,9 +333,18 @@ func (r *rig) create(manifests string) []*unstructured.Unstructured {
 		if !served.Namespaced {
 			r.leaves(obj)
 		}
+		class, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")
+		if live.GetKind() == object.ClaimKind.Kind && class == "standard" {
+			r.awaitBound(live.GetNamespace() + "/" + live.GetName())
+		}
 		created = append(created, live)
 	}
 	return created
+}
+
+func (r *rig) awaitBound(claim string) {
+	r.Helper()
+	r.eventually(claim+" is bound", func() bool { return r.field("PersistentVolumeClaim/"+claim, "status.phase") == "Bound" })
 }
 
 // leaves removes an object at the end of the test, whoever made it.

@@ -1,5 +1,8 @@
-// Package testcorpus finds the material of tests that lies beside the repository: charts and
-// kustomizations, and recordings of other tools.
+// Package testcorpus finds the public data sets that some tests read. They are not in the repository:
+// SOURCES.md lists where they come from.
+//
+// Without a data set, its tests are skipped, even in a strict run. They fail if a variable names a
+// folder that does not exist, or if the folder lacks a file.
 package testcorpus
 
 import (
@@ -13,57 +16,44 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-// Find returns the folder with the charts and kustomizations: COMPONENT_CORPUS, or shared/corpus
-// beside the repository. The error is [fs.ErrNotExist] if there is none.
-func Find() (string, error) {
-	return find("COMPONENT_CORPUS", "corpus")
-}
+// dataSet is a folder in shared/ beside the repository, unless its variable names another one.
+type dataSet struct{ name, variable string }
 
-// Folder returns what [Find] returns. Without the folder, it calls [testneed.Missing].
+var (
+	corpus    = dataSet{"corpus", "COMPONENT_CORPUS"}
+	readiness = dataSet{"readiness", "COMPONENT_READINESS"}
+	versions  = dataSet{"versions", "COMPONENT_VERSIONS"}
+)
+
+// Find returns the folder with public charts and kustomizations. The error is [fs.ErrNotExist] if there is none.
+func Find() (string, error) { return corpus.find() }
+
+// Folder returns what [Find] returns, or skips the test.
 func Folder(t testing.TB) string {
 	t.Helper()
-	return existing(t, "COMPONENT_CORPUS", "corpus")
+	return corpus.need(t)
 }
 
-// Recording returns the file with the recorded stories of component-operator: COMPONENT_RECORDING,
-// or shared/conformance/component-operator.yaml beside the repository. Without the file, it calls
-// [testneed.Missing].
-func Recording(t testing.TB) string {
-	t.Helper()
-	return existing(t, "COMPONENT_RECORDING", filepath.Join("conformance", "component-operator.yaml"))
-}
-
-// Readiness returns the folder with custom resources of known health: COMPONENT_READINESS, or
-// shared/readiness beside the repository. Without the folder, it calls [testneed.Missing].
+// Readiness returns the folder with custom resources of known health, or skips the test.
 func Readiness(t testing.TB) string {
 	t.Helper()
-	return existing(t, "COMPONENT_READINESS", "readiness")
+	return readiness.need(t)
 }
 
-// FindVersions returns the folder with public charts in two versions: COMPONENT_VERSIONS, or shared/versions
-// beside the repository. The error is [fs.ErrNotExist] if there is none.
-func FindVersions() (string, error) {
-	return find("COMPONENT_VERSIONS", "versions")
-}
+// FindVersions returns the folder with public charts in two versions. The error is [fs.ErrNotExist] if there is none.
+func FindVersions() (string, error) { return versions.find() }
 
-// Versions returns what [FindVersions] returns. Without the folder, it calls [testneed.Missing].
+// Versions returns what [FindVersions] returns, or skips the test.
 func Versions(t testing.TB) string {
 	t.Helper()
-	return existing(t, "COMPONENT_VERSIONS", "versions")
+	return versions.need(t)
 }
 
-// Idioms returns the folder with modules that use helm_release: COMPONENT_IDIOMS, or
-// shared/findings/adoption/idioms beside the repository. Without the folder, it calls [testneed.Missing].
-func Idioms(t testing.TB) string {
+func (d dataSet) need(t testing.TB) string {
 	t.Helper()
-	return existing(t, "COMPONENT_IDIOMS", filepath.Join("findings", "adoption", "idioms"))
-}
-
-func existing(t testing.TB, variable, name string) string {
-	t.Helper()
-	path, err := find(variable, name)
-	if errors.Is(err, fs.ErrNotExist) {
-		testneed.Missing(t, err.Error())
+	path, err := d.find()
+	if errors.Is(err, fs.ErrNotExist) && os.Getenv(d.variable) == "" {
+		t.Skipf("%s ../shared/%s: see internal/testcorpus/SOURCES.md", testneed.OutsideData, d.name)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -71,21 +61,21 @@ func existing(t testing.TB, variable, name string) string {
 	return path
 }
 
-func find(variable, name string) (string, error) {
-	path := os.Getenv(variable)
+func (d dataSet) find() (string, error) {
+	path := os.Getenv(d.variable)
 	if path == "" {
 		root, err := repository()
 		if err != nil {
 			return "", err
 		}
-		path = filepath.Join(root, "..", "shared", name)
+		path = filepath.Join(root, "..", "shared", d.name)
 	}
 	path, err := filepath.Abs(path)
 	if err != nil {
 		return "", err
 	}
 	if _, err := os.Stat(path); err != nil {
-		return "", fmt.Errorf("set %s to where the %s is: %w", variable, name, err)
+		return "", fmt.Errorf("set %s to the folder of the data set %q: %w", d.variable, d.name, err)
 	}
 	return path, nil
 }

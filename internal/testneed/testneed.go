@@ -53,8 +53,11 @@ func Program(tb testing.TB, name string) string {
 	return path
 }
 
-// Missing ends a test that lacks data or a program. It skips the test, or fails it if
-// COMPONENT_TEST_STRICT says that this machine has everything.
+// OutsideData begins the reason for skipping a test whose data set is not in the repository.
+const OutsideData = "needs the public data in"
+
+// Missing ends a test that lacks a program or a commit. It skips the test, or fails it if
+// COMPONENT_TEST_STRICT says that this machine has them all.
 func Missing(tb testing.TB, reason string) {
 	tb.Helper()
 	if os.Getenv(strictEnv) != "" {

@@ -214,7 +214,8 @@ func (r *report) endPackage(e event) {
 	r.printResults(e.Package)
 }
 
-// printResults prints the failed tests of a package, and each reason for skipping tests once.
+// printResults prints the failed tests of a package, and each reason for skipping tests once. It
+// names every test that lacks outside data, because no other suite runs it.
 func (r *report) printResults(pkg string) {
 	skipped := map[string][]string{}
 	for _, key := range r.order {
@@ -228,6 +229,12 @@ func (r *report) printResults(pkg string) {
 		}
 	}
 	for _, reason := range slices.Sorted(maps.Keys(skipped)) {
+		if strings.HasPrefix(reason, testneed.OutsideData) {
+			for _, test := range skipped[reason] {
+				r.printf("skipped: %s: %s\n", test, reason)
+			}
+			continue
+		}
 		tests := skipped[reason][0]
 		if more := len(skipped[reason]) - 1; more > 0 {
 			tests += fmt.Sprintf(" and %d more", more)

@@ -101,6 +101,20 @@ skipped: p TestA: no corpus
 s: 0 passed, 0 failed, 1 skipped
 `,
 		},
+		"all tests that lack outside data are named": {
+			events: `
+{"Action":"output","Package":"p","Test":"TestA","Output":"    a_test.go:7: needs the public data in x\n"}
+{"Action":"skip","Package":"p","Test":"TestA"}
+{"Action":"output","Package":"p","Test":"TestB","Output":"    a_test.go:9: needs the public data in x\n"}
+{"Action":"skip","Package":"p","Test":"TestB"}
+{"Action":"pass","Package":"p"}`,
+			want: `
+ok   p (0.0s)
+skipped: p TestA: needs the public data in x
+skipped: p TestB: needs the public data in x
+s: 0 passed, 0 failed, 2 skipped
+`,
+		},
 		"a line that is no event is passed on": {
 			events: "\ngo: no module\n",
 			want:   "\ngo: no module\ns: 0 passed, 0 failed, 0 skipped\n",

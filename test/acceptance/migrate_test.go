@@ -20,7 +20,6 @@ import (
 	helmregistry "helm.sh/helm/v3/pkg/registry"
 	"helm.sh/helm/v3/pkg/repo"
 
-	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/registry"
 	"github.com/kubewave/terraform-provider-component/test/tfcli"
@@ -133,7 +132,7 @@ func (m *migration) connect() {
 // copyIdiom copies a module, with the servers and the namespace of the story instead of its own.
 func (m *migration) copyIdiom(name, to string) {
 	m.Helper()
-	folder := filepath.Join(testcorpus.Idioms(m.T), name)
+	folder := filepath.Join("testdata", "idioms", name)
 	entries, err := os.ReadDir(folder)
 	if err != nil {
 		m.Fatal(err)

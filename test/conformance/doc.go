@@ -4,9 +4,8 @@
 // The stories in the folder stories are our own. They follow the contract row by row, for readers who
 // know component-operator but not Go. They run on a real API server.
 //
-// TestRecorded plays stories that were recorded with component-operator. The recording is not part of
-// this project: the test looks for it beside the repository. The cluster must end up as it did there.
-// All exceptions are in the table of differences.
+// TestRecorded plays the stories in testdata, which were recorded with component-operator. The cluster
+// must end up as it did there. All exceptions are in the table of differences.
 //
 // Each story runs in a namespace of its own. In its texts, NAMESPACE stands for the name of that
 // namespace, and GROUP for an API group that only this story uses. "Kind/name" is an object in that

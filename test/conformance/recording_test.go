@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
 	"sigs.k8s.io/yaml"
 )
 
@@ -131,10 +130,10 @@ func readRecording(text []byte) ([]recordedStory, error) {
 	return stories, strict(bytes.TrimSpace(asJSON), &stories)
 }
 
-// findRecording returns the recorded stories.
-func findRecording(t *testing.T) []recordedStory {
+// recordedStories reads the recording.
+func recordedStories(t *testing.T) []recordedStory {
 	t.Helper()
-	path := testcorpus.Recording(t)
+	const path = "testdata/component-operator.yaml"
 	text, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -149,7 +148,7 @@ func findRecording(t *testing.T) []recordedStory {
 // TestRecorded plays the stories of component-operator through the engine. The
 // cluster must end as it did there, step by step, but for the differences.
 func TestRecorded(t *testing.T) {
-	stories, err := translate(findRecording(t), differences)
+	stories, err := translate(recordedStories(t), differences)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,8 +17,8 @@ env:
   GO_VERSION: "1.26"
 
 jobs:
-  # The test data that CONTRIBUTING.md names is not in the repository, so COMPONENT_TEST_STRICT is
-  # not set. The tests that need the data are skipped, and the log lists them.
+  # The public data of internal/testcorpus/SOURCES.md is not in the repository. The tests that need
+  # it are skipped, and the log lists them.
   check:
     name: ${{ matrix.command }}
     runs-on: ubuntu-24.04

@@ -286,7 +286,8 @@ module "release" {
 `, m.repository.URL, m.registryHost()))
 	m.publish("app", "1.0.0")
 	m.install()
-	m.expectSays(m.migrate(), "stays: postrender", "including the merged values", "0 of 1")
+	m.expectSays(m.migrate(), "stays: If you never turn postrender on, delete the line `postrender = try(",
+		"including the merged values", "0 of 1")
 	m.removeMatch("wrapper/main.tf", ` +postrender += .*\n`)
 	m.removeMatch("wrapper/main.tf", `(?s)output "release" \{.*?\n\}`)
 	m.takeOver(4)

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-log/tflog"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -18,7 +19,7 @@ func Server(version string, shutdown *Shutdown) func() tfprotov6.ProviderServer 
 	return func() tfprotov6.ProviderServer {
 		p := newProvider(version, shutdown)
 		inner, _ := providerserver.NewProtocol6(p)().(fullServer)
-		return &server{inner: inner, secrets: p.secrets}
+		return &server{inner: inner, secrets: p.secrets, mayDestroy: !hint.IsCommandKnown()}
 	}
 }
 
@@ -27,6 +28,8 @@ func Server(version string, shutdown *Shutdown) func() tfprotov6.ProviderServer 
 type server struct {
 	inner   fullServer
 	secrets *redact.Redactor
+	// mayDestroy means that the provider cannot tell whether a plan precedes a destroy.
+	mayDestroy bool
 }
 
 // fullServer is the protocol, including lists of resources and actions.
@@ -153,6 +156,9 @@ func (s *server) PlanResourceChange(
 	if resp != nil {
 		// Only with this flag does Terraform accept a plan without the misplaced keys of source.
 		resp.UnsafeToUseLegacyTypeSystem = dropped.Load() //nolint:staticcheck // the protocol has no other way
+		if s.mayDestroy {
+			adviseOnDestroy(req, resp.Diagnostics)
+		}
 		s.clean(resp.Diagnostics)
 	}
 	return resp, err

@@ -14,6 +14,10 @@ import (
 // configuration is destroyed with -refresh=false.
 func IsDestroying() bool { return destroys(commandLine()) }
 
+// IsCommandKnown reports whether the system shows the command line of Terraform. If it does not,
+// [IsDestroying] is always false.
+func IsCommandKnown() bool { return commandLine()[0] != "" }
+
 // IsApplyingSavedPlan reports whether Terraform was started with a saved plan, so that it only repeats plans.
 // Only Linux shows that.
 func IsApplyingSavedPlan() bool { return appliesSavedPlan(commandLine()) }

@@ -1,0 +1,32 @@
+package provider
+
+import (
+	"slices"
+
+	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
+)
+
+const destroyAdvice = "If this error stops a destroy, add -refresh=false to that command."
+
+// adviseOnDestroy adds a way out to the last error in the plan of an existing resource. Before a destroy,
+// Terraform plans the configuration as it is, and ends with the errors of that plan.
+func adviseOnDestroy(req *tfprotov6.PlanResourceChangeRequest, diagnostics []*tfprotov6.Diagnostic) {
+	if !isPresent(req.PriorState) || !isPresent(req.ProposedNewState) {
+		return
+	}
+	for _, d := range slices.Backward(diagnostics) {
+		if d.Severity == tfprotov6.DiagnosticSeverityError {
+			d.Detail += "\n\n" + destroyAdvice
+			return
+		}
+	}
+}
+
+// isPresent reports whether a state describes a resource. It is null before a create and after a deletion.
+func isPresent(state *tfprotov6.DynamicValue) bool {
+	if state == nil {
+		return false
+	}
+	isNull, err := state.IsNull()
+	return err == nil && !isNull
+}

@@ -2,8 +2,8 @@
 //
 //	typecheck -platforms windows/amd64,darwin/arm64 PACKAGE…
 //
-// It checks the packages and everything that they import. Outside the main module, it ignores the
-// bodies of functions. That takes seconds, whereas a first build for a platform takes minutes.
+// It checks the packages, their tests, and everything that they import. Outside the main module, it
+// ignores the bodies of functions. That takes seconds, whereas a first build for a platform takes minutes.
 package main
 
 import (
@@ -45,9 +45,10 @@ func main() {
 // listed is a package as go list describes it.
 type listed struct {
 	ImportPath string
+	Name       string
 	Dir        string
 	GoFiles    []string
-	// ImportMap resolves the imports that the standard library vendors.
+	// ImportMap resolves the imports that the standard library vendors, and those that tests extend.
 	ImportMap map[string]string
 	Module    struct{ Main bool }
 }
@@ -77,7 +78,8 @@ func (c *checker) check(platform string, patterns []string) error {
 	var problems []error
 	checked := map[string]*types.Package{"unsafe": types.Unsafe}
 	for _, p := range packages {
-		if checked[p.ImportPath] != nil {
+		// Go generates the main package of a test.
+		if checked[p.ImportPath] != nil || p.Name == "main" && strings.HasSuffix(p.ImportPath, ".test") {
 			continue
 		}
 		files, err := c.parse(p)
@@ -97,7 +99,7 @@ func (c *checker) check(platform string, patterns []string) error {
 
 // list returns the packages and their dependencies. Each package follows those that it imports.
 func (c *checker) list(system, architecture string, patterns []string) ([]listed, error) {
-	command := exec.Command("go", append([]string{"list", "-deps", "-json=ImportPath,Dir,GoFiles,ImportMap,Module"}, patterns...)...)
+	command := exec.Command("go", append([]string{"list", "-deps", "-test", "-json=ImportPath,Name,Dir,GoFiles,ImportMap,Module"}, patterns...)...)
 	command.Dir = c.dir
 	command.Env = append(os.Environ(), "GOOS="+system, "GOARCH="+architecture, "CGO_ENABLED=0")
 	var messages bytes.Buffer

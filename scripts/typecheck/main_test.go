@@ -36,3 +36,19 @@ func TestCheck(t *testing.T) {
 		})
 	}
 }
+
+func TestTestsAreChecked(t *testing.T) {
+	dir := t.TempDir()
+	err := os.CopyFS(dir, fstest.MapFS{
+		"go.mod":       {Data: []byte("module example.test\ngo 1.26\n")},
+		"stop.go":      {Data: []byte("package stop\n")},
+		"stop_test.go": {Data: []byte("package stop\nimport \"syscall\"\nvar _ = syscall.Kill\n")},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = newChecker(dir).check("windows/amd64", []string{"."})
+	if err == nil || !strings.HasSuffix(err.Error(), "stop_test.go:3:17: undefined: syscall.Kill") {
+		t.Errorf("got the error %v", err)
+	}
+}

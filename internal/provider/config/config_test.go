@@ -1,6 +1,8 @@
 package config
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -166,7 +168,7 @@ func TestBlockAndEnvironment(t *testing.T) {
 			cluster.Config{ConfigPaths: []string{"/a", "/b"}},
 		},
 		"KUBE_CONFIG_PATH":  {nil, map[string]string{"KUBE_CONFIG_PATH": "/a"}, cluster.Config{ConfigPaths: []string{"/a"}}},
-		"KUBE_CONFIG_PATHS": {nil, map[string]string{"KUBE_CONFIG_PATHS": "/a::/b"}, cluster.Config{ConfigPaths: []string{"/a", "/b"}}},
+		"KUBE_CONFIG_PATHS": {nil, map[string]string{"KUBE_CONFIG_PATHS": strings.ReplaceAll("/a::/b", ":", string(os.PathListSeparator))}, cluster.Config{ConfigPaths: []string{"/a", "/b"}}},
 		"both variables that say the same": {
 			nil, map[string]string{"KUBE_CONFIG_PATH": "/a", "KUBE_CONFIG_PATHS": "/a"}, cluster.Config{ConfigPaths: []string{"/a"}},
 		},

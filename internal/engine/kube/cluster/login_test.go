@@ -9,6 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd/api"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 func shellPlugin(script string, args ...string) *api.ExecConfig {
@@ -19,6 +21,7 @@ func shellPlugin(script string, args ...string) *api.ExecConfig {
 }
 
 func TestAFailedLoginIsNoUnreachableCluster(t *testing.T) {
+	testneed.Unix(t, "the credential plugin is a shell script")
 	t.Parallel()
 	const exited = "executable sh failed with exit code 1"
 	for name, c := range map[string]struct {
@@ -76,6 +79,7 @@ func TestAFailedLoginIsNoUnreachableCluster(t *testing.T) {
 }
 
 func TestWhoDoesNotAnswerDecides(t *testing.T) {
+	testneed.Unix(t, "the credential plugin is a shell script")
 	t.Parallel()
 	const token = `echo '{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential", "status": {"token": "t"}}'`
 	oidc := map[string]string{"idp-issuer-url": "https://" + closedPort(t), "client-id": "c", "refresh-token": "r"}

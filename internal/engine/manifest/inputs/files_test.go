@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // directory writes files. The content "-> x" makes a link to x.
@@ -26,7 +27,7 @@ func directory(t *testing.T, files map[string]string) source.Directory {
 		name = filepath.Join(folder, name)
 		err := os.MkdirAll(filepath.Dir(name), 0o700)
 		if target, isLink := strings.CutPrefix(text, "-> "); err == nil && isLink {
-			err = os.Symlink(target, name)
+			testneed.Symlink(t, target, name)
 		} else if err == nil {
 			err = os.WriteFile(name, []byte(text), 0o600)
 		}

@@ -41,7 +41,7 @@ func TestGitOverSSH(t *testing.T) {
 		"a wrong passphrase":   {branch, at(Registry{SSHPrivateKey: locked, SSHPassphrase: "wrong-one", SSHKnownHosts: known}), "cannot be read with ssh_passphrase"},
 		"no private key":       {branch, at(Registry{SSHPrivateKey: "wrong-one", SSHKnownHosts: known}), "ssh_private_key in the registry block cannot be read"},
 		"no repository":        {Git{URL: url + "x", Branch: "main"}, at(Registry{SSHPrivateKey: key, SSHKnownHosts: known}), "does not appear to be a git repository"},
-		"nobody there":         {Git{URL: "ssh://127.0.0.1:1/a", Branch: "main"}, at(Registry{URL: "ssh://127.0.0.1:1", SSHPrivateKey: key, SSHKnownHosts: known}), "connection refused"},
+		"nobody there":         {Git{URL: "ssh://127.0.0.1:1/a", Branch: "main"}, at(Registry{URL: "ssh://127.0.0.1:1", SSHPrivateKey: key, SSHKnownHosts: known}), "refused"},
 		"no answer":            {Git{URL: "ssh://" + silent + "/a", Branch: "main"}, at(Registry{URL: "ssh://" + silent, SSHPrivateKey: key, SSHKnownHosts: known}), "deadline exceeded"},
 	} {
 		t.Run(name, func(t *testing.T) { expectGit(t, test.source, test.registries, test.want) })

@@ -124,7 +124,7 @@ func TestGitReferenceMoves(t *testing.T) {
 func TestGitCache(t *testing.T) {
 	server, first, _ := shop(t)
 	web := httptest.NewServer(server)
-	commit := Git{URL: web.URL + "/" + shopRepository, Commit: first, Access: Downloader{Cache: NewCache(t.TempDir())}}
+	commit := Git{URL: web.URL + "/" + shopRepository, Commit: first, Access: Downloader{Cache: NewCache(folderForPacks(t))}}
 	fetched, err := commit.Load(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -142,6 +142,17 @@ func TestGitCache(t *testing.T) {
 
 // forget what this process has loaded, as if it were another one.
 func forget() { artifacts.values.Clear() }
+
+// folderForPacks returns a temporary folder for a cache. Packs stay open, so Windows may refuse to remove it.
+func folderForPacks(t *testing.T) string {
+	t.Helper()
+	folder, err := os.MkdirTemp("", "packs-*")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.RemoveAll(folder) })
+	return folder
+}
 
 func TestGitSubmodules(t *testing.T) {
 	server := gitserver.New(t)
@@ -232,7 +243,7 @@ func TestGitFailures(t *testing.T) {
 			"this is not a git repository, or it requires credentials"},
 		"an answer that breaks off": {Git{URL: truncated(true), Branch: "main"}, nil, "the download ended after"},
 		"an answer that ends early": {Git{URL: truncated(false), Branch: "main"}, nil, "the download ended after"},
-		"nobody there":              {Git{URL: "http://127.0.0.1:1/a.git", Branch: "main"}, nil, "connection refused"},
+		"nobody there":              {Git{URL: "http://127.0.0.1:1/a.git", Branch: "main"}, nil, "refused"},
 		"no answer":                 {Git{URL: silence(t) + "/a.git", Branch: "main"}, nil, "deadline exceeded"},
 		"another protocol":          {Git{URL: "file:///etc", Branch: "main"}, nil, "must begin with https:// or ssh://"},
 	} {
@@ -249,7 +260,7 @@ func expectGit(t *testing.T, source Git, registries Registries, want string) {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	cache := t.TempDir()
+	cache := folderForPacks(t)
 	source.Access = Downloader{Registries: registries, Cache: NewCache(cache)}
 	forget()
 	artifact, err := source.Load(ctx)
@@ -288,7 +299,7 @@ func count(t *testing.T, objects *gitPack, kind plumbing.ObjectType) int {
 
 func TestDamagedPackIsFetchedAgain(t *testing.T) {
 	server, _, second := shop(t)
-	commit := Git{URL: overHTTP(t, server), Commit: second, Access: Downloader{Cache: NewCache(t.TempDir())}}
+	commit := Git{URL: overHTTP(t, server), Commit: second, Access: Downloader{Cache: NewCache(folderForPacks(t))}}
 	for _, damaged := range []string{"", "PACK and something else"} {
 		if err := os.WriteFile(commit.Access.Cache.file("git pack "+commit.URL+"@"+second), []byte(damaged), 0o600); err != nil {
 			t.Fatal(err)

@@ -121,7 +121,7 @@ func TestHTTPFailures(t *testing.T) {
 		"an unknown authority":       {HTTP{URL: encrypted.URL, Digest: digestOf(content)}, "unknown authority"},
 		"a download that breaks off": {HTTP{URL: broken.URL, Digest: digestOf(content)}, "ended after 7 bytes"},
 		"a large one":                {HTTP{URL: large.URL, Digest: digestOf(content)}, "larger than 256 MiB"},
-		"nobody there":               {HTTP{URL: "http://127.0.0.1:1", Digest: digestOf(content)}, "connection refused"},
+		"nobody there":               {HTTP{URL: "http://127.0.0.1:1", Digest: digestOf(content)}, "refused"},
 		"no answer":                  {HTTP{URL: silence(t), Digest: digestOf(content)}, "deadline exceeded"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -102,7 +102,7 @@ func TestOCI(t *testing.T) {
 		"a repository that is not": {OCI{URL: address + "/none", Digest: digestOf([]byte("x")), Access: Downloader{Registries: known}},
 			"has no such repository"},
 		"nobody there": {OCI{URL: "oci://127.0.0.1:1/a", Digest: digestOf([]byte("x")),
-			Access: Downloader{Registries: Registries{{URL: "oci://127.0.0.1:1", PlainHTTP: true}}}}, "connection refused"},
+			Access: Downloader{Registries: Registries{{URL: "oci://127.0.0.1:1", PlainHTTP: true}}}}, "refused"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := test.source.Load(t.Context())

@@ -148,7 +148,7 @@ func TestChartOfARepository(t *testing.T) {
 			"is not the index of a Helm repository"},
 		"an index with gaps": {RepositoryChart{Repository: gaps, Name: "page", Version: "1.0.0"}, nil,
 			"does not have this version; it has: none"},
-		"nobody there": {RepositoryChart{Repository: "http://127.0.0.1:1", Name: "page", Version: "1.0.0"}, nil, "connection refused"},
+		"nobody there": {RepositoryChart{Repository: "http://127.0.0.1:1", Name: "page", Version: "1.0.0"}, nil, "refused"},
 		"no answer":    {RepositoryChart{Repository: silent, Name: "page", Version: "1.0.0"}, nil, "deadline exceeded"},
 		"no URL":       {RepositoryChart{Repository: "ftp://x", Name: "page", Version: "1.0.0"}, nil, "unsupported protocol"},
 	} {

@@ -13,6 +13,8 @@ import (
 	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // read returns the contents of an artifact by path.
@@ -38,13 +40,9 @@ func write(t *testing.T, files map[string]string) string {
 		if err := os.MkdirAll(filepath.Dir(full), 0o755); err != nil {
 			t.Fatal(err)
 		}
-		err := error(nil)
 		if target, isLink := strings.CutPrefix(files[name], "-> "); isLink {
-			err = os.Symlink(target, full)
-		} else {
-			err = os.WriteFile(full, []byte(files[name]), 0o644)
-		}
-		if err != nil {
+			testneed.Symlink(t, target, full)
+		} else if err := os.WriteFile(full, []byte(files[name]), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -221,7 +219,7 @@ func TestDirectoryLimits(t *testing.T) {
 		t.Fatal(err)
 	}
 	err := loadAll(t, Directory{large})
-	wantError(t, err, "more than 64 MiB", large)
+	wantError(t, err, "more than 64 MiB", filepath.ToSlash(large))
 
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	_ "time/tzdata" // as in the sandbox, because Windows has no such files
 
 	"github.com/Masterminds/sprig/v3"
 	"github.com/google/go-cmp/cmp"
@@ -134,7 +136,7 @@ var calls = map[string]struct{ text, want string }{
 	"nospace": {`{{ nospace "a b" }}`, "ab"}, "now": {`{{ now }}`, "2026-02-03 04:05:06 +0000 UTC"},
 	"omit":   {`{{ omit (dict "a" 1 "b" 2) "a" }}`, "map[b:2]"},
 	"osBase": {`{{ osBase "a/b" }}`, "b"}, "osClean": {`{{ osClean "a/../b" }}`, "b"}, "osDir": {`{{ osDir "a/b" }}`, "a"},
-	"osExt": {`{{ osExt "a.b" }}`, ".b"}, "osIsAbs": {`{{ osIsAbs "/a" }}`, "true"},
+	"osExt": {`{{ osExt "a.b" }}`, ".b"}, "osIsAbs": {`{{ osIsAbs "/a" }}`, fmt.Sprint(filepath.IsAbs("/a"))},
 	"pick": {`{{ pick (dict "a" 1 "b" 2) "a" }}`, "map[a:1]"}, "pluck": {`{{ pluck "a" (dict "a" 1) }}`, "[1]"},
 	"plural": {`{{ plural "one" "many" 2 }}`, "many"}, "prepend": {`{{ prepend (list 1) 2 }}`, "[2 1]"},
 	"print": {`{{ print 1 "a" 21600000.0 }}`, "1a21600000"}, "printf": {`{{ printf "%03d" .small }}`, "005"},

@@ -59,7 +59,7 @@ func (c Config) load() (clientcmd.ConfigAccess, *api.Config, error) {
 // directory.
 func (c Config) kubeconfigFile(path string) (string, error) {
 	file := path
-	if file == "~" || strings.HasPrefix(file, "~/") {
+	if file == "~" || strings.HasPrefix(filepath.ToSlash(file), "~/") {
 		home, err := os.UserHomeDir()
 		if err != nil {
 			return "", c.problem("config_paths", "the ~ in %q cannot be resolved: %v", path, err)

@@ -228,7 +228,8 @@ func TestRESTLimits(t *testing.T) {
 func TestRESTExpandsHome(t *testing.T) {
 	file := write(t, "kubeconfig", testKubeconfig)
 	t.Setenv("HOME", filepath.Dir(file))
-	if _, err := (Config{ConfigPaths: []string{"~/kubeconfig"}}).REST(); err != nil {
+	t.Setenv("USERPROFILE", filepath.Dir(file))
+	if _, err := (Config{ConfigPaths: []string{"~/kubeconfig", filepath.Join("~", "kubeconfig")}}).REST(); err != nil {
 		t.Error(err)
 	}
 }
@@ -246,6 +247,7 @@ func TestRESTErrors(t *testing.T) {
 	_, otherKey := keyPair(t)
 	file := write(t, "kubeconfig", testKubeconfig)
 	paths := []string{file}
+	absent := []string{filepath.Join(t.TempDir(), "a"), filepath.Join(t.TempDir(), "b")}
 	tests := map[string]struct {
 		config Config
 		want   []string
@@ -256,8 +258,8 @@ func TestRESTErrors(t *testing.T) {
 			Config{Context: "eu", Connection: Connection{Host: "https://h"}}, []string{"config_context: ", "set config_path, config_paths or config_raw"},
 		},
 		"files that do not exist, each named, and where": {
-			Config{ConfigPaths: []string{"/nowhere/a", "/nowhere/b"}, Origins: map[string]string{"config_paths": "the environment variable KUBE_CONFIG_PATHS"}},
-			[]string{"KUBE_CONFIG_PATHS", `"/nowhere/a" does not exist`, `"/nowhere/b" does not exist`},
+			Config{ConfigPaths: absent, Origins: map[string]string{"config_paths": "the environment variable KUBE_CONFIG_PATHS"}},
+			[]string{"KUBE_CONFIG_PATHS", fmt.Sprintf("%q does not exist", absent[0]), fmt.Sprintf("%q does not exist", absent[1])},
 		},
 		"a directory":             {Config{ConfigPaths: []string{t.TempDir()}}, []string{"is a directory"}},
 		"a file that is no YAML":  {Config{ConfigPaths: []string{write(t, "broken", "users: [{token: "+secret)}}, []string{"config_paths: ", "broken"}},

@@ -3,9 +3,11 @@ package render
 import (
 	"crypto/sha256"
 	"fmt"
+	"io/fs"
 	"net/url"
 	"path"
 	"path/filepath"
+	"runtime"
 	"strconv"
 	"strings"
 
@@ -28,10 +30,10 @@ func gitBase(list entryList, entry string) (component.GitBase, bool) {
 		address = address[len("git::"):]
 	}
 	// This is the only way to the parser of kustomize. It names the root of a repository after a
-	// placeholder.
+	// placeholder. On Windows, every path begins with that name.
 	origin := new(resource.Origin).Append(address)
 	folder := filepath.ToSlash(origin.Path)
-	if !strings.Contains(address, "notCloned") {
+	if runtime.GOOS == "windows" || !strings.Contains(address, "notCloned") {
 		folder = strings.TrimPrefix(folder, "notCloned")
 	}
 	if origin.Repo == "" || strings.HasPrefix(origin.Repo, "file://") || list.kind == fileEntry || list.kind == patchEntry {
@@ -103,7 +105,8 @@ func treeOf(name string) (root, inside string) {
 // leavesBase reports whether a path in a kustomization of a base in git leads outside its repository.
 func leavesBase(folder, entry string) bool {
 	root, inside := treeOf(folder)
-	return root != "." && (path.IsAbs(entry) || !filepath.IsLocal(path.Join(inside, entry)))
+	entry = filepath.ToSlash(entry)
+	return root != "." && (path.IsAbs(entry) || !fs.ValidPath(path.Join(inside, entry)))
 }
 
 // gitBases are the bases of a build, by their folders.
@@ -124,8 +127,8 @@ func (b gitBases) urlsFor(text string) string {
 	return text
 }
 
-// restoreOrigins names the repositories in the annotations of buildMetadata, as kustomize does. root is
-// the folder of the build.
+// restoreOrigins names the repositories in the annotations of buildMetadata, as kustomize does. It gives
+// their paths slashes, so that objects are the same on Windows. root is the folder of the build.
 func (b gitBases) restoreOrigins(root string, built *resource.Resource) error {
 	origin, err := built.GetOrigin()
 	if err == nil && origin != nil && b.restore(root, origin) {
@@ -149,13 +152,16 @@ func (b gitBases) restoreOrigins(root string, built *resource.Resource) error {
 	return err
 }
 
+// restore corrects one origin, and reports whether it has changed.
 func (b gitBases) restore(root string, origin *resource.Origin) bool {
+	before := *origin
+	origin.Path, origin.ConfiguredIn = filepath.ToSlash(origin.Path), filepath.ToSlash(origin.ConfiguredIn)
 	for _, file := range []*string{&origin.Path, &origin.ConfiguredIn} {
-		folder, inside := treeOf(path.Join(root, filepath.ToSlash(*file)))
+		folder, inside := treeOf(path.Join(root, *file))
 		if base, found := b[folder]; found {
 			*file, origin.Repo, origin.Ref = inside, publicRepository(base), base.Ref
 			return true
 		}
 	}
-	return false
+	return *origin != before
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"regexp"
 	"strings"
 
@@ -38,10 +39,13 @@ var kustomizeNoise = []struct {
 	{regexp.MustCompile(regexp.QuoteMeta(sourceRoot)), "."},
 }
 
+// windowsPath matches a path in a message of kustomize on Windows.
+var windowsPath = regexp.MustCompile(regexp.QuoteMeta(`\`+sourceRoot[1:]) + `[^'":\n]*`)
+
 // kustomizeError makes a message of kustomize readable: it contains the ids of objects and the
 // files that define them.
 func kustomizeError(seen *surveyed, err error) error {
-	text := namesForObjects(seen, err.Error())
+	text := windowsPath.ReplaceAllStringFunc(namesForObjects(seen, err.Error()), filepath.ToSlash)
 	for _, noise := range kustomizeNoise {
 		text = noise.pattern.ReplaceAllString(text, noise.replacement)
 	}

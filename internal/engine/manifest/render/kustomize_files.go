@@ -31,8 +31,8 @@ type sourceFiles struct {
 
 var _ filesys.FileSystem = sourceFiles{}
 
-// inner turns a path of kustomize into one of the source. It returns an empty text for a path
-// outside the source.
+// inner turns a path of kustomize, which has backslashes on Windows, into one of the source. It returns
+// an empty text for a path outside the source.
 func inner(name string) string {
 	name = path.Clean(filepath.ToSlash(name))
 	if name == sourceRoot {
@@ -69,9 +69,10 @@ func (s sourceFiles) ReadFile(name string) ([]byte, error) {
 	case file == "":
 		return nil, fmt.Errorf("'%s' must resolve to a file", name)
 	}
-	text, err := s.fetched[inner(name)], error(nil)
+	name = inner(name)
+	text, err := s.fetched[name], error(nil)
 	if text == nil {
-		text, err = fs.ReadFile(s.source, inner(name))
+		text, err = fs.ReadFile(s.source, name)
 	}
 	if err == nil && object.IsYAMLFile(name) {
 		err = object.CheckAliases(text)

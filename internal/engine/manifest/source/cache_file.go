@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"time"
 )
 
@@ -73,7 +74,8 @@ func (c *Cache) temporary() (*os.File, error) {
 
 // openSealed opens a file of [Cache.sealed], unless it is damaged.
 func openSealed(name string) (sealedFile, error) {
-	file, err := os.Open(name)
+	// Unlike os.Open, this lets Windows delete the file while it is open.
+	file, err := os.OpenInRoot(filepath.Dir(name), filepath.Base(name))
 	if err != nil {
 		return sealedFile{}, err
 	}

@@ -113,18 +113,18 @@ func chartFiles(from *Artifact, folder string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	rules, err := ignore.Parse(bytes.NewReader(object.UTF8(text)))
+	rules, err := ignoreRules(string(object.UTF8(text)))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path.Join(folder, ignore.HelmIgnore), err)
 	}
-	rules.AddDefaults()
 	// The rules only ask whether something is a folder. A refused link may stand for one.
 	aFile, aFolder := memfs.File(nil), memfs.Tree(nil)
 	return listFiles(from.FS, folder, func(name string, entry fs.DirEntry) bool {
+		name = filepath.FromSlash(relative(folder, name))
 		if entry.Type().IsRegular() {
-			return rules.Ignore(relative(folder, name), aFile)
+			return rules.Ignore(name, aFile)
 		}
-		return rules.Ignore(relative(folder, name), aFolder)
+		return rules.Ignore(name, aFolder)
 	})
 }
 

@@ -54,7 +54,7 @@ func (s *Selection) addDependencies(ctx context.Context, folder string) error {
 		added, err := s.addDependency(ctx, folder, want)
 		if err != nil {
 			problems = append(problems, fmt.Errorf("the dependency %s of chart %q cannot be fetched: %w", want.Name,
-				path.Join(s.from.LocalChart, folder), err))
+				path.Join(filepath.ToSlash(s.from.LocalChart), folder), err))
 			continue
 		}
 		present = append(present, added)
@@ -210,7 +210,7 @@ func (s *Selection) locate(ctx context.Context, folder string, want chart.Depend
 		}
 		from, err := HelmChart{Path: target}.Load(ctx)
 		return from, ".", err
-	case path.IsAbs(target) || !fs.ValidPath(path.Join(folder, target)):
+	case path.IsAbs(target) || filepath.IsAbs(target) || !fs.ValidPath(path.Join(folder, target)):
 		return nil, "", fmt.Errorf("%q is outside the source. Use a source that contains both charts, and set path", want.Repository)
 	}
 	return s.from, path.Join(folder, target), nil

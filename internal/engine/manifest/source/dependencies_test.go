@@ -263,7 +263,7 @@ func TestDependenciesAreThoseOfHelm(t *testing.T) {
 
 func TestDependenciesStayInsideTheSource(t *testing.T) {
 	outside := write(t, library("1.0.0"))
-	for _, target := range []string{outside, "../" + filepath.Base(outside)} {
+	for _, target := range []string{filepath.ToSlash(outside), "/" + filepath.Base(outside), "../" + filepath.Base(outside)} {
 		_, err := complete(t.Context(), Directory{write(t, dependent("file://"+target, "1.0.0"))}, ".", Downloader{})
 		wantError(t, err, "is outside the source")
 	}

@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -141,8 +143,24 @@ func TestCache(t *testing.T) {
 	if _, ok := cache.Get("a"); ok {
 		t.Error("what was damaged is used")
 	}
-	if diff := cmp.Diff(0o700, int(stat(t, dir).Mode().Perm())); diff != "" {
+	if diff := cmp.Diff(0o700, int(stat(t, dir).Mode().Perm())); diff != "" && runtime.GOOS != "windows" { // Windows has no such modes.
 		t.Errorf("others can read the cache: %s", diff)
+	}
+}
+
+func TestAFileInUseCanLeaveTheCache(t *testing.T) {
+	cache := NewCache(t.TempDir())
+	cache.Put("a", []byte("content"))
+	stored, err := cache.open("a")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer stored.file.Close()
+	if err := os.Remove(cache.file("a")); err != nil {
+		t.Fatal(err)
+	}
+	if content, err := io.ReadAll(stored); err != nil || string(content) != "content" {
+		t.Errorf("got %q, %v", content, err)
 	}
 }
 

@@ -1,6 +1,7 @@
 package helmlib
 
 import (
+	"path/filepath"
 	"slices"
 
 	"helm.sh/helm/v4/pkg/chart/common"
@@ -61,7 +62,7 @@ func (h helm4) configure(c *chart.Chart, values map[string]any) (*Configured, er
 	}
 	return &Configured{
 		Part: h.part(c, ""), Values: merged,
-		CRDs: mapped(c.CRDObjects(), func(crd chart.CRD) File { return File{crd.Filename, crd.File.Data} }),
+		CRDs: mapped(c.CRDObjects(), func(crd chart.CRD) File { return File{filepath.ToSlash(crd.Filename), crd.File.Data} }),
 		evaluate: func(r Release, cluster Cluster, values map[string]any) (map[string]string, error) {
 			return h.evaluate(c, r, cluster, values)
 		},

@@ -61,7 +61,8 @@ type Configured struct {
 	Part
 	// Values are the merged values. Callers only read them.
 	Values map[string]any
-	// CRDs are the files of all crds/ folders. Their paths begin with the name of the chart.
+	// CRDs are the files of all crds/ folders. Their paths begin with the name of the chart, and have
+	// slashes on every system.
 	CRDs []File
 
 	evaluate func(Release, Cluster, map[string]any) (map[string]string, error)

@@ -56,3 +56,25 @@ func TestNoStepChangesTheResultOfAnEarlierOne(t *testing.T) {
 		}
 	}
 }
+
+func TestPathsOfCRDsHaveSlashes(t *testing.T) {
+	for _, version := range []int{3, 4} {
+		chart, err := Of(version).Load([]File{
+			{"Chart.yaml", []byte(`{apiVersion: v2, name: shop, version: 1.0.0}`)},
+			{"crds/a.yaml", nil},
+			{"charts/db/Chart.yaml", []byte(`{apiVersion: v2, name: db, version: 1.0.0}`)},
+			{"charts/db/crds/b.yaml", nil},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		configured, err := chart.Configure(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := mapped(configured.CRDs, func(crd File) string { return crd.Name })
+		if diff := cmp.Diff([]string{"shop/crds/a.yaml", "shop/charts/db/crds/b.yaml"}, got); diff != "" {
+			t.Errorf("Helm %d:\n%s", version, diff)
+		}
+	}
+}

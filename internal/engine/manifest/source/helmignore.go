@@ -1,0 +1,27 @@
+package source
+
+import (
+	"path/filepath"
+	"strings"
+
+	"helm.sh/helm/v3/pkg/ignore"
+)
+
+// defaultIgnoreRule is what Helm adds to the rules of every chart.
+const defaultIgnoreRule = "templates/.?*"
+
+// ignoreRules parses a .helmignore, for paths with the separator of the system.
+//
+// Helm matches with [filepath.Match], whose * only stops at that separator. With slashes, /*.tgz would
+// also ignore charts/db.tgz on Windows.
+func ignoreRules(text string) (*ignore.Rules, error) {
+	rules := append(strings.Split(text, "\n"), defaultIgnoreRule)
+	for i, rule := range rules {
+		pattern := strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(rule), "!"), "/")
+		if nested := strings.TrimPrefix(pattern, "/"); strings.Contains(nested, "/") && !strings.HasPrefix(strings.TrimSpace(rule), "#") {
+			// Without any slash, Helm would only compare the last name of a path.
+			rules[i] = strings.Replace(rule, pattern, "/"+filepath.FromSlash(nested), 1)
+		}
+	}
+	return ignore.Parse(strings.NewReader(strings.Join(rules, "\n")))
+}

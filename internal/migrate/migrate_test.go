@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/migrate"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 var update = flag.Bool("update", false, "write the expected results in testdata")
@@ -193,9 +194,7 @@ func TestErrors(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			root := c.given.write(t, t.TempDir())
 			for link, target := range c.links {
-				if err := os.Symlink(target, filepath.Join(root, link)); err != nil {
-					t.Fatal(err)
-				}
+				testneed.Symlink(t, target, filepath.Join(root, link))
 			}
 			_, err := migrate.Directory(filepath.Join(root, "in"), migrate.Options{})
 			for _, want := range c.want {
@@ -210,9 +209,7 @@ func TestErrors(t *testing.T) {
 func TestStacksShareTheirProviders(t *testing.T) {
 	root := files{"a/main.tf": releaseWith(""), "b/main.tf": releaseWith(""), "common/helm.tf": `provider "helm" {}`}.write(t, t.TempDir())
 	for _, stack := range []string{"a", "b"} {
-		if err := os.Symlink(filepath.Join(root, "common", "helm.tf"), filepath.Join(root, stack, "helm.tf")); err != nil {
-			t.Fatal(err)
-		}
+		testneed.Symlink(t, filepath.Join(root, "common", "helm.tf"), filepath.Join(root, stack, "helm.tf"))
 	}
 	result, err := migrate.Directory(root, migrate.Options{})
 	if err != nil || result.Converted != 2 {
@@ -227,11 +224,10 @@ func TestStacksShareTheirProviders(t *testing.T) {
 }
 
 func TestWriteKeepsLinksAndPermissions(t *testing.T) {
+	testneed.Unix(t, "files have no permissions for a group")
 	root := files{"a/main.tf": releaseWith(""), "b/other.tf": ""}.write(t, t.TempDir())
 	target, link := filepath.Join(root, "a", "main.tf"), filepath.Join(root, "b", "main.tf")
-	if err := os.Symlink(target, link); err != nil {
-		t.Fatal(err)
-	}
+	testneed.Symlink(t, target, link)
 	if err := os.Chmod(target, 0o640); err != nil {
 		t.Fatal(err)
 	}

@@ -127,13 +127,14 @@ func (c *Cluster) IsIdentified() bool {
 // identity has changed.
 func (c *Cluster) ConfirmID(ctx context.Context) error {
 	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.given {
+	known, given := c.id, c.given
+	c.mu.Unlock() // Each step of each component asks for the identity, and must not wait for this request.
+	if given {
 		return nil
 	}
 	id, err := c.readID(ctx)
-	if err == nil && id != c.id {
-		err = fmt.Errorf("%w: its ID, the UID of the namespace kube-system, was %s and is now %s", ErrDifferentCluster, c.id, id)
+	if err == nil && id != known {
+		err = fmt.Errorf("%w: its ID, the UID of the namespace kube-system, was %s and is now %s", ErrDifferentCluster, known, id)
 	}
 	return err
 }

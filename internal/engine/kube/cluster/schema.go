@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/runtime"
@@ -12,6 +13,8 @@ import (
 	"k8s.io/client-go/openapi"
 	openapicached "k8s.io/client-go/openapi/cached"
 	"k8s.io/kube-openapi/pkg/validation/spec"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // schemas caches one type converter for each group-version. Converters are made from the OpenAPI v3
@@ -31,16 +34,17 @@ type converter struct {
 }
 
 func newSchemas(disco *discovery.DiscoveryClient) *schemas {
-	s := &schemas{discovery: disco}
+	s := &schemas{discovery: disco, converters: map[schema.GroupVersion]*converter{}}
 	s.forget()
 	return s
 }
 
+// forget discards the schemas that a CustomResourceDefinition or an APIService can change.
 func (s *schemas) forget() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.client = openapicached.NewClient(s.discovery.OpenAPIV3())
-	s.converters = map[schema.GroupVersion]*converter{}
+	maps.DeleteFunc(s.converters, func(gv schema.GroupVersion, _ *converter) bool { return !object.IsBuiltin(gv.Group) })
 }
 
 // prefetch reads the list of the documents.

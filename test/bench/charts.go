@@ -13,7 +13,7 @@ type workload struct {
 	releases []release
 	// groups are the API groups of the charts' definitions, which can stay in the cluster after a destroy.
 	groups []string
-	// changes are the steps between the plan without changes and the destroy.
+	// changes are the steps between the first plan without changes and the destroy.
 	changes []step
 	// published means that the charts come from a Helm repository, which is as distant as the cluster.
 	published bool

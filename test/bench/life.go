@@ -11,6 +11,7 @@ import (
 const (
 	create    = "create"
 	plan      = "plan without changes"
+	laterPlan = "later plan without changes"
 	change    = "change"
 	changeOne = "change of one chart"
 	changeAll = "change of all charts"
@@ -23,35 +24,38 @@ func memoryOf(figure string) string { return memory + ", " + figure }
 
 func isMemory(figure string) bool { return strings.HasPrefix(figure, memory) }
 
-// A step is an apply that changes variables.
+// A step is a command with the variables that are set by then.
 type step struct {
-	figure    string
-	variables []string
+	figure             string
+	command, variables []string
 }
 
+var (
+	applying = []string{"apply", "-auto-approve"}
+	// planning fails if the plan is not empty.
+	planning = []string{"plan", "-detailed-exitcode"}
+)
+
 // changeEach changes one annotation in each release.
-var changeEach = []step{{change, []string{"-var=level=debug"}}}
+var changeEach = []step{{change, applying, []string{"-var=level=debug"}}}
 
 // live creates, plans, changes and destroys the configuration. It destroys after a failure, too.
 func (w *workspace) live(ctx context.Context, changes []step) (sample, error) {
 	measured := sample{}
-	measure := func(figure, command string, args ...string) error {
+	measure := func(s step) error {
 		peak := watchMemory()
-		took, err := w.run(ctx, command, args...)
-		measured[figure], measured[memoryOf(figure)] = int64(took), peak()
-		measured[memory] = max(measured[memory], measured[memoryOf(figure)])
+		took, err := w.run(ctx, s.command[0], slices.Concat(s.command[1:], s.variables)...)
+		measured[s.figure], measured[memoryOf(s.figure)] = int64(took), peak()
+		measured[memory] = max(measured[memory], measured[memoryOf(s.figure)])
 		return err
 	}
-	err := measure(create, "apply", "-auto-approve")
-	if err == nil {
-		err = measure(plan, "plan", "-detailed-exitcode")
-	}
-	var variables []string
-	for _, s := range changes {
-		if err == nil {
-			variables = s.variables
-			err = measure(s.figure, "apply", slices.Concat([]string{"-auto-approve"}, variables)...)
+	var err error
+	end := step{figure: destroy, command: []string{"destroy", "-auto-approve"}}
+	for _, s := range slices.Concat([]step{{create, applying, nil}, {plan, planning, nil}}, changes) {
+		end.variables = s.variables
+		if err = measure(s); err != nil {
+			break
 		}
 	}
-	return measured, errors.Join(err, measure(destroy, "destroy", slices.Concat([]string{"-auto-approve"}, variables)...))
+	return measured, errors.Join(err, measure(end))
 }

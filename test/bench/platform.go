@@ -29,10 +29,11 @@ var platformValues = [][2]string{
 
 // platform returns the workload with all these charts.
 func platform(name string, published bool) workload {
+	one, all := []string{"-var=suffix=+"}, []string{"-var=suffix=+", "-var=level=debug"}
 	w := workload{
 		name: name, published: published,
 		groups:  []string{"aquasecurity.github.io", "argoproj.io", "hub.traefik.io", "nfd.k8s-sigs.io", "topology.node.k8s.io", "traefik.io"},
-		changes: []step{{changeOne, []string{"-var=suffix=+"}}, {changeAll, []string{"-var=suffix=+", "-var=level=debug"}}},
+		changes: []step{{changeOne, applying, one}, {changeAll, applying, all}, {laterPlan, planning, all}},
 	}
 	for _, chart := range platformValues {
 		w.releases = append(w.releases, release{name: chart[0], path: "charts/" + chart[0] + "/chart", values: chart[1]})
@@ -43,7 +44,7 @@ func platform(name string, published bool) workload {
 var (
 	platforms = []workload{platform("Local charts", false), platform("Repository", true)}
 	// platformFigures are the rows of the table.
-	platformFigures = []string{create, plan, changeOne, changeAll, destroy, memoryOf(plan), memoryOf(create)}
+	platformFigures = []string{create, plan, changeOne, changeAll, laterPlan, destroy, memoryOf(create), memoryOf(plan), memoryOf(laterPlan)}
 	// platformTargets are the highest ratios to helm_release for local charts.
 	platformTargets = map[string]float64{create: 0.7, plan: 1, changeOne: 0.8, changeAll: 0.4, memoryOf(plan): 2, memoryOf(create): 2}
 )
@@ -69,6 +70,8 @@ less than ` + "`helm_release` " + helmVersion + `.
 - For the columns "Repository", they come from a Helm repository that is also 40 ms away. It speaks HTTP, and
   its index lists only these charts.
 - A change is a plan and an apply. It replaces the annotation, either in grafana or in all charts.
+- The first plan follows the create. It renders most charts again, because others have added CRDs since their
+  installation. The later plan follows the changes, and renders nothing.
 - The memory is the peak of all processes of a provider together, sampled 20 times a second.`
 
 func platformTable(local, published pair) table {

@@ -41,7 +41,7 @@ func (g barGroup) longest() time.Duration {
 const (
 	plotWidth  = 840
 	plotMargin = 20
-	barStart   = 160 // where the bars of the first panel begin
+	barStart   = 180 // where the bars of the first panel begin
 	panelWidth = (plotWidth - plotMargin - barStart) / 2
 	barLongest = panelWidth - 70
 	barHeight  = 11

@@ -73,6 +73,7 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	e.peers.Moves.BeginPlan(owner.ID)
 	r := &observe.Refresher{
 		Access: e.access, Moves: e.peers.Moves, Owner: owner, Record: rec, Renewed: prior.Private.Live, Schemas: prior.Private.Schemas,
+		Proofs: prior.Private.Proofs(),
 	}
 	objects, hashes, err := r.Objects(ctx)
 	if err != nil {

@@ -66,7 +66,7 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 	if err := r.begin(ctx); err != nil {
 		return &Result{}, err
 	}
-	observe.PrefetchSchemas(ctx, s, r.ledger.Record().Inventory)
+	observe.PrefetchSchemas(ctx, s, written(p.Checked.Changes))
 	r.sink.Emit(ctx, progress.Entered(record.ReasonApplying,
 		fmt.Sprintf("revision %d: %s", p.Preview.Planned.Revision, p.Preview.Planned.Summary)))
 	if err = r.awaitDependencies(ctx); err == nil {
@@ -265,4 +265,14 @@ func (r *runner) enter(ctx context.Context, phase record.Phase, reason, message 
 	}
 	r.sink.Emit(ctx, progress.Entered(reason, message))
 	return nil
+}
+
+// written returns the items of the objects that an apply writes.
+func written(changes []*decide.Change) (items []record.Item) {
+	for _, change := range changes {
+		if change.Action != decide.Keep {
+			items = append(items, record.ItemOf(change.Want))
+		}
+	}
+	return items
 }

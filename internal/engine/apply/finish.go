@@ -39,7 +39,11 @@ func (r *runner) finish(ctx context.Context, failure error) error {
 	if failure != nil {
 		return r.finishFailed(ctx, failure)
 	}
-	if err := r.ledger.TakeHashes(ctx, r.keptUnseen()); err != nil {
+	var prior record.Private
+	if base := r.plan.Preview.Baseline; !base.IsCreate() {
+		prior = base.Prior.Private
+	}
+	if err := r.ledger.TakeHashes(ctx, r.keptUnseen(), prior); err != nil {
 		return errors.Join(err, r.finishFailed(ctx, err))
 	}
 	r.ledger.Succeed(r.plan.Preview.Component)

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -22,22 +24,23 @@ import (
 //
 // An apply reads its objects again at the end only if it had to wait. Otherwise, the answers to its
 // writes say what the API server has made of them.
-func (l *Ledger) TakeHashes(ctx context.Context, unseen map[object.ID]bool) error {
+func (l *Ledger) TakeHashes(ctx context.Context, unseen map[object.ID]bool, prior record.Private) error {
 	live, err := l.finalObjects(ctx)
 	if err != nil {
 		return err
 	}
-	l.unused = observe.UnusedConfig(l.record.Inventory, live)
+	l.unused, l.proofs = observe.UnusedConfig(l.record.Inventory, live), prior.Proofs()
 	for i := range l.record.Inventory {
 		item := &l.record.Inventory[i]
 		if live[item.ID] == nil || item.Planned == "" || item.Live != "" || unseen[item.ID] {
 			continue
 		}
-		if err := l.takeHash(ctx, item, live[item.ID].Object); err != nil {
+		if err := l.takeHash(ctx, item, live[item.ID]); err != nil {
 			return fmt.Errorf("%s: %w", item.ID, err)
 		}
 	}
-	return nil
+	l.schemas, err = observe.PackedSchemas(l.record, live, prior.Schemas)
+	return err
 }
 
 // Waited notes that others have had time to change the applied objects.
@@ -60,18 +63,19 @@ func (l *Ledger) finalObjects(ctx context.Context) (observe.LiveObjects, error) 
 	return l.live, nil
 }
 
-func (l *Ledger) takeHash(ctx context.Context, item *record.Item, live map[string]any) error {
+func (l *Ledger) takeHash(ctx context.Context, item *record.Item, live *unstructured.Unstructured) error {
 	planned, err := object.DecodeCanonical(item.Planned)
 	if err != nil {
 		return err
 	}
-	projected, err := observe.Project(ctx, l.access, fields.Fill(planned, live, item.Ignored), live)
+	projected, err := observe.Project(ctx, l.access, fields.Fill(planned, live.Object, item.Ignored), live.Object)
 	if err != nil {
 		return err
 	}
 	if item.Live, err = projected.Hash(l.record.Key); err != nil {
 		return err
 	}
-	item.Folded = fields.FoldedHashes(l.record.Key, planned, live)
+	item.Folded = fields.FoldedHashes(l.record.Key, planned, live.Object)
+	l.proofs[item.Key] = observe.Comparison{Key: l.record.Key, Item: item, Planned: planned, Live: live}.Proof(item.Live)
 	return nil
 }

@@ -38,6 +38,9 @@ type Ledger struct {
 	positions map[object.ID]int
 	// unused are the keys of the ConfigMaps and Secrets that no pod reads at the end.
 	unused map[string]bool
+	// proofs and schemas are those for private state, by key. Only an apply that succeeds has them.
+	proofs  map[string]record.Proof
+	schemas map[string][]byte
 }
 
 // New returns a ledger that changes rec in place.
@@ -138,8 +141,10 @@ func (l *Ledger) NoteNamespace(name string, created bool) {
 func (l *Ledger) Private(clusterID string, capabilities component.Capabilities) record.Private {
 	private := record.PrivateOf(l.record, clusterID)
 	for i := range private.Inventory {
-		private.Inventory[i].Unused = l.unused[private.Inventory[i].Key]
+		item := &private.Inventory[i]
+		item.Unused, item.Proof = l.unused[item.Key], l.proofs[item.Key]
 	}
+	private.Schemas = l.schemas
 	if l.record.Chart {
 		private.Capabilities = capabilities
 	}

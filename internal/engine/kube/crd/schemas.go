@@ -53,18 +53,27 @@ func undocumented(schema map[string]any) map[string]any {
 // Pack compresses the schemas of a live definition, so that they can be stored until the next plan. It
 // returns a former result if that is of the same generation of the definition.
 func Pack(live *unstructured.Unstructured, former []byte) ([]byte, error) {
-	name := fmt.Sprintf("%s/%d", live.GetUID(), live.GetGeneration())
-	if reader, err := gzip.NewReader(bytes.NewReader(former)); err == nil && reader.Name == name {
+	if IsPackOf(former, live) {
 		return former, nil
 	}
 	var packed bytes.Buffer
 	writer := gzip.NewWriter(&packed)
-	writer.Name = name
+	writer.Name = packName(live)
 	if err := json.NewEncoder(writer).Encode(SchemasOf(live)); err != nil {
 		return nil, fmt.Errorf("packing schemas: %w", err)
 	}
 	err := writer.Close()
 	return packed.Bytes(), err
+}
+
+// IsPackOf reports whether a result of [Pack] is of the present generation of a definition.
+func IsPackOf(packed []byte, live *unstructured.Unstructured) bool {
+	reader, err := gzip.NewReader(bytes.NewReader(packed))
+	return err == nil && reader.Name == packName(live)
+}
+
+func packName(live *unstructured.Unstructured) string {
+	return fmt.Sprintf("%s/%d", live.GetUID(), live.GetGeneration())
 }
 
 // Unpack reads the result of [Pack].

@@ -7,6 +7,7 @@ var (
 	APIServiceKind  = schema.GroupKind{Group: "apiregistration.k8s.io", Kind: "APIService"}
 	NamespaceKind   = schema.GroupKind{Kind: "Namespace"}
 	SecretKind      = schema.GroupKind{Kind: "Secret"}
+	ConfigMapKind   = schema.GroupKind{Kind: "ConfigMap"}
 	JobKind         = schema.GroupKind{Group: "batch", Kind: "Job"}
 	PodKind         = schema.GroupKind{Kind: "Pod"}
 	DaemonSetKind   = schema.GroupKind{Group: "apps", Kind: "DaemonSet"}

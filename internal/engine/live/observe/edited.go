@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -12,12 +13,15 @@ import (
 // noteEdited remembers the objects with fields that an update may take over. So a plan can name these fields
 // without a request.
 func noteEdited(s *session.Access, owner component.Owner, live LiveObjects) {
-	isReclaimed := func(entry metav1.ManagedFieldsEntry) bool { return IsTakenOver(s, entry, true, false) }
 	edited := LiveObjects{}
 	for id, obj := range live {
-		if slices.ContainsFunc(obj.GetManagedFields(), isReclaimed) {
+		if isEdited(s, obj) {
 			edited[id] = obj
 		}
 	}
 	s.Known.Edited.Store(owner.ID, edited)
+}
+
+func isEdited(s *session.Access, live *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool { return IsTakenOver(s, entry, true, false) })
 }

@@ -112,8 +112,7 @@ func getOwned(
 ) ([]unstructured.Unstructured, error) {
 	var list []unstructured.Unstructured
 	for _, item := range items {
-		gvk := schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind)
-		if gvk != target.gvk || target.namespace != "" && item.ID.Namespace != target.namespace {
+		if !target.covers(item) {
 			continue
 		}
 		live, err := s.Get(ctx, served, item.ID)
@@ -147,6 +146,10 @@ func GetItem(ctx context.Context, s *session.Access, item *record.Item) (*unstru
 type listTarget struct {
 	gvk       schema.GroupVersionKind
 	namespace string
+}
+
+func (t listTarget) covers(item record.Item) bool {
+	return schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind) == t.gvk && (t.namespace == "" || item.ID.Namespace == t.namespace)
 }
 
 // listTargets groups the objects of an inventory into as few LIST requests as possible.

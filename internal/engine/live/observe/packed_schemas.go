@@ -9,17 +9,11 @@ import (
 )
 
 // PackedSchemas returns the live schemas of a component's CRDs by key. State has only their digests, and a
-// plan must not ask the cluster for planned values. A CRD whose schema can contain a secret is left out.
-// former is the result of an earlier refresh, if there is one.
+// plan must not ask the cluster for planned values. former is an earlier result, if there is one.
 func PackedSchemas(rec *record.Record, live map[object.ID]*unstructured.Unstructured, former map[string][]byte) (map[string][]byte, error) {
-	if record.IsRelease(rec) {
-		// Helm does not say which of its values are secret.
-		return nil, nil
-	}
 	all := map[string][]byte{}
 	for _, item := range rec.Inventory {
-		if item.ID.GroupKind() != crd.Kind || live[item.ID] == nil || item.Shared || item.Phase != record.ItemReady ||
-			len(rec.MaskedValues[item.Key]) > 0 {
+		if live[item.ID] == nil || !keepsSchemas(rec, item) {
 			continue
 		}
 		packed, err := crd.Pack(live[item.ID], former[item.Key])
@@ -29,4 +23,11 @@ func PackedSchemas(rec *record.Record, live map[object.ID]*unstructured.Unstruct
 		all[item.Key] = packed
 	}
 	return all, nil
+}
+
+// keepsSchemas reports whether an item is a CRD whose schemas private state may keep, because they contain no secret.
+// Helm does not say which values of a release are secret.
+func keepsSchemas(rec *record.Record, item record.Item) bool {
+	return item.ID.GroupKind() == crd.Kind && !item.Shared && item.Phase == record.ItemReady && len(rec.MaskedValues[item.Key]) == 0 &&
+		!record.IsRelease(rec)
 }

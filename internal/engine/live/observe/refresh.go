@@ -34,6 +34,8 @@ type Refresher struct {
 	// Renewed are the hashes in private state. They are newer than those of the record if a refresh
 	// found that the server prints an unchanged object differently.
 	Renewed map[string]string
+	// Proofs are those in private state, by key.
+	Proofs map[string]record.Proof
 	// Unreadable are the kinds whose objects are shown as they were applied.
 	Unreadable Unreadable
 
@@ -43,6 +45,7 @@ type Refresher struct {
 	MovesTo map[string]string
 	shown   map[string]string
 	hashes  map[string]string
+	proofs  map[string]record.Proof
 	// Changes are the last changes of the objects, by key. For drifted objects they name the
 	// fields.
 	Changes map[string]string
@@ -66,8 +69,15 @@ type Refresher struct {
 
 // Objects returns the text that state should show for each object, and the hash of its live fields.
 func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]string, err error) {
-	PrefetchSchemas(ctx, r.Access, r.Record.Inventory)
-	live, unreadable, err := ListAvailable(ctx, r.Access, r.Owner, record.Applied(r.Record.Inventory), Refuse)
+	PrefetchSchemas(ctx, r.Access, r.unproven())
+	applied := record.Applied(r.Record.Inventory)
+	live, unreadable, err := listAvailable(ctx, r.Access, r.Owner, applied,
+		func(ctx context.Context, target listTarget, selector string) ([]unstructured.Unstructured, error) {
+			if list, ok := r.listProven(ctx, target, selector); ok {
+				return list, nil
+			}
+			return listIn(ctx, r.Access, target, selector, applied, Refuse)
+		})
 	r.Unreadable = unreadable
 	if err == nil {
 		err = AddReleased(ctx, r.Access, r.Record, live)
@@ -87,7 +97,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	if err := r.findUnwanted(ctx); err != nil {
 		return nil, nil, err
 	}
-	r.absent = map[string]bool{}
+	r.absent, r.proofs = map[string]bool{}, map[string]record.Proof{}
 	r.unused = unusedOf(ctx, r.Access, r.Record.Inventory, live)
 	r.helmFields = map[string]bool{}
 	group, ctx := errgroup.WithContext(ctx)
@@ -182,6 +192,12 @@ func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstru
 	if err != nil {
 		return fmt.Errorf("the record contains an unreadable object %s: %w", item.ID, err)
 	}
+	c := Comparison{Key: r.Record.Key, Item: item, Planned: planned, Live: live}
+	proof, proven := r.proven(c)
+	if proven && !r.Access.Options.CheckShortcuts {
+		r.keepProven(item, r.Renewed[item.Key], proof)
+		return nil
+	}
 	projected, err := Project(ctx, r.Access, fields.Fill(planned, live.Object, item.Ignored), live.Object)
 	if err != nil {
 		return fmt.Errorf("%s: %w", item.ID, err)
@@ -191,17 +207,20 @@ func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstru
 		return err
 	}
 	if hash != "" && (hash == item.Live || hash == r.Renewed[item.Key]) {
-		r.keep(item, item.Planned, hash)
+		r.keepProven(item, hash, c.Proof(hash))
 		return nil
 	}
 	text, same, err := r.examine(ctx, item, planned, projected, live)
-	if err != nil {
+	switch {
+	case err != nil:
 		return err
+	case same:
+		r.keepProven(item, hash, c.Proof(hash))
+	case proven:
+		return fmt.Errorf("%s: %w", item.ID, errWrongProof)
+	default:
+		r.keep(item, text, item.Live)
 	}
-	if !same {
-		hash = item.Live
-	}
-	r.keep(item, text, hash)
 	return nil
 }
 
@@ -387,6 +406,14 @@ func (r *Refresher) keep(item *record.Item, text, hash string) {
 	}
 }
 
+// keepProven keeps the planned text of an object that is as planned.
+func (r *Refresher) keepProven(item *record.Item, hash string, proof record.Proof) {
+	r.keep(item, item.Planned, hash)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.proofs[item.Key] = proof
+}
+
 // noteMissing notes that an object is gone.
 func (r *Refresher) noteMissing(item *record.Item) {
 	r.mu.Lock()
@@ -408,11 +435,11 @@ func (r *Refresher) notePostponed(item *record.Item) {
 	r.Changes[item.Key] = item.Changed
 }
 
-// Note enters failed Jobs, unread configuration and fields of Helm into private state.
+// Note enters failed Jobs, unread configuration, fields of Helm and proofs into private state.
 func (r *Refresher) Note(items []record.PrivateItem) {
 	for i := range items {
 		items[i].Failed, items[i].Unused = r.failed[items[i].Key], r.unused[items[i].Key]
-		items[i].Absent = r.absent[items[i].Key]
+		items[i].Absent, items[i].Proof = r.absent[items[i].Key], r.proofs[items[i].Key]
 		items[i].HelmFields = r.helmFields[items[i].Key]
 	}
 }

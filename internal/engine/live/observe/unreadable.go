@@ -35,12 +35,20 @@ func IsUnreadable(kind schema.GroupKind, err error) bool {
 func ListAvailable(
 	ctx context.Context, s *session.Access, owner component.Owner, items []record.Item, forbidden Denial,
 ) (LiveObjects, Unreadable, error) {
+	return listAvailable(ctx, s, owner, items, func(ctx context.Context, target listTarget, selector string) ([]unstructured.Unstructured, error) {
+		return listIn(ctx, s, target, selector, items, forbidden)
+	})
+}
+
+func listAvailable(
+	ctx context.Context, s *session.Access, owner component.Owner, items []record.Item, read lister,
+) (LiveObjects, Unreadable, error) {
 	unreadable := Unreadable{}
 	var mu sync.Mutex
 	live, err := listMarked(ctx, s, owner, items,
 		func(ctx context.Context, target listTarget, selector string) (list []unstructured.Unstructured, err error) {
 			err = Promptly(ctx, s, target.gvk, func(ctx context.Context) error {
-				list, err = listIn(ctx, s, target, selector, items, forbidden)
+				list, err = read(ctx, target, selector)
 				return err
 			})
 			if !IsUnreadable(target.gvk.GroupKind(), err) {

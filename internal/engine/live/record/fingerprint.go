@@ -67,7 +67,7 @@ func (p Prior) Decisive() ([]byte, error) {
 	private.Inventory = slices.Clone(private.Inventory)
 	for i := range private.Inventory {
 		item := &private.Inventory[i]
-		item.Unused, item.Absent = false, item.Absent && state.Objects[item.Key] == ""
+		item.Unused, item.Absent, item.Proof = false, item.Absent && state.Objects[item.Key] == "", Proof{}
 	}
 	return json.Marshal(struct {
 		State   State

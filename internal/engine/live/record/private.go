@@ -64,7 +64,7 @@ type Private struct {
 	// DataOwners are the objects that can hold data, by key, as the last refresh has seen them. An apply
 	// leaves only the custom resources that own claims.
 	DataOwners map[string]loss.Snapshot `json:"holders,omitempty"`
-	// Schemas are the packed schemas of the CRDs, by key, as the last refresh has seen them. An apply drops them.
+	// Schemas are the packed schemas of the CRDs, by key, as the last refresh or successful apply has seen them.
 	Schemas map[string][]byte `json:"schemas,omitempty"`
 	// SecretFields are the JSON pointers to the fields of the state's objects that repeat a secret of a live Secret, by
 	// key, as the last refresh has seen them. An apply drops them.
@@ -111,6 +111,8 @@ type PrivateItem struct {
 	// Unused means that the object is a ConfigMap, a Secret or a postponed object which no pod of the
 	// component needed any more at the last refresh or apply.
 	Unused bool `json:"unread,omitempty"`
+	// Proof is that of the last refresh or apply.
+	Proof Proof `json:"proof,omitzero"`
 }
 
 // Item returns the item of the inventory as far as private state knows it.

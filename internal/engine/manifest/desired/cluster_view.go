@@ -157,7 +157,7 @@ func (v *clusterView) replace(id object.ID, from map[string]any, pointers []stri
 
 // isStorage reports whether templates may keep values in an object, to look them up later.
 func isStorage(id object.ID) bool {
-	return id.GroupKind() == object.SecretKind || id.GroupKind() == schema.GroupKind{Kind: "ConfigMap"}
+	return id.GroupKind() == object.SecretKind || id.GroupKind() == object.ConfigMapKind
 }
 
 // placedIn returns the id that a rendered object gets in the cluster, if it is namespaced.

@@ -8,8 +8,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// schemaChanges compares the schemas of the manifests with those that the refresh has seen, by key and
-// version. Without a refresh, or if a manifest contains secrets, the plan shows only digests.
+// schemaChanges compares the schemas of the manifests with those in private state, by key and
+// version. Without these, or if a manifest contains secrets, the plan shows only digests.
 func (p Preview) schemaChanges() map[string]map[string]overview.Schema {
 	all, prior := map[string]map[string]overview.Schema{}, p.Baseline.Prior
 	for _, want := range p.Desired.Rendered.Wants {

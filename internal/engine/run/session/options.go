@@ -51,7 +51,7 @@ type Options struct {
 	Logs Logs
 	// Version is the version of the provider, which records mention.
 	Version string
-	// CheckShortcuts makes a plan render although it could skip that, and fail if the result differs.
+	// CheckShortcuts makes a plan render, and a refresh compare, although they could skip that. They fail if the result differs.
 	CheckShortcuts bool `json:"-"`
 }
 

@@ -1,0 +1,141 @@
+package observe
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// A Comparison is a live object beside its item and its planned content.
+type Comparison struct {
+	// Key is that of the record.
+	Key     []byte
+	Item    *record.Item
+	Planned map[string]any
+	Live    *unstructured.Unstructured
+}
+
+// Proof returns the proof that the [Projection] of the live object has a hash. It is empty without a key or a hash.
+func (c Comparison) Proof(hash string) record.Proof {
+	text, err := object.EncodeCanonical(compared(c.Planned, c.Live.Object, nil))
+	if err != nil || hash == "" {
+		return record.Proof{}
+	}
+	proof := record.Proof{Content: c.hashOf(hash, text)}
+	// These kinds can be large, they rarely change, and a refresh only compares their content.
+	if kind := c.Item.ID.GroupKind(); kind == crd.Kind || kind == object.ConfigMapKind {
+		proof.Version, proof.Size = c.version(hash), len(text)
+	}
+	return proof
+}
+
+// version returns [record.Proof.Version]. The generation would not do: ConfigMaps have none, labels don't count in it,
+// and it can repeat after a restore of the cluster.
+func (c Comparison) version(hash string) string {
+	return c.hashOf(hash, fmt.Sprint(c.Live.GetUID(), "/", c.Live.GetResourceVersion()))
+}
+
+func (c Comparison) hashOf(hash, seen string) string {
+	return object.KeyedHash(c.Key, fmt.Sprintf("%s\x00%q\x00%s\x00%s", hash, c.Item.Ignored, c.Item.Planned, seen))
+}
+
+// compared returns a part of a live object that contains its [Projection] under every schema. It only leaves out what
+// controllers add to the top level, the metadata, the labels and the annotations, whose keys are always separate fields.
+func compared(planned, live map[string]any, path []string) map[string]any {
+	part := make(map[string]any, len(planned))
+	for name := range planned {
+		value, exists := live[name]
+		if !exists {
+			continue
+		}
+		asked, _ := planned[name].(map[string]any)
+		separate := len(path) == 0 && name == "metadata" || len(path) == 1 && (name == "labels" || name == "annotations")
+		if has, isMap := value.(map[string]any); isMap && separate && len(asked) > 0 {
+			value = compared(asked, has, append(path, name))
+		}
+		part[name] = value
+	}
+	return part
+}
+
+// largeSize is the size in bytes from which the objects of a LIST are worth a second request after a change.
+const largeSize = 32 << 10
+
+// listProven reads only the metadata of a target with large objects. ok is false unless that proves each of them to be
+// as last seen. Errors are left to the complete LIST that follows.
+func (r *Refresher) listProven(ctx context.Context, target listTarget, selector string) (list []unstructured.Unstructured, ok bool) {
+	size := 0
+	for _, item := range r.Record.Inventory {
+		if target.covers(item) {
+			size += r.Proofs[item.Key].Size
+		}
+	}
+	if size < largeSize || r.Access.Options.CheckShortcuts {
+		return nil, false
+	}
+	served, err := r.Access.Cluster.Catalog.AnyTypeFor(ctx, target.gvk)
+	if err != nil {
+		return nil, false
+	}
+	found, err := r.Access.Cluster.ListMetadata(ctx, served, target.namespace, selector)
+	if err != nil {
+		return nil, false
+	}
+	for i := range found {
+		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&found[i])
+		live := unstructured.Unstructured{Object: content}
+		if live.SetGroupVersionKind(served.GVK); err != nil || !r.sufficesAsMetadata(&live) {
+			return nil, false
+		}
+		list = append(list, live)
+	}
+	return list, true
+}
+
+// sufficesAsMetadata reports whether a refresh and its plan need no more of an object than its metadata.
+func (r *Refresher) sufficesAsMetadata(live *unstructured.Unstructured) bool {
+	item := r.Record.Find(object.IDOf(live))
+	switch {
+	case item == nil, isEdited(r.Access, live):
+		return false
+	case keepsSchemas(r.Record, *item) && !crd.IsPackOf(r.Schemas[item.Key], live):
+		return false
+	}
+	return r.hasSeenVersion(item, live)
+}
+
+// hasSeenVersion reports whether a live object is the very one that was last seen to be as planned.
+func (r *Refresher) hasSeenVersion(item *record.Item, live *unstructured.Unstructured) bool {
+	seen := r.Proofs[item.Key].Version
+	return seen != "" && seen == Comparison{Key: r.Record.Key, Item: item, Live: live}.version(r.Renewed[item.Key])
+}
+
+// proven returns the current proof of an object if its former one says that it is as planned.
+func (r *Refresher) proven(c Comparison) (proof record.Proof, ok bool) {
+	former := r.Proofs[c.Item.Key]
+	if r.hasSeenVersion(c.Item, c.Live) {
+		return former, true
+	}
+	if former.Content == "" {
+		return proof, false
+	}
+	proof = c.Proof(r.Renewed[c.Item.Key])
+	return proof, proof.Content == former.Content
+}
+
+var errWrongProof = errors.New("a shortcut says that the object is as last seen, but the complete comparison disagrees. Please report this bug")
+
+// unproven returns the items for which a refresh will need the schema in any case.
+func (r *Refresher) unproven() []record.Item {
+	return slices.DeleteFunc(record.Applied(r.Record.Inventory), func(item record.Item) bool {
+		return r.Proofs[item.Key].Content != "" || item.Hook || item.Postponed || item.Done() || isSharedDefinition(&item)
+	})
+}

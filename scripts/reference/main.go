@@ -2,7 +2,7 @@
 // "<!-- arguments: NAME… -->" with the entries of these arguments, and removes the alphabetical lists. It fails
 // unless each argument is in exactly one group. It also leaves out the keys that only catch mistakes.
 //
-//	reference < component.md > grouped.md
+//	reference < PAGE > GROUPED-PAGE
 package main
 
 import (

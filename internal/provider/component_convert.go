@@ -70,6 +70,7 @@ func (m componentModel) component(
 			MissingNamespaces: component.MissingNamespacesPolicy(policy("missing_namespaces_policy", m.MissingNamespacesPolicy)),
 			ReadyTimeout:      durationOr(m.ReadyTimeout, defaultReadyTimeout),
 			PodFailureTimeout: durationOr(m.PodFailureTimeout, 0),
+			Reconcile:         component.ReconcilePolicy(canonicalPolicy("reconcile_policy", m.ReconcilePolicy).ValueString()),
 			Wait:              component.WaitPolicy(policy("wait", m.Wait)),
 			OnNotReady:        component.NotReadyPolicy(policy("on_not_ready", m.OnNotReady)),
 			Suspend:           m.Suspend.ValueBool(), Sticky: m.Sticky.ValueBool(), SkipSafeguards: m.SkipSafeguards.ValueBool(),

@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/test/tfvalue"
 )
 
@@ -70,6 +71,17 @@ func TestTheEngineGetsOneSpellingOfAPolicy(t *testing.T) {
 			t.Error(diff)
 		}
 	})
+}
+
+// Otherwise, a refresh would render such a component for a fingerprint that no plan uses.
+func TestTheEngineKnowsWhatIsInstalledOnce(t *testing.T) {
+	for written, want := range map[any]component.ReconcilePolicy{nil: "", "once": component.ReconcileOnce} {
+		var diags diag.Diagnostics
+		c, _ := modelWith(t, "reconcile_policy", written).component(t.Context(), types.DynamicNull(), &diags)
+		if diags.HasError() || c.Reconcile != want {
+			t.Errorf("for %v, the engine gets %q, want %q: %v", written, c.Reconcile, want, diags)
+		}
+	}
 }
 
 func TestAnotherCaseOfAPolicyIsNoChange(t *testing.T) {

@@ -184,10 +184,10 @@ func TestAccComponentWriteOnlyValues(t *testing.T) {
 
 	// It goes out with the next update.
 	configure(first, "2", "info")
-	s.expectEmptyPlan()
+	s.expectSilence()
 	configure(first, "2", "debug")
 	s.unannounced = []string{s.place("Secret/NAMESPACE/access")}
-	s.apply()
+	s.expectSays(s.apply(), unseenChanges, "Secret/NAMESPACE/access   .data.password")
 	s.unannounced = nil
 	if got := s.field("Secret/NAMESPACE/access", "data", "password"); got != base64Of(first) {
 		t.Errorf("the Secret has %v", got)
@@ -204,6 +204,51 @@ func TestAccComponentWriteOnlyValues(t *testing.T) {
 
 	s.chart(`values_wo = { a = 1 }`)
 	s.expectSays(s.refused(), "values_wo_revision")
+}
+
+const unseenChanges = "changes that the plan cannot show"
+
+// The mask of a field that derives from values_wo stays, also if another input changes the field.
+func TestAccFieldOfWriteOnlyAndOtherValues(t *testing.T) {
+	s := newStory(t, "write-only")
+	s.files(minimalChart + `
+-- chart/templates/app.yaml --
+apiVersion: v1
+kind: Secret
+metadata: {name: access}
+stringData:
+  password: {{ .Values.password }}
+  url: postgres://app:{{ .Values.password }}@{{ .Values.host }}:5432
+`)
+	const id, password = "Secret/NAMESPACE/access", "wr1te-0nly"
+	configure := func(host, revision string) {
+		s.chart(`values = { host = "`+host+`" }`, `values_wo = { password = "`+password+`" }`, `values_wo_revision = `+revision)
+	}
+	expectURL := func(end string) {
+		t.Helper()
+		if got := s.field(id, "data", "url"); got != base64Of("postgres://app:"+password+"@"+end) {
+			t.Errorf("the URL %v does not end with %s", got, end)
+		}
+		s.expectSilence()
+	}
+	configure("old", "1")
+	s.apply()
+
+	// A new argument is an update, which writes the field.
+	configure("new", "1")
+	s.unannounced = []string{s.place(id)}
+	said := s.apply()
+	s.unannounced = nil
+	s.expectSays(said, unseenChanges, id+"   .data.url")
+	s.expectSilent(said, ".data.password", password)
+	expectURL("new:5432")
+
+	// A new template alone is none, so the plan warns until the revision rises.
+	s.replace("chart/templates/app.yaml", "5432", "6432")
+	s.expectSays(s.terraform(nothingToDo, "plan", "-no-color", "-detailed-exitcode"), unseenChanges, "raise values_wo_revision")
+	configure("new", "2")
+	s.expectSilent(s.apply(), unseenChanges)
+	expectURL("new:6432")
 }
 
 // Values of the cluster: in order, under those of the configuration; a Secret's are masked.

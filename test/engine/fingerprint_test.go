@@ -89,7 +89,8 @@ metadata: {name: shown, labels: {team: a}}
 data:
   file: {{ .Files.Get "file.txt" | quote }}
   values: {{ list .Values.plain .Values.assigned .Values.referenced | toJson | quote }}
-  secrets: {{ list .Values.sensitive .Values.writeOnly | toJson | sha256sum | quote }}
+  sensitive: {{ .Values.sensitive | toJson | sha256sum | quote }}
+  writeOnly: {{ .Values.writeOnly | toJson | sha256sum | quote }}
   version: {{ .Capabilities.KubeVersion.Version | quote }}
   kinds: {{ .Capabilities.APIVersions.Has "NAMESPACE.example/v1" | quote }}
   found: {{ (lookup "v1" "ConfigMap" "NAMESPACE" "found").data | toJson | quote }}

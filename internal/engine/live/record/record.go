@@ -286,6 +286,11 @@ type MaskedValue struct {
 	Sent string `json:"s,omitempty"`
 }
 
+// ChangedUnseen reports whether a value differs from a former one although it has the same version.
+func (v MaskedValue) ChangedUnseen(former MaskedValue) bool {
+	return v.Version == former.Version && v.Hash != "" && former.Hash != "" && v.Hash != former.Hash
+}
+
 // Hook is an object that is applied when the component is deleted or tested. It is stored completely,
 // including the values of Secrets, because the source may be gone by then.
 type Hook struct {

@@ -53,6 +53,8 @@ var checks = checklist{
 	{run: ofPreview(notice.GeneratedFields), when: withChanges},
 	{run: ofPreview(notice.Source), when: withChanges},
 	{run: ofPreview(notice.Unused), when: inEmptyPlans},
+	{run: ofPreview(notice.WriteOnly), when: atPlan},
+	{run: ofPreview(notice.WriteOnlyAfterEdit), when: inEmptyPlans},
 	{run: ofPreview(notice.KeptInState), when: withChanges | inEmptyPlans},
 	{run: addedByHand, when: withChanges | inEmptyPlans, needsObjects: notice.IsEdited},
 	{run: awaitedObjects, when: withChanges | inEmptyPlans},

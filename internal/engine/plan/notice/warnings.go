@@ -24,6 +24,7 @@ var topics = []*topic{
 	topicRecreated,
 	topicClaimsGrow,
 	topicClaimsStay,
+	topicWriteOnly,
 	topicRestarts,
 	topicRestartConfirmed,
 	topicNoRestart,

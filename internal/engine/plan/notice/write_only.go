@@ -1,0 +1,44 @@
+package notice
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+)
+
+var topicWriteOnly = &topic{
+	title: "{n} {object|objects} of component {component} {has|have} changes that the plan cannot show",
+	closing: " These fields derive from values_wo, and differ from what was applied. Any update of the component writes them. " +
+		"To plan them as changes, raise values_wo_revision.",
+}
+
+// WriteOnly names the fields that change behind a mask that stays. Such a mask follows only the revision, because
+// write-only values can differ between plan and apply. But a field such as a URL also depends on other inputs.
+func WriteOnly(p preview.Preview) []Notice {
+	if p.Baseline.Prior == nil {
+		return nil
+	}
+	var lines []string
+	for _, want := range p.Desired.Rendered.Wants {
+		applied, planned := p.Baseline.Prior.Private.MaskedValues[want.Key], p.Planned.MaskedValues[want.Key]
+		changed := slices.DeleteFunc(slices.Sorted(maps.Keys(planned)), func(pointer string) bool {
+			return !want.Secrets[pointer] || !planned[pointer].ChangedUnseen(applied[pointer])
+		})
+		if len(changed) > 0 && !p.Planned.UnknownContent[want.Key] {
+			lines = append(lines, fmt.Sprintf(" %s   %s", want.ID, display.FieldNames(changed)))
+		}
+	}
+	return noticePerLine(topicWriteOnly, lines)
+}
+
+// WriteOnlyAfterEdit is [WriteOnly] for a plan without changes. New write-only values alone are no reason to warn,
+// because an ephemeral resource can return others in each run.
+func WriteOnlyAfterEdit(p preview.Preview) []Notice {
+	if p.Baseline.Record == nil || p.Generation() == p.Baseline.Record.Generation {
+		return nil
+	}
+	return WriteOnly(p)
+}

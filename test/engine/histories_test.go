@@ -35,7 +35,7 @@ import (
 //
 // COMPONENT_TEST_SEED plays one history again.
 func TestOwnershipInRandomHistories(t *testing.T) {
-	seeds := testneed.Seeds(500, 1, 2, 3, 4, 5, 6, 7, 8)
+	seeds := testneed.Seeds(500, 1, 2, 3, 4, 5, 6, 7, 8, 969901590)
 	shared := newRig(t)
 	config := shared.config()
 	config.UserAgent = cluster.UserAgent
@@ -127,6 +127,8 @@ type thing struct {
 	owner string
 	// before: the object existed before its owner got it.
 	before bool
+	// released: a create has found the claim in the record, and left it to the next component that wants it.
+	released bool
 }
 
 // member is a component, as the model knows it.
@@ -451,7 +453,7 @@ func (h *history) refuses(i *intent) string {
 	}
 	for _, id := range i.wants {
 		thing := h.things[id]
-		if thing.uid == "" || thing.owner == i.component.Name {
+		if thing.uid == "" || thing.released || thing.owner == i.component.Name {
 			continue
 		}
 		if owner := h.ownerOf(id); owner != "" && i.adoption != component.AdoptAlways {
@@ -484,6 +486,9 @@ func (h *history) apply(i *intent, approved map[string]string, run []*intent) bo
 		i.prior = &record.Prior{State: result.State, Private: stored(h.T, result.Private)}
 	}
 	goes := h.leaving(i, run)
+	if before == nil {
+		h.releaseClaims(i, goes)
+	}
 	stayed := slices.Contains(slices.Collect(maps.Values(i.inventory)), true)
 	for _, id := range i.wants {
 		i.inventory[id] = i.orphan
@@ -524,6 +529,17 @@ func (h *history) leaving(i *intent, run []*intent) map[string]bool {
 		}
 	}
 	return goes
+}
+
+// releaseClaims takes the claims out of what a create deletes, because its plan names no data.
+func (h *history) releaseClaims(i *intent, goes map[string]bool) {
+	for id, thing := range h.things {
+		if isClaim(id) && thing.owner == i.component.Name && !thing.before && !slices.Contains(i.wants, id) {
+			thing.released = true
+			h.things[id] = thing
+			delete(goes, id)
+		}
+	}
 }
 
 // dies does something, and reports whether the process was killed while it did.
@@ -582,9 +598,10 @@ func (h *history) check(goes map[string]bool) {
 			continue
 		}
 		old, uid, owner := h.things[id], string(live.GetUID()), h.labelOn(live)
-		before := old.uid == uid && (old.before || owner != old.owner)
-		h.things[id] = thing{uid: uid, owner: owner, before: before && owner != ""}
-		if owner == "" && len(h.ourMarks(live)) > 0 {
+		before := old.uid == uid && (old.before || owner != old.owner && !(old.released && old.owner == ""))
+		released := old.released && h.engine.Access().Marks().IsReleased(live)
+		h.things[id] = thing{uid: uid, owner: owner, before: before && owner != "", released: released}
+		if owner == "" && !released && len(h.ourMarks(live)) > 0 {
 			h.Errorf("%s has no owner, and marks of ours: %v", id, h.ourMarks(live))
 		}
 	}

@@ -106,6 +106,34 @@ func TestAVolumeClaimThatExistedBeforeIsNeverDeleted(t *testing.T) {
 	}
 }
 
+// The record of a killed update does not say that the claim was written. The plan must name it anyway.
+func TestAVolumeClaimOfAKilledUpdateIsDeleted(t *testing.T) {
+	t.Parallel()
+	for name, end := range map[string]func(*story){
+		"by a destroy": (*story).mustDestroy,
+		"by a prune":   func(s *story) { s.write(settings); s.mustApply() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r := newRig(t)
+			s := r.story("c", settings)
+			s.mustApply()
+			prior := s.prior
+			s.write(settings + "---\n" + volumeClaim)
+			r.wire.refuseAfter(writesTo("persistentvolumeclaims/data"))
+			if s.dies() == nil {
+				t.Fatal("the update was not killed")
+			}
+			s.prior = prior
+			r.awaitBound("data")
+			end(s)
+			if live := r.live("PersistentVolumeClaim/data"); live != nil {
+				t.Errorf("the claim stays, with %v", r.ourMarks(live))
+			}
+		})
+	}
+}
+
 // The process may be killed after any of its writes.
 func TestAVolumeClaimOutlivesAKilledAdoption(t *testing.T) {
 	t.Parallel()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -85,6 +86,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	if err != nil {
 		return nil, nil, err
 	}
+	maps.Copy(live, r.unrecordedData(ctx))
 	secrets := r.noteSecrets(live)
 	ReadMarks(r.Access, r.Record.Inventory, live)
 	noteEdited(r.Access, r.Owner, live)

@@ -129,6 +129,26 @@ func (r *Refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	return r.Access.ConnectionError(err)
 }
 
+// unrecordedData returns the objects that can hold data, and that a killed apply has written without recording
+// that. Otherwise, no plan would name their data, and they would outlive the component. That is still the case
+// for an object that cannot be read, which may be the very reason why it was never applied.
+func (r *Refresher) unrecordedData(ctx context.Context) LiveObjects {
+	items := slices.DeleteFunc(slices.Clone(r.Record.Inventory), func(item record.Item) bool {
+		return item.Planned != "" || !loss.IsDataOwner(item.ID.GroupKind())
+	})
+	listed, _, _ := listAvailable(ctx, r.Access, r.Owner, items,
+		func(ctx context.Context, target listTarget, selector string) ([]unstructured.Unstructured, error) {
+			return listIn(ctx, r.Access, target, selector, items, LeaveOut)
+		})
+	found := LiveObjects{}
+	for _, item := range items {
+		if live := listed[item.ID]; live != nil && r.Access.Marks().OwnerOf(live).Hash == r.Owner.Hash {
+			found[item.ID] = live
+		}
+	}
+	return found
+}
+
 // mayLoseClaims reports whether a plan may have to name the claims of a StatefulSet. Even if it retains
 // them, they are deleted with a Namespace of the component.
 func (r *Refresher) mayLoseClaims(dataOwner loss.DataOwner) bool {

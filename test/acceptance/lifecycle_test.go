@@ -31,6 +31,7 @@ func TestAccComponentCreateBeforeDestroy(t *testing.T) {
 	kept := func(s *story, args ...string) {
 		s.Helper()
 		before := s.uids(unableIDs...)
+		s.component(createFirst)
 		s.apply(args...)
 		s.expectSame(before)
 		s.expectState(state{Status: "Ready"})

@@ -311,20 +311,23 @@ func TestAccComponentFailedUpdate(t *testing.T) {
 	s := newStory(t, "update")
 	s.files(unable)
 	s.heal()
-	s.component(`ready_timeout = "5s"`)
+	s.component()
 	s.apply()
 	before := s.uids(unableIDs...)
 
+	s.component(`ready_timeout = "5s"`)
 	s.replace("manifests/app.yaml", "metadata: {labels: {app: web}}",
 		"metadata: {labels: {app: web}, annotations: {cluster.test/fail: crash-loop, cluster.test/log: \"FATAL: DATABASE_URL is not set\"}}")
 	s.golden("update-not-ready", problems(s.applyFails()))
 	s.expectState(state{Status: "Error"})
 	s.replace("manifests/app.yaml", "cluster.test/fail: crash-loop, ", "")
 	s.expectSays(s.plan(), "updated in-place", `~ status = "Error" -> "Ready"`)
+	s.component()
 	s.apply()
 	s.expectSame(before)
 
 	// Without a change of the manifests the next apply goes on all the same.
+	s.component(`ready_timeout = "5s"`)
 	s.replace("manifests/app.yaml", "cluster.test/log", "cluster.test/fail: not-ready, cluster.test/log")
 	s.applyFails()
 	s.golden("update-goes-on", s.plan())

@@ -142,7 +142,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: deleted, annotations: {terraform-provider-component/delete-policy: OrphanOnApply}}
 `)
-	s.component(`ready_timeout = "5s"`)
+	s.component()
 	s.apply()
 	before := s.uids("ConfigMap/NAMESPACE/orphaned", "ConfigMap/NAMESPACE/orphaned-on-apply", "ConfigMap/NAMESPACE/taken-away")
 	s.edit("ConfigMap/NAMESPACE/taken-away", func(object map[string]any) {
@@ -150,6 +150,7 @@ metadata: {name: deleted, annotations: {terraform-provider-component/delete-poli
 	})
 
 	// Nothing is pruned as long as what stays is not ready.
+	s.component(`ready_timeout = "5s"`)
 	s.removeFile("manifests/old.yaml")
 	s.replace("manifests/app.yaml", "labels: {app: web}}\n    spec",
 		"labels: {app: web}, annotations: {cluster.test/fail: not-ready}}\n    spec")
@@ -158,6 +159,7 @@ metadata: {name: deleted, annotations: {terraform-provider-component/delete-poli
 
 	s.replace("manifests/app.yaml", "cluster.test/fail: not-ready", "a: b")
 	s.golden("prune", s.plan())
+	s.component()
 	s.file("manifests/data.yaml", "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, "+
 		"spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}")
 	s.apply()

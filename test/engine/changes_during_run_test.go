@@ -3,6 +3,7 @@ package engine_test
 import (
 	"net/http"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -162,4 +163,47 @@ func TestWhatGoesFromAMaskedMapIsNamed(t *testing.T) {
 	}
 	s.mustApply()
 	r.wantFields(map[string]any{"ConfigMap/x data": map[string]any{"k": "w"}})
+}
+
+// The lists of one plan are answered at different times. So it can see an object, but no longer its type or Namespace.
+func TestAnObjectIsNotKeptWithoutItsTypeOrNamespace(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct{ manifests, host, hostList, content, contentList string }{
+		"type": {
+			widgetsDefinition + "\n---\n{apiVersion: GROUP/v1, kind: Widget, metadata: {name: w}}",
+			"CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP", "/customresourcedefinitions", "Widget.GROUP/NAMESPACE/w", "/widgets",
+		},
+		"Namespace": {
+			"{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-own}}\n---\n" + configMap("x, namespace: NAMESPACE-own"),
+			"Namespace/NAMESPACE-own", "/namespaces", "ConfigMap/NAMESPACE-own/x", "-own/configmaps",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newRig(t).story("c", test.manifests)
+			s.mustApply()
+			s.write(test.manifests + "\n---\n" + onlyX)
+			approved := s.mustPlan().Preview.Planned.Objects
+
+			listed := make(chan struct{})
+			contentIsListed := sync.OnceFunc(func() { close(listed) })
+			s.wire.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
+				if strings.HasSuffix(req.URL.Path, test.contentList) {
+					contentIsListed()
+				}
+				return resp, nil
+			}
+			s.wire.onceBefore(func(q request) bool { return strings.HasSuffix(q.path, test.hostList) }, func() {
+				<-listed
+				s.remove(test.host)
+				s.eventually("the deletion ends", func() bool { return s.live(test.host) == nil })
+			})
+			s.unannounced = []string{s.place(test.host), s.place(test.content)}
+			if _, err := s.execute(s.Context(), approved); err != nil {
+				t.Fatal(err)
+			}
+			s.mustLive(test.content)
+			s.wantNothingToDo()
+		})
+	}
 }

@@ -62,6 +62,9 @@ func (x objectChecker) checkAll(
 		}
 		noteCRDChanges(x.owners.Peers, changes)
 	}
+	if err := x.recheckVanished(ctx, changes, found, problems); err != nil {
+		return nil, nil, err
+	}
 	if err := x.recheckRefused(ctx, changes, found, problems); err != nil {
 		return nil, nil, err
 	}

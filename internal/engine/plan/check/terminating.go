@@ -2,13 +2,16 @@ package check
 
 import (
 	"cmp"
+	"context"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
 // spreadDeletions marks the objects of a terminating type or Namespace as terminating. Kubernetes deletes
@@ -29,4 +32,30 @@ func spreadDeletions(live observe.LiveObjects) {
 			live[id].SetDeletionTimestamp(since)
 		}
 	}
+}
+
+// recheckVanished checks the kept objects again whose type or Namespace does not exist. A deletion has ended
+// between their lists, so an apply would end without them.
+func (x objectChecker) recheckVanished(ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error) error {
+	types, namespaces := map[schema.GroupKind]bool{}, map[string]bool{}
+	for _, change := range changes {
+		absent := change.Action == decide.Create && change.Unchecked == ""
+		switch change.ID.GroupKind() {
+		case crd.Kind:
+			types[crd.DefinedKind(change.Object)] = absent
+		case object.NamespaceKind:
+			namespaces[change.ID.Name] = absent
+		}
+	}
+	for i, change := range changes {
+		kept := change.Action == decide.Keep && change.Live != nil && !change.IsIdle()
+		if !kept || !types[change.ID.GroupKind()] && !namespaces[change.ID.Namespace] {
+			continue
+		}
+		change.Live = nil
+		if found[i], problems[i] = x.check(ctx, change, nil, false); problems[i] != nil && !isOfObject(problems[i]) {
+			return problems[i]
+		}
+	}
+	return nil
 }

@@ -254,8 +254,10 @@ func (p *Projection) reduced(of *typed.TypedValue) *typed.TypedValue {
 	return of.ExtractItems(p.Fields, typed.WithAppendKeyFields())
 }
 
+// contentOf returns a copy that the caller may change. A merge shares maps and lists with the live object, which
+// other goroutines read.
 func contentOf(value *typed.TypedValue) (map[string]any, error) {
-	content, ok := value.AsValue().Unstructured().(map[string]any)
+	content, ok := jsonvalue.Map(value.AsValue().Unstructured(), func(leaf any) any { return leaf }).(map[string]any)
 	if !ok {
 		return nil, errors.New("the object has no content")
 	}

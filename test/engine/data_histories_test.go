@@ -359,13 +359,21 @@ func (h *databaseHistory) unsettled() string {
 			return fmt.Sprintf("the claim %s is %s, with the deletion time %v", claim.GetName(), phase, claim.GetDeletionTimestamp())
 		}
 		for _, owner := range claim.GetOwnerReferences() {
-			// No later step depends on when the claims of a custom resource are collected.
-			if owner.Kind != "Database" && (set == nil || owner.UID != set.GetUID()) {
+			// No later step depends on when the claims of a custom resource are collected. A surplus pod keeps its
+			// claim until a StatefulSet deletes it.
+			stays := owner.Kind == "Database" || set == nil && owner.Kind == "Pod" && h.isOrphan(owner.Name)
+			if !stays && (set == nil || owner.UID != set.GetUID()) {
 				return fmt.Sprintf("the claim %s belongs to %s %s", claim.GetName(), owner.Kind, owner.Name)
 			}
 		}
 	}
 	return ""
+}
+
+// isOrphan reports whether a pod exists, belongs to nobody, and is not being deleted.
+func (h *databaseHistory) isOrphan(name string) bool {
+	pod := h.live("Pod/" + name)
+	return pod != nil && len(pod.GetOwnerReferences()) == 0 && pod.GetDeletionTimestamp() == nil
 }
 
 func (h *databaseHistory) allClaims() []unstructured.Unstructured {

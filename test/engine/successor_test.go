@@ -395,3 +395,39 @@ func TestARefusedSuccessorCanBeCreatedByHand(t *testing.T) {
 	s.compare(s.before["Pod/db-1"], s.lasting()["Pod/db-1"])
 	s.compare(0, len(s.record().Successors))
 }
+
+// The former StatefulSet would create claims of the former size, and could take them along when it is deleted.
+func TestOnlyTheSuccessorGetsMoreReplicas(t *testing.T) {
+	t.Parallel()
+	s := newSuccession(t)
+	s.create(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: NAMESPACE-2},
+  spec: {storageClassName: NAMESPACE, capacity: {storage: 2Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /none}}}`)
+	s.write(strings.Replace(scaledDatabase("2Gi"), "serviceName: db", "serviceName: db, replicas: 3", 1))
+	s.wire.onceBefore(deletesSet, func() { s.wantFields(map[string]any{scaledSet + " spec.replicas": int64(2)}) })
+	s.mustApply()
+	s.wantFields(map[string]any{
+		scaledSet + " spec.replicas": int64(3), "PersistentVolumeClaim/data-db-2 spec.resources.requests.storage": "2Gi",
+	})
+}
+
+func TestARolledBackStartKeepsTheValuesFromBeforeTheStop(t *testing.T) {
+	t.Parallel()
+	s := newSuccession(t)
+	withoutPolicy := strings.NewReplacer("persistentVolumeClaimRetentionPolicy: {whenScaled: Delete},", "")
+	s.write(withoutPolicy.Replace(scaledDatabase("1Gi")))
+	s.mustApply()
+	s.editAs("operator", scaledSet, `{"spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}`)
+	s.switchTo(component.StatusStopped)
+
+	s.component.Stopped, s.component.OnNotReady = false, component.NotReadyRollsBack
+	s.write(withoutPolicy.Replace(scaledDatabase("2Gi")) + failingLater)
+	_, err := s.apply()
+	s.wantError(err, "was rolled back")
+	s.wantFields(map[string]any{scaledSet + " spec.replicas": int64(0)})
+
+	s.write(withoutPolicy.Replace(scaledDatabase("2Gi")))
+	s.switchTo(component.StatusReady)
+	s.wantFields(map[string]any{
+		scaledSet + " spec.replicas": int64(2), scaledSet + " spec.persistentVolumeClaimRetentionPolicy.whenScaled": "Delete",
+	})
+}

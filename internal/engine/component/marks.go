@@ -1,6 +1,8 @@
 package component
 
 import (
+	"maps"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -100,6 +102,17 @@ func (m Marks) RetentionBefore(live metav1.Object) string {
 
 // OfStop returns the keys of the annotations that a stop adds.
 func (m Marks) OfStop() []string { return []string{m.stopped(), m.retention()} }
+
+// CopyStop gives an object the marks that a stop has added to another one.
+func (m Marks) CopyStop(from, to *unstructured.Unstructured) {
+	for _, key := range m.OfStop() {
+		if value, has := from.GetAnnotations()[key]; has {
+			annotations := map[string]string{key: value}
+			maps.Copy(annotations, to.GetAnnotations())
+			to.SetAnnotations(annotations)
+		}
+	}
+}
 
 // OwnerOf returns the owner of an object. This may also be a component of component-operator, from
 // which objects are not taken away.

@@ -3,7 +3,6 @@ package restore
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -16,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -69,19 +69,27 @@ func (r *Rollback) restoreUntilDeadline(ctx context.Context, objects []*formerOb
 		if at < 0 {
 			return nil
 		}
-		id, err := objects[at].change.ID, objects[at].err
+		err := objects[at].err
 		if err == nil {
 			err = context.Cause(ctx)
 		}
 		gone := cluster.IsUnreachable(err) && retry.AwaitServer(ctx, r.Access, r.Component.Identity()) != nil
 		if gone || ctx.Err() != nil || r.Access.Now().After(r.Budget.Deadline()) {
-			return fmt.Errorf("%s: %s", id, r.Access.ServerText(id, err))
+			return errors.New(failureOf(r.Access, objects[at].change.ID, err))
 		}
 		select {
 		case <-ctx.Done():
 		case <-time.After(time.Second):
 		}
 	}
+}
+
+// failureOf names an object, and says why it was not restored. The advice for an apply does not fit a rollback.
+func failureOf(s *session.Access, id object.ID, err error) string {
+	if problem, ok := errors.AsType[*fault.ObjectError](err); ok && problem.ID == id {
+		err = problem.Err
+	}
+	return id.String() + ": " + s.ServerText(id, err)
 }
 
 // mayPass reports whether a later attempt can succeed.
@@ -246,6 +254,7 @@ func (r *Rollback) recreateFormer(ctx context.Context, o *formerObject, live *un
 	if err != nil {
 		return err
 	}
+	r.Access.Marks().CopyStop(o.original.Object, applied)
 	want := *o.change.Want
 	want.Object = applied
 	change := &decide.Change{Want: &want, Live: live, Action: decide.Recreate}

@@ -142,7 +142,7 @@ func (r *Outcome) Report(s *session.Access, name string) error {
 		id := o.change.ID.String()
 		switch {
 		case o.err != nil:
-			differs = append(differs, id+": "+s.ServerText(o.change.ID, o.err))
+			differs = append(differs, failureOf(s, o.change.ID, o.err))
 		case !o.settled:
 			differs = append(differs, id+": the rollback ran out of time")
 		case o.differs != "":

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -39,6 +40,10 @@ func TestOutcome(t *testing.T) {
 			a: restored, b: addedObject{exists: true, stays: "data"}, want: "Ready map[a:old b:new]", says: "Secret/b stays: data",
 		},
 		"an object is refused": {a: formerObject{err: errors.New("denied")}, b: deleted, want: "Error map[a:new]", says: "Secret/a: denied"},
+		"an error names the object itself": {
+			a: formerObject{err: &fault.ObjectError{ID: object.ID{Kind: "Secret", Name: "a"}, Err: errors.New("denied")}}, b: deleted,
+			want: "Error map[a:new]", says: "   Secret/a: denied",
+		},
 		"an object is not ready again": {
 			outcome: Outcome{unready: []string{"a"}}, a: restored, b: deleted, want: "Error map[a:old]", says: "not ready yet",
 		},

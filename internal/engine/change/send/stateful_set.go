@@ -67,11 +67,26 @@ func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
 	return &update
 }
 
-// MutablePart returns the update of a StatefulSet that leaves its inheritable fields as they are.
+// MutablePart returns the update of a StatefulSet that leaves its inheritable fields as they are. It adds no
+// replicas to running ones. Their claims would come from the former templates, and with whenDeleted: Delete,
+// Kubernetes would delete those that it creates during the deletion.
 func MutablePart(s *session.Access, change *decide.Change) *decide.Change {
 	update := asUpdate(s, change)
 	update.Object = Predecessor(update.Object, change.Live)
+	if live := replicasOf(change.Live.Object); live > 0 && wantedReplicas(change) > live {
+		jsonvalue.PutValueAt(update.Object.Object, object.Replicas, live)
+	}
 	return update
+}
+
+// wantedReplicas returns the replicas that a change sets; 0 if it leaves them to others.
+func wantedReplicas(change *decide.Change) int64 {
+	return replicasOf(change.WithoutIgnored(change.Object.Object))
+}
+
+func replicasOf(set map[string]any) int64 {
+	replicas, _, _ := unstructured.NestedInt64(set, "spec", "replicas")
+	return replicas
 }
 
 // WithoutGrowth returns the update of a StatefulSet in which no claim template grows; nil if none does.

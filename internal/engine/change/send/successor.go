@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // successorManager creates successors. A create makes its manager the only one of all fields, so this name
@@ -25,6 +26,9 @@ func Successor(s *session.Access, change *decide.Change, updated *unstructured.U
 	next := withInheritable(updated, change.Object)
 	if loss.RulesOf(change.WithoutIgnored(change.Object.Object)).DeletesClaims() {
 		loss.WhenDeleted.Set(next.Object, loss.Delete) // [Predecessor] has held it back.
+	}
+	if wanted := wantedReplicas(change); wanted > replicasOf(next.Object) {
+		jsonvalue.PutValueAt(next.Object, object.Replicas, wanted) // [MutablePart] has held them back.
 	}
 	object.DropServerFields(next)
 	s.Marks().SetDigest(next, change.Digest)

@@ -124,6 +124,8 @@ func randomHook(random *rand.Rand, kind, name string) chartObject {
 	// regular objects, and for the hooks of a deletion.
 	if kind != "Job" && !strings.Contains(o.events, "delete") && random.IntN(2) == 0 {
 		o.condition = fmt.Sprintf(`not (lookup "v1" %q .Release.Namespace %q)`, kind, name)
+		// Difference: a larger weight would change the orders of the other hooks when this one is omitted.
+		o.weight = min(o.weight, 100)
 	}
 	return o
 }

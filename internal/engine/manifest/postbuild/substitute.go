@@ -201,11 +201,20 @@ func replace(text string, values map[string]string) (out string, err error) {
 			out, err = "", errMalformed
 		}
 	}()
-	return envsubst.Eval(text, func(name string) (string, bool) {
-		value, ok := values[name]
-		return value, ok
-	})
+	parts := strings.Split(text, endOfText)
+	for i, part := range parts {
+		if parts[i], err = envsubst.Eval(part, func(name string) (string, bool) {
+			value, ok := values[name]
+			return value, ok
+		}); err != nil {
+			return "", err
+		}
+	}
+	return strings.Join(parts, endOfText), nil
 }
+
+// endOfText is the character at which the library stops reading.
+const endOfText = "\x00"
 
 var quotedPart = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
 

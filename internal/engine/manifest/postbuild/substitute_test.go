@@ -57,6 +57,7 @@ func TestSubstitute(t *testing.T) {
 		"what is not defined is refused": refused("${NOPE}-${SECRET}\n  b: [{c: \"${ALSO/x/y} ${NOPE}\"}]",
 			"no value for ALSO (in data.b[0].c), NOPE (in data.a). Set it in substitute, or add a default with ${ALSO:-default}"),
 		"what is no variable is refused":     refused("x\n  run.sh: \"echo ${NAME ${SECRET}\"", `data.run.sh contains "${" without a valid variable`),
+		"a variable after a NUL is needed":   refused(`"$$\0${NOPE}"`, "no value for NOPE (in data.a)"),
 		"a variable in a function is needed": refused("${NAME:-${NOPE}}", "no value for NOPE (in data.a)"),
 	}
 	for title, test := range tests {
@@ -168,7 +169,7 @@ func checkEscaped(t *testing.T, text string) {
 // text comes out as it was, the same input gives the same output, and no error
 // holds the value.
 func FuzzSubstitute(f *testing.F) {
-	for _, text := range []string{"${A}", "${A:-${B}}", "$$${A}", "${A/\\//x}", "${A:0:-1}", "${A##*}", "${#A}", "${", "$", "a: ${A} # b", "|\n ${A}", "${A^^}", "${1}", "\x7f", "${A:=\n}"} {
+	for _, text := range []string{"${A}", "${A:-${B}}", "$$${A}", "${A/\\//x}", "${A:0:-1}", "${A##*}", "${#A}", "${", "$", "a: ${A} # b", "|\n ${A}", "${A^^}", "${1}", "\x7f", "${A:=\n}", "$\x00"} {
 		f.Add(text, "value")
 		f.Add(text, "a: b\n#")
 	}

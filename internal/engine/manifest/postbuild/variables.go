@@ -62,12 +62,14 @@ func usesOf(text string) (found uses, err error) {
 			found, err = nil, errMalformed
 		}
 	}()
-	tree, err := parse.Parse(text)
-	if err != nil {
-		return nil, errMalformed
-	}
 	found = uses{}
-	found.add(tree.Root)
+	for part := range strings.SplitSeq(text, endOfText) {
+		tree, err := parse.Parse(part)
+		if err != nil {
+			return nil, errMalformed
+		}
+		found.add(tree.Root)
+	}
 	return found, nil
 }
 

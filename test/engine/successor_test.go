@@ -399,15 +399,28 @@ func TestARefusedSuccessorCanBeCreatedByHand(t *testing.T) {
 // The former StatefulSet would create claims of the former size, and could take them along when it is deleted.
 func TestOnlyTheSuccessorGetsMoreReplicas(t *testing.T) {
 	t.Parallel()
-	s := newSuccession(t)
-	s.create(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: NAMESPACE-2},
+	for title, former := range map[string]int64{"running": 2, "stopped": 0} {
+		t.Run(title, func(t *testing.T) {
+			t.Parallel()
+			s := newSuccession(t)
+			if former == 0 {
+				s.write(scaledDatabase("1Gi"))
+				s.switchTo(component.StatusStopped)
+				s.component.Stopped = false
+			}
+			s.create(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: NAMESPACE-2},
   spec: {storageClassName: NAMESPACE, capacity: {storage: 2Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /none}}}`)
-	s.write(strings.Replace(scaledDatabase("2Gi"), "serviceName: db", "serviceName: db, replicas: 3", 1))
-	s.wire.onceBefore(deletesSet, func() { s.wantFields(map[string]any{scaledSet + " spec.replicas": int64(2)}) })
-	s.mustApply()
-	s.wantFields(map[string]any{
-		scaledSet + " spec.replicas": int64(3), "PersistentVolumeClaim/data-db-2 spec.resources.requests.storage": "2Gi",
-	})
+			s.write(strings.Replace(scaledDatabase("2Gi"), "serviceName: db", "serviceName: db, replicas: 3", 1))
+			s.wire.onceBefore(deletesSet, func() { s.wantFields(map[string]any{scaledSet + " spec.replicas": former}) })
+			s.mustApply()
+			s.wantFields(map[string]any{
+				scaledSet + " spec.replicas": int64(3), "PersistentVolumeClaim/data-db-2 spec.resources.requests.storage": "2Gi",
+			})
+			for _, claim := range []string{"PersistentVolumeClaim/data-db-0", "PersistentVolumeClaim/data-db-1"} {
+				s.compare(s.before[claim], s.lasting()[claim])
+			}
+		})
+	}
 }
 
 func TestARolledBackStartKeepsTheValuesFromBeforeTheStop(t *testing.T) {

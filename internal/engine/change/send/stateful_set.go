@@ -68,12 +68,14 @@ func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
 }
 
 // MutablePart returns the update of a StatefulSet that leaves its inheritable fields as they are. It adds no
-// replicas to running ones. Their claims would come from the former templates, and with whenDeleted: Delete,
-// Kubernetes would delete those that it creates during the deletion.
+// pods. Their claims would come from the former templates, and with whenDeleted: Delete, Kubernetes would
+// delete those that it creates during the deletion.
 func MutablePart(s *session.Access, change *decide.Change) *decide.Change {
 	update := asUpdate(s, change)
 	update.Object = Predecessor(update.Object, change.Live)
-	if live := replicasOf(change.Live.Object); live > 0 && wantedReplicas(change) > live {
+	// Pods that are still terminating count, or whenScaled: Delete would take their claims.
+	pods, _, _ := unstructured.NestedInt64(change.Live.Object, "status", "replicas")
+	if live := max(replicasOf(change.Live.Object), pods); wantedReplicas(change) > live {
 		jsonvalue.PutValueAt(update.Object.Object, object.Replicas, live)
 	}
 	return update

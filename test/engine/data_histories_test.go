@@ -351,7 +351,7 @@ func (h *databaseHistory) settle() {
 func (h *databaseHistory) unsettled() string {
 	set := h.live(historySet)
 	if set != nil && !hasItsPods(set) {
-		return fmt.Sprintf("the StatefulSet has the status %v", set.Object["status"])
+		return fmt.Sprintf("the StatefulSet has the generation %d and the status %v", set.GetGeneration(), set.Object["status"])
 	}
 	for _, claim := range h.allClaims() {
 		phase, _, _ := unstructured.NestedString(claim.Object, "status", "phase")
@@ -388,6 +388,6 @@ func hasItsPods(set *unstructured.Unstructured) bool {
 		return n
 	}
 	want := number("spec", "replicas")
-	return set.GetDeletionTimestamp() == nil && number("status", "observedGeneration") == set.GetGeneration() &&
+	return set.GetDeletionTimestamp() == nil && number("status", "observedGeneration") >= set.GetGeneration() &&
 		number("status", "replicas") == want && number("status", "readyReplicas") == want && number("status", "updatedReplicas") == want
 }

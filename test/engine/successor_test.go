@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
@@ -442,5 +444,34 @@ func TestARolledBackStartKeepsTheValuesFromBeforeTheStop(t *testing.T) {
 	s.switchTo(component.StatusReady)
 	s.wantFields(map[string]any{
 		scaledSet + " spec.replicas": int64(2), scaledSet + " spec.persistentVolumeClaimRetentionPolicy.whenScaled": "Delete",
+	})
+}
+
+// After a conflict, the controller repeats a write of the status by name. So a successor can get the observed
+// generation of its predecessor, and keeps it until the status changes.
+func TestASuccessorWithTheStatusOfItsPredecessorBecomesReady(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.growingClass(true)
+	s := r.story("c", scaledDatabase("1Gi"))
+	s.mustApply()
+	r.eventually("the last status", func() bool { return r.rolledOut(scaledSet) })
+	_, err := r.client(r.named(scaledSet)).Patch(r.Context(), "db", types.MergePatchType,
+		[]byte(`{"status": {"observedGeneration": 9}}`), metav1.PatchOptions{}, "status")
+	r.must(err)
+
+	// This update leaves the status as it is.
+	r.engine.Access().OperatorGrace = 50 * time.Millisecond
+	s.write(strings.Replace(scaledDatabase("1Gi"), "whenScaled: Delete", "whenScaled: Retain", 1))
+	s.mustApply()
+	r.wantFields(map[string]any{scaledSet + " metadata.generation": int64(2), scaledSet + " status.observedGeneration": int64(9)})
+
+	// The former status does not end the wait for a rollout.
+	r.engine.Access().OperatorGrace = patience
+	s.write(strings.Replace(scaledDatabase("1Gi"), "db:1", "db:2", 1))
+	s.mustApply()
+	r.wantFields(map[string]any{
+		scaledSet + " status.observedGeneration": int64(3),
+		scaledSet + " status.currentRevision":    r.field(scaledSet, "status.updateRevision"),
 	})
 }

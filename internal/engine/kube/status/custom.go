@@ -58,9 +58,12 @@ func MayGetConditions(obj *unstructured.Unstructured, hints Hints) bool {
 	return len(Conditions(obj)) == 0 && isReadyForNow(obj, hints)
 }
 
-// MayBeStale reports whether an object is a custom resource with a status that its operator may renew, or
-// may leave out of date forever. A wait can give the operator some time.
+// MayBeStale reports whether an object has a status that its controller may renew, or may leave out of date
+// forever. A wait can give the controller some time.
 func MayBeStale(obj *unstructured.Unstructured, hints Hints) bool {
+	if hasPredecessorsStatus(obj) {
+		return Of(obj, hints).State == Ready
+	}
 	if !hints.knowsOperators(obj) {
 		return false
 	}

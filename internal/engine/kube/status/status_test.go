@@ -346,3 +346,22 @@ func TestParseHints(t *testing.T) {
 		})
 	}
 }
+
+func TestAStatefulSetCanHaveTheStatusOfItsPredecessor(t *testing.T) {
+	for name, c := range map[string]struct {
+		status string
+		want   State
+		grace  bool
+	}{
+		"its own status":            {"observedGeneration: 2, readyReplicas: 2", Ready, false},
+		"its own former status":     {"observedGeneration: 1, readyReplicas: 2", InProgress, false},
+		"the predecessor is ready":  {"observedGeneration: 5, readyReplicas: 2", Ready, true},
+		"the predecessor lacks one": {"observedGeneration: 5, readyReplicas: 1", InProgress, false},
+	} {
+		obj := parsed(t, `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s, generation: 2}, spec: {replicas: 2},
+  status: {replicas: 2, currentReplicas: 2, updatedReplicas: 2, `+c.status+`}}`)
+		if got, grace := Of(obj, Hints{}), MayBeStale(obj, Hints{}); got.State != c.want || grace != c.grace {
+			t.Errorf("%s: got %v with grace %v, want %s with %v", name, got, grace, c.want, c.grace)
+		}
+	}
+}

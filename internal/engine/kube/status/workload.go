@@ -10,11 +10,16 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// ofWorkload returns the readiness of objects whose manifest tells the controller not to act.
-// kstatus would wait for them forever. ok is false for all other objects.
+// ofWorkload returns the readiness of objects whose controller does not act, mostly because their manifest
+// says so. kstatus would wait for them forever. ok is false for all other objects.
 func ofWorkload(obj *unstructured.Unstructured, hints Hints) (result Result, ok bool) {
+	if hasPredecessorsStatus(obj) {
+		return ofKstatus(withUsualStatus(obj)), true
+	}
 	switch obj.GroupVersionKind().GroupKind() {
 	case deploymentKind:
 		paused, _, _ := unstructured.NestedBool(obj.Object, "spec", "paused")
@@ -34,6 +39,14 @@ func ofWorkload(obj *unstructured.Unstructured, hints Hints) (result Result, ok 
 		return Result{Ready, "all pods are available; each pod is updated when it is deleted"}, true
 	}
 	return Result{}, false
+}
+
+// hasPredecessorsStatus reports whether a StatefulSet has the status of a deleted one with its name. After a
+// conflict, the controller repeats a write of the status by name. It lowers the observed generation only
+// when something else in the status changes.
+func hasPredecessorsStatus(obj *unstructured.Unstructured) bool {
+	seen, _, _ := unstructured.NestedInt64(obj.Object, "status", "observedGeneration")
+	return obj.GroupVersionKind().GroupKind() == object.StatefulSetKind && seen > obj.GetGeneration()
 }
 
 // HasFormerPods reports whether a workload may still have pods from before its last change.

@@ -225,6 +225,7 @@ metadata: {name: c, namespace: NAMESPACE-other}
 	s.expectSays(s.applyFails(), "NAMESPACE-other", "does not exist", `missing_namespaces_policy = "Create"`)
 	s.expectGone("Namespace/NAMESPACE-other")
 	s.create(map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": "NAMESPACE-other"}})
+	s.component(`missing_namespaces_policy = "DoNotCreate"`)
 	s.apply()
 	s.expectExists("ConfigMap/NAMESPACE-other/c")
 }

@@ -475,3 +475,15 @@ func TestASuccessorWithTheStatusOfItsPredecessorBecomesReady(t *testing.T) {
 		scaledSet + " status.currentRevision":    r.field(scaledSet, "status.updateRevision"),
 	})
 }
+
+func TestAKilledStartKeepsTheReplicasFromBeforeTheStop(t *testing.T) {
+	t.Parallel()
+	s := newSuccession(t)
+	s.write(scaledDatabase("1Gi"))
+	s.switchTo(component.StatusStopped)
+	s.component.Stopped = false
+	s.write(scaledDatabase("2Gi"))
+	s.killedBefore(deletesSet)
+	s.mustApply()
+	s.wantFields(map[string]any{scaledSet + " spec.replicas": int64(2)})
+}

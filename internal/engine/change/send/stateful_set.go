@@ -67,9 +67,9 @@ func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
 	return &update
 }
 
-// MutablePart returns the update of a StatefulSet that leaves its inheritable fields as they are. It adds no
-// pods. Their claims would come from the former templates, and with whenDeleted: Delete, Kubernetes would
-// delete those that it creates during the deletion.
+// MutablePart returns the update of a StatefulSet that leaves its inheritable fields as they are. It holds
+// back the replicas that the manifest adds. Their claims would come from the former templates, and with
+// whenDeleted: Delete, Kubernetes would delete those that it creates during the deletion.
 func MutablePart(s *session.Access, change *decide.Change) *decide.Change {
 	update := asUpdate(s, change)
 	update.Object = Predecessor(update.Object, change.Live)

@@ -90,7 +90,7 @@ func hasStatus(obj *unstructured.Unstructured) bool {
 
 // withUsualStatus returns the object without the deviations for which kstatus would wait forever. A
 // condition may be repeated, or have a boolean as its status. The observed generation may be too high,
-// because it is a hash or comes from a backup.
+// because it is a hash, or comes from a backup or a predecessor.
 func withUsualStatus(obj *unstructured.Unstructured) *unstructured.Unstructured {
 	if !hasStatus(obj) {
 		return obj

@@ -10,7 +10,7 @@ import (
 
 // SchemaVersion is the format in which the provider writes records, backups, blueprints and private
 // state. It reads all earlier formats, and refuses later ones.
-const SchemaVersion = 12
+const SchemaVersion = 13
 
 // migrations convert a record to the format that is their index, from the format before it. A format
 // needs no function if it only adds fields whose zero values are right for older records.
@@ -26,6 +26,7 @@ var migrations = [SchemaVersion + 1]func(*Record){
 	10: nil, // adds the fingerprint in private state
 	11: nil, // adds the PVCs of custom resources, unbound PVCs and the fields with secrets in private state
 	12: nil, // adds the proofs in private state
+	13: nil, // packs private state
 }
 
 // toFormat2 keys the digests, and notes that objects and manifests have the former prefix.

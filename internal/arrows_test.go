@@ -22,6 +22,7 @@ const (
 // may import: what is below it, never what is beside or above it.
 var stages = map[string]string{
 	"kube/object":              "",
+	"kube/operators":           "kube/object",
 	"kube/status":              "kube/object",
 	"fault":                    "kube/object",
 	"kube/loss":                "kube/object kube/crd",
@@ -145,7 +146,8 @@ func allArrows() map[string][]string {
 		"internal/jsonvalue": {},
 	}
 	for stage, below := range stages {
-		all["internal/engine/"+stage] = inEngine(below)
+		// Every stage may look up the habits of operators.
+		all["internal/engine/"+stage] = inEngine(below + " kube/operators")
 	}
 	return all
 }

@@ -28,6 +28,7 @@ var stages = map[string]string{
 	"kube/loss":                "kube/object kube/crd",
 	"kube/cluster":             "kube/object kube/loss fault",
 	"kube/crd":                 "kube/object",
+	"kube/fieldmanager":        "kube/object",
 	"kube/fields":              "kube/object kube/crd",
 	"kube/patch":               "kube/cluster kube/fields",
 	"kube/order":               "kube/object kube/crd",
@@ -39,7 +40,7 @@ var stages = map[string]string{
 	"manifest/render/usage":    "",
 	"manifest/render/template": "kube/object manifest/render/generate manifest/memfs",
 	"manifest/source":          "kube/object component manifest/memfs",
-	"live/release":             "kube/object kube/cluster",
+	"live/release":             "kube/fieldmanager kube/object kube/cluster",
 	"manifest/render": "kube/object manifest/render/generate manifest/render/helmlib manifest/render/template component " +
 		"manifest/render/usage manifest/memfs",
 	"manifest/sensitive": "kube/object component manifest/render",
@@ -50,7 +51,7 @@ var stages = map[string]string{
 	"run/hint":           "",
 	"run/moves":          "kube/object component run/hint",
 	"run/progress":       "fault",
-	"run/session":        "kube/status kube/object fault kube/cluster component run/moves run/progress",
+	"run/session":        "kube/fieldmanager kube/status kube/object fault kube/cluster component run/moves run/progress",
 	"live/diagnosis":     "kube/object kube/status fault kube/cluster kube/crd run/session",
 	"live/record":        "kube/loss kube/patch kube/object fault kube/cluster component run/session run/progress",
 	"manifest/blueprint": "run/hint kube/object fault kube/cluster manifest/source component run/session live/record",
@@ -58,8 +59,8 @@ var stages = map[string]string{
 	"change/display":     "kube/object kube/fields fault component live/record change/decide",
 	"plan/diagram":       "kube/object component",
 	"change/dependency":  "fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
-	"change/safeguard":   "fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
-	"live/observe": "kube/loss kube/patch kube/object kube/fields kube/status fault kube/cluster kube/crd live/release " +
+	"change/safeguard":   "kube/fieldmanager fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
+	"live/observe": "kube/fieldmanager kube/loss kube/patch kube/object kube/fields kube/status fault kube/cluster kube/crd live/release " +
 		"component run/moves run/session live/diagnosis live/record",
 	"live/stored": "fault kube/cluster kube/crd kube/object run/session",
 	"live/health": "kube/object kube/cluster kube/status component run/session live/diagnosis live/record live/observe",
@@ -75,9 +76,9 @@ var stages = map[string]string{
 		"apply/retry apply/schedule apply/wait apply/write component fault run/progress plan change/decide change/send manifest/generated",
 	"manifest/desired": "kube/object kube/fields fault kube/crd manifest/source manifest/render manifest/generated component " +
 		"manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster",
-	"change/send": "kube/loss run/moves kube/patch kube/fields kube/object fault kube/cluster component run/session " +
+	"change/send": "kube/fieldmanager kube/loss run/moves kube/patch kube/fields kube/object fault kube/cluster component run/session " +
 		"live/record change/decide change/display live/observe",
-	"plan/check": "run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault kube/cluster " +
+	"plan/check": "kube/fieldmanager run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault kube/cluster " +
 		"kube/crd kube/object kube/order live/diagnosis run/moves live/observe live/record live/release run/session kube/status " +
 		"manifest/blueprint manifest/desired manifest/generated manifest/inputs manifest/postbuild manifest/render change/decide " +
 		"live/stored change/dependency change/safeguard plan/notice plan/preview change/send",

@@ -17,19 +17,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// IsController reports whether a field manager is neither this provider, nor a tool with which people
-// edit or deploy objects.
+// IsController reports whether an entry is of a manager that may be treated as a controller.
 func IsController(s *session.Access, entry metav1.ManagedFieldsEntry) bool {
-	isTool := slices.ContainsFunc([]string{"kubectl", "helm", "before-first-apply"}, func(prefix string) bool {
-		return strings.HasPrefix(entry.Manager, prefix)
-	})
-	return !isTool && entry.Subresource == "" && entry.Manager != s.Options.FieldManager && !IsTakenOver(s, entry, true, true)
+	return s.Managers().IsController(entry)
 }
 
 // MayHaveAdditions reports whether [Additions] can find anything in a live object.
 func MayHaveAdditions(s *session.Access, live *unstructured.Unstructured) bool {
 	return toleratesAdditions(live.GroupVersionKind().GroupKind()) &&
-		slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool { return IsController(s, entry) })
+		slices.ContainsFunc(live.GetManagedFields(), s.Managers().IsController)
 }
 
 // Additions returns what controllers have added to the values of an object since it was applied.
@@ -63,7 +59,7 @@ func Additions(ctx context.Context, s *session.Access, applied map[string]any, l
 func fieldsOfControllers(s *session.Access, live *unstructured.Unstructured) (*fieldpath.Set, error) {
 	var controllers, tools []metav1.ManagedFieldsEntry
 	for _, entry := range live.GetManagedFields() {
-		if IsController(s, entry) {
+		if s.Managers().IsController(entry) {
 			controllers = append(controllers, entry)
 		} else if entry.Manager != s.Options.FieldManager {
 			tools = append(tools, entry)

@@ -7,18 +7,16 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
-
-// helmManager is the field manager of the Helm CLI.
-const helmManager = "helm"
 
 // ReturnsToHelm reports whether the deletion of a component leaves a whole chart in the cluster, so that Helm
 // may install it again. Helm 4 then has to be the manager of its fields, or it could neither change nor remove
 // them. The provider only gives away fields that another component would take back.
 func ReturnsToHelm(s *session.Access, rec *record.Record) bool {
-	return rec.Chart && slices.Contains(s.Options.AdoptedFieldManagers, helmManager) &&
+	return rec.Chart && slices.Contains(s.Options.AdoptedFieldManagers, fieldmanager.Helm) &&
 		slices.ContainsFunc(rec.Inventory, func(item record.Item) bool {
 			return !item.DeleteExplicit &&
 				(item.DeletePolicy == component.DeleteOrphan || item.DeletePolicy == component.DeleteOrphanOnDelete)
@@ -29,7 +27,7 @@ func ReturnsToHelm(s *session.Access, rec *record.Record) bool {
 func handedToHelm(entries []metav1.ManagedFieldsEntry, manager string) ([]metav1.ManagedFieldsEntry, error) {
 	var applied, others []metav1.ManagedFieldsEntry
 	for _, entry := range entries {
-		if (entry.Manager == manager || entry.Manager == helmManager) && entry.Operation == metav1.ManagedFieldsOperationApply &&
+		if (entry.Manager == manager || entry.Manager == fieldmanager.Helm) && entry.Operation == metav1.ManagedFieldsOperationApply &&
 			entry.Subresource == "" {
 			applied = append(applied, entry)
 		} else {
@@ -45,6 +43,6 @@ func handedToHelm(entries []metav1.ManagedFieldsEntry, manager string) ([]metav1
 		return nil, err
 	}
 	joined := cluster.WithFields(applied[own], fields)
-	joined.Manager = helmManager
+	joined.Manager = fieldmanager.Helm
 	return append(others, joined), nil
 }

@@ -3,7 +3,6 @@ package observe
 import (
 	"context"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -23,22 +23,19 @@ import (
 // IsTakenOver reports whether an update takes over the fields of a manager. overrides is what its update
 // policy says, and adopts means that it adopts the object.
 func IsTakenOver(s *session.Access, entry metav1.ManagedFieldsEntry, overrides, adopts bool) bool {
-	hasPrefix := func(prefixes ...string) bool {
-		return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(entry.Manager, prefix) })
-	}
 	switch {
 	case entry.Subresource != "":
 		return false
 	case entry.Manager == s.Options.FieldManager:
 		return overrides && entry.Operation == metav1.ManagedFieldsOperationUpdate
-	case adopts && (hasPrefix(object.OperatorPrefix) || hasPrefix(s.Options.AdoptedFieldManagers...)):
+	case adopts && (fieldmanager.HasPrefix(entry, object.OperatorPrefix) || fieldmanager.HasPrefix(entry, s.Options.AdoptedFieldManagers...)):
 		// This also removes the marks of component-operator.
 		return true
-	case IsEmbeddedHelm(s, entry):
+	case s.Managers().IsEmbeddedHelm(entry):
 		// An update also completes a takeover that has missed these fields.
 		return true
 	default:
-		return overrides && hasPrefix(s.Options.ReclaimedFieldManagers...)
+		return overrides && fieldmanager.HasPrefix(entry, s.Options.ReclaimedFieldManagers...)
 	}
 }
 

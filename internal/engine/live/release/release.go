@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -81,7 +82,7 @@ func Find(ctx context.Context, c *cluster.Cluster, namespace, name string) (*Rel
 // ByTerraform reports whether the Helm provider for Terraform has written an object.
 func ByTerraform(obj *unstructured.Unstructured) bool {
 	return slices.ContainsFunc(obj.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return strings.HasPrefix(entry.Manager, "terraform-provider-helm")
+		return fieldmanager.HasPrefix(entry, fieldmanager.HelmProvider)
 	})
 }
 

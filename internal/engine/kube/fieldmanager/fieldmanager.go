@@ -1,0 +1,98 @@
+// Package fieldmanager says who is behind the name of a field manager.
+//
+// No table of names is complete, so the answer [Other] is a guess. A guess may keep a plan quiet about an
+// addition. It never deletes what the plan has not named, and never hides a change to a value that the user wrote.
+package fieldmanager
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+)
+
+// Role is what a field manager is to the provider.
+type Role int
+
+const (
+	// Other is a manager that is not known. Only such a manager may be treated as a controller.
+	Other Role = iota
+	// Provider is this provider, under any of its names.
+	Provider
+	// Tool deploys objects, as Helm, Flux and Argo CD do.
+	Tool
+	// Client is a program with which people edit objects, such as kubectl or a web console.
+	Client
+)
+
+// Roles completes the table of known names with the settings of the provider.
+type Roles struct {
+	// Own is the field manager of the provider.
+	Own string
+	// Adopted are prefixes of further tools.
+	Adopted []string
+	// Reclaimed are prefixes of further clients.
+	Reclaimed []string
+}
+
+// Of returns the role of the manager of an entry, whichever subresource it has written.
+func (r Roles) Of(entry metav1.ManagedFieldsEntry) Role {
+	switch role := knownRole(entry.Manager); {
+	case entry.Manager == r.Own:
+		return Provider
+	case role != Other:
+		return role
+	case HasPrefix(entry, r.Adopted...), r.IsEmbeddedHelm(entry):
+		return Tool
+	case HasPrefix(entry, r.Reclaimed...):
+		return Client
+	}
+	return Other
+}
+
+// IsController reports whether an entry is of an [Other] manager that has written the object itself. Writing
+// a subresource, such as the status, says nothing about the rest of an object.
+func (r Roles) IsController(entry metav1.ManagedFieldsEntry) bool {
+	return entry.Subresource == "" && r.Of(entry) == Other
+}
+
+// IsEmbeddedHelm reports whether a field manager is Helm under another name, and the provider takes
+// over Helm's fields. Helm's library names the manager after the program that embeds it. So the
+// annotation of the release identifies the manager. Hooks and CRDs do not have this annotation.
+func (r Roles) IsEmbeddedHelm(entry metav1.ManagedFieldsEntry) bool {
+	switch {
+	case !slices.Contains(r.Adopted, Helm), entry.Subresource != "", entry.Manager == r.Own, HasPrefix(entry, Helm):
+		return false
+	case knownRole(entry.Manager) == Client:
+		// People set the annotation to hand an object to Helm.
+		return false
+	}
+	return HasPrefix(entry, HelmProvider) || OwnsReleaseName(entry)
+}
+
+// OwnsReleaseName reports whether an entry manages the annotation that names a Helm release.
+func OwnsReleaseName(entry metav1.ManagedFieldsEntry) bool {
+	const annotation = "meta.helm.sh/release-name"
+	if entry.FieldsV1 == nil {
+		return false
+	}
+	owned, text := fieldpath.NewSet(), entry.FieldsV1.GetRawBytes()
+	return bytes.Contains(text, []byte(annotation)) && owned.FromJSON(bytes.NewReader(text)) == nil &&
+		owned.Has(fieldpath.MakePathOrDie("metadata", "annotations", annotation))
+}
+
+// HasPrefix reports whether the name of a manager begins with one of the prefixes.
+func HasPrefix(entry metav1.ManagedFieldsEntry, prefixes ...string) bool {
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(entry.Manager, prefix) })
+}
+
+func knownRole(name string) Role {
+	for _, row := range known {
+		if len(name) >= len(row.prefix) && strings.EqualFold(name[:len(row.prefix)], row.prefix) {
+			return row.role
+		}
+	}
+	return Other
+}

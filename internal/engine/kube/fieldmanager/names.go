@@ -1,0 +1,35 @@
+package fieldmanager
+
+import "github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+
+const (
+	// Helm is the field manager of Helm's CLI, and begins that of Flux's Helm controller.
+	Helm = "helm"
+	// HelmProvider begins the field manager of the Helm provider for Terraform.
+	HelmProvider = "terraform-provider-helm"
+)
+
+// known has the beginnings of the names of field managers. Case does not matter, and the first match counts.
+// Unless a client names its manager, the API server takes the beginning of its user agent.
+//
+// OpenAPI-Generator, the Python client, is left out on purpose: operators use it, too.
+var known = []struct {
+	prefix string
+	role   Role
+}{
+	{object.AnnotationPrefix + "/", Provider}, // patches, successors and enlarged claims
+
+	{Helm, Tool},
+	{"terraform", Tool},
+	{"opentofu", Tool},
+	{"HashiCorp", Tool}, // the typed resources of the Kubernetes provider
+	{"kustomize-controller", Tool},
+	{"argocd-controller", Tool},
+	{object.OperatorPrefix, Tool},
+
+	{"kubectl", Client},
+	{"Mozilla", Client}, // consoles in a browser
+	{"GoogleCloudConsole", Client},
+	{"node-fetch", Client},         // desktop clients, such as Lens
+	{"before-first-apply", Client}, // fields whose authors the API server does not know
+}

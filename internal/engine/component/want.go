@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // Want is an object that the component should have, as rendered from its source.
@@ -72,4 +73,9 @@ func (w *Want) FormerlyIgnored() []string {
 // MayBeRecreated reports whether the object is recreated if an immutable field changes.
 func (w *Want) MayBeRecreated() bool {
 	return w.Policies.Update == UpdateRecreateIfImmutable && !loss.IsData(w.ID.GroupKind())
+}
+
+// IgnoresReplicas reports whether the user's ignore_fields covers the replicas, even if the manifest has none.
+func (w *Want) IgnoresReplicas() bool {
+	return len(jsonvalue.ExpandAll(map[string]any{"spec": map[string]any{"replicas": 0}}, w.FormerlyIgnored())) > 0
 }

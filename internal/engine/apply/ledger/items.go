@@ -78,6 +78,9 @@ func (l *Ledger) Applied(change *decide.Change, live *unstructured.Unstructured)
 	}
 	item.Ignored = jsonvalue.ExpandAll(change.Object.Object, change.Ignored)
 	item.Shared = change.IsOthers()
+	if live != nil && !item.Shared {
+		item.UID = live.GetUID()
+	}
 	if change.Action == decide.Keep && change.Live == nil && !change.Unreadable {
 		// The object has done its work, and does not need to exist.
 		item.Phase = record.Completed

@@ -151,7 +151,7 @@ func inventory(s *session.Access, p *plan.Plan) []record.Item {
 		item := record.ItemOf(change.Want)
 		item.Phase = record.Scheduled
 		if old := change.Recorded; old != nil {
-			item.Digest, item.Phase, item.LastApplied, item.Undo = old.Digest, old.Phase, old.LastApplied, old.Undo
+			item.Digest, item.Phase, item.LastApplied, item.Undo, item.UID = old.Digest, old.Phase, old.LastApplied, old.Undo, old.UID
 			item.Planned, item.Changed, item.Ignored, item.Live, item.Folded = old.Planned, old.Changed, old.Ignored, old.Live, old.Folded
 			if change.Action != decide.Keep {
 				item.Phase = record.Scheduled

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -16,6 +17,8 @@ type Item struct {
 	Key string    `json:"key"`
 	ID  object.ID `json:"id"`
 	Traits
+	// UID is that of the applied object. It is empty before format 13, and in place of a lost record.
+	UID types.UID `json:"uid,omitempty"`
 
 	ApplyOrder int  `json:"applyOrder,omitempty"`
 	PurgeOrder *int `json:"purgeOrder,omitempty"`
@@ -26,6 +29,8 @@ type Item struct {
 	// Expires means that the object is a Job which Kubernetes deletes some time after it has
 	// finished (ttlSecondsAfterFinished).
 	Expires bool `json:"expires,omitempty"`
+	// IgnoresReplicas means that ignore_fields leaves the replicas of an autoscaled workload to others.
+	IgnoresReplicas bool `json:"ignoresReplicas,omitempty"`
 
 	Digest      string    `json:"digest"`
 	Phase       ItemPhase `json:"phase"`
@@ -89,6 +94,7 @@ func ItemOf(want *component.Want) Item {
 		},
 		ApplyOrder: want.Policies.ApplyOrder, PurgeOrder: want.Policies.PurgeOrder, Expires: expires(want.Object), Digest: want.Digest,
 		ReadyWhen: want.Policies.StatusHints.ReadyWhen, FailedWhen: want.Policies.StatusHints.FailedWhen,
+		IgnoresReplicas: want.Autoscaled && want.IgnoresReplicas(),
 	}
 }
 

@@ -1,0 +1,160 @@
+package record
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// Owns reports whether a live object belongs to an owner: it has the owner's label, or it is the object of an item
+// whose marks a controller has overwritten (CONTRACT.md, "Ownership"). item is nil if the inventory has none.
+func Owns(ctx context.Context, s *session.Access, owner component.Owner, item *Item, live metav1.Object) (bool, error) {
+	has := s.Marks().OwnerOf(live)
+	switch {
+	case has.Hash == owner.Hash:
+		return true, nil
+	case !item.WasAppliedTo(s, live):
+		return false, nil
+	case has.Hash == "":
+		// A removal leaves no trace of its author. But a controller that replaces the metadata also drops the annotation.
+		return live.GetAnnotations()[s.Marks().Owner()] == "" && wasClaimedByController(s, live), nil
+	case has.ID == owner.ID:
+		return HasLabelOfController(s, live), nil
+	}
+	return HasCopiedMarks(ctx, s, item.ID, live)
+}
+
+// StillOwns is like [Owns] for a later version of an object that has belonged to the owner.
+func StillOwns(
+	ctx context.Context, s *session.Access, owner component.Owner, before, live *unstructured.Unstructured,
+) (bool, error) {
+	if live == nil || live.GetUID() != before.GetUID() {
+		return false, nil
+	}
+	return Owns(ctx, s, owner, &Item{ID: object.IDOf(before), UID: before.GetUID()}, live)
+}
+
+// WasApplied reports whether the component has had the object of an item as its own. The item may be nil.
+func (i *Item) WasApplied() bool {
+	if i == nil || i.Shared {
+		return false
+	}
+	// Hooks that have never run, and the objects of a Helm release, also have a planned text.
+	unwritten := i.Phase != "" && i.LastApplied.IsZero()
+	return i.UID != "" || i.Planned != "" && !unwritten
+}
+
+// WasAppliedTo reports whether a live object is that of an item, and no replacement with the same name. Without a
+// UID, the provider must still manage one of its fields. The item may be nil.
+func (i *Item) WasAppliedTo(s *session.Access, live metav1.Object) bool {
+	return i.WasApplied() && (i.UID == live.GetUID() || i.UID == "" && !LastWrite(s, live).IsZero())
+}
+
+// HasCopiedMarks reports whether the marks of an object are only a controller's copy, and so name no owner. A backup tool,
+// or a provider with another field_manager, also looks like a controller. So the record of the named owner must agree.
+func HasCopiedMarks(ctx context.Context, s *session.Access, id object.ID, live metav1.Object) (bool, error) {
+	if !HasLabelOfController(s, live) {
+		return false, nil
+	}
+	has := s.Marks().OwnerOf(live)
+	if has.ID == "" {
+		return true, nil
+	}
+	listed, err := MayList(ctx, s, has, id)
+	return !listed, err
+}
+
+// MayList reports whether an owner may have an object in its inventory. Only a missing or a readable record can deny that.
+func MayList(ctx context.Context, s *session.Access, owner component.LiveOwner, id object.ID) (bool, error) {
+	_, namespace, name, ok := owner.Ours()
+	if !ok {
+		return true, nil
+	}
+	rec, err := OpenStore(s, namespace, name).Load(ctx)
+	if isClosed(err) {
+		return true, nil
+	}
+	return err != nil || rec != nil && rec.OwnerID == owner.ID && rec.Find(id) != nil, err
+}
+
+// WasTakenOver reports whether another component has applied an object later than an owner. Once a controller has
+// overwritten the marks, only the records tell. If it cannot read all of them, it reads those of the owner's namespace.
+func WasTakenOver(ctx context.Context, s *session.Access, owner component.Owner, live *unstructured.Unstructured) (bool, error) {
+	records, err := List(ctx, s.ProviderCluster(), "")
+	if isClosed(err) {
+		_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.Ours()
+		records, err = List(ctx, s.ProviderCluster(), namespace)
+	}
+	if err != nil && !isClosed(err) {
+		return false, err
+	}
+	last, at := owner.ID, time.Time{}
+	for _, rec := range records {
+		if item := rec.Find(object.IDOf(live)); item.WasAppliedTo(s, live) && item.LastApplied.After(at) {
+			last, at = rec.OwnerID, item.LastApplied
+		}
+	}
+	return last != owner.ID, nil
+}
+
+// isClosed reports whether an error says that this user, or this version of the provider, cannot read a record.
+func isClosed(err error) bool {
+	_, unreadable := errors.AsType[*UnreadableError](err)
+	return unreadable || cluster.ReasonOf(err) == cluster.Forbidden
+}
+
+// HasLabelOfController reports whether only controllers have written the ownership label of an object.
+func HasLabelOfController(s *session.Access, live metav1.Object) bool {
+	labels, _ := s.Marks().KeysOn(live)
+	at := slices.IndexFunc(labels, func(key string) bool { return live.GetLabels()[key] != "" })
+	return at >= 0 && isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "labels", labels[at]))
+}
+
+// wasClaimedByController reports whether a controller has become the owner of an object, and no tool has deployed
+// the object after the provider.
+func wasClaimedByController(s *session.Access, live metav1.Object) bool {
+	ref := metav1.GetControllerOf(live)
+	if ref == nil {
+		return false
+	}
+	ours := LastWrite(s, live)
+	deployed := slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return s.Managers().Of(entry) == fieldmanager.Tool && entry.Subresource == "" && entry.Time != nil && !entry.Time.Time.Before(ours)
+	})
+	return !deployed && isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "ownerReferences", fieldpath.KeyByFields("uid", string(ref.UID))))
+}
+
+// LastWrite returns when the provider has last changed an object; zero if it manages none of its fields.
+func LastWrite(s *session.Access, live metav1.Object) (last time.Time) {
+	for _, entry := range live.GetManagedFields() {
+		if entry.Manager == s.Options.FieldManager && entry.Time != nil && entry.Time.After(last) {
+			last = entry.Time.Time
+		}
+	}
+	return last
+}
+
+// isOfControllers reports whether controllers manage a field, and nobody else does.
+func isOfControllers(s *session.Access, live metav1.Object, field fieldpath.Path) bool {
+	manages := func(controller bool) bool {
+		return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+			if s.Managers().IsController(entry) != controller {
+				return false
+			}
+			managed, err := cluster.FieldsOf(entry)
+			return err == nil && managed.Has(field)
+		})
+	}
+	return manages(true) && !manages(false)
+}

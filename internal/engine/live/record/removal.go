@@ -27,8 +27,7 @@ type Removal struct {
 func RemovalOf(item Item, deletion bool) *Removal {
 	removal := &Removal{Item: item}
 	policy := item.DeletePolicy
-	orphaned := policy == component.DeleteOrphan || policy == component.DeleteOrphanOnApply && !deletion ||
-		policy == component.DeleteOrphanOnDelete && deletion
+	orphaned := policy.Keeps(deletion)
 	switch {
 	case item.Patch && orphaned:
 		removal.Stays("it keeps the patched values, because its delete policy is " + string(policy))

@@ -1,6 +1,7 @@
 package acceptance
 
 import (
+	"strings"
 	"testing"
 )
 
@@ -20,4 +21,32 @@ func TestAccHiddenValues(t *testing.T) {
 	s.replace("provider.tf", "kubernetes {", "plan_details = \"fields\"\n  kubernetes {")
 	s.expectSays(s.plan(), ".data.level: changed", ".data.token: removed")
 	s.destroy()
+}
+
+// A known password stays hidden while another entry of its attribute is known only at apply.
+func TestAccPasswordBesideUnknown(t *testing.T) {
+	const password = "Vq72-kLm9xT4"
+	s := newStory(t, "beside-unknown")
+	s.makeNamespace()
+	s.file("manifests/Chart.yaml", "{apiVersion: v2, name: app, version: 1.0.0}")
+	s.file("manifests/templates/all.yaml", `
+{apiVersion: v1, kind: ConfigMap, metadata: {name: login}, data: {args: "--login {{ .Values.password | default "${PASSWORD}" }}"}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: address}, data: {host: "{{ .Values.host | default "${HOST}" }}"}}`)
+	s.component()
+	s.apply()
+
+	s.file("db.tf", `resource "terraform_data" "db" {}`)
+	s.file("locals.tf", `locals { password = sensitive("`+password+`") }`)
+	for _, input := range []string{
+		`post_build { substitute = { PASSWORD = local.password, HOST = terraform_data.db.id } }`,
+		`values = { password = local.password, host = terraform_data.db.id }`,
+		`set = [{ name = "password", value = local.password }, { name = "host", value = terraform_data.db.id }]`,
+		`set_sensitive = [{ name = "password", value = local.password }, { name = "host", value = terraform_data.db.id }]`,
+	} {
+		s.component(input)
+		if said := s.plan(); strings.Contains(said, password) || !strings.Contains(said, "/login") {
+			t.Errorf("with %s, want a plan that names the object and hides the password:\n%s", input, said)
+		}
+	}
 }

@@ -124,6 +124,8 @@ func (w *Waiter) follow(
 			if options.tell != nil {
 				options.tell()
 			}
+			// A look can take longer than the pause, which would leave no time for the events.
+			look.Reset(lookEvery / 2)
 		case <-due:
 			timedOut = true
 			timeOut()

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -79,4 +80,23 @@ func TestTheFirstDeadlineEndsTheWatchAfterALastRead(t *testing.T) {
 			t.Errorf("%s: got error %v and status %v", lastRead, err, target.Result)
 		}
 	}
+}
+
+func TestASlowLookLeavesTimeForTheWatch(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		target := &Target{Change: &decide.Change{Want: &component.Want{ID: job}}, Deadline: time.Now().Add(time.Hour)}
+		arriving := watchOf(strings.Fields(strings.Repeat("Running ", 50) + "Complete")...)
+		events, looks := make(chan cluster.Event, cap(arriving)), 0
+		slowLook := func() {
+			looks++
+			time.Sleep(lookEvery) // The clock is simulated.
+			for event := range arriving {
+				events <- event
+			}
+		}
+		err := new(Waiter).follow(t.Context(), events, nil, map[object.ID]*Target{job: target}, Options{Patient: true, tell: slowLook})
+		if err != nil || !target.IsReady() || looks != 1 {
+			t.Errorf("got error %v and status %v after %d looks, want readiness after one", err, target.Result, looks)
+		}
+	})
 }

@@ -49,7 +49,7 @@ func TestAnotherCheckoutRunsNoHook(t *testing.T) {
 	s.mustApply()
 	before := r.versions("Job.batch/migrate", "ConfigMap/settings")
 
-	s.component.Source = checkout(t, "\r\n", ".DS_Store")
+	s.component.Source = checkout(t, "\r\n", ".DS_Store", ".terragrunt-source-manifest", "templates/.terragrunt-module-manifest")
 	s.mustApply()
 	r.compare(before, r.versions("Job.batch/migrate", "ConfigMap/settings"))
 	r.compare(int64(1), s.prior.Revision)
@@ -60,7 +60,7 @@ func TestDigestOfAnExactCheckoutRunsNoHook(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("exact", "")
-	chart := checkout(t, "\r\n", ".DS_Store")
+	chart := checkout(t, "\r\n", ".DS_Store", ".terragrunt-source-manifest")
 	whole, err := chart.Load(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -76,7 +76,7 @@ func TestDigestOfAnExactCheckoutRunsNoHook(t *testing.T) {
 	}
 	s.component.Source = stored
 	s.mustApply()
-	r.compare("1", r.field("ConfigMap/settings", "data.files"))
+	r.compare("2", r.field("ConfigMap/settings", "data.files"))
 	before := r.versions("Job.batch/migrate", "ConfigMap/settings")
 
 	s.component.Source, s.component.SourceDigest = chart, exact.Digest

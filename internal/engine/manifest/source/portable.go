@@ -61,9 +61,9 @@ func hasWindowsLines(content []byte) bool {
 // systemFiles are what the file managers of macOS, Windows and KDE write into folders, in lower case.
 var systemFiles = []string{".ds_store", "thumbs.db", "ehthumbs.db", "desktop.ini", ".directory"}
 
-// isSystemFile reports whether an operating system has written a file. macOS keeps the attributes of a
-// file in one that begins with "._".
+// isSystemFile reports whether an operating system or a tool has written a file. macOS keeps the attributes of a
+// file in one that begins with "._". Terragrunt lists absolute paths in each folder that it copies.
 func isSystemFile(name string) bool {
 	base := strings.ToLower(path.Base(name))
-	return slices.Contains(systemFiles, base) || strings.HasPrefix(base, "._")
+	return slices.Contains(systemFiles, base) || strings.HasPrefix(base, "._") || strings.HasPrefix(base, ".terragrunt-")
 }

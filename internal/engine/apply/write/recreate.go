@@ -19,6 +19,13 @@ func (w *Writer) recreate(ctx context.Context, change *decide.Change) (*unstruct
 	if err := w.Guard.CheckRecreated(ctx, []*decide.Change{change}); err != nil {
 		return nil, err
 	}
+	if change.NeedsFirst != nil {
+		// The dry run of the plan was refused. The object must stay unless the API server accepts its successor.
+		successor := w.Access.Marks().Put(change.Want, w.Author.Owner)
+		if err := w.repeat(ctx, change, func() error { return send.TryRecreate(ctx, w.Access, change, successor) }); err != nil {
+			return nil, err
+		}
+	}
 	if err := w.enlargeClaims(ctx, change); err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ func TryUpdate(ctx context.Context, s *session.Access, by Author, change *decide
 		return whole(MarkOnly(ctx, s, by, change, cluster.DryRun))
 	}
 	if change.Action == decide.Recreate {
-		return Prediction{}, tryRecreate(ctx, s, change, s.Marks().Put(change.Want, by.Owner))
+		return Prediction{}, TryRecreate(ctx, s, change, s.Marks().Put(change.Want, by.Owner))
 	}
 	obj, err := Outgoing(ctx, s, by, change)
 	if err != nil {
@@ -40,10 +40,10 @@ func whole(written *unstructured.Unstructured, err error) (Prediction, error) {
 	return Prediction{Written: written, Pods: written}, err
 }
 
-// tryRecreate lets the API server validate an object that will be deleted and created again. The
+// TryRecreate lets the API server validate an object that will be deleted and created again. The
 // API server validates an object before it notices that one of the same name exists. That one
 // still occupies quota, addresses and ports, so such refusals do not count.
-func tryRecreate(ctx context.Context, s *session.Access, change *decide.Change, obj *unstructured.Unstructured) error {
+func TryRecreate(ctx context.Context, s *session.Access, change *decide.Change, obj *unstructured.Unstructured) error {
 	_, err := s.Cluster.Create(ctx, change.Type, obj, cluster.DryRun)
 	if err == nil || cluster.ReasonOf(err) == cluster.Conflict || cluster.IsTaken(err) {
 		return nil

@@ -109,6 +109,9 @@ func (x objectChecker) recheckRefused(ctx context.Context, changes []*decide.Cha
 			awaitPlans()
 			found[i], problems[i] = x.checkAfterOthers(ctx, grace, change, problems[i])
 		}
+		if isDenial(problems[i]) {
+			found[i], problems[i] = x.checkDenied(ctx, change, problems[i])
+		}
 		if problems[i] != nil && !isOfObject(problems[i]) {
 			return problems[i]
 		}

@@ -31,6 +31,7 @@ var topics = []*topic{
 	topicPodsWontStart,
 	topicAlreadyFailed,
 	topicUnready,
+	topicDeniedForNow,
 	topicUnchecked,
 	topicRenewed,
 	topicGeneratedOver,

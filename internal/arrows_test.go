@@ -59,7 +59,7 @@ var stages = map[string]string{
 	"change/display":     "kube/object kube/fields fault component live/record change/decide",
 	"plan/diagram":       "kube/object component",
 	"change/dependency":  "fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
-	"change/safeguard":   "kube/fieldmanager fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
+	"change/safeguard":   "kube/loss fault kube/cluster component run/session live/record kube/crd kube/object run/moves live/observe change/decide",
 	"live/observe": "kube/fieldmanager kube/loss kube/patch kube/object kube/fields kube/status fault kube/cluster kube/crd live/release " +
 		"component run/moves run/session live/diagnosis live/record",
 	"live/stored": "fault kube/cluster kube/crd kube/object run/session",
@@ -82,7 +82,7 @@ var stages = map[string]string{
 		"kube/crd kube/object kube/order live/diagnosis run/moves live/observe live/record live/release run/session kube/status " +
 		"manifest/blueprint manifest/desired manifest/generated manifest/inputs manifest/postbuild manifest/render change/decide " +
 		"live/stored change/dependency change/safeguard plan/notice plan/preview change/send",
-	"plan/notice": "kube/status live/stored kube/loss component fault kube/cluster kube/crd kube/fields kube/object live/diagnosis run/moves " +
+	"plan/notice": "change/safeguard kube/status live/stored kube/loss component fault kube/cluster kube/crd kube/fields kube/object live/diagnosis run/moves " +
 		"live/observe live/record live/release run/session manifest/desired manifest/generated change/decide change/display plan/preview change/send",
 	"plan/preview": "manifest/inputs kube/loss component fault kube/fields kube/object live/observe live/record " +
 		"manifest/desired change/decide change/display kube/crd",

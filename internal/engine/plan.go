@@ -89,24 +89,13 @@ func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior re
 	losses, prefix := preview.RemovalLosses(&prior, removals), e.access.Options.AnnotationPrefix
 	planned.Named = losses.Named()
 	c := component.Component{Namespace: id.Namespace, Name: id.Name, Handling: component.Handling{SkipSafeguards: prior.SkipSafeguards}}
+	rec.ManagedTypes = prior.AdditionalManagedTypes
 	guard := safeguard.NewDeletionSafeguard(e.access, e.peers, owner, c, rec)
-	obstacles := e.inTheWay(cluster.Approve(ctx, planned.Named), guard, removals)
-	warnings = notice.DeletionWarnings(id.String(), prefix, removals, losses, obstacles, &prior)
+	others := guard.ForeseeDeletion(cluster.Approve(ctx, planned.Named), removals)
+	planned.Named = append(planned.Named, others.Named()...)
+	warnings = notice.DeletionWarnings(id.String(), prefix, removals, losses, others, &prior)
 	if warning, ok := safeguard.KeptWithinWarning(id.String(), prefix, removals); ok {
 		warnings = append(warnings, warning)
 	}
 	return planned, warnings
-}
-
-// inTheWay returns the objects that would block a deletion now, as far as the cluster tells in time. The plan
-// of a deletion never fails: the deletion checks again, and reports the errors.
-func (e *Engine) inTheWay(ctx context.Context, guard safeguard.Safeguard, removals []*record.Removal) safeguard.Obstacles {
-	if e.access.Cluster == nil {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, e.access.Silence)
-	defer cancel()
-	guard.Expect(removals)
-	obstacles, _ := guard.InTheWay(ctx, removals)
-	return obstacles
 }

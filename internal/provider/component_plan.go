@@ -133,6 +133,7 @@ func (r *componentResource) planDelete(ctx context.Context, req planRequest, dia
 		e = engine.Offline(r.data.options(cluster))
 	}
 	prior := req.state.prior(readComponentPrivate(ctx, req.private, diags))
+	prior.AdditionalManagedTypes = texts(req.state.AdditionalManagedTypes)
 	if isOnce(req.state) {
 		prior.DeletePolicy = component.DeletePolicy(canonicalPolicy("delete_policy", req.state.DeletePolicy).ValueString())
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
@@ -22,6 +23,19 @@ type lingering = map[object.ID]metav1.PartialObjectMetadata
 // longestPause limits the time between two reads of lingering objects. They have many types, and each
 // read can find others.
 const longestPause = 2 * time.Second
+
+// awaitInstances waits for the terminating instances of others whose operator the removals may delete.
+func (r *Remover) awaitInstances(ctx context.Context, removals []*record.Removal) error {
+	return r.awaitLingering(ctx, func() (lingering, error) { return r.Guard.UnderWay().Leaving(ctx, removals) })
+}
+
+// awaitAftermath waits for the instances that the finalizers of a stage have deleted without waiting for them.
+func (r *Remover) awaitAftermath(ctx context.Context, stage, remaining []*record.Removal) error {
+	if len(remaining) == 0 || !slices.ContainsFunc(stage, func(removal *record.Removal) bool { return removal.Item.Managed }) {
+		return nil
+	}
+	return r.awaitInstances(ctx, remaining)
+}
 
 // awaitLingering reads objects until none is left. At the deadline, it names the remaining ones.
 func (r *Remover) awaitLingering(ctx context.Context, read func() (lingering, error)) error {

@@ -51,7 +51,7 @@ func (r Remover) Run(ctx context.Context, removals []*record.Removal, deadline t
 	if len(removals) == 0 {
 		return nil
 	}
-	if err := r.awaitLingering(ctx, func() (lingering, error) { return r.Guard.UnderWay().Leaving(ctx) }); err != nil {
+	if err := r.awaitInstances(ctx, removals); err != nil {
 		return err
 	}
 	stages := Stages(removals)
@@ -63,6 +63,9 @@ func (r Remover) Run(ctx context.Context, removals []*record.Removal, deadline t
 		}
 		r.Sink.Emit(ctx, progress.Deleting(keysOf(stage)))
 		if err := r.stageWithFamily(ctx, stage, i+1 < len(stages)); err != nil {
+			return err
+		}
+		if err := r.awaitAftermath(ctx, stage, slices.Concat(stages[i+1:]...)); err != nil {
 			return err
 		}
 	}

@@ -195,6 +195,8 @@ type Prior struct {
 	// revision it started with; zero for not at all.
 	Source component.Source
 	Sticky time.Duration
+	// AdditionalManagedTypes are those of the state. Only the plan of a deletion uses them.
+	AdditionalManagedTypes []string
 	// DeletePolicy is that of the state, if no apply may have recorded it. Only the plan of a deletion uses it.
 	DeletePolicy component.DeletePolicy
 	// SkipSafeguards is that of the state. Only the plan of a deletion uses it.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
@@ -64,9 +65,9 @@ var lossTopics = map[preview.Cause]*topic{
 	preview.PurgeOfNew: topicDataPurged, preview.Update: topicDataReclaimed, preview.MayUpdate: topicDataAtRisk,
 }
 
-// Losses names the data that an apply or a deletion destroys. obstacles are the objects that would now block the
-// deletion of a Namespace or a CRD.
-func Losses(losses preview.Losses, obstacles map[object.ID][]string, prefix string) []Notice {
+// Losses names the data that an apply or a deletion destroys. others are the objects of others in
+// each Namespace and CRD.
+func Losses(losses preview.Losses, others map[object.ID]safeguard.Content, prefix string) []Notice {
 	var notices []Notice
 	for _, lost := range distinct(losses) {
 		line := " " + lost.ID.String()
@@ -82,21 +83,9 @@ func Losses(losses preview.Losses, obstacles map[object.ID][]string, prefix stri
 		if lost.Cause == preview.Recreation && lost.ID != lost.DataOwner {
 			about = topicOwnerRecreated
 		}
-		notices = append(notices, noticeOf(about, append([]string{line}, inTheWay(obstacles[lost.ID])...)...)...)
+		notices = append(notices, noticeOf(about, append([]string{line}, contentLines(others[lost.ID])...)...)...)
 	}
 	return withPrefix(prefix, notices)
-}
-
-// inTheWay returns the lines about the objects that block the deletion of a Namespace or a CRD, if there are any.
-func inTheWay(obstacles []string) []string {
-	if len(obstacles) == 0 {
-		return nil
-	}
-	them := phrase.Plural(len(obstacles), "it", "them")
-	return []string{
-		fmt.Sprintf("   %s in the way: %s", phrase.Counted(len(obstacles), "object is", "objects are"), phrase.Listed(obstacles)),
-		fmt.Sprintf("   Unless this run removes %[1]s first, the apply fails. Delete or move %[1]s before you apply.", them),
-	}
 }
 
 // distinct sorts losses, and keeps the first one of each object.

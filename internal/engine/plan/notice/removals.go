@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
@@ -34,7 +35,7 @@ var (
 // DeletionWarnings returns the warnings about the deletion of a component: which data is deleted, and which
 // objects and namespaces stay in the cluster.
 func DeletionWarnings(
-	component, prefix string, removals []*record.Removal, losses preview.Losses, obstacles map[object.ID][]string, prior *record.Prior,
+	component, prefix string, removals []*record.Removal, losses preview.Losses, others safeguard.Forecast, prior *record.Prior,
 ) []fault.Warning {
 	var stay []string
 	for _, name := range prior.Private.Namespaces {
@@ -44,7 +45,8 @@ func DeletionWarnings(
 		}
 	}
 	slices.Sort(stay)
-	return Warnings(component, slices.Concat(Losses(losses, obstacles, prefix), noticePerLine(topicStays, stay), Removals(removals, losses, prior)))
+	return Warnings(component, slices.Concat(Losses(losses, others.Content, prefix), Stranded(component, others.Stranded),
+		noticePerLine(topicStays, stay), Removals(removals, losses, prior)))
 }
 
 // Removals returns notices about what stays in the cluster when objects leave a component. prior is nil for a

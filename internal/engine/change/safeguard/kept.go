@@ -1,0 +1,73 @@
+package safeguard
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// checkKept refuses to delete a type or Namespace with an object that the component has to keep.
+// This check cannot be turned off.
+func (g Safeguard) checkKept(ctx context.Context, removals []*record.Removal) error {
+	var existing []*record.Removal
+	for _, removal := range removals {
+		if removal.Orphan {
+			live, err := observe.GetItem(ctx, g.access, &removal.Item)
+			if err != nil {
+				return err
+			}
+			if live == nil {
+				continue
+			}
+		}
+		existing = append(existing, removal)
+	}
+	return g.refusal(keptWithin(existing))
+}
+
+// keptWithin returns a line about each type or Namespace that is deleted, but contains objects that
+// the component has to keep. It sends no request.
+func keptWithin(removals []*record.Removal) []string {
+	kept := keptBy(removals)
+	var lines []string
+	for _, removal := range removals {
+		if !removal.Orphan {
+			lines = append(lines, inUseLine(removal.Item.ID.String(), noun{"object to keep", "objects to keep"}, kept[removal.Item.ID])...)
+		}
+	}
+	return lines
+}
+
+// keptBy returns the keys of the component's own objects that stay, by their Namespace and CRD.
+func keptBy(removals []*record.Removal) map[object.ID][]string {
+	kept := map[object.ID][]string{}
+	for _, removal := range removals {
+		if removal.Orphan && !removal.Item.Shared && !removal.Item.Done() {
+			for _, host := range crd.HostsOf(removal.Item.ID) {
+				kept[host] = append(kept[host], removal.Item.Key)
+			}
+		}
+	}
+	return kept
+}
+
+// KeptWithinWarning returns a warning if the provider will refuse to destroy a component, because of
+// objects that it has to keep.
+func KeptWithinWarning(component, prefix string, removals []*record.Removal) (fault.Warning, bool) {
+	lines := keptWithin(removals)
+	return fault.Warning{
+		Title: fmt.Sprintf("Component %s cannot be destroyed yet", component),
+		Lines: append(lines, " Deleting a namespace or CRD would also delete the objects to keep. "+keepAdvice(prefix)+
+			" Until then, a destroy fails before it deletes anything."),
+	}, len(lines) > 0
+}
+
+func keepAdvice(prefix string) string {
+	return "To keep the namespace or CRD with its objects, annotate it with " + prefix + "/delete-policy: orphan, and apply. " +
+		"Otherwise, delete these objects first, or move their data."
+}

@@ -1,0 +1,123 @@
+package safeguard
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// fate is what becomes of an object even if its type and Namespace stay. A child has the lowest fate of its owners.
+type fate int
+
+const (
+	// stays means that nothing is known to delete the object.
+	stays fate = iota
+	// follows means that the component deletes the object, or what it descends from.
+	follows
+	// leaves means that the deletion of the object, or of what it descends from, has been requested.
+	leaves
+	// garbage means that the owners are gone, and Kubernetes has yet to delete the object.
+	garbage
+)
+
+// lineage follows owner references through the objects that one check has read.
+type lineage struct {
+	isDeleted func(object.ID) bool
+	// following are the objects with the fate follows, also from earlier checks. The last check of a CRD reads
+	// only its own instances, and not their owners.
+	following *session.Map[types.UID, bool]
+	listed    sets.Set[scope]
+	objects   map[object.ID]*occupant
+	fates     map[*occupant]fate
+}
+
+// scope is what one request has listed. The namespace is empty for all.
+type scope struct {
+	kind      schema.GroupKind
+	namespace string
+}
+
+func (g Safeguard) newLineage() *lineage {
+	return &lineage{
+		isDeleted: func(id object.ID) bool { return g.deleted[id] != nil || g.ofRun.Has(id) },
+		following: g.following, listed: sets.New[scope](), objects: map[object.ID]*occupant{}, fates: map[*occupant]fate{},
+	}
+}
+
+// add enters all objects of a scope.
+func (l *lineage) add(in scope, occupants []*occupant) {
+	l.listed.Insert(in)
+	for _, o := range occupants {
+		l.objects[o.id] = o
+	}
+}
+
+func (l *lineage) fateOf(o *occupant) fate {
+	if _, known := l.fates[o]; !known {
+		l.fates[o] = stays // Owner references can form a cycle.
+		l.fates[o] = l.trace(o)
+		if l.fates[o] == follows {
+			l.following.Store(o.UID, true)
+		}
+	}
+	return l.fates[o]
+}
+
+func (l *lineage) trace(o *occupant) fate {
+	inherited := garbage
+	for _, ref := range o.OwnerReferences {
+		inherited = min(inherited, l.fateOfOwner(o, ref))
+	}
+	switch {
+	case o.own:
+		return follows
+	case len(o.OwnerReferences) > 0 && inherited != stays:
+		return inherited
+	case o.DeletionTimestamp != nil:
+		return leaves
+	case o.byProduct != nil && o.byProduct.Sources != nil:
+		return l.fateOfSources(o.byProduct.Sources(o.Name))
+	}
+	return stays
+}
+
+func (l *lineage) fateOfOwner(child *occupant, ref metav1.OwnerReference) fate {
+	kind := kindOf(ref)
+	for _, namespace := range []string{child.Namespace, ""} {
+		id := object.ID{Group: kind.Group, Kind: kind.Kind, Namespace: namespace, Name: ref.Name}
+		if owner := l.objects[id]; owner != nil && owner.UID == ref.UID {
+			return l.fateOf(owner)
+		}
+		if l.isDeleted(id) {
+			return follows
+		}
+	}
+	if l.listed.HasAny(scope{kind, child.Namespace}, scope{kind, ""}) {
+		return garbage
+	}
+	if _, known := l.following.Load(ref.UID); known {
+		return follows
+	}
+	return stays
+}
+
+// fateOfSources returns the fate of a by-product, which is that of the source that exists.
+func (l *lineage) fateOfSources(candidates []object.ID) fate {
+	for _, id := range candidates {
+		if source := l.objects[id]; source != nil {
+			return l.fateOf(source)
+		}
+		if l.isDeleted(id) {
+			return follows
+		}
+	}
+	return stays
+}
+
+func kindOf(ref metav1.OwnerReference) schema.GroupKind {
+	return schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind()
+}

@@ -1,0 +1,87 @@
+package safeguard
+
+import (
+	"context"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/operators"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// occupant is an object of a type or in a Namespace, with the facts that the rule needs.
+type occupant struct {
+	metav1.ObjectMeta
+	id object.ID
+	// own means that the component deletes the object itself.
+	own bool
+	// approved means that the plan has named the object.
+	approved bool
+	// deployed means that labels show an object of a component, a record or a Helm release. Their field
+	// managers can have any name.
+	deployed bool
+	// writers are the field managers, except those of subresources.
+	writers []string
+	// ofControllers means that no known tool or client has written the object. That a controller has is a guess.
+	ofControllers bool
+	// byProduct is nil unless a known operator has created the object by itself.
+	byProduct *operators.ByProduct
+	// ownsUnnamedClaim is only read for instances that follow a deleted object. A Namespace shows its PVCs.
+	ownsUnnamedClaim bool
+}
+
+// occupantOf collects the facts about an object. It sends a request only for marks that may be a controller's copy.
+func (g Safeguard) occupantOf(ctx context.Context, kind schema.GroupKind, meta metav1.ObjectMeta) (o *occupant, err error) {
+	o = &occupant{ObjectMeta: meta, id: object.ID{Group: kind.Group, Kind: kind.Kind, Namespace: meta.Namespace, Name: meta.Name}}
+	o.approved, o.own = cluster.IsNamed(ctx, o.id, o.UID), g.ofRun.Has(o.id)
+	if item := g.deleted[o.id]; item != nil {
+		o.own, err = record.Owns(ctx, g.access, g.owner, item, o)
+		if o.own || err != nil {
+			return o, err
+		}
+	}
+	o.deployed, err = g.isDeployed(ctx, o)
+	known, mayBeByProduct := operators.ByProductOf(o.id)
+	var others []string
+	for _, entry := range o.ManagedFields {
+		if entry.Subresource != "" {
+			continue
+		}
+		o.writers = append(o.writers, entry.Manager)
+		// A patch does not make an object that of a component.
+		if _, isPatch := component.PatchOwner(entry.Manager); !isPatch && !g.access.Managers().IsController(entry) {
+			others = append(others, entry.Manager)
+		}
+	}
+	o.writers = slices.Compact(slices.Sorted(slices.Values(o.writers)))
+	o.ofControllers = !o.deployed && len(o.writers) > 0 && len(others) == 0
+	edited := slices.ContainsFunc(others, func(manager string) bool { return manager != known.Manager })
+	if mayBeByProduct && !o.deployed && !edited && slices.Contains(o.writers, known.Manager) {
+		o.byProduct = &known
+	}
+	return o, err
+}
+
+func (g Safeguard) isDeployed(ctx context.Context, o *occupant) (bool, error) {
+	switch {
+	case record.HasLabels(o.Labels), o.Labels["owner"] == "helm":
+		return true, nil
+	case g.access.Marks().OwnerOf(o).Hash == "":
+		return false, nil
+	case len(o.OwnerReferences) > 0 && o.id.GroupKind() != object.ClaimKind:
+		// Many operators copy marks to all children. Their owners protect them, so they are not worth a request each.
+		return !record.HasLabelOfController(g.access, o), nil
+	}
+	copied, err := record.HasCopiedMarks(ctx, g.access, o.id, o)
+	return !copied, err
+}
+
+// allOwners reports whether an object has owner references, and a condition holds for all of them.
+func (o *occupant) allOwners(holds func(metav1.OwnerReference) bool) bool {
+	return len(o.OwnerReferences) > 0 && !slices.ContainsFunc(o.OwnerReferences, func(ref metav1.OwnerReference) bool { return !holds(ref) })
+}

@@ -1,0 +1,101 @@
+package safeguard
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// refuse returns the error about the objects that block a deletion, or else about those that the plan had to name.
+func (g Safeguard) refuse(verdicts []verdict) error {
+	var blocked, unnamed []string
+	for _, v := range verdicts {
+		what := noun{"custom resource", "custom resources"}
+		if v.isNamespace() {
+			what = noun{"object in it", "objects in it"}
+		}
+		blocked = append(blocked, inUseLine(v.String(), what, v.names(v.with[blocks]))...)
+		unnamed = append(unnamed, inUseLine(v.String(), what, v.names(g.unapproved(v)))...)
+	}
+	if len(blocked) > 0 || len(unnamed) == 0 {
+		return g.refusal(blocked)
+	}
+	return fault.ComponentErrorf(g.title, " The deletion would also delete these objects, which the plan has not named:\n%s\n"+
+		" They are newer than the plan, or the plan could not list them. Plan again to review them. %s", strings.Join(unnamed, "\n"), g.progress())
+}
+
+// unapproved returns the objects that the approved plan should have named, and has not. Terraform passes that plan
+// only to the deletion of a whole component. A controller may restore an object whose deletion the plan shows.
+func (g Safeguard) unapproved(v verdict) []*occupant {
+	if !g.whole || v.stays || v.isAPIService() {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(v.with[named]), func(o *occupant) bool { return o.approved || g.deleted[o.id] != nil })
+}
+
+// noun is a word in singular and plural.
+type noun struct{ one, many string }
+
+// inUseLine returns the line about a type or Namespace, or nothing if it has no foreign objects.
+func inUseLine(host string, what noun, foreign []string) []string {
+	if len(foreign) == 0 {
+		return nil
+	}
+	slices.Sort(foreign)
+	return []string{fmt.Sprintf("   %s    %s: %s", host, phrase.Counted(len(foreign), what.one, what.many), phrase.Listed(foreign))}
+}
+
+// refusal returns the error about findings, or nil if there are none.
+func (g Safeguard) refusal(findings []string) error {
+	if len(findings) == 0 {
+		return nil
+	}
+	advice := keepAdvice(g.access.Options.AnnotationPrefix)
+	if !g.off {
+		advice += " To also delete objects that the component does not manage, apply skip_safeguards = true first."
+	}
+	return &fault.ComponentError{
+		Title: g.title,
+		Err: errors.New(" " + phrase.Counted(len(findings), "CRD, APIService or namespace is", "CRDs, APIServices or namespaces are") +
+			" still in use. The deletion would also delete these objects:\n" +
+			strings.Join(findings, "\n") + "\n " + advice + " " + g.progress()),
+	}
+}
+
+// progress says what has happened before a refusal.
+func (g Safeguard) progress() string {
+	if g.begun {
+		return "Other objects of the component may already be deleted."
+	}
+	return "Nothing was deleted."
+}
+
+// unchecked returns the error about a check that was not possible, because objects could not be
+// listed.
+func (g Safeguard) unchecked(question string, err error) error {
+	switch reason := cluster.ReasonOf(err); {
+	case reason == cluster.Forbidden:
+		return fault.ComponentErrorf("Missing permission", "The provider cannot check whether %s: %w. %s %s",
+			question, err, g.progress(), skipAdvice)
+	case reason == cluster.Unreachable, reason == cluster.Unauthorized, cluster.IsConversionFailure(err), errors.Is(err, context.Canceled),
+		errors.Is(err, context.DeadlineExceeded):
+		return g.access.ConnectionError(err)
+	case cluster.IsUndiscovered(err):
+		return g.unknown(question, err, "Repair that API server, or delete its APIService.")
+	}
+	return g.unknown(question, err, "Run the same command again when the API server can list the objects.")
+}
+
+// unknown returns the refusal of a deletion for which the cluster does not say what else it would delete.
+func (g Safeguard) unknown(question string, cause error, advice string) error {
+	return fault.ComponentErrorf(g.title, "The provider cannot check whether %s: %w. %s %s %s",
+		question, cause, g.progress(), advice, skipAdvice)
+}
+
+const skipAdvice = "To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting."

@@ -1,0 +1,126 @@
+package safeguard
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// outcome is what an object means for the deletion of its type or Namespace (CONTRACT.md, "Safeguards").
+type outcome string
+
+const (
+	// blocks refuses the deletion.
+	blocks outcome = "blocks"
+	// named is deleted if the plan has named it.
+	named outcome = "named"
+	// derived belongs to something that is deleted, too, and needs no line of its own.
+	derived outcome = "derived"
+
+	// The other two put off the decision, because the object may be gone by the turn of its type or Namespace.
+
+	// awaited is an instance that is being deleted, and may need its operator for that.
+	awaited outcome = "awaited"
+	// deferred blocks unless a finalizer of a deleted object removes it.
+	deferred outcome = "deferred"
+)
+
+// rule judges the objects that one check has read. It sends no request.
+type rule struct {
+	*lineage
+	// owner is the ID of the component, and prefix that of the provider's annotations.
+	owner, prefix string
+	// whole means that the whole component is deleted.
+	whole bool
+	// namespaced and clusterScoped are the kinds whose scope is known.
+	namespaced, clusterScoped sets.Set[schema.GroupKind]
+	// finalizing means that a controller has yet to clean up after an object that the component deletes.
+	finalizing bool
+}
+
+// platformKinds are the kinds that platforms and operators put into namespaces.
+var platformKinds = []schema.GroupKind{
+	object.SecretKind, object.ConfigMapKind, {Kind: "ServiceAccount"}, {Kind: "LimitRange"}, {Kind: "ResourceQuota"},
+	{Group: "rbac.authorization.k8s.io", Kind: "Role"}, {Group: "rbac.authorization.k8s.io", Kind: "RoleBinding"},
+	{Group: "networking.k8s.io", Kind: "NetworkPolicy"},
+}
+
+// judge decides about an object that the deletion of a host would take along. The first case that applies counts.
+func (r rule) judge(in host, o *occupant) outcome {
+	switch fate := r.fateOf(o); {
+	case o.own:
+		return derived
+	case o.id.GroupKind() == object.ClaimKind:
+		return r.judgeClaim(o, fate)
+	case o.ownsUnnamedClaim:
+		return blocks
+	case fate == follows, fate != stays && in.isNamespace():
+		return derived
+	case fate != stays:
+		return awaited
+	case o.byProduct != nil && o.byProduct.Sources == nil:
+		// People can edit it through its operator, so it may have more than the defaults.
+		return named
+	case !in.isNamespace():
+		return blocks
+	case r.isBookkeeping(o), r.ownersGoWithNamespace(o):
+		return derived
+	case !o.ofControllers:
+		return blocks
+	case r.hasClusterController(o):
+		return derived
+	case slices.Contains(platformKinds, o.id.GroupKind()):
+		return named
+	case r.finalizing:
+		return deferred
+	}
+	return blocks
+}
+
+// judgeClaim is the part of [rule.judge] for PVCs. A PVC of others blocks whatever its owners and writers are. So it
+// also protects its owners in the Namespace.
+func (r rule) judgeClaim(o *occupant, fate fate) outcome {
+	ofPod := func(ref metav1.OwnerReference) bool { return kindOf(ref) == object.PodKind }
+	switch {
+	case o.DeletionTimestamp != nil:
+		return derived
+	case component.PolicyOn(o.Annotations, r.prefix).Keeps(r.whole):
+		return blocks
+	case fate == garbage, o.allOwners(ofPod):
+		return derived
+	case o.approved && (!o.deployed || fate == follows):
+		// The plan names it among the data of a StatefulSet or a custom resource.
+		return derived
+	}
+	return blocks
+}
+
+// isBookkeeping reports whether Kubernetes maintains an object, or whether it is the component's record.
+func (r rule) isBookkeeping(o *occupant) bool {
+	if o.id.GroupKind() == object.SecretKind {
+		return record.BelongsTo(o.Labels, r.owner) || o.Annotations[corev1.ServiceAccountNameKey] != ""
+	}
+	return object.IsBuiltin(o.id.Group) &&
+		(object.ComesWithNamespace(o.id.Kind, o.Name) || slices.Contains([]string{"Event", "Endpoints", "EndpointSlice", "Lease"}, o.id.Kind))
+}
+
+// ownersGoWithNamespace reports whether no owner of an object outlives its Namespace. An owner in the Namespace
+// has an outcome of its own.
+func (r rule) ownersGoWithNamespace(o *occupant) bool {
+	return o.allOwners(func(ref metav1.OwnerReference) bool {
+		return r.namespaced.Has(kindOf(ref)) || r.fateOfOwner(o, ref) != stays
+	})
+}
+
+// hasClusterController reports whether a cluster-scoped object controls an object, and so can restore it.
+func (r rule) hasClusterController(o *occupant) bool {
+	ref := metav1.GetControllerOfNoCopy(o)
+	return ref != nil && r.clusterScoped.Has(kindOf(*ref))
+}

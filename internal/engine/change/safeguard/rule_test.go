@@ -1,0 +1,185 @@
+package safeguard
+
+import (
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+var (
+	inNamespace = host{id: object.ID{Kind: "Namespace", Name: "n"}}
+	inCRD       = host{id: object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: "any"}}
+)
+
+const (
+	claim   = "PersistentVolumeClaim/n/data"
+	project = "AppProject.argoproj.io/n/"
+	chart   = "HelmChart.source.toolkit.fluxcd.io/n/my-team-my-shop by:helm-controller by:source-controller"
+	release = "; HelmRelease.helm.toolkit.fluxcd.io/my-team/my-shop"
+)
+
+func TestOutcomesInANamespace(t *testing.T) {
+	for scene, want := range map[string]outcome{
+		"Secret/n/a own":                                                     derived,
+		"Secret/n/a by:kubectl terminating":                                  derived,
+		"Secret/n/a by:cert-manager by:webhook":                              named,
+		"Secret/n/a by:OpenAPI-Generator":                                    named,
+		"ConfigMap/n/a by:mesh by:" + object.AnnotationPrefix + "/patch/n/c": named,
+		"ResourceQuota/n/a by:platform status:kubectl":                       named,
+		"ResourceQuota/n/a status:kube-controller-manager":                   blocks,
+		"Secret/n/a": blocks,
+		"Secret/n/a by:cert-manager by:kubectl-edit":        blocks,
+		"Secret/n/a by:Mozilla":                             blocks,
+		"Secret/n/a by:Helm":                                blocks,
+		"Secret/n/a by:HashiCorp":                           blocks,
+		"Secret/n/a by:argocd-controller":                   blocks,
+		"Secret/n/a by:ours":                                blocks,
+		"Secret/n/a by:installer label:owner=helm":          blocks,
+		"Secret/n/a by:theirs label:example.com/owner-id=x": blocks,
+		"Secret/n/a by:theirs label:app.kubernetes.io/managed-by=" + object.AnnotationPrefix: blocks,
+		"ServiceAccount/n/default":      derived,
+		"Lease.coordination.k8s.io/n/a": derived,
+		"Lease.x.io/n/a by:kubectl":     blocks,
+
+		"Db.x.io/n/a by:operator":                     blocks,
+		"Db.x.io/n/a by:operator finalizing":          deferred,
+		"Db.x.io/n/a by:argocd-controller finalizing": blocks,
+		"Db.x.io/n/a by:kubectl finalizing":           blocks,
+
+		"Pod/n/a owner:Db.x.io/n/b; Db.x.io/n/b":                                      derived,
+		"Pod/n/a owner:Db.x.io/n/b owner:Fleet.x.io/c; Db.x.io/n/b; Fleet.x.io/c":     blocks,
+		"Pod/n/a owner:Db.x.io/n/b owner:Fleet.x.io/c; Db.x.io/n/b; Fleet.x.io/c own": derived,
+		"Db.x.io/n/a by:operator controller:Fleet.x.io/c; Fleet.x.io/c":               derived,
+		"Db.x.io/n/a by:operator by:Mozilla controller:Fleet.x.io/c; Fleet.x.io/c":    blocks,
+		"Db.x.io/n/a by:operator owner:Fleet.x.io/c; Fleet.x.io/c":                    blocks,
+		"Db.x.io/n/a by:operator controller:Unserved.x.io/c":                          blocks,
+
+		claim + " by:operator finalizing":                                        blocks,
+		claim + " terminating":                                                   derived,
+		claim + " approved":                                                      derived,
+		claim + " approved label:example.com/owner-id=x":                         blocks,
+		claim + " approved annotation:helm.sh/resource-policy=keep":              blocks,
+		claim + " approved annotation:example.com/delete-policy=orphan":          blocks,
+		claim + " approved annotation:example.com/delete-policy=orphan-on-apply": derived,
+		claim + " by:operator controller:Fleet.x.io/c; Fleet.x.io/c":             blocks,
+		claim + " owner:Db.x.io/n/b; Db.x.io/n/b terminating":                    blocks,
+		claim + " owner:Db.x.io/n/b; Db.x.io/n/b own":                            blocks,
+		claim + " approved owner:Db.x.io/n/b; Db.x.io/n/b own":                   derived,
+		claim + " owner:Db.x.io/n/gone; Db.x.io/n/b":                             derived,
+		claim + " owner:Pod/n/b; Pod/n/b":                                        derived,
+
+		project + "default by:argocd-server": named,
+		chart + release + " own":             derived,
+		chart + " finalizing" + release:      blocks,
+	} {
+		if got := judgeScene(t, inNamespace, scene); got != want {
+			t.Errorf("%s: got %s, want %s", scene, got, want)
+		}
+	}
+}
+
+func TestOutcomesOfInstances(t *testing.T) {
+	for scene, want := range map[string]outcome{
+		"Db.x.io/n/a own terminating":        derived,
+		"Db.x.io/n/a by:kubectl terminating": awaited,
+		"Db.x.io/n/a by:operator finalizing": blocks,
+
+		"Db.x.io/n/a by:operator controller:Fleet.x.io/c; Fleet.x.io/c":                   blocks,
+		"Db.x.io/n/a owner:Db.x.io/n/b; Db.x.io/n/b owner:Fleet.x.io/c; Fleet.x.io/c own": derived,
+		"Db.x.io/n/a owner:Db.x.io/n/b owner:Fleet.x.io/c; Db.x.io/n/b own; Fleet.x.io/c": blocks,
+		"Db.x.io/n/a owner:Db.x.io/n/b; Db.x.io/n/b terminating":                          awaited,
+		"Db.x.io/n/a owner:Db.x.io/n/gone":                                                awaited,
+		"Db.x.io/n/a owner:Unlisted.x.io/n/b":                                             blocks,
+		"Db.x.io/n/a owner:Db.x.io/n/b; Db.x.io/n/b owner:Db.x.io/n/a":                    blocks,
+
+		project + "default by:argocd-server":                 named,
+		project + "default by:argocd-server by:kubectl-edit": blocks,
+		project + "default by:operator":                      blocks,
+		project + "team by:argocd-server":                    blocks,
+		chart:                                                blocks,
+		chart + release:                                      blocks,
+		chart + release + " own":                             derived,
+		chart + " by:kubectl" + release + " own":             blocks,
+		chart + " terminating" + release + " own":            awaited,
+		chart + release + " terminating":                     awaited,
+	} {
+		if got := judgeScene(t, inCRD, scene); got != want {
+			t.Errorf("%s: got %s, want %s", scene, got, want)
+		}
+	}
+}
+
+// judgeScene returns the outcome of the first object of a scene in a destroy. A scene has all objects of the listed
+// kinds, separated by semicolons. Each is an ID, followed by its traits.
+func judgeScene(t *testing.T, in host, scene string) outcome {
+	t.Helper()
+	s, owner := session.New(session.Options{AnnotationPrefix: "example.com", FieldManager: "ours"}), component.NewOwner("id", "n", "c")
+	g := NewDeletionSafeguard(s, &session.Peers{}, owner, component.Component{}, &record.Record{})
+	var occupants []*occupant
+	var served []object.Type
+	for text := range strings.SplitSeq(scene, "; ") {
+		ctx := t.Context()
+		id, meta := parseObject(t, strings.Fields(text))
+		if strings.Contains(text+" ", " own ") {
+			g.deleted[id], meta.Labels[s.Marks().Owner()] = &record.Item{ID: id}, owner.Hash
+		}
+		if strings.Contains(text, " approved") {
+			ctx = cluster.Approve(ctx, loss.Named{{ID: id}})
+		}
+		o, err := g.occupantOf(ctx, id.GroupKind(), meta)
+		if err != nil {
+			t.Fatal(err)
+		}
+		occupants, served = append(occupants, o), append(served, object.Type{GVK: id.GroupKind().WithVersion("v1"), Namespaced: id.Namespace != ""})
+	}
+	r := g.newRule(served)
+	r.finalizing = strings.Contains(scene, " finalizing")
+	for _, o := range occupants {
+		r.add(scope{kind: o.id.GroupKind()}, []*occupant{o})
+	}
+	return r.judge(in, occupants[0])
+}
+
+func parseObject(t *testing.T, words []string) (object.ID, metav1.ObjectMeta) {
+	t.Helper()
+	id, err := object.ParseID(words[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	meta := metav1.ObjectMeta{
+		Namespace: id.Namespace, Name: id.Name, UID: types.UID(words[0]), Labels: map[string]string{}, Annotations: map[string]string{},
+	}
+	for _, word := range words[1:] {
+		trait, argument, _ := strings.Cut(word, ":")
+		switch key, value, _ := strings.Cut(argument, "="); trait {
+		case "by":
+			meta.ManagedFields = append(meta.ManagedFields, metav1.ManagedFieldsEntry{Manager: argument})
+		case "status":
+			meta.ManagedFields = append(meta.ManagedFields, metav1.ManagedFieldsEntry{Manager: argument, Subresource: trait})
+		case "label":
+			meta.Labels[key] = value
+		case "annotation":
+			meta.Annotations[key] = value
+		case "terminating":
+			meta.DeletionTimestamp = new(metav1.Now())
+		case "owner", "controller":
+			owner, _ := parseObject(t, []string{argument})
+			meta.OwnerReferences = append(meta.OwnerReferences, metav1.OwnerReference{
+				APIVersion: schema.GroupVersion{Group: owner.Group, Version: "v1"}.String(), Kind: owner.Kind, Name: owner.Name,
+				UID: types.UID(argument), Controller: new(trait == "controller"),
+			})
+		}
+	}
+	return id, meta
+}

@@ -1,0 +1,82 @@
+package safeguard
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// Stranded are the custom resources of one kind that outlive the workloads of the component.
+type Stranded struct {
+	Kind  schema.GroupKind
+	Names []string
+	// Refused means that they block the deletion, because their kind is in additional_managed_types.
+	Refused bool
+}
+
+// stranded returns the instances that may lose their operator, as far as they can be listed.
+func (g Safeguard) stranded(ctx context.Context, removals []*record.Removal, changes []*decide.Change) (all []Stranded) {
+	hosts := g.abandoned(removals, changes)
+	if len(hosts) == 0 && len(g.types) == 0 {
+		return nil
+	}
+	g.ofRun, g.following = g.deletedByOthers(), &session.Map[types.UID, bool]{}
+	verdicts, _ := g.survey(ctx, hosts, g.types)
+	for _, v := range verdicts {
+		left := v.with[blocks]
+		if !v.isManagedType() {
+			left = append(left, v.with[awaited]...) // The deletion does not wait for these.
+		}
+		if len(left) == 0 {
+			continue
+		}
+		// A managed type has a verdict of its own, besides that of its CRD.
+		if kind := left[0].id.GroupKind(); v.isManagedType() || !component.MatchesAny(g.types, kind) {
+			all = append(all, Stranded{Kind: kind, Names: v.names(left), Refused: v.isManagedType()})
+		}
+	}
+	return all
+}
+
+// abandoned returns the CRDs that stay while a workload is deleted, which may be their operator. CRDs that also stay
+// in the component count only if it keeps no workload.
+func (g Safeguard) abandoned(removals []*record.Removal, changes []*decide.Change) (hosts []host) {
+	isWorkload := func(id object.ID) bool { return id.Group == object.StatefulSetKind.Group }
+	if !slices.ContainsFunc(removals, func(r *record.Removal) bool { return isWorkload(r.Item.ID) && !g.Keeps(r) }) {
+		return nil
+	}
+	for _, removal := range removals {
+		if removal.Orphan && !removal.Item.Patch {
+			hosts = append(hosts, host{id: removal.Item.ID, stays: true})
+		}
+	}
+	if !slices.ContainsFunc(changes, func(c *decide.Change) bool { return isWorkload(c.ID) }) {
+		for _, change := range changes {
+			hosts = append(hosts, host{id: change.ID, stays: true})
+		}
+	}
+	return slices.DeleteFunc(hosts, func(h host) bool { return !h.is(crd.Kind) })
+}
+
+// deletedByOthers returns the objects that the other components of the run delete, as far as they are planned.
+func (g Safeguard) deletedByOthers() sets.Set[object.ID] {
+	all := sets.New[object.ID]()
+	for operation, changing := range g.peers.Changing.All() {
+		for id, deleted := range changing {
+			if deleted && operation.Owner != g.owner.ID {
+				all.Insert(id)
+			}
+		}
+	}
+	return all
+}

@@ -1,0 +1,189 @@
+package safeguard
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
+)
+
+// verdict has the occupants of a host by their outcome.
+type verdict struct {
+	host
+	with map[outcome][]*occupant
+}
+
+// names returns the sorted names of occupants.
+func (v verdict) names(occupants []*occupant) (names []string) {
+	for _, o := range occupants {
+		names = append(names, v.nameOf(o))
+	}
+	slices.Sort(names)
+	return names
+}
+
+// listing is the answer to one list request.
+type listing struct {
+	scope
+	occupants []*occupant
+}
+
+// survey reads and judges the objects in hosts, and those of the types that match the patterns. After an error, it
+// also returns the verdicts on what it has read.
+func (g Safeguard) survey(ctx context.Context, hosts []host, patterns []component.TypePattern) ([]verdict, error) {
+	discovered, err := g.discover(ctx, hosts, patterns)
+	if err != nil {
+		return nil, err
+	}
+	for _, served := range discovered {
+		if kind := served.GVK.GroupKind(); component.MatchesAny(patterns, kind) {
+			hosts = append(slices.Clip(hosts), host{id: object.ID{Group: kind.Group, Kind: kind.Kind}, stays: true})
+		}
+	}
+	listings, err := parallel.Map(ctx, g.access.Options.Workers, hosts, func(ctx context.Context, h host) ([]listing, error) {
+		return g.read(ctx, h, discovered)
+	})
+	r, occupants := g.newRule(discovered), map[host][]*occupant{}
+	for i, h := range hosts {
+		for _, list := range listings[i] {
+			r.add(list.scope, list.occupants)
+			occupants[h] = append(occupants[h], list.occupants...)
+		}
+	}
+	if err == nil {
+		err = g.findClaims(ctx, r, occupants)
+	}
+	// The finalizers are only read if they make a difference.
+	r.finalizing = err == nil && !g.last
+	if slices.ContainsFunc(r.verdicts(hosts, occupants), func(v verdict) bool { return len(v.with[deferred]) > 0 }) {
+		r.finalizing, err = g.hasFinalizer(ctx)
+	}
+	return r.verdicts(hosts, occupants), err
+}
+
+func (g Safeguard) newRule(discovered []object.Type) rule {
+	r := rule{
+		lineage: g.newLineage(), owner: g.owner.ID, prefix: g.access.Options.AnnotationPrefix, whole: g.whole,
+		namespaced: sets.New[schema.GroupKind](), clusterScoped: sets.New[schema.GroupKind](),
+	}
+	for _, served := range discovered {
+		if served.Namespaced {
+			r.namespaced.Insert(served.GVK.GroupKind())
+		} else {
+			r.clusterScoped.Insert(served.GVK.GroupKind())
+		}
+	}
+	return r
+}
+
+func (r rule) verdicts(hosts []host, occupants map[host][]*occupant) []verdict {
+	verdicts := make([]verdict, len(hosts))
+	for i, h := range hosts {
+		verdicts[i] = verdict{host: h, with: map[outcome][]*occupant{}}
+		for _, o := range occupants[h] {
+			result := r.judge(h, o)
+			verdicts[i].with[result] = append(verdicts[i].with[result], o)
+		}
+	}
+	return verdicts
+}
+
+// turn waits until the safeguard may send another request. Call done after the answer.
+func (g Safeguard) turn(ctx context.Context) (_ context.Context, done func()) {
+	g.requests <- struct{}{}
+	if !g.impatient {
+		return ctx, func() { <-g.requests }
+	}
+	ctx, cancel := context.WithTimeout(ctx, g.access.Silence)
+	return ctx, func() { cancel(); <-g.requests }
+}
+
+// read lists the objects in a host.
+func (g Safeguard) read(ctx context.Context, h host, discovered []object.Type) ([]listing, error) {
+	types, err := g.typesOf(ctx, h, discovered)
+	if err != nil {
+		return nil, err
+	}
+	return parallel.Map(ctx, g.access.Options.Workers, types, func(ctx context.Context, served object.Type) (listing, error) {
+		var namespace string
+		if h.isNamespace() {
+			namespace = h.id.Name
+		}
+		list, err := g.list(ctx, served, namespace)
+		switch kind := object.ShortKind(served.GVK.GroupKind()); {
+		case err == nil:
+			return list, nil
+		case h.isNamespace():
+			return listing{}, g.unchecked(h.question(), fmt.Errorf("listing %s: %w", kind, err))
+		default:
+			return listing{}, g.unchecked(kind+" has other custom resources", err)
+		}
+	})
+}
+
+func (g Safeguard) list(ctx context.Context, served object.Type, namespace string) (listing, error) {
+	limited, done := g.turn(ctx)
+	defer done()
+	items, err := g.access.ProviderCluster().ListStored(limited, served, namespace, "")
+	if err != nil {
+		return listing{}, err
+	}
+	list := listing{scope: scope{served.GVK.GroupKind(), namespace}}
+	for _, item := range items {
+		o, err := g.occupantOf(ctx, list.kind, item.ObjectMeta)
+		if err != nil {
+			return listing{}, err
+		}
+		list.occupants = append(list.occupants, o)
+	}
+	return list, nil
+}
+
+// findClaims notes which of the instances that would be deleted with their type own a PVC that the plan has not named.
+func (g Safeguard) findClaims(ctx context.Context, r rule, occupants map[host][]*occupant) error {
+	var claims cluster.ClaimLists
+	for h, all := range occupants {
+		if h.isNamespace() || h.stays {
+			continue
+		}
+		for _, o := range all {
+			if result := r.judge(h, o); o.own || result != derived && result != named {
+				continue
+			}
+			owner := loss.DataOwner{ID: o.id, UID: o.UID}
+			limited, done := g.turn(ctx)
+			err := claims.FindOwned(limited, g.access.ProviderCluster(), &owner)
+			done()
+			if err != nil {
+				return g.unchecked(o.id.String()+" owns PVCs", err)
+			}
+			o.ownsUnnamedClaim = slices.ContainsFunc(owner.AllClaims(), func(claim loss.Data) bool { return !cluster.IsNamed(ctx, claim.ID, claim.UID) })
+		}
+	}
+	return nil
+}
+
+// hasFinalizer reports whether a controller has its finalizer on an object that the component deletes. That of
+// a Namespace does not count, because it runs after the last check.
+func (g Safeguard) hasFinalizer(ctx context.Context) (bool, error) {
+	var items []record.Item
+	for id, item := range g.deleted {
+		if id.GroupKind() != object.NamespaceKind {
+			items = append(items, *item)
+		}
+	}
+	live, err := observe.ListOwned(ctx, g.access, g.owner, items)
+	return slices.ContainsFunc(items, func(item record.Item) bool {
+		return live[item.ID] != nil && object.HasControllerFinalizer(live[item.ID])
+	}), err
+}

@@ -1,0 +1,65 @@
+package notice
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// contentLines returns the lines about the objects of others in a deleted Namespace or CRD.
+func contentLines(content safeguard.Content) (lines []string) {
+	if n := len(content.Obstacles); n > 0 {
+		lines = append(lines,
+			fmt.Sprintf("   %s in the way: %s", phrase.Counted(n, "object is", "objects are"), phrase.Listed(content.Obstacles)),
+			fmt.Sprintf("   Unless this run removes %[1]s first, the apply fails. Delete or move %[1]s before you apply.", phrase.Plural(n, "it", "them")))
+	}
+	if n := len(content.Deferred); n > 0 {
+		lines = append(lines,
+			fmt.Sprintf("   %s may be removed by a controller during the deletion: %s", phrase.Counted(n, "object", "objects"),
+				strings.Join(content.Deferred, ", ")),
+			"   Otherwise, the apply deletes the component's other objects, keeps the namespace, and fails.")
+	}
+	for _, taken := range content.Named {
+		lines = append(lines, fmt.Sprintf("   including %s   written by %s", taken.Name, strings.Join(taken.Writers, ", ")))
+	}
+	return lines
+}
+
+// Stranded names the custom resources that outlive the workloads of a component, and so may lose their operator.
+func Stranded(component string, all []safeguard.Stranded) []Notice {
+	var refused, left, patterns []string
+	for _, of := range all {
+		kind := object.ShortKind(of.Kind)
+		line := fmt.Sprintf(" %s   %s", kind, phrase.Listed(of.Names))
+		if of.Refused {
+			refused = append(refused, line)
+		} else {
+			left, patterns = append(left, line), append(patterns, strconv.Quote(of.Kind.String()))
+		}
+	}
+	slices.Sort(refused)
+	slices.Sort(left)
+	slices.Sort(patterns)
+	var warnings []fault.Warning
+	if len(refused) > 0 {
+		warnings = append(warnings, fault.Warning{
+			Title: "Custom resources still need component " + component,
+			Lines: append(refused, " Their kinds are in additional_managed_types. Unless this run removes them first, the apply fails."),
+		})
+	}
+	if len(left) > 0 {
+		warnings = append(warnings, fault.Warning{
+			Title: "Component " + component + " will leave custom resources behind",
+			Lines: append(left, " Their CRDs stay, but this plan deletes workloads of the component. "+
+				"If that removes their operator, nothing updates these objects or handles their finalizers. Delete those that you no longer need first.",
+				" To refuse a destroy while they exist, first apply additional_managed_types = ["+strings.Join(patterns, ", ")+"]."),
+		})
+	}
+	return whole(topicStays, warnings...)
+}

@@ -247,3 +247,13 @@ func TestAPauseOutlastsItsGeneration(t *testing.T) {
 		}
 	}
 }
+
+// The objects have generation 2.
+func TestAnExternalSecretGetsTimeToSynchronise(t *testing.T) {
+	for version, want := range map[string]bool{"1-5f3a": true, "2-5f3a": false, "21-5f3a": true} {
+		obj := custom(t, "ExternalSecret.external-secrets.io", `status: {syncedResourceVersion: `+version+`, conditions: [{type: Ready, status: "True"}]}`)
+		if got := MayBeStale(obj, Hints{}); got != want {
+			t.Errorf("the status of version %s may be stale: %t, want %t", version, got, want)
+		}
+	}
+}

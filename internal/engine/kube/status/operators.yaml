@@ -136,6 +136,13 @@
   kinds: [ClusterExternalSecret.external-secrets.io]
   needs: [Ready]
 
+# https://github.com/external-secrets/external-secrets/blob/main/apis/externalsecrets/v1/externalsecret_types.go
+- operator: External Secrets
+  kinds: [ExternalSecret.external-secrets.io]
+  expects:
+    # The version begins with the generation of the last success. With refreshPolicy CreatedOnce, there is no other one.
+    - "status.syncedResourceVersion.startsWith(string(metadata.generation) + '-') ? '' : 'the latest change is not synchronised yet'"
+
 # https://github.com/fluxcd/flagger/blob/v1.36.1/pkg/apis/flagger/v1beta1/status.go
 - operator: Flagger
   kinds: [Canary.flagger.app]

@@ -127,7 +127,7 @@ func (b *Backup) original(change *decide.Change) record.Original {
 	original.Object = change.Live.DeepCopy()
 	delete(original.Object.Object, "status")
 	if change.Policies.Update != component.UpdateReplace || change.KeepsContent() {
-		original.Taken = send.ManagersToTakeOver(b.access, change)
+		original.Taken = append(send.ManagersToTakeOver(b.access, change), send.FormerTools(b.access, change)...)
 		return original
 	}
 	for _, entry := range change.Live.GetManagedFields() {

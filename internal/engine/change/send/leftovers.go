@@ -29,8 +29,8 @@ type leftovers struct {
 	stale *fieldpath.Set
 }
 
-// ownership says who manages the fields of a live object.
-type ownership struct{ ours, taken, held *fieldpath.Set }
+// ownership says who manages the fields of a live object. former are the held ones that only former tools keep.
+type ownership struct{ ours, taken, held, former *fieldpath.Set }
 
 // ownershipOf returns who manages the fields of the live object of a change. Ignored fields are held.
 func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
@@ -50,6 +50,12 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	if own.taken, own.held, err = TakenFields(&others, takes); err != nil {
 		return own, err
 	}
+	isFormer := yields(s, change)
+	_, firm, err := TakenFields(&others, func(entry metav1.ManagedFieldsEntry) bool { return takes(entry) || isFormer(entry) })
+	if err != nil {
+		return own, err
+	}
+	own.former = own.held.Difference(firm)
 	ignored := cmp.Or(change.IgnoredFields, fieldpath.NewSet())
 	own.ours, own.held = ours.Difference(ignored), own.held.Union(ignored)
 	return own, nil
@@ -60,18 +66,20 @@ func leftoversOf(manifest, live *unstructured.Unstructured, asked, existing *fie
 	l := leftovers{manifest: manifest.Object, live: live.Object, asked: asked, held: own.held}
 	l.dropped = fields.Filter(own.ours.Intersection(existing), l.isUnwanted)
 	l.taken = fields.Filter(own.taken.Difference(own.ours).Difference(own.held).Intersection(existing), l.isUnwanted)
+	l.held = l.held.Difference(l.yielded(own.former))
 	l.stale = fields.Filter(l.taken, l.isInEmptiedMap)
 	managed := own.ours.Union(own.taken).Union(own.held)
-	for path := range l.dropped.Union(l.taken).Difference(own.held).All() {
+	for path := range l.dropped.Union(l.taken).Difference(l.held).All() {
 		for _, alias := range l.aliasesOf(path) {
-			if !managed.Has(alias) {
+			// A former tool also manages the alias that the API server has filled in for it.
+			if !managed.Has(alias) || own.former.Has(alias) && isAccountAlias(alias) {
 				l.stale.Insert(alias)
 			}
 		}
 	}
 	builtin := object.IsBuiltin(live.GroupVersionKind().Group)
 	for path := range asked.All() {
-		if member := l.formerMember(path); member != nil && (builtin || !fields.Reaches(own.held, member)) {
+		if member := l.formerMember(path); member != nil && (builtin || !fields.Reaches(l.held, member)) {
 			l.stale.Insert(member)
 		}
 	}

@@ -44,7 +44,8 @@ func TestLeftovers(t *testing.T) {
 		}
 		manifest, asked := parse(test.manifest)
 		live, existing := parse(test.live)
-		removed := leftoversOf(manifest, live, asked, existing, ownership{ours: set(test.ours), taken: set(""), held: set(test.held)}).removed()
+		own := ownership{ours: set(test.ours), taken: set(""), held: set(test.held), former: set("")}
+		removed := leftoversOf(manifest, live, asked, existing, own).removed()
 		if got := strings.ReplaceAll(removed.String(), "\n", " "); got != test.removed {
 			t.Errorf("%s: got %q, want %q", name, got, test.removed)
 		}

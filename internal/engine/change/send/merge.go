@@ -83,7 +83,12 @@ func (m merge) try(ctx context.Context) (_ *unstructured.Unstructured, removed *
 	}
 	if missed := m.missed(merged); !missed.Empty() {
 		removed = m.removed()
-		if replaced, err := m.tryReplacement(ctx, removed); err == nil && !missed.Difference(m.missed(replaced)).Empty() {
+		replaced, err := m.tryReplacement(ctx, removed)
+		if cluster.ReasonOf(err) == cluster.Invalid && !cluster.IsImmutable(err) {
+			// The defaults of a former tool can be all that is left of a map, such as a probe.
+			replaced, removed = m.withoutAlternatives(ctx)
+		}
+		if replaced != nil && !missed.Difference(m.missed(replaced)).Empty() {
 			return replaced, removed, nil
 		}
 	}

@@ -1,0 +1,49 @@
+package send
+
+import (
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// yields returns a function that reports whether a manager loses the fields that leave the manifest.
+func yields(s *session.Access, change *decide.Change) func(metav1.ManagedFieldsEntry) bool {
+	return func(entry metav1.ManagedFieldsEntry) bool {
+		return change.Policies.Update.Overrides() && observe.IsFormerTool(s, change.Live, entry)
+	}
+}
+
+// FormerTools returns the names of the managers that lose the fields which leave the manifest.
+func FormerTools(s *session.Access, change *decide.Change) []string {
+	var managers []string
+	for _, entry := range change.Live.GetManagedFields() {
+		if yields(s, change)(entry) {
+			managers = append(managers, entry.Manager)
+		}
+	}
+	return managers
+}
+
+// yielded returns those fields of former tools that leave with the manifest: the dropped ones, the maps and lists around
+// them, and the rest of a dropped list item. A key that only such a tool has set in a map stays, and so does its map.
+func (l leftovers) yielded(former *fieldpath.Set) *fieldpath.Set {
+	others := l.held.Difference(former)
+	return fields.Filter(former, func(path fieldpath.Path) bool {
+		item := outermost(path, func(outer fieldpath.Path) bool {
+			return outer[len(outer)-1].FieldName == nil && !fields.Reaches(l.asked, outer)
+		})
+		return fields.Reaches(l.dropped, item) && !fields.Reaches(others, item)
+	})
+}
+
+// isAccountAlias reports whether a field is one of the two names for the service account of a pod. Among the fields
+// of a tool, an equal text alone proves no alias.
+func isAccountAlias(path fieldpath.Path) bool {
+	return strings.HasSuffix(strings.TrimSuffix(path.String(), "Name"), ".spec.serviceAccount")
+}

@@ -36,7 +36,7 @@ type Result struct {
 // A rollback restores whole objects, not only the fields that the component owned. An update can
 // also take fields from others, such as the replicas of an autoscaler. An apply of the former
 // manifest would reset them to defaults. The field managers show what others have changed since.
-// Therefore a rollback writes an object twice: first its content, and then its field managers.
+// Therefore a rollback writes the content first, and then the field managers if they still differ.
 func Object(
 	ctx context.Context, s *session.Access, served object.Type, original record.Original, live *unstructured.Unstructured,
 ) (Result, error) {
@@ -48,7 +48,11 @@ func Object(
 		return result, fmt.Errorf("comparing it with its previous content: %w", err)
 	}
 	if operations := operationsFor(live, changes.content); len(operations) > 0 {
-		result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operations)
+		if applied := formerApply(ctx, s, served, before, live, changes.content); applied != nil {
+			result.Live, err = s.Cluster.Apply(ctx, served, applied, cluster.Persist)
+		} else {
+			result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operations)
+		}
 		if cluster.IsUnnamed(err) {
 			loss.Keep(served.GVK.GroupKind(), changes.content)
 			result.Retains = true
@@ -66,6 +70,7 @@ func Object(
 	if sameManagers(entries, result.Live.GetManagedFields()) {
 		return result, nil
 	}
+	awaitStatus(ctx, s, served, live, result.Live)
 	restored, err := s.Cluster.SetManagers(ctx, served, result.Live, entries)
 	if err != nil {
 		return result, err

@@ -38,6 +38,15 @@ func FillPlanned(ctx context.Context, s *session.Access, owner component.Owner, 
 
 // AppliedBy reduces a live object to its identity and the fields that this provider has applied.
 func AppliedBy(ctx context.Context, s *session.Access, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	applied, err := AppliedWithMarks(ctx, s, live)
+	if err == nil {
+		s.Marks().Remove(applied)
+	}
+	return applied, err
+}
+
+// AppliedWithMarks is like [AppliedBy], but keeps the marks.
+func AppliedWithMarks(ctx context.Context, s *session.Access, live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	own, err := OwnFields(s, live)
 	if err != nil {
 		return nil, err
@@ -51,7 +60,5 @@ func AppliedBy(ctx context.Context, s *session.Access, live *unstructured.Unstru
 	if err != nil {
 		return nil, err
 	}
-	applied := &unstructured.Unstructured{Object: content}
-	s.Marks().Remove(applied)
-	return applied, nil
+	return &unstructured.Unstructured{Object: content}, nil
 }

@@ -1,0 +1,59 @@
+package restore
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// Some operators write one status for each generation, and do not retry after a conflict. A second write right after
+// the first would cost them that status.
+
+// formerApply returns a server-side apply that restores the content of a custom resource together with the provider's
+// fields, so that no second write is needed. It is nil unless a dry run gives exactly the wanted content.
+func formerApply(
+	ctx context.Context, s *session.Access, served object.Type, before, live *unstructured.Unstructured, wanted map[string]any,
+) *unstructured.Unstructured {
+	if object.IsBuiltin(served.GVK.Group) {
+		return nil
+	}
+	applied, err := observe.AppliedWithMarks(ctx, s, before)
+	if err != nil {
+		return nil
+	}
+	predicted, err := observe.DryRunApply(ctx, s, served, applied, live)
+	if err != nil || len(operationsFor(predicted, wanted)) > 0 {
+		return nil
+	}
+	applied.SetResourceVersion(live.GetResourceVersion())
+	return applied
+}
+
+// statusPatience is how long the second write to an object waits for its operator. An interrupted rollback has little time.
+const statusPatience = 2 * time.Second
+
+// awaitStatus gives the operator of a custom resource time to report on a write, if it had reported on the version before.
+func awaitStatus(ctx context.Context, s *session.Access, served object.Type, before, written *unstructured.Unstructured) {
+	if object.IsBuiltin(served.GVK.Group) || !isObserved(before) || isObserved(written) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, statusPatience)
+	events := cluster.Watch(ctx, s.Cluster, []cluster.Selection{{Type: served, Namespace: written.GetNamespace(), Name: written.GetName()}})
+	defer observe.Drain(cancel, events)
+	for e := range events {
+		if e.Object != nil && e.Object.GetGeneration() >= written.GetGeneration() && isObserved(e.Object) {
+			return
+		}
+	}
+}
+
+func isObserved(obj *unstructured.Unstructured) bool {
+	observed, _, _ := unstructured.NestedInt64(obj.Object, "status", "observedGeneration")
+	return observed == obj.GetGeneration()
+}

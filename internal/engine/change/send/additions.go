@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -23,7 +24,7 @@ func additionsOf(ctx context.Context, s *session.Access, change *decide.Change) 
 	if item == nil || item.Planned == "" || change.IsPatch() || !observe.MayHaveAdditions(s, change.Live) {
 		return nil, nil
 	}
-	if digest := s.Marks().DigestOf(change.Live); digest != "" && digest != item.Digest {
+	if digest := record.AppliedDigest(s, item, change.Live); digest != "" && digest != item.Digest {
 		return nil, nil // A run was killed before it could record its write.
 	}
 	planned, err := object.DecodeCanonical(item.Planned)

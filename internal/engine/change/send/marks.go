@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/operators"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -39,6 +40,14 @@ func ExistedBefore(s *session.Access, by Author, change *decide.Change) bool {
 // component has created the object, its successor treats the object as its own.
 func IsHandedOver(s *session.Access, change *decide.Change) bool {
 	return change.Inherited || s.Marks().IsReleased(change.Live)
+}
+
+// keepDigest gives an outgoing object the digest of the live one, if another value would restart pods. The record
+// has the true digest; see [record.AppliedDigest].
+func keepDigest(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
+	if digest := s.Marks().DigestOf(change.Live); digest != "" && operators.CopiesAnnotationsToPods(change.ID.GroupKind()) {
+		s.Marks().SetDigest(obj, digest)
+	}
 }
 
 // MarkOnly makes an existing object the component's own and changes nothing else of it. It does

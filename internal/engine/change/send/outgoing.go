@@ -26,6 +26,7 @@ func Outgoing(ctx context.Context, s *session.Access, by Author, change *decide.
 	obj, err := withLiveFields(ctx, s, by, change)
 	if err == nil && change.Live != nil {
 		turn(s, change, obj)
+		keepDigest(s, change, obj)
 	}
 	return obj, err
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/operators"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
@@ -201,6 +202,10 @@ func isUnwritten(item *record.Item, reported health.ObjectReport, marks componen
 	}
 	if reported.Live == nil || item.Shared {
 		return reported.Live == nil
+	}
+	if operators.CopiesAnnotationsToPods(item.ID.GroupKind()) && item.Digest != "" {
+		// Its digest never changes. A problem is worth showing, but readiness may be that of the former revision.
+		return reported.State == string(status.Ready)
 	}
 	digest := marks.DigestOf(reported.Live)
 	return digest == item.Digest || digest == ""

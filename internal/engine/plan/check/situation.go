@@ -35,6 +35,9 @@ func (c Circumstances) Situation(access *session.Access, change *decide.Change, 
 			// manifest when the new record was written.
 			s.LiveDigest = change.Recorded.Digest
 		}
+		if record.KeepsDigest(access, change.Recorded, change.Live) {
+			s.LiveDigest = record.AppliedDigest(access, change.Recorded, change.Live)
+		}
 		if ownership == component.Ours && observe.BelongsToRelease(access, change.Live, c.Record) {
 			s.LiveDigest = change.Recorded.Digest
 		}

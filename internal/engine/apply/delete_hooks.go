@@ -138,11 +138,11 @@ func (d *deletion) hookChange(ctx context.Context, c component.Component, want *
 	if err != nil {
 		return nil, err
 	}
-	ownership, err := observe.OwnershipOf(ctx, d.access, live, d.owner, c)
+	change := &decide.Change{Want: want, Live: live, Rerun: true, Event: event, Recorded: d.ledger.Record().Find(want.ID)}
+	ownership, err := observe.OwnershipOf(ctx, d.access, live, change.Recorded, d.owner, c)
 	if err != nil {
 		return nil, err
 	}
-	change := &decide.Change{Want: want, Live: live, Rerun: true, Event: event, Recorded: d.ledger.Record().Find(want.ID)}
 	change.Action = decide.On(d.situation(change, ownership))
 	if change.Action == decide.Refuse {
 		return nil, send.OwnerError(d.access, change, ownership)

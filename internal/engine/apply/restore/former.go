@@ -28,6 +28,9 @@ type formerObject struct {
 	original record.Original
 	// change creates the object again, if that is necessary.
 	change *decide.Change
+	// item finds the live object. wasOurs means that the component owned the object before the update.
+	item    record.Item
+	wasOurs bool
 	// live is the restored object; nil if nothing had to be written.
 	live *unstructured.Unstructured
 	// recreated means that live is a new object with the former content.
@@ -49,7 +52,8 @@ func (r *Rollback) formerObject(ctx context.Context, original record.Original) (
 	}
 	policies, _ := component.PoliciesOf(original.Object, r.Access.Options.AnnotationPrefix, r.Component.Defaults)
 	item := r.itemOf(original.Key)
-	if before := r.Backup.Record.Find(object.IDOf(original.Object)); before != nil {
+	before := r.Backup.Record.Find(object.IDOf(original.Object))
+	if before != nil {
 		// The conditions may come from the component, and not from annotations.
 		policies.StatusHints.ReadyWhen, policies.StatusHints.FailedWhen = before.ReadyWhen, before.FailedWhen
 	}
@@ -57,7 +61,12 @@ func (r *Rollback) formerObject(ctx context.Context, original record.Original) (
 		Key: original.Key, ID: object.IDOf(original.Object), Type: served, Object: original.Object, Policies: policies,
 		Managed: item != nil && item.Managed, Digest: r.Access.Marks().DigestOf(original.Object),
 	}
-	return &formerObject{original: original, change: &decide.Change{Want: want}}, nil
+	o := &formerObject{original: original, change: &decide.Change{Want: want}, item: record.ItemOf(want)}
+	if item != nil {
+		o.item.UID, o.item.Planned = item.UID, item.Planned
+	}
+	o.wasOurs, err = record.Owns(ctx, r.Access, r.Owner, before, original.Object)
+	return o, r.Access.ConnectionError(err)
 }
 
 // restoreUntilDeadline restores objects until only those are left that the API server refuses. It
@@ -119,7 +128,7 @@ func (r *Rollback) restoreOnce(ctx context.Context, objects []*formerObject) {
 	var items []record.Item
 	for _, o := range objects {
 		byChange[o.change] = o
-		changes, items = append(changes, o.change), append(items, record.ItemOf(o.change.Want))
+		changes, items = append(changes, o.change), append(items, o.item)
 	}
 	live, unreadable, err := observe.ListAvailable(ctx, r.Access, r.Owner, items, observe.Refuse)
 	if err != nil {
@@ -160,8 +169,12 @@ func (r *Rollback) restoreUnlisted(ctx context.Context, o *formerObject) error {
 	if err != nil {
 		return err
 	}
-	if live != nil && !r.isOurs(live) {
-		live = nil
+	if live != nil {
+		if ours, err := record.Owns(ctx, r.Access, r.Owner, &o.item, live); err != nil {
+			return err
+		} else if !ours {
+			live = nil
+		}
 	}
 	return r.restore(ctx, o, live)
 }
@@ -170,7 +183,7 @@ func (r *Rollback) restoreUnlisted(ctx context.Context, o *formerObject) error {
 func (r *Rollback) restore(ctx context.Context, o *formerObject, live *unstructured.Unstructured) error {
 	before := o.original.Object
 	switch {
-	case live == nil && !r.isOurs(before):
+	case live == nil && !o.wasOurs:
 		// The update has not adopted the object yet.
 		return nil
 	case live == nil:
@@ -194,10 +207,6 @@ func (r *Rollback) restore(ctx context.Context, o *formerObject, live *unstructu
 	return r.restoreReplaced(ctx, o, live)
 }
 
-func (r *Rollback) isOurs(obj *unstructured.Unstructured) bool {
-	return r.Access.Marks().OwnerOf(obj).Hash == r.Owner.Hash
-}
-
 // restoreContent gives an object its former content. If others change the object in the meantime, it
 // reads the object and starts again.
 func (r *Rollback) restoreContent(ctx context.Context, o *formerObject, live *unstructured.Unstructured) error {
@@ -216,8 +225,10 @@ func (r *Rollback) restoreContent(ctx context.Context, o *formerObject, live *un
 			return err
 		}
 		current, readErr := r.Access.Get(ctx, o.change.Type, o.change.ID)
-		if readErr != nil || current == nil || current.GetUID() != live.GetUID() || !r.isOurs(current) &&
-			!sameOwner(r.Access, current, o.original.Object) {
+		if readErr != nil || current == nil || current.GetUID() != live.GetUID() {
+			return errors.Join(err, readErr)
+		}
+		if ours, readErr := record.StillOwns(ctx, r.Access, r.Owner, live, current); !ours && !sameOwner(r.Access, current, o.original.Object) {
 			return errors.Join(err, readErr)
 		}
 		live = current

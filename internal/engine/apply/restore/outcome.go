@@ -46,9 +46,13 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	rec.KeptFields = generated.RestoredFields(rec.KeptFields, failed.KeptFields)
 	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloned(rec.MaskedValues)
 	for _, o := range r.former {
-		if item := rec.Find(o.change.ID); o.ended && item != nil {
+		switch item := rec.Find(o.change.ID); {
+		case item == nil:
+		case o.ended:
 			// Its absence is expected.
 			item.Phase = record.Completed
+		case o.recreated:
+			item.UID = o.live.GetUID()
 		}
 		if !o.settled {
 			copyItem(failed, &rec, o.original.Key)

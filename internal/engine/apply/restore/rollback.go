@@ -121,7 +121,7 @@ func (r *Rollback) awaitRestored(ctx context.Context) {
 	r.Budget.Renew()
 	var targets []*wait.Target
 	for _, o := range slices.Concat(r.outcome.former, r.outcome.patched) {
-		if o.live == nil || !r.isOurs(o.live) && !o.change.IsPatch() || !decide.NeedsWait(r.Component, o.change) ||
+		if o.live == nil || !o.wasOurs && !o.change.IsPatch() || !decide.NeedsWait(r.Component, o.change) ||
 			r.Backup.Record.Phase != record.Ready {
 			continue
 		}

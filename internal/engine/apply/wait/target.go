@@ -32,6 +32,8 @@ type Target struct {
 	// seen reports whether the watch has found the object. vanished counts how often others deleted it.
 	seen     bool
 	vanished int
+	// overwritten means that a controller has replaced the owner's label, so that only a watch by name finds the object.
+	overwritten bool
 	// lastPods describes the pods of a Job as they were last seen with a log.
 	lastPods []string
 	// replacement concerns only StatefulSets.

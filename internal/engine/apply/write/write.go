@@ -191,7 +191,7 @@ func (w *Writer) decideAgain(ctx context.Context, change *decide.Change) error {
 	if err := send.FindIgnored(ctx, w.Access, change); err != nil {
 		return err
 	}
-	ownership, err := observe.OwnershipOf(ctx, w.Access, live, w.Author.Owner, w.Component)
+	ownership, err := observe.OwnershipOf(ctx, w.Access, live, change.Recorded, w.Author.Owner, w.Component)
 	if err != nil {
 		return err
 	}

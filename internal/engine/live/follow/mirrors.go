@@ -98,7 +98,7 @@ func (m *mirrors) served(ctx context.Context, rec *record.Record) (live observe.
 			continue
 		}
 		for _, selected := range m.selections(served, item, rec) {
-			if read[selected] {
+			if read[selected] || selected.Name != "" && live[item.ID] != nil {
 				continue
 			}
 			read[selected] = true
@@ -114,18 +114,22 @@ func (m *mirrors) served(ctx context.Context, rec *record.Record) (live observe.
 	return live, unserved, nil
 }
 
-// selections returns the watches that find an object.
+// selections returns the watches that find an object. One by name is only needed if the others fail.
 func (m *mirrors) selections(served object.Type, item record.Item, rec *record.Record) []cluster.Selection {
 	namespace := item.ID.Namespace
 	if !served.Namespaced {
 		namespace = ""
 	}
+	byName := cluster.Selection{Type: served, Namespace: namespace, Name: item.ID.Name}
 	if item.Shared {
-		return []cluster.Selection{{Type: served, Namespace: namespace, Name: item.ID.Name}}
+		return []cluster.Selection{byName}
 	}
 	var all []cluster.Selection
 	for _, labels := range m.access.Marks().Selectors(rec.Owner()) {
 		all = append(all, cluster.Selection{Type: served, Namespace: namespace, Labels: labels})
+	}
+	if observe.MayBeOverwritten(&item) && rec.Phase != record.Deleting && item.Phase != record.ItemDeleting {
+		all = append(all, byName)
 	}
 	return all
 }

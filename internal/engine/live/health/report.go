@@ -266,10 +266,13 @@ func (r *reporter) find(ctx context.Context, item *record.Item, owner component.
 		// The object has the label of another owner, or none.
 		return r.get(ctx, item)
 	}
-	if live == nil || item.Shared || item.Adopted && item.Planned == "" || r.access.Marks().OwnerOf(live).Hash == owner.Hash {
+	if live == nil || item.Shared || item.Adopted && item.Planned == "" {
 		return live, nil
 	}
-	return nil, nil
+	if ours, err := record.Owns(ctx, r.access, owner, item, live); !ours {
+		return nil, err
+	}
+	return live, nil
 }
 
 // get returns an object that need not have the label of a component. It reads each object once.

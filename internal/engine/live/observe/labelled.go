@@ -77,9 +77,10 @@ func unsearched(s *session.Access, err error) error {
 }
 
 // isOwned reports whether an object belongs to a component. Controllers copy the labels of their
-// owners to the objects that they create, and these do not count.
+// owners to the objects that they create, and over the marks of other components. These copies do not count.
 func isOwned(s *session.Access, found metav1.PartialObjectMetadata, owner component.Owner) bool {
-	return s.Marks().OwnerOf(&found).ID == owner.ID && metav1.GetControllerOf(&found) == nil
+	overwritten := record.HasLabelOfController(s, &found) && !record.LastWrite(s, &found).IsZero()
+	return !overwritten && s.Marks().OwnerOf(&found).ID == owner.ID && metav1.GetControllerOf(&found) == nil
 }
 
 // itemOfLive restores the inventory entry of an object from its annotations.

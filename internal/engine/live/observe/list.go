@@ -18,10 +18,19 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
-// ListOwned reads the live objects of an owner, with one LIST for each type and namespace. Without
+// ListOwned reads the live objects of an owner: those of [ListLabelled], and those whose marks a controller has overwritten.
+func ListOwned(ctx context.Context, s *session.Access, owner component.Owner, items []record.Item) (LiveObjects, error) {
+	live, err := ListLabelled(ctx, s, owner, items)
+	if err != nil {
+		return live, err
+	}
+	return live, addOverwritten(ctx, s, owner, items, live)
+}
+
+// ListLabelled reads the objects with the label of an owner, with one LIST for each type and namespace. Without
 // permission to list, it reads the objects of the inventory one by one. Objects whose type is no
 // longer served count as gone.
-func ListOwned(ctx context.Context, s *session.Access, owner component.Owner, items []record.Item) (LiveObjects, error) {
+func ListLabelled(ctx context.Context, s *session.Access, owner component.Owner, items []record.Item) (LiveObjects, error) {
 	return listMarked(ctx, s, owner, items, func(ctx context.Context, target listTarget, selector string) ([]unstructured.Unstructured, error) {
 		return listIn(ctx, s, target, selector, items, Refuse)
 	})

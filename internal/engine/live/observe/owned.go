@@ -1,14 +1,18 @@
 package observe
 
 import (
+	"cmp"
 	"context"
+	"errors"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -22,8 +26,22 @@ func DeleteOwned(
 			// The API server answers a second deletion of a Namespace with a conflict.
 			return nil
 		}
+		if err := refuseTakenOver(ctx, s, served, live, owner); err != nil {
+			return err
+		}
 		return s.Cluster.DeleteUnchanged(ctx, served, live, dependents)
 	})
+}
+
+// refuseTakenOver returns a conflict if overwritten marks hide that another component has adopted an object.
+func refuseTakenOver(ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, owner component.Owner) error {
+	if s.Marks().OwnerOf(live).Hash == owner.Hash {
+		return nil
+	}
+	if taken, err := record.WasTakenOver(ctx, s, owner, live); !taken {
+		return err
+	}
+	return apierrors.NewConflict(served.Resource.GroupResource(), live.GetName(), errors.New("another component has adopted it"))
 }
 
 // Parting says in what state an object leaves its component.
@@ -100,8 +118,8 @@ func whileOwned(
 		if readErr != nil {
 			return readErr
 		}
-		if current == nil || current.GetUID() != live.GetUID() || s.Marks().OwnerOf(current).Hash != owner.Hash {
-			return err
+		if ours, readErr := record.StillOwns(ctx, s, owner, live, current); !ours {
+			return cmp.Or(readErr, err)
 		}
 		if current.GetResourceVersion() == live.GetResourceVersion() {
 			// The object has not changed, so the conflict has another reason.

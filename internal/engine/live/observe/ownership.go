@@ -2,13 +2,11 @@ package observe
 
 import (
 	"context"
-	"errors"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -16,42 +14,31 @@ import (
 
 // OwnershipOf says whether a live object belongs to the component, to somebody else, or to nobody.
 // An owner of this provider does not count if its record is gone or no longer lists the object, or
-// if it is the same component with another cluster id. Objects that a controller owns are foreign.
+// if it is the same component with another cluster id. Objects that a controller owns are foreign, unless
+// the component has applied them. item is nil if the inventory does not list the object.
 func OwnershipOf(
-	ctx context.Context, s *session.Access, live *unstructured.Unstructured, owner component.Owner, c component.Component,
+	ctx context.Context, s *session.Access, live *unstructured.Unstructured, item *record.Item, owner component.Owner, c component.Component,
 ) (component.Ownership, error) {
 	if live == nil {
 		return component.Absent, nil
 	}
 	has := s.Marks().OwnerOf(live)
-	switch {
-	// Controllers copy labels to the objects that they create, but not annotations.
-	case has.Hash == owner.Hash && (has.ID == owner.ID || has.Controller == ""):
+	_, namespace, name, ok := has.Ours()
+	switch ours, err := record.Owns(ctx, s, owner, item, live); {
+	case err != nil:
+		return component.Foreign, err
+	// Most controllers copy labels to the objects that they create, so the label alone is not enough there.
+	case ours && (has.ID == owner.ID || has.Controller == "" || item.WasAppliedTo(s, live)):
 		return component.Ours, nil
 	case has.Controller != "":
 		return component.Foreign, nil
-	case has.Hash == "":
+	case has.Hash == "", ok && namespace == c.Namespace && name == c.Name:
 		return component.Unowned, nil
 	}
-	_, namespace, name, ok := has.Ours()
-	if !ok {
-		return component.Foreign, nil
-	}
-	if namespace == c.Namespace && name == c.Name {
-		return component.Unowned, nil
-	}
-	rec, err := record.OpenStore(s, namespace, name).Load(ctx)
-	if err != nil {
-		var unreadable *record.UnreadableError
-		if cluster.ReasonOf(err) == cluster.Forbidden || errors.As(err, &unreadable) {
-			return component.Foreign, nil
-		}
+	if listed, err := record.MayList(ctx, s, has, object.IDOf(live)); listed {
 		return component.Foreign, err
 	}
-	if rec == nil || rec.OwnerID != has.ID || rec.Find(object.IDOf(live)) == nil {
-		return component.Unowned, nil
-	}
-	return component.Foreign, nil
+	return component.Unowned, nil
 }
 
 // ReadMarks adds to an inventory what the live objects say themselves; see [ReadMark].

@@ -47,7 +47,7 @@ func TestOwnershipByMarks(t *testing.T) {
 			if c.controlled {
 				live = parse(t, "metadata: {ownerReferences: [{kind: Job, name: j, controller: true}]}")
 			}
-			got, err := OwnershipOf(t.Context(), s, s.Marks().Put(&component.Want{Object: live}, c.marks), us, component.Component{
+			got, err := OwnershipOf(t.Context(), s, s.Marks().Put(&component.Want{Object: live}, c.marks), nil, us, component.Component{
 				Namespace: "shop", Name: "web",
 			})
 			if err != nil {

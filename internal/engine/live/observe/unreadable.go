@@ -59,7 +59,14 @@ func listAvailable(
 			unreadable[target.gvk.GroupKind()] = err
 			return nil, nil
 		})
-	return live, unreadable, err
+	if err != nil {
+		return live, unreadable, err
+	}
+	// A plan can be empty although a hook or a postponed object is gone, and must not pay for that each time.
+	needed := slices.DeleteFunc(slices.Clone(items), func(item record.Item) bool {
+		return item.Hook || item.Postponed || unreadable[item.ID.GroupKind()] != nil
+	})
+	return live, unreadable, addOverwritten(ctx, s, owner, needed, live)
 }
 
 // silenceLasts is how long a type that did not answer is not asked again. Otherwise, the refresh and

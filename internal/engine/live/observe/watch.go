@@ -15,7 +15,7 @@ type Watched struct {
 	ID object.ID
 	// Version is the API version in which to read the object, without the group.
 	Version string
-	// Others means that the object belongs to somebody else, and so lacks the owner's label.
+	// Others means that the object lacks the owner's label: it belongs to somebody else, or a controller has overwritten it.
 	Others bool
 }
 

@@ -1,6 +1,9 @@
 package record
 
-import "github.com/kubewave/terraform-provider-component/internal/engine/component"
+import (
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
 
 // Baseline is a component as the last apply left it, in the cluster and in Terraform's state.
 type Baseline struct {
@@ -60,6 +63,9 @@ func (b Baseline) Inventory() []Item {
 	}
 	return nil
 }
+
+// Item returns the entry of [Baseline.Inventory] for an object; nil if there is none.
+func (b Baseline) Item(id object.ID) *Item { return (&Record{Inventory: b.Inventory()}).Find(id) }
 
 // Shown returns the objects of prior state.
 func (b Baseline) Shown() map[string]string {

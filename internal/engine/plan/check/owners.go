@@ -93,7 +93,11 @@ func (o *owners) ownershipIn(ctx context.Context, change *decide.Change) (compon
 		}
 		return component.Unowned, nil
 	}
-	return observe.OwnershipOf(ctx, o.Access, change.Live, o.Owner, o.component)
+	item := change.Recorded
+	if o.LacksRecord() && change.Live != nil && o.Access.Marks().OwnerOf(change.Live).ID != o.Owner.ID {
+		item = o.Item(change.ID)
+	}
+	return observe.OwnershipOf(ctx, o.Access, change.Live, item, o.Owner, o.component)
 }
 
 // goesBefore reports whether the live object belongs to the instance that this create replaces. It

@@ -90,7 +90,7 @@ func (o *owners) removalOfUnwanted(ctx context.Context, change *decide.Change) (
 	if err := checkRecord(change); err != nil {
 		return nil, err
 	}
-	ownership, err := observe.OwnershipOf(ctx, o.Access, change.Live, o.Owner, o.component)
+	ownership, err := observe.OwnershipOf(ctx, o.Access, change.Live, change.Recorded, o.Owner, o.component)
 	if err != nil {
 		return nil, err
 	}

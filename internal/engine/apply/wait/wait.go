@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -18,6 +20,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -71,7 +74,11 @@ func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) 
 	options.tell = func() { line.tell(waiting) }
 	options.tell()
 	for len(pending) > 0 {
-		if err := w.watch(ctx, pending, options); err != nil || len(pending) == 0 {
+		err := w.watch(ctx, pending, options)
+		if errors.Is(err, errOverwritten) {
+			continue
+		}
+		if err != nil || len(pending) == 0 {
 			return err
 		}
 		if ctx.Err() != nil {
@@ -90,7 +97,7 @@ func (w *Waiter) watch(ctx context.Context, pending map[object.ID]*Target, optio
 	objects := make([]observe.Watched, 0, len(pending))
 	for id, t := range pending {
 		t.seen = false
-		objects = append(objects, observe.Watched{ID: id, Version: t.Change.Type.GVK.Version, Others: t.isOthers()})
+		objects = append(objects, observe.Watched{ID: id, Version: t.Change.Type.GVK.Version, Others: t.isOthers() || t.overwritten})
 	}
 	events := observe.Watch(watching, w.Access, w.Owner, objects)
 	defer observe.Drain(func() { end(nil) }, events)
@@ -174,7 +181,7 @@ func (w *Waiter) handle(ctx context.Context, e cluster.Event, pending map[object
 	case t.isOthers():
 		t.last, t.Result = nil, absent
 	default:
-		return recreate(ctx, t, pending, options)
+		return w.findLost(ctx, t, pending, options)
 	}
 	if t.HasFailed() && !options.Patient {
 		return ErrNotReady
@@ -185,7 +192,7 @@ func (w *Waiter) handle(ctx context.Context, e cluster.Event, pending map[object
 	return nil
 }
 
-// findUnseen handles the targets that were deleted between their write and the start of the watch.
+// findUnseen handles the targets that were deleted, or have lost their label, before the start of the watch.
 func (w *Waiter) findUnseen(ctx context.Context, pending map[object.ID]*Target, options Options) error {
 	for _, t := range pending {
 		if t.seen || t.isOthers() || ctx.Err() != nil {
@@ -198,8 +205,34 @@ func (w *Waiter) findUnseen(ctx context.Context, pending map[object.ID]*Target, 
 		if err != nil {
 			return err
 		}
+		if !t.overwritten && w.stillOwns(ctx, t, live) {
+			t.overwritten = true
+			return errOverwritten
+		}
 	}
 	return nil
+}
+
+// errOverwritten ends a watch, so that the next one also looks for a target by name.
+var errOverwritten = errors.New("a controller has overwritten the label of an object")
+
+// findLost handles a target that has left the watch: it was deleted, or has lost its label. If a read fails, the
+// attempt to recreate the object finds out whether it exists.
+func (w *Waiter) findLost(ctx context.Context, t *Target, pending map[object.ID]*Target, options Options) error {
+	if live, _ := w.Access.Get(ctx, t.Change.Type, t.Change.ID); !w.stillOwns(ctx, t, live) {
+		return recreate(ctx, t, pending, options)
+	}
+	t.overwritten = true
+	return errOverwritten
+}
+
+// stillOwns reports whether a live object is known to be the target, and to belong to the component.
+func (w *Waiter) stillOwns(ctx context.Context, t *Target, live *unstructured.Unstructured) bool {
+	if t.last == nil || t.Change.IsOthers() {
+		return false
+	}
+	ours, _ := record.StillOwns(ctx, w.Access, w.Owner, t.last, live)
+	return ours
 }
 
 // mostVanished is how often an object is recreated if others delete it during the wait.

@@ -81,7 +81,7 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 		}
 		state.ID = types.StringValue(component.String())
 		state.setState(result.State)
-		writePrivate(context.WithoutCancel(ctx), req.private, privateKey, result.Private, diags)
+		writePrivate(context.WithoutCancel(ctx), req.private, privateKey, record.PackedPrivate(result.Private), diags)
 		// The approved plan may not have known the objects, and thus not have announced adoptions.
 		addWarnings(diags, plan.Checked.AdoptionWarnings)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -202,7 +203,7 @@ func (r *componentResource) refresh(
 	}
 	state.setState(refreshed.State)
 	r.renewFingerprint(ctx, e, *state, refreshed)
-	writePrivate(ctx, private, privateKey, refreshed.Private, diags)
+	writePrivate(ctx, private, privateKey, record.PackedPrivate(refreshed.Private), diags)
 	writePrivate(ctx, private, refreshedKey, true, diags)
 	r.data.replacements.Refreshed(instanceOf(refreshed.Private))
 	return refreshed

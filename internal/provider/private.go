@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"io"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
@@ -106,7 +105,7 @@ func upgradePrivate(stored []byte) []byte {
 	if err != nil {
 		return stored
 	}
-	text, err := io.ReadAll(reader)
+	text, err := record.ReadUnpacked(reader)
 	var entries map[string]json.RawMessage
 	if err != nil || json.Unmarshal(text, &entries) != nil {
 		return stored

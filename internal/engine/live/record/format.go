@@ -144,6 +144,8 @@ func (v *versionContent) migrate() { v.Schema = SchemaVersion }
 // storedPrivate is a [Private] with the number of its format, which is missing before format 5.
 type storedPrivate struct {
 	Schema int `json:"schema"`
+	// Packed takes the place of the other fields in a [PackedPrivate].
+	Packed []byte `json:"packed,omitempty"`
 	privateFields
 }
 
@@ -152,13 +154,16 @@ type privateFields Private
 
 // MarshalJSON writes the current format.
 func (m Private) MarshalJSON() ([]byte, error) {
-	return json.Marshal(storedPrivate{SchemaVersion, privateFields(m)})
+	return json.Marshal(storedPrivate{Schema: SchemaVersion, privateFields: privateFields(m)})
 }
 
 // UnmarshalJSON reads the same formats as [Decode].
 func (m *Private) UnmarshalJSON(text []byte) error {
 	var stored storedPrivate
 	err := Decode(text, &stored)
+	if err == nil && stored.Packed != nil {
+		err = stored.unpack(stored.Packed)
+	}
 	*m = Private(stored.privateFields)
 	return err
 }

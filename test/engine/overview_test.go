@@ -26,7 +26,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-// The overview of an upgrade of a public chart is short, and agrees with what "helm template" renders.
+// The overview of an upgrade of a public chart is short, and agrees with what "helm template" renders. The details
+// have all that the apply changes.
 func TestOverviewOfPublicUpgrades(t *testing.T) {
 	folder, helm := testcorpus.Versions(t), testneed.Program(t, "helm3")
 	t.Parallel()
@@ -41,7 +42,10 @@ func TestOverviewOfPublicUpgrades(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			own, pair := *r, filepath.Join(folder, name)
 			own.T, own.namespace = t, name
-			opening, fields := own.upgradeTexts(pair)
+			s := own.beforeUpgrade(pair)
+			planned := s.mustPlan()
+			opening, _ := planned.Preview.Overview()
+			fields, _ := planned.Preview.Details(false)
 			if n := strings.Count(opening, "\n"); !upgradeHeading.MatchString(opening) || n > 25 {
 				t.Errorf("expected an overview of at most 25 lines, got %d:\n%s", n, opening)
 			}
@@ -58,6 +62,7 @@ func TestOverviewOfPublicUpgrades(t *testing.T) {
 			before, after := helmTemplate(t, helm, pair, "old.tgz"), helmTemplate(t, helm, pair, "new.tgz")
 			expectImages(t, opening, before.images, after.images)
 			own.compare(permissionChanges(before.permissions, after.permissions), printedPermissions(fields))
+			s.applyAsDetailed(planned)
 		})
 	}
 }
@@ -70,8 +75,8 @@ var quotesOverview = map[string]string{
 	"ingress-nginx": "../excerpts/plans/overview-ingress-nginx.txt",
 }
 
-// upgradeTexts installs the old chart of a folder, and returns the overview and the details of the plan for the new one.
-func (r *rig) upgradeTexts(pair string) (overview, details string) {
+// beforeUpgrade installs the old chart of a folder, and configures the new one.
+func (r *rig) beforeUpgrade(pair string) *story {
 	s := r.story(r.namespace, "")
 	s.component.Source, s.component.TargetName = source.HelmChart{Path: filepath.Join(pair, "old.tgz")}, r.namespace
 	s.component.Wait, s.component.MissingNamespaces = component.WaitApplied, component.CreateMissingNamespaces
@@ -86,10 +91,7 @@ func (r *rig) upgradeTexts(pair string) (overview, details string) {
 		r.Fatal(err)
 	}
 	s.component.Source = source.HelmChart{Path: filepath.Join(pair, "new.tgz")}
-	planned := s.mustPlan().Preview
-	overview, _ = planned.Overview()
-	details, _ = planned.Details(false)
-	return overview, details
+	return s
 }
 
 // templated is what Helm renders for an upgrade. Each text begins with the kind and the name of its object.

@@ -43,8 +43,8 @@ func Excerpts(from, to string) []Line {
 	return lines
 }
 
-// commonEnds counts the characters with which two texts begin and end alike. These do not overlap.
-func commonEnds(a, b []rune) (head, tail int) {
+// commonEnds counts the characters or lines with which two texts begin and end alike. These do not overlap.
+func commonEnds[T comparable](a, b []T) (head, tail int) {
 	shortest := min(len(a), len(b))
 	for head < shortest && a[head] == b[head] {
 		head++

@@ -73,7 +73,7 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	e.peers.Moves.BeginPlan(owner.ID)
 	r := &observe.Refresher{
 		Access: e.access, Moves: e.peers.Moves, Owner: owner, Record: rec, Renewed: prior.Private.Live, Schemas: prior.Private.Schemas,
-		Proofs: prior.Private.Proofs(),
+		Proofs: prior.Private.Proofs(), LongTexts: prior.Private.LongTexts, Hidden: prior.Hidden,
 	}
 	objects, hashes, err := r.Objects(ctx)
 	if err != nil {
@@ -106,6 +106,10 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	refreshed.Warnings = slices.Concat(moved, r.Warnings, r.Unreadable.Warnings(e.access, id, record.Applied(rec.Inventory)))
 	r.Note(refreshed.Private.Inventory)
 	refreshed.Private.Schemas, refreshed.Private.Fingerprint = r.Schemas, prior.Private.Fingerprint
+	// The state of an import has no arguments yet, so their secrets are not known.
+	if prior.Objects != nil {
+		refreshed.Private.LongTexts = r.LongTexts
+	}
 	if lost {
 		refreshed.withoutRecord(id, prior)
 	}

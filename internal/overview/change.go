@@ -32,6 +32,8 @@ type Change struct {
 	Hooks []Hook
 	// Schemas says how the schemas of CRDs change, by key and API version. The objects only have their digests.
 	Schemas map[string]map[string]Schema
+	// LongTexts are the texts that may be printed instead of their digests, by digest.
+	LongTexts map[string]string
 	// Privacy says what is not printed of the object with a key.
 	Privacy func(key string) diff.Privacy
 }

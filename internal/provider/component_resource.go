@@ -182,7 +182,7 @@ func (r *componentResource) refresh(
 		return nil
 	}
 	prior := state.prior(stored)
-	r.data.hide(state)
+	prior.Hidden = r.data.hide(state)
 	prior.Source, prior.Sticky = r.sourceOf(ctx, *state)
 	refreshed, err := e.Refresh(ctx, state.identity(), prior)
 	if r.data.skips(err) {

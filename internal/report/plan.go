@@ -312,6 +312,7 @@ func (r *comparison) fields(id string) []Field {
 		return append(permissionFields(permissions, false), inOneList(fieldsOf(changes, privacy))...)
 	}
 	fields := fieldsOf(r.labels.Without(changes, privacy), privacy)
+	r.quoteLongTexts(id, changes, fields)
 	for i, field := range fields {
 		if schema, known := r.change.SchemaAt(id, field.Path); known {
 			fields[i].Lines = notes(schema.Brief()...)

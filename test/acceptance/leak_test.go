@@ -122,6 +122,7 @@ func TestAccComponentNoChannelLeaks(t *testing.T) {
 	s.replace("chart/templates/app.yaml", `[{{ .Values.from }}, {{ .Values.sensitive }}, {{ .Values.writeonly }}, "${variable}"]`, `"x"`)
 	quiet("the state", s.terraform(0, "show", "-no-color"))
 	quiet("the objects in state", strings.Join(valuesOf(s.web().Objects), "\n"))
+	quiet("private state", s.privateState())
 	quiet("the record", s.recordText("web"))
 	quiet("the destruction", s.destroy("outside"))
 	quiet("the log", s.logOf())

@@ -49,6 +49,9 @@ func (s *story) expectNoLeakInFiles(secrets ...string) {
 			s.Fatal(err)
 		}
 		s.expectNoLeak(name, string(content), secrets...)
+		if name == "terraform.tfstate" {
+			s.expectNoLeak("private state", s.privateState(), secrets...)
+		}
 	}
 }
 

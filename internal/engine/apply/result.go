@@ -50,6 +50,7 @@ func (r *runner) result() *Result {
 	if r.rolledBack != nil {
 		state := r.rolledBack.State(r.ledger.Record())
 		state.Exports = p.Preview.Baseline.Prior.Exports
+		private.LongTexts = p.Preview.LongTexts(state.Objects)
 		return &Result{Started: true, RolledBack: true, State: state, Private: private, Warnings: r.warnings}
 	}
 	objects, changes := map[string]string{}, map[string]string{}
@@ -76,5 +77,6 @@ func (r *runner) result() *Result {
 	if !p.Suspended {
 		state.Exports = r.exports
 	}
+	private.LongTexts = p.Preview.LongTexts(objects)
 	return &Result{Started: true, State: state, Private: private, Record: r.ledger.Record(), Warnings: r.warnings}
 }

@@ -23,11 +23,12 @@ type Hidden struct {
 func (c Component) Privacy(key string) diff.Privacy {
 	privacy := diff.Privacy{Pointers: c.SensitiveFields.Of(c.Spellings(key)...), NoValues: c.Hidden.AllValues}
 	if c.Hidden.Texts != nil || c.Hidden.Released != nil || c.Hidden.Own != nil {
-		privacy.IsSecret = c.Hidden.finds
+		privacy.IsSecret = c.Hidden.Finds
 	}
 	return privacy
 }
 
-func (h Hidden) finds(text string) bool {
+// Finds reports whether a text contains a secret.
+func (h Hidden) Finds(text string) bool {
 	return h.Texts != nil && h.Texts.Finds(text) || h.Released != nil && h.Released.Finds(text) || h.Own.Finds(text)
 }

@@ -21,7 +21,7 @@ const lineLimit = 100
 type PrivacyOf func(key string) diff.Privacy
 
 // Details returns a text for people about a change: the fields in which objects differ, and the hooks. With
-// manifests, the text also contains the manifests of new objects.
+// manifests, the text also contains the manifests of new objects, and all changed lines of long texts.
 func Details(c overview.Change, manifests bool) string { return Text(allFieldLines(c, manifests)) }
 
 // Text joins lines of the attributes "details" and "what_changes".
@@ -62,7 +62,7 @@ func allFieldLines(c overview.Change, manifests bool) []string {
 		default:
 			permissions := c.Permissions(key)
 			changes, same := permissions.Without(labels.Without(fields.Compare(old, c.After[key], privacy, diff.Whole), privacy))
-			lines = append(lines, objectLines(title, append(changeLines(c, key, changes), permissionLines(permissions, same)...))...)
+			lines = append(lines, objectLines(title, append(changeLines(c, key, changes, manifests), permissionLines(permissions, same)...))...)
 		}
 	}
 	if line := labels.Line(); line != "" {
@@ -130,17 +130,20 @@ func stemOf(key string) string {
 }
 
 // changeLines returns the lines about the changed fields of one object. What is known about the schemas of
-// a CRD replaces their digests.
-func changeLines(all overview.Change, key string, changes []diff.Change) []string {
+// a CRD and about long texts replaces their digests. Unless whole is set, the diff of a long text is abridged.
+func changeLines(all overview.Change, key string, changes []diff.Change, whole bool) []string {
 	var lines []string
 	privacy := all.Privacy(key)
 	for _, c := range changes {
 		path := c.Path.String()
 		schema, compared := all.SchemaAt(key, path)
+		long := longTextLines(c, all.LongTexts, whole)
 		switch {
 		case path == ".metadata.name":
 		case overview.IsVersionOfType(key, path) && (c.Before == nil || c.After == nil):
 			lines = append(lines, path+": "+c.Verb())
+		case long != nil && !privacy.NoValues:
+			lines = append(lines, long...)
 		case !compared:
 			lines = append(lines, fieldLines(c, privacy)...)
 		case schema.Brief()[0] == overview.SameFields:

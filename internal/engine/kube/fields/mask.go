@@ -36,7 +36,7 @@ func WriteOnlyMask(revision int64) string { return fmt.Sprintf("(write-only, rev
 // Fold returns size and digest of a text, to be shown instead of it.
 func Fold(text string) string {
 	sum := sha256.Sum256([]byte(text))
-	return fmt.Sprintf("(%.1f KiB, sha256:%s)", float64(len(text))/1024, hex.EncodeToString(sum[:8]))
+	return fmt.Sprintf("(%.1f"+diff.FoldMark+"%s)", float64(len(text))/1024, hex.EncodeToString(sum[:8]))
 }
 
 // Show returns the canonical JSON of an object as the state keeps it. mask returns the text for each
@@ -136,7 +136,7 @@ func IsMasked(value any) bool {
 // isFolded reports whether a shown value stands for one that is too large.
 func isFolded(value any) bool {
 	text, ok := value.(string)
-	return ok && strings.HasPrefix(text, "(") && strings.Contains(text, " KiB, sha256:")
+	return ok && diff.IsFold(text)
 }
 
 // FoldedHashes returns the keyed hashes of the live values that a shown object folds, by JSON

@@ -108,6 +108,8 @@ func (r *Refresher) sufficesAsMetadata(live *unstructured.Unstructured) bool {
 		return false
 	case keepsSchemas(r.Record, *item) && !crd.IsPackOf(r.Schemas[item.Key], live):
 		return false
+	case !r.LongTexts.Cover(item.Planned):
+		return false
 	}
 	return r.hasSeenVersion(item, live)
 }

@@ -37,6 +37,8 @@ type Refresher struct {
 	Renewed map[string]string
 	// Proofs are those in private state, by key.
 	Proofs map[string]record.Proof
+	// Hidden finds the secrets among the arguments of the state.
+	Hidden component.Hidden
 	// Unreadable are the kinds whose objects are shown as they were applied.
 	Unreadable Unreadable
 
@@ -54,6 +56,8 @@ type Refresher struct {
 	DataOwners map[string]loss.Snapshot
 	// Schemas are the result of [PackedSchemas]: first that in private state, and then the new one.
 	Schemas map[string][]byte
+	// LongTexts are first those in private state, and then the new ones.
+	LongTexts fields.LongTexts
 	// SecretFields become [record.Private.SecretFields].
 	SecretFields map[string][]string
 	// Warnings are about the live objects.
@@ -113,6 +117,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	}
 	err = group.Wait()
 	r.SecretFields = secretFields(r.shown, secrets)
+	r.LongTexts = r.longTexts(live, secrets)
 	return r.shown, r.hashes, err
 }
 

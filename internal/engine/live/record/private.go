@@ -8,8 +8,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Private is what the provider keeps in Terraform's private state. It contains digests, keyed hashes
-// and names, but nothing of a Secret.
+// Private is what the provider keeps in Terraform's private state. It contains digests, keyed hashes,
+// names and long texts, but nothing of a Secret.
 type Private struct {
 	// Instance identifies the resource instance. A record of another instance must not be deleted.
 	Instance  string `json:"instance,omitempty"`
@@ -66,6 +66,8 @@ type Private struct {
 	DataOwners map[string]loss.Snapshot `json:"holders,omitempty"`
 	// Schemas are the packed schemas of the CRDs, by key, as the last refresh or successful apply has seen them.
 	Schemas map[string][]byte `json:"schemas,omitempty"`
+	// LongTexts are the texts of which the state's objects have only size and digest, by these. A text with a secret is empty.
+	LongTexts map[string]string `json:"texts,omitempty"`
 	// SecretFields are the JSON pointers to the fields of the state's objects that repeat a secret of a live Secret, by
 	// key, as the last refresh has seen them. An apply drops them.
 	SecretFields map[string][]string `json:"secretFields,omitempty"`
@@ -197,6 +199,8 @@ type Prior struct {
 	Sticky time.Duration
 	// AdditionalManagedTypes are those of the state. Only the plan of a deletion uses them.
 	AdditionalManagedTypes []string
+	// Hidden finds the secrets among the arguments of the state. Only a refresh uses it.
+	Hidden component.Hidden
 	// DeletePolicy is that of the state, if no apply may have recorded it. Only the plan of a deletion uses it.
 	DeletePolicy component.DeletePolicy
 	// SkipSafeguards is that of the state. Only the plan of a deletion uses it.

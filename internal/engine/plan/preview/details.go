@@ -15,6 +15,7 @@ import (
 // or settings that are known only at apply. Terraform refuses a text that differs when it plans again.
 func (p Preview) Details(manifests bool) (text string, known bool) {
 	c := p.Change()
+	c.LongTexts = p.changingTexts()
 	text = display.Details(c, manifests)
 	if own := p.Component.Hidden.Own; own != nil {
 		text += display.Text(c.SecretLines(own.Finds))

@@ -61,7 +61,7 @@ func (p Preview) formerSecrets() []string {
 	if len(dataKeys) == 0 {
 		return nil
 	}
-	candidates := map[string]bool{}
+	candidates, long := map[string]bool{}, p.changingTexts()
 	for _, sides := range [][2]map[string]string{{prior.Objects, p.Planned.Objects}, {p.Planned.Objects, prior.Objects}} {
 		for key, text := range sides[0] {
 			if text == sides[1][key] || p.Planned.UnknownContent[key] && text != prior.Objects[key] {
@@ -69,6 +69,9 @@ func (p Preview) formerSecrets() []string {
 			}
 			content, _ := object.DecodeCanonical(text)
 			for _, leaf := range jsonvalue.Texts(content) {
+				if long[leaf] != "" && !strings.Contains(sides[1][key], leaf) {
+					leaf = long[leaf]
+				}
 				for _, candidate := range redact.Candidates(leaf) {
 					candidates[candidate] = true
 				}

@@ -1,0 +1,28 @@
+package diff
+
+import (
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// FoldMark is a part of each fold: the size and digest that the attribute "objects" has instead of a large value.
+const FoldMark = " KiB, sha256:"
+
+// IsFold reports whether a text stands for a large value.
+func IsFold(text string) bool {
+	return strings.HasPrefix(text, "(") && strings.Contains(text, FoldMark)
+}
+
+// Folds returns the folds that only one side of a change has.
+func (c Change) Folds() map[string]bool {
+	folds := map[string]bool{}
+	for _, sides := range [][2]any{{c.Before, c.After}, {c.After, c.Before}} {
+		for _, text := range jsonvalue.Texts(sides[0]) {
+			if IsFold(text) && !jsonvalue.ContainsText(sides[1], func(other string) bool { return other == text }) {
+				folds[text] = true
+			}
+		}
+	}
+	return folds
+}

@@ -1,0 +1,69 @@
+package diff
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// mostCompared limits the lines from the first difference to the last, and the words of each of them. The time of
+// a comparison grows faster than the square of that number.
+const mostCompared = 5000
+
+// BoundedLines is [Lines] for texts of any length. ok is false if they are too long to compare.
+func BoundedLines(before, after []string) (lines []Line, ok bool) {
+	head, tail := commonEnds(before, after)
+	for _, side := range [][]string{before, after} {
+		changed := side[head : len(side)-tail]
+		if len(changed) > mostCompared || slices.ContainsFunc(changed, hasTooManyWords) {
+			return nil, false
+		}
+	}
+	head, tail = max(head-contextLines, 0), max(tail-contextLines, 0)
+	return Lines(before[head:len(before)-tail], after[head:len(after)-tail]), true
+}
+
+func hasTooManyWords(line string) bool {
+	return len(line) > mostCompared && len(word.FindAllStringIndex(line, mostCompared+1)) > mostCompared
+}
+
+// Limits of [Abridge].
+const (
+	shownChanges = 40
+	shownBytes   = 1000
+)
+
+// Abridge returns the beginning of a diff, and the number of changed lines that it leaves out. Removed lines
+// leave room for added ones, so that a text that is rewritten shows both of its sides.
+func Abridge(lines []Line) (shown []Line, omitted int) {
+	count := map[string]int{}
+	for _, line := range lines {
+		count[line.Sign]++
+	}
+	room := map[string]int{"-": max(shownChanges/2, shownChanges-count["+"]), "+": max(shownChanges/2, shownChanges-count["-"])}
+	for _, line := range lines {
+		switch {
+		case line.Sign == " " && omitted > 0:
+			clear(room)
+		case line.Sign == " ":
+			shown = append(shown, line)
+		case room[line.Sign] == 0:
+			omitted++
+		default:
+			room[line.Sign]--
+			shown = append(shown, Line{line.Sign, beginningOf(line.Text)})
+		}
+	}
+	for omitted > 0 && shown[len(shown)-1].Sign == " " {
+		shown = shown[:len(shown)-1]
+	}
+	return shown, omitted
+}
+
+func beginningOf(line string) string {
+	if len(line) <= shownBytes {
+		return line
+	}
+	kept := strings.ToValidUTF8(line[:shownBytes], "")
+	return fmt.Sprintf("%s… (%d more bytes)", kept, len(line)-len(kept))
+}

@@ -1,0 +1,59 @@
+package display
+
+import (
+	"bytes"
+	"encoding/json"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// longTextLines returns the lines about a field whose folds differ, or only the first of them unless whole is set.
+// There are none if a text of either side is missing or withheld, or if the texts are too long to compare.
+func longTextLines(c diff.Change, texts fields.LongTexts, whole bool) []string {
+	folds := c.Folds()
+	if len(folds) == 0 {
+		return nil
+	}
+	for fold := range folds {
+		if texts[fold] == "" {
+			return nil
+		}
+	}
+	unfold := func(leaf any) any {
+		if fold, _ := leaf.(string); folds[fold] {
+			return texts[fold]
+		}
+		return leaf
+	}
+	changed, ok := diff.BoundedLines(longValueLines(jsonvalue.Map(c.Before, unfold)), longValueLines(jsonvalue.Map(c.After, unfold)))
+	if !ok {
+		return nil
+	}
+	title, omitted := c.Path.String()+":", 0
+	if len(changed) == 0 {
+		return phrase.Titled(title, []string{"only white space differs"})
+	}
+	if !whole {
+		changed, omitted = diff.Abridge(changed)
+	}
+	lines := signed(changed)
+	if omitted > 0 {
+		lines = append(lines, "and "+phrase.Counted(omitted, "more changed line", "more changed lines")+` (plan_details = "manifests" shows all)`)
+	}
+	return phrase.Titled(title, lines)
+}
+
+// longValueLines is [valueLines], but gives each field of JSON on one line a line of its own. These have no
+// indentation, with which deeply nested JSON would grow without a limit.
+func longValueLines(value any) []string {
+	text, _ := value.(string)
+	var broken bytes.Buffer
+	if text = strings.TrimSpace(text); strings.Contains(text, "\n") || json.Indent(&broken, []byte(text), "", "") != nil {
+		return valueLines(value)
+	}
+	return textLines(broken.String())
+}

@@ -1,0 +1,109 @@
+package fields
+
+import (
+	"encoding/base64"
+	"maps"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// LongTexts are the texts that shown objects fold, by their folds. An empty text is withheld, because it is
+// binary, too large, or contains a secret. It stays so even when nobody knows that secret any more.
+type LongTexts map[string]string
+
+// Limits of [LongTexts], in bytes.
+const (
+	longestText = 1 << 20
+	allTexts    = 2 << 20
+)
+
+// TextSources are where the texts behind folds can be found.
+type TextSources struct {
+	// Former is an earlier result of [TextSources.TextsOf].
+	Former LongTexts
+	// Objects are whole objects, live or rendered, by key.
+	Objects map[string]*unstructured.Unstructured
+	// IsSecret reports whether a text contains a secret.
+	IsSecret func(text string) bool
+}
+
+// TextsOf returns the texts behind the folds of shown objects. It is nil if there are none.
+func (s TextSources) TextsOf(shown map[string]string) LongTexts {
+	texts := LongTexts{}
+	for key, text := range shown {
+		for pointer, fold := range textFolds(text) {
+			if former, known := s.Former[fold]; known {
+				texts[fold] = former
+			} else if whole := s.Objects[key]; whole != nil && texts[fold] == "" {
+				texts[fold] = textAt(whole, pointer, fold)
+			}
+		}
+	}
+	if len(texts) == 0 {
+		return nil
+	}
+	room := allTexts
+	for _, fold := range slices.Sorted(maps.Keys(texts)) {
+		// A secret text takes its room, too. Otherwise, a better search for secrets would let other texts in.
+		room -= len(texts[fold])
+		if room < 0 || s.IsSecret(texts[fold]) {
+			texts[fold] = ""
+		}
+	}
+	return texts
+}
+
+// Cover reports whether each text of a shown object is present or withheld.
+func (t LongTexts) Cover(shown string) bool {
+	for _, fold := range textFolds(shown) {
+		if _, known := t[fold]; !known {
+			return false
+		}
+	}
+	return true
+}
+
+// textFolds returns the folds of a shown object by JSON pointer. Those of a CRD are schemas, and nothing of a
+// Secret is kept.
+func textFolds(shown string) map[string]string {
+	if !strings.Contains(shown, diff.FoldMark) {
+		return nil
+	}
+	content, _ := object.DecodeCanonical(shown) // The provider has encoded the text itself.
+	if kind := (&unstructured.Unstructured{Object: content}).GroupVersionKind().GroupKind(); kind == crd.Kind || kind == object.SecretKind {
+		return nil
+	}
+	folds := map[string]string{}
+	for at, text := range jsonvalue.Texts(content) {
+		if diff.IsFold(text) {
+			folds[at.Pointer()] = text
+		}
+	}
+	return folds
+}
+
+// textAt returns the text of a field if it is the one behind a fold, and people can read it.
+func textAt(whole *unstructured.Unstructured, pointer, fold string) string {
+	value, _ := jsonvalue.ValueAt(whole.Object, pointer)
+	text, _ := value.(string)
+	if len(text) > longestText || Fold(text) != fold || IsMasked(text) || strings.HasPrefix(pointer, "/binaryData/") || isBinary(text) {
+		return ""
+	}
+	return text
+}
+
+// isBinary reports whether a text is data, as it is or in base64. A list of words has shorter lines than base64.
+func isBinary(text string) bool {
+	const shortestLine = 60
+	first, _, _ := strings.Cut(text, "\n")
+	_, err := base64.StdEncoding.DecodeString(text)
+	return err == nil && len(first) >= shortestLine || !utf8.ValidString(text) || object.Deceives(text)
+}

@@ -1,0 +1,33 @@
+package observe
+
+import (
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// longTexts returns the texts behind the folds of the refreshed objects. own finds the secrets of the live Secrets.
+func (r *Refresher) longTexts(live LiveObjects, own *redact.Redactor) fields.LongTexts {
+	sources := fields.TextSources{
+		Former: r.LongTexts, Objects: map[string]*unstructured.Unstructured{},
+		IsSecret: func(text string) bool { return own.Finds(text) || r.Hidden.Finds(text) },
+	}
+	for _, item := range r.Record.Inventory {
+		if r.mayKeepTexts(item) {
+			sources.Objects[item.Key] = live[item.ID]
+		}
+	}
+	return sources.TextsOf(r.shown)
+}
+
+// mayKeepTexts reports whether the folds of a refreshed object are known to stand for no masked value. What looks
+// like drift can be a masked item that has shifted in its list, or a secret that an unfinished apply has written.
+// Helm does not say which values of a release are secret.
+func (r *Refresher) mayKeepTexts(item record.Item) bool {
+	if record.IsRelease(r.Record) || item.Phase != record.ItemReady {
+		return false
+	}
+	return r.shown[item.Key] == item.Planned || r.Record.Phase == record.Ready && len(r.Record.MaskedValues[item.Key]) == 0
+}

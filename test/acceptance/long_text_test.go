@@ -1,0 +1,93 @@
+package acceptance
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+const chartWithLongFiles = minimalChart + `
+-- chart/templates/files.yaml --
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: scraper}
+data:
+{{- range $name, $value := .Values }}
+  {{ $name }}.yml: |
+    global:
+      {{ $name }}: {{ $value }}
+    targets:
+    {{- range until 400 }}
+      - shop-{{ . }}.example:9090
+    {{- end }}
+{{- end }}
+`
+
+// Plan and report show the changed line of a long file, unless the file contains a secret.
+func TestAccLongTexts(t *testing.T) {
+	s := newStory(t, "long")
+	s.files(chartWithLongFiles)
+	configure := func(interval, revision string) {
+		s.chart(`values = { interval = `+interval+`, password = "hunter2-guessed`+revision+`" }`,
+			`sensitive_values = yamlencode({ login = "hunter2-sensitive`+revision+`" })`,
+			`values_wo = { other = "hunter2-write-only`+revision+`" }`, `values_wo_revision = `+revision)
+	}
+	quiet := func(text string, says ...string) {
+		t.Helper()
+		s.expectSays(text, says...)
+		s.expectSilent(text, ": hunter2")
+	}
+	configure(`"60s"`, "1")
+	s.apply()
+	quiet(s.privateState(), "interval: 60s")
+
+	configure(`"15s"`, "2")
+	quiet(s.report(0), "interval: 60s", "interval: 15s")
+	quiet(s.plan("-out=saved.tfplan"), "- interval: 60s + interval: 15s", "KiB, sha256:")
+	s.applySaved(0)
+	s.expectEmptyPlan()
+	quiet(s.privateState(), "interval: 15s")
+
+	// Only the report knows what Terraform marks as sensitive.
+	configure(`sensitive("hunter2-marked")`, "2")
+	report := s.report(0)
+	s.expectSays(report, ".data.interval.yml")
+	s.expectSilent(report, "hunter2", "shop-0")
+}
+
+// privateState returns the private state of all components, unpacked.
+func (s *story) privateState() string {
+	s.Helper()
+	must := func(err error) {
+		if err != nil {
+			s.Fatal(err)
+		}
+	}
+	var state struct {
+		Resources []struct {
+			Type      string
+			Instances []struct{ Private []byte }
+		}
+	}
+	content, err := os.ReadFile(filepath.Join(s.path, "terraform.tfstate"))
+	must(err)
+	must(json.Unmarshal(content, &state))
+	var all strings.Builder
+	for _, resource := range state.Resources {
+		for _, instance := range resource.Instances {
+			if resource.Type != "component" || instance.Private == nil {
+				continue
+			}
+			var entries struct{ Memory []byte }
+			var private record.Private
+			must(json.Unmarshal(instance.Private, &entries))
+			must(json.Unmarshal(entries.Memory, &private))
+			must(json.NewEncoder(&all).Encode(private))
+		}
+	}
+	return all.String()
+}

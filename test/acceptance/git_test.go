@@ -37,7 +37,7 @@ func TestAccGitTag(t *testing.T) {
 	s.dir = s.dir.With("PATH=" + t.TempDir())
 	s.file("main.tf", webComponent(fmt.Sprintf(`source = { git = { url = %q, tag = "v1.0.0" } }`, url), `path = "deploy/live"`))
 	said := s.refused()
-	s.expectSays(said, "Tag v1.0.0 of "+url, "401 Unauthorized", "Set username and password, or token")
+	s.expectSays(said, "Tag v1.0.0 of "+url, "401 Unauthorized", "Set username and password")
 	s.option(block)
 	s.traced()
 	// What is known at apply only is no obstacle.

@@ -66,8 +66,8 @@ func registriesSchema() schema.ListNestedBlock {
 			},
 			"username": text("User name. For a bucket, the access key.", false, beside("password")),
 			"password": text("Password, or a token that is used as a password. For a bucket, the secret key.", true, beside("username")),
-			"token": text("Bearer token, instead of a user name and a password. For a bucket, the session token, in addition to both "+
-				"keys.", true),
+			"token": text("Bearer token, instead of a user name and a password. For git on GitHub or GitLab, put the token into "+
+				"`password` instead. For a bucket, the session token, in addition to both keys.", true),
 			"ca_certificate": text("PEM-encoded CA certificates for the server, instead of those of the machine.", false,
 				stringvalidator.ConflictsWith(path.MatchRelative().AtParent().AtName("insecure"))),
 			"client_certificate": text("PEM-encoded client certificate.", false, beside("client_key")),

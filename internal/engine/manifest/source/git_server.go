@@ -115,7 +115,7 @@ func (s *gitOverHTTP) send(ctx context.Context, method, path string, body io.Rea
 	resp, err := s.registry.send(req, s.origin)
 	if err == nil && resp.StatusCode != http.StatusOK {
 		_ = resp.Body.Close()
-		return nil, statusError(resp.StatusCode)
+		return nil, s.registry.failure(resp, gitLoginAdvice)
 	}
 	return resp, err
 }

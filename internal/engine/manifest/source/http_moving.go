@@ -120,7 +120,7 @@ func (h HTTP) download(ctx context.Context) ([]byte, http.Header, error) {
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		return nil, nil, statusError(resp.StatusCode)
+		return nil, nil, h.Access.For(h.URL).failure(resp, loginAdvice)
 	}
 	content, err := readBody(resp, maxArchive)
 	return content, resp.Header, err

@@ -52,7 +52,7 @@ func (r Registries) repository(address string) (*remote.Repository, error) {
 	}
 	repository.PlainHTTP = known.PlainHTTP
 	if !known.hasLogin() {
-		repository.Client = storedLogins{client: client, key: tokenKey{address: address}}
+		repository.Client = storedLogins{client: client, key: tokenKey{address: address}, known: known}
 		return repository, nil
 	}
 	login := auth.Credential{Username: known.Username, Password: known.Password, AccessToken: known.Token}
@@ -130,7 +130,8 @@ func explain(ctx context.Context, repository *remote.Repository, err error) erro
 	case errors.As(err, &noTLS), errors.Is(err, http.ErrSchemeMismatch):
 		return errors.New("the registry does not use TLS. If this is intended, set plain_http = true in a registry block of the provider")
 	case refusalIn(nil, err) != 0:
-		return refusalIn(nil, err)
+		// Without configured credentials, storedLogins has explained the refusal.
+		return refusalIn(nil, err).refused(sendsToken(ctx, repository))
 	case errors.Is(err, errdef.ErrNotFound):
 		tags, listing := tagsOf(ctx, repository)
 		if listing != nil {
@@ -139,6 +140,16 @@ func explain(ctx context.Context, repository *remote.Repository, err error) erro
 		return absent("the registry does not have this version; it has: " + cmp.Or(phrase.Listed(tags), "none"))
 	}
 	return withoutURL(err)
+}
+
+// sendsToken reports whether the configured login for a repository is a bearer token.
+func sendsToken(ctx context.Context, repository *remote.Repository) bool {
+	client, configured := repository.Client.(*auth.Client)
+	if !configured {
+		return false
+	}
+	login, err := client.Credential(ctx, repository.Reference.Host())
+	return err == nil && login.AccessToken != ""
 }
 
 // refusalIn returns the status with which a registry or its token service asks for another login; zero if it

@@ -84,12 +84,12 @@ func (l *loginSearch) next(ctx context.Context, host string) (auth.Credential, e
 }
 
 // failure returns the error after the registry has refused everything.
-func (l *loginSearch) failure(status statusError) error {
+func (l *loginSearch) failure(status statusError, known Registry) error {
 	if len(l.remarks) == 0 {
-		return status
+		return fmt.Errorf("%w. %s. %s", status, known.withoutLogin(), loginAdvice)
 	}
-	return fmt.Errorf("the server returned %d %s. %s. Log in again, or set username and password, or token, in a registry block of the provider",
-		int(status), http.StatusText(int(status)), strings.Join(l.remarks, ". "))
+	return fmt.Errorf("%w. %s. Log in again, or set username and password, or token, in a registry block of the provider",
+		status, strings.Join(l.remarks, ". "))
 }
 
 // storedLogins reads from a repository with the logins of this machine. It only opens a store when the
@@ -97,6 +97,7 @@ func (l *loginSearch) failure(status statusError) error {
 type storedLogins struct {
 	client *http.Client
 	key    tokenKey
+	known  Registry
 }
 
 // Do sends a request without a body. While the registry refuses it, Do tries the next login, and finally none.
@@ -120,7 +121,7 @@ func (s storedLogins) Do(req *http.Request) (*http.Response, error) {
 		}
 		// The first attempt may have used a token from the cache instead of asking for a login.
 		if search.ended || !search.asked && first != 0 {
-			return nil, search.failure(cmp.Or(first, refusal))
+			return nil, search.failure(cmp.Or(first, refusal), s.known)
 		}
 		first, cache = cmp.Or(first, refusal), auth.NewCache()
 	}

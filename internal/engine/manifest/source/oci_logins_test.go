@@ -64,7 +64,7 @@ func TestStoredLogins(t *testing.T) {
 		"it also follows a broken file":           {helm: "{", docker: stored("fresh"), logins: 1},
 		"a public chart needs no helper":          {helm: none, docker: missing, public: true, logins: 1},
 		"a public chart outlives a stale login":   {helm: stored("expired"), docker: stored("expired"), public: true, logins: 2},
-		"without logins, the error asks for one":  {helm: none, docker: none, says: []string{"401 Unauthorized. Set username and password"}},
+		"without logins, the error asks for one":  {helm: none, docker: none, says: []string{"401 Unauthorized", "Set username and password"}},
 		"the error names a helper that is absent": {helm: none, docker: missing, says: []string{"docker-credential-uninstalled", "is not installed"}},
 		"the error names a helper that fails":     {helm: none, docker: failing, says: []string{"401", "docker-credential-failing", failed}},
 		"the error names the logins that were sent": {helm: stored("other"), docker: stored("expired"),

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"maps"
 	"net/http"
 	"net/url"
@@ -220,7 +219,7 @@ func (r Registry) get(ctx context.Context, address, origin string, headers http.
 	}
 	if resp.StatusCode != http.StatusOK && (headers.Get("If-None-Match") == "" || resp.StatusCode != http.StatusNotModified) {
 		_ = resp.Body.Close()
-		return nil, statusError(resp.StatusCode)
+		return nil, r.failure(resp, loginAdvice)
 	}
 	return resp, nil
 }
@@ -290,24 +289,4 @@ func withoutURL(err error) error {
 		return fmt.Errorf("the server returned %d %s", answer.StatusCode, http.StatusText(answer.StatusCode))
 	}
 	return err
-}
-
-// statusError is the error for a response without success. If the server does not have the content,
-// it is [fs.ErrNotExist].
-type statusError int
-
-// Error describes the response, and what to do.
-func (e statusError) Error() string {
-	code := int(e)
-	text := fmt.Sprintf("the server returned %d %s", code, http.StatusText(code))
-	switch code {
-	case http.StatusUnauthorized, http.StatusForbidden:
-		return text + ". Set username and password, or token, in a registry block of the provider"
-	}
-	return text
-}
-
-// Is implements the interface of [errors.Is].
-func (e statusError) Is(target error) bool {
-	return target == fs.ErrNotExist && (e == http.StatusNotFound || e == http.StatusGone)
 }

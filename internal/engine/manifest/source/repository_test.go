@@ -132,7 +132,7 @@ func TestChartOfARepository(t *testing.T) {
 		"with a password":        {RepositoryChart{Repository: guarded.URL, Name: "page", Version: "1.0.0"}, known, ""},
 		"with an authority":      {RepositoryChart{Repository: encrypted.URL, Name: "page", Version: "1.0.0"}, known, ""},
 		"without a password": {RepositoryChart{Repository: guarded.URL, Name: "page", Version: "1.0.0"}, nil,
-			"401 Unauthorized. Set username and password, or token, in a registry block"},
+			"401 Unauthorized. No registry block matches"},
 		"with a wrong password": {RepositoryChart{Repository: guarded.URL, Name: "page", Version: "1.0.0"},
 			Registries{{URL: guarded.URL, Username: "me", Password: "wrong-one"}}, "401 Unauthorized"},
 		"without an authority": {RepositoryChart{Repository: encrypted.URL, Name: "page", Version: "1.0.0"}, nil,
@@ -286,10 +286,10 @@ func TestChartOfARegistry(t *testing.T) {
 		"with a password": {RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0",
 			Access: Downloader{Registries: plain}}, ""},
 		"without a password": {RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0",
-			Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true}}}}, "401 Unauthorized. Set username"},
+			Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true}}}}, "has no credentials. Set username"},
 		"with a wrong password": {
 			RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0",
-				Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true, Username: "me", Password: "wrong-one"}}}}, "401 Unauthorized",
+				Access: Downloader{Registries: Registries{{URL: at(guarded), PlainHTTP: true, Username: "me", Password: "wrong-one"}}}}, "refused the credentials",
 		},
 		"with a password and a token": {
 			RepositoryChart{Repository: at(guarded), Name: "page", Version: "1.0.0",

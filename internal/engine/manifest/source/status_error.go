@@ -1,0 +1,65 @@
+package source
+
+import (
+	"fmt"
+	"io/fs"
+	"net/http"
+	"strings"
+)
+
+// statusError is the error for a response without success. If the server does not have the content,
+// it is [fs.ErrNotExist].
+type statusError int
+
+// Error describes the response.
+func (e statusError) Error() string {
+	return fmt.Sprintf("the server returned %d %s", int(e), http.StatusText(int(e)))
+}
+
+// Is implements the interface of [errors.Is].
+func (e statusError) Is(target error) bool {
+	return target == fs.ErrNotExist && (e == http.StatusNotFound || e == http.StatusGone)
+}
+
+// How to configure a login. GitHub and GitLab accept no bearer token for git.
+const (
+	loginAdvice    = "Set username and password, or token, in a registry block of the provider"
+	gitLoginAdvice = "Set username and password in a registry block of the provider. " +
+		`For git, put an access token into password instead of token, usually with username = "git"`
+)
+
+// failure returns the error for a response without success. If the server asks for a login, the error says
+// what the request had. advice says how to configure a login.
+func (r Registry) failure(resp *http.Response, advice string) error {
+	status, sent := statusError(resp.StatusCode), resp.Request.Header.Get("Authorization")
+	switch {
+	case refusalIn(resp, nil) == 0:
+		return status
+	case sent != "":
+		return status.refused(strings.HasPrefix(sent, "Bearer "))
+	case r.hasLogin():
+		return fmt.Errorf("%w. The request went to another server, %s, which did not get the credentials. "+
+			"If the index of a chart repository refers to that server, set pass_credentials = true", status, resp.Request.URL.Host)
+	}
+	return fmt.Errorf("%w. %s. %s", status, r.withoutLogin(), advice)
+}
+
+// refused returns the error for credentials that the server does not accept.
+func (e statusError) refused(bearer bool) error {
+	if bearer {
+		return fmt.Errorf("%w. It refused the bearer token. Many servers accept a token only as a password, as GitHub and GitLab do for git. "+
+			"If the token is valid, put it into password instead of token, and set username", e)
+	}
+	return fmt.Errorf("%w. It refused the credentials. Check that they are valid, and have access to this URL", e)
+}
+
+// withoutLogin says why the provider has no login for a request.
+func (r Registry) withoutLogin() string {
+	switch {
+	case r.URL == "":
+		return "No registry block matches: its url must be this URL, or a prefix that ends at a slash"
+	case len(r.Headers) > 0:
+		return "It did not accept the headers of the matching registry block"
+	}
+	return "The matching registry block has no credentials"
+}

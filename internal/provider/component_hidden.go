@@ -40,7 +40,7 @@ func (c *providerData) hide(models ...*componentModel) component.Hidden {
 			}
 		}
 		for _, r := range []*redact.Redactor{secrets, c.secrets} {
-			r.AddChoices(guessed)
+			r.AddGuesses(guessed)
 			r.Allow(m.Namespace.ValueString(), m.Name.ValueString())
 		}
 		// These are masked where they are rendered, but they can have moved there from another field.

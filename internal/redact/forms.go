@@ -21,6 +21,8 @@ import (
 // form is one way in which a sensitive text may be written.
 type form struct {
 	text string
+	// of is the sensitive text, once a [Redactor] has the form.
+	of string
 	// word means that the form counts only where no letter or digit stands beside it.
 	word bool
 	// run means that the form is the inner part of a base64 text, all of which is sensitive.

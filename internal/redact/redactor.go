@@ -24,6 +24,8 @@ type Redactor struct {
 	fresh []string
 	// public are names that are never redacted.
 	public map[string]bool
+	// guessed are the known texts that only [Redactor.AddGuesses] has added. dismissed are wrong guesses.
+	guessed, dismissed map[string]bool
 	// forms are the forms of the known texts, by how they begin.
 	forms map[[shortest]byte][]form
 }
@@ -38,46 +40,73 @@ func New(values ...any) *Redactor {
 }
 
 // Add makes all leaves of a value sensitive.
-func (r *Redactor) Add(value any) { r.add(value, false) }
+func (r *Redactor) Add(value any) { r.add(value, asSecret) }
 
 // AddChoices is like [Redactor.Add], for values that may be a mere choice such as "postgres". A
 // plain word is then redacted only where it stands alone.
-func (r *Redactor) AddChoices(value any) { r.add(value, true) }
+func (r *Redactor) AddChoices(value any) { r.add(value, asChoice) }
 
-func (r *Redactor) add(value any, choices bool) {
+// AddGuesses is like [Redactor.AddChoices], for values that only look secret; see [Credentials].
+func (r *Redactor) AddGuesses(value any) { r.add(value, asGuess) }
+
+// Dismiss takes back earlier and later guesses of some texts. A text stays redacted if it is sensitive for
+// another reason.
+func (r *Redactor) Dismiss(texts ...string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.dismissed == nil {
+		r.dismissed = map[string]bool{}
+	}
+	for _, text := range texts {
+		r.dismissed[text] = true
+	}
+}
+
+// certainty says how sure it is that a text is sensitive.
+type certainty int
+
+const (
+	asSecret certainty = iota
+	asChoice
+	asGuess
+)
+
+func (r *Redactor) add(value any, as certainty) {
 	switch v := value.(type) {
 	case map[string]any:
 		for _, item := range v {
-			r.add(item, choices)
+			r.add(item, as)
 		}
 	case []any:
 		for _, item := range v {
-			r.add(item, choices)
+			r.add(item, as)
 		}
 	case []string:
 		for _, item := range v {
-			r.add(item, choices)
+			r.add(item, as)
 		}
 	case nil, bool:
 	default:
-		text := textOf(v)
-		r.addText(text, choices && plainWord.MatchString(text))
+		r.addText(textOf(v), as)
 	}
 }
 
 // plainWord matches texts that may be a choice or a name.
 var plainWord = regexp.MustCompile(`^[A-Za-z]+([-_.][A-Za-z]+)*$`)
 
-func (r *Redactor) addText(text string, choice bool) {
+func (r *Redactor) addText(text string, as certainty) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if as != asGuess {
+		delete(r.guessed, text)
+	}
 	if _, known := r.known[text]; known || len(strings.TrimSpace(text)) < shortest || isCommon(text) {
 		return
 	}
 	if r.known == nil {
-		r.known, r.forms = map[string]bool{}, map[[shortest]byte][]form{}
+		r.known, r.guessed, r.forms = map[string]bool{}, map[string]bool{}, map[[shortest]byte][]form{}
 	}
-	r.known[text] = choice
+	r.known[text], r.guessed[text] = as != asSecret && plainWord.MatchString(text), as == asGuess
 	r.fresh = append(r.fresh, text)
 }
 
@@ -141,7 +170,7 @@ func (r *Redactor) match(text string, at, limit int) (start, end int) {
 		return 0, 0
 	}
 	for _, f := range r.forms[[shortest]byte([]byte(text[at:at+shortest]))] {
-		if r.public[f.text] {
+		if r.public[f.text] || r.guessed[f.of] && r.dismissed[f.of] {
 			continue
 		}
 		if from, to := f.in(text, at, limit); to > end {
@@ -217,7 +246,7 @@ func (r *Redactor) holds(text string, short bool) bool {
 func (r *Redactor) prepare() {
 	for _, text := range r.fresh {
 		for _, f := range formsOf(text) {
-			f.word = f.word || r.known[text] && !f.run
+			f.of, f.word = text, f.word || r.known[text] && !f.run
 			start := [shortest]byte([]byte(f.text))
 			r.forms[start] = append(r.forms[start], f)
 		}

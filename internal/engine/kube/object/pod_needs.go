@@ -43,6 +43,21 @@ func NeededByPods(obj *unstructured.Unstructured) []ID {
 	return ids
 }
 
+// SecretReferences returns the names and keys of the Secrets that a Pod or a pod template uses.
+func SecretReferences(obj *unstructured.Unstructured) (texts []string) {
+	for _, id := range NeededByPods(obj) {
+		if id.GroupKind() == SecretKind {
+			texts = append(texts, id.Name)
+		}
+	}
+	for _, config := range ConfigReadBy(podSpecOf(obj)) {
+		if config.Kind == SecretKind.Kind {
+			texts = append(texts, config.Keys...)
+		}
+	}
+	return texts
+}
+
 // podSpecOf returns the specification of a Pod, or of the pods of a workload; nil for other objects.
 func podSpecOf(obj *unstructured.Unstructured) map[string]any {
 	path := []string{"spec", "template", "spec"}

@@ -29,7 +29,7 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 		m.seen = map[string]bool{}
 	}
 	secrets.Allow(publicWords(rec)...)
-	secrets.AddChoices(redact.Credentials(map[string]any(rec.Inputs)))
+	secrets.AddGuesses(redact.Credentials(map[string]any(rec.Inputs)))
 	add := func(text string) {
 		if !m.seen[text] {
 			if m.seen[text] = true; !isPublic(rec, text) {
@@ -48,7 +48,12 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 	names := slices.Collect(maps.Keys(rec.Keys()))
 	for _, item := range rec.Inventory {
 		secrets.Allow(item.ID.Name, item.ID.Namespace)
-		if obj := live[item.ID]; obj != nil && m.isNew(obj) {
+		obj := live[item.ID]
+		if obj == nil {
+			continue
+		}
+		secrets.Dismiss(object.SecretReferences(obj)...)
+		if m.isNew(obj) {
 			secrets.AddChoices(object.SecretsIn(obj, names))
 		}
 	}

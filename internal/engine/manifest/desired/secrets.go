@@ -28,6 +28,7 @@ func noteSecrets(s *session.Access, rendered *Rendered) {
 	masked, hidden := map[*component.Want][]string{}, map[string]bool{}
 	for _, want := range wants {
 		s.Secrets.Allow(want.ID.Name, want.ID.Namespace)
+		s.Secrets.Dismiss(object.SecretReferences(want.Object)...)
 		s.Secrets.AddChoices(object.SecretsIn(want.Object, names))
 		for _, text := range derivedData(want) {
 			hidden[text] = true

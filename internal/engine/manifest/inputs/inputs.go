@@ -80,7 +80,7 @@ func (r *Reader) Read(ctx context.Context, c component.Component) (*Set, error) 
 	for _, a := range c.SetSensitive {
 		r.Access.Secrets.AddChoices(StrayKeys(a))
 	}
-	r.Access.Secrets.AddChoices(redact.Credentials(in.Values))
+	r.Access.Secrets.AddGuesses(redact.Credentials(in.Values))
 	return in, nil
 }
 

@@ -14,6 +14,8 @@ type Manifest struct {
 	Hook *Hook
 	// UnlessExists means that templates omit the object once it exists.
 	UnlessExists bool
+	// Notes tell the user what the post-build has done to the object.
+	Notes []string
 }
 
 // ID returns the identity of the object as it is written.

@@ -39,3 +39,8 @@ func WithMessage(err error, message string) error {
 	}
 	return errors.New(message)
 }
+
+// UnmatchedError is the problem of a patch that finds no object among the manifests.
+type UnmatchedError struct{ Err error }
+
+func (e *UnmatchedError) Error() string { return e.Err.Error() }

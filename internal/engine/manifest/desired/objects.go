@@ -32,6 +32,9 @@ func FromManifests(s *session.Access, c component.Component, output *render.Outp
 		for _, key := range component.UnknownAnnotations(manifest.Object.GetAnnotations(), s.Options.AnnotationPrefix) {
 			rendered.Notes = append(rendered.Notes, fmt.Sprintf("%s: the annotation %s is unknown and has no effect", want.ID, key))
 		}
+		for _, note := range manifest.Notes {
+			rendered.Notes = append(rendered.Notes, fmt.Sprintf("%s: %s", want.ID, note))
+		}
 		if problems = append(problems, errs...); len(errs) > 0 {
 			continue
 		}
@@ -50,7 +53,6 @@ func FromManifests(s *session.Access, c component.Component, output *render.Outp
 	all := slices.Concat(rendered.Wants, rendered.Awaited)
 	problems = append(problems, Duplicates(slices.Concat(all, rendered.Unwanted))...)
 	problems = append(problems, orderViolations(all, s.Options.AnnotationPrefix)...)
-	problems = append(problems, exportProblems(c, all, s.Options.AnnotationPrefix)...)
 	return rendered, errors.Join(problems...)
 }
 

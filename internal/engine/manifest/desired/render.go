@@ -64,6 +64,10 @@ func (r *Renderer) Render(
 	if err := errors.Join(err, invalid); err != nil {
 		return rendered, err
 	}
+	// Exports are checked last, because the object of one may be in a file that has failed.
+	if problems := exportProblems(c, slices.Concat(rendered.Wants, rendered.Awaited), s.Options.AnnotationPrefix); len(problems) > 0 {
+		return rendered, errors.Join(problems...)
+	}
 	rendered.Unused = slices.Concat(output.Unused, files.Notes, bareAnnotationNotes(rendered, s.Options.AnnotationPrefix))
 	rendered.Notes = append(rendered.Notes, rendered.Unused...)
 	rendered.Artifact, rendered.ChartInfo = artifactOf(files), output.ChartInfo

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -41,6 +42,7 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	}
 	forms := formsOf(ctx, c, in, whole, selection)
 	used := *whole
+	used.Notes = slices.Concat(whole.Notes, render.SkippedTemplates(render.Input{FS: whole.FS, Path: c.Path, Inline: whole.Inline}))
 	used.FS, used.Digest = forms.preferring(applied, whole.Digest != "")
 	if want := c.SourceDigest; want != "" && forms.with(want) == nil {
 		return nil, unexpected(whole.URL, "source_digest", want, used.Digest)

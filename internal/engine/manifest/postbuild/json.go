@@ -3,10 +3,12 @@ package postbuild
 import (
 	"errors"
 	"fmt"
+	"maps"
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // jsonSteps parses the operations of a JSON patch. They are applied to JSON text instead of by
@@ -34,8 +36,20 @@ func jsonSteps(field string, target *selector, operations []any, documents int) 
 		return nil, errors.New("the operations cannot be read")
 	}
 	return []step{{field: field, selector: target, change: func(content map[string]any) (map[string]any, error) {
-		return applyOperations(patch, content)
+		out, err := applyOperations(patch, content)
+		if err != nil && jsonvalue.MapIn(content, "metadata")["annotations"] == nil {
+			// As in kustomize, a patch can add the first annotation without replacing the whole map.
+			return applyOperations(patch, withEmptyAnnotations(content))
+		}
+		return out, err
 	}}}, nil
+}
+
+func withEmptyAnnotations(content map[string]any) map[string]any {
+	copied, metadata := maps.Clone(content), map[string]any{}
+	maps.Copy(metadata, jsonvalue.MapIn(content, "metadata"))
+	copied["metadata"], metadata["annotations"] = metadata, map[string]any{}
+	return copied
 }
 
 // needs are the required fields of each kind of operation.

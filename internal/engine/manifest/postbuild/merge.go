@@ -30,7 +30,7 @@ func mergeSteps(field string, target *selector, documents []string) ([]step, err
 			}
 			return nil, err
 		}
-		one := step{field: field, selector: target, id: effectiveID(resid.FromRNode(&patch.RNode))}
+		one := step{field: field, selector: target, merges: true, id: effectiveID(resid.FromRNode(&patch.RNode))}
 		one.change = func(content map[string]any) (map[string]any, error) { return merge(content, patch, target != nil) }
 		steps = append(steps, one)
 	}

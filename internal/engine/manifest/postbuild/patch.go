@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -23,6 +24,8 @@ type step struct {
 	selector *selector
 	id       resid.ResId
 	change   change
+	// merges is true for a strategic merge patch.
+	merges bool
 }
 
 func (s step) matches(manifest object.Manifest) bool {
@@ -101,7 +104,7 @@ func (s step) apply(items []*item) []error {
 		}
 	}
 	if !found && !unnamed(items) {
-		problems = append(problems, &SpecError{Field: s.field, Err: s.nothing(items)})
+		problems = append(problems, &SpecError{Field: s.field, Err: &object.UnmatchedError{Err: s.nothing(items)}})
 	}
 	return problems
 }
@@ -139,8 +142,21 @@ func (s step) applyTo(item *item) error {
 		}
 		return err
 	}
-	item.Manifest = found[0]
+	item.Notes = slices.Concat(item.Notes, s.notes(item.Object.Object, content))
+	item.Object = found[0].Object
 	return nil
+}
+
+// notes says what the step has done to an object without being asked.
+func (s step) notes(before, after map[string]any) (notes []string) {
+	if !s.merges {
+		return nil
+	}
+	for _, item := range droppedByMerge(before, after) {
+		notes = append(notes, fmt.Sprintf("%s of post_build drops %s, because another item of that list has the same key. "+
+			"To keep both, use a JSON patch instead of a strategic merge patch.", s.field, item))
+	}
+	return notes
 }
 
 // nothing returns the error for a patch that matches no object.

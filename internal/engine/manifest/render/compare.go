@@ -1,7 +1,6 @@
 package render
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -78,7 +77,11 @@ func counterparts(out, other *Output) [][2]object.Manifest {
 		byID[manifest.ID()] = manifest
 	}
 	for key, manifest := range index(out) {
-		if again := cmp.Or(others[key], byID[key.id]); again.Object != nil {
+		again, found := others[key]
+		if !found {
+			again, found = byID[key.id]
+		}
+		if found {
 			pairs = append(pairs, [2]object.Manifest{manifest, again})
 		}
 	}

@@ -25,13 +25,15 @@ func finish(ctx context.Context, in Input, manifests []object.Manifest) ([]objec
 	return unique, slices.Concat(problems, found, repeated)
 }
 
-// post runs [Input.Post].
+// post runs [Input.Post]. If a file has failed, a patch need not match: its object may be in that file.
 func post(ctx context.Context, in Input, manifests []object.Manifest) ([]object.Manifest, []error) {
 	if in.Post == nil {
 		return manifests, nil
 	}
 	changed, err := in.Post(ctx, manifests, in.Alternative)
-	return changed, object.Problems(err)
+	return changed, slices.DeleteFunc(object.Problems(err), func(problem error) bool {
+		return in.incomplete && errors.As(problem, new(*object.UnmatchedError))
+	})
 }
 
 // normalise normalises objects in place, so that they can be compared and applied. It returns the

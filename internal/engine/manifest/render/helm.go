@@ -151,6 +151,7 @@ func (r *release) pass(ctx context.Context, now time.Time) (*rendered, error) {
 		crds[i].Object = crd.Object.DeepCopy()
 	}
 	objects, found := r.decode(templates)
+	r.in.incomplete = len(found) > 0
 	objects, changed := r.post(ctx, objects)
 	problems = append(problems, changed...)
 	out.crds, out.objects, out.notes = crds, objects, notes

@@ -37,6 +37,7 @@ func kustomizationPass(ctx context.Context, in Input, clock time.Time) (*surveye
 	if err != nil && len(manifests) == 0 {
 		return seen, nil, err
 	}
+	in.incomplete = err != nil
 	if seen.charts.chart.Name != "" {
 		out, invalid := seen.charts.finish(ctx, in, manifests)
 		return seen, out, errors.Join(err, invalid)

@@ -52,6 +52,7 @@ func renderPlain(ctx context.Context, in Input) (*Output, error) {
 	if len(manifests) == 0 && len(problems) == 0 && !in.mayBeEmpty(names) {
 		return nil, in.withoutManifests(notes)
 	}
+	in.incomplete = in.incomplete || len(problems) > 0
 	manifests, found := finish(ctx, in, manifests)
 	return &Output{Manifests: manifests, Unused: notes}, errors.Join(append(problems, found...)...)
 }
@@ -68,6 +69,13 @@ func (in Input) withoutManifests(notes []string) error {
 // manifestFiles returns the files of the folder that may contain manifests, in the order of their
 // paths. It includes refused links, which may stand for folders of manifests.
 func (in Input) manifestFiles() ([]string, error) {
+	return in.visibleFiles(func(name string, entry fs.DirEntry) bool {
+		return in.Inline || object.IsManifestFile(name) || entry.Type() == fs.ModeIrregular
+	})
+}
+
+// visibleFiles returns the selected files of the folder that are neither hidden nor ignored, in sorted order.
+func (in Input) visibleFiles(selects func(name string, entry fs.DirEntry) bool) ([]string, error) {
 	var names []string
 	err := fs.WalkDir(in.FS, in.root(), func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
@@ -79,7 +87,7 @@ func (in Input) manifestFiles() ([]string, error) {
 			names = append(names, name)
 		case hidden && entry.IsDir():
 			return fs.SkipDir
-		case !hidden && !entry.IsDir() && (in.Inline || object.IsManifestFile(name) || entry.Type() == fs.ModeIrregular) && !in.isIgnored(name):
+		case !hidden && !entry.IsDir() && selects(name, entry) && !in.isIgnored(name):
 			names = append(names, name)
 		}
 		return nil

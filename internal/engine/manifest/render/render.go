@@ -128,7 +128,7 @@ type Input struct {
 	// the evaluated files, and source the original ones.
 	evaluated *template.Result
 	source    fs.FS
-	// incomplete means that some files could not be evaluated.
+	// incomplete means that some files could not be evaluated or parsed.
 	incomplete bool
 	renderer   *Renderer
 	// file is the only file of FS, if the user has named one. Path is then its folder.

@@ -51,9 +51,6 @@ func Rejection(s *session.Access, change *decide.Change, err error) error {
 // RejectionWith is [Rejection] with a given text of the API server.
 func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerError) error {
 	rejected := &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "The API server rejected an object", Err: err}
-	policy := func(value string) string {
-		return fmt.Sprintf("%s/update-policy: %s.", s.Options.AnnotationPrefix, value) + patchAdvice(s, change, value)
-	}
 	switch {
 	case cluster.IsImmutable(err) && change.IsPatch():
 		rejected.Advice = "The field is immutable, and a patch never recreates its object. Remove the field from the patch."
@@ -69,13 +66,15 @@ func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerEr
 			"Adopt the object with its current value first, or delete it."
 	case cluster.IsImmutable(err):
 		rejected.Advice = "The change affects an immutable field. To recreate the object for such changes, annotate it with " +
-			policy("recreate-if-immutable")
+			policyAdvice(s, change, "recreate-if-immutable")
 	case strings.Contains(err.Text, "duplicate entries for key"):
-		rejected.Advice = "Server-side apply requires list items with unique keys. Remove the duplicates. " +
-			"To write the object without server-side apply, annotate it with " + policy("replace")
+		rejected.Advice = "Server-side apply requires list items with unique keys. Remove the duplicates." + replaceAdvice(s, change)
+	case strings.Contains(cluster.Message(err.Cause, false), "field not declared in schema"):
+		rejected.Advice = "Helm 3 ignores such a field, and removing it changes nothing in the cluster. " +
+			"Remove the field, or correct its name or position." + replaceAdvice(s, change)
 	case change.Live != nil && change.Policies.Update == component.UpdateSSAMerge:
 		rejected.Advice = "The update policy SsaMerge keeps fields set by other tools, which may be the cause. " +
-			"To reset them, annotate the object with " + policy("ssa-override")
+			"To reset them, annotate the object with " + policyAdvice(s, change, "ssa-override")
 	}
 	return rejected
 }

@@ -45,12 +45,12 @@ resource "component" "database" {
   }
 }
 
-# Terraform applies the shop when the database is ready, and destroys it first. This also works if the
-# database is in another Terraform state.
+# Terraform applies the shop when the database is ready, and destroys it first. For a database in
+# another Terraform state, write "NAMESPACE/database".
 resource "component" "shop" {
   name         = "shop"
   namespace    = var.namespace
-  dependencies = ["${var.namespace}/database"]
+  dependencies = [component.database.id]
   suspend      = var.maintenance
 
   source = {

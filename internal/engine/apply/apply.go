@@ -180,6 +180,7 @@ func (r *runner) run(ctx context.Context) error {
 	defer r.planner.Peers.Applying.Add(-1)
 	for steps := schedule.Of(workOf(r.plan)); len(steps) > 0; {
 		step := steps[0]
+		r.rollout.later = steps[1:]
 		if err := r.do(ctx, step); err != nil {
 			return err
 		}

@@ -42,8 +42,8 @@ func (r *runner) awaitDependencies(ctx context.Context) error {
 	if lines = dependency.Unready(c.Dependencies, headers); len(lines) > 0 {
 		return fault.ComponentErrorf("Dependencies are not ready",
 			" Component %s waited %s for other components:\n   %s\n Nothing was applied. "+
-				"Apply these components first, or find out why they are not ready.",
-			c, phrase.ShortDuration(c.ReadyTimeout), strings.Join(lines, "\n   "))
+				"Apply these components first, or find out why they are not ready.\n %s",
+			c, phrase.ShortDuration(c.ReadyTimeout), strings.Join(lines, "\n   "), dependency.OrderAdvice)
 	}
 	r.budget.Renew()
 	return r.enter(ctx, record.Processing, record.ReasonApplying, "all dependencies are ready")

@@ -27,7 +27,7 @@ func (r *rollout) notReady(ctx context.Context, wave progress.Wave, unready []*w
 	if overdue {
 		lines = append(lines, r.deleteFailed(ctx, unready)...)
 	}
-	lines = slices.Concat(lines, r.failedJobs(unready), r.waiter.Sooner(ctx, unready))
+	lines = slices.Concat(lines, r.failedJobs(unready), r.unstartedHooks(unready), r.waiter.Sooner(ctx, unready))
 	return &fault.NotReadyError{
 		Component: r.component.String(), Waited: r.budget.Elapsed(), Failed: slices.ContainsFunc(unready, (*wait.Target).HasFailed), Lines: lines,
 	}
@@ -104,6 +104,31 @@ func (r *rollout) failedJobs(unready []*wait.Target) []string {
 		}
 	}
 	return lines
+}
+
+// unstartedHooks names the Jobs and Pods of hooks that wait for unready objects. Those objects may in turn
+// wait for a hook, such as a migration.
+func (r *rollout) unstartedHooks(unready []*wait.Target) []string {
+	advised := r.component
+	advised.Wait = component.WaitApplied
+	if slices.ContainsFunc(unready, func(t *wait.Target) bool { return t.Change.Hook != nil || decide.NeedsWait(advised, t.Change) }) {
+		return nil // The hooks would still not start.
+	}
+	var names []string
+	for _, step := range r.later {
+		for _, change := range step.Changes {
+			if (step.Kind == schedule.RunHook || step.Kind == schedule.Write) && change.Event != "" && change.IsTask() {
+				names = append(names, fmt.Sprintf("%s (%s)", change.ID, change.Event))
+			}
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{"",
+		fmt.Sprintf(" %s not started: %s.", phrase.Counted(len(names), "hook has", "hooks have"), phrase.Listed(names)),
+		` Such hooks wait until the objects above are ready. If the pods need a hook first, such as a migration, set wait = "Applied".`,
+	}
 }
 
 // progressLines returns the current wave, how many of its objects are ready, and which are held back.

@@ -38,6 +38,8 @@ type rollout struct {
 	pending []*wait.Target
 	// unapplied are the objects of the current wave that are not applied yet.
 	unapplied []*decide.Change
+	// later are the steps of an apply that follow the current one.
+	later []schedule.Step
 }
 
 // newRollout returns a rollout for the component of a writer.

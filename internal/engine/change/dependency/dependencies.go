@@ -16,6 +16,10 @@ const (
 	ReasonDependents   = "WaitingForDependents"
 )
 
+// OrderAdvice is for a component that waits for a dependency which Terraform may not have started.
+const OrderAdvice = "If a dependency is in the same configuration, use its id in dependencies, or add it to depends_on. " +
+	"Otherwise, waiting components can use up Terraform's parallelism before it starts."
+
 // Unready returns a line for each of the given components that is not Ready. It says what the
 // component is instead.
 func Unready(dependencies []component.Identity, headers []record.Header) []string {

@@ -65,12 +65,15 @@ func Explain(ctx context.Context, s *session.Access, unready []Unready) []string
 	return lines
 }
 
-// familyLines appends lines about the Pods of an object, and about the events of both.
+// familyLines appends lines about the Pods of an object, about the events of both, and about what
+// keeps the Pods from their nodes.
 func familyLines(ctx context.Context, s *session.Access, f *Descendants, u Unready, lines []string) []string {
 	pods, quoted := DescribePods(ctx, s, f.PodsOf(u.UID))
 	if !quoted && len(u.LastPods) > 0 {
 		pods = append([]string{"   Kubernetes has deleted the pods. This is how they were last seen:"}, u.LastPods...)
 	}
 	lines = append(lines, pods...)
-	return append(lines, f.EventLines(u.UID, s.Now(), lines)...)
+	waiting := unscheduledPods(f.PodsOf(u.UID))
+	return slices.Concat(lines, f.EventLines(u.UID, s.Now(), lines),
+		pendingClaimLines(ctx, s, f, u.Live, waiting), daemonSetAdvice(u, len(waiting)))
 }

@@ -14,17 +14,15 @@ import (
 func PodCause(pods []*corev1.Pod) string {
 	for _, pod := range pods {
 		if cause := causeOfPod(pod); cause != "" && pod.DeletionTimestamp == nil {
-			return fmt.Sprintf("pod %s: %s", pod.Name, cause)
+			return fmt.Sprintf("pod %s: %s", podName(pod), cause)
 		}
 	}
 	return ""
 }
 
 func causeOfPod(pod *corev1.Pod) string {
-	for _, condition := range pod.Status.Conditions {
-		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse {
-			return "not scheduled" + detail(condition.Message)
-		}
+	if why, refused := unscheduled(pod); refused {
+		return "not scheduled" + detail(why)
 	}
 	starting := ""
 	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {

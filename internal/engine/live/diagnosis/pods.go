@@ -104,19 +104,38 @@ func podLines(pod *corev1.Pod, clean func(string) string) []podLine {
 		if text == "" {
 			continue
 		}
-		line := podLine{Text: fmt.Sprintf("   Pod %s   container %s: %s", pod.Name, container.Name, text)}
+		line := podLine{Text: fmt.Sprintf("   Pod %s   container %s: %s", podName(pod), container.Name, text)}
 		line.Previous = container.State.Terminated == nil && container.LastTerminationState.Terminated != nil
 		if container.State.Waiting == nil || line.Previous {
 			line.Container = container.Name
 		}
 		lines = append(lines, line)
 	}
-	for _, condition := range pod.Status.Conditions {
-		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse {
-			lines = append(lines, podLine{Text: fmt.Sprintf("   Pod %s   not scheduled: %s", pod.Name, condition.Message)})
-		}
+	if why, refused := unscheduled(pod); refused {
+		lines = append(lines, podLine{Text: fmt.Sprintf("   Pod %s   not scheduled: %s", podName(pod), why)})
 	}
 	return lines
+}
+
+// podName returns the name of a pod. For a pod of a DaemonSet, it adds the node.
+func podName(pod *corev1.Pod) string { return pod.Name + nodeRemark(pod) }
+
+// unscheduled returns the message of the scheduler, if that has found no node for a pod.
+func unscheduled(pod *corev1.Pod) (why string, refused bool) {
+	for _, condition := range pod.Status.Conditions {
+		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse {
+			return condition.Message, true
+		}
+	}
+	return "", false
+}
+
+// unscheduledPods returns the pods for which the scheduler has found no node.
+func unscheduledPods(pods []*corev1.Pod) []*corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
+		_, refused := unscheduled(pod)
+		return !refused
+	})
 }
 
 // podLine is a line about a pod. Container is the container that it is about, if that has run.

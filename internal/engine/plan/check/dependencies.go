@@ -48,7 +48,7 @@ func Dependencies(
 		warnings = append(warnings, fault.Warning{
 			Title: fmt.Sprintf("Component %s will wait for %s", c, phrase.Counted(len(lines), "dependency", "dependencies")),
 			Lines: append(lines, fmt.Sprintf(" The apply starts when they are ready, and fails if that takes longer than ready_timeout (%s).",
-				phrase.ShortDuration(c.ReadyTimeout))),
+				phrase.ShortDuration(c.ReadyTimeout)), " "+dependency.OrderAdvice),
 		})
 	}
 	return warnings, nil

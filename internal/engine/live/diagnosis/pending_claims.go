@@ -1,0 +1,112 @@
+package diagnosis
+
+import (
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// pendingClaimLines names the pending claims of a workload's unscheduled pods, which the scheduler does not.
+func pendingClaimLines(ctx context.Context, s *session.Access, f *Descendants, workload *unstructured.Unstructured, pods []*corev1.Pod) []string {
+	var lines []string
+	seen := map[string]bool{}
+	for _, pod := range pods[:min(len(pods), podLimit)] {
+		for _, volume := range pod.Spec.Volumes {
+			name := claimName(pod, volume)
+			if name == "" || seen[name] {
+				continue
+			}
+			seen[name] = true
+			claim, err := s.ProviderCluster().Get(ctx, cluster.ClaimType, pod.Namespace, name)
+			if err != nil || jsonvalue.MapIn(claim.Object, "status")["phase"] != string(corev1.ClaimPending) {
+				continue
+			}
+			class, _ := classOf(claim.Object)
+			lines = append(lines, fmt.Sprintf("   PVC %s   Pending, with %s", name, classText(class)))
+			lines = append(lines, f.EventLines(claim.GetUID(), s.Now(), lines)...)
+			if wanted := otherClass(ctx, s, claimTemplate(workload, volume.Name), claim); wanted != "" {
+				lines = append(lines,
+					fmt.Sprintf("   Its template has %s, but a PVC keeps its class. This PVC has no volume yet. To recreate it, run:", wanted),
+					fmt.Sprintf("     kubectl delete pvc/%s pod/%s --namespace %s", name, pod.Name, pod.Namespace))
+			}
+		}
+	}
+	return lines
+}
+
+// claimName returns the name of the claim behind a volume; empty if there is none.
+func claimName(pod *corev1.Pod, volume corev1.Volume) string {
+	switch {
+	case volume.PersistentVolumeClaim != nil:
+		return volume.PersistentVolumeClaim.ClaimName
+	case volume.Ephemeral != nil:
+		return pod.Name + "-" + volume.Name
+	}
+	return ""
+}
+
+// claimTemplate returns the template of a StatefulSet for a volume; nil if there is none.
+func claimTemplate(workload *unstructured.Unstructured, volume string) (found map[string]any) {
+	if workload == nil || workload.GroupVersionKind().GroupKind() != object.StatefulSetKind {
+		return nil
+	}
+	jsonvalue.EachMap(jsonvalue.MapIn(workload.Object, "spec")["volumeClaimTemplates"], func(template map[string]any) {
+		if jsonvalue.MapIn(template, "metadata")["name"] == volume {
+			found = template
+		}
+	})
+	return found
+}
+
+// otherClass describes the class of a template if a claim is known to have another one. It is empty
+// otherwise, and for a claim that names a volume, which may have data.
+func otherClass(ctx context.Context, s *session.Access, template map[string]any, claim *unstructured.Unstructured) string {
+	has, _ := classOf(claim.Object)
+	switch wanted, named := classOf(template); {
+	case template == nil, has == wanted, jsonvalue.MapIn(claim.Object, "spec")["volumeName"] != nil:
+		return ""
+	case named:
+		return classText(wanted)
+	case mayBeDefault(ctx, s, has):
+		return ""
+	}
+	return "the default storage class"
+}
+
+// mayBeDefault reports whether a storage class is a default one, or cannot be read.
+func mayBeDefault(ctx context.Context, s *session.Access, name string) bool {
+	served, err := s.Cluster.Catalog.TypeFor(ctx, storagev1.SchemeGroupVersion.WithKind("StorageClass"))
+	if err != nil {
+		return true
+	}
+	class, err := s.ProviderCluster().Get(ctx, served, "", name)
+	if err != nil {
+		return cluster.ReasonOf(err) != cluster.NotFound
+	}
+	marks := class.GetAnnotations()
+	return marks["storageclass.kubernetes.io/is-default-class"] == "true" || marks["storageclass.beta.kubernetes.io/is-default-class"] == "true"
+}
+
+// classOf returns the storage class of a claim or a template, and whether it names one.
+func classOf(claim map[string]any) (class string, named bool) {
+	class, named, _ = unstructured.NestedString(claim, "metadata", "annotations", corev1.BetaStorageClassAnnotation)
+	if !named {
+		class, named, _ = unstructured.NestedString(claim, "spec", "storageClassName")
+	}
+	return class, named
+}
+
+func classText(class string) string {
+	if class == "" {
+		return "no storage class"
+	}
+	return fmt.Sprintf("storage class %q", class)
+}

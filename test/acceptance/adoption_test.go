@@ -66,10 +66,11 @@ func TestAccComponentEverythingExists(t *testing.T) {
 	before := s.uids(adoptableIDs...)
 
 	s.component(`adoption_policy = "Never"`)
-	s.golden("adoption-refused", s.refused())
+	said := s.refused()
+	s.golden("adoption-refused", said)
 	s.expectGone("Secret/NAMESPACE/component.web")
 
-	s.component()
+	s.component(s.advised(said, "adoption_policy"))
 	s.golden("adoption", warnings(s.plan()))
 	s.apply()
 	s.expectSame(before)

@@ -28,7 +28,7 @@ func TestAccComponentClusterChange(t *testing.T) {
 		t.Errorf("the state became %v", web)
 	}
 
-	s.file("provider.tf", strings.NewReplacer("CONFIG", other, "# more", "allow_cluster_change = true").Replace(providerWith))
+	s.file("provider.tf", strings.NewReplacer("CONFIG", other, "# more", s.advised(said, "allow_cluster_change")).Replace(providerWith))
 	s.golden("cluster-change", s.plan())
 	s.apply()
 	s.expectExists("ConfigMap/NAMESPACE/settings")

@@ -114,7 +114,7 @@ metadata: {name: settings, annotations: {terraform-provider-component/delete-ord
 	}
 	said := s.terraform(failure, "destroy", "-no-color", "-input=false", "-auto-approve")
 	s.golden("deletion-blocked", problems(said))
-	s.component(`ready_timeout = "6s"`, "skip_safeguards = true")
+	s.component(`ready_timeout = "6s"`, s.advised(said, "skip_safeguards"))
 	s.apply()
 	s.terraform(failure, "destroy", "-no-color", "-input=false", "-auto-approve")
 	s.eventually("the cluster says what holds the namespace", func() bool {

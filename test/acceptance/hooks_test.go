@@ -210,7 +210,7 @@ spec:
 
 	// It is left out.
 	s.files(minimalChart + "\n-- chart/templates/app.yaml --\n{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}\n")
-	s.chart(`skip_delete_hooks = true`)
+	s.chart(s.advised(failed, "skip_delete_hooks"))
 	s.apply()
 	s.expectGone("Secret/NAMESPACE/access")
 	s.destroy()

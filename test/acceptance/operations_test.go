@@ -208,6 +208,9 @@ func TestAccActionTest(t *testing.T) {
 	said = other.invoke(0, "component_test")
 	s.expectSays(said, "replacing the object of an earlier test", "Logs are hidden", "2 tests have passed")
 	s.expectSilent(said, "login with")
+	other.action("component_test", s.advised(said, "show_logs"))
+	s.expectSays(other.invoke(0, "component_test"), "login with")
+	other.action("component_test")
 
 	s.chart(`values = { test = { "cluster.test/fail" = "exit" } }`)
 	s.apply()

@@ -110,7 +110,7 @@ func TestAccForgottenMoved(t *testing.T) {
 	s.expectSays(s.plan(), warning)
 	s.terraform(0, "state", "rm", "component.web")
 
-	s.file("moved.tf", movedRelease)
+	s.file("moved.tf", strings.ReplaceAll(s.advisedBlock(said, "moved"), "NAME", "web"))
 	s.expectSilent(s.apply(), "Hidden-42", "can uninstall")
 	s.expectSame(objects)
 	s.expectSettings(releasedURL, "info")

@@ -136,7 +136,7 @@ func TestAccChartOfARepository(t *testing.T) {
 			s.file("main.tf", webComponent(fmt.Sprintf(`source = { helm_chart = { repository = %q, name = "page", version = "1.0.0" } }`,
 				where.repository)))
 			if where.more != "" {
-				s.option(registryBlock(where.repository, where.more))
+				s.option(registryBlock(where.repository, s.advised(s.refused(), "plain_http")))
 			}
 			said := s.refused()
 			s.expectSays(said, "401 Unauthorized", "Set username and password, or token")

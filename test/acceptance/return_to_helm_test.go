@@ -189,6 +189,6 @@ status: {conditions: [{type: Ready, status: "False", message: waits for a DNS re
 	s.chart(`wait = "Applied"`)
 	s.expectSilent(warnings(s.plan()), "not ready")
 
-	s.chart(skip)
+	s.chart(s.advised(said, "ready_when"))
 	s.expectSilent(warnings(s.apply()), "not ready")
 }

@@ -222,12 +222,18 @@ metadata: {name: c, namespace: NAMESPACE-other}
 `)
 	s.component(`missing_namespaces_policy = "DoNotCreate"`, `ready_timeout = "5s"`)
 	s.golden("missing-namespace", warnings(s.plan()))
-	s.expectSays(s.applyFails(), "NAMESPACE-other", "does not exist", `missing_namespaces_policy = "Create"`)
+	said := problems(s.applyFails())
+	s.expectSays(said, "NAMESPACE-other", "does not exist")
 	s.expectGone("Namespace/NAMESPACE-other")
 	s.create(map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": "NAMESPACE-other"}})
 	s.component(`missing_namespaces_policy = "DoNotCreate"`)
 	s.apply()
 	s.expectExists("ConfigMap/NAMESPACE-other/c")
+
+	s.replace("manifests/app.yaml", "-other", "-third")
+	s.component(s.advised(said, "missing_namespaces_policy"))
+	s.apply()
+	s.expectExists("ConfigMap/NAMESPACE-third/c")
 }
 
 // A component whose record lives in a namespace that it brings itself.

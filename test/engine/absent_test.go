@@ -54,7 +54,7 @@ func TestAbsentObjects(t *testing.T) {
 	s.write(under("absent", claim))
 	_, err = s.plan()
 	r.wantError(err, "it existed before the component", "delete-policy: delete")
-	s.write(strings.Replace(under("absent", claim), "annotations: {", "annotations: {terraform-provider-component/delete-policy: delete, ", 1))
+	s.write(strings.Replace(under("absent", claim), "annotations: {", "annotations: {"+r.advisedAnnotation(full(err), "delete-policy")+", ", 1))
 	r.wantWarnings(s.mustPlan().Checked.Warnings, "the next plan announces its deletion")
 	_, err = s.apply()
 	r.must(err)

@@ -8,7 +8,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -169,18 +168,7 @@ func TestTheWayBackKeepsStoredVersions(t *testing.T) {
 	r.wantError(err, "CRD drops a stored version", "the manifest lacks v1beta1", "kubectl replace", `{"storedVersions":["v1"]}`)
 	// The advice works. Without the first step, the object could no longer be read or deleted.
 	one := r.parse(evolvingWidget("v1", "one", ""))[0]
-	stored, err := r.client(one).Get(t.Context(), "one", metav1.GetOptions{})
-	if err == nil {
-		_, err = r.client(one).Update(t.Context(), stored, metav1.UpdateOptions{})
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	definition := r.mustLive(evolvingID)
-	if _, err := r.client(definition).Patch(t.Context(), definition.GetName(), types.MergePatchType,
-		[]byte(`{"status":{"storedVersions":["v1"]}}`), metav1.PatchOptions{}, "status"); err != nil {
-		t.Fatal(err)
-	}
+	r.runAdvised(full(err))
 	s.mustApply()
 	if _, err := r.client(one).Get(t.Context(), "one", metav1.GetOptions{}); err != nil {
 		t.Error(err)

@@ -61,7 +61,7 @@ func TestCustomResourcesWaitForTheirOperator(t *testing.T) {
 	r.wantError(err, "InProgress: the object has generation 2, but its condition Synced is about generation 1",
 		"the general rule for generations",
 		`ready_when = { "Widget.GROUP/w" = "true" }`)
-	s.component.ReadyWhen, s.component.ReadyTimeout = component.Conditions{r.place("Widget.GROUP/w"): "true"}, patience
+	s.component.ReadyWhen, s.component.ReadyTimeout = r.advisedReadyWhen(full(err)), patience
 	s.mustApply()
 
 	// The record counts the three applies for monitoring.

@@ -33,6 +33,12 @@ func TestAKeptClaimIsRecreatedOnlyIfEveryPlanNamesIt(t *testing.T) {
 			if !annotated {
 				_, err := s.plan()
 				r.wantError(err, "Data would be deleted without approval", "has a delete policy that keeps it", "delete-policy: delete")
+				consent := r.advisedAnnotation(full(err), "delete-policy")
+				s.write(claimWith("annotations: {" + consent + "}"))
+				s.mustApply()
+				s.write(claimWith(strings.Replace(recreated, "{", "{"+consent+", ", 1)))
+				r.wantMentions(text(s.mustPlan().Checked.Warnings), "deleted with its data")
+				s.mustApply()
 				return
 			}
 			r.wantMentions(strings.Join(warning.Lines, "\n"), "PersistentVolumeClaim/NAMESPACE/data   if", "A delete policy does not protect")

@@ -28,14 +28,15 @@ func TestADeletionWaitsForWhatACustomResourceOwned(t *testing.T) {
 	r.createGadget("shared", "", "pool", "other")
 
 	s.component.ReadyTimeout = time.Second
+	var err error
 	for range 2 {
-		err := s.destroy()
+		err = s.destroy()
 		r.wantError(err, "still terminating", "deletion of Gadget.GROUP/NAMESPACE/machine (example.com/shutdown).",
 			"kubectl patch gadget.GROUP/machine -n NAMESPACE")
 		// The garbage collector learns of new types only from time to time.
 		r.remove("Gadget.GROUP/machine")
 	}
-	r.editAs("operator", "Gadget.GROUP/machine", `{"metadata": {"finalizers": null}}`)
+	r.runAdvised(full(err))
 	s.component.ReadyTimeout = patience
 	s.mustDestroy()
 	r.mustLive("Gadget.GROUP/shared")

@@ -49,6 +49,8 @@ func TestANamespaceIsEnough(t *testing.T) {
 
 	_, err = r.asNamespaceAdmin("").Refresh(t.Context(), s.identity(), *s.prior)
 	r.wantError(err, `cluster_id = "blue"`)
+	s.engine = r.asNamespaceAdmin(r.advised(full(err), `cluster_id = "(.*)"`))
+	s.wantNothingToDo()
 
 	r.remove("Secret/component.c")
 	imported, err := s.engine.Import(t.Context(), s.identity())

@@ -149,7 +149,7 @@ func TestUpdatePolicies(t *testing.T) {
 		r.edit("Service/s", `{"spec": {"ports": [{"port": 8080}]}}`)
 		_, err = s.plan()
 		r.wantError(err, "The API server rejected an object: Service/NAMESPACE/s", "update-policy: ssa-override")
-		s.write(strings.Replace(service, "ssa-merge", "ssa-override", 1))
+		s.write(strings.Replace(service, "terraform-provider-component/update-policy: ssa-merge", r.advisedAnnotation(full(err), "update-policy"), 1))
 		s.mustApply()
 	})
 

@@ -184,7 +184,7 @@ func TestObjectsOfAControllerAreRefused(t *testing.T) {
 	r.wantError(err, "Object belongs to a controller: ConfigMap/NAMESPACE/owned", "the controller of ConfigMap boss",
 		`adoption_policy = "Always"`)
 
-	s.component.Defaults.Adoption = component.AdoptAlways
+	s.component.Defaults.Adoption = component.AdoptionPolicy(r.advised(full(err), `adoption_policy = "(\w+)"`))
 	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "owned by the controller of ConfigMap boss") {
 		t.Errorf("the plan does not name the controller:\n%s", said)
 	}

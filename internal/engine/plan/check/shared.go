@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // shareOrRefuse decides about an object that the component cannot adopt. Many sources contain the same CRD, so a
@@ -31,13 +32,16 @@ func (o *owners) shareOrRefuse(change *decide.Change, ownership component.Owners
 func ShareDefinition(change *decide.Change, owner, prefix string, evolves bool) error {
 	missing := crd.Missing(change.Live, change.Object)
 	if len(missing) > 0 && !evolves {
+		skip := ""
+		if change.Origin.Folder == object.ChartCRDs {
+			skip = ", or set skip_crds = true in source.helm_chart"
+		}
 		return &fault.ObjectError{
 			ID: change.ID, Origin: change.Origin, Title: "Existing CRD lacks fields or versions",
 			Err: fmt.Errorf("it belongs to %s and does not meet the needs of this component:\n   %s", owner, strings.Join(missing, "\n   ")),
 			Advice: fmt.Sprintf("First update %s, so that it provides a newer CRD. If this run does that, add its resource to depends_on. "+
 				"Do not take ownership of the CRD, because its owner needs it, too. "+
-				"To use the CRD as it is, give its manifest the annotation %s/reconcile-policy: if-absent, "+
-				"or set skip_crds = true for a chart.", owner, prefix),
+				"To use the CRD as it is, give its manifest the annotation %s/reconcile-policy: if-absent%s.", owner, prefix, skip),
 		}
 	}
 	change.Action, change.SharedWith = decide.Keep, owner

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sync"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
@@ -23,8 +22,8 @@ type transition struct {
 	mayLose, mayInvalidate bool
 }
 
-// transitions returns the changes of schemas that can affect stored objects.
-func transitions(live, manifest *unstructured.Unstructured) []transition {
+// transitions returns the changes of schemas for which only the stored objects can answer a question.
+func transitions(live, manifest *unstructured.Unstructured, question Question) []transition {
 	was, is := crd.SchemasOf(live), crd.SchemasOf(manifest)
 	kept, _, _ := unstructured.NestedBool(live.Object, "spec", "preserveUnknownFields")
 	if keeps, says, _ := unstructured.NestedBool(manifest.Object, "spec", "preserveUnknownFields"); keeps || kept && !says {
@@ -33,12 +32,15 @@ func transitions(live, manifest *unstructured.Unstructured) []transition {
 	read, storage := crd.ReadVersion(live), crd.StorageVersion(manifest)
 	var all []transition
 	add := func(from, to string) {
-		if is[to] == nil || !kept && equality.Semantic.DeepEqual(was[from], is[to]) {
+		if is[to] == nil {
 			return
 		}
-		changes := crd.Compare(was[from], is[to])
+		changes, validates := crd.Compare(was[from], is[to]), to == storage || to == read
+		if !kept && isHarmless(was[from], is[to], changes, validates && question == AllEffects) {
+			return
+		}
 		all = append(all, transition{
-			from: from, validates: to == storage || to == read,
+			from: from, validates: validates,
 			before:  sync.OnceValue(func() *schema { return compile(was[from]) }),
 			after:   sync.OnceValue(func() *schema { return compile(is[to]) }),
 			mayLose: kept || len(changes.Removed) > 0, mayInvalidate: len(changes.Stricter) > 0,

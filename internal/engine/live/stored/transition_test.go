@@ -29,7 +29,7 @@ func effectsOf(t *testing.T, live, manifest *unstructured.Unstructured, spec str
 	t.Helper()
 	found := survey{question: AllEffects}
 	obj := decoded(t, "{apiVersion: a.io/v1, kind: A, metadata: {name: x}, spec: {"+spec+"}}")
-	found.examine(t.Context(), obj, transitions(live, manifest))
+	found.examine(t.Context(), obj, transitions(live, manifest, AllEffects))
 	return found.Lines()
 }
 

@@ -103,7 +103,7 @@ func (r Report) lines(selects func(Effect) bool) []string {
 func (u Update) Survey(ctx context.Context, s *session.Access, question Question) (Report, error) {
 	found := survey{Update: u, question: question, Report: Report{Dropped: crd.DroppedVersions(u.Live, u.Manifest)}}
 	byVersion := map[string][]transition{}
-	for _, t := range transitions(u.Live, u.Manifest) {
+	for _, t := range transitions(u.Live, u.Manifest, question) {
 		byVersion[t.from] = append(byVersion[t.from], t)
 	}
 	found.retired = sets.New[string]()

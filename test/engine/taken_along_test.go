@@ -153,6 +153,19 @@ func TestAnOperatorOutlivesItsTerminatingInstances(t *testing.T) {
 	}
 }
 
+func TestAnInstanceThatAFinalizerReleasesKeepsItsOperator(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", gadgetType+gadgetOperator+gadgetWith("name: ours"))
+	s.mustApply()
+	r.apply("operator", gadgetWith("name: backup, "+r.controlledBy("Gadget.GROUP/ours")))
+	r.wire.onceBefore(writesTo("gadgets/ours"), func() { r.editAs("operator", "Gadget.GROUP/backup", `{"metadata": {"ownerReferences": null}}`) })
+	r.wantError(s.destroy(), "1 custom resource: NAMESPACE/backup")
+	r.compare(nil, r.field("Deployment.apps/operator", "metadata.deletionTimestamp"))
+	r.remove("Gadget.GROUP/backup")
+	s.mustDestroy()
+}
+
 func TestRemovingAnOperatorNamesTheInstancesThatStay(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)

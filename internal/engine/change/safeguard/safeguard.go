@@ -160,16 +160,22 @@ func hostsAmong(changes []*decide.Change, holds func(*decide.Change) bool) []hos
 
 // Leaving returns the foreign instances that are being deleted, of the types that the removals delete and of the
 // additional managed types. They cause no refusal, but they need their operator until they are gone.
+// Then it refuses instances that block by now, such as the children that a finalizer has released.
 func (g Safeguard) Leaving(ctx context.Context, removals []*record.Removal) (map[object.ID]metav1.PartialObjectMetadata, error) {
 	if g.off {
 		return nil, nil
 	}
-	verdicts, err := g.survey(ctx, slices.DeleteFunc(deletedHosts(removals), host.isNamespace), g.types)
+	removals = slices.DeleteFunc(slices.Clone(removals), func(r *record.Removal) bool { return !object.BringsTypes(r.Item.ID) })
+	verdicts, err := g.survey(ctx, deletedHosts(removals), g.types)
 	found := map[object.ID]metav1.PartialObjectMetadata{}
 	for _, v := range verdicts {
 		for _, o := range v.with[awaited] {
 			found[o.id] = metav1.PartialObjectMetadata{ObjectMeta: o.ObjectMeta}
 		}
+	}
+	if err == nil && len(found) == 0 && slices.ContainsFunc(verdicts, func(v verdict) bool { return !v.stays && len(v.with[blocks]) > 0 }) {
+		// The lists are not simultaneous, so a by-product may only seem to have outlived its source.
+		return nil, g.Check(ctx, removals)
 	}
 	return found, err
 }

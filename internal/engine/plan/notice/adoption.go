@@ -20,6 +20,40 @@ import (
 
 var topicAdopted = &topic{
 	title: "{n} existing {object|objects} will be adopted by component {component}",
+	sumUp: sumUpAdoptions,
+}
+
+// These are parts of the remark about an adopted object.
+const (
+	ownedBy       = "owned by "
+	noDifference  = "; no difference"
+	notComparable = "; compared with the manifest only, other changes are not known"
+)
+
+// sumUpAdoptions puts the objects that differ first, and counts the equal ones. An object that is taken from
+// another owner keeps its line.
+func sumUpAdoptions(notices []Notice) (single, common []Notice) {
+	var named []Notice
+	equal := map[string][]Notice{}
+	for _, n := range notices {
+		switch {
+		case len(n.lines) > 1:
+			single = append(single, n)
+		case !strings.HasPrefix(n.remark, ownedBy) && (strings.HasSuffix(n.remark, noDifference) || strings.HasSuffix(n.remark, notComparable)):
+			equal[n.remark] = append(equal[n.remark], n)
+		default:
+			named = append(named, n)
+		}
+	}
+	for _, n := range notices {
+		if group := equal[n.remark]; len(group) < many {
+			named = append(named, group...)
+		} else {
+			common = append(common, noticeAbout(n.topic, fmt.Sprintf("%d objects", len(group)), n.remark))
+		}
+		delete(equal, n.remark)
+	}
+	return append(single, named...), common
 }
 
 // Adoption says who owns a live object that will be adopted, and compares the object with
@@ -35,22 +69,22 @@ func Adoption(
 	if change.Inherited && change.HasData {
 		return nil // See Inherited.
 	}
-	head := fmt.Sprintf(" %s   %s", change.ID, describeOwner(s, change, ownership))
+	remark := describeOwner(s, change, ownership)
 	var lines []string
 	if predicted != nil {
 		lines = display.ViewOf(s.Marks(), change).Differences(change.Live, predicted)
 	}
 	switch {
 	case open:
-		head += "; changes known after apply"
+		remark += "; changes known after apply"
 	case predicted == nil && !change.KeepsContent():
-		head += "; compared with the manifest only, other changes are not known"
+		remark += notComparable
 		fields, asked := unlike(ctx, s, change, change.Live)
 		lines = display.ViewOf(s.Marks(), change).FieldDifferences(fields, change.Live, asked)
 	case len(lines) == 0:
-		head += "; no difference"
+		remark += noDifference
 	}
-	return noticeOf(topicAdopted, append([]string{head}, lines...)...)
+	return []Notice{noticeAbout(topicAdopted, change.ID.String(), remark, lines...)}
 }
 
 // describeOwner says who owns a live object that will be adopted, who has set its fields, and
@@ -62,7 +96,7 @@ func describeOwner(s *session.Access, change *decide.Change, ownership component
 	owner := "no owner"
 	switch has := s.Marks().OwnerOf(change.Live); {
 	case ownership == component.Foreign:
-		owner = "owned by " + has.String()
+		owner = ownedBy + has.String()
 	case has.Hash != "":
 		owner = "no longer owned by " + has.String()
 	}

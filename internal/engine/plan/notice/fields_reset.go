@@ -2,6 +2,7 @@ package notice
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -13,25 +14,86 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 var topicFieldsReset = &topic{
 	title: "{n} {object|objects} of component {component} will lose fields set by other tools",
 	closing: ` To keep these fields, add them to the manifests. Unless they come from Helm or adopted_field_managers, ` +
 		`you can also set update_policy = "SsaMerge" (or the annotation PREFIX/update-policy: ssa-merge).`,
+	sumUp: sumUpLostFields,
 }
 
 // FieldsReset lists the fields of a live object that change because the component takes over the fields of
 // other managers. left is the object without the leaving fields.
 func FieldsReset(s *session.Access, rec *record.Record, change *decide.Change, leaving *fieldpath.Set, left *typed.TypedValue) []Notice {
 	lines := display.ViewOf(s.Marks(), change).FieldDifferences(leaving, change.Live, display.ObjectOf(left))
-	if len(lines) == 0 {
+	remark := fmt.Sprintf("set by %s, not in the manifest:", strings.Join(send.ManagersToTakeOver(s, change), ", "))
+	n := noticeAbout(topicFieldsReset, change.ID.String(), remark, lines...)
+	if observe.BelongsToRelease(s, change.Live, rec) {
+		n.lines = withoutMarks(n.lines)
+	}
+	if len(n.lines) <= 1 {
 		return nil
 	}
-	head := fmt.Sprintf(" %s   set by %s, not in the manifest:", change.ID, strings.Join(send.ManagersToTakeOver(s, change), ", "))
-	lines = append([]string{head}, lines...)
-	if observe.BelongsToRelease(s, change.Live, rec) {
-		lines = withoutMarks(lines)
+	return withPrefix(s.Options.AnnotationPrefix, []Notice{n})
+}
+
+// lostField identifies a field that several objects can lose in the same way.
+type lostField struct{ remark, line string }
+
+const metadataField = fieldIndent + ".metadata."
+
+// lostFieldOf disregards the values of labels and annotations, because Argo CD gives each object another one.
+func lostFieldOf(n Notice, line string) lostField {
+	const removed = " -> (removed)"
+	if path, _, _ := strings.Cut(line, ": "); strings.HasPrefix(line, metadataField) && strings.HasSuffix(line, removed) {
+		line = path + ": (different values)" + removed
 	}
-	return withPrefix(s.Options.AnnotationPrefix, noticeOf(topicFieldsReset, lines...))
+	return lostField{n.remark, line}
+}
+
+// sumUpLostFields prints a field once if many objects lose it.
+func sumUpLostFields(notices []Notice) (single, common []Notice) {
+	var fields []lostField
+	objects, printed := map[lostField][]string{}, map[lostField]string{}
+	for _, n := range notices {
+		for _, line := range n.lines[1:] {
+			field := lostFieldOf(n, line)
+			if objects[field] == nil {
+				fields, printed[field] = append(fields, field), line
+			} else if printed[field] != line {
+				printed[field] = field.line
+			}
+			objects[field] = slices.Compact(append(objects[field], n.object))
+		}
+	}
+	for _, n := range notices {
+		own := slices.DeleteFunc(slices.Clone(n.lines), func(line string) bool { return len(objects[lostFieldOf(n, line)]) >= many })
+		if len(own) > 1 || len(own) == len(n.lines) {
+			single = append(single, noticeOf(n.topic, own...)...)
+		}
+	}
+	for _, field := range fields {
+		if len(objects[field]) < many {
+			continue
+		}
+		names := field.namesOf(objects[field])
+		at := slices.IndexFunc(common, func(n Notice) bool { return n.object == names && n.remark == field.remark })
+		if at < 0 {
+			at, common = len(common), append(common, noticeAbout(notices[0].topic, names, field.remark))
+		}
+		common[at].lines = append(common[at].lines, printed[field])
+	}
+	return single, common
+}
+
+// namesOf names the objects that lose a field, so that the user can add it to their manifests. If more than a few
+// lose a label or annotation, that is the mark of a tool, and a count is enough.
+func (f lostField) namesOf(objects []string) string {
+	const few = 10
+	if strings.HasPrefix(f.line, metadataField) && len(objects) > few {
+		return phrase.FirstOf(objects, 1)
+	}
+	return strings.Join(objects, ", ")
 }

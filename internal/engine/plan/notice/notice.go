@@ -20,6 +20,19 @@ type Notice struct {
 	prefix string
 	// title is only set if the notice is a warning of its own.
 	title string
+	// object and remark are the parts of the first line. Only topics that sum up their notices need them.
+	object, remark string
+}
+
+// fieldIndent begins the lines below the one that names an object.
+const fieldIndent = "     "
+
+// many is the number of objects from which a warning says only once what they have in common.
+const many = 3
+
+// noticeAbout returns a notice whose first line has a remark about an object.
+func noticeAbout(about *topic, object, remark string, fields ...string) Notice {
+	return Notice{topic: about, object: object, remark: remark, lines: append([]string{" " + object + "   " + remark}, fields...)}
 }
 
 // withPrefix sets the prefix of annotations in notices.
@@ -64,20 +77,30 @@ type topic struct {
 	closing string
 	// complete lists every notice, however many there are.
 	complete bool
+	// sumUp separates what is special about single objects from what many have in common. It can be nil.
+	sumUp func([]Notice) (single, common []Notice)
 }
 
 var singularOrPlural = regexp.MustCompile(`\{([^{|}]*)\|([^{|}]*)\}`)
 
-// warning joins the notices of the topic.
-func (t *topic) warning(component string, notices []Notice) fault.Warning {
+func (t *topic) linesOf(notices []Notice) []string {
 	blocks := make([][]string, len(notices))
 	for i, notice := range notices {
 		blocks[i] = notice.lines
 	}
-	lines := slices.Concat(blocks...)
-	if !t.complete {
-		lines = display.Limit(blocks)
+	if t.complete {
+		return slices.Concat(blocks...)
 	}
+	return display.Limit(blocks)
+}
+
+// warning joins the notices of the topic.
+func (t *topic) warning(component string, notices []Notice) fault.Warning {
+	single, common := notices, []Notice(nil)
+	if t.sumUp != nil {
+		single, common = t.sumUp(notices)
+	}
+	lines := append(t.linesOf(single), t.linesOf(common)...)
 	if t.closing != "" {
 		lines = append(lines, strings.ReplaceAll(t.closing, "PREFIX", notices[0].prefix))
 	}

@@ -186,6 +186,11 @@ func (e *Engine) Blueprints(ctx context.Context, namespace string) ([]component.
 	return found, nil
 }
 
+// BlueprintChanged returns a warning if components get the version with a digest only at their next apply.
+func (e *Engine) BlueprintChanged(ctx context.Context, id component.Identity, digest string) []fault.Warning {
+	return blueprint.FollowersWarning(ctx, e.access, id, digest)
+}
+
 // BlueprintReplaced returns a warning if components use a blueprint that the plan replaces. Without
 // permission to list the components, it returns none.
 func (e *Engine) BlueprintReplaced(ctx context.Context, id component.Identity) []fault.Warning {

@@ -89,6 +89,10 @@ func (r *blueprintResource) planContent(
 		return false
 	}
 	plan.setContent(values.Texts(plan.Files), digest)
+	plan.setOverview(state.Files)
+	if prior != nil && digest != state.Digest.ValueString() {
+		addWarnings(diags, e.BlueprintChanged(ctx, plan.identity(), digest))
+	}
 	if prior != nil && e.MovesFrom(ctx, prior.ClusterID) {
 		// Without a change, Terraform would not store the blueprint in the new cluster.
 		plan.Version = types.StringUnknown()

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
+	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
@@ -99,6 +100,9 @@ func (r *blueprintResource) apply(
 	}
 	plan.setID()
 	plan.setContent(stored.Files, stored.Digest)
+	if plan.WhatChanges.IsUnknown() {
+		plan.WhatChanges = types.StringNull()
+	}
 	writePrivate(ctx, private, privateKey, stored.Private, diags)
 	diags.Append(state.Set(ctx, &plan)...)
 }

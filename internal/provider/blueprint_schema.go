@@ -3,6 +3,7 @@ package provider
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework-validators/int64validator"
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
@@ -32,9 +34,10 @@ type blueprintModel struct {
 	Storage      types.String `tfsdk:"storage"`
 	HistoryLimit types.Int64  `tfsdk:"history_limit"`
 
-	ID      types.String `tfsdk:"id"`
-	Digest  types.String `tfsdk:"digest"`
-	Version types.String `tfsdk:"version"`
+	ID          types.String `tfsdk:"id"`
+	Digest      types.String `tfsdk:"digest"`
+	Version     types.String `tfsdk:"version"`
+	WhatChanges types.String `tfsdk:"what_changes"`
 }
 
 // blueprintSchema describes the resource component_blueprint. Its computed
@@ -103,6 +106,9 @@ func blueprintSchema() schema.Schema {
 			"version": schema.StringAttribute{Computed: true,
 				MarkdownDescription: "Name of the current version. It consists of the blueprint's name, " +
 					"`--`, and the beginning of the digest."},
+			overviewAttribute: schema.StringAttribute{Computed: true,
+				MarkdownDescription: "Names of the files that the plan adds, changes or removes, with the numbers of their changed " +
+					"lines. It never shows their content. The text is for people, and is null if no file changes."},
 		},
 	}
 }
@@ -161,5 +167,13 @@ func (m *blueprintModel) setUnknown(ctx context.Context) {
 	if len(values.UnknownNames(ctx, map[string]attr.Value{"directory": m.Directory})) > 0 {
 		m.Files = types.MapUnknown(types.StringType)
 	}
-	m.Digest, m.Version = types.StringUnknown(), types.StringUnknown()
+	m.Digest, m.Version, m.WhatChanges = types.StringUnknown(), types.StringUnknown(), types.StringUnknown()
+}
+
+// setOverview plans the attribute "what_changes" from the files in state.
+func (m *blueprintModel) setOverview(before types.Map) {
+	m.WhatChanges = types.StringNull()
+	if lines := overview.OfFiles(values.Texts(before), values.Texts(m.Files)); len(lines) > 0 {
+		m.WhatChanges = types.StringValue(strings.Join(lines, "\n") + "\n")
+	}
 }

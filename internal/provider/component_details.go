@@ -21,18 +21,20 @@ const (
 	overviewAttribute = "what_changes"
 )
 
-// forgetDetails removes both texts from a stored state. Terraform upgrades each state before it
-// refreshes and plans, even if the version of the schema is the same. So it takes this for no change.
+// forgetDetails removes both texts from the state of a component or blueprint. Terraform upgrades each state
+// before it refreshes and plans, even if the version of the schema is the same.
+// So it takes this for no change.
 func forgetDetails(req *tfprotov6.UpgradeResourceStateRequest) {
-	if req.TypeName != "component" || req.RawState == nil {
+	if req.RawState == nil {
 		return
 	}
 	var state map[string]json.RawMessage
-	if err := json.Unmarshal(req.RawState.JSON, &state); err != nil || state[detailsAttribute] == nil {
+	if err := json.Unmarshal(req.RawState.JSON, &state); err != nil || state[detailsAttribute] == nil && state[overviewAttribute] == nil {
 		// The framework reports an invalid state.
 		return
 	}
-	state[detailsAttribute], state[overviewAttribute] = json.RawMessage("null"), json.RawMessage("null")
+	delete(state, detailsAttribute)
+	delete(state, overviewAttribute)
 	if text, err := json.Marshal(state); err == nil {
 		req.RawState.JSON = text
 	}

@@ -93,7 +93,7 @@ func TestAccBlueprint(t *testing.T) {
 	s.replace("blueprint/greeting.yaml", "hello", "good morning")
 	said = s.plan()
 	s.golden("blueprint-changes", said)
-	s.expectSays(said, "0 to add, 4 to change, 0 to destroy")
+	s.expectSays(said, "greeting.yaml: 1 line added, 1 removed", "0 to add, 4 to change, 0 to destroy")
 	s.apply()
 	s.expectGreetings("good morning", "a", "b", "c")
 	if versions := s.versionsOfBlueprint(); len(versions) != 2 {
@@ -158,6 +158,7 @@ func TestAccBlueprintIsFollowed(t *testing.T) {
 	s.apply()
 	s.expectGreetings("hello 3", "a")
 	keeper.replace("blueprint/greeting.yaml", "hello 3", "hello 4")
+	keeper.golden("blueprint-followed", warnings(keeper.plan()))
 	keeper.apply()
 	if versions := keeper.versionsOfBlueprint(); len(versions) != 2 {
 		t.Errorf("there are %d versions: the current one and the one before were to be kept", len(versions))

@@ -135,8 +135,8 @@ func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) (
 		return warnings, err
 	}
 	return warnings, fault.ComponentErrorf(fmt.Sprintf("Blueprint %s cannot be deleted yet", id),
-		"These components use it: %s. Delete them first, or change their source. To do that in the same run, refer to the resource in their source "+
-			"(digest = component_blueprint.NAME.digest), so that Terraform deletes the blueprint last. "+
+		"These components use it: %s. Keep the blueprint in the configuration, and first apply their deletion or their new source. "+
+			"Then remove the blueprint in a second apply. "+
 			"If the blueprint is replaced, set create_before_destroy. Nothing was deleted.", record.Names(left))
 }
 

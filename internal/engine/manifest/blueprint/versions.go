@@ -15,12 +15,12 @@ import (
 // does not exist.
 func (l *Library) CurrentVersion(ctx context.Context, ref component.BlueprintRef) (string, error) {
 	if l.Access.Cluster == nil {
-		return "", Missing("Blueprint %s, referenced by %s, cannot be read before the cluster is known.", ref)
+		return "", unreadable("Blueprint %s, referenced by %s, cannot be read before the cluster is known.", ref)
 	}
 	for _, store := range l.storesOf(ref.Identity(), "") {
 		blueprint, err := store.Load(ctx)
 		if cluster.ReasonOf(err) == cluster.Forbidden {
-			return "", Missing("Blueprint %s, referenced by %s, cannot be read: the provider has no permission to read its Secret or object.", ref)
+			return "", unreadable("Blueprint %s, referenced by %s, cannot be read: the provider has no permission to read its Secret or object.", ref)
 		}
 		if err != nil {
 			return "", l.Access.ConnectionError(err)
@@ -39,7 +39,7 @@ func (l *Library) VersionFiles(ctx context.Context, ref component.BlueprintRef) 
 		return planned, nil
 	}
 	if l.Access.Cluster == nil {
-		return nil, Missing("Blueprint %s, referenced by %s, cannot be read before the cluster is known.", ref)
+		return nil, unreadable("Blueprint %s, referenced by %s, cannot be read before the cluster is known.", ref)
 	}
 	for _, store := range l.storesOf(ref.Identity(), "") {
 		files, err := store.LoadVersion(ctx, ref.Digest)
@@ -47,12 +47,26 @@ func (l *Library) VersionFiles(ctx context.Context, ref component.BlueprintRef) 
 			return files, l.Access.ConnectionError(err)
 		}
 	}
-	return nil, Missing("Blueprint %s, referenced by %s, does not have the version "+ref.Digest+".", ref)
+	return nil, l.NotFound(ref)
 }
 
-// Missing returns the error for a blueprint that cannot be read. The format gets the blueprint and
+// NotFound returns the error for a blueprint or a version that the cluster of a component does not have.
+func (l *Library) NotFound(ref component.BlueprintRef) error {
+	problem, place, argument := "does not exist", "the provider's main cluster", ""
+	if ref.Digest != "" {
+		problem = "does not have the version " + ref.Digest
+	}
+	if name := l.Access.Options.ClusterName; name != "" {
+		place, argument = fmt.Sprintf("cluster %q", name), fmt.Sprintf(" with cluster = %q", name)
+	}
+	return &fault.MissingInputError{Field: attribute, What: fmt.Sprintf("Blueprint %s, referenced by %s, %s in %s. "+
+		"A component reads it from its own cluster. Create it there%s, or refer to the component_blueprint resource that creates it.",
+		ref, attribute, problem, place, argument)}
+}
+
+// unreadable returns the error for a blueprint that cannot be read. The format gets the blueprint and
 // the attribute that refers to it.
-func Missing(format string, ref component.BlueprintRef) error {
+func unreadable(format string, ref component.BlueprintRef) error {
 	return &fault.MissingInputError{Field: attribute, What: fmt.Sprintf(format, ref, attribute)}
 }
 

@@ -7,7 +7,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -39,8 +38,7 @@ func (r *Reader) pinBlueprint(
 		return c, err
 	}
 	if current == "" {
-		return c, blueprint.Missing("Blueprint %s, referenced by %s, does not exist. "+
-			"Create it, or refer to the component_blueprint resource that creates it.", pinned)
+		return c, r.Blueprints.NotFound(pinned)
 	}
 	pinned.Digest = current
 	return c, nil

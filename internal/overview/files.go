@@ -1,0 +1,95 @@
+package overview
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/pmezard/go-difflib/difflib"
+
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// OfFiles returns the lines of the overview of a blueprint: the files that differ, and how many of their lines. It
+// prints no content, because Terraform does not tell a provider which files are sensitive.
+func OfFiles(before, after map[string]string) []string {
+	var changed, removed, added []string
+	for _, name := range slices.Sorted(maps.Keys(before)) {
+		if text, stays := after[name]; !stays {
+			removed = append(removed, name)
+		} else if text != before[name] {
+			changed = append(changed, name)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(after)) {
+		if _, existed := before[name]; !existed {
+			added = append(added, name)
+		}
+	}
+	var counts, lines []string
+	for _, part := range []struct {
+		title, action string
+		names         []string
+		describe      func(name string) string
+	}{
+		{"Changed:", "change", changed, func(name string) string { return changedLines(linesOf(before[name]), linesOf(after[name])) }},
+		{"Removed:", "remove", removed, func(name string) string { return countedLines(len(linesOf(before[name]))) }},
+		{"New:", "add", added, func(name string) string { return countedLines(len(linesOf(after[name]))) }},
+	} {
+		if len(part.names) == 0 {
+			continue
+		}
+		items := slices.Clone(part.names)
+		for i, name := range items[:min(len(items), maxLines)] {
+			items[i] = phrase.Visible(name) + ": " + part.describe(name)
+		}
+		counts = append(counts, phrase.Counted(len(items), "file", "files")+" to "+part.action)
+		lines = append(lines, phrase.Titled(part.title, items)...)
+	}
+	if len(counts) == 0 {
+		return nil
+	}
+	return append([]string{Change{Counts: strings.Join(counts, ", ")}.heading()}, shortened(lines, maxLines-1)...)
+}
+
+func linesOf(text string) []string { return slices.Collect(strings.Lines(text)) }
+
+func countedLines(n int) string { return phrase.Counted(n, "line", "lines") }
+
+// maxMatchedLines limits the exact comparison of two files, whose time grows with the square of their lines.
+const maxMatchedLines = 3000
+
+// changedLines counts the lines that a file gains and loses. In a very long change, it misses lines that move.
+func changedLines(before, after []string) string {
+	for len(before) > 0 && len(after) > 0 && before[0] == after[0] {
+		before, after = before[1:], after[1:]
+	}
+	for len(before) > 0 && len(after) > 0 && before[len(before)-1] == after[len(after)-1] {
+		before, after = before[:len(before)-1], after[:len(after)-1]
+	}
+	same, bound := 0, ""
+	if len(before)*len(after) > maxMatchedLines*maxMatchedLines {
+		same, bound = min(commonLines(before, after), max(len(before), len(after))-1), "at least "
+	} else {
+		for _, block := range difflib.NewMatcher(before, after).GetMatchingBlocks() {
+			same += block.Size
+		}
+	}
+	return fmt.Sprintf("%s%s added, %d removed", bound, countedLines(len(after)-same), len(before)-same)
+}
+
+// commonLines counts the lines that two files share, in any order.
+func commonLines(before, after []string) (common int) {
+	left := map[string]int{}
+	for _, line := range before {
+		left[line]++
+	}
+	for _, line := range after {
+		if left[line] > 0 {
+			left[line]--
+			common++
+		}
+	}
+	return common
+}

@@ -46,7 +46,7 @@ Hooks:
   pre-install: Job migrate
 Other new objects: Namespace own, Secret kube-system/a, own/a
 Other changes: ConfigMap theirs/a`
-	if diff := cmp.Diff(want, strings.Join(Of(complete(t, installation(), diff.Privacy{})), "\n")); diff != "" {
+	if diff := cmp.Diff(want, strings.Join(Of(complete(t, installation(), diff.Privacy{}), nil), "\n")); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -56,7 +56,7 @@ func TestACreateHidesValues(t *testing.T) {
 		"no values": {NoValues: true}, "sensitive fields": {Pointers: []string{"/spec", "/roleRef"}},
 		"secrets": {IsSecret: func(string) bool { return true }},
 	} {
-		text := strings.Join(Of(complete(t, installation(), privacy)), "\n")
+		text := strings.Join(Of(complete(t, installation(), privacy), nil), "\n")
 		for _, value := range []string{"web:1", "cluster-admin", "/run", "8Gi", "fast"} {
 			if strings.Contains(text, value) {
 				t.Errorf("%s: the overview has %q:\n%s", name, value, text)
@@ -82,7 +82,7 @@ func TestSmallChanges(t *testing.T) {
 		"no namespace is created":   {update(settings, "", "{x: 1}"), "New: ConfigMap other/a"},
 		"except that of the record": {Change{After: texts{settings: "{x: 1}"}}, "Namespace shop: created if missing\nNew: ConfigMap other/a"},
 	} {
-		if got := strings.Join(Of(complete(t, test.change, diff.Privacy{})), "\n"); got != "Overview:\n"+test.want {
+		if got := strings.Join(Of(complete(t, test.change, diff.Privacy{}), nil), "\n"); got != "Overview:\n"+test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
 		}
 	}
@@ -93,7 +93,7 @@ func TestWorkloadsWithOneImageShareAShortLine(t *testing.T) {
 	for i := range 200 {
 		c.After[fmt.Sprintf("%s%03d", web, i)] = workload("web:1")
 	}
-	if got := Of(complete(t, c, diff.Privacy{}))[1]; len(got) > LineLimit || !strings.HasSuffix(got, " more: web:1 (new)") {
+	if got := Of(complete(t, c, diff.Privacy{}), nil)[1]; len(got) > LineLimit || !strings.HasSuffix(got, " more: web:1 (new)") {
 		t.Errorf("got %q", got)
 	}
 }
@@ -105,7 +105,7 @@ func TestALargeOverviewCountsWhatDoesNotFit(t *testing.T) {
 			c.After[fmt.Sprint(web, i)] = workload(fmt.Sprint("image:", i))
 			c.After[fmt.Sprint(role, i)] = "{rules: [{apiGroups: [''], resources: [pods], verbs: [get]}]}"
 		}
-		lines := Of(complete(t, c, diff.Privacy{}))
+		lines := Of(complete(t, c, diff.Privacy{}), nil)
 		title, items := "", map[string]int{}
 		for _, line := range lines {
 			if more := 0; !strings.HasPrefix(line, " ") {
@@ -126,7 +126,7 @@ func TestALargeOverviewCountsWhatDoesNotFit(t *testing.T) {
 func TestTheImageOfAnAdoptedObjectIsNotCalledNew(t *testing.T) {
 	c := installation()
 	c.Entries[web] = "adopted (1)"
-	if got := strings.Join(Of(complete(t, c, diff.Privacy{})), "\n"); !strings.Contains(got, "Deployment web: web:1\n") {
+	if got := strings.Join(Of(complete(t, c, diff.Privacy{}), nil), "\n"); !strings.Contains(got, "Deployment web: web:1\n") {
 		t.Error(got)
 	}
 }

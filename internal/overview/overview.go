@@ -9,7 +9,7 @@ import (
 )
 
 // Of returns the lines of the overview of a change, beginning with a heading. Parts without content are left out.
-func Of(c Change) []string {
+func Of(c Change, order Order) []string {
 	var all parts
 	for _, key := range c.Keys() {
 		all.add(c, key)
@@ -22,6 +22,7 @@ func Of(c Change) []string {
 	)
 	notable := slices.Concat(
 		all.images.lines(c),
+		all.exposures.lines(),
 		permissionLines(c, all.permissions),
 		phrase.Titled("Volumes:", all.volumes),
 		all.types.lines(c),
@@ -39,6 +40,7 @@ func Of(c Change) []string {
 	if all.relabelled > 0 {
 		lines = append(lines, "Only new version labels: "+phrase.Counted(all.relabelled, "object", "objects"))
 	}
+	lines = append(lines, phrase.Titled(orderTitle, order)...)
 	return append([]string{c.heading()}, shortened(lines, maxLines-1)...)
 }
 
@@ -48,6 +50,7 @@ const maxLines = 25
 // parts sorts the objects of a change into the parts of the overview.
 type parts struct {
 	images                             images
+	exposures                          exposures
 	permissions                        []Permissions
 	volumes                            []string
 	types                              types
@@ -68,11 +71,12 @@ func (p *parts) add(c Change, key string) {
 	if permissions.differ {
 		p.permissions = append(p.permissions, permissions)
 	}
+	exposes := p.exposures.add(c, key)
 	if c.After[key] == "" {
 		return
 	}
 	s := c.statesOf(key)
-	named := p.images.add(c, s) || permissions.differ
+	named := p.images.add(c, s) || permissions.differ || exposes
 	if volumes := newVolumes(s); len(volumes) > 0 {
 		p.volumes, named = append(p.volumes, listed(c.name(key), volumes)...), true
 	}
@@ -86,7 +90,8 @@ func (p *parts) addFields(s states, permissions Permissions, named, patched bool
 	changes := diff.Compare(s.before, s.after, diff.Whole)
 	isLabel := func(change diff.Change) bool { return IsVersionLabel(change.Path.String()) }
 	others := slices.DeleteFunc(slices.Clone(changes), func(change diff.Change) bool {
-		return isLabel(change) || permissions.Replace(change.Path.String()) || named && strings.HasSuffix(change.Path.String(), ".image")
+		path := change.Path.String()
+		return isLabel(change) || permissions.Replace(path) || named && (strings.HasSuffix(path, ".image") || isExposureField(s.key, path))
 	})
 	switch {
 	case len(others) == 0:

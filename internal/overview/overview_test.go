@@ -120,7 +120,7 @@ func TestImages(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := complete(t, update(web, test.before, test.after), test.privacy)
 			c.Entries = texts{web: "updated (2): .x; restarts 2 pods"}
-			if got, want := unfolded(Of(c)), "Images:\n  Deployment web: "+test.want+"\n"; !strings.Contains(got+"\n", want) {
+			if got, want := unfolded(Of(c, nil)), "Images:\n  Deployment web: "+test.want+"\n"; !strings.Contains(got+"\n", want) {
 				t.Errorf("got %q, want %q", got, want)
 			}
 		})
@@ -185,7 +185,7 @@ func TestPermissions(t *testing.T) {
 		"without values":        {change: update(binding, "", binds("edit", group)), privacy: diff.Privacy{NoValues: true}, want: "added"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, got, _ := strings.Cut(unfolded(Of(complete(t, test.change, test.privacy))), "Permissions:\n")
+			_, got, _ := strings.Cut(unfolded(Of(complete(t, test.change, test.privacy), nil)), "Permissions:\n")
 			got, _, _ = strings.Cut(got, "\n")
 			if _, got, _ = strings.Cut(got, " app: "); got != test.want {
 				t.Errorf("got %q, want %q", got, test.want)
@@ -210,7 +210,7 @@ func TestManyPermissionsAreCounted(t *testing.T) {
 	for i := range 20 {
 		c.After[fmt.Sprintf("%s%02d", role, i)] = "{rules: [{apiGroups: [a, b, c, d, e, f, g, h], resources: [widgets], verbs: [get, list]}]}"
 	}
-	got := Of(complete(t, c, diff.Privacy{}))
+	got := Of(complete(t, c, diff.Privacy{}), nil)
 	if len(got) != 3+permissionsShown || !strings.Contains(got[2], "ClusterRole admin") || !strings.HasSuffix(got[3], "; + 8 more") ||
 		got[len(got)-1] != "  and 13 more roles and bindings" {
 		t.Errorf("got:\n%s", strings.Join(got, "\n"))
@@ -263,7 +263,7 @@ Known after apply: Secret a
 Other new objects: Service new
 Other changes: ConfigMap other/a
 Only new version labels: 1 object`
-	if diff := cmp.Diff(want, strings.Join(Of(c), "\n")); diff != "" {
+	if diff := cmp.Diff(want, strings.Join(Of(c, nil), "\n")); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -30,12 +30,12 @@ func (c Change) SecretLines(isSecret func(text string) bool) []string {
 	var lines []string
 	named := map[string]bool{}
 	for _, key := range c.Keys() {
-		if c.Unknown[key] || c.After[key] == "" || c.Privacy(key).NoValues {
+		if c.Unknown[key] || c.Privacy(key).NoValues {
 			continue
 		}
 		before, after := jsonvalue.Object(c.Before[key]), jsonvalue.Object(c.After[key])
 		from, to := textsOf(before, isSecret), textsOf(after, isSecret)
-		if len(from)+len(to) == 0 || !printsSecret(before, after, isSecret) {
+		if len(from)+len(to) == 0 || !c.printsSecret(key, isSecret) {
 			continue
 		}
 		for _, pointer := range jsonvalue.Union(slices.Sorted(maps.Keys(from)), slices.Sorted(maps.Keys(to))) {
@@ -56,11 +56,19 @@ func (c Change) SecretLines(isSecret func(text string) bool) []string {
 	return lines
 }
 
-// printsSecret reports whether the changes of an object contain a secret, in a value or in a path.
-func printsSecret(before, after any, isSecret func(string) bool) bool {
-	privacy := diff.Privacy{IsSecret: isSecret}
-	printed := func(before, after any) string { return fmt.Sprint(diff.Compare(before, after, diff.Whole)) }
-	return printed(before, after) != printed(privacy.Cover(before), privacy.Cover(after))
+// printsSecret reports whether the changes of an object contain a secret, in a value or in a path. The line about
+// access from outside counts too, because it can name unchanged fields, and those of a deleted object.
+func (c Change) printsSecret(key string, isSecret func(string) bool) bool {
+	printed := func(privacy diff.Privacy) string {
+		view := c
+		view.Privacy = func(string) diff.Privacy { return privacy }
+		text := view.exposureOf(key)
+		if s := view.statesOf(key); s.after != nil {
+			text += fmt.Sprint(diff.Compare(s.before, s.after, diff.Whole))
+		}
+		return text
+	}
+	return printed(diff.Privacy{}) != printed(diff.Privacy{IsSecret: isSecret})
 }
 
 // textsOf returns the chosen values of an object as texts, by JSON pointer. It leaves out masks.

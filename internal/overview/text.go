@@ -9,6 +9,9 @@ import (
 // width is the length up to which a line of the overview lists things. It counts the rest.
 const width = 130
 
+// itemWidth is the same for lines that should fit into 120 columns, with Terraform's indentation and their count.
+const itemWidth = 88
+
 // listed returns a title with as many items as fit on its line, but at least one. Without items, there is no line.
 func listed(title string, all []string) []string {
 	if len(all) == 0 {
@@ -41,10 +44,10 @@ type section struct {
 const omittedLine = "  and %d more"
 
 // shortened returns at most limit lines. The longest sections give up their last items, and count them. A
-// single item takes one line with its title, if there is nothing else.
+// single item takes one line with its title, if there is nothing else or no room.
 func shortened(lines []string, limit int) []string {
 	if len(lines) == 2 && strings.HasSuffix(lines[0], ":") {
-		return []string{lines[0] + " " + strings.TrimSpace(lines[1])}
+		return []string{joined(lines)}
 	}
 	var sections []*section
 	for _, line := range lines {
@@ -55,7 +58,8 @@ func shortened(lines []string, limit int) []string {
 			sections = append(sections, &section{title: line})
 		}
 	}
-	for height := len(lines); height > limit; {
+	height := len(lines)
+	for height > limit {
 		longest := slices.MaxFunc(sections, func(a, b *section) int { return len(a.items) - len(b.items) })
 		if len(longest.items) <= 1 {
 			break
@@ -66,12 +70,34 @@ func shortened(lines []string, limit int) []string {
 		longest.omitLast()
 	}
 	var all []string
-	for _, s := range sections {
-		if all = append(append(all, s.title), s.items...); s.omitted > 0 {
-			all = append(all, fmt.Sprintf(omittedLine, s.omitted))
+	for _, s := range slices.Backward(sections) {
+		own := s.lines()
+		if height > limit {
+			own, height = []string{joined(own)}, height-len(own)+1
 		}
+		all = append(own, all...)
 	}
 	return all
+}
+
+func (s *section) lines() []string {
+	lines := append([]string{s.title}, s.items...)
+	if s.omitted > 0 {
+		lines = append(lines, fmt.Sprintf(omittedLine, s.omitted))
+	}
+	return lines
+}
+
+// joined returns the lines of a section as one.
+func joined(lines []string) string {
+	text := lines[0]
+	for _, line := range lines[1:] {
+		if !strings.HasSuffix(text, ":") {
+			text += ";"
+		}
+		text += " " + strings.TrimSpace(line)
+	}
+	return text
 }
 
 // omitLast counts the last item instead of naming it. That item may be a count itself.

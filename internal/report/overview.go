@@ -21,8 +21,11 @@ const actionLeave = "leave in the cluster"
 // as sensitive. So the report builds the lines again if it has something to hide, or if the plan lacks them.
 // Quoting is better, because only the provider knows the content of objects with generated values.
 func (r resourceChange) overview(c overview.Change, planned string, secrets []any) []string {
-	if planned == "" || r.isSensitive("what_changes") || hidesAnything(c) || hasSecretPart(planned, secrets) {
-		return overview.Of(c)
+	if r.isSensitive("what_changes") {
+		planned = ""
+	}
+	if planned == "" || hidesAnything(c) || hasSecretPart(planned, secrets) {
+		return overview.Of(c, overview.ReadOrder(planned))
 	}
 	return textLines(planned)
 }

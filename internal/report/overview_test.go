@@ -144,3 +144,14 @@ func TestTheOverviewReadsThePolicyForNamespacesInAnyCase(t *testing.T) {
 		}
 	}
 }
+
+func TestARebuiltOverviewKeepsTheOrder(t *testing.T) {
+	const id, order = "Ingress.networking.k8s.io/shop/web", "Order:\n  wave 1 of 2: Job migrate\n  wave 2 of 2: Ingress web"
+	r := planOf(t, []string{"create"}, map[string]any{"after_sensitive": map[string]any{"values": true}, "after": map[string]any{
+		"namespace": "shop", "objects": texts{id: `{"spec":{"rules":[{"host":"hidden.example"}]}}`}, "changes": texts{id: "created (1)"},
+		"values": "hidden.example", "what_changes": "Overview:\nExternal access:\n  Ingress web: hidden.example (new)\n" + order + "\n",
+	}})
+	if got := strings.Join(r.Components[0].Overview, "\n"); !strings.HasSuffix(got, "  Ingress web: (sensitive) (new)\n"+order) {
+		t.Errorf("got:\n%s", got)
+	}
+}

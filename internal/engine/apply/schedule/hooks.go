@@ -21,7 +21,7 @@ type event struct {
 func eventsOf(changes []*decide.Change) (events []event, together []*decide.Change) {
 	needed := neededBy(changes)
 	for _, change := range changes {
-		inWave := change.Hook == nil || change.Hook.InWave || needed[change.ID]
+		inWave := change.JoinsWave(needed[change.ID])
 		if inWave && !change.IsIdle() {
 			together = append(together, change)
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
@@ -79,6 +80,8 @@ type Work struct {
 	// Unresolved are the keys of the objects that read unknown exports. Exporting are the keys of
 	// the objects with exported fields.
 	Unresolved, Exporting map[string]bool
+	// Waves are those that the plan has numbered. Some may contain only hooks that do not run.
+	Waves component.Waves
 }
 
 // Of returns the steps of an apply.
@@ -109,7 +112,11 @@ func Rollout(work Work) []Step {
 	}
 	events, together := eventsOf(work.Changes)
 	b := builder{events: events, backends: backendsOf(work.Changes)}
-	waves, number, later := Waves(together), 0, len(together)
+	waves, next, later := Waves(together), 0, len(together)
+	numbered := work.Waves
+	for _, wave := range waves {
+		numbered = numbered.With(wave.Order)
+	}
 	var applied []*decide.Change
 	orders := slices.Sorted(maps.Keys(byOrder))
 	for i, order := range orders {
@@ -117,11 +124,11 @@ func Rollout(work Work) []Step {
 		b.wave = progress.Wave{Order: order, Later: later}
 		b.addFor(Replan, changes, func(c *decide.Change) bool { return work.Unresolved[c.Key] })
 		b.addHooks()
-		hasWave := number < len(waves) && waves[number].Order == order
+		hasWave := next < len(waves) && waves[next].Order == order
 		if hasWave {
-			wave, objects := waves[number], waves[number].changes()
-			number, later = number+1, later-len(objects)
-			b.wave = progress.Wave{Number: number, Total: len(waves), Order: order, Objects: len(objects), Later: later}
+			wave, objects := waves[next], waves[next].changes()
+			next, later = next+1, later-len(objects)
+			b.wave = progress.Wave{Number: numbered.Number(order), Total: len(numbered), Order: order, Objects: len(objects), Later: later}
 			b.add(Start, objects...)
 			b.addBatches(slices.Concat(wave.Stages...))
 			b.addFor(AwaitStopped, objects, func(c *decide.Change) bool { return c.Stopped })

@@ -62,6 +62,13 @@ func TestRollout(t *testing.T) {
 	}
 }
 
+func TestWavesKeepTheNumbersOfThePlan(t *testing.T) {
+	steps := Rollout(Work{Changes: []*decide.Change{changeOf("a", component.Policies{})}, Waves: component.Waves{-1, 0, 5}})
+	if got := steps[0].Wave.String(); got != "wave 2 of 3" {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestAnApplyContinuesAfterAReplan(t *testing.T) {
 	work := Work{
 		Changes:   []*decide.Change{changeOf("a", component.Policies{}), changeOf("b", component.Policies{ApplyOrder: 1})},

@@ -45,7 +45,11 @@ func (e Estimate) Lines() (lines []string, complete bool) {
 	if len(c.Keys()) == 0 {
 		return nil, complete
 	}
-	return strings.Split(strings.TrimSuffix(display.Text(overview.Of(c)), "\n"), "\n"), complete
+	order := orderOf(e.Placeholders[0], c)
+	if !complete || !slices.Equal(order, orderOf(e.Placeholders[1], c)) {
+		order = nil
+	}
+	return strings.Split(strings.TrimSuffix(display.Text(overview.Of(c, order)), "\n"), "\n"), complete
 }
 
 // names returns a line for each object that changes.

@@ -17,6 +17,7 @@ func (p Preview) Overview() (text string, known bool) {
 		return "", true
 	}
 	c := p.withoutGenerated(p.Change())
+	order := orderOf(p, c)
 	sure := !p.OpenSettings && !p.dependsOnVariables(c)
 	if sure {
 		c.Counts = p.Planned.countsWith(p.Planned.CreateOrAdopt).String()
@@ -29,7 +30,7 @@ func (p Preview) Overview() (text string, known bool) {
 	if p.Planned.counts == (counts{}) || !sure && len(c.Keys())+len(c.Hooks) == 0 {
 		return "", sure
 	}
-	return display.Text(overview.Of(c)), sure && p.Planned.KnowsAdoptions()
+	return display.Text(overview.Of(c, order)), sure && p.Planned.KnowsAdoptions()
 }
 
 // dependsOnVariables reports whether variables that are known only at apply can alter the overview.

@@ -1,0 +1,75 @@
+package preview
+
+import (
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+)
+
+// inWaves returns the objects that an apply writes or awaits in its waves, and a hook once for each event.
+func inWaves(rendered *desired.Rendered) []*component.Want {
+	wants := slices.DeleteFunc(slices.Concat(rendered.Wants, rendered.Awaited), func(want *component.Want) bool { return want.Hook != nil })
+	for _, step := range rendered.Steps() {
+		wants = append(wants, step.Want)
+	}
+	needed := map[string]bool{}
+	for _, want := range wants {
+		for _, id := range want.Policies.DependsOn {
+			needed[id.String()] = true
+		}
+	}
+	return slices.DeleteFunc(wants, func(want *component.Want) bool {
+		return want.IsDormant() || !want.JoinsWave(slices.ContainsFunc(want.Spellings(), func(key string) bool { return needed[key] }))
+	})
+}
+
+// Waves returns the waves of the rendered revision.
+func (p Preview) Waves() (waves component.Waves) {
+	for _, want := range inWaves(p.Desired.Rendered) {
+		waves = waves.With(want.Policies.ApplyOrder)
+	}
+	return waves
+}
+
+// orderOf returns the waves in which objects change. It is empty unless the user has set several of them, or an
+// object is purged.
+func orderOf(p Preview, c overview.Change) overview.Order {
+	var writes []overview.Write
+	var ofUser component.Waves
+	waves, purges := p.Waves(), false
+	for _, want := range inWaves(p.Desired.Rendered) {
+		if !isChanged(c, want) {
+			continue
+		}
+		policies := want.Policies
+		write := overview.Write{Key: want.Key, Wave: waves.Number(policies.ApplyOrder)}
+		if policies.PurgeOrder != nil && !want.IsTemporary() && !want.IsTwin() {
+			write.PurgedAfter, purges = max(write.Wave, waves.Number(*policies.PurgeOrder)), true
+		}
+		// The provider itself gives the folder crds/ a wave.
+		if want.Origin.Folder != object.ChartCRDs {
+			ofUser = ofUser.With(policies.ApplyOrder)
+		}
+		writes = append(writes, write)
+	}
+	if len(ofUser) < 2 && !purges {
+		return nil
+	}
+	return c.OrderOf(writes, len(waves))
+}
+
+// isChanged reports whether an apply changes more of an object than its marks and version labels. It is false for
+// an object whose name is not generated yet.
+func isChanged(c overview.Change, want *component.Want) bool {
+	if _, named := c.After[want.Key]; !named {
+		return false
+	}
+	if want.Hook != nil {
+		return slices.ContainsFunc(c.Hooks, func(hook overview.Hook) bool { return hook.Key == want.Key })
+	}
+	verb := overview.ParseEntry(c.Entries[want.Key]).Verb
+	return c.Unknown[want.Key] || verb != "" && verb != overview.TakenOver && verb != overview.Imported
+}

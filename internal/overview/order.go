@@ -1,0 +1,67 @@
+package overview
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Order has a line for each wave in which objects change. It is empty if the order is of no interest.
+type Order []string
+
+const orderTitle = "Order:"
+
+// Write is an object that an apply writes in a wave. Waves count from 1.
+type Write struct {
+	Key  string
+	Wave int
+	// PurgedAfter is the wave after which the object is deleted; 0 if it stays.
+	PurgedAfter int
+}
+
+// OrderOf returns the order of some writes. total counts all waves of the component.
+func (c Change) OrderOf(writes []Write, total int) Order {
+	var waves groups[int]
+	for _, write := range slices.SortedFunc(slices.Values(writes), func(a, b Write) int {
+		return cmp.Or(a.Wave-b.Wave, a.rank()-b.rank(), strings.Compare(a.Key, b.Key))
+	}) {
+		name := c.name(write.Key)
+		if write.PurgedAfter == write.Wave {
+			name += " (then deleted)"
+		} else if write.PurgedAfter != 0 {
+			name += fmt.Sprintf(" (deleted after wave %d)", write.PurgedAfter)
+		}
+		waves.add(write.Wave, name)
+	}
+	var order Order
+	for _, wave := range waves.keys {
+		title := fmt.Sprintf("wave %d of %d: ", wave, total)
+		order = append(order, title+fitting(waves.values[wave], itemWidth-len(title)))
+	}
+	return order
+}
+
+// rank puts purged objects and workloads first, because a long line only counts its last objects.
+func (w Write) rank() int {
+	switch o := idOf(w.Key); {
+	case w.PurgedAfter != 0:
+		return 0
+	case o.group == "batch" || o.group == "apps" || o.kind == "Pod":
+		return 1
+	}
+	return 2
+}
+
+var orderLines = regexp.MustCompile(`(?m)^` + orderTitle + `\s+(.+(?:\n  .+)*)`)
+
+// ReadOrder returns the order that an overview shows. The objects of a saved plan do not tell it, because they
+// lack the objects that the component only waits for, and those with generated values.
+func ReadOrder(overview string) Order {
+	match := orderLines.FindStringSubmatch(wrappedLine.ReplaceAllString(overview, ""))
+	if match == nil {
+		return nil
+	}
+	return strings.Split(match[1], "\n  ")
+}

@@ -125,7 +125,12 @@ func managersOf(live *unstructured.Unstructured) []string {
 	return managers
 }
 
-// Adoptions returns those of the notices that are about an adoption, or about a definition that is held back.
+// Adoptions returns those of the notices that are about an adoption, or about a definition that is held back. Their
+// warning names equal objects too, because the approved plan may not have known them.
 func Adoptions(notices []Notice) []Notice {
-	return slices.DeleteFunc(slices.Clone(notices), func(n Notice) bool { return n.topic != topicAdopted && n.topic != topicDefinitionHeld })
+	found := slices.DeleteFunc(slices.Clone(notices), func(n Notice) bool { return n.topic != topicAdopted && n.topic != topicDefinitionHeld })
+	for i := range found {
+		found[i].remark = ""
+	}
+	return found
 }

@@ -22,6 +22,9 @@ func TestAnAdoptionLeadsWithWhatDiffers(t *testing.T) {
 	if diff := cmp.Diff(want, got.Lines) + cmp.Diff("8 existing objects will be adopted by component c", got.Title); diff != "" {
 		t.Error(diff)
 	}
+	if got := Warnings("c", Adoptions(notices))[0].Lines; len(got) != len(notices)+1 {
+		t.Errorf("the apply does not name each object: %q", got)
+	}
 }
 
 func TestAFieldThatManyObjectsLoseIsPrintedOnce(t *testing.T) {

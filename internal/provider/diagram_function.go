@@ -25,7 +25,8 @@ func (diagramFunction) Definition(_ context.Context, _ function.DefinitionReques
 	resp.Definition = function.Definition{
 		Summary: "Draws the objects of a component",
 		MarkdownDescription: "Returns a [Mermaid](https://mermaid.js.org) diagram of the objects of a component. GitHub and GitLab " +
-			"render it in a code block of the language `mermaid`. The diagram shows the waves in which the objects are applied. Lines " +
+			"render it in a code block of the language `mermaid`. The diagram shows the waves in which the objects are applied, " +
+			"each with the value of its annotation instead of its position. Lines " +
 			"connect workloads with the objects that they use, such as ConfigMaps, Secrets and PersistentVolumeClaims. Lines also connect " +
 			"Services, Ingresses and autoscalers with their targets.\n\nIf a component has too many objects for a readable diagram, " +
 			"objects of the same kind are drawn as one. Waves are recognised by annotations under `terraform-provider-component/` and " +

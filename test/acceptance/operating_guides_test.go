@@ -82,7 +82,7 @@ func TestAccWavesOfTheGuide(t *testing.T) {
 	}
 	s.component()
 	s.replace("main.tf", `"web"`, `"app"`)
-	s.apply()
+	s.expectSays(s.apply(), "wave 1 of 4: StatefulSet", "wave 3 of 4: Job migrate", "wave 4 of 4: Deployment")
 	s.pluginPage("waves-status", 0, "status app")
 }
 

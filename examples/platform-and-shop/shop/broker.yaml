@@ -6,4 +6,4 @@ metadata:
   annotations:
     terraform-provider-component/reconcile-policy: never
     terraform-provider-component/ready-when: "object.data.clients == 'accepted'"
-    terraform-provider-component/apply-order: "-1" # wave 0 starts when the condition holds
+    terraform-provider-component/apply-order: "-1" # the next wave starts when the condition holds

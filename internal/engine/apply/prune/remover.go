@@ -54,7 +54,17 @@ func (r Remover) Run(ctx context.Context, removals []*record.Removal, deadline t
 	if err := r.awaitInstances(ctx, removals); err != nil {
 		return err
 	}
-	stages := Stages(removals)
+	stages := Stages(removals, nil)
+	// A stage that only exists for finalizers is no reason to wait for pods.
+	last := stages[len(stages)-1]
+	var live observe.LiveObjects
+	if slices.ContainsFunc(removals, mayBeNeeded) {
+		var err error
+		if live, err = r.read(ctx, removals); err != nil {
+			return err
+		}
+		stages = Stages(removals, neededByFinalizers(removals, live))
+	}
 	for i, stage := range stages {
 		if r.Announce != nil {
 			if err := r.Announce(ctx, stage); err != nil {
@@ -62,22 +72,39 @@ func (r Remover) Run(ctx context.Context, removals []*record.Removal, deadline t
 			}
 		}
 		r.Sink.Emit(ctx, progress.Deleting(keysOf(stage)))
-		if err := r.stageWithFamily(ctx, stage, i+1 < len(stages)); err != nil {
+		if live == nil {
+			var err error
+			if live, err = r.read(ctx, stage); err != nil {
+				return err
+			}
+		}
+		more := slices.ContainsFunc(stage, func(removal *record.Removal) bool { return !slices.Contains(last, removal) })
+		if err := r.stageWithFamily(ctx, stage, live, more); err != nil {
 			return err
 		}
 		if err := r.awaitAftermath(ctx, stage, slices.Concat(stages[i+1:]...)); err != nil {
 			return err
 		}
+		live = nil // It is too old for the next stage.
 	}
 	return nil
 }
 
+// read returns the objects of removals that still belong to the component.
+func (r *Remover) read(ctx context.Context, removals []*record.Removal) (observe.LiveObjects, error) {
+	items := make([]record.Item, len(removals))
+	for i, removal := range removals {
+		items[i] = removal.Item
+	}
+	return observe.ListOwned(ctx, r.Access, r.Owner, items)
+}
+
 // stageWithFamily is like [Remover.stage], and also waits for the objects that custom resources owned. The
 // stage stays in the record until then, so that the next run waits again.
-func (r Remover) stageWithFamily(ctx context.Context, stage []*record.Removal, more bool) error {
+func (r Remover) stageWithFamily(ctx context.Context, stage []*record.Removal, live observe.LiveObjects, more bool) error {
 	f := r.readFamily(ctx, stage)
 	if !f.hasHeirs() {
-		return r.stage(ctx, stage, more, f.gone)
+		return r.stage(ctx, stage, live, more, f.gone)
 	}
 	gone := r.gone
 	r.gone = func(removal *record.Removal) {
@@ -85,7 +112,7 @@ func (r Remover) stageWithFamily(ctx context.Context, stage []*record.Removal, m
 			gone(removal)
 		}
 	}
-	if err := r.stage(ctx, stage, more, f.gone); err != nil {
+	if err := r.stage(ctx, stage, live, more, f.gone); err != nil {
 		return err
 	}
 	if err := r.awaitFamily(ctx, f); err != nil {
@@ -102,18 +129,10 @@ func (r Remover) stageWithFamily(ctx context.Context, stage []*record.Removal, m
 // stage deletes the objects of one stage and waits until they no longer exist. If more stages
 // follow, it also waits for the end of their pods, which may need the objects of later stages.
 // It adds the objects that it deletes to deleted.
-func (r *Remover) stage(ctx context.Context, stage []*record.Removal, more bool, deleted map[types.UID]bool) error {
-	items := make([]record.Item, len(stage))
-	for i, removal := range stage {
-		items[i] = removal.Item
-	}
-	live, err := observe.ListOwned(ctx, r.Access, r.Owner, items)
-	if err != nil {
-		return err
-	}
+func (r *Remover) stage(ctx context.Context, stage []*record.Removal, live observe.LiveObjects, more bool, deleted map[types.UID]bool) error {
 	waiting := map[object.ID]*terminatingObject{}
 	var mu sync.Mutex
-	group, groupCtx := errgroup.WithContext(ctx)
+	group, groupCtx := errgroup.WithContext(cluster.ShareClaims(ctx))
 	group.SetLimit(r.Access.Options.Workers)
 	for _, removal := range stage {
 		if removal.Item.Patch {

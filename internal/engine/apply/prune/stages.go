@@ -12,9 +12,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// The stages of a wave of a deletion.
+// The stages of a wave of a deletion. The number after each is for those of its objects that finalizers need.
 const (
-	deleteManaged = iota
+	deleteManaged = 2 * iota
 	deleteRegular
 	deleteNamespaces
 	deleteClasses
@@ -35,12 +35,16 @@ func stageOf(gk schema.GroupKind, managed bool) int {
 
 // Stages groups removals by delete-order. Within a delete-order, managed instances come first, and
 // Namespaces and classes last. An object comes after all objects that depend on it. Each group has
-// to be deleted before the next one starts.
-func Stages(removals []*record.Removal) [][]*record.Removal {
+// to be deleted before the next one starts. needed is the result of neededByFinalizers.
+func Stages(removals []*record.Removal, needed map[object.ID]bool) [][]*record.Removal {
 	nodes := map[int][]order.Node{}
 	for _, removal := range removals {
 		item := &removal.Item
-		nodes[item.DeleteOrder] = append(nodes[item.DeleteOrder], order.Node{ID: item.ID, Rank: stageOf(item.ID.GroupKind(), item.Managed), DependsOn: item.DependsOn})
+		rank := stageOf(item.ID.GroupKind(), item.Managed)
+		if needed[item.ID] {
+			rank++
+		}
+		nodes[item.DeleteOrder] = append(nodes[item.DeleteOrder], order.Node{ID: item.ID, Rank: rank, DependsOn: item.DependsOn})
 	}
 	turns := map[object.ID]order.Turn{}
 	for _, wave := range nodes {

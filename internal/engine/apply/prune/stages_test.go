@@ -86,7 +86,7 @@ func TestDeleteOrder(t *testing.T) {
 				removals = append(removals, &record.Removal{Item: record.Item{ID: id, Traits: record.Traits{Managed: managed, DeleteOrder: order}}})
 			}
 			rand.Shuffle(len(removals), func(i, j int) { removals[i], removals[j] = removals[j], removals[i] })
-			if diff := cmp.Diff(strings.TrimPrefix(strings.ReplaceAll(c.want, "\t", ""), "\n"), printDelete(Stages(removals))); diff != "" {
+			if diff := cmp.Diff(strings.TrimPrefix(strings.ReplaceAll(c.want, "\t", ""), "\n"), printDelete(Stages(removals, nil))); diff != "" {
 				t.Error(diff)
 			}
 		})

@@ -1,10 +1,8 @@
 package cluster
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"sync"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -19,37 +17,23 @@ func (c *Cluster) DataOwner(ctx context.Context, live *unstructured.Unstructured
 	return new(ClaimLists).DataOwner(ctx, c, live)
 }
 
-// ClaimLists lists the claims of each namespace once, for a step that asks about many objects. The zero value
-// is ready for concurrent use.
-type ClaimLists struct {
-	mu    sync.Mutex
-	lists map[string]*claimList
-}
-
-type claimList struct {
-	once    sync.Once
-	claims  []metav1.PartialObjectMetadata
-	allowed bool
-	err     error
-}
-
-// in returns the claims of a namespace, or those of all namespaces for the empty name.
-func (l *ClaimLists) in(ctx context.Context, c *Cluster, namespace string) (_ []metav1.PartialObjectMetadata, allowed bool, _ error) {
-	l.mu.Lock()
-	if l.lists == nil {
-		l.lists = map[string]*claimList{}
-	}
-	list := cmp.Or(l.lists[namespace], &claimList{})
-	l.lists[namespace] = list
-	l.mu.Unlock()
-	list.once.Do(func() { list.claims, list.allowed, list.err = listIfAllowed(ctx, c, ClaimType, namespace) })
-	return list.claims, list.allowed, list.err
-}
-
-// FindOwned gives a custom resource the claims that it owns. If it has no namespace, they can be in any.
+// FindOwned gives a custom resource the claims that descend from it. If it has no namespace, they can be in any.
+// After an [UnreadableOwnersError], it has those that could be traced.
 func (l *ClaimLists) FindOwned(ctx context.Context, c *Cluster, dataOwner *loss.DataOwner) error {
-	claims, _, err := l.in(ctx, c, dataOwner.ID.Namespace)
-	dataOwner.FindOwned(claims)
+	namespace := dataOwner.ID.Namespace
+	claims, _, err := l.in(ctx, c, namespace)
+	if err != nil {
+		return err
+	}
+	return dataOwner.FindOwned(claims, func(ref metav1.OwnerReference) (*metav1.PartialObjectMetadata, error) {
+		return l.owner(ctx, c, namespace, ref)
+	})
+}
+
+// FindApproved gives a Namespace those of the approved claims that still exist.
+func (l *ClaimLists) FindApproved(ctx context.Context, c *Cluster, namespace *loss.DataOwner, approved loss.Named) error {
+	claims, _, err := l.in(ctx, c, namespace.ID.Name)
+	namespace.FindApproved(approved, claims)
 	return err
 }
 
@@ -83,7 +67,7 @@ func listIfAllowed(ctx context.Context, c *Cluster, t object.Type, namespace str
 	if c.own != nil {
 		c = c.own
 	}
-	all, err := c.ListMetadata(ctx, t, namespace, "")
+	all, err := c.ListStored(ctx, t, namespace, "")
 	switch {
 	case err == nil:
 		return all, true, nil

@@ -150,7 +150,20 @@ func (c *Cluster) delete(
 	return err
 }
 
+type sharedClaimsKey struct{}
+
+// ShareClaims returns a context in which the deletions of custom resources share their [ClaimLists].
+func ShareClaims(ctx context.Context) context.Context {
+	return context.WithValue(ctx, sharedClaimsKey{}, new(ClaimLists))
+}
+
 func checkDeletion(ctx context.Context, c *Cluster, live *unstructured.Unstructured) error {
+	if shared, ok := ctx.Value(sharedClaimsKey{}).(*ClaimLists); ok && loss.IsCustom(live.GroupVersionKind().GroupKind()) {
+		// The lists remember an error, so only a new read can get past it.
+		if dataOwner, err := shared.DataOwner(ctx, c, live); err == nil {
+			return Refusal(dataOwner, nil, approved(ctx))
+		}
+	}
 	dataOwner, err := c.DataOwner(ctx, live)
 	if err != nil {
 		return err

@@ -29,7 +29,8 @@ type DataOwner struct {
 	Claim    types.UID `json:"claim,omitempty"`
 	// Unbound means that a claim has never had a volume.
 	Unbound bool `json:"unbound,omitempty"`
-	// Claims are those of a StatefulSet or a custom resource.
+	// Claims are those of a StatefulSet or a custom resource. For a Namespace, they are those that an unfinished
+	// deletion was allowed to take along.
 	Claims []Claim `json:"claims,omitempty"`
 }
 
@@ -40,10 +41,13 @@ type Claim struct {
 	Name      string    `json:"name"`
 	UID       types.UID `json:"uid,omitempty"`
 	Ordinal   int       `json:"ordinal"`
-	// Owned means that the claim has an owner reference to the data owner.
+	// Owned means that the claim is a dependent of the data owner.
 	Owned bool `json:"owned,omitempty"`
 	// Surplus means that the claim still has a pod, although the StatefulSet no longer has that replica.
 	Surplus bool `json:"surplus,omitempty"`
+	// Policy is the delete policy in the Annotations, which are not stored.
+	Policy      string            `json:"policy,omitempty"`
+	Annotations map[string]string `json:"-"`
 }
 
 // DataOwnerOf returns the data owner for a live object, without its claims.
@@ -78,11 +82,12 @@ func (h *DataOwner) HasData() bool { return IsData(h.ID.GroupKind()) && !h.Unbou
 // OwnsClaims reports whether the object is a custom resource with claims.
 func (h *DataOwner) OwnsClaims() bool { return IsCustom(h.ID.GroupKind()) && len(h.Claims) > 0 }
 
-// FindOwned picks the claims that a custom resource owns directly, unless they are being deleted.
-func (h *DataOwner) FindOwned(claims []metav1.PartialObjectMetadata) {
-	for i := range claims {
-		if claim := &claims[i]; claim.DeletionTimestamp == nil && h.owns(claim) {
-			h.Claims = append(h.Claims, Claim{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Owned: true})
+// FindApproved gives a Namespace those of the approved claims that still exist.
+func (h *DataOwner) FindApproved(approved Named, claims []metav1.PartialObjectMetadata) {
+	for _, claim := range claims {
+		id := object.ID{Kind: object.ClaimKind.Kind, Namespace: claim.Namespace, Name: claim.Name}
+		if claim.DeletionTimestamp == nil && approved.Has(Data{ID: id, UID: claim.UID}) {
+			h.Claims = append(h.Claims, Claim{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Annotations: claim.Annotations})
 		}
 	}
 }
@@ -105,7 +110,7 @@ func (h *DataOwner) FindClaims(prefixes []string, claims []metav1.PartialObjectM
 		ownedByPod := slices.ContainsFunc(claim.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == object.PodKind.Kind })
 		for _, prefix := range prefixes {
 			if ordinal, ok := ordinalIn(claim.Name, prefix); ok && claim.DeletionTimestamp == nil && !ownedByPod {
-				h.Claims = append(h.Claims, Claim{Name: claim.Name, UID: claim.UID, Ordinal: ordinal, Owned: h.owns(claim)})
+				h.Claims = append(h.Claims, Claim{Name: claim.Name, UID: claim.UID, Ordinal: ordinal, Owned: h.owns(claim), Annotations: claim.Annotations})
 			}
 		}
 	}
@@ -174,6 +179,7 @@ func (h *DataOwner) claims(chosen func(Claim) bool) []Data {
 			continue
 		}
 		data := Data{ID: object.ID{Kind: object.ClaimKind.Kind, Namespace: cmp.Or(claim.Namespace, h.ID.Namespace), Name: claim.Name}, UID: claim.UID}
+		data.Policy = claim.Policy
 		if h.OwnsClaims() {
 			data.Owner = h.ID
 		}

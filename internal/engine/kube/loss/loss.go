@@ -21,6 +21,8 @@ type Data struct {
 	Claim types.UID `json:"claim,omitempty"`
 	// Owner is the custom resource with which a claim is deleted.
 	Owner object.ID `json:"-"`
+	// Policy is [Claim.Policy].
+	Policy string `json:"-"`
 }
 
 // IsData reports whether the objects of a kind are data themselves, or contain objects of others. For a live

@@ -158,7 +158,9 @@ func TestFindOwned(t *testing.T) {
 		"by UID":           {DataOwner{ID: global, UID: "own"}, []string{"PersistentVolumeClaim/bank/own"}},
 		"by kind and name": {DataOwner{ID: global}, []string{"PersistentVolumeClaim/bank/own", "PersistentVolumeClaim/bank/former"}},
 	} {
-		test.dataOwner.FindOwned(claims)
+		if err := test.dataOwner.FindOwned(claims, owners{}.read); err != nil {
+			t.Fatal(err)
+		}
 		if diff := cmp.Diff(test.want, Keys(Of(test.dataOwner, nil))); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}

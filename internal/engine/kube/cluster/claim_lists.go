@@ -1,0 +1,111 @@
+package cluster
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+)
+
+// UnreadableOwnersError says that a custom type which owns claims cannot be read now.
+type UnreadableOwnersError struct{ cause error }
+
+func (e *UnreadableOwnersError) Error() string {
+	return "the provider cannot tell which PVCs a deletion would take along, until their owners can be read again: " + e.cause.Error()
+}
+
+func (e *UnreadableOwnersError) Unwrap() error { return e.cause }
+
+// ClaimLists lists the claims of each namespace once, and each type of their owners. It serves a step that asks
+// about many objects. The zero value is ready for concurrent use.
+type ClaimLists struct {
+	// Patience is how long a custom type of owners may take to answer; zero for no limit.
+	Patience time.Duration
+
+	claims memo[string, claimList]
+	owners memo[ownerScope, ownersByUID]
+}
+
+type claimList struct {
+	items   []metav1.PartialObjectMetadata
+	allowed bool
+}
+
+// ownerScope is a type of owners in one namespace or, if that is empty, in all.
+type ownerScope struct {
+	gvk       schema.GroupVersionKind
+	namespace string
+}
+
+type ownersByUID map[types.UID]*metav1.PartialObjectMetadata
+
+// in returns the claims of a namespace, or those of all namespaces for the empty name.
+func (l *ClaimLists) in(ctx context.Context, c *Cluster, namespace string) (_ []metav1.PartialObjectMetadata, allowed bool, _ error) {
+	list, err := l.claims.get(namespace, func() (claimList, error) {
+		items, allowed, err := listIfAllowed(ctx, c, ClaimType, namespace)
+		return claimList{items, allowed}, err
+	})
+	return list.items, list.allowed, err
+}
+
+// owner is a [loss.OwnerReader] for the descendants of a custom resource in a namespace.
+func (l *ClaimLists) owner(ctx context.Context, c *Cluster, namespace string, ref metav1.OwnerReference) (*metav1.PartialObjectMetadata, error) {
+	in := ownerScope{schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind), namespace}
+	owners, err := l.owners.get(in, func() (ownersByUID, error) {
+		if !loss.IsCustom(in.gvk.GroupKind()) {
+			return in.list(ctx, c)
+		}
+		limited := ctx
+		if l.Patience > 0 {
+			var cancel context.CancelFunc
+			limited, cancel = context.WithTimeout(ctx, l.Patience)
+			defer cancel()
+		}
+		owners, err := in.list(limited, c)
+		if err != nil && ctx.Err() == nil && (IsUnreadable(err) || limited.Err() != nil) {
+			return nil, &UnreadableOwnersError{err}
+		}
+		return owners, err
+	})
+	return owners[ref.UID], err
+}
+
+func (s ownerScope) list(ctx context.Context, c *Cluster) (ownersByUID, error) {
+	served, err := c.Catalog.AnyTypeFor(ctx, s.gvk)
+	switch {
+	case err != nil && ReasonOf(err) != NotServed:
+		return nil, err
+	case err != nil, !served.Namespaced && s.namespace != "": // An object in a namespace owns only objects in it.
+		return ownersByUID{}, nil
+	}
+	items, _, err := listIfAllowed(ctx, c, served, s.namespace)
+	owners := make(ownersByUID, len(items))
+	for i := range items {
+		owners[items[i].UID] = &items[i]
+	}
+	return owners, err
+}
+
+// memo keeps the first answer for each key, even if that is an error.
+type memo[K comparable, V any] struct {
+	mu      sync.Mutex
+	answers map[K]func() (V, error)
+}
+
+func (m *memo[K, V]) get(key K, read func() (V, error)) (V, error) {
+	m.mu.Lock()
+	if m.answers == nil {
+		m.answers = map[K]func() (V, error){}
+	}
+	if m.answers[key] == nil {
+		m.answers[key] = sync.OnceValues(read)
+	}
+	answer := m.answers[key]
+	m.mu.Unlock()
+	return answer()
+}

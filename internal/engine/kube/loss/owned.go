@@ -1,0 +1,55 @@
+package loss
+
+import (
+	"cmp"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// An OwnerReader returns the object that an owner reference names; nil if it is not known to exist.
+type OwnerReader func(metav1.OwnerReference) (*metav1.PartialObjectMetadata, error)
+
+// FindOwned picks the claims that descend from a custom resource, unless they are being deleted. After an
+// error, it continues with the other claims.
+func (h *DataOwner) FindOwned(claims []metav1.PartialObjectMetadata, read OwnerReader) (failure error) {
+	for i := range claims {
+		claim := &claims[i]
+		if claim.DeletionTimestamp != nil {
+			continue
+		}
+		owned, err := h.isAncestorOf(claim, read, map[types.UID]bool{})
+		failure = cmp.Or(failure, err)
+		if owned {
+			h.Claims = append(h.Claims, Claim{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Owned: true, Annotations: claim.Annotations})
+		}
+	}
+	return failure
+}
+
+// isAncestorOf follows the owner references of an object upwards. It stops at pods, whose claims are temporary.
+func (h *DataOwner) isAncestorOf(dependent *metav1.PartialObjectMetadata, read OwnerReader, seen map[types.UID]bool) (_ bool, failure error) {
+	if h.owns(dependent) {
+		return true, nil
+	}
+	for _, ref := range dependent.OwnerReferences {
+		if seen[ref.UID] || schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind() == object.PodKind {
+			continue
+		}
+		seen[ref.UID] = true
+		owner, err := read(ref)
+		if owner == nil {
+			failure = cmp.Or(failure, err)
+			continue
+		}
+		found, err := h.isAncestorOf(owner, read, seen)
+		if found {
+			return true, nil
+		}
+		failure = cmp.Or(failure, err)
+	}
+	return false, failure
+}

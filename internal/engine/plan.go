@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/safeguard"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -58,8 +59,7 @@ func (e *Engine) Plan(ctx context.Context, c component.Component, prior *record.
 }
 
 // PlanDelete plans the deletion of a component. The warnings name the objects that are deleted with
-// their data, and those that remain in the cluster. Only the list of objects that are in the way of a
-// Namespace or a CRD needs requests.
+// their data, and those that remain in the cluster. If the cluster does not answer, it goes by prior state.
 func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior record.Prior) (planned *DeletionPlan, warnings []fault.Warning) {
 	owner := component.OwnerWithID(prior.Private.Owner)
 	planned = &DeletionPlan{Released: map[string]string{}, Policy: prior.DeletePolicy}
@@ -86,8 +86,11 @@ func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior re
 		planned.Released[removal.Item.Key] = moves.ComponentOf(getter)
 		removal.Stays(record.TakenOverBy(moves.ComponentOf(getter)))
 	}
-	losses, prefix := preview.RemovalLosses(&prior, removals), e.access.Options.AnnotationPrefix
-	planned.Named = losses.Named()
+	known := preview.RemovalLosses(&prior, removals, true).Named()
+	// Terraform plans the deletion of a removed block before it refreshes it.
+	prior.Private.DataOwners = observe.PresentData(ctx, e.access, id, prior)
+	losses, prefix := preview.RemovalLosses(&prior, removals, true), e.access.Options.AnnotationPrefix
+	planned.Named, planned.Late = losses.Named(), slices.DeleteFunc(losses.Named(), known.Has)
 	c := component.Component{Namespace: id.Namespace, Name: id.Name, Handling: component.Handling{SkipSafeguards: prior.SkipSafeguards}}
 	rec.ManagedTypes = prior.AdditionalManagedTypes
 	guard := safeguard.NewDeletionSafeguard(e.access, e.peers, owner, c, rec)

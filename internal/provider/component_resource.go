@@ -255,6 +255,7 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 		Identity: state.identity(), Planned: planned, Prior: state.prior(stored), Refreshed: wasRefreshed(ctx, private, diags),
 		Timeout: durationOr(state.ReadyTimeout, defaultReadyTimeout), SkipSafeguards: state.SkipSafeguards.ValueBool(),
 		SkipDeleteHooks: state.SkipDeleteHooks.ValueBool(), Approved: approved, CheckReplacement: checkReplacement,
+		Replanned: r.data.replacements.WasPlanned(instanceOf(stored)),
 	})
 	addWarnings(diags, warnings)
 	if r.data.forgets(err) {

@@ -32,10 +32,20 @@ func orders(annotation, spec string) string {
 // giveClaim creates a bound claim that an object owns, as an operator does.
 func (r *rig) giveClaim(id, name string) {
 	r.Helper()
+	r.create(claimNamed(name + r.ownedBy(id)))
+}
+
+// claimNamed returns a claim. Further metadata may follow its name.
+func claimNamed(name string) string {
+	return strings.Replace(volumeClaim, "name: data", "name: "+name, 1)
+}
+
+// ownedBy returns the metadata, to follow a name, that makes a live object the controller.
+func (r *rig) ownedBy(id string) string {
+	r.Helper()
 	owner := r.mustLive(id)
-	r.create(strings.Replace(volumeClaim, "name: data", fmt.Sprintf(
-		"name: %s, ownerReferences: [{apiVersion: %s, kind: %s, name: %s, uid: %s, controller: true}]",
-		name, owner.GetAPIVersion(), owner.GetKind(), owner.GetName(), owner.GetUID()), 1))
+	return fmt.Sprintf(", ownerReferences: [{apiVersion: %s, kind: %s, name: %s, uid: %s, controller: true}]",
+		owner.GetAPIVersion(), owner.GetKind(), owner.GetName(), owner.GetUID())
 }
 
 // installDatabases installs the type Database, and waits until it is served.
@@ -86,7 +96,8 @@ func TestAPlanNamesTheClaimsOfACustomResource(t *testing.T) {
 		s.write(orders("", "engine: a") + configMap("y"))
 		_, err := s.apply()
 		s.must(err)
-		s.wantMentions(s.deletionWarnings(), ordersNamed)
+		_, warnings := engine.Offline(engine.Options{}).PlanDelete(t.Context(), s.identity(), *s.prior)
+		s.wantMentions(text(warnings), ordersNamed)
 		s.mustDestroy()
 		s.compare(1, len(s.lost))
 	})

@@ -37,6 +37,8 @@ type Deletion struct {
 	Refreshed bool
 	// Approved is nil for a replacement, whose deletion Terraform does not plan.
 	Approved *DeletionPlan
+	// Replanned means that Terraform has made that plan again during the apply, so that nobody has seen its late data.
+	Replanned bool
 	// CheckReplacement returns an error if the create of a replacement is known to fail. It may be nil.
 	CheckReplacement func(context.Context) error
 	// Timeout is how long each step of the deletion may take.
@@ -185,6 +187,7 @@ func (d *deletion) prepare(ctx context.Context) error {
 		return err
 	}
 	d.kept.Add(kept...)
+	d.ledger.Approved(d.named())
 	d.ledger.Enter(record.Deleting, record.ReasonDeleting)
 	d.remover = prune.Remover{Access: d.access, Sink: d.sink, Owner: d.owner, Guard: guard, Timeout: d.Timeout, Spared: &d.kept}
 	d.remover.ToHelm = observe.ReturnsToHelm(d.access, d.ledger.Record())
@@ -229,6 +232,11 @@ func (d *deletion) removals(later []object.ID) []*record.Removal {
 
 // deleteRecord deletes the record and releases the Lease, which lives in the same Namespace.
 func (d *deletion) deleteRecord(ctx context.Context) error {
+	for _, removal := range d.removals(nil) {
+		if err := d.remover.DeleteApprovedClaims(ctx, removal); err != nil {
+			return err
+		}
+	}
 	if d.ledger.Record().HasBackup {
 		if err := record.OpenBackup(d.access, d.Identity.Namespace, d.Identity.Name).Delete(ctx); err != nil {
 			return d.access.ConnectionError(err)

@@ -21,6 +21,8 @@ type DeletionPlan struct {
 	Released map[string]string `json:"released,omitempty"`
 	// Named is the data that the plan names. The deletion keeps all other data.
 	Named loss.Named `json:"named,omitempty"`
+	// Late is the part of Named that is newer than the last refresh.
+	Late loss.Named `json:"late,omitempty"`
 	// Policy is [record.Prior.DeletePolicy].
 	Policy component.DeletePolicy `json:"policy,omitempty"`
 }
@@ -29,6 +31,9 @@ type DeletionPlan struct {
 func (d Deletion) named() loss.Named {
 	if d.Approved == nil {
 		return nil
+	}
+	if d.Replanned {
+		return slices.DeleteFunc(slices.Clone(d.Approved.Named), d.Approved.Late.Has)
 	}
 	return d.Approved.Named
 }
@@ -41,7 +46,7 @@ func (d *deletion) spare(ctx context.Context, live observe.LiveObjects) (lines [
 		record.KeepUnder(d.ledger.Record().Inventory, d.Approved.Policy)
 	}
 	removals := d.ledger.Record().Removals()
-	spared, err := check.SpareUnnamed(ctx, d.access, removals, live, d.named())
+	spared, err := check.SpareUnnamed(ctx, d.access, removals, live, check.Consent{Named: d.named(), Deletion: true, SkipSafeguards: d.SkipSafeguards})
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,8 @@
 //     tainted, so a create replaces it. If that is wrong, the later plan of the instance fails.
 //   - replacements: A deletion that is planned after a create is that of a deposed instance, and nobody has
 //     approved it. If that is wrong, the deletion keeps data that it could have deleted.
+//   - replacements: A deletion that one configured provider both plans and applies was planned again, unseen. If that
+//     is wrong, the deletion keeps the PVCs that are newer than the last refresh.
 //   - replacements: A component whose change was planned, but not applied, gets its missing Secret with the
 //     apply. If that is wrong, component_secret fails at apply instead of at plan.
 //   - moves: An object that one component loses and another one gains in the same run moves between them. A

@@ -2,9 +2,11 @@ package observe
 
 import (
 	"context"
+	"errors"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -28,14 +30,17 @@ func HasData(ctx context.Context, s *session.Access, claims *cluster.ClaimLists,
 // AddOwnedClaims gives the snapshots of custom resources their claims, and drops those that own none. It lists
 // the claims of each namespace once.
 func AddOwnedClaims(ctx context.Context, s *session.Access, dataOwners map[string]loss.Snapshot) error {
-	var claims cluster.ClaimLists
+	claims := cluster.ClaimLists{Patience: s.Silence}
 	for key, snapshot := range dataOwners {
 		if !loss.IsCustom(snapshot.ID.GroupKind()) {
 			continue
 		}
-		if err := claims.FindOwned(ctx, s.Cluster, &snapshot.DataOwner); err != nil {
+		err := claims.FindOwned(ctx, s.Cluster, &snapshot.DataOwner)
+		// A broken operator must not stop the plan that repairs it. Claims that no plan names stay.
+		if _, unreadable := errors.AsType[*cluster.UnreadableOwnersError](err); err != nil && !unreadable {
 			return s.ConnectionError(err)
 		}
+		ReadClaimPolicies(s, snapshot.Claims)
 		if dataOwners[key] = snapshot; !snapshot.OwnsClaims() {
 			delete(dataOwners, key)
 		}
@@ -57,4 +62,11 @@ func ClaimOwners(ctx context.Context, s *session.Access, inventory []record.Item
 		return nil
 	}
 	return owners
+}
+
+// ReadClaimPolicies replaces the annotations of claims with the delete policies in them.
+func ReadClaimPolicies(s *session.Access, claims []loss.Claim) {
+	for i, claim := range claims {
+		claims[i].Policy, claims[i].Annotations = string(component.PolicyOn(claim.Annotations, s.Options.AnnotationPrefix)), nil
+	}
 }

@@ -117,9 +117,14 @@ func (r *Refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	default:
 		snapshot = SnapshotOf(r.Access, live, record.TakingOver(r.Record))
 	}
-	if err == nil && live != nil && r.mayLoseClaims(snapshot.DataOwner) {
+	switch {
+	case err != nil, live == nil:
+	case r.mayLoseClaims(snapshot.DataOwner):
 		snapshot.DataOwner, err = r.Access.Cluster.DataOwner(ctx, live)
+	case len(item.Claims) > 0:
+		err = new(cluster.ClaimLists).FindApproved(ctx, r.Access.Cluster, &snapshot.DataOwner, item.Claims)
 	}
+	ReadClaimPolicies(r.Access, snapshot.Claims)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.DataOwners[item.Key] = snapshot

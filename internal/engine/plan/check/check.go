@@ -110,7 +110,7 @@ func (f *findings) findLeaving(ctx context.Context, named loss.Named) (err error
 		return err
 	}
 	f.Removals = removalsOf(s, p, f.Changes, f.live)
-	if _, err := SpareUnnamed(ctx, s, f.Removals, f.live, named); err != nil {
+	if _, err := SpareUnnamed(ctx, s, f.Removals, f.live, Consent{Named: named, SkipSafeguards: p.Component.SkipSafeguards}); err != nil {
 		return err
 	}
 	unread := func(removal *record.Removal) bool { return f.unreadable[removal.Item.ID.GroupKind()] != nil }

@@ -11,7 +11,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/patch"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
@@ -112,27 +111,4 @@ func refuseWrite(ctx context.Context, s *session.Access, req Request, change *de
 		}
 	}
 	return cluster.Refusal(live.DataOwner, after, named)
-}
-
-// SpareUnnamed keeps the existing objects with data that a plan has not named, and returns their removals.
-// The safeguards need to know that before the first deletion.
-func SpareUnnamed(
-	ctx context.Context, s *session.Access, removals []*record.Removal, live observe.LiveObjects, named loss.Named,
-) (spared []*record.Removal, _ error) {
-	var claims cluster.ClaimLists
-	for _, removal := range removals {
-		obj := live[removal.Item.ID]
-		if obj == nil || removal.Orphan || removal.Item.ID.GroupKind() == object.StatefulSetKind {
-			continue
-		}
-		dataOwner, err := claims.DataOwner(ctx, s.Cluster, obj)
-		if err != nil {
-			return nil, s.ConnectionError(err)
-		}
-		if cluster.Refusal(dataOwner, nil, named) != nil {
-			removal.Spare()
-			spared = append(spared, removal)
-		}
-	}
-	return spared, nil
 }

@@ -72,6 +72,8 @@ func Losses(losses preview.Losses, others map[object.ID]safeguard.Content, prefi
 	for _, lost := range distinct(losses) {
 		line := " " + lost.ID.String()
 		switch kind := lost.ID.GroupKind(); {
+		case lost.Kept:
+			line += "   of " + lost.DataOwner.String() + ", but marked to be kept. Without skip_safeguards, the apply fails."
 		case lost.ID != lost.DataOwner:
 			line += "   of " + lost.DataOwner.String()
 		case kind == object.NamespaceKind:

@@ -4,6 +4,8 @@ import (
 	"reflect"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
@@ -18,6 +20,8 @@ type Loss struct {
 	// DataOwner is the object whose request destroys the data.
 	DataOwner object.ID
 	Cause     Cause
+	// Kept means that a claim of a custom resource is marked to be kept, so that it blocks the deletion.
+	Kept bool
 }
 
 // Cause is the kind of request that destroys data.
@@ -86,8 +90,9 @@ func SnapshotOf(prior *record.Prior, key string, id object.ID) loss.Snapshot {
 	return loss.Snapshot{DataOwner: dataOwner}
 }
 
-// RemovalLosses returns the data that is destroyed when objects leave their component.
-func RemovalLosses(prior *record.Prior, removals []*record.Removal) Losses {
+// RemovalLosses returns the data that is destroyed when objects leave their component. deletion means that the
+// whole component is deleted.
+func RemovalLosses(prior *record.Prior, removals []*record.Removal, deletion bool) Losses {
 	var losses Losses
 	for _, removal := range removals {
 		live := SnapshotOf(prior, removal.Item.Key, removal.Item.ID)
@@ -98,23 +103,31 @@ func RemovalLosses(prior *record.Prior, removals []*record.Removal) Losses {
 			losses = append(losses, lossesOf(live, nil, Deletion)...)
 		}
 	}
-	return append(losses, claimsInNamespaces(prior, removals, losses.Named())...)
+	losses = append(losses, claimsInNamespaces(prior, removals, losses.Named())...)
+	for i, lost := range losses {
+		losses[i].Kept = lost.Cause == Deletion && component.DeletePolicy(lost.Policy).Keeps(deletion)
+	}
+	// Without a name in the plan, a claim outlives its StatefulSet, and blocks its Namespace.
+	return slices.DeleteFunc(losses, func(lost Loss) bool { return lost.Kept && !loss.IsCustom(lost.DataOwner.GroupKind()) })
 }
 
-// claimsInNamespaces returns the claims of the deleted StatefulSets whose Namespaces are deleted, too. A safeguard
-// lets these claims go only if the plan names each one. Claims with a manifest have their own policy.
+// claimsInNamespaces returns the claims of the deleted StatefulSets whose Namespaces are deleted, too, and those that
+// an interrupted deletion has left there. A safeguard lets these claims go only if the plan names each one. Claims
+// with a manifest have their own policy.
 func claimsInNamespaces(prior *record.Prior, removals []*record.Removal, named loss.Named) (losses Losses) {
-	for _, removal := range removals {
-		id := removal.Item.ID
-		namespace := loss.Data{ID: object.ID{Kind: object.NamespaceKind.Kind, Name: id.Namespace}}
-		if removal.Orphan || id.GroupKind() != object.StatefulSetKind || !named.Has(namespace) {
-			continue
-		}
-		set := SnapshotOf(prior, removal.Item.Key, id)
-		for _, claim := range set.AllClaims() {
-			hasManifest := slices.ContainsFunc(prior.Private.Inventory, func(item record.PrivateItem) bool { return item.ID == claim.ID.String() })
-			if !hasManifest && !named.Has(claim) {
-				losses = append(losses, Loss{Data: claim, DataOwner: id, Cause: Deletion})
+	for _, kind := range []schema.GroupKind{object.StatefulSetKind, object.NamespaceKind} {
+		for _, removal := range removals {
+			id := removal.Item.ID
+			if removal.Orphan || id.GroupKind() != kind {
+				continue
+			}
+			snapshot := SnapshotOf(prior, removal.Item.Key, id)
+			for _, claim := range snapshot.AllClaims() {
+				namespace := loss.Data{ID: object.ID{Kind: object.NamespaceKind.Kind, Name: claim.ID.Namespace}}
+				hasManifest := slices.ContainsFunc(prior.Private.Inventory, func(item record.PrivateItem) bool { return item.ID == claim.ID.String() })
+				if named.Has(namespace) && !hasManifest && !named.Has(claim) {
+					losses, named = append(losses, Loss{Data: claim, DataOwner: id, Cause: Deletion}), append(named, claim)
+				}
 			}
 		}
 	}
@@ -166,7 +179,7 @@ func (p Preview) Losses() Losses {
 	}
 	return append(losses, RemovalLosses(prior, slices.DeleteFunc(removalsOf(prior, p.Component.Defaults.Delete), func(r *record.Removal) bool {
 		return wanted[r.Item.Key] || p.Planned.Retains(r.Item.Key) || p.Desired.Rendered.Awaits(r.Item.Key)
-	}))...)
+	}), false)...)
 }
 
 // Announces reports whether the planned values say that an object is written.
@@ -219,5 +232,5 @@ func PossibleLosses(prior *record.Prior, policy component.DeletePolicy) Losses {
 	}
 	return append(RemovalLosses(prior, slices.DeleteFunc(removals, func(r *record.Removal) bool {
 		return r.Item.Postponed && !items[r.Item.Key].Unused
-	})), losses...)
+	}), false), losses...)
 }

@@ -124,6 +124,14 @@ func (t *Tracker) Planned(instance Instance, deleted bool) (contradicts bool) {
 	return t.dispositionOf(instance.Owner) == Managed && !t.HasCreated()
 }
 
+// WasPlanned reports whether this tracker has seen a plan for an instance. An apply has a tracker of its own, and
+// repeats only the plans of those deletions whose instance is deposed.
+func (t *Tracker) WasPlanned(instance Instance) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.stays[instance.ID]
+}
+
 // Claim notes that a create has found a component under its name, and returns what is known about
 // that. It need not wait, because a later plan of the other instance fails if the answer was wrong.
 func (t *Tracker) Claim(owner string, consent bool) Disposition {

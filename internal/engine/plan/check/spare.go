@@ -1,0 +1,66 @@
+package check
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// Consent says which data the removal of objects may destroy.
+type Consent struct {
+	Named loss.Named
+	// Deletion means that the whole component is deleted.
+	Deletion bool
+	// SkipSafeguards includes the named claims that are marked to be kept.
+	SkipSafeguards bool
+}
+
+// SpareUnnamed keeps the existing objects with data that a plan has not named, and returns their removals.
+// The safeguards need to know that before the first deletion. It fails if one of the other objects owns a claim
+// that is marked to be kept.
+func SpareUnnamed(
+	ctx context.Context, s *session.Access, removals []*record.Removal, live observe.LiveObjects, consent Consent,
+) (spared []*record.Removal, _ error) {
+	var claims cluster.ClaimLists
+	for _, removal := range removals {
+		obj := live[removal.Item.ID]
+		if obj == nil || removal.Orphan || removal.Item.ID.GroupKind() == object.StatefulSetKind {
+			continue
+		}
+		dataOwner, err := claims.DataOwner(ctx, s.Cluster, obj)
+		if err != nil {
+			return nil, s.ConnectionError(err)
+		}
+		if cluster.Refusal(dataOwner, nil, consent.Named) != nil {
+			removal.Spare()
+			spared = append(spared, removal)
+		} else if err := consent.refuseKept(s, dataOwner); err != nil {
+			return nil, err
+		}
+	}
+	return spared, nil
+}
+
+// refuseKept returns an error if the deletion of a custom resource would take along claims that are marked to be kept.
+func (c Consent) refuseKept(s *session.Access, dataOwner loss.DataOwner) error {
+	observe.ReadClaimPolicies(s, dataOwner.Claims)
+	kept := slices.DeleteFunc(loss.Of(dataOwner, nil), func(claim loss.Data) bool { return !component.DeletePolicy(claim.Policy).Keeps(c.Deletion) })
+	if len(kept) == 0 || c.SkipSafeguards {
+		return nil
+	}
+	annotation := s.Options.AnnotationPrefix + "/delete-policy"
+	return &fault.ObjectError{ID: dataOwner.ID, Title: "A PVC that must be kept would be deleted",
+		Err: fmt.Errorf("deleting it would also delete %s, which %s marked to be kept", phrase.Listed(loss.Keys(kept)), phrase.Plural(len(kept), "is", "are")),
+		Advice: "To keep the data, annotate the custom resource with " + annotation + ": orphan. " +
+			"To delete the data, annotate each PVC with " + annotation + ": delete. Nothing was deleted."}
+}

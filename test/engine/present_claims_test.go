@@ -1,0 +1,162 @@
+package engine_test
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
+)
+
+const (
+	keptByPolicy = "terraform-provider-component/delete-policy: orphan"
+	keptByHelm   = "helm.sh/resource-policy: keep"
+
+	inOwn          = ", namespace: NAMESPACE-own"
+	ownNamespaceID = "Namespace/NAMESPACE-own"
+)
+
+// annotateClaim adds an annotation of the form "key: value".
+func (r *rig) annotateClaim(id, annotation string) {
+	r.Helper()
+	key, value, _ := strings.Cut(annotation, ": ")
+	r.edit(id, fmt.Sprintf(`{"metadata": {"annotations": {%q: %q}}}`, key, value))
+}
+
+func TestThePlanOfADeletionReadsThePresentClaims(t *testing.T) {
+	t.Parallel()
+	s := databaseStory(t, "")
+	s.wantMentions(s.deletionWarnings(), ordersNamed)
+
+	// Without an answer, it goes by the last refresh.
+	s.refresh()
+	s.engine = engine.Offline(engine.Options{})
+	s.wantMentions(s.deletionWarnings(), ordersNamed)
+}
+
+func TestAReplacementKeepsTheClaimsBehindAChild(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.installDatabases(databaseType)
+	s := r.story("c", orders("", ""))
+	s.mustApply()
+	r.create(strings.Replace(dbWith(deletesWithSet), "name: db", "name: db"+r.ownedBy(ordersID), 1))
+	r.awaitOwner("data-db-0")
+	r.giveClaim("Pod/db-0", "scratch")
+	r.wantMentions(s.deletionWarnings(), "deleted with its data\n PersistentVolumeClaim/NAMESPACE/data-db-0   of Database.GROUP/NAMESPACE/orders\n")
+	r.wantMentions(s.deleteUnplanned(), "stays in the cluster", ordersID)
+}
+
+func TestUnreadableOwnersOfClaimsStopOnlyADeletion(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.installDatabases(databaseType)
+	s := r.story("c", orders("", ""))
+	s.mustApply()
+	r.create("{apiVersion: GROUP/v1, kind: Database, metadata: {name: child" + r.ownedBy(ordersID) + "}}")
+	r.giveClaim("Database.GROUP/child", "disk")
+	r.wire.mu.Lock()
+	r.wire.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
+		if strings.HasSuffix(req.URL.Path, "/databases") && !req.URL.Query().Has("labelSelector") {
+			_ = resp.Body.Close()
+			resp.StatusCode, resp.Header = http.StatusInternalServerError, http.Header{"Content-Type": {"application/json"}}
+			resp.Body = io.NopCloser(strings.NewReader(
+				`{"kind":"Status","apiVersion":"v1","status":"Failure","message":"conversion webhook for Database failed","code":500}`))
+		}
+		return resp, nil
+	}
+	r.wire.mu.Unlock()
+	s.wantNothingToDo()
+	r.wantError(s.destroy(), "cannot tell which PVCs a deletion would take along", "listing the databases")
+	r.mustLive(ordersID)
+}
+
+func TestAClaimThatIsMarkedToBeKept(t *testing.T) {
+	t.Parallel()
+	t.Run("outlives its StatefulSet", func(t *testing.T) {
+		t.Parallel()
+		s := newRig(t).story("c", dbWith("replicas: 2, "+deletesWithSet))
+		s.mustApply()
+		s.awaitOwner("data-db-1")
+		s.annotateClaim("PersistentVolumeClaim/data-db-0", keptByPolicy+"-on-apply")
+		s.annotateClaim("PersistentVolumeClaim/data-db-1", keptByHelm)
+		s.wantMentions(s.deletionWarnings(), "deleted with its data\n PersistentVolumeClaim/NAMESPACE/data-db-0 ")
+		s.mustDestroy()
+		s.compare("data-db-1", s.lastingClaims())
+	})
+	t.Run("blocks its custom resource", func(t *testing.T) {
+		t.Parallel()
+		s := databaseStory(t, "")
+		s.annotateClaim(ordersClaim, keptByPolicy)
+		s.write(configMap("x"))
+		_, err := s.plan()
+		s.wantError(err, ordersClaim+", which is marked to be kept")
+		s.wantMentions(s.deletionWarnings(), "but marked to be kept")
+		s.wantError(s.destroy(), ordersClaim+", which is marked to be kept")
+		s.mustLive("ConfigMap/x")
+		s.component.SkipSafeguards = true
+		s.mustDestroy()
+	})
+}
+
+func TestAKilledDestroyStillTakesTheApprovedClaims(t *testing.T) {
+	t.Parallel()
+	kill := func(t *testing.T, after string) *story {
+		s := newRig(t).story("c", ownNamespace+dbWith(""))
+		s.component.Namespace += "-own"
+		s.mustApply()
+		deletion := engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience}
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		s.wire.mu.Lock()
+		s.wire.ended = cancel
+		s.wire.mu.Unlock()
+		s.wire.refuseAfter(func(q request) bool { return q.method == http.MethodDelete && strings.HasSuffix(q.path, after) })
+		_, err := s.runDeletion(ctx, deletion)
+		s.wantError(err)
+		s.wire.refuseAfter(nil)
+		s.eventually("the StatefulSet is gone", func() bool { return s.live("StatefulSet.apps/NAMESPACE-own/db") == nil })
+		return s
+	}
+	const claim = "PersistentVolumeClaim/NAMESPACE-own/data-db-0"
+	t.Run("after the StatefulSet", func(t *testing.T) {
+		t.Parallel()
+		s := kill(t, "/statefulsets/db")
+		s.wantMentions(s.deletionWarnings(), claim)
+		s.mustDestroy()
+	})
+	t.Run("after the record", func(t *testing.T) {
+		t.Parallel()
+		s := kill(t, "/secrets/component.c")
+		s.mustDestroy()
+		s.compare(true, s.live(ownNamespaceID) == nil)
+	})
+	t.Run("but no newer claim of the same name", func(t *testing.T) {
+		t.Parallel()
+		s := kill(t, "/statefulsets/db")
+		s.remove(claim)
+		s.eventually("the claim is gone", func() bool { return s.live(claim) == nil })
+		s.create(claimNamed("data-db-0" + inOwn))
+		s.wantError(s.destroy(), "cannot be deleted yet", "data-db-0")
+	})
+}
+
+// This test checks which requests are sent.
+func TestTheCustomResourcesOfAStageShareOneListOfClaims(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.installDatabases(databaseType)
+	var manifests strings.Builder
+	for i := range 6 {
+		manifests.WriteString(strings.Replace(orders("", ""), "orders", fmt.Sprint("orders-", i), 1))
+	}
+	s := r.story("c", manifests.String())
+	s.mustApply()
+	r.wire.clear()
+	s.deleteUnplanned()
+	// The other one precedes the safeguards.
+	r.compare(2, len(r.wire.all(func(q request) bool { return strings.HasSuffix(q.path, "/persistentvolumeclaims") })))
+}

@@ -8,6 +8,9 @@ import (
 	"strings"
 	"sync"
 	"syscall"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // mishap is a fault at one request of a process.
@@ -34,6 +37,8 @@ const (
 	fromStart landmark = "the start"
 	fromWrite landmark = "the first write"
 	fromSet   landmark = "the first write of a StatefulSet"
+	// amongWrites makes each step of a deletion as likely as the others, however much it reads.
+	amongWrites landmark = "the first write, without reads"
 )
 
 func (m mishap) String() string {
@@ -61,7 +66,7 @@ func (p *unluckyProcess) meets(q request) (now, dead bool) {
 	if p.hit != "" || m.kind == "" {
 		return false, m.kills()
 	}
-	if p.counted > 0 || m.from == fromStart || q.writes() && (m.from == fromWrite || strings.Contains(q.path, "/statefulsets")) {
+	if p.counted > 0 && m.from != amongWrites || m.from == fromStart || q.writes() && (m.from != fromSet || strings.Contains(q.path, "/statefulsets")) {
 		p.counted++
 	}
 	if p.counted > m.offset {
@@ -115,4 +120,14 @@ func (u unlucky) RoundTrip(req *http.Request) (*http.Response, error) {
 		p.cancel()
 		return nil, context.Canceled
 	}
+}
+
+// unluckyConnection returns a connection on which processes meet their mishaps.
+func (r *rig) unluckyConnection() *cluster.Cluster {
+	config := r.config()
+	config.UserAgent = cluster.UserAgent
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return unlucky{next} })
+	connection, err := cluster.New(config, session.DefaultFieldManager)
+	r.must(err)
+	return connection
 }

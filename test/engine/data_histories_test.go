@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -47,11 +46,7 @@ func TestDataInRandomHistories(t *testing.T) {
 	shared.edit("StorageClass.storage.k8s.io/standard", `{"allowVolumeExpansion": true}`)
 	shared.create(strings.ReplaceAll(databaseType, "GROUP", historyGroup))
 	shared.create("{apiVersion: " + historyGroup + "/v1, kind: Database, metadata: {name: served}}")
-	config := shared.config()
-	config.UserAgent = cluster.UserAgent
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return unlucky{next} })
-	connection, err := cluster.New(config, session.DefaultFieldManager)
-	shared.must(err)
+	connection := shared.unluckyConnection()
 	var mu sync.Mutex
 	totals := map[string]int{}
 	t.Cleanup(func() { t.Logf("%d histories: %v", len(seeds), totals) })

@@ -1,0 +1,97 @@
+package engine_test
+
+import (
+	"math/rand/v2"
+	"strings"
+)
+
+// removalCommand is a way to get rid of objects.
+type removalCommand string
+
+const (
+	byDestroy removalCommand = "destroy"
+	byPrune   removalCommand = "prune"
+	// byRemovedBlock plans with the private state from before the refresh, as Terraform does.
+	byRemovedBlock removalCommand = "removed block"
+)
+
+// fate is what may happen to an object that a removal would take along.
+type fate string
+
+const (
+	mustSurvive fate = "blocks"
+	mustBeNamed fate = "named"
+	mayVanish   fate = "derived"
+)
+
+// bystander is an object that others create beside the component.
+type bystander struct {
+	// id and owner have the form "Kind/name".
+	id, owner, writer, annotation string
+	fate                          fate
+}
+
+const (
+	ourDatabase = "Database/orders"
+	// clusterWideOwner outlives every history.
+	clusterWideOwner = "Namespace/NAMESPACE"
+)
+
+// removalScript is a history. It depends only on the seed.
+type removalScript struct {
+	command removalCommand
+	// namespace means that the Namespace of the objects is removed, too. home means that it has the record.
+	namespace, home bool
+	// retention is the policy of the StatefulSet, and keep the annotation that its claim gets.
+	retention, keep string
+	// finalizer means that the operator needs the account and the Secret to finalize the custom resource.
+	finalizer  bool
+	bystanders []bystander
+	// lateClaim means that the custom resource gets a claim between a plan and its apply.
+	lateClaim bool
+	mishaps   []mishap
+}
+
+func drawRemoval(seed uint64) removalScript {
+	d := databaseDice{rand.New(rand.NewPCG(seed, 2))}
+	s := removalScript{
+		command: anyOf(d, byDestroy, byRemovedBlock, byPrune), namespace: !d.oneIn(4), retention: anyOf(d, "", "", deletesWithSet),
+		keep: anyOf(d, "", "", "", "", keptByPolicy, keptByHelm), finalizer: !d.oneIn(3), lateClaim: d.oneIn(4),
+	}
+	s.home = s.command != byPrune && d.oneIn(2)
+	data := func(name string) string { return anyOf(d, "Secret/", "ConfigMap/") + name }
+	for _, group := range [][]bystander{
+		{{id: data("typed"), writer: anyOf(d, "kubectl-create", "Mozilla", "GoogleCloudConsole"), fate: mustSurvive}},
+		{{id: data("deployed"), writer: anyOf(d, "helm", "HashiCorp", "Terraform"), fate: mustSurvive}},
+		{{id: "Database/theirs", writer: anyOf(d, "kubectl-create", "operator"), fate: mustSurvive}},
+		{{id: "PersistentVolumeClaim/loose", writer: anyOf(d, "kubectl-create", "operator"), fate: mustSurvive}},
+		d.chain(clusterWideOwner, "tenant", "", mustSurvive),
+		d.chain(ourDatabase, "kept", anyOf(d, keptByPolicy, keptByHelm), mustSurvive),
+	} {
+		if d.oneIn(4) {
+			s.bystanders = append(s.bystanders, group...)
+		}
+	}
+	for _, group := range [][]bystander{
+		{{id: data("issued"), writer: anyOf(d, "cert-manager", "OpenAPI-Generator"), fate: mustBeNamed}},
+		{{id: "Database/copy", owner: clusterWideOwner, writer: "operator", fate: mayVanish}},
+		d.chain(ourDatabase, "disk", "", mustBeNamed),
+	} {
+		if !d.oneIn(3) {
+			s.bystanders = append(s.bystanders, group...)
+		}
+	}
+	for range 2 + d.IntN(2) {
+		s.mishaps = append(s.mishaps, mishap{kind: anyOf(d, killedBefore, killedAfter, interrupted, failsAfter), from: amongWrites, offset: d.IntN(4 + d.IntN(12))})
+	}
+	return s
+}
+
+// chain draws a claim that descends from an object through up to three others.
+func (d databaseDice) chain(owner, name, annotation string, ofClaim fate) (links []bystander) {
+	for i := range d.IntN(4) {
+		link := bystander{id: anyOf(d, "Database/", "ConfigMap/") + name + strings.Repeat("-child", i+1), owner: owner, writer: "operator", fate: mayVanish}
+		links, owner = append(links, link), link.id
+	}
+	return append(links, bystander{id: "PersistentVolumeClaim/" + name, owner: owner, writer: "operator", annotation: annotation, fate: ofClaim})
+}

@@ -144,6 +144,20 @@ func TestAKilledDestroyStillTakesTheApprovedClaims(t *testing.T) {
 	})
 }
 
+func TestAnInterruptedPruneStillTakesTheApprovedClaims(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", ownNamespace+strings.Replace(dbWith(""), "name: db", "name: db"+inOwn, 1))
+	s.mustApply()
+	s.write(configMap("x"))
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	s.wire.onceBefore(writesTo(s.place("namespaces/NAMESPACE-own")), cancel)
+	_, err := s.execute(ctx, s.mustPlan().Preview.Planned.Objects)
+	s.wantError(err)
+	s.wantMentions(text(s.mustPlan().Checked.Warnings), "PersistentVolumeClaim/NAMESPACE-own/data-db-0   of "+ownNamespaceID)
+	s.mustApply()
+}
+
 // This test checks which requests are sent.
 func TestTheCustomResourcesOfAStageShareOneListOfClaims(t *testing.T) {
 	t.Parallel()

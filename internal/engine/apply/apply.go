@@ -254,8 +254,7 @@ func (r *runner) prune(ctx context.Context) error {
 	if err := remover.Guard.Check(ctx, removals); err != nil {
 		return err
 	}
-	r.ledger.Approved(r.plan.Checked.Named)
-	remover.Announce = r.ledger.Deleting
+	remover.Announce = r.ledger.BeginRemoval(r.plan.Checked.Named)
 	return remover.Run(ctx, removals, r.access.Now().Add(r.plan.Preview.Component.ReadyTimeout), r.ledger.Pruned)
 }
 

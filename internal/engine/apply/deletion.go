@@ -187,12 +187,11 @@ func (d *deletion) prepare(ctx context.Context) error {
 		return err
 	}
 	d.kept.Add(kept...)
-	d.ledger.Approved(d.named())
 	d.ledger.Enter(record.Deleting, record.ReasonDeleting)
 	d.remover = prune.Remover{Access: d.access, Sink: d.sink, Owner: d.owner, Guard: guard, Timeout: d.Timeout, Spared: &d.kept}
 	d.remover.ToHelm = observe.ReturnsToHelm(d.access, d.ledger.Record())
 	if d.recorded {
-		d.remover.Announce = d.ledger.Deleting
+		d.remover.Announce = d.ledger.BeginRemoval(d.named())
 	}
 	d.sink.Emit(ctx, progress.Entered(record.ReasonDeleting, phrase.Counted(len(removals), "object", "objects")))
 	return nil

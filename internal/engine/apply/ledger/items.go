@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"context"
 	"maps"
 	"slices"
 
@@ -160,16 +159,6 @@ func (l *Ledger) Purged(removal *record.Removal) {
 	if item := l.item(removal.Item.ID); item != nil {
 		item.Phase = record.Completed
 	}
-}
-
-// Deleting marks objects as being deleted, and writes the record.
-func (l *Ledger) Deleting(ctx context.Context, removals []*record.Removal) error {
-	for _, removal := range removals {
-		if item := l.item(removal.Item.ID); item != nil {
-			item.Phase = record.ItemDeleting
-		}
-	}
-	return l.access.ConnectionError(l.Save(ctx))
 }
 
 // Deleted notes that the deletion of the component has removed an object. The record keeps its entry.

@@ -1,0 +1,29 @@
+package ledger
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// BeginRemoval enters the claims that a plan has named together with their Namespaces. announce marks the objects
+// of a stage as being deleted, and writes the record.
+func (l *Ledger) BeginRemoval(named loss.Named) (announce func(context.Context, []*record.Removal) error) {
+	for _, claim := range named {
+		namespace := l.item(object.ID{Kind: object.NamespaceKind.Kind, Name: claim.ID.Namespace})
+		if claim.ID.GroupKind() == object.ClaimKind && namespace != nil && named.Has(loss.Data{ID: namespace.ID}) && !namespace.Claims.Has(claim) {
+			namespace.Claims = append(slices.Clip(namespace.Claims), claim)
+		}
+	}
+	return func(ctx context.Context, stage []*record.Removal) error {
+		for _, removal := range stage {
+			if item := l.item(removal.Item.ID); item != nil {
+				item.Phase = record.ItemDeleting
+			}
+		}
+		return l.access.ConnectionError(l.Save(ctx))
+	}
+}

@@ -229,7 +229,7 @@ func markUnstable(out, first *render.Output) {
 	maps.Copy(out.Unstable, first.Unstable)
 	maps.Copy(out.UnstableFields, first.UnstableFields)
 	for id, pointers := range render.Differences(out, first) {
-		out.Unstable[id], out.UnstableFields[id] = component.UnstableContent, jsonvalue.Union(out.UnstableFields[id], pointers)
+		out.Unstable[id], out.UnstableFields[id] = cmp.Or(out.Unstable[id], component.UnstableContent), jsonvalue.Union(out.UnstableFields[id], pointers)
 	}
 }
 
@@ -267,12 +267,12 @@ func (r Rendered) UnstableSince(before *Rendered) *Rendered {
 	r.Wants = slices.Clone(r.Wants)
 	for i, want := range r.Wants {
 		marked := *want
-		if was := known[want.Key]; was == nil {
+		if was := known[want.Key]; was == nil || was.Unstable == component.UnstableIdentity {
 			marked.Unstable, marked.UnstableFields = component.UnstableIdentity, []string{"/metadata/name"}
 		} else {
 			changed := jsonvalue.Differences(want.Object.Object, was.Object.Object)
 			if fields := jsonvalue.Union(want.UnstableFields, was.UnstableFields, changed); len(fields) > 0 {
-				marked.Unstable, marked.UnstableFields = component.UnstableContent, fields
+				marked.Unstable, marked.UnstableFields = cmp.Or(want.Unstable, component.UnstableContent), fields
 			}
 		}
 		r.Wants[i] = &marked

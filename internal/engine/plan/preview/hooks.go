@@ -1,10 +1,12 @@
 package preview
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
@@ -124,10 +126,38 @@ func (p Preview) runningHooks() []overview.Hook {
 		steps = p.Desired.Rendered.Steps()
 	}
 	var hooks []overview.Hook
-	for _, step := range steps {
+	for _, step := range p.withoutNewNames(steps) {
 		hooks = append(hooks, overview.Hook{Event: step.Event, Key: step.Key})
 	}
 	return hooks
+}
+
+// newName stands for a generated name that is not stored yet.
+const newName = "(generated)"
+
+// withoutNewNames replaces the names that differ when Terraform plans again. Hooks of one weight run in the
+// order of their names, so it also sorts them again.
+func (p Preview) withoutNewNames(steps []desired.EventHook) []desired.EventHook {
+	generated := map[string]bool{}
+	for _, want := range p.Desired.Rendered.Wants {
+		generated[want.Key] = want.Unstable == component.UnstableIdentity
+	}
+	for i, step := range steps {
+		if !generated[step.Key] {
+			continue
+		}
+		unnamed := *step.Want
+		unnamed.ID.Name = newName
+		if unnamed.ID.Namespace != p.Component.ObjectNamespace() {
+			unnamed.ID.Namespace = "" // It can be the generated part.
+		}
+		unnamed.Key = unnamed.ID.String()
+		steps[i].Want = &unnamed
+	}
+	slices.SortStableFunc(steps, func(a, b desired.EventHook) int {
+		return cmp.Or(component.CompareHooks(a.Want, b.Want), cmp.Compare(a.Key, b.Key))
+	})
+	return steps
 }
 
 // IsRecordedRevision reports whether the manifests are those of the recorded revision. At a takeover,

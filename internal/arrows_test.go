@@ -48,10 +48,11 @@ var stages = map[string]string{
 	"component":          "kube/loss kube/object kube/status kube/crd",
 	"manifest/sandbox":   "kube/object manifest/postbuild manifest/render manifest/memfs manifest/sensitive",
 	"run/replacements":   "",
+	"run/forecast":       "fault kube/crd kube/object",
 	"run/hint":           "",
 	"run/moves":          "kube/object component run/hint",
 	"run/progress":       "fault",
-	"run/session":        "kube/fieldmanager kube/status kube/object fault kube/cluster component run/moves run/progress",
+	"run/session":        "run/forecast kube/fieldmanager kube/status kube/object fault kube/cluster component run/moves run/progress",
 	"live/diagnosis":     "kube/object kube/status fault kube/cluster kube/crd run/session",
 	"live/record":        "kube/fieldmanager kube/loss kube/patch kube/object fault kube/cluster component run/session run/progress",
 	"manifest/blueprint": "run/hint kube/object fault kube/cluster manifest/source component run/session live/record",
@@ -74,7 +75,7 @@ var stages = map[string]string{
 		"live/diagnosis live/record live/observe change/dependency change/safeguard run/progress",
 	"apply/restore": "kube/crd live/stored kube/loss kube/object kube/cluster run/session live/record live/observe apply/ledger apply/prune " +
 		"apply/retry apply/schedule apply/wait apply/write component fault run/progress plan change/decide change/send manifest/generated",
-	"manifest/desired": "kube/object kube/fields fault kube/crd manifest/source manifest/render manifest/generated component " +
+	"manifest/desired": "run/forecast kube/object kube/fields fault kube/crd manifest/source manifest/render manifest/generated component " +
 		"manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster",
 	"change/send": "kube/fieldmanager kube/loss run/moves kube/patch kube/fields kube/object fault kube/cluster component run/session " +
 		"live/record change/decide change/display live/observe",
@@ -86,7 +87,7 @@ var stages = map[string]string{
 		"live/observe live/record live/release run/session manifest/desired manifest/generated change/decide change/display plan/preview change/send",
 	"plan/preview": "manifest/inputs kube/loss component fault kube/fields kube/object live/observe live/record " +
 		"manifest/desired change/decide change/display kube/crd",
-	"plan": "fault run/replacements kube/object component run/session live/record live/observe manifest/inputs " +
+	"plan": "run/forecast fault run/replacements kube/object component run/session live/record live/observe manifest/inputs " +
 		"manifest/desired manifest/sandbox plan/check plan/notice plan/preview change/decide",
 	"apply/retry":    "component kube/cluster run/progress live/record run/session",
 	"apply/schedule": "kube/crd kube/object kube/order run/progress live/record manifest/render change/decide component",
@@ -96,7 +97,7 @@ var stages = map[string]string{
 		"run/progress run/session kube/status change/decide",
 	"apply/ledger": "kube/loss kube/patch kube/fields apply/retry component kube/object live/observe live/record run/session plan " +
 		"change/decide change/display change/send",
-	"apply": "kube/loss kube/object fault kube/cluster live/release manifest/render component run/session live/record " +
+	"apply": "kube/crd kube/loss kube/object fault kube/cluster live/release manifest/render component run/session live/record " +
 		"change/decide change/dependency change/safeguard live/observe apply/prune apply/restore manifest/desired change/send plan " +
 		"apply/ledger apply/retry apply/schedule apply/wait apply/write run/progress manifest/generated plan/check live/diagnosis",
 }

@@ -15,6 +15,7 @@ import (
 // Apply returns an error.
 func (e *Engine) Apply(ctx context.Context, p *plan.Plan, approved map[string]string) (*apply.Result, error) {
 	defer e.reads.forget(p.Preview.Component.Identity())
+	defer e.peers.Forecast.Withdraw(p.Preview.Component.Identity().Key())
 	e.peers.Applied.Store(p.Preview.Component.Identity().Key(), !p.Suspended)
 	ctx, heard := cluster.CollectWarnings(ctx)
 	result, err := apply.Run(ctx, e.planner(), p, approved)

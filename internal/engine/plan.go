@@ -25,6 +25,9 @@ func (e *Engine) Plan(ctx context.Context, c component.Component, prior *record.
 	if s.Cluster == nil {
 		return e.planner().Offline(ctx, c, prior, options)
 	}
+	if options.Apply {
+		e.peers.Pace.BeginApply()
+	}
 	if !options.SameArguments {
 		sandbox.Warm()
 	}

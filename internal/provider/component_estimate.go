@@ -122,6 +122,11 @@ func estimateLines(estimate *preview.Estimate) []string {
 	if !complete {
 		lines = append(lines, " It leaves out objects whose names or existence depend on the unknown values.")
 	}
+	return append(lines, estimatedChanges(changes)...)
+}
+
+// estimatedChanges sets the changes of an estimate apart from the text before them.
+func estimatedChanges(changes []string) (lines []string) {
 	if len(changes) > 0 {
 		lines = append(lines, "")
 	}

@@ -46,6 +46,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	if r.data.destroying {
 		return resp
 	}
+	defer r.estimator(ctx, plan).BeginPlan()()
 	prior, options := r.priorOf(ctx, req, plan, diags)
 	if diags.HasError() {
 		return resp
@@ -60,6 +61,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	}
 	if len(unknown) > 0 {
 		addWarnings(diags, append(r.unknownWarnings(ctx, component, unknown, prior, plan, req.state), r.data.dataWarnings(component, prior)...))
+		addWarnings(diags, r.announceUnknown(ctx, component, unknown, prior, plan, req.state))
 		return resp
 	}
 	options.SameArguments = plan.hasArgumentsOf(req.state)
@@ -80,8 +82,14 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 			// Terraform updates other attributes anyway, so the artifact can be updated, too.
 			plan.Artifact, plan.chartModel = artifactValue(planned.Preview.Planned.Artifact), plannedChart(planned.Preview.Planned.ChartInfo)
 		}
+	case outcomeDeferred:
+		if prior == nil { // An update can turn out to be empty, and then keeps its artifact.
+			plan.Artifact = artifactValue(planned.Preview.Planned.Artifact)
+		}
+		fallthrough
 	case outcomeKnownAtApply:
 		addWarnings(diags, r.data.dataWarnings(component, prior))
+		addWarnings(diags, r.announceUnknown(ctx, component, nil, prior, plan, req.state))
 	case outcomeSkipped:
 		plan.keepComputed(req.state)
 	}
@@ -188,7 +196,7 @@ func (r *componentResource) component(
 	return c, append(unknown, open...)
 }
 
-// planOutcome says what the plan of a component has found. Only the first two come with a plan of the engine.
+// planOutcome says what the plan of a component has found. Only the first three come with a plan of the engine.
 type planOutcome int
 
 const (
@@ -196,6 +204,8 @@ const (
 	outcomePlanned planOutcome = iota
 	// outcomeEmpty means that both are already as they should be.
 	outcomeEmpty
+	// outcomeDeferred means that the objects depend on other components of the run, so only the source is known.
+	outcomeDeferred
 	// outcomeKnownAtApply means that an input does not exist yet, so nothing is known about the objects.
 	outcomeKnownAtApply
 	// outcomeSkipped means that the cluster does not answer, or that the plan has failed.
@@ -229,6 +239,10 @@ func (r *componentResource) planComponent(
 		return nil, outcomeSkipped
 	}
 	addWarnings(diags, planned.Checked.Warnings)
+	if planned.Deferral != nil {
+		addWarnings(diags, []fault.Warning{deferralWarning(planned.Deferral)})
+		return planned, outcomeDeferred
+	}
 	if planned.NothingToDo {
 		return planned, outcomeEmpty
 	}

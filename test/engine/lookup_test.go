@@ -104,20 +104,28 @@ data:
 	reader.component.Source = source.HelmChart{
 		Path: r.chart(map[string]string{"Chart.yaml": "{apiVersion: v2, name: reader, version: 1.0.0}", "templates/all.yaml": lookups}),
 	}
-	foreign := r.place(" ConfigMap/NAMESPACE/other   component NAMESPACE/other creates it")
-	for name, order := range map[string][]*story{"the reader first": {reader, other}, "the reader last": {other, reader}} {
-		run(t, reader, other)
-		said := text(order[0].mustPlan().Checked.Warnings) + text(order[1].mustPlan().Checked.Warnings)
-		if !strings.Contains(said, r.place("Templates of component NAMESPACE/reader look up")) || strings.Contains(said, "Service/") ||
-			strings.Count(said, foreign) != 1 || strings.Contains(said, "nobody") {
-			t.Errorf("%s:\n%s", name, said)
+	foreign := r.place(" ConfigMap/NAMESPACE/other   component NAMESPACE/other writes it")
+	for title, order := range map[string][]*story{"reader will need a second apply": {reader, other}, "reader are not known yet": {other, reader}} {
+		beginRun(order...)
+		said := toldBy(order[0].mustPlan()) + toldBy(order[1].mustPlan())
+		if !strings.Contains(said, title) || strings.Contains(said, "own   component") || strings.Count(said, foreign) != 1 ||
+			strings.Contains(said, "nobody") {
+			t.Errorf("want %q:\n%s", title, said)
 		}
 	}
 	other.mustApply()
-	if _, err := reader.apply(); err != nil {
-		t.Fatal(err)
-	}
-	if said := text(reader.mustPlan().Checked.Warnings); strings.Contains(said, "look up") {
+	beginRun(other, reader)
+	if said := toldBy(other.mustPlan()) + toldBy(reader.mustPlan()); said != "" {
 		t.Errorf("everything exists, but the plan says:\n%s", said)
 	}
+}
+
+func TestLookupsOfOneObjectInSeveralVersions(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.create(`{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web},
+  spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}`)
+	r.chartOf("app", valueOf(`{{ range list "v9" "v1" "v2" }}`+
+		`[{{ (lookup (print "autoscaling/" .) "HorizontalPodAutoscaler" "NAMESPACE" "web").apiVersion }}]{{ end }}`)).mustApply()
+	r.wantFields(map[string]any{"ConfigMap/app data.v": "[][autoscaling/v1][autoscaling/v2]"})
 }

@@ -188,7 +188,7 @@ func (r *runner) run(ctx context.Context) error {
 			steps = schedule.After(step, workOf(r.plan))
 		}
 	}
-	return nil
+	return r.awaitDiscovery(ctx)
 }
 
 // workOf returns the part of a plan that decides the order of the steps.

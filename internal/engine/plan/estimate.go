@@ -16,6 +16,13 @@ type Guess struct {
 	Set, SetSensitive            []component.Assignment
 }
 
+// in returns a component with the values of the guess.
+func (g Guess) in(c component.Component) component.Component {
+	c.Values, c.Sensitive, c.WriteOnly = g.Values, g.Sensitive, g.WriteOnly
+	c.Set, c.SetSensitive = g.Set, g.SetSensitive
+	return c
+}
+
 // Guesses are the inputs of an estimate.
 type Guesses struct {
 	// Placeholders differ in each unknown value.
@@ -56,11 +63,10 @@ func (pl Planner) Estimate(ctx context.Context, c component.Component, base reco
 }
 
 func (pl Planner) guessed(ctx context.Context, c component.Component, base record.Baseline, guess Guess) (preview.Preview, error) {
-	c.Values, c.Sensitive, c.WriteOnly = guess.Values, guess.Sensitive, guess.WriteOnly
-	c.Set, c.SetSensitive = guess.Set, guess.SetSensitive
+	c = guess.in(c)
 	in, err := pl.Renderer.Inputs.Read(ctx, c)
 	if err != nil {
 		return preview.Preview{}, err
 	}
-	return pl.preview(ctx, desired.Request{Component: c, Baseline: base, Inputs: in}, nil)
+	return pl.previewAsIs(ctx, desired.Request{Component: c, Baseline: base, Inputs: in}, nil)
 }

@@ -13,14 +13,16 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // emptyPlan is what a fingerprint keeps of an empty plan.
 type emptyPlan struct {
 	// Calls are the lookups and downloads of the rendering. A plan repeats them.
-	Calls    []sandbox.Call  `json:"calls,omitempty"`
-	Warnings []fault.Warning `json:"warnings,omitempty"`
+	Calls    []sandbox.Call   `json:"calls,omitempty"`
+	Queries  []forecast.Query `json:"queries,omitempty"`
+	Warnings []fault.Warning  `json:"warnings,omitempty"`
 }
 
 // Fingerprint returns the fingerprint for the next plan of a component; nil if it cannot be made now. It renders,
@@ -45,7 +47,7 @@ func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base r
 	if req, err = pl.withInputs(ctx, req); err != nil {
 		return nil
 	}
-	if v, err = pl.preview(ctx, req, nil); err != nil || !v.Planned.IsSettled(base) {
+	if v, err = pl.previewAsIs(ctx, req, nil); err != nil || !v.Planned.IsSettled(base) {
 		return nil
 	}
 	f := &record.Fingerprint{Environment: environment}
@@ -78,7 +80,7 @@ func (pl Planner) complete(ctx context.Context, f *record.Fingerprint, v preview
 	if f.Sum, err = sumOf(f.Environment, v, v.Desired.Rendered.Input); err != nil {
 		return err
 	}
-	kept := emptyPlan{Calls: v.Desired.Rendered.Calls, Warnings: pl.cleaned(pl.LastingWarnings(ctx, v))}
+	kept := emptyPlan{Calls: v.Desired.Rendered.Calls, Queries: v.Desired.Rendered.Queries, Warnings: pl.cleaned(pl.LastingWarnings(ctx, v))}
 	content, err := json.Marshal(kept)
 	if err != nil {
 		return err
@@ -122,7 +124,7 @@ func (pl Planner) knownEmpty(ctx context.Context, req desired.Request) *Plan {
 	if content, err := f.Open(req.Record.Key); err != nil || json.Unmarshal(content, &kept) != nil || !input.AnswersAlike(ctx, kept.Calls) {
 		return nil
 	}
-	p := &Plan{Preview: v, NothingToDo: true}
+	p := &Plan{Preview: v, NothingToDo: true, input: input, queries: kept.Queries}
 	p.Checked.Warnings = kept.Warnings
 	return p
 }

@@ -6,8 +6,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 )
 
 // Plan is what an apply will do.
@@ -22,6 +24,11 @@ type Plan struct {
 	Suspended bool
 	// Replaced says that the existing component is deleted before this one is created.
 	Replaced bool
+	// Deferral is nil if the planned values will hold. Otherwise, only their artifact does.
+	Deferral *Deferral
+	// input and queries are those of the rendering that the shortcut has saved.
+	input   sandbox.Input
+	queries []forecast.Query
 }
 
 // Options say under which circumstances a plan is made.

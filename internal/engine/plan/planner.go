@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
@@ -20,11 +21,27 @@ import (
 type Planner struct {
 	Renderer *desired.Renderer
 	check.Checker
+	// fixed replaces the capabilities of the state and of the cluster; nil to use those.
+	fixed *component.Capabilities
 }
 
 // Plan compares a component with its baseline and with the cluster. It returns all problems at once,
 // joined.
 func (pl Planner) Plan(ctx context.Context, c component.Component, base record.Baseline, options Options) (*Plan, error) {
+	key := c.Identity().Key()
+	if planned, has := pl.Peers.PlannedWith.Load(key); has && options.Apply && base.IsCreate() {
+		pl = pl.seeing(planned)
+	}
+	pl.Peers.PlannedWith.Delete(key)
+	p, err := pl.alone(ctx, c, base, options)
+	if err != nil || p.NothingToDo {
+		pl.Peers.Forecast.Withdraw(key)
+	}
+	return pl.amongPeers(ctx, p, options, err)
+}
+
+// alone returns the plan for the cluster as it is.
+func (pl Planner) alone(ctx context.Context, c component.Component, base record.Baseline, options Options) (*Plan, error) {
 	c, err := pl.Renderer.Inputs.Pin(ctx, c, base.Prior, base.Record, options.Apply)
 	if err != nil {
 		return nil, err
@@ -59,7 +76,11 @@ func (pl Planner) Plan(ctx context.Context, c component.Component, base record.B
 // dry runs, and reports all problems together. It only skips the objects that an apply would prune.
 func (pl Planner) rendered(ctx context.Context, req desired.Request, options Options, try func(func() error) error) (*Plan, error) {
 	var v preview.Preview
-	if invalid := try(func() (err error) { v, err = pl.preview(ctx, req, nil); return err }); invalid != nil {
+	invalid := try(func() (err error) { v, err = pl.preview(ctx, req); return pl.explainLack(ctx, v, options, err) })
+	if _, comesLater := errors.AsType[*fault.MissingInputError](invalid); comesLater {
+		return nil, invalid
+	}
+	if invalid != nil {
 		return nil, errors.Join(invalid, pl.ValidObjects(ctx, check.Request{Preview: v, Options: options}))
 	}
 	if v.OpenSettings = options.Unchecked; v.OpenSettings {
@@ -121,12 +142,12 @@ func (pl Planner) Offline(ctx context.Context, c component.Component, prior *rec
 	if err != nil {
 		return nil, err
 	}
-	v, err := pl.preview(ctx, desired.Request{Component: c, Baseline: record.NewBaseline(record.Found{}, prior), Inputs: in}, nil)
+	v, err := pl.preview(ctx, desired.Request{Component: c, Baseline: record.NewBaseline(record.Found{}, prior), Inputs: in})
 	if err != nil {
-		return &Plan{Preview: v}, err
+		return &Plan{Preview: v}, pl.explainLack(ctx, v, options, err)
 	}
 	v.Planned = v.Planned.WithoutCluster()
-	return unchecked(v), nil
+	return pl.amongPeers(ctx, unchecked(v), options, nil)
 }
 
 // Continue plans the rest of an apply with the exported values that it has found. done are the objects
@@ -134,7 +155,7 @@ func (pl Planner) Offline(ctx context.Context, c component.Component, prior *rec
 func (pl Planner) Continue(ctx context.Context, p *Plan, rec *record.Record, found map[string]string, done map[object.ID]bool) (*Plan, error) {
 	req := p.Preview.Request()
 	req.Record, req.Continued = rec, true
-	v, err := pl.preview(ctx, req, found)
+	v, err := pl.seeing(p.Preview.Capabilities).previewAsIs(ctx, req, found)
 	if err != nil {
 		return nil, err
 	}

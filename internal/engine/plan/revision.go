@@ -13,9 +13,38 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// preview computes the planned values. It renders the recorded revision, and the next one only if something
+// preview computes the planned values. If templates fail, it tries once more with the kinds that the cluster has
+// gained since the refresh, or since this process has discovered them.
+func (pl Planner) preview(ctx context.Context, req desired.Request) (preview.Preview, error) {
+	v, err := pl.previewAsIs(ctx, req, nil)
+	if !isOfTemplates(err) {
+		return v, err
+	}
+	if served, changed := rediscover(ctx, pl.Access, v.Capabilities); changed {
+		return pl.seeing(served).previewAsIs(ctx, req, nil)
+	}
+	return v, err
+}
+
+// rediscover returns what the cluster offers at this moment, and whether that is known to differ from what it was.
+func rediscover(ctx context.Context, s *session.Access, was component.Capabilities) (served component.Capabilities, changed bool) {
+	if s.Cluster == nil {
+		return was, false
+	}
+	s.Cluster.Catalog.ForgetTypes(ctx)
+	served, err := observe.Capabilities(ctx, s)
+	return served, err == nil && !slices.Equal(served.APIVersions, was.APIVersions)
+}
+
+// seeing returns a planner whose templates see certain capabilities.
+func (pl Planner) seeing(capabilities component.Capabilities) Planner {
+	pl.fixed = &capabilities
+	return pl
+}
+
+// previewAsIs computes the planned values. It renders the recorded revision, and the next one only if something
 // differs. found are the exported values that the running apply has read.
-func (pl Planner) preview(ctx context.Context, req desired.Request, found map[string]string) (preview.Preview, error) {
+func (pl Planner) previewAsIs(ctx context.Context, req desired.Request, found map[string]string) (preview.Preview, error) {
 	v, err := pl.unrendered(ctx, req, found)
 	if err != nil {
 		return v, err
@@ -35,7 +64,7 @@ func (pl Planner) preview(ctx context.Context, req desired.Request, found map[st
 func (pl Planner) unrendered(ctx context.Context, req desired.Request, found map[string]string) (v preview.Preview, err error) {
 	v = preview.New(req)
 	v.Component.Hidden.Released = v.ReleasedValues()
-	if v.Capabilities, err = planCapabilities(ctx, pl.Access, v.Baseline.Prior); err != nil {
+	if v.Capabilities, err = pl.capabilities(ctx, v.Baseline.Prior); err != nil {
 		return v, err
 	}
 	v.Component.Exported = preview.KnownExports(v.Component, v.Baseline.Prior, found)
@@ -117,14 +146,17 @@ func PrefetchCapabilities(ctx context.Context, s *session.Access, prior *record.
 	}
 }
 
-// planCapabilities returns what the cluster offers to charts: as prior state remembers it, or as
+// capabilities returns what the cluster offers to charts: as prior state remembers it, or as
 // it is now.
-func planCapabilities(ctx context.Context, s *session.Access, prior *record.Prior) (component.Capabilities, error) {
+func (pl Planner) capabilities(ctx context.Context, prior *record.Prior) (component.Capabilities, error) {
+	if pl.fixed != nil {
+		return *pl.fixed, nil
+	}
 	if prior != nil && prior.Private.Capabilities.Known() {
 		return prior.Private.Capabilities, nil
 	}
-	if s.Cluster == nil {
+	if pl.Access.Cluster == nil {
 		return component.Capabilities{}, nil
 	}
-	return observe.Capabilities(ctx, s)
+	return observe.Capabilities(ctx, pl.Access)
 }

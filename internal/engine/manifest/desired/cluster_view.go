@@ -2,16 +2,17 @@ package desired
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -20,7 +21,9 @@ import (
 type clusterView struct {
 	ask render.LookupFunc
 
-	mu      sync.Mutex
+	mu sync.Mutex
+	// asked holds the answer to each query. answers holds the objects among them, in the first version that was found.
+	asked   map[forecast.Query]map[string]any
 	answers map[object.ID]map[string]any
 	// expected are objects as the apply will leave them. hidden are objects that templates do not
 	// find.
@@ -29,32 +32,48 @@ type clusterView struct {
 }
 
 func newClusterView(ask render.LookupFunc) *clusterView {
-	return &clusterView{ask: ask, answers: map[object.ID]map[string]any{}, expected: map[object.ID]map[string]any{}, hidden: map[object.ID]bool{}}
+	return &clusterView{
+		ask: ask, asked: map[forecast.Query]map[string]any{}, answers: map[object.ID]map[string]any{},
+		expected: map[object.ID]map[string]any{}, hidden: map[object.ID]bool{},
+	}
 }
 
 // lookup is the function for templates.
 func (v *clusterView) lookup(apiVersion, kind, namespace, name string) (map[string]any, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	id := object.ID{Group: schema.FromAPIVersionAndKind(apiVersion, kind).Group, Kind: kind, Namespace: namespace, Name: name}
+	query := forecast.Query{APIVersion: apiVersion, Kind: kind, Namespace: namespace, Name: name}
+	id := query.ID()
 	if name != "" && v.hidden[id] {
 		return nil, nil
 	}
 	if expected := v.expected[id]; expected != nil {
 		return runtime.DeepCopyJSON(expected), nil
 	}
-	if known, ok := v.answers[id]; ok && name != "" {
-		return known, nil
+	answer, known := v.asked[query]
+	if !known && v.ask != nil {
+		var err error
+		if answer, err = v.ask(apiVersion, kind, namespace, name); err != nil {
+			return nil, err
+		}
 	}
-	if v.ask == nil {
-		v.answers[id] = nil
-		return nil, nil
-	}
-	answer, err := v.ask(apiVersion, kind, namespace, name)
-	if err == nil && name != "" {
+	v.asked[query] = answer
+	if name != "" && v.answers[id] == nil {
 		v.answers[id] = answer
 	}
-	return answer, err
+	return answer, nil
+}
+
+// queries returns the lookups of templates, except those for the Secrets and ConfigMaps of a rendering.
+func (v *clusterView) queries(out *render.Output, namespace string) []forecast.Query {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	own := map[object.ID]bool{}
+	for _, manifest := range out.Manifests {
+		id := placedIn(manifest.ID(), namespace)
+		own[id] = isStorage(id)
+	}
+	return slices.DeleteFunc(slices.Collect(maps.Keys(v.asked)), func(q forecast.Query) bool { return own[q.ID()] })
 }
 
 // expect makes templates find the Secrets and ConfigMaps of a rendering that they have looked up,
@@ -102,7 +121,7 @@ func (v *clusterView) missed() []object.ID {
 	defer v.mu.Unlock()
 	var ids []object.ID
 	for id, answer := range v.answers {
-		if answer == nil && v.expected[id] == nil && id.Name != "" {
+		if answer == nil && v.expected[id] == nil {
 			ids = append(ids, id)
 		}
 	}

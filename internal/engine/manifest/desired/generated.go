@@ -20,7 +20,7 @@ import (
 // recordedRelease returns the release of the request, with what its baseline adds.
 func (req Request) recordedRelease() ReleaseState {
 	release := req.Release
-	if !req.IsCreate() && req.Record != nil {
+	if release.Generated == nil && !req.IsCreate() && req.Record != nil {
 		release.Generated = req.Record.Generated
 	}
 	release.Creates = req.IsCreate()

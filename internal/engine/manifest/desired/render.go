@@ -13,12 +13,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 )
 
 // Renderer renders components, and remembers the results. It is safe for concurrent use.
 type Renderer struct {
 	Inputs *inputs.Reader
 	cache  renderCache
+	// future changes the answers to lookups; nil for those of the cluster.
+	future *Future
 }
 
 // Render loads the source and turns it into objects. It reports the problems of all manifests
@@ -40,7 +43,7 @@ func (r *Renderer) Render(
 	}
 	var journal sandbox.Journal
 	watched := journal.Watch(input)
-	view := newClusterView(watched.Lookup)
+	view := newClusterView(r.future.over(watched.Lookup))
 	watched.Lookup = view.lookup
 	asked := inputs.WatchLookups(&watched.Input)
 	settler := &settler{in: watched, view: view, alone: release.Alone, owns: ownerOf(ctx, s, c, release)}
@@ -54,7 +57,7 @@ func (r *Renderer) Render(
 		rendered.Generated = release.Generated
 	}
 	rendered.FoundOwn, rendered.Missed = len(view.found(output, input.Namespace)) > 0, view.missed()
-	rendered.foundClaims = view.claims()
+	rendered.foundClaims, rendered.Queries = view.claims(), view.queries(output, input.Namespace)
 	rendered.addSecrets(output, in.AllWriteOnly)
 	rendered.enterSecrets(settler.secretFields(ctx, output), false)
 	rendered.randomJobs = settler.randomJobs(ctx, output)
@@ -106,6 +109,8 @@ type Rendered struct {
 	// Missed are the objects that templates have looked up, but not found. It does not include the
 	// Secrets and ConfigMaps of the component, which templates find as the apply will leave them.
 	Missed []object.ID
+	// Queries are the lookups whose answers other components can change.
+	Queries []forecast.Query
 	// randomJobs are the Jobs whose names are generated, by their ids in the source.
 	randomJobs []object.ID
 	// Input is what the objects were rendered from, and Calls are the questions that the rendering has asked.

@@ -20,8 +20,8 @@ type Tracker struct {
 	losses map[Object]Loss
 	// creators are the components that will create an object, by their owner id.
 	creators map[Object]string
-	// seekers are the components whose templates have looked up an object in vain.
-	seekers map[Object]string
+	// foreign are those gains that other processes have told.
+	foreign map[Object]string
 	// planning are the owner ids of the components that have been read but not planned yet. changed
 	// is closed when one of them has been planned.
 	planning map[string]bool
@@ -33,7 +33,7 @@ type Tracker struct {
 // New returns a Tracker for a run.
 func New() *Tracker {
 	return &Tracker{gains: map[Object]map[string]bool{}, losses: map[Object]Loss{}, creators: map[Object]string{},
-		seekers: map[Object]string{}, planning: map[string]bool{}, changed: make(chan struct{})}
+		foreign: map[Object]string{}, planning: map[string]bool{}, changed: make(chan struct{})}
 }
 
 // BeginPlan notes that a component will be planned.
@@ -134,30 +134,15 @@ func (m *Tracker) gainerOf(at Object, besides string) string {
 	return ""
 }
 
-// Seek notes that the templates of a component have looked up an object in vain. It returns another
-// component that will have the object; empty if none is known yet.
-func (m *Tracker) Seek(at Object, owner string) (getter string) {
+// ForeignGainer returns a component of another process that will have an object; empty if none is known yet.
+func (m *Tracker) ForeignGainer(at Object) string {
 	if m == nil {
 		return ""
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.learn()
-	if getter = m.gainerOf(at, owner); getter == "" {
-		m.seekers[at] = owner
-	}
-	return getter
-}
-
-// Seeker returns the component whose templates have looked up an object in vain before its component was
-// planned; empty if there is none.
-func (m *Tracker) Seeker(at Object) string {
-	if m == nil {
-		return ""
-	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.seekers[at]
+	return m.foreign[at]
 }
 
 // Create notes that a component will create an object. It returns the component that was the first
@@ -242,6 +227,7 @@ func (m *Tracker) learn() {
 		switch at := (Object{news.Cluster, id}); news.What {
 		case noteGets:
 			m.enterGain(at, news.Owner)
+			m.foreign[at] = news.Owner
 		case noteLoses:
 			m.losses[at] = Loss{Owner: news.Owner, Destroyed: news.Destroyed}
 		case noteKeeps:

@@ -38,16 +38,10 @@ func TestWhoGetsALostObject(t *testing.T) {
 	}
 }
 
-func TestTheFirstCreatorAndAVainLookupAreRemembered(t *testing.T) {
+func TestTheFirstCreatorIsRemembered(t *testing.T) {
 	tracker, at := New(), ObjectOf(web, settings)
 	if first, second := tracker.Create(at, web.ID), tracker.Create(at, api.ID); first != web.ID || second != web.ID {
 		t.Errorf("the first creator is %q, and then %q", first, second)
-	}
-	if getter := tracker.Seek(at, api.ID); getter != "" || tracker.Seeker(at) != api.ID {
-		t.Errorf("before the gain, the getter is %q, and the seeker %q", getter, tracker.Seeker(at))
-	}
-	if tracker.Gain(at, web.ID); tracker.Seek(at, api.ID) != web.ID {
-		t.Error("a lookup after the gain does not find it")
 	}
 }
 
@@ -61,6 +55,9 @@ func TestProcessesOfARunShareTheirMoves(t *testing.T) {
 	defer gaining.StopSharing()
 	defer losing.StopSharing()
 	gaining.Gain(at, api.ID)
+	if own, other := gaining.ForeignGainer(at), losing.ForeignGainer(at); own != "" || other != api.ID {
+		t.Errorf("the foreign gainer is %q for its own process, and %q for the other", own, other)
+	}
 	if getter := losing.Lose(at, Loss{Owner: web.ID, Destroyed: true}); getter != api.ID {
 		t.Errorf("the getter is %q", getter)
 	}

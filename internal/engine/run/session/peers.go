@@ -7,7 +7,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
 
@@ -16,6 +18,12 @@ import (
 type Peers struct {
 	// Moves knows which objects move between components; nil if this does not matter.
 	Moves *moves.Tracker
+	// Forecast is what templates will find after the applies of this run, and Pace how far the run has come.
+	Forecast forecast.Board
+	Pace     forecast.Pace
+	// PlannedWith are the capabilities of the last plan of each create, by the key of the component. Its apply
+	// keeps them, even if another component has installed a kind in the meantime.
+	PlannedWith Map[string, component.Capabilities]
 	// ChangingTypes are the types that this run creates or changes, with the manifests of their CRDs.
 	ChangingTypes Map[schema.GroupKind, *unstructured.Unstructured]
 	// Changing are the objects that the components of this run write (false) or delete (true).

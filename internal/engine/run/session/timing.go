@@ -19,6 +19,8 @@ type Timing struct {
 	WebhookGrace time.Duration
 	// RecheckGrace is how long an apply repeats a dry run whose refusal another component of the run may end.
 	RecheckGrace time.Duration
+	// ApplyGrace is the time in which Terraform applies a component after it has repeated its plan.
+	ApplyGrace time.Duration
 	// OperatorGrace is how long an apply waits for the first condition of a new custom resource.
 	OperatorGrace time.Duration
 	// Silence is how long the objects of a custom type may take to be read. After that, the type counts
@@ -39,5 +41,6 @@ var defaultTiming = Timing{
 	Silence:      10 * time.Second, // The API server itself waits 30 seconds for a conversion webhook.
 
 	RecheckGrace:  45 * time.Second, // The controller of quotas pauses for up to 30 seconds.
+	ApplyGrace:    2 * time.Second,
 	OperatorGrace: 10 * time.Second,
 }

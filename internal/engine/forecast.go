@@ -1,0 +1,17 @@
+package engine
+
+import (
+	"context"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+)
+
+// BeginPlan notes that Terraform has asked for a plan, so that components whose templates may depend on it can
+// wait. Call end when Terraform gets the answer.
+func (e *Engine) BeginPlan() (end func()) { return e.peers.Pace.BeginPlan() }
+
+// AnnounceGuess is [plan.Planner.AnnounceGuess].
+func (e *Engine) AnnounceGuess(ctx context.Context, u plan.Unplanned) []fault.Warning {
+	return e.planner().AnnounceGuess(ctx, u)
+}

@@ -1,0 +1,79 @@
+package desired
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// Future answers lookups as the cluster will after other components have been applied. It notes what
+// templates find, and serves one rendering at a time.
+type Future struct {
+	Outlook forecast.Outlook
+	// Matches are the changes that templates have seen.
+	Matches []forecast.Match
+	// FoundNew means that they have asked for a new object by its name. The cluster fills in some of its
+	// fields, so no rendering can show that the object makes no difference.
+	FoundNew bool
+	// MayMiss means that they have asked for a list, or for an object that they have not found.
+	MayMiss bool
+}
+
+// In returns a renderer whose templates look up objects in a future. It shares no results with this one.
+func (r *Renderer) In(future *Future) *Renderer { return &Renderer{Inputs: r.Inputs, future: future} }
+
+// over returns the lookups of a future, which may be nil, on top of those of the cluster.
+func (f *Future) over(ask render.LookupFunc) render.LookupFunc {
+	if f == nil {
+		return ask
+	}
+	return func(apiVersion, kind, namespace, name string) (present map[string]any, err error) {
+		if ask != nil {
+			if present, err = ask(apiVersion, kind, namespace, name); err != nil {
+				return nil, err
+			}
+		}
+		query := forecast.Query{APIVersion: apiVersion, Kind: kind, Namespace: namespace, Name: name}
+		answer := f.Outlook.Answer(query, present)
+		f.Matches = append(f.Matches, f.Outlook.Matches(query)...)
+		f.FoundNew = f.FoundNew || name != "" && present == nil && answer != nil
+		f.MayMiss = f.MayMiss || name == "" || answer == nil
+		return answer, nil
+	}
+}
+
+// Differences returns the sorted keys of the objects that another rendering adds, and of those that it changes
+// or omits. Fields that differ in every rendering do not count.
+func (r *Rendered) Differences(other *Rendered) (added, changed []string) {
+	before, after := r.byKey(), other.byKey()
+	for _, key := range slices.Sorted(maps.Keys(after)) {
+		if before[key] == nil {
+			added = append(added, key)
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(before)) {
+		was, is := before[key], after[key]
+		counts := func(pointer string) bool {
+			return !slices.Contains(was.UnstableFields, pointer) || !slices.Contains(is.UnstableFields, pointer)
+		}
+		if is == nil || slices.ContainsFunc(jsonvalue.Differences(was.Object.Object, is.Object.Object), counts) {
+			changed = append(changed, key)
+		}
+	}
+	return added, changed
+}
+
+func (r *Rendered) byKey() map[string]*component.Want {
+	all := map[string]*component.Want{}
+	for _, want := range slices.Concat(r.Wants, r.Awaited, r.Unwanted) {
+		all[want.Key] = want
+	}
+	for _, hook := range r.Hooks {
+		all[hook.InventoryKey()] = hook.Want
+	}
+	return all
+}

@@ -1,0 +1,163 @@
+package plan
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// Deferral says that the objects of a plan are known only at apply, because other components change what
+// its templates find in the cluster.
+type Deferral struct {
+	Warning fault.Warning
+	// Estimate is nil if there is none.
+	Estimate *preview.Estimate
+	// onlyAdds means that the objects of the plan stay as they are, and so do their problems.
+	onlyAdds bool
+}
+
+// amongPeers completes a plan with what the components of a run do to each other's templates. refusal is the error of
+// the plan. What the cluster has said about objects that will be rendered differently does not count.
+func (pl Planner) amongPeers(ctx context.Context, p *Plan, options Options, refusal error) (*Plan, error) {
+	if p == nil || p.Suspended || !isOfObjects(refusal) {
+		return p, refusal
+	}
+	c := p.Preview.Component
+	if !p.NothingToDo && refusal == nil {
+		p.Checked.Warnings = append(p.Checked.Warnings, announce(ctx, pl.Peers, c, p.announcement())...)
+	}
+	// A repeated plan must not have fewer known values than the first one. So only the cluster counts for it.
+	if !pl.Peers.Pace.IsApplying() && (p.Preview.Baseline.IsCreate() || !p.Preview.Baseline.IsOffline()) {
+		pl.foresee(ctx, p, options)
+	}
+	if p.Deferral != nil && !p.Deferral.onlyAdds {
+		return p, nil
+	}
+	if p.Preview.Baseline.IsCreate() && !options.Apply && refusal == nil && p.Deferral == nil {
+		pl.Peers.PlannedWith.Store(c.Identity().Key(), p.Preview.Capabilities)
+	}
+	return p, refusal
+}
+
+// isOfObjects reports whether an error has no problems except those of single objects.
+func isOfObjects(err error) bool {
+	return !slices.ContainsFunc(object.Problems(err), func(problem error) bool {
+		_, is := errors.AsType[*fault.ObjectError](problem)
+		return !is
+	})
+}
+
+// foresee defers a plan that would not survive the applies of other components. If these only change the plan after
+// it, it adds a warning.
+func (pl Planner) foresee(ctx context.Context, p *Plan, options Options) {
+	s := newSeer(pl, p)
+	// The refresh has fixed the capabilities of an update, and Terraform does not repeat an empty plan.
+	repeated, creates := !p.NothingToDo || !options.SameArguments, p.Preview.Baseline.IsCreate()
+	exposed := repeated && len(s.queries) > 0 || creates && s.missesAPIs()
+	if exposed {
+		awaitPeers(ctx, pl.Peers, p.Preview)
+	}
+	announced := pl.Peers.Forecast.Watch(p.Preview.Component.Identity().Key(), s.warn)
+	t, found := s.try(ctx, announced, true)
+	if found == nil {
+		return
+	}
+	s.told.Store(true)
+	decisive := found
+	if exposed && !creates && len(t.apis) > 0 {
+		t, decisive = s.try(ctx, announced, false)
+	}
+	if !exposed || decisive != found {
+		p.Checked.Warnings = append(p.Checked.Warnings, found.SecondApply(p.Preview.Component))
+	}
+	if !exposed || decisive == nil || s.isRepeated(ctx) {
+		return
+	}
+	p.Deferral = &Deferral{Warning: decisive.Unknown(p.Preview.Component), onlyAdds: len(decisive.Changed) == 0 && !t.future.FoundNew}
+	if !pl.Access.Options.SkipChecks.Has(component.CheckEstimate) {
+		p.Deferral.Estimate = t.estimate(ctx)
+	}
+}
+
+// awaitPeers waits for the plans that Terraform makes beside this one. Without depends_on, it can apply them first.
+func awaitPeers(ctx context.Context, peers *session.Peers, v preview.Preview) {
+	peers.Moves.EndPlan(v.Baseline.Owner.ID)
+	peers.Moves.AwaitPlans(ctx)
+	peers.Pace.AwaitLull(ctx)
+}
+
+// isRepeated reports whether Terraform repeats a plan, given that the plan of another component has ended.
+func (s *seer) isRepeated(ctx context.Context) bool {
+	return s.planner.Access.Cluster != nil && s.planner.Peers.Pace.AppliesWithin(ctx, s.planner.Access.ApplyGrace)
+}
+
+// seer finds out what other components do to the objects of a plan. It is safe for concurrent use.
+type seer struct {
+	planner Planner
+	of      preview.Preview
+	queries []forecast.Query
+	asks    func() desired.Questions
+	// repeated means that Terraform plans the component again, and told that a warning about it exists.
+	repeated bool
+	told     atomic.Bool
+}
+
+func newSeer(pl Planner, p *Plan) *seer {
+	input, queries := p.input, p.queries
+	if rendered := p.Preview.Desired.Rendered; rendered != nil {
+		input, queries = rendered.Input, rendered.Queries
+	}
+	asks := sync.OnceValue(func() desired.Questions { return desired.QuestionsOf(input) })
+	return &seer{planner: pl, of: p.Preview, queries: queries, asks: asks, repeated: !p.NothingToDo}
+}
+
+func (s *seer) missesAPIs() bool {
+	return s.asks().AnyAPI || len(s.asks().Unserved(s.of.Release.Capabilities.APIVersions)) > 0
+}
+
+// try returns the influence of announcements; nil for none. It only renders if templates ask for something in them.
+func (s *seer) try(ctx context.Context, announced []forecast.Announcement, withAPIs bool) (trial, *notice.Influence) {
+	if len(announced) == 0 || len(s.queries) == 0 && !s.missesAPIs() {
+		return trial{}, nil
+	}
+	t := newTrial(s.planner, s.of, s.asks(), forecast.OutlookOf(ctx, announced...))
+	if !withAPIs {
+		t.apis = nil
+	}
+	if len(t.apis) == 0 && !t.concerns(s.queries) {
+		return t, nil
+	}
+	if t.of.Desired.Rendered == nil { // Neither a shortcut nor a guess has rendered them.
+		var err error
+		if t.of.Desired, err = s.planner.Renderer.Build(ctx, t.of.Request()); err != nil {
+			return t, nil
+		}
+	}
+	return t, t.influence(ctx)
+}
+
+// warn is the [forecast.Watcher] of a plan.
+func (s *seer) warn(ctx context.Context, later forecast.Announcement) []fault.Warning {
+	if s.told.Load() {
+		return nil
+	}
+	t, found := s.try(ctx, []forecast.Announcement{later}, true)
+	switch {
+	case found == nil || s.told.Swap(true):
+		return nil
+	case s.of.Baseline.IsCreate() || s.repeated && t.concerns(s.queries):
+		return []fault.Warning{found.TooLate(s.of.Component)}
+	}
+	return []fault.Warning{found.SecondApply(s.of.Component)}
+}

@@ -1,0 +1,122 @@
+package plan
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
+)
+
+// Unplanned is a component whose objects are known only at apply.
+type Unplanned struct {
+	Component component.Component
+	Prior     *record.Prior
+	// Guess is nil if more than values is unknown.
+	Guess *Guess
+	// Warns asks for a warning if the component can need a second apply.
+	Warns bool
+}
+
+// AnnounceGuess tells the other components of the run what a component will probably do. It returns warnings
+// about those that were planned before, and about the component itself.
+func (pl Planner) AnnounceGuess(ctx context.Context, u Unplanned) (warnings []fault.Warning) {
+	key := u.Component.Identity().Key()
+	guessed := lazily(func(ctx context.Context) *seer { return seerOfGuess(ctx, pl, u) })
+	if u.Warns {
+		watcher := func(ctx context.Context, other forecast.Announcement) []fault.Warning {
+			return guessed(ctx).warnOfGuess(ctx, other, u.Prior != nil)
+		}
+		for _, other := range pl.Peers.Forecast.Watch(key, watcher) {
+			warnings = append(warnings, watcher(ctx, other)...)
+		}
+	}
+	// A guess only rests on earlier ones, so that no two wait for each other.
+	earlier := pl.Peers.Forecast.Others(key)
+	return append(warnings, announce(ctx, pl.Peers, u.Component, lazily(func(ctx context.Context) forecast.Effect {
+		effect := effectOf(u.Component, guessed(ctx).likelyObjects(ctx, earlier))
+		effect.Guessed = true
+		return effect
+	}))...)
+}
+
+// lazily is [sync.OnceValue] with the context of the first caller.
+func lazily[T any](compute func(context.Context) T) func(context.Context) T {
+	var once sync.Once
+	var result T
+	return func(ctx context.Context) T {
+		once.Do(func() { result = compute(ctx) })
+		return result
+	}
+}
+
+// seerOfGuess returns a seer for an installation of the component; nil if its source cannot be read.
+func seerOfGuess(ctx context.Context, pl Planner, u Unplanned) *seer {
+	if u.Guess == nil {
+		return nil
+	}
+	v, err := unrenderedGuess(ctx, pl, u)
+	if err != nil {
+		return nil
+	}
+	input, err := pl.Renderer.InputOf(ctx, v.Request())
+	if err != nil {
+		return nil
+	}
+	s := newSeer(pl, &Plan{Preview: v, input: input})
+	if u.Warns && s.asks().Lookups {
+		if set, err := pl.Renderer.Build(ctx, v.Request()); err == nil {
+			s.of.Desired, s.queries = set, set.Rendered.Queries
+		}
+	}
+	return s
+}
+
+// unrenderedGuess leaves out the values that do not exist yet.
+func unrenderedGuess(ctx context.Context, pl Planner, u Unplanned) (v preview.Preview, err error) {
+	c := u.Guess.in(u.Component)
+	c.SkipSchema, c.ValuesFrom = true, slices.Clone(c.ValuesFrom)
+	for i := range c.ValuesFrom {
+		c.ValuesFrom[i].Optional = true
+	}
+	if c, err = pl.Renderer.Inputs.Pin(ctx, c, u.Prior, nil, false); err != nil {
+		return v, err
+	}
+	in, err := pl.Renderer.Inputs.Read(ctx, c)
+	if err != nil {
+		return v, err
+	}
+	return pl.unrendered(ctx, desired.Request{Component: c, Baseline: record.NewBaseline(record.Found{}, nil), Inputs: in}, nil)
+}
+
+// likelyObjects returns the objects after the announced changes. There are none if the seer is nil, or the rendering fails.
+func (s *seer) likelyObjects(ctx context.Context, announced []forecast.Announcement) []*component.Want {
+	if s == nil {
+		return nil
+	}
+	set, _ := newTrial(s.planner, s.of, s.asks(), forecast.OutlookOf(ctx, announced...)).render(ctx)
+	if set.Rendered == nil {
+		return nil
+	}
+	return set.Rendered.Wants
+}
+
+// warnOfGuess is the [forecast.Watcher] of a guess. The seer may be nil.
+func (s *seer) warnOfGuess(ctx context.Context, other forecast.Announcement, isUpdate bool) []fault.Warning {
+	if s == nil || s.told.Load() {
+		return nil
+	}
+	t, found := s.try(ctx, []forecast.Announcement{other}, true)
+	switch {
+	case found == nil || s.told.Swap(true):
+		return nil
+	case isUpdate && len(t.apis) > 0:
+		return []fault.Warning{found.SecondApply(s.of.Component)}
+	}
+	return []fault.Warning{found.NeedsOrder(s.of.Component)}
+}

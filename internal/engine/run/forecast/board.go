@@ -1,0 +1,85 @@
+// Package forecast tells the components of a run what the others will do to their cluster. Templates ask the
+// cluster at plan, but Terraform applies them after other components have changed the answers.
+package forecast
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// Effect is what the apply of one component does to the cluster.
+type Effect struct {
+	// Component is "namespace/name".
+	Component string
+	// Objects are the manifests that it writes. nil stands for a deletion.
+	Objects map[object.ID]*unstructured.Unstructured
+	// Guessed means that the objects are known only at apply, so there can be others.
+	Guessed bool
+}
+
+// Announcement returns an effect. A guess needs a rendering, so it is only made if somebody asks.
+type Announcement func(context.Context) Effect
+
+// Watcher returns the warnings about a planned component that follow from a later announcement.
+type Watcher func(context.Context, Announcement) []fault.Warning
+
+// Board holds the announcements of the components that are planned, but not applied yet. The zero value is
+// ready, and safe for concurrent use.
+type Board struct {
+	mu        sync.Mutex
+	announced map[string]Announcement
+	watchers  map[string]Watcher
+}
+
+// Announce publishes the effect of a component. It returns the watchers of the other components.
+func (b *Board) Announce(component string, a Announcement) []Watcher {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.announced == nil {
+		b.announced = map[string]Announcement{}
+	}
+	b.announced[component] = a
+	return besides(component, b.watchers)
+}
+
+// Withdraw says that a component will do nothing more.
+func (b *Board) Withdraw(component string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	delete(b.announced, component)
+	delete(b.watchers, component)
+}
+
+// Others returns the announcements of all other components.
+func (b *Board) Others(component string) []Announcement {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return besides(component, b.announced)
+}
+
+// Watch is like [Board.Others]. The watcher is for exactly those announcements that come later.
+func (b *Board) Watch(component string, w Watcher) []Announcement {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.watchers == nil {
+		b.watchers = map[string]Watcher{}
+	}
+	b.watchers[component] = w
+	return besides(component, b.announced)
+}
+
+func besides[T any](component string, all map[string]T) (others []T) {
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		if name != component {
+			others = append(others, all[name])
+		}
+	}
+	return others
+}

@@ -1,0 +1,135 @@
+package forecast
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// Outlook is what other components will do to the cluster.
+type Outlook []Effect
+
+// OutlookOf returns the effects of announcements.
+func OutlookOf(ctx context.Context, announcements ...Announcement) (o Outlook) {
+	for _, announced := range announcements {
+		o = append(o, announced(ctx))
+	}
+	return o
+}
+
+// IsGuessed reports whether the components may do more than the outlook says.
+func (o Outlook) IsGuessed() bool {
+	return slices.ContainsFunc(o, func(e Effect) bool { return e.Guessed })
+}
+
+// APIs returns the API versions that the components install, in Helm's notation, each with its component. An
+// APIService does not tell its kinds, so it counts for all of its kinds in asked.
+func (o Outlook) APIs(asked []string) map[string]string {
+	apis := map[string]string{}
+	for _, effect := range o {
+		for id, manifest := range effect.Objects {
+			if manifest == nil {
+				continue
+			}
+			for gvk := range crd.DefinedTypes([]object.Manifest{{Object: manifest}}) {
+				version := gvk.GroupVersion().String()
+				apis[version], apis[version+"/"+gvk.Kind] = effect.Component, effect.Component
+			}
+			if id.GroupKind() != object.APIServiceKind {
+				continue
+			}
+			version, group, _ := strings.Cut(id.Name, ".")
+			apis[group+"/"+version] = effect.Component
+			for _, api := range asked {
+				if strings.HasPrefix(api, group+"/"+version+"/") {
+					apis[api] = effect.Component
+				}
+			}
+		}
+	}
+	return apis
+}
+
+// Query holds the arguments of a lookup. Without a name, it asks for a list.
+type Query struct{ APIVersion, Kind, Namespace, Name string }
+
+// ID returns the object that a query asks for.
+func (q Query) ID() object.ID {
+	return object.ID{Group: schema.FromAPIVersionAndKind(q.APIVersion, q.Kind).Group, Kind: q.Kind, Namespace: q.Namespace, Name: q.Name}
+}
+
+// Match is a change of an object that a query asks for.
+type Match struct {
+	ID        object.ID
+	Component string
+	// Manifest is nil for a deletion.
+	Manifest *unstructured.Unstructured
+}
+
+// Matches returns the changes that concern a query.
+func (o Outlook) Matches(q Query) (matches []Match) {
+	asked := q.ID()
+	for _, effect := range o {
+		for id, manifest := range effect.Objects {
+			if id.GroupKind() == asked.GroupKind() && (q.Name == "" || q.Name == id.Name) &&
+				(q.Namespace == "" || id.Namespace == "" || q.Namespace == id.Namespace) {
+				matches = append(matches, Match{ID: id, Component: effect.Component, Manifest: manifest})
+			}
+		}
+	}
+	return matches
+}
+
+// Answer returns what a lookup will find, given what it finds at present. New objects lack the fields that the
+// cluster fills in.
+func (o Outlook) Answer(q Query, present map[string]any) map[string]any {
+	matches := o.Matches(q)
+	if q.Name != "" || len(matches) == 0 {
+		for _, match := range matches {
+			present = match.after(present)
+		}
+		return present
+	}
+	byName := map[string]map[string]any{}
+	listed, _ := present["items"].([]any)
+	for _, item := range listed {
+		content, _ := item.(map[string]any)
+		live := unstructured.Unstructured{Object: content}
+		byName[live.GetNamespace()+"/"+live.GetName()] = content
+	}
+	for _, match := range matches {
+		name := match.ID.Namespace + "/" + match.ID.Name
+		byName[name] = match.after(byName[name])
+	}
+	items := []any{}
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		if byName[name] != nil {
+			items = append(items, byName[name])
+		}
+	}
+	return map[string]any{"apiVersion": q.APIVersion, "kind": q.Kind + "List", "items": items}
+}
+
+// after returns an object after its change. live is nil if it does not exist.
+func (m Match) after(live map[string]any) map[string]any {
+	if m.Manifest == nil {
+		return nil
+	}
+	next := jsonvalue.Merge(live, m.Manifest.Object)
+	// A merge would keep the entries that the manifest has dropped.
+	if data, has := m.Manifest.Object["data"]; has {
+		next["data"] = data
+	}
+	placed := unstructured.Unstructured{Object: runtime.DeepCopyJSON(next)}
+	placed.SetNamespace(m.ID.Namespace)
+	return placed.Object
+}

@@ -1,0 +1,85 @@
+package forecast
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	// lull is the time in which Terraform starts the plans that have waited for a finished one.
+	lull = 100 * time.Millisecond
+	// lullLimit is how long a plan waits for the plans beside it.
+	lullLimit = 10 * time.Second
+)
+
+// Pace tells how far Terraform has come with a run. The zero value is ready, and safe for concurrent use.
+type Pace struct {
+	applying atomic.Bool
+
+	mu sync.Mutex
+	// busy counts the running plans, except those that wait for the others. events counts its changes.
+	busy, events int
+	// calm is closed at the next lull; nil if no plan waits for one.
+	calm chan struct{}
+}
+
+// BeginPlan notes that Terraform has asked for a plan. Call end when it gets the answer.
+func (p *Pace) BeginPlan() (end func()) {
+	p.count(1)
+	return func() { p.count(-1) }
+}
+
+func (p *Pace) count(plans int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.busy += plans
+	p.events++
+	if p.busy > 0 || p.calm == nil {
+		return
+	}
+	seen := p.events
+	time.AfterFunc(lull, func() {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		if p.events == seen {
+			close(p.calm)
+			p.calm = nil
+		}
+	})
+}
+
+// AwaitLull lets a plan wait until all other plans have ended or wait, too. They all continue together.
+func (p *Pace) AwaitLull(ctx context.Context) {
+	p.mu.Lock()
+	if p.calm == nil {
+		p.calm = make(chan struct{})
+	}
+	calm := p.calm
+	p.mu.Unlock()
+	p.count(-1)
+	defer p.count(1)
+	select {
+	case <-calm:
+	case <-time.After(lullLimit):
+	case <-ctx.Done():
+	}
+}
+
+// BeginApply notes that Terraform applies a component. All further plans of the process are repeated ones.
+func (p *Pace) BeginApply() { p.applying.Store(true) }
+
+// IsApplying reports whether [Pace.BeginApply] was called.
+func (p *Pace) IsApplying() bool { return p.applying.Load() }
+
+// AppliesWithin reports whether an apply has begun, or begins in time. Terraform applies a component right after
+// it has repeated its plan. So if a plan with changes has ended and no apply follows, it was a first one.
+func (p *Pace) AppliesWithin(ctx context.Context, grace time.Duration) bool {
+	ctx, cancel := context.WithTimeout(ctx, grace)
+	defer cancel()
+	for !p.IsApplying() && ctx.Err() == nil {
+		time.Sleep(lull / 10)
+	}
+	return p.IsApplying()
+}

@@ -1,0 +1,41 @@
+package forecast
+
+import (
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestWaitingPlansContinueTogether(t *testing.T) {
+	for other, want := range map[time.Duration]time.Duration{time.Second: time.Second + lull, time.Minute: lullLimit} {
+		synctest.Test(t, func(t *testing.T) {
+			var pace Pace
+			var plans sync.WaitGroup
+			start := time.Now()
+			defer time.AfterFunc(other, pace.BeginPlan()).Stop()
+			for range 3 {
+				plans.Go(func() {
+					defer pace.BeginPlan()()
+					pace.AwaitLull(t.Context())
+					if waited := time.Since(start); waited != want {
+						t.Errorf("waited %s for a plan of %s", waited, other)
+					}
+				})
+			}
+			plans.Wait()
+		})
+	}
+}
+
+func TestAnApplyWithinTheGraceMeansARepeatedPlan(t *testing.T) {
+	for after, want := range map[time.Duration]bool{time.Second: true, time.Minute: false} {
+		synctest.Test(t, func(t *testing.T) {
+			var pace Pace
+			defer time.AfterFunc(after, pace.BeginApply).Stop()
+			if got := pace.AppliesWithin(t.Context(), 2*time.Second); got != want {
+				t.Errorf("an apply after %s: got %v", after, got)
+			}
+		})
+	}
+}

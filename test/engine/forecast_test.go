@@ -1,0 +1,219 @@
+package engine_test
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+)
+
+const (
+	hasWidgets     = `(.Capabilities.APIVersions.Has "GROUP/v1")`
+	appWidget      = "\n---\n{apiVersion: GROUP/v1, kind: Widget, metadata: {name: app}}\n"
+	optionalWidget = "{{ if " + hasWidgets + " }}" + appWidget + "{{ end }}"
+	requiredWidget = "{{ if not " + hasWidgets + ` }}{{ fail "install widgets first" }}{{ end }}` + appWidget
+)
+
+// valueOf returns the ConfigMap app with one value.
+func valueOf(template string) string {
+	return "{apiVersion: v1, kind: ConfigMap, metadata: {name: app}, data: {v: '" + template + "'}}\n"
+}
+
+func (r *rig) chartOf(name, template string) *story {
+	s := r.story(name, "")
+	s.writeTemplate(template)
+	return s
+}
+
+func (s *story) writeTemplate(template string) {
+	s.component.Source = source.HelmChart{
+		Path: s.chart(map[string]string{"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "templates/all.yaml": template}),
+	}
+}
+
+// widgetsAnd returns a component that installs the kind Widget, and a chart.
+func widgetsAnd(t *testing.T, template string) (widgets, app *story) {
+	t.Parallel()
+	r := newRig(t)
+	definition, _, _ := strings.Cut(crdAndInstance, "---")
+	r.leaves(r.parse(definition)[0])
+	widgets, app = r.story("widgets", definition), r.chartOf("app", template)
+	beginRun(widgets, app)
+	return widgets, app
+}
+
+// beginRun gives stories the engine of a new process, as Terraform does for a plan, and again for its apply.
+func beginRun(stories ...*story) {
+	run(stories[0].T, stories...)
+	stories[0].engine.Access().ApplyGrace = 0
+}
+
+// toldBy returns the warnings of a plan, with its estimate.
+func toldBy(p *plan.Plan) string {
+	said := text(p.Checked.Warnings)
+	if p.Deferral == nil {
+		return said
+	}
+	said += text([]fault.Warning{p.Deferral.Warning})
+	if p.Deferral.Estimate != nil {
+		lines, _ := p.Deferral.Estimate.Lines()
+		said += strings.Join(lines, "\n")
+	}
+	return said
+}
+
+func (s *story) wantTold(p *plan.Plan, deferred bool, parts ...string) {
+	s.Helper()
+	if (p.Deferral != nil) != deferred || len(parts) == 0 && toldBy(p) != "" {
+		s.Errorf("want deferred = %v and %q, got:\n%s", deferred, parts, toldBy(p))
+	}
+	s.wantError(errors.New(toldBy(p)), parts...)
+}
+
+func (s *story) wantPlanError(isMissingInput bool, parts ...string) {
+	s.Helper()
+	_, err := s.plan()
+	if _, is := errors.AsType[*fault.MissingInputError](err); is != isMissingInput {
+		s.Errorf("want a missing input = %v, got %v", isMissingInput, err)
+	}
+	s.wantError(err, parts...)
+}
+
+func TestForecastDefersOnlyAffectedCreates(t *testing.T) {
+	widgets, app := widgetsAnd(t, valueOf("x")+optionalWidget)
+	widgets.mustPlan()
+	app.wantTold(app.mustPlan(), true, "GROUP/v1   component NAMESPACE/widgets installs it", "Widget")
+	app.writeTemplate(valueOf("{{ randAlpha 9 }}{{ now }}") + "{{ if .Values.off }}" + optionalWidget + "{{ end }}")
+	app.wantTold(app.mustPlan(), false)
+	app.writeTemplate("{apiVersion: v1, kind: Service, metadata: {name: app}, spec: {ports: [{port: 99999}]}}" + optionalWidget)
+	app.wantPlanError(false, "99999")
+}
+
+func TestForecastWithUnknownValues(t *testing.T) {
+	widgets, app := widgetsAnd(t, valueOf("x")+optionalWidget)
+	guess := func(s *story) error {
+		u := plan.Unplanned{Component: s.component, Prior: s.prior, Guess: &plan.Guess{}, Warns: true}
+		return errors.New(text(s.engine.AnnounceGuess(t.Context(), u)))
+	}
+	_ = guess(widgets)
+	app.wantTold(app.mustPlan(), true, "component NAMESPACE/widgets installs it")
+	app.mustApply()
+	beginRun(widgets, app)
+	widgets.mustPlan()
+	app.wantError(guess(app), "The second apply will add Widget")
+}
+
+// Without depends_on, the first plan of the chart comes before that of the kind, and the second one after it.
+func TestForecastKeepsKnownValuesInTheOtherOrder(t *testing.T) {
+	widgets, app := widgetsAnd(t, valueOf("x")+optionalWidget)
+	first := app.mustPlan()
+	app.wantTold(first, false)
+	app.wantTold(widgets.mustPlan(), false, "Component NAMESPACE/app will need a second apply", "depends_on")
+
+	beginRun(widgets, app)
+	app.engine.Access().ApplyGrace = patience
+	widgets.mustPlan()
+	applying := make(chan *plan.Plan, 1)
+	app.wire.onceBefore(request.dryRun, func() {
+		go func() {
+			p, err := app.engine.Plan(t.Context(), widgets.component, nil, plan.Options{Apply: true})
+			if err != nil {
+				t.Error(err)
+			}
+			applying <- p
+		}()
+	})
+	app.wantTold(app.mustPlan(), false)
+	if _, err := widgets.run(t.Context(), <-applying, nil); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := app.execute(t.Context(), first.Preview.Planned.Objects); err != nil {
+		t.Fatalf("the kind has appeared between the second plan and the apply: %v", err)
+	}
+}
+
+func TestForecastWarnsAnUpdateInBothOrders(t *testing.T) {
+	widgets, app := widgetsAnd(t, valueOf("x")+optionalWidget)
+	app.mustApply()
+	const warning = "The second apply will add Widget.GROUP/app."
+	for _, shortcut := range []bool{false, true} {
+		planApp := func() *plan.Plan {
+			app.refresh()
+			p, err := app.engine.Plan(t.Context(), app.component, app.prior, plan.Options{SameArguments: shortcut})
+			if err != nil || !p.NothingToDo {
+				t.Fatalf("the plan is not empty: %v", err)
+			}
+			return p
+		}
+		beginRun(widgets, app)
+		widgets.mustPlan()
+		app.wantTold(planApp(), false, warning)
+		beginRun(widgets, app)
+		planApp()
+		app.wantTold(widgets.mustPlan(), false, warning)
+	}
+}
+
+func TestForecastOfAFailingUpdate(t *testing.T) {
+	widgets, app := widgetsAnd(t, valueOf("x"))
+	app.mustApply()
+	beginRun(widgets, app)
+	app.writeTemplate(valueOf(`{{ .Capabilities.APIVersions.Has "other.GROUP/v1" }}`) + requiredWidget)
+	app.wantPlanError(false, "install widgets first", `api_versions = ["GROUP/v1"]`)
+	widgets.mustPlan()
+	app.writeTemplate(requiredWidget + `{{ required "set a size" .Values.size }}`)
+	app.wantPlanError(false, "set a size")
+	app.writeTemplate(requiredWidget)
+	app.wantPlanError(true, "install widgets first", "component NAMESPACE/widgets installs it")
+
+	beginRun(widgets, app)
+	widgets.mustApply()
+	if _, err := app.execute(t.Context(), nil); err != nil {
+		t.Fatal(err)
+	}
+	app.mustLive("Widget.GROUP/app")
+	app.wantNothingToDo()
+}
+
+func TestForecastPrintsNoSecretOfAnotherComponent(t *testing.T) {
+	const found = `dig "data" "k" "" (lookup "v1" "ConfigMap" "NAMESPACE" "login") | upper`
+	other, app := widgetsAnd(t, "{apiVersion: v1, kind: Pod, metadata: {name: app}, spec: {containers: [{name: a, image: 'a:1{{ "+found+" }}'}]}}")
+	other.writeTemplate("{apiVersion: v1, kind: ConfigMap, metadata: {name: login}, data: {k: '{{ .Values.k }}'}}")
+	other.component.Sensitive = map[string]any{"k": "hidden-42"}
+	other.mustPlan()
+	p := app.mustPlan()
+	app.wantTold(p, true, "Pod/NAMESPACE/app: created")
+	app.writeTemplate("{{ fail (" + found + ") }}")
+	if _, err := app.plan(); err == nil || strings.Contains(toldBy(p)+err.Error(), "HIDDEN") {
+		t.Errorf("the plans say:\n%s\n%v", toldBy(p), err)
+	}
+}
+
+// The answers of discovery lack the new group a few times, as those of a busy API server do.
+func TestApplyWaitsForDiscovery(t *testing.T) {
+	widgets, app := widgetsAnd(t, valueOf("x")+optionalWidget)
+	var answers atomic.Int32
+	group := []byte(app.place("GROUP"))
+	app.wire.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
+		if req.URL.Path != "/apis" {
+			return resp, nil
+		}
+		body, err := io.ReadAll(resp.Body)
+		err = errors.Join(err, resp.Body.Close())
+		if bytes.Contains(body, group) && answers.Add(1) <= 3 {
+			body = bytes.ReplaceAll(body, group, bytes.Repeat([]byte("x"), len(group)))
+		}
+		resp.Body = io.NopCloser(bytes.NewReader(body))
+		return resp, err
+	}
+	widgets.mustApply()
+	app.mustApply()
+	app.mustLive("Widget.GROUP/app")
+}

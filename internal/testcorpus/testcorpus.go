@@ -21,6 +21,7 @@ type dataSet struct{ name, variable string }
 
 var (
 	corpus    = dataSet{"corpus", "COMPONENT_CORPUS"}
+	large     = dataSet{"large", "COMPONENT_LARGE"}
 	readiness = dataSet{"readiness", "COMPONENT_READINESS"}
 	versions  = dataSet{"versions", "COMPONENT_VERSIONS"}
 )
@@ -32,6 +33,12 @@ func Find() (string, error) { return corpus.find() }
 func Folder(t testing.TB) string {
 	t.Helper()
 	return corpus.need(t)
+}
+
+// Large returns the folder with the chart kube-prometheus-stack, or skips the test.
+func Large(t testing.TB) string {
+	t.Helper()
+	return large.need(t)
 }
 
 // Readiness returns the folder with custom resources of known health, or skips the test.

@@ -1,0 +1,45 @@
+package acceptance
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// monitoredChart writes a CRD into the folder kinds, and a chart with a template that may ask for it.
+func (s *story) monitoredChart(template string) {
+	s.files(strings.NewReplacer("SELF.", "", "PEER.", "", "NAME", "web").Replace("-- kinds/crd.yaml --\n" + drawnCRD +
+		"\n-- chart/Chart.yaml --\n{apiVersion: v2, name: web, version: 1.0.0}\n-- chart/templates/all.yaml --" +
+		drawnSettings("web", "x") + "---\n" + template))
+}
+
+const kindsComponent = `resource "component" "kinds" {
+  name      = "kinds"
+  namespace = "NAMESPACE"
+  source    = { directory = "./kinds" }
+}`
+
+func TestAccSavedPlanSeesAKindOfTheRun(t *testing.T) {
+	s := newStory(t, "kindofrun")
+	s.monitoredChart("{{ if " + hasPeerKind + " }}" + drawnMonitor + "{{ end }}")
+	s.file("kinds.tf", kindsComponent)
+	s.chart("depends_on = [component.kinds]")
+	said := warnings(s.plan("-out=saved"))
+	s.expectSays(said, "The objects of component NAMESPACE/web are not known yet", "This is an estimate", "Monitor")
+	s.terraform(0, "apply", "saved")
+	s.expectExists("Monitor.GROUP/NAMESPACE/web")
+	s.expectEmptyPlan()
+}
+
+func TestAccAdviceForAKindOfAnotherProvider(t *testing.T) {
+	s := newStory(t, "kindofother")
+	s.monitoredChart("{{ if not " + hasPeerKind + ` }}{{ fail "no monitoring" }}{{ end }}` + drawnMonitor)
+	s.chart()
+	said := s.refused()
+	s.chart(regexp.MustCompile(`api_versions = .*`).FindString(said))
+	s.plan("-out=saved")
+	s.create(s.manifests(strings.ReplaceAll(drawnCRD, "SELF.", ""))[0])
+	s.terraform(0, "apply", "saved")
+	s.expectExists("Monitor.GROUP/NAMESPACE/web")
+	s.expectEmptyPlan()
+}

@@ -2,8 +2,10 @@ package restore
 
 import (
 	"context"
+	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -20,7 +22,11 @@ import (
 func formerApply(
 	ctx context.Context, s *session.Access, served object.Type, before, live *unstructured.Unstructured, wanted map[string]any,
 ) *unstructured.Unstructured {
-	if object.IsBuiltin(served.GVK.Group) {
+	// The restored CRD may drop another version right after the dry run. Then the API server refuses every apply.
+	converts := slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return entry.APIVersion != before.GetAPIVersion()
+	})
+	if converts || object.IsBuiltin(served.GVK.Group) {
 		return nil
 	}
 	applied, err := observe.AppliedWithMarks(ctx, s, before)

@@ -76,18 +76,23 @@ func PatchedSnapshotOf(live *unstructured.Unstructured, owner component.Owner, u
 
 // droppedFields returns the fields that only the provider manages once it has taken over those of others.
 func droppedFields(s *session.Access, live *unstructured.Unstructured, overrides, adopts bool) []loss.Field {
-	ours, others := fieldpath.NewSet(), fieldpath.NewSet()
+	ours, taken, former, others := fieldpath.NewSet(), fieldpath.NewSet(), fieldpath.NewSet(), fieldpath.NewSet()
 	for _, entry := range live.GetManagedFields() {
 		set, err := cluster.FieldsOf(entry)
 		applied := entry.Manager == s.Options.FieldManager && entry.Operation == metav1.ManagedFieldsOperationApply
 		switch {
 		case err != nil: // The update reports it.
-		case applied, IsTakenOver(s, entry, overrides, adopts):
+		case applied:
 			ours = ours.Union(set)
+		case IsTakenOver(s, entry, overrides, adopts):
+			taken = taken.Union(set)
+		case overrides && IsFormerTool(s, live, entry):
+			former = former.Union(set)
 		default:
 			others = others.Union(set)
 		}
 	}
+	ours = ours.Union(taken.Difference(former))
 	var dropped []loss.Field
 	for field := range loss.RulesOf(live.Object) {
 		if path := fields.PathOf(string(field)); ours.Has(path) && !others.Has(path) {

@@ -39,6 +39,7 @@ func (r *rollout) stillUnready(ctx context.Context) []*wait.Target {
 	items := make([]record.Item, len(r.pending))
 	for i, t := range r.pending {
 		items[i] = record.ItemOf(t.Change.Want)
+		items[i].UID, items[i].Shared = t.UID, t.Change.IsOthers()
 	}
 	ctx, cancel := context.WithTimeout(ctx, r.access.Silence)
 	defer cancel()

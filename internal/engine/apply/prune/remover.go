@@ -188,6 +188,8 @@ type terminatingObject struct {
 	served  object.Type
 	uid     types.UID
 	last    *unstructured.Unstructured
+	// overwritten means that a controller has replaced the owner's label, so that only a watch by name finds the object.
+	overwritten bool
 	// seen reports whether the watch has found the object.
 	seen bool
 }
@@ -218,7 +220,8 @@ func (r *Remover) remove(
 	case explained:
 		return nil, err
 	case err == nil:
-		return &terminatingObject{removal: removal, served: served, uid: live.GetUID(), last: live}, nil
+		overwritten := r.Access.Marks().OwnerOf(live).Hash != r.Owner.Hash
+		return &terminatingObject{removal: removal, served: served, uid: live.GetUID(), last: live, overwritten: overwritten}, nil
 	case reason == cluster.NotFound, reason == cluster.NamespaceMissing, reason == cluster.NotServed, reason == cluster.Conflict:
 		// After a conflict, the object has another owner, or was replaced by one with the same name.
 		r.gone(removal)
@@ -252,7 +255,7 @@ func (r *Remover) awaitDeletions(ctx context.Context, waiting map[object.ID]*ter
 	defer cancel()
 	objects := make([]observe.Watched, 0, len(waiting))
 	for id, leaving := range waiting {
-		objects = append(objects, observe.Watched{ID: id, Version: leaving.served.GVK.Version})
+		objects = append(objects, observe.Watched{ID: id, Version: leaving.served.GVK.Version, Others: leaving.overwritten})
 	}
 	events := observe.Watch(waitCtx, r.Access, r.Owner, objects)
 	defer observe.Drain(cancel, events)
@@ -301,12 +304,12 @@ func (r *Remover) dropGone(ctx context.Context, waiting map[object.ID]*terminati
 	for _, leaving := range waiting {
 		items = append(items, leaving.removal.Item)
 	}
-	live, err := observe.ListOwned(ctx, r.Access, r.Owner, items)
+	live, err := observe.ListLabelled(ctx, r.Access, r.Owner, items)
 	if err != nil {
 		return err
 	}
 	for id, leaving := range waiting {
-		if found := live[id]; found == nil || found.GetUID() != leaving.uid {
+		if found := live[id]; !leaving.overwritten && (found == nil || found.GetUID() != leaving.uid) {
 			delete(waiting, id)
 			r.gone(leaving.removal)
 		}

@@ -17,7 +17,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Owns reports whether a live object belongs to an owner: it has the owner's label, or it is the object of an item
+// Owns reports whether a live object belongs to an owner. Either it has the owner's label, or it is the object of an item
 // whose marks a controller has overwritten (CONTRACT.md, "Ownership"). item is nil if the inventory has none.
 func Owns(ctx context.Context, s *session.Access, owner component.Owner, item *Item, live metav1.Object) (bool, error) {
 	has := s.Marks().OwnerOf(live)

@@ -50,28 +50,57 @@ func TestAReplacementKeepsTheClaimsBehindAChild(t *testing.T) {
 	r.wantMentions(s.deleteUnplanned(), "stays in the cluster", ordersID)
 }
 
-func TestUnreadableOwnersOfClaimsStopOnlyADeletion(t *testing.T) {
-	t.Parallel()
-	r := newRig(t)
-	r.installDatabases(databaseType)
-	s := r.story("c", orders("", ""))
-	s.mustApply()
-	r.create("{apiVersion: GROUP/v1, kind: Database, metadata: {name: child" + r.ownedBy(ordersID) + "}}")
-	r.giveClaim("Database.GROUP/child", "disk")
+// failLists answers the lists of all objects of a resource with an error, until the test calls repair.
+func (r *rig) failLists(resource string, code int, message string) (repair func()) {
 	r.wire.mu.Lock()
+	defer r.wire.mu.Unlock()
 	r.wire.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
-		if strings.HasSuffix(req.URL.Path, "/databases") && !req.URL.Query().Has("labelSelector") {
+		if req.Method == http.MethodGet && strings.HasSuffix(req.URL.Path, "/"+resource) && !req.URL.Query().Has("labelSelector") {
 			_ = resp.Body.Close()
-			resp.StatusCode, resp.Header = http.StatusInternalServerError, http.Header{"Content-Type": {"application/json"}}
+			resp.StatusCode, resp.Header = code, http.Header{"Content-Type": {"application/json"}}
 			resp.Body = io.NopCloser(strings.NewReader(
-				`{"kind":"Status","apiVersion":"v1","status":"Failure","message":"conversion webhook for Database failed","code":500}`))
+				fmt.Sprintf(`{"kind":"Status","apiVersion":"v1","status":"Failure","message":%q,"code":%d}`, message, code)))
 		}
 		return resp, nil
 	}
-	r.wire.mu.Unlock()
-	s.wantNothingToDo()
-	r.wantError(s.destroy(), "cannot tell which PVCs a deletion would take along", "listing the databases")
-	r.mustLive(ordersID)
+	return func() {
+		r.wire.mu.Lock()
+		defer r.wire.mu.Unlock()
+		r.wire.after = nil
+	}
+}
+
+func TestUnreadableOwnersOfClaims(t *testing.T) {
+	t.Parallel()
+	broken := func(t *testing.T, group string) *story {
+		r := newRig(t)
+		r.installDatabases(databaseType)
+		r.create(strings.ReplaceAll(gadgetType, "GROUP", group))
+		r.create(strings.ReplaceAll(gadgetWith("name: disk"), "GROUP", group))
+		r.giveClaim("Gadget."+group+"/disk", "disk")
+		s := r.story("c", orders("", "")+strings.Replace(orders("", ""), "orders", "pruned", 1))
+		s.mustApply()
+		t.Cleanup(r.failLists("gadgets", http.StatusInternalServerError, "conversion webhook for Gadget failed"))
+		return s
+	}
+	t.Run("stop only deletions, until the safeguards are skipped", func(t *testing.T) {
+		t.Parallel()
+		s := broken(t, "disks.GROUP")
+		s.wantNothingToDo()
+		s.wantError(s.destroy(), "cannot tell which PVCs a deletion of Database", "listing the gadgets", "skip_safeguards = true")
+		s.mustLive(ordersID)
+		s.component.SkipSafeguards = true
+		s.write(orders("", ""))
+		s.mustApply()
+		s.mustDestroy()
+		s.compare(true, s.live(ordersID) == nil && s.live("Database.GROUP/pruned") == nil)
+	})
+	t.Run("do not concern the custom resources of another project", func(t *testing.T) {
+		t.Parallel()
+		s := broken(t, "NAMESPACE-other.example")
+		s.mustDestroy()
+		s.compare(true, s.live(ordersID) == nil)
+	})
 }
 
 func TestAClaimThatIsMarkedToBeKept(t *testing.T) {
@@ -87,13 +116,29 @@ func TestAClaimThatIsMarkedToBeKept(t *testing.T) {
 		s.mustDestroy()
 		s.compare("data-db-1", s.lastingClaims())
 	})
+	t.Run("outlives the purge of its StatefulSet", func(t *testing.T) {
+		t.Parallel()
+		s := newRig(t).story("c", dbWith(deletesWithSet))
+		s.mustApply()
+		s.awaitOwner("data-db-0")
+		s.annotateClaim("PersistentVolumeClaim/data-db-0", keptByHelm)
+		s.write(strings.Replace(dbWith(deletesWithSet), "name: db", "name: db, annotations: {terraform-provider-component/purge-order: '0'}", 1))
+		_, err := s.execute(t.Context(), s.mustPlan().Preview.Planned.Objects)
+		s.must(err)
+		s.compare(true, s.live("StatefulSet.apps/db") == nil)
+		s.compare("data-db-0", s.lastingClaims())
+	})
 	t.Run("blocks its custom resource", func(t *testing.T) {
 		t.Parallel()
 		s := databaseStory(t, "")
 		s.annotateClaim(ordersClaim, keptByPolicy)
-		s.write(configMap("x"))
-		_, err := s.plan()
-		s.wantError(err, ordersClaim+", which is marked to be kept")
+		for _, manifest := range []string{
+			"", orders("update-policy: recreate", "engine: b"), orders("purge-order: '0'", "engine: a"), orders("reconcile-policy: absent", ""),
+		} {
+			s.write(manifest + configMap("x"))
+			_, err := s.plan()
+			s.wantError(err, ordersClaim+", which is marked to be kept")
+		}
 		s.wantMentions(s.deletionWarnings(), "but marked to be kept")
 		s.wantError(s.destroy(), ordersClaim+", which is marked to be kept")
 		s.mustLive("ConfigMap/x")

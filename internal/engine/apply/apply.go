@@ -37,6 +37,7 @@ func Run(ctx context.Context, planner plan.Planner, p *plan.Plan, approved map[s
 		return &Result{}, err
 	}
 	s, ctx := planner.Access, cluster.Approve(ctx, p.Checked.Named)
+	ctx = cluster.SkipUnreadableOwners(ctx, p.Preview.Component.SkipSafeguards)
 	r := &runner{planner: planner, access: s, ledger: ledger.Open(s, p), sink: s.Sink(p.Preview.Component.Identity()),
 		events: record.NewEvents(s, base.Store), exports: map[string]string{}}
 	r.sink = r.sink.With(r.warnOfDeletedPod)

@@ -51,6 +51,7 @@ type Deletion struct {
 // Delete deletes the objects of a component, then its record. If the cluster has no record, it uses
 // the inventory in state.
 func Delete(ctx context.Context, s *session.Access, peers *session.Peers, request Deletion, here record.Found) ([]fault.Warning, error) {
+	ctx = cluster.SkipUnreadableOwners(ctx, request.SkipSafeguards)
 	ctx, lease, err := record.NewLease(s, request.Identity).Hold(cluster.Approve(ctx, request.named()))
 	if err != nil {
 		return nil, err

@@ -12,15 +12,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 )
 
-// UnreadableOwnersError says that a custom type which owns claims cannot be read now.
-type UnreadableOwnersError struct{ cause error }
-
-func (e *UnreadableOwnersError) Error() string {
-	return "the provider cannot tell which PVCs a deletion would take along, until their owners can be read again: " + e.cause.Error()
-}
-
-func (e *UnreadableOwnersError) Unwrap() error { return e.cause }
-
 // ClaimLists lists the claims of each namespace once, and each type of their owners. It serves a step that asks
 // about many objects. The zero value is ready for concurrent use.
 type ClaimLists struct {
@@ -68,7 +59,7 @@ func (l *ClaimLists) owner(ctx context.Context, c *Cluster, namespace string, re
 		}
 		owners, err := in.list(limited, c)
 		if err != nil && ctx.Err() == nil && (IsUnreadable(err) || limited.Err() != nil) {
-			return nil, &UnreadableOwnersError{err}
+			return nil, &UnreadableOwnersError{in.gvk.GroupKind(), err}
 		}
 		return owners, err
 	})

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -26,7 +27,11 @@ func (l *ClaimLists) FindOwned(ctx context.Context, c *Cluster, dataOwner *loss.
 		return err
 	}
 	return dataOwner.FindOwned(claims, func(ref metav1.OwnerReference) (*metav1.PartialObjectMetadata, error) {
-		return l.owner(ctx, c, namespace, ref)
+		owner, err := l.owner(ctx, c, namespace, ref)
+		if unreadable, ok := errors.AsType[*UnreadableOwnersError](err); ok {
+			return nil, unreadable.about(ctx, dataOwner.ID)
+		}
+		return owner, err
 	})
 }
 

@@ -69,6 +69,7 @@ type Result struct {
 // Everything else is a warning.
 func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	p, s, now := req.Preview, k.Access, atApply
+	ctx = cluster.SkipUnreadableOwners(ctx, p.Component.SkipSafeguards)
 	var rights sync.WaitGroup
 	var readOnly []notice.Notice
 	if !req.Options.Apply {
@@ -110,7 +111,7 @@ func (f *findings) findLeaving(ctx context.Context, named loss.Named) (err error
 		return err
 	}
 	f.Removals = removalsOf(s, p, f.Changes, f.live)
-	if _, err := SpareUnnamed(ctx, s, f.Removals, f.live, Consent{Named: named, SkipSafeguards: p.Component.SkipSafeguards}); err != nil {
+	if _, err := SpareUnnamed(ctx, s, f.Removals, f.live, f.consent(named)); err != nil {
 		return err
 	}
 	unread := func(removal *record.Removal) bool { return f.unreadable[removal.Item.ID.GroupKind()] != nil }

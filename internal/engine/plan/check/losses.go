@@ -44,7 +44,7 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 		if change.Action != decide.Recreate && purged.Covers(loss.Data{ID: change.ID}) {
 			continue
 		}
-		if err := refuseDeletion(ctx, s, &claims, change, named); err != nil || !loss.HasRules(change.ID.GroupKind()) {
+		if err := refuseDeletion(ctx, s, &claims, change, req.consent(named)); err != nil || !loss.HasRules(change.ID.GroupKind()) {
 			problems = append(problems, err)
 			continue
 		}
@@ -58,18 +58,22 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 	return problems
 }
 
-// refuseDeletion returns an error if an object is recreated or purged with data that the plan does not name.
-func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.ClaimLists, change *decide.Change, named loss.Named) error {
+// refuseDeletion returns an error if an object is recreated or purged with data that the plan does not name,
+// or that is marked to be kept.
+func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.ClaimLists, change *decide.Change, consent Consent) error {
 	deleted := change.Action == decide.Recreate || change.Policies.PurgeOrder != nil && !change.IsOthers()
 	if !deleted || change.ID.GroupKind() == object.StatefulSetKind {
 		return nil
 	}
 	dataOwner, err := claims.DataOwner(ctx, s.Cluster, change.Live)
-	lost := named.Lacks(loss.Of(dataOwner, nil))
-	if err != nil || len(lost) == 0 {
+	if err != nil {
 		return s.ConnectionError(err)
 	}
 	prefix, what := s.Options.AnnotationPrefix, "its data"
+	lost := consent.Named.Lacks(loss.Of(dataOwner, nil))
+	if len(lost) == 0 {
+		return consent.refuseKept(s, dataOwner, "remove the update policy recreate or the annotation "+prefix+"/purge-order")
+	}
 	if dataOwner.OwnsClaims() {
 		what = "the data of " + phrase.Listed(loss.Keys(lost))
 	}

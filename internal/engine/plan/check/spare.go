@@ -25,6 +25,11 @@ type Consent struct {
 	SkipSafeguards bool
 }
 
+// consent returns the consent of an apply whose plan names some data.
+func (r Request) consent(named loss.Named) Consent {
+	return Consent{Named: named, SkipSafeguards: r.Preview.Component.SkipSafeguards}
+}
+
 // SpareUnnamed keeps the existing objects with data that a plan has not named, and returns their removals.
 // The safeguards need to know that before the first deletion. It fails if one of the other objects owns a claim
 // that is marked to be kept.
@@ -32,6 +37,7 @@ func SpareUnnamed(
 	ctx context.Context, s *session.Access, removals []*record.Removal, live observe.LiveObjects, consent Consent,
 ) (spared []*record.Removal, _ error) {
 	var claims cluster.ClaimLists
+	keep := "annotate the custom resource with " + s.Options.AnnotationPrefix + "/delete-policy: orphan"
 	for _, removal := range removals {
 		obj := live[removal.Item.ID]
 		if obj == nil || removal.Orphan || removal.Item.ID.GroupKind() == object.StatefulSetKind {
@@ -44,15 +50,16 @@ func SpareUnnamed(
 		if cluster.Refusal(dataOwner, nil, consent.Named) != nil {
 			removal.Spare()
 			spared = append(spared, removal)
-		} else if err := consent.refuseKept(s, dataOwner); err != nil {
+		} else if err := consent.refuseKept(s, dataOwner, keep); err != nil {
 			return nil, err
 		}
 	}
 	return spared, nil
 }
 
-// refuseKept returns an error if the deletion of a custom resource would take along claims that are marked to be kept.
-func (c Consent) refuseKept(s *session.Access, dataOwner loss.DataOwner) error {
+// refuseKept returns an error if the deletion of an object would take along claims that are marked to be kept.
+// keep says how to prevent the deletion.
+func (c Consent) refuseKept(s *session.Access, dataOwner loss.DataOwner, keep string) error {
 	observe.ReadClaimPolicies(s, dataOwner.Claims)
 	kept := slices.DeleteFunc(loss.Of(dataOwner, nil), func(claim loss.Data) bool { return !component.DeletePolicy(claim.Policy).Keeps(c.Deletion) })
 	if len(kept) == 0 || c.SkipSafeguards {
@@ -60,7 +67,7 @@ func (c Consent) refuseKept(s *session.Access, dataOwner loss.DataOwner) error {
 	}
 	annotation := s.Options.AnnotationPrefix + "/delete-policy"
 	return &fault.ObjectError{ID: dataOwner.ID, Title: "A PVC that must be kept would be deleted",
-		Err: fmt.Errorf("deleting it would also delete %s, which %s marked to be kept", phrase.Listed(loss.Keys(kept)), phrase.Plural(len(kept), "is", "are")),
-		Advice: "To keep the data, annotate the custom resource with " + annotation + ": orphan. " +
-			"To delete the data, annotate each PVC with " + annotation + ": delete. Nothing was deleted."}
+		Err: fmt.Errorf("deleting it would also delete %s, which %s marked to be kept",
+			phrase.Listed(loss.Keys(kept)), phrase.Plural(len(kept), "is", "are")),
+		Advice: "To keep the data, " + keep + ". To delete the data, annotate each PVC with " + annotation + ": delete. Nothing was deleted."}
 }

@@ -72,11 +72,15 @@ func (k Checker) findUnwanted(ctx context.Context, req Request, named loss.Named
 		if err != nil {
 			return f, k.Access.ConnectionError(err)
 		}
-		lost := loss.Of(dataOwner, nil)
-		if len(named.Lacks(lost)) > 0 && (dataOwner.HasData() || dataOwner.Rules.DeletesClaims()) {
-			// The object has appeared or changed after the refresh.
-			f.notices = append(f.notices, notice.UnwantedStays(want.ID)...)
-			continue
+		if dataOwner.HasData() || dataOwner.Rules.DeletesClaims() {
+			if len(named.Lacks(loss.Of(dataOwner, nil))) > 0 {
+				// The object has appeared or changed after the refresh.
+				f.notices = append(f.notices, notice.UnwantedStays(want.ID)...)
+				continue
+			}
+			if err := req.consent(named).refuseKept(k.Access, dataOwner, "remove the reconcile policy absent"); err != nil {
+				return f, err
+			}
 		}
 		if f.deleted = append(f.deleted, Unwanted{removal, want.Type, live}); !loss.IsData(want.ID.GroupKind()) || dataOwner.Unbound {
 			f.notices = append(f.notices, notice.Unwanted(want.ID, o.Access.Options.AnnotationPrefix)...)

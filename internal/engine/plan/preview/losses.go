@@ -103,9 +103,13 @@ func RemovalLosses(prior *record.Prior, removals []*record.Removal, deletion boo
 			losses = append(losses, lossesOf(live, nil, Deletion)...)
 		}
 	}
-	losses = append(losses, claimsInNamespaces(prior, removals, losses.Named())...)
+	return respectKept(append(losses, claimsInNamespaces(prior, removals, losses.Named())...), deletion)
+}
+
+// respectKept applies the delete policies of the claims whose owners are deleted.
+func respectKept(losses Losses, deletion bool) Losses {
 	for i, lost := range losses {
-		losses[i].Kept = lost.Cause == Deletion && component.DeletePolicy(lost.Policy).Keeps(deletion)
+		losses[i].Kept = lost.Cause != Update && component.DeletePolicy(lost.Policy).Keeps(deletion)
 	}
 	// Without a name in the plan, a claim outlives its StatefulSet, and blocks its Namespace.
 	return slices.DeleteFunc(losses, func(lost Loss) bool { return lost.Kept && !loss.IsCustom(lost.DataOwner.GroupKind()) })
@@ -201,7 +205,7 @@ func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want, kept bo
 	case live.Gone && writes && isData:
 		return Losses{{Data: loss.Data{ID: want.ID}, DataOwner: want.ID, Cause: PurgeOfNew}}
 	case deletable && (writes || refreshed):
-		losses = lossesOf(live, nil, Purge)
+		losses = respectKept(lossesOf(live, nil, Purge), false)
 	}
 	switch recreates := want.Policies.Update == component.UpdateRecreate; {
 	case !writes, recreates && (!live.HasData() || !deletable): // A recreated StatefulSet keeps its claims.

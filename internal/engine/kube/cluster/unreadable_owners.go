@@ -1,0 +1,48 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// UnreadableOwnersError says that a custom type which owns claims cannot be read now.
+type UnreadableOwnersError struct {
+	kind  schema.GroupKind
+	cause error
+}
+
+func (e *UnreadableOwnersError) Error() string {
+	return fmt.Sprintf("objects of the kind %s own PVCs, and cannot be read: %v", object.ShortKind(e.kind), e.cause)
+}
+
+func (e *UnreadableOwnersError) Unwrap() error { return e.cause }
+
+type skipOwnersKey struct{}
+
+// SkipUnreadableOwners returns a context that says whether the claims of unreadable owners are ignored.
+func SkipUnreadableOwners(ctx context.Context, skip bool) context.Context {
+	return context.WithValue(ctx, skipOwnersKey{}, skip)
+}
+
+// about returns the error for a custom resource whose children the owners may be, or else nil. One broken operator must
+// not stop the deletions of all others. A failure that may pass by itself counts for all of them.
+func (e *UnreadableOwnersError) about(ctx context.Context, id object.ID) error {
+	skip, _ := ctx.Value(skipOwnersKey{}).(bool)
+	broken := IsConversionFailure(e.cause) || IsUndiscovered(e.cause)
+	if skip || broken && domainOf(e.kind.Group) != domainOf(id.Group) {
+		return nil
+	}
+	return fmt.Errorf("the provider cannot tell which PVCs a deletion of %s would take along: %w. "+
+		"To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting", id, e)
+}
+
+// domainOf returns the part that the API groups of one project share, such as kubevirt.io for cdi.kubevirt.io.
+func domainOf(group string) string {
+	labels := strings.Split(group, ".")
+	return strings.Join(labels[max(0, len(labels)-2):], ".")
+}

@@ -65,6 +65,55 @@ func TestThePlanNamesWhatUnknownWritersHavePutIntoANamespace(t *testing.T) {
 	s.mustDestroy()
 }
 
+const injected = "{apiVersion: v1, kind: ConfigMap, metadata: {name: injected, namespace: NAMESPACE-own}, data: {a: b}}"
+
+func TestANamespaceThatStaysNeedsNoNamesForItsContent(t *testing.T) {
+	t.Parallel()
+	for name, edit := range map[string]string{"in a replacement": `{}`, "also without its label": `{"metadata": {"labels": null}}`} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newRig(t).story("c", ownNamespace+configMap("x"))
+			s.mustApply()
+			s.leaves(s.named(ownNamespaceID))
+			s.rig.apply("mesh", injected)
+			s.edit(ownNamespaceID, edit)
+			s.deleteUnplanned()
+			s.compare(true, s.live("ConfigMap/x") == nil)
+			s.compare(nil, s.field(ownNamespaceID, "metadata.deletionTimestamp"))
+		})
+	}
+}
+
+func TestAPlanWithFewerPermissionsNamesWhatItCanList(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", ownNamespace)
+	s.mustApply()
+	r.apply("mesh", "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: injected"+inOwn+"}, "+
+		"rules: [{apiGroups: [''], resources: [pods], verbs: [get]}]}")
+	repair := r.failLists("configmaps", http.StatusForbidden, `configmaps is forbidden: User "planner" cannot list resource "configmaps"`)
+	saved := engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience}
+	_, err := s.runDeletion(t.Context(), saved)
+	r.wantError(err, "Missing permission")
+	repair()
+	_, err = s.runDeletion(t.Context(), saved)
+	r.must(err)
+}
+
+func TestADestroyNamesTheClaimOfItsOwnDeployment(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", ownNamespace+gadgetOperator)
+	s.component.Namespace += "-own"
+	s.mustApply()
+	saved := engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience}
+	r.giveClaim("Deployment.apps/NAMESPACE-own/operator", "cache"+inOwn)
+	_, err := s.runDeletion(t.Context(), saved)
+	r.wantError(err, "which the plan has not named", "PersistentVolumeClaim/cache", "Nothing was deleted")
+	r.wantMentions(s.deletionWarnings(), "including PersistentVolumeClaim/cache")
+	s.mustDestroy()
+}
+
 func TestAFinalizerPutsOffTheCheckOfANamespace(t *testing.T) {
 	t.Parallel()
 	for name, cleans := range map[string]bool{"the controller cleans up": true, "the object remains": false} {

@@ -31,19 +31,19 @@ type Content struct {
 
 // Taken is an object of others that a deletion takes along.
 type Taken struct {
-	ID object.ID
+	// Data has a UID only for a PVC, because controllers recreate their other objects at any time.
+	loss.Data
 	// Name is the name within the Namespace or the CRD.
 	Name string
 	// Writers are the field managers.
 	Writers []string
 }
 
-// Named returns the objects that the plan approves by naming them. They have no UID, because controllers
-// recreate their objects at any time.
+// Named returns the objects that the plan approves by naming them.
 func (f Forecast) Named() (all loss.Named) {
 	for _, content := range f.Content {
 		for _, taken := range content.Named {
-			all = append(all, loss.Data{ID: taken.ID})
+			all = append(all, taken.Data)
 		}
 	}
 	slices.SortFunc(all, func(a, b loss.Data) int { return a.ID.Compare(b.ID) })
@@ -69,7 +69,7 @@ func (g Safeguard) Foresee(ctx context.Context, removals []*record.Removal, chan
 		}
 	}
 	if slices.ContainsFunc(verdicts, func(v verdict) bool { return len(v.with[blocks]) > 0 && (len(own[v.id]) > 0 || v.isAPIService()) }) {
-		return Forecast{}, g.refuse(verdicts)
+		return Forecast{}, g.refuse(ctx, verdicts)
 	}
 	// Recreations and purges have their own checks, which report obstacles and errors.
 	g.impatient, g.last = true, true
@@ -97,7 +97,11 @@ func contentOf(verdicts []verdict) map[object.ID]Content {
 	for _, v := range verdicts {
 		content := Content{Obstacles: v.names(v.with[blocks]), Deferred: v.names(v.with[deferred])}
 		for _, o := range v.with[named] {
-			content.Named = append(content.Named, Taken{ID: o.id, Name: v.nameOf(o), Writers: o.writers})
+			taken := Taken{Data: loss.Data{ID: o.id}, Name: v.nameOf(o), Writers: o.writers}
+			if o.id.GroupKind() == object.ClaimKind {
+				taken.UID = o.UID
+			}
+			content.Named = append(content.Named, taken)
 		}
 		slices.SortFunc(content.Named, func(a, b Taken) int { return a.ID.Compare(b.ID) })
 		all[v.id] = content

@@ -13,7 +13,7 @@ import (
 )
 
 // refuse returns the error about the objects that block a deletion, or else about those that the plan had to name.
-func (g Safeguard) refuse(verdicts []verdict) error {
+func (g Safeguard) refuse(ctx context.Context, verdicts []verdict) error {
 	var blocked, unnamed []string
 	for _, v := range verdicts {
 		what := noun{"custom resource", "custom resources"}
@@ -21,19 +21,21 @@ func (g Safeguard) refuse(verdicts []verdict) error {
 			what = noun{"object in it", "objects in it"}
 		}
 		blocked = append(blocked, inUseLine(v.String(), what, v.names(v.with[blocks]))...)
-		unnamed = append(unnamed, inUseLine(v.String(), what, v.names(g.unapproved(v)))...)
+		unnamed = append(unnamed, inUseLine(v.String(), what, v.names(g.unapproved(ctx, v)))...)
 	}
 	if len(blocked) > 0 || len(unnamed) == 0 {
 		return g.refusal(blocked)
 	}
 	return fault.ComponentErrorf(g.title, " The deletion would also delete these objects, which the plan has not named:\n%s\n"+
-		" They are newer than the plan, or the plan could not list them. Plan again to review them. %s", strings.Join(unnamed, "\n"), g.progress())
+		" They are newer than the plan, or the plan could not list them. Plan again to review them. %s %s",
+		strings.Join(unnamed, "\n"), g.progress(), skipAdvice)
 }
 
 // unapproved returns the objects that the approved plan should have named, and has not. Terraform passes that plan
 // only to the deletion of a whole component. A controller may restore an object whose deletion the plan shows.
-func (g Safeguard) unapproved(v verdict) []*occupant {
-	if !g.whole || v.stays || v.isAPIService() {
+// A Namespace or a CRD that the plan has not named stays, so it takes nothing along.
+func (g Safeguard) unapproved(ctx context.Context, v verdict) []*occupant {
+	if !g.whole || v.stays || !cluster.IsNamed(ctx, v.id, "") {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(v.with[named]), func(o *occupant) bool { return o.approved || g.deleted[o.id] != nil })
@@ -79,12 +81,13 @@ func (g Safeguard) progress() string {
 // unchecked returns the error about a check that was not possible, because objects could not be
 // listed.
 func (g Safeguard) unchecked(question string, err error) error {
+	_, advised := errors.AsType[*cluster.UnreadableOwnersError](err)
 	switch reason := cluster.ReasonOf(err); {
 	case reason == cluster.Forbidden:
 		return fault.ComponentErrorf("Missing permission", "The provider cannot check whether %s: %w. %s %s",
 			question, err, g.progress(), skipAdvice)
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized, cluster.IsConversionFailure(err), errors.Is(err, context.Canceled),
-		errors.Is(err, context.DeadlineExceeded):
+		errors.Is(err, context.DeadlineExceeded), advised:
 		return g.access.ConnectionError(err)
 	case cluster.IsUndiscovered(err):
 		return g.unknown(question, err, "Repair that API server, or delete its APIService.")

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
@@ -88,6 +89,7 @@ func (r rule) judge(in host, o *occupant) outcome {
 // also protects its owners in the Namespace.
 func (r rule) judgeClaim(o *occupant, fate fate) outcome {
 	ofPod := func(ref metav1.OwnerReference) bool { return kindOf(ref) == object.PodKind }
+	untraced := func(ref metav1.OwnerReference) bool { return !loss.IsDataOwner(kindOf(ref)) }
 	switch {
 	case o.DeletionTimestamp != nil:
 		return derived
@@ -98,6 +100,9 @@ func (r rule) judgeClaim(o *occupant, fate fate) outcome {
 	case o.approved && (!o.deployed || fate == follows):
 		// The plan names it among the data of a StatefulSet or a custom resource.
 		return derived
+	case r.whole && fate == follows && !o.deployed && o.allOwners(untraced):
+		// No other part of the plan names the PVC of a Job. The apply of a prune could not tell whether its plan has.
+		return named
 	}
 	return blocks
 }

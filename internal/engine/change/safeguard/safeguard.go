@@ -100,7 +100,7 @@ func (g Safeguard) Check(ctx context.Context, removals []*record.Removal) error 
 	if err != nil {
 		return err
 	}
-	return g.refuse(verdicts)
+	return g.refuse(ctx, verdicts)
 }
 
 // CheckAll is [Safeguard.Check] for the deletion of a whole component, which also deletes the
@@ -125,7 +125,7 @@ func (g Safeguard) CheckAll(ctx context.Context, removals []*record.Removal) err
 	if err != nil {
 		return err
 	}
-	return g.refuse(append(managed, verdicts...))
+	return g.refuse(ctx, append(managed, verdicts...))
 }
 
 // CheckRecreated is [Safeguard.Check] for objects that are deleted and recreated. A type or a
@@ -142,7 +142,7 @@ func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change)
 	for _, v := range verdicts {
 		v.with[blocks] = append(v.with[blocks], v.with[awaited]...)
 	}
-	return g.refuse(verdicts)
+	return g.refuse(ctx, verdicts)
 }
 
 func isRecreated(change *decide.Change) bool { return change.Action == decide.Recreate }

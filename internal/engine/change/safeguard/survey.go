@@ -123,6 +123,9 @@ func (g Safeguard) read(ctx context.Context, h host, discovered []object.Type) (
 		switch kind := object.ShortKind(served.GVK.GroupKind()); {
 		case err == nil:
 			return list, nil
+		case g.impatient && cluster.ReasonOf(err) == cluster.Forbidden:
+			// A plan can have fewer permissions than its apply, and must still name the objects of the other kinds.
+			return listing{}, nil
 		case h.isNamespace():
 			return listing{}, g.unchecked(h.question(), fmt.Errorf("listing %s: %w", kind, err))
 		default:

@@ -88,7 +88,7 @@ func (l *Ledger) Applied(change *decide.Change, live *unstructured.Unstructured)
 	if change.Action == decide.Keep && !change.Same && !unrecorded {
 		return
 	}
-	item.Digest = change.Digest
+	item.Digest, item.Superseded = change.Digest, item.Superseded && change.Held
 	item.LastApplied = l.access.Now().UTC()
 	if change.Same || item.Shared && !item.Patch {
 		return

@@ -34,7 +34,8 @@ type Change struct {
 	// the component's own objects.
 	SharedWith string
 	// Held says that a definition keeps its live content, because its manifest takes away what is in use.
-	Held bool
+	// Superseded gives another reason for that: somebody else has installed a newer definition.
+	Held, Superseded bool
 	// Unchecked says why the API server could not try the object at plan. It is empty if there
 	// was nothing to try, or if it could.
 	Unchecked string

@@ -14,16 +14,32 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
-// checkDefinition compares the manifest of an existing definition with the stored objects. It does nothing
-// for other kinds.
+// checkDefinition compares the manifest of an existing definition with the live one and its stored objects.
+// It does nothing for other kinds.
 //
 // Helm never updates the definitions in crds/, so they cannot block the way back to a former chart. The
 // provider updates them, but holds one back if it would take away a stored version or a value. A held
 // definition gets the digest of its manifest. So later applies leave it alone until the manifest changes.
 func (x objectChecker) checkDefinition(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
-	if change.Held = false; !replacesDefinition(change) {
+	change.Held, change.Superseded = false, false
+	if !replacesDefinition(change) {
 		return nil, nil
 	}
+	if change.Origin.Folder != object.ChartCRDs || !x.isInstalledByOthers(change) {
+		return x.checkStored(ctx, change)
+	}
+	if err := x.holdNewer(ctx, change); err != nil {
+		return nil, err
+	}
+	if change.Held {
+		return notice.Superseded(change), nil
+	}
+	notices, err := x.checkStored(ctx, change)
+	return append(notices, notice.DefinitionShrinks(change)...), err
+}
+
+// checkStored compares the manifest of a definition with the stored objects.
+func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	protects := change.Origin.Folder == object.ChartCRDs
 	if dropped := crd.DroppedVersions(change.Live, change.Object); len(dropped) > 0 && !protects {
 		return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "CRD drops a stored version",

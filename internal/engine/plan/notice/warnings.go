@@ -18,6 +18,8 @@ var topics = []*topic{
 	topicValuesStay,
 	topicChangedBeyondManifest,
 	topicTypeDeleted,
+	topicSuperseded,
+	topicDefinitionShrinks,
 	topicDefinitionHeld,
 	topicFieldsLost,
 	topicInstancesUnchecked,

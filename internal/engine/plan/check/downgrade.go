@@ -1,0 +1,55 @@
+package check
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/stored"
+)
+
+// holdNewer holds back a definition from crds/ that would downgrade the one that somebody else has installed.
+//
+// An object of the component may need the manifest. That is an error if the live definition is known to be newer.
+// If only its additional fields suggest that, the object shows the opposite, and the manifest is applied.
+func (x objectChecker) holdNewer(ctx context.Context, change *decide.Change) error {
+	if !crd.IsNewer(change.Live, change.Object) {
+		return nil
+	}
+	needing := slices.IndexFunc(x.changes, func(other *decide.Change) bool {
+		return other.ID.GroupKind() == crd.DefinedKind(change.Object) &&
+			!stored.Accepts(ctx, change.Live, other.Object) && stored.Accepts(ctx, change.Object, other.Object)
+	})
+	has, brings, declared := crd.Bundles(change.Live, change.Object)
+	change.Superseded = needing < 0 || declared
+	change.Held = change.Superseded
+	if needing < 0 || !declared {
+		return nil
+	}
+	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Chart needs an older CRD than the cluster has",
+		Err: fmt.Errorf("%s fits the chart's CRD (%s), but not the one that somebody else has installed (%s)",
+			x.changes[needing].ID, brings.Original(), has.Original()),
+		Advice: "Use a newer chart, or change that object. To downgrade the CRD for the whole cluster, apply the chart's file yourself."}
+}
+
+// isInstalledByOthers reports whether the live schemas of a definition are not the component's work. That outlasts
+// the adoption, because the next reapply or repair of drift would otherwise downgrade them.
+func (x objectChecker) isInstalledByOthers(change *decide.Change) bool {
+	existed := send.ExistedBefore(x.access, send.AuthorOf(x.owners.Found), change)
+	if change.Action == decide.Adopt {
+		// This includes the takeover of a release, because Helm skips a CRD that exists.
+		return existed || !send.IsHandedOver(x.access, change)
+	}
+	if change.Recorded != nil && change.Recorded.Superseded {
+		return true
+	}
+	own, err := observe.OwnFields(x.access, change.Live)
+	return existed && (err != nil || !own.Has(fieldpath.MakePathOrDie("spec", "versions")))
+}

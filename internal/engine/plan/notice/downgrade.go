@@ -1,0 +1,52 @@
+package notice
+
+import (
+	"fmt"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+)
+
+var (
+	topicSuperseded = &topic{
+		title: "{n} {CRD|CRDs} of component {component} will not be downgraded",
+		closing: " Somebody else has installed a newer CRD than the one in crds/. The apply keeps it, although the plan shows the chart's CRD. " +
+			"If the cluster provides all CRDs of this chart, set skip_crds = true in helm_chart.",
+	}
+	topicDefinitionShrinks = &topic{
+		title: "{n} adopted {CRD|CRDs} of component {component} will lose fields or versions",
+		closing: " The chart's CRD replaces the live one, which other controllers may need. " +
+			"If the cluster provides all CRDs of this chart, set skip_crds = true in helm_chart.",
+	}
+)
+
+// Superseded says why a live definition counts as newer than its manifest. It is silent about a mere reapply.
+func Superseded(change *decide.Change) []Notice {
+	if was := change.Recorded; was != nil && was.Superseded && was.Digest == change.Digest && !change.Drifted {
+		return nil
+	}
+	if has, brings, ok := crd.Bundles(change.Live, change.Object); ok {
+		return noticeOf(topicSuperseded, fmt.Sprintf(" %s   the cluster has %s, the chart %s", change.ID, has.Original(), brings.Original()))
+	}
+	return lackingInChart(topicSuperseded, change)
+}
+
+// DefinitionShrinks says what a definition that somebody else has installed loses to its manifest.
+func DefinitionShrinks(change *decide.Change) []Notice {
+	if change.Held {
+		return nil
+	}
+	return lackingInChart(topicDefinitionShrinks, change)
+}
+
+func lackingInChart(about *topic, change *decide.Change) []Notice {
+	lacking := crd.Missing(change.Object, change.Live)
+	if len(lacking) == 0 {
+		return nil
+	}
+	line := fmt.Sprintf(" %s   in the chart, %s", change.ID, lacking[0])
+	if len(lacking) > 1 {
+		line += fmt.Sprintf(" (and %d more)", len(lacking)-1)
+	}
+	return noticeOf(about, line)
+}

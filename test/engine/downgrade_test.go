@@ -1,0 +1,87 @@
+package engine_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+const withShape = "properties: {size: {type: integer}, shape: {type: string}}"
+
+func TestAChartDowngradesNoDefinitionOfOthers(t *testing.T) {
+	t.Parallel()
+	for name, install := range map[string]func(*rig){
+		"a platform": func(r *rig) { r.apply("platform", evolving(withColor, "v1")) },
+		"a destroyed component": func(r *rig) {
+			former := r.story("former", "")
+			former.ships(evolving(withColor, "v1"), "")
+			former.mustApply()
+			former.mustDestroy()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r := newRig(t)
+			s := r.evolution()
+			install(r)
+			s.component.Defaults.ReapplyInterval = time.Nanosecond
+			s.ships(evolving(onlySize, "v1"), evolvingWidget("v1", "own", "size: 1"))
+			s.wantPlanSays("will not be downgraded", ".spec.color is missing")
+			s.mustApply()
+			r.wantColorDeclared(true)
+
+			// The CRD is due for a reapply.
+			s.unannounced = []string{r.place(evolvingID)}
+			s.ships(evolving(onlySize, "v1"), evolvingWidget("v1", "own", "size: 2"))
+			s.wantPlanSays("!will not be downgraded")
+			s.mustApply()
+			r.wantColorDeclared(true)
+
+			// Once the chart has upgraded the CRD, it can also take it back.
+			s.ships(evolving(withColor, "v2", "v1"), "")
+			s.mustApply()
+			s.ships(evolving(onlySize, "v1"), "")
+			s.mustApply()
+			r.wantColorDeclared(false)
+
+			// An upgrade by the platform is no drift to repair.
+			r.apply("platform", evolving(withColor, "v1"))
+			s.mustApply()
+			r.wantColorDeclared(true)
+		})
+	}
+}
+
+func TestTheBundleVersionTellsTheNewerDefinition(t *testing.T) {
+	t.Parallel()
+	bundled := func(version, spec string) string {
+		return strings.Replace(evolving(spec, "v1"), "metadata: {", "metadata: {annotations: {GROUP/bundle-version: "+version+"}, ", 1)
+	}
+	r := newRig(t)
+	s := r.evolution()
+	r.apply("platform", bundled("v1.6.1", withColor))
+	s.ships(bundled("v1.4.1", withShape), evolvingWidget("v1", "own", "shape: round"))
+	_, err := s.plan()
+	r.wantError(err, "Chart needs an older CRD", "NAMESPACE/own fits the chart's CRD (v1.4.1)")
+
+	s.ships(bundled("v1.4.1", withShape), "")
+	s.wantPlanSays("the cluster has v1.6.1, the chart v1.4.1")
+	s.mustApply()
+	r.wantColorDeclared(true)
+
+	s.ships(bundled("v1.7.0", onlySize), "")
+	s.wantPlanSays("will lose fields or versions", ".spec.color is missing", "!will not be downgraded")
+	s.mustApply()
+	r.wantColorDeclared(false)
+}
+
+func TestAnObjectShowsThatASmallerDefinitionIsNewer(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.evolution()
+	r.apply("platform", evolving(withColor+", required: [color]", "v1"))
+	s.ships(evolving(onlySize, "v1"), evolvingWidget("v1", "own", "size: 1"))
+	s.wantPlanSays("will lose fields or versions")
+	s.mustApply()
+	r.wantColorDeclared(false)
+}

@@ -160,6 +160,7 @@ func wantOfHook(s *session.Access, hook record.Hook, rec *record.Record) *compon
 	digest, _ := object.DigestOf(obj)
 	return &component.Want{
 		Key: hook.Key, ID: object.IDOf(obj), Object: obj, Policies: policies, Hook: render.DeletionHook(obj, policies), Content: digest,
+		Substituted: hook.Substituted,
 		// The digest tells this object from those of other events, and of deletions before the last apply.
 		Digest: fmt.Sprintf("%s.%s.%d", record.StampWith(rec.Key, digest), hook.Event, rec.Applies),
 	}

@@ -146,7 +146,7 @@ func (r *rollout) applyAll(ctx context.Context, changes []*decide.Change) error 
 // apply writes one object and enters it into the ledger. It returns nil if there is no need to wait
 // for the object.
 func (r *rollout) apply(ctx context.Context, change *decide.Change) (*wait.Target, error) {
-	live, err := r.send(ctx, change)
+	live, err := send.Converting(r.access, change, func() (*unstructured.Unstructured, error) { return r.send(ctx, change) })
 	if err != nil {
 		return nil, err
 	}
@@ -171,6 +171,7 @@ func (r *rollout) apply(ctx context.Context, change *decide.Change) (*wait.Targe
 // send carries out a change, and returns the live object; nil if there is none.
 func (r *rollout) send(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
 	if change.Action == decide.Patch && !change.Unreadable {
+		send.ConvertBySchema(ctx, r.access, change) // The kind may be new, and the provider merges a patch itself.
 		return r.writer.Patch(ctx, change, send.PatchContent(r.access, change), r.ledger)
 	}
 	return r.writer.Apply(ctx, change)

@@ -37,6 +37,8 @@ type Want struct {
 	Content string
 	// Reads are the names of the exported values that the object uses.
 	Reads []string
+	// Substituted are the fields that variables have filled.
+	Substituted []object.Substituted
 	// Managed means that the component itself provides the type of the object.
 	Managed bool
 	// Ignored are patterns for the fields that are left to others once the object exists; see

@@ -153,6 +153,7 @@ func inventory(s *session.Access, p *plan.Plan) []record.Item {
 		if old := change.Recorded; old != nil {
 			item.Digest, item.Phase, item.LastApplied, item.Undo, item.UID = old.Digest, old.Phase, old.LastApplied, old.Undo, old.UID
 			item.Planned, item.Changed, item.Ignored, item.Live, item.Folded = old.Planned, old.Changed, old.Ignored, old.Live, old.Folded
+			item.Converted = old.Converted
 			if change.Action != decide.Keep {
 				item.Phase = record.Scheduled
 			}

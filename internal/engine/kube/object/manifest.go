@@ -14,6 +14,8 @@ type Manifest struct {
 	Hook *Hook
 	// UnlessExists means that templates omit the object once it exists.
 	UnlessExists bool
+	// Substituted are the fields that variables have filled.
+	Substituted []Substituted
 	// Notes tell the user what the post-build has done to the object.
 	Notes []string
 }

@@ -195,7 +195,7 @@ func (r *Refresher) getUnlisted(ctx context.Context, item *record.Item) (*unstru
 // compare keeps the planned text if the live object is what was applied. Otherwise it shows the
 // difference.
 func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstructured.Unstructured) error {
-	planned, err := object.DecodeCanonical(item.Planned)
+	planned, err := item.Sent()
 	if err != nil {
 		return fmt.Errorf("the record contains an unreadable object %s: %w", item.ID, err)
 	}
@@ -262,6 +262,7 @@ func (r *Refresher) examine(
 	for _, pointer := range item.Ignored {
 		jsonvalue.PutValueAt(content, pointer, fields.IgnoredMask)
 	}
+	item.Converted.Swap(content)
 	fields.CoverSecrets(content)
 	r.coverKnown(item, content)
 	if record.TakingOver(r.Record) || item.Digest == record.OnceDigest {

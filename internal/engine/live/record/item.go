@@ -84,6 +84,8 @@ type Traits struct {
 	Postponed bool `json:"postponed,omitempty"`
 	// Ignored are the JSON pointers to the planned fields that are left to others.
 	Ignored []string `json:"ignored,omitempty"`
+	// Converted are the planned values that the schema has demanded in another type.
+	Converted Conversions `json:"converted,omitempty"`
 	// Changed is the last change of the object, in the words of the plan.
 	Changed string `json:"changed,omitempty"`
 }

@@ -298,6 +298,8 @@ type Hook struct {
 	Event  string         `json:"event"`
 	Key    string         `json:"key"`
 	Object map[string]any `json:"object"`
+	// Substituted are the fields that variables have filled.
+	Substituted []object.Substituted `json:"substituted,omitempty"`
 	// Progress is empty until a deletion comes to the event. An apply resets it.
 	Progress HookProgress `json:"progress,omitempty"`
 }

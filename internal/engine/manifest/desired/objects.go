@@ -32,9 +32,6 @@ func FromManifests(s *session.Access, c component.Component, output *render.Outp
 		for _, key := range component.UnknownAnnotations(manifest.Object.GetAnnotations(), s.Options.AnnotationPrefix) {
 			rendered.Notes = append(rendered.Notes, fmt.Sprintf("%s: the annotation %s is unknown and has no effect", want.ID, key))
 		}
-		for _, note := range manifest.Notes {
-			rendered.Notes = append(rendered.Notes, fmt.Sprintf("%s: %s", want.ID, note))
-		}
 		if problems = append(problems, errs...); len(errs) > 0 {
 			continue
 		}
@@ -50,10 +47,30 @@ func FromManifests(s *session.Access, c component.Component, output *render.Outp
 	hooks, invalid := eventHooks(s, c, output, brought)
 	rendered.Hooks, problems = hooks, append(problems, invalid...)
 	rendered.Notes = append(rendered.Notes, fieldNotes(c, slices.Concat(rendered.Wants, rendered.Awaited))...)
+	rendered.Notes = append(rendered.Notes, postBuildNotes(c, output)...)
 	all := slices.Concat(rendered.Wants, rendered.Awaited)
 	problems = append(problems, Duplicates(slices.Concat(all, rendered.Unwanted))...)
 	problems = append(problems, orderViolations(all, s.Options.AnnotationPrefix)...)
 	return rendered, errors.Join(problems...)
+}
+
+// postBuildNotes returns the notes of all manifests, each with its object.
+func postBuildNotes(c component.Component, output *render.Output) []string {
+	manifests := slices.Concat(output.Manifests, output.Tests)
+	for _, hook := range output.Hooks {
+		manifests = append(manifests, hook.Manifest)
+	}
+	var notes []string
+	for _, manifest := range manifests {
+		id := manifest.ID()
+		if object.BuiltinScope(id.GroupKind()) == object.Namespaced {
+			id.Namespace = cmp.Or(id.Namespace, c.ObjectNamespace())
+		}
+		for _, note := range manifest.Notes {
+			notes = append(notes, fmt.Sprintf("%s: %s", id, note))
+		}
+	}
+	return jsonvalue.Union(notes)
 }
 
 // newWant returns the object for a manifest, and all problems that the manifest has.
@@ -65,7 +82,7 @@ func newWant(s *session.Access, c component.Component, manifest object.Manifest,
 	id := object.IDOf(obj)
 	want := &component.Want{
 		Key: id.String(), ID: id, Object: obj, Origin: manifest.Origin, Rendered: manifest.ID(),
-		Managed: brought.includes(obj.GroupVersionKind()), Type: declared, Reads: reads,
+		Managed: brought.includes(obj.GroupVersionKind()), Type: declared, Reads: reads, Substituted: manifest.Substituted,
 	}
 	if !known || declared.Namespaced {
 		want.Aliases = c.Spellings(want.Key)[1:]

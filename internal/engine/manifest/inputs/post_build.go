@@ -23,8 +23,9 @@ func PostBuildOf(s *session.Access, c component.Component, in *Set) *sandbox.Pos
 		return nil
 	}
 	spec := postbuild.Spec{Variables: in.Variables, Patches: c.PostBuild.Patches, Images: c.PostBuild.Images}
+	spec.ExpectsVariables, spec.Exports = len(c.PostBuild.SubstituteFrom) > 0, slices.Sorted(maps.Keys(c.Export))
 	if c.PostBuild.ConfigHash {
-		spec.ConfigHash = &postbuild.ConfigHash{Namespace: c.ObjectNamespace(), Exports: slices.Sorted(maps.Keys(c.Export))}
+		spec.ConfigHash = &postbuild.ConfigHash{Namespace: c.ObjectNamespace(), Exports: spec.Exports}
 	}
 	return &sandbox.PostBuild{Spec: spec, Options: postbuild.Options{AnnotationPrefix: s.Options.AnnotationPrefix}, Hidden: in.hiddenVariables}
 }

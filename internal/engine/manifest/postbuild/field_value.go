@@ -10,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // replacement is a string of a manifest, before and after its variables were replaced.
@@ -29,13 +30,17 @@ type position struct {
 	field fieldType
 	// path has the key of each map above the field, and nil for each list.
 	path []*string
+	// tokens has the same keys, and the index in each list.
+	tokens jsonvalue.Path
 }
 
 func (p position) entry(key string) position {
-	return position{p.field.entry(key), append(slices.Clip(p.path), &key)}
+	return position{p.field.entry(key), append(slices.Clip(p.path), &key), append(slices.Clip(p.tokens), key)}
 }
 
-func (p position) item() position { return position{p.field.item(), append(slices.Clip(p.path), nil)} }
+func (p position) item(index int) position {
+	return position{p.field.item(), append(slices.Clip(p.path), nil), append(slices.Clip(p.tokens), strconv.Itoa(index))}
+}
 
 func (p position) isItem() bool { return len(p.path) > 0 && p.path[len(p.path)-1] == nil }
 
@@ -52,7 +57,7 @@ func (r replacement) value() any {
 		return nil
 	}
 	field := r.at.field
-	switch node := parseField(r.after, r.at.isItem() && oneVariable.MatchString(r.before)); {
+	switch node := r.node(); {
 	case node == nil:
 	case isPlain(node):
 		if value, typed := field.scalar(node.Value); typed && (r.keepsValues(node.Value) || field.takesNumber() || field.isBool()) {
@@ -66,6 +71,11 @@ func (r replacement) value() any {
 		}
 	}
 	return r.text()
+}
+
+// node returns the result as YAML; nil if it cannot be read so.
+func (r replacement) node() *yaml.Node {
+	return parseField(r.after, r.at.isItem() && oneVariable.MatchString(r.before))
 }
 
 const (
@@ -182,22 +192,11 @@ func countInScalars(node *yaml.Node, sign string) int {
 
 func isPlain(node *yaml.Node) bool { return node.Kind == yaml.ScalarNode && node.Style == 0 }
 
-// resolve returns the number, boolean or null that Kubernetes reads in a plain scalar. ok is false for a string.
-func resolve(text string) (value any, ok bool) {
-	parsed, err := object.DecodeValue([]byte("key: " + text))
-	entries, isMap := parsed.(map[string]any)
-	if err != nil || !isMap {
-		return nil, false
-	}
-	_, isString := entries["key"].(string)
-	return entries["key"], !isString
-}
-
 // scalar returns the number, boolean or null that a plain scalar means in this field. In a field of
 // unknown type, a number must read the same as the text: 8080 is one, but 1.10 and 007 are strings. A word
 // such as no stays a boolean there, because a chart would take the string for true.
 func (f fieldType) scalar(text string) (value any, typed bool) {
-	value, typed = resolve(text)
+	value, typed = object.ResolveScalar(text)
 	if !typed || f.isString() {
 		return nil, typed && value == nil && f.optional
 	}
@@ -228,7 +227,7 @@ func (f fieldType) decode(node *yaml.Node) (value any, ok bool) {
 	if !isPlain(node) {
 		return node.Value, true
 	}
-	if value, typed := resolve(node.Value); typed && (!f.isString() || value == nil && (f.optional || node.Value == "")) {
+	if value, typed := object.ResolveScalar(node.Value); typed && (!f.isString() || value == nil && (f.optional || node.Value == "")) {
 		return value, true
 	}
 	return node.Value, true

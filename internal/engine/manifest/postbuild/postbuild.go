@@ -30,8 +30,12 @@ type Spec struct {
 	// Variables are the values of ${NAME} in the objects. Without variables, nothing is replaced,
 	// and "$" has no meaning.
 	Variables map[string]string
-	Patches   []Patch
-	Images    []Image
+	// ExpectsVariables means that the component looks for variables in the cluster. If it has found none,
+	// objects get a note about each variable that stays. Exports are names that are replaced later.
+	ExpectsVariables bool
+	Exports          []string
+	Patches          []Patch
+	Images           []Image
 	// ConfigHash restarts workloads when their configuration changes; nil to disable this.
 	ConfigHash *ConfigHash
 }
@@ -70,12 +74,13 @@ type item struct {
 	// failed means that the object has a problem. Patches still match it, but do not change it.
 	failed bool
 	gone   bool
+	filled []filled
 }
 
 // Apply applies a spec. It returns the objects without problems, and all problems as joined errors.
 // Each is an [*object.Error] or a [*SpecError]. Objects that did not change are those of the input.
 func Apply(ctx context.Context, manifests []object.Manifest, spec Spec, opts Options) ([]object.Manifest, error) {
-	items, problems, err := substituted(ctx, manifests, spec.Variables, opts)
+	items, problems, err := substituted(ctx, manifests, spec, opts)
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +94,7 @@ func Apply(ctx context.Context, manifests []object.Manifest, spec Spec, opts Opt
 	out := make([]object.Manifest, 0, len(items))
 	for _, item := range items {
 		if !item.failed && !item.gone {
-			out = append(out, item.Manifest)
+			out = append(out, item.result())
 		}
 	}
 	return out, errors.Join(problems...)

@@ -30,26 +30,27 @@ var variableName = regexp.MustCompile(`^[_A-Za-z][_A-Za-z0-9]*$`)
 var lineBreaks = strings.NewReplacer("\n", "", "\r", "")
 
 // substituted replaces the variables in all objects.
-func substituted(ctx context.Context, manifests []object.Manifest, variables map[string]string, opts Options) ([]*item, []error, error) {
-	values, problems := valuesOf(variables)
+func substituted(ctx context.Context, manifests []object.Manifest, spec Spec, opts Options) ([]*item, []error, error) {
+	values, problems := valuesOf(spec.Variables)
 	items := make([]*item, 0, len(manifests))
 	for _, manifest := range manifests {
 		if err := ctx.Err(); err != nil {
 			return nil, nil, err
 		}
-		found := []object.Manifest{manifest}
+		found := []*item{{Manifest: manifest}}
 		var err error
-		if len(variables) > 0 && !keepsVariables(manifest, opts) && mentions(manifest.Object.Object, "$") {
+		switch {
+		case len(spec.Variables) == 0 && !spec.ExpectsVariables, keepsVariables(manifest, opts), !mentions(manifest.Object.Object, "$"):
+		case len(spec.Variables) == 0:
+			found[0].Notes = unreplacedNotes(manifest.Object.Object, spec.Exports)
+		default:
 			found, err = substitute(manifest, values, opts)
 		}
 		if err != nil {
 			problems = append(problems, problem(manifest, err))
-			items = append(items, &item{Manifest: manifest, failed: true})
-			continue
+			found = []*item{{Manifest: manifest, failed: true}}
 		}
-		for _, one := range found {
-			items = append(items, &item{Manifest: one})
-		}
+		items = append(items, found...)
 	}
 	return items, problems, nil
 }
@@ -109,7 +110,7 @@ func mentions(value any, text string) bool {
 
 // substitute replaces the variables of one object, in each key and each string on its own. So a value
 // cannot change anything outside its field.
-func substitute(manifest object.Manifest, values map[string]string, opts Options) ([]object.Manifest, error) {
+func substitute(manifest object.Manifest, values map[string]string, opts Options) ([]*item, error) {
 	content := manifest.Object.Object
 	used := uses{}
 	if !used.addFields(content) {
@@ -118,10 +119,16 @@ func substitute(manifest object.Manifest, values map[string]string, opts Options
 	if undefined := used.undefined(values); len(undefined) > 0 {
 		return nil, undefinedError(content, undefined, opts)
 	}
+	notes, err := checkShellForms(content, values, opts)
+	if err != nil {
+		return nil, err
+	}
 	s := substitution{values: values}
 	apiVersion, _ := s.text(manifest.Object.GetAPIVersion(), aName).(string)
 	kind, _ := s.text(manifest.Object.GetKind(), aName).(string)
-	replaced := s.entries(content, position{field: typeOfKind(apiVersion, kind)})
+	whole := typeOfKind(apiVersion, kind)
+	s.custom = whole.goType == nil
+	replaced := s.entries(content, position{field: whole})
 	if errors.Is(s.err, errMalformed) {
 		return nil, malformed(content, opts)
 	}
@@ -132,7 +139,12 @@ func substitute(manifest object.Manifest, values map[string]string, opts Options
 	if err != nil {
 		return nil, fmt.Errorf("with the values of %s: %s", used, withoutValues(err, content))
 	}
-	return found, nil
+	items := make([]*item, len(found))
+	for i, one := range found {
+		one.Notes = notes
+		items[i] = &item{Manifest: one, filled: s.filled}
+	}
+	return items, nil
 }
 
 // aName is the position of a key, or of another string that says where a field is.
@@ -141,6 +153,9 @@ var aName = position{field: stringField}
 // substitution copies the fields of an object, and replaces their variables.
 type substitution struct {
 	values map[string]string
+	// custom means that the type of the object is not linked.
+	custom bool
+	filled []filled
 	// err is the first problem.
 	err error
 }
@@ -152,7 +167,7 @@ func (s *substitution) value(value any, at position) any {
 	case []any:
 		items := make([]any, len(v))
 		for i, item := range v {
-			items[i] = s.value(item, at.item())
+			items[i] = s.value(item, at.item(i))
 		}
 		return items
 	case string:
@@ -191,7 +206,12 @@ func (s *substitution) text(text string, at position) any {
 	for name := range used {
 		values[name] = s.values[name]
 	}
-	return replacement{before: text, after: after, values: values, at: at}.value()
+	r := replacement{before: text, after: after, values: values, at: at}
+	value := r.value()
+	if len(at.path) > 0 {
+		s.filled = append(s.filled, r.fields(value, s.custom)...)
+	}
+	return value
 }
 
 // replace turns a panic of the library into an error.

@@ -87,7 +87,7 @@ func (u uses) add(node parse.Node) {
 	}
 }
 
-// hasDefault reports whether a function works without a value, such as ${A:-x}.
+// hasDefault reports whether a function works without a value, such as ${A:-x}. [checkShellForms] judges ${A:?x}.
 func hasDefault(function string) bool {
 	return function != "" && strings.Trim(function, ":-+=?") == "" && function != ":"
 }

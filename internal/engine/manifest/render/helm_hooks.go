@@ -103,7 +103,7 @@ func deleteHooks(in Input, t templated, span int) []EventHook {
 		if !t.hook.on(event) {
 			continue
 		}
-		copied := object.Manifest{Object: t.Object.DeepCopy(), Origin: t.Origin}
+		copied := object.Manifest{Object: t.Object.DeepCopy(), Origin: t.Origin, Substituted: t.Substituted, Notes: t.Notes}
 		annotations := map[string]string{"apply-order": strconv.Itoa(t.hook.offset())}
 		if !holdsOthers(t.Object) {
 			annotations["update-policy"] = "recreate"

@@ -8,6 +8,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -41,6 +42,9 @@ func (x objectChecker) checkAll(
 	found := make([][]notice.Notice, len(changes))
 	// Types come first: a changed type decides which instances are valid.
 	for _, types := range []bool{true, false} {
+		if !types {
+			x.convertVariables(ctx)
+		}
 		group, groupCtx := errgroup.WithContext(ctx)
 		group.SetLimit(x.access.Options.Workers)
 		for i, change := range changes {
@@ -49,7 +53,9 @@ func (x objectChecker) checkAll(
 			}
 			group.Go(func() error {
 				var err error
-				found[i], err = x.check(groupCtx, change, unserved[change.ID], open[change.Key])
+				found[i], err = send.Converting(x.access, change, func() ([]notice.Notice, error) {
+					return x.check(groupCtx, change, unserved[change.ID], open[change.Key])
+				})
 				if isOfObject(err) {
 					problems[i] = err
 					return nil

@@ -16,7 +16,7 @@ func (p Preview) KeptHooks() []record.Hook {
 	var kept []record.Hook
 	for _, hook := range p.Desired.Rendered.Hooks {
 		if !hook.IsTwin() {
-			kept = append(kept, record.Hook{Event: hook.Event, Key: hook.Key, Object: hook.Object.Object})
+			kept = append(kept, record.Hook{Event: hook.Event, Key: hook.Key, Object: hook.Object.Object, Substituted: hook.Substituted})
 		}
 	}
 	return kept

@@ -1,0 +1,18 @@
+package stored
+
+import (
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+)
+
+// Refusal returns what the API server would say about the values of an object under a definition; nil if they
+// are valid. The error can quote secrets.
+func Refusal(definition, obj *unstructured.Unstructured) error {
+	compiled := compile(crd.SchemasOf(definition)[obj.GroupVersionKind().Version])
+	if compiled == nil {
+		return nil
+	}
+	return validation.ValidateCustomResource(nil, obj.Object, compiled.values).ToAggregate()
+}

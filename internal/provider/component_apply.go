@@ -55,7 +55,7 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 	ctx, cancel := withLimit(ctx, limit)
 	defer cancel()
 	plan, err := e.Plan(ctx, component, prior, plan.Options{
-		Apply: true, Approved: knownEntries(req.planned.Changes), Refreshed: wasRefreshed(ctx, req.private, diags),
+		Apply: true, Approved: values.KnownEntries(req.planned.Changes), Refreshed: wasRefreshed(ctx, req.private, diags),
 	})
 	if err == nil {
 		err = refuseOtherSource(component, req.planned.artifact(), plan)
@@ -65,7 +65,7 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 		return req.state
 	}
 	state := req.state
-	result, err := e.Apply(ctx, plan, values.KnownTexts(req.planned.Objects))
+	result, err := e.Apply(ctx, plan, values.TextsIfAllKnown(req.planned.Objects))
 	if result.Started {
 		if !result.RolledBack || state == nil {
 			state = req.planned

@@ -47,7 +47,7 @@ func (m componentModel) component(
 			SourceRevision: m.SourceRevision.ValueString(), SourceDigest: m.SourceDigest.ValueString(),
 			ValuesFrom: references(ctx, m.ValuesFrom, m.Namespace.ValueString(), diags), Sensitive: read("sensitive_values", m.SensitiveValues),
 			WriteOnly: read("values_wo", writeOnly), WriteOnlyRevision: m.ValuesWORevision.ValueInt64(),
-			Regenerate: values.KnownTexts(m.Regenerate),
+			Regenerate: values.TextsIfAllKnown(m.Regenerate),
 			Decryption: m.decryption(diags), PostBuild: m.postBuild(ctx, diags), Unresolved: unresolved,
 			TargetNamespace: m.TargetNamespace.ValueString(), TargetName: m.TargetName.ValueString(), Stopped: m.Stopped.ValueBool(),
 			StopDaemonSets: m.StopDaemonSets.ValueBool(),
@@ -63,7 +63,7 @@ func (m componentModel) component(
 			APIVersions:            setTexts(m.APIVersions),
 			AdditionalManagedTypes: texts(m.AdditionalManagedTypes),
 			Export:                 exportOf(m.Export),
-			ReadyWhen:              values.KnownTexts(m.ReadyWhen), FailedWhen: values.KnownTexts(m.FailedWhen),
+			ReadyWhen:              values.TextsIfAllKnown(m.ReadyWhen), FailedWhen: values.TextsIfAllKnown(m.FailedWhen),
 			IgnoreFields: fieldPathsOf(m.IgnoreFields), SensitiveFields: fieldPathsOf(m.SensitiveFields),
 		},
 		Handling: component.Handling{
@@ -188,7 +188,7 @@ func (m *componentModel) setState(state record.State) {
 // prior returns what state and private state contain about the component.
 func (m componentModel) prior(stored record.Private) record.Prior {
 	return record.Prior{Private: stored, State: record.State{
-		Objects: values.KnownTexts(m.Objects), Changes: values.KnownTexts(m.Changes), Exports: m.knownExports(),
+		Objects: values.TextsIfAllKnown(m.Objects), Changes: values.TextsIfAllKnown(m.Changes), Exports: m.knownExports(),
 		Revision: m.Revision.ValueInt64(), Status: m.Status.ValueString(),
 		ChartInfo: m.chartInfo(), Artifact: m.artifact(),
 	}}
@@ -201,17 +201,6 @@ func (m computedModel) artifact() component.Artifact {
 		return component.Artifact{}
 	}
 	return component.Artifact{URL: artifact.URL.ValueString(), Digest: artifact.Digest.ValueString(), Revision: artifact.Revision.ValueString()}
-}
-
-// knownEntries returns those texts of an attribute that are known.
-func knownEntries(attribute types.Map) map[string]string {
-	texts := map[string]string{}
-	for key, value := range attribute.Elements() {
-		if text, ok := value.(types.String); ok && !text.IsUnknown() {
-			texts[key] = text.ValueString()
-		}
-	}
-	return texts
 }
 
 // textsValue returns an attribute with texts.

@@ -101,7 +101,7 @@ func (m *componentModel) exportsOf(values map[string]string, otherwise types.Str
 
 // knownExports returns the exported values of a state.
 func (m *componentModel) knownExports() map[string]string {
-	values := values.KnownTexts(m.Exports)
+	values := values.TextsIfAllKnown(m.Exports)
 	maps.DeleteFunc(values, func(_, value string) bool { return value == "" })
 	return values
 }

@@ -34,7 +34,7 @@ func (c *providerData) hide(models ...*componentModel) component.Hidden {
 			return text == values.UnknownMarker
 		})
 		variables, _ := m.PostBuild.Attributes()["substitute"].(types.Map)
-		for name, text := range knownEntries(variables) {
+		for name, text := range values.KnownEntries(variables) {
 			if redact.IsCredential(name) {
 				guessed = append(guessed, text)
 			}

@@ -101,7 +101,7 @@ func hideDrift(ctx context.Context, state *componentModel, refreshed *engine.Ref
 		diags.Append(private.SetKey(ctx, driftKey, nil)...)
 		return
 	}
-	objects, changes := values.KnownTexts(state.Objects), values.KnownTexts(state.Changes)
+	objects, changes := values.TextsIfAllKnown(state.Objects), values.TextsIfAllKnown(state.Changes)
 	writePrivate(ctx, private, driftKey, hiddenDrift{editsOf(objects, refreshed.Objects), editsOf(changes, refreshed.Changes)}, diags)
 	refreshed.Objects, refreshed.Changes, refreshed.Warnings = objects, changes, nil
 }
@@ -132,7 +132,7 @@ func editsOf(before, after map[string]string) textEdits {
 
 func (e textEdits) applyTo(attribute types.Map) types.Map {
 	texts := map[string]string{}
-	maps.Copy(texts, values.KnownTexts(attribute))
+	maps.Copy(texts, values.TextsIfAllKnown(attribute))
 	for key, text := range e {
 		if delete(texts, key); text != nil {
 			texts[key] = *text

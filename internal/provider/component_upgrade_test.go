@@ -68,7 +68,7 @@ func TestStateOfEveryFormatOpens(t *testing.T) {
 		if err := json.Unmarshal(stored.Attributes, &want); err != nil {
 			t.Fatal(err)
 		}
-		if diff := cmp.Diff(want.Objects, values.KnownTexts(model.Objects)); diff != "" {
+		if diff := cmp.Diff(want.Objects, values.TextsIfAllKnown(model.Objects)); diff != "" {
 			t.Errorf("format %d: %s", format, diff)
 		}
 	}

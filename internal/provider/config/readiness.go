@@ -40,7 +40,7 @@ func conditionsByKind(name, meaning string) schema.Attribute {
 // readiness reads the options about the readiness of objects.
 func (m providerModel) readiness() component.Readiness {
 	return component.Readiness{
-		ReadyWhen: values.KnownTexts(m.ReadyWhen), FailedWhen: values.KnownTexts(m.FailedWhen),
+		ReadyWhen: values.TextsIfAllKnown(m.ReadyWhen), FailedWhen: values.TextsIfAllKnown(m.FailedWhen),
 		KstatusOnly: m.ReadinessRules.ValueString() == rulesOfKstatus,
 	}
 }

@@ -44,8 +44,8 @@ func Texts(files types.Map) map[string]string {
 	return texts
 }
 
-// KnownTexts returns the texts of an attribute, or nil if one of them is unknown.
-func KnownTexts(attribute types.Map) map[string]string {
+// TextsIfAllKnown returns the texts of an attribute, or nil if one of them is unknown.
+func TextsIfAllKnown(attribute types.Map) map[string]string {
 	if attribute.IsNull() || attribute.IsUnknown() {
 		return nil
 	}
@@ -56,6 +56,17 @@ func KnownTexts(attribute types.Map) map[string]string {
 			return nil
 		}
 		texts[key] = text.ValueString()
+	}
+	return texts
+}
+
+// KnownEntries returns those texts of an attribute that are known.
+func KnownEntries(attribute types.Map) map[string]string {
+	texts := map[string]string{}
+	for key, value := range attribute.Elements() {
+		if text, ok := value.(types.String); ok && !text.IsUnknown() {
+			texts[key] = text.ValueString()
+		}
 	}
 	return texts
 }

@@ -63,6 +63,7 @@ var checks = checklist{
 	{run: podsWontStart, when: atPlan, name: component.CheckPodStart},
 	{run: unreadyObjects, when: withChanges},
 	{run: earlyLookups, when: withChanges},
+	{run: gitOpsAnnotations, when: withChanges},
 	{run: lostData, when: withChanges},
 	{run: stayingObjects, when: withChanges},
 	{run: ofChanges(notice.Inherited), when: withChanges},
@@ -119,6 +120,10 @@ func unreadyObjects(ctx context.Context, f *findings) []notice.Notice {
 
 func earlyLookups(_ context.Context, f *findings) []notice.Notice {
 	return notice.Lookups(f.Peers.Moves, f.Preview, f.Changes)
+}
+
+func gitOpsAnnotations(_ context.Context, f *findings) []notice.Notice {
+	return notice.GitOps(f.Access.Options.AnnotationPrefix, f.ChangeSet, f.live, f.notices)
 }
 
 func lostData(_ context.Context, f *findings) []notice.Notice {

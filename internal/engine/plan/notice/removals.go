@@ -46,7 +46,7 @@ func DeletionWarnings(
 	}
 	slices.Sort(stay)
 	return Warnings(component, slices.Concat(Losses(losses, others.Content, prefix), Stranded(component, others.Stranded),
-		noticePerLine(topicStays, stay), Removals(removals, losses, prior)))
+		noticePerLine(topicStays, stay), Removals(removals, losses, prior), gitOpsOfDeletion(prefix, removals, prior)))
 }
 
 // Removals returns notices about what stays in the cluster when objects leave a component. prior is nil for a

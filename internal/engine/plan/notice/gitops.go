@@ -1,0 +1,217 @@
+package notice
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+var topicGitOps = &topic{
+	title:    "Annotations of Argo CD or Flux have no effect in component {component}",
+	complete: true,
+}
+
+const (
+	argoHook       = "argocd.argoproj.io/hook"
+	argoHookDelete = "argocd.argoproj.io/hook-delete-policy"
+	argoWave       = "argocd.argoproj.io/sync-wave"
+	argoOptions    = "argocd.argoproj.io/sync-options"
+	fluxPrefix     = "kustomize.toolkit.fluxcd.io/"
+)
+
+// handling is a set of things that an apply or a deletion does to an object.
+type handling int
+
+const (
+	created handling = 1 << iota
+	overwritten
+	// unordered objects are written without the order that Argo CD would keep.
+	unordered
+	// notRepeated Jobs and Pods do not run again, although other objects change.
+	notRepeated
+	// notPurged objects are written, and stay afterwards.
+	notPurged
+	pruned
+	destroyed
+
+	written = created | overwritten
+)
+
+// gitOpsRule says when it matters that the provider ignores an annotation, and what to use instead.
+type gitOpsRule struct {
+	// An empty value stands for any.
+	key, value string
+	when       handling
+	// In advice, PREFIX stands for the prefix of annotations.
+	advice string
+}
+
+const (
+	adviceRemove = "The apply writes the object now, and a Job runs. Remove it from the source."
+	adviceRepeat = "The hook does not run again. To run it with each change, set\n" +
+		"PREFIX/reconcile-policy: on-object-or-component-change and\nPREFIX/update-policy: recreate."
+	adviceLeave = "The apply writes the object. Remove it from the source if it should not exist.\n" +
+		"To leave an existing object alone, set PREFIX/reconcile-policy: never."
+	adviceKeep = "The object will be deleted. To keep it, annotate it in the cluster and plan again:\nPREFIX/delete-policy: "
+)
+
+var gitOpsRules = []gitOpsRule{
+	{argoHook, "PreDelete", written, adviceRemove + "\nTo run it before a destroy, put it in a chart with helm.sh/hook: pre-delete."},
+	{argoHook, "PostDelete", written, adviceRemove + "\nTo run it after a destroy, put it in a chart with helm.sh/hook: post-delete."},
+	{argoHook, "SyncFail", written, adviceRemove + "\nTo undo a failed update, set on_not_ready = \"rollback\"."},
+	{argoHook, "Skip", written, adviceRemove},
+	{argoHook, "PreSync", unordered, "Other objects do not wait for the hook. Give it the lowest PREFIX/apply-order."},
+	{argoHook, "PostSync", unordered, "The hook does not wait for other objects. Give it the highest PREFIX/apply-order."},
+	{argoWave, "", unordered, "The apply does not keep this order. Set PREFIX/apply-order to the same number."},
+	{argoHook, "PreSync", notRepeated, adviceRepeat},
+	{argoHook, "Sync", notRepeated, adviceRepeat},
+	{argoHook, "PostSync", notRepeated, adviceRepeat},
+	{argoHookDelete, "HookSucceeded", notPurged, "The hook stays in the cluster. To delete it, set PREFIX/purge-order."},
+	{argoOptions, "Prune=false", pruned, adviceKeep + "orphan-on-apply"},
+	{argoOptions, "Prune=confirm", pruned, adviceKeep + "orphan-on-apply"},
+	{argoOptions, "Delete=false", destroyed, adviceKeep + "orphan-on-delete"},
+	{argoOptions, "Delete=confirm", destroyed, adviceKeep + "orphan-on-delete"},
+	{fluxPrefix + "ssa", "IfNotPresent", overwritten, "The apply overwrites the object. To keep its content, list the fields in ignore_fields.\n" +
+		"Before an adoption, you can set PREFIX/reconcile-policy: once instead."},
+	{fluxPrefix + "ssa", "Ignore", written, adviceLeave},
+	{fluxPrefix + "reconcile", "disabled", written, adviceLeave},
+	{fluxPrefix + "reconcile", "disabled", pruned | destroyed, adviceKeep + "orphan"},
+	{fluxPrefix + "prune", "disabled", pruned | destroyed, adviceKeep + "orphan"},
+}
+
+// directives are the annotations of an object, and the labels that Flux reads in the same way.
+type directives map[string]string
+
+func directivesOf(obj *unstructured.Unstructured) directives {
+	all := directives{}
+	if obj != nil {
+		maps.Copy(all, obj.GetLabels())
+		maps.DeleteFunc(all, func(key, _ string) bool { return !strings.HasPrefix(key, fluxPrefix) })
+		maps.Copy(all, obj.GetAnnotations())
+	}
+	return all
+}
+
+// has reports whether a value is in the comma-separated list under a key. An empty value stands for any.
+func (d directives) has(key, value string) bool {
+	return d[key] != "" && slices.ContainsFunc(strings.Split(d[key], ","), func(item string) bool {
+		return value == "" || strings.EqualFold(strings.TrimSpace(item), value)
+	})
+}
+
+// handled is an object with what happens to it.
+type handled struct {
+	key string
+	directives
+	handling
+}
+
+// GitOps names the annotations of Argo CD and Flux with which these tools would do something else than this apply.
+// found are the notices about the dry runs, which tell whether an adoption changes an object.
+func GitOps(prefix string, set decide.ChangeSet, live observe.LiveObjects, found []Notice) []Notice {
+	differs := map[string]bool{}
+	for _, n := range found {
+		differs[n.object] = differs[n.object] || n.topic == topicAdopted && !strings.HasSuffix(n.remark, noDifference)
+	}
+	// The provider runs Helm hooks as their charts intend.
+	changes := slices.DeleteFunc(slices.Clone(set.Changes), func(c *decide.Change) bool { return c.Hook != nil })
+	writes := slices.DeleteFunc(slices.Clone(changes), func(c *decide.Change) bool { return writeOf(c, differs) == 0 })
+	misplaced := outOfSyncOrder(writes, prefix)
+	var all []handled
+	for _, change := range changes {
+		h := handled{change.Key, directivesOf(change.Object), writeOf(change, differs)}
+		// Users pause Flux by annotating the live object.
+		const paused = fluxPrefix + "reconcile"
+		h.directives[paused] = cmp.Or(directivesOf(change.Live)[paused], h.directives[paused])
+		switch {
+		case h.handling != 0 && change.Policies.PurgeOrder == nil && h.isSyncHook():
+			h.handling |= notPurged
+		case h.handling == 0 && len(writes) > 0 && change.IsTask() && !hasOwn(change, prefix, "reconcile-policy"):
+			h.handling |= notRepeated
+		}
+		if misplaced[change] {
+			h.handling |= unordered
+		}
+		all = append(all, h)
+	}
+	deleted := deletedBy(pruned, set.Removals, func(item record.Item) *unstructured.Unstructured { return live[item.ID] })
+	return gitOpsNotices(prefix, append(all, deleted...))
+}
+
+// GitOpsWithoutCluster is [GitOps] for a new component whose cluster is not known yet.
+func GitOpsWithoutCluster(prefix string, wants []*component.Want) []Notice {
+	var set decide.ChangeSet
+	for _, want := range wants {
+		set.Changes = append(set.Changes, &decide.Change{Want: want, Action: decide.Create})
+	}
+	return GitOps(prefix, set, nil, nil)
+}
+
+// gitOpsOfDeletion is [GitOps] for the deletion of a component, whose plan knows only the manifests in state.
+func gitOpsOfDeletion(prefix string, removals []*record.Removal, prior *record.Prior) []Notice {
+	return gitOpsNotices(prefix, deletedBy(destroyed, removals, func(item record.Item) *unstructured.Unstructured {
+		content, _ := object.DecodeCanonical(prior.Objects[item.Key]) // A missing object has no text.
+		return &unstructured.Unstructured{Object: content}
+	}))
+}
+
+// deletedBy returns the objects that are deleted although their own delete policy does not ask for it.
+func deletedBy(how handling, removals []*record.Removal, read func(record.Item) *unstructured.Unstructured) (all []handled) {
+	for _, removal := range removals {
+		item := removal.Item
+		if asked := item.DeleteExplicit && item.DeletePolicy == component.DeleteDelete; !asked && !removal.Orphan && !item.Purged() {
+			all = append(all, handled{item.Key, directivesOf(read(item)), how})
+		}
+	}
+	return all
+}
+
+// writeOf says whether an apply creates an object or changes its content. differs holds the adoptions that do.
+func writeOf(change *decide.Change, differs map[string]bool) handling {
+	switch {
+	case change.Action == decide.Keep, change.IsOthers(), change.KeepsContent():
+		return 0
+	case change.Live == nil:
+		return created
+	case differs[change.ID.String()], change.Action == decide.Recreate, change.Drifted && change.Recorded != nil:
+		return overwritten
+	}
+	return 0
+}
+
+// hasOwn reports whether a manifest has an annotation of this provider.
+func hasOwn(change *decide.Change, prefix, name string) bool {
+	key, _ := object.Annotation(change.Object.GetAnnotations(), prefix, name)
+	return key != ""
+}
+
+// gitOpsNotices returns a notice for each rule that applies. It prints only the values of the rules, which are no secrets.
+func gitOpsNotices(prefix string, objects []handled) (notices []Notice) {
+	for _, rule := range gitOpsRules {
+		var keys []string
+		for _, h := range objects {
+			// Argo CD also applies a hook that has a further event.
+			appliedAnyway := rule.key == argoHook && rule.when == written && h.isSyncHook()
+			if h.handling&rule.when != 0 && h.has(rule.key, rule.value) && !appliedAnyway {
+				keys = append(keys, h.key)
+			}
+		}
+		if len(keys) == 0 {
+			continue
+		}
+		head := " " + strings.TrimSuffix(rule.key+": "+rule.value, ": ") + "   on " + phrase.Shortened(keys)
+		advice := strings.Split(strings.ReplaceAll(rule.advice, "PREFIX", prefix), "\n")
+		notices = append(notices, noticeOf(topicGitOps, append([]string{head}, phrase.Indented(fieldIndent, advice)...)...)...)
+	}
+	return notices
+}

@@ -1,0 +1,68 @@
+package engine_test
+
+import (
+	"strings"
+	"testing"
+)
+
+const gitOpsTitle = "Annotations of Argo CD or Flux have no effect"
+
+func (s *story) wantNoGitOpsWarning() {
+	s.Helper()
+	if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, gitOpsTitle) {
+		s.Errorf("the plan says:\n%s", said)
+	}
+}
+
+func TestOverwritingWhatFluxWritesOnceGetsAWarning(t *testing.T) {
+	t.Parallel()
+	const seed = `{apiVersion: v1, kind: ConfigMap, data: {token: first},
+  metadata: {name: seed, annotations: {kustomize.toolkit.fluxcd.io/ssa: IfNotPresent}}}`
+	const advice = "terraform-provider-component/reconcile-policy: once"
+	r := newRig(t)
+	r.create(seed)
+	s := r.story("c", seed)
+	s.wantNoGitOpsWarning()
+	r.edit("ConfigMap/seed", `{"data": {"token": "rotated"}}`)
+	s.wantWarnings(gitOpsTitle, "ssa: IfNotPresent   on ConfigMap/NAMESPACE/seed", advice)
+	s.write(strings.Replace(seed, "IfNotPresent", "IfNotPresent, "+advice, 1))
+	s.wantNoGitOpsWarning()
+
+	s.write(seed)
+	s.mustApply()
+	r.edit("ConfigMap/seed", `{"data": {"token": "rotated"}}`)
+	s.wantWarnings(gitOpsTitle, "ignore_fields")
+	s.component.IgnoreFields = map[string][]string{r.place("ConfigMap/NAMESPACE/seed"): {"/data/token"}}
+	s.wantNoGitOpsWarning()
+	s.mustApply()
+	r.wantFields(map[string]any{"ConfigMap/seed data.token": "rotated"})
+}
+
+func TestDeletingWhatFluxOrArgoCDKeepsGetsAWarning(t *testing.T) {
+	t.Parallel()
+	const (
+		flux = "{apiVersion: v1, kind: ConfigMap, metadata: {name: flux, labels: {kustomize.toolkit.fluxcd.io/prune: disabled}}}"
+		argo = "{apiVersion: v1, kind: ConfigMap, metadata: {name: argo, annotations: {argocd.argoproj.io/sync-options: 'A=b,Delete=false'}}}"
+	)
+	r := newRig(t)
+	s := r.story("c", flux+"\n---\n"+argo)
+	s.wantNoWarning()
+	s.mustApply()
+	s.write(argo)
+	s.wantWarnings(gitOpsTitle, "prune: disabled   on ConfigMap/NAMESPACE/flux", "delete-policy: orphan")
+	r.edit("ConfigMap/flux", `{"metadata": {"annotations": {"terraform-provider-component/delete-policy": "orphan"}}}`)
+	s.wantNoGitOpsWarning()
+	s.mustApply()
+
+	destroyWarns := func() bool {
+		s.refresh()
+		_, warnings := s.engine.PlanDelete(t.Context(), s.identity(), *s.prior)
+		return strings.Contains(text(warnings), r.place("Delete=false   on ConfigMap/NAMESPACE/argo"))
+	}
+	r.compare(true, destroyWarns())
+	r.edit("ConfigMap/argo", `{"metadata": {"annotations": {"terraform-provider-component/delete-policy": "orphan-on-delete"}}}`)
+	r.compare(false, destroyWarns())
+	s.mustDestroy()
+	r.mustLive("ConfigMap/flux")
+	r.mustLive("ConfigMap/argo")
+}

@@ -127,20 +127,20 @@ func groupsOf(rec *record.Record, about *health.Report, marks component.Marks, f
 	}
 	slices.SortStableFunc(objects, func(a, b Object) int { return positionOf(rec, a).compare(positionOf(rec, b)) })
 	var groups []Group
-	var waves []int
+	waves, orders := rec.Waves, map[int]int{}
 	var last position
 	for i, o := range objects {
 		at := positionOf(rec, o)
 		if i == 0 || at.title != last.title || at.title == "" && at.order != last.order {
 			if at.title == "" {
-				waves = append(waves, len(groups))
+				waves, orders[len(groups)] = waves.With(at.order), at.order
 			}
 			groups = append(groups, Group{Title: at.title})
 		}
 		groups[len(groups)-1].Objects, last = append(groups[len(groups)-1].Objects, o), at
 	}
-	for number, at := range waves {
-		groups[at].Title = fmt.Sprintf("wave %d of %d", number+1, len(waves))
+	for at, order := range orders {
+		groups[at].Title = fmt.Sprintf("wave %d of %d", waves.Number(order), len(waves))
 	}
 	return groups
 }

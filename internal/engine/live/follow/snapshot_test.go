@@ -133,3 +133,10 @@ func TestStateOfPods(t *testing.T) {
 		}
 	}
 }
+
+func TestWavesKeepTheNumbersOfTheApply(t *testing.T) {
+	s := snapshotOf(record.Record{Waves: component.Waves{-1, 0, 5}}, reported("a", record.Item{Phase: record.ItemReady}, "old", "Ready"))
+	if got := s.Groups[0].Title; got != "wave 2 of 3" {
+		t.Errorf("got %s", got)
+	}
+}

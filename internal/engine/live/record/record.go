@@ -102,6 +102,8 @@ type Record struct {
 	Namespaces []string `json:"namespaces,omitempty"`
 	// Exports are the exported fields of live objects, by name.
 	Exports map[string]Export `json:"exports,omitempty"`
+	// Waves are those that the last apply has numbered. The inventory lacks a wave that only waits.
+	Waves component.Waves `json:"waves,omitempty"`
 	// Awaited are the keys of the objects that the component only waits for.
 	Awaited []string `json:"awaited,omitempty"`
 	// Needed are the same objects, with all that is necessary to tell whether they are ready.

@@ -3,6 +3,8 @@ package engine_test
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 )
 
 const gitOpsTitle = "Annotations of Argo CD or Flux have no effect"
@@ -65,4 +67,11 @@ func TestDeletingWhatFluxOrArgoCDKeepsGetsAWarning(t *testing.T) {
 	s.mustDestroy()
 	r.mustLive("ConfigMap/flux")
 	r.mustLive("ConfigMap/argo")
+}
+
+func TestAHookOfArgoCDGetsAWarningWithoutACluster(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {argocd.argoproj.io/hook: PostDelete}}}")
+	s.engine = engine.Offline(engine.Options{})
+	s.wantWarnings(gitOpsTitle, "hook: PostDelete   on ConfigMap/NAMESPACE/a")
 }

@@ -26,6 +26,7 @@ func TestOverwritingWhatFluxWritesOnceGetsAWarning(t *testing.T) {
 	s := r.story("c", seed)
 	s.wantNoGitOpsWarning()
 	r.edit("ConfigMap/seed", `{"data": {"token": "rotated"}}`)
+	s.engine = r.newEngine(engine.Options{}, nil)
 	s.wantWarnings(gitOpsTitle, "ssa: IfNotPresent   on ConfigMap/NAMESPACE/seed", advice)
 	s.write(strings.Replace(seed, "IfNotPresent", "IfNotPresent, "+advice, 1))
 	s.wantNoGitOpsWarning()

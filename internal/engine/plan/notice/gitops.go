@@ -133,6 +133,9 @@ func GitOps(prefix string, set decide.ChangeSet, live observe.LiveObjects, found
 		// Users pause Flux by annotating the live object.
 		const paused = fluxPrefix + "reconcile"
 		h.directives[paused] = cmp.Or(directivesOf(change.Live)[paused], h.directives[paused])
+		if h.has(fluxPrefix+"ssa", "IfNotPresent") && ignoresContent(change) {
+			delete(h.directives, fluxPrefix+"ssa")
+		}
 		switch {
 		case h.handling != 0 && change.Policies.PurgeOrder == nil && h.isSyncHook():
 			h.handling |= notPurged
@@ -187,6 +190,14 @@ func writeOf(change *decide.Change, differs map[string]bool) handling {
 		return overwritten
 	}
 	return 0
+}
+
+// ignoresContent reports whether the user has chosen fields that updates keep. The provider itself ignores only
+// metadata and replicas.
+func ignoresContent(change *decide.Change) bool {
+	return slices.ContainsFunc(change.Ignored, func(pattern string) bool {
+		return !strings.Contains(pattern, "/metadata/") && (!change.Autoscaled || pattern != "/spec/replicas")
+	})
 }
 
 // hasOwn reports whether a manifest has an annotation of this provider.

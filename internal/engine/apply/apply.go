@@ -195,6 +195,7 @@ func (r *runner) run(ctx context.Context) error {
 // workOf returns the part of a plan that decides the order of the steps.
 func workOf(p *plan.Plan) schedule.Work {
 	work := schedule.Work{Changes: slices.Concat(withHookSteps(p), p.Checked.Awaited), Unresolved: map[string]bool{}, Exporting: map[string]bool{}}
+	work.Waves = p.Preview.Waves()
 	for _, change := range work.Changes {
 		work.Unresolved[change.Key] = p.Preview.Desired.IsUnresolved(change.Key)
 		for _, export := range p.Preview.Component.Export {

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -147,7 +148,11 @@ func (pl Planner) Offline(ctx context.Context, c component.Component, prior *rec
 		return &Plan{Preview: v}, pl.explainLack(ctx, v, options, err)
 	}
 	v.Planned = v.Planned.WithoutCluster()
-	return pl.amongPeers(ctx, unchecked(v), options, nil)
+	p := unchecked(v)
+	if prior == nil && !p.Suspended {
+		p.Checked.Warnings = notice.Warnings(c.String(), notice.GitOpsWithoutCluster(pl.Access.Options.AnnotationPrefix, v.Desired.Rendered.Wants))
+	}
+	return pl.amongPeers(ctx, p, options, nil)
 }
 
 // Continue plans the rest of an apply with the exported values that it has found. done are the objects

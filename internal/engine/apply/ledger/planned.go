@@ -68,6 +68,7 @@ func (l *Ledger) Start(p *plan.Plan) {
 	rec.Artifact, rec.Applies = record.Artifact(p.Preview.Planned.Artifact), p.Preview.Planned.Apply
 	rec.Blueprint = record.BlueprintUseOf(p.Preview.Component.Blueprint, p.Preview.Component.FollowsBlueprint)
 	rec.Pin = (*record.Pin)(p.Preview.Component.Pin)
+	rec.Waves = p.Preview.Waves()
 	rec.HookRun = record.HookRun{Generation: rec.Generation, Pending: slices.Clone(p.Preview.Planned.Hooks.Pending)}
 	prefix := l.access.Options.AnnotationPrefix
 	rec.Needed, rec.Unwanted = record.UnmanagedOf(p.Preview.Desired.Rendered.Awaited, p.Preview.Component, prefix),

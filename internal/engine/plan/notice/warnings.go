@@ -49,6 +49,7 @@ var topics = []*topic{
 	topicEmptied,
 	topicOwnerRecreated,
 	topicUnwanted,
+	topicGitOps,
 	topicReadOnly,
 	topicRightMissing,
 	topicDataDeleted,

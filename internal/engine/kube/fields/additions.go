@@ -105,17 +105,22 @@ func Extend(asked, added any) any {
 	return asked
 }
 
-// Addition is what controllers have added to a list or map that the API server only replaces as a whole.
+// Addition is what others have added to a list or map that the API server only replaces as a whole.
 type Addition struct {
 	Path fieldpath.Path
 	// Entries is the result of [Additions].
 	Entries any
+	Keys    AddedKeys
+	// Contested means that others have also changed an applied part of the value.
+	Contested bool
 }
 
 // PutAdditions extends the lists and maps of a manifest, in place.
 func PutAdditions(content map[string]any, all []Addition) {
 	for _, addition := range all {
 		asked, _ := At(content, addition.Path)
-		Put(content, addition.Path, Extend(asked, addition.Entries))
+		if extended := Extend(addition.Keys.AddTo(asked), addition.Entries); extended != nil {
+			Put(content, addition.Path, extended)
+		}
 	}
 }

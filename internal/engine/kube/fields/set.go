@@ -49,3 +49,15 @@ func PathOf(pointer string) fieldpath.Path {
 	}
 	return path
 }
+
+// Overlaps reports whether a set has a path, a field below it, or a leaf above it.
+func Overlaps(set *fieldpath.Set, path fieldpath.Path) bool {
+	for _, element := range path {
+		below := set.WithPrefix(element)
+		if below.Empty() {
+			return set.Members.Has(element)
+		}
+		set = below
+	}
+	return true
+}

@@ -1,0 +1,129 @@
+package fields
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/runtime"
+)
+
+// AddedKeys are the keys that others have added to the maps inside a value. The zero value has none.
+type AddedKeys struct {
+	// without and with are the value without the keys and with them. Their lists have the same items.
+	without, with any
+}
+
+// IsEmpty reports whether there are no keys.
+func (k AddedKeys) IsEmpty() bool { return reflect.DeepEqual(k.without, k.with) }
+
+// KeysInItems returns the keys that the list items in a live value have besides the applied ones. It leaves out
+// pod templates, and items with a changed value, because their further keys may belong to that change.
+func KeysInItems(applied, live any) AddedKeys {
+	return AddedKeys{applied, withKeys(applied, live, false)}
+}
+
+func withKeys(applied, live any, inItem bool) any {
+	switch asked := applied.(type) {
+	case map[string]any:
+		has, _ := live.(map[string]any)
+		all := maps.Clone(asked)
+		for key, value := range has {
+			switch {
+			case isAboutPods(has, key):
+			case asked[key] != nil:
+				all[key] = withKeys(asked[key], value, inItem)
+			case inItem && !holdsPods(value):
+				all[key] = value
+			}
+		}
+		return all
+	case []any:
+		has, _ := live.([]any)
+		all := slices.Clone(asked)
+		for i, j := range intactItems(asked, has) {
+			all[i] = withKeys(asked[i], has[j], true)
+		}
+		return all
+	}
+	return applied
+}
+
+// intactItems returns the live indexes of the applied items that still have all their values.
+func intactItems(applied, live []any) map[int]int {
+	if len(live) < len(applied) || !contains(live[:len(applied)], applied) {
+		pairs := matchItems(applied, live, live)
+		maps.DeleteFunc(pairs, func(i, j int) bool { return !contains(live[j], applied[i]) })
+		return pairs
+	}
+	pairs := map[int]int{}
+	for i := range applied {
+		pairs[i] = i
+	}
+	return pairs
+}
+
+// IgnoredKeys returns the keys of a live value that have [IgnoredMask] in a copy of that value.
+func IgnoredKeys(masked, live any) AddedKeys { return AddedKeys{withoutMasked(masked), live} }
+
+// withoutMasked removes the keys that have [IgnoredMask], and the maps that have no others.
+func withoutMasked(masked any) any {
+	switch value := masked.(type) {
+	case map[string]any:
+		rest := map[string]any{}
+		for key, child := range value {
+			if !isAllMasked(child) {
+				rest[key] = withoutMasked(child)
+			}
+		}
+		return rest
+	case []any:
+		rest := make([]any, len(value))
+		for i, item := range value {
+			rest[i] = withoutMasked(item)
+		}
+		return rest
+	}
+	return masked
+}
+
+func isAllMasked(value any) bool {
+	content, _ := value.(map[string]any)
+	for _, child := range content {
+		if !isAllMasked(child) {
+			return false
+		}
+	}
+	return len(content) > 0 || value == IgnoredMask
+}
+
+// AddTo returns a value of a manifest with the keys. The manifest wins where it has such a key. The keys of
+// an item or a map that has left the manifest leave with it.
+func (k AddedKeys) AddTo(manifest any) any {
+	switch asked := manifest.(type) {
+	case map[string]any:
+		without, _ := k.without.(map[string]any)
+		with, _ := k.with.(map[string]any)
+		all := maps.Clone(asked)
+		for key, value := range with {
+			if asked[key] != nil {
+				all[key] = AddedKeys{without[key], value}.AddTo(asked[key])
+			} else if without[key] == nil && value != nil {
+				all[key] = runtime.DeepCopyJSONValue(value)
+			}
+		}
+		return all
+	case []any:
+		without, _ := k.without.([]any)
+		with, _ := k.with.([]any)
+		if len(without) != len(with) {
+			return manifest // The whole list was added.
+		}
+		all := slices.Clone(asked)
+		for i, j := range matchItems(asked, without, with) {
+			all[i] = AddedKeys{without[j], with[j]}.AddTo(asked[i])
+		}
+		return all
+	}
+	return manifest
+}

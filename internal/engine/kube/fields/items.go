@@ -1,0 +1,84 @@
+package fields
+
+import "slices"
+
+// contains reports whether a value is an inner one, apart from further keys in its maps, and from
+// missing keys that [IsZero] holds for.
+func contains(outer, inner any) bool {
+	switch part := inner.(type) {
+	case nil:
+		return true
+	case map[string]any:
+		whole, isMap := outer.(map[string]any)
+		for key, value := range part {
+			if dropped := whole[key] == nil && IsZero(value); !dropped && !contains(whole[key], value) {
+				return false
+			}
+		}
+		return isMap
+	case []any:
+		whole, isList := outer.([]any)
+		return isList && slices.EqualFunc(whole, part, contains)
+	}
+	return outer == inner
+}
+
+// matchItems finds the items of a list among former ones, and returns their former indexes by their own.
+// extended are the former items with the keys that others have added.
+//
+// An item is the same if it is equal, else if it has the same name, else if it has only gained or only
+// lost keys. An item that could be one of several is none of them.
+func matchItems(items, former, extended []any) map[int]int {
+	m := matching{pairs: map[int]int{}, items: len(items), taken: make([]bool, len(former))}
+	for i, item := range items {
+		if equal := m.candidates(i, func(_, j int) bool { return contains(item, former[j]) && contains(former[j], item) }); len(equal) > 0 {
+			m.pairs[i], m.taken[equal[0]] = equal[0], true
+		}
+	}
+	m.pairUnique(func(i, j int) bool { return nameOf(items[i]) != "" && nameOf(items[i]) == nameOf(former[j]) })
+	m.pairUnique(func(i, j int) bool { return contains(extended[j], items[i]) })
+	m.pairUnique(func(i, j int) bool { return contains(items[i], former[j]) })
+	return m.pairs
+}
+
+func nameOf(item any) string {
+	content, _ := item.(map[string]any)
+	name, _ := content["name"].(string)
+	return name
+}
+
+// matching pairs the indexes of items with those of former items.
+type matching struct {
+	items int
+	pairs map[int]int
+	taken []bool
+}
+
+// candidates returns the free former items that fit an item; nil if that has its pair.
+func (m matching) candidates(i int, fits func(i, j int) bool) (found []int) {
+	_, paired := m.pairs[i]
+	for j, taken := range m.taken {
+		if !paired && !taken && fits(i, j) {
+			found = append(found, j)
+		}
+	}
+	return found
+}
+
+// pairUnique pairs each item that has a single candidate, unless that is also the only one of another item.
+func (m matching) pairUnique(fits func(i, j int) bool) {
+	for before := -1; before < len(m.pairs); {
+		before = len(m.pairs)
+		claims := map[int][]int{}
+		for i := range m.items {
+			if found := m.candidates(i, fits); len(found) == 1 {
+				claims[found[0]] = append(claims[found[0]], i)
+			}
+		}
+		for j, by := range claims {
+			if len(by) == 1 {
+				m.pairs[by[0]], m.taken[j] = j, true
+			}
+		}
+	}
+}

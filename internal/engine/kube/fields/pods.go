@@ -1,0 +1,47 @@
+package fields
+
+import (
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+)
+
+// DescribesPods reports whether a value is a template or the spec of a pod, or is part of one.
+func DescribesPods(content map[string]any, path fieldpath.Path) bool {
+	for i, element := range path {
+		value, _ := At(content, path[:i+1])
+		inside, _ := value.(map[string]any)
+		if inside["containers"] != nil || element.FieldName != nil && nameHas(*element.FieldName, "template") {
+			return true
+		}
+	}
+	return false
+}
+
+// isAboutPods reports whether a map is the spec of a pod, or one of its keys leads to a template or to containers.
+func isAboutPods(content map[string]any, key string) bool {
+	switch content[key].(type) {
+	case map[string]any, []any: // A label such as pod-template-hash is no template.
+		if nameHas(key, "template", "containers") {
+			return true
+		}
+	}
+	return content["containers"] != nil
+}
+
+// holdsPods reports whether [isAboutPods] holds anywhere in a value.
+func holdsPods(value any) bool {
+	content, _ := value.(map[string]any)
+	for key, child := range content {
+		if isAboutPods(content, key) || holdsPods(child) {
+			return true
+		}
+	}
+	items, _ := value.([]any)
+	return slices.ContainsFunc(items, holdsPods)
+}
+
+func nameHas(name string, words ...string) bool {
+	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(strings.ToLower(name), word) })
+}

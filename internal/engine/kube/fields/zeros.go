@@ -1,0 +1,59 @@
+package fields
+
+import (
+	"maps"
+	"slices"
+)
+
+// IsZero reports whether a value is false, an empty string or an empty list. Controllers omit these when they
+// write an object back.
+func IsZero(value any) bool {
+	items, isList := value.([]any)
+	return isList && len(items) == 0 || value == false || value == ""
+}
+
+// IsBlank reports whether a value is null or 0, [IsZero] holds for it, or it is a map of such values. A map that
+// has one of the switches as a key is not blank.
+func IsBlank(value any, switches []string) bool {
+	content, isMap := value.(map[string]any)
+	for key, child := range content {
+		if child != nil && slices.Contains(switches, key) || !IsBlank(child, switches) {
+			return false
+		}
+	}
+	return isMap || value == nil || value == int64(0) || IsZero(value)
+}
+
+// IsOmissible reports whether a controller may omit the value of a key in a map with a name. An empty label
+// is a label like any other.
+func IsOmissible(mapName string, value any) bool {
+	return IsZero(value) && (value != "" || !nameHas(mapName, "labels", "annotations", "selector"))
+}
+
+// WithoutOmitted returns the applied value of a field without the omissible keys that the maps of the live value
+// lack. Pod templates stay whole, and so do maps that have vanished.
+func WithoutOmitted(name string, applied, live any) any {
+	switch asked := applied.(type) {
+	case map[string]any:
+		has, remains := live.(map[string]any)
+		rest := maps.Clone(asked)
+		for key, value := range asked {
+			switch {
+			case !remains, isAboutPods(asked, key):
+			case has[key] == nil && IsOmissible(name, value):
+				delete(rest, key)
+			default:
+				rest[key] = WithoutOmitted(key, value, has[key])
+			}
+		}
+		return rest
+	case []any:
+		has, _ := live.([]any)
+		rest := slices.Clone(asked)
+		for i, j := range intactItems(asked, has) {
+			rest[i] = WithoutOmitted("", asked[i], has[j])
+		}
+		return rest
+	}
+	return applied
+}

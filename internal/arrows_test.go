@@ -98,7 +98,7 @@ var stages = map[string]string{
 		"run/progress run/session kube/status change/decide",
 	"apply/ledger": "kube/loss kube/patch kube/fields apply/retry component kube/object live/observe live/record run/session plan " +
 		"change/decide change/display change/send",
-	"apply": "kube/crd kube/loss kube/object fault kube/cluster live/release manifest/render component run/session live/record " +
+	"apply": "change/display kube/fields kube/crd kube/loss kube/object fault kube/cluster live/release manifest/render component run/session live/record " +
 		"change/decide change/dependency change/safeguard live/observe apply/prune apply/restore manifest/desired change/send plan " +
 		"apply/ledger apply/retry apply/schedule apply/wait apply/write run/progress manifest/generated plan/check live/diagnosis",
 }

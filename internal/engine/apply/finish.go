@@ -43,9 +43,11 @@ func (r *runner) finish(ctx context.Context, failure error) error {
 	if base := r.plan.Preview.Baseline; !base.IsCreate() {
 		prior = base.Prior.Private
 	}
-	if err := r.ledger.TakeHashes(ctx, r.keptUnseen(), prior); err != nil {
+	edits, err := r.ledger.TakeHashes(ctx, r.keptUnseen(), prior)
+	if err != nil {
 		return errors.Join(err, r.finishFailed(ctx, err))
 	}
+	r.warnOfEdits(edits)
 	r.ledger.Succeed(r.plan.Preview.Component)
 	if err := r.ledger.Persist(ctx, r.budget); err != nil {
 		return err
@@ -65,6 +67,7 @@ func (r *runner) finishFailed(ctx context.Context, failure error) error {
 	r.ledger.NoteError(failure)
 	reason := record.ReasonRolledBack
 	if r.rolledBack == nil {
+		r.ledger.TakeFoldedHashes(r.keptUnseen())
 		reason = r.ledger.Fail(ctx.Err() != nil)
 	}
 	brief, cancel := context.WithTimeout(context.WithoutCancel(ctx), record.LastWriteTimeout)

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -11,11 +12,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // TakeHashes records hashes of the written objects as they are in the cluster, now that all are
 // ready. They let the next refresh tell drift from what the API server has added. Objects that were
 // not written keep their hash, because changes of others are drift. The unseen objects get no hash.
+//
+// It returns the edits during the apply. An edited object gets the hash of the answer to its write, so that
+// the next refresh finds the drift.
 //
 // Hashes of the applied fields are kept in the record and in private state. The record has them for
 // an import, and private state has the renewed ones. After an upgrade of Kubernetes, the server may
@@ -24,23 +29,38 @@ import (
 //
 // An apply reads its objects again at the end only if it had to wait. Otherwise, the answers to its
 // writes say what the API server has made of them.
-func (l *Ledger) TakeHashes(ctx context.Context, unseen map[object.ID]bool, prior record.Private) error {
+func (l *Ledger) TakeHashes(ctx context.Context, unseen map[object.ID]bool, prior record.Private) (map[object.ID]*observe.Edit, error) {
 	live, err := l.finalObjects(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	l.unused, l.proofs = observe.UnusedConfig(l.record.Inventory, live), prior.Proofs()
+	h := hasher{access: l.access, key: l.record.Key, first: l.live, kept: l.kept, refreshed: prior.Live, proofs: l.proofs}
+	edits := map[object.ID]*observe.Edit{}
 	for i := range l.record.Inventory {
 		item := &l.record.Inventory[i]
-		if live[item.ID] == nil || item.Planned == "" || item.Live != "" || unseen[item.ID] {
+		if live[item.ID] == nil || item.Planned == "" || unseen[item.ID] {
 			continue
 		}
-		if err := l.takeHash(ctx, item, live[item.ID]); err != nil {
-			return fmt.Errorf("%s: %w", item.ID, err)
+		edits[item.ID], err = h.review(ctx, item, live[item.ID])
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", item.ID, err)
 		}
 	}
 	l.schemas, err = observe.PackedSchemas(l.record, live, prior.Schemas)
-	return err
+	return edits, err
+}
+
+// TakeFoldedHashes records the hashes of the folded values that a failed apply has written. A refresh
+// has no other way to compare these.
+func (l *Ledger) TakeFoldedHashes(unseen map[object.ID]bool) {
+	for id, written := range l.live {
+		if item := l.item(id); item != nil && item.Live == "" && item.Folded == nil && !unseen[id] {
+			// An object without a text has no folded values.
+			planned, _ := object.DecodeCanonical(item.Planned)
+			item.Folded = fields.FoldedHashes(l.record.Key, planned, written.Object)
+		}
+	}
 }
 
 // Waited notes that others have had time to change the applied objects.
@@ -63,19 +83,59 @@ func (l *Ledger) finalObjects(ctx context.Context) (observe.LiveObjects, error) 
 	return l.live, nil
 }
 
-func (l *Ledger) takeHash(ctx context.Context, item *record.Item, live *unstructured.Unstructured) error {
+// hasher decides which state of an object counts as applied.
+type hasher struct {
+	access *session.Access
+	key    []byte
+	// first are the answers to the writes, and the kept objects as the apply has read them.
+	first observe.LiveObjects
+	kept  map[object.ID]bool
+	// refreshed are the hashes that the last refresh has accepted, by key.
+	refreshed map[string]string
+	// proofs gets the proof of each new hash.
+	proofs map[string]record.Proof
+}
+
+// review returns the edit of an object during the apply, and takes its hash if it has none.
+func (h hasher) review(ctx context.Context, item *record.Item, final *unstructured.Unstructured) (edit *observe.Edit, _ error) {
+	first := cmp.Or(h.first[item.ID], final)
+	changed := first.GetResourceVersion() != final.GetResourceVersion() && !item.Hook
+	if !changed && item.Live != "" {
+		return nil, nil
+	}
 	planned, err := object.DecodeCanonical(item.Planned)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	projected, err := observe.Project(ctx, l.access, fields.Fill(planned, live.Object, item.Ignored), live.Object)
-	if err != nil {
-		return err
+	c := observe.Comparison{Key: h.key, Item: item, Planned: planned, Live: final}
+	if changed {
+		edit, err = c.EditSince(ctx, h.access, first)
 	}
-	if item.Live, err = projected.Hash(l.record.Key); err != nil {
-		return err
+	if err != nil || item.Live != "" {
+		return edit, err
 	}
-	item.Folded = fields.FoldedHashes(l.record.Key, planned, live.Object)
-	l.proofs[item.Key] = observe.Comparison{Key: l.record.Key, Item: item, Planned: planned, Live: live}.Proof(item.Live)
-	return nil
+	if edit != nil {
+		c.Live = first
+	}
+	if doubtful, err := h.isDoubtful(ctx, c, first); doubtful || err != nil {
+		return edit, err
+	}
+	if item.Live, err = c.Hash(ctx, h.access); err != nil {
+		return nil, err
+	}
+	item.Folded, h.proofs[item.Key] = fields.FoldedHashes(h.key, planned, c.Live.Object), c.Proof(item.Live)
+	return edit, nil
+}
+
+// isDoubtful reports whether an object that an earlier, failed apply has written may have drifted between the
+// last refresh and the moment when this apply has read it.
+func (h hasher) isDoubtful(ctx context.Context, c observe.Comparison, read *unstructured.Unstructured) (bool, error) {
+	if !h.kept[c.Item.ID] || c.Item.Hook || c.Item.Patch {
+		return false, nil
+	}
+	c.Live = read
+	if hash, err := c.Hash(ctx, h.access); hash == h.refreshed[c.Item.Key] || err != nil {
+		return false, err
+	}
+	return c.MayHaveDrifted(ctx, h.access)
 }

@@ -64,7 +64,7 @@ func (l *Ledger) Applied(change *decide.Change, live *unstructured.Unstructured)
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.reached[change.ID] = true
+	l.reached[change.ID], l.kept[change.ID] = true, change.Action == decide.Keep && !change.Same
 	if live != nil && (!change.IsOthers() || change.IsPatch()) {
 		l.live[change.ID] = live
 	}

@@ -30,6 +30,8 @@ type Ledger struct {
 	mu sync.Mutex
 	// reached are the objects that are now as the plan shows them. removed are the deleted ones.
 	reached, removed map[object.ID]bool
+	// kept are the reached objects that were neither written nor tried in a dry run.
+	kept map[object.ID]bool
 	// live are the objects as they were written, or read for the plan. waited means that the apply
 	// has waited for objects since then.
 	live   observe.LiveObjects
@@ -47,7 +49,7 @@ type Ledger struct {
 func New(s *session.Access, store *record.Store, rec *record.Record, owner component.Owner) *Ledger {
 	return &Ledger{
 		access: s, store: store, record: rec, author: send.Author{Owner: owner, Record: rec},
-		reached: map[object.ID]bool{}, removed: map[object.ID]bool{}, live: observe.LiveObjects{},
+		reached: map[object.ID]bool{}, removed: map[object.ID]bool{}, kept: map[object.ID]bool{}, live: observe.LiveObjects{},
 	}
 }
 

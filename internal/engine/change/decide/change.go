@@ -66,7 +66,7 @@ type Change struct {
 	// that the cluster has filled in. Filled are pointers to what the manifest says about the latter.
 	IgnoredFields *fieldpath.Set
 	Filled        []string
-	// Additions are the entries of controllers in lists and maps, which an update keeps.
+	// Additions are the entries and keys of others in lists and maps, which an update keeps.
 	Additions []fields.Addition
 	// IgnoredParts are pointers to ignored parts of lists and maps that can only be replaced as a
 	// whole.
@@ -79,10 +79,9 @@ type Change struct {
 
 // WithoutIgnored returns an object without the fields that ignore_fields leaves to others. If such
 // a field is part of a list or map that can only be replaced as a whole, the result has its live
-// value. It also has the additions of controllers.
+// value. It also has the additions of others.
 func (c *Change) WithoutIgnored(obj map[string]any) map[string]any {
 	filled := runtime.DeepCopyJSON(obj)
-	fields.PutAdditions(filled, c.Additions)
 	gone := slices.Clone(c.Filled)
 	for _, pointer := range jsonvalue.ExpandAll(obj, c.Ignored) {
 		value, there := jsonvalue.ValueAt(c.Live.Object, pointer)
@@ -92,6 +91,7 @@ func (c *Change) WithoutIgnored(obj map[string]any) map[string]any {
 			gone = append(gone, pointer)
 		}
 	}
+	fields.PutAdditions(filled, c.Additions)
 	kept, _ := jsonvalue.Without(filled, gone).(map[string]any)
 	return kept
 }

@@ -31,7 +31,29 @@ func additionsOf(ctx context.Context, s *session.Access, change *decide.Change) 
 	if err != nil {
 		return nil, err
 	}
-	return observe.Additions(ctx, s, fields.Fill(planned, change.Live.Object, item.Ignored), change.Live)
+	projected, err := observe.Comparison{Item: item, Planned: planned, Live: change.Live}.Project(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	return projected.Additions(s, change.Live)
+}
+
+// extendedFields returns the lists and maps that have additions.
+func extendedFields(change *decide.Change) *fieldpath.Set {
+	extended := fieldpath.NewSet()
+	for _, addition := range change.Additions {
+		extended.Insert(addition.Path)
+	}
+	return extended
+}
+
+// Replace writes an object as a whole. Like [Merge], it leaves the controllers their additions.
+func Replace(ctx context.Context, s *session.Access, change *decide.Change, obj *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	written, err := s.Cluster.Replace(ctx, change.Type, cluster.Replacement(obj, change.Live), cluster.Persist)
+	if err != nil {
+		return nil, err
+	}
+	return shareAdditions(ctx, s, change, written)
 }
 
 // shareAdditions enters the controllers again as managers of the values that they have extended. A write
@@ -66,10 +88,7 @@ func withControllers(
 	if err != nil {
 		return nil, false, err
 	}
-	extended := fieldpath.NewSet()
-	for _, addition := range change.Additions {
-		extended.Insert(addition.Path)
-	}
+	extended := extendedFields(change)
 	for _, former := range change.Live.GetManagedFields() {
 		had, err := cluster.FieldsOf(former)
 		if err != nil {

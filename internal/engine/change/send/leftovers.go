@@ -56,6 +56,9 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 		return own, err
 	}
 	own.former = own.held.Difference(firm)
+	// A list stays ours although a controller has added to it, so it leaves with the manifest.
+	extended := extendedFields(change)
+	ours, own.held = ours.Union(extended), own.held.Difference(extended)
 	ignored := cmp.Or(change.IgnoredFields, fieldpath.NewSet())
 	own.ours, own.held = ours.Difference(ignored), own.held.Union(ignored)
 	return own, nil

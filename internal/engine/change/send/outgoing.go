@@ -101,5 +101,6 @@ func FindIgnored(ctx context.Context, s *session.Access, change *decide.Change) 
 			Advice: "A field that identifies a list item cannot be ignored. Ignore the whole item, or other fields of it."}
 	}
 	change.IgnoredFields = change.IgnoredFields.Union(selected)
+	change.Additions = append(change.Additions, projected.IgnoredAdditions(change.Live, change.Ignored)...)
 	return nil
 }

@@ -1,7 +1,7 @@
 package observe
 
 import (
-	"context"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -15,24 +15,21 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// IsController reports whether an entry is of a manager that may be treated as a controller.
-func IsController(s *session.Access, entry metav1.ManagedFieldsEntry) bool {
-	return s.Managers().IsController(entry)
-}
-
-// MayHaveAdditions reports whether [Additions] can find anything in a live object.
+// MayHaveAdditions reports whether [Projection.Additions] can find anything in a live object.
 func MayHaveAdditions(s *session.Access, live *unstructured.Unstructured) bool {
 	return toleratesAdditions(live.GroupVersionKind().GroupKind()) &&
 		slices.ContainsFunc(live.GetManagedFields(), s.Managers().IsController)
 }
 
-// Additions returns what controllers have added to the values of an object since it was applied.
+// Additions returns what controllers have added to the values of an object since it was applied. A value from
+// which they have only omitted empty keys has an empty addition.
 //
-// Selectors and many lists are one value to the API server. So a controller that appends an entry becomes
-// the manager of the whole value. Such an entry is no drift, and an update keeps it.
-func Additions(ctx context.Context, s *session.Access, applied map[string]any, live *unstructured.Unstructured) ([]fields.Addition, error) {
+// Selectors and many lists are one value to the API server. So a controller that appends an entry, or adds a key
+// to an item, becomes the manager of the whole value. That is no drift, and an update keeps it.
+func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructured) ([]fields.Addition, error) {
 	if !MayHaveAdditions(s, live) {
 		return nil, nil
 	}
@@ -40,19 +37,57 @@ func Additions(ctx context.Context, s *session.Access, applied map[string]any, l
 	if err != nil {
 		return nil, err
 	}
-	projected, err := Project(ctx, s, applied, live.Object)
+	remaining, err := p.withoutOmitted(s, live)
 	if err != nil {
 		return nil, err
 	}
 	var all []fields.Addition
-	for path := range projected.Fields.Intersection(managed).All() {
-		was, _ := fields.At(applied, path)
+	for path := range p.Fields.Intersection(managed).All() {
+		if cluster.IsBookkeeping(path) || fields.DescribesPods(live.Object, path) {
+			continue
+		}
+		whole, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
+		was, _ := fields.At(remaining, path)
 		is, _ := fields.At(live.Object, path)
-		if added, ok := fields.Additions(was, is); ok && added != nil && !cluster.IsBookkeeping(path) && !describesPods(live.Object, path) {
-			all = append(all, fields.Addition{Path: path.Copy(), Entries: added})
+		entries, intact := fields.Additions(was, is)
+		addition := fields.Addition{Path: path.Copy(), Contested: !intact}
+		if intact {
+			addition.Entries = entries
+		}
+		if toleratesWriteBack(live.GroupVersionKind().GroupKind()) && !isStrict(live.Object, path) {
+			addition.Keys = fields.KeysInItems(was, is)
+		}
+		if addition.Entries != nil || !addition.Keys.IsEmpty() || !reflect.DeepEqual(was, whole) {
+			all = append(all, addition)
 		}
 	}
 	return all, nil
+}
+
+// IgnoredAdditions returns the keys that match patterns of ignore_fields, and that only the live object has inside
+// a list or map that is one value. It does not matter who has added them.
+func (p *Projection) IgnoredAdditions(live *unstructured.Unstructured, patterns []string) []fields.Addition {
+	pointers := jsonvalue.ExpandAll(live.Object, patterns)
+	if len(pointers) == 0 {
+		return nil
+	}
+	masked := live.DeepCopy().Object
+	for _, pointer := range pointers {
+		jsonvalue.SetValueAt(masked, pointer, fields.IgnoredMask)
+	}
+	var all []fields.Addition
+	for path := range p.Fields.All() {
+		asked, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
+		rest, exists := fields.At(masked, path)
+		if content, isMap := asked.(map[string]any); !exists || rest == fields.IgnoredMask || isMap && len(content) == 0 {
+			continue // These are fields of their own, which [Projection.Select] finds.
+		}
+		is, _ := fields.At(live.Object, path)
+		if keys := fields.IgnoredKeys(rest, is); !keys.IsEmpty() && !reflect.DeepEqual(keys.AddTo(asked), asked) {
+			all = append(all, fields.Addition{Path: path.Copy(), Keys: keys})
+		}
+	}
+	return all
 }
 
 // fieldsOfControllers returns the values that controllers manage, and no tool does.
@@ -83,16 +118,4 @@ func toleratesAdditions(kind schema.GroupKind) bool {
 		return strings.HasSuffix(kind.Kind, suffix)
 	})
 	return !grants && !object.ControlsPods(kind) && kind != crd.Kind
-}
-
-// describesPods reports whether a value is a template or the spec of a pod, or is part of one.
-func describesPods(content map[string]any, path fieldpath.Path) bool {
-	for i, element := range path {
-		value, _ := fields.At(content, path[:i+1])
-		inside, _ := value.(map[string]any)
-		if inside["containers"] != nil || element.FieldName != nil && strings.Contains(strings.ToLower(*element.FieldName), "template") {
-			return true
-		}
-	}
-	return false
 }

@@ -205,7 +205,7 @@ func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstru
 		r.keepProven(item, r.Renewed[item.Key], proof)
 		return nil
 	}
-	projected, err := Project(ctx, r.Access, fields.Fill(planned, live.Object, item.Ignored), live.Object)
+	projected, err := c.Project(ctx, r.Access)
 	if err != nil {
 		return fmt.Errorf("%s: %w", item.ID, err)
 	}
@@ -281,12 +281,12 @@ func (r *Refresher) liveFields(
 		return r.patchedFields(ctx, item, planned, live)
 	}
 	fields := fieldpath.NewSet()
-	predicted, err := r.predict(ctx, item, planned, live)
+	predicted, err := r.predict(ctx, item, projected, live)
 	if err == nil {
 		fields, err = projected.difference(predicted)
 	}
 	if err != nil && live.GetAnnotations()[r.Access.Marks().Digest()] == item.Digest {
-		fields, err = projected.changedByOthers(r.Access, live)
+		fields, err = projected.unexpected(ctx, r.Access, item, live)
 	}
 	switch {
 	case err != nil:
@@ -300,24 +300,16 @@ func (r *Refresher) liveFields(
 
 // predict asks the server what the object would look like if it was applied again.
 func (r *Refresher) predict(
-	ctx context.Context, item *record.Item, planned map[string]any, live *unstructured.Unstructured,
+	ctx context.Context, item *record.Item, projected *Projection, live *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {
 	served, err := r.Access.Cluster.Catalog.AnyTypeFor(ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind))
 	if err != nil {
 		return nil, err
 	}
-	content := fields.Fill(planned, live.Object, item.Ignored)
-	blankLost(content)
-	_, filled, err := Filled(ctx, r.Access, content, live)
+	content, err := projected.expected(ctx, r.Access, item, live)
 	if err != nil {
 		return nil, err
 	}
-	additions, err := Additions(ctx, r.Access, content, live)
-	if err != nil {
-		return nil, err
-	}
-	fields.PutAdditions(content, additions)
-	content, _ = jsonvalue.Without(content, filled).(map[string]any)
 	want := &component.Want{ID: item.ID, Type: served, Object: &unstructured.Unstructured{Object: content}, Digest: item.Digest}
 	if served.Namespaced {
 		want.Object.SetNamespace(item.ID.Namespace)

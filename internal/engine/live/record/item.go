@@ -86,6 +86,8 @@ type Traits struct {
 	Ignored []string `json:"ignored,omitempty"`
 	// Converted are the planned values that the schema has demanded in another type.
 	Converted Conversions `json:"converted,omitempty"`
+	// IgnoredPatterns are the patterns behind Ignored. They can also match fields that only the live object has.
+	IgnoredPatterns []string `json:"ignoredPatterns,omitempty"`
 	// Changed is the last change of the object, in the words of the plan.
 	Changed string `json:"changed,omitempty"`
 }
@@ -96,7 +98,7 @@ func ItemOf(want *component.Want) Item {
 		Key: want.Key, ID: want.ID,
 		Traits: Traits{
 			APIVersion: want.Object.GetAPIVersion(), Namespaced: want.Type.Namespaced, Managed: want.Managed, Hook: want.Hook != nil,
-			Patch:       want.IsPatch(),
+			Patch: want.IsPatch(), IgnoredPatterns: want.Ignored,
 			DeleteOrder: want.Policies.DeleteOrder, DependsOn: want.Policies.DependsOn, DeletePolicy: want.Policies.Delete,
 			DeleteExplicit: want.Policies.DeleteExplicit,
 		},

@@ -54,8 +54,10 @@ func Update(
 	var notices []Notice
 	changes := withoutSwitch(s, change, comparison.Modified.Leaves())
 	for _, addition := range change.Additions {
-		// Only the entries of the manifest change.
-		changes = changes.Difference(fieldpath.NewSet(addition.Path))
+		if !addition.Contested {
+			// Only the entries of the manifest change.
+			changes = changes.Difference(fieldpath.NewSet(addition.Path))
+		}
 	}
 	derived := fields.Filter(changes, func(path fieldpath.Path) bool { return cluster.IsBookkeeping(path) || isAccountAlias(predicted, path) })
 	if beyond := changes.Difference(projected.Fields).Difference(derived); !beyond.Empty() {

@@ -1,0 +1,40 @@
+package apply
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// warnOfEdits names the objects that were edited during the apply, unless no later apply would correct them.
+func (r *runner) warnOfEdits(edits map[object.ID]*observe.Edit) {
+	var lines []string
+	for _, change := range r.plan.Checked.Changes {
+		edit := edits[change.ID]
+		if edit == nil || change.Policies.Reconcile.WritesOnce() {
+			continue
+		}
+		line := fmt.Sprintf(" %s: %s", change.ID, fields.FewOf(display.ViewOf(r.access.Marks(), change).Names(edit.Fields, edit.Before)))
+		if len(edit.Managers) > 0 {
+			line += " (by " + strings.Join(edit.Managers, ", ") + ")"
+		}
+		lines = append(lines, line)
+	}
+	c := r.plan.Preview.Component
+	if len(lines) == 0 || c.Reconcile == component.ReconcileOnce {
+		return
+	}
+	r.warnings = append(r.warnings, fault.Warning{
+		Title: fmt.Sprintf("%s of component %s %s edited during the apply",
+			phrase.Counted(len(lines), "object", "objects"), c.String(), phrase.Plural(len(lines), "was", "were")),
+		Lines: append(phrase.FirstLines(lines, 10),
+			" These fields differ from the manifests, so the next apply resets them. To keep an edit, change the manifest or use ignore_fields."),
+	})
+}

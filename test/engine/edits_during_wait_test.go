@@ -1,0 +1,81 @@
+package engine_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+)
+
+// gated returns manifests with a last wave that waits until somebody has confirmed a turn.
+func gated(manifests string, turn int) string {
+	return fmt.Sprintf(`%s
+---
+{apiVersion: v1, kind: ConfigMap, data: {turn: "%d"}, metadata: {name: gate, annotations: {
+  terraform-provider-component/apply-order: "9",
+  terraform-provider-component/failed-when: "object.data.?answer.orValue('') == 'failed'",
+  terraform-provider-component/ready-when: "object.data.?answer.orValue('') == object.data.turn"}}}`, manifests, turn)
+}
+
+// duringWait does something while the next apply waits for the gate of [gated], and then answers there.
+func (r *rig) duringWait(answer string, do func()) {
+	r.wire.onceBefore(func(q request) bool {
+		return strings.HasSuffix(q.path, "/configmaps") && strings.Contains(q.query, "watch=true")
+	}, func() {
+		do()
+		r.editAs("gatekeeper", "ConfigMap/gate", fmt.Sprintf(`{"data": {"answer": %q}}`, answer))
+	})
+}
+
+func TestEditsDuringTheWait(t *testing.T) {
+	t.Parallel()
+	const respelled = "spec: {cpu: '1', paused: null, weight: null, tolerate: null}"
+	for name, c := range map[string]struct{ id, byOperator, byHand, warning string }{
+		"a controller respells":         {"Blob.GROUP", respelled, "{}", ""},
+		"a removal beside a controller": {"Blob.GROUP", respelled, "spec: {image: null}", ".spec.image\n"},
+		"a removed empty map":           {"Blob.GROUP", "{}", "spec: {tolerate: null}", ".spec.tolerate\n"},
+		"ignored and added fields":      {"Blob.GROUP", "{}", "spec: {size: 2, more: 1, tolerate: {all: true}}", ""},
+		"a secret":                      {"Secret", "{}", "data: {k: dHdv}", ".data.k (by kubectl-edit)\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r := newRig(t)
+			s := r.blobStory("{}")
+			s.component.IgnoreFields = component.FieldPaths{"Blob.*/*/x": {"/spec/size"}}
+			s.write(gated(blobWith("{cpu: 1000m, paused: false, weight: 0, tolerate: {}, image: web, size: 1}")+
+				"\n---\n{apiVersion: v1, kind: Secret, metadata: {name: x}, data: {k: b25l}}", 1))
+			r.duringWait("1", func() {
+				r.editAs("operator", c.id+"/x", r.asJSON(c.byOperator))
+				r.edit(c.id+"/x", r.asJSON(c.byHand))
+			})
+			result, err := s.apply()
+			r.must(err)
+			want := ""
+			if c.warning != "" {
+				want = r.place("1 object of component NAMESPACE/c was edited during the apply\n " + c.id + "/NAMESPACE/x: " + c.warning)
+			}
+			said, _, _ := strings.Cut(text(result.Warnings), " These fields")
+			r.compare(want, said)
+			r.compare(want == "", s.mustPlan().NothingToDo)
+		})
+	}
+}
+
+func TestEditsAroundAFailedApplyAreDrift(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", gated(twoMaps+"\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: large}, data: {k: '"+longText+"'}}", 1))
+	r.duringWait("failed", func() { r.edit("ConfigMap/large", `{"data": {"k": "by hand"}}`) })
+	_, err := s.apply()
+	r.wantError(err, "ConfigMap/NAMESPACE/gate")
+	r.compare(1, len(s.drift("ConfigMap/NAMESPACE/large")))
+
+	// The apply that finishes the work does not write this object again.
+	r.editAs("gatekeeper", "ConfigMap/gate", `{"data": {"answer": "1"}}`)
+	approved := s.mustPlan().Preview.Planned.Objects
+	r.edit("ConfigMap/two", `{"data": {"k": "by hand"}}`)
+	_, err = s.execute(t.Context(), approved)
+	r.must(err)
+	r.compare([]string{`.data.k: "1" -> "by hand"`}, s.drift("ConfigMap/NAMESPACE/two"))
+}

@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -130,6 +131,21 @@ func TestOverwrittenMarksDuringAnApply(t *testing.T) {
 		_, err := s.apply()
 		r.wantError(err, "was rolled back")
 		r.compare("b25l", r.field("Secret/server", "data.k"))
+	})
+}
+
+func TestOverwrittenMarksOnASecretThatAChartLooksUp(t *testing.T) {
+	t.Parallel()
+	withEachOverwrite(t, func(r *rig, overwrite func(string)) {
+		s := r.story("c", "")
+		s.component.Source = source.Files{
+			"Chart.yaml": "{apiVersion: v2, name: c, version: 1.0.0}",
+			"templates/all.yaml": `{{ $k := dig "data" "k" (randAlphaNum 12 | b64enc) (lookup "v1" "Secret" .Release.Namespace "server") }}
+{apiVersion: v1, kind: Secret, metadata: {name: server}, data: {k: {{ quote $k }} }}`,
+		}
+		s.mustApply()
+		overwrite("Secret/server")
+		s.wantNothingToDo()
 	})
 }
 

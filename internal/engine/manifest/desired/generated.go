@@ -23,7 +23,7 @@ func (req Request) recordedRelease() ReleaseState {
 	if release.Generated == nil && !req.IsCreate() && req.Record != nil {
 		release.Generated = req.Record.Generated
 	}
-	release.Creates = req.IsCreate()
+	release.Creates, release.record = req.IsCreate(), req.Record
 	if req.IsTakingOver() {
 		for _, item := range req.Record.Inventory {
 			release.Held = append(release.Held, item.ID)
@@ -174,7 +174,7 @@ func takenOver(ctx context.Context, s *session.Access, req Request, rendered *Re
 			return nil, err
 		}
 		live := &unstructured.Unstructured{Object: found}
-		if found == nil || ours && s.Marks().OwnerOf(live).Hash == req.Owner.Hash {
+		if found == nil || ours && isOwned(ctx, s, req.Owner, req.Record, live) {
 			continue
 		}
 		pairs = append(pairs, generated.Pair{Key: want.Key, Rendered: want.Object, Live: live, Fields: want.UnstableFields})

@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
@@ -138,6 +139,8 @@ type ReleaseState struct {
 	Alone bool
 	// Held are the objects of the Helm release that the component takes over.
 	Held []object.ID
+	// record lists the objects of the component; nil if it has none.
+	record *record.Record
 	// Creates means that the component has no state.
 	Creates bool
 	// FormerPolicies is [render.Input.FormerPolicies].

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
@@ -244,8 +245,18 @@ func ownerOf(ctx context.Context, s *session.Access, c component.Component, rele
 			return true
 		}
 		id, err := s.ProviderCluster().ID(ctx)
-		return err == nil && s.Marks().OwnerOf(live).Hash == component.NewOwner(id, c.Namespace, c.Name).Hash
+		return err == nil && isOwned(ctx, s, component.NewOwner(id, c.Namespace, c.Name), release.record, live)
 	}
+}
+
+// isOwned reports whether a live object is known to belong to an owner. rec is nil if the owner has no record.
+func isOwned(ctx context.Context, s *session.Access, owner component.Owner, rec *record.Record, live *unstructured.Unstructured) bool {
+	var item *record.Item
+	if rec != nil {
+		item = rec.Find(object.IDOf(live))
+	}
+	ours, _ := record.Owns(ctx, s, owner, item, live) // The checks of the plan ask again, and report an error.
+	return ours
 }
 
 // isLeftOver reports whether a chart has kept an object at a deletion, and the component may adopt it.

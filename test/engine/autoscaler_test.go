@@ -1,9 +1,11 @@
 package engine_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
 // autoscaled is a story about the Deployment web and its autoscaler.
@@ -70,4 +72,34 @@ func TestAnAutoscaledWorkloadReturnsFromZero(t *testing.T) {
 	// A zero of the autoscaler stays, as KEDA sets it.
 	s.scale("Deployment.apps/web", "0")
 	s.deploy("replicas: 2, minReadySeconds: 1,", 0)
+}
+
+func TestAWorkloadThatNothingStartsGetsAWarning(t *testing.T) {
+	t.Parallel()
+	s := autoscaled{newRig(t).story("c", "")}
+	warnings := func() []fault.Warning {
+		found, err := s.engine.Refresh(t.Context(), s.identity(), *s.prior)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return found.Warnings
+	}
+	s.deploy("replicas: 0,", 0)
+	s.compare("", text(warnings()))
+	s.deploy("replicas: 2,", 2)
+	s.compare("", text(warnings()))
+	s.switchTo(component.StatusStopped)
+	s.compare("", text(warnings()))
+	s.switchTo(component.StatusReady)
+
+	s.scale("Deployment.apps/web", "0")
+	s.rig.wantWarnings(warnings(), "1 workload at zero replicas", s.place("kubectl scale deployment.apps/web -n NAMESPACE --replicas=1"))
+	s.write(strings.Replace(workload("Deployment", "web", ""), "app:1", "app:2", 1) + webAutoscaler)
+	s.compare("", text(s.mustPlan().Checked.Warnings))
+	s.mustApply()
+	s.rig.wantWarnings(warnings(), "1 workload at zero replicas")
+
+	s.component.IgnoreFields = map[string][]string{"Deployment.apps/*/web": {"/spec/replicas"}}
+	s.mustApply()
+	s.compare("", text(warnings()))
 }

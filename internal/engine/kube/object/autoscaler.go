@@ -12,10 +12,13 @@ import (
 // Replicas is the JSON pointer to the number of pods of a workload.
 const Replicas = "/spec/replicas"
 
+// HPAKind is the kind of Kubernetes' own autoscaler.
+var HPAKind = schema.GroupKind{Group: "autoscaling", Kind: "HorizontalPodAutoscaler"}
+
 // autoscalers are the kinds that scale a workload, with the type of a target that names none.
 var autoscalers = map[schema.GroupKind]struct{ apiVersion, kind string }{
-	{Group: "autoscaling", Kind: "HorizontalPodAutoscaler"}: {},
-	{Group: "keda.sh", Kind: "ScaledObject"}:                {"apps/v1", "Deployment"},
+	HPAKind:                                  {},
+	{Group: "keda.sh", Kind: "ScaledObject"}: {"apps/v1", "Deployment"},
 }
 
 // IsAutoscaler reports whether objects of a kind set the replicas of a workload.

@@ -97,6 +97,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	r.MovesTo = wantedElsewhere(r.Moves, r.Owner, r.Record.Inventory, live)
 	r.shown, r.hashes, r.Changes, r.failed = map[string]string{}, map[string]string{}, map[string]string{}, map[string]bool{}
 	r.DataOwners, r.Warnings = map[string]loss.Snapshot{}, unreadyWarnings(r.Access, r.Record, live)
+	r.Warnings = append(r.Warnings, scaledToZeroWarnings(r.Access, r.Record, live)...)
 	for _, key := range r.Record.Awaited {
 		r.Changes[key] = overview.WaitedFor.String()
 	}
@@ -285,7 +286,7 @@ func (r *Refresher) liveFields(
 	if err == nil {
 		fields, err = projected.difference(predicted)
 	}
-	if err != nil && live.GetAnnotations()[r.Access.Marks().Digest()] == item.Digest {
+	if err != nil && record.AppliedDigest(r.Access, item, live) == item.Digest {
 		fields, err = projected.unexpected(ctx, r.Access, item, live)
 	}
 	switch {

@@ -31,7 +31,7 @@ func Restarts(id object.ID) []Notice { return noticeOf(topicRestarts, " "+id.Str
 // Restart says whether a change restarts pods, unless the attribute "changes" says that already.
 // predicted is the answer of the dry run, or nil if there is none.
 func Restart(change *decide.Change, announced overview.Restart, predicted *unstructured.Unstructured) []Notice {
-	if predicted == nil {
+	if predicted == nil || object.HasNoReplicas(change.Live.Object) {
 		return nil
 	}
 	switch pods := preview.RestartedPods(change.Live.Object, predicted.Object); {

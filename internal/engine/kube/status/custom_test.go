@@ -208,7 +208,7 @@ func TestTheTableIsValidAndDocumented(t *testing.T) {
 	}
 	for _, rule := range operatorRules() {
 		listed := strings.Contains(string(manual), "| "+rule.Operator+" |")
-		if len(rule.Kinds) == 0 || len(rule.Ready)+len(rule.Needs)+len(rule.Waits) == 0 || !listed {
+		if len(rule.Kinds) == 0 || len(rule.Ready)+len(rule.Needs)+len(rule.Waits)+len(rule.Expects) == 0 || !listed {
 			t.Errorf("%s: the entry is incomplete, or %s does not list the operator", rule.Operator, page)
 		}
 		for _, pattern := range rule.Kinds {

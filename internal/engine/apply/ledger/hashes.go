@@ -103,7 +103,7 @@ func (h hasher) review(ctx context.Context, item *record.Item, final *unstructur
 	if !changed && item.Live != "" {
 		return nil, nil
 	}
-	planned, err := object.DecodeCanonical(item.Planned)
+	planned, err := item.Sent()
 	if err != nil {
 		return nil, err
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -27,7 +26,7 @@ func additionsOf(ctx context.Context, s *session.Access, change *decide.Change) 
 	if digest := record.AppliedDigest(s, item, change.Live); digest != "" && digest != item.Digest {
 		return nil, nil // A run was killed before it could record its write.
 	}
-	planned, err := object.DecodeCanonical(item.Planned)
+	planned, err := item.Sent()
 	if err != nil {
 		return nil, err
 	}

@@ -26,6 +26,7 @@ var migrations = [SchemaVersion + 1]func(*Record){
 	10: nil, // adds the fingerprint in private state
 	11: nil, // adds the PVCs of custom resources, unbound PVCs and the fields with secrets in private state
 	12: nil, // adds the proofs in private state
+	// Format 13 also adds superseded CRDs, converted variables, and the variables in delete hooks.
 	13: nil, // adds UIDs, ignored patterns and ignored replicas to the inventory; packs private state, and adds its long texts, the approved PVCs of Namespaces; adds the waves
 }
 

@@ -27,7 +27,7 @@ spec: {policyName: NAMESPACE, validationActions: [Deny]}
 
 // Each message about a CRD of the platform offers a setting that leaves the CRD alone.
 func TestAccSkipTheCRDsOfThePlatform(t *testing.T) {
-	const id, offer = "CustomResourceDefinition.apiextensions.k8s.io/routes.NAMESPACE.example", `skip_\w+ = \w+`
+	const id = "CustomResourceDefinition.apiextensions.k8s.io/routes.NAMESPACE.example"
 	routes := func(properties string) string {
 		return `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: routes.NAMESPACE.example},
   spec: {group: NAMESPACE.example, scope: Namespaced, names: {kind: Route, plural: routes},
@@ -42,7 +42,7 @@ func TestAccSkipTheCRDsOfThePlatform(t *testing.T) {
 	follow := func(said, reason string) {
 		t.Helper()
 		s.expectSays(said, reason)
-		s.replace("main.tf", `"./chart"`, `"./chart", `+s.settingIn(said, offer))
+		s.replace("main.tf", `"./chart"`, `"./chart", `+s.advised(said, "skip_crds"))
 		s.expectSilent(s.apply(), reason)
 		if !strings.Contains(fmt.Sprint(s.field(id, "spec")), "retries") {
 			t.Errorf("after %q, the CRD has lost a field", reason)

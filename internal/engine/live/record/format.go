@@ -27,7 +27,7 @@ var migrations = [SchemaVersion + 1]func(*Record){
 	11: nil, // adds the PVCs of custom resources, unbound PVCs and the fields with secrets in private state
 	12: nil, // adds the proofs in private state
 	// Format 13 also adds superseded CRDs, converted variables, and the variables in delete hooks.
-	13: nil, // adds UIDs, ignored patterns and ignored replicas to the inventory; packs private state, and adds its long texts, the approved PVCs of Namespaces; adds the waves
+	13: nil, // adds waves, UIDs, ignored patterns and replicas, and approved PVCs; packs private state, and adds its long texts
 }
 
 // toFormat2 keys the digests, and notes that objects and manifests have the former prefix.

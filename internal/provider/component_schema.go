@@ -295,7 +295,7 @@ func orderAttributes() map[string]schema.Attribute {
 			Optional:    true,
 			ElementType: types.StringType,
 			MarkdownDescription: "Additional API versions that charts see, such as `monitoring.coreos.com/v1` or " +
-				"`monitoring.coreos.com/v1/ServiceMonitor`. Name the ones that another resource of the same run installs. Charts " +
+				"`monitoring.coreos.com/v1/ServiceMonitor`. Name the ones that another provider installs in the same run. Charts " +
 				"always see the API versions of the cluster and of the component's own CRDs.",
 			Validators: []validator.Set{
 				setvalidator.ValueStringsAre(validate.Pattern(`^[^\s/]+(/[^\s/]+){0,2}$`,

@@ -27,6 +27,8 @@
 //   - hint: The plan of a create is a repeated one if that command line has a saved plan, or if the run has planned it
 //     before. If that is missed, and the create has lost its cluster since, Terraform reports an inconsistent plan
 //     beside the warning with the reason. If it is wrong, the plan fails with that reason.
+//   - forecast: A plan is a first one if no apply begins within two seconds after the plans beside it. If that is wrong,
+//     and a chart without depends_on was planned before what it asks for, Terraform reports an inconsistent plan.
 //   - session: A refusal that concerns an object which another component changes ends with that change. If that is
 //     wrong, the apply fails instead of the plan, before it changes the component.
 //

@@ -78,10 +78,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 		addWarnings(diags, r.data.unusedValues(ctx, planned, plan, req.state))
 	case outcomeEmpty:
 		addWarnings(diags, r.data.unusedValues(ctx, planned, plan, req.state))
-		if plan.keepComputed(req.state); !plan.equal(req.state) {
-			// Terraform updates other attributes anyway, so the artifact can be updated, too.
-			plan.Artifact, plan.chartModel = artifactValue(planned.Preview.Planned.Artifact), plannedChart(planned.Preview.Planned.ChartInfo)
-		}
+		plan.keepObjects(req.state, planned.Preview.Planned.State)
 	case outcomeDeferred:
 		if prior == nil { // An update can turn out to be empty, and then keeps its artifact.
 			plan.Artifact = artifactValue(planned.Preview.Planned.Artifact)
@@ -94,6 +91,15 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 		plan.keepComputed(req.state)
 	}
 	return resp
+}
+
+// keepObjects sets the computed attributes of a plan that changes no object.
+func (m *componentModel) keepObjects(state *componentModel, planned record.State) {
+	m.keepComputed(state)
+	if !m.equal(state) {
+		// Terraform updates other attributes anyway, so the artifact can be updated, too.
+		m.Artifact, m.chartModel = artifactValue(planned.Artifact), plannedChart(planned.ChartInfo)
+	}
 }
 
 // instanceOf returns the instance that has a private state.

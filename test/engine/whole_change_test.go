@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"bytes"
 	"fmt"
 	"maps"
 	"reflect"
@@ -67,7 +66,7 @@ func (s *story) changedFields(before, after *unstructured.Unstructured) []change
 	for _, entry := range append(before.GetManagedFields(), after.GetManagedFields()...) {
 		if entry.Manager == s.engine.Access().Options.FieldManager {
 			var set fieldpath.Set
-			if err := set.FromJSON(bytes.NewReader(entry.FieldsV1.Raw)); err != nil {
+			if err := set.FromJSON(entry.FieldsV1.GetRawReader()); err != nil {
 				s.Fatal(err)
 			}
 			managed = managed.Union(&set)

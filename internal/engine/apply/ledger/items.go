@@ -88,6 +88,11 @@ func (l *Ledger) Applied(change *decide.Change, live *unstructured.Unstructured)
 	if change.Action == decide.Keep && !change.Same && !unrecorded {
 		return
 	}
+	l.enterWrite(item, change)
+}
+
+// enterWrite notes what was sent for an object, and when. The caller holds the lock.
+func (l *Ledger) enterWrite(item *record.Item, change *decide.Change) {
 	item.Digest, item.Superseded = change.Digest, item.Superseded && change.Held
 	item.Converted = record.ConversionsOf(item.Planned, change.Want)
 	if send.HasOpenTypes(change) {

@@ -26,8 +26,9 @@ var migrations = [SchemaVersion + 1]func(*Record){
 	10: nil, // adds the fingerprint in private state
 	11: nil, // adds the PVCs of custom resources, unbound PVCs and the fields with secrets in private state
 	12: nil, // adds the proofs in private state
-	// Format 13 also adds superseded CRDs, converted variables, and the variables in delete hooks.
-	13: nil, // adds waves, UIDs, ignored patterns and replicas, and approved PVCs; packs private state, and adds its long texts
+	// Format 13 adds the waves, and for objects their UIDs, ignored patterns and replicas, converted variables, approved
+	// PVCs and superseded CRDs. It packs private state, and adds its long texts.
+	13: nil,
 }
 
 // toFormat2 keys the digests, and notes that objects and manifests have the former prefix.

@@ -120,12 +120,24 @@ func (o *Object) redactNames(secrets *redact.Redactor) {
 // changedField matches a line of a warning with the old and the new value of a field.
 var changedField = regexp.MustCompile(`(?m)^(.*? \..*?: ).* -> .*$`)
 
+// changedLines matches a field whose diff follows on further lines, as in the attribute "details".
+var changedLines = regexp.MustCompile(`(?m)^  \..*:(?:\n+    .*)+`)
+
+// cutLine matches where a line is cut or continued. A "…" on its own only separates two changes.
+var cutLine = regexp.MustCompile(`\S *…|… *\S`)
+
 // redactDetail removes secrets from a message. It hides both values of a field if one contains a secret,
 // or if one is cut, because it can end in the middle of a secret.
 func redactDetail(detail string, secrets *redact.Redactor) string {
 	if secrets.Empty() {
 		return detail
 	}
+	detail = changedLines.ReplaceAllStringFunc(detail, func(field string) string {
+		if title, lines, _ := strings.Cut(field, "\n"); secrets.Finds(lines) || cutLine.MatchString(lines) {
+			return title + " " + redact.Redacted
+		}
+		return field
+	})
 	return secrets.Redact(changedField.ReplaceAllStringFunc(detail, func(line string) string {
 		if secrets.Finds(line) || strings.Contains(line, "…") {
 			return changedField.ReplaceAllString(line, "${1}"+redact.Redacted)

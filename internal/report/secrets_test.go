@@ -75,6 +75,12 @@ func TestMessagesHideSecretInputs(t *testing.T) {
 		`  .url: "former" -> "Zq81xLw7"`: `  .url: (sensitive)`,
 		`  .url: (none) -> "app:Zq81x…`:  `  .url: (sensitive)`,
 		`  .level: "info" -> "debug"`:    `  .level: "info" -> "debug"`,
+
+		"  .a:\n    - …81xLw7 a\n    + …81xLw7 b":      "  .a: (sensitive)",
+		"  .a:\n    + a\n\n      Zq81x…\nA/b":          "  .a: (sensitive)\nA/b",
+		"  .a:\n    + Zq81\n        …xLw7":             "  .a: (sensitive)",
+		"  .a:\n    - former\n    + Zq81xLw7\n  .b: 1": "  .a: (sensitive)\n  .b: 1",
+		"  .a:\n    - a\n      …\n    + b":             "  .a:\n    - a\n      …\n    + b",
 	} {
 		r.Messages = []Message{{Severity: "warning", Summary: "Zq81xLw7", Detail: detail}}
 		if diff := cmp.Diff([]Message{{Severity: "warning", Summary: "(sensitive)", Detail: want}}, r.Warnings()); diff != "" {

@@ -1,9 +1,13 @@
 package observe
 
 import (
+	"slices"
+	"strings"
+
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
@@ -14,12 +18,21 @@ func (r *Refresher) longTexts(live LiveObjects, own *redact.Redactor) fields.Lon
 		Former: r.LongTexts, Objects: map[string]*unstructured.Unstructured{},
 		IsSecret: func(text string) bool { return own.Finds(text) || r.Hidden.Finds(text) },
 	}
+	knowsSecrets := !slices.ContainsFunc(r.Record.Inventory, r.hasLostSecret)
 	for _, item := range r.Record.Inventory {
-		if r.mayKeepTexts(item) {
+		if knowsSecrets && r.mayKeepTexts(item) {
 			sources.Objects[item.Key] = live[item.ID]
 		}
 	}
 	return sources.TextsOf(r.shown)
+}
+
+// hasLostSecret reports whether somebody has deleted a Secret or changed its data. A text can still contain the
+// applied values, and the refresh cannot search for them.
+func (r *Refresher) hasLostSecret(item record.Item) bool {
+	shown := r.shown[item.Key]
+	return item.ID.GroupKind() == object.SecretKind && !item.Postponed && shown != item.Planned &&
+		(shown == "" || strings.Contains(shown, fields.DriftedMask))
 }
 
 // mayKeepTexts reports whether the folds of a refreshed object are known to stand for no masked value. What looks

@@ -110,6 +110,25 @@ func TestInstancesAreReadUpToALimit(t *testing.T) {
 	r.compare([]any{false, 1, nil}, []any{complete, seen, err})
 }
 
+func TestLargeInstancesAreReadInSmallPages(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.evolution()
+	s.write(evolving("properties: {color: {type: string}}", "v1"))
+	s.mustApply()
+	for i := range 21 {
+		r.create(evolvingWidget("v1", fmt.Sprint("w", i), "color: "+strings.Repeat("a", 100_000+i)))
+	}
+	isPage := func(q request) bool { return strings.HasSuffix(q.path, "/v1/widgets") }
+	r.wire.clear()
+	s.write(evolving(withColor, "v1"))
+	s.mustPlan()
+	r.compare(0, len(r.wire.all(isPage)))
+	s.write(evolving("properties: {color: {type: string, maxLength: 100019}}", "v1"))
+	s.wantPlanSays("NAMESPACE/w20: .spec.color is too long", "!/w19")
+	r.compare(3, len(r.wire.all(isPage)))
+}
+
 func TestTheWayBackKeepsValues(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)

@@ -10,8 +10,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// visitedPage is the number of objects in a page of [Visit]. Decoded, an object can take twenty times its size.
-const visitedPage = 50
+// A page of [Visit] has about visitedBytes of JSON, because a decoded object can take twenty times its size.
+const (
+	visitedBytes               = 1 << 20
+	fewestVisited, mostVisited = 10, 50
+)
 
 // Visit calls a function for the objects of a type in all namespaces, and keeps only one page in memory.
 // It stops after the page that reaches the limit, and reports whether it has seen all objects. Each page
@@ -19,7 +22,7 @@ const visitedPage = 50
 func Visit(
 	ctx context.Context, c *Cluster, t object.Type, limit int, patience time.Duration, visit func(*unstructured.Unstructured),
 ) (complete bool, _ error) {
-	options := metav1.ListOptions{Limit: int64(min(visitedPage, limit))}
+	options := metav1.ListOptions{Limit: int64(min(fewestVisited, limit))}
 	for seen := 0; seen < limit; {
 		limited, cancel := context.WithTimeout(ctx, patience)
 		page, err := retry(limited, func() (*unstructured.UnstructuredList, error) { return c.resource(t, "").List(limited, options) })
@@ -34,6 +37,17 @@ func Visit(
 		if options.Continue = page.GetContinue(); options.Continue == "" {
 			return true, nil
 		}
+		options.Limit = int64(min(pageAfter(page.Items), limit-seen))
 	}
 	return false, nil
+}
+
+// pageAfter returns how many objects the next page may have, if they are as large as the largest of this one.
+func pageAfter(page []unstructured.Unstructured) int {
+	largest := 1
+	for i := range page {
+		text, _ := page[i].MarshalJSON() // It was decoded from JSON.
+		largest = max(largest, len(text))
+	}
+	return min(max(visitedBytes/largest, fewestVisited), mostVisited)
 }

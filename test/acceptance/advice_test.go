@@ -10,6 +10,9 @@ import (
 	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/gitserver"
 )
@@ -215,6 +218,29 @@ func TestAccAdvisedUpdatePolicyAndWait(t *testing.T) {
 	s.component(rollback, wait, policy)
 	s.expectSilent(s.apply(), "will lose fields", "does not roll back")
 	s.expectPrinted("by hand", oneMapID, "data", "extra")
+}
+
+func TestAccAdvisedImportAndReconcilePolicy(t *testing.T) {
+	s := newStory(t, "advice-import")
+	const page = "ConfigMap/NAMESPACE/page"
+	s.files(minimalChart)
+	s.file("chart/templates/page.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: page}, data: {k: ours}}")
+	s.helmCLI("helm3", "install web ./chart --create-namespace")
+	before := s.uids(page)
+	s.chart()
+	s.terraform(0, strings.Fields(strings.Replace(s.quoted(s.refused(), `import component\..*`), "NAME", "web", 1))...)
+	s.apply()
+	s.expectSame(before)
+
+	resource, name := s.resource(page)
+	if _, err := resource.Patch(s.ctx, name, types.MergePatchType, []byte(`{"data": {"k": "theirs"}}`),
+		metav1.PatchOptions{FieldManager: "an-operator"}); err != nil {
+		t.Fatal(err)
+	}
+	s.chart(s.advised(warnings(s.plan()), "reconcile_policy"))
+	s.unannounced = []string{s.place(page)} // The refresh has entered the drift in changes, before the policy applies.
+	s.apply()
+	s.expectPrinted("theirs", page, "data", "k")
 }
 
 func TestAccAdvisedKubeconfigLookups(t *testing.T) {

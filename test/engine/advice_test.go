@@ -260,6 +260,22 @@ func TestAdviceForAnExportOfAnotherObject(t *testing.T) {
 	s.wantFields(map[string]any{"ConfigMap/ours data.k": "v"})
 }
 
+func TestAdviceForAnOlderDefinition(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.leaves(r.parse(strings.Replace(toolType, "MORE", "", 1))[0])
+	r.story("a", tools("", "a")).mustApply()
+	newer := tools(", weight: {type: integer}", "b")
+	s := r.story("b", newer)
+	run(t, s)
+	_, err := s.plan()
+	r.wantError(err, "Existing CRD lacks fields")
+	s.write(strings.Replace(newer, "annotations: {", "annotations: {"+r.advisedAnnotation(full(err), "reconcile-policy")+", ", 1))
+	s.unannounced = []string{r.place("CustomResourceDefinition.apiextensions.k8s.io/tools.GROUP")} // Only the cluster knows its owner.
+	s.mustApply()
+	r.mustLive("Tool.GROUP/b")
+}
+
 func TestAdviceForAFullNode(t *testing.T) {
 	t.Parallel()
 	s := newRig(t).story("c", `{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {selector: {matchLabels: {app: agent}},

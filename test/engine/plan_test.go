@@ -166,6 +166,13 @@ func TestAnObjectThatMovesWithoutAnOrderIsRefused(t *testing.T) {
 		_, err := b.plan()
 		b.wantError(err, says...)
 		a.wantClaim(uid)
+
+		b.component.Defaults.Adoption = component.AdoptIfUnowned
+		b.write(mapOfB + claimWith("annotations: {"+b.advisedAnnotation(full(err), "adoption-policy")+"}"))
+		run(t, a, b)
+		b.mustApply()
+		a.mustApply()
+		b.wantClaim(uid)
 	})
 
 	t.Run("the second plan is that of the component that loses it, which was refreshed too early", func(t *testing.T) {
@@ -243,6 +250,15 @@ func TestADestroyedComponentReleasesWhatMoves(t *testing.T) {
 		a.engine.PlanDelete(t.Context(), a.identity(), *a.prior)
 		_, err := b.plan()
 		b.wantError(err, "Moved object would be deleted", "This run destroys component NAMESPACE/a", `delete_policy = "Orphan"`)
+
+		uid := a.mustLive("PersistentVolumeClaim/data").GetUID()
+		a.component.Defaults.Delete = component.DeletePolicy(b.advised(full(err), `delete_policy = "(\w+)"`))
+		run(t, a)
+		a.mustApply()
+		b.must(a.destroy())
+		run(t, b)
+		b.mustApply()
+		b.wantClaim(uid)
 	})
 }
 

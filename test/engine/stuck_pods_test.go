@@ -71,15 +71,19 @@ func TestAStatefulSetRecoversFromABadRevision(t *testing.T) {
 	r.must(err)
 	s.engine, s.component.ReadyTimeout = limited, time.Second
 	s.write(databaseOf("db:2"))
+	var said string
 	r.eventually("the error has the command", func() bool {
 		_, err := s.execute(t.Context(), nil)
 		if err == nil {
 			t.Fatal("the apply succeeds")
 		}
-		return strings.Contains(full(err), "kubectl delete pod db-0 --namespace "+r.namespace)
+		said = full(err)
+		return strings.Contains(said, "kubectl delete pod db-0 --namespace "+r.namespace)
 	})
+	r.runAdvised(said)
+	awaitPod("db:2")
 	s.engine, s.component.ReadyTimeout = r.engine, patience
-	wantRecovered(text(s.mustApply().Warnings), "db:2")
+	s.mustApply()
 
 	// A Job ends the update without a timeout, as soon as the pod is stuck.
 	s.component.OnNotReady = component.NotReadyRollsBack

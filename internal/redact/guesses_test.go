@@ -27,3 +27,18 @@ func TestOnlyAGuessCanBeDismissed(t *testing.T) {
 		}
 	}
 }
+
+func TestATokenInThePlaceOfANameStaysMasked(t *testing.T) {
+	for text, masked := range map[string]bool{
+		"oauth2-proxy": false, "k8s.login-v2": false, "clientSecret": false, "DB_PASSWORD": false, ".dockerconfigjson": false,
+		"ghp_x7Kq2LmZ9aBc4DeF": true, "9f86d081884c7d65": true, "123e4567-e89b-12d3-a456-426614174000": true,
+		"wJalrXUtnFEMIbPxRfiCY": true, "open sesame!": true,
+	} {
+		r := New()
+		r.AddGuesses(text)
+		r.Dismiss(text)
+		if r.Finds(text) != masked {
+			t.Errorf("%q: want masked = %v", text, masked)
+		}
+	}
+}

@@ -49,8 +49,11 @@ func (r *Redactor) AddChoices(value any) { r.add(value, asChoice) }
 // AddGuesses is like [Redactor.AddChoices], for values that only look secret; see [Credentials].
 func (r *Redactor) AddGuesses(value any) { r.add(value, asGuess) }
 
-// Dismiss takes back earlier and later guesses of some texts. A text stays redacted if it is sensitive for
-// another reason.
+// wordsOfName matches names such as "oauth2-proxy", "k8s.login" or "clientSecret", but hardly a random text.
+var wordsOfName = regexp.MustCompile(`^(([a-z]*([A-Z][a-z]{2,})*|[A-Z]*)(\d{1,4}[a-z]*)?([-_.]|$))+$`)
+
+// Dismiss takes back earlier and later guesses of some names. A text stays redacted if it is sensitive for
+// another reason, or does not look like a name. Users do paste a token where a chart expects the name of its Secret.
 func (r *Redactor) Dismiss(texts ...string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -58,7 +61,7 @@ func (r *Redactor) Dismiss(texts ...string) {
 		r.dismissed = map[string]bool{}
 	}
 	for _, text := range texts {
-		r.dismissed[text] = true
+		r.dismissed[text] = wordsOfName.MatchString(text)
 	}
 }
 

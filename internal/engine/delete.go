@@ -66,6 +66,7 @@ func unfinished(d Deletion, rec *record.Record) bool {
 // component owns. It fails if other components still need the component.
 func (e *Engine) Delete(ctx context.Context, request Deletion) ([]fault.Warning, error) {
 	defer e.reads.forget(request.Identity)
+	e.peers.Pace.BeginApply()
 	check.AnnounceDestroy(e.peers, request.Identity, request.Prior)
 	here, err := findFor(ctx, e.access, request.Identity, &request.Prior)
 	if err != nil {

@@ -47,6 +47,8 @@ type Options struct {
 	Hints *hint.Folder
 	// Moves knows which objects move between the components of a run; nil if this does not matter.
 	Moves *moves.Tracker
+	// SavedPlan says that Terraform applies a saved plan, so that all plans are repeated ones.
+	SavedPlan bool
 }
 
 // New returns an engine for a cluster, without sending a request. main is the engine of the main
@@ -96,6 +98,9 @@ func Offline(options Options) *Engine {
 		dryRuns:    check.NewDryRunCache(options.CacheDir),
 		hints:      options.Hints,
 		blueprints: &blueprint.Library{Access: access, Cache: options.Sources, Hints: options.Hints},
+	}
+	if options.SavedPlan {
+		shared.peers.Pace.BeginApply()
 	}
 	return shared.with(access)
 }

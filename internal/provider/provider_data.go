@@ -203,6 +203,7 @@ func (c *providerData) options(cluster string) engine.Options {
 		Version:                c.settings.Version,
 		CheckShortcuts:         os.Getenv(session.CheckShortcutsVariable) != "",
 	}}
+	options.SavedPlan = hint.IsApplyingSavedPlan()
 	if cluster != "" {
 		options.Settings.ClusterID = c.settings.Clusters[cluster].ID
 	}

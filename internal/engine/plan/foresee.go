@@ -10,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
@@ -41,13 +42,19 @@ func (pl Planner) amongPeers(ctx context.Context, p *Plan, options Options, refu
 	if !pl.Peers.Pace.IsApplying() && (p.Preview.Baseline.IsCreate() || !p.Preview.Baseline.IsOffline()) {
 		pl.foresee(ctx, p, options)
 	}
-	if p.Deferral != nil && !p.Deferral.onlyAdds {
+	if p.Deferral != nil && !p.Deferral.onlyAdds && !isReplacement(p.Preview.Baseline, options) {
 		return p, nil
 	}
 	if p.Preview.Baseline.IsCreate() && !options.Apply && refusal == nil && p.Deferral == nil {
 		pl.Peers.PlannedWith.Store(c.Identity().Key(), p.Preview.Capabilities)
 	}
 	return p, refusal
+}
+
+// isReplacement reports whether Terraform may delete a component before it applies a create. Such a plan keeps every
+// error that it cannot prove wrong, because the apply would report it too late.
+func isReplacement(base record.Baseline, options Options) bool {
+	return options.Replaces != nil || base.CreateFindsRecord() && record.IsComplete(base.Record)
 }
 
 // isOfObjects reports whether an error has no problems except those of single objects.

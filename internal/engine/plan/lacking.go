@@ -49,14 +49,20 @@ func (pl Planner) explainLack(ctx context.Context, v preview.Preview, options Op
 	}
 	t := newTrial(pl, v, asks, forecast.OutlookOf(ctx, announced...))
 	_, remaining := t.render(ctx)
-	if remaining == nil || t.future.FoundNew || len(t.future.Matches) > 0 && !isSame(remaining, failure) {
+	mayHelp := t.future.FoundNew || len(t.future.Matches) > 0 && !isSame(remaining, failure)
+	needsProof := isReplacement(v.Baseline, options)
+	switch {
+	case remaining == nil, mayHelp && !needsProof:
 		return missing(failure, notice.Brought(t.causes()))
+	case mayHelp:
+		return failure // The other error can quote the secrets of other components.
 	}
-	return t.explainRemaining(ctx, asks, remaining)
+	return t.explainRemaining(ctx, asks, remaining, needsProof)
 }
 
-// explainRemaining explains a failure that no known object of another component prevents.
-func (t trial) explainRemaining(ctx context.Context, asks desired.Questions, failure error) error {
+// explainRemaining explains a failure that no known object of another component prevents. With needsProof,
+// their unknown objects do not excuse it.
+func (t trial) explainRemaining(ctx context.Context, asks desired.Questions, failure error, needsProof bool) error {
 	mayMiss := t.future.MayMiss
 	lacking := t.lackingAPIs(ctx, asks.Unserved(t.capabilities().APIVersions), failure)
 	switch {
@@ -64,7 +70,7 @@ func (t trial) explainRemaining(ctx context.Context, asks desired.Questions, fai
 		return failure
 	case t.planner.Access.Cluster == nil:
 		return missing(failure, "The templates ask the cluster, which is not known yet.")
-	case t.future.Outlook.IsGuessed() && !t.planner.Peers.Pace.IsApplying():
+	case t.future.Outlook.IsGuessed() && !needsProof && !t.planner.Peers.Pace.IsApplying():
 		return missing(failure, "The templates ask the cluster, and the objects of another component of this run are not known yet.")
 	case len(lacking) == 0:
 		return failure

@@ -164,3 +164,18 @@ func TestTheAdvisedEscapeKeepsAScript(t *testing.T) {
 		wantKept(script)
 	}
 }
+
+func TestAControllerExtendsAListWithAConvertedValue(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.evolution()
+	definition := evolving("properties: {note: {type: string}, versions: {type: array, items: {type: string}}}", "v1") + "---\n"
+	s.substitutePercent("1")
+	s.write(definition + evolvingWidget("v1", "own", `note: a, versions: ["${VERSION}"]`))
+	s.mustApply()
+	r.editAs("widget-controller", typedID, `{"spec": {"versions": ["17", "18"]}}`)
+	s.wantNothingToDo()
+	s.write(definition + evolvingWidget("v1", "own", `note: b, versions: ["${VERSION}"]`))
+	s.mustApply()
+	r.compare([]any{"17", "18"}, r.field(typedID, "spec.versions"))
+}

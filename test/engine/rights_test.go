@@ -76,6 +76,34 @@ func TestRightsThatThePlanNames(t *testing.T) {
 	}
 }
 
+func TestAReleasedObjectStaysWithoutPermissionToList(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.create(`
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: limited}}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: limited},
+  rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, delete]}]}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: limited},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: limited}, subjects: [{kind: ServiceAccount, name: limited}]}
+`)
+	s := r.story("c", onlyX)
+	s.mustApply()
+	r.edit("ConfigMap/x", `{"metadata":{"labels":{"`+r.engine.Access().Marks().Owner()+`":null}}}`)
+	actor, err := r.engine.As(r.namespace, "limited")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.engine = actor
+	r.eventually("the account may read", func() bool {
+		_, err := actor.Refresh(t.Context(), s.identity(), *s.prior)
+		return err == nil
+	})
+	s.mustDestroy()
+	r.mustLive("ConfigMap/x")
+}
+
 // onlyOne is the first of several documents.
 func onlyOne(manifests string) string {
 	first, _, _ := strings.Cut(strings.TrimPrefix(strings.TrimSpace(manifests), "---\n"), "\n---")

@@ -8,6 +8,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -106,7 +107,7 @@ func listIn(
 	case err == nil:
 		return list, nil
 	case cluster.ReasonOf(err) == cluster.Forbidden:
-		return getOwned(ctx, s, served, target, items, forbidden)
+		return getOwned(ctx, s, served, target, selector, items, forbidden)
 	case cluster.ReasonOf(err) == cluster.NotServed, apierrors.IsMethodNotSupported(err):
 		// The API server does not store objects of some kinds, such as access reviews.
 		return nil, nil
@@ -115,10 +116,15 @@ func listIn(
 	}
 }
 
-// getOwned reads the objects of the inventory one by one, without permission to list them.
+// getOwned reads the objects of the inventory one by one, without permission to list them. Like a LIST, it returns
+// only those that match the selector.
 func getOwned(
-	ctx context.Context, s *session.Access, served object.Type, target listTarget, items []record.Item, forbidden Denial,
+	ctx context.Context, s *session.Access, served object.Type, target listTarget, selector string, items []record.Item, forbidden Denial,
 ) ([]unstructured.Unstructured, error) {
+	owned, err := labels.Parse(selector)
+	if err != nil {
+		return nil, err
+	}
 	var list []unstructured.Unstructured
 	for _, item := range items {
 		if !target.covers(item) {
@@ -131,7 +137,7 @@ func getOwned(
 		if err != nil {
 			return nil, err
 		}
-		if live != nil {
+		if live != nil && owned.Matches(labels.Set(live.GetLabels())) {
 			list = append(list, *live)
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
@@ -78,4 +80,50 @@ func TestEditsAroundAFailedApplyAreDrift(t *testing.T) {
 	_, err = s.execute(t.Context(), approved)
 	r.must(err)
 	r.compare([]string{`.data.k: "1" -> "by hand"`}, s.drift("ConfigMap/NAMESPACE/two"))
+}
+
+func TestAToolMayRespellOnlyWhatItOperates(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		writer, reporter string
+		settles          bool
+	}{
+		{"helm-controller", "helm-controller", true},
+		{"helm-controller", "operator", false},
+		{"kubectl-edit", "kubectl-edit", false},
+	} {
+		t.Run(c.writer+" beside "+c.reporter, func(t *testing.T) {
+			t.Parallel()
+			r := newRig(t)
+			r.create(strings.Replace(typedWidgets, "storage: true,", "storage: true, subresources: {status: {}},", 1))
+			blob := blobWith("{interval: 5m, suspend: false, retries: 0}")
+			r.parse(blob) // waits until the type is served
+			s := r.story("c", gated(blob, 1))
+			r.duringWait("1", func() {
+				r.editAs(c.writer, "Blob.GROUP/x", r.asJSON("spec: {interval: 5m0s, suspend: null, retries: null}"))
+				live := r.mustLive("Blob.GROUP/x")
+				live.Object["status"] = map[string]any{"seen": true}
+				_, err := r.client(live).UpdateStatus(t.Context(), live, metav1.UpdateOptions{FieldManager: c.reporter})
+				r.must(err)
+			})
+			_, err := s.apply()
+			r.must(err)
+			r.compare(c.settles, s.mustPlan().NothingToDo)
+		})
+	}
+}
+
+func TestTheEditOfAHookStaysIfItIsIgnored(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.chartStory("c", strings.Replace(gated(twoMaps, 1), `terraform-provider-component/apply-order: "9"`, "helm.sh/hook: post-install", 1))
+	r.duringWait("1", func() { r.editAs("kubectl-patch", "ConfigMap/two", `{"data": {"k": "by the hook"}}`) })
+	result, err := s.apply()
+	r.must(err)
+	r.offeredIn(text(result.Warnings), "ignore_fields. Do that if a hook")
+	r.compare(false, s.mustPlan().NothingToDo)
+
+	s.component.IgnoreFields = component.FieldPaths{"ConfigMap/*/two": {"/data/k"}}
+	s.mustApply()
+	r.compare("by the hook", r.field("ConfigMap/two", "data.k"))
 }

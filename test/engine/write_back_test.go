@@ -98,3 +98,22 @@ func TestAFieldThatOnlyTheLiveItemHasCanBeIgnored(t *testing.T) {
 	s.mustApply()
 	r.compare(r.asJSON("[{range: large}, {range: small, block: 26}]"), canonical(r.field("Blob.GROUP/x", "spec.pools")))
 }
+
+func TestAdditionsStayBesideAConvertedVariable(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.create(evolving(`properties: {percent: {type: number},
+  l: {type: array, items: {type: object, properties: {version: {type: string}, hash: {type: string}}}}}`, "v1"))
+	widget := evolvingWidget("v1", "own", `percent: "${PERCENT}", l: [{version: "${VERSION}"}]`)
+	r.parse(widget) // waits until the type is served
+	s := r.evolution()
+	s.write(widget)
+	s.substitutePercent("1")
+	s.mustApply()
+	const extended = "[{version: '17', hash: a}, {version: more}]"
+	r.editAs("operator", typedID, r.asJSON("spec: {l: "+extended+"}"))
+	s.wantNothingToDo()
+	s.substitutePercent("2")
+	s.mustApply()
+	r.compare(r.asJSON(extended), canonical(r.field(typedID, "spec.l")))
+}

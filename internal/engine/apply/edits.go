@@ -31,10 +31,13 @@ func (r *runner) warnOfEdits(edits map[object.ID]*observe.Edit) {
 	if len(lines) == 0 || c.Reconcile == component.ReconcileOnce {
 		return
 	}
+	advice := " These fields differ from the manifests, so the next apply resets them. To keep an edit, change the manifest or use ignore_fields."
+	if len(r.plan.Preview.Planned.Hooks.Steps) > 0 {
+		advice += " Do that if a hook of the chart has made the edit, because the reset does not run the hook again."
+	}
 	r.warnings = append(r.warnings, fault.Warning{
 		Title: fmt.Sprintf("%s of component %s %s edited during the apply",
 			phrase.Counted(len(lines), "object", "objects"), c.String(), phrase.Plural(len(lines), "was", "were")),
-		Lines: append(phrase.FirstLines(lines, 10),
-			" These fields differ from the manifests, so the next apply resets them. To keep an edit, change the manifest or use ignore_fields."),
+		Lines: append(phrase.FirstLines(lines, 10), advice),
 	})
 }

@@ -58,6 +58,17 @@ func (r Roles) IsController(entry metav1.ManagedFieldsEntry) bool {
 	return entry.Subresource == "" && r.Of(entry) == Other
 }
 
+// Among is like [Roles.Of], but also looks at all entries of the object. A tool that updates an object and reports its
+// status is its operator, and so counts as [Other]. An example is helm-controller on a HelmRelease.
+func (r Roles) Among(all []metav1.ManagedFieldsEntry, entry metav1.ManagedFieldsEntry) Role {
+	role := r.Of(entry)
+	reports := func(e metav1.ManagedFieldsEntry) bool { return e.Manager == entry.Manager && e.Subresource == "status" }
+	if role == Tool && entry.Operation == metav1.ManagedFieldsOperationUpdate && slices.ContainsFunc(all, reports) {
+		return Other
+	}
+	return role
+}
+
 // IsEmbeddedHelm reports whether a field manager is Helm under another name, and the provider takes
 // over Helm's fields. Helm's library names the manager after the program that embeds it. So the
 // annotation of the release identifies the manager. Hooks and CRDs do not have this annotation.

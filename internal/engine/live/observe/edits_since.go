@@ -42,7 +42,7 @@ func (c Comparison) EditSince(ctx context.Context, s *session.Access, written *u
 		return !exists && !isOmittedSince(s, written, c.Live, path)
 	})}
 	for _, entry := range c.Live.GetManagedFields() {
-		if !isEditor(s, entry) {
+		if !isEditor(s, c.Live, entry) {
 			continue
 		}
 		owned, err := cluster.FieldsOf(entry)
@@ -84,8 +84,8 @@ func (c Comparison) changedSince(ctx context.Context, s *session.Access, written
 	}), nil
 }
 
-func isEditor(s *session.Access, entry metav1.ManagedFieldsEntry) bool {
-	role := s.Managers().Of(entry)
+func isEditor(s *session.Access, live *unstructured.Unstructured, entry metav1.ManagedFieldsEntry) bool {
+	role := s.Managers().Among(live.GetManagedFields(), entry)
 	return entry.Subresource != "status" && (role == fieldmanager.Tool || role == fieldmanager.Client)
 }
 
@@ -104,13 +104,13 @@ func isOmittedSince(s *session.Access, written, live *unstructured.Unstructured,
 	}
 	value, _ := fields.At(written.Object, path)
 	writers := slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return s.Managers().Of(entry) != fieldmanager.Other ||
+		return s.Managers().Among(live.GetManagedFields(), entry) != fieldmanager.Other ||
 			slices.ContainsFunc(written.GetManagedFields(), func(former metav1.ManagedFieldsEntry) bool { return reflect.DeepEqual(former, entry) })
 	})
 	if fields.IsZero(value) {
 		// A controller that only drops values leaves no other trace than its status.
 		return len(writers) > 0 && fields.IsOmissible(lastName(path[:len(path)-1]), value)
 	}
-	return slices.ContainsFunc(writers, s.Managers().IsController) &&
+	return slices.ContainsFunc(writers, func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource == "" }) &&
 		fields.IsBlank(map[string]any{lastName(path): value}, operators.EmptyMapsOf(kind).Switches)
 }

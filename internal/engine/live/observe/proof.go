@@ -74,9 +74,13 @@ const largeSize = 32 << 10
 func (r *Refresher) listProven(ctx context.Context, target listTarget, selector string) (list []unstructured.Unstructured, ok bool) {
 	size := 0
 	for _, item := range r.Record.Inventory {
-		if target.covers(item) {
-			size += r.Proofs[item.Key].Size
+		if !target.covers(item) || r.Proofs[item.Key].Version == "" {
+			continue
 		}
+		if !r.LongTexts.Cover(item.Planned) {
+			return nil, false // Only the whole object has the texts that private state lacks.
+		}
+		size += r.Proofs[item.Key].Size
 	}
 	if size < largeSize || r.Access.Options.CheckShortcuts {
 		return nil, false
@@ -107,8 +111,6 @@ func (r *Refresher) sufficesAsMetadata(live *unstructured.Unstructured) bool {
 	case item == nil, isEdited(r.Access, live):
 		return false
 	case keepsSchemas(r.Record, *item) && !crd.IsPackOf(r.Schemas[item.Key], live):
-		return false
-	case !r.LongTexts.Cover(item.Planned):
 		return false
 	}
 	return r.hasSeenVersion(item, live)

@@ -19,25 +19,30 @@ import (
 // discoveryPause is the pause between two searches for the kinds of new CRDs.
 const discoveryPause = 200 * time.Millisecond
 
-// awaitDiscovery waits until discovery lists the kinds that the apply has installed. It lags behind an
-// established CRD, and the charts of the next components ask it.
+// awaitDiscovery waits until discovery lists the kinds that the apply has installed, without the versions that it
+// has removed. Discovery lags behind an established CRD, and the next components ask it.
 func (r *runner) awaitDiscovery(ctx context.Context) error {
 	catalog := r.access.Cluster.Catalog
-	var written []object.Manifest
+	var written, former []object.Manifest
 	for _, change := range r.plan.Checked.Changes {
 		if change.Action == decide.Keep || change.KeepsContent() || change.IsPatch() || change.Policies.PurgeOrder != nil {
 			continue
 		}
 		written = append(written, object.Manifest{Object: change.Object})
+		if change.Live != nil {
+			former = append(former, object.Manifest{Object: change.Live})
+		}
 		if change.ID.GroupKind() == object.APIServiceKind {
 			catalog.ForgetTypes(ctx)
 		}
 	}
-	open, limit := slices.Collect(maps.Keys(crd.DefinedTypes(written))), time.After(r.access.TypesGrace)
+	defined := crd.DefinedTypes(written)
+	open, limit := slices.Collect(maps.Keys(crd.DefinedTypes(slices.Concat(written, former)))), time.After(r.access.TypesGrace)
 	for {
 		open = slices.DeleteFunc(open, func(gvk schema.GroupVersionKind) bool {
 			_, err := catalog.TypeFor(ctx, gvk)
-			return err == nil || cluster.IsLoggedOut(err)
+			_, wanted := defined[gvk]
+			return (err == nil) == wanted || cluster.IsLoggedOut(err)
 		})
 		if len(open) == 0 {
 			return nil
@@ -49,8 +54,8 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 			return ctx.Err()
 		case <-limit:
 			r.warnings = append(r.warnings, fault.Warning{
-				Title: fmt.Sprintf("The cluster does not list a kind of component %s", r.plan.Preview.Component),
-				Lines: []string{fmt.Sprintf(" After %s, discovery still lacks %s of %s. Charts that ask for this kind need a second apply.",
+				Title: fmt.Sprintf("Discovery lags behind a CRD of component %s", r.plan.Preview.Component),
+				Lines: []string{fmt.Sprintf(" After %s, discovery is still out of date for %s of %s. Charts that ask for this kind need a second apply.",
 					r.access.TypesGrace, open[0].Kind, open[0].GroupVersion())},
 			})
 			return nil

@@ -57,7 +57,7 @@ func MigrationCommands(live, manifest *unstructured.Unstructured) []string {
 		commands = append(commands, "kubectl patch crd "+name+" --type=json --patch='"+storagePatch(live, target)+"'")
 	}
 	return append(commands,
-		"kubectl get "+name+" --all-namespaces --output=json | kubectl replace --filename=-",
+		"kubectl get "+name+" --all-namespaces --output=json | kubectl replace --validate=false --filename=-",
 		"kubectl patch crd "+name+` --subresource=status --type=merge --patch='{"status":{"storedVersions":["`+target+`"]}}'`)
 }
 

@@ -9,7 +9,7 @@ import (
 func TestMigrationCommands(t *testing.T) {
 	t.Parallel()
 	const (
-		rewrite = "kubectl get tools.example --all-namespaces --output=json | kubectl replace --filename=-"
+		rewrite = "kubectl get tools.example --all-namespaces --output=json | kubectl replace --validate=false --filename=-"
 		forget  = `kubectl patch crd tools.example --subresource=status --type=merge --patch='{"status":{"storedVersions":["v2"]}}'`
 		move    = `kubectl patch crd tools.example --type=json --patch='[{"op":"add","path":"/spec/versions/0/storage","value":false},` +
 			`{"op":"add","path":"/spec/versions/1/storage","value":true}]'`

@@ -16,6 +16,7 @@ func TestOutage(t *testing.T) {
 		r := newRig(t)
 		g := r.newGate()
 		s := r.story("c", unreadyPod+laterMap)
+		s.component.IgnoreFields = mendedByHand
 		s.engine = g.engine(r)
 		s.engine.Access().Outage = patience
 		ended := make(chan error)

@@ -23,6 +23,7 @@ func TestOneWriter(t *testing.T) {
 			`", leaseDurationSeconds: 15, acquireTime: "` + at + `", renewTime: "` + at + `"}}`)
 	}
 	s := r.story("c", unreadyPod+laterMap)
+	s.component.IgnoreFields = mendedByHand
 
 	t.Run("a run that goes on", func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())

@@ -17,6 +17,7 @@ func TestProgress(t *testing.T) {
 	r := newRig(t)
 	var lines []string
 	s := r.story("c", unreadyPod+laterMap)
+	s.component.IgnoreFields = mendedByHand
 	s.engine = r.newEngine(engine.Options{Settings: session.Options{Progress: func(_ context.Context, line string) {
 		line = strings.ReplaceAll(line, r.namespace, "NAMESPACE")
 		lines = append(lines, elapsedTimes.ReplaceAllString(line, "SECONDS"))

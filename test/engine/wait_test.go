@@ -17,6 +17,9 @@ import (
 const unreadyPod = `{apiVersion: v1, kind: Pod, metadata: {name: p, annotations: {cluster.test/fail: not-ready}}, ` +
 	`spec: {containers: [{name: c, image: app}]}}`
 
+// mendedByHand lets a test make [unreadyPod] ready without causing drift.
+var mendedByHand = component.FieldPaths{"Pod/*/p": {"/metadata/annotations/cluster.test~1fail"}}
+
 const laterMap = `
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: later, annotations: {terraform-provider-component/apply-order: '1'}}, data: {k: v}}`

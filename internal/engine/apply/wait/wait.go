@@ -219,11 +219,13 @@ var errOverwritten = errors.New("a controller has overwritten the label of an ob
 // findLost handles a target that has left the watch: it was deleted, or has lost its label. If a read fails, the
 // attempt to recreate the object finds out whether it exists.
 func (w *Waiter) findLost(ctx context.Context, t *Target, pending map[object.ID]*Target, options Options) error {
-	if live, _ := w.Access.Get(ctx, t.Change.Type, t.Change.ID); !w.stillOwns(ctx, t, live) {
-		return recreate(ctx, t, pending, options)
+	if t.last != nil { // Only its UID can show that the live object is the same one.
+		if live, _ := w.Access.Get(ctx, t.Change.Type, t.Change.ID); w.stillOwns(ctx, t, live) {
+			t.overwritten = true
+			return errOverwritten
+		}
 	}
-	t.overwritten = true
-	return errOverwritten
+	return recreate(ctx, t, pending, options)
 }
 
 // stillOwns reports whether a live object is known to be the target, and to belong to the component.

@@ -84,15 +84,9 @@ func (l *Ledger) Applied(change *decide.Change, live *unstructured.Unstructured)
 		// The object has done its work, and does not need to exist.
 		item.Phase = record.Completed
 	}
-	unrecorded := change.Live != nil && item.Digest != change.Digest && item.Digest != record.OnceDigest
-	if change.Action == decide.Keep && !change.Same && !unrecorded {
+	if isAsRecorded(change, item) {
 		return
 	}
-	l.enterWrite(item, change)
-}
-
-// enterWrite notes what was sent for an object, and when. The caller holds the lock.
-func (l *Ledger) enterWrite(item *record.Item, change *decide.Change) {
 	item.Digest, item.Superseded = change.Digest, item.Superseded && change.Held
 	item.Converted = record.ConversionsOf(item.Planned, change.Want)
 	if send.HasOpenTypes(change) {
@@ -107,6 +101,12 @@ func (l *Ledger) enterWrite(item *record.Item, change *decide.Change) {
 	if change.Action == decide.Create {
 		item.Phase = record.Creating
 	}
+}
+
+// isAsRecorded reports whether an apply leaves an object alone, and the record already has its last write.
+func isAsRecorded(change *decide.Change, item *record.Item) bool {
+	unrecorded := change.Live != nil && item.Digest != change.Digest && item.Digest != record.OnceDigest
+	return change.Action == decide.Keep && !change.Same && !unrecorded
 }
 
 // Ready marks an object as ready. The digest of an object with reconcile-policy: once or if-absent

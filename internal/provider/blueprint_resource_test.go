@@ -51,6 +51,7 @@ func TestAccBlueprintResource(t *testing.T) {
 			ConfigStateChecks: []statecheck.StateCheck{digests.AddStateValue(blueprint, tfjsonpath.New("digest"))},
 			Check:             a.checkLevel("debug"),
 		},
-		resource.TestStep{ResourceName: blueprint, ImportState: true, ImportStateVerify: true},
+		// The overview describes a plan, and an import has none.
+		resource.TestStep{ResourceName: blueprint, ImportState: true, ImportStateVerify: true, ImportStateVerifyIgnore: []string{"what_changes"}},
 	)
 }

@@ -206,6 +206,24 @@ func TestAdviceForAnObjectThatCannotBeDeleted(t *testing.T) {
 	r.mustLive("ConfigMap/settings")
 }
 
+func TestAdviceForAPatchThatCannotBeReverted(t *testing.T) {
+	t.Parallel()
+	with := func(annotation string) string {
+		return "{apiVersion: v1, kind: ConfigMap, data: {k: ours}, metadata: {name: theirs, " +
+			"annotations: {terraform-provider-component/update-policy: patch, " + annotation + "}}}"
+	}
+	s := newRig(t).story("c", with(""))
+	s.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs}, data: {k: theirs}}")
+	s.mustApply()
+	s.edit("ConfigMap/theirs", `{"immutable":true}`)
+	err := s.destroy()
+	s.wantError(err, "Patch cannot be reverted")
+	s.write(with(s.advisedAnnotation(full(err), "delete-policy")))
+	s.mustApply()
+	s.must(s.destroy())
+	s.wantFields(map[string]any{"ConfigMap/theirs data.k": "ours"})
+}
+
 func TestAdviceForANamespaceThatOthersUse(t *testing.T) {
 	t.Parallel()
 	const namespace = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-own, annotations: {}}}"

@@ -18,7 +18,7 @@ func (r *Refresher) longTexts(live LiveObjects, own *redact.Redactor) fields.Lon
 		Former: r.LongTexts, Objects: map[string]*unstructured.Unstructured{},
 		IsSecret: func(text string) bool { return own.Finds(text) || r.Hidden.Finds(text) },
 	}
-	knowsSecrets := !slices.ContainsFunc(r.Record.Inventory, r.hasLostSecret)
+	knowsSecrets := !slices.ContainsFunc(r.Record.Inventory, func(item record.Item) bool { return r.hasLostSecret(item, live) })
 	for _, item := range r.Record.Inventory {
 		if knowsSecrets && r.mayKeepTexts(item) {
 			sources.Objects[item.Key] = live[item.ID]
@@ -27,12 +27,12 @@ func (r *Refresher) longTexts(live LiveObjects, own *redact.Redactor) fields.Lon
 	return sources.TextsOf(r.shown)
 }
 
-// hasLostSecret reports whether somebody has deleted a Secret or changed its data. A text can still contain the
+// hasLostSecret reports whether a Secret has changed or is absent, as a hook may be. A text can still contain the
 // applied values, and the refresh cannot search for them.
-func (r *Refresher) hasLostSecret(item record.Item) bool {
+func (r *Refresher) hasLostSecret(item record.Item, live LiveObjects) bool {
 	shown := r.shown[item.Key]
-	return item.ID.GroupKind() == object.SecretKind && !item.Postponed && shown != item.Planned &&
-		(shown == "" || strings.Contains(shown, fields.DriftedMask))
+	return item.ID.GroupKind() == object.SecretKind && !item.Postponed && item.Planned != "" &&
+		(live[item.ID] == nil || shown == "" || strings.Contains(shown, fields.DriftedMask))
 }
 
 // mayKeepTexts reports whether the folds of a refreshed object are known to stand for no masked value. What looks

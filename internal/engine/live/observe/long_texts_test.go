@@ -17,7 +17,7 @@ func TestRefreshReadsNoLongTextWithoutTheAppliedSecrets(t *testing.T) {
 	fold := fields.Fold(text)
 	file := record.Item{Key: "file", ID: object.ID{Kind: "ConfigMap"}, Phase: record.ItemReady, Planned: with(fold)}
 	secret := record.Item{Key: "secret", ID: object.ID{Kind: "Secret"}, Phase: record.ItemReady, Planned: with(fields.Mask(1))}
-	live := LiveObjects{file.ID: &unstructured.Unstructured{Object: map[string]any{"a": text}}}
+	live := LiveObjects{file.ID: &unstructured.Unstructured{Object: map[string]any{"a": text}}, secret.ID: {}}
 	for shown, reads := range map[string]bool{secret.Planned: true, with(fields.DriftedMask): false, "": false} {
 		r := &Refresher{
 			Record: &record.Record{Phase: record.Ready, Inventory: []record.Item{file, secret}},
@@ -25,6 +25,10 @@ func TestRefreshReadsNoLongTextWithoutTheAppliedSecrets(t *testing.T) {
 		}
 		if got, known := r.longTexts(live, redact.New())[fold]; known != reads || reads && got != text {
 			t.Errorf("with the Secret %q, the refresh stores %d bytes (known: %v)", shown, len(got), known)
+		}
+		// A deleted hook is still shown as planned.
+		if texts := r.longTexts(LiveObjects{file.ID: live[file.ID]}, redact.New()); texts != nil {
+			t.Errorf("with the absent Secret %q, the refresh stores a text", shown)
 		}
 		r.LongTexts = fields.LongTexts{fold: text}
 		if r.longTexts(live, redact.New())[fold] != text {

@@ -32,21 +32,22 @@ var stages = map[string]string{
 	"kube/fields":              "kube/object kube/crd",
 	"kube/patch":               "kube/cluster kube/fields",
 	"kube/order":               "kube/object kube/crd",
+	"manifest/lookup":          "",
 	"manifest/memfs":           "",
 	"manifest/decrypt":         "kube/object manifest/memfs",
 	"manifest/postbuild":       "kube/object component",
 	"manifest/render/generate": "component",
 	"manifest/render/helmlib":  "",
 	"manifest/render/usage":    "",
-	"manifest/render/template": "kube/object manifest/render/generate manifest/memfs",
+	"manifest/render/template": "kube/object manifest/render/generate manifest/memfs manifest/lookup",
 	"manifest/source":          "kube/object component manifest/memfs",
 	"live/release":             "kube/fieldmanager kube/object kube/cluster",
 	"manifest/render": "kube/object manifest/render/generate manifest/render/helmlib manifest/render/template component " +
-		"manifest/render/usage manifest/memfs",
-	"manifest/sensitive": "kube/object component manifest/render",
+		"manifest/render/usage manifest/memfs manifest/lookup",
+	"manifest/sensitive": "kube/object component manifest/render manifest/lookup",
 	"manifest/generated": "component kube/object manifest/render manifest/render/generate",
 	"component":          "kube/loss kube/object kube/status kube/crd",
-	"manifest/sandbox":   "kube/object manifest/postbuild manifest/render manifest/memfs manifest/sensitive",
+	"manifest/sandbox":   "kube/object manifest/postbuild manifest/render manifest/memfs manifest/sensitive manifest/lookup",
 	"run/replacements":   "",
 	"run/forecast":       "fault kube/crd kube/object",
 	"run/hint":           "",
@@ -69,14 +70,15 @@ var stages = map[string]string{
 		"run/session kube/status",
 	"operate": "apply/retry apply/wait component fault kube/cluster kube/object live/diagnosis live/follow live/observe " +
 		"run/progress live/record live/health run/session kube/status manifest/render change/decide",
-	"manifest/inputs": "kube/object kube/status fault kube/cluster manifest/decrypt manifest/postbuild manifest/source " +
-		"manifest/render component manifest/sandbox run/session live/record manifest/blueprint run/progress manifest/sensitive",
+	"manifest/inputs": "kube/object kube/status fault kube/cluster manifest/decrypt manifest/postbuild manifest/source manifest/render " +
+		"component manifest/sandbox run/session live/record manifest/blueprint run/progress manifest/sensitive " +
+		"manifest/lookup",
 	"apply/prune": "kube/loss change/send kube/object fault kube/cluster kube/crd kube/order component run/session " +
 		"live/diagnosis live/record live/observe change/dependency change/safeguard run/progress",
 	"apply/restore": "kube/crd live/stored kube/loss kube/object kube/cluster run/session live/record live/observe apply/ledger apply/prune " +
 		"apply/retry apply/schedule apply/wait apply/write component fault run/progress plan change/decide change/send manifest/generated",
 	"manifest/desired": "run/forecast kube/object kube/fields fault kube/crd manifest/source manifest/render manifest/generated component " +
-		"manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster",
+		"manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster manifest/lookup",
 	"change/send": "kube/fieldmanager kube/loss run/moves kube/patch kube/fields kube/object fault kube/cluster component run/session " +
 		"live/record change/decide change/display live/observe",
 	"plan/check": "kube/fieldmanager run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault kube/cluster " +
@@ -188,9 +190,7 @@ func belowProvider() []string {
 }
 
 func TestArrows(t *testing.T) {
-	seen := map[string]bool{}
 	for _, i := range imports(t) {
-		seen[i.pkg] = true
 		allowed, ok := arrows[i.pkg]
 		if !ok {
 			t.Errorf("%s: the arrows do not say what %s may import", i.file, i.pkg)
@@ -207,7 +207,7 @@ func TestArrows(t *testing.T) {
 		}
 	}
 	for pkg := range arrows {
-		if !seen[pkg] {
+		if files, _ := filepath.Glob(filepath.Join(root, pkg, "*.go")); len(files) == 0 && pkg != "main" {
 			t.Errorf("%s was not found: the arrows name a package that does not exist", pkg)
 		}
 	}

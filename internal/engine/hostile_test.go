@@ -33,6 +33,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -270,7 +271,11 @@ func plainTemplates(t *testing.T, folder string) (string, error) {
 	}
 	engine := Offline(Options{})
 	functions["lookupWithKubeConfig"] = func(apiVersion, kind, namespace, name, kubeconfig string) (map[string]any, error) {
-		return engine.inputs.LookupWithKubeconfig(t.Context())(kubeconfig, apiVersion, kind, namespace, name)
+		var trusting component.Component
+		trusting.AllowKubeconfigLookups = true
+		return engine.inputs.Lookups(t.Context(), trusting, nil).Ask(lookup.Query{
+			Cluster: lookup.Other, Kubeconfig: kubeconfig, APIVersion: apiVersion, Kind: kind, Namespace: namespace, Name: name,
+		})
 	}
 	for _, name := range []string{"a.yaml", "templates/a.yaml"} {
 		text, err := os.ReadFile(filepath.Join(folder, name))

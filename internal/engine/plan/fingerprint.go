@@ -148,7 +148,11 @@ func (pl Planner) environment(v preview.Preview) (string, error) {
 		Pin          *component.Pin
 		Cluster      string
 		Record       string
-	}{build, pl.Access.Options, v.Capabilities, v.Baseline.Prior.Private.Pin, v.Baseline.ClusterID, v.Baseline.Store.Version()})
+		SeparateMain bool
+	}{
+		build, pl.Access.Options, v.Capabilities, v.Baseline.Prior.Private.Pin, v.Baseline.ClusterID, v.Baseline.Store.Version(),
+		pl.Renderer.Inputs.HasSeparateMain(),
+	})
 	return object.KeyedHash(v.Baseline.Record.Key, string(text)), errors.Join(unknown, err)
 }
 

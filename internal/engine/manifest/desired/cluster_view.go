@@ -2,15 +2,17 @@ package desired
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
@@ -19,11 +21,13 @@ import (
 // clusterView answers the lookups of templates. All renderings for one plan get the same answers,
 // except for objects that a caller expects or hides. It is safe for concurrent use.
 type clusterView struct {
-	ask render.LookupFunc
+	ask lookup.Func
+	// used means that templates have asked the view.
+	used atomic.Bool
 
 	mu sync.Mutex
 	// asked holds the answer to each query. answers holds the objects among them, in the first version that was found.
-	asked   map[forecast.Query]map[string]any
+	asked   map[lookup.Query]map[string]any
 	answers map[object.ID]map[string]any
 	// expected are objects as the apply will leave them. hidden are objects that templates do not
 	// find.
@@ -31,34 +35,45 @@ type clusterView struct {
 	hidden   map[object.ID]bool
 }
 
-func newClusterView(ask render.LookupFunc) *clusterView {
+func newClusterView(ask lookup.Func) *clusterView {
 	return &clusterView{
-		ask: ask, asked: map[forecast.Query]map[string]any{}, answers: map[object.ID]map[string]any{},
+		ask: ask, asked: map[lookup.Query]map[string]any{}, answers: map[object.ID]map[string]any{},
 		expected: map[object.ID]map[string]any{}, hidden: map[object.ID]bool{},
 	}
 }
 
-// lookup is the function for templates.
-func (v *clusterView) lookup(apiVersion, kind, namespace, name string) (map[string]any, error) {
+// forTemplates returns the lookups of templates. Those that read another cluster go past the view, to elsewhere.
+func (v *clusterView) forTemplates(reader *inputs.Reader, elsewhere lookup.Func) lookup.Func {
+	return func(q lookup.Query) (map[string]any, error) {
+		q.Cluster = reader.ClusterOf(q)
+		if q.Cluster != lookup.Own {
+			return elsewhere(q)
+		}
+		v.used.Store(true)
+		return v.lookup(q)
+	}
+}
+
+// lookup answers a query for the cluster of the component.
+func (v *clusterView) lookup(q lookup.Query) (map[string]any, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	query := forecast.Query{APIVersion: apiVersion, Kind: kind, Namespace: namespace, Name: name}
-	id := query.ID()
-	if name != "" && v.hidden[id] {
+	id := forecastOf(q).ID()
+	if q.Name != "" && v.hidden[id] {
 		return nil, nil
 	}
 	if expected := v.expected[id]; expected != nil {
 		return runtime.DeepCopyJSON(expected), nil
 	}
-	answer, known := v.asked[query]
-	if !known && v.ask != nil {
+	answer, known := v.asked[q]
+	if !known {
 		var err error
-		if answer, err = v.ask(apiVersion, kind, namespace, name); err != nil {
+		if answer, err = v.ask(q); err != nil {
 			return nil, err
 		}
 	}
-	v.asked[query] = answer
-	if name != "" && v.answers[id] == nil {
+	v.asked[q] = answer
+	if q.Name != "" && v.answers[id] == nil {
 		v.answers[id] = answer
 	}
 	return answer, nil
@@ -73,7 +88,13 @@ func (v *clusterView) queries(out *render.Output, namespace string) []forecast.Q
 		id := placedIn(manifest.ID(), namespace)
 		own[id] = isStorage(id)
 	}
-	return slices.DeleteFunc(slices.Collect(maps.Keys(v.asked)), func(q forecast.Query) bool { return own[q.ID()] })
+	var queries []forecast.Query
+	for q := range v.asked {
+		if query := forecastOf(q); !own[query.ID()] {
+			queries = append(queries, query)
+		}
+	}
+	return queries
 }
 
 // expect makes templates find the Secrets and ConfigMaps of a rendering that they have looked up,

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
@@ -27,23 +27,27 @@ type Future struct {
 func (r *Renderer) In(future *Future) *Renderer { return &Renderer{Inputs: r.Inputs, future: future} }
 
 // over returns the lookups of a future, which may be nil, on top of those of the cluster.
-func (f *Future) over(ask render.LookupFunc) render.LookupFunc {
+func (f *Future) over(ask lookup.Func) lookup.Func {
 	if f == nil {
 		return ask
 	}
-	return func(apiVersion, kind, namespace, name string) (present map[string]any, err error) {
-		if ask != nil {
-			if present, err = ask(apiVersion, kind, namespace, name); err != nil {
-				return nil, err
-			}
+	return func(q lookup.Query) (map[string]any, error) {
+		present, err := ask(q)
+		if err != nil {
+			return nil, err
 		}
-		query := forecast.Query{APIVersion: apiVersion, Kind: kind, Namespace: namespace, Name: name}
+		query := forecastOf(q)
 		answer := f.Outlook.Answer(query, present)
 		f.Matches = append(f.Matches, f.Outlook.Matches(query)...)
-		f.FoundNew = f.FoundNew || name != "" && present == nil && answer != nil
-		f.MayMiss = f.MayMiss || name == "" || answer == nil
+		f.FoundNew = f.FoundNew || q.Name != "" && present == nil && answer != nil
+		f.MayMiss = f.MayMiss || q.Name == "" || answer == nil
 		return answer, nil
 	}
+}
+
+// forecastOf returns a query for the cluster of the component as its forecast takes it.
+func forecastOf(q lookup.Query) forecast.Query {
+	return forecast.Query{APIVersion: q.APIVersion, Kind: q.Kind, Namespace: q.Namespace, Name: q.Name}
 }
 
 // Differences returns the sorted keys of the objects that another rendering adds, and of those that it changes

@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -38,19 +39,19 @@ func (req Request) recordedRelease() ReleaseState {
 // later renderings use them again. An object that depends on a value that does not exist yet is
 // known only at apply: Terraform plans again then, and nothing passes the value on.
 func (r *Renderer) renderGenerated(ctx context.Context, req Request) (Set, error) {
-	lookup, release := inputs.Lookup(ctx, r.Inputs.Access), req.recordedRelease()
-	rendered, err := r.Render(ctx, req.Component, req.Inputs, release, lookup)
+	own, release := inputs.Lookup(ctx, r.Inputs.Access), req.recordedRelease()
+	rendered, err := r.Render(ctx, req.Component, req.Inputs, release, own)
 	if lost := generated.Unsigning(release.Generated); err != nil && len(lost) > 0 {
 		// A new certificate needs a new CA: that of a former release was taken over without its key.
 		release.Generated = without(release.Generated, lost)
-		rendered, err = r.Render(ctx, req.Component, req.Inputs, release, lookup)
+		rendered, err = r.Render(ctx, req.Component, req.Inputs, release, own)
 	}
 	if err != nil {
 		return Set{Rendered: rendered}, err
 	}
 	if release.Renewal = req.renewal(rendered); release.Renewal != nil {
 		former := generated.Without(release.Generated, without(release.Generated, release.Renewal.Values))
-		renewed, err := r.Render(ctx, req.Component, req.Inputs, release, lookup)
+		renewed, err := r.Render(ctx, req.Component, req.Inputs, release, own)
 		if err != nil {
 			return Set{Rendered: renewed, Renewed: former}, err
 		}
@@ -60,7 +61,7 @@ func (r *Renderer) renderGenerated(ctx context.Context, req Request) (Set, error
 	again := rendered
 	if err == nil && len(known) > 0 {
 		release.Generated = merged(release.Generated, known)
-		again, err = r.Render(ctx, req.Component, req.Inputs, release, lookup)
+		again, err = r.Render(ctx, req.Component, req.Inputs, release, own)
 	}
 	if err != nil {
 		return Set{Rendered: again}, err
@@ -166,7 +167,9 @@ func takenOver(ctx context.Context, s *session.Access, req Request, rendered *Re
 		if want.Unstable != component.UnstableContent {
 			continue
 		}
-		found, err := inputs.Lookup(ctx, s)(want.Object.GetAPIVersion(), want.ID.Kind, namespaceOf(req.Component, want), want.ID.Name)
+		found, err := inputs.Lookup(ctx, s).Ask(lookup.Query{
+			APIVersion: want.Object.GetAPIVersion(), Kind: want.ID.Kind, Namespace: namespaceOf(req.Component, want), Name: want.ID.Name,
+		})
 		if cluster.ReasonOf(err) == cluster.Forbidden {
 			continue // The dry-run reports it.
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
@@ -28,7 +29,7 @@ func artifactOf(files *source.Artifact) component.Artifact {
 
 // encryptedInput returns the input of a rendering, with the files as the source has them.
 func (r *Renderer) encryptedInput(
-	ctx context.Context, c component.Component, in *inputs.Set, release ReleaseState, lookup render.LookupFunc,
+	ctx context.Context, c component.Component, in *inputs.Set, release ReleaseState, own lookup.Func,
 ) (sandbox.Input, *source.Artifact, error) {
 	s := r.Inputs.Access
 	artifact, err := inputs.Files(ctx, c, in, release.SourceDigest)
@@ -44,7 +45,7 @@ func (r *Renderer) encryptedInput(
 		KubeVersion: release.Capabilities.KubeVersion, APIVersions: release.Capabilities.APIVersions,
 		Digest: c.Digest(artifact.Digest), FormerPolicies: release.FormerPolicies,
 		SourceDigest: cmp.Or(artifact.ArchiveDigest, artifact.Digest), SourceRevision: cmp.Or(artifact.ArchiveRevision, artifact.Revision),
-		Lookup: lookup, LocalLookup: r.Inputs.LocalLookup(ctx), AnnotationPrefix: s.Options.AnnotationPrefix,
+		Lookup: r.Inputs.Lookups(ctx, c, own), AnnotationPrefix: s.Options.AnnotationPrefix,
 	}
 	if directory, ok := c.Source.(source.Directory); ok {
 		input.Directory = directory.Path
@@ -55,9 +56,6 @@ func (r *Renderer) encryptedInput(
 	}
 	if c.AllowRemoteBases {
 		input.Fetch = source.Fetch
-	}
-	if c.AllowKubeconfigLookups {
-		input.LookupWithKubeConfig = r.Inputs.LookupWithKubeconfig(ctx)
 	}
 	return sandbox.Input{Input: input, PostBuild: inputs.PostBuildOf(s, c, in), Source: artifact.URL}, artifact, nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
@@ -26,16 +27,17 @@ type Renderer struct {
 }
 
 // Render loads the source and turns it into objects. It reports the problems of all manifests
-// together, and returns the objects without problems as well.
+// together, and returns the objects without problems as well. own reads the cluster of the component. If it
+// is nil, templates find nothing there.
 func (r *Renderer) Render(
-	ctx context.Context, c component.Component, in *inputs.Set, release ReleaseState, lookup render.LookupFunc,
+	ctx context.Context, c component.Component, in *inputs.Set, release ReleaseState, own lookup.Func,
 ) (*Rendered, error) {
 	s := r.Inputs.Access
-	input, files, err := r.encryptedInput(ctx, c, in, release, lookup)
+	input, files, err := r.encryptedInput(ctx, c, in, release, own)
 	if err != nil {
 		return nil, err
 	}
-	key := renderKey(artifactOf(files), input, c, release)
+	key := renderKey(artifactOf(files), input, c, release, own != nil)
 	if found := r.cache.get(c.String(), key); found != nil && found.isCurrent(ctx, input, release) {
 		return found, nil
 	}
@@ -45,15 +47,14 @@ func (r *Renderer) Render(
 	var journal sandbox.Journal
 	watched := journal.Watch(input)
 	view := newClusterView(r.future.over(watched.Lookup))
-	watched.Lookup = view.lookup
-	asked := inputs.WatchLookups(&watched.Input)
+	watched.Lookup = view.forTemplates(r.Inputs, watched.Lookup)
 	settler := &settler{in: watched, view: view, alone: release.Alone, owns: ownerOf(ctx, s, c, release)}
 	output, err := settler.render(ctx, release.Renewal)
 	if err = inputs.ExplainAbsent(ctx, s, fault.SourceErrors(err)); output == nil {
 		return nil, err
 	}
 	rendered, invalid := FromManifests(s, c, output)
-	rendered.LookedUp = asked.Load()
+	rendered.LookedUp = view.used.Load()
 	if rendered.Generated = output.Generated; rendered.Generated == nil {
 		rendered.Generated = release.Generated
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -147,7 +148,8 @@ func (s *settler) renew(ctx context.Context, renewal *Renewal) error {
 			fields = generated.FieldsOf(fresh, manifest.Object)
 		}
 		if renewed {
-			if _, err := s.view.lookup(manifest.Object.GetAPIVersion(), id.Kind, id.Namespace, id.Name); err != nil {
+			query := lookup.Query{APIVersion: manifest.Object.GetAPIVersion(), Kind: id.Kind, Namespace: id.Namespace, Name: id.Name}
+			if _, err := s.view.lookup(query); err != nil {
 				return err
 			}
 			s.view.replace(id, manifest.Object.Object, fields)

@@ -15,7 +15,7 @@ func (r *Rendered) UnusedValues(ctx context.Context, among map[string]any) []ren
 	}
 	in := r.Input.Input
 	in.Examine, in.Generated, in.ForComparison, in.Alternatives = among, r.Generated, true, nil
-	in.IsInstall, in.IsUpgrade, in.Lookup, in.LocalLookup, in.LookupWithKubeConfig, in.Fetch = true, false, nil, nil, nil, nil
+	in.IsInstall, in.IsUpgrade, in.Lookup, in.Fetch = true, false, nil, nil
 	out, err := sandbox.Render(ctx, sandbox.Input{Input: in})
 	if err != nil || out == nil {
 		return nil

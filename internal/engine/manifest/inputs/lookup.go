@@ -3,7 +3,6 @@ package inputs
 import (
 	"context"
 	"errors"
-	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -12,25 +11,56 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Lookup returns the template function lookup for the cluster of the component; nil without a
-// cluster.
-func Lookup(ctx context.Context, s *session.Access) render.LookupFunc {
-	if s.Cluster == nil {
-		return nil
-	}
-	return func(apiVersion, kind, namespace, name string) (map[string]any, error) {
-		return lookupObject(ctx, s, apiVersion, kind, namespace, name)
+var errOtherCluster = errors.New("templates cannot read other clusters, because a lookup can send data to any server. " +
+	"If you trust the source, set allow_kubeconfig_lookups = true")
+
+// Lookups returns the function that sends each query of a component's templates to its cluster. own reads
+// the cluster of the component, and can be nil.
+func (r *Reader) Lookups(ctx context.Context, c component.Component, own lookup.Func) lookup.Func {
+	return func(q lookup.Query) (map[string]any, error) {
+		switch target := r.ClusterOf(q); {
+		case target == lookup.Own:
+			return own.Ask(q)
+		case target == lookup.Main:
+			return lookupObject(ctx, r.Main, q)
+		case !c.AllowKubeconfigLookups:
+			return nil, errOtherCluster
+		}
+		other, err := r.connect(q.Kubeconfig)
+		if err != nil {
+			return nil, err
+		}
+		return lookupObject(ctx, other, q)
 	}
 }
 
-// lookupObject reads an object, or a list if name is empty. The result is nil if the object does
+// HasSeparateMain reports whether localLookup reads another cluster than that of the component.
+func (r *Reader) HasSeparateMain() bool { return r.Main != nil && r.Main.Cluster != nil }
+
+// ClusterOf returns the cluster that answers a query.
+func (r *Reader) ClusterOf(q lookup.Query) lookup.Cluster {
+	if q.Cluster == lookup.Main && !r.HasSeparateMain() {
+		return lookup.Own
+	}
+	return q.Cluster
+}
+
+// Lookup returns a function that answers all queries from one cluster; nil without a cluster.
+func Lookup(ctx context.Context, s *session.Access) lookup.Func {
+	if s.Cluster == nil {
+		return nil
+	}
+	return func(q lookup.Query) (map[string]any, error) { return lookupObject(ctx, s, q) }
+}
+
+// lookupObject reads an object or a list. The result is nil if the object does
 // not exist or its kind is not served, because another resource of the run may create it.
-func lookupObject(ctx context.Context, s *session.Access, apiVersion, kind, namespace, name string) (map[string]any, error) {
-	served, err := s.Cluster.Catalog.TypeFor(ctx, schema.FromAPIVersionAndKind(apiVersion, kind))
+func lookupObject(ctx context.Context, s *session.Access, q lookup.Query) (map[string]any, error) {
+	served, err := s.Cluster.Catalog.TypeFor(ctx, schema.FromAPIVersionAndKind(q.APIVersion, q.Kind))
 	var notServed *cluster.NotServedError
 	if errors.As(err, &notServed) {
 		return nil, nil
@@ -38,10 +68,10 @@ func lookupObject(ctx context.Context, s *session.Access, apiVersion, kind, name
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
-	if name == "" {
-		return lookupList(ctx, s, served, namespace)
+	if q.Name == "" {
+		return lookupList(ctx, s, served, q.Namespace)
 	}
-	live, err := s.Get(ctx, served, object.ID{Group: served.GVK.Group, Kind: kind, Namespace: namespace, Name: name})
+	live, err := s.Get(ctx, served, object.ID{Group: served.GVK.Group, Kind: q.Kind, Namespace: q.Namespace, Name: q.Name})
 	if err != nil || live == nil {
 		return nil, err
 	}
@@ -72,46 +102,13 @@ func noteLookedUp(s *session.Access, live *unstructured.Unstructured) {
 	}
 }
 
-// LocalLookup returns the function for lookups in the main cluster; nil if that is the cluster of
-// the component.
-func (r *Reader) LocalLookup(ctx context.Context) render.LookupFunc {
-	if r.Main == nil {
-		return nil
-	}
-	return Lookup(ctx, r.Main)
-}
-
-// LookupWithKubeconfig returns the function for lookups in other clusters, for which templates
-// provide a kubeconfig. It keeps the connections.
-func (r *Reader) LookupWithKubeconfig(ctx context.Context) func(kubeconfig, apiVersion, kind, namespace, name string) (map[string]any, error) {
-	return func(kubeconfig, apiVersion, kind, namespace, name string) (map[string]any, error) {
-		other, err := r.others.LoadOrMake(kubeconfig, func() (other *session.Access, err error) {
-			other = session.New(r.Access.Options)
-			other.Cluster, err = cluster.FromKubeconfig(kubeconfig, r.Access.Options.FieldManager)
-			return other, err
-		})
-		if err != nil {
-			return nil, err
-		}
-		return lookupObject(ctx, other, apiVersion, kind, namespace, name)
-	}
-}
-
-// WatchLookups notes whether templates look up objects in the cluster of the component.
-func WatchLookups(input *render.Input) *atomic.Bool {
-	asked := &atomic.Bool{}
-	look := input.Lookup
-	input.Lookup = func(apiVersion, kind, namespace, name string) (map[string]any, error) {
-		asked.Store(true)
-		if look == nil {
-			return nil, nil
-		}
-		return look(apiVersion, kind, namespace, name)
-	}
-	if input.LocalLookup == nil {
-		input.LocalLookup = input.Lookup
-	}
-	return asked
+// connect returns the connection for a kubeconfig from a template, and keeps it.
+func (r *Reader) connect(kubeconfig string) (*session.Access, error) {
+	return r.others.LoadOrMake(kubeconfig, func() (other *session.Access, err error) {
+		other = session.New(r.Access.Options)
+		other.Cluster, err = cluster.FromKubeconfig(kubeconfig, r.Access.Options.FieldManager)
+		return other, err
+	})
 }
 
 // ExplainAbsent replaces errors of templates that need a missing object with a
@@ -119,7 +116,7 @@ func WatchLookups(input *render.Input) *atomic.Bool {
 func ExplainAbsent(ctx context.Context, s *session.Access, err error) error {
 	problems := object.Problems(err)
 	for i, problem := range problems {
-		var absent *render.AbsentError
+		var absent *lookup.AbsentError
 		switch {
 		case !errors.As(problem, &absent):
 		case s.Cluster == nil:

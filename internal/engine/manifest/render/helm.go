@@ -23,9 +23,6 @@ type release struct {
 	loaded *loadedChart
 	chart  *configuredChart
 	helm   helmlib.Release
-	// lookup remembers its answers, so that a change in the cluster between two passes does not
-	// look like an unstable template.
-	lookup lookupProvider
 	// former is what [generate.Session.Former] has found.
 	former map[string]string
 	// compared means that the next passes are only compared with others; see [generate.Session.ShareKeys].
@@ -106,7 +103,7 @@ func newRelease(in Input, folder fs.FS) (*release, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &release{in: in, loaded: loaded, chart: chart, helm: helm, lookup: newLookupProvider(in.Lookup), compared: in.ForComparison}, nil
+	return &release{in: in, loaded: loaded, chart: chart, helm: helm, compared: in.ForComparison}, nil
 }
 
 // settled renders until the chart sees the API versions of its own CRDs. With Helm, a chart only
@@ -185,14 +182,15 @@ func (r *release) post(ctx context.Context, objects []templated) ([]templated, [
 // execute returns the rendered text of each template, and the session with the generated values.
 func (r *release) execute(now time.Time) (map[string]string, *generate.Session, error) {
 	rewritten := r.chart.generating.texts
-	session, lookup := generate.NewSession(r.in.Generated, now, slices.Collect(maps.Keys(rewritten)), r.former), r.lookup
+	session := generate.NewSession(r.in.Generated, now, slices.Collect(maps.Keys(rewritten)), r.former)
+	cluster := lookupProvider{lookup: r.in.Lookup}
 	if r.compared {
 		session.ShareKeys()
 	}
 	if rewritten != nil {
-		lookup.helpers = r.in.renderer.helpers(session)
+		cluster.helpers = r.in.renderer.helpers(session)
 	}
-	texts, err := r.chart.Evaluate(r.helm, lookup, rewritten)
+	texts, err := r.chart.Evaluate(r.helm, cluster, rewritten)
 	if err != nil {
 		return nil, nil, r.templateError(r.originalError(err))
 	}
@@ -209,7 +207,7 @@ func (r *release) originalError(err error) error {
 	if r.chart.generating.texts == nil {
 		return err
 	}
-	if _, original := r.chart.Evaluate(r.helm, r.lookup, nil); original != nil {
+	if _, original := r.chart.Evaluate(r.helm, lookupProvider{lookup: r.in.Lookup}, nil); original != nil {
 		return original
 	}
 	return errors.New(inRewritten.ReplaceAllString(err.Error(), "$1$3"))

@@ -3,53 +3,22 @@ package render
 import (
 	"context"
 	"fmt"
-	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 )
 
-// AbsentError means that a template needs an object or a kind that the cluster does not have.
-type AbsentError = template.AbsentError
-
-// lookupProvider answers Helm's `lookup` with a [LookupFunc]. Helm requires a dynamic client, but
+// lookupProvider answers Helm's `lookup` with a [lookup.Func]. Helm requires a dynamic client, but
 // only calls its methods Get and List.
 type lookupProvider struct {
-	ask func(apiVersion, kind, namespace, name string) (map[string]any, error)
+	lookup lookup.Func
 	// helpers answer the lookups of rewritten templates, see [helpersAPI].
 	helpers map[string]any
-}
-
-// newLookupProvider returns a provider that remembers every answer, so that all passes of a
-// rendering see the same cluster.
-func newLookupProvider(lookup LookupFunc) lookupProvider {
-	if lookup == nil {
-		lookup = func(string, string, string, string) (map[string]any, error) { return nil, nil }
-	}
-	type answer struct {
-		content map[string]any
-		err     error
-	}
-	var mutex sync.Mutex
-	answers := map[[4]string]answer{}
-	return lookupProvider{ask: func(apiVersion, kind, namespace, name string) (map[string]any, error) {
-		mutex.Lock()
-		defer mutex.Unlock()
-		key := [4]string{apiVersion, kind, namespace, name}
-		known, ok := answers[key]
-		if !ok {
-			known.content, known.err = lookup(apiVersion, kind, namespace, name)
-			answers[key] = known
-		}
-		// A template may change the map that it is given.
-		return runtime.DeepCopyJSON(known.content), known.err
-	}}
 }
 
 // GetClientFor implements [helmlib.Cluster]. Every kind has a client. The client of an
@@ -101,7 +70,7 @@ func (c lookupClient) List(context.Context, metav1.ListOptions) (*unstructured.U
 // read returns an object or a list. If it does not exist, the error is the one that Helm turns into
 // an empty map.
 func (c lookupClient) read(name string) (map[string]any, error) {
-	content, err := c.provider.ask(c.apiVersion, c.kind, c.namespace, name)
+	content, err := c.provider.lookup.Ask(lookup.Query{APIVersion: c.apiVersion, Kind: c.kind, Namespace: c.namespace, Name: name})
 	if err != nil {
 		return nil, fmt.Errorf("lookup of %s %q in namespace %q: %w", c.kind, name, c.namespace, err)
 	}

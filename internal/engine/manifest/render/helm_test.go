@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -77,9 +78,9 @@ func TestRelease(t *testing.T) {
 	in.IsInstall, in.IsUpgrade, in.Revision, in.KubeVersion = false, true, 7, "v1.33.4-gke.12"
 	in.APIVersions = []string{"v1", "ex.io/v1", "ex.io/v1/Widget"}
 	var asked []string
-	in.Lookup = func(apiVersion, kind, namespace, name string) (map[string]any, error) {
-		asked = append(asked, strings.Join([]string{apiVersion, kind, namespace, name}, " "))
-		if name == "" {
+	in.Lookup = func(q lookup.Query) (map[string]any, error) {
+		asked = append(asked, strings.Join([]string{q.APIVersion, q.Kind, q.Namespace, q.Name}, " "))
+		if q.Name == "" {
 			return map[string]any{"apiVersion": "v1", "kind": "SecretList", "items": []any{map[string]any{"kind": "Secret"}}}, nil
 		}
 		return map[string]any{"kind": "Secret", "data": map[string]any{"n": int64(1)}}, nil
@@ -106,7 +107,7 @@ func TestRelease(t *testing.T) {
 	if diff := cmp.Diff([]string{"The authors of chart release have deprecated it."}, out.Notes); diff != "" {
 		t.Errorf("notes (-want +got):\n%s", diff)
 	}
-	in.Lookup = func(string, string, string, string) (map[string]any, error) { return nil, errors.New("forbidden") }
+	in.Lookup = func(lookup.Query) (map[string]any, error) { return nil, errors.New("forbidden") }
 	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, `lookup of Secret "s" in namespace "shop": forbidden`)
 }

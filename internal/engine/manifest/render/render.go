@@ -37,12 +37,9 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
 )
-
-// LookupFunc reads an object of the cluster or, if name is empty, all objects of a kind as a map
-// with "items". It returns nil if the object or the kind does not exist.
-type LookupFunc func(apiVersion, kind, namespace, name string) (map[string]any, error)
 
 // Input is the complete input of a rendering.
 type Input struct {
@@ -107,12 +104,9 @@ type Input struct {
 	// Digest is the digest of the source and the inputs of the component, for templates of
 	// kustomizations.
 	Digest string
-	// Lookup reads the cluster of the component, and LocalLookup the provider's main cluster. If
-	// one is nil, it finds nothing.
-	Lookup, LocalLookup LookupFunc
-	// LookupWithKubeConfig reads the cluster of a kubeconfig from a template. If it is nil, such
-	// lookups fail.
-	LookupWithKubeConfig func(kubeconfig, apiVersion, kind, namespace, name string) (map[string]any, error)
+	// Lookup reads clusters; nil to find nothing. It must repeat its answers, or a change in a cluster
+	// looks like an unstable template. It must also return copies, because templates may change them.
+	Lookup lookup.Func
 
 	// AnnotationPrefix is the prefix of policy annotations. The default is
 	// [object.AnnotationPrefix].

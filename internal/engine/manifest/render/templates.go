@@ -113,8 +113,7 @@ func evaluateAgain(ctx context.Context, input template.Input) (*template.Result,
 	return again, err
 }
 
-// templateInput returns the input of the templates. Lookups remember their answers, so that a
-// change in the cluster between two passes does not look like an unstable template.
+// templateInput returns the input of the templates.
 func (in Input) templateInput(now time.Time) template.Input {
 	input := template.Input{
 		FS: in.FS, Path: in.root(), Origin: in.origin, Foreign: basesFolder,
@@ -122,8 +121,7 @@ func (in Input) templateInput(now time.Time) template.Input {
 		Values:             in.Values, Name: in.Name, Namespace: in.Namespace, Revision: in.Revision, Digest: in.Digest,
 		Component: in.Component, Dependencies: in.Dependencies, ForComparison: in.ForComparison,
 		KubeVersion: in.KubeVersion, APIVersions: in.APIVersions, SourceDigest: in.SourceDigest, SourceRevision: in.SourceRevision,
-		Lookup: newLookupProvider(in.Lookup).ask, LocalLookup: newLookupProvider(in.LocalLookup).ask,
-		Now: now, Generated: in.Generated,
+		Lookup: in.Lookup, Now: now, Generated: in.Generated,
 	}
 	if input.KubeVersion == "" {
 		input.KubeVersion = defaultKubeVersion
@@ -131,24 +129,7 @@ func (in Input) templateInput(now time.Time) template.Input {
 	if len(input.APIVersions) == 0 {
 		input.APIVersions = DefaultAPIVersions()
 	}
-	if in.LookupWithKubeConfig != nil {
-		input.LookupWithKubeConfig = rememberedByKubeConfig(in.LookupWithKubeConfig)
-	}
 	return input
-}
-
-func rememberedByKubeConfig(ask template.KubeConfigLookupFunc) template.KubeConfigLookupFunc {
-	providers := map[string]lookupProvider{}
-	return func(kubeconfig, apiVersion, kind, namespace, name string) (map[string]any, error) {
-		provider, known := providers[kubeconfig]
-		if !known {
-			provider = newLookupProvider(func(apiVersion, kind, namespace, name string) (map[string]any, error) {
-				return ask(kubeconfig, apiVersion, kind, namespace, name)
-			})
-			providers[kubeconfig] = provider
-		}
-		return provider.ask(apiVersion, kind, namespace, name)
-	}
 }
 
 // renderEvaluated renders the evaluated files. If some templates have failed, it still reads the

@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 )
 
 // configMapOf is a template of a ConfigMap with some data.
@@ -288,7 +289,6 @@ func TestUnstableTemplates(t *testing.T) {
 				"d.yaml": configMapOf("x{{ randAlphaNum 20 | lower }}", "  a: b\n"),
 				"e.yaml": configMapOf("ca", "  a: {{ (genCA \"a\" 1).Cert | b64enc }}\n"), "f.yaml": configMapOf("uuid", "  a: {{ uuidv4 }}\n"),
 				"g.yaml": configMapOf("age", "  a: {{ ago 0 }}\n"),
-				"h.yaml": configMapOf("lookup", "  a: {{ (lookup \"v1\" \"Pod\" \"a\" \"b\").n | quote }}\n"),
 			},
 			want: map[string]component.Instability{
 				"ConfigMap/random": component.UnstableContent, "ConfigMap/clock": component.UnstableContent, "ConfigMap/x": component.UnstableIdentity,
@@ -313,12 +313,7 @@ func TestUnstableTemplates(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			in := files(t, test.files)
-			asked := 0
 			in.Values = map[string]any{"year": thisYear()}
-			in.Lookup = func(string, string, string, string) (map[string]any, error) {
-				asked++
-				return map[string]any{"n": int64(asked)}, nil
-			}
 			got := map[string]component.Instability{}
 			for id, instability := range mustRender(t, in).Unstable {
 				name, _, _ := strings.Cut(id.Name, "-")
@@ -355,28 +350,14 @@ func TestTemplateInputs(t *testing.T) {
     {{ (lookup "v1" "Pod" "a" "b").from }} {{ (localLookup "v1" "Pod" "a" "b").from }} {{ (lookupWithKubeConfig "v1" "Pod" "a" "b" "cfg").from }} {{ (lookupWithKubeConfig "v1" "Pod" "a" "b" "cfg").from }}
 `), ".component-config.yaml": ""})
 	in.Digest = "sha256:1"
-	from := func(cluster string) LookupFunc {
-		return func(string, string, string, string) (map[string]any, error) {
-			return map[string]any{"from": cluster}, nil
-		}
-	}
-	in.Lookup, in.LocalLookup = from("target"), from("local")
-	asked := 0
-	in.LookupWithKubeConfig = func(kubeconfig, _, _, _, _ string) (map[string]any, error) {
-		asked++
-		return map[string]any{"from": kubeconfig}, nil
+	in.Lookup = func(q lookup.Query) (map[string]any, error) {
+		names := map[lookup.Cluster]string{lookup.Own: "target", lookup.Main: "local", lookup.Other: q.Kubeconfig}
+		return map[string]any{"from": names[q.Cluster]}, nil
 	}
 	data := mustRender(t, in).Manifests[0].Object.Object["data"]
 	if diff := cmp.Diff(map[string]any{"a": "shop shop 1 sha256:1 v1.37.0 true target local cfg cfg"}, data); diff != "" {
 		t.Errorf("data (-want +got):\n%s", diff)
 	}
-	if asked != 1 {
-		t.Errorf("the other cluster was asked %d times", asked)
-	}
-	in.LookupWithKubeConfig = nil
-	_, err := new(Renderer).Render(t.Context(), in)
-	wantProblems(t, err, "a.yaml, line 8: lookupWithKubeConfig: templates cannot read other clusters, because a lookup can send data to "+
-		"any server. If you trust the source, set allow_kubeconfig_lookups = true")
 }
 
 func thisYear() string { return time.Now().UTC().Format("2006") }

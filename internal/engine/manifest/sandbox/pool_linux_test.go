@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"os"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 )
 
 func TestIdleProcessesReturnTheirGarbage(t *testing.T) {
@@ -28,7 +30,7 @@ func TestIdleProcessesReturnTheirGarbage(t *testing.T) {
 		return (resident - shared) * os.Getpagesize()
 	}
 	var during int
-	in.Lookup = func(string, string, string, string) (map[string]any, error) { during = own(); return nil, nil }
+	in.Lookup = func(lookup.Query) (map[string]any, error) { during = own(); return nil, nil }
 	renderAll(t, pool, 1, in)
 	eventually(t, func() error {
 		if now := own(); now > during-garbage/2 {

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 )
 
 func TestProcessesFitTheMachine(t *testing.T) {
@@ -38,7 +40,7 @@ func sized(t *testing.T, processes, cores int) *Pool {
 // asking returns an input whose rendering calls a function once.
 func asking(t *testing.T, called func()) Input {
 	in := input(t, map[string]string{".component-config.yaml": "", "a.yaml": configMap("a") + `{{ $_ := lookup "v1" "Pod" "ns" "a" }}`})
-	in.Lookup = func(string, string, string, string) (map[string]any, error) { called(); return nil, nil }
+	in.Lookup = func(lookup.Query) (map[string]any, error) { called(); return nil, nil }
 	return in
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
@@ -178,8 +179,8 @@ func TestCalls(t *testing.T) {
 		"a.yaml": configMap("a") +
 			"data:\n  found: {{ (lookup \"v1\" \"Secret\" \"ns\" \"s\").data.count | quote }}\n  image: ${IMAGE}\n",
 	})
-	in.Lookup = func(apiVersion, kind, namespace, name string) (map[string]any, error) {
-		return map[string]any{"data": map[string]any{"count": apiVersion + kind + namespace + name}}, nil
+	in.Lookup = func(q lookup.Query) (map[string]any, error) {
+		return map[string]any{"data": map[string]any{"count": q.APIVersion + q.Kind + q.Namespace + q.Name}}, nil
 	}
 	in.PostBuild = &PostBuild{Spec: postbuild.Spec{Variables: map[string]string{"IMAGE": "nginx"}}}
 	out, err := Render(t.Context(), in)
@@ -190,7 +191,7 @@ func TestCalls(t *testing.T) {
 	if diff := cmp.Diff(want, out.Manifests[0].Object.Object["data"]); diff != "" {
 		t.Errorf("data (-want +got):\n%s", diff)
 	}
-	in.Lookup = func(string, string, string, string) (map[string]any, error) { return nil, errors.New("forbidden") }
+	in.Lookup = func(lookup.Query) (map[string]any, error) { return nil, errors.New("forbidden") }
 	if _, err := Render(t.Context(), in); err == nil || !strings.Contains(err.Error(), "a.yaml, line 5: lookup: forbidden") {
 		t.Errorf("the error is %v", err)
 	}

@@ -12,8 +12,8 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
 // dynamic are the possible types of a value of type any. Their indexes are sent.
@@ -27,7 +27,7 @@ var dynamic = []reflect.Type{
 // typedErrors are the errors that callers look for by type, and knownErrors are those that they
 // compare with. For all others, only the text and the wrapped errors are kept.
 var (
-	typedErrors = []reflect.Type{reflect.TypeFor[*object.Error](), reflect.TypeFor[*postbuild.SpecError](), reflect.TypeFor[*render.AbsentError]()}
+	typedErrors = []reflect.Type{reflect.TypeFor[*object.Error](), reflect.TypeFor[*postbuild.SpecError](), reflect.TypeFor[*lookup.AbsentError]()}
 	knownErrors = []error{context.Canceled, context.DeadlineExceeded, fs.ErrNotExist}
 )
 

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
@@ -24,7 +25,7 @@ import (
 // first one showed.
 type lookedUp struct {
 	mu      sync.Mutex
-	answers map[question]answer
+	answers map[lookup.Query]answer
 	// closed means that the cluster is not asked any more. Placeholders lead to objects that do not
 	// exist.
 	closed bool
@@ -38,29 +39,19 @@ const maxLookups = 2000
 var errTooManyLookups = fmt.Errorf("the templates of this source look up more than %d different objects. Check them for an endless loop. "+
 	"To read many objects of a kind, use one lookup without a name, and loop over items", maxLookups)
 
-// question is a lookup. where is localCluster, a kubeconfig, or empty for the cluster of the
-// component.
-type question struct {
-	where           string
-	gvk             schema.GroupVersionKind
-	namespace, name string
-}
-
 // secretKind is the type of Secrets.
 var secretKind = schema.GroupVersionKind{Version: "v1", Kind: "Secret"}
 
-// questionOf returns the lookup of a template. There are several ways to write a version: "v1",
-// "/v1", or an empty text for the preferred version of the API server.
-func questionOf(where, apiVersion, kind, namespace, name string) question {
-	gvk := schema.FromAPIVersionAndKind(apiVersion, kind)
+// canonical returns the form of a query under which its answer is remembered. There are several ways to write
+// a version: "v1", "/v1", or an empty text for the preferred version of the API server.
+func canonical(q lookup.Query) lookup.Query {
+	gvk := schema.FromAPIVersionAndKind(q.APIVersion, q.Kind)
 	if gvk == secretKind.GroupKind().WithVersion("") {
 		gvk = secretKind
 	}
-	return question{where, gvk, namespace, name}
+	q.APIVersion = gvk.GroupVersion().String()
+	return q
 }
-
-// localCluster is the provider's main cluster, if the component is in another one.
-const localCluster = "local"
 
 type answer struct {
 	content map[string]any
@@ -69,37 +60,28 @@ type answer struct {
 	own bool
 }
 
-func (q question) isSecret() bool { return q.gvk.GroupKind() == secretKind.GroupKind() }
+func asksForSecrets(q lookup.Query) bool {
+	return schema.FromAPIVersionAndKind(q.APIVersion, q.Kind).GroupKind() == secretKind.GroupKind()
+}
 
 // watchLookups makes the lookups of an input use the remembered answers.
 func watchLookups(in *render.Input) *lookedUp {
-	seen := &lookedUp{answers: map[question]answer{}}
-	in.Lookup, in.LocalLookup = seen.remembered("", in.Lookup), seen.remembered(localCluster, in.LocalLookup)
-	if elsewhere := in.LookupWithKubeConfig; elsewhere != nil {
-		in.LookupWithKubeConfig = func(kubeconfig, apiVersion, kind, namespace, name string) (map[string]any, error) {
-			ask := func(apiVersion, kind, namespace, name string) (map[string]any, error) {
-				return elsewhere(kubeconfig, apiVersion, kind, namespace, name)
-			}
-			return seen.remembered(kubeconfig, ask)(apiVersion, kind, namespace, name)
-		}
-	}
+	seen := &lookedUp{answers: map[lookup.Query]answer{}}
+	in.Lookup = seen.remembered(in.Lookup)
 	return seen
 }
 
-func (l *lookedUp) remembered(where string, ask render.LookupFunc) render.LookupFunc {
-	return func(apiVersion, kind, namespace, name string) (map[string]any, error) {
+func (l *lookedUp) remembered(cluster lookup.Func) lookup.Func {
+	return func(q lookup.Query) (map[string]any, error) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		q := questionOf(where, apiVersion, kind, namespace, name)
-		known, ok := l.answers[q]
+		known, ok := l.answers[canonical(q)]
 		if !ok && !l.closed {
 			if len(l.answers) >= maxLookups {
 				return nil, errTooManyLookups
 			}
-			if ask != nil {
-				known.content, known.err = ask(apiVersion, kind, namespace, name)
-			}
-			l.answers[q] = known
+			known.content, known.err = cluster.Ask(q)
+			l.answers[canonical(q)] = known
 		}
 		// A template may change the map that it is given.
 		return runtime.DeepCopyJSON(known.content), known.err
@@ -119,7 +101,7 @@ func (l *lookedUp) secrets() map[string]string {
 	defer l.mu.Unlock()
 	all := map[string]string{}
 	for q, found := range l.answers {
-		if !q.isSecret() {
+		if !asksForSecrets(q) {
 			continue
 		}
 		for _, secret := range secretsIn(found.content) {
@@ -148,7 +130,7 @@ func (l *lookedUp) enterOwn(in render.Input, out *render.Output) {
 		if id.GroupKind() != secretKind.GroupKind() {
 			continue
 		}
-		q := question{gvk: secretKind, namespace: cmp.Or(id.Namespace, in.Namespace), name: id.Name}
+		q := lookup.Query{APIVersion: secretKind.Version, Kind: id.Kind, Namespace: cmp.Or(id.Namespace, in.Namespace), Name: id.Name}
 		if known, asked := l.answers[q]; asked && known.err == nil && known.content == nil {
 			l.answers[q] = answer{content: manifest.Object.Object, own: true}
 		}
@@ -167,25 +149,18 @@ func (l *lookedUp) hasOwn() bool {
 	return false
 }
 
-// hide replaces the lookups of an input by lookups of remembered answers. They return placeholders
-// for the data of Secrets, except for the values in shown.
-func (l *lookedUp) hide(in *render.Input, shown map[string]bool) {
-	in.Lookup, in.LocalLookup = l.hidden("", shown), l.hidden(localCluster, shown)
-	if in.LookupWithKubeConfig != nil {
-		in.LookupWithKubeConfig = func(kubeconfig, apiVersion, kind, namespace, name string) (map[string]any, error) {
-			return l.hidden(l.kubeconfigBehind(kubeconfig), shown)(apiVersion, kind, namespace, name)
+// hidden returns a lookup that only has the remembered answers. It returns placeholders for the data of
+// Secrets, except for the values in shown.
+func (l *lookedUp) hidden(shown map[string]bool) lookup.Func {
+	return func(q lookup.Query) (map[string]any, error) {
+		if q.Cluster == lookup.Other {
+			q.Kubeconfig = l.kubeconfigBehind(q.Kubeconfig)
 		}
-	}
-}
-
-func (l *lookedUp) hidden(where string, shown map[string]bool) render.LookupFunc {
-	return func(apiVersion, kind, namespace, name string) (map[string]any, error) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		q := questionOf(where, apiVersion, kind, namespace, name)
-		known := l.answers[q]
+		known := l.answers[canonical(q)]
 		content := runtime.DeepCopyJSON(known.content)
-		if q.isSecret() {
+		if asksForSecrets(q) {
 			for _, secret := range secretsIn(content) {
 				hideSecret(secret, shown)
 			}
@@ -199,8 +174,8 @@ func (l *lookedUp) kubeconfigBehind(placeholder string) string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for q := range l.answers {
-		if q.where != "" && q.where != localCluster && placeholderDocument(q.where) == placeholder {
-			return q.where
+		if q.Cluster == lookup.Other && placeholderDocument(q.Kubeconfig) == placeholder {
+			return q.Kubeconfig
 		}
 	}
 	return placeholder

@@ -175,7 +175,7 @@ func (s *placeholderSearch) try(ctx context.Context, staying []string) error {
 	}
 	other.Alternatives, other.ForComparison, other.Alternative = nil, true, s.alternative
 	if s.lookups != nil {
-		s.lookups.hide(&other, shown)
+		other.Lookup = s.lookups.hidden(shown)
 	}
 	rendered, err := s.renderer.Render(ctx, other)
 	if rendered == nil {

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
@@ -98,14 +99,14 @@ func TestLookedUpSecretsAreSecretInput(t *testing.T) {
 	secret := secretNamed("db", map[string]string{
 		"password": "hunter2hunter2", "user": "postgres", "config": `{"token":"Abc-123-xyz","tls":true}`,
 	})
-	lookup := func(apiVersion, kind, _, name string) (map[string]any, error) {
+	cluster := func(q lookup.Query) (map[string]any, error) {
 		switch {
-		case schema.FromAPIVersionAndKind(apiVersion, kind).Group != "" || name != "" && name != "db":
+		case schema.FromAPIVersionAndKind(q.APIVersion, q.Kind).Group != "" || q.Name != "" && q.Name != "db":
 			return nil, nil
-		case kind == "ConfigMap":
+		case q.Kind == "ConfigMap":
 			return map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "db"},
 				"data": map[string]any{"level": "info"}}, nil
-		case kind == "Secret" && name == "":
+		case q.Kind == "Secret" && q.Name == "":
 			return map[string]any{"apiVersion": "v1", "kind": "SecretList", "items": []any{secret}}, nil
 		}
 		return secret, nil
@@ -134,7 +135,7 @@ func TestLookedUpSecretsAreSecretInput(t *testing.T) {
 			plain := files(t, map[string]string{"x.yaml": object + test.template})
 			plain.Values = map[string]any{"templates": "yes"}
 			for source, in := range map[string]render.Input{"a chart": charts, "templates": plain} {
-				in.Lookup, in.Namespace = lookup, "app"
+				in.Lookup, in.Namespace = cluster, "app"
 				out := mustRender(t, in)
 				if diff := cmp.Diff(test.want, out.LookedUp[idOf("ConfigMap", "x")]); diff != "" {
 					t.Errorf("%s: secret leaves (-want +got):\n%s", source, diff)
@@ -158,7 +159,7 @@ func TestSecretsOfTheSourceItself(t *testing.T) {
 	in := helmChart(t, map[string]string{"templates/x.yaml": chart})
 	in.Namespace = "app"
 	before := mustRender(t, in)
-	in.Lookup = func(_, _, _, _ string) (map[string]any, error) {
+	in.Lookup = func(lookup.Query) (map[string]any, error) {
 		return secretNamed("own", map[string]string{"password": "first-password"}), nil
 	}
 	after := mustRender(t, in)

@@ -55,7 +55,7 @@ func (r *Renderer) otherMessages(ctx context.Context, in render.Input, seen *loo
 	if len(in.Alternatives) > 0 {
 		other.Values, other.Alternative = in.Alternatives[0].Values, 1
 	}
-	seen.hide(&other, nil)
+	other.Lookup = seen.hidden(nil)
 	_, err := r.plain.Render(ctx, other)
 	var messages []string
 	for _, problem := range object.Problems(err) {

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
@@ -132,6 +133,32 @@ func TestMasksUseTheSameGeneratedValues(t *testing.T) {
 	}
 }
 
+// TestLookupsAreRemembered: a cluster that changes between two passes does not make a template unstable,
+// and neither does a template that changes its answer.
+func TestLookupsAreRemembered(t *testing.T) {
+	t.Parallel()
+	const (
+		head   = "# {{ uuidv4 }}\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  a: answers"
+		own    = ` {{ (lookup "v1" "Pod" "a" "b").n }}{{ $_ := set (lookup "v1" "Pod" "a" "b") "n" 0 }}`
+		others = ` {{ (localLookup "v1" "Pod" "a" "b").n }}` +
+			`{{ range list "one" "two" }} {{ (lookupWithKubeConfig "v1" "Pod" "a" "b" .).n }}{{ end }}`
+	)
+	for want, in := range map[string]render.Input{
+		"answers 1 1":             helmChart(t, map[string]string{"templates/a.yaml": head + own + own}),
+		"answers 1 2 3 4 1 2 3 4": files(t, map[string]string{".component-config.yaml": "", "a.yaml": head + own + others + own + others}),
+	} {
+		var asked int64
+		in.Lookup = func(lookup.Query) (map[string]any, error) {
+			asked++
+			return map[string]any{"n": asked}, nil
+		}
+		out := mustRender(t, in)
+		if diff := cmp.Diff(map[string]any{"a": want}, out.Manifests[0].Object.Object["data"]); diff != "" || len(out.Unstable) > 0 {
+			t.Errorf("unstable: %v, data (-want +got):\n%s", out.Unstable, diff)
+		}
+	}
+}
+
 // TestEndlessLookups: the cluster is asked a limited number of questions, and the error says where
 // they come from.
 func TestEndlessLookups(t *testing.T) {
@@ -142,7 +169,7 @@ func TestEndlessLookups(t *testing.T) {
 		"templates/a.yaml": {"Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n", "templates/a.yaml": loop},
 	} {
 		in, asked := files(t, contents), 0
-		in.Lookup = func(string, string, string, string) (map[string]any, error) {
+		in.Lookup = func(lookup.Query) (map[string]any, error) {
 			asked++
 			return nil, nil
 		}

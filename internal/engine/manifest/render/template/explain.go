@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 )
 
 // problem is the simplified form of a message of text/template. It is created at the first failure,
@@ -16,7 +18,7 @@ type problem struct {
 	way   []string // from the outside in: places of other templates, and functions
 	cause string
 	// absent is the object that a lookup has not found; nil for other problems.
-	absent *AbsentError
+	absent *lookup.AbsentError
 }
 
 // maxWay is the maximum number of steps in a message.

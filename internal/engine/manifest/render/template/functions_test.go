@@ -15,6 +15,8 @@ import (
 
 	"github.com/Masterminds/sprig/v3"
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 )
 
 // calls has one call of every function that templates have, and what it gives:
@@ -193,29 +195,29 @@ func functionInput(text string) Input {
 		"digits": json.Number("123456789012345678901234567890"),
 	}
 	in.Component, in.Dependencies = "infra/shop-eu", []string{"infra/database"}
-	in.Lookup, in.LocalLookup = pods("target"), pods("local")
-	in.LookupWithKubeConfig = func(kubeconfig, apiVersion, kind, namespace, name string) (map[string]any, error) {
-		return pods(kubeconfig)(apiVersion, kind, namespace, name)
+	in.Lookup = func(q lookup.Query) (map[string]any, error) {
+		names := map[lookup.Cluster]string{lookup.Own: "target", lookup.Main: "local", lookup.Other: q.Kubeconfig}
+		return pods(names[q.Cluster])(q)
 	}
 	return in
 }
 
 // pods finds two pods in the namespace web, one with a label.
-func pods(cluster string) LookupFunc {
+func pods(cluster string) lookup.Func {
 	pod := func(name string, labels map[string]any) map[string]any {
 		return map[string]any{"apiVersion": "v1", "kind": "Pod", "metadata": map[string]any{"name": cluster + "-" + name, "labels": labels}}
 	}
 	all := map[string]map[string]any{"a": pod("a", nil), "b": pod("b", map[string]any{"app": "x"})}
-	return func(_, kind, namespace, name string) (map[string]any, error) {
+	return func(q lookup.Query) (map[string]any, error) {
 		switch {
-		case kind == "Broken":
+		case q.Kind == "Broken":
 			return nil, errors.New("no connection")
-		case kind != "Pod" || namespace != "web":
+		case q.Kind != "Pod" || q.Namespace != "web":
 			return nil, nil
-		case name == "":
+		case q.Name == "":
 			return map[string]any{"items": []any{all["a"], all["b"]}}, nil
 		}
-		return all[name], nil
+		return all[q.Name], nil
 	}
 }
 
@@ -341,14 +343,6 @@ func TestFunctionErrors(t *testing.T) {
 			wantErrors(t, err, "a.yaml, line 1: "+test.want)
 		})
 	}
-	t.Run("no other clusters", func(t *testing.T) {
-		in := functionInput(`{{ lookupWithKubeConfig "v1" "Pod" "web" "a" "x" }}`)
-		in.LookupWithKubeConfig = nil
-		_, err := Evaluate(t.Context(), in)
-		wantErrors(t, err,
-			"a.yaml, line 1: lookupWithKubeConfig: templates cannot read other clusters, because a lookup can send data to any server. "+
-				"If you trust the source, set allow_kubeconfig_lookups = true")
-	})
 	t.Run("no clusters", func(t *testing.T) {
 		got, err := one(t, nil, `{{ lookup "v1" "Pod" "web" "a" }}{{ localLookupList "v1" "Pod" "" "" }}`)
 		if err != nil || got != "map[][]" {

@@ -1,33 +1,28 @@
 package template
 
 import (
-	"errors"
 	"fmt"
 	"text/template"
 
 	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 )
 
 // lookupFunctions returns functions that read clusters: that of the component, the provider's main
 // cluster, and those of kubeconfigs from templates.
 func lookupFunctions(in Input) template.FuncMap {
-	functions := template.FuncMap{}
-	for name, ask := range map[string]LookupFunc{"ookup": in.Lookup, "ocalLookup": in.LocalLookup} {
-		if ask == nil {
-			ask = func(string, string, string, string) (map[string]any, error) { return nil, nil }
-		}
-		functions["l"+name] = ask.object
-		functions["mustL"+name] = ask.mustObject
-		functions["l"+name+"List"] = ask.list
-		functions["mustL"+name+"List"] = ask.mustList
-	}
-	with := func(kubeconfig string) LookupFunc {
-		return func(apiVersion, kind, namespace, name string) (map[string]any, error) {
-			if in.LookupWithKubeConfig == nil {
-				return nil, errors.New("templates cannot read other clusters, because a lookup can send data to any server. If you trust the source, set allow_kubeconfig_lookups = true")
-			}
-			return in.LookupWithKubeConfig(kubeconfig, apiVersion, kind, namespace, name)
-		}
+	own, main := clusterReader{in.Lookup, lookup.Own, ""}, clusterReader{in.Lookup, lookup.Main, ""}
+	with := func(kubeconfig string) clusterReader { return clusterReader{in.Lookup, lookup.Other, kubeconfig} }
+	functions := template.FuncMap{
+		"lookup":              own.object,
+		"mustLookup":          own.mustObject,
+		"lookupList":          own.list,
+		"mustLookupList":      own.mustList,
+		"localLookup":         main.object,
+		"mustLocalLookup":     main.mustObject,
+		"localLookupList":     main.list,
+		"mustLocalLookupList": main.mustList,
 	}
 	functions["lookupWithKubeConfig"] = func(apiVersion, kind, namespace, name, kubeconfig string) (map[string]any, error) {
 		return with(kubeconfig).object(apiVersion, kind, namespace, name)
@@ -44,40 +39,44 @@ func lookupFunctions(in Input) template.FuncMap {
 	return functions
 }
 
+// clusterReader has the functions of templates for one cluster.
+type clusterReader struct {
+	lookup     lookup.Func
+	cluster    lookup.Cluster
+	kubeconfig string
+}
+
+func (c clusterReader) ask(apiVersion, kind, namespace, name string) (map[string]any, error) {
+	return c.lookup.Ask(lookup.Query{
+		Cluster: c.cluster, Kubeconfig: c.kubeconfig, APIVersion: apiVersion, Kind: kind, Namespace: namespace, Name: name,
+	})
+}
+
 // object returns an object, or an empty map if it does not exist, so that get and dig work.
-func (ask LookupFunc) object(apiVersion, kind, namespace, name string) (map[string]any, error) {
-	found, err := ask(apiVersion, kind, namespace, name)
+func (c clusterReader) object(apiVersion, kind, namespace, name string) (map[string]any, error) {
+	found, err := c.ask(apiVersion, kind, namespace, name)
 	if found == nil {
 		found = map[string]any{}
 	}
 	return found, err
 }
 
-// AbsentError means that a template needs an object or a kind that the cluster does not have.
-// Another resource may still create it.
-type AbsentError struct {
-	APIVersion, Kind string
-	// Text describes the missing object or kind.
-	Text string
-}
-
-func (e *AbsentError) Error() string { return e.Text }
-
-func (ask LookupFunc) mustObject(apiVersion, kind, namespace, name string) (map[string]any, error) {
-	found, err := ask(apiVersion, kind, namespace, name)
+func (c clusterReader) mustObject(apiVersion, kind, namespace, name string) (map[string]any, error) {
+	found, err := c.ask(apiVersion, kind, namespace, name)
 	if err == nil && found == nil {
-		err = &AbsentError{apiVersion, kind, fmt.Sprintf("%s %q of %s does not exist in namespace %q", kind, name, apiVersion, namespace)}
+		err = &lookup.AbsentError{APIVersion: apiVersion, Kind: kind,
+			Text: fmt.Sprintf("%s %q of %s does not exist in namespace %q", kind, name, apiVersion, namespace)}
 	}
 	return found, err
 }
 
 // list returns the objects that match a label selector.
-func (ask LookupFunc) list(apiVersion, kind, namespace, selector string) ([]map[string]any, error) {
+func (c clusterReader) list(apiVersion, kind, namespace, selector string) ([]map[string]any, error) {
 	selected, err := labels.Parse(selector)
 	if err != nil {
 		return nil, fmt.Errorf("the label selector %q is not valid: %w", selector, err)
 	}
-	found, err := ask(apiVersion, kind, namespace, "")
+	found, err := c.ask(apiVersion, kind, namespace, "")
 	if err != nil {
 		return nil, err
 	}
@@ -92,15 +91,16 @@ func (ask LookupFunc) list(apiVersion, kind, namespace, selector string) ([]map[
 	return objects, nil
 }
 
-func (ask LookupFunc) mustList(apiVersion, kind, namespace, selector string) ([]map[string]any, error) {
-	found, err := ask(apiVersion, kind, namespace, "")
+func (c clusterReader) mustList(apiVersion, kind, namespace, selector string) ([]map[string]any, error) {
+	found, err := c.ask(apiVersion, kind, namespace, "")
 	if err == nil && found == nil {
-		err = &AbsentError{apiVersion, kind, fmt.Sprintf("the cluster does not serve the kind %s of %s", kind, apiVersion)}
+		err = &lookup.AbsentError{APIVersion: apiVersion, Kind: kind,
+			Text: fmt.Sprintf("the cluster does not serve the kind %s of %s", kind, apiVersion)}
 	}
 	if err != nil {
 		return nil, err
 	}
-	return ask.list(apiVersion, kind, namespace, selector)
+	return c.list(apiVersion, kind, namespace, selector)
 }
 
 func labelsOf(content map[string]any) labels.Set {

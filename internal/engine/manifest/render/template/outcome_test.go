@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 )
 
 // TestEscapes: whatever a path looks like, readFile reads files of the folder
@@ -27,7 +29,7 @@ func TestEscapes(t *testing.T) {
 func TestCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	in := input(map[string]string{"a": `{{ lookup "v1" "Pod" "a" "b" }}`, "b": "{{ range 9223372036854775807 }}{{ end }}"})
-	in.Lookup = func(string, string, string, string) (map[string]any, error) {
+	in.Lookup = func(lookup.Query) (map[string]any, error) {
 		cancel()
 		return nil, nil
 	}

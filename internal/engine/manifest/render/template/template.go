@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/generate"
 )
@@ -17,14 +18,6 @@ const (
 	// IgnoreFile lists files that are not templates, in the syntax of .gitignore.
 	IgnoreFile = ".component-ignore"
 )
-
-// LookupFunc reads an object of a cluster or, if name is empty, all objects of a kind as a map with
-// "items". It returns nil if the object or the kind does not exist. Templates may change the
-// result.
-type LookupFunc func(apiVersion, kind, namespace, name string) (map[string]any, error)
-
-// KubeConfigLookupFunc is a [LookupFunc] for the cluster of a kubeconfig.
-type KubeConfigLookupFunc func(kubeconfig, apiVersion, kind, namespace, name string) (map[string]any, error)
 
 // Input is the complete input of an evaluation.
 type Input struct {
@@ -54,11 +47,8 @@ type Input struct {
 	Digest      string
 	KubeVersion string
 	APIVersions []string
-	// Lookup reads the cluster of the component, and LocalLookup the provider's main cluster. If
-	// one is nil, it finds nothing.
-	Lookup, LocalLookup LookupFunc
-	// LookupWithKubeConfig reads the cluster of a kubeconfig. If it is nil, such lookups fail.
-	LookupWithKubeConfig KubeConfigLookupFunc
+	// Lookup reads clusters; nil to find nothing. Templates may change its answers.
+	Lookup lookup.Func
 	// Now is the time for the templates.
 	Now time.Time
 	// Generated are the values of previous evaluations.

@@ -39,13 +39,13 @@ var stages = map[string]string{
 	"manifest/render/generate": "component",
 	"manifest/render/helmlib":  "",
 	"manifest/render/usage":    "",
-	"manifest/render/template": "kube/object manifest/render/generate manifest/memfs manifest/lookup",
+	"manifest/render/template": "kube/object manifest/render/generate manifest/memfs manifest/lookup component",
 	"manifest/source":          "kube/object component manifest/memfs",
 	"live/release":             "kube/fieldmanager kube/object kube/cluster",
 	"manifest/render": "kube/object manifest/render/generate manifest/render/helmlib manifest/render/template component " +
 		"manifest/render/usage manifest/memfs manifest/lookup",
 	"manifest/sensitive": "kube/object component manifest/render manifest/lookup",
-	"manifest/generated": "component kube/object manifest/render manifest/render/generate",
+	"manifest/generated": "component kube/object manifest/render/generate",
 	"component":          "kube/loss kube/object kube/status kube/crd",
 	"manifest/sandbox":   "kube/object manifest/postbuild manifest/render manifest/memfs manifest/sensitive manifest/lookup",
 	"run/replacements":   "",
@@ -81,10 +81,11 @@ var stages = map[string]string{
 		"manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster manifest/lookup",
 	"change/send": "kube/fieldmanager kube/loss run/moves kube/patch kube/fields kube/object fault kube/cluster component run/session " +
 		"live/record change/decide change/display live/observe",
-	"plan/check": "kube/fieldmanager run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault kube/cluster " +
-		"kube/crd kube/object kube/order live/diagnosis run/moves live/observe live/record live/release run/session kube/status " +
-		"manifest/blueprint manifest/desired manifest/generated manifest/inputs manifest/postbuild manifest/render change/decide " +
-		"live/stored change/dependency change/safeguard plan/notice plan/preview change/send",
+	"plan/check": "kube/fieldmanager run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault " +
+		"kube/cluster kube/crd kube/object kube/order live/diagnosis run/moves live/observe live/record live/release " +
+		"run/session kube/status manifest/blueprint manifest/desired manifest/generated manifest/inputs " +
+		"manifest/postbuild change/decide live/stored change/dependency change/safeguard plan/notice plan/preview " +
+		"change/send",
 	"plan/notice": "kube/order " +
 		"change/safeguard kube/status live/stored kube/loss component fault kube/cluster kube/crd kube/fields kube/object live/diagnosis run/moves " +
 		"live/observe live/record live/release run/session manifest/desired manifest/generated change/decide change/display plan/preview change/send",

@@ -68,7 +68,7 @@ func rendering(name string, in render.Input) experiment {
 		for range renderings {
 			runtime.GC()
 			start := time.Now()
-			if _, err := sensitive.Render(ctx, in); err != nil {
+			if _, err := new(sensitive.Renderer).Render(ctx, in); err != nil {
 				return nil, err
 			}
 			took += time.Since(start)

@@ -14,7 +14,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -118,11 +117,11 @@ func (req Request) renewal(rendered *Rendered) *Renewal {
 // objects.
 func (r *Renderer) knownBefore(
 	ctx context.Context, req Request, rendered *Rendered, release ReleaseState,
-) (render.Generated, []generated.Pair, error) {
+) (component.Generated, []generated.Pair, error) {
 	if r.Inputs.Access.Cluster == nil {
 		return nil, nil, nil
 	}
-	var resumed render.Generated
+	var resumed component.Generated
 	if req.CreateFindsRecord() {
 		resumed = req.Record.Generated
 	}
@@ -194,15 +193,15 @@ func namespaceOf(c component.Component, want *component.Want) string {
 }
 
 // merged returns the values of both, those of the second one first.
-func merged(a, b render.Generated) render.Generated {
-	all := make(render.Generated, len(a)+len(b))
+func merged(a, b component.Generated) component.Generated {
+	all := make(component.Generated, len(a)+len(b))
 	maps.Copy(all, a)
 	maps.Copy(all, b)
 	return all
 }
 
 // without returns the values without some of them.
-func without(values render.Generated, ids []string) render.Generated {
+func without(values component.Generated, ids []string) component.Generated {
 	rest := maps.Clone(values)
 	for _, id := range ids {
 		delete(rest, id)

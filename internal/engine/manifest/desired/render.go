@@ -105,7 +105,7 @@ type Rendered struct {
 	// LookedUp means that templates have looked up objects in the cluster.
 	LookedUp bool
 	// Generated are the values that templates have generated, now or before.
-	Generated render.Generated
+	Generated component.Generated
 	// FoundOwn means that templates have looked up objects of the component itself.
 	FoundOwn bool
 	// Missed are the objects that templates have looked up, but not found. It does not include the
@@ -133,7 +133,7 @@ type ReleaseState struct {
 	SourceDigest string
 	// Generated are the values that templates have generated for the component before. Renewal says
 	// which of them are replaced; nil for none.
-	Generated render.Generated
+	Generated component.Generated
 	Renewal   *Renewal
 	// Alone means that templates find none of the objects of the component, as if it was never
 	// installed.

@@ -9,7 +9,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
 // Request says which revision of a component to render.
@@ -30,7 +29,7 @@ type Set struct {
 	// UsesUnknown tells, for each object by key, whether it depends on unknown variables or exports.
 	UsesUnknown map[string]bool
 	// Renewed are the stored values that the apply replaces by new ones; nil if it replaces none.
-	Renewed render.Generated
+	Renewed component.Generated
 	// KeptFields are the fields that keep their texts from a takeover. Doubtful are the new ones among
 	// them that may hide a change of the source.
 	KeptFields []component.KeptField
@@ -86,7 +85,7 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 
 // GeneratedValues returns the values that the record keeps after an apply. A value that was to be
 // replaced stays if no template asked for a new one.
-func (s Set) GeneratedValues() render.Generated {
+func (s Set) GeneratedValues() component.Generated {
 	if s.Renewed == nil {
 		return s.Rendered.Generated
 	}

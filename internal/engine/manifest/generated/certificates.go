@@ -8,14 +8,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 // earliest is the maximum time before its end at which a certificate is renewed.
 const earliest = 30 * 24 * time.Hour
 
 // Certificate returns the certificate of a value; nil if the value is not a certificate.
-func Certificate(value render.GeneratedValue) *x509.Certificate {
+func Certificate(value component.GeneratedValue) *x509.Certificate {
 	block, _ := pem.Decode([]byte(partsOf(value)[certPart]))
 	if block == nil {
 		return nil
@@ -35,7 +35,7 @@ func Certificate(value render.GeneratedValue) *x509.Certificate {
 // planned values must not depend on the clock. Templates generate no new value while they can look
 // up the old one. So to replace such a value, the provider first renders the source like a new
 // installation.
-func Expiring(values render.Generated, now time.Time) []string {
+func Expiring(values component.Generated, now time.Time) []string {
 	var ids []string
 	for id, value := range values {
 		if certificate := Certificate(value); certificate != nil && expires(certificate, now) {
@@ -53,7 +53,7 @@ func expires(certificate *x509.Certificate, now time.Time) bool {
 // WithSigned returns the sorted identities of values that must be renewed together: the given ones,
 // and the certificates that a renewed CA has signed. A CA whose key is not known cannot sign again,
 // so it is renewed, too.
-func WithSigned(values render.Generated, ids []string) []string {
+func WithSigned(values component.Generated, ids []string) []string {
 	all := map[string]bool{}
 	for _, id := range ids {
 		all[id] = true
@@ -75,7 +75,7 @@ func WithSigned(values render.Generated, ids []string) []string {
 
 // Unsigning returns the sorted identities of the CAs that cannot sign because their keys are not
 // known, and of everything that they have signed.
-func Unsigning(values render.Generated) []string {
+func Unsigning(values component.Generated) []string {
 	var ids []string
 	for _, value := range values {
 		if authority, signed := values[value.SignedBy]; signed && !hasKey(authority) {
@@ -87,7 +87,7 @@ func Unsigning(values render.Generated) []string {
 
 // hasKey reports whether the key of a certificate belongs to it. That is not so if only the
 // certificate was found in the cluster.
-func hasKey(value render.GeneratedValue) bool {
+func hasKey(value component.GeneratedValue) bool {
 	parts := partsOf(value)
 	_, err := tls.X509KeyPair([]byte(parts[certPart]), []byte(parts[keyPart]))
 	return err == nil

@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
 // evaluate returns what a template gives with the functions of charts.
@@ -27,10 +27,10 @@ func evaluate(t *testing.T, text string, data any) string {
 }
 
 // certificates are a CA, a certificate that it signed, and one that belongs to neither.
-func certificates(t *testing.T, days string) render.Generated {
+func certificates(t *testing.T, days string) component.Generated {
 	t.Helper()
 	parts := strings.Split(evaluate(t, `{{$ca := genCA "ca" `+days+`}}{{toJson $ca}}|{{genSignedCert "web" nil nil `+days+` $ca | toJson}}|{{genSelfSignedCert "other" nil nil 3650 | toJson}}`, nil), "|")
-	return render.Generated{
+	return component.Generated{
 		"ca":    {Function: "genCA", Value: json.RawMessage(parts[0])},
 		"web":   {Function: "genSignedCert", SignedBy: "ca", Value: json.RawMessage(parts[1])},
 		"other": {Function: "genSelfSignedCert", Value: json.RawMessage(parts[2])},
@@ -75,15 +75,15 @@ func TestWithSigned(t *testing.T) {
 	}
 	pair["Key"] = ""
 	text, _ := json.Marshal(pair)
-	values["ca"] = render.GeneratedValue{Function: "genCA", Value: text}
+	values["ca"] = component.GeneratedValue{Function: "genCA", Value: text}
 	if diff := cmp.Diff([]string{"ca", "web"}, generated.WithSigned(values, []string{"web"})); diff != "" {
 		t.Error(diff)
 	}
 }
 
-func text(value string) render.GeneratedValue {
+func text(value string) component.GeneratedValue {
 	encoded, _ := json.Marshal(value)
-	return render.GeneratedValue{Function: "randAlphaNum", Value: encoded}
+	return component.GeneratedValue{Function: "randAlphaNum", Value: encoded}
 }
 
 func objectOf(t *testing.T, manifest string) *unstructured.Unstructured {
@@ -96,7 +96,7 @@ func objectOf(t *testing.T, manifest string) *unstructured.Unstructured {
 }
 
 func TestFromLive(t *testing.T) {
-	fresh := render.Generated{"password": text("fresh-password"), "user": text("fresh-user"), "port": {Value: json.RawMessage("7")}}
+	fresh := component.Generated{"password": text("fresh-password"), "user": text("fresh-user"), "port": {Value: json.RawMessage("7")}}
 	for name, test := range map[string]struct {
 		rendered, live string
 		fields         []string
@@ -146,7 +146,7 @@ func TestFromLive(t *testing.T) {
 func TestFromLiveCertificate(t *testing.T) {
 	const manifest = "{apiVersion: v1, kind: Secret, data: {tls.crt: {{b64enc .Cert}}, tls.key: {{b64enc .Key}}}}"
 	values, before := certificates(t, "365"), certificates(t, "365")["web"]
-	render1 := func(value render.GeneratedValue) *unstructured.Unstructured {
+	render1 := func(value component.GeneratedValue) *unstructured.Unstructured {
 		var pair map[string]string
 		if err := json.Unmarshal(value.Value, &pair); err != nil {
 			t.Fatal(err)

@@ -6,13 +6,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
 // Secrets returns the Secrets among some objects that may contain secret values. If a value is in
 // none of them, a template may have transformed it. Then all Secrets count.
-func Secrets(values render.Generated, objects map[object.ID]*unstructured.Unstructured) []object.ID {
+func Secrets(values component.Generated, objects map[object.ID]*unstructured.Unstructured) []object.ID {
 	values = Without(values, Times(values))
 	found := map[string]bool{}
 	var all, containing []object.ID
@@ -38,7 +38,7 @@ func Secrets(values render.Generated, objects map[object.ID]*unstructured.Unstru
 // Restored returns the values after a rollback: the former ones, and those that the failed update has
 // added. A database may have initialised its volume with them. It leaves out values that derive from
 // a replaced one, such as a certificate of a renewed CA.
-func Restored(former, failed render.Generated) render.Generated {
+func Restored(former, failed component.Generated) component.Generated {
 	var replaced []string
 	for id, value := range former {
 		if !bytes.Equal(value.Value, failed[id].Value) {
@@ -55,13 +55,13 @@ func Restored(former, failed render.Generated) render.Generated {
 
 // Unmatched returns the new certificates whose CA was not read back, and is in a rendered object that does
 // not exist. That CA is generated again, so the live certificates would not match it.
-func Unmatched(taken, fresh render.Generated, absent []*unstructured.Unstructured) render.Generated {
+func Unmatched(taken, fresh component.Generated, absent []*unstructured.Unstructured) component.Generated {
 	lost := Without(fresh, taken)
 	var needed []string
 	for _, obj := range absent {
 		needed = append(needed, ContainedIn(lost, obj)...)
 	}
-	unmatched := render.Generated{}
+	unmatched := component.Generated{}
 	for _, id := range WithSigned(fresh, needed) {
 		if fresh[id].SignedBy != "" {
 			unmatched[id] = fresh[id]

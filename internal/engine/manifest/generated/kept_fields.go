@@ -13,7 +13,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -23,7 +22,7 @@ import (
 // If the inputs are unchanged, every difference comes from generated values. Otherwise, a difference
 // may be the change that the user wants. Then only data stays, and only if no other text is visible
 // around its values.
-func (p Pair) Keep(values render.Generated, open []string, unchanged bool) (kept []component.KeptField, lost []string) {
+func (p Pair) Keep(values component.Generated, open []string, unchanged bool) (kept []component.KeptField, lost []string) {
 	forms := formsOf(values)
 	for _, pointer := range p.Fields {
 		rendered, isText := stringAt(p.Rendered, pointer)
@@ -87,13 +86,13 @@ func certificatesIn(field component.KeptField) []*x509.Certificate {
 func HoldsCertificate(field component.KeptField) bool { return len(certificatesIn(field)) > 0 }
 
 // Certificates returns the sorted identities of the values that are certificates.
-func Certificates(values render.Generated) []string {
+func Certificates(values component.Generated) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(values)), func(id string) bool { return Certificate(values[id]) == nil })
 }
 
 // Due returns the result of [Expiring], or all certificates if one in a kept field expires. Nothing
 // says which value that one stands for.
-func Due(values render.Generated, kept []component.KeptField, now time.Time) []string {
+func Due(values component.Generated, kept []component.KeptField, now time.Time) []string {
 	for _, field := range kept {
 		if slices.ContainsFunc(certificatesIn(field), func(c *x509.Certificate) bool { return expires(c, now) }) {
 			return Certificates(values)

@@ -10,7 +10,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
 func TestKeep(t *testing.T) {
@@ -31,7 +30,7 @@ func TestKeep(t *testing.T) {
 				Rendered: objectOf(t, test.section+": {p: "+test.rendered+"}"), Live: objectOf(t, test.section+": {p: "+test.live+"}"),
 				Fields: []string{"/" + test.section + "/p"},
 			}
-			kept, lost := pair.Keep(render.Generated{"password": text("fresh-password")}, nil, test.unchanged)
+			kept, lost := pair.Keep(component.Generated{"password": text("fresh-password")}, nil, test.unchanged)
 			if len(kept) != test.kept || len(lost) != test.lost || len(kept) > 0 && kept[0].Text != test.live {
 				t.Errorf("it keeps %v, and loses %v", kept, lost)
 			}
@@ -52,7 +51,7 @@ func TestLocate(t *testing.T) {
 	}
 }
 
-func pemOf(t *testing.T, value render.GeneratedValue) string {
+func pemOf(t *testing.T, value component.GeneratedValue) string {
 	t.Helper()
 	var pair struct{ Cert string }
 	if err := json.Unmarshal(value.Value, &pair); err != nil {
@@ -73,7 +72,7 @@ func TestCertificatesOfATakeover(t *testing.T) {
 		}
 	})
 	t.Run("a chain is read as two certificates", func(t *testing.T) {
-		chain := func(values render.Generated) string {
+		chain := func(values component.Generated) string {
 			return evaluate(t, "data: {crt: {{quote .}}}", pemOf(t, values["web"])+pemOf(t, values["ca"]))
 		}
 		taken := generated.FromLive(fresh, []generated.Pair{{Rendered: objectOf(t, chain(fresh)), Live: objectOf(t, chain(old)), Fields: []string{"/data"}}})

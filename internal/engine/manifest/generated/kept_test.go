@@ -9,13 +9,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 )
 
-func resultOf(function, text, from string) render.GeneratedValue {
-	return render.GeneratedValue{Function: function, Value: []byte(strconv.Quote(text)), SignedBy: from}
+func resultOf(function, text, from string) component.GeneratedValue {
+	return component.GeneratedValue{Function: function, Value: []byte(strconv.Quote(text)), SignedBy: from}
 }
 
 func TestSecrets(t *testing.T) {
@@ -27,7 +27,7 @@ func TestSecrets(t *testing.T) {
 		objects[id] = &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": id.Kind, "data": data}}
 	}
 	for name, test := range map[string]struct {
-		value render.GeneratedValue
+		value component.GeneratedValue
 		want  []string
 	}{
 		"a password is in one Secret":              {resultOf("randAlpha", "password", ""), []string{"login"}},
@@ -35,7 +35,7 @@ func TestSecrets(t *testing.T) {
 		"a time is no reason for a Secret to stay": {resultOf("now", "2026-01-01T00:00:00Z", ""), nil},
 	} {
 		var got []string
-		for _, id := range generated.Secrets(render.Generated{"value": test.value}, objects) {
+		for _, id := range generated.Secrets(component.Generated{"value": test.value}, objects) {
 			got = append(got, id.Name)
 		}
 		slices.Sort(got)
@@ -46,11 +46,11 @@ func TestSecrets(t *testing.T) {
 }
 
 func TestRestored(t *testing.T) {
-	former := render.Generated{"password": resultOf("randAlpha", "former", "")}
-	failed := render.Generated{
+	former := component.Generated{"password": resultOf("randAlpha", "former", "")}
+	failed := component.Generated{
 		"password": resultOf("randAlpha", "regenerated", ""), "hash": resultOf("bcrypt", "of regenerated", "password"), "added": resultOf("randAlpha", "added", ""),
 	}
-	want := render.Generated{"password": former["password"], "added": failed["added"]}
+	want := component.Generated{"password": former["password"], "added": failed["added"]}
 	if diff := cmp.Diff(want, generated.Restored(former, failed)); diff != "" {
 		t.Error(diff)
 	}

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -23,7 +23,7 @@ type Pair struct {
 
 // FromLive returns the values that existing objects have in place of new ones. It omits values that
 // no field contains, or that a field contains together with another text.
-func FromLive(fresh render.Generated, pairs []Pair) render.Generated {
+func FromLive(fresh component.Generated, pairs []Pair) component.Generated {
 	forms := formsOf(fresh)
 	texts := map[string]map[string]string{}
 	for _, pair := range pairs {
@@ -36,7 +36,7 @@ func FromLive(fresh render.Generated, pairs []Pair) render.Generated {
 			}
 		}
 	}
-	taken := render.Generated{}
+	taken := component.Generated{}
 	for _, id := range slices.Sorted(maps.Keys(texts)) {
 		value := fresh[id]
 		all := partsOf(value)

@@ -3,7 +3,7 @@ package generated
 import (
 	"encoding/json"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/generate"
 )
 
@@ -15,7 +15,7 @@ const (
 
 // partsOf returns the texts of a value by name: those of a certificate and its key, or a single one
 // without a name. Values of any other form have none.
-func partsOf(value render.GeneratedValue) map[string]string {
+func partsOf(value component.GeneratedValue) map[string]string {
 	var text string
 	if json.Unmarshal(value.Value, &text) == nil {
 		return map[string]string{"": text}
@@ -32,7 +32,7 @@ func partsOf(value render.GeneratedValue) map[string]string {
 }
 
 // withParts returns a value with other texts.
-func withParts(value render.GeneratedValue, texts map[string]string) render.GeneratedValue {
+func withParts(value component.GeneratedValue, texts map[string]string) component.GeneratedValue {
 	var content any = texts[""]
 	if texts[certPart] != "" {
 		content = texts
@@ -46,8 +46,8 @@ func withParts(value render.GeneratedValue, texts map[string]string) render.Gene
 }
 
 // Without returns those values that another set does not have.
-func Without(values, known render.Generated) render.Generated {
-	rest := render.Generated{}
+func Without(values, known component.Generated) component.Generated {
+	rest := component.Generated{}
 	for id, value := range values {
 		if _, found := known[id]; !found {
 			rest[id] = value
@@ -57,8 +57,8 @@ func Without(values, known render.Generated) render.Generated {
 }
 
 // Times returns the values that are only a time, and therefore not secret.
-func Times(values render.Generated) render.Generated {
-	times := render.Generated{}
+func Times(values component.Generated) component.Generated {
+	times := component.Generated{}
 	for id, value := range values {
 		if generate.KindOf(value.Function) == generate.Clock {
 			times[id] = value
@@ -68,7 +68,7 @@ func Times(values render.Generated) render.Generated {
 }
 
 // Texts returns the texts of all values that are secret.
-func Texts(values render.Generated) []string {
+func Texts(values component.Generated) []string {
 	var all []string
 	for _, value := range values {
 		if generate.KindOf(value.Function) == generate.Clock {

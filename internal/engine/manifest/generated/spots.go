@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -30,7 +30,7 @@ type found struct {
 const shortest = 6
 
 // ContainedIn returns the identities of the values that an object contains.
-func ContainedIn(values render.Generated, obj *unstructured.Unstructured) []string {
+func ContainedIn(values component.Generated, obj *unstructured.Unstructured) []string {
 	var ids []string
 	forms := formsOf(values)
 	eachText(obj, func(_, text string) {
@@ -43,7 +43,7 @@ func ContainedIn(values render.Generated, obj *unstructured.Unstructured) []stri
 }
 
 // FieldsOf returns the JSON pointers to the fields of an object that contain values.
-func FieldsOf(values render.Generated, obj *unstructured.Unstructured) []string {
+func FieldsOf(values component.Generated, obj *unstructured.Unstructured) []string {
 	var pointers []string
 	forms := formsOf(values)
 	eachText(obj, func(pointer, text string) {
@@ -56,7 +56,7 @@ func FieldsOf(values render.Generated, obj *unstructured.Unstructured) []string 
 }
 
 // formsOf returns the texts in which objects can contain the values.
-func formsOf(values render.Generated) map[string]spot {
+func formsOf(values component.Generated) map[string]spot {
 	forms := map[string]spot{}
 	for id, value := range values {
 		for part, text := range partsOf(value) {

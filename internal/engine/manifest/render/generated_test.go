@@ -14,6 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
@@ -362,7 +363,7 @@ data: {{ dict "ca" $ca "signed" $signed "caWithKey" $caWithKey "withKey" $withKe
 	// One certificate gets another lifetime, and one is generated again.
 	in.Values = map[string]any{"days": int64(60)}
 	in.Generated = maps.Clone(first.Generated)
-	maps.DeleteFunc(in.Generated, func(_ string, value GeneratedValue) bool { return strings.Contains(value.Place, `"other"`) })
+	maps.DeleteFunc(in.Generated, func(_ string, value component.GeneratedValue) bool { return strings.Contains(value.Place, `"other"`) })
 	renewed := pairs(mustRender(t, in))
 	check(renewed)
 	var changed []string

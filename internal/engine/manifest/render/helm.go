@@ -37,7 +37,7 @@ type rendered struct {
 	notes   []string
 	info    component.ChartInfo
 	// generated are the stored values and those of this pass.
-	generated Generated
+	generated component.Generated
 	// repeatable means that another pass cannot differ, and independent that no generated value was used.
 	repeatable, independent bool
 }

@@ -17,13 +17,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Generated are the values that templates have generated, by the identity of the call. See the
-// package comment for their use.
-type Generated = generate.Values
-
-// GeneratedValue is the result of one call of a function that is random or reads the clock.
-type GeneratedValue = generate.Value
-
 // helpersAPI is the API version under which the templates of charts look up the functions of
 // [generate.Session]: Helm does not let callers replace its functions, but asks us for lookups.
 const helpersAPI = "generated.terraform-provider-component"

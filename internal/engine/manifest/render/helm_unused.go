@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -78,7 +79,7 @@ func (t *trials) ineffective(ctx context.Context, suspects []jsonvalue.Path) []j
 }
 
 // without returns the output of each template for the values without some keys.
-func (t *trials) without(paths []jsonvalue.Path) (map[string]string, Generated, error) {
+func (t *trials) without(paths []jsonvalue.Path) (map[string]string, component.Generated, error) {
 	in := t.in
 	in.Values = jsonvalue.Map(in.Values, func(leaf any) any { return leaf }).(map[string]any)
 	for _, path := range paths {

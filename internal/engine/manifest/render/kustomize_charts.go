@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -166,8 +167,8 @@ func (c *inflated) pass(ctx context.Context, in Input) (*rendered, error) {
 }
 
 // rescoped returns the values whose identities begin with one prefix, under another prefix.
-func rescoped(values Generated, from, to string) Generated {
-	found := Generated{}
+func rescoped(values component.Generated, from, to string) component.Generated {
+	found := component.Generated{}
 	for id, value := range values {
 		if own, ok := strings.CutPrefix(id, from); ok {
 			if value.SignedBy != "" {

@@ -100,7 +100,7 @@ type Input struct {
 	APIVersions []string
 	// Generated are the values of previous renderings. They are only read. Missing values are
 	// generated.
-	Generated Generated
+	Generated component.Generated
 	// Digest is the digest of the source and the inputs of the component, for templates of
 	// kustomizations.
 	Digest string
@@ -160,7 +160,7 @@ type Output struct {
 	Decrypted map[object.ID][]string
 	// Generated are the values of [Input.Generated], used or not, and those that are new
 	// in this rendering. It is nil if the source generates none.
-	Generated Generated
+	Generated component.Generated
 	// Independent means that the objects would certainly be the same with other generated values.
 	Independent bool
 	// Notes are sentences for the user.

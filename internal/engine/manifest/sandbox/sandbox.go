@@ -96,7 +96,7 @@ var shared = sync.OnceValue(func() *Pool { return NewPool(defaults.within(thisMa
 // Warm starts a process, once, so that it is ready when the first source is rendered.
 var Warm = sync.OnceFunc(func() { shared().warm() })
 
-// Render calls [sensitive.Render] in a separate process.
+// Render calls [sensitive.Renderer.Render] in a separate process.
 func Render(ctx context.Context, in Input) (*render.Output, error) { return shared().Render(ctx, in) }
 
 // Renderings returns how often [Render] was called.

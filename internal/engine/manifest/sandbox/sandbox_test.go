@@ -92,10 +92,10 @@ func TestSameObjects(t *testing.T) {
 	for name, in := range publicSources(t) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			want, wantErr := sensitive.Render(t.Context(), in)
+			want, wantErr := new(sensitive.Renderer).Render(t.Context(), in)
 			if wantErr == nil && len(want.Generated) > 0 {
 				in.Generated = want.Generated
-				want, wantErr = sensitive.Render(t.Context(), in)
+				want, wantErr = new(sensitive.Renderer).Render(t.Context(), in)
 			}
 			got, err := Render(t.Context(), Input{Input: in})
 			if (err == nil) != (wantErr == nil) || err != nil && err.Error() != wantErr.Error() {
@@ -309,7 +309,7 @@ func BenchmarkRender(b *testing.B) {
 	in := input(b, map[string]string{"Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n", "templates/a.yaml": configMap("a")})
 	b.Run("here", func(b *testing.B) {
 		for b.Loop() {
-			if _, err := sensitive.Render(b.Context(), in.Input); err != nil {
+			if _, err := new(sensitive.Renderer).Render(b.Context(), in.Input); err != nil {
 				b.Fatal(err)
 			}
 		}

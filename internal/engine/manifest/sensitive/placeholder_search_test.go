@@ -194,7 +194,7 @@ func TestMessagesHideSecretsAndTheirParts(t *testing.T) {
 			in := secretly(t, map[string]string{"templates/x.yaml": test.template}, map[string]any{"level": "info"}, map[string]any{
 				"password": "S3cr3t-Zq9-Long",
 			})
-			_, err := Render(t.Context(), in)
+			_, err := new(Renderer).Render(t.Context(), in)
 			if err == nil {
 				t.Fatal("there is no error")
 			}

@@ -157,7 +157,7 @@ func TestSecretNamesAreRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in := secretly(t, map[string]string{"templates/x.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: " + test.metadata + "}"},
 				nil, map[string]any{"password": "hidden-name", "pin": int64(471), "digit": int64(4), "short": "Qz", "size": int64(3)})
-			_, err := Render(t.Context(), in)
+			_, err := new(Renderer).Render(t.Context(), in)
 			if !test.refused {
 				if err != nil {
 					t.Error(err)

@@ -20,11 +20,6 @@ type Renderer struct{ plain render.Renderer }
 
 // Render is like [render.Renderer.Render], but its output names the secret fields, and its errors
 // contain no secrets. Neither applies to an input with [render.Input.ForComparison].
-func Render(ctx context.Context, in render.Input) (*render.Output, error) {
-	return new(Renderer).Render(ctx, in)
-}
-
-// Render is like the function [Render], but reuses the work of the previous call.
 func (r *Renderer) Render(ctx context.Context, in render.Input) (*render.Output, error) {
 	defer r.plain.Forget()
 	seen := watchLookups(&in)

@@ -35,7 +35,7 @@ func helmChart(t testing.TB, contents map[string]string) render.Input {
 
 func mustRender(t testing.TB, in render.Input) *render.Output {
 	t.Helper()
-	out, err := Render(t.Context(), in)
+	out, err := new(Renderer).Render(t.Context(), in)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +86,7 @@ func TestSensitive(t *testing.T) {
 				"db": map[string]any{"password": secret, "pin": int64(987), "user": "admin"}, "global": map[string]any{"pin": int64(987)},
 			}
 			in.Sensitive = map[string]any{"db": map[string]any{"password": secret, "pin": int64(987)}, "global": map[string]any{"pin": int64(987)}}
-			_, err := Render(t.Context(), in)
+			_, err := new(Renderer).Render(t.Context(), in)
 			if err == nil {
 				t.Fatal("it is rendered")
 			}
@@ -107,7 +107,7 @@ func TestTemplateSecrets(t *testing.T) {
 	})
 	in.Values = map[string]any{"password": "hunter22"}
 	in.Sensitive = in.Values
-	_, err := Render(t.Context(), in)
+	_, err := new(Renderer).Render(t.Context(), in)
 	if len(object.Problems(err)) != 3 || strings.Contains(err.Error(), "hunter22") || strings.Contains(err.Error(), "from-a-file") {
 		t.Errorf("the error is %v", err)
 	}
@@ -173,7 +173,7 @@ func TestEndlessLookups(t *testing.T) {
 			asked++
 			return nil, nil
 		}
-		_, err := Render(t.Context(), in)
+		_, err := new(Renderer).Render(t.Context(), in)
 		wantProblems(t, err, "look up more than 2000 different objects")
 		if err != nil && !strings.Contains(err.Error(), name) {
 			t.Errorf("the error does not name %s: %v", name, err)
@@ -200,7 +200,7 @@ func TestHelm4Advice(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in := helmChart(t, map[string]string{"templates/a.yaml": configMap("a") + "data: {a: {{ " + test.expression + " | quote }}}"})
 			in.HelmVersion = test.version
-			_, err := Render(t.Context(), in)
+			_, err := new(Renderer).Render(t.Context(), in)
 			if err == nil || !strings.HasPrefix(err.Error(), "templates/a.yaml") || strings.Contains(err.Error(), "helm_version = 4") != test.advised {
 				t.Errorf("error %q, want the file, and the advice: %v", err, test.advised)
 			}
@@ -217,7 +217,7 @@ func TestErrorsHideGeneratedValues(t *testing.T) {
 	for _, value := range in.Generated {
 		in.Values = map[string]any{"stored": strings.Trim(string(value.Value), `"`)}
 	}
-	_, err := Render(t.Context(), in)
+	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, "execution error at (app/templates/a.yaml): not (sensitive)")
 	if strings.Contains(err.Error(), "_generated") {
 		t.Errorf("the error shows the rewritten template: %v", err)

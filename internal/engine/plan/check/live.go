@@ -10,7 +10,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -98,7 +97,7 @@ func removalsOf(s *session.Access, p preview.Preview, changes []*decide.Change, 
 
 // sparePasswords keeps the passwords of the data that a create would prune. A create names no data, because
 // its approved plan may have known neither the former objects nor the new ones.
-func sparePasswords(removals []*record.Removal, values render.Generated, live observe.LiveObjects) {
+func sparePasswords(removals []*record.Removal, values component.Generated, live observe.LiveObjects) {
 	var passwords []object.ID
 	if slices.ContainsFunc(removals, func(removal *record.Removal) bool { return object.HasVolumes(removal.Item.ID.GroupKind()) }) {
 		passwords = generated.Secrets(values, live)

@@ -3,6 +3,8 @@ package generate
 import (
 	"encoding/json"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 // shortestSecret is the minimum length of a text that is recognised as a generated value. Shorter
@@ -15,7 +17,7 @@ type texts map[string]string
 
 // enter adds a value. If several values have the same text, the first identity in alphabetical
 // order is used, so that the result is always the same.
-func (t texts) enter(identity string, value Value) {
+func (t texts) enter(identity string, value component.GeneratedValue) {
 	var text string
 	if json.Unmarshal(value.Value, &text) != nil {
 		found := certificateOf(value.Value)

@@ -10,12 +10,14 @@ import (
 	"slices"
 	"text/template"
 	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 // Session generates the values of one rendering. Templates are evaluated one after the other.
 type Session struct {
-	stored Values
-	drawn  Values
+	stored component.Generated
+	drawn  component.Generated
 	// texts contains the texts of the values. It is nil until it is needed.
 	texts texts
 	now   time.Time
@@ -50,8 +52,8 @@ type frame struct {
 // NewSession returns a session that uses stored values, and never changes them. now is the time for
 // new values. files are the paths of all templates. former is the result of [Session.Former] for
 // the same templates.
-func NewSession(stored Values, now time.Time, files []string, former map[string]string) *Session {
-	s := &Session{stored: stored, drawn: Values{}, now: now.UTC(), files: map[string]bool{}, former: former, used: map[string]bool{}}
+func NewSession(stored component.Generated, now time.Time, files []string, former map[string]string) *Session {
+	s := &Session{stored: stored, drawn: component.Generated{}, now: now.UTC(), files: map[string]bool{}, former: former, used: map[string]bool{}}
 	for _, file := range files {
 		s.files[file] = true
 	}
@@ -67,13 +69,13 @@ func (s *Session) Start() {
 
 // Values returns the stored values, used or not, together with the new ones. It returns nil if
 // there are none.
-func (s *Session) Values() Values {
+func (s *Session) Values() component.Generated {
 	if len(s.stored)+len(s.drawn) == 0 {
 		return nil
 	}
 	all := maps.Clone(s.stored)
 	if all == nil {
-		all = Values{}
+		all = component.Generated{}
 	}
 	maps.Copy(all, s.drawn)
 	return all
@@ -201,7 +203,7 @@ func (s *Session) draw(c call, function reflect.Type, original func() []reflect.
 	if err != nil {
 		return results
 	}
-	s.drawn[c.identity] = Value{Function: c.function, Place: c.place, Value: text, SignedBy: c.madeOf()}
+	s.drawn[c.identity] = component.GeneratedValue{Function: c.function, Place: c.place, Value: text, SignedBy: c.madeOf()}
 	if s.texts != nil {
 		s.texts.enter(c.identity, s.drawn[c.identity])
 	}

@@ -5,7 +5,7 @@ import (
 	"io/fs"
 	"slices"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/generate"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 // Result is a source with evaluated templates.
@@ -16,7 +16,7 @@ type Result struct {
 	// Notes are sentences for the user.
 	Notes []string
 	// Generated are the values of [Input.Generated], and those that are new.
-	Generated generate.Values
+	Generated component.Generated
 	files     map[string]*output
 	groups    []*group
 }

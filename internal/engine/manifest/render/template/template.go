@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"time"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
@@ -52,7 +53,7 @@ type Input struct {
 	// Now is the time for the templates.
 	Now time.Time
 	// Generated are the values of previous evaluations.
-	Generated generate.Values
+	Generated component.Generated
 	// ForComparison means that new values are never stored; see [generate.Session.ShareKeys].
 	ForComparison bool
 

@@ -82,8 +82,8 @@ func wantsOfRelease(
 	output, err := render.Released{
 		Chart: found.Chart, Version: found.ChartVersion, Manifest: found.Manifest, Hooks: found.Hooks, CRDs: found.CRDs,
 	}.Render(render.Input{
-		Name: found.Name, Namespace: found.Namespace, Revision: found.Revision, AnnotationPrefix: s.Options.AnnotationPrefix,
-		IsInstall: found.Revision == 1, IsUpgrade: found.Revision != 1,
+		Release:          render.Release{Name: found.Name, Namespace: found.Namespace, Revision: found.Revision, IsInstall: found.Revision == 1},
+		AnnotationPrefix: s.Options.AnnotationPrefix,
 	})
 	if output == nil {
 		return nil, nil, fault.ComponentErrorf("The Helm release cannot be read", "Release %s: %w", found, err)

@@ -56,7 +56,7 @@ func grownChart(templates, lines int) render.Input {
 		}
 		files[fmt.Sprintf("templates/%d.yaml", i)] = text
 	}
-	return render.Input{FS: memfs.New(files), Name: "bench", Namespace: "bench"}
+	return render.Input{Files: render.Files{FS: memfs.New(files)}, Release: render.Release{Name: "bench", Namespace: "bench"}}
 }
 
 // rendering returns the experiment that renders a chart. A run is the mean of several renderings,

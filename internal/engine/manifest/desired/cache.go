@@ -54,7 +54,7 @@ func (m *renderCache) put(component, key string, rendered *Rendered) {
 // renderKey identifies what the objects and their policies depend on. It is empty if that cannot be encoded.
 func renderKey(files component.Artifact, in sandbox.Input, c component.Component, release ReleaseState, readsCluster bool) string {
 	content := c.Content
-	in.FS, content.Source = nil, nil // The artifact identifies both.
+	in.Files.FS, content.Source = nil, nil // The artifact identifies both.
 	sent, unsent := in.Digest()
 	text, err := object.EncodeCanonical([]any{files, sent, content, readsCluster, release.Renewal != nil, release.Alone, len(release.Held) > 0})
 	if errors.Join(unsent, err) != nil {

@@ -37,18 +37,31 @@ func (r *Renderer) encryptedInput(
 		return sandbox.Input{}, nil, err
 	}
 	input := render.Input{
-		FS: artifact.FS, Inline: artifact.Inline, Attached: artifact.Attached, Chart: artifact.Chart, Path: cmp.Or(artifact.File, c.Path),
-		SkipSchema: c.SkipSchema, SkipCRDs: c.SkipCRDs, HelmVersion: c.HelmVersion,
-		Name: c.ReleaseName(), Namespace: c.ObjectNamespace(), Component: c.Namespace + "/" + c.Name, Dependencies: c.DependencyNames(),
-		Revision: int(release.Revision), IsInstall: !release.Installed, IsUpgrade: release.Installed,
-		Values: in.Values, Integers: in.Integers, Sensitive: in.Sensitive, Alternatives: in.Alternatives,
-		KubeVersion: release.Capabilities.KubeVersion, APIVersions: release.Capabilities.APIVersions,
-		Digest: c.Digest(artifact.Digest), FormerPolicies: release.FormerPolicies,
-		SourceDigest: cmp.Or(artifact.ArchiveDigest, artifact.Digest), SourceRevision: cmp.Or(artifact.ArchiveRevision, artifact.Revision),
-		Lookup: r.Inputs.Lookups(ctx, c, own), AnnotationPrefix: s.Options.AnnotationPrefix,
+		Files: render.Files{
+			FS: artifact.FS, Inline: artifact.Inline, Attached: artifact.Attached, Chart: artifact.Chart,
+			Path: cmp.Or(artifact.File, c.Path),
+		},
+		Helm: render.Helm{
+			SkipSchema: c.SkipSchema, SkipCRDs: c.SkipCRDs, Version: c.HelmVersion, Integers: in.Integers,
+			FormerPolicies: release.FormerPolicies,
+		},
+		Release: render.Release{
+			Name: c.ReleaseName(), Namespace: c.ObjectNamespace(), Revision: int(release.Revision),
+			IsInstall: !release.Installed, KubeVersion: release.Capabilities.KubeVersion,
+			APIVersions: release.Capabilities.APIVersions,
+		},
+		Component: render.Component{
+			Name: c.Namespace + "/" + c.Name, Dependencies: c.DependencyNames(), Digest: c.Digest(artifact.Digest),
+			SourceDigest:   cmp.Or(artifact.ArchiveDigest, artifact.Digest),
+			SourceRevision: cmp.Or(artifact.ArchiveRevision, artifact.Revision),
+		},
+		Secrets:          render.Secrets{Sensitive: in.Sensitive, Alternatives: in.Alternatives},
+		Values:           in.Values,
+		Lookup:           r.Inputs.Lookups(ctx, c, own),
+		AnnotationPrefix: s.Options.AnnotationPrefix,
 	}
 	if directory, ok := c.Source.(source.Directory); ok {
-		input.Directory = directory.Path
+		input.Files.Directory = directory.Path
 	}
 	// A stored record does not tell an empty map from none.
 	if len(release.Generated) > 0 {
@@ -61,6 +74,6 @@ func (r *Renderer) encryptedInput(
 }
 
 func (r *Renderer) decrypted(ctx context.Context, c component.Component, in *inputs.Set, input sandbox.Input) (_ sandbox.Input, err error) {
-	input.FS, input.Decrypted, err = inputs.Decrypt(ctx, r.Inputs.Access, c, in, input.FS)
+	input.Files.FS, input.Secrets.Decrypted, err = inputs.Decrypt(ctx, r.Inputs.Access, c, in, input.Files.FS)
 	return input, fault.SourceErrors(err)
 }

@@ -40,9 +40,9 @@ func QuestionsOf(in sandbox.Input) Questions {
 	var q Questions
 	values, _ := json.Marshal(in.Values)
 	q.search(values)
-	_ = fs.WalkDir(in.FS, ".", func(name string, entry fs.DirEntry, err error) error {
+	_ = fs.WalkDir(in.Files.FS, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err == nil && !entry.IsDir() && path.Ext(name) != ".md" {
-			q.search(unpacked(in.FS, name))
+			q.search(unpacked(in.Files.FS, name))
 		}
 		return nil
 	})

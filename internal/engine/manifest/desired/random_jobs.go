@@ -26,7 +26,8 @@ func (s *settler) randomJobs(ctx context.Context, out *render.Output) []object.I
 	}
 	// Certificates stay, because they are slow to generate.
 	other := s.in
-	other.Generated, other.Alternatives = generated.Without(out.Generated, without(out.Generated, generated.Certificates(out.Generated))), nil
+	other.Secrets.Alternatives = nil
+	other.Generated = generated.Without(out.Generated, without(out.Generated, generated.Certificates(out.Generated)))
 	again, err := sandbox.Render(ctx, other)
 	if err != nil || again == nil {
 		return nil

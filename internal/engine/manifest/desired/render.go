@@ -58,8 +58,8 @@ func (r *Renderer) Render(
 	if rendered.Generated = output.Generated; rendered.Generated == nil {
 		rendered.Generated = release.Generated
 	}
-	rendered.FoundOwn, rendered.Missed = len(view.found(output, input.Namespace)) > 0, view.missed()
-	rendered.foundClaims, rendered.Queries = view.claims(), view.queries(output, input.Namespace)
+	rendered.FoundOwn, rendered.Missed = len(view.found(output, input.Release.Namespace)) > 0, view.missed()
+	rendered.foundClaims, rendered.Queries = view.claims(), view.queries(output, input.Release.Namespace)
 	rendered.addSecrets(output, in.AllWriteOnly)
 	rendered.enterSecrets(settler.secretFields(ctx, output), false)
 	rendered.randomJobs = settler.randomJobs(ctx, output)
@@ -144,7 +144,7 @@ type ReleaseState struct {
 	record *record.Record
 	// Creates means that the component has no state.
 	Creates bool
-	// FormerPolicies is [render.Input.FormerPolicies].
+	// FormerPolicies is [render.Helm.FormerPolicies].
 	FormerPolicies bool
 	// Written means that an apply has changed the cluster since the last rendering.
 	Written bool
@@ -171,7 +171,7 @@ func VisibleCapabilities(c component.Component, capabilities component.Capabilit
 // addSecrets notes which values of the objects derive from secret inputs.
 func (r *Rendered) addSecrets(output *render.Output, allWriteOnly bool) {
 	for i, found := range output.Secrets {
-		r.enterSecrets(found, allWriteOnly || i == 1)
+		r.enterSecrets(found, allWriteOnly || render.VariantAt(i) == render.WithoutWriteOnly)
 	}
 	// These values are compared, even if they are next to a write-only one.
 	r.enterSecrets(output.LookedUp, false)

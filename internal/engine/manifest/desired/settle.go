@@ -56,7 +56,7 @@ func (s *settler) render(ctx context.Context, renewal *Renewal) (*render.Output,
 		return s.renderAlone(ctx, first)
 	}
 	settled := first
-	if s.view.expect(first, s.in.Namespace) {
+	if s.view.expect(first, s.in.Release.Namespace) {
 		again := s.in
 		again.Generated = first.Generated
 		second, err := sandbox.Render(ctx, again)
@@ -67,7 +67,7 @@ func (s *settler) render(ctx context.Context, renewal *Renewal) (*render.Output,
 		rendered := len(second.Manifests)
 		addMissing(second, first)
 		for i := rendered; i < len(second.Manifests); i++ {
-			second.Manifests[i].UnlessExists = s.view.expects(placedIn(second.Manifests[i].ID(), s.in.Namespace))
+			second.Manifests[i].UnlessExists = s.view.expects(placedIn(second.Manifests[i].ID(), s.in.Release.Namespace))
 		}
 		if len(generated.Without(first.Generated, s.in.Generated)) > 0 {
 			markUnstable(second, first)
@@ -80,17 +80,17 @@ func (s *settler) render(ctx context.Context, renewal *Renewal) (*render.Output,
 // renderAlone renders like a new installation, for which no object of the component exists yet. known
 // is a rendering that finds them.
 func (s *settler) renderAlone(ctx context.Context, known *render.Output) (*render.Output, error) {
-	s.view.hide(s.view.found(known, s.in.Namespace))
+	s.view.hide(s.view.found(known, s.in.Release.Namespace))
 	defer s.view.hide(nil)
 	again := s.in
-	again.IsInstall, again.IsUpgrade, again.Alternatives = true, false, nil
+	again.Release.IsInstall, again.Secrets.Alternatives = true, nil
 	return sandbox.Render(ctx, again)
 }
 
 // keepExisting adds the objects that templates omit because they exist. They are not written again,
 // unless their values are renewed.
 func (s *settler) keepExisting(ctx context.Context, out *render.Output, renewal *Renewal) error {
-	ids := s.view.unrendered(out, s.in.Namespace, s.owns)
+	ids := s.view.unrendered(out, s.in.Release.Namespace, s.owns)
 	if len(ids) == 0 {
 		return nil
 	}
@@ -104,10 +104,10 @@ func (s *settler) keepExisting(ctx context.Context, out *render.Output, renewal 
 		return ctx.Err()
 	}
 	without.Manifests = slices.DeleteFunc(without.Manifests, func(manifest object.Manifest) bool {
-		return !slices.Contains(ids, placedIn(manifest.ID(), s.in.Namespace))
+		return !slices.Contains(ids, placedIn(manifest.ID(), s.in.Release.Namespace))
 	})
 	for i, manifest := range without.Manifests {
-		if _, renewed := cmp.Or(renewal, &Renewal{}).Fields[placedIn(manifest.ID(), s.in.Namespace)]; renewed {
+		if _, renewed := cmp.Or(renewal, &Renewal{}).Fields[placedIn(manifest.ID(), s.in.Release.Namespace)]; renewed {
 			continue
 		}
 		without.Manifests[i].UnlessExists = true
@@ -132,7 +132,7 @@ func (s *settler) renew(ctx context.Context, renewal *Renewal) error {
 	}
 	s.view.hide(slices.Collect(maps.Keys(renewal.Fields)))
 	again := s.in
-	again.IsInstall, again.IsUpgrade, again.Alternatives = true, false, nil
+	again.Release.IsInstall, again.Secrets.Alternatives = true, nil
 	out, err := sandbox.Render(ctx, again)
 	s.view.hide(nil)
 	if err != nil || out == nil {
@@ -142,7 +142,7 @@ func (s *settler) renew(ctx context.Context, renewal *Renewal) error {
 	fresh := generated.Without(out.Generated, s.in.Generated)
 	s.in.Generated = out.Generated
 	for _, manifest := range out.Manifests {
-		id := placedIn(manifest.ID(), s.in.Namespace)
+		id := placedIn(manifest.ID(), s.in.Release.Namespace)
 		fields, renewed := renewal.Fields[id]
 		if len(fields) == 0 {
 			fields = generated.FieldsOf(fresh, manifest.Object)

@@ -14,8 +14,8 @@ func (r *Rendered) UnusedValues(ctx context.Context, among map[string]any) []ren
 		return nil
 	}
 	in := r.Input.Input
-	in.Examine, in.Generated, in.ForComparison, in.Alternatives = among, r.Generated, true, nil
-	in.IsInstall, in.IsUpgrade, in.Lookup, in.Fetch = true, false, nil, nil
+	in.Helm.Examine, in.Generated, in.ForComparison, in.Secrets.Alternatives = among, r.Generated, true, nil
+	in.Release.IsInstall, in.Lookup, in.Fetch = true, nil, nil
 	out, err := sandbox.Render(ctx, sandbox.Input{Input: in})
 	if err != nil || out == nil {
 		return nil

@@ -23,7 +23,7 @@ type form struct {
 type forms []form
 
 func formsOf(ctx context.Context, c component.Component, in *Set, whole *source.Artifact, exact *source.Selection) forms {
-	input := render.Input{FS: exact.FS, Path: c.Path, Values: in.Values}
+	input := render.Input{Files: render.Files{FS: exact.FS, Path: c.Path}, Values: in.Values}
 	isFile := render.IsFile(input)
 	formOf := func(selection *source.Selection) form {
 		if isFile {
@@ -38,7 +38,7 @@ func formsOf(ctx context.Context, c component.Component, in *Set, whole *source.
 		return all
 	}
 	if c.Decryption != nil {
-		input.FS = decrypt.OnDemand(ctx, exact.FS, in.keys)
+		input.Files.FS = decrypt.OnDemand(ctx, exact.FS, in.keys)
 	}
 	portable := exact.Portable(render.UsesOf(input))
 	return append(forms{formOf(portable)}, all...)

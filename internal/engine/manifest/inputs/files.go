@@ -42,7 +42,9 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	}
 	forms := formsOf(ctx, c, in, whole, selection)
 	used := *whole
-	used.Notes = slices.Concat(whole.Notes, render.SkippedTemplates(render.Input{FS: whole.FS, Path: c.Path, Inline: whole.Inline}))
+	used.Notes = slices.Concat(whole.Notes, render.SkippedTemplates(render.Input{
+		Files: render.Files{FS: whole.FS, Path: c.Path, Inline: whole.Inline},
+	}))
 	used.FS, used.Digest = forms.preferring(applied, whole.Digest != "")
 	if want := c.SourceDigest; want != "" && forms.with(want) == nil {
 		return nil, unexpected(whole.URL, "source_digest", want, used.Digest)
@@ -59,7 +61,10 @@ func selectFiles(ctx context.Context, c component.Component, in *Set, whole *sou
 		}
 		return decrypt.OnDemand(ctx, files, in.keys)
 	}
-	needs, err := render.Needs(render.Input{FS: readable(whole.FS), Path: c.Path, Inline: whole.Inline, Values: in.Values})
+	needs, err := render.Needs(render.Input{
+		Files:  render.Files{FS: readable(whole.FS), Path: c.Path, Inline: whole.Inline},
+		Values: in.Values,
+	})
 	if err != nil {
 		return nil, fault.SourceErrors(err)
 	}
@@ -80,7 +85,9 @@ func packagedChart(whole *source.Artifact) *source.Artifact {
 		return whole
 	}
 	entries, err := fs.ReadDir(whole.FS, ".")
-	if err != nil || len(entries) != 1 || !render.IsChart(render.Input{FS: whole.FS, Path: entries[0].Name()}) {
+	if err != nil || len(entries) != 1 || !render.IsChart(render.Input{
+		Files: render.Files{FS: whole.FS, Path: entries[0].Name()},
+	}) {
 		return whole
 	}
 	chart := *whole

@@ -50,7 +50,11 @@ func built(t *testing.T, c component.Component, in *Set) (map[string]map[string]
 	if err != nil {
 		return nil, "", err
 	}
-	input := render.Input{FS: used.FS, Path: c.Path + used.File, Inline: used.Inline, Chart: used.Chart, Values: in.Values, Name: "web"}
+	input := render.Input{
+		Files:   render.Files{FS: used.FS, Path: c.Path + used.File, Inline: used.Inline, Chart: used.Chart},
+		Release: render.Release{Name: "web"},
+		Values:  in.Values,
+	}
 	if c.AllowRemoteBases {
 		input.Fetch = source.Fetch
 	}

@@ -29,12 +29,12 @@ func TestRendererForgetsInputs(t *testing.T) {
 			"charts/sub/values.yaml":      "map: {}",
 			"charts/sub/templates/b.yaml": configMap("b") + text,
 		})
-		in.Values, in.SkipSchema, in.IsUpgrade = map[string]any{"wanted": !flip(), "wrong": flip(), "count": int64(1)}, flip(), flip()
+		in.Values, in.Helm.SkipSchema, in.Release.IsInstall = map[string]any{"wanted": !flip(), "wrong": flip(), "count": int64(1)}, flip(), flip()
 		if flip() {
-			in.HelmVersion = 4
+			in.Helm.Version = 4
 		}
 		if flip() {
-			in.Integers = []string{"/count"}
+			in.Helm.Integers = []string{"/count"}
 		}
 		want, wantErr := new(Renderer).Render(t.Context(), in)
 		got, err := renderer.Render(t.Context(), in)
@@ -42,7 +42,7 @@ func TestRendererForgetsInputs(t *testing.T) {
 		if diff := cmp.Diff(want, got); diff != "" || fmt.Sprint(err) != fmt.Sprint(wantErr) {
 			t.Fatalf("step %d: error %v, want %v (-want +got):\n%s", step, err, wantErr, diff)
 		}
-		if in.Values["wrong"] == true && !in.SkipSchema {
+		if in.Values["wrong"] == true && !in.Helm.SkipSchema {
 			wantProblems(t, err, "do not match the schema")
 			continue
 		}

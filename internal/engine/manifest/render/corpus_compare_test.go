@@ -72,7 +72,7 @@ func (b corpusBuild) checkKustomization(t *testing.T, in Input) error {
 		return err
 	}
 	for _, manifest := range manifests {
-		if !exists(in.FS, manifest.Origin.File) {
+		if !exists(in.Files.FS, manifest.Origin.File) {
 			return fmt.Errorf("%s has no origin: %s", manifest.ID(), manifest.Origin)
 		}
 	}
@@ -89,7 +89,7 @@ func (b corpusBuild) checkChart(t *testing.T, in Input) error {
 	if err != nil {
 		return err
 	}
-	r, err := newRelease(in, in.FS)
+	r, err := newRelease(in, in.Files.FS)
 	if err != nil {
 		return err
 	}
@@ -234,7 +234,7 @@ func (b corpusBuild) checkManifests(t *testing.T, files fs.FS) error {
 			problems = append(problems, fmt.Errorf("%s: %w", file.File, err))
 		}
 	}
-	_, err = new(Renderer).Render(t.Context(), Input{FS: files})
+	_, err = new(Renderer).Render(t.Context(), Input{Files: Files{FS: files}})
 	return errors.Join(append(problems, sameProblems(refused, err))...)
 }
 

@@ -157,9 +157,9 @@ func (b corpusBuild) checkOtherCluster(t *testing.T, corpus string, counts *tall
 		}
 		in := b.input(t, corpus)
 		if version != "" {
-			in.KubeVersion = version
+			in.Release.KubeVersion = version
 		} else {
-			in.IsInstall, in.IsUpgrade = false, true
+			in.Release.IsInstall = false
 		}
 		_, err := new(Renderer).Render(t.Context(), in)
 		problem := sameFailure("", strings.TrimPrefix(want, "fails: "), err)
@@ -176,8 +176,11 @@ func (b corpusBuild) input(t testing.TB, corpus string) Input {
 	if b.Command[0] == "kustomize" {
 		return b.kustomizeInput(t, corpus)
 	}
-	in := Input{Name: b.Command[2], IsInstall: true, Revision: 1, Chart: true, APIVersions: DefaultAPIVersions()}
-	in.FS = needed(t, source.HelmChart{Path: filepath.Join(corpus, b.Command[3])}, ".")
+	in := Input{
+		Release: Release{Name: b.Command[2], IsInstall: true, Revision: 1, APIVersions: DefaultAPIVersions()},
+		Files:   Files{Chart: true},
+	}
+	in.Files.FS = needed(t, source.HelmChart{Path: filepath.Join(corpus, b.Command[3])}, ".")
 	for i := 4; i < len(b.Command); i += 2 {
 		if b.Command[i] == "--include-crds" {
 			break
@@ -185,11 +188,11 @@ func (b corpusBuild) input(t testing.TB, corpus string) Input {
 		argument := b.Command[i+1]
 		switch b.Command[i] {
 		case "-n":
-			in.Namespace = argument
+			in.Release.Namespace = argument
 		case "--kube-version":
-			in.KubeVersion = argument
+			in.Release.KubeVersion = argument
 		case "--api-versions":
-			in.APIVersions = append(in.APIVersions, argument)
+			in.Release.APIVersions = append(in.Release.APIVersions, argument)
 		case "-f":
 			in.Values = readValues(t, filepath.Join(corpus, argument))
 		default:
@@ -203,8 +206,8 @@ func (b corpusBuild) input(t testing.TB, corpus string) Input {
 // the source, and the folder that is built as the path in it.
 func (b corpusBuild) kustomizeInput(t testing.TB, corpus string) Input {
 	parts := strings.SplitN(b.Command[2], "/", 4) // kustomizations/NAME/tree/PATH
-	in := Input{Name: "demo", Namespace: "demo", Path: parts[3]}
-	in.FS = needed(t, source.Directory{Path: filepath.Join(corpus, parts[0], parts[1], parts[2])}, in.Path)
+	in := Input{Release: Release{Name: "demo", Namespace: "demo"}, Files: Files{Path: parts[3]}}
+	in.Files.FS = needed(t, source.Directory{Path: filepath.Join(corpus, parts[0], parts[1], parts[2])}, in.Files.Path)
 	return in
 }
 
@@ -221,7 +224,7 @@ func load(t testing.TB, from source.Source) fs.FS {
 func needed(t testing.TB, from source.Source, path string) fs.FS {
 	t.Helper()
 	all := load(t, from)
-	needs, err := Needs(Input{FS: all, Path: path})
+	needs, err := Needs(Input{Files: Files{FS: all, Path: path}})
 	if err != nil {
 		t.Fatal(err)
 	}

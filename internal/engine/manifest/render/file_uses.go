@@ -33,8 +33,8 @@ type FileUses struct {
 // UsesOf examines the files that [Needs] has selected. It uses FS, Path and Values of the input.
 func UsesOf(in Input) *FileUses {
 	folder, err := subfolder(in)
-	u := &FileUses{files: in.FS, oneFile: IsFile(in), templates: err == nil && !IsChart(in) && in.hasTemplates(folder)}
-	err = fs.WalkDir(in.FS, ".", func(name string, entry fs.DirEntry, err error) error {
+	u := &FileUses{files: in.Files.FS, oneFile: IsFile(in), templates: err == nil && !IsChart(in) && in.hasTemplates(folder)}
+	err = fs.WalkDir(in.Files.FS, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
@@ -157,4 +157,4 @@ func (u *FileUses) inChart(name string) (inner string, found bool) {
 }
 
 // IgnoresValues reports whether the files are neither a chart nor contain any template action.
-func IgnoresValues(in Input) bool { return !IsChart(in) && !template.HasActions(in.FS) }
+func IgnoresValues(in Input) bool { return !IsChart(in) && !template.HasActions(in.Files.FS) }

@@ -30,7 +30,7 @@ func post(ctx context.Context, in Input, manifests []object.Manifest) ([]object.
 	if in.Post == nil {
 		return manifests, nil
 	}
-	changed, err := in.Post(ctx, manifests, in.Alternative)
+	changed, err := in.Post(ctx, manifests, in.Secrets.Variant)
 	return changed, slices.DeleteFunc(object.Problems(err), func(problem error) bool {
 		return in.incomplete && errors.As(problem, new(*object.UnmatchedError))
 	})

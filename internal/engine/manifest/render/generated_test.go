@@ -407,7 +407,7 @@ func TestChartsThatGenerateNothing(t *testing.T) {
 		"a: {{ .Values.values }}": false,
 	} {
 		in := helmChart(t, map[string]string{"templates/a.yaml": text})
-		r, err := newRelease(in, in.FS)
+		r, err := newRelease(in, in.Files.FS)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -494,15 +494,15 @@ func TestCorpusUpgrades(t *testing.T) {
 		name := filepath.Base(filepath.Dir(old))
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			in := Input{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true, Chart: true}
-			in.FS = load(t, source.HelmChart{Path: old})
+			in := Input{Release: Release{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true}, Files: Files{Chart: true}}
+			in.Files.FS = load(t, source.HelmChart{Path: old})
 			before := mustRender(t, in)
 			if before.Generated == nil {
 				return
 			}
 			next := in
-			next.FS = load(t, source.HelmChart{Path: filepath.Join(filepath.Dir(old), "chart")})
-			next.Generated, next.Revision = before.Generated, 2
+			next.Files.FS = load(t, source.HelmChart{Path: filepath.Join(filepath.Dir(old), "chart")})
+			next.Generated, next.Release.Revision = before.Generated, 2
 			after := mustRender(t, next)
 			had := map[object.ID]object.Manifest{}
 			for _, manifest := range before.Manifests {

@@ -59,9 +59,12 @@ func TestGoldenHelm(t *testing.T) {
 			folder := filepath.Join(filepath.Dir(file), "chart")
 			want := expected(t, strings.Replace(file, ".values.", ".want.", 1),
 				"helm", "template", "demo", folder, "-n", "demo", "--kube-version", "v1.37.0", "--include-crds", "-f", file)
-			in := Input{FS: needed(t, source.HelmChart{Path: folder}, "."), Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true}
+			in := Input{
+				Files:   Files{FS: needed(t, source.HelmChart{Path: folder}, ".")},
+				Release: Release{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true},
+			}
 			in.Values = readValues(t, file)
-			r, err := newRelease(in, in.FS)
+			r, err := newRelease(in, in.Files.FS)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -114,7 +117,7 @@ func TestGoldenKustomize(t *testing.T) {
 			}
 			path := strings.TrimSpace(string(text))
 			want := expected(t, filepath.Join(folder, "want.yaml"), "kustomize", "build", filepath.Join(folder, "in", path))
-			in := Input{FS: needed(t, source.Directory{Path: filepath.Join(folder, "in")}, path), Path: path}
+			in := Input{Files: Files{FS: needed(t, source.Directory{Path: filepath.Join(folder, "in")}, path), Path: path}}
 			got, _ := indexed(mustRender(t, in).Manifests)
 			if err := difference(want, got); err != nil {
 				t.Error(err)

@@ -36,7 +36,7 @@ func TestHelmVersions(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in := printing(t, test.expression, test.defaults)
 			for version, want := range map[int]string{0: test.three, 3: test.three, 4: test.four} {
-				in.HelmVersion, in.KubeVersion = version, "1.33.4-gke.1"
+				in.Helm.Version, in.Release.KubeVersion = version, "1.33.4-gke.1"
 				if got := printed(t, mustRender(t, in)); got != want {
 					t.Errorf("version %d prints %q, want %q", version, got, want)
 				}
@@ -48,7 +48,7 @@ func TestHelmVersions(t *testing.T) {
 func TestHelm4KeepsGeneratedValues(t *testing.T) {
 	in := printing(t, `print (randAlpha 20) (tpl "{{ uuidv4 }}" .)`, "")
 	first := mustRender(t, in)
-	in.HelmVersion, in.Generated = 4, first.Generated
+	in.Helm.Version, in.Generated = 4, first.Generated
 	if got, want := printed(t, mustRender(t, in)), printed(t, first); got != want {
 		t.Errorf("Helm 4 prints %q, want %q", got, want)
 	}
@@ -74,7 +74,7 @@ func TestCorpusWithHelm4(t *testing.T) {
 
 func (b corpusBuild) checkHelm4(t *testing.T, helm, corpus string) {
 	in := b.input(t, corpus)
-	in.HelmVersion = 4
+	in.Helm.Version = 4
 	var refusal strings.Builder
 	command := exec.CommandContext(t.Context(), helm, b.Command[1:]...)
 	command.Dir, command.Env, command.Stderr = corpus, []string{"HOME=" + t.TempDir()}, &refusal

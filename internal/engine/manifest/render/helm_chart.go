@@ -74,7 +74,7 @@ type (
 )
 
 // helm returns the version of Helm that renders charts.
-func (in Input) helm() helmlib.Library { return helmlib.Of(in.HelmVersion) }
+func (in Input) helm() helmlib.Library { return helmlib.Of(in.Helm.Version) }
 
 // loadedChart is a chart, and what only depends on its files.
 type loadedChart struct {
@@ -124,10 +124,10 @@ func configure(in Input, loaded *loadedChart) (*configuredChart, error) {
 		}
 		return &configuredChart{Configured: configured, generating: newGeneratingChart(&loaded.templates, configured.Part, values)}, nil
 	})
-	if err != nil || chart.valid || in.SkipSchema {
+	if err != nil || chart.valid || in.Helm.SkipSchema {
 		return chart, err
 	}
-	err = checkSchemas(in.helm(), chart.Part, chart.Name, chart.Values, in.Sensitive)
+	err = checkSchemas(in.helm(), chart.Part, chart.Name, chart.Values, in.Secrets.Sensitive)
 	chart.valid = err == nil
 	return chart, err
 }
@@ -153,16 +153,16 @@ func checkChart(helm helmlib.Library, loaded *loadedChart, kubeVersion string) e
 
 // helmRelease returns the description of the release and its cluster for the templates.
 func helmRelease(in Input) (helmlib.Release, error) {
-	kubeVersion := cmp.Or(in.KubeVersion, defaultKubeVersion)
+	kubeVersion := cmp.Or(in.Release.KubeVersion, defaultKubeVersion)
 	if _, err := version.ParseGeneric(kubeVersion); err != nil {
 		return helmlib.Release{}, fmt.Errorf("the Kubernetes version %q is not valid: %w", kubeVersion, err)
 	}
-	apis := slices.Clone(in.APIVersions)
+	apis := slices.Clone(in.Release.APIVersions)
 	if len(apis) == 0 {
 		apis = DefaultAPIVersions()
 	}
 	return helmlib.Release{
-		Name: in.Name, Namespace: in.Namespace, Revision: in.Revision, IsInstall: in.IsInstall, IsUpgrade: in.IsUpgrade,
+		Name: in.Release.Name, Namespace: in.Release.Namespace, Revision: in.Release.Revision, IsInstall: in.Release.IsInstall, IsUpgrade: !in.Release.IsInstall,
 		KubeVersion: "v" + strings.TrimPrefix(kubeVersion, "v"), APIVersions: apis,
 	}, nil
 }

@@ -139,7 +139,7 @@ func (r *release) decodeDefinitions(file helmlib.File) ([]object.Manifest, error
 // crds returns the objects of the crds/ folders, which all renderings share. Several subcharts may
 // contain the same definition. As in Helm, the first one is used.
 func (r *release) crds() (manifests []object.Manifest, notes []string, problems []error) {
-	if r.in.SkipCRDs {
+	if r.in.Helm.SkipCRDs {
 		return nil, nil, nil
 	}
 	found, problems := inParallel(r.chart.CRDs, r.decodeDefinitions)

@@ -45,10 +45,10 @@ func valuesError(err error) error {
 // NeedsHelm4 reports whether Helm 4 renders a chart that has failed with Helm 3, or at least knows
 // all of its functions.
 func (r *Renderer) NeedsHelm4(ctx context.Context, in Input, failure error) bool {
-	if failure == nil || in.HelmVersion == 4 || !IsChart(in) {
+	if failure == nil || in.Helm.Version == 4 || !IsChart(in) {
 		return false
 	}
-	in.HelmVersion, in.ForComparison = 4, true
+	in.Helm.Version, in.ForComparison = 4, true
 	_, err := r.Render(ctx, in)
 	return err == nil || unknownFunction.MatchString(failure.Error()) && !unknownFunction.MatchString(err.Error())
 }

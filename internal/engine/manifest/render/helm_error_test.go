@@ -115,7 +115,7 @@ func TestSkipSchema(t *testing.T) {
 		"values.schema.json": `{"$ref": "https://schemas.invalid/a.json#/definitions/x"}`,
 		"templates/a.yaml":   "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}",
 	})
-	in.SkipSchema = true
+	in.Helm.SkipSchema = true
 	out, err := new(Renderer).Render(t.Context(), in)
 	if err != nil || len(out.Manifests) != 1 {
 		t.Errorf("got %v, error %v", out, err)

@@ -49,7 +49,7 @@ func placeHooks(in Input, crds []object.Manifest, objects []templated) placed {
 				out.notes = append(out.notes, fmt.Sprintf("%s from %s is skipped, because Helm has no hook event %s.", t.ID(), t.Origin, t.hook.unknown))
 			}
 			out.hooks = append(out.hooks, deleteHooks(in, t, span)...)
-			if !t.hook.applied() || in.IsInstall && !t.hook.install() {
+			if !t.hook.applied() || in.Release.IsInstall && !t.hook.install() {
 				continue
 			}
 			t.Hook, t.Object = stepsOf(in, t, span), t.Object.DeepCopy()
@@ -60,7 +60,7 @@ func placeHooks(in Input, crds []object.Manifest, objects []templated) placed {
 		}
 		applied = append(applied, t)
 	}
-	out.add(applied, in.IsInstall)
+	out.add(applied, in.Release.IsInstall)
 	return out
 }
 
@@ -75,7 +75,7 @@ func stepsOf(in Input, t templated, span int) *object.Hook {
 		return nil
 	}
 	before, after := "pre-upgrade", "post-upgrade"
-	if in.IsInstall {
+	if in.Release.IsInstall {
 		before, after = "pre-install", "post-install"
 	}
 	steps := t.hook.describe(t.Object, own("purge-order"))

@@ -34,7 +34,7 @@ func TestHookSteps(t *testing.T) {
 		for _, annotations := range c.objects {
 			objects = append(objects, testHook(t, "Job", strings.Split(annotations, ";")...))
 		}
-		out := placeHooks(Input{AnnotationPrefix: object.AnnotationPrefix, IsInstall: !c.upgrade}, nil, objects)
+		out := placeHooks(Input{Release: Release{IsInstall: !c.upgrade}, AnnotationPrefix: object.AnnotationPrefix}, nil, objects)
 		found := out.notes
 		for _, m := range out.manifests {
 			if m.Hook == nil {

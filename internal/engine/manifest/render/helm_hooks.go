@@ -179,7 +179,7 @@ func keeps(obj *unstructured.Unstructured) bool {
 // annotate sets policy annotations that the object does not have under any prefix.
 func annotate(manifest object.Manifest, in Input, annotations map[string]string) {
 	prefix := in.AnnotationPrefix
-	if in.FormerPolicies && prefix == object.AnnotationPrefix {
+	if in.Helm.FormerPolicies && prefix == object.AnnotationPrefix {
 		prefix = object.OperatorPrefix
 	}
 	all := manifest.Object.GetAnnotations()

@@ -169,7 +169,7 @@ func TestHookAnnotations(t *testing.T) {
 			if kind == "" {
 				kind = "Job"
 			}
-			in := Input{AnnotationPrefix: object.AnnotationPrefix, IsInstall: !test.upgrade}
+			in := Input{Release: Release{IsInstall: !test.upgrade}, AnnotationPrefix: object.AnnotationPrefix}
 			out := placeHooks(in, nil, []templated{testHook(t, kind, test.annotations...)})
 			if test.left != (len(out.manifests) == 0) {
 				t.Fatalf("manifests: %v, want none: %v", ids(out.manifests), test.left)
@@ -205,7 +205,7 @@ metadata: {name: j, annotations: {helm.sh/hook: pre-upgrade}, labels: {for: upgr
 	if got := manifest(t, mustRender(t, in), "Job.batch/j").Object.GetLabels()["for"]; got != "install" {
 		t.Errorf("the first revision has the Job for %s", got)
 	}
-	in.IsInstall, in.IsUpgrade, in.Revision = false, true, 2
+	in.Release.IsInstall, in.Release.Revision = false, 2
 	if got := manifest(t, mustRender(t, in), "Job.batch/j").Object.GetLabels()["for"]; got != "upgrade" {
 		t.Errorf("the second revision has the Job for %s", got)
 	}
@@ -243,7 +243,7 @@ func TestHooksChart(t *testing.T) {
 	if diff := cmp.Diff([]string{"pre-delete 0 Job.batch/cleanup from templates/hooks.yaml, document 5"}, hookIDs(out.Hooks)); diff != "" {
 		t.Errorf("delete hooks (-want +got):\n%s", diff)
 	}
-	in.IsInstall, in.IsUpgrade = false, true
+	in.Release.IsInstall = false
 	manifest(t, mustRender(t, in), "Job.batch/reindex")
 }
 

@@ -33,7 +33,7 @@ func TestLargeIntegers(t *testing.T) {
 	for name, values := range feeds {
 		t.Run(name, func(t *testing.T) {
 			in := folder(t, "testdata/helm/files/chart")
-			in.FS, in.Values = needed(t, source.HelmChart{Path: "testdata/helm/files/chart"}, "."), values
+			in.Files.FS, in.Values = needed(t, source.HelmChart{Path: "testdata/helm/files/chart"}, "."), values
 			data, _ := manifest(t, mustRender(t, in), "ConfigMap/numbers").Object.Object["data"].(map[string]any)
 			got := map[string]any{}
 			for key := range want {
@@ -69,14 +69,14 @@ func TestOwnDefinitions(t *testing.T) {
 	if diff := cmp.Diff(want, ids(mustRender(t, in).Manifests)); diff != "" {
 		t.Errorf("manifests (-want +got):\n%s", diff)
 	}
-	in.APIVersions = append(DefaultAPIVersions(), "c.io/v1")
+	in.Release.APIVersions = append(DefaultAPIVersions(), "c.io/v1")
 	manifest(t, mustRender(t, in), "ConfigMap/d")
 }
 
 func TestRelease(t *testing.T) {
 	in := folder(t, "testdata/helm/release/chart")
-	in.IsInstall, in.IsUpgrade, in.Revision, in.KubeVersion = false, true, 7, "v1.33.4-gke.12"
-	in.APIVersions = []string{"v1", "ex.io/v1", "ex.io/v1/Widget"}
+	in.Release.IsInstall, in.Release.Revision, in.Release.KubeVersion = false, 7, "v1.33.4-gke.12"
+	in.Release.APIVersions = []string{"v1", "ex.io/v1", "ex.io/v1/Widget"}
 	var asked []string
 	in.Lookup = func(q lookup.Query) (map[string]any, error) {
 		asked = append(asked, strings.Join([]string{q.APIVersion, q.Kind, q.Namespace, q.Name}, " "))
@@ -194,7 +194,7 @@ func TestDefinitionsOfSubcharts(t *testing.T) {
 		"charts/two/crds/a.yaml, document 1, line 1 is ignored, because crds/a.yaml, document 1, line 1 contains a different definition") {
 		t.Errorf("notes: %q", out.Notes)
 	}
-	in.SkipCRDs = true
+	in.Helm.SkipCRDs = true
 	if out := mustRender(t, in); len(out.Manifests)+len(out.Notes) > 0 {
 		t.Errorf("definitions that are skipped: %v, notes %q", ids(out.Manifests), out.Notes)
 	}
@@ -210,7 +210,7 @@ func TestChartOrigins(t *testing.T) {
 		"app/charts/sub/Chart.yaml": subchart, "app/charts/sub/templates/b.yaml": configMap("b"), "app/crds/c.yaml": configMap("c"),
 	}
 	in := files(t, contents)
-	in.Path = "app"
+	in.Files.Path = "app"
 	want := []string{
 		"ConfigMap/c from app/crds/c.yaml, document 1, line 1",
 		"ConfigMap/b from app/charts/sub/templates/b.yaml, document 1",
@@ -219,7 +219,7 @@ func TestChartOrigins(t *testing.T) {
 	if diff := cmp.Diff(want, ids(mustRender(t, in).Manifests)); diff != "" {
 		t.Errorf("manifests (-want +got):\n%s", diff)
 	}
-	in.Inline = true
+	in.Files.Inline = true
 	if got := mustRender(t, in).Manifests[2].Origin.String(); got != `files["app/templates/a.yaml"], document 1` {
 		t.Errorf("an inline origin prints as %s", got)
 	}

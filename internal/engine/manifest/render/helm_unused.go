@@ -21,7 +21,7 @@ type UnusedValue struct {
 // maxTrials is the maximum number of renderings without some keys. Keys that these do not settle count as used.
 const maxTrials = 8
 
-// unusedValues returns the keys of [Input.Examine] that have no effect on a chart.
+// unusedValues returns the keys of [Helm.Examine] that have no effect on a chart.
 //
 // A key of the values is unused if the defaults of the chart lack it, no template may read it, and the
 // chart renders the same without it. The rendering alone would also blame the keys of a feature that is
@@ -32,7 +32,7 @@ func unusedValues(ctx context.Context, in Input, folder fs.FS) ([]UnusedValue, e
 		return nil, err
 	}
 	keys := keysOf(loaded.Content)
-	suspects := keys.suspects(in.Examine, keys.defaults, nil)
+	suspects := keys.suspects(in.Helm.Examine, keys.defaults, nil)
 	if len(suspects) > 0 {
 		u := usageOf(loaded.Content, in.Values)
 		suspects = slices.DeleteFunc(suspects, func(path jsonvalue.Path) bool { return keys.mayBeUsed(u, path) })
@@ -41,7 +41,7 @@ func unusedValues(ctx context.Context, in Input, folder fs.FS) ([]UnusedValue, e
 		return nil, nil
 	}
 	t := &trials{in: in, folder: folder, now: time.Now(), left: maxTrials}
-	t.in.SkipSchema = true
+	t.in.Helm.SkipSchema = true
 	if t.texts, t.in.Generated, err = t.without(nil); err != nil {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ import (
 // unusedIn returns the unused keys of an input, each with its nearest key.
 func unusedIn(t *testing.T, in Input) []string {
 	t.Helper()
-	in.Examine = in.Values
+	in.Helm.Examine = in.Values
 	var keys []string
 	for _, unused := range mustRender(t, in).UnusedValues {
 		keys = append(keys, strings.TrimSpace(strings.Join(unused.Path, ".")+" "+strings.Join(unused.Nearest, ".")))
@@ -73,7 +73,7 @@ func TestUnusedValues(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				in.HelmVersion, in.Values = helm, values.(map[string]any)
+				in.Helm.Version, in.Values = helm, values.(map[string]any)
 				if diff := cmp.Diff(test.want, unusedIn(t, in)); diff != "" {
 					t.Error(diff)
 				}

@@ -61,7 +61,7 @@ func kustomized(ctx context.Context, seen *surveyed) ([]object.Manifest, error) 
 		return nil, kustomizeError(seen, err)
 	}
 	manifests, problems := resourcesOf(seen, result)
-	problems = append(problems, alteredValues(in.FS, seen.remotes.files, manifests)...)
+	problems = append(problems, alteredValues(in.Files.FS, seen.remotes.files, manifests)...)
 	return manifests, errors.Join(problems...)
 }
 
@@ -79,7 +79,7 @@ func kustomize(ctx context.Context, in Input, fetched map[string][]byte) (resmap
 	done := make(chan outcome, 1)
 	go func() {
 		defer object.LockKustomize()()
-		result, err := build(options, sourceFiles{in.FS, fetched}, path.Join(sourceRoot, in.root()))
+		result, err := build(options, sourceFiles{in.Files.FS, fetched}, path.Join(sourceRoot, in.root()))
 		done <- outcome{result, err}
 	}()
 	select {

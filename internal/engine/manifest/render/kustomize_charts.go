@@ -89,7 +89,7 @@ func (s *surveyed) revisit(folder string) {
 		return
 	}
 	if s.charts.inheriting++; before != s.namespace {
-		s.refuse(kustomizationFile(s.in.FS, folder),
+		s.refuse(kustomizationFile(s.in.Files.FS, folder),
 			fmt.Errorf("helmCharts: the charts are used in the namespaces %q and %q. Use one component for each namespace", before, s.namespace))
 	}
 }
@@ -102,19 +102,19 @@ func (s *surveyed) chartInput(folder string, k *types.Kustomization, entry types
 		return in, errors.New("name and chartHome must lead to a folder inside the source")
 	case strings.Contains(entry.NameTemplate, "{{"):
 		return in, errors.New("nameTemplate cannot contain a template. Use releaseName")
-	case !exists(s.in.FS, path.Join(at, "Chart.yaml")):
+	case !exists(s.in.Files.FS, path.Join(at, "Chart.yaml")):
 		return in, fmt.Errorf("the source has no chart in %q. Add the chart, or name its repo and set dependency_update = true in the component", at)
 	}
 	in = s.in
-	in.Path, in.Post, in.Integers, in.SkipCRDs = at, nil, nil, !entry.IncludeCRDs
+	in.Files.Path, in.Post, in.Helm.Integers, in.Helm.SkipCRDs = at, nil, nil, !entry.IncludeCRDs
 	// These are the defaults of `helm template`.
-	in.Name, in.Namespace = cmp.Or(entry.ReleaseName, entry.NameTemplate, "release-name"), cmp.Or(entry.Namespace, s.namespace, in.Namespace)
-	in.KubeVersion = cmp.Or(entry.KubeVersion, in.KubeVersion)
-	if len(in.APIVersions) == 0 {
-		in.APIVersions = DefaultAPIVersions()
+	in.Release.Name, in.Release.Namespace = cmp.Or(entry.ReleaseName, entry.NameTemplate, "release-name"), cmp.Or(entry.Namespace, s.namespace, in.Release.Namespace)
+	in.Release.KubeVersion = cmp.Or(entry.KubeVersion, in.Release.KubeVersion)
+	if len(in.Release.APIVersions) == 0 {
+		in.Release.APIVersions = DefaultAPIVersions()
 	}
-	in.APIVersions = slices.Concat(in.APIVersions, entry.ApiVersions)
-	in.Values, err = entryValues(in.FS, folder, at, entry)
+	in.Release.APIVersions = slices.Concat(in.Release.APIVersions, entry.ApiVersions)
+	in.Values, err = entryValues(in.Files.FS, folder, at, entry)
 	return in, err
 }
 
@@ -125,7 +125,7 @@ func (s *surveyed) chart(folder string, k *types.Kustomization, entry types.Helm
 		return nil, err
 	}
 	// Two releases of one chart must not share their passwords.
-	scope := path.Join("helmCharts", in.Namespace, in.Name, entry.Name) + "#"
+	scope := path.Join("helmCharts", in.Release.Namespace, in.Release.Name, entry.Name) + "#"
 	in.Generated = rescoped(s.in.Generated, scope, "")
 	pass, err := s.charts.pass(s.remotes.ctx, in)
 	if err != nil {

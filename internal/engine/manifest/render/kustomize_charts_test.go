@@ -15,15 +15,18 @@ import (
 // withCharts is an overlay whose base has entries of helmCharts.
 func withCharts(t *testing.T, entries, template string) Input {
 	t.Helper()
-	return Input{Path: "prod", Namespace: "default", Revision: 1, IsInstall: true, FS: needed(t, source.Files{
-		"prod/kustomization.yaml":          "{namespace: shop, namePrefix: prod-, resources: [../base]}",
-		"base/kustomization.yaml":          "helmCharts: [" + entries + "]",
-		"base/one.yaml":                    "{a: one, deep: {b: one}}",
-		"base/two.yaml":                    "{deep: {c: two}, list: [two], big: null}",
-		"base/charts/app/Chart.yaml":       "{apiVersion: v2, name: app, version: 1.0.0}",
-		"base/charts/app/values.yaml":      "{a: chart, big: 12345678, list: [chart], deep: {b: chart, c: chart}}",
-		"base/charts/app/templates/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Release.Name }}\n" + template,
-	}, "prod")}
+	return Input{
+		Files: Files{Path: "prod", FS: needed(t, source.Files{
+			"prod/kustomization.yaml":          "{namespace: shop, namePrefix: prod-, resources: [../base]}",
+			"base/kustomization.yaml":          "helmCharts: [" + entries + "]",
+			"base/one.yaml":                    "{a: one, deep: {b: one}}",
+			"base/two.yaml":                    "{deep: {c: two}, list: [two], big: null}",
+			"base/charts/app/Chart.yaml":       "{apiVersion: v2, name: app, version: 1.0.0}",
+			"base/charts/app/values.yaml":      "{a: chart, big: 12345678, list: [chart], deep: {b: chart, c: chart}}",
+			"base/charts/app/templates/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Release.Name }}\n" + template,
+		}, "prod")},
+		Release: Release{Namespace: "default", Revision: 1, IsInstall: true},
+	}
 }
 
 func TestHelmChartsAreThoseOfKustomize(t *testing.T) {
@@ -37,7 +40,7 @@ data: {v: {{ toJson .Values | quote }}, big: "{{ .Values.big }}", x: "{{ .Capabi
 	command := exec.CommandContext(t.Context(), testneed.Program(t, "kustomize"), "build", "--enable-helm", "--helm-command",
 		testneed.Program(t, "helm3"), "prod")
 	command.Dir = t.TempDir()
-	if err := os.CopyFS(command.Dir, in.FS); err != nil {
+	if err := os.CopyFS(command.Dir, in.Files.FS); err != nil {
 		t.Fatal(err)
 	}
 	text, err := command.CombinedOutput()

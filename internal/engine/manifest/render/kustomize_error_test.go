@@ -234,7 +234,7 @@ func TestIsRemote(t *testing.T) {
 		"GitHub.com:org/repo", "ssh://git@example.org/x", "file:///etc/passwd", "org-1@example.org:a/b",
 	}
 	local := []string{"a.yaml", "../base", "github.com.yaml", "base/github.com/x", "https.yaml", "alice@example.org.yaml"}
-	fsys := files(t, map[string]string{"alice@example.org.yaml": ""}).FS
+	fsys := files(t, map[string]string{"alice@example.org.yaml": ""}).Files.FS
 	for _, entry := range remote {
 		if !isRemote(fsys, entry, entry) {
 			t.Errorf("%q is not taken for remote", entry)
@@ -258,7 +258,7 @@ func TestBaseOutsideTheSource(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := files(t, map[string]string{strings.TrimPrefix(c.path+"/kustomization.yaml", "/"): "resources: [../../base]"})
-			in.Directory, in.Path = c.directory, c.path
+			in.Files.Directory, in.Files.Path = c.directory, c.path
 			_, err := new(Renderer).Render(t.Context(), in)
 			wantProblems(t, err, c.want)
 		})

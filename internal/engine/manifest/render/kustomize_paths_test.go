@@ -10,7 +10,7 @@ import (
 
 func TestKustomizeOnlyReadsLocalEntries(t *testing.T) {
 	in := files(t, map[string]string{"app/kustomization.yaml": "resources: [github.com/org/repo]"})
-	text, err := sourceFiles{source: in.FS}.ReadFile(filepath.Join(sourceRoot, "app", "kustomization.yaml"))
+	text, err := sourceFiles{source: in.Files.FS}.ReadFile(filepath.Join(sourceRoot, "app", "kustomization.yaml"))
 	if err != nil || !strings.Contains(string(text), `"./github.com/org/repo"`) {
 		t.Errorf("got %s, %v", text, err)
 	}

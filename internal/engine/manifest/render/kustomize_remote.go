@@ -34,7 +34,7 @@ func (s *surveyed) remote(folder, file string, list entryList, entry string) {
 	base, isBase := gitBase(list, entry)
 	var err error
 	switch allowed := s.in.Fetch != nil; {
-	case allowed && isBase && kustomizationFile(s.in.FS, path.Join(base.Folder, base.Path)) != "":
+	case allowed && isBase && kustomizationFile(s.in.Files.FS, path.Join(base.Folder, base.Path)) != "":
 		err = s.base(folder, file, entry, base)
 	case !mayBeFile(entry) || isBase && base.OrFile == "":
 		err = s.missingBase(list, entry, isBase)

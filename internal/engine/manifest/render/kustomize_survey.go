@@ -64,7 +64,7 @@ func (s *surveyed) readFile(name string) ([]byte, error) {
 	if text, ok := s.remotes.files[name]; ok {
 		return text, nil
 	}
-	return fs.ReadFile(s.in.FS, name)
+	return fs.ReadFile(s.in.Files.FS, name)
 }
 
 // folder checks the kustomization in a folder.
@@ -74,14 +74,14 @@ func (s *surveyed) folder(folder string) {
 		return
 	}
 	s.visited[folder] = true
-	file := kustomizationFile(s.in.FS, folder)
-	text, err := fs.ReadFile(s.in.FS, file)
+	file := kustomizationFile(s.in.Files.FS, folder)
+	text, err := fs.ReadFile(s.in.Files.FS, file)
 	if err != nil {
 		s.refuse(file, err)
 		return
 	}
 	for _, name := range konfig.RecognizedKustomizationFileNames() {
-		if other := path.Join(folder, name); other != file && exists(s.in.FS, other) {
+		if other := path.Join(folder, name); other != file && exists(s.in.Files.FS, other) {
 			s.refuse(other, fmt.Errorf("the folder has another kustomization file, %s. Remove one of them", path.Base(file)))
 		}
 	}
@@ -130,7 +130,7 @@ func (s *surveyed) entry(folder, file string, list entryList, entry string) {
 	case entry == "" && list.kind == fileEntry, inline && list.kind == patchEntry:
 	case inline:
 		s.pluginSettings(file, []byte(entry))
-	case isRemote(s.in.FS, entry, target):
+	case isRemote(s.in.Files.FS, entry, target):
 		s.remote(folder, file, list, entry)
 	case path.IsAbs(entry):
 		s.refuse(file, fmt.Errorf("%s: %q is an absolute path. Use a path relative to the kustomization file", list.field, entry))
@@ -138,9 +138,9 @@ func (s *surveyed) entry(folder, file string, list entryList, entry string) {
 		s.refuse(file, outsideBase(list.field, entry))
 	case !fs.ValidPath(target):
 		s.refuse(file, fmt.Errorf("%s: %q is outside the source. %s", list.field, entry, s.in.widerSource(target)))
-	case exists(s.in.FS, target):
+	case exists(s.in.Files.FS, target):
 		s.content(file, target, list, entry)
-	case list.kind != fileEntry && kustomizationFile(s.in.FS, target) != "" && !s.in.isLeftOut(target):
+	case list.kind != fileEntry && kustomizationFile(s.in.Files.FS, target) != "" && !s.in.isLeftOut(target):
 		s.folder(target)
 	case list.kind != patchEntry:
 		s.refuse(file, fmt.Errorf("%s: %q %s", list.field, entry, s.absence(list, target)))
@@ -149,7 +149,7 @@ func (s *surveyed) entry(folder, file string, list entryList, entry string) {
 
 // widerSource returns advice on how to include a target above the root of the source.
 func (in Input) widerSource(target string) string {
-	directory, folder := path.Clean(filepath.ToSlash(in.Directory)), in.root()
+	directory, folder := path.Clean(filepath.ToSlash(in.Files.Directory)), in.root()
 	for step := range strings.SplitSeq(target, "/") {
 		if step != ".." {
 			break
@@ -165,7 +165,7 @@ func (in Input) widerSource(target string) string {
 
 // absence describes the problem of a target that is neither a file nor a kustomization.
 func (s *surveyed) absence(list entryList, target string) string {
-	info, err := fs.Stat(s.in.FS, target)
+	info, err := fs.Stat(s.in.Files.FS, target)
 	switch {
 	case s.in.isLeftOut(target) && (list.kind == fileEntry || object.IsManifestFile(target)):
 		return "does not exist, or a template computes this path. In that case, add the file to includedFiles in " + template.ConfigFile
@@ -193,7 +193,7 @@ func (s *surveyed) content(file, target string, list entryList, entry string) {
 		return
 	}
 	s.visited[target] = true
-	text, err := fs.ReadFile(s.in.FS, target)
+	text, err := fs.ReadFile(s.in.Files.FS, target)
 	if err != nil {
 		s.refuse(target, err)
 		return
@@ -301,5 +301,5 @@ func (s *surveyed) origin(id object.ID) object.Origin {
 
 // root returns the kustomization file of the build.
 func (s *surveyed) root() object.Origin {
-	return s.in.origin(kustomizationFile(s.in.FS, s.in.root()))
+	return s.in.origin(kustomizationFile(s.in.Files.FS, s.in.root()))
 }

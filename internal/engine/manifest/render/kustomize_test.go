@@ -14,7 +14,7 @@ import (
 // when kustomize changed their names.
 func TestKustomizeOrigins(t *testing.T) {
 	in := folder(t, "testdata/kustomize/overlays/in")
-	in.Path = "overlays/prod"
+	in.Files.Path = "overlays/prod"
 	want := []string{
 		"Deployment.apps/prod/p-web from base/web.yaml, document 1, line 1",
 		"Service/prod/p-web from base/web.yaml, document 2, line 22",

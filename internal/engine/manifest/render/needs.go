@@ -25,7 +25,7 @@ func Needs(in Input) (component.SourceNeeds, error) {
 	if IsFile(in) {
 		return component.SourceNeeds{Files: []string{in.root()}}, nil
 	}
-	n := needs{files: in.FS, SourceNeeds: component.SourceNeeds{Folders: []string{in.root()}}}
+	n := needs{files: in.Files.FS, SourceNeeds: component.SourceNeeds{Folders: []string{in.root()}}}
 	folder, err := subfolder(in)
 	switch {
 	case err != nil:
@@ -33,7 +33,7 @@ func Needs(in Input) (component.SourceNeeds, error) {
 		n.Charts = []string{in.root()}
 	case in.hasTemplates(folder):
 		err = n.templates(in)
-	case kustomizationFile(in.FS, in.root()) != "":
+	case kustomizationFile(in.Files.FS, in.root()) != "":
 		err = n.kustomization(in.root())
 	default:
 		n.Files, err = in.manifestFiles()
@@ -218,4 +218,4 @@ func (n *needs) chart(at string, entry types.HelmChart) error {
 }
 
 // IsChart reports whether the folder of a component is a Helm chart.
-func IsChart(in Input) bool { return exists(in.FS, path.Join(in.root(), "Chart.yaml")) }
+func IsChart(in Input) bool { return exists(in.Files.FS, path.Join(in.root(), "Chart.yaml")) }

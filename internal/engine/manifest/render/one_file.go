@@ -12,7 +12,7 @@ import (
 )
 
 // IsFile reports whether the path of a component names one file instead of a folder.
-func IsFile(in Input) bool { return exists(in.FS, in.root()) }
+func IsFile(in Input) bool { return exists(in.Files.FS, in.root()) }
 
 // oneFile returns the input for a folder that contains only the file at Path. That file is a manifest,
 // whatever its name ends in.
@@ -21,10 +21,10 @@ func (in Input) oneFile() (Input, error) {
 	if name := path.Base(file); name == "Chart.yaml" || slices.Contains(konfig.RecognizedKustomizationFileNames(), name) {
 		return in, fmt.Errorf("%q is not a manifest. To deploy a chart or a kustomization, name the folder that contains this file", file)
 	}
-	text, err := fs.ReadFile(in.FS, file)
+	text, err := fs.ReadFile(in.Files.FS, file)
 	if err != nil {
 		return in, err
 	}
-	in.FS, in.Path, in.file, in.Chart = memfs.New(map[string][]byte{file: text}), path.Dir(file), file, false
+	in.Files.FS, in.Files.Path, in.file, in.Files.Chart = memfs.New(map[string][]byte{file: text}), path.Dir(file), file, false
 	return in, nil
 }

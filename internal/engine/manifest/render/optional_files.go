@@ -20,7 +20,7 @@ import (
 // isOptional reports whether a problem in a file is only a warning. Such files often lie beside
 // manifests for other reasons.
 func (in Input) isOptional(file string) bool {
-	return file != in.file && (!object.IsYAMLFile(file) || slices.Contains(in.Attached, file))
+	return file != in.file && (!object.IsYAMLFile(file) || slices.Contains(in.Files.Attached, file))
 }
 
 // addOptional adds the objects of optional files. It leaves out a file that is invalid or repeats an
@@ -47,7 +47,7 @@ func (in Input) addOptional(manifests []object.Manifest, files []string) (all []
 // placedID returns the id of an object with the namespace that it gets by default.
 func (in Input) placedID(manifest object.Manifest) object.ID {
 	id := manifest.ID()
-	id.Namespace = cmp.Or(id.Namespace, in.Namespace)
+	id.Namespace = cmp.Or(id.Namespace, in.Release.Namespace)
 	return id
 }
 
@@ -67,7 +67,7 @@ func (in Input) enterNew(known map[object.ID]object.Origin, found []object.Manif
 
 // decodeOptional returns the objects of an optional file; none if it is not meant as a manifest.
 func (in Input) decodeOptional(file string) ([]object.Manifest, error) {
-	text, err := fs.ReadFile(in.FS, file)
+	text, err := fs.ReadFile(in.Files.FS, file)
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +87,7 @@ func (in Input) decodeOptional(file string) ([]object.Manifest, error) {
 	switch {
 	case len(problems) == 0:
 		return found, nil
-	case in.evaluated != nil || len(in.Decrypted) > 0:
+	case in.evaluated != nil || len(in.Secrets.Decrypted) > 0:
 		// Parsers quote their input, and only errors are searched for what derives from secrets.
 		return nil, errors.New("it is not a valid manifest. To see why, rename it to *.yaml")
 	}
@@ -132,7 +132,7 @@ func (in Input) unlisted(kustomization string) (notes []string) {
 	if in.evaluated == nil || exists(in.source, in.evaluated.Source(kustomization)) {
 		return nil
 	}
-	in.Path = path.Dir(kustomization)
+	in.Files.Path = path.Dir(kustomization)
 	files, _ := in.manifestFiles()
 	for _, file := range slices.DeleteFunc(files, object.IsYAMLFile) {
 		if found, err := in.decodeOptional(file); len(found) > 0 || err != nil {

@@ -40,7 +40,7 @@ func renderPlain(ctx context.Context, in Input) (*Output, error) {
 			optional = append(optional, file)
 			continue
 		}
-		text, err := fs.ReadFile(in.FS, file)
+		text, err := fs.ReadFile(in.Files.FS, file)
 		if err != nil {
 			return nil, err
 		}
@@ -70,14 +70,14 @@ func (in Input) withoutManifests(notes []string) error {
 // paths. It includes refused links, which may stand for folders of manifests.
 func (in Input) manifestFiles() ([]string, error) {
 	return in.visibleFiles(func(name string, entry fs.DirEntry) bool {
-		return in.Inline || object.IsManifestFile(name) || entry.Type() == fs.ModeIrregular
+		return in.Files.Inline || object.IsManifestFile(name) || entry.Type() == fs.ModeIrregular
 	})
 }
 
 // visibleFiles returns the selected files of the folder that are neither hidden nor ignored, in sorted order.
 func (in Input) visibleFiles(selects func(name string, entry fs.DirEntry) bool) ([]string, error) {
 	var names []string
-	err := fs.WalkDir(in.FS, in.root(), func(name string, entry fs.DirEntry, err error) error {
+	err := fs.WalkDir(in.Files.FS, in.root(), func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}

@@ -28,7 +28,7 @@ func TestPlainOrder(t *testing.T) {
 	if diff := cmp.Diff(want, ids(mustRender(t, in).Manifests)); diff != "" {
 		t.Errorf("manifests (-want +got):\n%s", diff)
 	}
-	in.Inline = true
+	in.Files.Inline = true
 	if got := mustRender(t, in).Manifests[3].Origin.String(); got != `files["b.yaml"], document 1, line 2` {
 		t.Errorf("an inline origin prints as %s", got)
 	}
@@ -112,7 +112,7 @@ func TestOptionalFiles(t *testing.T) {
 		"package.json": `{"name": "shop"}`, "schema.json": `{"required": ["apiVersion", "kind"]}`, "settings.json": "// comment", "README.md": "text",
 		"copy.json": inJSON(`"name": "a", "namespace": "shop"`), "nameless.json": inJSON(""), "third": configMap("e"), "values.yaml": "a: 1",
 	})
-	in.Inline, in.Namespace, in.Attached = true, "shop", []string{"values.yaml"}
+	in.Files.Inline, in.Release.Namespace, in.Files.Attached = true, "shop", []string{"values.yaml"}
 	out := mustRender(t, in)
 	if got := manifest(t, out, "ConfigMap/d").Object.Object["data"]; len(out.Manifests) != 4 ||
 		!cmp.Equal(got, map[string]any{"v": "a/b \U0001F600"}) {
@@ -134,7 +134,7 @@ func TestOptionalFilesOfIncludedFolders(t *testing.T) {
 		"app/.component-config.yaml": "includedKustomizations: [../base]", "app/kustomization.yaml": "resources: [../base]",
 		"base/a.yaml": configMap("a"), "base/b.YAML": configMap("b"),
 	})
-	in.Path = "app"
+	in.Files.Path = "app"
 	if notes := mustRender(t, in).Unused; len(notes) != 1 || !strings.HasPrefix(notes[0], "base/b.YAML is not deployed") {
 		t.Errorf("got %q", notes)
 	}

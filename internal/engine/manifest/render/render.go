@@ -41,82 +41,37 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
 )
 
-// Input is the complete input of a rendering.
+// Input is the complete input of a rendering. Its functions must stay at the top level, where the journal
+// of package sandbox finds them.
 type Input struct {
-	// FS contains the files of the source. Inline means that they are part of the configuration,
-	// and Chart that the user requested a Helm chart.
-	FS            fs.FS
-	Inline, Chart bool
-	// Attached are files of FS that an OCI artifact has beside its archive.
-	Attached []string
-	// SkipSchema disables the validation of values against the schema of a chart.
-	SkipSchema bool
-	// SkipCRDs omits the objects in the crds/ folders of a chart.
-	SkipCRDs bool
-	// HelmVersion is 4 to render charts with Helm 4 instead of Helm 3.
-	HelmVersion int
-	// Path is the folder or the file in FS to render. "" and "." are the root.
-	Path string
-	// Directory is the local directory of FS as the user wrote it, for messages. It is empty for other sources.
-	Directory string
+	Files     Files
+	Release   Release
+	Helm      Helm
+	Component Component
+	Secrets   Secrets
 
-	// Name and Namespace are the name and the namespace of the Helm release.
-	Name, Namespace string
-	// Component is the name of the component as "namespace/name". Dependencies are the names of
-	// other components.
-	Component            string
-	Dependencies         []string
-	Revision             int
-	IsInstall, IsUpgrade bool
-	// SourceDigest and SourceRevision identify the content of the source.
-	SourceDigest, SourceRevision string
 	// Values are the user's values: maps, slices, strings, bools, nil, int64, float64 and
 	// json.Number. If they are not nil, the files of a folder without a chart are templates.
 	Values map[string]any
-	// Integers are the JSON pointers to the numbers in Values that a chart sees as integers, like
-	// those of Helm's --set. It sees all others as floats.
-	Integers []string
-	// Sensitive is the part of Values that must not occur in errors and notes. The same applies to
-	// Decrypted, the texts of encrypted files.
-	Sensitive map[string]any
-	Decrypted []string
-	// Alternatives are other inputs with placeholders for secret values; see
-	// [Output.Secrets].
-	Alternatives []Alternative
-	// Post changes the rendered objects before they are normalised; nil to change nothing.
-	// alternative is 0 for the real input, and the number of the alternative otherwise, beginning
-	// at 1. Post does not return objects with problems.
-	Post func(ctx context.Context, manifests []object.Manifest, alternative int) ([]object.Manifest, error)
-	// Alternative is the number of the alternative that Values belong to; 0 for the real input.
-	Alternative int
-	// ForComparison means that the caller only compares the objects with others. The output does not
-	// say which of them are unstable or secret, and errors are not fit to be shown.
-	ForComparison bool
-	// Examine is a part of Values. If it is not nil, the output of a chart only has [Output.UnusedValues].
-	Examine map[string]any
-	// KubeVersion and APIVersions are the capabilities of the cluster. The defaults are those of
-	// the linked Kubernetes libraries.
-	KubeVersion string
-	APIVersions []string
 	// Generated are the values of previous renderings. They are only read. Missing values are
 	// generated.
 	Generated component.Generated
-	// Digest is the digest of the source and the inputs of the component, for templates of
-	// kustomizations.
-	Digest string
-	// Lookup reads clusters; nil to find nothing. It must repeat its answers, or a change in a cluster
-	// looks like an unstable template. It must also return copies, because templates may change them.
-	Lookup lookup.Func
-
+	// ForComparison means that the caller only compares the objects with others. The output does not
+	// say which of them are unstable or secret, and errors are not fit to be shown.
+	ForComparison bool
 	// AnnotationPrefix is the prefix of policy annotations. The default is
 	// [object.AnnotationPrefix].
 	AnnotationPrefix string
-	// FormerPolicies puts the policies that derive from a chart under [object.OperatorPrefix], which
-	// was the default prefix once. A hook whose annotations change would run again.
-	FormerPolicies bool
+
+	// Lookup reads clusters; nil to find nothing. It must repeat its answers, or a change in a cluster
+	// looks like an unstable template. It must also return copies, because templates may change them.
+	Lookup lookup.Func
 	// Fetch downloads a file that a kustomization uses as a resource. If it is nil, such resources
 	// and bases in git are rejected.
 	Fetch func(ctx context.Context, address string) ([]byte, error)
+	// Post changes the rendered objects before they are normalised; nil to change nothing. It does not
+	// return objects with problems.
+	Post func(ctx context.Context, manifests []object.Manifest, variant Variant) ([]object.Manifest, error)
 
 	// evaluated contains the evaluated templates; nil if there are none. In that case, FS contains
 	// the evaluated files, and source the original ones.
@@ -129,6 +84,88 @@ type Input struct {
 	file  string
 	bases gitBases
 }
+
+// Files says what to render.
+type Files struct {
+	// FS contains the files of the source.
+	FS fs.FS
+	// Path is the folder or the file in FS to render. "" and "." are the root.
+	Path string
+	// Directory is the local directory of FS as the user wrote it, for messages. It is empty for other sources.
+	Directory string
+	// Inline means that the files are part of the configuration, and Chart that the user requested a Helm chart.
+	Inline, Chart bool
+	// Attached are files of FS that an OCI artifact has beside its archive.
+	Attached []string
+}
+
+// Release is what charts and other templates know about the release and its cluster.
+type Release struct {
+	Name, Namespace string
+	Revision        int
+	// IsInstall is false for an upgrade.
+	IsInstall bool
+	// KubeVersion and APIVersions are the capabilities of the cluster. The defaults are those of
+	// the linked Kubernetes libraries.
+	KubeVersion string
+	APIVersions []string
+}
+
+// Helm contains the options that only concern charts.
+type Helm struct {
+	// Version is 4 to render charts with Helm 4 instead of Helm 3.
+	Version int
+	// SkipSchema disables the validation of values against the schema of a chart.
+	SkipSchema bool
+	// SkipCRDs omits the objects in the crds/ folders of a chart.
+	SkipCRDs bool
+	// Integers are the JSON pointers to the numbers in [Input.Values] that a chart sees as integers, like
+	// those of Helm's --set. It sees all others as floats.
+	Integers []string
+	// Examine is a part of [Input.Values]. If it is not nil, the output of a chart only has [Output.UnusedValues].
+	Examine map[string]any
+	// FormerPolicies puts the policies that derive from a chart under [object.OperatorPrefix], which
+	// was the default prefix once. A hook whose annotations change would run again.
+	FormerPolicies bool
+}
+
+// Component is what templates outside of charts know about their component.
+type Component struct {
+	// Name has the form "namespace/name". Dependencies are the names of other components.
+	Name         string
+	Dependencies []string
+	// Digest is the digest of the source and the inputs of the component.
+	Digest string
+	// SourceDigest and SourceRevision identify the content of the source.
+	SourceDigest, SourceRevision string
+}
+
+// Secrets says which parts of an input are secret.
+type Secrets struct {
+	// Sensitive is the part of [Input.Values] that must not occur in errors and notes. The same applies to
+	// Decrypted, the texts of encrypted files.
+	Sensitive map[string]any
+	Decrypted []string
+	// Alternatives are other inputs with placeholders for secret values; see [VariantAt] and [Output.Secrets].
+	Alternatives []Alternative
+	// Variant says which values of this input are placeholders.
+	Variant Variant
+}
+
+// Variant says which secret values an input replaces by placeholders.
+type Variant int
+
+const (
+	// RealInput has no placeholders.
+	RealInput Variant = iota
+	// WithoutSecrets replaces all secret values.
+	WithoutSecrets
+	// WithoutWriteOnly only replaces the write-only values.
+	WithoutWriteOnly
+)
+
+// VariantAt returns the variant at an index of [Secrets.Alternatives] or [Output.Secrets].
+func VariantAt(index int) Variant { return WithoutSecrets + Variant(index) }
 
 // Alternative is an input with placeholders instead of secret values. Whatever differs in its
 // objects derives from the secret values, such as a checksum, a part of a value, or a value in
@@ -167,7 +204,7 @@ type Output struct {
 	Notes []string
 	// Unused are notes about files that look like manifests, but are not deployed.
 	Unused []string
-	// UnusedValues are the keys of [Input.Examine] that have no effect, in the order of their paths.
+	// UnusedValues are the keys of [Helm.Examine] that have no effect, in the order of their paths.
 	UnusedValues []UnusedValue
 	// ChartName and ChartVersion are the name and the version of the Helm chart. They are empty for
 	// other sources.
@@ -200,12 +237,12 @@ func render(ctx context.Context, in Input) (_ *Output, err error) {
 		return nil, err
 	}
 	switch {
-	case exists(folder, "Chart.yaml") && in.Examine != nil:
+	case exists(folder, "Chart.yaml") && in.Helm.Examine != nil:
 		unused, err := unusedValues(ctx, in, folder)
 		return &Output{UnusedValues: unused}, err
 	case exists(folder, "Chart.yaml"):
 		return renderChart(ctx, in, folder)
-	case in.Chart:
+	case in.Files.Chart:
 		return nil, fmt.Errorf("%s has no Chart.yaml, but helm_chart requires a Helm chart. For other manifests, use directory",
 			in.folderName())
 	case in.hasTemplates(folder):
@@ -220,7 +257,7 @@ func render(ctx context.Context, in Input) (_ *Output, err error) {
 
 // renderManifests renders a folder without a Helm chart, after its templates are evaluated.
 func renderManifests(ctx context.Context, in Input) (*Output, error) {
-	if kustomizationFile(in.FS, in.root()) != "" {
+	if kustomizationFile(in.Files.FS, in.root()) != "" {
 		return renderKustomization(ctx, in)
 	}
 	return renderPlain(ctx, in)
@@ -230,15 +267,15 @@ func renderManifests(ctx context.Context, in Input) (*Output, error) {
 func subfolder(in Input) (fs.FS, error) {
 	root := in.root()
 	if !fs.ValidPath(root) {
-		return nil, fmt.Errorf("path %q is outside the source. Use a folder inside the source", in.Path)
+		return nil, fmt.Errorf("path %q is outside the source. Use a folder inside the source", in.Files.Path)
 	}
-	switch _, err := fs.Stat(in.FS, root); {
+	switch _, err := fs.Stat(in.Files.FS, root); {
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, fmt.Errorf("path %q does not exist in the source%s", in.Path, topFolder(in.FS))
+		return nil, fmt.Errorf("path %q does not exist in the source%s", in.Files.Path, topFolder(in.Files.FS))
 	case err != nil:
-		return nil, fmt.Errorf("path %q: %w", in.Path, err)
+		return nil, fmt.Errorf("path %q: %w", in.Files.Path, err)
 	}
-	return fs.Sub(in.FS, root)
+	return fs.Sub(in.Files.FS, root)
 }
 
 // topFolder returns a hint if all files are in one top-level folder, as in the archives of GitHub
@@ -252,7 +289,7 @@ func topFolder(files fs.FS) string {
 }
 
 // root returns Path in the format of [fs.FS].
-func (in Input) root() string { return path.Clean("./" + in.Path) }
+func (in Input) root() string { return path.Clean("./" + in.Files.Path) }
 
 // folderName returns the name of the folder, for messages.
 func (in Input) folderName() string {
@@ -270,7 +307,7 @@ func (in Input) origin(name string) object.Origin {
 	if in.evaluated != nil {
 		name = in.evaluated.Source(name)
 	}
-	if in.Inline {
+	if in.Files.Inline {
 		return object.Origin{File: fmt.Sprintf("files[%q]", name)}
 	}
 	return object.Origin{File: name}

@@ -22,7 +22,7 @@ func files(t testing.TB, contents map[string]string) Input {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Input{FS: artifact.FS, Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true}
+	return Input{Files: Files{FS: artifact.FS}, Release: Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true}}
 }
 
 // folder makes an input of a directory, for the same release.
@@ -32,7 +32,7 @@ func folder(t testing.TB, name string) Input {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Input{FS: artifact.FS, Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true}
+	return Input{Files: Files{FS: artifact.FS}, Release: Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true}}
 }
 
 // helmChart makes an input of a chart named app from its templates and other files.
@@ -113,7 +113,7 @@ func TestPath(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			in := files(t, contents)
-			in.Path = test.path
+			in.Files.Path = test.path
 			out, err := new(Renderer).Render(t.Context(), in)
 			if !strings.HasPrefix(test.want, "ConfigMap") {
 				wantProblems(t, err, strings.TrimPrefix(test.want, "error: "))
@@ -130,7 +130,7 @@ func TestPath(t *testing.T) {
 // The archives of most forges have one folder at the top.
 func TestPathBesideATopFolder(t *testing.T) {
 	in := files(t, map[string]string{"app-main/deploy/a.yaml": configMap("a"), "app-main/README.md": "x"})
-	in.Path = "deploy"
+	in.Files.Path = "deploy"
 	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, `All files of the source are in the folder "app-main"`)
 }
@@ -165,17 +165,17 @@ func TestKindOfSource(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			in := files(t, test.files)
-			in.Chart = test.chart
+			in.Files.Chart = test.chart
 			if diff := cmp.Diff(test.want, ids(mustRender(t, in).Manifests)); diff != "" {
 				t.Errorf("manifests (-want +got):\n%s", diff)
 			}
 		})
 	}
 	in := files(t, map[string]string{"sub/a.yaml": configMap("a")})
-	in.Chart = true
+	in.Files.Chart = true
 	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, "the source has no Chart.yaml, but helm_chart requires a Helm chart")
-	in.Path = "sub"
+	in.Files.Path = "sub"
 	_, err = new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, `path "sub" of the source has no Chart.yaml`)
 }
@@ -281,7 +281,7 @@ func TestInputIsKept(t *testing.T) {
 		"templates/a.yaml": `{{- $_ := set .Values.a "b" 3 }}` + configMap("x"),
 	})
 	in.Values = map[string]any{"a": map[string]any{"b": int64(2)}}
-	before, err := fs.ReadFile(in.FS, "values.yaml")
+	before, err := fs.ReadFile(in.Files.FS, "values.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -289,7 +289,7 @@ func TestInputIsKept(t *testing.T) {
 	if diff := cmp.Diff(map[string]any{"a": map[string]any{"b": int64(2)}}, in.Values); diff != "" {
 		t.Errorf("values (-want +got):\n%s", diff)
 	}
-	after, err := fs.ReadFile(in.FS, "values.yaml")
+	after, err := fs.ReadFile(in.Files.FS, "values.yaml")
 	if err != nil || string(after) != string(before) {
 		t.Errorf("values.yaml is now %q (%v)", after, err)
 	}

@@ -45,7 +45,7 @@ func TestSavedForms(t *testing.T) {
 				}
 				in := files(t, saved)
 				if name == "chart 4" {
-					in.HelmVersion = 4
+					in.Helm.Version = 4
 				}
 				out := mustRender(t, in)
 				if diff := cmp.Diff(objectsOf(mustRender(t, files(t, clean))), objectsOf(out)); diff != "" {

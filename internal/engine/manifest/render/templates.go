@@ -68,7 +68,7 @@ func (in Input) notTemplates(err error) error {
 func (in Input) filesWithBraces() []string {
 	files, _ := in.manifestFiles()
 	return slices.DeleteFunc(files, func(name string) bool {
-		text, err := fs.ReadFile(in.FS, name)
+		text, err := fs.ReadFile(in.Files.FS, name)
 		return err != nil || !bytes.Contains(text, []byte("{{"))
 	})
 }
@@ -116,11 +116,11 @@ func evaluateAgain(ctx context.Context, input template.Input) (*template.Result,
 // templateInput returns the input of the templates.
 func (in Input) templateInput(now time.Time) template.Input {
 	input := template.Input{
-		FS: in.FS, Path: in.root(), Origin: in.origin, Foreign: basesFolder,
+		FS: in.Files.FS, Path: in.root(), Origin: in.origin, Foreign: basesFolder,
 		KustomizationFiles: konfig.RecognizedKustomizationFileNames(),
-		Values:             in.Values, Name: in.Name, Namespace: in.Namespace, Revision: in.Revision, Digest: in.Digest,
-		Component: in.Component, Dependencies: in.Dependencies, ForComparison: in.ForComparison,
-		KubeVersion: in.KubeVersion, APIVersions: in.APIVersions, SourceDigest: in.SourceDigest, SourceRevision: in.SourceRevision,
+		Values:             in.Values, Name: in.Release.Name, Namespace: in.Release.Namespace, Revision: in.Release.Revision, Digest: in.Component.Digest,
+		Component: in.Component.Name, Dependencies: in.Component.Dependencies, ForComparison: in.ForComparison,
+		KubeVersion: in.Release.KubeVersion, APIVersions: in.Release.APIVersions, SourceDigest: in.Component.SourceDigest, SourceRevision: in.Component.SourceRevision,
 		Lookup: in.Lookup, Now: now, Generated: in.Generated,
 	}
 	if input.KubeVersion == "" {
@@ -135,7 +135,7 @@ func (in Input) templateInput(now time.Time) template.Input {
 // renderEvaluated renders the evaluated files. If some templates have failed, it still reads the
 // other files, unless a kustomization needs all of them.
 func (in Input) renderEvaluated(ctx context.Context, result *template.Result, failed error) (*Output, error) {
-	in.source, in.FS, in.evaluated, in.incomplete = in.FS, result.FS, result, failed != nil
+	in.source, in.Files.FS, in.evaluated, in.incomplete = in.Files.FS, result.FS, result, failed != nil
 	if in.incomplete && in.namesKustomization() {
 		return nil, nil
 	}

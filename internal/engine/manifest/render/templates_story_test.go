@@ -31,7 +31,7 @@ app: <% name %>
 		"entry/kustomization.yaml": "resources:\n- settings.yaml\n- ../bases/info\nlabels:\n- pairs:\n    <%- include \"labels\" . | nindent 6 %>\n",
 		"entry/settings.yaml":      configMapOf("<% name %>", "  image: <% include \"image\" . %>\n  verbosity: <% include \"verbosity\" . | quote %>\n  other: '{{ .Untouched }}'\n"),
 	})
-	in.Path = "entry"
+	in.Files.Path = "entry"
 	for name, test := range map[string]struct {
 		values map[string]any
 		want   map[string]any

@@ -97,7 +97,7 @@ func TestTemplatesOf(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			in := files(t, test.files)
-			in.Values, in.Path = test.values, test.path
+			in.Values, in.Files.Path = test.values, test.path
 			out := mustRender(t, in)
 			if diff := cmp.Diff(test.want, ids(out.Manifests)); diff != "" {
 				t.Errorf("manifests (-want +got):\n%s", diff)
@@ -216,7 +216,7 @@ func TestTemplateProblems(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			in := files(t, test.files)
-			in.Values, in.Path = test.values, test.path
+			in.Values, in.Files.Path = test.values, test.path
 			_, err := new(Renderer).Render(t.Context(), in)
 			wantProblems(t, err, test.want...)
 			if err != nil && strings.Contains(err.Error(), "component.source") {
@@ -333,7 +333,7 @@ func TestUnstableTemplates(t *testing.T) {
 func TestTemplatesFindTheSource(t *testing.T) {
 	in := files(t, map[string]string{".component-config.yaml": "", "a.yaml": configMapOf("a",
 		"  a: '{{ with component.Status }}{{ .LastAttemptedRevision }} {{ .LastAttemptedDigest }} {{ toJson . }}{{ end }}'\n")})
-	in.Revision, in.SourceRevision, in.SourceDigest = 2, "main@sha1:1", "sha256:2"
+	in.Release.Revision, in.Component.SourceRevision, in.Component.SourceDigest = 2, "main@sha1:1", "sha256:2"
 	output, err := new(Renderer).Render(t.Context(), in)
 	if err != nil {
 		t.Fatal(err)
@@ -349,7 +349,7 @@ func TestTemplateInputs(t *testing.T) {
     {{ name }} {{ namespace }} {{ componentRevision }} {{ componentDigest }} {{ kubernetesVersion.GitVersion }} {{ len apiResources | lt 10 }}
     {{ (lookup "v1" "Pod" "a" "b").from }} {{ (localLookup "v1" "Pod" "a" "b").from }} {{ (lookupWithKubeConfig "v1" "Pod" "a" "b" "cfg").from }} {{ (lookupWithKubeConfig "v1" "Pod" "a" "b" "cfg").from }}
 `), ".component-config.yaml": ""})
-	in.Digest = "sha256:1"
+	in.Component.Digest = "sha256:1"
 	in.Lookup = func(q lookup.Query) (map[string]any, error) {
 		names := map[lookup.Cluster]string{lookup.Own: "target", lookup.Main: "local", lookup.Other: q.Kubeconfig}
 		return map[string]any{"from": names[q.Cluster]}, nil

@@ -26,7 +26,10 @@ func TestPlainWordsMeanWhatTheyMeanToKustomize(t *testing.T) {
 			kustomized := fstest.MapFS{"a.yaml": plain["a.yaml"], "kustomization.yaml": {Data: []byte("resources: [a.yaml]")}}
 			var contents []any
 			for _, files := range []fstest.MapFS{plain, kustomized} {
-				out, err := new(Renderer).Render(t.Context(), Input{FS: files, Name: "c", Namespace: "ns"})
+				out, err := new(Renderer).Render(t.Context(), Input{
+					Files:   Files{FS: files},
+					Release: Release{Name: "c", Namespace: "ns"},
+				})
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -45,10 +48,13 @@ func TestPlainWordsMeanWhatTheyMeanToKustomize(t *testing.T) {
 
 // In a chart the words are what they are to Helm.
 func TestPlainWordsOfATemplateAreBooleans(t *testing.T) {
-	out, err := new(Renderer).Render(t.Context(), Input{Name: "c", Namespace: "ns", FS: fstest.MapFS{
-		"Chart.yaml":       {Data: []byte("apiVersion: v2\nname: x\nversion: 1.0.0\n")},
-		"templates/a.yaml": {Data: []byte("apiVersion: example.org/v1\nkind: Thing\nmetadata: {name: a}\nspec: {v: yes}\n")},
-	}})
+	out, err := new(Renderer).Render(t.Context(), Input{
+		Release: Release{Name: "c", Namespace: "ns"},
+		Files: Files{FS: fstest.MapFS{
+			"Chart.yaml":       {Data: []byte("apiVersion: v2\nname: x\nversion: 1.0.0\n")},
+			"templates/a.yaml": {Data: []byte("apiVersion: example.org/v1\nkind: Thing\nmetadata: {name: a}\nspec: {v: yes}\n")},
+		}},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,9 +64,12 @@ func TestPlainWordsOfATemplateAreBooleans(t *testing.T) {
 }
 
 func TestErrorsKeepTheirPlaceBesideQuotedWords(t *testing.T) {
-	_, err := new(Renderer).Render(t.Context(), Input{Name: "c", Namespace: "ns", FS: fstest.MapFS{
-		"a.yaml": {Data: []byte("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: y}\n---\nkind: [n\nx: y\n")},
-	}})
+	_, err := new(Renderer).Render(t.Context(), Input{
+		Release: Release{Name: "c", Namespace: "ns"},
+		Files: Files{FS: fstest.MapFS{
+			"a.yaml": {Data: []byte("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: y}\n---\nkind: [n\nx: y\n")},
+		}},
+	})
 	if err == nil || !strings.Contains(err.Error(), "document 2") || strings.Contains(err.Error(), "document 1") {
 		t.Error(err)
 	}

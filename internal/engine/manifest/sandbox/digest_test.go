@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
@@ -28,7 +29,7 @@ func someValue(t reflect.Type) reflect.Value {
 	case reflect.Bool:
 		return reflect.ValueOf(true)
 	case reflect.Int:
-		return reflect.ValueOf(1)
+		return reflect.ValueOf(1).Convert(t)
 	case reflect.String:
 		return reflect.ValueOf("a")
 	case reflect.Slice:
@@ -43,12 +44,27 @@ func someValue(t reflect.Type) reflect.Value {
 	return reflect.ValueOf(memfs.New(map[string][]byte{"a": nil}))
 }
 
+// leavesOf returns the fields of a struct, with those of inner structs in their place.
+func leavesOf(t reflect.Type) []reflect.StructField {
+	var leaves []reflect.StructField
+	for field := range t.Fields() {
+		switch {
+		case !field.IsExported():
+		case field.Type.Kind() != reflect.Struct:
+			leaves = append(leaves, field)
+		default:
+			for _, inner := range leavesOf(field.Type) {
+				inner.Name, inner.Index = field.Name+"."+inner.Name, slices.Concat(field.Index, inner.Index)
+				leaves = append(leaves, inner)
+			}
+		}
+	}
+	return leaves
+}
+
 func TestEachFieldChangesTheDigest(t *testing.T) {
 	seen := map[string]string{mustDigest(t, Input{}): "no field"}
-	for _, field := range reflect.VisibleFields(reflect.TypeFor[Input]()) {
-		if !field.IsExported() || field.Anonymous {
-			continue
-		}
+	for _, field := range leavesOf(reflect.TypeFor[Input]()) {
 		var in Input
 		reflect.ValueOf(&in).Elem().FieldByIndex(field.Index).Set(someValue(field.Type))
 		digest := mustDigest(t, in)
@@ -65,7 +81,7 @@ func TestEqualInputsHaveEqualDigests(t *testing.T) {
 		for i := range 50 {
 			files[fmt.Sprint(i)], values[fmt.Sprint(i)] = []byte{byte(i)}, map[string]any{"a": "b", "c": last}
 		}
-		return Input{Input: render.Input{FS: memfs.New(files), Values: values}}
+		return Input{Input: render.Input{Files: render.Files{FS: memfs.New(files)}, Values: values}}
 	}
 	first := mustDigest(t, input(int64(1)))
 	if again := mustDigest(t, input(int64(1))); again != first {
@@ -73,6 +89,29 @@ func TestEqualInputsHaveEqualDigests(t *testing.T) {
 	}
 	if mustDigest(t, input(1.0)) == first {
 		t.Error("the digest does not tell 1 from 1.0")
+	}
+}
+
+// holdsFunction reports whether the encoder can reach a function in a value of a type.
+func holdsFunction(t reflect.Type) bool {
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Map:
+		return holdsFunction(t.Elem())
+	case reflect.Struct:
+		return slices.ContainsFunc(leavesOf(t), func(field reflect.StructField) bool { return holdsFunction(field.Type) })
+	}
+	return t.Kind() == reflect.Func
+}
+
+// The journal would miss the calls of a nested function, and the shortcut of a plan would hide changes.
+func TestInputHasNoNestedFunction(t *testing.T) {
+	if !holdsFunction(reflect.TypeFor[[]*Input]()) {
+		t.Fatal("the search finds no function in a list of inputs")
+	}
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[Input]()) {
+		if field.IsExported() && !field.Anonymous && field.Type.Kind() != reflect.Func && holdsFunction(field.Type) {
+			t.Errorf("%s contains a function. Move it to the top level of the input", field.Name)
+		}
 	}
 }
 

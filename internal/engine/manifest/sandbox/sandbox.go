@@ -45,15 +45,14 @@ type Input struct {
 type PostBuild struct {
 	postbuild.Spec
 	postbuild.Options
-	// Hidden are the variables with placeholders for secret values. The first alternative uses
-	// them.
+	// Hidden are the variables with placeholders for secret values, for [render.WithoutSecrets].
 	Hidden map[string]string
 }
 
 // apply implements [render.Input.Post].
-func (p *PostBuild) apply(ctx context.Context, manifests []object.Manifest, alternative int) ([]object.Manifest, error) {
+func (p *PostBuild) apply(ctx context.Context, manifests []object.Manifest, variant render.Variant) ([]object.Manifest, error) {
 	spec := p.Spec
-	if alternative == 1 {
+	if variant == render.WithoutSecrets {
 		spec.Variables = p.Hidden
 	}
 	return postbuild.Apply(ctx, manifests, spec, p.Options)

@@ -41,7 +41,10 @@ func input(t testing.TB, contents map[string]string) Input {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Input{Source: "files", Input: render.Input{FS: artifact.FS, Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true}}
+	return Input{Source: "files", Input: render.Input{
+		Files:   render.Files{FS: artifact.FS},
+		Release: render.Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true},
+	}}
 }
 
 func configMap(name string) string {
@@ -68,19 +71,19 @@ func publicSources(t testing.TB) map[string]render.Input {
 		if len(entry.Builds) == 0 || len(entry.Builds[0].Command) < 3 {
 			continue
 		}
-		in := render.Input{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true}
+		in := render.Input{Release: render.Release{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true}}
 		var from source.Source
 		if command := entry.Builds[0].Command; command[0] == "helm" {
 			from = source.HelmChart{Path: filepath.Join(corpus, command[3])}
 		} else {
 			parts := strings.SplitN(command[2], "/", 4) // kustomizations/NAME/tree/PATH
-			from, in.Path = source.Directory{Path: filepath.Join(corpus, parts[0], parts[1], parts[2])}, parts[3]
+			from, in.Files.Path = source.Directory{Path: filepath.Join(corpus, parts[0], parts[1], parts[2])}, parts[3]
 		}
 		artifact, err := from.Load(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
-		in.FS = artifact.FS
+		in.Files.FS = artifact.FS
 		inputs[entry.Name] = in
 	}
 	return inputs
@@ -120,7 +123,10 @@ func TestValues(t *testing.T) {
 		"empty": map[string]any{"list": []any{}, "map": map[string]any{}, "text": ""}, "nothing": []any(nil),
 		"list": []any{int64(1), nil, "ü\x00\xff"},
 	}
-	in := Input{Input: render.Input{Values: values, Alternatives: []render.Alternative{{Values: values}}},
+	in := Input{Input: render.Input{
+		Secrets: render.Secrets{Alternatives: []render.Alternative{{Values: values}}},
+		Values:  values,
+	},
 		PostBuild: &PostBuild{Spec: postbuild.Spec{Images: []postbuild.Image{{Name: "a"}}}}}
 	encoder := &encoder{}
 	if err := encoder.encode(reflect.ValueOf(in)); err != nil {

@@ -130,7 +130,7 @@ func (l *lookedUp) enterOwn(in render.Input, out *render.Output) {
 		if id.GroupKind() != secretKind.GroupKind() {
 			continue
 		}
-		q := lookup.Query{APIVersion: secretKind.Version, Kind: id.Kind, Namespace: cmp.Or(id.Namespace, in.Namespace), Name: id.Name}
+		q := lookup.Query{APIVersion: secretKind.Version, Kind: id.Kind, Namespace: cmp.Or(id.Namespace, in.Release.Namespace), Name: id.Name}
 		if known, asked := l.answers[q]; asked && known.err == nil && known.content == nil {
 			l.answers[q] = answer{content: manifest.Object.Object, own: true}
 		}

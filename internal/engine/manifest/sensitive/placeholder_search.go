@@ -31,8 +31,8 @@ type placeholderSearch struct {
 	// out is the result for the real input.
 	out *render.Output
 	// hidden are the values with placeholders.
-	hidden      map[string]any
-	alternative int
+	hidden  map[string]any
+	variant render.Variant
 	// lookups contain placeholders for the data of Secrets; nil to keep the lookups of the input.
 	lookups *lookedUp
 
@@ -53,7 +53,7 @@ func (s *placeholderSearch) differing(ctx context.Context) map[object.ID][]strin
 	found := render.ContentDifferences(s.out, s.closest)
 	known := s.closest.IDs()
 	values := s.values()
-	all, stayed := redact.New(s.in.Sensitive), redact.New()
+	all, stayed := redact.New(s.in.Secrets.Sensitive), redact.New()
 	for _, value := range values {
 		all.AddChoices(value)
 	}
@@ -102,7 +102,7 @@ func (s *placeholderSearch) unchanged() []any {
 		}
 	}
 	if s.lookups == nil {
-		for _, leaf := range jsonvalue.Leaves(s.in.Sensitive) {
+		for _, leaf := range jsonvalue.Leaves(s.in.Secrets.Sensitive) {
 			note(leaf)
 		}
 		return same
@@ -173,7 +173,7 @@ func (s *placeholderSearch) try(ctx context.Context, staying []string) error {
 	if s.in.Values == nil {
 		other.Values = nil // the files are no templates
 	}
-	other.Alternatives, other.ForComparison, other.Alternative = nil, true, s.alternative
+	other.Secrets.Alternatives, other.ForComparison, other.Secrets.Variant = nil, true, s.variant
 	if s.lookups != nil {
 		other.Lookup = s.lookups.hidden(shown)
 	}
@@ -225,7 +225,7 @@ func (s *placeholderSearch) noteTelling(rendered *render.Output, missing []objec
 			kinds[kind] = true
 		}
 	}
-	secrets := redact.New(s.in.Sensitive)
+	secrets := redact.New(s.in.Secrets.Sensitive)
 	for _, manifest := range missing {
 		id := manifest.ID()
 		kind := id.GroupKind().String()

@@ -50,8 +50,8 @@ func TestRestrictedValuesWeakenNoOtherMask(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := secretly(t, test.contents, nil, map[string]any{"db": map[string]any{"password": "Tz4kQ9wLm2", "type": "postgres"}, "many": many})
-			counting := &countingFS{FS: in.FS}
-			in.FS = counting
+			counting := &countingFS{FS: in.Files.FS}
+			in.Files.FS = counting
 			out := mustRender(t, in)
 			want := []string{"/data/auth", "/data/part", "/data/sum", "/data/type"}
 			if diff := cmp.Diff(map[string][]string{"ConfigMap/x": want}, found(out)); diff != "" {
@@ -135,7 +135,7 @@ func TestLookedUpSecretsAreSecretInput(t *testing.T) {
 			plain := files(t, map[string]string{"x.yaml": object + test.template})
 			plain.Values = map[string]any{"templates": "yes"}
 			for source, in := range map[string]render.Input{"a chart": charts, "templates": plain} {
-				in.Lookup, in.Namespace = cluster, "app"
+				in.Lookup, in.Release.Namespace = cluster, "app"
 				out := mustRender(t, in)
 				if diff := cmp.Diff(test.want, out.LookedUp[idOf("ConfigMap", "x")]); diff != "" {
 					t.Errorf("%s: secret leaves (-want +got):\n%s", source, diff)
@@ -157,7 +157,7 @@ func TestSecretsOfTheSourceItself(t *testing.T) {
 {apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {sum: {{ sha256sum $password }}, other: v}}
 `
 	in := helmChart(t, map[string]string{"templates/x.yaml": chart})
-	in.Namespace = "app"
+	in.Release.Namespace = "app"
 	before := mustRender(t, in)
 	in.Lookup = func(lookup.Query) (map[string]any, error) {
 		return secretNamed("own", map[string]string{"password": "first-password"}), nil

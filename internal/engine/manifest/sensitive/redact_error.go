@@ -22,7 +22,7 @@ func (r *Renderer) redactError(ctx context.Context, in render.Input, err error, 
 	if err == nil {
 		return nil
 	}
-	secrets := redact.New(in.Sensitive, in.Decrypted)
+	secrets := redact.New(in.Secrets.Sensitive, in.Secrets.Decrypted)
 	for _, text := range seen.secrets() {
 		secrets.AddChoices(text)
 	}
@@ -47,13 +47,13 @@ func (r *Renderer) redactError(ctx context.Context, in render.Input, err error, 
 // otherMessages returns the messages of a rendering with placeholders. There are none if nothing is
 // secret, or if the rendering with placeholders succeeds.
 func (r *Renderer) otherMessages(ctx context.Context, in render.Input, seen *lookedUp) []string {
-	if len(in.Alternatives) == 0 && len(seen.secrets()) == 0 {
+	if len(in.Secrets.Alternatives) == 0 && len(seen.secrets()) == 0 {
 		return nil
 	}
 	other := in
-	other.Alternatives, other.ForComparison = nil, true
-	if len(in.Alternatives) > 0 {
-		other.Values, other.Alternative = in.Alternatives[0].Values, 1
+	other.Secrets.Alternatives, other.ForComparison = nil, true
+	if len(in.Secrets.Alternatives) > 0 {
+		other.Values, other.Secrets.Variant = in.Secrets.Alternatives[0].Values, render.WithoutSecrets
 	}
 	other.Lookup = seen.hidden(nil)
 	_, err := r.plain.Render(ctx, other)

@@ -16,10 +16,10 @@ import (
 func (r *Renderer) secretLeaves(
 	ctx context.Context, in render.Input, out *render.Output,
 ) (found []map[object.ID][]string, problems []error) {
-	for i, alternative := range in.Alternatives {
-		hidden := &placeholderSearch{renderer: &r.plain, in: in, out: out, hidden: alternative.Values, alternative: i + 1}
+	for i, alternative := range in.Secrets.Alternatives {
+		hidden := &placeholderSearch{renderer: &r.plain, in: in, out: out, hidden: alternative.Values, variant: render.VariantAt(i)}
 		found = append(found, hidden.differing(ctx))
-		if i == 0 {
+		if hidden.variant == render.WithoutSecrets {
 			problems = hidden.secretNames()
 			out.Notes = append(out.Notes, hidden.notes()...)
 		}
@@ -29,11 +29,11 @@ func (r *Renderer) secretLeaves(
 
 // decryptedLeaves returns the fields of objects that contain texts of encrypted files.
 func decryptedLeaves(in render.Input, out *render.Output) map[object.ID][]string {
-	if len(in.Decrypted) == 0 {
+	if len(in.Secrets.Decrypted) == 0 {
 		return nil
 	}
 	found := map[object.ID][]string{}
-	secrets := redact.New(in.Decrypted)
+	secrets := redact.New(in.Secrets.Decrypted)
 	for _, manifest := range out.All() {
 		if pointers := holding(manifest.Object.Object, "", secrets); len(pointers) > 0 {
 			found[manifest.ID()] = pointers

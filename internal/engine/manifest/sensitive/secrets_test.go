@@ -20,7 +20,7 @@ import (
 func secretly(t testing.TB, contents map[string]string, values, sensitive map[string]any) render.Input {
 	t.Helper()
 	in := helmChart(t, contents)
-	in.Values, in.Sensitive = map[string]any{}, sensitive
+	in.Values, in.Secrets.Sensitive = map[string]any{}, sensitive
 	hidden := map[string]any{}
 	for key, value := range values {
 		in.Values[key], hidden[key] = value, value
@@ -28,7 +28,7 @@ func secretly(t testing.TB, contents map[string]string, values, sensitive map[st
 	for key, value := range sensitive {
 		in.Values[key], hidden[key] = value, Placeholder(value)
 	}
-	in.Alternatives = []render.Alternative{{Values: hidden}}
+	in.Secrets.Alternatives = []render.Alternative{{Values: hidden}}
 	return in
 }
 
@@ -134,7 +134,7 @@ data: {whole: {{ .Values.password | quote }}, part: "postgres://app:{{ .Values.p
 
 func TestSecretLeavesOfDecryptedFiles(t *testing.T) {
 	in := files(t, map[string]string{"x.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: from-a-file, b: other, key: v}}"})
-	in.Decrypted = []string{"from-a-file", "data", "name"}
+	in.Secrets.Decrypted = []string{"from-a-file", "data", "name"}
 	if diff := cmp.Diff(map[object.ID][]string{{Kind: "ConfigMap", Name: "x"}: {"/data/a"}}, mustRender(t, in).Decrypted); diff != "" {
 		t.Errorf("secret leaves (-want +got):\n%s", diff)
 	}
@@ -262,10 +262,10 @@ func TestPasses(t *testing.T) {
 				"password": "hidden-name",
 			})
 			if !test.secret {
-				in.Alternatives = nil
+				in.Secrets.Alternatives = nil
 			}
 			passes := 0
-			in.Post = func(_ context.Context, manifests []object.Manifest, _ int) ([]object.Manifest, error) {
+			in.Post = func(_ context.Context, manifests []object.Manifest, _ render.Variant) ([]object.Manifest, error) {
 				passes++
 				return manifests, nil
 			}

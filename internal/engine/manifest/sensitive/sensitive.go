@@ -41,7 +41,7 @@ func (r *Renderer) Render(ctx context.Context, in render.Input) (*render.Output,
 		out.Secrets, telling = r.secretLeaves(ctx, in, out)
 		out.LookedUp = r.lookedUpLeaves(ctx, in, out, seen)
 		out.Decrypted = decryptedLeaves(in, out)
-		out.ChartInfo.Notes = redact.New(in.Decrypted).Redact(out.ChartInfo.Notes)
+		out.ChartInfo.Notes = redact.New(in.Secrets.Decrypted).Redact(out.ChartInfo.Notes)
 		err = errors.Join(append(object.Problems(err), telling...)...)
 	}
 	return out, err

@@ -20,7 +20,10 @@ func files(t testing.TB, contents map[string]string) render.Input {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return render.Input{FS: artifact.FS, Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true}
+	return render.Input{
+		Files:   render.Files{FS: artifact.FS},
+		Release: render.Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true},
+	}
 }
 
 // helmChart makes an input of a chart named app from its templates and other files.
@@ -85,7 +88,7 @@ func TestSensitive(t *testing.T) {
 			in.Values = map[string]any{
 				"db": map[string]any{"password": secret, "pin": int64(987), "user": "admin"}, "global": map[string]any{"pin": int64(987)},
 			}
-			in.Sensitive = map[string]any{"db": map[string]any{"password": secret, "pin": int64(987)}, "global": map[string]any{"pin": int64(987)}}
+			in.Secrets.Sensitive = map[string]any{"db": map[string]any{"password": secret, "pin": int64(987)}, "global": map[string]any{"pin": int64(987)}}
 			_, err := new(Renderer).Render(t.Context(), in)
 			if err == nil {
 				t.Fatal("it is rendered")
@@ -106,7 +109,7 @@ func TestTemplateSecrets(t *testing.T) {
 		"a.yaml": "a: {{ .password }}: b", "b.yaml": "{{ fail .password }}", "c.yaml": "a: {{ readFile \"secret\" }}: b", "secret": "from-a-file",
 	})
 	in.Values = map[string]any{"password": "hunter22"}
-	in.Sensitive = in.Values
+	in.Secrets.Sensitive = in.Values
 	_, err := new(Renderer).Render(t.Context(), in)
 	if len(object.Problems(err)) != 3 || strings.Contains(err.Error(), "hunter22") || strings.Contains(err.Error(), "from-a-file") {
 		t.Errorf("the error is %v", err)
@@ -199,7 +202,7 @@ func TestHelm4Advice(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := helmChart(t, map[string]string{"templates/a.yaml": configMap("a") + "data: {a: {{ " + test.expression + " | quote }}}"})
-			in.HelmVersion = test.version
+			in.Helm.Version = test.version
 			_, err := new(Renderer).Render(t.Context(), in)
 			if err == nil || !strings.HasPrefix(err.Error(), "templates/a.yaml") || strings.Contains(err.Error(), "helm_version = 4") != test.advised {
 				t.Errorf("error %q, want the file, and the advice: %v", err, test.advised)

@@ -43,7 +43,7 @@ var stages = map[string]string{
 	"manifest/source":          "kube/object component manifest/memfs",
 	"live/release":             "kube/fieldmanager kube/object kube/cluster",
 	"manifest/render": "kube/object manifest/render/generate manifest/render/helmlib manifest/render/template component " +
-		"manifest/render/usage manifest/memfs manifest/lookup",
+		"manifest/render/usage manifest/memfs manifest/lookup kube/crd",
 	"manifest/sensitive": "kube/object component manifest/render manifest/lookup",
 	"manifest/generated": "component kube/object manifest/render/generate",
 	"component":          "kube/loss kube/object kube/status kube/crd",

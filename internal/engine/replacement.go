@@ -40,7 +40,7 @@ func (e *Engine) CheckReplacement(ctx context.Context, c component.Component, re
 	if err != nil {
 		return err
 	}
-	if render.IsChart(render.Input{Files: render.Files{FS: now.FS, Path: c.Path}}) {
+	if render.NewTree(render.Files{FS: now.FS, Path: c.Path}).IsChart() {
 		// The plan shows the version of the chart instead, which the digest covers.
 		return RefuseMoved(c, planned, component.Artifact{Digest: now.Digest, Revision: planned.Revision})
 	}

@@ -24,7 +24,7 @@ type forms []form
 
 func formsOf(ctx context.Context, c component.Component, in *Set, whole *source.Artifact, exact *source.Selection) forms {
 	input := render.Input{Files: render.Files{FS: exact.FS, Path: c.Path}, Values: in.Values}
-	isFile := render.IsFile(input)
+	isFile := render.NewTree(input.Files).IsFile()
 	formOf := func(selection *source.Selection) form {
 		if isFile {
 			// The other files never count.

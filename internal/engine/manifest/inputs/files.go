@@ -42,9 +42,7 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	}
 	forms := formsOf(ctx, c, in, whole, selection)
 	used := *whole
-	used.Notes = slices.Concat(whole.Notes, render.SkippedTemplates(render.Input{
-		Files: render.Files{FS: whole.FS, Path: c.Path, Inline: whole.Inline},
-	}))
+	used.Notes = slices.Concat(whole.Notes, render.SkippedTemplates(render.NewTree(render.Files{FS: whole.FS, Path: c.Path, Inline: whole.Inline})))
 	used.FS, used.Digest = forms.preferring(applied, whole.Digest != "")
 	if want := c.SourceDigest; want != "" && forms.with(want) == nil {
 		return nil, unexpected(whole.URL, "source_digest", want, used.Digest)
@@ -85,9 +83,7 @@ func packagedChart(whole *source.Artifact) *source.Artifact {
 		return whole
 	}
 	entries, err := fs.ReadDir(whole.FS, ".")
-	if err != nil || len(entries) != 1 || !render.IsChart(render.Input{
-		Files: render.Files{FS: whole.FS, Path: entries[0].Name()},
-	}) {
+	if err != nil || len(entries) != 1 || !render.NewTree(render.Files{FS: whole.FS, Path: entries[0].Name()}).IsChart() {
 		return whole
 	}
 	chart := *whole

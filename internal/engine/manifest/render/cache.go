@@ -9,12 +9,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Renderer renders one source after the other. A plan renders a chart many times with nearly the
-// same input. So the renderer keeps in memory what the last renderings have loaded, rewritten and
-// decoded. It finds all of this by content, so that no output depends on an earlier input.
+// Cache keeps in memory what the last renderings have loaded, rewritten and decoded, because a plan renders
+// a chart many times with nearly the same input. It finds all of this by content, so that no output depends
+// on an earlier input.
 //
 // The zero value is ready for use.
-type Renderer struct {
+type Cache struct {
 	charts     memo[chartKey, *loadedChart]
 	configured memo[valuesKey, *configuredChart]
 	// tpl contains the rewritten arguments of the function tpl.
@@ -23,11 +23,11 @@ type Renderer struct {
 }
 
 // Forget ends the renderings of one input, and drops what has not been used for a while.
-func (r *Renderer) Forget() {
-	r.charts.forget()
-	r.configured.forget()
-	r.tpl.forget()
-	r.documents.forget()
+func (c *Cache) Forget() {
+	c.charts.forget()
+	c.configured.forget()
+	c.tpl.forget()
+	c.documents.forget()
 }
 
 // memo remembers the results of a function that only depends on a key. Callers must not change a

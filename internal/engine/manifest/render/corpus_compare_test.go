@@ -41,7 +41,7 @@ func (b corpusBuild) reference() (objects, int, error) {
 
 // indexed normalises objects as far as they can be, and counts the problems.
 func indexed(manifests []object.Manifest) (objects, int) {
-	_, problems := finish(context.Background(), Input{AnnotationPrefix: object.AnnotationPrefix}, manifests)
+	_, problems := finish(context.Background(), Input{AnnotationPrefix: object.AnnotationPrefix}, manifests, false)
 	found := objects{}
 	for _, manifest := range manifests {
 		key := manifest.ID().String()
@@ -62,12 +62,23 @@ func sameProblems(want int, err error) error {
 	return nil
 }
 
+// builtObjects returns the objects as kustomize prints them. It takes them out before any can be refused.
+func builtObjects(t *testing.T, in Input) ([]object.Manifest, error) {
+	var built []object.Manifest
+	in.Post = func(_ context.Context, manifests []object.Manifest, _ Variant) ([]object.Manifest, error) {
+		built = manifests
+		return nil, nil
+	}
+	_, err := new(Renderer).Render(t.Context(), in)
+	return built, err
+}
+
 func (b corpusBuild) checkKustomization(t *testing.T, in Input) error {
 	want, problems, err := b.reference()
 	if err != nil {
 		return err
 	}
-	manifests, err := kustomized(t.Context(), survey(t.Context(), in, time.Time{}))
+	manifests, err := builtObjects(t, in)
 	if err != nil {
 		return err
 	}
@@ -89,20 +100,16 @@ func (b corpusBuild) checkChart(t *testing.T, in Input) error {
 	if err != nil {
 		return err
 	}
-	r, err := newRelease(in, in.Files.FS)
-	if err != nil {
-		return err
-	}
-	pass, err := r.pass(t.Context(), time.Now())
+	pass, err := renderPass(t.Context(), new(Cache), in, NewTree(in.Files), time.Time{})
 	if err != nil {
 		return err
 	}
 	var all []object.Manifest
 	if slices.Contains(b.Command, "--include-crds") {
-		all = append(all, pass.crds...)
+		all = append(all, pass.CRDs...)
 	}
-	for _, templated := range pass.objects {
-		all = append(all, templated.Manifest)
+	for _, obj := range pass.Objects {
+		all = append(all, obj.Manifest)
 	}
 	got, _ := indexed(all)
 	out, err := new(Renderer).Render(t.Context(), in)
@@ -154,9 +161,9 @@ func (b corpusBuild) sameInstability(pass *rendered, want, got objects, out *Out
 			found[withoutRandom(id.Kind+"/"+id.Name)+" "+dotted(pointer)] = true
 		}
 	}
-	for _, templated := range pass.objects {
-		name := withoutRandom(templated.ID().Kind + "/" + templated.ID().Name)
-		if hook := templated.hook; hook != nil && !hook.applied() && names[name] {
+	for _, obj := range pass.Objects {
+		name := withoutRandom(obj.ID().Kind + "/" + obj.ID().Name)
+		if obj.Settings != nil && obj.Settings.IsSkipped() && names[name] {
 			found[name+" .metadata.name"] = true
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
@@ -85,9 +86,6 @@ func (c *tally) count(kind string, right bool) {
 func TestCorpus(t *testing.T) {
 	corpus, expected := corpusFolders(t)
 	entries := corpusEntries(t, corpus)
-	// All charts have to come out alike when their templates are rewritten as those with random values.
-	rewriteAll = testneed.IsLong()
-	defer func() { rewriteAll = false }()
 	counts := &tally{want: map[string]int{}, right: map[string]int{}}
 	lines := make([]string, len(entries))
 	t.Run("entries", func(t *testing.T) {
@@ -133,7 +131,11 @@ func (e corpusEntry) check(t *testing.T, corpus string, build corpusBuild, count
 		if !build.Deterministic {
 			kind = "nondeterministic builds recognised, and equal with stored values"
 		}
-		problem = build.checkChart(t, build.input(t, corpus))
+		in := build.input(t, corpus)
+		if testneed.IsLong() {
+			in.Files.FS = withGeneratingFile(t, in.Files.FS)
+		}
+		problem = build.checkChart(t, in)
 	default:
 		problem = build.checkKustomization(t, build.input(t, corpus))
 	}
@@ -144,6 +146,22 @@ func (e corpusEntry) check(t *testing.T, corpus string, build corpusBuild, count
 	}
 	build.checkOtherCluster(t, corpus, counts)
 	return build.Variant
+}
+
+// withGeneratingFile adds a file with which all templates of a chart are rewritten, like those with
+// random values. The objects must stay the same.
+func withGeneratingFile(t *testing.T, chart fs.FS) fs.FS {
+	contents := map[string][]byte{"generating.txt": []byte("{{ uuidv4 }}")}
+	err := fs.WalkDir(chart, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			contents[name], err = fs.ReadFile(chart, name)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return memfs.New(contents)
 }
 
 // checkOtherCluster renders for an old cluster and as an upgrade, where the

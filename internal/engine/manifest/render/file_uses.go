@@ -1,7 +1,6 @@
 package render
 
 import (
-	"bytes"
 	"io/fs"
 	"path"
 	"regexp"
@@ -9,7 +8,6 @@ import (
 	"strings"
 
 	"sigs.k8s.io/kustomize/api/konfig"
-	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
@@ -30,11 +28,12 @@ type FileUses struct {
 	anyFile, anyOfChart bool
 }
 
-// UsesOf examines the files that [Needs] has selected. It uses FS, Path and Values of the input.
+// UsesOf examines the files that [Needs] has selected. It uses Files and Values of the input.
 func UsesOf(in Input) *FileUses {
-	folder, err := subfolder(in)
-	u := &FileUses{files: in.Files.FS, oneFile: IsFile(in), templates: err == nil && !IsChart(in) && in.hasTemplates(folder)}
-	err = fs.WalkDir(in.Files.FS, ".", func(name string, entry fs.DirEntry, err error) error {
+	src := NewTree(in.Files)
+	folder, err := src.Folder()
+	u := &FileUses{files: src.FS, oneFile: src.IsFile(), templates: err == nil && !src.IsChart() && hasTemplates(in, folder)}
+	err = fs.WalkDir(src.FS, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
@@ -57,7 +56,7 @@ var (
 func (u *FileUses) examine(name string) error {
 	inner, inChart := u.inChart(name)
 	isKustomization := !inChart && u.isKustomization(name)
-	if inChart && !parsedPath.MatchString(inner) || !inChart && !isKustomization && !u.templates {
+	if inChart && !isParsed(inner) || !inChart && !isKustomization && !u.templates {
 		return nil
 	}
 	text, err := fs.ReadFile(u.files, name)
@@ -90,23 +89,12 @@ func (u *FileUses) addCalls(call *regexp.Regexp, text []byte) (known bool) {
 
 // addGenerators notes the files that a kustomization puts into objects. It reports whether all their names are known.
 func (u *FileUses) addGenerators(folder string, text []byte) (known bool) {
-	k := new(types.Kustomization)
-	if object.CheckAliases(text) != nil || k.Unmarshal(text) != nil {
-		// The file is still a template.
-		return !bytes.Contains(bytes.ToLower(text), []byte("generator"))
-	}
-	k.FixKustomization()
-	known = len(k.Generators) == 0
-	for _, list := range entriesOf(k) {
-		if list.field != generatorFields {
-			continue
-		}
-		for _, entry := range list.entries {
-			name := path.Join(folder, entry)
-			u.generated = append(u.generated, name)
-			withSuffix, _ := fs.Glob(u.files, name+"*")
-			known = known && (exists(u.files, name) || len(withSuffix) > 0)
-		}
+	entries, known := generatorFiles(text)
+	for _, entry := range entries {
+		name := path.Join(folder, entry)
+		u.generated = append(u.generated, name)
+		withSuffix, _ := fs.Glob(u.files, name+"*")
+		known = known && (exists(u.files, name) || len(withSuffix) > 0)
 	}
 	return known
 }
@@ -123,7 +111,7 @@ func (u *FileUses) IsOnlyParsed(name string) bool {
 	switch {
 	case u.anyFile:
 		return false
-	case inChart && parsedPath.MatchString(inner):
+	case inChart && isParsed(inner):
 		return !slices.Contains(u.generated, name)
 	case u.IsNamed(name):
 		return false
@@ -157,4 +145,6 @@ func (u *FileUses) inChart(name string) (inner string, found bool) {
 }
 
 // IgnoresValues reports whether the files are neither a chart nor contain any template action.
-func IgnoresValues(in Input) bool { return !IsChart(in) && !template.HasActions(in.Files.FS) }
+func IgnoresValues(in Input) bool {
+	return !NewTree(in.Files).IsChart() && !template.HasActions(in.Files.FS)
+}

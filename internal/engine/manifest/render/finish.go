@@ -17,22 +17,23 @@ import (
 var reserved = []string{"owner-id", "digest", "adopted", "stopped"}
 
 // finish applies the post-build, normalises the objects, and rejects duplicates. It returns the
-// valid objects and all problems.
-func finish(ctx context.Context, in Input, manifests []object.Manifest) ([]object.Manifest, []error) {
-	changed, problems := post(ctx, in, manifests)
+// valid objects and all problems. For incomplete, see [post].
+func finish(ctx context.Context, in Input, manifests []object.Manifest, incomplete bool) ([]object.Manifest, []error) {
+	changed, problems := post(ctx, in, manifests, incomplete)
 	good, found := normalise(in, changed)
 	unique, repeated := withoutDuplicates(good)
 	return unique, slices.Concat(problems, found, repeated)
 }
 
-// post runs [Input.Post]. If a file has failed, a patch need not match: its object may be in that file.
-func post(ctx context.Context, in Input, manifests []object.Manifest) ([]object.Manifest, []error) {
+// post runs [Input.Post]. incomplete says that a file has failed. A patch then need not match, because its
+// object may be in that file.
+func post(ctx context.Context, in Input, manifests []object.Manifest, incomplete bool) ([]object.Manifest, []error) {
 	if in.Post == nil {
 		return manifests, nil
 	}
 	changed, err := in.Post(ctx, manifests, in.Secrets.Variant)
 	return changed, slices.DeleteFunc(object.Problems(err), func(problem error) bool {
-		return in.incomplete && errors.As(problem, new(*object.UnmatchedError))
+		return incomplete && errors.As(problem, new(*object.UnmatchedError))
 	})
 }
 

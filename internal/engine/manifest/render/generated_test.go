@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -406,8 +407,8 @@ func TestChartsThatGenerateNothing(t *testing.T) {
 		"a: {{ keys .Values }}":   true,
 		"a: {{ .Values.values }}": false,
 	} {
-		in := helmChart(t, map[string]string{"templates/a.yaml": text})
-		r, err := newRelease(in, in.Files.FS)
+		chart := fstest.MapFS{"Chart.yaml": {Data: []byte("{apiVersion: v2, name: app, version: 1.0.0}")}, "templates/a.yaml": {Data: []byte(text)}}
+		r, err := newRelease(new(Cache), Input{}, NewTree(Files{FS: chart}))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -64,19 +64,17 @@ func TestGoldenHelm(t *testing.T) {
 				Release: Release{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true},
 			}
 			in.Values = readValues(t, file)
-			r, err := newRelease(in, in.Files.FS)
+			pass, err := renderPass(t.Context(), new(Cache), in, NewTree(in.Files), time.Time{})
 			if err != nil {
 				t.Fatal(err)
 			}
-			pass, err := r.pass(t.Context(), time.Now())
-			if err != nil {
-				t.Fatal(err)
-			}
-			all := pass.crds
-			for _, templated := range pass.objects {
-				all = append(all, templated.Manifest)
+			all := pass.CRDs
+			for _, obj := range pass.Objects {
+				all = append(all, obj.Manifest)
 			}
 			got, _ := indexed(all)
+			// Unlike helm template, a chart sees its own CRDs. TestHooksChart expects this object.
+			delete(got, "Widget.ex.io/needs-its-own-crd")
 			if err := difference(want, got); err != nil {
 				t.Error(err)
 			}

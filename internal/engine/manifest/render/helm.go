@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
@@ -19,7 +18,9 @@ import (
 
 // release renders a chart for one release, in as many passes as necessary.
 type release struct {
+	cache  *Cache
 	in     Input
+	src    Tree
 	loaded *loadedChart
 	chart  *configuredChart
 	helm   helmlib.Release
@@ -29,30 +30,35 @@ type release struct {
 	compared bool
 }
 
-// rendered are the objects of one pass, in the order of their files.
+// rendered contains the objects of one pass over a chart, in the order of their files.
 type rendered struct {
-	chart   helmlib.Metadata
-	crds    []object.Manifest // of the crds/ folders
-	objects []templated
-	notes   []string
-	info    component.ChartInfo
-	// generated are the stored values and those of this pass.
-	generated component.Generated
-	// repeatable means that another pass cannot differ, and independent that no generated value was used.
-	repeatable, independent bool
+	ChartName string
+	// CRDs come from the crds/ folders, and Objects from templates.
+	CRDs    []object.Manifest
+	Objects []templated
+	Notes   []string
+	// Generated are the stored values and those of this pass.
+	Generated component.Generated
+	// Repeatable means that another pass cannot differ.
+	Repeatable bool
+
+	chartVersion string
+	info         component.ChartInfo
+	// independent means that no generated value was used.
+	independent bool
 }
 
 // templated is an object from a template.
 type templated struct {
 	object.Manifest
-	// hook is nil for an object that is not a Helm hook.
-	hook *hook
+	// Settings is nil for an object that is not a Helm hook.
+	Settings *hookSettings
 }
 
 // renderChart renders a Helm chart. If values may change each time, it renders the chart twice to
 // find them.
-func renderChart(ctx context.Context, in Input, folder fs.FS) (*Output, error) {
-	r, err := newRelease(in, folder)
+func renderChart(ctx context.Context, cache *Cache, in Input, src Tree) (*Output, error) {
+	r, err := newRelease(cache, in, src)
 	if err != nil {
 		return nil, err
 	}
@@ -60,16 +66,34 @@ func renderChart(ctx context.Context, in Input, folder fs.FS) (*Output, error) {
 	if first == nil {
 		return nil, err
 	}
-	out, invalid := first.output(in)
-	if err := errors.Join(err, invalid); err != nil || in.ForComparison || first.repeatable {
+	out, invalid := first.Output(in)
+	if err := errors.Join(err, invalid); err != nil || in.ForComparison || first.Repeatable {
 		return out, err
 	}
 	again, err := r.again(ctx)
 	if err != nil {
 		return nil, err
 	}
-	out.Unstable, out.UnstableFields = unstable(out.Manifests, again.Manifests), unstableFields(out.Manifests, again.Manifests)
+	out.MarkUnstable(again)
 	return out, nil
+}
+
+// renderPass renders a chart for a caller that changes its objects before [rendered.Output]. clock is zero
+// in a first pass, and the other time in one that is only compared with the first.
+func renderPass(ctx context.Context, cache *Cache, in Input, src Tree, clock time.Time) (*rendered, error) {
+	r, err := newRelease(cache, in, src)
+	if err != nil {
+		return nil, err
+	}
+	r.compared = r.compared || !clock.IsZero()
+	pass, err := r.settled(ctx)
+	if err == nil && !clock.IsZero() {
+		// A chart may fail at another time, see [release.again].
+		if later, err := r.pass(ctx, clock); err == nil {
+			return later, nil
+		}
+	}
+	return pass, err
 }
 
 // again renders the chart a second time, at another time of the clock. A chart may fail at that
@@ -83,27 +107,26 @@ func (r *release) again(ctx context.Context) (*Output, error) {
 	if err != nil {
 		return nil, err
 	}
-	return pass.output(r.in)
+	return pass.Output(r.in)
 }
 
-func newRelease(in Input, folder fs.FS) (*release, error) {
-	in.renderer = cmp.Or(in.renderer, new(Renderer))
+func newRelease(cache *Cache, in Input, src Tree) (*release, error) {
 	helm, err := helmRelease(in)
 	if err != nil {
 		return nil, err
 	}
-	loaded, err := loadChart(in, folder)
+	loaded, err := loadChart(cache, in, src)
 	if err != nil {
 		return nil, err
 	}
-	if err := checkChart(in.helm(), loaded, helm.KubeVersion); err != nil {
+	if err := checkChart(libraryOf(in), loaded, helm.KubeVersion); err != nil {
 		return nil, err
 	}
-	chart, err := configure(in, loaded)
+	chart, err := configure(cache, in, loaded)
 	if err != nil {
 		return nil, err
 	}
-	return &release{in: in, loaded: loaded, chart: chart, helm: helm, compared: in.ForComparison}, nil
+	return &release{cache: cache, in: in, src: src, loaded: loaded, chart: chart, helm: helm, compared: in.ForComparison}, nil
 }
 
 // settled renders until the chart sees the API versions of its own CRDs. With Helm, a chart only
@@ -116,7 +139,7 @@ func (r *release) settled(ctx context.Context) (*rendered, error) {
 		if err != nil {
 			return pass, err
 		}
-		brought := newAPIs(r.helm.APIVersions, nil, pass.objects)
+		brought := newAPIs(r.helm.APIVersions, nil, pass.Objects)
 		if len(brought) == 0 {
 			return pass, nil
 		}
@@ -138,7 +161,8 @@ func (r *release) pass(ctx context.Context, now time.Time) (*rendered, error) {
 	}
 	watched := r.chart.generating.watched
 	out := &rendered{
-		chart: r.loaded.Metadata, generated: session.Values(), repeatable: watched && !session.Drew(), independent: watched && !session.Asked(),
+		ChartName: r.loaded.Name, chartVersion: r.loaded.Version, Generated: session.Values(),
+		Repeatable: watched && !session.Drew(), independent: watched && !session.Asked(),
 	}
 	out.info.AppVersion = r.loaded.AppVersion
 	out.info.Notes, out.info.HasNotes = templates[r.loaded.Name+"/templates/NOTES.txt"]
@@ -148,12 +172,11 @@ func (r *release) pass(ctx context.Context, now time.Time) (*rendered, error) {
 		crds[i].Object = crd.Object.DeepCopy()
 	}
 	objects, found := r.decode(templates)
-	r.in.incomplete = len(found) > 0
-	objects, changed := r.post(ctx, objects)
+	objects, changed := r.post(ctx, objects, len(found) > 0)
 	problems = append(problems, changed...)
-	out.crds, out.objects, out.notes = crds, objects, notes
+	out.CRDs, out.Objects, out.Notes = crds, objects, notes
 	if r.loaded.Deprecated {
-		out.notes = append(out.notes, fmt.Sprintf("The authors of chart %s have deprecated it.", r.loaded.Name))
+		out.Notes = append(out.Notes, fmt.Sprintf("The authors of chart %s have deprecated it.", r.loaded.Name))
 	}
 	return out, errors.Join(append(problems, found...)...)
 }
@@ -161,20 +184,20 @@ func (r *release) pass(ctx context.Context, now time.Time) (*rendered, error) {
 // post applies the post-build to the objects of templates. Whether an object is a hook depends on
 // the changed object or, if that has no annotation, on its original document. The definitions in
 // crds/ do not change, because they are not templates.
-func (r *release) post(ctx context.Context, objects []templated) ([]templated, []error) {
+func (r *release) post(ctx context.Context, objects []templated, incomplete bool) ([]templated, []error) {
 	if r.in.Post == nil {
 		return objects, nil
 	}
 	before := make([]object.Manifest, len(objects))
-	hooks := map[object.Origin]*hook{}
+	hooks := map[object.Origin]*hookSettings{}
 	for i, t := range objects {
-		before[i], hooks[t.Origin] = t.Manifest, t.hook
+		before[i], hooks[t.Origin] = t.Manifest, t.Settings
 	}
-	after, problems := post(ctx, r.in, before)
+	after, problems := post(ctx, r.in, before, incomplete)
 	changed := make([]templated, 0, len(after))
 	for _, manifest := range after {
 		own := cmp.Or(hookOf(manifest.Object.Object), hooks[manifest.Origin])
-		changed = append(changed, templated{Manifest: manifest, hook: own})
+		changed = append(changed, templated{Manifest: manifest, Settings: own})
 	}
 	return changed, problems
 }
@@ -188,7 +211,7 @@ func (r *release) execute(now time.Time) (map[string]string, *generate.Session, 
 		session.ShareKeys()
 	}
 	if rewritten != nil {
-		cluster.helpers = r.in.renderer.helpers(session)
+		cluster.helpers = r.cache.helpers(session)
 	}
 	texts, err := r.chart.Evaluate(r.helm, cluster, rewritten)
 	if err != nil {
@@ -213,24 +236,25 @@ func (r *release) originalError(err error) error {
 	return errors.New(inRewritten.ReplaceAllString(err.Error(), "$1$3"))
 }
 
-// output returns the objects of a pass in normalised form, with annotations for hooks. If some
+// Output returns the objects of a pass in normalised form, with annotations for hooks. If some
 // objects have problems, it returns the others with an error.
-func (out *rendered) output(in Input) (*Output, error) {
+func (out *rendered) Output(in Input) (*Output, error) {
 	objects, problems := out.normalised(in)
 	tests := testsOf(objects)
-	placed := placeHooks(in, out.crds, objects)
-	manifests, repeated := withoutDuplicates(placed.manifests)
+	options := hookOptions{IsInstall: in.Release.IsInstall, AnnotationPrefix: in.AnnotationPrefix, FormerPolicies: in.Helm.FormerPolicies}
+	placement := placeHooks(options, out.CRDs, objects)
+	manifests, repeated := withoutDuplicates(placement.Manifests)
 	return &Output{
-		Manifests: manifests, Hooks: placed.hooks, Tests: tests, Notes: slices.Concat(out.notes, placed.notes), ChartInfo: out.info,
-		ChartName: out.chart.Name, ChartVersion: out.chart.Version, Generated: out.generated, Independent: out.independent,
+		Manifests: manifests, Hooks: placement.Hooks, Tests: tests, Notes: slices.Concat(out.Notes, placement.Notes), ChartInfo: out.info,
+		ChartName: out.ChartName, ChartVersion: out.chartVersion, Generated: out.Generated, Independent: out.independent,
 	}, errors.Join(append(problems, repeated...)...)
 }
 
 // normalised normalises all objects in place, including those of crds/.
 func (out *rendered) normalised(in Input) ([]templated, []error) {
-	_, problems := normalise(in, out.crds)
+	_, problems := normalise(in, out.CRDs)
 	var good []templated
-	for _, t := range out.objects {
+	for _, t := range out.Objects {
 		_, found := normalise(in, []object.Manifest{t.Manifest})
 		if problems = append(problems, found...); len(found) == 0 {
 			good = append(good, t)

@@ -4,12 +4,10 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
-
-var crdKind = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 
 // newAPIs returns the API versions, with and without kinds, that the CustomResourceDefinitions of a
 // chart define, and that are not in known.
@@ -38,7 +36,7 @@ func newAPIs(known []string, crds []object.Manifest, objects []templated) []stri
 // versions of a CRD, as Helm's capabilities list them.
 func servedBy(manifest object.Manifest) []string {
 	obj := manifest.Object
-	if obj.GroupVersionKind().GroupKind() != crdKind {
+	if obj.GroupVersionKind().GroupKind() != crd.Kind {
 		return nil
 	}
 	group, _, _ := unstructured.NestedString(obj.Object, "spec", "group")

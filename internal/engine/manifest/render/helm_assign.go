@@ -50,7 +50,7 @@ func whyUnassigned(a component.Assignment) error {
 }
 
 // chartValues returns a copy of the values with the types that a chart gets from Helm.
-func (in Input) chartValues() map[string]any {
+func chartValues(in Input) map[string]any {
 	values := helmValues(in.Values)
 	for _, pointer := range in.Helm.Integers {
 		if number, ok := jsonvalue.ValueAt(in.Values, pointer); ok {

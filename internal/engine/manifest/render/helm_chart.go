@@ -48,14 +48,16 @@ func chartFiles(folder fs.FS) ([]helmlib.File, error) {
 	return files, err
 }
 
-// parsedPath matches the files of a chart that templates cannot read as content.
 var parsedPath = regexp.MustCompile(`^(charts/[^/]+/)*(templates/|(Chart\.yaml|values\.yaml|values\.schema\.json)$)`)
+
+// isParsed reports whether a file of a chart is one that templates cannot read as content.
+func isParsed(name string) bool { return parsedPath.MatchString(name) }
 
 // unixLines replaces the encoding and line endings of Windows. YAML ignores the difference, but checksums
 // of templates do not: pods would restart if the chart is checked out on another machine. Files
 // that a chart reads as content stay unchanged.
 func unixLines(name string, content []byte) []byte {
-	if !parsedPath.MatchString(name) {
+	if !isParsed(name) {
 		return content
 	}
 	return bytes.ReplaceAll(object.UTF8(content), []byte("\r\n"), []byte("\n"))
@@ -73,8 +75,8 @@ type (
 	}
 )
 
-// helm returns the version of Helm that renders charts.
-func (in Input) helm() helmlib.Library { return helmlib.Of(in.Helm.Version) }
+// libraryOf returns the version of Helm that renders charts.
+func libraryOf(in Input) helmlib.Library { return helmlib.Of(in.Helm.Version) }
 
 // loadedChart is a chart, and what only depends on its files.
 type loadedChart struct {
@@ -83,8 +85,12 @@ type loadedChart struct {
 	definitions memo[definitionFile, []object.Manifest]
 }
 
-// loadChart parses the files of a folder, unless the renderer knows them.
-func loadChart(in Input, folder fs.FS) (*loadedChart, error) {
+// loadChart parses the files of a folder, unless the cache has them.
+func loadChart(cache *Cache, in Input, src Tree) (*loadedChart, error) {
+	folder, err := src.Folder()
+	if err != nil {
+		return nil, err
+	}
 	files, err := chartFiles(folder)
 	if err != nil {
 		return nil, err
@@ -94,8 +100,8 @@ func loadChart(in Input, folder fs.FS) (*loadedChart, error) {
 		digest.Write(fmt.Appendf(nil, "%q%d:", file.Name, len(file.Data)))
 		digest.Write(file.Data)
 	}
-	key := chartKey{in.helm(), [sha256.Size]byte(digest.Sum(nil))}
-	return in.renderer.charts.get(key, func() (*loadedChart, error) {
+	key := chartKey{libraryOf(in), [sha256.Size]byte(digest.Sum(nil))}
+	return cache.charts.get(key, func() (*loadedChart, error) {
 		loaded, err := key.helm.Load(files)
 		if err != nil {
 			return nil, fmt.Errorf("the Helm chart cannot be loaded: %w", err)
@@ -113,11 +119,11 @@ type configuredChart struct {
 }
 
 // configure merges the values with those of a chart, and checks them.
-func configure(in Input, loaded *loadedChart) (*configuredChart, error) {
-	values := in.chartValues()
+func configure(cache *Cache, in Input, loaded *loadedChart) (*configuredChart, error) {
+	values := chartValues(in)
 	// Templates can tell 1 from 1.0, so the key contains the types.
 	typed := jsonvalue.Map(values, func(leaf any) any { return fmt.Sprintf("%T %#[1]v", leaf) })
-	chart, err := in.renderer.configured.get(valuesKey{loaded, fmt.Sprintf("%q", typed)}, func() (*configuredChart, error) {
+	chart, err := cache.configured.get(valuesKey{loaded, fmt.Sprintf("%q", typed)}, func() (*configuredChart, error) {
 		configured, err := loaded.Configure(values)
 		if err != nil {
 			return nil, valuesError(err)
@@ -127,7 +133,7 @@ func configure(in Input, loaded *loadedChart) (*configuredChart, error) {
 	if err != nil || chart.valid || in.Helm.SkipSchema {
 		return chart, err
 	}
-	err = checkSchemas(in.helm(), chart.Part, chart.Name, chart.Values, in.Secrets.Sensitive)
+	err = checkSchemas(libraryOf(in), chart.Part, chart.Name, chart.Values, in.Secrets.Sensitive)
 	chart.valid = err == nil
 	return chart, err
 }
@@ -162,13 +168,14 @@ func helmRelease(in Input) (helmlib.Release, error) {
 		apis = DefaultAPIVersions()
 	}
 	return helmlib.Release{
-		Name: in.Release.Name, Namespace: in.Release.Namespace, Revision: in.Release.Revision, IsInstall: in.Release.IsInstall, IsUpgrade: !in.Release.IsInstall,
+		Name: in.Release.Name, Namespace: in.Release.Namespace, Revision: in.Release.Revision,
+		IsInstall: in.Release.IsInstall, IsUpgrade: !in.Release.IsInstall,
 		KubeVersion: "v" + strings.TrimPrefix(kubeVersion, "v"), APIVersions: apis,
 	}, nil
 }
 
 // chartPath turns a path of Helm into one of the source, by removing the name of the root chart.
-func chartPath(in Input, helmPath string) string {
+func chartPath(src Tree, helmPath string) string {
 	_, inner, _ := strings.Cut(helmPath, "/")
-	return path.Join(in.root(), inner)
+	return path.Join(src.Root(), inner)
 }

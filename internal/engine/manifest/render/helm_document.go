@@ -25,12 +25,12 @@ func (r *release) decode(templates map[string]string) ([]templated, []error) {
 }
 
 func (r *release) decodeTemplate(name, text string) ([]templated, error) {
-	output := templateOutput{r.in.helm(), text}
-	documents, _ := r.in.renderer.documents.get(output, func() ([]document, error) { return output.parse(), nil })
+	output := templateOutput{libraryOf(r.in), text}
+	documents, _ := r.cache.documents.get(output, func() ([]document, error) { return output.parse(), nil })
 	var objects []templated
 	var problems []error
 	for i, parsed := range documents {
-		where := r.in.origin(chartPath(r.in, name))
+		where := r.src.Origin(chartPath(r.src, name))
 		where.Document, where.Folder = i+1, object.ChartTemplates
 		found, err := parsed.objects(where)
 		objects = append(objects, found...)
@@ -83,8 +83,8 @@ func (d document) objects(where object.Origin) ([]templated, error) {
 }
 
 func objectsOfDocument(where object.Origin, content map[string]any) ([]templated, error) {
-	hook := hookOf(content)
-	if hook != nil && hook.skipped() {
+	settings := hookOf(content)
+	if settings != nil && settings.IsSkipped() {
 		giveName(content)
 	}
 	found, err := object.FromMap(where, content)
@@ -94,7 +94,7 @@ func objectsOfDocument(where object.Origin, content map[string]any) ([]templated
 
 	objects := make([]templated, len(found))
 	for i, manifest := range found {
-		objects[i] = templated{Manifest: manifest, hook: hook}
+		objects[i] = templated{Manifest: manifest, Settings: settings}
 	}
 	return objects, nil
 }
@@ -126,7 +126,7 @@ func (r *release) decodeDefinitions(file helmlib.File) ([]object.Manifest, error
 	if len(file.Data) == 0 {
 		return nil, nil
 	}
-	key := definitionFile{r.in.origin(chartPath(r.in, file.Name)), &file.Data[0]}
+	key := definitionFile{r.src.Origin(chartPath(r.src, file.Name)), &file.Data[0]}
 	return r.loaded.definitions.get(key, func() ([]object.Manifest, error) {
 		found, err := object.Decode(key.origin, file.Data)
 		for i := range found {

@@ -26,7 +26,7 @@ func (r *release) templateError(err error) error {
 	if match == nil || !strings.Contains(match[1], "/") {
 		return errors.New(text)
 	}
-	return &object.Error{Origin: r.in.origin(chartPath(r.in, match[1])), Err: errors.New(text)}
+	return &object.Error{Origin: r.src.Origin(chartPath(r.src, match[1])), Err: errors.New(text)}
 }
 
 // quotedValue matches the value in an error of Helm about a subchart whose values are not a map.
@@ -45,7 +45,7 @@ func valuesError(err error) error {
 // NeedsHelm4 reports whether Helm 4 renders a chart that has failed with Helm 3, or at least knows
 // all of its functions.
 func (r *Renderer) NeedsHelm4(ctx context.Context, in Input, failure error) bool {
-	if failure == nil || in.Helm.Version == 4 || !IsChart(in) {
+	if failure == nil || in.Helm.Version == 4 || !NewTree(in.Files).IsChart() {
 		return false
 	}
 	in.Helm.Version, in.ForComparison = 4, true

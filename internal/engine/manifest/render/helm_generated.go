@@ -38,14 +38,11 @@ type generatingChart struct {
 	watched bool
 }
 
-// rewriteAll makes tests rewrite also the charts that generate nothing.
-var rewriteAll = false
-
 // newGeneratingChart looks for calls in everything that templates can evaluate, which includes
 // values and other files.
 func newGeneratingChart(known *rewrites, loaded helmlib.Part, values map[string]any) *generatingChart {
 	found := map[generate.Kind]bool{}
-	generates := callsOf(loaded, found) || valueGenerates(values) || rewriteAll || found[generate.Random] || found[generate.Clock]
+	generates := callsOf(loaded, found) || valueGenerates(values) || found[generate.Random] || found[generate.Clock]
 	g := &generatingChart{watched: generates || !mentionsTpl(loaded)}
 	if generates || found[generate.Unordered] {
 		g.texts = map[string][]byte{}
@@ -102,12 +99,12 @@ func (r *rewrites) of(source generate.Source) []byte {
 }
 
 // helpers returns what rewritten templates look up.
-func (r *Renderer) helpers(session *generate.Session) map[string]any {
+func (c *Cache) helpers(session *generate.Session) map[string]any {
 	return session.Helpers(sprig.TxtFuncMap(), func(text string) string {
 		if !strings.Contains(text, "{{") {
 			return text
 		}
-		return string(r.tpl.of(generate.Source{Text: text}))
+		return string(c.tpl.of(generate.Source{Text: text}))
 	})
 }
 

@@ -21,70 +21,81 @@ type EventHook struct {
 	Event string
 }
 
+// hookOptions are the parts of a rendering's input that decide about hooks.
+type hookOptions struct {
+	// IsInstall is false for an upgrade.
+	IsInstall bool
+	// AnnotationPrefix is the prefix of policy annotations.
+	AnnotationPrefix string
+	// FormerPolicies writes the policies under [object.OperatorPrefix] instead of the default prefix.
+	FormerPolicies bool
+}
+
 // placed contains the objects of a chart by the time at which they are applied.
 type placed struct {
-	manifests []object.Manifest
-	hooks     []EventHook
-	notes     []string
+	Manifests []object.Manifest
+	Hooks     []EventHook
+	Notes     []string
 }
 
 // placeHooks says when the objects of a chart are applied (CONTRACT.md, "Helm hooks"). Existing
 // annotations of the chart take precedence.
-func placeHooks(in Input, crds []object.Manifest, objects []templated) placed {
+func placeHooks(options hookOptions, crds []object.Manifest, objects []templated) placed {
 	span := usualSpan
 	for _, t := range objects {
-		if t.hook != nil && !t.hook.skipped() {
-			span = max(span, t.hook.offset(), -t.hook.offset())
+		if t.Settings != nil && !t.Settings.IsSkipped() {
+			span = max(span, t.Settings.offset(), -t.Settings.offset())
 		}
 	}
 	var out placed
 	for _, crd := range crds {
-		annotate(crd, in, map[string]string{"apply-order": strconv.Itoa(-2*span - 2), "delete-policy": "orphan"})
-		out.manifests = append(out.manifests, crd)
+		annotate(crd, options, map[string]string{"apply-order": strconv.Itoa(-2*span - 2), "delete-policy": "orphan"})
+		out.Manifests = append(out.Manifests, crd)
 	}
 	var applied []templated
 	for _, t := range objects {
-		if t.hook != nil {
-			if t.hook.unknown != "" {
-				out.notes = append(out.notes, fmt.Sprintf("%s from %s is skipped, because Helm has no hook event %s.", t.ID(), t.Origin, t.hook.unknown))
+		if t.Settings != nil {
+			if t.Settings.unknown != "" {
+				out.Notes = append(out.Notes,
+					fmt.Sprintf("%s from %s is skipped, because Helm has no hook event %s.", t.ID(), t.Origin, t.Settings.unknown))
 			}
-			out.hooks = append(out.hooks, deleteHooks(in, t, span)...)
-			if !t.hook.applied() || in.Release.IsInstall && !t.hook.install() {
+			out.Hooks = append(out.Hooks, deleteHooks(options, t, span)...)
+			if !t.Settings.applied() || options.IsInstall && !t.Settings.install() {
 				continue
 			}
-			t.Hook, t.Object = stepsOf(in, t, span), t.Object.DeepCopy()
-			annotate(t.Manifest, in, hookAnnotations(t, span))
+			t.Hook, t.Object = stepsOf(options, t, span), t.Object.DeepCopy()
+			annotate(t.Manifest, options, hookAnnotations(t, span))
 		}
 		if keeps(t.Object) {
-			annotate(t.Manifest, in, map[string]string{"delete-policy": "orphan"})
+			annotate(t.Manifest, options, map[string]string{"delete-policy": "orphan"})
 		}
 		applied = append(applied, t)
 	}
-	out.add(applied, in.Release.IsInstall)
+	out.add(applied, options.IsInstall)
 	return out
 }
 
 // stepsOf returns how a hook runs in the rendered revision. It returns nil for a hook with its own
 // reconcile-policy, which is applied like any other object.
-func stepsOf(in Input, t templated, span int) *object.Hook {
+func stepsOf(options hookOptions, t templated, span int) *object.Hook {
 	own := func(name string) bool {
-		key, _ := object.Annotation(t.Object.GetAnnotations(), in.AnnotationPrefix, name)
+		key, _ := object.Annotation(t.Object.GetAnnotations(), options.AnnotationPrefix, name)
 		return key != ""
 	}
 	if own("reconcile-policy") {
 		return nil
 	}
 	before, after := "pre-upgrade", "post-upgrade"
-	if in.Release.IsInstall {
+	if options.IsInstall {
 		before, after = "pre-install", "post-install"
 	}
-	steps := t.hook.describe(t.Object, own("purge-order"))
+	steps := t.Settings.describe(t.Object, own("purge-order"))
 	for _, event := range []string{before, after} {
-		if !t.hook.on(event) {
+		if !t.Settings.On(event) {
 			continue
 		}
-		steps.Orders[event] = t.hook.order(event == before, span)
-		if key, order := object.Annotation(t.Object.GetAnnotations(), in.AnnotationPrefix, "apply-order"); key != "" {
+		steps.Orders[event] = t.Settings.order(event == before, span)
+		if key, order := object.Annotation(t.Object.GetAnnotations(), options.AnnotationPrefix, "apply-order"); key != "" {
 			// An invalid order is refused together with the other annotations.
 			steps.Orders[event], _ = strconv.Atoi(order)
 			steps.InWave = true
@@ -96,7 +107,7 @@ func stepsOf(in Input, t templated, span int) *object.Hook {
 }
 
 // describe returns what is the same for all events of a hook.
-func (h *hook) describe(obj *unstructured.Unstructured, ownPurge bool) *object.Hook {
+func (h *hookSettings) describe(obj *unstructured.Unstructured, ownPurge bool) *object.Hook {
 	return &object.Hook{
 		Orders: map[string]int{}, Weight: h.weight, KindRank: helmlib.KindRank(obj.GetKind()),
 		InWave:    obj.GetAnnotations()[component.DependsOnAnnotation] != "",
@@ -107,7 +118,7 @@ func (h *hook) describe(obj *unstructured.Unstructured, ownPurge bool) *object.H
 // DeletionHook returns how a hook runs that a record has kept for the deletion.
 func DeletionHook(obj *unstructured.Unstructured, policies component.Policies) *object.Hook {
 	// The items of a List have no annotations of Helm.
-	found := cmp.Or(hookOf(obj.Object), &hook{})
+	found := cmp.Or(hookOf(obj.Object), &hookSettings{})
 	return found.describe(obj, policies.PurgeOrder != nil && *policies.PurgeOrder <= 2*usualSpan)
 }
 
@@ -124,9 +135,9 @@ const (
 
 func turnOf(t templated, install bool) turn {
 	switch {
-	case t.hook == nil:
+	case t.Settings == nil:
 		return asRegularObject
-	case !install && !t.hook.upgrade():
+	case !install && !t.Settings.upgrade():
 		return notInThisRevision
 	case t.Hook != nil && !t.Hook.InWave && slices.Max(slices.Collect(maps.Values(t.Hook.Orders))) < 0:
 		return onlyBeforeWaves
@@ -147,10 +158,10 @@ func (p *placed) add(objects []templated, install bool) {
 		case own == onlyBeforeWaves && own < highest[id]:
 			t.Hook.Twin = true
 			for event := range t.Hook.Orders {
-				p.hooks = append(p.hooks, EventHook{Manifest: t.Manifest, Event: event})
+				p.Hooks = append(p.Hooks, EventHook{Manifest: t.Manifest, Event: event})
 			}
 		default:
-			p.manifests, added[id] = append(p.manifests, t.Manifest), true
+			p.Manifests, added[id] = append(p.Manifests, t.Manifest), true
 		}
 	}
 }

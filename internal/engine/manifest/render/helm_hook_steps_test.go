@@ -34,16 +34,16 @@ func TestHookSteps(t *testing.T) {
 		for _, annotations := range c.objects {
 			objects = append(objects, testHook(t, "Job", strings.Split(annotations, ";")...))
 		}
-		out := placeHooks(Input{Release: Release{IsInstall: !c.upgrade}, AnnotationPrefix: object.AnnotationPrefix}, nil, objects)
-		found := out.notes
-		for _, m := range out.manifests {
+		out := placeHooks(hookOptions{AnnotationPrefix: object.AnnotationPrefix, IsInstall: !c.upgrade}, nil, objects)
+		found := out.Notes
+		for _, m := range out.Manifests {
 			if m.Hook == nil {
 				found = append(found, "object")
 			} else {
 				found = append(found, fmt.Sprint(m.Hook.Orders))
 			}
 		}
-		for _, twin := range out.hooks {
+		for _, twin := range out.Hooks {
 			found = append(found, "twin "+twin.Event)
 		}
 		if got := strings.Join(found, ", "); got != c.want {

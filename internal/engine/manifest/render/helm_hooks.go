@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
@@ -27,8 +28,8 @@ var hookEvents = map[string]string{
 	"test": "test", "test-success": "test",
 }
 
-// hook contains the annotations of a Helm hook.
-type hook struct {
+// hookSettings contains the annotations of a Helm hook.
+type hookSettings struct {
 	events         []string
 	weight         int
 	deletePolicies []string
@@ -38,7 +39,7 @@ type hook struct {
 
 // hookOf reads the hook annotations of a document; nil if it is not a hook. As in Helm, an invalid
 // weight counts as 0.
-func hookOf(content map[string]any) *hook {
+func hookOf(content map[string]any) *hookSettings {
 	annotation := func(name string) string {
 		text, _, _ := unstructured.NestedFieldNoCopy(content, "metadata", "annotations", name)
 		value, _ := text.(string)
@@ -48,12 +49,12 @@ func hookOf(content map[string]any) *hook {
 	if events == "" {
 		return nil
 	}
-	found := &hook{deletePolicies: words(annotation(helmHookDeletePolicy))}
+	found := &hookSettings{deletePolicies: words(annotation(helmHookDeletePolicy))}
 	found.weight, _ = strconv.Atoi(annotation(helmHookWeight))
 	for _, word := range words(events) {
 		event, ok := hookEvents[word]
 		if !ok {
-			return &hook{unknown: strconv.Quote(word)}
+			return &hookSettings{unknown: strconv.Quote(word)}
 		}
 		found.events = append(found.events, event)
 	}
@@ -72,22 +73,22 @@ func words(text string) []string {
 	return parts
 }
 
-// on reports whether the hook has one of the events.
-func (h *hook) on(events ...string) bool {
+// On reports whether the hook has one of the events.
+func (h *hookSettings) On(events ...string) bool {
 	return slices.ContainsFunc(events, func(event string) bool { return slices.Contains(h.events, event) })
 }
 
-func (h *hook) early() bool   { return h.on("pre-install", "pre-upgrade") }
-func (h *hook) late() bool    { return h.on("post-install", "post-upgrade") }
-func (h *hook) install() bool { return h.on("pre-install", "post-install") }
-func (h *hook) upgrade() bool { return h.on("pre-upgrade", "post-upgrade") }
-func (h *hook) applied() bool { return h.early() || h.late() }
-func (h *hook) onDelete() bool {
-	return h.on(PreDelete, PostDelete)
+func (h *hookSettings) early() bool   { return h.On("pre-install", "pre-upgrade") }
+func (h *hookSettings) late() bool    { return h.On("post-install", "post-upgrade") }
+func (h *hookSettings) install() bool { return h.On("pre-install", "post-install") }
+func (h *hookSettings) upgrade() bool { return h.On("pre-upgrade", "post-upgrade") }
+func (h *hookSettings) applied() bool { return h.early() || h.late() }
+func (h *hookSettings) onDelete() bool {
+	return h.On(PreDelete, PostDelete)
 }
 
-// skipped reports whether the hook is only for tests, rollbacks or unknown events.
-func (h *hook) skipped() bool { return !h.applied() && !h.onDelete() }
+// IsSkipped reports whether the hook is only for tests, rollbacks or unknown events.
+func (h *hookSettings) IsSkipped() bool { return !h.applied() && !h.onDelete() }
 
 // The events on which hooks run when a component is deleted.
 const (
@@ -97,24 +98,24 @@ const (
 
 // deleteHooks returns the copies of a hook that are applied on deletion, one for each event. The
 // weight of the hook determines its order within an event.
-func deleteHooks(in Input, t templated, span int) []EventHook {
+func deleteHooks(options hookOptions, t templated, span int) []EventHook {
 	var hooks []EventHook
 	for _, event := range []string{PreDelete, PostDelete} {
-		if !t.hook.on(event) {
+		if !t.Settings.On(event) {
 			continue
 		}
 		copied := object.Manifest{Object: t.Object.DeepCopy(), Origin: t.Origin, Substituted: t.Substituted, Notes: t.Notes}
-		annotations := map[string]string{"apply-order": strconv.Itoa(t.hook.offset())}
+		annotations := map[string]string{"apply-order": strconv.Itoa(t.Settings.offset())}
 		if !holdsOthers(t.Object) {
 			annotations["update-policy"] = "recreate"
-			if slices.Contains(t.hook.deletePolicies, "hook-succeeded") {
+			if slices.Contains(t.Settings.deletePolicies, "hook-succeeded") {
 				annotations["purge-order"] = strconv.Itoa(2*span + 1)
 			}
 		}
 		if keeps(t.Object) {
 			annotations["delete-policy"] = "orphan"
 		}
-		annotate(copied, in, annotations)
+		annotate(copied, options, annotations)
 		hooks = append(hooks, EventHook{Manifest: copied, Event: event})
 	}
 	return hooks
@@ -126,10 +127,10 @@ const largestWeight = 16_000
 // usualSpan is the largest weight for which the orders have room, unless a chart uses larger ones.
 const usualSpan = 100
 
-func (h *hook) offset() int { return min(max(h.weight, -largestWeight), largestWeight) }
+func (h *hookSettings) offset() int { return min(max(h.weight, -largestWeight), largestWeight) }
 
 // order returns the position of a hook before or after wave 0.
-func (h *hook) order(early bool, span int) int {
+func (h *hookSettings) order(early bool, span int) int {
 	if early {
 		return h.offset() - span - 1
 	}
@@ -142,21 +143,20 @@ func (h *hook) order(early bool, span int) int {
 // A hook is recreated regardless of its delete policy, because Helm never patches a hook, and a Job
 // cannot be patched. Kinds whose deletion also deletes other objects are updated in place and kept.
 func hookAnnotations(t templated, span int) map[string]string {
-
 	annotations := map[string]string{
-		"apply-order":      strconv.Itoa(t.hook.order(t.hook.early(), span)),
+		"apply-order":      strconv.Itoa(t.Settings.order(t.Settings.early(), span)),
 		"reconcile-policy": "once",
 	}
-	if t.hook.upgrade() {
+	if t.Settings.upgrade() {
 		annotations["reconcile-policy"] = "on-object-or-component-change"
 	}
 	if holdsOthers(t.Object) {
 		return annotations
 	}
 	annotations["update-policy"] = "recreate"
-	if slices.Contains(t.hook.deletePolicies, "hook-succeeded") {
+	if slices.Contains(t.Settings.deletePolicies, "hook-succeeded") {
 		annotations["purge-order"] = strconv.Itoa(2*span + 1)
-		if !t.hook.late() {
+		if !t.Settings.late() {
 			annotations["purge-order"] = "-1"
 		}
 	}
@@ -166,7 +166,7 @@ func hookAnnotations(t templated, span int) map[string]string {
 // holdsOthers reports whether the deletion of an object also deletes other objects or data.
 func holdsOthers(obj *unstructured.Unstructured) bool {
 	switch obj.GroupVersionKind().GroupKind().String() {
-	case "Namespace", "PersistentVolume", "PersistentVolumeClaim", crdKind.String(), "APIService.apiregistration.k8s.io":
+	case "Namespace", "PersistentVolume", "PersistentVolumeClaim", crd.Kind.String(), "APIService.apiregistration.k8s.io":
 		return true
 	}
 	return false
@@ -177,9 +177,9 @@ func keeps(obj *unstructured.Unstructured) bool {
 }
 
 // annotate sets policy annotations that the object does not have under any prefix.
-func annotate(manifest object.Manifest, in Input, annotations map[string]string) {
-	prefix := in.AnnotationPrefix
-	if in.Helm.FormerPolicies && prefix == object.AnnotationPrefix {
+func annotate(manifest object.Manifest, options hookOptions, annotations map[string]string) {
+	prefix := options.AnnotationPrefix
+	if options.FormerPolicies && prefix == object.AnnotationPrefix {
 		prefix = object.OperatorPrefix
 	}
 	all := manifest.Object.GetAnnotations()
@@ -187,7 +187,7 @@ func annotate(manifest object.Manifest, in Input, annotations map[string]string)
 		all = map[string]string{}
 	}
 	for name, value := range annotations {
-		if key, _ := object.Annotation(all, in.AnnotationPrefix, name); key == "" {
+		if key, _ := object.Annotation(all, options.AnnotationPrefix, name); key == "" {
 			all[prefix+"/"+name] = value
 		}
 	}

@@ -45,7 +45,7 @@ func testHook(t *testing.T, kind string, annotations ...string) templated {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return templated{Manifest: found[0], hook: hookOf(content)}
+	return templated{Manifest: found[0], Settings: hookOf(content)}
 }
 
 func TestHookAnnotations(t *testing.T) {
@@ -169,18 +169,18 @@ func TestHookAnnotations(t *testing.T) {
 			if kind == "" {
 				kind = "Job"
 			}
-			in := Input{Release: Release{IsInstall: !test.upgrade}, AnnotationPrefix: object.AnnotationPrefix}
+			in := hookOptions{AnnotationPrefix: object.AnnotationPrefix, IsInstall: !test.upgrade}
 			out := placeHooks(in, nil, []templated{testHook(t, kind, test.annotations...)})
-			if test.left != (len(out.manifests) == 0) {
-				t.Fatalf("manifests: %v, want none: %v", ids(out.manifests), test.left)
+			if test.left != (len(out.Manifests) == 0) {
+				t.Fatalf("manifests: %v, want none: %v", out.Manifests, test.left)
 			}
 			if !test.left {
-				if diff := cmp.Diff(test.want, ours(out.manifests[0])); diff != "" {
+				if diff := cmp.Diff(test.want, ours(out.Manifests[0])); diff != "" {
 					t.Errorf("annotations (-want +got):\n%s", diff)
 				}
 			}
 			var got map[string]map[string]string
-			for _, hook := range out.hooks {
+			for _, hook := range out.Hooks {
 				got = map[string]map[string]string{hook.Event: ours(hook.Manifest)}
 			}
 			if diff := cmp.Diff(test.onDelete, got); diff != "" {

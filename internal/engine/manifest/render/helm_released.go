@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib"
 )
 
 // Released is the content of a release that Helm has recorded.
@@ -24,9 +23,8 @@ func (d Released) Render(in Input) (*Output, error) {
 	if in.AnnotationPrefix == "" {
 		in.AnnotationPrefix = object.AnnotationPrefix
 	}
-	in.renderer = new(Renderer)
-	r := &release{in: in}
-	pass := &rendered{chart: helmlib.Metadata{Name: d.Chart, Version: d.Version}}
+	r := &release{cache: new(Cache), in: in}
+	pass := &rendered{ChartName: d.Chart, chartVersion: d.Version}
 	texts := map[string]string{d.Chart + "/manifest": d.Manifest}
 	for i, hook := range d.Hooks {
 		texts[fmt.Sprintf("%s/hook %d", d.Chart, i+1)] = hook
@@ -36,10 +34,10 @@ func (d Released) Render(in Input) (*Output, error) {
 		found, invalid := r.decode(map[string]string{fmt.Sprintf("%s/crds %d", d.Chart, i+1): file})
 		problems = append(problems, invalid...)
 		for _, crd := range found {
-			pass.crds = append(pass.crds, crd.Manifest)
+			pass.CRDs = append(pass.CRDs, crd.Manifest)
 		}
 	}
-	pass.objects = objects
-	out, err := pass.output(in)
+	pass.Objects = objects
+	out, err := pass.Output(in)
 	return out, errors.Join(append(object.Problems(err), problems...)...)
 }

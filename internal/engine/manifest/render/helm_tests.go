@@ -15,10 +15,10 @@ const Test = "test"
 
 // testsOf returns copies of the test hooks. Like Helm, it sorts them by weight, name and kind.
 func testsOf(objects []templated) []object.Manifest {
-	tests := slices.DeleteFunc(slices.Clone(objects), func(t templated) bool { return t.hook == nil || !t.hook.on(Test) })
+	tests := slices.DeleteFunc(slices.Clone(objects), func(t templated) bool { return t.Settings == nil || !t.Settings.On(Test) })
 	slices.SortStableFunc(tests, func(a, b templated) int {
 		return cmp.Or(
-			cmp.Compare(a.hook.weight, b.hook.weight), cmp.Compare(a.Object.GetName(), b.Object.GetName()),
+			cmp.Compare(a.Settings.weight, b.Settings.weight), cmp.Compare(a.Object.GetName(), b.Object.GetName()),
 			cmp.Compare(helmlib.KindRank(a.Object.GetKind()), helmlib.KindRank(b.Object.GetKind())),
 		)
 	})
@@ -32,5 +32,5 @@ func testsOf(objects []templated) []object.Manifest {
 // IsTestHook reports whether a live object is a test hook whose deletion deletes no other objects or data.
 func IsTestHook(live *unstructured.Unstructured) bool {
 	found := hookOf(live.Object)
-	return found != nil && found.on(Test) && !holdsOthers(live)
+	return found != nil && found.On(Test) && !holdsOthers(live)
 }

@@ -2,7 +2,6 @@ package render
 
 import (
 	"context"
-	"io/fs"
 	"maps"
 	"slices"
 	"time"
@@ -26,8 +25,8 @@ const maxTrials = 8
 // A key of the values is unused if the defaults of the chart lack it, no template may read it, and the
 // chart renders the same without it. The rendering alone would also blame the keys of a feature that is
 // switched off. The templates alone do not show what a computed key reads.
-func unusedValues(ctx context.Context, in Input, folder fs.FS) ([]UnusedValue, error) {
-	loaded, err := loadChart(in, folder)
+func unusedValues(ctx context.Context, cache *Cache, in Input, src Tree) ([]UnusedValue, error) {
+	loaded, err := loadChart(cache, in, src)
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +39,7 @@ func unusedValues(ctx context.Context, in Input, folder fs.FS) ([]UnusedValue, e
 	if len(suspects) == 0 {
 		return nil, nil
 	}
-	t := &trials{in: in, folder: folder, now: time.Now(), left: maxTrials}
+	t := &trials{cache: cache, in: in, src: src, now: time.Now(), left: maxTrials}
 	t.in.Helm.SkipSchema = true
 	if t.texts, t.in.Generated, err = t.without(nil); err != nil {
 		return nil, err
@@ -54,9 +53,10 @@ func unusedValues(ctx context.Context, in Input, folder fs.FS) ([]UnusedValue, e
 
 // trials evaluates a chart without some values, always with the same time and generated values.
 type trials struct {
-	in     Input
-	folder fs.FS
-	now    time.Time
+	cache *Cache
+	in    Input
+	src   Tree
+	now   time.Time
 	// texts is the output of the templates with all values.
 	texts map[string]string
 	left  int
@@ -88,7 +88,7 @@ func (t *trials) without(paths []jsonvalue.Path) (map[string]string, component.G
 			delete(siblings, path[len(path)-1])
 		}
 	}
-	r, err := newRelease(in, t.folder)
+	r, err := newRelease(t.cache, in, t.src)
 	if err != nil {
 		return nil, nil, err
 	}

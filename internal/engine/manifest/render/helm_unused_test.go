@@ -83,6 +83,7 @@ func TestUnusedValues(t *testing.T) {
 }
 
 func TestUnusedValuesStopAtTheLimit(t *testing.T) {
+	const maxTrials = 8
 	// Only the first key is unused. Each halving needs a trial, so the trials end before they have isolated it.
 	in := helmChart(t, map[string]string{"values.yaml": "{a: 1}", "templates/a.yaml": `# {{ omit .Values (print "k" 1000) | toJson }}`})
 	for count, want := range map[int][]string{1 << (maxTrials - 1): {"k1000"}, 1 << maxTrials: nil} {

@@ -17,43 +17,43 @@ import (
 
 // renderKustomization runs kustomize on the files of the source, in memory and without plugins.
 // Remote files are either rejected or downloaded before.
-func renderKustomization(ctx context.Context, in Input) (*Output, error) {
-	seen, out, err := kustomizationPass(ctx, in, time.Time{})
-	if err != nil || in.ForComparison || seen.charts.repeatable {
+func renderKustomization(ctx context.Context, cache *Cache, in Input, src Tree) (*Output, error) {
+	seen, out, err := kustomizationPass(ctx, cache, in, src, time.Time{})
+	if err != nil || in.ForComparison || seen.charts.Repeatable {
 		return out, err
 	}
-	_, again, err := kustomizationPass(ctx, in, otherTime(time.Now()))
+	_, again, err := kustomizationPass(ctx, cache, in, src, otherTime(time.Now()))
 	if err != nil {
 		return nil, err
 	}
-	out.Unstable, out.UnstableFields = unstable(out.Manifests, again.Manifests), unstableFields(out.Manifests, again.Manifests)
+	out.MarkUnstable(again)
 	return out, nil
 }
 
 // kustomizationPass builds a kustomization once. clock is the time for its charts; zero for now.
-func kustomizationPass(ctx context.Context, in Input, clock time.Time) (*surveyed, *Output, error) {
-	seen := survey(ctx, in, clock)
+func kustomizationPass(ctx context.Context, cache *Cache, in Input, src Tree, clock time.Time) (*surveyed, *Output, error) {
+	seen := survey(ctx, cache, in, src, clock)
 	manifests, err := kustomized(ctx, seen)
 	if err != nil && len(manifests) == 0 {
 		return seen, nil, err
 	}
-	in.incomplete = err != nil
-	if seen.charts.chart.Name != "" {
-		out, invalid := seen.charts.finish(ctx, in, manifests)
+	incomplete := err != nil
+	if seen.charts.ChartName != "" {
+		out, invalid := seen.charts.finish(ctx, in, manifests, incomplete)
 		return seen, out, errors.Join(err, invalid)
 	}
-	manifests, problems := finish(ctx, in, manifests)
+	manifests, problems := finish(ctx, in, manifests, incomplete)
 	return seen, &Output{Manifests: manifests, Unused: seen.notes}, errors.Join(append([]error{err}, problems...)...)
 }
 
 // kustomized returns the objects of a kustomization as kustomize prints them, without those that
 // have problems, and all problems.
 func kustomized(ctx context.Context, seen *surveyed) ([]object.Manifest, error) {
-	in, problems := seen.in, seen.problems
+	src, problems := seen.src, seen.problems
 	if len(problems) > 0 {
 		return nil, errors.Join(problems...)
 	}
-	result, err := kustomize(ctx, in, seen.remotes.files)
+	result, err := runKustomize(ctx, src, seen.remotes.files)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
@@ -61,13 +61,13 @@ func kustomized(ctx context.Context, seen *surveyed) ([]object.Manifest, error) 
 		return nil, kustomizeError(seen, err)
 	}
 	manifests, problems := resourcesOf(seen, result)
-	problems = append(problems, alteredValues(in.Files.FS, seen.remotes.files, manifests)...)
+	problems = append(problems, alteredValues(src.FS, seen.remotes.files, manifests)...)
 	return manifests, errors.Join(problems...)
 }
 
-// kustomize builds the kustomization. It cannot be interrupted: if ctx ends, the build continues,
+// runKustomize builds the kustomization. It cannot be interrupted: if ctx ends, the build continues,
 // but its result is ignored.
-func kustomize(ctx context.Context, in Input, fetched map[string][]byte) (resmap.ResMap, error) {
+func runKustomize(ctx context.Context, src Tree, fetched map[string][]byte) (resmap.ResMap, error) {
 	options := krusty.MakeDefaultOptions()
 	options.PluginConfig = types.DisabledPluginConfig()
 	// The file system has nothing but the source.
@@ -79,7 +79,7 @@ func kustomize(ctx context.Context, in Input, fetched map[string][]byte) (resmap
 	done := make(chan outcome, 1)
 	go func() {
 		defer object.LockKustomize()()
-		result, err := build(options, sourceFiles{in.Files.FS, fetched}, path.Join(sourceRoot, in.root()))
+		result, err := build(options, sourceFiles{src.FS, fetched}, path.Join(sourceRoot, src.Root()))
 		done <- outcome{result, err}
 	}()
 	select {
@@ -108,7 +108,7 @@ func resourcesOf(seen *surveyed, result resmap.ResMap) ([]object.Manifest, []err
 	for _, resource := range result.Resources() {
 		id := object.ID{Group: resource.GetGvk().Group, Kind: resource.GetKind(), Namespace: resource.GetNamespace(), Name: resource.GetName()}
 		where := seen.origin(id)
-		if err := seen.in.bases.restoreOrigins(seen.in.root(), resource); err != nil {
+		if err := seen.bases.restoreOrigins(seen.src.Root(), resource); err != nil {
 			problems = append(problems, &object.Error{ID: id, Origin: where, Err: err})
 		}
 		found, err := manifestsOf(where, resource)

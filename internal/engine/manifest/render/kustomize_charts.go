@@ -53,7 +53,7 @@ func chartFolder(folder string, k *types.Kustomization, entry types.HelmChart) (
 
 // inflate replaces the helmCharts of a kustomization file by a resource with their objects.
 func (s *surveyed) inflate(folder, file string) error {
-	if s.in.evaluated != nil {
+	if s.src.Evaluated != nil {
 		return errors.New("charts cannot be part of a kustomization with templates. Remove values from the component, " +
 			"and use valuesFile or post_build")
 	}
@@ -89,7 +89,7 @@ func (s *surveyed) revisit(folder string) {
 		return
 	}
 	if s.charts.inheriting++; before != s.namespace {
-		s.refuse(kustomizationFile(s.in.Files.FS, folder),
+		s.refuse(kustomizationFile(s.src.FS, folder),
 			fmt.Errorf("helmCharts: the charts are used in the namespaces %q and %q. Use one component for each namespace", before, s.namespace))
 	}
 }
@@ -102,19 +102,20 @@ func (s *surveyed) chartInput(folder string, k *types.Kustomization, entry types
 		return in, errors.New("name and chartHome must lead to a folder inside the source")
 	case strings.Contains(entry.NameTemplate, "{{"):
 		return in, errors.New("nameTemplate cannot contain a template. Use releaseName")
-	case !exists(s.in.Files.FS, path.Join(at, "Chart.yaml")):
+	case !exists(s.src.FS, path.Join(at, "Chart.yaml")):
 		return in, fmt.Errorf("the source has no chart in %q. Add the chart, or name its repo and set dependency_update = true in the component", at)
 	}
 	in = s.in
 	in.Files.Path, in.Post, in.Helm.Integers, in.Helm.SkipCRDs = at, nil, nil, !entry.IncludeCRDs
 	// These are the defaults of `helm template`.
-	in.Release.Name, in.Release.Namespace = cmp.Or(entry.ReleaseName, entry.NameTemplate, "release-name"), cmp.Or(entry.Namespace, s.namespace, in.Release.Namespace)
+	in.Release.Name = cmp.Or(entry.ReleaseName, entry.NameTemplate, "release-name")
+	in.Release.Namespace = cmp.Or(entry.Namespace, s.namespace, in.Release.Namespace)
 	in.Release.KubeVersion = cmp.Or(entry.KubeVersion, in.Release.KubeVersion)
 	if len(in.Release.APIVersions) == 0 {
 		in.Release.APIVersions = DefaultAPIVersions()
 	}
 	in.Release.APIVersions = slices.Concat(in.Release.APIVersions, entry.ApiVersions)
-	in.Values, err = entryValues(in.Files.FS, folder, at, entry)
+	in.Values, err = entryValues(s.src.FS, folder, at, entry)
 	return in, err
 }
 
@@ -127,43 +128,25 @@ func (s *surveyed) chart(folder string, k *types.Kustomization, entry types.Helm
 	// Two releases of one chart must not share their passwords.
 	scope := path.Join("helmCharts", in.Release.Namespace, in.Release.Name, entry.Name) + "#"
 	in.Generated = rescoped(s.in.Generated, scope, "")
-	pass, err := s.charts.pass(s.remotes.ctx, in)
+	src := s.src
+	src.Path = in.Files.Path
+	pass, err := renderPass(s.remotes.ctx, s.cache, in, src, s.charts.clock)
 	if err != nil {
 		return nil, err
 	}
-	maps.Copy(s.charts.generated, rescoped(pass.generated, "", scope))
-	s.charts.chart.Name, s.charts.notes = pass.chart.Name, append(s.charts.notes, pass.notes...)
-	s.charts.repeatable = s.charts.repeatable && pass.repeatable
-	manifests := pass.crds
-	for _, crd := range pass.crds {
+	maps.Copy(s.charts.Generated, rescoped(pass.Generated, "", scope))
+	s.charts.ChartName, s.charts.Notes = pass.ChartName, append(s.charts.Notes, pass.Notes...)
+	s.charts.Repeatable = s.charts.Repeatable && pass.Repeatable
+	manifests := pass.CRDs
+	for _, crd := range pass.CRDs {
 		s.charts.definitions[crd.ID()] = true
 	}
-	for _, t := range pass.objects {
-		if t.hook == nil || !entry.SkipHooks && (!entry.SkipTests || !t.hook.on(Test)) {
+	for _, t := range pass.Objects {
+		if t.Settings == nil || !entry.SkipHooks && (!entry.SkipTests || !t.Settings.On(Test)) {
 			manifests = append(manifests, t.Manifest)
 		}
 	}
 	return manifests, nil
-}
-
-func (c *inflated) pass(ctx context.Context, in Input) (*rendered, error) {
-	files, err := subfolder(in)
-	if err != nil {
-		return nil, err
-	}
-	r, err := newRelease(in, files)
-	if err != nil {
-		return nil, err
-	}
-	r.compared = r.compared || !c.clock.IsZero()
-	pass, err := r.settled(ctx)
-	if err == nil && !c.clock.IsZero() {
-		// A chart may fail at another time, see [release.again].
-		if later, err := r.pass(ctx, c.clock); err == nil {
-			return later, nil
-		}
-	}
-	return pass, err
 }
 
 // rescoped returns the values whose identities begin with one prefix, under another prefix.
@@ -202,19 +185,19 @@ func (s *surveyed) asResource(manifests []object.Manifest) ([]byte, error) {
 }
 
 // finish treats the objects of the build like those of a chart, so that hooks run at their time.
-func (c *inflated) finish(ctx context.Context, in Input, built []object.Manifest) (*Output, error) {
+func (c *inflated) finish(ctx context.Context, in Input, built []object.Manifest, incomplete bool) (*Output, error) {
 	var others []object.Manifest
 	for _, manifest := range built {
 		if c.definitions[manifest.ID()] {
-			c.crds = append(c.crds, manifest)
+			c.CRDs = append(c.CRDs, manifest)
 		} else {
 			others = append(others, manifest)
 		}
 	}
-	others, problems := post(ctx, in, others)
+	others, problems := post(ctx, in, others, incomplete)
 	for _, manifest := range others {
-		c.objects = append(c.objects, templated{Manifest: manifest, hook: hookOf(manifest.Object.Object)})
+		c.Objects = append(c.Objects, templated{Manifest: manifest, Settings: hookOf(manifest.Object.Object)})
 	}
-	out, err := c.output(in)
+	out, err := c.Output(in)
 	return out, errors.Join(append(problems, object.Problems(err)...)...)
 }

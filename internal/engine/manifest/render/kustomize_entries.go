@@ -1,12 +1,15 @@
 package render
 
 import (
+	"bytes"
 	"io/fs"
 	"regexp"
 	"slices"
 	"strings"
 
 	"sigs.k8s.io/kustomize/api/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // entryKind is the kind of path that an entry of a kustomization file contains.
@@ -64,6 +67,22 @@ func entriesOf(k *types.Kustomization) []entryList {
 		{"patchesStrategicMerge", patchEntry, strategic},
 		{generatorFields, fileEntry, generated},
 	}
+}
+
+// generatorFiles returns the files that the generators in a kustomization file read, and whether these are all.
+func generatorFiles(text []byte) (entries []string, all bool) {
+	k := new(types.Kustomization)
+	if object.CheckAliases(text) != nil || k.Unmarshal(text) != nil {
+		// The file is still a template.
+		return nil, !bytes.Contains(bytes.ToLower(text), []byte("generator"))
+	}
+	k.FixKustomization()
+	for _, list := range entriesOf(k) {
+		if list.field == generatorFields {
+			entries = list.entries
+		}
+	}
+	return entries, len(k.Generators) == 0
 }
 
 func generatorArgs(k *types.Kustomization) []types.GeneratorArgs {

@@ -49,7 +49,7 @@ func kustomizeError(seen *surveyed, err error) error {
 	for _, noise := range kustomizeNoise {
 		text = noise.pattern.ReplaceAllString(text, noise.replacement)
 	}
-	text = seen.remotes.addressesFor(seen.in.namesOfTemplates(strings.TrimSpace(shorten(seen.in.bases.urlsFor(text)))))
+	text = seen.remotes.addressesFor(namesOfTemplates(seen.src, strings.TrimSpace(shorten(seen.bases.urlsFor(text)))))
 	return &object.Error{Origin: seen.root(), Err: errors.New(text)}
 }
 

@@ -3,6 +3,7 @@ package render
 import (
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 )
 
@@ -234,7 +235,7 @@ func TestIsRemote(t *testing.T) {
 		"GitHub.com:org/repo", "ssh://git@example.org/x", "file:///etc/passwd", "org-1@example.org:a/b",
 	}
 	local := []string{"a.yaml", "../base", "github.com.yaml", "base/github.com/x", "https.yaml", "alice@example.org.yaml"}
-	fsys := files(t, map[string]string{"alice@example.org.yaml": ""}).Files.FS
+	fsys := fstest.MapFS{"alice@example.org.yaml": {}}
 	for _, entry := range remote {
 		if !isRemote(fsys, entry, entry) {
 			t.Errorf("%q is not taken for remote", entry)

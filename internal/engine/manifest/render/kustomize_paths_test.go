@@ -4,13 +4,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 // Kustomize joins paths with the separator of the system, so these tests matter on Windows.
 
 func TestKustomizeOnlyReadsLocalEntries(t *testing.T) {
-	in := files(t, map[string]string{"app/kustomization.yaml": "resources: [github.com/org/repo]"})
-	text, err := sourceFiles{source: in.Files.FS}.ReadFile(filepath.Join(sourceRoot, "app", "kustomization.yaml"))
+	source := fstest.MapFS{"app/kustomization.yaml": {Data: []byte("resources: [github.com/org/repo]")}}
+	text, err := sourceFiles{source: source}.ReadFile(filepath.Join(sourceRoot, "app", "kustomization.yaml"))
 	if err != nil || !strings.Contains(string(text), `"./github.com/org/repo"`) {
 		t.Errorf("got %s, %v", text, err)
 	}

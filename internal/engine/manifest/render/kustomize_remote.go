@@ -34,7 +34,7 @@ func (s *surveyed) remote(folder, file string, list entryList, entry string) {
 	base, isBase := gitBase(list, entry)
 	var err error
 	switch allowed := s.in.Fetch != nil; {
-	case allowed && isBase && kustomizationFile(s.in.Files.FS, path.Join(base.Folder, base.Path)) != "":
+	case allowed && isBase && kustomizationFile(s.src.FS, path.Join(base.Folder, base.Path)) != "":
 		err = s.base(folder, file, entry, base)
 	case !mayBeFile(entry) || isBase && base.OrFile == "":
 		err = s.missingBase(list, entry, isBase)
@@ -54,7 +54,7 @@ func (s *surveyed) remote(folder, file string, list entryList, entry string) {
 
 // base checks a base in git, and shows kustomize its folder instead of its URL.
 func (s *surveyed) base(folder, file, entry string, base component.GitBase) error {
-	s.in.bases[base.Folder] = base
+	s.bases[base.Folder] = base
 	target := path.Join(base.Folder, base.Path)
 	relative, err := filepath.Rel(folder, target)
 	if err != nil {

@@ -23,7 +23,10 @@ import (
 
 // surveyed contains information from the files of a kustomization before the build.
 type surveyed struct {
+	cache    *Cache
 	in       Input
+	src      Tree
+	bases    gitBases
 	remotes  remotes
 	visited  map[string]bool
 	written  []writtenObject
@@ -46,17 +49,18 @@ type writtenObject struct {
 // survey reads all kustomization files of a build, and the manifests that they refer to. It finds
 // the problems of missing files, remote files and invalid manifests together, with the file of
 // each. Kustomize would stop at the first problem, or ignore it.
-func survey(ctx context.Context, in Input, clock time.Time) *surveyed {
-	in.bases = gitBases{}
-	s := &surveyed{in: in, visited: map[string]bool{}, remotes: remotes{ctx: ctx, files: map[string][]byte{}, addresses: map[string]string{}}}
+func survey(ctx context.Context, cache *Cache, in Input, src Tree, clock time.Time) *surveyed {
+	s := &surveyed{cache: cache, in: in, src: src, bases: gitBases{}, visited: map[string]bool{}}
+	s.src.URLOf = s.bases.nameOf
+	s.remotes = remotes{ctx: ctx, files: map[string][]byte{}, addresses: map[string]string{}}
 	s.charts = inflated{namespaces: map[string]string{}, definitions: map[object.ID]bool{}, clock: clock}
-	s.charts.repeatable, s.charts.generated = true, rescoped(in.Generated, "", "")
-	s.folder(in.root())
+	s.charts.Repeatable, s.charts.Generated = true, rescoped(in.Generated, "", "")
+	s.folder(src.Root())
 	return s
 }
 
 func (s *surveyed) refuse(file string, err error) {
-	s.problems = append(s.problems, s.in.located(&object.Error{Origin: s.in.origin(file), Err: err}, file))
+	s.problems = append(s.problems, s.src.Locate(&object.Error{Origin: s.src.Origin(file), Err: err}, file))
 }
 
 // readFile returns a file as kustomize will read it.
@@ -64,7 +68,7 @@ func (s *surveyed) readFile(name string) ([]byte, error) {
 	if text, ok := s.remotes.files[name]; ok {
 		return text, nil
 	}
-	return fs.ReadFile(s.in.Files.FS, name)
+	return fs.ReadFile(s.src.FS, name)
 }
 
 // folder checks the kustomization in a folder.
@@ -74,14 +78,14 @@ func (s *surveyed) folder(folder string) {
 		return
 	}
 	s.visited[folder] = true
-	file := kustomizationFile(s.in.Files.FS, folder)
-	text, err := fs.ReadFile(s.in.Files.FS, file)
+	file := kustomizationFile(s.src.FS, folder)
+	text, err := fs.ReadFile(s.src.FS, file)
 	if err != nil {
 		s.refuse(file, err)
 		return
 	}
 	for _, name := range konfig.RecognizedKustomizationFileNames() {
-		if other := path.Join(folder, name); other != file && exists(s.in.Files.FS, other) {
+		if other := path.Join(folder, name); other != file && exists(s.src.FS, other) {
 			s.refuse(other, fmt.Errorf("the folder has another kustomization file, %s. Remove one of them", path.Base(file)))
 		}
 	}
@@ -106,7 +110,7 @@ func (s *surveyed) folder(folder string) {
 	}
 	s.generated(file, &k)
 	s.envFiles(folder, &k)
-	s.notes = append(s.notes, s.in.unlisted(file)...)
+	s.notes = append(s.notes, unlisted(s.in, s.src, file)...)
 	if len(k.HelmCharts) > 0 {
 		if err := s.inflate(folder, file); err != nil {
 			s.refuse(file, fmt.Errorf("helmCharts: %w", err))
@@ -130,17 +134,17 @@ func (s *surveyed) entry(folder, file string, list entryList, entry string) {
 	case entry == "" && list.kind == fileEntry, inline && list.kind == patchEntry:
 	case inline:
 		s.pluginSettings(file, []byte(entry))
-	case isRemote(s.in.Files.FS, entry, target):
+	case isRemote(s.src.FS, entry, target):
 		s.remote(folder, file, list, entry)
 	case path.IsAbs(entry):
 		s.refuse(file, fmt.Errorf("%s: %q is an absolute path. Use a path relative to the kustomization file", list.field, entry))
 	case leavesBase(folder, entry):
 		s.refuse(file, outsideBase(list.field, entry))
 	case !fs.ValidPath(target):
-		s.refuse(file, fmt.Errorf("%s: %q is outside the source. %s", list.field, entry, s.in.widerSource(target)))
-	case exists(s.in.Files.FS, target):
+		s.refuse(file, fmt.Errorf("%s: %q is outside the source. %s", list.field, entry, widerSource(s.src, target)))
+	case exists(s.src.FS, target):
 		s.content(file, target, list, entry)
-	case list.kind != fileEntry && kustomizationFile(s.in.Files.FS, target) != "" && !s.in.isLeftOut(target):
+	case list.kind != fileEntry && kustomizationFile(s.src.FS, target) != "" && !isLeftOut(s.src, target):
 		s.folder(target)
 	case list.kind != patchEntry:
 		s.refuse(file, fmt.Errorf("%s: %q %s", list.field, entry, s.absence(list, target)))
@@ -148,8 +152,8 @@ func (s *surveyed) entry(folder, file string, list entryList, entry string) {
 }
 
 // widerSource returns advice on how to include a target above the root of the source.
-func (in Input) widerSource(target string) string {
-	directory, folder := path.Clean(filepath.ToSlash(in.Files.Directory)), in.root()
+func widerSource(src Tree, target string) string {
+	directory, folder := path.Clean(filepath.ToSlash(src.Directory)), src.Root()
 	for step := range strings.SplitSeq(target, "/") {
 		if step != ".." {
 			break
@@ -165,11 +169,11 @@ func (in Input) widerSource(target string) string {
 
 // absence describes the problem of a target that is neither a file nor a kustomization.
 func (s *surveyed) absence(list entryList, target string) string {
-	info, err := fs.Stat(s.in.Files.FS, target)
+	info, err := fs.Stat(s.src.FS, target)
 	switch {
-	case s.in.isLeftOut(target) && (list.kind == fileEntry || object.IsManifestFile(target)):
+	case isLeftOut(s.src, target) && (list.kind == fileEntry || object.IsManifestFile(target)):
 		return "does not exist, or a template computes this path. In that case, add the file to includedFiles in " + template.ConfigFile
-	case s.in.isLeftOut(target):
+	case isLeftOut(s.src, target):
 		return "is outside the folder with the templates. Add it to includedKustomizations in " + template.ConfigFile
 	case err != nil || !info.IsDir():
 		return "does not exist"
@@ -193,7 +197,7 @@ func (s *surveyed) content(file, target string, list entryList, entry string) {
 		return
 	}
 	s.visited[target] = true
-	text, err := fs.ReadFile(s.in.Files.FS, target)
+	text, err := fs.ReadFile(s.src.FS, target)
 	if err != nil {
 		s.refuse(target, err)
 		return
@@ -205,7 +209,7 @@ func (s *surveyed) content(file, target string, list entryList, entry string) {
 	if err := object.CheckEndMarks(text); err != nil {
 		s.refuse(target, err)
 	}
-	found, err := s.in.decode(target, text)
+	found, err := s.src.Decode(target, text)
 	s.problems = append(s.problems, object.Problems(err)...)
 	for _, manifest := range found {
 		if manifest.Object.GetAPIVersion() == "builtin" {
@@ -249,7 +253,7 @@ func onNetwork(of any, entry string) error {
 
 // generated records the objects of generators. Their origin is the kustomization file.
 func (s *surveyed) generated(file string, k *types.Kustomization) {
-	where := s.in.origin(file)
+	where := s.src.Origin(file)
 	for _, args := range k.ConfigMapGenerator {
 		s.written = append(s.written, writtenObject{object.ID{Kind: "ConfigMap", Namespace: args.Namespace, Name: args.Name}, where})
 	}
@@ -301,5 +305,5 @@ func (s *surveyed) origin(id object.ID) object.Origin {
 
 // root returns the kustomization file of the build.
 func (s *surveyed) root() object.Origin {
-	return s.in.origin(kustomizationFile(s.in.Files.FS, s.in.root()))
+	return s.src.Origin(kustomizationFile(s.src.FS, s.src.Root()))
 }

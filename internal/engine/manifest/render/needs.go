@@ -20,40 +20,67 @@ import (
 )
 
 // Needs returns the parts of a source that [Renderer.Render] reads. It evaluates nothing, and only opens
-// kustomization files and the settings of templates. It uses FS, Path, Inline and Values of the input.
+// kustomization files and the settings of templates. It uses Files and Values of the input.
 func Needs(in Input) (component.SourceNeeds, error) {
-	if IsFile(in) {
-		return component.SourceNeeds{Files: []string{in.root()}}, nil
+	src := NewTree(in.Files)
+	if src.IsFile() {
+		return component.SourceNeeds{Files: []string{src.Root()}}, nil
 	}
-	n := needs{files: in.Files.FS, SourceNeeds: component.SourceNeeds{Folders: []string{in.root()}}}
-	folder, err := subfolder(in)
+	found := component.SourceNeeds{Folders: []string{src.Root()}}
+	folder, err := src.Folder()
 	switch {
 	case err != nil:
-	case exists(folder, "Chart.yaml"):
-		n.Charts = []string{in.root()}
-	case in.hasTemplates(folder):
-		err = n.templates(in)
-	case kustomizationFile(in.Files.FS, in.root()) != "":
-		err = n.kustomization(in.root())
+	case src.IsChart():
+		found.Charts = []string{src.Root()}
+	case hasTemplates(in, folder):
+		return needsOfTemplates(templateInput(in, src, time.Time{}))
+	case kustomizationFile(src.FS, src.Root()) != "":
+		return needsOfKustomization(src.FS, src.Root())
 	default:
-		n.Files, err = in.manifestFiles()
+		found.Files, err = src.ManifestFiles()
 	}
+	return found, err
+}
+
+// needsOfTemplates returns the files of templates, and what their kustomizations name without any evaluation.
+func needsOfTemplates(input template.Input) (component.SourceNeeds, error) {
+	files, err := template.Needs(input)
+	if err != nil {
+		return component.SourceNeeds{}, err
+	}
+	outlines, err := template.Outlines(input)
+	if err != nil {
+		return component.SourceNeeds{}, err
+	}
+	return needsOfOutlines(input.FS, input.Path, files, outlines)
+}
+
+// needsOfKustomization returns the parts of a source that the kustomization in a folder reads.
+func needsOfKustomization(source fs.FS, folder string) (component.SourceNeeds, error) {
+	n := needs{files: source, SourceNeeds: component.SourceNeeds{Folders: []string{folder}}}
+	err := n.kustomization(folder)
+	return n.SourceNeeds, err
+}
+
+// needsOfOutlines is like [needsOfKustomization], but for a folder of templates. It takes their files and [template.Outlines].
+func needsOfOutlines(source fs.FS, folder string, files []string, outlines map[string][]byte) (component.SourceNeeds, error) {
+	n := needs{files: source, outlines: outlines, SourceNeeds: component.SourceNeeds{Folders: []string{folder}, Files: files}}
+	err := n.outline(folder)
 	return n.SourceNeeds, err
 }
 
 // NeedsOfBase is like [Needs], but for a base in a git repository, which can only be a kustomization.
 func NeedsOfBase(repository fs.FS, folder string) (component.SourceNeeds, error) {
-	n := needs{files: repository, SourceNeeds: component.SourceNeeds{Folders: []string{folder}}}
+	var none component.SourceNeeds
 	switch info, err := fs.Stat(repository, folder); {
 	case errors.Is(err, fs.ErrNotExist):
-		return n.SourceNeeds, fmt.Errorf("the repository has no folder %q. In the URL, // separates the repository from the folder", folder)
+		return none, fmt.Errorf("the repository has no folder %q. In the URL, // separates the repository from the folder", folder)
 	case err != nil:
-		return n.SourceNeeds, err
+		return none, err
 	case !info.IsDir() || kustomizationFile(repository, folder) == "":
-		return n.SourceNeeds, fmt.Errorf("%q is not a folder with a kustomization file. For plain manifests, use source.git in another component", folder)
+		return none, fmt.Errorf("%q is not a folder with a kustomization file. For plain manifests, use source.git in another component", folder)
 	}
-	err := n.kustomization(folder)
-	return n.SourceNeeds, err
+	return needsOfKustomization(repository, folder)
 }
 
 // needs follows the entries of kustomization files. It leaves their mistakes to [survey].
@@ -62,18 +89,6 @@ type needs struct {
 	files fs.FS
 	// outlines replace the kustomization files of templates; nil without templates.
 	outlines map[string][]byte
-}
-
-// templates adds the files of templates, and what their kustomizations name without any evaluation.
-func (n *needs) templates(in Input) (err error) {
-	input := in.templateInput(time.Time{})
-	if n.Files, err = template.Needs(input); err != nil {
-		return err
-	}
-	if n.outlines, err = template.Outlines(input); err != nil {
-		return err
-	}
-	return n.outline(in.root())
 }
 
 func (n *needs) outline(folder string) error {
@@ -218,4 +233,4 @@ func (n *needs) chart(at string, entry types.HelmChart) error {
 }
 
 // IsChart reports whether the folder of a component is a Helm chart.
-func IsChart(in Input) bool { return exists(in.Files.FS, path.Join(in.root(), "Chart.yaml")) }
+func (t Tree) IsChart() bool { return exists(t.FS, path.Join(t.Root(), "Chart.yaml")) }

@@ -12,19 +12,19 @@ import (
 )
 
 // IsFile reports whether the path of a component names one file instead of a folder.
-func IsFile(in Input) bool { return exists(in.Files.FS, in.root()) }
+func (t Tree) IsFile() bool { return exists(t.FS, t.Root()) }
 
-// oneFile returns the input for a folder that contains only the file at Path. That file is a manifest,
+// OneFile returns the tree of a folder that contains only the file at Path. That file is a manifest,
 // whatever its name ends in.
-func (in Input) oneFile() (Input, error) {
-	file := in.root()
+func (t Tree) OneFile() (Tree, error) {
+	file := t.Root()
 	if name := path.Base(file); name == "Chart.yaml" || slices.Contains(konfig.RecognizedKustomizationFileNames(), name) {
-		return in, fmt.Errorf("%q is not a manifest. To deploy a chart or a kustomization, name the folder that contains this file", file)
+		return t, fmt.Errorf("%q is not a manifest. To deploy a chart or a kustomization, name the folder that contains this file", file)
 	}
-	text, err := fs.ReadFile(in.Files.FS, file)
+	text, err := fs.ReadFile(t.FS, file)
 	if err != nil {
-		return in, err
+		return t, err
 	}
-	in.Files.FS, in.Files.Path, in.file, in.Files.Chart = memfs.New(map[string][]byte{file: text}), path.Dir(file), file, false
-	return in, nil
+	t.FS, t.Path, t.File, t.Chart = memfs.New(map[string][]byte{file: text}), path.Dir(file), file, false
+	return t, nil
 }

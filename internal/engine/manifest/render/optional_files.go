@@ -19,24 +19,24 @@ import (
 
 // isOptional reports whether a problem in a file is only a warning. Such files often lie beside
 // manifests for other reasons.
-func (in Input) isOptional(file string) bool {
-	return file != in.file && (!object.IsYAMLFile(file) || slices.Contains(in.Files.Attached, file))
+func isOptional(src Tree, file string) bool {
+	return file != src.File && (!object.IsYAMLFile(file) || slices.Contains(src.Attached, file))
 }
 
 // addOptional adds the objects of optional files. It leaves out a file that is invalid or repeats an
 // object, and returns a note about it.
-func (in Input) addOptional(manifests []object.Manifest, files []string) (all []object.Manifest, notes []string) {
+func addOptional(in Input, src Tree, manifests []object.Manifest, files []string) (all []object.Manifest, notes []string) {
 	known := map[object.ID]object.Origin{}
 	for _, manifest := range manifests {
-		known[in.placedID(manifest)] = manifest.Origin
+		known[placedID(in, manifest)] = manifest.Origin
 	}
 	for _, file := range files {
-		found, err := in.decodeOptional(file)
+		found, err := decodeOptional(in, src, file)
 		if err == nil {
-			err = in.enterNew(known, found)
+			err = enterNew(in, known, found)
 		}
 		if err != nil {
-			notes = append(notes, fmt.Sprintf("%s is not deployed: %s", in.origin(file).File, err))
+			notes = append(notes, fmt.Sprintf("%s is not deployed: %s", src.Origin(file).File, err))
 			continue
 		}
 		manifests = append(manifests, found...)
@@ -45,17 +45,17 @@ func (in Input) addOptional(manifests []object.Manifest, files []string) (all []
 }
 
 // placedID returns the id of an object with the namespace that it gets by default.
-func (in Input) placedID(manifest object.Manifest) object.ID {
+func placedID(in Input, manifest object.Manifest) object.ID {
 	id := manifest.ID()
 	id.Namespace = cmp.Or(id.Namespace, in.Release.Namespace)
 	return id
 }
 
 // enterNew adds objects to known, if all of them are new.
-func (in Input) enterNew(known map[object.ID]object.Origin, found []object.Manifest) error {
+func enterNew(in Input, known map[object.ID]object.Origin, found []object.Manifest) error {
 	own := map[object.ID]object.Origin{}
 	for _, manifest := range found {
-		id := in.placedID(manifest)
+		id := placedID(in, manifest)
 		if other := cmp.Or(known[id], own[id]); other.File != "" {
 			return fmt.Errorf("it repeats the object of %s", other)
 		}
@@ -66,12 +66,12 @@ func (in Input) enterNew(known map[object.ID]object.Origin, found []object.Manif
 }
 
 // decodeOptional returns the objects of an optional file; none if it is not meant as a manifest.
-func (in Input) decodeOptional(file string) ([]object.Manifest, error) {
-	text, err := fs.ReadFile(in.Files.FS, file)
+func decodeOptional(in Input, src Tree, file string) ([]object.Manifest, error) {
+	text, err := fs.ReadFile(src.FS, file)
 	if err != nil {
 		return nil, err
 	}
-	found, err := in.decode(file, asYAML(file, text))
+	found, err := src.Decode(file, asYAML(file, text))
 	if !object.IsManifestFile(file) {
 		if len(found) > 0 {
 			return nil, errors.New("its name does not end in .yaml, .yml or .json")
@@ -83,11 +83,11 @@ func (in Input) decodeOptional(file string) ([]object.Manifest, error) {
 		_, invalid := normalise(in, []object.Manifest{{Object: manifest.Object.DeepCopy()}})
 		problems = append(problems, invalid...)
 	}
-	problems = append(problems, object.Problems((&Output{Manifests: slices.Clone(found)}).unevaluated())...)
+	problems = append(problems, object.Problems((&Output{Manifests: slices.Clone(found)}).RemoveUnevaluated())...)
 	switch {
 	case len(problems) == 0:
 		return found, nil
-	case in.evaluated != nil || len(in.Secrets.Decrypted) > 0:
+	case src.Evaluated != nil || len(in.Secrets.Decrypted) > 0:
 		// Parsers quote their input, and only errors are searched for what derives from secrets.
 		return nil, errors.New("it is not a valid manifest. To see why, rename it to *.yaml")
 	}
@@ -128,16 +128,16 @@ func manifestsInJSON(text []byte) []byte {
 
 // unlisted returns notes about optional manifests beside a kustomization file that was generated for an
 // included folder of templates. That file only lists .yaml and .yml files.
-func (in Input) unlisted(kustomization string) (notes []string) {
-	if in.evaluated == nil || exists(in.source, in.evaluated.Source(kustomization)) {
+func unlisted(in Input, src Tree, kustomization string) (notes []string) {
+	if src.Evaluated == nil || exists(src.Source, src.Evaluated.Source(kustomization)) {
 		return nil
 	}
-	in.Files.Path = path.Dir(kustomization)
-	files, _ := in.manifestFiles()
+	src.Path = path.Dir(kustomization)
+	files, _ := src.ManifestFiles()
 	for _, file := range slices.DeleteFunc(files, object.IsYAMLFile) {
-		if found, err := in.decodeOptional(file); len(found) > 0 || err != nil {
+		if found, err := decodeOptional(in, src, file); len(found) > 0 || err != nil {
 			notes = append(notes,
-				in.origin(file).File+" is not deployed. To deploy it, list it in a kustomization file of the included folder.")
+				src.Origin(file).File+" is not deployed. To deploy it, list it in a kustomization file of the included folder.")
 		}
 	}
 	return notes

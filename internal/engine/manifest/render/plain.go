@@ -21,12 +21,12 @@ import (
 //
 // Plain YAML is read directly, not through a generated kustomization. The objects are the same, and
 // an error can name the file, the document and the line.
-func renderPlain(ctx context.Context, in Input) (*Output, error) {
-	names, err := in.manifestFiles()
+func renderPlain(ctx context.Context, in Input, src Tree) (*Output, error) {
+	names, err := src.ManifestFiles()
 	if err != nil {
 		return nil, err
 	}
-	if err := in.nestedFolders(names); err != nil {
+	if err := nestedFolders(src, names); err != nil {
 		return nil, err
 	}
 	var manifests []object.Manifest
@@ -36,58 +36,57 @@ func renderPlain(ctx context.Context, in Input) (*Output, error) {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		if in.isOptional(file) {
+		if isOptional(src, file) {
 			optional = append(optional, file)
 			continue
 		}
-		text, err := fs.ReadFile(in.Files.FS, file)
+		text, err := fs.ReadFile(src.FS, file)
 		if err != nil {
 			return nil, err
 		}
-		found, err := in.decode(file, asYAML(file, text))
+		found, err := src.Decode(file, asYAML(file, text))
 		manifests = append(manifests, found...)
 		problems = append(problems, object.Problems(err)...)
 	}
-	manifests, notes := in.addOptional(manifests, optional)
-	if len(manifests) == 0 && len(problems) == 0 && !in.mayBeEmpty(names) {
-		return nil, in.withoutManifests(notes)
+	manifests, notes := addOptional(in, src, manifests, optional)
+	if len(manifests) == 0 && len(problems) == 0 && !mayBeEmpty(src, names) {
+		return nil, withoutManifests(src, notes)
 	}
-	in.incomplete = in.incomplete || len(problems) > 0
-	manifests, found := finish(ctx, in, manifests)
+	manifests, found := finish(ctx, in, manifests, src.Incomplete || len(problems) > 0)
 	return &Output{Manifests: manifests, Unused: notes}, errors.Join(append(problems, found...)...)
 }
 
 // withoutManifests returns the error for a folder or a file without any object.
-func (in Input) withoutManifests(notes []string) error {
-	if in.file != "" {
-		return fmt.Errorf("%s contains no manifests. Name a file with objects that have apiVersion and kind", in.origin(in.file).File)
+func withoutManifests(src Tree, notes []string) error {
+	if src.File != "" {
+		return fmt.Errorf("%s contains no manifests. Name a file with objects that have apiVersion and kind", src.Origin(src.File).File)
 	}
 	return fmt.Errorf("%s contains no manifests: it has no Chart.yaml, no kustomization.yaml, and no object in a *.yaml, *.yml or *.json file%s",
-		in.folderName(), strings.Join(append([]string{""}, notes...), ". "))
+		src.FolderName(), strings.Join(append([]string{""}, notes...), ". "))
 }
 
-// manifestFiles returns the files of the folder that may contain manifests, in the order of their
+// ManifestFiles returns the files of the folder that may contain manifests, in the order of their
 // paths. It includes refused links, which may stand for folders of manifests.
-func (in Input) manifestFiles() ([]string, error) {
-	return in.visibleFiles(func(name string, entry fs.DirEntry) bool {
-		return in.Files.Inline || object.IsManifestFile(name) || entry.Type() == fs.ModeIrregular
+func (t Tree) ManifestFiles() ([]string, error) {
+	return t.VisibleFiles(func(name string, entry fs.DirEntry) bool {
+		return t.Inline || object.IsManifestFile(name) || entry.Type() == fs.ModeIrregular
 	})
 }
 
-// visibleFiles returns the selected files of the folder that are neither hidden nor ignored, in sorted order.
-func (in Input) visibleFiles(selects func(name string, entry fs.DirEntry) bool) ([]string, error) {
+// VisibleFiles returns the selected files of the folder that are neither hidden nor ignored, in sorted order.
+func (t Tree) VisibleFiles(selects func(name string, entry fs.DirEntry) bool) ([]string, error) {
 	var names []string
-	err := fs.WalkDir(in.Files.FS, in.root(), func(name string, entry fs.DirEntry, err error) error {
+	err := fs.WalkDir(t.FS, t.Root(), func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		hidden := strings.HasPrefix(entry.Name(), ".") && name != in.root()
+		hidden := strings.HasPrefix(entry.Name(), ".") && name != t.Root()
 		switch {
-		case name == in.file:
+		case name == t.File:
 			names = append(names, name)
 		case hidden && entry.IsDir():
 			return fs.SkipDir
-		case !hidden && !entry.IsDir() && selects(name, entry) && !in.isIgnored(name):
+		case !hidden && !entry.IsDir() && selects(name, entry) && !t.isIgnored(name):
 			names = append(names, name)
 		}
 		return nil
@@ -97,10 +96,10 @@ func (in Input) visibleFiles(selects func(name string, entry fs.DirEntry) bool) 
 }
 
 // isPartOfChart reports whether a file belongs to a chart in a folder above it, as a subchart does.
-func isPartOfChart(in Input, names []string, file string) bool {
+func isPartOfChart(src Tree, names []string, file string) bool {
 	for folder := path.Dir(file); folder != "."; folder = path.Dir(folder) {
 		chart := path.Join(folder, "Chart.yaml")
-		if _, found := slices.BinarySearch(names, chart); found && chart != file && !in.isOptional(chart) {
+		if _, found := slices.BinarySearch(names, chart); found && chart != file && !isOptional(src, chart) {
 			return true
 		}
 	}
@@ -112,11 +111,11 @@ const listedFolders = 10
 
 // nestedFolders returns an error if subfolders of plain YAML contain charts or kustomizations. As
 // manifests, their templates and patches would only cause confusing errors.
-func (in Input) nestedFolders(names []string) error {
+func nestedFolders(src Tree, names []string) error {
 	var folders []string
 	for _, file := range names {
 		switch base := path.Base(file); {
-		case in.isOptional(file) || isPartOfChart(in, names, file):
+		case isOptional(src, file) || isPartOfChart(src, names, file):
 		case base == "Chart.yaml":
 			folders = append(folders, fmt.Sprintf("%q (Helm chart)", path.Dir(file)))
 		case slices.Contains(konfig.RecognizedKustomizationFileNames(), base):
@@ -127,6 +126,6 @@ func (in Input) nestedFolders(names []string) error {
 		return nil
 	}
 	return fmt.Errorf("%s has a chart or kustomization only in subfolders: %s. To deploy one, set path to it, beside source and "+
-		"not inside it. To combine several folders, add a kustomization.yaml above them", in.folderName(),
+		"not inside it. To combine several folders, add a kustomization.yaml above them", src.FolderName(),
 		strings.Join(phrase.FirstLines(folders, listedFolders), ", "))
 }

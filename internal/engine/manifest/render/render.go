@@ -72,17 +72,6 @@ type Input struct {
 	// Post changes the rendered objects before they are normalised; nil to change nothing. It does not
 	// return objects with problems.
 	Post func(ctx context.Context, manifests []object.Manifest, variant Variant) ([]object.Manifest, error)
-
-	// evaluated contains the evaluated templates; nil if there are none. In that case, FS contains
-	// the evaluated files, and source the original ones.
-	evaluated *template.Result
-	source    fs.FS
-	// incomplete means that some files could not be evaluated or parsed.
-	incomplete bool
-	renderer   *Renderer
-	// file is the only file of FS, if the user has named one. Path is then its folder.
-	file  string
-	bases gitBases
 }
 
 // Files says what to render.
@@ -212,70 +201,90 @@ type Output struct {
 	ChartInfo               component.ChartInfo
 }
 
+// Renderer renders one source after the other. No output depends on an earlier input. The zero value is
+// ready for use.
+type Renderer struct{ charts Cache }
+
+// Forget ends the renderings of one input; see [Cache.Forget].
+func (r *Renderer) Forget() { r.charts.Forget() }
+
 // Render renders the files. It returns all problems together, as joined errors. Each is an
 // [*object.Error] if the object or the file is known. With problems, it also returns the valid
 // objects, so that callers can find more problems. It returns nil if there are none to continue
 // with.
 //
 // Errors and notes can quote secrets. Package sensitive masks them.
-func (r *Renderer) Render(ctx context.Context, in Input) (*Output, error) {
-	in.renderer = r
+func (r *Renderer) Render(ctx context.Context, in Input) (_ *Output, err error) {
 	if in.AnnotationPrefix == "" {
 		in.AnnotationPrefix = object.AnnotationPrefix
 	}
-	return render(ctx, in)
-}
-
-func render(ctx context.Context, in Input) (_ *Output, err error) {
-	if IsFile(in) {
-		if in, err = in.oneFile(); err != nil {
+	src := NewTree(in.Files)
+	if src.IsFile() {
+		if src, err = src.OneFile(); err != nil {
 			return nil, err
 		}
 	}
-	folder, err := subfolder(in)
+	folder, err := src.Folder()
 	if err != nil {
 		return nil, err
 	}
 	switch {
-	case exists(folder, "Chart.yaml") && in.Helm.Examine != nil:
-		unused, err := unusedValues(ctx, in, folder)
+	case src.IsChart() && in.Helm.Examine != nil:
+		unused, err := unusedValues(ctx, &r.charts, in, src)
 		return &Output{UnusedValues: unused}, err
-	case exists(folder, "Chart.yaml"):
-		return renderChart(ctx, in, folder)
-	case in.Files.Chart:
+	case src.IsChart():
+		return renderChart(ctx, &r.charts, in, src)
+	case src.Chart:
 		return nil, fmt.Errorf("%s has no Chart.yaml, but helm_chart requires a Helm chart. For other manifests, use directory",
-			in.folderName())
-	case in.hasTemplates(folder):
-		return renderTemplates(ctx, in)
+			src.FolderName())
+	case hasTemplates(in, folder):
+		return r.renderTemplates(ctx, in, src)
 	}
-	out, err := renderManifests(ctx, in)
+	out, err := r.renderManifests(ctx, in, src)
 	if out != nil {
-		err = errors.Join(append(object.Problems(err), out.unevaluated())...)
+		err = errors.Join(append(object.Problems(err), out.RemoveUnevaluated())...)
 	}
-	return out, in.notTemplates(err)
+	return out, notTemplates(src, err)
 }
 
 // renderManifests renders a folder without a Helm chart, after its templates are evaluated.
-func renderManifests(ctx context.Context, in Input) (*Output, error) {
-	if kustomizationFile(in.Files.FS, in.root()) != "" {
-		return renderKustomization(ctx, in)
+func (r *Renderer) renderManifests(ctx context.Context, in Input, src Tree) (*Output, error) {
+	if kustomizationFile(src.FS, src.Root()) != "" {
+		return renderKustomization(ctx, &r.charts, in, src)
 	}
-	return renderPlain(ctx, in)
+	return renderPlain(ctx, in, src)
 }
 
-// subfolder returns the folder to render as a separate file system.
-func subfolder(in Input) (fs.FS, error) {
-	root := in.root()
+// Tree contains the files that a format reads. Unlike [Input.Files], they can be the output of templates.
+type Tree struct {
+	Files
+	// File is the only file of FS, if the user has named one. Path is then its folder.
+	File string
+	// Evaluated is nil without templates. Otherwise, FS contains the evaluated files, and Source the original ones.
+	Evaluated *template.Result
+	Source    fs.FS
+	// Incomplete means that some templates have failed, so that FS lacks their files.
+	Incomplete bool
+	// URLOf returns the URL of a file that comes from another repository. It is nil if there are no such files.
+	URLOf func(file string) (string, bool)
+}
+
+// NewTree returns the tree for the files of a source.
+func NewTree(files Files) Tree { return Tree{Files: files} }
+
+// Folder returns the folder to render as a separate file system.
+func (t Tree) Folder() (fs.FS, error) {
+	root := t.Root()
 	if !fs.ValidPath(root) {
-		return nil, fmt.Errorf("path %q is outside the source. Use a folder inside the source", in.Files.Path)
+		return nil, fmt.Errorf("path %q is outside the source. Use a folder inside the source", t.Path)
 	}
-	switch _, err := fs.Stat(in.Files.FS, root); {
+	switch _, err := fs.Stat(t.FS, root); {
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, fmt.Errorf("path %q does not exist in the source%s", in.Files.Path, topFolder(in.Files.FS))
+		return nil, fmt.Errorf("path %q does not exist in the source%s", t.Path, topFolder(t.FS))
 	case err != nil:
-		return nil, fmt.Errorf("path %q: %w", in.Files.Path, err)
+		return nil, fmt.Errorf("path %q: %w", t.Path, err)
 	}
-	return fs.Sub(in.Files.FS, root)
+	return fs.Sub(t.FS, root)
 }
 
 // topFolder returns a hint if all files are in one top-level folder, as in the archives of GitHub
@@ -288,31 +297,34 @@ func topFolder(files fs.FS) string {
 	return fmt.Sprintf(". All files of the source are in the folder %q, so path must begin with it", entries[0].Name())
 }
 
-// root returns Path in the format of [fs.FS].
-func (in Input) root() string { return path.Clean("./" + in.Files.Path) }
+// Root returns Path in the format of [fs.FS].
+func (t Tree) Root() string { return path.Clean("./" + t.Path) }
 
-// folderName returns the name of the folder, for messages.
-func (in Input) folderName() string {
-	if in.root() == "." {
+// FolderName returns the name of the folder, for messages.
+func (t Tree) FolderName() string {
+	if t.Root() == "." {
 		return "the source"
 	}
-	return fmt.Sprintf("path %q of the source", in.root())
+	return fmt.Sprintf("path %q of the source", t.Root())
 }
 
-// origin returns the location of a file of FS, as its author knows it.
-func (in Input) origin(name string) object.Origin {
-	if address, inBase := in.bases.nameOf(name); inBase {
-		return object.Origin{File: address}
+// Origin returns the location of a file of FS, as its author knows it.
+func (t Tree) Origin(name string) object.Origin {
+	if t.URLOf != nil {
+		if address, remote := t.URLOf(name); remote {
+			return object.Origin{File: address}
+		}
 	}
-	if in.evaluated != nil {
-		name = in.evaluated.Source(name)
+	if t.Evaluated != nil {
+		name = t.Evaluated.Source(name)
 	}
-	if in.Files.Inline {
+	if t.Inline {
 		return object.Origin{File: fmt.Sprintf("files[%q]", name)}
 	}
 	return object.Origin{File: name}
 }
 
+// exists reports whether a path names a file, and not a folder.
 func exists(fsys fs.FS, name string) bool {
 	info, err := fs.Stat(fsys, name)
 	return err == nil && !info.IsDir()

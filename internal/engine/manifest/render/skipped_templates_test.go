@@ -16,7 +16,7 @@ func TestSkippedTemplates(t *testing.T) {
 		"a chart has its own rules":   {"Chart.yaml", "", 0},
 	} {
 		in := files(t, map[string]string{"a.yaml.tpl": configMap("a"), test.file: test.content})
-		if got := SkippedTemplates(Input{Files: Files{FS: in.Files.FS}}); len(got) != test.notes {
+		if got := SkippedTemplates(NewTree(in.Files)); len(got) != test.notes {
 			t.Errorf("%s: got %q, want %d notes", name, got, test.notes)
 		}
 	}

@@ -22,12 +22,12 @@ import (
 // hasTemplates reports whether the files of a folder without a chart are templates. This is the
 // case if the folder contains a settings file, or if the user sets values, even empty ones.
 // Otherwise, the files are not evaluated, whatever they contain.
-func (in Input) hasTemplates(folder fs.FS) bool {
+func hasTemplates(in Input, folder fs.FS) bool {
 	return in.Values != nil || exists(folder, template.ConfigFile)
 }
 
-// unevaluated removes objects whose names are still templates, and returns an error for each.
-func (out *Output) unevaluated() error {
+// RemoveUnevaluated removes objects whose names are still templates, and returns an error for each.
+func (out *Output) RemoveUnevaluated() error {
 	var problems []error
 	out.Manifests = slices.DeleteFunc(out.Manifests, func(manifest object.Manifest) bool {
 		id := manifest.ID()
@@ -43,11 +43,11 @@ func (out *Output) unevaluated() error {
 }
 
 // notTemplates explains errors in files that look like templates, but were not evaluated.
-func (in Input) notTemplates(err error) error {
+func notTemplates(src Tree, err error) error {
 	if err == nil {
 		return nil
 	}
-	files := in.filesWithBraces()
+	files := filesWithBraces(src)
 	problems := object.Problems(err)
 	for i, problem := range problems {
 		if !slices.ContainsFunc(files, func(name string) bool { return strings.Contains(problem.Error(), name) }) {
@@ -65,23 +65,23 @@ func (in Input) notTemplates(err error) error {
 }
 
 // filesWithBraces returns the manifests of the folder that contain double braces.
-func (in Input) filesWithBraces() []string {
-	files, _ := in.manifestFiles()
+func filesWithBraces(src Tree) []string {
+	files, _ := src.ManifestFiles()
 	return slices.DeleteFunc(files, func(name string) bool {
-		text, err := fs.ReadFile(in.Files.FS, name)
+		text, err := fs.ReadFile(src.FS, name)
 		return err != nil || !bytes.Contains(text, []byte("{{"))
 	})
 }
 
 // renderTemplates evaluates templates and renders the result. It evaluates them twice, to find the
 // values that change each time.
-func renderTemplates(ctx context.Context, in Input) (*Output, error) {
-	input := in.templateInput(time.Now())
+func (r *Renderer) renderTemplates(ctx context.Context, in Input, src Tree) (*Output, error) {
+	input := templateInput(in, src, time.Now())
 	first, err := template.Evaluate(ctx, input)
 	if first == nil {
 		return nil, err
 	}
-	out, invalid := in.renderEvaluated(ctx, first, err)
+	out, invalid := r.renderEvaluated(ctx, in, src, first, err)
 	if err := errors.Join(err, invalid); err != nil || in.ForComparison {
 		return out, err
 	}
@@ -92,11 +92,11 @@ func renderTemplates(ctx context.Context, in Input) (*Output, error) {
 	if first.Equal(again) {
 		return out, nil
 	}
-	other, err := in.renderEvaluated(ctx, again, nil)
+	other, err := r.renderEvaluated(ctx, in, src, again, nil)
 	if err != nil {
 		return nil, err
 	}
-	out.Unstable, out.UnstableFields = unstable(out.Manifests, other.Manifests), unstableFields(out.Manifests, other.Manifests)
+	out.MarkUnstable(other)
 	return out, nil
 }
 
@@ -114,13 +114,15 @@ func evaluateAgain(ctx context.Context, input template.Input) (*template.Result,
 }
 
 // templateInput returns the input of the templates.
-func (in Input) templateInput(now time.Time) template.Input {
+func templateInput(in Input, src Tree, now time.Time) template.Input {
 	input := template.Input{
-		FS: in.Files.FS, Path: in.root(), Origin: in.origin, Foreign: basesFolder,
+		FS: src.FS, Path: src.Root(), Origin: src.Origin, Foreign: basesFolder,
 		KustomizationFiles: konfig.RecognizedKustomizationFileNames(),
-		Values:             in.Values, Name: in.Release.Name, Namespace: in.Release.Namespace, Revision: in.Release.Revision, Digest: in.Component.Digest,
+		Values:             in.Values, Name: in.Release.Name, Namespace: in.Release.Namespace, Revision: in.Release.Revision,
+		Digest:    in.Component.Digest,
 		Component: in.Component.Name, Dependencies: in.Component.Dependencies, ForComparison: in.ForComparison,
-		KubeVersion: in.Release.KubeVersion, APIVersions: in.Release.APIVersions, SourceDigest: in.Component.SourceDigest, SourceRevision: in.Component.SourceRevision,
+		KubeVersion: in.Release.KubeVersion, APIVersions: in.Release.APIVersions,
+		SourceDigest: in.Component.SourceDigest, SourceRevision: in.Component.SourceRevision,
 		Lookup: in.Lookup, Now: now, Generated: in.Generated,
 	}
 	if input.KubeVersion == "" {
@@ -134,12 +136,14 @@ func (in Input) templateInput(now time.Time) template.Input {
 
 // renderEvaluated renders the evaluated files. If some templates have failed, it still reads the
 // other files, unless a kustomization needs all of them.
-func (in Input) renderEvaluated(ctx context.Context, result *template.Result, failed error) (*Output, error) {
-	in.source, in.Files.FS, in.evaluated, in.incomplete = in.Files.FS, result.FS, result, failed != nil
-	if in.incomplete && in.namesKustomization() {
+func (r *Renderer) renderEvaluated(
+	ctx context.Context, in Input, src Tree, result *template.Result, failed error,
+) (*Output, error) {
+	src.Source, src.FS, src.Evaluated, src.Incomplete = src.FS, result.FS, result, failed != nil
+	if src.Incomplete && namesKustomization(src) {
 		return nil, nil
 	}
-	out, err := renderManifests(ctx, in)
+	out, err := r.renderManifests(ctx, in, src)
 	if out != nil {
 		out.Notes, out.Generated = append(out.Notes, result.Notes...), result.Generated
 	}
@@ -148,28 +152,28 @@ func (in Input) renderEvaluated(ctx context.Context, result *template.Result, fa
 
 // namesKustomization reports whether the folder of the source has a kustomization file, possibly
 // with the suffix of a template.
-func (in Input) namesKustomization() bool {
-	entries, _ := fs.ReadDir(in.source, in.root())
+func namesKustomization(src Tree) bool {
+	entries, _ := fs.ReadDir(src.Source, src.Root())
 	return slices.ContainsFunc(konfig.RecognizedKustomizationFileNames(), func(name string) bool {
 		return slices.ContainsFunc(entries, func(entry fs.DirEntry) bool { return strings.HasPrefix(entry.Name(), name) })
 	})
 }
 
-// decode parses the manifests of a file. For an evaluated file, their lines are those of the
+// Decode parses the manifests of a file. For an evaluated file, their lines are those of the
 // template.
-func (in Input) decode(file string, text []byte) ([]object.Manifest, error) {
-	found, err := object.Decode(in.origin(file), quoteWords(object.UTF8(text)))
-	if in.evaluated == nil || !in.evaluated.Evaluated(file) {
+func (t Tree) Decode(file string, text []byte) ([]object.Manifest, error) {
+	found, err := object.Decode(t.Origin(file), quoteWords(object.UTF8(text)))
+	if t.Evaluated == nil || !t.Evaluated.Evaluated(file) {
 		return found, err
 	}
 	for i := range found {
-		found[i].Origin.Line = in.evaluated.Line(file, found[i].Origin.Line)
+		found[i].Origin.Line = t.Evaluated.Line(file, found[i].Origin.Line)
 	}
 	problems := object.Problems(err)
 	for i, problem := range problems {
 		var known *object.Error
 		if errors.As(problem, &known) {
-			problems[i] = in.located(known, file)
+			problems[i] = t.Locate(known, file)
 		}
 	}
 	return found, errors.Join(problems...)
@@ -177,47 +181,47 @@ func (in Input) decode(file string, text []byte) ([]object.Manifest, error) {
 
 var lineNumber = regexp.MustCompile(`\b(?:yaml: )?line (\d+)(: )?`)
 
-// located returns the error with the line of the template instead of the evaluated file. It quotes
+// Locate returns the error with the line of the template instead of the evaluated file. It quotes
 // the line of the template, because the evaluated one may contain a secret.
-func (in Input) located(problem *object.Error, file string) *object.Error {
-	if in.evaluated == nil || !in.evaluated.Evaluated(file) {
+func (t Tree) Locate(problem *object.Error, file string) *object.Error {
+	if t.Evaluated == nil || !t.Evaluated.Evaluated(file) {
 		return problem
 	}
 	where, message := problem.Origin, problem.Err.Error()
-	where.Line = in.evaluated.Line(file, where.Line)
+	where.Line = t.Evaluated.Line(file, where.Line)
 	match := lineNumber.FindStringSubmatchIndex(message)
 	if match == nil {
 		return &object.Error{ID: problem.ID, Origin: where, Err: problem.Err}
 	}
 	rendered, _ := strconv.Atoi(message[match[2]:match[3]])
-	where.Line = in.evaluated.Line(file, rendered)
+	where.Line = t.Evaluated.Line(file, rendered)
 	message = message[:match[0]] + message[match[1]:]
-	if text := in.evaluated.Text(file, where.Line); text != "" {
+	if text := t.Evaluated.Text(file, where.Line); text != "" {
 		message += fmt.Sprintf(" (in the text that is rendered from %q)", shorten(text))
 	}
 	return &object.Error{ID: problem.ID, Origin: where, Err: errors.New(message)}
 }
 
-func (in Input) isIgnored(file string) bool { return in.evaluated != nil && in.evaluated.Ignored(file) }
+func (t Tree) isIgnored(file string) bool { return t.Evaluated != nil && t.Evaluated.Ignored(file) }
 
 // mayBeEmpty reports whether it is valid that files contain no objects. Templates may omit all
 // objects on purpose. If some templates have failed, there already is an error.
-func (in Input) mayBeEmpty(files []string) bool {
-	return in.incomplete || in.evaluated != nil && slices.ContainsFunc(files, in.evaluated.Evaluated)
+func mayBeEmpty(src Tree, files []string) bool {
+	return src.Incomplete || src.Evaluated != nil && slices.ContainsFunc(files, src.Evaluated.Evaluated)
 }
 
 // isLeftOut reports whether a path of the source itself is outside the evaluated folders.
-func (in Input) isLeftOut(name string) bool {
+func isLeftOut(src Tree, name string) bool {
 	root, _ := treeOf(name)
-	return in.evaluated != nil && root == "." && !in.evaluated.Covers(name)
+	return src.Evaluated != nil && root == "." && !src.Evaluated.Covers(name)
 }
 
 // namesOfTemplates replaces the names of evaluated files in a message by those of their templates.
-func (in Input) namesOfTemplates(text string) string {
-	if in.evaluated == nil {
+func namesOfTemplates(src Tree, text string) string {
+	if src.Evaluated == nil {
 		return text
 	}
-	for name, source := range in.evaluated.Renamed() {
+	for name, source := range src.Evaluated.Renamed() {
 		if base := path.Base(name); strings.Contains(text, base) {
 			text = regexp.MustCompile(`\b`+regexp.QuoteMeta(base)+`\b`).ReplaceAllLiteralString(text, path.Base(source))
 		}

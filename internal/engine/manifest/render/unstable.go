@@ -7,6 +7,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
+// MarkUnstable notes the objects and fields that differ in a second rendering of the same input.
+func (out *Output) MarkUnstable(again *Output) {
+	out.Unstable = unstable(out.Manifests, again.Manifests)
+	out.UnstableFields = unstableFields(out.Manifests, again.Manifests)
+}
+
 // unstableFields returns the JSON pointers at which the objects of two renderings of the same input
 // differ. If the second rendering does not have an object, this is its name.
 func unstableFields(first, second []object.Manifest) map[object.ID][]string {

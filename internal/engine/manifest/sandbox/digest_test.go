@@ -48,15 +48,13 @@ func someValue(t reflect.Type) reflect.Value {
 func leavesOf(t reflect.Type) []reflect.StructField {
 	var leaves []reflect.StructField
 	for field := range t.Fields() {
-		switch {
-		case !field.IsExported():
-		case field.Type.Kind() != reflect.Struct:
+		if field.Type.Kind() != reflect.Struct {
 			leaves = append(leaves, field)
-		default:
-			for _, inner := range leavesOf(field.Type) {
-				inner.Name, inner.Index = field.Name+"."+inner.Name, slices.Concat(field.Index, inner.Index)
-				leaves = append(leaves, inner)
-			}
+			continue
+		}
+		for _, inner := range leavesOf(field.Type) {
+			inner.Name, inner.Index = field.Name+"."+inner.Name, slices.Concat(field.Index, inner.Index)
+			leaves = append(leaves, inner)
 		}
 	}
 	return leaves
@@ -109,7 +107,7 @@ func TestInputHasNoNestedFunction(t *testing.T) {
 		t.Fatal("the search finds no function in a list of inputs")
 	}
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[Input]()) {
-		if field.IsExported() && !field.Anonymous && field.Type.Kind() != reflect.Func && holdsFunction(field.Type) {
+		if !field.Anonymous && field.Type.Kind() != reflect.Func && holdsFunction(field.Type) {
 			t.Errorf("%s contains a function. Move it to the top level of the input", field.Name)
 		}
 	}

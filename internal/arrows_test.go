@@ -42,12 +42,20 @@ var stages = map[string]string{
 	"manifest/render/template": "kube/object manifest/render/generate manifest/memfs manifest/lookup component",
 	"manifest/source":          "kube/object component manifest/memfs",
 	"live/release":             "kube/fieldmanager kube/object kube/cluster",
-	"manifest/render": "kube/object manifest/render/generate manifest/render/helmlib manifest/render/template component " +
-		"manifest/render/usage manifest/memfs manifest/lookup kube/crd",
-	"manifest/sensitive": "kube/object component manifest/render manifest/lookup",
+	"manifest/render/helm": "component kube/crd kube/object manifest/lookup manifest/render/generate manifest/render/helmlib " +
+		"manifest/render/hook manifest/render/spec manifest/render/tree manifest/render/usage",
+	"manifest/render/hook": "component kube/crd kube/object manifest/render/helmlib",
+	"manifest/render/kustomize": "component kube/object manifest/render/helm manifest/render/hook manifest/render/plain manifest/render/spec " +
+		"manifest/render/template manifest/render/tree",
+	"manifest/render/plain": "kube/object manifest/render/spec manifest/render/template manifest/render/tree",
+	"manifest/render/spec":  "component kube/object manifest/lookup manifest/render/hook",
+	"manifest/render/tree":  "kube/object manifest/memfs manifest/render/spec manifest/render/template",
+	"manifest/render": "kube/object manifest/render/template component manifest/render/helm manifest/render/kustomize " +
+		"manifest/render/plain manifest/render/spec manifest/render/tree",
+	"manifest/sensitive": "kube/object component manifest/render manifest/lookup manifest/render/spec",
 	"manifest/generated": "component kube/object manifest/render/generate",
 	"component":          "kube/loss kube/object kube/status kube/crd",
-	"manifest/sandbox":   "kube/object manifest/postbuild manifest/render manifest/memfs manifest/sensitive manifest/lookup",
+	"manifest/sandbox":   "kube/object manifest/postbuild manifest/memfs manifest/sensitive manifest/lookup manifest/render/spec",
 	"run/replacements":   "",
 	"run/forecast":       "fault kube/crd kube/object",
 	"run/hint":           "",
@@ -69,16 +77,18 @@ var stages = map[string]string{
 	"live/follow": "component fault kube/cluster kube/crd kube/object live/diagnosis live/health live/observe live/record " +
 		"run/session kube/status",
 	"operate": "apply/retry apply/wait component fault kube/cluster kube/object live/diagnosis live/follow live/observe " +
-		"run/progress live/record live/health run/session kube/status manifest/render change/decide",
+		"run/progress live/record live/health run/session kube/status change/decide manifest/render/hook",
 	"manifest/inputs": "kube/object kube/status fault kube/cluster manifest/decrypt manifest/postbuild manifest/source manifest/render " +
 		"component manifest/sandbox run/session live/record manifest/blueprint run/progress manifest/sensitive " +
-		"manifest/lookup",
+		"manifest/lookup manifest/render/helm manifest/render/kustomize manifest/render/plain manifest/render/spec " +
+		"manifest/render/tree",
 	"apply/prune": "kube/loss change/send kube/object fault kube/cluster kube/crd kube/order component run/session " +
 		"live/diagnosis live/record live/observe change/dependency change/safeguard run/progress",
 	"apply/restore": "kube/crd live/stored kube/loss kube/object kube/cluster run/session live/record live/observe apply/ledger apply/prune " +
 		"apply/retry apply/schedule apply/wait apply/write component fault run/progress plan change/decide change/send manifest/generated",
 	"manifest/desired": "run/forecast kube/object kube/fields fault kube/crd manifest/source manifest/render manifest/generated component " +
-		"manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster manifest/lookup",
+		"manifest/sandbox run/session live/record manifest/inputs manifest/postbuild kube/cluster manifest/lookup " +
+		"manifest/render/helm manifest/render/hook manifest/render/spec",
 	"change/send": "kube/fieldmanager kube/loss run/moves kube/patch kube/fields kube/object fault kube/cluster component run/session " +
 		"live/record change/decide change/display live/observe",
 	"plan/check": "kube/fieldmanager run/replacements kube/loss kube/patch kube/fields change/display run/hint component fault " +
@@ -94,23 +104,25 @@ var stages = map[string]string{
 	"plan": "run/forecast fault run/replacements kube/object component run/session live/record live/observe manifest/inputs " +
 		"manifest/desired manifest/sandbox plan/check plan/notice plan/preview change/decide",
 	"apply/retry":    "component kube/cluster run/progress live/record run/session",
-	"apply/schedule": "kube/crd kube/object kube/order run/progress live/record manifest/render change/decide component",
+	"apply/schedule": "kube/crd kube/object kube/order run/progress live/record change/decide component manifest/render/hook",
 	"apply/write": "kube/patch apply/retry component fault kube/cluster kube/crd kube/object live/diagnosis live/observe " +
 		"run/progress run/session change/decide change/dependency change/safeguard change/send apply/prune plan/check",
 	"apply/wait": "apply/prune apply/retry component fault kube/cluster kube/crd kube/object live/diagnosis live/observe " +
 		"live/record run/progress run/session kube/status change/decide",
 	"apply/ledger": "kube/loss kube/patch kube/fields apply/retry component kube/object live/observe live/record run/session plan " +
 		"change/decide change/display change/send",
-	"apply": "change/display kube/fields kube/crd kube/loss kube/object fault kube/cluster live/release manifest/render component run/session live/record " +
-		"change/decide change/dependency change/safeguard live/observe apply/prune apply/restore manifest/desired change/send plan " +
-		"apply/ledger apply/retry apply/schedule apply/wait apply/write run/progress manifest/generated plan/check live/diagnosis",
+	"apply": "change/display kube/fields kube/crd kube/loss kube/object fault kube/cluster live/release component run/session " +
+		"live/record change/decide change/dependency change/safeguard live/observe apply/prune apply/restore " +
+		"manifest/desired change/send plan apply/ledger apply/retry apply/schedule apply/wait apply/write run/progress " +
+		"manifest/generated plan/check live/diagnosis manifest/render/hook",
 }
 
 // verbs and terraform are what the engine itself and the provider may import.
 const (
-	verbs = "operate live/follow run/hint kube/object fault kube/cluster manifest/source live/release manifest/render " +
-		"manifest/generated component manifest/sandbox run/moves run/session live/record live/health manifest/blueprint change/display " +
-		"change/dependency change/safeguard live/observe manifest/inputs manifest/desired plan apply plan/check plan/notice plan/preview"
+	verbs = "operate live/follow run/hint kube/object fault kube/cluster manifest/source live/release manifest/generated " +
+		"component manifest/sandbox run/moves run/session live/record live/health manifest/blueprint change/display " +
+		"change/dependency change/safeguard live/observe manifest/inputs manifest/desired plan apply plan/check " +
+		"plan/notice plan/preview manifest/render/helm manifest/render/spec manifest/render/tree"
 	terraform = "run/replacements operate live/follow run/hint kube/object fault kube/cluster manifest/source component run/moves " +
 		"run/progress run/session live/record live/health manifest/blueprint manifest/inputs plan plan/diagram plan/notice plan/preview"
 )
@@ -158,8 +170,10 @@ func allArrows() map[string][]string {
 	return all
 }
 
-func inEngine(names string) []string {
-	paths := slices.Clone(shared)
+func inEngine(names string) []string { return slices.Concat(shared, enginePaths(names)) }
+
+func enginePaths(names string) []string {
+	var paths []string
 	for _, name := range strings.Fields(names) {
 		paths = append(paths, "internal/engine/"+name)
 	}
@@ -172,13 +186,15 @@ var fences = map[string][]string{
 	"github.com/hashicorp/terraform-": append([]string{"main", "internal/provider"}, providerParts...),
 	"k8s.io/":                         belowProvider(),
 	"sigs.k8s.io/":                    belowProvider(),
-	"helm.sh/": {"internal/engine/manifest/source", "internal/engine/manifest/render",
-		"internal/engine/manifest/render/helmlib", "internal/engine/live/release"},
-	"github.com/getsops/":    {"internal/engine/manifest/decrypt"},
-	"sigs.k8s.io/kustomize/": {"internal/engine/manifest/render", "internal/engine/manifest/postbuild", "internal/engine/kube/object"},
+
+	"helm.sh/":               enginePaths("manifest/source manifest/render/helm manifest/render/helmlib manifest/render/kustomize live/release"),
+	"github.com/getsops/":    enginePaths("manifest/decrypt"),
+	"sigs.k8s.io/kustomize/": enginePaths("manifest/render/kustomize manifest/postbuild kube/object"),
+	// Other formats need the names of kustomization files, and must read YAML as kustomize does.
+	"sigs.k8s.io/kustomize/api/konfig": enginePaths("manifest/render manifest/render/kustomize manifest/render/plain manifest/render/tree"),
+	"sigs.k8s.io/kustomize/kyaml/yaml": enginePaths("manifest/render/kustomize manifest/render/tree manifest/postbuild kube/object"),
 	// One package talks to an API server. Helm's lookup has client-go's types in its interface.
-	"k8s.io/client-go/": {"internal/engine/kube/cluster", "internal/engine/manifest/render", "internal/engine/manifest/render/helmlib",
-		"internal/testcluster"},
+	"k8s.io/client-go/": append(enginePaths("kube/cluster manifest/render/helm manifest/render/helmlib"), "internal/testcluster"),
 	// The scheme only lists the types of Kubernetes.
 	"k8s.io/client-go/kubernetes/scheme": {"internal/engine/kube/cluster", "internal/engine/manifest/postbuild", "internal/testcluster"},
 }
@@ -284,6 +300,12 @@ var flow = []string{
 	"kube fault run/hint run/replacements",
 	"component",
 	"run live/record",
+	"manifest/lookup manifest/memfs manifest/render/generate manifest/render/helmlib manifest/render/template manifest/render/usage",
+	"manifest/render/hook",
+	"manifest/render/spec",
+	"manifest/render/tree",
+	"manifest/render/helm manifest/render/plain",
+	"manifest/render/kustomize",
 	"manifest",
 	"live",
 	"change",

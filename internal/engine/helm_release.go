@@ -15,7 +15,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
@@ -79,10 +80,10 @@ func recordOfRelease(
 func wantsOfRelease(
 	ctx context.Context, s *session.Access, c component.Component, found *release.Release,
 ) ([]*component.Want, *desired.Rendered, error) {
-	output, err := render.Released{
+	output, err := helm.Released{
 		Chart: found.Chart, Version: found.ChartVersion, Manifest: found.Manifest, Hooks: found.Hooks, CRDs: found.CRDs,
-	}.Render(render.Input{
-		Release:          render.Release{Name: found.Name, Namespace: found.Namespace, Revision: found.Revision, IsInstall: found.Revision == 1},
+	}.Render(spec.Input{
+		Release:          spec.Release{Name: found.Name, Namespace: found.Namespace, Revision: found.Revision, IsInstall: found.Revision == 1},
 		AnnotationPrefix: s.Options.AnnotationPrefix,
 	})
 	if output == nil {

@@ -9,7 +9,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 )
@@ -40,7 +41,7 @@ func (e *Engine) CheckReplacement(ctx context.Context, c component.Component, re
 	if err != nil {
 		return err
 	}
-	if render.NewTree(render.Files{FS: now.FS, Path: c.Path}).IsChart() {
+	if tree.New(spec.Files{FS: now.FS, Path: c.Path}).IsChart() {
 		// The plan shows the version of the chart instead, which the digest covers.
 		return RefuseMoved(c, planned, component.Artifact{Digest: now.Digest, Revision: planned.Revision})
 	}

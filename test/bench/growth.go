@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 )
 
@@ -26,7 +26,7 @@ func (b *bench) measureGrowth(ctx context.Context) (table, error) {
 	}
 	for _, row := range []struct {
 		name         string
-		small, large render.Input
+		small, large spec.Input
 	}{
 		{"one template, from 500 to 5,000 lines", grownChart(1, 500), grownChart(1, 5000)},
 		{"a chart, from 50 to 500 templates", grownChart(50, 10), grownChart(500, 10)},
@@ -44,7 +44,7 @@ func (b *bench) measureGrowth(ctx context.Context) (table, error) {
 	return t, nil
 }
 
-func grownChart(templates, lines int) render.Input {
+func grownChart(templates, lines int) spec.Input {
 	files := map[string][]byte{
 		"Chart.yaml":             []byte(chartYAML),
 		"templates/_helpers.tpl": []byte(`{{ define "name" }}{{ .Release.Name }}{{ end }}`),
@@ -56,12 +56,12 @@ func grownChart(templates, lines int) render.Input {
 		}
 		files[fmt.Sprintf("templates/%d.yaml", i)] = text
 	}
-	return render.Input{Files: render.Files{FS: memfs.New(files)}, Release: render.Release{Name: "bench", Namespace: "bench"}}
+	return spec.Input{Files: spec.Files{FS: memfs.New(files)}, Release: spec.Release{Name: "bench", Namespace: "bench"}}
 }
 
 // rendering returns the experiment that renders a chart. A run is the mean of several renderings,
 // because one is too short to measure.
-func rendering(name string, in render.Input) experiment {
+func rendering(name string, in spec.Input) experiment {
 	const renderings = 3
 	return experiment{name, func(ctx context.Context) (sample, error) {
 		var took time.Duration

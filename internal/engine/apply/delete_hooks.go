@@ -20,7 +20,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/hook"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -66,12 +66,12 @@ func (d *deletion) runHooks(ctx context.Context, event string) error {
 // isHookOf reports whether an object is a hook of an event. If it stays in the cluster, it keeps its
 // marks until the hook has run. Otherwise, the hook would adopt the object instead of running.
 func (d *deletion) isHookOf(event string, id object.ID) bool {
-	return slices.ContainsFunc(d.ledger.Record().Hooks, func(hook record.Hook) bool {
-		own := object.IDOf(&unstructured.Unstructured{Object: hook.Object})
+	return slices.ContainsFunc(d.ledger.Record().Hooks, func(recorded record.Hook) bool {
+		own := object.IDOf(&unstructured.Unstructured{Object: recorded.Object})
 		if own.Namespace == "" || id.Namespace == "" {
 			own.Namespace = id.Namespace // Only the cluster knows the scope of some kinds.
 		}
-		return hook.Event == event && own == id
+		return recorded.Event == event && own == id
 	})
 }
 
@@ -88,9 +88,9 @@ func (d *deletion) situation(change *decide.Change, ownership component.Ownershi
 func (d *deletion) hookChanges(ctx context.Context, c component.Component, event string) ([]*decide.Change, error) {
 	var wants []*component.Want
 	finished := map[string]bool{}
-	for _, hook := range d.ledger.Record().Hooks {
-		if hook.Event == event {
-			wants, finished[hook.Key] = append(wants, wantOfHook(d.access, hook, d.ledger.Record())), hook.Progress == record.HookFinished
+	for _, recorded := range d.ledger.Record().Hooks {
+		if recorded.Event == event {
+			wants, finished[recorded.Key] = append(wants, wantOfHook(d.access, recorded, d.ledger.Record())), recorded.Progress == record.HookFinished
 		}
 	}
 	resolved, unserved, err := observe.Resolve(ctx, d.access, c, wants)
@@ -151,18 +151,18 @@ func (d *deletion) hookChange(ctx context.Context, c component.Component, want *
 }
 
 // wantOfHook returns the object of a hook that the record keeps.
-func wantOfHook(s *session.Access, hook record.Hook, rec *record.Record) *component.Want {
-	obj := &unstructured.Unstructured{Object: hook.Object}
+func wantOfHook(s *session.Access, recorded record.Hook, rec *record.Record) *component.Want {
+	obj := &unstructured.Unstructured{Object: recorded.Object}
 	// Invalid annotations were refused when the hook was recorded.
 	policies, _ := component.PoliciesOf(obj, s.Options.AnnotationPrefix, component.Defaults{
 		Adoption: component.AdoptIfUnowned, Update: component.UpdateSSAOverride, Delete: component.DeleteDelete,
 	})
 	digest, _ := object.DigestOf(obj)
 	return &component.Want{
-		Key: hook.Key, ID: object.IDOf(obj), Object: obj, Policies: policies, Hook: render.DeletionHook(obj, policies), Content: digest,
-		Substituted: hook.Substituted,
+		Key: recorded.Key, ID: object.IDOf(obj), Object: obj, Policies: policies, Hook: hook.OfDeletion(obj, policies), Content: digest,
+		Substituted: recorded.Substituted,
 		// The digest tells this object from those of other events, and of deletions before the last apply.
-		Digest: fmt.Sprintf("%s.%s.%d", record.StampWith(rec.Key, digest), hook.Event, rec.Applies),
+		Digest: fmt.Sprintf("%s.%s.%d", record.StampWith(rec.Key, digest), recorded.Event, rec.Applies),
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/hook"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
@@ -168,7 +168,7 @@ func applyAdvice(tainted bool) []string {
 // hookAdvice returns what to do about a failed hook of a deletion.
 func hookAdvice(event string) string {
 	done := "The objects of the component were not deleted yet."
-	if event == render.PostDelete {
+	if event == hook.PostDelete {
 		done = "The objects of the component are already deleted."
 	}
 	return fmt.Sprintf(" %s Correct the cause and run the same command again, which repeats the %s hooks. "+

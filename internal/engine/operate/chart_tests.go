@@ -24,7 +24,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/hook"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
@@ -111,7 +111,7 @@ func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, err
 	if ours && !want.IsTask() {
 		return false, nil
 	}
-	if !render.IsTestHook(live) || owner.Hash != "" && !ours {
+	if !hook.IsTest(live) || owner.Hash != "" && !ours {
 		return false, &fault.ObjectError{ID: want.ID, Title: "Test cannot run",
 			Err:    errors.New("the object already exists, and was not created by an earlier test: " + owner.Describe()),
 			Advice: "Delete the object, or rename the test."}
@@ -191,7 +191,7 @@ func (r *testRun) await(ctx context.Context, test *component.Want) error {
 		return err
 	}
 	return withLogAdvice(&fault.NotReadyError{
-		Component: r.Record.Identity().String(), Waited: r.budget.Elapsed(), Failed: target.HasFailed(), Hooks: render.Test,
+		Component: r.Record.Identity().String(), Waited: r.budget.Elapsed(), Failed: target.HasFailed(), Hooks: hook.Test,
 		Lines: r.parts.RedactLines(wait.Explain(ctx, r.Access, []*wait.Target{target})),
 	}, r.Access.HidesLogs())
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/hook"
 )
 
 // The steps of a deletion.
@@ -25,24 +25,24 @@ const (
 func Deletion(namespace string, hooks []record.Hook) []Step {
 	home := object.ID{Kind: "Namespace", Name: namespace}
 	var steps []Step
-	if slices.ContainsFunc(hooks, func(hook record.Hook) bool { return hook.Event == render.PreDelete }) {
-		steps = append(steps, Step{Kind: RunHooks, Event: render.PreDelete})
+	if slices.ContainsFunc(hooks, func(recorded record.Hook) bool { return recorded.Event == hook.PreDelete }) {
+		steps = append(steps, Step{Kind: RunHooks, Event: hook.PreDelete})
 	}
 	var hosts []object.ID
 	begun := false
-	for _, hook := range hooks {
-		if hook.Event == render.PostDelete {
-			obj := unstructured.Unstructured{Object: hook.Object}
+	for _, recorded := range hooks {
+		if recorded.Event == hook.PostDelete {
+			obj := unstructured.Unstructured{Object: recorded.Object}
 			hosts = append(hosts, object.ID{Kind: "Namespace", Name: obj.GetNamespace()})
-			begun = begun || hook.Progress != ""
+			begun = begun || recorded.Progress != ""
 		}
 	}
 	// Once these hooks have begun, the other objects are gone, and the step would delete the hooks.
 	if len(hosts) > 0 && !begun {
-		steps = append(steps, Step{Kind: DeleteExcept, IDs: append(hosts, home), Event: render.PostDelete})
+		steps = append(steps, Step{Kind: DeleteExcept, IDs: append(hosts, home), Event: hook.PostDelete})
 	}
 	if len(hosts) > 0 {
-		steps = append(steps, Step{Kind: RunHooks, Event: render.PostDelete})
+		steps = append(steps, Step{Kind: RunHooks, Event: hook.PostDelete})
 	}
 	return append(steps, Step{Kind: DeleteExcept, IDs: []object.ID{home}}, Step{Kind: DeleteRecord}, Step{Kind: DeleteExcept})
 }

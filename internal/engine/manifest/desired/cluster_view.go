@@ -13,7 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
@@ -80,7 +80,7 @@ func (v *clusterView) lookup(q lookup.Query) (map[string]any, error) {
 }
 
 // queries returns the lookups of templates, except those for the Secrets and ConfigMaps of a rendering.
-func (v *clusterView) queries(out *render.Output, namespace string) []forecast.Query {
+func (v *clusterView) queries(out *spec.Output, namespace string) []forecast.Query {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	own := map[object.ID]bool{}
@@ -99,7 +99,7 @@ func (v *clusterView) queries(out *render.Output, namespace string) []forecast.Q
 
 // expect makes templates find the Secrets and ConfigMaps of a rendering that they have looked up,
 // but not found. It reports whether there are any.
-func (v *clusterView) expect(out *render.Output, namespace string) bool {
+func (v *clusterView) expect(out *spec.Output, namespace string) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	some := false
@@ -124,7 +124,7 @@ func (v *clusterView) expects(id object.ID) bool {
 }
 
 // found returns the objects of a rendering that templates have found in the cluster.
-func (v *clusterView) found(out *render.Output, namespace string) []object.ID {
+func (v *clusterView) found(out *spec.Output, namespace string) []object.ID {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	var ids []object.ID
@@ -152,7 +152,7 @@ func (v *clusterView) missed() []object.ID {
 
 // unrendered returns the objects of the component that templates have found, but that a rendering
 // does not contain. Some templates omit an object if it exists.
-func (v *clusterView) unrendered(out *render.Output, namespace string, owns func(*unstructured.Unstructured) bool) []object.ID {
+func (v *clusterView) unrendered(out *spec.Output, namespace string, owns func(*unstructured.Unstructured) bool) []object.ID {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	has := map[object.ID]bool{}

@@ -9,7 +9,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/hook"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -23,7 +24,7 @@ type EventHook struct {
 func (h EventHook) InventoryKey() string { return record.HookStep(h.Event, h.Key) }
 
 // eventHooks returns the hooks outside the inventory. They must be as valid as any other object.
-func eventHooks(s *session.Access, c component.Component, output *render.Output, brought managedTypes) ([]EventHook, []error) {
+func eventHooks(s *session.Access, c component.Component, output *spec.Output, brought managedTypes) ([]EventHook, []error) {
 	var hooks []EventHook
 	var problems []error
 	byEvent := map[string][]*component.Want{}
@@ -45,7 +46,7 @@ func eventHooks(s *session.Access, c component.Component, output *render.Output,
 func HookDigests(intended map[string]string) map[string]string {
 	hooks := map[string]string{}
 	for key, digest := range intended {
-		if strings.HasPrefix(key, render.PreDelete+" ") || strings.HasPrefix(key, render.PostDelete+" ") {
+		if strings.HasPrefix(key, hook.PreDelete+" ") || strings.HasPrefix(key, hook.PostDelete+" ") {
 			hooks[key] = digest
 		}
 	}
@@ -104,7 +105,7 @@ func (r *Rendered) Steps() []EventHook {
 
 // testsOf returns the test hooks, with exported values. Their namespace is that of the component's
 // objects by default, even if their kind turns out to have none.
-func testsOf(c component.Component, output *render.Output) []*unstructured.Unstructured {
+func testsOf(c component.Component, output *spec.Output) []*unstructured.Unstructured {
 	var tests []*unstructured.Unstructured
 	for _, manifest := range output.Tests {
 		obj := manifest.Object.DeepCopy()

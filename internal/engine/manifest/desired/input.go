@@ -9,7 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
@@ -36,26 +36,26 @@ func (r *Renderer) encryptedInput(
 	if err != nil {
 		return sandbox.Input{}, nil, err
 	}
-	input := render.Input{
-		Files: render.Files{
+	input := spec.Input{
+		Files: spec.Files{
 			FS: artifact.FS, Inline: artifact.Inline, Attached: artifact.Attached, Chart: artifact.Chart,
 			Path: cmp.Or(artifact.File, c.Path),
 		},
-		Helm: render.Helm{
+		Helm: spec.Helm{
 			SkipSchema: c.SkipSchema, SkipCRDs: c.SkipCRDs, Version: c.HelmVersion, Integers: in.Integers,
 			FormerPolicies: release.FormerPolicies,
 		},
-		Release: render.Release{
+		Release: spec.Release{
 			Name: c.ReleaseName(), Namespace: c.ObjectNamespace(), Revision: int(release.Revision),
 			IsInstall: !release.Installed, KubeVersion: release.Capabilities.KubeVersion,
 			APIVersions: release.Capabilities.APIVersions,
 		},
-		Component: render.Component{
+		Component: spec.Component{
 			Name: c.Namespace + "/" + c.Name, Dependencies: c.DependencyNames(), Digest: c.Digest(artifact.Digest),
 			SourceDigest:   cmp.Or(artifact.ArchiveDigest, artifact.Digest),
 			SourceRevision: cmp.Or(artifact.ArchiveRevision, artifact.Revision),
 		},
-		Secrets:          render.Secrets{Sensitive: in.Sensitive, Alternatives: in.Alternatives},
+		Secrets:          spec.Secrets{Sensitive: in.Sensitive, Alternatives: in.Alternatives},
 		Values:           in.Values,
 		Lookup:           r.Inputs.Lookups(ctx, c, own),
 		AnnotationPrefix: s.Options.AnnotationPrefix,

@@ -13,14 +13,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // FromManifests returns the objects for rendered manifests, with their namespaces, policies and
 // digests (CONTRACT.md, "Placement"). It returns errors for invalid manifests, and omits them.
-func FromManifests(s *session.Access, c component.Component, output *render.Output) (*Rendered, error) {
+func FromManifests(s *session.Access, c component.Component, output *spec.Output) (*Rendered, error) {
 	rendered := &Rendered{Notes: output.Notes, Chart: output.ChartName != "", ChartName: output.ChartName, Tests: testsOf(c, output)}
 	whole := slices.DeleteFunc(slices.Clone(output.Manifests),
 		func(m object.Manifest) bool { return component.IsPatch(m.Object, s.Options.AnnotationPrefix) })
@@ -55,7 +55,7 @@ func FromManifests(s *session.Access, c component.Component, output *render.Outp
 }
 
 // postBuildNotes returns the notes of all manifests, each with its object.
-func postBuildNotes(c component.Component, output *render.Output) []string {
+func postBuildNotes(c component.Component, output *spec.Output) []string {
 	manifests := slices.Concat(output.Manifests, output.Tests)
 	for _, hook := range output.Hooks {
 		manifests = append(manifests, hook.Manifest)

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 )
 
@@ -31,8 +31,8 @@ func TestQuestionsOfASource(t *testing.T) {
 		"nobody installs a built-in API": {file: `{{ .Capabilities.APIVersions.Has "policy/v1beta1" }}`},
 		"the cluster serves the version": {file: `{{ .Capabilities.APIVersions.Has "b.example/v1" }}`},
 	} {
-		q := QuestionsOf(sandbox.Input{Input: render.Input{
-			Files:  render.Files{FS: fstest.MapFS{"a/b": {Data: []byte(c.file)}}},
+		q := QuestionsOf(sandbox.Input{Input: spec.Input{
+			Files:  spec.Files{FS: fstest.MapFS{"a/b": {Data: []byte(c.file)}}},
 			Values: map[string]any{"v": c.value},
 		}})
 		if got := strings.Join(q.Unserved([]string{"b.example/v1"}), " "); got != c.unserved || q.AsksFor("c.example/v1") != c.anyAPI {

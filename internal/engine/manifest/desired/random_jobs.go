@@ -8,13 +8,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 )
 
 // randomJobs returns the Jobs of a chart whose names depend on a generated value or on the clock.
 // With Helm, each upgrade creates such a Job again.
-func (s *settler) randomJobs(ctx context.Context, out *render.Output) []object.ID {
+func (s *settler) randomJobs(ctx context.Context, out *spec.Output) []object.ID {
 	var jobs []object.ID
 	for _, manifest := range out.Manifests {
 		if manifest.Hook == nil && manifest.ID().GroupKind() == object.JobKind {

@@ -13,7 +13,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 )
@@ -144,7 +145,7 @@ type ReleaseState struct {
 	record *record.Record
 	// Creates means that the component has no state.
 	Creates bool
-	// FormerPolicies is [render.Helm.FormerPolicies].
+	// FormerPolicies is [spec.Helm.FormerPolicies].
 	FormerPolicies bool
 	// Written means that an apply has changed the cluster since the last rendering.
 	Written bool
@@ -160,7 +161,7 @@ func VisibleCapabilities(c component.Component, capabilities component.Capabilit
 	}
 	served := capabilities.APIVersions
 	if len(served) == 0 {
-		served = render.DefaultAPIVersions()
+		served = helm.DefaultAPIVersions()
 	}
 	capabilities.APIVersions = slices.Concat(served, c.APIVersions)
 	slices.Sort(capabilities.APIVersions)
@@ -169,9 +170,9 @@ func VisibleCapabilities(c component.Component, capabilities component.Capabilit
 }
 
 // addSecrets notes which values of the objects derive from secret inputs.
-func (r *Rendered) addSecrets(output *render.Output, allWriteOnly bool) {
+func (r *Rendered) addSecrets(output *spec.Output, allWriteOnly bool) {
 	for i, found := range output.Secrets {
-		r.enterSecrets(found, allWriteOnly || render.VariantAt(i) == render.WithoutWriteOnly)
+		r.enterSecrets(found, allWriteOnly || spec.VariantAt(i) == spec.WithoutWriteOnly)
 	}
 	// These values are compared, even if they are next to a write-only one.
 	r.enterSecrets(output.LookedUp, false)

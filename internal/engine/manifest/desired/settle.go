@@ -13,7 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
@@ -42,7 +42,7 @@ type settler struct {
 
 // render returns the objects as they are after the apply, including those that depend on new
 // values.
-func (s *settler) render(ctx context.Context, renewal *Renewal) (*render.Output, error) {
+func (s *settler) render(ctx context.Context, renewal *Renewal) (*spec.Output, error) {
 	if renewal != nil {
 		if err := s.renew(ctx, renewal); err != nil {
 			return nil, err
@@ -79,7 +79,7 @@ func (s *settler) render(ctx context.Context, renewal *Renewal) (*render.Output,
 
 // renderAlone renders like a new installation, for which no object of the component exists yet. known
 // is a rendering that finds them.
-func (s *settler) renderAlone(ctx context.Context, known *render.Output) (*render.Output, error) {
+func (s *settler) renderAlone(ctx context.Context, known *spec.Output) (*spec.Output, error) {
 	s.view.hide(s.view.found(known, s.in.Release.Namespace))
 	defer s.view.hide(nil)
 	again := s.in
@@ -89,7 +89,7 @@ func (s *settler) renderAlone(ctx context.Context, known *render.Output) (*rende
 
 // keepExisting adds the objects that templates omit because they exist. They are not written again,
 // unless their values are renewed.
-func (s *settler) keepExisting(ctx context.Context, out *render.Output, renewal *Renewal) error {
+func (s *settler) keepExisting(ctx context.Context, out *spec.Output, renewal *Renewal) error {
 	ids := s.view.unrendered(out, s.in.Release.Namespace, s.owns)
 	if len(ids) == 0 {
 		return nil
@@ -160,7 +160,7 @@ func (s *settler) renew(ctx context.Context, renewal *Renewal) error {
 
 // secretFields returns the JSON pointers to values that derive from secret generated values,
 // because they change with them. It also masks such values in the notes of a chart.
-func (s *settler) secretFields(ctx context.Context, out *render.Output) map[object.ID][]string {
+func (s *settler) secretFields(ctx context.Context, out *spec.Output) map[object.ID][]string {
 	times := generated.Times(out.Generated)
 	if out.Independent || len(times) == len(out.Generated) {
 		return nil
@@ -169,9 +169,9 @@ func (s *settler) secretFields(ctx context.Context, out *render.Output) map[obje
 	other.Generated, other.ForComparison = times, true
 	rendered, err := sandbox.Render(ctx, other)
 	if err != nil || rendered == nil {
-		rendered = &render.Output{}
+		rendered = &spec.Output{}
 	}
-	found, secret := render.Differences(out, rendered), generated.Without(out.Generated, times)
+	found, secret := spec.Differences(out, rendered), generated.Without(out.Generated, times)
 	out.ChartInfo = out.ChartInfo.Masked(rendered.ChartInfo)
 	known := rendered.IDs()
 	for _, manifest := range out.All() {
@@ -188,11 +188,11 @@ func (s *settler) secretFields(ctx context.Context, out *render.Output) map[obje
 // namesObject reports whether a pointer leads to the name or the namespace of an object, which cannot
 // be masked. A type that derives from a generated value is masked.
 func namesObject(pointer string) bool {
-	return render.IsIdentity(pointer) && pointer != "/apiVersion" && pointer != "/kind"
+	return spec.IsIdentity(pointer) && pointer != "/apiVersion" && pointer != "/kind"
 }
 
 // addMissing adds the objects that only the other rendering has, and what is secret in them.
-func addMissing(out, other *render.Output) {
+func addMissing(out, other *spec.Output) {
 	has := out.IDs()
 	for _, manifest := range other.Manifests {
 		id := manifest.ID()
@@ -222,7 +222,7 @@ func withPointers(all map[object.ID][]string, id object.ID, pointers []string) m
 
 // markUnstable marks the objects that depend on new values: those of the first rendering, and those
 // that differ between both.
-func markUnstable(out, first *render.Output) {
+func markUnstable(out, first *spec.Output) {
 	if out.Unstable == nil {
 		out.Unstable = map[object.ID]component.Instability{}
 	}
@@ -231,7 +231,7 @@ func markUnstable(out, first *render.Output) {
 	}
 	maps.Copy(out.Unstable, first.Unstable)
 	maps.Copy(out.UnstableFields, first.UnstableFields)
-	for id, pointers := range render.Differences(out, first) {
+	for id, pointers := range spec.Differences(out, first) {
 		out.Unstable[id], out.UnstableFields[id] = cmp.Or(out.Unstable[id], component.UnstableContent), jsonvalue.Union(out.UnstableFields[id], pointers)
 	}
 }

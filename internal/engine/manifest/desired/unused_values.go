@@ -4,12 +4,13 @@ import (
 	"context"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 )
 
 // UnusedValues returns the keys among some values that have no effect on the rendered chart. It does not
 // use the cluster, so it renders an installation. If that fails, nothing is known and nothing is returned.
-func (r *Rendered) UnusedValues(ctx context.Context, among map[string]any) []render.UnusedValue {
+func (r *Rendered) UnusedValues(ctx context.Context, among map[string]any) []spec.UnusedValue {
 	if !r.Chart || len(among) == 0 {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 	"io/fs"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/kustomize"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -58,7 +58,7 @@ func (r baseReader) add(ctx context.Context, selection *source.Selection, base c
 	case err != nil:
 		return nil, err
 	}
-	needs, err := render.NeedsOfBase(r.readable(whole.FS), base.Path)
+	needs, err := kustomize.NeedsOfBase(r.readable(whole.FS), base.Path)
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +88,7 @@ func checkManifestsAt(ctx context.Context, address string) error {
 	if err != nil {
 		return err
 	}
-	if !render.MayBeManifests(text) {
+	if !kustomize.MayBeManifests(text) {
 		return errors.New("the answer of the server is not a valid manifest")
 	}
 	return nil

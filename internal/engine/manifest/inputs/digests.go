@@ -9,6 +9,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/decrypt"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -23,8 +25,8 @@ type form struct {
 type forms []form
 
 func formsOf(ctx context.Context, c component.Component, in *Set, whole *source.Artifact, exact *source.Selection) forms {
-	input := render.Input{Files: render.Files{FS: exact.FS, Path: c.Path}, Values: in.Values}
-	isFile := render.NewTree(input.Files).IsFile()
+	input := spec.Input{Files: spec.Files{FS: exact.FS, Path: c.Path}, Values: in.Values}
+	isFile := tree.New(input.Files).IsFile()
 	formOf := func(selection *source.Selection) form {
 		if isFile {
 			// The other files never count.

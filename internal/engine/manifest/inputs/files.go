@@ -12,6 +12,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/decrypt"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/plain"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -42,7 +45,7 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	}
 	forms := formsOf(ctx, c, in, whole, selection)
 	used := *whole
-	used.Notes = slices.Concat(whole.Notes, render.SkippedTemplates(render.NewTree(render.Files{FS: whole.FS, Path: c.Path, Inline: whole.Inline})))
+	used.Notes = slices.Concat(whole.Notes, plain.SkippedTemplates(tree.New(spec.Files{FS: whole.FS, Path: c.Path, Inline: whole.Inline})))
 	used.FS, used.Digest = forms.preferring(applied, whole.Digest != "")
 	if want := c.SourceDigest; want != "" && forms.with(want) == nil {
 		return nil, unexpected(whole.URL, "source_digest", want, used.Digest)
@@ -59,8 +62,8 @@ func selectFiles(ctx context.Context, c component.Component, in *Set, whole *sou
 		}
 		return decrypt.OnDemand(ctx, files, in.keys)
 	}
-	needs, err := render.Needs(render.Input{
-		Files:  render.Files{FS: readable(whole.FS), Path: c.Path, Inline: whole.Inline},
+	needs, err := render.Needs(spec.Input{
+		Files:  spec.Files{FS: readable(whole.FS), Path: c.Path, Inline: whole.Inline},
 		Values: in.Values,
 	})
 	if err != nil {
@@ -83,7 +86,7 @@ func packagedChart(whole *source.Artifact) *source.Artifact {
 		return whole
 	}
 	entries, err := fs.ReadDir(whole.FS, ".")
-	if err != nil || len(entries) != 1 || !render.NewTree(render.Files{FS: whole.FS, Path: entries[0].Name()}).IsChart() {
+	if err != nil || len(entries) != 1 || !tree.New(spec.Files{FS: whole.FS, Path: entries[0].Name()}).IsChart() {
 		return whole
 	}
 	chart := *whole

@@ -10,7 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/blueprint"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/decrypt"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
@@ -40,7 +40,7 @@ type Set struct {
 	Sensitive map[string]any
 	// Alternatives have placeholders instead of secret values. The first one replaces all of them.
 	// The second, if there is one, replaces only write-only values.
-	Alternatives []render.Alternative
+	Alternatives []spec.Alternative
 	// AllWriteOnly means that all secret values are write-only.
 	AllWriteOnly bool
 	// Variables are the variables of the post-build. hiddenVariables have placeholders for the

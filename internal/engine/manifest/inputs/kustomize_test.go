@@ -18,6 +18,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 	"github.com/kubewave/terraform-provider-component/test/gitserver"
@@ -50,9 +51,9 @@ func built(t *testing.T, c component.Component, in *Set) (map[string]map[string]
 	if err != nil {
 		return nil, "", err
 	}
-	input := render.Input{
-		Files:   render.Files{FS: used.FS, Path: c.Path + used.File, Inline: used.Inline, Chart: used.Chart},
-		Release: render.Release{Name: "web"},
+	input := spec.Input{
+		Files:   spec.Files{FS: used.FS, Path: c.Path + used.File, Inline: used.Inline, Chart: used.Chart},
+		Release: spec.Release{Name: "web"},
 		Values:  in.Values,
 	}
 	if c.AllowRemoteBases {

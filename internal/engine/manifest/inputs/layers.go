@@ -6,7 +6,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
@@ -39,7 +40,7 @@ func (l layer) over(values map[string]any, hide bool) (map[string]any, error) {
 		}
 		return jsonvalue.Merge(values, l.values), nil
 	}
-	assigned, err := render.Assign(values, *l.assignment)
+	assigned, err := helm.Assign(values, *l.assignment)
 	if err != nil {
 		return values, &fault.InputError{Field: l.assignment.Attribute, Err: err}
 	}
@@ -138,7 +139,7 @@ func (in *Set) merge(layers []layer) (err error) {
 		if err != nil {
 			return err
 		}
-		in.Alternatives = append(in.Alternatives, render.Alternative{Values: values})
+		in.Alternatives = append(in.Alternatives, spec.Alternative{Values: values})
 	}
 	in.Sensitive, in.AllWriteOnly = secretsOf(layers), hasWriteOnly && !hasSecret
 	in.Integers, err = integersOf(layers)

@@ -10,7 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -22,12 +22,12 @@ func PostBuildOf(s *session.Access, c component.Component, in *Set) *sandbox.Pos
 	if c.PostBuild == nil {
 		return nil
 	}
-	spec := postbuild.Spec{Variables: in.Variables, Patches: c.PostBuild.Patches, Images: c.PostBuild.Images}
-	spec.ExpectsVariables, spec.Exports = len(c.PostBuild.SubstituteFrom) > 0, slices.Sorted(maps.Keys(c.Export))
+	changes := postbuild.Spec{Variables: in.Variables, Patches: c.PostBuild.Patches, Images: c.PostBuild.Images}
+	changes.ExpectsVariables, changes.Exports = len(c.PostBuild.SubstituteFrom) > 0, slices.Sorted(maps.Keys(c.Export))
 	if c.PostBuild.ConfigHash {
-		spec.ConfigHash = &postbuild.ConfigHash{Namespace: c.ObjectNamespace(), Exports: spec.Exports}
+		changes.ConfigHash = &postbuild.ConfigHash{Namespace: c.ObjectNamespace(), Exports: changes.Exports}
 	}
-	return &sandbox.PostBuild{Spec: spec, Options: postbuild.Options{AnnotationPrefix: s.Options.AnnotationPrefix}, Hidden: in.hiddenVariables}
+	return &sandbox.PostBuild{Spec: changes, Options: postbuild.Options{AnnotationPrefix: s.Options.AnnotationPrefix}, Hidden: in.hiddenVariables}
 }
 
 // readVariables reads the variables of the post-build. It skips entries with names that no text can
@@ -82,10 +82,10 @@ var variableName = regexp.MustCompile(`^[_A-Za-z][_A-Za-z0-9]*$`)
 func (in *Set) hideVariables() {
 	switch {
 	case len(in.Alternatives) == 0:
-		in.Alternatives = []render.Alternative{{Values: in.Values}}
+		in.Alternatives = []spec.Alternative{{Values: in.Values}}
 	case in.AllWriteOnly:
 		// The existing alternative shows what derives from write-only values.
-		in.Alternatives = append([]render.Alternative{in.Alternatives[0]}, in.Alternatives...)
+		in.Alternatives = append([]spec.Alternative{in.Alternatives[0]}, in.Alternatives...)
 	}
 	in.AllWriteOnly = false
 }

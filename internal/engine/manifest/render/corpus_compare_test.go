@@ -17,6 +17,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -41,7 +44,7 @@ func (b corpusBuild) reference() (objects, int, error) {
 
 // indexed normalises objects as far as they can be, and counts the problems.
 func indexed(manifests []object.Manifest) (objects, int) {
-	_, problems := finish(context.Background(), Input{AnnotationPrefix: object.AnnotationPrefix}, manifests, false)
+	_, problems := spec.Finish(context.Background(), spec.Input{AnnotationPrefix: object.AnnotationPrefix}, manifests, false)
 	found := objects{}
 	for _, manifest := range manifests {
 		key := manifest.ID().String()
@@ -63,9 +66,9 @@ func sameProblems(want int, err error) error {
 }
 
 // builtObjects returns the objects as kustomize prints them. It takes them out before any can be refused.
-func builtObjects(t *testing.T, in Input) ([]object.Manifest, error) {
+func builtObjects(t *testing.T, in spec.Input) ([]object.Manifest, error) {
 	var built []object.Manifest
-	in.Post = func(_ context.Context, manifests []object.Manifest, _ Variant) ([]object.Manifest, error) {
+	in.Post = func(_ context.Context, manifests []object.Manifest, _ spec.Variant) ([]object.Manifest, error) {
 		built = manifests
 		return nil, nil
 	}
@@ -73,7 +76,7 @@ func builtObjects(t *testing.T, in Input) ([]object.Manifest, error) {
 	return built, err
 }
 
-func (b corpusBuild) checkKustomization(t *testing.T, in Input) error {
+func (b corpusBuild) checkKustomization(t *testing.T, in spec.Input) error {
 	want, problems, err := b.reference()
 	if err != nil {
 		return err
@@ -83,7 +86,7 @@ func (b corpusBuild) checkKustomization(t *testing.T, in Input) error {
 		return err
 	}
 	for _, manifest := range manifests {
-		if !exists(in.Files.FS, manifest.Origin.File) {
+		if !tree.Exists(in.Files.FS, manifest.Origin.File) {
 			return fmt.Errorf("%s has no origin: %s", manifest.ID(), manifest.Origin)
 		}
 	}
@@ -95,12 +98,12 @@ func (b corpusBuild) checkKustomization(t *testing.T, in Input) error {
 	return sameProblems(problems, err)
 }
 
-func (b corpusBuild) checkChart(t *testing.T, in Input) error {
+func (b corpusBuild) checkChart(t *testing.T, in spec.Input) error {
 	want, problems, err := b.reference()
 	if err != nil {
 		return err
 	}
-	pass, err := renderPass(t.Context(), new(Cache), in, NewTree(in.Files), time.Time{})
+	pass, err := helm.RenderPass(t.Context(), new(helm.Cache), in, tree.New(in.Files), time.Time{})
 	if err != nil {
 		return err
 	}
@@ -129,7 +132,7 @@ func (b corpusBuild) checkChart(t *testing.T, in Input) error {
 }
 
 // settles checks that renderings with the values of the first one are equal to it.
-func settles(t *testing.T, in Input, first *Output) error {
+func settles(t *testing.T, in spec.Input, first *spec.Output) error {
 	in.Generated = first.Generated
 	again, err := new(Renderer).Render(t.Context(), in)
 	if err != nil {
@@ -149,7 +152,7 @@ func settles(t *testing.T, in Input, first *Output) error {
 // sameInstability compares what we found to be unstable with the paths of the
 // index, and the stable objects with the reference. Test hooks are in the
 // reference, but not among the manifests.
-func (b corpusBuild) sameInstability(pass *rendered, want, got objects, out *Output) error {
+func (b corpusBuild) sameInstability(pass *helm.Pass, want, got objects, out *spec.Output) error {
 	names, fields := map[string]bool{}, map[string]bool{}
 	for _, entry := range b.NondeterministicPaths {
 		name, field, _ := strings.Cut(entry, " ")
@@ -241,7 +244,7 @@ func (b corpusBuild) checkManifests(t *testing.T, files fs.FS) error {
 			problems = append(problems, fmt.Errorf("%s: %w", file.File, err))
 		}
 	}
-	_, err = new(Renderer).Render(t.Context(), Input{Files: Files{FS: files}})
+	_, err = new(Renderer).Render(t.Context(), spec.Input{Files: spec.Files{FS: files}})
 	return errors.Join(append(problems, sameProblems(refused, err))...)
 }
 

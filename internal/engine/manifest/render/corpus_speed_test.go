@@ -3,6 +3,8 @@ package render
 import (
 	"slices"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
 // plainCharts are charts of the corpus that generate nothing.
@@ -16,7 +18,7 @@ var plainCharts = []string{
 func BenchmarkPlainCharts(b *testing.B) {
 	corpus, _ := corpusFolders(b)
 	entries := corpusEntries(b, corpus)
-	var inputs []Input
+	var inputs []spec.Input
 	for _, entry := range entries {
 		if !slices.Contains(plainCharts, entry.Name) {
 			continue

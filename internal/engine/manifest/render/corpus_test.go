@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
@@ -189,14 +191,14 @@ func (b corpusBuild) checkOtherCluster(t *testing.T, corpus string, counts *tall
 }
 
 // input reads what a command line of helm or kustomize says.
-func (b corpusBuild) input(t testing.TB, corpus string) Input {
+func (b corpusBuild) input(t testing.TB, corpus string) spec.Input {
 	t.Helper()
 	if b.Command[0] == "kustomize" {
 		return b.kustomizeInput(t, corpus)
 	}
-	in := Input{
-		Release: Release{Name: b.Command[2], IsInstall: true, Revision: 1, APIVersions: DefaultAPIVersions()},
-		Files:   Files{Chart: true},
+	in := spec.Input{
+		Release: spec.Release{Name: b.Command[2], IsInstall: true, Revision: 1, APIVersions: helm.DefaultAPIVersions()},
+		Files:   spec.Files{Chart: true},
 	}
 	in.Files.FS = needed(t, source.HelmChart{Path: filepath.Join(corpus, b.Command[3])}, ".")
 	for i := 4; i < len(b.Command); i += 2 {
@@ -222,9 +224,9 @@ func (b corpusBuild) input(t testing.TB, corpus string) Input {
 
 // kustomizeInput takes the folder that the corpus unpacked of a repository as
 // the source, and the folder that is built as the path in it.
-func (b corpusBuild) kustomizeInput(t testing.TB, corpus string) Input {
+func (b corpusBuild) kustomizeInput(t testing.TB, corpus string) spec.Input {
 	parts := strings.SplitN(b.Command[2], "/", 4) // kustomizations/NAME/tree/PATH
-	in := Input{Release: Release{Name: "demo", Namespace: "demo"}, Files: Files{Path: parts[3]}}
+	in := spec.Input{Release: spec.Release{Name: "demo", Namespace: "demo"}, Files: spec.Files{Path: parts[3]}}
 	in.Files.FS = needed(t, source.Directory{Path: filepath.Join(corpus, parts[0], parts[1], parts[2])}, in.Files.Path)
 	return in
 }
@@ -242,7 +244,7 @@ func load(t testing.TB, from source.Source) fs.FS {
 func needed(t testing.TB, from source.Source, path string) fs.FS {
 	t.Helper()
 	all := load(t, from)
-	needs, err := Needs(Input{Files: Files{FS: all, Path: path}})
+	needs, err := Needs(spec.Input{Files: spec.Files{FS: all, Path: path}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,11 @@ import (
 	"sigs.k8s.io/kustomize/api/konfig"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/kustomize"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/template"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
 )
 
 // FileUses tells the files that a rendering parses from those whose bytes can reach an object. The digest
@@ -29,8 +33,8 @@ type FileUses struct {
 }
 
 // UsesOf examines the files that [Needs] has selected. It uses Files and Values of the input.
-func UsesOf(in Input) *FileUses {
-	src := NewTree(in.Files)
+func UsesOf(in spec.Input) *FileUses {
+	src := tree.New(in.Files)
 	folder, err := src.Folder()
 	u := &FileUses{files: src.FS, oneFile: src.IsFile(), templates: err == nil && !src.IsChart() && hasTemplates(in, folder)}
 	err = fs.WalkDir(src.FS, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -56,7 +60,7 @@ var (
 func (u *FileUses) examine(name string) error {
 	inner, inChart := u.inChart(name)
 	isKustomization := !inChart && u.isKustomization(name)
-	if inChart && !isParsed(inner) || !inChart && !isKustomization && !u.templates {
+	if inChart && !helm.IsParsed(inner) || !inChart && !isKustomization && !u.templates {
 		return nil
 	}
 	text, err := fs.ReadFile(u.files, name)
@@ -89,12 +93,12 @@ func (u *FileUses) addCalls(call *regexp.Regexp, text []byte) (known bool) {
 
 // addGenerators notes the files that a kustomization puts into objects. It reports whether all their names are known.
 func (u *FileUses) addGenerators(folder string, text []byte) (known bool) {
-	entries, known := generatorFiles(text)
+	entries, known := kustomize.GeneratorFiles(text)
 	for _, entry := range entries {
 		name := path.Join(folder, entry)
 		u.generated = append(u.generated, name)
 		withSuffix, _ := fs.Glob(u.files, name+"*")
-		known = known && (exists(u.files, name) || len(withSuffix) > 0)
+		known = known && (tree.Exists(u.files, name) || len(withSuffix) > 0)
 	}
 	return known
 }
@@ -111,7 +115,7 @@ func (u *FileUses) IsOnlyParsed(name string) bool {
 	switch {
 	case u.anyFile:
 		return false
-	case inChart && isParsed(inner):
+	case inChart && helm.IsParsed(inner):
 		return !slices.Contains(u.generated, name)
 	case u.IsNamed(name):
 		return false
@@ -137,7 +141,7 @@ func (u *FileUses) isKustomization(name string) bool {
 func (u *FileUses) inChart(name string) (inner string, found bool) {
 	parts := strings.Split(name, "/")
 	for i := range parts {
-		if exists(u.files, path.Join(path.Join(parts[:i]...), "Chart.yaml")) {
+		if tree.Exists(u.files, path.Join(path.Join(parts[:i]...), "Chart.yaml")) {
 			return path.Join(parts[i:]...), true
 		}
 	}
@@ -145,6 +149,6 @@ func (u *FileUses) inChart(name string) (inner string, found bool) {
 }
 
 // IgnoresValues reports whether the files are neither a chart nor contain any template action.
-func IgnoresValues(in Input) bool {
-	return !NewTree(in.Files).IsChart() && !template.HasActions(in.Files.FS)
+func IgnoresValues(in spec.Input) bool {
+	return !tree.New(in.Files).IsChart() && !template.HasActions(in.Files.FS)
 }

@@ -11,18 +11,18 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // dataOf are the values of all ConfigMaps of a rendering, by the name of the object and the key.
-func dataOf(out *Output) map[string]string {
+func dataOf(out *spec.Output) map[string]string {
 	all := map[string]string{}
 	for _, manifest := range out.Manifests {
 		data, _ := manifest.Object.Object["data"].(map[string]any)
@@ -64,7 +64,7 @@ var calls = map[string]string{
 	"text-with-templates": `tpl "{{ define \"own\" }}{{ randAlpha 10 }}{{ end }}{{ include \"own\" . }}" .`,
 }
 
-func generating(t testing.TB) Input {
+func generating(t testing.TB) spec.Input {
 	t.Helper()
 	text := "apiVersion: example.org/v1\nkind: Widget\nmetadata: {name: calls}\ndata:\n"
 	for _, name := range slices.Sorted(maps.Keys(calls)) {
@@ -311,7 +311,7 @@ data: {{ dict "ca" $ca "signed" $signed "caWithKey" $caWithKey "withKey" $withKe
 `})
 	in.Values = map[string]any{"days": int64(30)}
 	type pair struct{ Cert, Key string }
-	pairs := func(out *Output) map[string]pair {
+	pairs := func(out *spec.Output) map[string]pair {
 		all := map[string]pair{}
 		text, _ := json.Marshal(manifest(t, out, "Widget.example.org/a").Object.Object["data"])
 		if err := json.Unmarshal(text, &all); err != nil {
@@ -399,25 +399,6 @@ func TestGeneratedErrors(t *testing.T) {
 	}
 }
 
-// TestChartsThatGenerateNothing: their templates are not rewritten.
-func TestChartsThatGenerateNothing(t *testing.T) {
-	for text, rewritten := range map[string]bool{
-		"now: {{ .Values.now }}{{ $now := 1 }}{{ $now }} # You can now use randAlpha.": false,
-		"a: {{ now }}":            true,
-		"a: {{ keys .Values }}":   true,
-		"a: {{ .Values.values }}": false,
-	} {
-		chart := fstest.MapFS{"Chart.yaml": {Data: []byte("{apiVersion: v2, name: app, version: 1.0.0}")}, "templates/a.yaml": {Data: []byte(text)}}
-		r, err := newRelease(new(Cache), Input{}, NewTree(Files{FS: chart}))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := r.chart.generating.texts != nil; got != rewritten {
-			t.Errorf("%q is rewritten: %v", text, got)
-		}
-	}
-}
-
 // TestOrderOfMaps: keys and values have the same order each time.
 func TestOrderOfMaps(t *testing.T) {
 	const text = `{{ $m := dict "e" 1 "d" 2 "c" 3 "b" 4 "a" 5 "f" 6 "g" 7 }}data: {keys: "{{ keys $m (dict "x" 1) | join "" }}", ` +
@@ -425,7 +406,7 @@ func TestOrderOfMaps(t *testing.T) {
 	chart := helmChart(t, map[string]string{"templates/a.yaml": configMap("a") + text})
 	folder := files(t, map[string]string{"a.yaml": configMap("a") + text})
 	folder.Values = map[string]any{}
-	for name, in := range map[string]Input{"chart": chart, "folder": folder} {
+	for name, in := range map[string]spec.Input{"chart": chart, "folder": folder} {
 		if diff := cmp.Diff(map[string]string{"a/keys": "abcdefgx", "a/values": "5432167"}, dataOf(mustRender(t, in))); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
@@ -476,7 +457,7 @@ func TestGeneratedInFolders(t *testing.T) {
 			}
 		})
 	}
-	_, err := new(Renderer).Render(t.Context(), func() Input {
+	_, err := new(Renderer).Render(t.Context(), func() spec.Input {
 		in := files(t, map[string]string{"a.yaml": "a: {{ now }}\nb: {{ randAlpha 1000001 }}"})
 		in.Values = map[string]any{}
 		return in
@@ -495,7 +476,7 @@ func TestCorpusUpgrades(t *testing.T) {
 		name := filepath.Base(filepath.Dir(old))
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			in := Input{Release: Release{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true}, Files: Files{Chart: true}}
+			in := spec.Input{Release: spec.Release{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true}, Files: spec.Files{Chart: true}}
 			in.Files.FS = load(t, source.HelmChart{Path: old})
 			before := mustRender(t, in)
 			if before.Generated == nil {

@@ -11,6 +11,9 @@ import (
 	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -59,12 +62,12 @@ func TestGoldenHelm(t *testing.T) {
 			folder := filepath.Join(filepath.Dir(file), "chart")
 			want := expected(t, strings.Replace(file, ".values.", ".want.", 1),
 				"helm", "template", "demo", folder, "-n", "demo", "--kube-version", "v1.37.0", "--include-crds", "-f", file)
-			in := Input{
-				Files:   Files{FS: needed(t, source.HelmChart{Path: folder}, ".")},
-				Release: Release{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true},
+			in := spec.Input{
+				Files:   spec.Files{FS: needed(t, source.HelmChart{Path: folder}, ".")},
+				Release: spec.Release{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true},
 			}
 			in.Values = readValues(t, file)
-			pass, err := renderPass(t.Context(), new(Cache), in, NewTree(in.Files), time.Time{})
+			pass, err := helm.RenderPass(t.Context(), new(helm.Cache), in, tree.New(in.Files), time.Time{})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -115,7 +118,7 @@ func TestGoldenKustomize(t *testing.T) {
 			}
 			path := strings.TrimSpace(string(text))
 			want := expected(t, filepath.Join(folder, "want.yaml"), "kustomize", "build", filepath.Join(folder, "in", path))
-			in := Input{Files: Files{FS: needed(t, source.Directory{Path: filepath.Join(folder, "in")}, path), Path: path}}
+			in := spec.Input{Files: spec.Files{FS: needed(t, source.Directory{Path: filepath.Join(folder, "in")}, path), Path: path}}
 			got, _ := indexed(mustRender(t, in).Manifests)
 			if err := difference(want, got); err != nil {
 				t.Error(err)

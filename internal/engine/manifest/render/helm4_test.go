@@ -8,19 +8,20 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // printing returns a chart whose only object contains the value of an expression.
-func printing(t *testing.T, expression, defaults string) Input {
+func printing(t *testing.T, expression, defaults string) spec.Input {
 	t.Helper()
 	return helmChart(t, map[string]string{
 		"values.yaml": defaults, "templates/a.yaml": configMap("a") + "data: {a: {{ " + expression + " | quote }}}",
 	})
 }
 
-func printed(t *testing.T, out *Output) any {
+func printed(t *testing.T, out *spec.Output) any {
 	t.Helper()
 	value, _ := jsonvalue.ValueAt(manifest(t, out, "ConfigMap/a").Object.Object, "/data/a")
 	return value

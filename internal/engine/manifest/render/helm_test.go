@@ -15,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
@@ -69,7 +70,7 @@ func TestOwnDefinitions(t *testing.T) {
 	if diff := cmp.Diff(want, ids(mustRender(t, in).Manifests)); diff != "" {
 		t.Errorf("manifests (-want +got):\n%s", diff)
 	}
-	in.Release.APIVersions = append(DefaultAPIVersions(), "c.io/v1")
+	in.Release.APIVersions = append(helm.DefaultAPIVersions(), "c.io/v1")
 	manifest(t, mustRender(t, in), "ConfigMap/d")
 }
 
@@ -119,8 +120,8 @@ func TestDefaultKubeVersion(t *testing.T) {
 		t.Fatal(err)
 	}
 	match := regexp.MustCompile(`k8s\.io/client-go v0\.(\d+)\.`).FindSubmatch(text)
-	if match == nil || defaultKubeVersion != "v1."+string(match[1])+".0" {
-		t.Errorf("defaultKubeVersion is %s, but go.mod has client-go %q", defaultKubeVersion, match)
+	if match == nil || helm.DefaultKubeVersion != "v1."+string(match[1])+".0" {
+		t.Errorf("defaultKubeVersion is %s, but go.mod has client-go %q", helm.DefaultKubeVersion, match)
 	}
 }
 

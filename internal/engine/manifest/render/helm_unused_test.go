@@ -9,11 +9,12 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // unusedIn returns the unused keys of an input, each with its nearest key.
-func unusedIn(t *testing.T, in Input) []string {
+func unusedIn(t *testing.T, in spec.Input) []string {
 	t.Helper()
 	in.Helm.Examine = in.Values
 	var keys []string

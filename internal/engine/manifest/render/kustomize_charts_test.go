@@ -8,15 +8,16 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
 // withCharts is an overlay whose base has entries of helmCharts.
-func withCharts(t *testing.T, entries, template string) Input {
+func withCharts(t *testing.T, entries, template string) spec.Input {
 	t.Helper()
-	return Input{
-		Files: Files{Path: "prod", FS: needed(t, source.Files{
+	return spec.Input{
+		Files: spec.Files{Path: "prod", FS: needed(t, source.Files{
 			"prod/kustomization.yaml":          "{namespace: shop, namePrefix: prod-, resources: [../base]}",
 			"base/kustomization.yaml":          "helmCharts: [" + entries + "]",
 			"base/one.yaml":                    "{a: one, deep: {b: one}}",
@@ -25,7 +26,7 @@ func withCharts(t *testing.T, entries, template string) Input {
 			"base/charts/app/values.yaml":      "{a: chart, big: 12345678, list: [chart], deep: {b: chart, c: chart}}",
 			"base/charts/app/templates/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Release.Name }}\n" + template,
 		}, "prod")},
-		Release: Release{Namespace: "default", Revision: 1, IsInstall: true},
+		Release: spec.Release{Namespace: "default", Revision: 1, IsInstall: true},
 	}
 }
 
@@ -48,7 +49,7 @@ data: {v: {{ toJson .Values | quote }}, big: "{{ .Values.big }}", x: "{{ .Capabi
 	if err != nil || invalid != nil {
 		t.Fatalf("%v, %v: %s", err, invalid, text)
 	}
-	if diff := cmp.Diff(objectsOf(&Output{Manifests: want}), objectsOf(mustRender(t, in))); diff != "" {
+	if diff := cmp.Diff(objectsOf(&spec.Output{Manifests: want}), objectsOf(mustRender(t, in))); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -12,31 +12,32 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
 // files makes an input of files, for release shop in namespace shop.
-func files(t testing.TB, contents map[string]string) Input {
+func files(t testing.TB, contents map[string]string) spec.Input {
 	t.Helper()
 	artifact, err := source.Files(contents).Load(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Input{Files: Files{FS: artifact.FS}, Release: Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true}}
+	return spec.Input{Files: spec.Files{FS: artifact.FS}, Release: spec.Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true}}
 }
 
 // folder makes an input of a directory, for the same release.
-func folder(t testing.TB, name string) Input {
+func folder(t testing.TB, name string) spec.Input {
 	t.Helper()
 	artifact, err := source.Directory{Path: name}.Load(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Input{Files: Files{FS: artifact.FS}, Release: Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true}}
+	return spec.Input{Files: spec.Files{FS: artifact.FS}, Release: spec.Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true}}
 }
 
 // helmChart makes an input of a chart named app from its templates and other files.
-func helmChart(t testing.TB, contents map[string]string) Input {
+func helmChart(t testing.TB, contents map[string]string) spec.Input {
 	t.Helper()
 	all := map[string]string{"Chart.yaml": "apiVersion: v2\nname: app\nversion: 1.0.0\n"}
 	for name, content := range contents {
@@ -45,7 +46,7 @@ func helmChart(t testing.TB, contents map[string]string) Input {
 	return files(t, all)
 }
 
-func mustRender(t testing.TB, in Input) *Output {
+func mustRender(t testing.TB, in spec.Input) *spec.Output {
 	t.Helper()
 	out, err := new(Renderer).Render(t.Context(), in)
 	if err != nil {
@@ -55,7 +56,7 @@ func mustRender(t testing.TB, in Input) *Output {
 }
 
 // manifest returns the one manifest with an id.
-func manifest(t testing.TB, out *Output, id string) object.Manifest {
+func manifest(t testing.TB, out *spec.Output, id string) object.Manifest {
 	t.Helper()
 	for _, m := range out.Manifests {
 		if m.ID().String() == id {
@@ -217,7 +218,7 @@ func TestWindowsLineEnds(t *testing.T) {
 	}
 }
 
-func objectsOf(out *Output) map[string]any {
+func objectsOf(out *spec.Output) map[string]any {
 	all := map[string]any{}
 	for _, m := range out.Manifests {
 		all[m.ID().String()] = m.Object.Object
@@ -298,15 +299,15 @@ func TestInputIsKept(t *testing.T) {
 // Memory grows with the number of objects and no faster, and so does time, which is spent on it.
 func TestManyObjects(t *testing.T) {
 	const object = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x-%s, labels: {app: web}}\ndata: {key: value, other: %s}\n"
-	sources := map[string]func(n int) Input{
-		"a chart": func(n int) Input {
+	sources := map[string]func(n int) spec.Input{
+		"a chart": func(n int) spec.Input {
 			in := helmChart(t, map[string]string{
 				"templates/x.yaml": "{{ range $i := until (int .Values.n) }}\n---\n" + fmt.Sprintf(object, "{{ $i }}", `"{{ $i }}"`) + "{{ end }}",
 			})
 			in.Values = map[string]any{"n": int64(n)}
 			return in
 		},
-		"plain manifests": func(n int) Input {
+		"plain manifests": func(n int) spec.Input {
 			contents := map[string]string{}
 			for i := range n {
 				contents[fmt.Sprintf("%d.yaml", i)] = fmt.Sprintf(object, fmt.Sprint(i), `"x"`)

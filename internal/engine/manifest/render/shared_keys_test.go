@@ -3,6 +3,8 @@ package render
 import (
 	"crypto/tls"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
 // TestOnlyComparisonsShareKeys: a key that can reach the cluster is never used twice.
@@ -30,7 +32,7 @@ data: {{ dict "ca" $ca.Key "signed" $signed.Key "self" $self.Key "certificate" $
 		t.Errorf("the certificate of a comparison: %v", err)
 	}
 	seen := map[string]bool{compared["a/ca"]: true}
-	for _, out := range []*Output{first, mustRender(t, in)} {
+	for _, out := range []*spec.Output{first, mustRender(t, in)} {
 		for name, value := range dataOf(out) {
 			if seen[value] {
 				t.Errorf("%s was used before", name)

@@ -6,6 +6,8 @@ import (
 	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
 // A manifest means the same whether or not a kustomization.yaml lies beside it.
@@ -26,9 +28,9 @@ func TestPlainWordsMeanWhatTheyMeanToKustomize(t *testing.T) {
 			kustomized := fstest.MapFS{"a.yaml": plain["a.yaml"], "kustomization.yaml": {Data: []byte("resources: [a.yaml]")}}
 			var contents []any
 			for _, files := range []fstest.MapFS{plain, kustomized} {
-				out, err := new(Renderer).Render(t.Context(), Input{
-					Files:   Files{FS: files},
-					Release: Release{Name: "c", Namespace: "ns"},
+				out, err := new(Renderer).Render(t.Context(), spec.Input{
+					Files:   spec.Files{FS: files},
+					Release: spec.Release{Name: "c", Namespace: "ns"},
 				})
 				if err != nil {
 					t.Fatal(err)
@@ -48,9 +50,9 @@ func TestPlainWordsMeanWhatTheyMeanToKustomize(t *testing.T) {
 
 // In a chart the words are what they are to Helm.
 func TestPlainWordsOfATemplateAreBooleans(t *testing.T) {
-	out, err := new(Renderer).Render(t.Context(), Input{
-		Release: Release{Name: "c", Namespace: "ns"},
-		Files: Files{FS: fstest.MapFS{
+	out, err := new(Renderer).Render(t.Context(), spec.Input{
+		Release: spec.Release{Name: "c", Namespace: "ns"},
+		Files: spec.Files{FS: fstest.MapFS{
 			"Chart.yaml":       {Data: []byte("apiVersion: v2\nname: x\nversion: 1.0.0\n")},
 			"templates/a.yaml": {Data: []byte("apiVersion: example.org/v1\nkind: Thing\nmetadata: {name: a}\nspec: {v: yes}\n")},
 		}},
@@ -64,9 +66,9 @@ func TestPlainWordsOfATemplateAreBooleans(t *testing.T) {
 }
 
 func TestErrorsKeepTheirPlaceBesideQuotedWords(t *testing.T) {
-	_, err := new(Renderer).Render(t.Context(), Input{
-		Release: Release{Name: "c", Namespace: "ns"},
-		Files: Files{FS: fstest.MapFS{
+	_, err := new(Renderer).Render(t.Context(), spec.Input{
+		Release: spec.Release{Name: "c", Namespace: "ns"},
+		Files: spec.Files{FS: fstest.MapFS{
 			"a.yaml": {Data: []byte("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: y}\n---\nkind: [n\nx: y\n")},
 		}},
 	})

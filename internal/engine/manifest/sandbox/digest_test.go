@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
 func mustDigest(t *testing.T, in Input) string {
@@ -79,7 +79,7 @@ func TestEqualInputsHaveEqualDigests(t *testing.T) {
 		for i := range 50 {
 			files[fmt.Sprint(i)], values[fmt.Sprint(i)] = []byte{byte(i)}, map[string]any{"a": "b", "c": last}
 		}
-		return Input{Input: render.Input{Files: render.Files{FS: memfs.New(files)}, Values: values}}
+		return Input{Input: spec.Input{Files: spec.Files{FS: memfs.New(files)}, Values: values}}
 	}
 	first := mustDigest(t, input(int64(1)))
 	if again := mustDigest(t, input(int64(1))); again != first {
@@ -115,7 +115,7 @@ func TestInputHasNoNestedFunction(t *testing.T) {
 
 func TestJournalNoticesOtherAnswers(t *testing.T) {
 	answer := "a"
-	in := Input{Input: render.Input{
+	in := Input{Input: spec.Input{
 		Fetch: func(_ context.Context, address string) ([]byte, error) { return []byte(address + answer), nil },
 	}}
 	var journal Journal

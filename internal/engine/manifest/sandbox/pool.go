@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
 // Pool is a pool of processes that render.
@@ -42,7 +42,7 @@ func NewPool(limits Limits) *Pool {
 const longWait = time.Second
 
 // Render renders in an idle process, or in a new one.
-func (p *Pool) Render(ctx context.Context, in Input) (*render.Output, error) {
+func (p *Pool) Render(ctx context.Context, in Input) (*spec.Output, error) {
 	p.renderings.Add(1)
 	if err := p.slots.acquire(ctx); err != nil {
 		return nil, err

@@ -18,7 +18,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
 // memoryVariable is the environment variable that makes a process render. Its value is the memory
@@ -99,7 +99,7 @@ func (p *process) end() {
 }
 
 // render renders a source in the process. calls runs while the process waits for this one.
-func (p *process) render(ctx context.Context, in Input, calls *stopwatch) (*render.Output, error) {
+func (p *process) render(ctx context.Context, in Input, calls *stopwatch) (*spec.Output, error) {
 	encoder := &encoder{known: p.known}
 	if err := encoder.encode(reflect.ValueOf(in)); err != nil {
 		return nil, err
@@ -111,7 +111,7 @@ func (p *process) render(ctx context.Context, in Input, calls *stopwatch) (*rend
 	defer clock.pause()
 	answer, err := p.exchange(ctx, encoder, clock, calls)
 	if err == nil {
-		var out *render.Output
+		var out *spec.Output
 		var failure error
 		if err = answer.decode(reflect.ValueOf(&out).Elem(), reflect.ValueOf(&failure).Elem()); err == nil {
 			return out, failure

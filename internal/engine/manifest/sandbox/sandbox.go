@@ -24,18 +24,18 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
-// Input is the complete input of a rendering. All fields of [render.Input] are sent to the other
+// Input is the complete input of a rendering. All fields of [spec.Input] are sent to the other
 // process. Its functions are called in this one.
 //
 // Functions in the input of a rendering run in the provider's own process, such as lookups and
 // downloads. All other fields of the input are copied automatically, so new fields need no code.
 type Input struct {
-	render.Input
+	spec.Input
 	// PostBuild changes the objects before they are normalised; nil to change nothing. It replaces
-	// [render.Input.Post].
+	// [spec.Input.Post].
 	PostBuild *PostBuild
 	// Source is the name of the source in errors about limits.
 	Source string
@@ -45,17 +45,17 @@ type Input struct {
 type PostBuild struct {
 	postbuild.Spec
 	postbuild.Options
-	// Hidden are the variables with placeholders for secret values, for [render.WithoutSecrets].
+	// Hidden are the variables with placeholders for secret values, for [spec.WithoutSecrets].
 	Hidden map[string]string
 }
 
-// apply implements [render.Input.Post].
-func (p *PostBuild) apply(ctx context.Context, manifests []object.Manifest, variant render.Variant) ([]object.Manifest, error) {
-	spec := p.Spec
-	if variant == render.WithoutSecrets {
-		spec.Variables = p.Hidden
+// apply implements [spec.Input.Post].
+func (p *PostBuild) apply(ctx context.Context, manifests []object.Manifest, variant spec.Variant) ([]object.Manifest, error) {
+	changes := p.Spec
+	if variant == spec.WithoutSecrets {
+		changes.Variables = p.Hidden
 	}
-	return postbuild.Apply(ctx, manifests, spec, p.Options)
+	return postbuild.Apply(ctx, manifests, changes, p.Options)
 }
 
 // Limits are the limits of one rendering, and of the processes of a [Pool].
@@ -96,7 +96,7 @@ var shared = sync.OnceValue(func() *Pool { return NewPool(defaults.within(thisMa
 var Warm = sync.OnceFunc(func() { shared().warm() })
 
 // Render calls [sensitive.Renderer.Render] in a separate process.
-func Render(ctx context.Context, in Input) (*render.Output, error) { return shared().Render(ctx, in) }
+func Render(ctx context.Context, in Input) (*spec.Output, error) { return shared().Render(ctx, in) }
 
 // Renderings returns how often [Render] was called.
 func Renderings() int64 { return shared().renderings.Load() }

@@ -19,7 +19,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/postbuild"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
@@ -41,9 +41,9 @@ func input(t testing.TB, contents map[string]string) Input {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Input{Source: "files", Input: render.Input{
-		Files:   render.Files{FS: artifact.FS},
-		Release: render.Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true},
+	return Input{Source: "files", Input: spec.Input{
+		Files:   spec.Files{FS: artifact.FS},
+		Release: spec.Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true},
 	}}
 }
 
@@ -52,7 +52,7 @@ func configMap(name string) string {
 }
 
 // publicSources are the charts and kustomizations of the corpus.
-func publicSources(t testing.TB) map[string]render.Input {
+func publicSources(t testing.TB) map[string]spec.Input {
 	t.Helper()
 	corpus := testcorpus.Folder(t)
 	text, err := os.ReadFile(filepath.Join(corpus, "index.json"))
@@ -66,12 +66,12 @@ func publicSources(t testing.TB) map[string]render.Input {
 	if err := json.Unmarshal(text, &entries); err != nil {
 		t.Fatal(err)
 	}
-	inputs := map[string]render.Input{}
+	inputs := map[string]spec.Input{}
 	for _, entry := range entries {
 		if len(entry.Builds) == 0 || len(entry.Builds[0].Command) < 3 {
 			continue
 		}
-		in := render.Input{Release: render.Release{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true}}
+		in := spec.Input{Release: spec.Release{Name: "demo", Namespace: "demo", Revision: 1, IsInstall: true}}
 		var from source.Source
 		if command := entry.Builds[0].Command; command[0] == "helm" {
 			from = source.HelmChart{Path: filepath.Join(corpus, command[3])}
@@ -123,8 +123,8 @@ func TestValues(t *testing.T) {
 		"empty": map[string]any{"list": []any{}, "map": map[string]any{}, "text": ""}, "nothing": []any(nil),
 		"list": []any{int64(1), nil, "ü\x00\xff"},
 	}
-	in := Input{Input: render.Input{
-		Secrets: render.Secrets{Alternatives: []render.Alternative{{Values: values}}},
+	in := Input{Input: spec.Input{
+		Secrets: spec.Secrets{Alternatives: []spec.Alternative{{Values: values}}},
 		Values:  values,
 	},
 		PostBuild: &PostBuild{Spec: postbuild.Spec{Images: []postbuild.Image{{Name: "a"}}}}}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -65,7 +65,7 @@ func asksForSecrets(q lookup.Query) bool {
 }
 
 // watchLookups makes the lookups of an input use the remembered answers.
-func watchLookups(in *render.Input) *lookedUp {
+func watchLookups(in *spec.Input) *lookedUp {
 	seen := &lookedUp{answers: map[lookup.Query]answer{}}
 	in.Lookup = seen.remembered(in.Lookup)
 	return seen
@@ -122,7 +122,7 @@ func pointerTo(secret map[string]any, key string) string {
 // enterOwn adds the Secrets of a rendering that its templates have looked up, but not found. The
 // next rendering will find them. Values that derive from them must be masked now, too. Otherwise,
 // the plan after the apply would not be empty.
-func (l *lookedUp) enterOwn(in render.Input, out *render.Output) {
+func (l *lookedUp) enterOwn(in spec.Input, out *spec.Output) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, manifest := range out.Manifests {
@@ -226,7 +226,7 @@ func hideSecret(secret map[string]any, shown map[string]bool) {
 
 // lookedUpLeaves returns the fields of objects that derive from Secrets that templates have looked
 // up.
-func (r *Renderer) lookedUpLeaves(ctx context.Context, in render.Input, out *render.Output, seen *lookedUp) map[object.ID][]string {
+func (r *Renderer) lookedUpLeaves(ctx context.Context, in spec.Input, out *spec.Output, seen *lookedUp) map[object.ID][]string {
 	seen.enterOwn(in, out)
 	if len(seen.secrets()) == 0 {
 		return nil

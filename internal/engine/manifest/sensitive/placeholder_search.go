@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
@@ -27,19 +28,19 @@ const maxTrials = 24
 // wherever one of their usual forms occurs.
 type placeholderSearch struct {
 	renderer *render.Renderer
-	in       render.Input
+	in       spec.Input
 	// out is the result for the real input.
-	out *render.Output
+	out *spec.Output
 	// hidden are the values with placeholders.
 	hidden  map[string]any
-	variant render.Variant
+	variant spec.Variant
 	// lookups contain placeholders for the data of Secrets; nil to keep the lookups of the input.
 	lookups *lookedUp
 
 	trials int
 	// closest is the rendering with the most objects of out. stayed are the pointers of the real
 	// values in it.
-	closest *render.Output
+	closest *spec.Output
 	stayed  []string
 	// telling are objects whose names contain placeholders.
 	telling map[object.ID]bool
@@ -50,7 +51,7 @@ type placeholderSearch struct {
 // masks the notes of a chart.
 func (s *placeholderSearch) differing(ctx context.Context) map[object.ID][]string {
 	s.settle(ctx)
-	found := render.ContentDifferences(s.out, s.closest)
+	found := spec.ContentDifferences(s.out, s.closest)
 	known := s.closest.IDs()
 	values := s.values()
 	all, stayed := redact.New(s.in.Secrets.Sensitive), redact.New()
@@ -115,7 +116,7 @@ func (s *placeholderSearch) unchanged() []any {
 
 // settle finds a minimal set of values that cannot be replaced. It finds each by binary search.
 func (s *placeholderSearch) settle(ctx context.Context) {
-	s.closest, s.telling = &render.Output{}, map[object.ID]bool{}
+	s.closest, s.telling = &spec.Output{}, map[object.ID]bool{}
 	err := s.try(ctx, nil)
 	if err == nil || s.isFirst() {
 		return
@@ -194,7 +195,7 @@ func (s *placeholderSearch) try(ctx context.Context, staying []string) error {
 
 // missingIn returns the objects that another rendering does not have. It ignores objects with
 // random names.
-func (s *placeholderSearch) missingIn(rendered *render.Output) []object.Manifest {
+func (s *placeholderSearch) missingIn(rendered *spec.Output) []object.Manifest {
 	has := rendered.IDs()
 	return slices.DeleteFunc(s.out.All(), func(manifest object.Manifest) bool {
 		return has[manifest.ID()] || s.out.Unstable[manifest.ID()] == component.UnstableIdentity
@@ -203,7 +204,7 @@ func (s *placeholderSearch) missingIn(rendered *render.Output) []object.Manifest
 
 // noteTelling records the missing objects for which the rendering has others with placeholders in
 // their names.
-func (s *placeholderSearch) noteTelling(rendered *render.Output, missing []object.Manifest) {
+func (s *placeholderSearch) noteTelling(rendered *spec.Output, missing []object.Manifest) {
 	placeholders := redact.New()
 	var swaps []swap
 	for _, pointer := range changedLeaves(s.in.Values, s.hidden, "") {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
 // derived is an object with what a chart makes of a password, next to another value.
@@ -134,7 +134,7 @@ func TestLookedUpSecretsAreSecretInput(t *testing.T) {
 			charts := helmChart(t, map[string]string{"templates/x.yaml": object + test.template})
 			plain := files(t, map[string]string{"x.yaml": object + test.template})
 			plain.Values = map[string]any{"templates": "yes"}
-			for source, in := range map[string]render.Input{"a chart": charts, "templates": plain} {
+			for source, in := range map[string]spec.Input{"a chart": charts, "templates": plain} {
 				in.Lookup, in.Release.Namespace = cluster, "app"
 				out := mustRender(t, in)
 				if diff := cmp.Diff(test.want, out.LookedUp[idOf("ConfigMap", "x")]); diff != "" {
@@ -163,7 +163,7 @@ func TestSecretsOfTheSourceItself(t *testing.T) {
 		return secretNamed("own", map[string]string{"password": "first-password"}), nil
 	}
 	after := mustRender(t, in)
-	for when, out := range map[string]*render.Output{"before": before, "after": after} {
+	for when, out := range map[string]*spec.Output{"before": before, "after": after} {
 		if diff := cmp.Diff([]string{"/data/sum"}, out.LookedUp[idOf("ConfigMap", "x")]); diff != "" {
 			t.Errorf("%s the apply (-want +got):\n%s", when, diff)
 		}

@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -18,7 +18,7 @@ import (
 // invalid values, completely or in part. So the source is rendered again with placeholders: the
 // parts of a message that differ then derive from secret values. In addition, the values themselves
 // are removed.
-func (r *Renderer) redactError(ctx context.Context, in render.Input, err error, seen *lookedUp) error {
+func (r *Renderer) redactError(ctx context.Context, in spec.Input, err error, seen *lookedUp) error {
 	if err == nil {
 		return nil
 	}
@@ -46,14 +46,14 @@ func (r *Renderer) redactError(ctx context.Context, in render.Input, err error, 
 
 // otherMessages returns the messages of a rendering with placeholders. There are none if nothing is
 // secret, or if the rendering with placeholders succeeds.
-func (r *Renderer) otherMessages(ctx context.Context, in render.Input, seen *lookedUp) []string {
+func (r *Renderer) otherMessages(ctx context.Context, in spec.Input, seen *lookedUp) []string {
 	if len(in.Secrets.Alternatives) == 0 && len(seen.secrets()) == 0 {
 		return nil
 	}
 	other := in
 	other.Secrets.Alternatives, other.ForComparison = nil, true
 	if len(in.Secrets.Alternatives) > 0 {
-		other.Values, other.Secrets.Variant = in.Secrets.Alternatives[0].Values, render.WithoutSecrets
+		other.Values, other.Secrets.Variant = in.Secrets.Alternatives[0].Values, spec.WithoutSecrets
 	}
 	other.Lookup = seen.hidden(nil)
 	_, err := r.plain.Render(ctx, other)

@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
@@ -14,12 +14,12 @@ import (
 // secretLeaves returns the fields of objects that derive from secret values, for each alternative.
 // They are the fields that differ in the rendering of the alternative.
 func (r *Renderer) secretLeaves(
-	ctx context.Context, in render.Input, out *render.Output,
+	ctx context.Context, in spec.Input, out *spec.Output,
 ) (found []map[object.ID][]string, problems []error) {
 	for i, alternative := range in.Secrets.Alternatives {
-		hidden := &placeholderSearch{renderer: &r.plain, in: in, out: out, hidden: alternative.Values, variant: render.VariantAt(i)}
+		hidden := &placeholderSearch{renderer: &r.plain, in: in, out: out, hidden: alternative.Values, variant: spec.VariantAt(i)}
 		found = append(found, hidden.differing(ctx))
-		if hidden.variant == render.WithoutSecrets {
+		if hidden.variant == spec.WithoutSecrets {
 			problems = hidden.secretNames()
 			out.Notes = append(out.Notes, hidden.notes()...)
 		}
@@ -28,7 +28,7 @@ func (r *Renderer) secretLeaves(
 }
 
 // decryptedLeaves returns the fields of objects that contain texts of encrypted files.
-func decryptedLeaves(in render.Input, out *render.Output) map[object.ID][]string {
+func decryptedLeaves(in spec.Input, out *spec.Output) map[object.ID][]string {
 	if len(in.Secrets.Decrypted) == 0 {
 		return nil
 	}
@@ -48,7 +48,7 @@ func holding(value any, at string, secrets *redact.Redactor) []string {
 	case map[string]any:
 		var found []string
 		for key, item := range v {
-			if secrets.HoldsPart(key) && !render.IsIdentity(at) {
+			if secrets.HoldsPart(key) && !spec.IsIdentity(at) {
 				return []string{at}
 			}
 			found = append(found, holding(item, at+"/"+jsonvalue.Escape(key), secrets)...)
@@ -63,7 +63,7 @@ func holding(value any, at string, secrets *redact.Redactor) []string {
 	case nil, bool:
 		return nil
 	}
-	if secrets.Holds(fmt.Sprint(value)) && !render.IsIdentity(at) {
+	if secrets.Holds(fmt.Sprint(value)) && !spec.IsIdentity(at) {
 		return []string{at}
 	}
 	return nil

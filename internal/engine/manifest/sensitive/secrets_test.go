@@ -13,11 +13,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
 // secretly makes an input whose values are secret ones, merged over others.
-func secretly(t testing.TB, contents map[string]string, values, sensitive map[string]any) render.Input {
+func secretly(t testing.TB, contents map[string]string, values, sensitive map[string]any) spec.Input {
 	t.Helper()
 	in := helmChart(t, contents)
 	in.Values, in.Secrets.Sensitive = map[string]any{}, sensitive
@@ -28,12 +28,12 @@ func secretly(t testing.TB, contents map[string]string, values, sensitive map[st
 	for key, value := range sensitive {
 		in.Values[key], hidden[key] = value, Placeholder(value)
 	}
-	in.Secrets.Alternatives = []render.Alternative{{Values: hidden}}
+	in.Secrets.Alternatives = []spec.Alternative{{Values: hidden}}
 	return in
 }
 
 // found are the secret pointers by object, of the first alternative.
-func found(out *render.Output) map[string][]string {
+func found(out *spec.Output) map[string][]string {
 	all := map[string][]string{}
 	for id, pointers := range out.Secrets[0] {
 		if len(pointers) > 0 {
@@ -265,7 +265,7 @@ func TestPasses(t *testing.T) {
 				in.Secrets.Alternatives = nil
 			}
 			passes := 0
-			in.Post = func(_ context.Context, manifests []object.Manifest, _ render.Variant) ([]object.Manifest, error) {
+			in.Post = func(_ context.Context, manifests []object.Manifest, _ spec.Variant) ([]object.Manifest, error) {
 				passes++
 				return manifests, nil
 			}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -19,8 +20,8 @@ import (
 type Renderer struct{ plain render.Renderer }
 
 // Render is like [render.Renderer.Render], but its output names the secret fields, and its errors
-// contain no secrets. Neither applies to an input with [render.Input.ForComparison].
-func (r *Renderer) Render(ctx context.Context, in render.Input) (*render.Output, error) {
+// contain no secrets. Neither applies to an input with [spec.Input.ForComparison].
+func (r *Renderer) Render(ctx context.Context, in spec.Input) (*spec.Output, error) {
 	defer r.plain.Forget()
 	seen := watchLookups(&in)
 	out, err := r.plain.Render(ctx, in)

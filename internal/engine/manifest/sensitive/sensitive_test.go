@@ -9,25 +9,25 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 )
 
 // files makes an input of files, for release shop in namespace shop.
-func files(t testing.TB, contents map[string]string) render.Input {
+func files(t testing.TB, contents map[string]string) spec.Input {
 	t.Helper()
 	artifact, err := source.Files(contents).Load(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	return render.Input{
-		Files:   render.Files{FS: artifact.FS},
-		Release: render.Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true},
+	return spec.Input{
+		Files:   spec.Files{FS: artifact.FS},
+		Release: spec.Release{Name: "shop", Namespace: "shop", Revision: 1, IsInstall: true},
 	}
 }
 
 // helmChart makes an input of a chart named app from its templates and other files.
-func helmChart(t testing.TB, contents map[string]string) render.Input {
+func helmChart(t testing.TB, contents map[string]string) spec.Input {
 	t.Helper()
 	all := map[string]string{"Chart.yaml": "apiVersion: v2\nname: app\nversion: 1.0.0\n"}
 	for name, content := range contents {
@@ -36,7 +36,7 @@ func helmChart(t testing.TB, contents map[string]string) render.Input {
 	return files(t, all)
 }
 
-func mustRender(t testing.TB, in render.Input) *render.Output {
+func mustRender(t testing.TB, in spec.Input) *spec.Output {
 	t.Helper()
 	out, err := new(Renderer).Render(t.Context(), in)
 	if err != nil {
@@ -146,7 +146,7 @@ func TestLookupsAreRemembered(t *testing.T) {
 		others = ` {{ (localLookup "v1" "Pod" "a" "b").n }}` +
 			`{{ range list "one" "two" }} {{ (lookupWithKubeConfig "v1" "Pod" "a" "b" .).n }}{{ end }}`
 	)
-	for want, in := range map[string]render.Input{
+	for want, in := range map[string]spec.Input{
 		"answers 1 1":             helmChart(t, map[string]string{"templates/a.yaml": head + own + own}),
 		"answers 1 2 3 4 1 2 3 4": files(t, map[string]string{".component-config.yaml": "", "a.yaml": head + own + others + own + others}),
 	} {

@@ -1,0 +1,161 @@
+package helm
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/hook"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+)
+
+// decode parses the objects of the rendered templates, in the order of their paths and documents.
+// It collects the problems of all documents.
+func (r *release) decode(templates map[string]string) ([]hook.Object, []error) {
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(templates)), func(name string) bool { return strings.HasPrefix(path.Base(name), "_") })
+	objects, problems := inParallel(names, func(name string) ([]hook.Object, error) { return r.decodeTemplate(name, templates[name]) })
+	return slices.Concat(objects...), problems
+}
+
+func (r *release) decodeTemplate(name, text string) ([]hook.Object, error) {
+	output := templateOutput{libraryOf(r.in), text}
+	documents, _ := r.cache.documents.get(output, func() ([]document, error) { return output.parse(), nil })
+	var objects []hook.Object
+	var problems []error
+	for i, parsed := range documents {
+		where := r.src.Origin(chartPath(r.src, name))
+		where.Document, where.Folder = i+1, object.ChartTemplates
+		found, err := parsed.objects(where)
+		objects = append(objects, found...)
+		problems = append(problems, object.Problems(err)...)
+	}
+	return objects, errors.Join(problems...)
+}
+
+// templateOutput is the text of an evaluated template.
+type templateOutput struct {
+	helm helmlib.Library
+	text string
+}
+
+// document is the content of a YAML document, or the reason why it has none.
+type document struct {
+	value any
+	err   error
+}
+
+func (t templateOutput) parse() []document {
+	var documents []document
+	for _, part := range t.helm.Split(t.text) {
+		// Helm adds this newline, too. It can be a part of a text in the last field.
+		text := []byte(part + "\n")
+		value, err := object.DecodeValue(text)
+		documents = append(documents, document{value, cmp.Or(err, object.CheckEndMarks(text))})
+	}
+	return documents
+}
+
+// objects returns copies of the objects in a document. The document determines whether it is a
+// hook. For a List, this is the List and not its items.
+func (d document) objects(where object.Origin) ([]hook.Object, error) {
+	if d.err != nil {
+		return nil, &object.Error{Origin: where, Err: fmt.Errorf("the rendered template is not valid YAML: %s", spec.ParserMessage(d.err))}
+	}
+	value := runtime.DeepCopyJSONValue(d.value)
+	if value == nil {
+		return nil, nil
+	}
+	content, ok := value.(map[string]any)
+	if !ok {
+		return nil, &object.Error{Origin: where, Err: errors.New("the rendered template is not a Kubernetes object (not a map)")}
+	}
+	if len(content) == 0 {
+		return nil, nil
+	}
+	return objectsOfDocument(where, content)
+}
+
+func objectsOfDocument(where object.Origin, content map[string]any) ([]hook.Object, error) {
+	settings := hook.SettingsOf(content)
+	if settings != nil && settings.IsSkipped() {
+		giveName(content)
+	}
+	found, err := object.FromMap(where, content)
+	if err != nil {
+		return nil, err
+	}
+
+	objects := make([]hook.Object, len(found))
+	for i, manifest := range found {
+		objects[i] = hook.Object{Manifest: manifest, Settings: settings}
+	}
+	return objects, nil
+}
+
+// giveName sets the name of an object that only has metadata.generateName. Test hooks may have it,
+// because they are not part of the inventory.
+func giveName(content map[string]any) {
+	metadata, _ := content["metadata"].(map[string]any)
+	if generated, ok := metadata["generateName"].(string); ok && metadata["name"] == nil {
+		metadata["name"] = generated + "*"
+	}
+}
+
+// definitionFile identifies a file of a crds/ folder. Two subcharts can have the same path, so the
+// key contains the address of the data, which the loaded chart keeps.
+type definitionFile struct {
+	origin object.Origin
+	data   *byte
+}
+
+func (r *release) decodeDefinitions(file helmlib.File) ([]object.Manifest, error) {
+	if len(file.Data) == 0 {
+		return nil, nil
+	}
+	key := definitionFile{r.src.Origin(chartPath(r.src, file.Name)), &file.Data[0]}
+	return r.loaded.definitions.get(key, func() ([]object.Manifest, error) {
+		found, err := object.Decode(key.origin, file.Data)
+		for i := range found {
+			found[i].Origin.Folder = object.ChartCRDs
+		}
+		return found, err
+	})
+}
+
+// crds returns the objects of the crds/ folders, which all renderings share. Several subcharts may
+// contain the same definition. As in Helm, the first one is used.
+func (r *release) crds() (manifests []object.Manifest, notes []string, problems []error) {
+	if r.in.Helm.SkipCRDs {
+		return nil, nil, nil
+	}
+	found, problems := inParallel(r.chart.CRDs, r.decodeDefinitions)
+	seen := map[object.ID]object.Manifest{}
+	texts := map[object.ID][]byte{}
+	for i, crd := range r.chart.CRDs {
+		for _, manifest := range found[i] {
+			first, again := seen[manifest.ID()]
+			switch {
+			case !again:
+				seen[manifest.ID()], texts[manifest.ID()] = manifest, crd.Data
+				manifests = append(manifests, manifest)
+			case first.Origin.File == manifest.Origin.File:
+				// A duplicate in the same file is a mistake, which the check for duplicates
+				// reports.
+				manifests = append(manifests, manifest)
+			case !bytes.Equal(texts[manifest.ID()], crd.Data):
+				notes = append(notes, fmt.Sprintf("%s from %s is ignored, because %s contains a different definition of it.",
+					manifest.ID(), manifest.Origin, first.Origin))
+			}
+		}
+	}
+	return manifests, notes, problems
+}

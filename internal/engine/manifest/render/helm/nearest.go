@@ -1,0 +1,93 @@
+package helm
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// nearestKey returns the path in the defaults that was probably meant; nil if none is close. That is a
+// similar key in the same map, or else the same key in another one.
+func nearestKey(defaults map[string]any, path jsonvalue.Path) jsonvalue.Path {
+	parent, key := path[:len(path)-1], path[len(path)-1]
+	content, _ := jsonvalue.ValueAt(defaults, parent.Pointer())
+	siblings, _ := content.(map[string]any)
+	var nearest jsonvalue.Path
+	// A third of the letters may differ.
+	least := len(key)/3 + 1
+	for _, sibling := range slices.Sorted(maps.Keys(siblings)) {
+		if d := editDistance(strings.ToLower(key), strings.ToLower(sibling)); d < least {
+			nearest, least = append(slices.Clip(parent), sibling), d
+		}
+	}
+	if nearest != nil {
+		return nearest
+	}
+	return movedKey(defaults, path)
+}
+
+// movedKey returns the place of a key that has moved into or out of other maps. It is nil if several
+// places are equally close.
+func movedKey(defaults map[string]any, path jsonvalue.Path) jsonvalue.Path {
+	var places []jsonvalue.Path
+	for _, place := range placesOf(defaults, path[len(path)-1], nil) {
+		if hasSteps(place, path) || hasSteps(path, place) {
+			places = append(places, place)
+		}
+	}
+	distance := func(place jsonvalue.Path) int { return max(len(place)-len(path), len(path)-len(place)) }
+	slices.SortFunc(places, func(a, b jsonvalue.Path) int { return cmp.Compare(distance(a), distance(b)) })
+	if len(places) == 0 || len(places) > 1 && distance(places[0]) == distance(places[1]) {
+		return nil
+	}
+	return places[0]
+}
+
+// placesOf returns the paths that end in a key, without those inside of lists.
+func placesOf(values map[string]any, key string, at jsonvalue.Path) []jsonvalue.Path {
+	var places []jsonvalue.Path
+	for name, value := range values {
+		path := append(slices.Clip(at), name)
+		if name == key {
+			places = append(places, path)
+		}
+		inner, _ := value.(map[string]any)
+		places = append(places, placesOf(inner, key, path)...)
+	}
+	return places
+}
+
+// hasSteps reports whether a path has all keys of another one, in their order.
+func hasSteps(path, steps jsonvalue.Path) bool {
+	for _, key := range path {
+		if len(steps) > 0 && steps[0] == key {
+			steps = steps[1:]
+		}
+	}
+	return len(steps) == 0
+}
+
+// editDistance counts the bytes to insert, remove, replace or swap so that two texts are equal.
+func editDistance(a, b string) int {
+	d := make([][]int, len(a)+1)
+	for i := range d {
+		d[i] = make([]int, len(b)+1)
+		for j := range d[i] {
+			switch {
+			case i == 0 || j == 0:
+				d[i][j] = i + j
+			case a[i-1] == b[j-1]:
+				d[i][j] = d[i-1][j-1]
+			default:
+				d[i][j] = 1 + min(d[i-1][j], d[i][j-1], d[i-1][j-1])
+				if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
+					d[i][j] = min(d[i][j], 1+d[i-2][j-2])
+				}
+			}
+		}
+	}
+	return d[len(a)][len(b)]
+}

@@ -1,0 +1,158 @@
+package helm
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/usage"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// chartKeys is what a chart and all of its subcharts say about the keys of values, whether these
+// enable them or not.
+type chartKeys struct {
+	defaults map[string]any
+	// subcharts are the JSON pointers to the values of subcharts. switches are those to the values that
+	// enable subcharts, and to their parents.
+	subcharts, switches map[string]bool
+}
+
+func keysOf(chart helmlib.Part) chartKeys {
+	k := chartKeys{subcharts: map[string]bool{"": true}, switches: map[string]bool{}}
+	k.defaults = k.enter(chart, nil)
+	return k
+}
+
+// enter notes the subcharts of a chart whose values are at a path. It returns the defaults of all.
+func (k chartKeys) enter(chart helmlib.Part, at jsonvalue.Path) map[string]any {
+	defaults := map[string]any{}
+	for _, subchart := range chart.Subcharts {
+		for _, key := range chart.KeysOf(subchart.Name) {
+			inner := append(slices.Clip(at), key)
+			k.subcharts[inner.Pointer()], defaults[key] = true, k.enter(subchart, inner)
+		}
+	}
+	for _, path := range chart.Switches() {
+		// Helm reads tags from the values of the root chart.
+		for _, full := range []jsonvalue.Path{path, slices.Concat(at, path)} {
+			for end := range full {
+				k.switches[full[:end+1].Pointer()] = true
+			}
+		}
+	}
+	return overlaid(defaults, chart.Defaults)
+}
+
+// overlaid merges the keys of two maps, without changing them.
+func overlaid(under, over map[string]any) map[string]any {
+	all := maps.Clone(under)
+	for key, value := range over {
+		below, isMap := all[key].(map[string]any)
+		if above, _ := value.(map[string]any); isMap {
+			value = overlaid(below, above)
+		}
+		all[key] = value
+	}
+	return all
+}
+
+// suspects returns the sorted paths of the values that the defaults lack. An empty map in the defaults
+// accepts any key.
+func (k chartKeys) suspects(values, defaults map[string]any, at jsonvalue.Path) []jsonvalue.Path {
+	if len(defaults) == 0 {
+		return nil
+	}
+	var found []jsonvalue.Path
+	for _, key := range slices.Sorted(maps.Keys(values)) {
+		path := append(slices.Clip(at), key)
+		if known, exists := defaults[key]; exists {
+			inner, _ := values[key].(map[string]any)
+			innerDefaults, _ := known.(map[string]any)
+			found = append(found, k.suspects(inner, innerDefaults, path)...)
+		} else if values[key] != nil && !k.switches[path.Pointer()] && !holdsAnchors(key) && !k.isGlobal(path) {
+			found = append(found, path)
+		}
+	}
+	return found
+}
+
+// holdsAnchors reports whether a key has one of the usual prefixes for YAML that only exists to be repeated.
+func holdsAnchors(key string) bool {
+	return strings.HasPrefix(key, "x-") || strings.HasPrefix(key, "_") || strings.HasPrefix(key, ".")
+}
+
+// isGlobal reports whether a path is the key global, which Helm defines for every chart.
+func (k chartKeys) isGlobal(path jsonvalue.Path) bool {
+	last := len(path) - 1
+	return path[last] == "global" && k.subcharts[path[:last].Pointer()]
+}
+
+// mayBeUsed reports whether a template may use a value, now or when some feature is switched on.
+func (k chartKeys) mayBeUsed(u *usage.Usage, path jsonvalue.Path) bool {
+	parent, key := path[:len(path)-1], path[len(path)-1]
+	// A map that is passed on whole would excuse every typo, also while its feature is switched off.
+	isTypo := misspells(path, nearestKey(k.defaults, path))
+	for start := range path {
+		if !k.subcharts[path[:start].Pointer()] {
+			continue
+		}
+		// Each chart on the way to the value has its own path for it.
+		inChart := parent[start:]
+		if isTypo && len(inChart) > 0 {
+			if u.Reads(inChart, key) {
+				return true
+			}
+		} else if u.MayUse(inChart, key) || isPassedOn(u, inChart) {
+			return true
+		}
+	}
+	return false
+}
+
+// isPassedOn reports whether a template may use the whole of a map that contains the one at a path.
+func isPassedOn(u *usage.Usage, path jsonvalue.Path) bool {
+	for end := 1; end < len(path); end++ {
+		if u.IsUsedWhole(path[:end]) {
+			return true
+		}
+	}
+	return false
+}
+
+// misspells reports whether a key has swapped two letters of its sibling, differs by one letter inside a
+// long word, or confuses enable and enabled. Real keys differ in other ways, as port and ports, cpu and gpu,
+// or ipv4Only and ipv6Only.
+func misspells(path, nearest jsonvalue.Path) bool {
+	if len(nearest) != len(path) {
+		return false
+	}
+	key, meant := path[len(path)-1], nearest[len(path)-1]
+	if editDistance(key, meant) != 1 || strings.ContainsAny(key+meant, "0123456789") {
+		return false
+	}
+	const longWord = 6
+	inside := min(len(key), len(meant)) >= longWord && key[0] == meant[0] && key[len(key)-1] == meant[len(meant)-1]
+	isSwitch := min(key, meant) == "enable" && max(key, meant) == "enabled"
+	return inside || isSwitch || slices.Equal(slices.Sorted(slices.Values([]byte(key))), slices.Sorted(slices.Values([]byte(meant))))
+}
+
+// usageOf reads the templates of a chart, and the values and files that it can pass to tpl.
+func usageOf(chart helmlib.Part, values map[string]any) *usage.Usage {
+	u := usage.New()
+	addTexts := func(values map[string]any) {
+		for _, text := range jsonvalue.Texts(values) {
+			u.Add("value", text)
+		}
+	}
+	addTexts(values)
+	for open := []helmlib.Part{chart}; len(open) > 0; open = append(open[1:], open[0].Subcharts...) {
+		part := open[0]
+		addTexts(part.Defaults)
+		for _, file := range slices.Concat(part.Templates, part.Files) {
+			u.Add(part.Folder+file.Name, string(file.Data))
+		}
+	}
+	return u
+}

@@ -1,0 +1,95 @@
+package helm
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// maxTrials is the maximum number of renderings without some keys. Keys that these do not settle count as used.
+const maxTrials = 8
+
+// UnusedValues returns the keys of [spec.Helm.Examine] that have no effect on a chart.
+//
+// A key of the values is unused if the defaults of the chart lack it, no template may read it, and the
+// chart renders the same without it. The rendering alone would also blame the keys of a feature that is
+// switched off. The templates alone do not show what a computed key reads.
+func UnusedValues(ctx context.Context, cache *Cache, in spec.Input, src tree.Tree) ([]spec.UnusedValue, error) {
+	loaded, err := loadChart(cache, in, src)
+	if err != nil {
+		return nil, err
+	}
+	keys := keysOf(loaded.Content)
+	suspects := keys.suspects(in.Helm.Examine, keys.defaults, nil)
+	if len(suspects) > 0 {
+		u := usageOf(loaded.Content, in.Values)
+		suspects = slices.DeleteFunc(suspects, func(path jsonvalue.Path) bool { return keys.mayBeUsed(u, path) })
+	}
+	if len(suspects) == 0 {
+		return nil, nil
+	}
+	t := &trials{cache: cache, in: in, src: src, now: time.Now(), left: maxTrials}
+	t.in.Helm.SkipSchema = true
+	if t.texts, t.in.Generated, err = t.without(nil); err != nil {
+		return nil, err
+	}
+	var unused []spec.UnusedValue
+	for _, path := range t.ineffective(ctx, suspects) {
+		unused = append(unused, spec.UnusedValue{Path: path, Nearest: nearestKey(keys.defaults, path)})
+	}
+	return unused, nil
+}
+
+// trials evaluates a chart without some values, always with the same time and generated values.
+type trials struct {
+	cache *Cache
+	in    spec.Input
+	src   tree.Tree
+	now   time.Time
+	// texts is the output of the templates with all values.
+	texts map[string]string
+	left  int
+}
+
+// ineffective returns the suspects without which the output is the same. If it differs, it bisects them.
+func (t *trials) ineffective(ctx context.Context, suspects []jsonvalue.Path) []jsonvalue.Path {
+	if t.left == 0 || ctx.Err() != nil {
+		return nil
+	}
+	t.left--
+	if texts, _, err := t.without(suspects); err == nil && maps.Equal(texts, t.texts) {
+		return suspects
+	}
+	if len(suspects) == 1 {
+		return nil
+	}
+	half := len(suspects) / 2
+	return slices.Concat(t.ineffective(ctx, suspects[:half]), t.ineffective(ctx, suspects[half:]))
+}
+
+// without returns the output of each template for the values without some keys.
+func (t *trials) without(paths []jsonvalue.Path) (map[string]string, component.Generated, error) {
+	in := t.in
+	in.Values = jsonvalue.Map(in.Values, func(leaf any) any { return leaf }).(map[string]any)
+	for _, path := range paths {
+		parent, _ := jsonvalue.ValueAt(in.Values, path[:len(path)-1].Pointer())
+		if siblings, ok := parent.(map[string]any); ok {
+			delete(siblings, path[len(path)-1])
+		}
+	}
+	r, err := newRelease(t.cache, in, t.src)
+	if err != nil {
+		return nil, nil, err
+	}
+	texts, session, err := r.execute(t.now)
+	if err != nil {
+		return nil, nil, err
+	}
+	return texts, session.Values(), nil
+}

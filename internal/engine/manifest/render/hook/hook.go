@@ -1,0 +1,204 @@
+// Package hook turns the annotations of Helm hooks into orders and policies (CONTRACT.md, "Helm hooks").
+// It renders nothing, so it also serves the code that runs hooks from a record.
+package hook
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// Helm's own annotations.
+const (
+	helmHook             = "helm.sh/hook"
+	helmHookWeight       = "helm.sh/hook-weight"
+	helmHookDeletePolicy = "helm.sh/hook-delete-policy"
+	helmResourcePolicy   = "helm.sh/resource-policy"
+)
+
+// hookEvents maps the events of Helm 3 to the names that this package uses.
+var hookEvents = map[string]string{
+	"pre-install": "pre-install", "post-install": "post-install",
+	"pre-upgrade": "pre-upgrade", "post-upgrade": "post-upgrade",
+	"pre-delete": "pre-delete", "post-delete": "post-delete",
+	"pre-rollback": "pre-rollback", "post-rollback": "post-rollback",
+	"test": "test", "test-success": "test",
+}
+
+// Object is an object from a template.
+type Object struct {
+	object.Manifest
+	// Settings is nil for an object that is not a Helm hook.
+	Settings *Settings
+}
+
+// Settings contains the annotations of a Helm hook.
+type Settings struct {
+	events         []string
+	weight         int
+	deletePolicies []string
+	// unknown is an event that Helm does not know. Such a hook has no events.
+	unknown string
+}
+
+// SettingsOf reads the hook annotations of a document; nil if it is not a hook. As in Helm, an invalid
+// weight counts as 0.
+func SettingsOf(content map[string]any) *Settings {
+	annotation := func(name string) string {
+		text, _, _ := unstructured.NestedFieldNoCopy(content, "metadata", "annotations", name)
+		value, _ := text.(string)
+		return value
+	}
+	events := annotation(helmHook)
+	if events == "" {
+		return nil
+	}
+	found := &Settings{deletePolicies: words(annotation(helmHookDeletePolicy))}
+	found.weight, _ = strconv.Atoi(annotation(helmHookWeight))
+	for _, word := range words(events) {
+		event, ok := hookEvents[word]
+		if !ok {
+			return &Settings{unknown: strconv.Quote(word)}
+		}
+		found.events = append(found.events, event)
+	}
+	return found
+}
+
+// words splits a comma-separated annotation in the same way as Helm.
+func words(text string) []string {
+	if text == "" {
+		return nil
+	}
+	parts := strings.Split(text, ",")
+	for i, part := range parts {
+		parts[i] = strings.ToLower(strings.TrimSpace(part))
+	}
+	return parts
+}
+
+// On reports whether the hook has one of the events.
+func (h *Settings) On(events ...string) bool {
+	return slices.ContainsFunc(events, func(event string) bool { return slices.Contains(h.events, event) })
+}
+
+func (h *Settings) early() bool   { return h.On("pre-install", "pre-upgrade") }
+func (h *Settings) late() bool    { return h.On("post-install", "post-upgrade") }
+func (h *Settings) install() bool { return h.On("pre-install", "post-install") }
+func (h *Settings) upgrade() bool { return h.On("pre-upgrade", "post-upgrade") }
+func (h *Settings) applied() bool { return h.early() || h.late() }
+func (h *Settings) onDelete() bool {
+	return h.On(PreDelete, PostDelete)
+}
+
+// IsSkipped reports whether the hook is only for tests, rollbacks or unknown events.
+func (h *Settings) IsSkipped() bool { return !h.applied() && !h.onDelete() }
+
+// The events on which hooks run when a component is deleted.
+const (
+	PreDelete  = "pre-delete"
+	PostDelete = "post-delete"
+)
+
+// deleteHooks returns the copies of a hook that are applied on deletion, one for each event. The
+// weight of the hook determines its order within an event.
+func deleteHooks(options Options, t Object, span int) []ForEvent {
+	var hooks []ForEvent
+	for _, event := range []string{PreDelete, PostDelete} {
+		if !t.Settings.On(event) {
+			continue
+		}
+		copied := object.Manifest{Object: t.Object.DeepCopy(), Origin: t.Origin, Substituted: t.Substituted, Notes: t.Notes}
+		annotations := map[string]string{"apply-order": strconv.Itoa(t.Settings.offset())}
+		if !holdsOthers(t.Object) {
+			annotations["update-policy"] = "recreate"
+			if slices.Contains(t.Settings.deletePolicies, "hook-succeeded") {
+				annotations["purge-order"] = strconv.Itoa(2*span + 1)
+			}
+		}
+		if keeps(t.Object) {
+			annotations["delete-policy"] = "orphan"
+		}
+		annotate(copied, options, annotations)
+		hooks = append(hooks, ForEvent{Manifest: copied, Event: event})
+	}
+	return hooks
+}
+
+// largestWeight limits the weights that become orders. Orders have 16 bits, and twice the span is used.
+const largestWeight = 16_000
+
+// usualSpan is the largest weight for which the orders have room, unless a chart uses larger ones.
+const usualSpan = 100
+
+func (h *Settings) offset() int { return min(max(h.weight, -largestWeight), largestWeight) }
+
+// order returns the position of a hook before or after wave 0.
+func (h *Settings) order(early bool, span int) int {
+	if early {
+		return h.offset() - span - 1
+	}
+	return h.offset() + span + 1
+}
+
+// hookAnnotations returns the annotations for the earliest order and the policies of a hook. They are
+// part of the digests in existing records, so a change would start a new revision and run the hooks.
+//
+// A hook is recreated regardless of its delete policy, because Helm never patches a hook, and a Job
+// cannot be patched. Kinds whose deletion also deletes other objects are updated in place and kept.
+func hookAnnotations(t Object, span int) map[string]string {
+	annotations := map[string]string{
+		"apply-order":      strconv.Itoa(t.Settings.order(t.Settings.early(), span)),
+		"reconcile-policy": "once",
+	}
+	if t.Settings.upgrade() {
+		annotations["reconcile-policy"] = "on-object-or-component-change"
+	}
+	if holdsOthers(t.Object) {
+		return annotations
+	}
+	annotations["update-policy"] = "recreate"
+	if slices.Contains(t.Settings.deletePolicies, "hook-succeeded") {
+		annotations["purge-order"] = strconv.Itoa(2*span + 1)
+		if !t.Settings.late() {
+			annotations["purge-order"] = "-1"
+		}
+	}
+	return annotations
+}
+
+// holdsOthers reports whether the deletion of an object also deletes other objects or data.
+func holdsOthers(obj *unstructured.Unstructured) bool {
+	switch obj.GroupVersionKind().GroupKind().String() {
+	case "Namespace", "PersistentVolume", "PersistentVolumeClaim", crd.Kind.String(), "APIService.apiregistration.k8s.io":
+		return true
+	}
+	return false
+}
+
+func keeps(obj *unstructured.Unstructured) bool {
+	return strings.EqualFold(strings.TrimSpace(obj.GetAnnotations()[helmResourcePolicy]), "keep")
+}
+
+// annotate sets policy annotations that the object does not have under any prefix.
+func annotate(manifest object.Manifest, options Options, annotations map[string]string) {
+	prefix := options.AnnotationPrefix
+	if options.FormerPolicies && prefix == object.AnnotationPrefix {
+		prefix = object.OperatorPrefix
+	}
+	all := manifest.Object.GetAnnotations()
+	if all == nil {
+		all = map[string]string{}
+	}
+	for name, value := range annotations {
+		if key, _ := object.Annotation(all, options.AnnotationPrefix, name); key == "" {
+			all[prefix+"/"+name] = value
+		}
+	}
+	manifest.Object.SetAnnotations(all)
+}

@@ -1,0 +1,167 @@
+package hook
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib"
+)
+
+// ForEvent is a hook for one event that has no entry of its own in the inventory. It runs when the
+// component is deleted, or it shares its ID with another object.
+type ForEvent struct {
+	object.Manifest
+	Event string
+}
+
+// Options are the parts of a rendering's input that decide about hooks.
+type Options struct {
+	// IsInstall is false for an upgrade.
+	IsInstall bool
+	// AnnotationPrefix is the prefix of policy annotations.
+	AnnotationPrefix string
+	// FormerPolicies writes the policies under [object.OperatorPrefix] instead of the default prefix.
+	FormerPolicies bool
+}
+
+// Placement contains the objects of a chart by the time at which they are applied.
+type Placement struct {
+	Manifests []object.Manifest
+	Hooks     []ForEvent
+	Notes     []string
+}
+
+// Place says when the objects of a chart are applied (CONTRACT.md, "Helm hooks"). Existing
+// annotations of the chart take precedence.
+func Place(options Options, crds []object.Manifest, objects []Object) Placement {
+	span := usualSpan
+	for _, t := range objects {
+		if t.Settings != nil && !t.Settings.IsSkipped() {
+			span = max(span, t.Settings.offset(), -t.Settings.offset())
+		}
+	}
+	var out Placement
+	for _, crd := range crds {
+		annotate(crd, options, map[string]string{"apply-order": strconv.Itoa(-2*span - 2), "delete-policy": "orphan"})
+		out.Manifests = append(out.Manifests, crd)
+	}
+	var applied []Object
+	for _, t := range objects {
+		if t.Settings != nil {
+			if t.Settings.unknown != "" {
+				out.Notes = append(out.Notes,
+					fmt.Sprintf("%s from %s is skipped, because Helm has no hook event %s.", t.ID(), t.Origin, t.Settings.unknown))
+			}
+			out.Hooks = append(out.Hooks, deleteHooks(options, t, span)...)
+			if !t.Settings.applied() || options.IsInstall && !t.Settings.install() {
+				continue
+			}
+			t.Hook, t.Object = stepsOf(options, t, span), t.Object.DeepCopy()
+			annotate(t.Manifest, options, hookAnnotations(t, span))
+		}
+		if keeps(t.Object) {
+			annotate(t.Manifest, options, map[string]string{"delete-policy": "orphan"})
+		}
+		applied = append(applied, t)
+	}
+	out.add(applied, options.IsInstall)
+	return out
+}
+
+// stepsOf returns how a hook runs in the rendered revision. It returns nil for a hook with its own
+// reconcile-policy, which is applied like any other object.
+func stepsOf(options Options, t Object, span int) *object.Hook {
+	own := func(name string) bool {
+		key, _ := object.Annotation(t.Object.GetAnnotations(), options.AnnotationPrefix, name)
+		return key != ""
+	}
+	if own("reconcile-policy") {
+		return nil
+	}
+	before, after := "pre-upgrade", "post-upgrade"
+	if options.IsInstall {
+		before, after = "pre-install", "post-install"
+	}
+	steps := t.Settings.describe(t.Object, own("purge-order"))
+	for _, event := range []string{before, after} {
+		if !t.Settings.On(event) {
+			continue
+		}
+		steps.Orders[event] = t.Settings.order(event == before, span)
+		if key, order := object.Annotation(t.Object.GetAnnotations(), options.AnnotationPrefix, "apply-order"); key != "" {
+			// An invalid order is refused together with the other annotations.
+			steps.Orders[event], _ = strconv.Atoi(order)
+			steps.InWave = true
+			break
+		}
+	}
+	steps.Dormant = len(steps.Orders) == 0
+	return steps
+}
+
+// describe returns what is the same for all events of a hook.
+func (h *Settings) describe(obj *unstructured.Unstructured, ownPurge bool) *object.Hook {
+	return &object.Hook{
+		Orders: map[string]int{}, Weight: h.weight, KindRank: helmlib.KindRank(obj.GetKind()),
+		InWave:    obj.GetAnnotations()[component.DependsOnAnnotation] != "",
+		Temporary: slices.Contains(h.deletePolicies, "hook-succeeded") && !holdsOthers(obj) && !ownPurge,
+	}
+}
+
+// OfDeletion returns how a hook runs that a record has kept for the deletion.
+func OfDeletion(obj *unstructured.Unstructured, policies component.Policies) *object.Hook {
+	// The items of a List have no annotations of Helm.
+	found := cmp.Or(SettingsOf(obj.Object), &Settings{})
+	return found.describe(obj, policies.PurgeOrder != nil && *policies.PurgeOrder <= 2*usualSpan)
+}
+
+// turn says when an object of a chart is applied. Of several objects with the same ID, the one with the
+// highest value gets the entry in the inventory.
+type turn int
+
+const (
+	notInThisRevision turn = iota
+	onlyBeforeWaves
+	asOtherHook
+	asRegularObject
+)
+
+func turnOf(t Object, install bool) turn {
+	switch {
+	case t.Settings == nil:
+		return asRegularObject
+	case !install && !t.Settings.upgrade():
+		return notInThisRevision
+	case t.Hook != nil && !t.Hook.InWave && slices.Max(slices.Collect(maps.Values(t.Hook.Orders))) < 0:
+		return onlyBeforeWaves
+	}
+	return asOtherHook
+}
+
+// add adds the objects of a revision. A hook that runs before the waves may share its ID with a later
+// object. Other objects with the same ID stay in the manifests, and are refused as duplicates.
+func (p *Placement) add(objects []Object, install bool) {
+	highest, added := map[object.ID]turn{}, map[object.ID]bool{}
+	for _, t := range objects {
+		highest[t.ID()] = max(highest[t.ID()], turnOf(t, install))
+	}
+	for _, t := range objects {
+		switch id, own := t.ID(), turnOf(t, install); {
+		case own == notInThisRevision && (own < highest[id] || added[id]):
+		case own == onlyBeforeWaves && own < highest[id]:
+			t.Hook.Twin = true
+			for event := range t.Hook.Orders {
+				p.Hooks = append(p.Hooks, ForEvent{Manifest: t.Manifest, Event: event})
+			}
+		default:
+			p.Manifests, added[id] = append(p.Manifests, t.Manifest), true
+		}
+	}
+}

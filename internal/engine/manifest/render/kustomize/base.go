@@ -1,0 +1,167 @@
+package kustomize
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io/fs"
+	"net/url"
+	"path"
+	"path/filepath"
+	"runtime"
+	"strconv"
+	"strings"
+
+	"sigs.k8s.io/kustomize/api/resource"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// BasesFolder has a folder for each base in git. It stands for the root of the repository.
+const BasesFolder = ".component-bases"
+
+// gitBase returns the base that an entry of a kustomization file refers to, if it can be one in git.
+//
+// A base in git is downloaded before the rendering, so that the digest of the source covers it. [Needs]
+// names the base and a folder for its files. Kustomize sees the path of that folder instead of the URL.
+func gitBase(list entryList, entry string) (component.GitBase, bool) {
+	address := strings.TrimSpace(entry)
+	if strings.HasPrefix(strings.ToLower(address), "git::") {
+		address = address[len("git::"):]
+	}
+	// This is the only way to the parser of kustomize. It names the root of a repository after a
+	// placeholder. On Windows, every path begins with that name.
+	origin := new(resource.Origin).Append(address)
+	folder := filepath.ToSlash(origin.Path)
+	if runtime.GOOS == "windows" || !strings.Contains(address, "notCloned") {
+		folder = strings.TrimPrefix(folder, "notCloned")
+	}
+	if origin.Repo == "" || strings.HasPrefix(origin.Repo, "file://") || list.kind == fileEntry || list.kind == patchEntry {
+		return component.GitBase{}, false
+	}
+	base := component.GitBase{Repository: origin.Repo, Ref: origin.Ref, Path: path.Clean("./" + folder), Submodules: hasSubmodules(address)}
+	if rest, ok := strings.CutPrefix(base.Repository, "github.com:"); ok {
+		base.Repository = "git@github.com:" + rest
+	}
+	if list.kind == manifestEntry && mayBeFile(entry) {
+		if location, _, _ := strings.Cut(address, "?"); object.IsManifestFile(location) {
+			return component.GitBase{}, false
+		}
+		base.OrFile = address
+	}
+	// Kustomize takes it for a cycle if a base contains a folder that leads to it. So each has its own copy.
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q %t", baseName(base, base.Path), base.Submodules))
+	base.Folder, base.Name = fmt.Sprintf("%s/%x", BasesFolder, sum[:8]), baseName(base, base.Path)
+	return base, true
+}
+
+// hasSubmodules reports whether the URL of a base asks for submodules, which is the default.
+func hasSubmodules(address string) bool {
+	_, query, _ := strings.Cut(address, "?")
+	values, _ := url.ParseQuery(query)
+	wanted, err := strconv.ParseBool(values.Get("submodules"))
+	return wanted || err != nil
+}
+
+// mayBeFile reports whether an entry is an HTTP URL without any mark for the root of a repository.
+func mayBeFile(entry string) bool {
+	parsed, err := url.Parse(strings.TrimSpace(entry))
+	if err != nil {
+		return isAddress(entry)
+	}
+	return isAddress(entry) && !strings.Contains(parsed.Path, "//") && !strings.Contains(parsed.Path+"/", ".git/") &&
+		!strings.Contains(parsed.Path, "/_git/")
+}
+
+// baseName returns the URL of a file or folder in the repository of a base, without credentials.
+func baseName(base component.GitBase, inside string) string {
+	name := publicRepository(base)
+	if inside != "." {
+		name += "//" + inside
+	}
+	if base.Ref != "" {
+		name += "?ref=" + base.Ref
+	}
+	return name
+}
+
+func publicRepository(base component.GitBase) string {
+	if isAddress(base.Repository) {
+		return withoutSecrets(base.Repository)
+	}
+	return object.StripCredentials(base.Repository)
+}
+
+// treeOf returns the root of the repository that a path belongs to: the folder of a base, or "." for
+// the source itself. inside is the path in that repository.
+func treeOf(name string) (root, inside string) {
+	parts := strings.SplitN(name+"/", "/", 3)
+	if len(parts) < 3 || parts[0] != BasesFolder {
+		return ".", name
+	}
+	return path.Join(parts[0], parts[1]), path.Clean(parts[2])
+}
+
+// leavesBase reports whether a path in a kustomization of a base in git leads outside its repository.
+func leavesBase(folder, entry string) bool {
+	root, inside := treeOf(folder)
+	entry = filepath.ToSlash(entry)
+	return root != "." && (path.IsAbs(entry) || !fs.ValidPath(path.Join(inside, entry)))
+}
+
+// gitBases are the bases of a build, by their folders.
+type gitBases map[string]component.GitBase
+
+// nameOf returns the URL of a file that belongs to a base.
+func (b gitBases) nameOf(file string) (string, bool) {
+	root, inside := treeOf(file)
+	base, found := b[root]
+	return baseName(base, inside), found
+}
+
+// urlsFor replaces the folders of bases in a message by the URLs of their repositories.
+func (b gitBases) urlsFor(text string) string {
+	for folder, base := range b {
+		text = strings.ReplaceAll(text, folder, publicRepository(base)+"/")
+	}
+	return text
+}
+
+// restoreOrigins names the repositories in the annotations of buildMetadata, as kustomize does. It gives
+// their paths slashes, so that objects are the same on Windows. root is the folder of the build.
+func (b gitBases) restoreOrigins(root string, built *resource.Resource) error {
+	origin, err := built.GetOrigin()
+	if err == nil && origin != nil && b.restore(root, origin) {
+		if err := built.SetOrigin(origin); err != nil {
+			return err
+		}
+	}
+	// An annotation that cannot be read comes from the manifest, and stays.
+	steps, _ := built.GetTransformations()
+	restored := false
+	for _, step := range steps {
+		restored = step != nil && b.restore(root, step) || restored
+	}
+	if !restored {
+		return nil
+	}
+	err = built.ClearTransformations()
+	for i := 0; err == nil && i < len(steps); i++ {
+		err = built.AddTransformation(steps[i])
+	}
+	return err
+}
+
+// restore corrects one origin, and reports whether it has changed.
+func (b gitBases) restore(root string, origin *resource.Origin) bool {
+	before := *origin
+	origin.Path, origin.ConfiguredIn = filepath.ToSlash(origin.Path), filepath.ToSlash(origin.ConfiguredIn)
+	for _, file := range []*string{&origin.Path, &origin.ConfiguredIn} {
+		folder, inside := treeOf(path.Join(root, *file))
+		if base, found := b[folder]; found {
+			*file, origin.Repo, origin.Ref = inside, publicRepository(base), base.Ref
+			return true
+		}
+	}
+	return *origin != before
+}

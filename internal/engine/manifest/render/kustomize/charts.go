@@ -1,0 +1,207 @@
+package kustomize
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/kustomize/api/konfig"
+	"sigs.k8s.io/kustomize/api/types"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/hook"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
+)
+
+// inflated is what the entries of helmCharts have added to a build. Kustomize would run the command
+// helm for them. Instead, they are rendered here, and kustomize sees the result as a file.
+type inflated struct {
+	// Pass has no objects until kustomize has built them.
+	helm.Pass
+	// inheriting counts the charts that take their namespace from a kustomization further out.
+	inheriting int
+	// namespaces contains this namespace for each folder that leads to such a chart.
+	namespaces map[string]string
+	// definitions are the objects of crds/ folders.
+	definitions map[object.ID]bool
+	// clock is the time of a second pass; zero in the first one.
+	clock time.Time
+}
+
+// chartFolder returns the folder in which kustomize looks for a chart. It is not valid outside the
+// source.
+func chartFolder(folder string, k *types.Kustomization, entry types.HelmChart) (string, bool) {
+	home := types.HelmDefaultHome
+	if k.HelmGlobals != nil {
+		home = cmp.Or(k.HelmGlobals.ChartHome, home)
+	}
+	if entry.Repo != "" && entry.Version != "" {
+		home = path.Join(home, entry.Name+"-"+entry.Version)
+	}
+	at := path.Join(folder, home, entry.Name)
+	return at, entry.Name != "" && !path.IsAbs(home) && fs.ValidPath(at) && !leavesBase(folder, path.Join(home, entry.Name))
+}
+
+// inflate replaces the helmCharts of a kustomization file by a resource with their objects.
+func (s *surveyed) inflate(folder, file string) error {
+	if s.src.Evaluated != nil {
+		return errors.New("charts cannot be part of a kustomization with templates. Remove values from the component, " +
+			"and use valuesFile or post_build")
+	}
+	var k types.Kustomization
+	text, err := s.readFile(file)
+	if err := errors.Join(err, k.Unmarshal(text)); err != nil {
+		return err
+	}
+	k.FixKustomization()
+	for i, entry := range k.HelmCharts {
+		if entry.Namespace == "" {
+			s.charts.inheriting++
+		}
+		manifests, err := s.chart(folder, &k, entry)
+		name := fmt.Sprintf("component-chart-%d.yaml", i+1)
+		if err == nil {
+			s.remotes.files[path.Join(folder, name)], err = s.asResource(manifests)
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", entry.Name, err)
+		}
+		k.Resources = append(k.Resources, name)
+	}
+	k.HelmCharts = nil
+	s.remotes.files[file], err = json.Marshal(k)
+	return err
+}
+
+// revisit refuses to use the charts of a folder in a second namespace, because they are rendered once.
+func (s *surveyed) revisit(folder string) {
+	before, inherits := s.charts.namespaces[folder]
+	if !inherits {
+		return
+	}
+	if s.charts.inheriting++; before != s.namespace {
+		s.refuse(tree.KustomizationFile(s.src.FS, folder),
+			fmt.Errorf("helmCharts: the charts are used in the namespaces %q and %q. Use one component for each namespace", before, s.namespace))
+	}
+}
+
+// chartInput returns the input for the chart of an entry.
+func (s *surveyed) chartInput(folder string, k *types.Kustomization, entry types.HelmChart) (in spec.Input, err error) {
+	at, valid := chartFolder(folder, k, entry)
+	switch {
+	case !valid:
+		return in, errors.New("name and chartHome must lead to a folder inside the source")
+	case strings.Contains(entry.NameTemplate, "{{"):
+		return in, errors.New("nameTemplate cannot contain a template. Use releaseName")
+	case !tree.Exists(s.src.FS, path.Join(at, "Chart.yaml")):
+		return in, fmt.Errorf("the source has no chart in %q. Add the chart, or name its repo and set dependency_update = true in the component", at)
+	}
+	in = s.in
+	in.Files.Path, in.Post, in.Helm.Integers, in.Helm.SkipCRDs = at, nil, nil, !entry.IncludeCRDs
+	// These are the defaults of `helm template`.
+	in.Release.Name = cmp.Or(entry.ReleaseName, entry.NameTemplate, "release-name")
+	in.Release.Namespace = cmp.Or(entry.Namespace, s.namespace, in.Release.Namespace)
+	in.Release.KubeVersion = cmp.Or(entry.KubeVersion, in.Release.KubeVersion)
+	if len(in.Release.APIVersions) == 0 {
+		in.Release.APIVersions = helm.DefaultAPIVersions()
+	}
+	in.Release.APIVersions = slices.Concat(in.Release.APIVersions, entry.ApiVersions)
+	in.Values, err = entryValues(s.src.FS, folder, at, entry)
+	return in, err
+}
+
+// chart renders the chart of an entry.
+func (s *surveyed) chart(folder string, k *types.Kustomization, entry types.HelmChart) ([]object.Manifest, error) {
+	in, err := s.chartInput(folder, k, entry)
+	if err != nil {
+		return nil, err
+	}
+	// Two releases of one chart must not share their passwords.
+	scope := path.Join("helmCharts", in.Release.Namespace, in.Release.Name, entry.Name) + "#"
+	in.Generated = rescoped(s.in.Generated, scope, "")
+	src := s.src
+	src.Path = in.Files.Path
+	pass, err := helm.RenderPass(s.remotes.ctx, s.cache, in, src, s.charts.clock)
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(s.charts.Generated, rescoped(pass.Generated, "", scope))
+	s.charts.ChartName, s.charts.Notes = pass.ChartName, append(s.charts.Notes, pass.Notes...)
+	s.charts.Repeatable = s.charts.Repeatable && pass.Repeatable
+	manifests := pass.CRDs
+	for _, crd := range pass.CRDs {
+		s.charts.definitions[crd.ID()] = true
+	}
+	for _, t := range pass.Objects {
+		if t.Settings == nil || !entry.SkipHooks && (!entry.SkipTests || !t.Settings.On(hook.Test)) {
+			manifests = append(manifests, t.Manifest)
+		}
+	}
+	return manifests, nil
+}
+
+// rescoped returns the values whose identities begin with one prefix, under another prefix.
+func rescoped(values component.Generated, from, to string) component.Generated {
+	found := component.Generated{}
+	for id, value := range values {
+		if own, ok := strings.CutPrefix(id, from); ok {
+			if value.SignedBy != "" {
+				value.SignedBy = to + strings.TrimPrefix(value.SignedBy, from)
+			}
+			found[to+own] = value
+		}
+	}
+	return found
+}
+
+// asResource returns a file with objects, marked so that kustomize leaves their namespaces alone.
+func (s *surveyed) asResource(manifests []object.Manifest) ([]byte, error) {
+	text := []byte{}
+	for _, manifest := range manifests {
+		content := manifest.Object.Object
+		if annotations, _, _ := unstructured.NestedFieldNoCopy(content, "metadata", "annotations"); annotations == nil {
+			unstructured.RemoveNestedField(content, "metadata", "annotations")
+		}
+		if unstructured.SetNestedField(content, "true", "metadata", "annotations", konfig.HelmGeneratedAnnotation) != nil {
+			return nil, fmt.Errorf("%s: metadata.annotations is not a map", manifest.ID())
+		}
+		document, err := yaml.Marshal(content)
+		if err != nil {
+			return nil, err
+		}
+		text = append(append(text, "---\n"...), document...)
+		s.written = append(s.written, writtenObject{id: manifest.ID(), origin: manifest.Origin})
+	}
+	return text, nil
+}
+
+// finish treats the objects of the build like those of a chart, so that hooks run at their time.
+func (c *inflated) finish(ctx context.Context, in spec.Input, built []object.Manifest, incomplete bool) (*spec.Output, error) {
+	var others []object.Manifest
+	for _, manifest := range built {
+		if c.definitions[manifest.ID()] {
+			c.CRDs = append(c.CRDs, manifest)
+		} else {
+			others = append(others, manifest)
+		}
+	}
+	others, problems := spec.PostBuild(ctx, in, others, incomplete)
+	for _, manifest := range others {
+		c.Objects = append(c.Objects, hook.Object{Manifest: manifest, Settings: hook.SettingsOf(manifest.Object.Object)})
+	}
+	out, err := c.Output(in)
+	return out, errors.Join(append(problems, object.Problems(err)...)...)
+}

@@ -1,0 +1,141 @@
+package kustomize
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
+)
+
+// kustomizeNoise are parts of the messages of kustomize, with their replacements. They are quotes
+// from files, which may be Secrets, and internal details of kustomize.
+var kustomizeNoise = []struct {
+	pattern     *regexp.Regexp
+	replacement string
+}{
+	// The configuration of a built-in plugin.
+	{regexp.MustCompile("(?s) with config: `.*?`"), ""},
+	{regexp.MustCompile(`(?s)literal sources \[.*\]: invalid literal source .*, expected key=value`), "a literal is not of the form key=value"},
+	{regexp.MustCompile(`(?s) from \[patch: ".*"\]`), ""},
+	// Scalars that the YAML library quotes.
+	{regexp.MustCompile("(!!\\w+) `[^`]*`"), "$1"},
+	{regexp.MustCompile(`(?s): value: \{.*?\}`), ""},
+	{regexp.MustCompile(`(?s)line \[[\d ]*\] has invalid utf8 bytes.*`), "a line is not UTF-8"},
+	{regexp.MustCompile(`(?s): node contents:.*`), ""},
+	// Types and addresses of Go.
+	{regexp.MustCompile(`generator &\{.*?\}: `), "a generator: "},
+	{regexp.MustCompile(`resid\.ResId\{Gvk:resid\.Gvk\{.*?Kind:"([^"]*)".*?\}, Name:"([^"]*)", Namespace:"[^"]*"\}`), "$1 $2"},
+	// The path to an error in another folder, with the remark that the folder is not a file.
+	{regexp.MustCompile(`(?:accumulating resources: )?accumulation err='accumulating resources from '[^']*': '[^']*' must resolve to a file': ` +
+		`recursed (?:accumulation of|merging from) path '([^']*)': `), "in $1: "},
+	// The prefix from [localEntries].
+	{regexp.MustCompile(`'\./`), "'"},
+	{regexp.MustCompile(`\s*internal\.config\.kubernetes\.io/\S+`), ""},
+	{regexp.MustCompile(regexp.QuoteMeta(sourceRoot) + "/"), ""},
+	{regexp.MustCompile(regexp.QuoteMeta(sourceRoot)), "."},
+}
+
+// windowsPath matches a path in a message of kustomize on Windows.
+var windowsPath = regexp.MustCompile(regexp.QuoteMeta(`\`+sourceRoot[1:]) + `[^'":\n]*`)
+
+// kustomizeError makes a message of kustomize readable: it contains the ids of objects and the
+// files that define them.
+func kustomizeError(seen *surveyed, err error) error {
+	text := windowsPath.ReplaceAllStringFunc(namesForObjects(seen, err.Error()), filepath.ToSlash)
+	for _, noise := range kustomizeNoise {
+		text = noise.pattern.ReplaceAllString(text, noise.replacement)
+	}
+	text = seen.remotes.addressesFor(namesOfTemplates(seen.src, strings.TrimSpace(spec.Shorten(seen.bases.urlsFor(text)))))
+	return &object.Error{Origin: seen.root(), Err: errors.New(text)}
+}
+
+// namesForObjects replaces objects, which kustomize prints as JSON, by their names.
+func namesForObjects(seen *surveyed, text string) string {
+	var out strings.Builder
+	for text != "" {
+		start := strings.IndexAny(text, "{[")
+		if start < 0 {
+			break
+		}
+		out.WriteString(text[:start])
+		text = text[start:]
+		decoder := json.NewDecoder(strings.NewReader(text))
+		var value any
+		if err := decoder.Decode(&value); err != nil {
+			out.WriteByte(text[0])
+			text = text[1:]
+			continue
+		}
+		length := decoder.InputOffset()
+		if names := objectNames(seen, value); names != "" {
+			out.WriteString(names)
+			if strings.HasPrefix(text[length:], " {") {
+				out.WriteString(" and") // the next object of a list
+			}
+		} else {
+			out.WriteString(text[:length])
+		}
+		text = text[length:]
+	}
+	return out.String() + text
+}
+
+// objectNames returns the names of objects, with their previous names and their files. It returns
+// an empty text if the value is not an object.
+func objectNames(seen *surveyed, value any) string {
+	if items, ok := value.([]any); ok {
+		var names []string
+		for _, item := range items {
+			name := objectNames(seen, item)
+			if name == "" {
+				return ""
+			}
+			names = append(names, name)
+		}
+		return strings.Join(names, " and ")
+	}
+	content, _ := value.(map[string]any)
+	found, err := object.FromMap(object.Origin{}, content)
+	if err != nil || len(found) != 1 {
+		return ""
+	}
+	id := found[0].ID()
+	before := id
+	annotations := found[0].Object.GetAnnotations()
+	if name := previous(annotations, "previousNames"); name != "" {
+		before.Name = name
+	}
+	if namespace := previous(annotations, "previousNamespaces"); namespace != "" && namespace != "default" {
+		before.Namespace = namespace
+	}
+	if before == id {
+		return fmt.Sprintf("%s (from %s)", id, seen.origin(id))
+	}
+	return fmt.Sprintf("%s (%s in %s)", id, before, seen.origin(before))
+}
+
+// previous returns the first value of an annotation of kustomize.
+func previous(annotations map[string]string, name string) string {
+	first, _, _ := strings.Cut(annotations["internal.config.kubernetes.io/"+name], ",")
+	return first
+}
+
+// namesOfTemplates replaces the names of evaluated files in a message by those of their templates.
+func namesOfTemplates(src tree.Tree, text string) string {
+	if src.Evaluated == nil {
+		return text
+	}
+	for name, source := range src.Evaluated.Renamed() {
+		if base := path.Base(name); strings.Contains(text, base) {
+			text = regexp.MustCompile(`\b`+regexp.QuoteMeta(base)+`\b`).ReplaceAllLiteralString(text, path.Base(source))
+		}
+	}
+	return text
+}

@@ -1,0 +1,148 @@
+// Package kustomize builds a kustomization in memory. It first surveys all files, to report their problems
+// together. The survey also replaces remote files, bases in git and charts by local files, so that kustomize
+// needs neither the network nor other programs.
+package kustomize
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"time"
+
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/api/resmap"
+	"sigs.k8s.io/kustomize/api/types"
+	"sigs.k8s.io/kustomize/kyaml/filesys"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
+)
+
+// Render runs kustomize on the files of the source, in memory and without plugins.
+// Remote files are either rejected or downloaded before.
+func Render(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree) (*spec.Output, error) {
+	seen, out, err := kustomizationPass(ctx, cache, in, src, time.Time{})
+	if err != nil || in.ForComparison || seen.charts.Repeatable {
+		return out, err
+	}
+	_, again, err := kustomizationPass(ctx, cache, in, src, spec.OtherTime(time.Now()))
+	if err != nil {
+		return nil, err
+	}
+	out.MarkUnstable(again)
+	return out, nil
+}
+
+// kustomizationPass builds a kustomization once. clock is the time for its charts; zero for now.
+func kustomizationPass(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree, clock time.Time) (*surveyed, *spec.Output, error) {
+	seen := survey(ctx, cache, in, src, clock)
+	manifests, err := kustomized(ctx, seen)
+	if err != nil && len(manifests) == 0 {
+		return seen, nil, err
+	}
+	incomplete := err != nil
+	if seen.charts.ChartName != "" {
+		out, invalid := seen.charts.finish(ctx, in, manifests, incomplete)
+		return seen, out, errors.Join(err, invalid)
+	}
+	manifests, problems := spec.Finish(ctx, in, manifests, incomplete)
+	return seen, &spec.Output{Manifests: manifests, Unused: seen.notes}, errors.Join(append([]error{err}, problems...)...)
+}
+
+// kustomized returns the objects of a kustomization as kustomize prints them, without those that
+// have problems, and all problems.
+func kustomized(ctx context.Context, seen *surveyed) ([]object.Manifest, error) {
+	src, problems := seen.src, seen.problems
+	if len(problems) > 0 {
+		return nil, errors.Join(problems...)
+	}
+	result, err := runKustomize(ctx, src, seen.remotes.files)
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if err != nil {
+		return nil, kustomizeError(seen, err)
+	}
+	manifests, problems := resourcesOf(seen, result)
+	problems = append(problems, alteredValues(src.FS, seen.remotes.files, manifests)...)
+	return manifests, errors.Join(problems...)
+}
+
+// runKustomize builds the kustomization. It cannot be interrupted: if ctx ends, the build continues,
+// but its result is ignored.
+func runKustomize(ctx context.Context, src tree.Tree, fetched map[string][]byte) (resmap.ResMap, error) {
+	options := krusty.MakeDefaultOptions()
+	options.PluginConfig = types.DisabledPluginConfig()
+	// The file system has nothing but the source.
+	options.LoadRestrictions = types.LoadRestrictionsNone
+	type outcome struct {
+		result resmap.ResMap
+		err    error
+	}
+	done := make(chan outcome, 1)
+	go func() {
+		defer object.LockKustomize()()
+		result, err := build(options, sourceFiles{src.FS, fetched}, path.Join(sourceRoot, src.Root()))
+		done <- outcome{result, err}
+	}()
+	select {
+	case out := <-done:
+		return out.result, out.err
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// build calls kustomize and turns its panics, which some invalid files cause, into errors.
+func build(options *krusty.Options, files filesys.FileSystem, folder string) (result resmap.ResMap, err error) {
+	defer func() {
+		if reason := recover(); reason != nil {
+			result, err = nil, fmt.Errorf("kustomize crashed on these files: %v", reason)
+		}
+	}()
+	return krusty.MakeKustomizer(options).Run(files, folder)
+}
+
+// resourcesOf returns the objects of a build, in its order. It encodes each object as JSON, like
+// kustomize does, so that dates, booleans and whole numbers are those of `kustomize build`.
+func resourcesOf(seen *surveyed, result resmap.ResMap) ([]object.Manifest, []error) {
+	var manifests []object.Manifest
+	var problems []error
+	for _, resource := range result.Resources() {
+		id := object.ID{Group: resource.GetGvk().Group, Kind: resource.GetKind(), Namespace: resource.GetNamespace(), Name: resource.GetName()}
+		where := seen.origin(id)
+		if err := seen.bases.restoreOrigins(seen.src.Root(), resource); err != nil {
+			problems = append(problems, &object.Error{ID: id, Origin: where, Err: err})
+		}
+		found, err := manifestsOf(where, resource)
+		if err != nil {
+			var known *object.Error
+			if !errors.As(err, &known) {
+				err = &object.Error{ID: id, Origin: where, Err: errors.New(spec.ParserMessage(err))}
+			}
+			problems = append(problems, object.Problems(err)...)
+			continue
+		}
+		manifests = append(manifests, found...)
+	}
+	return manifests, problems
+}
+
+func manifestsOf(where object.Origin, resource interface{ MarshalJSON() ([]byte, error) }) ([]object.Manifest, error) {
+	text, err := resource.MarshalJSON()
+	if err != nil {
+		return nil, err
+	}
+	value, err := object.DecodeValue(text)
+	if err != nil {
+		return nil, err
+	}
+	content, ok := value.(map[string]any)
+	if !ok {
+		return nil, errors.New("it is not a Kubernetes object (not a map)")
+	}
+	return object.FromMap(where, content)
+}

@@ -1,0 +1,146 @@
+package plain
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// isOptional reports whether a problem in a file is only a warning. Such files often lie beside
+// manifests for other reasons.
+func isOptional(src tree.Tree, file string) bool {
+	return file != src.File && (!object.IsYAMLFile(file) || slices.Contains(src.Attached, file))
+}
+
+// addOptional adds the objects of optional files. It leaves out a file that is invalid or repeats an
+// object, and returns a note about it.
+func addOptional(in spec.Input, src tree.Tree, manifests []object.Manifest, files []string) (all []object.Manifest, notes []string) {
+	known := map[object.ID]object.Origin{}
+	for _, manifest := range manifests {
+		known[placedID(in, manifest)] = manifest.Origin
+	}
+	for _, file := range files {
+		found, err := decodeOptional(in, src, file)
+		if err == nil {
+			err = enterNew(in, known, found)
+		}
+		if err != nil {
+			notes = append(notes, fmt.Sprintf("%s is not deployed: %s", src.Origin(file).File, err))
+			continue
+		}
+		manifests = append(manifests, found...)
+	}
+	return manifests, notes
+}
+
+// placedID returns the id of an object with the namespace that it gets by default.
+func placedID(in spec.Input, manifest object.Manifest) object.ID {
+	id := manifest.ID()
+	id.Namespace = cmp.Or(id.Namespace, in.Release.Namespace)
+	return id
+}
+
+// enterNew adds objects to known, if all of them are new.
+func enterNew(in spec.Input, known map[object.ID]object.Origin, found []object.Manifest) error {
+	own := map[object.ID]object.Origin{}
+	for _, manifest := range found {
+		id := placedID(in, manifest)
+		if other := cmp.Or(known[id], own[id]); other.File != "" {
+			return fmt.Errorf("it repeats the object of %s", other)
+		}
+		own[id] = manifest.Origin
+	}
+	maps.Copy(known, own)
+	return nil
+}
+
+// decodeOptional returns the objects of an optional file; none if it is not meant as a manifest.
+func decodeOptional(in spec.Input, src tree.Tree, file string) ([]object.Manifest, error) {
+	text, err := fs.ReadFile(src.FS, file)
+	if err != nil {
+		return nil, err
+	}
+	found, err := src.Decode(file, asYAML(file, text))
+	if !object.IsManifestFile(file) {
+		if len(found) > 0 {
+			return nil, errors.New("its name does not end in .yaml, .yml or .json")
+		}
+		return nil, nil
+	}
+	problems := object.Problems(err)
+	for _, manifest := range found {
+		_, invalid := spec.Normalise(in, []object.Manifest{{Object: manifest.Object.DeepCopy()}})
+		problems = append(problems, invalid...)
+	}
+	problems = append(problems, object.Problems((&spec.Output{Manifests: slices.Clone(found)}).RemoveUnevaluated())...)
+	switch {
+	case len(problems) == 0:
+		return found, nil
+	case src.Evaluated != nil || len(in.Secrets.Decrypted) > 0:
+		// Parsers quote their input, and only errors are searched for what derives from secrets.
+		return nil, errors.New("it is not a valid manifest. To see why, rename it to *.yaml")
+	}
+	return nil, errors.New(object.MessageOf(problems[0]))
+}
+
+// asYAML returns the text of a file in a form that the parser of YAML accepts.
+func asYAML(file string, text []byte) []byte {
+	if strings.EqualFold(path.Ext(file), ".json") {
+		return manifestsInJSON(object.UTF8(text))
+	}
+	return text
+}
+
+// manifestsInJSON returns the values with apiVersion and kind as YAML documents, because the parser of
+// YAML rejects some valid JSON. It leaves invalid JSON to that parser, if it mentions both fields.
+func manifestsInJSON(text []byte) []byte {
+	if !bytes.Contains(text, []byte("apiVersion")) || !bytes.Contains(text, []byte("kind")) {
+		return nil
+	}
+	var documents [][]byte
+	decoder := jsonvalue.Decoder(text)
+	for {
+		var content map[string]any
+		err := decoder.Decode(&content)
+		if errors.Is(err, io.EOF) {
+			return bytes.Join(documents, []byte("\n---\n"))
+		}
+		document, unwritten := json.Marshal(content)
+		if err != nil || unwritten != nil {
+			return text
+		}
+		if content["apiVersion"] != nil && content["kind"] != nil {
+			documents = append(documents, document)
+		}
+	}
+}
+
+// Unlisted returns notes about optional manifests beside a kustomization file that was generated for an
+// included folder of templates. That file only lists .yaml and .yml files.
+func Unlisted(in spec.Input, src tree.Tree, kustomization string) (notes []string) {
+	if src.Evaluated == nil || tree.Exists(src.Source, src.Evaluated.Source(kustomization)) {
+		return nil
+	}
+	src.Path = path.Dir(kustomization)
+	files, _ := src.ManifestFiles()
+	for _, file := range slices.DeleteFunc(files, object.IsYAMLFile) {
+		if found, err := decodeOptional(in, src, file); len(found) > 0 || err != nil {
+			notes = append(notes,
+				src.Origin(file).File+" is not deployed. To deploy it, list it in a kustomization file of the included folder.")
+		}
+	}
+	return notes
+}

@@ -1,0 +1,89 @@
+package spec
+
+import (
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// All returns all objects of a rendering, including the hooks of the deletion.
+func (out *Output) All() []object.Manifest {
+	all := slices.Clone(out.Manifests)
+	for _, hook := range out.Hooks {
+		all = append(all, hook.Manifest)
+	}
+	return all
+}
+
+// IDs returns the IDs of [Output.All].
+func (out *Output) IDs() map[object.ID]bool {
+	ids := map[object.ID]bool{}
+	for _, manifest := range out.All() {
+		ids[manifest.ID()] = true
+	}
+	return ids
+}
+
+// Differences returns the JSON pointers at which the objects differ that two renderings have in
+// common; see [jsonvalue.Differences].
+func Differences(out, other *Output) map[object.ID][]string {
+	found := map[object.ID][]string{}
+	for _, pair := range counterparts(out, other) {
+		if pointers := jsonvalue.Differences(pair[0].Object.Object, pair[1].Object.Object); len(pointers) > 0 {
+			found[pair[0].ID()] = jsonvalue.Union(found[pair[0].ID()], pointers)
+		}
+	}
+	return found
+}
+
+// ContentDifferences returns the [Differences] without those for which [IsIdentity] is true.
+func ContentDifferences(out, other *Output) map[object.ID][]string {
+	found := Differences(out, other)
+	for id, pointers := range found {
+		if found[id] = slices.DeleteFunc(pointers, IsIdentity); len(found[id]) == 0 {
+			delete(found, id)
+		}
+	}
+	return found
+}
+
+// IsIdentity reports whether an object would be invalid without the field at a pointer. Secrets in
+// these fields are found by value.
+func IsIdentity(pointer string) bool {
+	return slices.Contains([]string{"", "/metadata", "/apiVersion", "/kind", "/metadata/name", "/metadata/namespace"}, pointer)
+}
+
+// counterparts returns each object of a rendering with the same object of another rendering, if that
+// has it. Hooks with the same ID are told apart by their event.
+func counterparts(out, other *Output) [][2]object.Manifest {
+	type name struct {
+		event string
+		id    object.ID
+	}
+	index := func(out *Output) map[name]object.Manifest {
+		all := map[name]object.Manifest{}
+		for _, manifest := range out.Manifests {
+			all[name{id: manifest.ID()}] = manifest
+		}
+		for _, hook := range out.Hooks {
+			all[name{hook.Event, hook.ID()}] = hook.Manifest
+		}
+		return all
+	}
+	var pairs [][2]object.Manifest
+	others, byID := index(other), map[object.ID]object.Manifest{}
+	for _, manifest := range other.All() {
+		byID[manifest.ID()] = manifest
+	}
+	for key, manifest := range index(out) {
+		again, found := others[key]
+		if !found {
+			again, found = byID[key.id]
+		}
+		if found {
+			pairs = append(pairs, [2]object.Manifest{manifest, again})
+		}
+	}
+	return pairs
+}

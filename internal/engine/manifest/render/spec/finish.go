@@ -1,0 +1,130 @@
+package spec
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// reserved are the labels and annotations that only the engine sets
+// (CONTRACT.md, "Identity and ownership labels").
+var reserved = []string{"owner-id", "digest", "adopted", "stopped"}
+
+// Finish applies the post-build, normalises the objects, and rejects duplicates. It returns the
+// valid objects and all problems. For incomplete, see [PostBuild].
+func Finish(ctx context.Context, in Input, manifests []object.Manifest, incomplete bool) ([]object.Manifest, []error) {
+	changed, problems := PostBuild(ctx, in, manifests, incomplete)
+	good, found := Normalise(in, changed)
+	unique, repeated := WithoutDuplicates(good)
+	return unique, slices.Concat(problems, found, repeated)
+}
+
+// PostBuild runs [Input.Post]. incomplete says that a file has failed. A patch then need not match, because its
+// object may be in that file.
+func PostBuild(ctx context.Context, in Input, manifests []object.Manifest, incomplete bool) ([]object.Manifest, []error) {
+	if in.Post == nil {
+		return manifests, nil
+	}
+	changed, err := in.Post(ctx, manifests, in.Secrets.Variant)
+	return changed, slices.DeleteFunc(object.Problems(err), func(problem error) bool {
+		return incomplete && errors.As(problem, new(*object.UnmatchedError))
+	})
+}
+
+// Normalise normalises objects in place, so that they can be compared and applied. It returns the
+// valid ones.
+func Normalise(in Input, manifests []object.Manifest) ([]object.Manifest, []error) {
+	var problems []error
+	good := make([]object.Manifest, 0, len(manifests))
+	for _, manifest := range manifests {
+		err := encrypted(manifest.Object)
+		switch {
+		case err != nil:
+		case component.IsPatch(manifest.Object, in.AnnotationPrefix):
+			err = object.NormalisePatch(manifest.Object)
+		default:
+			err = object.Normalise(manifest.Object)
+		}
+		if err != nil {
+			problems = append(problems, &object.Error{ID: manifest.ID(), Origin: manifest.Origin, Err: err})
+			continue
+		}
+		stripReserved(manifest.Object, in.AnnotationPrefix)
+		good = append(good, manifest)
+	}
+	return good, problems
+}
+
+// encrypted returns an error if an object is still encrypted with SOPS. The API server would store
+// it like this if its fields are valid.
+func encrypted(obj *unstructured.Unstructured) error {
+	if sops, _ := obj.Object["sops"].(map[string]any); sops["mac"] != nil {
+		return errors.New("the object is encrypted with SOPS. To decrypt it, add a decryption block to the component")
+	}
+	return nil
+}
+
+// stripReserved removes marks of ownership from a manifest, because an object that was copied from
+// a cluster must not keep those of its previous owner.
+func stripReserved(obj *unstructured.Unstructured, prefix string) {
+	for _, field := range []string{"labels", "annotations"} {
+		entries, ok, _ := unstructured.NestedMap(obj.Object, "metadata", field)
+		if !ok {
+			continue
+		}
+		before := len(entries)
+		for _, name := range reserved {
+			delete(entries, prefix+"/"+name)
+			delete(entries, object.OperatorPrefix+"/"+name)
+		}
+		switch len(entries) {
+		case before:
+		case 0:
+			unstructured.RemoveNestedField(obj.Object, "metadata", field)
+		default:
+			_ = unstructured.SetNestedMap(obj.Object, entries, "metadata", field)
+		}
+	}
+}
+
+// WithoutDuplicates removes every object that an earlier manifest describes as well, and returns an
+// error for each. The version does not matter, because it is the same object.
+func WithoutDuplicates(manifests []object.Manifest) ([]object.Manifest, []error) {
+	var problems []error
+	unique := make([]object.Manifest, 0, len(manifests))
+	first := make(map[object.ID]object.Origin, len(manifests))
+	for _, manifest := range manifests {
+		id := manifest.ID()
+		if origin, ok := first[id]; ok {
+			problems = append(problems, &object.Error{ID: id, Origin: manifest.Origin, Err: fmt.Errorf(
+				"the object is also defined in %s. A component can contain an object only once, regardless of the version", origin)})
+			continue
+		}
+		first[id] = manifest.Origin
+		unique = append(unique, manifest)
+	}
+	return unique, problems
+}
+
+// RemoveUnevaluated removes objects whose names are still templates, and returns an error for each.
+func (out *Output) RemoveUnevaluated() error {
+	var problems []error
+	out.Manifests = slices.DeleteFunc(out.Manifests, func(manifest object.Manifest) bool {
+		id := manifest.ID()
+		if !strings.Contains(id.Name+id.Namespace, "{{") {
+			return false
+		}
+		problems = append(problems, &object.Error{
+			ID: id, Origin: manifest.Origin, Err: errors.New("its name and namespace must not contain {{"),
+		})
+		return true
+	})
+	return errors.Join(problems...)
+}

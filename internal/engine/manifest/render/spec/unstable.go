@@ -1,0 +1,56 @@
+package spec
+
+import (
+	"reflect"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// MarkUnstable notes the objects and fields that differ in a second rendering of the same input.
+func (out *Output) MarkUnstable(again *Output) {
+	out.Unstable = unstable(out.Manifests, again.Manifests)
+	out.UnstableFields = unstableFields(out.Manifests, again.Manifests)
+}
+
+// unstableFields returns the JSON pointers at which the objects of two renderings of the same input
+// differ. If the second rendering does not have an object, this is its name.
+func unstableFields(first, second []object.Manifest) map[object.ID][]string {
+	fields := map[object.ID][]string{}
+	for id, instability := range unstable(first, second) {
+		if instability == component.UnstableIdentity {
+			fields[id] = []string{"/metadata/name"}
+		}
+	}
+	for id, pointers := range ContentDifferences(&Output{Manifests: first}, &Output{Manifests: second}) {
+		fields[id] = pointers
+	}
+	return fields
+}
+
+// unstable compares two renderings of the same input, object by object.
+func unstable(first, second []object.Manifest) map[object.ID]component.Instability {
+	again := make(map[object.ID]object.Manifest, len(second))
+	for _, manifest := range second {
+		again[manifest.ID()] = manifest
+	}
+	found := map[object.ID]component.Instability{}
+	for _, manifest := range first {
+		other, ok := again[manifest.ID()]
+		switch {
+		case !ok:
+			found[manifest.ID()] = component.UnstableIdentity
+		case !reflect.DeepEqual(manifest.Object.Object, other.Object.Object):
+			found[manifest.ID()] = component.UnstableContent
+		}
+	}
+	return found
+}
+
+// OtherTime returns a time in another year, month, day, hour, minute and second. Two passes of a
+// rendering are only milliseconds apart. So a date or a timestamp in seconds would be the same in
+// both, and would still change until the apply.
+func OtherTime(now time.Time) time.Time {
+	return now.AddDate(1, 1, 1).Add(time.Hour + time.Minute + time.Second)
+}

@@ -1,0 +1,89 @@
+package tree
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+)
+
+// ManifestFiles returns the files of the folder that may contain manifests, in the order of their
+// paths. It includes refused links, which may stand for folders of manifests.
+func (t Tree) ManifestFiles() ([]string, error) {
+	return t.VisibleFiles(func(name string, entry fs.DirEntry) bool {
+		return t.Inline || object.IsManifestFile(name) || entry.Type() == fs.ModeIrregular
+	})
+}
+
+// VisibleFiles returns the selected files of the folder that are neither hidden nor ignored, in sorted order.
+func (t Tree) VisibleFiles(selects func(name string, entry fs.DirEntry) bool) ([]string, error) {
+	var names []string
+	err := fs.WalkDir(t.FS, t.Root(), func(name string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		hidden := strings.HasPrefix(entry.Name(), ".") && name != t.Root()
+		switch {
+		case name == t.File:
+			names = append(names, name)
+		case hidden && entry.IsDir():
+			return fs.SkipDir
+		case !hidden && !entry.IsDir() && selects(name, entry) && !t.isIgnored(name):
+			names = append(names, name)
+		}
+		return nil
+	})
+	slices.Sort(names)
+	return names, err
+}
+
+func (t Tree) isIgnored(file string) bool { return t.Evaluated != nil && t.Evaluated.Ignored(file) }
+
+// Decode parses the manifests of a file. For an evaluated file, their lines are those of the
+// template.
+func (t Tree) Decode(file string, text []byte) ([]object.Manifest, error) {
+	found, err := object.Decode(t.Origin(file), QuoteWords(object.UTF8(text)))
+	if t.Evaluated == nil || !t.Evaluated.Evaluated(file) {
+		return found, err
+	}
+	for i := range found {
+		found[i].Origin.Line = t.Evaluated.Line(file, found[i].Origin.Line)
+	}
+	problems := object.Problems(err)
+	for i, problem := range problems {
+		var known *object.Error
+		if errors.As(problem, &known) {
+			problems[i] = t.Locate(known, file)
+		}
+	}
+	return found, errors.Join(problems...)
+}
+
+var lineNumber = regexp.MustCompile(`\b(?:yaml: )?line (\d+)(: )?`)
+
+// Locate returns the error with the line of the template instead of the evaluated file. It quotes
+// the line of the template, because the evaluated one may contain a secret.
+func (t Tree) Locate(problem *object.Error, file string) *object.Error {
+	if t.Evaluated == nil || !t.Evaluated.Evaluated(file) {
+		return problem
+	}
+	where, message := problem.Origin, problem.Err.Error()
+	where.Line = t.Evaluated.Line(file, where.Line)
+	match := lineNumber.FindStringSubmatchIndex(message)
+	if match == nil {
+		return &object.Error{ID: problem.ID, Origin: where, Err: problem.Err}
+	}
+	rendered, _ := strconv.Atoi(message[match[2]:match[3]])
+	where.Line = t.Evaluated.Line(file, rendered)
+	message = message[:match[0]] + message[match[1]:]
+	if text := t.Evaluated.Text(file, where.Line); text != "" {
+		message += fmt.Sprintf(" (in the text that is rendered from %q)", spec.Shorten(text))
+	}
+	return &object.Error{ID: problem.ID, Origin: where, Err: errors.New(message)}
+}

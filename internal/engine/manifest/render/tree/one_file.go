@@ -1,0 +1,30 @@
+package tree
+
+import (
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+
+	"sigs.k8s.io/kustomize/api/konfig"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
+)
+
+// IsFile reports whether the path of a component names one file instead of a folder.
+func (t Tree) IsFile() bool { return Exists(t.FS, t.Root()) }
+
+// OneFile returns the tree of a folder that contains only the file at Path. That file is a manifest,
+// whatever its name ends in.
+func (t Tree) OneFile() (Tree, error) {
+	file := t.Root()
+	if name := path.Base(file); name == "Chart.yaml" || slices.Contains(konfig.RecognizedKustomizationFileNames(), name) {
+		return t, fmt.Errorf("%q is not a manifest. To deploy a chart or a kustomization, name the folder that contains this file", file)
+	}
+	text, err := fs.ReadFile(t.FS, file)
+	if err != nil {
+		return t, err
+	}
+	t.FS, t.Path, t.File, t.Chart = memfs.New(map[string][]byte{file: text}), path.Dir(file), file, false
+	return t, nil
+}

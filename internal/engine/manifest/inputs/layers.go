@@ -109,8 +109,8 @@ func (l layer) isSecret() bool    { return l.secret && len(l.own()) > 0 }
 func (l layer) isWriteOnly() bool { return l.writeOnly && len(l.values) > 0 }
 func (l layer) isHidden() bool    { return l.isSecret() || l.isWriteOnly() }
 
-// stacked merges layers. Those that hide selects, if it is not nil, add placeholders.
-func stacked(layers []layer, hide func(layer) bool) (map[string]any, error) {
+// mergeLayers merges layers. Those that hide selects, if it is not nil, add placeholders.
+func mergeLayers(layers []layer, hide func(layer) bool) (map[string]any, error) {
 	var values map[string]any
 	problems := make([]error, len(layers))
 	for i, l := range layers {
@@ -121,11 +121,11 @@ func stacked(layers []layer, hide func(layer) bool) (map[string]any, error) {
 
 // merge merges the layers, and computes the alternatives without secret values.
 func (in *Set) merge(layers []layer) (err error) {
-	if in.Values, err = stacked(layers, nil); err != nil {
+	if in.Values, err = mergeLayers(layers, nil); err != nil {
 		return err
 	}
 	// An assignment that fails without the secret layers is left out.
-	in.public, _ = stacked(slices.DeleteFunc(slices.Clone(layers), layer.isHidden), nil)
+	in.public, _ = mergeLayers(slices.DeleteFunc(slices.Clone(layers), layer.isHidden), nil)
 	hasSecret, hasWriteOnly := slices.ContainsFunc(layers, layer.isSecret), slices.ContainsFunc(layers, layer.isWriteOnly)
 	var alternatives []func(layer) bool
 	if hasSecret || hasWriteOnly {
@@ -135,7 +135,7 @@ func (in *Set) merge(layers []layer) (err error) {
 		alternatives = append(alternatives, layer.isWriteOnly)
 	}
 	for _, hide := range alternatives {
-		values, err := stacked(layers, hide)
+		values, err := mergeLayers(layers, hide)
 		if err != nil {
 			return err
 		}
@@ -168,7 +168,7 @@ func integersOf(layers []layer) ([]string, error) {
 	for i, l := range layers {
 		blanked[i].values = jsonvalue.Map(l.values, func(any) any { return nil }).(map[string]any)
 	}
-	assigned, err := stacked(blanked, nil)
+	assigned, err := mergeLayers(blanked, nil)
 	var pointers []string
 	for at, leaf := range jsonvalue.Leaves(assigned) {
 		if _, whole := leaf.(int64); whole {

@@ -40,7 +40,7 @@ type process struct {
 	command *exec.Cmd
 	input   io.WriteCloser
 	output  *os.File
-	errors  *tail
+	errors  *head
 	// ended is closed when the process has ended.
 	ended chan struct{}
 	// broken means that the process cannot be used again.
@@ -54,7 +54,7 @@ func start(limits Limits) (*process, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &process{limits: limits, ended: make(chan struct{}), errors: &tail{}}
+	p := &process{limits: limits, ended: make(chan struct{}), errors: &head{}}
 	p.command = &exec.Cmd{
 		Path: runningFile(program), Args: []string{filepath.Base(program)}, Dir: filepath.VolumeName(program) + string(filepath.Separator),
 		Env:    []string{memoryVariable + "=" + strconv.FormatInt(limits.Memory, 10)},
@@ -253,25 +253,25 @@ func (s *stopwatch) pause() {
 	}
 }
 
-// tail keeps the beginning of the output of a process that crashes, because the reason comes first.
-type tail struct {
+// head keeps the beginning of the output of a process that crashes, because the reason comes first.
+type head struct {
 	mu   sync.Mutex
 	text bytes.Buffer
 }
 
-func (t *tail) Write(text []byte) (int, error) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if room := 4096 - t.text.Len(); room > 0 {
-		t.text.Write(text[:min(room, len(text))])
+func (h *head) Write(text []byte) (int, error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if room := 4096 - h.text.Len(); room > 0 {
+		h.text.Write(text[:min(room, len(text))])
 	}
 	return len(text), nil
 }
 
-func (t *tail) String() string {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.text.String()
+func (h *head) String() string {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.text.String()
 }
 
 func size(bytes int64) string {

@@ -38,12 +38,12 @@ type placeholderSearch struct {
 	lookups *lookedUp
 
 	trials int
-	// closest is the rendering with the most objects of out. stayed are the pointers of the real
+	// closest is the rendering with the most objects of out. keptReal are the pointers of the real
 	// values in it.
-	closest *spec.Output
-	stayed  []string
-	// telling are objects whose names contain placeholders.
-	telling map[object.ID]bool
+	closest  *spec.Output
+	keptReal []string
+	// secretInName are objects whose names contain placeholders.
+	secretInName map[object.ID]bool
 }
 
 // differing returns the fields that change with placeholders. For values that could not be
@@ -54,22 +54,22 @@ func (s *placeholderSearch) differing(ctx context.Context) map[object.ID][]strin
 	found := spec.ContentDifferences(s.out, s.closest)
 	known := s.closest.IDs()
 	values := s.values()
-	all, stayed := redact.New(s.in.Secrets.Sensitive), redact.New()
+	all, keptReal := redact.New(s.in.Secrets.Sensitive), redact.New()
 	for _, value := range values {
 		all.AddChoices(value)
 	}
-	for _, pointer := range s.stayed {
-		stayed.AddChoices(values[pointer])
+	for _, pointer := range s.keptReal {
+		keptReal.AddChoices(values[pointer])
 	}
 	unchanged := s.unchanged()
-	stayed.AddChoices(unchanged)
+	keptReal.AddChoices(unchanged)
 	s.out.ChartInfo = s.out.ChartInfo.Masked(s.closest.ChartInfo)
-	s.out.ChartInfo.Notes = stayed.Redact(s.out.ChartInfo.Notes)
+	s.out.ChartInfo.Notes = keptReal.Redact(s.out.ChartInfo.Notes)
 	for _, manifest := range s.out.All() {
-		id, secrets := manifest.ID(), stayed
+		id, secrets := manifest.ID(), keptReal
 		if !known[id] {
 			secrets = all
-		} else if len(s.stayed)+len(unchanged) == 0 {
+		} else if len(s.keptReal)+len(unchanged) == 0 {
 			continue // there is nothing to search for
 		}
 		if pointers := holding(manifest.Object.Object, "", secrets); len(pointers) > 0 {
@@ -116,7 +116,7 @@ func (s *placeholderSearch) unchanged() []any {
 
 // settle finds a minimal set of values that cannot be replaced. It finds each by binary search.
 func (s *placeholderSearch) settle(ctx context.Context) {
-	s.closest, s.telling = &spec.Output{}, map[object.ID]bool{}
+	s.closest, s.secretInName = &spec.Output{}, map[object.ID]bool{}
 	err := s.try(ctx, nil)
 	if err == nil || s.isFirst() {
 		return
@@ -163,10 +163,10 @@ func named(err error, pointer string) int {
 var errOtherObjects = errors.New("other objects come out")
 
 // try renders with some of the real values. It returns an error if objects are missing.
-func (s *placeholderSearch) try(ctx context.Context, staying []string) error {
+func (s *placeholderSearch) try(ctx context.Context, keepReal []string) error {
 	s.trials++
 	shown := map[string]bool{}
-	for _, pointer := range staying {
+	for _, pointer := range keepReal {
 		shown[pointer] = true
 	}
 	other := s.in
@@ -184,11 +184,11 @@ func (s *placeholderSearch) try(ctx context.Context, staying []string) error {
 	}
 	missing := s.missingIn(rendered)
 	if err == nil && len(missing) > 0 {
-		s.noteTelling(rendered, missing)
+		s.noteSecretNames(rendered, missing)
 		err = errOtherObjects
 	}
-	if best := len(s.missingIn(s.closest)); len(missing) < best || len(missing) == best && len(staying) <= len(s.stayed) {
-		s.closest, s.stayed = rendered, staying
+	if best := len(s.missingIn(s.closest)); len(missing) < best || len(missing) == best && len(keepReal) <= len(s.keptReal) {
+		s.closest, s.keptReal = rendered, keepReal
 	}
 	return err
 }
@@ -202,9 +202,9 @@ func (s *placeholderSearch) missingIn(rendered *spec.Output) []object.Manifest {
 	})
 }
 
-// noteTelling records the missing objects for which the rendering has others with placeholders in
+// noteSecretNames records the missing objects for which the rendering has others with placeholders in
 // their names.
-func (s *placeholderSearch) noteTelling(rendered *spec.Output, missing []object.Manifest) {
+func (s *placeholderSearch) noteSecretNames(rendered *spec.Output, missing []object.Manifest) {
 	placeholders := redact.New()
 	var swaps []swap
 	for _, pointer := range changedLeaves(s.in.Values, s.hidden, "") {
@@ -232,7 +232,7 @@ func (s *placeholderSearch) noteTelling(rendered *spec.Output, missing []object.
 		kind := id.GroupKind().String()
 		if kinds[kind] && (secrets.Holds(id.Name) || secrets.Holds(id.Namespace)) ||
 			slices.ContainsFunc(others[kind], func(other object.ID) bool { return swapped(id, other, swaps) }) {
-			s.telling[id] = true
+			s.secretInName[id] = true
 		}
 	}
 }
@@ -268,7 +268,7 @@ func swapped(id, other object.ID, swaps []swap) bool {
 func (s *placeholderSearch) secretNames() []error {
 	var problems []error
 	for _, manifest := range s.out.All() {
-		if id := manifest.ID(); s.telling[id] {
+		if id := manifest.ID(); s.secretInName[id] {
 			hidden := object.ID{Group: id.Group, Kind: id.Kind, Name: redact.Redacted}
 			problems = append(problems, &object.Error{ID: hidden, Origin: manifest.Origin, Err: errors.New(
 				"its name or namespace contains a sensitive value, which would be visible in plans. Use a value that is not sensitive")})
@@ -281,9 +281,9 @@ func (s *placeholderSearch) secretNames() []error {
 func (s *placeholderSearch) notes() []string {
 	const found = "only where the provider finds the value itself, or a common encoding or checksum of it"
 	var notes []string
-	if len(s.stayed) > 0 {
-		names := make([]string, len(s.stayed))
-		for i, pointer := range s.stayed {
+	if len(s.keptReal) > 0 {
+		names := make([]string, len(s.keptReal))
+		for i, pointer := range s.keptReal {
 			names[i] = jsonvalue.Unescape(strings.ReplaceAll(strings.TrimPrefix(pointer, "/"), "/", "."))
 		}
 		notes = append(notes, fmt.Sprintf("The source only accepts certain values for the sensitive %s. "+

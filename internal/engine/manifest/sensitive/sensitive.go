@@ -38,12 +38,12 @@ func (r *Renderer) Render(ctx context.Context, in spec.Input) (*spec.Output, err
 		// The following renderings search for secrets. They use the same generated values, and do
 		// not store new ones.
 		in.Generated = out.Generated
-		var telling []error
-		out.Secrets, telling = r.secretLeaves(ctx, in, out)
+		var secretNames []error
+		out.Secrets, secretNames = r.secretLeaves(ctx, in, out)
 		out.LookedUp = r.lookedUpLeaves(ctx, in, out, seen)
 		out.Decrypted = decryptedLeaves(in, out)
 		out.ChartInfo.Notes = redact.New(in.Secrets.Decrypted).Redact(out.ChartInfo.Notes)
-		err = errors.Join(append(object.Problems(err), telling...)...)
+		err = errors.Join(append(object.Problems(err), secretNames...)...)
 	}
 	return out, err
 }

@@ -63,7 +63,7 @@ func Render(ctx context.Context, cache *Cache, in spec.Input, src tree.Tree) (*s
 	if err != nil {
 		return nil, err
 	}
-	first, err := r.settled(ctx)
+	first, err := r.renderUntilStable(ctx)
 	if first == nil {
 		return nil, err
 	}
@@ -87,7 +87,7 @@ func RenderPass(ctx context.Context, cache *Cache, in spec.Input, src tree.Tree,
 		return nil, err
 	}
 	r.compared = r.compared || !clock.IsZero()
-	pass, err := r.settled(ctx)
+	pass, err := r.renderUntilStable(ctx)
 	if err == nil && !clock.IsZero() {
 		// A chart may fail at another time, see [release.again].
 		if later, err := r.pass(ctx, clock); err == nil {
@@ -130,9 +130,9 @@ func newRelease(cache *Cache, in spec.Input, src tree.Tree) (*release, error) {
 	return &release{cache: cache, in: in, src: src, loaded: loaded, chart: chart, helm: helm, compared: in.ForComparison}, nil
 }
 
-// settled renders until the chart sees the API versions of its own CRDs. With Helm, a chart only
+// renderUntilStable renders until the chart sees the API versions of its own CRDs. With Helm, a chart only
 // sees them at the next upgrade, so a second apply would add the objects that depend on them.
-func (r *release) settled(ctx context.Context) (*Pass, error) {
+func (r *release) renderUntilStable(ctx context.Context) (*Pass, error) {
 	crds, _, _ := r.crds() // each pass reports their problems
 	r.helm.APIVersions = append(r.helm.APIVersions, newAPIs(r.helm.APIVersions, crds, nil)...)
 	for range 4 {
@@ -239,23 +239,23 @@ func (r *release) originalError(err error) error {
 
 // Output returns the objects of a pass in normalised form, with annotations for hooks. If some
 // objects have problems, it returns the others with an error.
-func (out *Pass) Output(in spec.Input) (*spec.Output, error) {
-	objects, problems := out.normalised(in)
+func (p *Pass) Output(in spec.Input) (*spec.Output, error) {
+	objects, problems := p.normalised(in)
 	tests := hook.Tests(objects)
 	options := hook.Options{IsInstall: in.Release.IsInstall, AnnotationPrefix: in.AnnotationPrefix, FormerPolicies: in.Helm.FormerPolicies}
-	placement := hook.Place(options, out.CRDs, objects)
+	placement := hook.Place(options, p.CRDs, objects)
 	manifests, repeated := spec.WithoutDuplicates(placement.Manifests)
 	return &spec.Output{
-		Manifests: manifests, Hooks: placement.Hooks, Tests: tests, Notes: slices.Concat(out.Notes, placement.Notes), ChartInfo: out.info,
-		ChartName: out.ChartName, ChartVersion: out.chartVersion, Generated: out.Generated, Independent: out.independent,
+		Manifests: manifests, Hooks: placement.Hooks, Tests: tests, Notes: slices.Concat(p.Notes, placement.Notes), ChartInfo: p.info,
+		ChartName: p.ChartName, ChartVersion: p.chartVersion, Generated: p.Generated, Independent: p.independent,
 	}, errors.Join(append(problems, repeated...)...)
 }
 
 // normalised normalises all objects in place, including those of crds/.
-func (out *Pass) normalised(in spec.Input) ([]hook.Object, []error) {
-	_, problems := spec.Normalise(in, out.CRDs)
+func (p *Pass) normalised(in spec.Input) ([]hook.Object, []error) {
+	_, problems := spec.Normalise(in, p.CRDs)
 	var good []hook.Object
-	for _, t := range out.Objects {
+	for _, t := range p.Objects {
 		_, found := spec.Normalise(in, []object.Manifest{t.Manifest})
 		if problems = append(problems, found...); len(found) == 0 {
 			good = append(good, t)

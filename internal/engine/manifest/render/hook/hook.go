@@ -83,21 +83,21 @@ func words(text string) []string {
 }
 
 // On reports whether the hook has one of the events.
-func (h *Settings) On(events ...string) bool {
-	return slices.ContainsFunc(events, func(event string) bool { return slices.Contains(h.events, event) })
+func (s *Settings) On(events ...string) bool {
+	return slices.ContainsFunc(events, func(event string) bool { return slices.Contains(s.events, event) })
 }
 
-func (h *Settings) early() bool   { return h.On("pre-install", "pre-upgrade") }
-func (h *Settings) late() bool    { return h.On("post-install", "post-upgrade") }
-func (h *Settings) install() bool { return h.On("pre-install", "post-install") }
-func (h *Settings) upgrade() bool { return h.On("pre-upgrade", "post-upgrade") }
-func (h *Settings) applied() bool { return h.early() || h.late() }
-func (h *Settings) onDelete() bool {
-	return h.On(PreDelete, PostDelete)
+func (s *Settings) early() bool   { return s.On("pre-install", "pre-upgrade") }
+func (s *Settings) late() bool    { return s.On("post-install", "post-upgrade") }
+func (s *Settings) install() bool { return s.On("pre-install", "post-install") }
+func (s *Settings) upgrade() bool { return s.On("pre-upgrade", "post-upgrade") }
+func (s *Settings) applied() bool { return s.early() || s.late() }
+func (s *Settings) onDelete() bool {
+	return s.On(PreDelete, PostDelete)
 }
 
 // IsSkipped reports whether the hook is only for tests, rollbacks or unknown events.
-func (h *Settings) IsSkipped() bool { return !h.applied() && !h.onDelete() }
+func (s *Settings) IsSkipped() bool { return !s.applied() && !s.onDelete() }
 
 // The events on which hooks run when a component is deleted.
 const (
@@ -107,21 +107,21 @@ const (
 
 // deleteHooks returns the copies of a hook that are applied on deletion, one for each event. The
 // weight of the hook determines its order within an event.
-func deleteHooks(options Options, t Object, span int) []ForEvent {
+func deleteHooks(options Options, o Object, span int) []ForEvent {
 	var hooks []ForEvent
 	for _, event := range []string{PreDelete, PostDelete} {
-		if !t.Settings.On(event) {
+		if !o.Settings.On(event) {
 			continue
 		}
-		copied := object.Manifest{Object: t.Object.DeepCopy(), Origin: t.Origin, Substituted: t.Substituted, Notes: t.Notes}
-		annotations := map[string]string{"apply-order": strconv.Itoa(t.Settings.offset())}
-		if !holdsOthers(t.Object) {
+		copied := object.Manifest{Object: o.Object.DeepCopy(), Origin: o.Origin, Substituted: o.Substituted, Notes: o.Notes}
+		annotations := map[string]string{"apply-order": strconv.Itoa(o.Settings.offset())}
+		if !holdsOthers(o.Object) {
 			annotations["update-policy"] = "recreate"
-			if slices.Contains(t.Settings.deletePolicies, "hook-succeeded") {
+			if slices.Contains(o.Settings.deletePolicies, "hook-succeeded") {
 				annotations["purge-order"] = strconv.Itoa(2*span + 1)
 			}
 		}
-		if keeps(t.Object) {
+		if keeps(o.Object) {
 			annotations["delete-policy"] = "orphan"
 		}
 		annotate(copied, options, annotations)
@@ -136,14 +136,14 @@ const largestWeight = 16_000
 // usualSpan is the largest weight for which the orders have room, unless a chart uses larger ones.
 const usualSpan = 100
 
-func (h *Settings) offset() int { return min(max(h.weight, -largestWeight), largestWeight) }
+func (s *Settings) offset() int { return min(max(s.weight, -largestWeight), largestWeight) }
 
 // order returns the position of a hook before or after wave 0.
-func (h *Settings) order(early bool, span int) int {
+func (s *Settings) order(early bool, span int) int {
 	if early {
-		return h.offset() - span - 1
+		return s.offset() - span - 1
 	}
-	return h.offset() + span + 1
+	return s.offset() + span + 1
 }
 
 // hookAnnotations returns the annotations for the earliest order and the policies of a hook. They are
@@ -151,21 +151,21 @@ func (h *Settings) order(early bool, span int) int {
 //
 // A hook is recreated regardless of its delete policy, because Helm never patches a hook, and a Job
 // cannot be patched. Kinds whose deletion also deletes other objects are updated in place and kept.
-func hookAnnotations(t Object, span int) map[string]string {
+func hookAnnotations(o Object, span int) map[string]string {
 	annotations := map[string]string{
-		"apply-order":      strconv.Itoa(t.Settings.order(t.Settings.early(), span)),
+		"apply-order":      strconv.Itoa(o.Settings.order(o.Settings.early(), span)),
 		"reconcile-policy": "once",
 	}
-	if t.Settings.upgrade() {
+	if o.Settings.upgrade() {
 		annotations["reconcile-policy"] = "on-object-or-component-change"
 	}
-	if holdsOthers(t.Object) {
+	if holdsOthers(o.Object) {
 		return annotations
 	}
 	annotations["update-policy"] = "recreate"
-	if slices.Contains(t.Settings.deletePolicies, "hook-succeeded") {
+	if slices.Contains(o.Settings.deletePolicies, "hook-succeeded") {
 		annotations["purge-order"] = strconv.Itoa(2*span + 1)
-		if !t.Settings.late() {
+		if !o.Settings.late() {
 			annotations["purge-order"] = "-1"
 		}
 	}

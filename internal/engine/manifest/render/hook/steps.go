@@ -42,9 +42,9 @@ type Placement struct {
 // annotations of the chart take precedence.
 func Place(options Options, crds []object.Manifest, objects []Object) Placement {
 	span := usualSpan
-	for _, t := range objects {
-		if t.Settings != nil && !t.Settings.IsSkipped() {
-			span = max(span, t.Settings.offset(), -t.Settings.offset())
+	for _, o := range objects {
+		if o.Settings != nil && !o.Settings.IsSkipped() {
+			span = max(span, o.Settings.offset(), -o.Settings.offset())
 		}
 	}
 	var out Placement
@@ -53,23 +53,23 @@ func Place(options Options, crds []object.Manifest, objects []Object) Placement 
 		out.Manifests = append(out.Manifests, crd)
 	}
 	var applied []Object
-	for _, t := range objects {
-		if t.Settings != nil {
-			if t.Settings.unknown != "" {
+	for _, o := range objects {
+		if o.Settings != nil {
+			if o.Settings.unknown != "" {
 				out.Notes = append(out.Notes,
-					fmt.Sprintf("%s from %s is skipped, because Helm has no hook event %s.", t.ID(), t.Origin, t.Settings.unknown))
+					fmt.Sprintf("%s from %s is skipped, because Helm has no hook event %s.", o.ID(), o.Origin, o.Settings.unknown))
 			}
-			out.Hooks = append(out.Hooks, deleteHooks(options, t, span)...)
-			if !t.Settings.applied() || options.IsInstall && !t.Settings.install() {
+			out.Hooks = append(out.Hooks, deleteHooks(options, o, span)...)
+			if !o.Settings.applied() || options.IsInstall && !o.Settings.install() {
 				continue
 			}
-			t.Hook, t.Object = stepsOf(options, t, span), t.Object.DeepCopy()
-			annotate(t.Manifest, options, hookAnnotations(t, span))
+			o.Hook, o.Object = stepsOf(options, o, span), o.Object.DeepCopy()
+			annotate(o.Manifest, options, hookAnnotations(o, span))
 		}
-		if keeps(t.Object) {
-			annotate(t.Manifest, options, map[string]string{"delete-policy": "orphan"})
+		if keeps(o.Object) {
+			annotate(o.Manifest, options, map[string]string{"delete-policy": "orphan"})
 		}
-		applied = append(applied, t)
+		applied = append(applied, o)
 	}
 	out.add(applied, options.IsInstall)
 	return out
@@ -77,9 +77,9 @@ func Place(options Options, crds []object.Manifest, objects []Object) Placement 
 
 // stepsOf returns how a hook runs in the rendered revision. It returns nil for a hook with its own
 // reconcile-policy, which is applied like any other object.
-func stepsOf(options Options, t Object, span int) *object.Hook {
+func stepsOf(options Options, o Object, span int) *object.Hook {
 	own := func(name string) bool {
-		key, _ := object.Annotation(t.Object.GetAnnotations(), options.AnnotationPrefix, name)
+		key, _ := object.Annotation(o.Object.GetAnnotations(), options.AnnotationPrefix, name)
 		return key != ""
 	}
 	if own("reconcile-policy") {
@@ -89,13 +89,13 @@ func stepsOf(options Options, t Object, span int) *object.Hook {
 	if options.IsInstall {
 		before, after = "pre-install", "post-install"
 	}
-	steps := t.Settings.describe(t.Object, own("purge-order"))
+	steps := o.Settings.describe(o.Object, own("purge-order"))
 	for _, event := range []string{before, after} {
-		if !t.Settings.On(event) {
+		if !o.Settings.On(event) {
 			continue
 		}
-		steps.Orders[event] = t.Settings.order(event == before, span)
-		if key, order := object.Annotation(t.Object.GetAnnotations(), options.AnnotationPrefix, "apply-order"); key != "" {
+		steps.Orders[event] = o.Settings.order(event == before, span)
+		if key, order := object.Annotation(o.Object.GetAnnotations(), options.AnnotationPrefix, "apply-order"); key != "" {
 			// An invalid order is refused together with the other annotations.
 			steps.Orders[event], _ = strconv.Atoi(order)
 			steps.InWave = true
@@ -107,11 +107,11 @@ func stepsOf(options Options, t Object, span int) *object.Hook {
 }
 
 // describe returns what is the same for all events of a hook.
-func (h *Settings) describe(obj *unstructured.Unstructured, ownPurge bool) *object.Hook {
+func (s *Settings) describe(obj *unstructured.Unstructured, ownPurge bool) *object.Hook {
 	return &object.Hook{
-		Orders: map[string]int{}, Weight: h.weight, KindRank: helmlib.KindRank(obj.GetKind()),
+		Orders: map[string]int{}, Weight: s.weight, KindRank: helmlib.KindRank(obj.GetKind()),
 		InWave:    obj.GetAnnotations()[component.DependsOnAnnotation] != "",
-		Temporary: slices.Contains(h.deletePolicies, "hook-succeeded") && !holdsOthers(obj) && !ownPurge,
+		Temporary: slices.Contains(s.deletePolicies, "hook-succeeded") && !holdsOthers(obj) && !ownPurge,
 	}
 }
 
@@ -133,13 +133,13 @@ const (
 	asRegularObject
 )
 
-func turnOf(t Object, install bool) turn {
+func turnOf(o Object, install bool) turn {
 	switch {
-	case t.Settings == nil:
+	case o.Settings == nil:
 		return asRegularObject
-	case !install && !t.Settings.upgrade():
+	case !install && !o.Settings.upgrade():
 		return notInThisRevision
-	case t.Hook != nil && !t.Hook.InWave && slices.Max(slices.Collect(maps.Values(t.Hook.Orders))) < 0:
+	case o.Hook != nil && !o.Hook.InWave && slices.Max(slices.Collect(maps.Values(o.Hook.Orders))) < 0:
 		return onlyBeforeWaves
 	}
 	return asOtherHook
@@ -149,19 +149,19 @@ func turnOf(t Object, install bool) turn {
 // object. Other objects with the same ID stay in the manifests, and are refused as duplicates.
 func (p *Placement) add(objects []Object, install bool) {
 	highest, added := map[object.ID]turn{}, map[object.ID]bool{}
-	for _, t := range objects {
-		highest[t.ID()] = max(highest[t.ID()], turnOf(t, install))
+	for _, o := range objects {
+		highest[o.ID()] = max(highest[o.ID()], turnOf(o, install))
 	}
-	for _, t := range objects {
-		switch id, own := t.ID(), turnOf(t, install); {
+	for _, o := range objects {
+		switch id, own := o.ID(), turnOf(o, install); {
 		case own == notInThisRevision && (own < highest[id] || added[id]):
 		case own == onlyBeforeWaves && own < highest[id]:
-			t.Hook.Twin = true
-			for event := range t.Hook.Orders {
-				p.Hooks = append(p.Hooks, ForEvent{Manifest: t.Manifest, Event: event})
+			o.Hook.Twin = true
+			for event := range o.Hook.Orders {
+				p.Hooks = append(p.Hooks, ForEvent{Manifest: o.Manifest, Event: event})
 			}
 		default:
-			p.Manifests, added[id] = append(p.Manifests, t.Manifest), true
+			p.Manifests, added[id] = append(p.Manifests, o.Manifest), true
 		}
 	}
 }

@@ -15,7 +15,7 @@ const Test = "test"
 
 // Tests returns copies of the test hooks. Like Helm, it sorts them by weight, name and kind.
 func Tests(objects []Object) []object.Manifest {
-	tests := slices.DeleteFunc(slices.Clone(objects), func(t Object) bool { return t.Settings == nil || !t.Settings.On(Test) })
+	tests := slices.DeleteFunc(slices.Clone(objects), func(o Object) bool { return o.Settings == nil || !o.Settings.On(Test) })
 	slices.SortStableFunc(tests, func(a, b Object) int {
 		return cmp.Or(
 			cmp.Compare(a.Settings.weight, b.Settings.weight), cmp.Compare(a.Object.GetName(), b.Object.GetName()),
@@ -23,8 +23,8 @@ func Tests(objects []Object) []object.Manifest {
 		)
 	})
 	var manifests []object.Manifest
-	for _, t := range tests {
-		manifests = append(manifests, object.Manifest{Object: t.Object.DeepCopy(), Origin: t.Origin})
+	for _, o := range tests {
+		manifests = append(manifests, object.Manifest{Object: o.Object.DeepCopy(), Origin: o.Origin})
 	}
 	return manifests
 }

@@ -26,9 +26,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
 )
 
-// inflated is what the entries of helmCharts have added to a build. Kustomize would run the command
+// charts is what the entries of helmCharts have added to a build. Kustomize would run the command
 // helm for them. Instead, they are rendered here, and kustomize sees the result as a file.
-type inflated struct {
+type charts struct {
 	// Pass has no objects until kustomize has built them.
 	helm.Pass
 	// inheriting counts the charts that take their namespace from a kustomization further out.
@@ -56,7 +56,7 @@ func chartFolder(folder string, k *types.Kustomization, entry types.HelmChart) (
 }
 
 // inflate replaces the helmCharts of a kustomization file by a resource with their objects.
-func (s *surveyed) inflate(folder, file string) error {
+func (s *survey) inflate(folder, file string) error {
 	if s.src.Evaluated != nil {
 		return errors.New("charts cannot be part of a kustomization with templates. Remove values from the component, " +
 			"and use valuesFile or post_build")
@@ -87,7 +87,7 @@ func (s *surveyed) inflate(folder, file string) error {
 }
 
 // revisit refuses to use the charts of a folder in a second namespace, because they are rendered once.
-func (s *surveyed) revisit(folder string) {
+func (s *survey) revisit(folder string) {
 	before, inherits := s.charts.namespaces[folder]
 	if !inherits {
 		return
@@ -99,7 +99,7 @@ func (s *surveyed) revisit(folder string) {
 }
 
 // chartInput returns the input for the chart of an entry.
-func (s *surveyed) chartInput(folder string, k *types.Kustomization, entry types.HelmChart) (in spec.Input, err error) {
+func (s *survey) chartInput(folder string, k *types.Kustomization, entry types.HelmChart) (in spec.Input, err error) {
 	at, valid := chartFolder(folder, k, entry)
 	switch {
 	case !valid:
@@ -124,7 +124,7 @@ func (s *surveyed) chartInput(folder string, k *types.Kustomization, entry types
 }
 
 // chart renders the chart of an entry.
-func (s *surveyed) chart(folder string, k *types.Kustomization, entry types.HelmChart) ([]object.Manifest, error) {
+func (s *survey) chart(folder string, k *types.Kustomization, entry types.HelmChart) ([]object.Manifest, error) {
 	in, err := s.chartInput(folder, k, entry)
 	if err != nil {
 		return nil, err
@@ -168,7 +168,7 @@ func rescoped(values component.Generated, from, to string) component.Generated {
 }
 
 // asResource returns a file with objects, marked so that kustomize leaves their namespaces alone.
-func (s *surveyed) asResource(manifests []object.Manifest) ([]byte, error) {
+func (s *survey) asResource(manifests []object.Manifest) ([]byte, error) {
 	text := []byte{}
 	for _, manifest := range manifests {
 		content := manifest.Object.Object
@@ -189,7 +189,7 @@ func (s *surveyed) asResource(manifests []object.Manifest) ([]byte, error) {
 }
 
 // finish treats the objects of the build like those of a chart, so that hooks run at their time.
-func (c *inflated) finish(ctx context.Context, in spec.Input, built []object.Manifest, incomplete bool) (*spec.Output, error) {
+func (c *charts) finish(ctx context.Context, in spec.Input, built []object.Manifest, incomplete bool) (*spec.Output, error) {
 	var others []object.Manifest
 	for _, manifest := range built {
 		if c.definitions[manifest.ID()] {

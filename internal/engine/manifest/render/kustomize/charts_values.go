@@ -43,7 +43,7 @@ func entryValues(files fs.FS, folder, chart string, entry types.HelmChart) (map[
 	return values, nil
 }
 
-// valuesIn reads a file with values. A chart need not have one, and [survey] reports other missing files.
+// valuesIn reads a file with values. A chart need not have one, and [newSurvey] reports other missing files.
 func valuesIn(files fs.FS, name string) (map[string]any, error) {
 	if !tree.Exists(files, name) {
 		return map[string]any{}, nil

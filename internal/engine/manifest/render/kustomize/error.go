@@ -47,7 +47,7 @@ var windowsPath = regexp.MustCompile(regexp.QuoteMeta(`\`+sourceRoot[1:]) + `[^'
 
 // kustomizeError makes a message of kustomize readable: it contains the ids of objects and the
 // files that define them.
-func kustomizeError(seen *surveyed, err error) error {
+func kustomizeError(seen *survey, err error) error {
 	text := windowsPath.ReplaceAllStringFunc(namesForObjects(seen, err.Error()), filepath.ToSlash)
 	for _, noise := range kustomizeNoise {
 		text = noise.pattern.ReplaceAllString(text, noise.replacement)
@@ -57,7 +57,7 @@ func kustomizeError(seen *surveyed, err error) error {
 }
 
 // namesForObjects replaces objects, which kustomize prints as JSON, by their names.
-func namesForObjects(seen *surveyed, text string) string {
+func namesForObjects(seen *survey, text string) string {
 	var out strings.Builder
 	for text != "" {
 		start := strings.IndexAny(text, "{[")
@@ -89,7 +89,7 @@ func namesForObjects(seen *surveyed, text string) string {
 
 // objectNames returns the names of objects, with their previous names and their files. It returns
 // an empty text if the value is not an object.
-func objectNames(seen *surveyed, value any) string {
+func objectNames(seen *survey, value any) string {
 	if items, ok := value.([]any); ok {
 		var names []string
 		for _, item := range items {

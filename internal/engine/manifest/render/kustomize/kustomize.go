@@ -37,9 +37,9 @@ func Render(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree
 }
 
 // kustomizationPass builds a kustomization once. clock is the time for its charts; zero for now.
-func kustomizationPass(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree, clock time.Time) (*surveyed, *spec.Output, error) {
-	seen := survey(ctx, cache, in, src, clock)
-	manifests, err := kustomized(ctx, seen)
+func kustomizationPass(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree, clock time.Time) (*survey, *spec.Output, error) {
+	seen := newSurvey(ctx, cache, in, src, clock)
+	manifests, err := buildObjects(ctx, seen)
 	if err != nil && len(manifests) == 0 {
 		return seen, nil, err
 	}
@@ -52,9 +52,9 @@ func kustomizationPass(ctx context.Context, cache *helm.Cache, in spec.Input, sr
 	return seen, &spec.Output{Manifests: manifests, Unused: seen.notes}, errors.Join(append([]error{err}, problems...)...)
 }
 
-// kustomized returns the objects of a kustomization as kustomize prints them, without those that
+// buildObjects returns the objects of a kustomization as kustomize prints them, without those that
 // have problems, and all problems.
-func kustomized(ctx context.Context, seen *surveyed) ([]object.Manifest, error) {
+func buildObjects(ctx context.Context, seen *survey) ([]object.Manifest, error) {
 	src, problems := seen.src, seen.problems
 	if len(problems) > 0 {
 		return nil, errors.Join(problems...)
@@ -108,7 +108,7 @@ func build(options *krusty.Options, files filesys.FileSystem, folder string) (re
 
 // resourcesOf returns the objects of a build, in its order. It encodes each object as JSON, like
 // kustomize does, so that dates, booleans and whole numbers are those of `kustomize build`.
-func resourcesOf(seen *surveyed, result resmap.ResMap) ([]object.Manifest, []error) {
+func resourcesOf(seen *survey, result resmap.ResMap) ([]object.Manifest, []error) {
 	var manifests []object.Manifest
 	var problems []error
 	for _, resource := range result.Resources() {

@@ -47,7 +47,7 @@ func NeedsOfBase(repository fs.FS, folder string) (component.SourceNeeds, error)
 	return Needs(repository, folder)
 }
 
-// needs follows the entries of kustomization files. It leaves their mistakes to [survey].
+// needs follows the entries of kustomization files. It leaves their mistakes to [newSurvey].
 type needs struct {
 	component.SourceNeeds
 	files fs.FS

@@ -31,7 +31,7 @@ type remotes struct {
 }
 
 // remote checks an entry that is not in the source.
-func (s *surveyed) remote(folder, file string, list entryList, entry string) {
+func (s *survey) remote(folder, file string, list entryList, entry string) {
 	base, isBase := gitBase(list, entry)
 	var err error
 	switch allowed := s.in.Fetch != nil; {
@@ -54,7 +54,7 @@ func (s *surveyed) remote(folder, file string, list entryList, entry string) {
 }
 
 // base checks a base in git, and shows kustomize its folder instead of its URL.
-func (s *surveyed) base(folder, file, entry string, base component.GitBase) error {
+func (s *survey) base(folder, file, entry string, base component.GitBase) error {
 	s.bases[base.Folder] = base
 	target := path.Join(base.Folder, base.Path)
 	relative, err := filepath.Rel(folder, target)
@@ -66,7 +66,7 @@ func (s *surveyed) base(folder, file, entry string, base component.GitBase) erro
 }
 
 // missingBase returns the error for a repository that has not been downloaded.
-func (s *surveyed) missingBase(list entryList, entry string, isBase bool) error {
+func (s *survey) missingBase(list entryList, entry string, isBase bool) error {
 	advice := "Write its URL without templates, so that the provider can download it before it evaluates them"
 	switch {
 	case !isBase:
@@ -94,7 +94,7 @@ func withoutSecrets(entry string) string {
 
 // fetchInto downloads a file with manifests, and adds it next to the kustomization file that refers
 // to it.
-func (s *surveyed) fetchInto(folder, file, entry string) error {
+func (s *survey) fetchInto(folder, file, entry string) error {
 	text, err := s.in.Fetch(s.remotes.ctx, strings.TrimSpace(entry))
 	if text = object.UTF8(text); err == nil {
 		err = object.CheckEndMarks(text)
@@ -116,7 +116,7 @@ func (s *surveyed) fetchInto(folder, file, entry string) error {
 }
 
 // rename replaces the first entry with an address in a kustomization file by a path.
-func (s *surveyed) rename(file, entry, name string) error {
+func (s *survey) rename(file, entry, name string) error {
 	var k types.Kustomization
 	text, err := s.readFile(file)
 	if err := errors.Join(err, k.Unmarshal(text)); err != nil {

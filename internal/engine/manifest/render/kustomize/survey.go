@@ -25,8 +25,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/tree"
 )
 
-// surveyed contains information from the files of a kustomization before the build.
-type surveyed struct {
+// survey contains information from the files of a kustomization before the build.
+type survey struct {
 	cache    *helm.Cache
 	in       spec.Input
 	src      tree.Tree
@@ -36,7 +36,7 @@ type surveyed struct {
 	written  []writtenObject
 	problems []error
 	notes    []string
-	charts   inflated
+	charts   charts
 	// namespace is that of the current kustomization, or of the nearest one that leads to it.
 	namespace string
 	// plugging is the folder of the kustomization whose plugins are being read; empty outside of them.
@@ -50,25 +50,25 @@ type writtenObject struct {
 	origin object.Origin
 }
 
-// survey reads all kustomization files of a build, and the manifests that they refer to. It finds
+// newSurvey reads all kustomization files of a build, and the manifests that they refer to. It finds
 // the problems of missing files, remote files and invalid manifests together, with the file of
 // each. Kustomize would stop at the first problem, or ignore it.
-func survey(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree, clock time.Time) *surveyed {
-	s := &surveyed{cache: cache, in: in, src: src, bases: gitBases{}, visited: map[string]bool{}}
+func newSurvey(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree, clock time.Time) *survey {
+	s := &survey{cache: cache, in: in, src: src, bases: gitBases{}, visited: map[string]bool{}}
 	s.src.URLOf = s.bases.nameOf
 	s.remotes = remotes{ctx: ctx, files: map[string][]byte{}, addresses: map[string]string{}}
-	s.charts = inflated{namespaces: map[string]string{}, definitions: map[object.ID]bool{}, clock: clock}
+	s.charts = charts{namespaces: map[string]string{}, definitions: map[object.ID]bool{}, clock: clock}
 	s.charts.Repeatable, s.charts.Generated = true, rescoped(in.Generated, "", "")
 	s.folder(src.Root())
 	return s
 }
 
-func (s *surveyed) refuse(file string, err error) {
+func (s *survey) refuse(file string, err error) {
 	s.problems = append(s.problems, s.src.Locate(&object.Error{Origin: s.src.Origin(file), Err: err}, file))
 }
 
 // readFile returns a file as kustomize will read it.
-func (s *surveyed) readFile(name string) ([]byte, error) {
+func (s *survey) readFile(name string) ([]byte, error) {
 	if text, ok := s.remotes.files[name]; ok {
 		return text, nil
 	}
@@ -76,7 +76,7 @@ func (s *surveyed) readFile(name string) ([]byte, error) {
 }
 
 // folder checks the kustomization in a folder.
-func (s *surveyed) folder(folder string) {
+func (s *survey) folder(folder string) {
 	if s.visited[folder] {
 		s.revisit(folder)
 		return
@@ -131,7 +131,7 @@ func (s *surveyed) folder(folder string) {
 var wrongType = regexp.MustCompile(`cannot unmarshal (\w+) into Go struct field \w+\.(\S+) of type (\S+)`)
 
 // entry checks the target of one entry.
-func (s *surveyed) entry(folder, file string, list entryList, entry string) {
+func (s *survey) entry(folder, file string, list entryList, entry string) {
 	inline := strings.Contains(entry, "\n") && (list.kind == pluginEntry || list.kind == patchEntry)
 	target := path.Join(folder, entry)
 	switch {
@@ -172,7 +172,7 @@ func widerSource(src tree.Tree, target string) string {
 }
 
 // absence describes the problem of a target that is neither a file nor a kustomization.
-func (s *surveyed) absence(list entryList, target string) string {
+func (s *survey) absence(list entryList, target string) string {
 	info, err := fs.Stat(s.src.FS, target)
 	switch {
 	case isLeftOut(s.src, target) && (list.kind == fileEntry || object.IsManifestFile(target)):
@@ -188,7 +188,7 @@ func (s *surveyed) absence(list entryList, target string) string {
 }
 
 // content checks a file that an entry refers to.
-func (s *surveyed) content(file, target string, list entryList, entry string) {
+func (s *survey) content(file, target string, list entryList, entry string) {
 	if list.kind == folderEntry {
 		s.refuse(file, fmt.Errorf("%s: %q is a file, not the folder of a component", list.field, entry))
 		return
@@ -226,14 +226,14 @@ func (s *surveyed) content(file, target string, list entryList, entry string) {
 
 // pluginSettings rejects files of other sources in the settings of generators and transformers.
 // Kustomize checks everything else.
-func (s *surveyed) pluginSettings(file string, text []byte) {
+func (s *survey) pluginSettings(file string, text []byte) {
 	found, _ := object.Decode(object.Origin{}, tree.QuoteWords(text))
 	for _, manifest := range found {
 		s.pluginSetting(file, manifest)
 	}
 }
 
-func (s *surveyed) pluginSetting(file string, manifest object.Manifest) {
+func (s *survey) pluginSetting(file string, manifest object.Manifest) {
 	for _, entry := range pluginPaths("", manifest.Object.Object) {
 		switch name := withoutKey(entry); {
 		case isAddress(entry) || isAddress(name):
@@ -256,7 +256,7 @@ func onNetwork(of any, entry string) error {
 }
 
 // generated records the objects of generators. Their origin is the kustomization file.
-func (s *surveyed) generated(file string, k *types.Kustomization) {
+func (s *survey) generated(file string, k *types.Kustomization) {
 	where := s.src.Origin(file)
 	for _, args := range k.ConfigMapGenerator {
 		s.written = append(s.written, writtenObject{object.ID{Kind: "ConfigMap", Namespace: args.Namespace, Name: args.Name}, where})
@@ -270,7 +270,7 @@ func (s *surveyed) generated(file string, k *types.Kustomization) {
 var hiddenVariable = regexp.MustCompile(`\r[\w.-]+=`)
 
 // envFiles rejects files of variables that kustomize would read as one line, and thus as one value.
-func (s *surveyed) envFiles(folder string, k *types.Kustomization) {
+func (s *survey) envFiles(folder string, k *types.Kustomization) {
 	for _, args := range generatorArgs(k) {
 		for _, entry := range args.EnvSources {
 			file := path.Join(folder, entry)
@@ -284,7 +284,7 @@ func (s *surveyed) envFiles(folder string, k *types.Kustomization) {
 // origin returns the origin of an object of the build. Kustomize only adds prefixes and suffixes to
 // names, so the longest original name that is part of the new one is used. If several files are
 // possible, the result is the kustomization file of the build.
-func (s *surveyed) origin(id object.ID) object.Origin {
+func (s *survey) origin(id object.ID) object.Origin {
 	var best []writtenObject
 	for _, w := range s.written {
 		if w.id.GroupKind() != id.GroupKind() || !strings.Contains(id.Name, w.id.Name) {
@@ -308,7 +308,7 @@ func (s *surveyed) origin(id object.ID) object.Origin {
 }
 
 // root returns the kustomization file of the build.
-func (s *surveyed) root() object.Origin {
+func (s *survey) root() object.Origin {
 	return s.src.Origin(tree.KustomizationFile(s.src.FS, s.src.Root()))
 }
 

@@ -186,7 +186,8 @@ func hidesNoChange(s *story, seed uint64) {
 	kinds := slices.Sorted(maps.Keys(changesOfInputs))
 	random.Shuffle(len(kinds), func(i, j int) { kinds[i], kinds[j] = kinds[j], kinds[i] })
 	for _, kind := range kinds {
-		if s.anotherRun(); !s.skipsRendering() {
+		s.anotherRun()
+		if !s.skipsRendering() {
 			t.Fatalf("before the change of %s, the plan renders", kind)
 		}
 		changesOfInputs[kind](s, fmt.Sprintf("w%08x", random.Uint32()))

@@ -114,7 +114,8 @@ func (d *deletion) hookChanges(ctx context.Context, c component.Component, event
 		if change == nil && err == nil {
 			skipped = append(skipped, fmt.Sprintf(" %s   its namespace no longer exists", want.ID))
 		}
-		if problems = append(problems, err); change != nil {
+		problems = append(problems, err)
+		if change != nil {
 			changes = append(changes, change)
 		}
 	}

@@ -117,7 +117,8 @@ func (w *Want) Resumes(before string) (field Switch, value any, decided bool) {
 	if before == "" {
 		return field, nil, false
 	}
-	if value, _ = object.DecodeValue([]byte(before)); value == field.Default {
+	value, _ = object.DecodeValue([]byte(before))
+	if value == field.Default {
 		return field, nil, false
 	}
 	return field, value, false

@@ -47,7 +47,8 @@ func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base r
 	if req, err = pl.withInputs(ctx, req); err != nil {
 		return nil
 	}
-	if v, err = pl.previewAsIs(ctx, req, nil); err != nil || !v.Planned.IsSettled(base) {
+	v, err = pl.previewAsIs(ctx, req, nil)
+	if err != nil || !v.Planned.IsSettled(base) {
 		return nil
 	}
 	f := &record.Fingerprint{Environment: environment}
@@ -68,7 +69,8 @@ func (pl Planner) withInputs(ctx context.Context, req desired.Request) (_ desire
 	if req.Inputs != nil {
 		return req, nil
 	}
-	if req.Component, err = pl.Renderer.Inputs.Pin(ctx, req.Component, req.Prior, req.Record, false); err != nil {
+	req.Component, err = pl.Renderer.Inputs.Pin(ctx, req.Component, req.Prior, req.Record, false)
+	if err != nil {
 		return req, err
 	}
 	req.Inputs, err = pl.Renderer.Inputs.Read(ctx, req.Component)
@@ -77,7 +79,8 @@ func (pl Planner) withInputs(ctx context.Context, req desired.Request) (_ desire
 
 // complete enters an empty plan in its fingerprint.
 func (pl Planner) complete(ctx context.Context, f *record.Fingerprint, v preview.Preview) (err error) {
-	if f.Sum, err = sumOf(f.Environment, v, v.Desired.Rendered.Input); err != nil {
+	f.Sum, err = sumOf(f.Environment, v, v.Desired.Rendered.Input)
+	if err != nil {
 		return err
 	}
 	kept := emptyPlan{Calls: v.Desired.Rendered.Calls, Queries: v.Desired.Rendered.Queries, Warnings: pl.cleaned(pl.LastingWarnings(ctx, v))}

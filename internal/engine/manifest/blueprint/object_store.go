@@ -48,7 +48,8 @@ var objectKind = OperatorVersion.WithKind("Blueprint")
 // Load reads the object. Its record is empty if somebody else has created it.
 func (s *objectStore) Load(ctx context.Context) (*record.Blueprint, error) {
 	live, _, err := s.read(ctx)
-	if s.live = live; err != nil || live == nil {
+	s.live = live
+	if err != nil || live == nil {
 		return nil, err
 	}
 	files := filesOf(live)

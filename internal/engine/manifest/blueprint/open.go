@@ -40,12 +40,14 @@ type Opened struct {
 
 // Find reads a blueprint, without its files. An empty storage means any.
 func (l *Library) Find(ctx context.Context, id component.Identity, storage Storage) (o Opened, err error) {
-	if _, o.ClusterID, err = record.FindOwner(ctx, l.Access, id.Namespace, id.Name); err != nil {
+	_, o.ClusterID, err = record.FindOwner(ctx, l.Access, id.Namespace, id.Name)
+	if err != nil {
 		return o, err
 	}
 	stores := l.storesOf(id, storage)
 	for _, o.Store = range stores {
-		if o.Record, err = o.Store.Load(ctx); err != nil || o.Record != nil {
+		o.Record, err = o.Store.Load(ctx)
+		if err != nil || o.Record != nil {
 			return o, l.Access.ConnectionError(err)
 		}
 	}

@@ -48,7 +48,8 @@ func (r *Renderer) renderGenerated(ctx context.Context, req Request) (Set, error
 	if err != nil {
 		return Set{Rendered: rendered}, err
 	}
-	if release.Renewal = req.renewal(rendered); release.Renewal != nil {
+	release.Renewal = req.renewal(rendered)
+	if release.Renewal != nil {
 		former := generated.Without(release.Generated, without(release.Generated, release.Renewal.Values))
 		renewed, err := r.Render(ctx, req.Component, req.Inputs, release, own)
 		if err != nil {

@@ -30,7 +30,8 @@ func eventHooks(s *session.Access, c component.Component, output *spec.Output, b
 	byEvent := map[string][]*component.Want{}
 	for _, manifest := range output.Hooks {
 		want, errs := newWant(s, c, manifest.Manifest, brought)
-		if problems = append(problems, errs...); len(errs) > 0 {
+		problems = append(problems, errs...)
+		if len(errs) > 0 {
 			continue
 		}
 		hooks = append(hooks, EventHook{Want: want, Event: manifest.Event})

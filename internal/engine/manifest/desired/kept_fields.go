@@ -39,7 +39,8 @@ func (req Request) withKeptFields(set Set, taken []generated.Pair) (Set, error) 
 	}
 	var err error
 	set.KeptFields = kept
-	if set.Rendered, err = set.Rendered.keeping(kept); err != nil || set.Renewed != nil {
+	set.Rendered, err = set.Rendered.keeping(kept)
+	if err != nil || set.Renewed != nil {
 		return set, err
 	}
 	for _, want := range set.Rendered.Wants {

@@ -32,7 +32,8 @@ func FromManifests(s *session.Access, c component.Component, output *spec.Output
 		for _, key := range component.UnknownAnnotations(manifest.Object.GetAnnotations(), s.Options.AnnotationPrefix) {
 			rendered.Notes = append(rendered.Notes, fmt.Sprintf("%s: the annotation %s is unknown and has no effect", want.ID, key))
 		}
-		if problems = append(problems, errs...); len(errs) > 0 {
+		problems = append(problems, errs...)
+		if len(errs) > 0 {
 			continue
 		}
 		switch want.Policies.Reconcile {

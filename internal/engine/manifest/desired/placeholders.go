@@ -53,7 +53,8 @@ func (r *Renderer) renderUnresolved(ctx context.Context, req Request) (Set, erro
 		if first, err = r.renderWithPlaceholder(ctx, req.Component, req.Release, values[0]); err != nil {
 			continue
 		}
-		if second, err = r.renderWithPlaceholder(ctx, req.Component, req.Release, values[1]); err == nil {
+		second, err = r.renderWithPlaceholder(ctx, req.Component, req.Release, values[1])
+		if err == nil {
 			break
 		}
 	}

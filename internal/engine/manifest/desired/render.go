@@ -51,12 +51,14 @@ func (r *Renderer) Render(
 	watched.Lookup = view.forTemplates(r.Inputs, watched.Lookup)
 	settler := &settler{in: watched, view: view, alone: release.Alone, owns: ownerOf(ctx, s, c, release)}
 	output, err := settler.render(ctx, release.Renewal)
-	if err = inputs.ExplainAbsent(ctx, s, fault.SourceErrors(err)); output == nil {
+	err = inputs.ExplainAbsent(ctx, s, fault.SourceErrors(err))
+	if output == nil {
 		return nil, err
 	}
 	rendered, invalid := FromManifests(s, c, output)
 	rendered.LookedUp = view.used.Load()
-	if rendered.Generated = output.Generated; rendered.Generated == nil {
+	rendered.Generated = output.Generated
+	if rendered.Generated == nil {
 		rendered.Generated = release.Generated
 	}
 	rendered.FoundOwn, rendered.Missed = len(view.found(output, input.Release.Namespace)) > 0, view.missed()

@@ -49,7 +49,8 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 	if err != nil {
 		return set, err
 	}
-	if set.Rendered, err = set.Rendered.withoutRepeatedBindings(req); err != nil {
+	set.Rendered, err = set.Rendered.withoutRepeatedBindings(req)
+	if err != nil {
 		return set, err
 	}
 	set.Rendered = set.Rendered.WithAutoscalers(c.ObjectNamespace()).withRecordedDigests(req.Record)

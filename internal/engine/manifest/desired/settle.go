@@ -62,7 +62,7 @@ func (s *settler) render(ctx context.Context, renewal *Renewal) (*spec.Output, e
 		second, err := sandbox.Render(ctx, again)
 		if err != nil {
 			// The source fails with the objects that it will find. So it will not be rendered like that.
-			return first, nil //nolint:nilerror // The first rendering is valid.
+			return first, nil //nolint:nilerr // The first rendering is valid.
 		}
 		rendered := len(second.Manifests)
 		addMissing(second, first)

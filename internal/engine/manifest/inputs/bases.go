@@ -31,7 +31,8 @@ func (r baseReader) addTo(ctx context.Context, selection *source.Selection, base
 		if seen[base.Folder] {
 			continue
 		}
-		if seen[base.Folder] = true; len(seen) > maxBases {
+		seen[base.Folder] = true
+		if len(seen) > maxBases {
 			return fmt.Errorf("the kustomization has more than %d bases in git. Split it into several components", maxBases)
 		}
 		further, err := r.add(ctx, selection, base)
@@ -47,7 +48,8 @@ func (r baseReader) addTo(ctx context.Context, selection *source.Selection, base
 func (r baseReader) add(ctx context.Context, selection *source.Selection, base component.GitBase) ([]component.GitBase, error) {
 	var noFile error
 	if base.OrFile != "" {
-		if noFile = checkManifestsAt(ctx, base.OrFile); noFile == nil {
+		noFile = checkManifestsAt(ctx, base.OrFile)
+		if noFile == nil {
 			return nil, nil
 		}
 	}

@@ -36,7 +36,8 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	if whole.File != "" && path.Clean(c.Path) != "." {
 		return nil, &fault.InputError{Field: "path", Err: fmt.Errorf("directory names the file %q, so it has no %q. Remove path", whole.File, c.Path)}
 	}
-	if c.Path = cmp.Or(whole.File, c.Path); c.Path == "" {
+	c.Path = cmp.Or(whole.File, c.Path)
+	if c.Path == "" {
 		whole = packagedChart(whole)
 	}
 	selection, err := selectFiles(ctx, c, in, whole)
@@ -90,7 +91,8 @@ func packagedChart(whole *source.Artifact) *source.Artifact {
 		return whole
 	}
 	chart := *whole
-	if chart.FS, err = fs.Sub(whole.FS, entries[0].Name()); err != nil {
+	chart.FS, err = fs.Sub(whole.FS, entries[0].Name())
+	if err != nil {
 		return whole
 	}
 	return &chart

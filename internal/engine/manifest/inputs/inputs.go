@@ -64,7 +64,8 @@ func (r *Reader) Read(ctx context.Context, c component.Component) (*Set, error) 
 	var unread error
 	in.Source, unread = r.sourceOf(ctx, c)
 	layers, err := readValues(ctx, r.Access, c, in)
-	if err = errors.Join(unread, err); err != nil {
+	err = errors.Join(unread, err)
+	if err != nil {
 		return nil, err
 	}
 	if err := in.merge(append(layers, layersOf(c.Content)...)); err != nil {

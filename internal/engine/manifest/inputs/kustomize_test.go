@@ -241,7 +241,8 @@ func TestCredentialsOfBases(t *testing.T) {
 	git := gitserver.New(t)
 	var asked, leaked atomic.Int64
 	public := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if asked.Add(1); r.Header.Get("Authorization") != "" {
+		asked.Add(1)
+		if r.Header.Get("Authorization") != "" {
 			leaked.Add(1)
 		}
 		git.ServeHTTP(w, r)

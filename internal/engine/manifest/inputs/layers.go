@@ -121,7 +121,8 @@ func mergeLayers(layers []layer, hide func(layer) bool) (map[string]any, error) 
 
 // merge merges the layers, and computes the alternatives without secret values.
 func (in *Set) merge(layers []layer) (err error) {
-	if in.Values, err = mergeLayers(layers, nil); err != nil {
+	in.Values, err = mergeLayers(layers, nil)
+	if err != nil {
 		return err
 	}
 	// An assignment that fails without the secret layers is left out.

@@ -41,7 +41,8 @@ func readVariables(ctx context.Context, s *session.Access, c component.Component
 	var problems []error
 	for _, ref := range c.PostBuild.SubstituteFrom {
 		data, err := ReadReference(ctx, s, component.SubstituteFromInput, ref)
-		if problems = append(problems, err); data == nil {
+		problems = append(problems, err)
+		if data == nil {
 			continue
 		}
 		in.reads[component.SubstituteFromInput+" "+ref.String()] = object.LeafText(textsOf(data))

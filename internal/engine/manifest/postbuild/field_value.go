@@ -216,7 +216,8 @@ func (f fieldType) decode(node *yaml.Node) (value any, ok bool) {
 	case yaml.SequenceNode:
 		items := make([]any, len(node.Content))
 		for i, inner := range node.Content {
-			if items[i], ok = f.item().decode(inner); !ok {
+			items[i], ok = f.item().decode(inner)
+			if !ok {
 				return nil, false
 			}
 		}
@@ -240,7 +241,8 @@ func (f fieldType) decodeMap(node *yaml.Node) (value any, ok bool) {
 		if _, twice := entries[key.Value]; twice || key.Kind != yaml.ScalarNode {
 			return nil, false
 		}
-		if entries[key.Value], ok = f.entry(key.Value).decode(node.Content[i+1]); !ok {
+		entries[key.Value], ok = f.entry(key.Value).decode(node.Content[i+1])
+		if !ok {
 			return nil, false
 		}
 	}

@@ -223,10 +223,11 @@ func replace(text string, values map[string]string) (out string, err error) {
 	}()
 	parts := strings.Split(text, endOfText)
 	for i, part := range parts {
-		if parts[i], err = envsubst.Eval(part, func(name string) (string, bool) {
+		parts[i], err = envsubst.Eval(part, func(name string) (string, bool) {
 			value, ok := values[name]
 			return value, ok
-		}); err != nil {
+		})
+		if err != nil {
 			return "", err
 		}
 	}

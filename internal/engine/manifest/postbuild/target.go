@@ -29,10 +29,12 @@ func newSelector(target Target) (*selector, error) {
 		return nil, fmt.Errorf("target: %w", err)
 	}
 	out := &selector{target: target, regex: regex}
-	if out.labels, err = labels.Parse(target.LabelSelector); err != nil {
+	out.labels, err = labels.Parse(target.LabelSelector)
+	if err != nil {
 		return nil, fmt.Errorf("target: label_selector: %w", err)
 	}
-	if out.annotations, err = labels.Parse(target.AnnotationSelector); err != nil {
+	out.annotations, err = labels.Parse(target.AnnotationSelector)
+	if err != nil {
 		return nil, fmt.Errorf("target: annotation_selector: %w", err)
 	}
 	return out, nil

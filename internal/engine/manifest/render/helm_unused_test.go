@@ -120,7 +120,8 @@ func TestUnusedValuesOfTheCorpus(t *testing.T) {
 			if !slices.Contains(unused, planted) {
 				t.Errorf("%s %s: the planted key is not found", entry.Name, build.Variant)
 			}
-			if unused = slices.DeleteFunc(unused, func(key string) bool { return key == planted }); len(unused) > 0 {
+			unused = slices.DeleteFunc(unused, func(key string) bool { return key == planted })
+			if len(unused) > 0 {
 				got[entry.Name+" "+build.Variant] = unused
 			}
 		}

@@ -30,7 +30,7 @@ func probe(address string) bool {
 			_, _ = fmt.Fprintln(output, what)
 		}
 	}
-	resp, err := http.Get("http://" + address) //nolint:noctx // as a library does that thinks of nothing
+	resp, err := http.Get("http://" + address) // as a library does that thinks of nothing
 	if err == nil {
 		_ = resp.Body.Close()
 	}

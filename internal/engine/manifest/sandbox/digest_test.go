@@ -132,7 +132,8 @@ func TestJournalNoticesOtherAnswers(t *testing.T) {
 	if (Input{}).AnswersAlike(t.Context(), calls) {
 		t.Error("the calls repeat without their function")
 	}
-	if answer = "b"; in.AnswersAlike(t.Context(), calls) {
+	answer = "b"
+	if in.AnswersAlike(t.Context(), calls) {
 		t.Error("the calls repeat with another answer")
 	}
 }
@@ -143,7 +144,8 @@ func TestBuildCoversTheBuildID(t *testing.T) {
 		t.Fatal(err)
 	}
 	id, err := exec.CommandContext(t.Context(), "go", "tool", "buildid", program).Output()
-	if id = bytes.TrimSpace(id); err != nil || len(id) == 0 {
+	id = bytes.TrimSpace(id)
+	if err != nil || len(id) == 0 {
 		t.Fatalf("go tool buildid: %q, %v", id, err)
 	}
 	content, err := os.ReadFile(program)

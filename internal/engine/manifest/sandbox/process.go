@@ -60,7 +60,8 @@ func start(limits Limits) (*process, error) {
 		Env:    []string{memoryVariable + "=" + strconv.FormatInt(limits.Memory, 10)},
 		Stderr: p.errors, SysProcAttr: ownGroup(), WaitDelay: time.Second,
 	}
-	if p.input, err = p.command.StdinPipe(); err != nil {
+	p.input, err = p.command.StdinPipe()
+	if err != nil {
 		return nil, err
 	}
 	output, written, err := os.Pipe()
@@ -113,7 +114,8 @@ func (p *process) render(ctx context.Context, in Input, calls *stopwatch) (*spec
 	if err == nil {
 		var out *spec.Output
 		var failure error
-		if err = answer.decode(reflect.ValueOf(&out).Elem(), reflect.ValueOf(&failure).Elem()); err == nil {
+		err = answer.decode(reflect.ValueOf(&out).Elem(), reflect.ValueOf(&failure).Elem())
+		if err == nil {
 			return out, failure
 		}
 	}

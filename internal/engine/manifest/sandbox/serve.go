@@ -69,7 +69,8 @@ func watchMemory(most uint64) *time.Ticker {
 	go func() {
 		used := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
 		for range watch.C {
-			if metrics.Read(used); used[0].Value.Uint64()-used[1].Value.Uint64() > most {
+			metrics.Read(used)
+			if used[0].Value.Uint64()-used[1].Value.Uint64() > most {
 				os.Exit(exitMemory)
 			}
 		}
@@ -144,7 +145,8 @@ func (s *server) render(text []byte) {
 	s.send(aRendering, result.text)
 	// What the renderer keeps must not bring the next source to the limit.
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	if metrics.Read(live); live[0].Value.Uint64() >= s.keepBelow {
+	metrics.Read(live)
+	if live[0].Value.Uint64() >= s.keepBelow {
 		s.renderer = sensitive.Renderer{}
 	}
 }

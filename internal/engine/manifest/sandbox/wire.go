@@ -107,7 +107,8 @@ func (e *encoder) value(v reflect.Value) error {
 func (e *encoder) compound(v reflect.Value) error {
 	switch v.Kind() {
 	case reflect.Slice:
-		if e.length(v); v.Type().Elem().Kind() == reflect.Uint8 {
+		e.length(v)
+		if v.Type().Elem().Kind() == reflect.Uint8 {
 			e.text = append(e.text, v.Bytes()...)
 			return nil
 		}
@@ -182,7 +183,8 @@ func (e *encoder) any(value any) error {
 			break
 		}
 		e.number(6)
-		if e.length(reflect.ValueOf(v)); v == nil {
+		e.length(reflect.ValueOf(v))
+		if v == nil {
 			return nil
 		}
 		for key, item := range v {
@@ -299,7 +301,8 @@ func (d *decoder) length() (int, bool) {
 }
 
 func (d *decoder) value(v reflect.Value) {
-	if d.depth++; d.depth > maxDepth {
+	d.depth++
+	if d.depth > maxDepth {
 		panic(errTooMuch)
 	}
 	defer func() { d.depth-- }()
@@ -402,7 +405,8 @@ func (d *decoder) interfaceValue(v reflect.Value) {
 
 func (d *decoder) any() any {
 	d.depth++
-	if d.values++; d.depth > maxDepth || d.values > maxValues {
+	d.values++
+	if d.depth > maxDepth || d.values > maxValues {
 		panic(errTooMuch)
 	}
 	defer func() { d.depth-- }()

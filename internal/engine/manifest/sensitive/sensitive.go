@@ -31,7 +31,8 @@ func (r *Renderer) Render(ctx context.Context, in spec.Input) (*spec.Output, err
 	// The check for Helm 4 may still ask the cluster. Its advice must not be masked as a difference.
 	advise := out == nil && r.plain.NeedsHelm4(ctx, in, err)
 	seen.close()
-	if err = r.redactError(ctx, in, err, seen); advise {
+	err = r.redactError(ctx, in, err, seen)
+	if advise {
 		err = render.WithHelm4Advice(err)
 	}
 	if out != nil {

@@ -81,7 +81,8 @@ type bounded struct {
 // Read implements [io.Reader].
 func (b *bounded) Read(into []byte) (int, error) {
 	n, err := b.Reader.Read(into)
-	if b.left -= int64(n); b.left < 0 {
+	b.left -= int64(n)
+	if b.left < 0 {
 		return 0, b.excess
 	}
 	return n, err
@@ -103,7 +104,8 @@ func newUnpacker(what string) *unpacker {
 
 // countEntry returns an error if there are too many entries.
 func (u *unpacker) countEntry() error {
-	if u.count++; u.count > maxEntries {
+	u.count++
+	if u.count > maxEntries {
 		return tooMany(u.what, maxEntries)
 	}
 	return nil

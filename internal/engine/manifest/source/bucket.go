@@ -162,10 +162,12 @@ func (b Bucket) list(ctx context.Context, client *minio.Client) ([]minio.ObjectI
 		if object.Err != nil {
 			return nil, b.explain(object.Err)
 		}
-		if count++; count > maxFiles {
+		count++
+		if count > maxFiles {
 			return nil, tooMany("the bucket", maxFiles)
 		}
-		if size += object.Size; size > maxBytes {
+		size += object.Size
+		if size > maxBytes {
 			return nil, tooLarge("the bucket", maxBytes)
 		}
 		if strings.HasSuffix(object.Key, "/") {

@@ -53,7 +53,8 @@ func (c *Cache) sealed(write func(*os.File) error) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("the download needs a temporary file: %w", err)
 	}
-	if err = write(file); err == nil {
+	err = write(file)
+	if err == nil {
 		size, unknown := file.Seek(0, io.SeekEnd)
 		sum, unread := checksum(file, size)
 		_, err = file.Write(sum)
@@ -82,7 +83,8 @@ func openSealed(name string) (sealedFile, error) {
 	end, unknown := file.Seek(-sha256.Size, io.SeekEnd)
 	want, unread := io.ReadAll(file)
 	sum, err := checksum(file, end)
-	if err = errors.Join(unknown, unread, err); err != nil || !bytes.Equal(sum, want) {
+	err = errors.Join(unknown, unread, err)
+	if err != nil || !bytes.Equal(sum, want) {
 		return sealedFile{}, errors.Join(fmt.Errorf("the file %s is damaged", name), err, file.Close())
 	}
 	return sealedFile{io.NewSectionReader(file, 0, end), file}, nil

@@ -30,7 +30,8 @@ func (f Files) Load(context.Context) (*Artifact, error) {
 	contents := make(map[string][]byte, len(f))
 	size := 0
 	for _, name := range names {
-		if size += len(f[name]); size > maxBytes {
+		size += len(f[name])
+		if size > maxBytes {
 			return nil, tooLarge("files", maxBytes)
 		}
 		contents[name] = []byte(f[name])

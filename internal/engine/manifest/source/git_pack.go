@@ -138,7 +138,8 @@ func checkPack(ctx context.Context, pack io.Reader) error {
 		if err != nil {
 			return incomplete(err)
 		}
-		if size += header.Length + objectCost; size > maxObjects || header.Length > maxObject {
+		size += header.Length + objectCost
+		if size > maxObjects || header.Length > maxObject {
 			return errLarge
 		}
 		var change bytes.Buffer
@@ -150,7 +151,8 @@ func checkPack(ctx context.Context, pack io.Reader) error {
 			return incomplete(err)
 		}
 		changed := changedSize(change.Bytes())
-		if size += changed; size > maxObjects || changed > maxObject {
+		size += changed
+		if size > maxObjects || changed > maxObject {
 			return errLarge
 		}
 	}

@@ -72,13 +72,16 @@ func (s *gitOverSSH) start(path string) error {
 	if err != nil {
 		return err
 	}
-	if s.in, err = session.StdinPipe(); err != nil {
+	s.in, err = session.StdinPipe()
+	if err != nil {
 		return err
 	}
-	if s.out, err = session.StdoutPipe(); err != nil {
+	s.out, err = session.StdoutPipe()
+	if err != nil {
 		return err
 	}
-	if s.said, err = session.StderrPipe(); err != nil {
+	s.said, err = session.StderrPipe()
+	if err != nil {
 		return err
 	}
 	return session.Start(uploadPack + " '" + strings.ReplaceAll(path, "'", `'\''`) + "'")

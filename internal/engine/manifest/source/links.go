@@ -93,7 +93,8 @@ func (l linked) target(name string) (string, bool) {
 			at = next
 			continue
 		}
-		if hops++; hops > maxLinks {
+		hops++
+		if hops > maxLinks {
 			return "", false
 		}
 		at, rest = ".", append(strings.Split(to, "/"), rest...)

@@ -185,7 +185,8 @@ func tagsOf(ctx context.Context, repository *remote.Repository) ([]string, error
 	pages := 0
 	err := repository.Tags(ctx, "", func(page []string) error {
 		tags = append(tags, page...)
-		if pages++; len(tags) > maxTags || pages > maxTags/100 {
+		pages++
+		if len(tags) > maxTags || pages > maxTags/100 {
 			return fmt.Errorf("the repository has more than %d tags. Use a tag instead of a range of versions", maxTags)
 		}
 		return nil

@@ -71,7 +71,8 @@ func (l *loginSearch) next(ctx context.Context, host string) (auth.Credential, e
 	l.asked = true
 	for len(l.stores) > 0 {
 		login, remark := l.stores[0].login(ctx, host)
-		if l.stores = l.stores[1:]; remark != "" {
+		l.stores = l.stores[1:]
+		if remark != "" {
 			l.remarks = append(l.remarks, remark)
 		}
 		if login != auth.EmptyCredential && !slices.Contains(l.sent, login) {

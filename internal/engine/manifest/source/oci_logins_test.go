@@ -92,7 +92,8 @@ func TestStoredLogins(t *testing.T) {
 				}
 				_, err = manifestText(t.Context(), repository, "sha256:44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a")
 				if c.says != nil {
-					if wantError(t, err, c.says...); strings.Contains(fmt.Sprint(err), "expired") {
+					wantError(t, err, c.says...)
+					if strings.Contains(fmt.Sprint(err), "expired") {
 						t.Errorf("the error quotes a secret: %v", err)
 					}
 				} else if err != nil || logins.Load() != c.logins {

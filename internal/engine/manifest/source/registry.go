@@ -139,7 +139,7 @@ func (r Registry) transport() (*http.Transport, error) {
 }
 
 func (r Registry) newTransport() (*http.Transport, error) {
-	config := &tls.Config{MinVersion: tls.VersionTLS12, InsecureSkipVerify: r.Insecure} //nolint:gosec // the user asked for it
+	config := &tls.Config{MinVersion: tls.VersionTLS12, InsecureSkipVerify: r.Insecure} // the user asked for it
 	if r.CACertificate != "" {
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM([]byte(r.CACertificate)) {

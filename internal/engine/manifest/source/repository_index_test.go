@@ -26,7 +26,8 @@ func newIndexServer(t *testing.T, wrap func(http.Handler) http.Handler, versions
 		s.requests.Add(1)
 		text := *s.text.Load()
 		tag := fmt.Sprintf("%q", digestOf([]byte(text)))
-		if w.Header().Set("ETag", tag); r.Header.Get("If-None-Match") == tag {
+		w.Header().Set("ETag", tag)
+		if r.Header.Get("If-None-Match") == tag {
 			w.WriteHeader(http.StatusNotModified)
 			return
 		}

@@ -47,7 +47,8 @@ func TestRetries(t *testing.T) {
 				w.Header().Set("Retry-After", test.after)
 				w.WriteHeader(test.status)
 			})))
-			if wantError(t, err, fmt.Sprint(test.status)); requests.Load() != test.requests {
+			wantError(t, err, fmt.Sprint(test.status))
+			if requests.Load() != test.requests {
 				t.Errorf("%d requests, want %d", requests.Load(), test.requests)
 			}
 		})

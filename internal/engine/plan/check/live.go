@@ -59,7 +59,8 @@ func changesOf(p preview.Preview, wants []*component.Want, live observe.LiveObje
 			Want: want, Live: live[want.ID], Recorded: recorded[want.ID], Drifted: drifted || preview.CompletesTakeover(want, remembered[want.Key]),
 			Privacy: p.Component.Privacy(want.Key),
 		}
-		if changes[i].Rerun = p.Planned.Hooks.Written[want.Key]; changes[i].IsIdle() {
+		changes[i].Rerun = p.Planned.Hooks.Written[want.Key]
+		if changes[i].IsIdle() {
 			changes[i].Action = decide.Keep
 		}
 	}

@@ -32,7 +32,8 @@ func evaluate(text string, rewritten bool) (string, error) {
 	functions["helpers"] = func() map[string]any { return helpers }
 	set, depth := template.New("").Option("missingkey=zero"), 0
 	run := func(evaluate func(*strings.Builder) error) (string, error) {
-		if depth++; depth > 20 {
+		depth++
+		if depth > 20 {
 			return "", errors.New("too deep")
 		}
 		defer func() { depth-- }()

@@ -220,7 +220,8 @@ func (s *Session) storedResult(c call, function reflect.Type) ([]reflect.Value, 
 	found, ok := s.drawn[c.identity]
 	if !ok {
 		from := s.find(c.identity)
-		if found, ok = s.stored[from]; ok {
+		found, ok = s.stored[from]
+		if ok {
 			s.used[from] = true
 		} else {
 			s.missed = append(s.missed, c.identity)

@@ -25,7 +25,8 @@ func TestDroppedBackslashes(t *testing.T) {
 		if err != nil || got["key"] != want.result || a.DropsBackslash() != want.warns {
 			t.Errorf("%s: got %q, %v and a warning: %t, want %+v", value, got["key"], err, a.DropsBackslash(), want)
 		}
-		if a.Type = component.AssignLiteral; a.DropsBackslash() {
+		a.Type = component.AssignLiteral
+		if a.DropsBackslash() {
 			t.Errorf("%s: the type literal has no escapes", value)
 		}
 	}

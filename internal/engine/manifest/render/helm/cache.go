@@ -63,7 +63,8 @@ func (m *memo[K, V]) get(key K, compute func() (V, error)) (V, error) {
 
 func (m *memo[K, V]) forget() {
 	for key, entry := range m.entries {
-		if entry.age++; entry.age > maxAge {
+		entry.age++
+		if entry.age > maxAge {
 			delete(m.entries, key)
 		}
 	}

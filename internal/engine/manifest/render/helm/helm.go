@@ -257,7 +257,8 @@ func (p *Pass) normalised(in spec.Input) ([]hook.Object, []error) {
 	var good []hook.Object
 	for _, t := range p.Objects {
 		_, found := spec.Normalise(in, []object.Manifest{t.Manifest})
-		if problems = append(problems, found...); len(found) == 0 {
+		problems = append(problems, found...)
+		if len(found) == 0 {
 			good = append(good, t)
 		}
 	}

@@ -123,7 +123,8 @@ func isSensitive(sensitive map[string]any, pointer string) bool {
 			break
 		}
 		key = jsonvalue.Unescape(key)
-		if value, ok = fields[key]; !ok {
+		value, ok = fields[key]
+		if !ok {
 			return false
 		}
 	}

@@ -36,7 +36,8 @@ func UnusedValues(ctx context.Context, cache *Cache, in spec.Input, src tree.Tre
 	}
 	t := &trials{cache: cache, in: in, src: src, now: time.Now(), left: maxTrials}
 	t.in.Helm.SkipSchema = true
-	if t.texts, t.in.Generated, err = t.without(nil); err != nil {
+	t.texts, t.in.Generated, err = t.without(nil)
+	if err != nil {
 		return nil, err
 	}
 	var unused []spec.UnusedValue

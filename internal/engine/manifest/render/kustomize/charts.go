@@ -92,7 +92,8 @@ func (s *survey) revisit(folder string) {
 	if !inherits {
 		return
 	}
-	if s.charts.inheriting++; before != s.namespace {
+	s.charts.inheriting++
+	if before != s.namespace {
 		s.refuse(tree.KustomizationFile(s.src.FS, folder),
 			fmt.Errorf("helmCharts: the charts are used in the namespaces %q and %q. Use one component for each namespace", before, s.namespace))
 	}

@@ -139,7 +139,8 @@ func (n *needs) listed(folder string, list entryList, entry string) error {
 
 // pluginFiles adds the files above a folder that the settings of its plugins name.
 func (n *needs) pluginFiles(folder string, settings []byte) error {
-	if settings = object.UTF8(settings); !bytes.Contains(settings, []byte("../")) {
+	settings = object.UTF8(settings)
+	if !bytes.Contains(settings, []byte("../")) {
 		return nil
 	}
 	var problems []error

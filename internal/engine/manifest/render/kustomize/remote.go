@@ -96,7 +96,8 @@ func withoutSecrets(entry string) string {
 // to it.
 func (s *survey) fetchInto(folder, file, entry string) error {
 	text, err := s.in.Fetch(s.remotes.ctx, strings.TrimSpace(entry))
-	if text = object.UTF8(text); err == nil {
+	text = object.UTF8(text)
+	if err == nil {
 		err = object.CheckEndMarks(text)
 	}
 	if err != nil {

@@ -120,7 +120,8 @@ func (s *survey) folder(folder string) {
 			s.refuse(file, fmt.Errorf("helmCharts: %w", err))
 		}
 	}
-	if s.namespace = outer; k.Namespace != "" {
+	s.namespace = outer
+	if k.Namespace != "" {
 		s.charts.inheriting = inheriting
 	} else if s.charts.inheriting > inheriting {
 		s.charts.namespaces[folder] = outer

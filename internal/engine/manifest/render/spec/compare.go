@@ -41,7 +41,8 @@ func Differences(out, other *Output) map[object.ID][]string {
 func ContentDifferences(out, other *Output) map[object.ID][]string {
 	found := Differences(out, other)
 	for id, pointers := range found {
-		if found[id] = slices.DeleteFunc(pointers, IsIdentity); len(found[id]) == 0 {
+		found[id] = slices.DeleteFunc(pointers, IsIdentity)
+		if len(found[id]) == 0 {
 			delete(found, id)
 		}
 	}

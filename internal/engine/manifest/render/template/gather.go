@@ -150,7 +150,8 @@ func (g *group) list() error {
 	}
 	var patterns []gitignore.Pattern
 	for line := range strings.Lines(string(object.UTF8(text))) {
-		if line = strings.TrimRight(line, "\r\n"); !strings.HasPrefix(line, "#") && strings.TrimSpace(line) != "" {
+		line = strings.TrimRight(line, "\r\n")
+		if !strings.HasPrefix(line, "#") && strings.TrimSpace(line) != "" {
 			patterns = append(patterns, gitignore.ParsePattern(line, nil))
 		}
 	}

@@ -92,7 +92,8 @@ func tooBig(value any) bool {
 }
 
 func countdown(value any, left *int) bool {
-	if *left--; *left < 0 {
+	*left--
+	if *left < 0 {
 		return false
 	}
 	switch v := value.(type) {

@@ -118,7 +118,8 @@ func optionalField(text string, owner any, field string) (any, error) {
 	if method := value.MethodByName(field); method.IsValid() && method.Type().NumIn() == 0 && method.Type().NumOut() == 1 {
 		return method.Call(nil)[0].Interface(), nil
 	}
-	if value = reflect.Indirect(value); value.Kind() == reflect.Struct {
+	value = reflect.Indirect(value)
+	if value.Kind() == reflect.Struct {
 		if found := value.FieldByName(field); found.IsValid() && found.CanInterface() {
 			return found.Interface(), nil
 		}

@@ -31,7 +31,8 @@ type mark struct {
 
 // Write implements [io.Writer] for text/template.
 func (r *run) Write(text []byte) (int, error) {
-	if r.written += len(text); r.written > maxWritten || r.top.Len()+len(text) > maxOutput {
+	r.written += len(text)
+	if r.written > maxWritten || r.top.Len()+len(text) > maxOutput {
 		return 0, errTooLarge
 	}
 	if n := len(r.inner); n > 0 {
@@ -50,7 +51,8 @@ func (r *run) nested(evaluate func() error) (string, error) {
 }
 
 func (r *run) enter() error {
-	if r.depth++; r.depth > maxDepth {
+	r.depth++
+	if r.depth > maxDepth {
 		return fmt.Errorf("templates include each other more than %d levels deep", maxDepth)
 	}
 	return nil
@@ -58,7 +60,8 @@ func (r *run) enter() error {
 
 // at counts a step, and records the line of the text that follows.
 func (r *run) at(file, line int) error {
-	if r.steps++; r.steps > r.most {
+	r.steps++
+	if r.steps > r.most {
 		return fmt.Errorf("the template takes more than %d steps. Check it for an endless loop", r.most)
 	}
 	if err := r.ctx.Err(); err != nil {

@@ -37,7 +37,8 @@ func TestMayUse(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			u := New()
-			if u.Add("file", test.text); u.MayUse([]string{"a"}, "key") != test.want {
+			u.Add("file", test.text)
+			if u.MayUse([]string{"a"}, "key") != test.want {
 				t.Errorf("%s: want %t", test.text, test.want)
 			}
 		})
@@ -67,7 +68,8 @@ func TestMapsWithTheSameKey(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			u := New()
-			if u.Add("file", test.text); u.MayUse([]string{"a", "b"}, "key") != test.want {
+			u.Add("file", test.text)
+			if u.MayUse([]string{"a", "b"}, "key") != test.want {
 				t.Errorf("%s: want %t", test.text, test.want)
 			}
 		})

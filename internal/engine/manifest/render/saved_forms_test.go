@@ -23,12 +23,21 @@ func TestSavedForms(t *testing.T) {
 		"Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n", "values.yaml": "v: " + text + "\n", "values.schema.json": "{}\n",
 		"templates/a.yaml": two(`{{ include "v" . }}`), "templates/_h.tpl": `{{ define "v" }}{{ .Values.v }}{{ end }}`,
 	}
-	sources := map[string]map[string]string{
-		"manifests":     {"a.yaml": two(text), "c.json": `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"}}`},
-		"kustomization": {"kustomization.yaml": "resources:\n- a.yaml\npatches:\n- path: p.yaml\n", "a.yaml": two("old"), "p.yaml": two(text)},
-		"templates":     {".component-config.yaml": "values:\n  v: " + text + "\n", "a.yaml": two("{{ .v }}")},
-		"chart 3":       chart,
-		"chart 4":       chart,
+	sources := map[string]struct {
+		helm  int
+		files map[string]string
+	}{
+		"manifests": {files: map[string]string{
+			"a.yaml": two(text), "c.json": `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"}}`,
+		}},
+		"kustomization": {files: map[string]string{
+			"kustomization.yaml": "resources:\n- a.yaml\npatches:\n- path: p.yaml\n", "a.yaml": two("old"), "p.yaml": two(text),
+		}},
+		"templates": {files: map[string]string{
+			".component-config.yaml": "values:\n  v: " + text + "\n", "a.yaml": two("{{ .v }}"),
+		}},
+		"chart 3": {helm: 3, files: chart},
+		"chart 4": {helm: 4, files: chart},
 	}
 	crlf := strings.NewReplacer("\n", "\r\n").Replace
 	for form, save := range map[string]func(string) string{
@@ -39,16 +48,14 @@ func TestSavedForms(t *testing.T) {
 	} {
 		for name, clean := range sources {
 			t.Run(name+"/"+form, func(t *testing.T) {
-				saved := maps.Clone(clean)
+				saved := maps.Clone(clean.files)
 				for file, text := range saved {
 					saved[file] = save(text)
 				}
 				in := files(t, saved)
-				if name == "chart 4" {
-					in.Helm.Version = 4
-				}
+				in.Helm.Version = clean.helm
 				out := mustRender(t, in)
-				if diff := cmp.Diff(objectsOf(mustRender(t, files(t, clean))), objectsOf(out)); diff != "" {
+				if diff := cmp.Diff(objectsOf(mustRender(t, files(t, clean.files))), objectsOf(out)); diff != "" {
 					t.Error(diff)
 				}
 				if diff := cmp.Diff(map[string]any{"v": text + "\n"}, manifest(t, out, "ConfigMap/a").Object.Object["data"]); diff != "" {

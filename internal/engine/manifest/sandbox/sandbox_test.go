@@ -271,32 +271,35 @@ func TestLimits(t *testing.T) {
 	tests := map[string]struct {
 		in   Input
 		want string
+		// timeLimit replaces the default.
+		timeLimit time.Duration
+		long      bool
 	}{
-		"time": {endless(t), "files: rendering this source takes more than 2s"},
-		"memory": {chart(`{{ $x := repeat 100000000 "x" }}{{ $y := list }}{{ range until 100 }}{{ $y = append $y (print $x .) }}{{ end }}`),
-			"more than 256 MiB of memory"},
-		"output": {chart(configMap("a") + `data: {a: {{ repeat 20000000 "x" }}}`), "more than 16 MiB for its objects"},
-		"aliases": {input(t, map[string]string{"kustomization.yaml": "resources: [a.yaml]\npatches: [{path: p.yaml}]\n",
-			"a.yaml": configMap("a"), "p.yaml": multiplied(12)}), "its YAML aliases (*name) expand"},
-		"aliases in the kustomization": {input(t, map[string]string{"kustomization.yaml": multiplied(12)}), "excessive aliasing"},
-		"aliases in a patch without a file": {input(t, map[string]string{
+		"time": {timeLimit: 2 * time.Second, in: endless(t), want: "files: rendering this source takes more than 2s"},
+		"memory": {long: true, in: chart(`{{ $x := repeat 100000000 "x" }}{{ $y := list }}{{ range until 100 }}{{ $y = append $y (print $x .) }}{{ end }}`),
+			want: "more than 256 MiB of memory"},
+		"output": {long: true, in: chart(configMap("a") + `data: {a: {{ repeat 20000000 "x" }}}`), want: "more than 16 MiB for its objects"},
+		"aliases": {in: input(t, map[string]string{"kustomization.yaml": "resources: [a.yaml]\npatches: [{path: p.yaml}]\n",
+			"a.yaml": configMap("a"), "p.yaml": multiplied(12)}), want: "its YAML aliases (*name) expand"},
+		"aliases in the kustomization": {in: input(t, map[string]string{"kustomization.yaml": multiplied(12)}), want: "excessive aliasing"},
+		"aliases in a patch without a file": {in: input(t, map[string]string{
 			"kustomization.yaml": "resources: [a.yaml]\npatches:\n- patch: |\n    " + strings.ReplaceAll(multiplied(12), "\n", "\n    ") + "\n",
-			"a.yaml":             configMap("a")}), "more than 256 MiB of memory"},
-		"aliases in values": {input(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
-			"values.yaml": multiplied(12)}), ""},
-		"depth": {chart(`{{ define "a" }}{{ include "b" . }}{{ end }}{{ define "b" }}{{ tpl "{{ include \"a\" . }}" . }}{{ end }}` +
-			`{{ include "a" . }}`), ""},
+			"a.yaml":             configMap("a")}), want: "more than 256 MiB of memory"},
+		"aliases in values": {in: input(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
+			"values.yaml": multiplied(12)})},
+		"depth": {long: true, in: chart(`{{ define "a" }}{{ include "b" . }}{{ end }}{{ define "b" }}{{ tpl "{{ include \"a\" . }}" . }}{{ end }}` +
+			`{{ include "a" . }}`)},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			if name != "time" && !strings.HasPrefix(name, "aliases") && !testneed.IsLong() {
+			if test.long && !testneed.IsLong() {
 				t.Skip("it takes some seconds of computing: set COMPONENT_TEST_LONG")
 			}
 			t.Parallel()
 			limits := defaults
 			limits.Memory, limits.Output, limits.Processes = 256<<20, 16<<20, 1
-			if name == "time" {
-				limits.Time = 2 * time.Second
+			if test.timeLimit > 0 {
+				limits.Time = test.timeLimit
 			}
 			pool := testPool(t, limits)
 			if _, err := pool.Render(t.Context(), test.in); err == nil || !strings.Contains(err.Error(), test.want) {

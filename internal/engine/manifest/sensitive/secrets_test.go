@@ -113,16 +113,12 @@ data: {whole: {{ .Values.password | quote }}, part: "postgres://app:{{ .Values.p
   encoded: {{ .Values.password | b64enc }}, short: {{ .Values.pin | quote }}, other: "1"}
 `
 	want := []string{"/data/encoded", "/data/part", "/data/short", "/data/whole"}
-	for name, first := range map[string]string{
-		"the chart refuses placeholders":     `{{ if ne .Values.password "S3cr3t-Zq9!" }}{{ fail "wrong" }}{{ end }}`,
-		"other objects come of placeholders": `{{ if eq .Values.password "S3cr3t-Zq9!" }}`,
+	for name, text := range map[string]string{
+		"the chart refuses placeholders":     `{{ if ne .Values.password "S3cr3t-Zq9!" }}{{ fail "wrong" }}{{ end }}` + template,
+		"other objects come of placeholders": `{{ if eq .Values.password "S3cr3t-Zq9!" }}` + template + "{{ end }}",
 	} {
 		t.Run(name, func(t *testing.T) {
-			last := ""
-			if strings.HasSuffix(name, "placeholders") && strings.HasPrefix(name, "other") {
-				last = "{{ end }}"
-			}
-			in := secretly(t, map[string]string{"templates/x.yaml": first + template + last}, nil, map[string]any{
+			in := secretly(t, map[string]string{"templates/x.yaml": text}, nil, map[string]any{
 				"password": "S3cr3t-Zq9!", "pin": "4711",
 			})
 			if diff := cmp.Diff(map[string][]string{"ConfigMap/x": want}, found(mustRender(t, in))); diff != "" {

@@ -14,6 +14,16 @@
 // A process is necessary because kustomize and Helm have no switch for everything that they can start, open and
 // read, and a list of dangerous fields is never complete. Killing it also ends a rendering that ignores its
 // context. It is reused because a start takes 90 ms of CPU time.
+//
+// # Number of processes
+//
+// Each process renders one source at a time. A provider configuration has at most one process for each 512
+// MiB of memory, but at least one and at most four. No more renderings run than there are cores. One that has
+// waited a second in total for lookups and downloads no longer counts.
+//
+// On Linux, the limits of a container (cgroup v1 or v2) count if they are lower than those of the machine. A
+// CPU limit below two counts as two cores, and GOMAXPROCS overrides the number. An idle process returns its
+// unused memory after a second, and ends after 30 seconds.
 package sandbox
 
 import (

@@ -4,6 +4,16 @@
 // It follows values through variables, blocks and included templates. It knows a map by its own key, and by
 // that of its parent if a template names both. If a map goes to a function that it does not know, all keys of
 // that map may be used.
+//
+// # Unused values
+//
+// When the values or the chart change, the plan names a key as unused if all of this is true:
+//
+//   - The defaults of the chart and its subcharts lack the key, and its parent is not an empty map there.
+//   - No template reads the key or passes on its whole map, not even one that is switched off. Maps with the
+//     same name count as one, unless the templates show that their parents differ. In a map that is passed
+//     on, only a clear typo is named, such as "enable" for "enabled".
+//   - The chart renders the same without the key. The provider tries that at most eight times.
 package usage
 
 import (

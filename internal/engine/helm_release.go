@@ -23,7 +23,8 @@ import (
 )
 
 // recordOfRelease converts the records of a Helm release into the record of a component. It returns
-// nil if the release does not exist.
+// nil if the release does not exist. The record only exists in memory, with inventory, revision and keyed
+// hashes. Its key derives from the content of Helm's own Secret.
 func recordOfRelease(
 	ctx context.Context, s *session.Access, id component.Identity, owner component.Owner, ref *record.Release,
 ) (*record.Record, error) {

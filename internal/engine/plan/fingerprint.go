@@ -17,7 +17,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// emptyPlan is what a fingerprint keeps of an empty plan.
+// emptyPlan is what a fingerprint keeps of an empty plan. It is encrypted with the key of the record, because
+// the name in a lookup can derive from a secret.
 type emptyPlan struct {
 	// Calls are the lookups and downloads of the rendering. A plan repeats them.
 	Calls    []sandbox.Call   `json:"calls,omitempty"`
@@ -28,6 +29,13 @@ type emptyPlan struct {
 // Fingerprint returns the fingerprint for the next plan of a component; nil if it cannot be made now. It renders,
 // unless the renderer remembers the result, and requires an empty plan. in is nil if the inputs are not read yet.
 // If anything goes wrong with a fingerprint, the plan renders, and reports its own errors.
+//
+// An apply changes what a chart sees, such as its own Secrets and CRDs. So it ends with the next plan, and renders
+// once more if necessary.
+//
+// A refresh renews the fingerprint if the provider, the cluster's capabilities or the revision of the source have
+// changed. Terraform does not store the private state of an empty plan, and a plan writes nothing to the cluster.
+// The refresh uses the arguments in the state, and the plan reuses its rendering.
 func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base record.Baseline, in *inputs.Set) *record.Fingerprint {
 	if !base.HasOwnRecord() || base.Prior.Status != c.GoodStatus() || c.Suspend || c.Reconcile == component.ReconcileOnce {
 		return nil

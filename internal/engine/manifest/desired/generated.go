@@ -36,7 +36,8 @@ func (req Request) recordedRelease() ReleaseState {
 //
 // Templates generate passwords, certificates, ids and times. The record keeps these values, and
 // later renderings use them again. An object that depends on a value that does not exist yet is
-// known only at apply: Terraform plans again then, and nothing passes the value on.
+// known only at apply: Terraform plans again then, and nothing passes the value on. A create plans
+// without the stored values but applies with them, because the record may be deleted in between.
 func (r *Renderer) renderGenerated(ctx context.Context, req Request) (Set, error) {
 	own, release := inputs.Lookup(ctx, r.Inputs.Access), req.recordedRelease()
 	rendered, err := r.Render(ctx, req.Component, req.Inputs, release, own)

@@ -56,6 +56,10 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 }
 
 // selectFiles reads the files that a rendering needs, with those of its bases in git.
+//
+// A source is a lazy file system, and a file that is not selected does not exist for the rendering. Bases
+// become hidden folders of the source. So "artifact" stops an apply whose base has moved, and kustomize never
+// sees a URL to clone.
 func selectFiles(ctx context.Context, c component.Component, in *Set, whole *source.Artifact) (*source.Selection, error) {
 	readable := func(files fs.FS) fs.FS {
 		if c.Decryption == nil {

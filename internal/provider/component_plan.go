@@ -3,7 +3,6 @@ package provider
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -20,7 +19,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/replacements"
-	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // plan plans all computed values. Terraform calls it at plan and again at apply, and fails if the
@@ -123,6 +121,20 @@ func (m *componentModel) renamed(state componentModel) []string {
 		}
 	}
 	return names
+}
+
+// refuseDuplicate fails the plan of a create if another resource of the run creates the same component. An
+// identity that is not known yet is checked when Terraform repeats the plan at apply.
+func (r *componentResource) refuseDuplicate(req planRequest, diags *diag.Diagnostics) {
+	m := req.proposed
+	if req.state != nil || m == nil || r.data.destroying || m.Name.IsUnknown() || m.Namespace.IsUnknown() || m.Cluster.IsUnknown() {
+		return
+	}
+	if id := m.identity().String(); r.data.replacements.PlansCreate(id) {
+		diags.AddError("Two resources would create the same component",
+			"Another resource, or another instance of this one, also creates component "+id+". "+
+				"Give each its own name or namespace. With for_each or count, use each.key or count.index in the name.")
+	}
 }
 
 // managedTwice explains that two resources have the same identity.
@@ -368,75 +380,6 @@ func (m *componentModel) setUnknown() {
 	m.Revision, m.WhatChanges = types.Int64Unknown(), types.StringUnknown()
 }
 
-// dataWarnings returns a warning if the apply may delete data, because the objects are not known
-// yet.
-func (c *providerData) dataWarnings(of component.Component, prior *record.Prior) []fault.Warning {
-	if prior == nil {
-		return nil
-	}
-	if warning, ok := notice.DataWarning(prior, of, c.settings.AnnotationPrefix); ok {
-		return []fault.Warning{warning}
-	}
-	return nil
-}
-
-// adoptionLine says what happens to existing objects if the plan cannot look for them.
-const adoptionLine = " This plan cannot tell which of the objects already exist. " +
-	"The apply lists those that it adopts, and fails if adoption_policy forbids that."
-
-func unknownWarning(c component.Component, unknown []string) fault.Warning {
-	return fault.Warning{
-		Title: fmt.Sprintf("The objects of component %s are not known yet", c),
-		Lines: []string{
-			" They depend on inputs that are known only at apply: " + strings.Join(unknown, ", ") + ".",
-			" The apply renders and checks them before it changes anything.",
-			adoptionLine,
-		},
-	}
-}
-
-// variableNames returns the addresses of variables of the block post_build.
-func variableNames(names []string) []string {
-	all := make([]string, len(names))
-	for i, name := range names {
-		all[i] = "post_build.substitute." + name
-	}
-	return all
-}
-
-// detailsWarning returns a warning with the known changes if others are unknown.
-func detailsWarning(c component.Component, details string) []fault.Warning {
-	if details == "" {
-		return nil
-	}
-	return []fault.Warning{{
-		Title: fmt.Sprintf("Some changes of component %s are known only at apply", c),
-		Lines: append([]string{" These changes are known already:"}, strings.Split(strings.TrimSuffix(details, "\n"), "\n")...),
-	}}
-}
-
-func settingsWarning(c component.Component, unknown []string) fault.Warning {
-	return fault.Warning{
-		Title: fmt.Sprintf("The objects of component %s were not checked", c),
-		Lines: []string{
-			" The checks depend on inputs that are known only at apply: " + strings.Join(unknown, ", ") + ".",
-			" The apply checks the objects before it changes anything.",
-			adoptionLine,
-		},
-	}
-}
-
-func unresolvedWarning(c component.Component, exports, objects []string) fault.Warning {
-	names := variableNames(c.Unresolved)
-	for _, name := range exports {
-		names = append(names, "exports."+name)
-	}
-	lines := []string{" They depend on these variables: " + strings.Join(names, ", ") + ". The apply checks them before it changes anything."}
-	lines = append(lines, phrase.Indented("   ", objects)...)
-	title := fmt.Sprintf("%s of component %s will be known only at apply", phrase.Counted(len(objects), "object", "objects"), c)
-	return fault.Warning{Title: title, Lines: lines}
-}
-
 // missingInputs returns the problems of an error if all of them are missing inputs, which another
 // resource of the run may create.
 func missingInputs(err error) []string {
@@ -449,22 +392,4 @@ func missingInputs(err error) []string {
 		missing = append(missing, input.Error())
 	}
 	return missing
-}
-
-func missingWarning(c component.Component, missing []string) fault.Warning {
-	return fault.Warning{
-		Title: fmt.Sprintf("The objects of component %s are not known yet", c),
-		Lines: append(phrase.Indented(" ", missing), " The apply waits for missing inputs for at most ready_timeout. "+
-			"It renders and checks the objects before it changes anything.", adoptionLine),
-	}
-}
-
-func offlineWarning(c component.Component, unknown []string) fault.Warning {
-	return fault.Warning{
-		Title: fmt.Sprintf("The cluster of component %s is not known yet", c),
-		Lines: []string{
-			" This plan does not use the cluster, because these options of the provider are known only at apply: " + strings.Join(unknown, ", ") + ".",
-			adoptionLine,
-		},
-	}
 }

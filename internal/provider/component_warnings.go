@@ -1,0 +1,110 @@
+package provider
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// dataWarnings returns a warning if the apply may delete data, because the objects are not known
+// yet.
+func (c *providerData) dataWarnings(of component.Component, prior *record.Prior) []fault.Warning {
+	if prior == nil {
+		return nil
+	}
+	if warning, ok := notice.DataWarning(prior, of, c.settings.AnnotationPrefix); ok {
+		return []fault.Warning{warning}
+	}
+	return nil
+}
+
+// adoptionLine says what happens to existing objects if the plan cannot look for them.
+const adoptionLine = " This plan cannot tell which of the objects already exist. " +
+	"The apply lists those that it adopts, and fails if adoption_policy forbids that."
+
+func unknownWarning(c component.Component, unknown []string) fault.Warning {
+	return fault.Warning{
+		Title: fmt.Sprintf("The objects of component %s are not known yet", c),
+		Lines: []string{
+			" They depend on inputs that are known only at apply: " + strings.Join(unknown, ", ") + ".",
+			" The apply renders and checks them before it changes anything.",
+			adoptionLine,
+		},
+	}
+}
+
+// variableNames returns the addresses of variables of the block post_build.
+func variableNames(names []string) []string {
+	all := make([]string, len(names))
+	for i, name := range names {
+		all[i] = "post_build.substitute." + name
+	}
+	return all
+}
+
+// detailsWarning returns a warning with the known changes if others are unknown.
+func detailsWarning(c component.Component, details string) []fault.Warning {
+	if details == "" {
+		return nil
+	}
+	return []fault.Warning{{
+		Title: fmt.Sprintf("Some changes of component %s are known only at apply", c),
+		Lines: append([]string{" These changes are known already:"}, strings.Split(strings.TrimSuffix(details, "\n"), "\n")...),
+	}}
+}
+
+func settingsWarning(c component.Component, unknown []string) fault.Warning {
+	return fault.Warning{
+		Title: fmt.Sprintf("The objects of component %s were not checked", c),
+		Lines: []string{
+			" The checks depend on inputs that are known only at apply: " + strings.Join(unknown, ", ") + ".",
+			" The apply checks the objects before it changes anything.",
+			adoptionLine,
+		},
+	}
+}
+
+func unresolvedWarning(c component.Component, exports, objects []string) fault.Warning {
+	names := variableNames(c.Unresolved)
+	for _, name := range exports {
+		names = append(names, "exports."+name)
+	}
+	lines := []string{" They depend on these variables: " + strings.Join(names, ", ") + ". The apply checks them before it changes anything."}
+	lines = append(lines, phrase.Indented("   ", objects)...)
+	title := fmt.Sprintf("%s of component %s will be known only at apply", phrase.Counted(len(objects), "object", "objects"), c)
+	return fault.Warning{Title: title, Lines: lines}
+}
+
+func missingWarning(c component.Component, missing []string) fault.Warning {
+	return fault.Warning{
+		Title: fmt.Sprintf("The objects of component %s are not known yet", c),
+		Lines: append(phrase.Indented(" ", missing), " The apply waits for missing inputs for at most ready_timeout. "+
+			"It renders and checks the objects before it changes anything.", adoptionLine),
+	}
+}
+
+func offlineWarning(c component.Component, unknown []string) fault.Warning {
+	return fault.Warning{
+		Title: fmt.Sprintf("The cluster of component %s is not known yet", c),
+		Lines: []string{
+			" This plan does not use the cluster, because these options of the provider are known only at apply: " + strings.Join(unknown, ", ") + ".",
+			adoptionLine,
+		},
+	}
+}
+
+// unusedValues returns a warning about values that have no effect. state is nil for a create.
+func (c *providerData) unusedValues(ctx context.Context, planned *plan.Plan, m componentModel, state *componentModel) []fault.Warning {
+	// A new key without effect changes no object, so only the attributes show it.
+	configured := state == nil || !m.Values.Equal(state.Values) || !m.Set.Equal(state.Set) || !m.SetList.Equal(state.SetList) ||
+		!m.ValuesFrom.Equal(state.ValuesFrom) || !m.Source.Equal(state.Source)
+	return engine.Offline(c.options(m.Cluster.ValueString())).UnusedValues(ctx, planned, configured)
+}

@@ -126,6 +126,23 @@ func noticeDropped(ctx context.Context) (context.Context, *atomic.Bool) {
 	return context.WithValue(ctx, droppedKey{}, dropped), dropped
 }
 
+// withoutMisplacedKeys returns an attribute for a data source. Terraform prints the whole configuration of
+// a data source that it reads at apply, so the values of misplaced keys would reach the plan.
+func withoutMisplacedKeys(attribute schema.Attribute) schema.Attribute {
+	nested, ok := attribute.(schema.SingleNestedAttribute)
+	if !ok {
+		return attribute
+	}
+	kept := map[string]schema.Attribute{}
+	for name, child := range nested.Attributes {
+		if !isMisplaced(child) {
+			kept[name] = withoutMisplacedKeys(child)
+		}
+	}
+	nested.Attributes = kept
+	return nested
+}
+
 // isMisplaced reports whether an attribute is a misplaced key.
 func isMisplaced(attribute schema.Attribute) bool {
 	dynamic, _ := attribute.(schema.DynamicAttribute)

@@ -120,3 +120,19 @@ func TestAccCredentialsOfAResource(t *testing.T) {
 		t.Errorf("the password is printed, or has changed an object:\n%s", said)
 	}
 }
+
+func TestAccRenderWarnsAboutTheSyntaxOfSet(t *testing.T) {
+	s := newStory(t, "render-set")
+	s.file("main.tf", `
+data "component_render" "web" {
+  name          = "web"
+  namespace     = "shop"
+  source        = { files = { "a.yaml" = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}" } }
+  set           = [{ name = "folder", value = "C:\\data" }]
+  set_sensitive = [{ name = "password", value = "Xq7bK2mZ,b=Lw4nT9pR" }]
+}
+`)
+	said := s.terraform(0, "validate", "-no-color")
+	s.expectSays(said, "A value loses a backslash", "A comma ends a value of set_sensitive")
+	s.expectNoLeak("the warnings", said, "Xq7bK2mZ", "Lw4nT9pR")
+}

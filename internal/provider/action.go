@@ -39,18 +39,11 @@ func (a *componentAction) Configure(_ context.Context, req action.ConfigureReque
 
 // actionSchema returns a schema with the attributes of all actions, and some more.
 func actionSchema(description string, more map[string]schema.Attribute) schema.Schema {
+	cluster, namespace, name := componentReference()
 	attributes := map[string]schema.Attribute{
-		"cluster": schema.StringAttribute{
-			Optional: true, Validators: []validator.String{validate.ClusterName()},
-			MarkdownDescription: "Name of the provider's `cluster` block. Default: the main cluster.",
-		},
-		"namespace": schema.StringAttribute{
-			Required: true, Validators: []validator.String{validate.DNSLabel()}, MarkdownDescription: "Namespace of the component.",
-		},
-		"name": schema.StringAttribute{
-			Required: true, Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
-			MarkdownDescription: "Name of the component.",
-		},
+		"cluster":   cluster,
+		"namespace": namespace,
+		"name":      name,
 		"timeout": schema.StringAttribute{
 			Optional: true, Validators: []validator.String{validate.PositiveDuration()},
 			MarkdownDescription: "Time limit. Default: `" + phrase.ShortDuration(defaultReadyTimeout) + "`.",

@@ -3,13 +3,16 @@ package provider
 import (
 	"context"
 
+	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-framework/resource/identityschema"
+	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
 // identityModel is the identity of a component or a blueprint for Terraform 1.12 and later. Older
@@ -52,4 +55,25 @@ func setIdentity(ctx context.Context, identity *tfsdk.ResourceIdentity, id compo
 // id returns the identity in the form that the engine uses.
 func (m identityModel) id() component.Identity {
 	return component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
+}
+
+// componentReference returns the attributes with which data sources, actions and ephemeral resources
+// name an existing component.
+func componentReference() (cluster, namespace, name schema.StringAttribute) {
+	namespace = schema.StringAttribute{
+		Required: true, Validators: []validator.String{validate.DNSLabel()}, MarkdownDescription: "Namespace of the component.",
+	}
+	name = schema.StringAttribute{
+		Required: true, Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
+		MarkdownDescription: "Name of the component.",
+	}
+	return clusterReference(), namespace, name
+}
+
+// clusterReference returns the attribute that selects the cluster of existing components.
+func clusterReference() schema.StringAttribute {
+	return schema.StringAttribute{
+		Optional: true, Validators: []validator.String{validate.ClusterName()},
+		MarkdownDescription: "Name of the provider's `cluster` block. Default: the main cluster.",
+	}
 }

@@ -48,7 +48,7 @@ func (d *overviewDataSource) Schema(_ context.Context, _ datasource.SchemaReques
 		MarkdownDescription: "The health of all components in a namespace or cluster. They can belong to other Terraform states. " +
 			"The data source reads all records with one request, and their live objects with one request for each kind and namespace.",
 		Attributes: map[string]schema.Attribute{
-			"cluster": clusterOfData(),
+			"cluster": clusterReference(),
 			"namespace": schema.StringAttribute{
 				Optional: true, MarkdownDescription: "Namespace of the components. Default: all namespaces.",
 				Validators: []validator.String{validate.DNSLabel()},
@@ -125,14 +125,6 @@ func healthWords() string {
 		words = append(words, string(word))
 	}
 	return wording.Codes(words)
-}
-
-// clusterOfData returns the attribute cluster of data sources.
-func clusterOfData() schema.StringAttribute {
-	return schema.StringAttribute{
-		Optional: true, Validators: []validator.String{validate.ClusterName()},
-		MarkdownDescription: "Name of the provider's `cluster` block that the component uses. Default: the main cluster.",
-	}
 }
 
 // gracePeriod returns the attribute grace_period of data sources.

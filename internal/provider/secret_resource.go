@@ -6,13 +6,11 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/ephemeral"
 	"github.com/hashicorp/terraform-plugin-framework/ephemeral/schema"
-	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
-	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
 var _ ephemeral.EphemeralResourceWithConfigure = (*secretResource)(nil)
@@ -40,24 +38,17 @@ func (r *secretResource) Metadata(_ context.Context, _ ephemeral.MetadataRequest
 
 // Schema describes the ephemeral resource.
 func (r *secretResource) Schema(_ context.Context, _ ephemeral.SchemaRequest, resp *ephemeral.SchemaResponse) {
+	cluster, namespace, name := componentReference()
 	resp.Schema = schema.Schema{
 		MarkdownDescription: "Reads a value of a component's Secret, such as a generated password. Neither plan nor state contains it. " +
 			"If the same run creates the value, it is unknown until the apply. For that, refer to the resource, as in the example. " +
 			"Terraform also reads it for a destroy. If the Secret was deleted, apply the component first.",
 		Attributes: map[string]schema.Attribute{
-			"cluster": schema.StringAttribute{
-				Optional: true, Validators: []validator.String{validate.ClusterName()},
-				MarkdownDescription: "Name of the provider's `cluster` block. Default: the main cluster.",
-			},
-			"namespace": schema.StringAttribute{
-				Required: true, Validators: []validator.String{validate.DNSLabel()}, MarkdownDescription: "Namespace of the component.",
-			},
-			"name": schema.StringAttribute{
-				Required: true, Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
-				MarkdownDescription: "Name of the component.",
-			},
-			"secret": schema.StringAttribute{Required: true, MarkdownDescription: "Name of the Secret, or its ID `Secret/namespace/name`."},
-			"key":    schema.StringAttribute{Required: true, MarkdownDescription: "Key in the data of the Secret."},
+			"cluster":   cluster,
+			"namespace": namespace,
+			"name":      name,
+			"secret":    schema.StringAttribute{Required: true, MarkdownDescription: "Name of the Secret, or its ID `Secret/namespace/name`."},
+			"key":       schema.StringAttribute{Required: true, MarkdownDescription: "Key in the data of the Secret."},
 			"value": schema.StringAttribute{
 				Computed: true, Sensitive: true, MarkdownDescription: "The decoded value, as the cluster has it now.",
 			},

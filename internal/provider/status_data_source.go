@@ -7,12 +7,10 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/datasource"
 	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
-	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/health"
-	"github.com/kubewave/terraform-provider-component/internal/provider/validate"
 )
 
 var _ datasource.DataSourceWithConfigure = (*statusDataSource)(nil)
@@ -58,18 +56,14 @@ func (d *statusDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 	computed := func(text string) schema.StringAttribute {
 		return schema.StringAttribute{Computed: true, MarkdownDescription: text}
 	}
+	cluster, namespace, name := componentReference()
 	resp.Schema = schema.Schema{
 		MarkdownDescription: "Reads the current state of a component and its objects. The component can belong to another Terraform " +
 			"state. Use it in `check` blocks and conditions.",
 		Attributes: map[string]schema.Attribute{
-			"cluster": clusterOfData(),
-			"namespace": schema.StringAttribute{
-				Required: true, MarkdownDescription: "Namespace of the component.", Validators: []validator.String{validate.DNSLabel()},
-			},
-			"name": schema.StringAttribute{
-				Required: true, MarkdownDescription: "Name of the component.",
-				Validators: []validator.String{validate.DNSSubdomain(validate.MaxNameLength)},
-			},
+			"cluster":      cluster,
+			"namespace":    namespace,
+			"name":         name,
 			"grace_period": gracePeriod(),
 
 			"id": computed("Namespace and name of the component, as `namespace/name` or `cluster:namespace/name`."),

@@ -416,7 +416,7 @@ func computedAttributes() map[string]schema.Attribute {
 			MarkdownDescription: "Content of the source that the component uses.",
 			Attributes: map[string]schema.Attribute{
 				"url": schema.StringAttribute{
-					Computed: true, MarkdownDescription: "Address of the source. It is null for `source.files`.",
+					Computed: true, MarkdownDescription: "Address of the source. For `source.files`, it is the word `files`.",
 				},
 				"digest": schema.StringAttribute{
 					Computed: true, MarkdownDescription: "Digest of the files that the component uses, such as `sha256:…`.",

@@ -60,8 +60,8 @@ func clustersSchema() schema.ListNestedBlock {
 // kubeconfigSecretSchema has no required attributes, for the same reason as [execSchema].
 func kubeconfigSecretSchema() schema.SingleNestedBlock {
 	return schema.SingleNestedBlock{
-		MarkdownDescription: "Secret in the main cluster with a kubeconfig, as Cluster API creates it. The kubeconfig cannot run " +
-			"programs or refer to files. You cannot combine this block with other options of the connection.",
+		MarkdownDescription: "Secret in the main cluster with a kubeconfig. For a Secret of Cluster API, set `key` to `value`. " +
+			"The kubeconfig cannot run programs or refer to files. You cannot combine this block with other options of the connection.",
 		Attributes: map[string]schema.Attribute{
 			"namespace": schema.StringAttribute{
 				Optional: true, MarkdownDescription: "Namespace of the Secret. It is required.",

@@ -64,30 +64,32 @@ func unfinished(d Deletion, rec *record.Record) bool {
 
 // Delete deletes the objects of a component, then its record. It deletes only objects that the
 // component owns. It fails if other components still need the component.
-func (e *Engine) Delete(ctx context.Context, request Deletion) ([]fault.Warning, error) {
+//
+// Nothing is deleted unless the verdict is [Proceed]. It is empty if an error prevents the decision.
+func (e *Engine) Delete(ctx context.Context, request Deletion) (Verdict, []fault.Warning, error) {
 	defer e.reads.forget(request.Identity)
 	e.peers.Pace.BeginApply()
 	check.AnnounceDestroy(e.peers, request.Identity, request.Prior)
 	here, err := findFor(ctx, e.access, request.Identity, &request.Prior)
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
 	id := request.Identity
 	prior, moved, err := e.inThisCluster(ctx, id, &request.Prior, here.ClusterID, request.Refreshed, "Nothing was deleted.")
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
 	request.Prior = *prior
 	switch verdictOn(request, here.Record) {
 	case LeaveToOther:
-		return []fault.Warning{{
+		return LeaveToOther, []fault.Warning{{
 			Title: fmt.Sprintf("Component %s/%s was not deleted", id.Namespace, id.Name),
 			Lines: []string{"Another instance of the resource has taken over the component. Its objects remain in the cluster."},
 		}}, nil
 	case LeaveToCreate:
-		return nil, nil
+		return LeaveToCreate, nil, nil
 	case Unexplained:
-		return nil, fault.ComponentErrorf("The component cannot be deleted",
+		return Unexplained, nil, fault.ComponentErrorf("The component cannot be deleted",
 			"The state does not prove that this resource created or imported component %s/%s. "+
 				"To keep the component, run terraform state rm component.NAME. To delete it, then import it and destroy it again:\n"+
 				"  terraform import component.NAME %s",
@@ -95,9 +97,9 @@ func (e *Engine) Delete(ctx context.Context, request Deletion) ([]fault.Warning,
 	}
 	if request.CheckReplacement != nil {
 		if err := request.CheckReplacement(ctx); err != nil {
-			return nil, err
+			return Proceed, nil, err
 		}
 	}
 	warnings, err := apply.Delete(ctx, e.access, e.peers, request, here)
-	return append(moved, warnings...), err
+	return Proceed, append(moved, warnings...), err
 }

@@ -251,7 +251,7 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 	}
 	ctx, cancel := withLimit(ctx, limit)
 	defer cancel()
-	warnings, err := e.Delete(ctx, engine.Deletion{
+	verdict, warnings, err := e.Delete(ctx, engine.Deletion{
 		Identity: state.identity(), Planned: planned, Prior: state.prior(stored), Refreshed: wasRefreshed(ctx, private, diags),
 		Timeout: durationOr(state.ReadyTimeout, defaultReadyTimeout), SkipSafeguards: state.SkipSafeguards.ValueBool(),
 		SkipDeleteHooks: state.SkipDeleteHooks.ValueBool(), Approved: approved, CheckReplacement: checkReplacement,
@@ -263,5 +263,7 @@ func (r *componentResource) delete(ctx context.Context, state *componentModel, p
 		return
 	}
 	addError(diags, fault.OrUnstarted(ctx, err))
-	r.data.notify(ctx, state.identity(), outcome{operation: deleting, summary: "its objects were deleted", err: err})
+	if verdict == engine.Proceed || err != nil {
+		r.data.notify(ctx, state.identity(), outcome{operation: deleting, summary: "its objects were deleted", err: err})
+	}
 }

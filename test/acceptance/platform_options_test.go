@@ -213,3 +213,19 @@ subjects: [{kind: ServiceAccount, name: itself, namespace: NAMESPACE}]
 	})
 	s.golden("no-impersonation", problems(said))
 }
+
+// Terraform replaces a component whose create has failed, but the provider keeps its objects.
+func TestAccRepeatedCreateSendsNoEventOfADeletion(t *testing.T) {
+	s := newStory(t, "events-resumed")
+	r := newReceiver(t, http.StatusAccepted)
+	s.option(`events_address = "` + r.URL + `"`)
+	s.file("manifests/app.yaml", `{apiVersion: v1, kind: Pod, metadata: {name: stuck},
+  spec: {nodeSelector: {nope: "1"}, containers: [{name: a, image: "registry.example/a:1"}]}}`)
+	s.component(`ready_timeout = "1s"`)
+	s.applyFails()
+	s.expectSays(s.applyFails(), "is tainted")
+	told := strings.Join(r.told(), "\n")
+	if !strings.Contains(told, "ApplyFailed") || strings.Contains(told, "Deleted") {
+		t.Errorf("the events are:\n%s", told)
+	}
+}

@@ -215,7 +215,7 @@ func (c *componentOf) destroy(ctx context.Context, timeout string) result {
 		return r
 	}
 	approved, _ := c.w.engine.PlanDelete(ctx, c.identity(), *c.prior)
-	r.warnings, r.err = c.w.engine.Delete(ctx, engine.Deletion{
+	_, r.warnings, r.err = c.w.engine.Delete(ctx, engine.Deletion{
 		Identity: c.identity(), Prior: *c.prior, Approved: approved, Timeout: limit, SkipSafeguards: c.attrs.SkipSafeguards,
 	})
 	if r.err == nil {

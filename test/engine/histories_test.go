@@ -645,7 +645,7 @@ func (h *history) destroy(m *member) {
 	e, deletion := m.engine, engine.Deletion{Identity: m.identity(), Prior: *m.prior, Timeout: patience, Approved: m.planDelete()}
 	data := m.watchData(nil)
 	died := h.dies(func(ctx context.Context) error {
-		_, err := e.Delete(ctx, deletion)
+		_, _, err := e.Delete(ctx, deletion)
 		return err
 	})
 	data.ExpectNamed(h.T, m.approvedDeletion)

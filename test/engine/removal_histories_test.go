@@ -272,7 +272,7 @@ func (h *removalHistory) savePlan() (said string, run func(context.Context) erro
 	planned, warnings := h.engine.PlanDelete(h.Context(), h.identity(), prior)
 	request := engine.Deletion{Identity: h.identity(), Prior: prior, Timeout: patience, Approved: throughJSON(h.rig, planned)}
 	return printed(warnings), func(ctx context.Context) error {
-		_, err := h.engine.Delete(ctx, request)
+		_, _, err := h.engine.Delete(ctx, request)
 		return err
 	}, nil
 }

@@ -749,7 +749,7 @@ func (s *story) runDeletion(ctx context.Context, request engine.Deletion) ([]fau
 		named = s.approvedDeletion
 	}
 	data := s.watchData(request.Prior.Objects)
-	warnings, err := s.engine.Delete(ctx, request)
+	_, warnings, err := s.engine.Delete(ctx, request)
 	s.lost = data.ExpectNamed(s.T, named)
 	return warnings, err
 }

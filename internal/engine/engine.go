@@ -110,7 +110,8 @@ func Offline(options Options) *Engine {
 // while an operation runs.
 func (e *Engine) Access() *session.Access { return e.access }
 
-// with returns an engine for a user of the same cluster.
+// with returns an engine for a user of the same cluster. It has no access to the main cluster, where
+// localLookup would give the templates of a service account the permissions of the provider.
 func (e *Engine) with(access *session.Access) *Engine {
 	reader := &inputs.Reader{Access: access, Blueprints: e.blueprints, Cache: e.blueprints.Cache}
 	return &Engine{

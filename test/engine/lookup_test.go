@@ -14,6 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
@@ -44,6 +45,34 @@ func TestKubeconfigLookups(t *testing.T) {
 	c.AllowKubeconfigLookups = true
 	if _, err := engine.Offline(engine.Options{}).Render(t.Context(), c); requests.Load() == 0 {
 		t.Errorf("the server got no request although that is allowed: %v", err)
+	}
+}
+
+// The templates of a service account must not get the provider's permissions in the main cluster.
+func TestLocalLookupOfAServiceAccountStaysInItsCluster(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	// Both engines reach the same server. The wire has only the requests of the main one.
+	other, err := engine.New(cluster.Config{ConfigPaths: []string{r.kubeconfigFile()}}, r.engine, engine.Options{})
+	r.must(err)
+	isLookup := func(q request) bool { return strings.HasSuffix(q.path, "/configmaps/settings") }
+	s := r.story("c", `{apiVersion: v1, kind: ConfigMap, metadata: {name: app}, `+
+		`data: {k: '{{ localLookup "v1" "ConfigMap" "NAMESPACE" "settings" | len }}'}}`)
+	s.component.Values = map[string]any{"a": "b"}
+	s.engine = other
+	_, err = s.plan()
+	r.must(err)
+	if len(r.wire.all(isLookup)) == 0 {
+		t.Error("without a service account, the main cluster was not asked")
+	}
+
+	r.wire.clear()
+	s.engine, err = other.As(r.namespace, "nobody")
+	r.must(err)
+	_, err = s.plan()
+	r.wantError(err, "localLookup", "nobody", "configmaps")
+	if asked := r.wire.all(isLookup); len(asked) > 0 {
+		t.Errorf("with a service account, the main cluster got %v", asked)
 	}
 }
 

@@ -25,7 +25,7 @@ import (
 func Outgoing(ctx context.Context, s *session.Access, by Author, change *decide.Change) (*unstructured.Unstructured, error) {
 	obj, err := withLiveFields(ctx, s, by, change)
 	if err == nil && change.Live != nil {
-		turn(s, change, obj)
+		applyStopOrStart(s, change, obj)
 		keepDigest(s, change, obj)
 	}
 	return obj, err

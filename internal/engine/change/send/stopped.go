@@ -16,10 +16,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// turn completes an object that is stopped or started. When it is stopped, it keeps in mind how many
-// replicas it had, because others may have set them. When it is started again, it gets them back,
-// unless the manifest sets them.
-func turn(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
+// applyStopOrStart completes an object that is stopped or started. A stop records how many replicas it
+// had, because others may have set them. A start restores them, unless the manifest sets them.
+func applyStopOrStart(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
 	before, stopped := s.Marks().StoppedAt(change.Live)
 	switch {
 	case change.Stopped:

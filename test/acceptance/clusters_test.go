@@ -264,14 +264,13 @@ func TestAccCredentialsOfTheProvider(t *testing.T) {
 	s.traced()
 	s.file("main.tf", webComponent(`source = { files = { "a.yaml" = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}" } }`))
 	said := s.apply()
-	for name, more := range map[string]string{
-		"token": `cluster = "token"`, "exec": `cluster = "exec"`, "registry": "",
+	const files = `source = { files = { "a.yaml" = "" } }`
+	for _, failing := range []string{
+		webComponent(files, `cluster = "token"`),
+		webComponent(files, `cluster = "exec"`),
+		webComponent(`source = { helm_chart = { repository = "https://127.0.0.1:1", name = "a", version = "1.0.0" } }`),
 	} {
-		from := `source = { files = { "a.yaml" = "" } }`
-		if name == "registry" {
-			from = `source = { helm_chart = { repository = "https://127.0.0.1:1", name = "a", version = "1.0.0" } }`
-		}
-		s.file("more.tf", strings.Replace(webComponent(from, more), `"component" "web"`, `"component" "more"`, 1))
+		s.file("more.tf", strings.Replace(failing, `"component" "web"`, `"component" "more"`, 1))
 		said += s.applyFails()
 	}
 	for where, text := range map[string]string{"what it says": said, "the log": s.logOf(), "the record": s.recordText("web")} {

@@ -64,8 +64,11 @@ func TestAccMovedHelmRelease(t *testing.T) {
 
 // An object of another provider becomes that of a component with a moved block: it is adopted.
 func TestAccMovedObject(t *testing.T) {
-	for name, kind := range map[string]string{"kubectl": "kubectl_manifest", "kubernetes": "kubernetes_manifest",
-		"kustomization": "kustomization_resource"} {
+	for name, c := range map[string]struct{ kind, golden string }{
+		"kubectl":       {kind: "kubectl_manifest", golden: "moved-object"},
+		"kubernetes":    {kind: "kubernetes_manifest"},
+		"kustomization": {kind: "kustomization_resource"},
+	} {
 		t.Run(name, func(t *testing.T) {
 			s := newStory(t, "moved"+name)
 			s.formerly(name)
@@ -76,15 +79,15 @@ func TestAccMovedObject(t *testing.T) {
 			}
 			id := "Deployment.apps/NAMESPACE/web"
 			s.eventually("it runs", func() bool { return len(s.pods()) == 1 })
-			s.file("main.tf", "resource \""+kind+"\" \"web\" {\n  manifest = \"of web\"\n}\n")
+			s.file("main.tf", "resource \""+c.kind+"\" \"web\" {\n  manifest = \"of web\"\n}\n")
 			s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve")
 			s.component()
-			s.file("moved.tf", "moved {\n  from = "+kind+".web\n  to   = component.web\n}\n")
+			s.file("moved.tf", "moved {\n  from = "+c.kind+".web\n  to   = component.web\n}\n")
 			objects, pods := s.uids(id), s.pods()
 			said := s.plan()
 			s.expectSays(said, "1 existing object will be adopted", "0 to add, 1 to change, 0 to destroy")
-			if name == "kubectl" {
-				s.golden("moved-object", said)
+			if c.golden != "" {
+				s.golden(c.golden, said)
 			}
 			s.apply()
 			s.expectSame(objects)

@@ -81,13 +81,13 @@ func throughProvider(more string) wayBack {
 // The steps of the guide "Return to Helm", and a second takeover.
 func TestAccReturnToHelm(t *testing.T) {
 	acceptance(t)
-	for name, way := range map[string]wayBack{
-		"Helm 4": throughCLI("helm4"), "Helm 3": throughCLI("helm3"), "helm_release": throughProvider(""),
-		"a removed block": throughProvider("removed {\n  from = component.web\n  lifecycle {\n    destroy = false\n  }\n}\n"),
-	} {
-		if name != "Helm 4" && !testneed.IsLong() {
-			continue
-		}
+	ways := map[string]wayBack{"Helm 4": throughCLI("helm4")}
+	if testneed.IsLong() {
+		ways["Helm 3"] = throughCLI("helm3")
+		ways["helm_release"] = throughProvider("")
+		ways["a removed block"] = throughProvider("removed {\n  from = component.web\n  lifecycle {\n    destroy = false\n  }\n}\n")
+	}
+	for name, way := range ways {
 		t.Run(name, func(t *testing.T) {
 			s := newStory(t, "return")
 			s.files(returningChart)

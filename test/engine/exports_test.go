@@ -234,36 +234,41 @@ func TestInvalidExports(t *testing.T) {
 	for name, c := range map[string]struct {
 		manifests string
 		export    component.Export
+		postBuild *component.PostBuild
 		says      []string
 	}{
 		"an object that does not exist": {
-			configMap("a"), component.Export{Object: id("ConfigMap/NAMESPACE/b"), Field: "/data/k"},
-			[]string{"v: the component has no object ConfigMap/NAMESPACE/b"},
+			manifests: configMap("a"),
+			export:    component.Export{Object: id("ConfigMap/NAMESPACE/b"), Field: "/data/k"},
+			says:      []string{"v: the component has no object ConfigMap/NAMESPACE/b"},
 		},
 		"a field of a Secret": {
-			configMap("a"), component.Export{Object: id("Secret/NAMESPACE/b"), Field: "/data/k"},
-			[]string{"v: Secret/NAMESPACE/b is a Secret", "secretKeyRef"},
+			manifests: configMap("a"),
+			export:    component.Export{Object: id("Secret/NAMESPACE/b"), Field: "/data/k"},
+			says:      []string{"v: Secret/NAMESPACE/b is a Secret", "secretKeyRef"},
 		},
 		"a name that is taken": {
-			configMap("a"), component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"},
-			[]string{"v: post_build.substitute has a variable with the same name"},
+			manifests: configMap("a"),
+			export:    component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"},
+			postBuild: &component.PostBuild{Substitute: map[string]string{"v": "x"}},
+			says:      []string{"v: post_build.substitute has a variable with the same name"},
 		},
 		"a reader in the same wave": {
-			configMap("a") + "\n---\n" + reader, component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"},
-			[]string{"ConfigMap/NAMESPACE/reader", "it reads ${v}", "Increase its apply-order"},
+			manifests: configMap("a") + "\n---\n" + reader,
+			export:    component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"},
+			says:      []string{"ConfigMap/NAMESPACE/reader", "it reads ${v}", "Increase its apply-order"},
 		},
 		"a name that depends on it": {
-			configMap("a") + "\n---\n" + configMap(`"x-${v}"`), component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"},
-			[]string{"contains the exported value v"},
+			manifests: configMap("a") + "\n---\n" + configMap(`"x-${v}"`),
+			export:    component.Export{Object: id("ConfigMap/NAMESPACE/a"), Field: "/data/k"},
+			says:      []string{"contains the exported value v"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			part := r.in(t)
 			s := part.story("c", c.manifests)
 			s.component.Export = map[string]component.Export{"v": c.export}
-			if strings.Contains(name, "taken") {
-				s.component.PostBuild = &component.PostBuild{Substitute: map[string]string{"v": "x"}}
-			}
+			s.component.PostBuild = c.postBuild
 			_, err := s.plan()
 			part.wantError(err, c.says...)
 		})

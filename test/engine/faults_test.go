@@ -203,10 +203,10 @@ func unreadable(err error, f disturbance) string {
 	// Texts about Secrets are not passed on, and clients of discovery leave them out.
 	said := strings.Contains(text, "an injected fault") || strings.Contains(text, "the server's message is omitted") ||
 		strings.Contains(text, "an error on the server")
-	if !strings.HasPrefix(f.name, "reset") && !said {
+	if !f.resets && !said {
 		return "the error does not say what the server said"
 	}
-	if strings.HasPrefix(f.name, "reset") && !strings.Contains(text, "connection reset") && !strings.Contains(text, "EOF") {
+	if f.resets && !strings.Contains(text, "connection reset") && !strings.Contains(text, "EOF") {
 		return "the error does not say that the connection was lost"
 	}
 	return ""

@@ -43,6 +43,8 @@ type faultyGate struct {
 type disturbance struct {
 	name   string
 	answer func(w http.ResponseWriter, r *http.Request, forward http.Handler)
+	// resets says that the client gets no answer, because the connection is closed.
+	resets bool
 }
 
 // newGate starts a proxy in front of the rig's cluster.
@@ -177,7 +179,7 @@ func (g *faultyGate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // answered is a fault that is an answer of the API server.
 func answered(name string, code int, reason string) disturbance {
-	return disturbance{name, func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
+	return disturbance{name: name, answer: func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
 		_, _ = io.Copy(io.Discard, r.Body)
 		w.Header().Set("Content-Type", "application/json")
 		if code == http.StatusTooManyRequests {
@@ -210,8 +212,8 @@ var faults = []disturbance{
 	answered("500 with a reason", http.StatusInternalServerError, "InternalError"),
 	answered("500 without a reason", http.StatusInternalServerError, ""),
 	answered("503", http.StatusServiceUnavailable, "ServiceUnavailable"),
-	{"reset before", func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { reset(w) }},
-	{"reset after", func(w http.ResponseWriter, r *http.Request, forward http.Handler) {
+	{name: "reset before", resets: true, answer: func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { reset(w) }},
+	{name: "reset after", resets: true, answer: func(w http.ResponseWriter, r *http.Request, forward http.Handler) {
 		if r.URL.Query().Get("watch") == "" {
 			forward.ServeHTTP(httptest.NewRecorder(), r)
 		}
@@ -221,7 +223,7 @@ var faults = []disturbance{
 }
 
 // slow is an answer that takes half a minute.
-var slow = disturbance{"slow by 30 s", func(w http.ResponseWriter, r *http.Request, forward http.Handler) {
+var slow = disturbance{name: "slow by 30 s", answer: func(w http.ResponseWriter, r *http.Request, forward http.Handler) {
 	late, cancel := context.WithTimeout(r.Context(), 30*time.Second)
 	defer cancel()
 	<-late.Done()

@@ -116,26 +116,33 @@ func TestARefreshThatCannotLookIsAnError(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(*rest.Config)
 		says   []string
+		setsID bool
 	}{
 		"a server that does not listen": {
-			func(config *rest.Config) { config.Host = "https://127.0.0.1:1" }, []string{"The cluster cannot be reached", "Nothing was changed"},
+			change: func(config *rest.Config) { config.Host = "https://127.0.0.1:1" },
+			says:   []string{"The cluster cannot be reached", "Nothing was changed"},
 		},
 		"credentials that are refused": {
-			func(config *rest.Config) {
+			change: func(config *rest.Config) {
 				config.CertData, config.KeyData, config.CertFile, config.KeyFile, config.BearerToken = nil, nil, "", "", "wrong"
-			}, []string{"The cluster rejected the credentials"},
+			},
+			says: []string{"The cluster rejected the credentials"},
 		},
 		"no right to read the record": {
-			func(config *rest.Config) { config.Impersonate.UserName = "nobody" }, []string{"Missing permission", "secrets"},
+			change: func(config *rest.Config) { config.Impersonate.UserName = "nobody" },
+			setsID: true,
+			says:   []string{"Missing permission", "secrets"},
 		},
 		"no right to read the objects": {
-			reader, []string{"Missing permission", "configmaps"},
+			change: reader,
+			setsID: true,
+			says:   []string{"Missing permission", "configmaps"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			e := r.newEngine(engine.Options{}, c.change)
-			if strings.HasPrefix(name, "no right") {
+			if c.setsID {
 				// Whoever may not read kube-system sets the id.
 				e.Access().Cluster.UseID(clusterID)
 			}

@@ -13,24 +13,26 @@ import (
 func TestRightsThatThePlanNames(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct {
-		rules string
-		want  []string
+		rules   string
+		orphans bool
+		want    []string
 	}{
-		"all of them": {`{apiGroups: [""], resources: [configmaps], verbs: ["*"]}`, nil},
+		"all of them": {rules: `{apiGroups: [""], resources: [configmaps], verbs: ["*"]}`},
 		"none to delete": {
-			`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}`,
-			[]string{"Component NAMESPACE/c may lack 1 permission",
+			rules: `{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}`,
+			want: []string{"Component NAMESPACE/c may lack 1 permission",
 				"delete configmaps in namespace NAMESPACE   needed to delete ConfigMap/NAMESPACE/two"},
 		},
 		"for the very object": {
-			`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}, ` +
-				`{apiGroups: [""], resources: [configmaps], verbs: [delete], resourceNames: [two]}`, nil,
+			rules: `{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}, ` +
+				`{apiGroups: [""], resources: [configmaps], verbs: [delete], resourceNames: [two]}`,
 		},
 		"for another object": {
-			`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}, {apiGroups: [""], ` +
-				`resources: [configmaps], verbs: [delete], resourceNames: [one]}`, []string{"Component NAMESPACE/c may lack 1 permission"},
+			rules: `{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}, {apiGroups: [""], ` +
+				`resources: [configmaps], verbs: [delete], resourceNames: [one]}`,
+			want: []string{"Component NAMESPACE/c may lack 1 permission"},
 		},
-		"what is kept needs none": {`{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}`, nil},
+		"what is kept needs none": {rules: `{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch, create]}`, orphans: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -45,7 +47,7 @@ func TestRightsThatThePlanNames(t *testing.T) {
     name: limited}, subjects: [{kind: ServiceAccount, name: limited, namespace: NAMESPACE}]}
 `)
 			s := r.story("c", twoMaps)
-			if strings.Contains(name, "kept") {
+			if test.orphans {
 				s.component.Defaults.Delete = component.DeleteOrphan
 			}
 			s.mustApply()

@@ -85,19 +85,20 @@ func TestEveryTextOption(t *testing.T) {
 				name, want string
 				block      any
 				env        map[string]string
+				refused    bool
 			}{
-				{"in the block", "block", block, base},
-				{"in the environment", "environment", nil, env},
-				{"in both", "block", block, env},
-				{"in neither", "", nil, base},
-				{"null in the block", "environment", attributes{option.name: nil}, env},
-				{"empty in the block", "", attributes{option.name: ""}, env},
+				{"in the block", "block", block, base, false},
+				{"in the environment", "environment", nil, env, false},
+				{"in both", "block", block, env, false},
+				{"in neither", "", nil, base, false},
+				{"null in the block", "environment", attributes{option.name: nil}, env, false},
+				{"empty in the block", "", attributes{option.name: ""}, env, true},
 			} {
 				have := settingsFrom(t, attributes{"kubernetes": test.block}, test.env)
 				if value := *option.field(&have.Cluster); value != test.want {
 					t.Errorf("%s: %q, want %q", test.name, value, test.want)
 				}
-				if empty := test.name == "empty in the block"; empty != (have.ConfigError != nil) {
+				if test.refused != (have.ConfigError != nil) {
 					t.Errorf("%s: error %v", test.name, have.ConfigError)
 				}
 				if fromEnv := test.want == "environment"; fromEnv != (have.Cluster.Origins[option.name] == "the environment variable "+option.env) {

@@ -14,16 +14,16 @@ func TestWhichPodsNeedAnObject(t *testing.T) {
 	account := object.ID{Kind: "ServiceAccount", Namespace: "a", Name: "asked"}
 	for name, c := range map[string]struct {
 		metadata, phase, account string
-		want                     bool
+		want, wantIfUnsure       bool
 	}{
-		"a pending pod of a CronJob":  {"ownerReferences: [{uid: job}]", "Pending", "asked", true},
-		"a running one":               {"ownerReferences: [{uid: job}]", "Running", "asked", true},
-		"one that names another":      {"ownerReferences: [{uid: job}]", "Running", "other", false},
-		"one that has succeeded":      {"ownerReferences: [{uid: job}]", "Succeeded", "asked", false},
-		"one that has failed":         {"ownerReferences: [{uid: job}]", "Failed", "asked", false},
-		"one that is terminating":     {"ownerReferences: [{uid: job}], deletionTimestamp: '2030-01-01T00:00:00Z'", "Running", "asked", false},
-		"a pod of another workload":   {"ownerReferences: [{uid: other}]", "Running", "asked", false},
-		"a pod that has no ancestors": {"ownerReferences: []", "Running", "asked", false},
+		"a pending pod of a CronJob":  {"ownerReferences: [{uid: job}]", "Pending", "asked", true, true},
+		"a running one":               {"ownerReferences: [{uid: job}]", "Running", "asked", true, true},
+		"one that names another":      {"ownerReferences: [{uid: job}]", "Running", "other", false, false},
+		"one that has succeeded":      {"ownerReferences: [{uid: job}]", "Succeeded", "asked", false, false},
+		"one that has failed":         {"ownerReferences: [{uid: job}]", "Failed", "asked", false, false},
+		"one that is terminating":     {"ownerReferences: [{uid: job}], deletionTimestamp: '2030-01-01T00:00:00Z'", "Running", "asked", false, false},
+		"a pod of another workload":   {"ownerReferences: [{uid: other}]", "Running", "asked", false, true},
+		"a pod that has no ancestors": {"ownerReferences: []", "Running", "asked", false, false},
 	} {
 		var pod, cron unstructured.Unstructured
 		manifest := "{apiVersion: v1, kind: Pod, metadata: {namespace: a, name: p, uid: pod, " + c.metadata + "}, spec: {serviceAccountName: " +
@@ -36,7 +36,7 @@ func TestWhichPodsNeedAnObject(t *testing.T) {
 		family.enter(&pod)
 		pods, ancestors := []unstructured.Unstructured{pod}, map[object.ID]*unstructured.Unstructured{{}: &cron}
 		unsure := family.neededBy(pods, ancestors, map[object.ID]bool{account: true}, true)
-		if want := c.want || name == "a pod of another workload"; want != (len(unsure) > 0) {
+		if c.wantIfUnsure != (len(unsure) > 0) {
 			t.Errorf("%s, if its owners cannot be listed: got %v", name, unsure)
 		}
 		needed := family.neededBy(pods, ancestors, map[object.ID]bool{account: true}, false)

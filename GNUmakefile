@@ -5,7 +5,7 @@ FUZZTIME ?= 30s
 .PHONY: help build install test test-quick neighbours testacc testacc-tofu test-e2e test-long fuzz demo bench lint fmt generate cluster clean
 
 help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 build: ## Build the provider and its commands into bin/
 	bash -c 'source scripts/lib.sh && go build -ldflags "-s -w -X main.version=$(VERSION)" -o bin/ . ./cmd/...'

@@ -33,6 +33,7 @@ jobs:
           - make cluster && scripts/test clis cluster races
           - make test-install release-dry-run test-release
     env:
+      COMPONENT_TEST_STRICT: "1"
       TF_ACC_TERRAFORM_PATH: terraform-current
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
@@ -46,6 +47,8 @@ jobs:
       - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
         with:
           init-shell: none
+      - name: Let the tests of the local cluster create a network namespace
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: make neighbours
       - run: ${{ matrix.command }}
 

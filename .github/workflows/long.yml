@@ -1,0 +1,41 @@
+name: Long tests
+
+on:
+  schedule:
+    - cron: "43 2 * * 6"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+env:
+  # With check-latest, this selects the latest patch. go.mod names the oldest one that works.
+  GO_VERSION: "1.26"
+
+jobs:
+  # Only this job tests the oldest supported versions, upgrades from earlier commits, and monitoring.
+  long:
+    name: make test-long
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    env:
+      COMPONENT_TEST_STRICT: "1"
+      TF_ACC_TERRAFORM_PATH: terraform-current
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+          # The tests of upgrades build earlier commits.
+          fetch-depth: 0
+      - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+        with:
+          go-version: ${{ env.GO_VERSION }}
+          check-latest: true
+          cache-dependency-path: "**/go.sum"
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
+        with:
+          init-shell: none
+      - name: Let the tests of the local cluster create a network namespace
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: make neighbours
+      - run: make test-long

@@ -1,0 +1,76 @@
+package send
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+func TestStopAndStart(t *testing.T) {
+	s := session.New(session.Options{})
+	// marks are the replicas and the policy whenScaled from before a stop.
+	type marks struct{ Replicas, Retention string }
+	deletes, retains := ", "+retention("whenScaled: Delete"), ", "+retention("whenScaled: Retain")
+	for name, c := range map[string]struct {
+		live, manifest, want           string
+		marked, wantMarked             marks
+		stops, autoscaled, appliedZero bool
+	}{
+		"a stop records the live replicas": {
+			stops: true, live: "replicas: 5", manifest: "replicas: 2", want: "replicas: 0", wantMarked: marks{Replicas: "5"},
+		},
+		"a second stop keeps that number": {
+			stops: true, live: "replicas: 0", marked: marks{Replicas: "5"}, want: "replicas: 0", wantMarked: marks{Replicas: "5"},
+		},
+		"a stop does not record the zero of a manifest": {
+			stops: true, live: "replicas: 0", appliedZero: true, want: "replicas: 0",
+		},
+		"a stop keeps claims that others would delete": {
+			stops: true, live: "replicas: 5" + deletes, want: "replicas: 0" + retains, wantMarked: marks{"5", loss.Delete},
+		},
+		"a start restores the values of others": {
+			live: "replicas: 0" + retains, marked: marks{"5", loss.Delete}, want: "replicas: 5" + deletes, wantMarked: marks{"5", loss.Delete},
+		},
+		"a start prefers the manifest": {
+			live: "replicas: 0" + retains, marked: marks{"5", loss.Delete}, manifest: "replicas: 2" + retains, want: "replicas: 2" + retains,
+		},
+		"a start leaves out the default": {
+			live: "replicas: 0", marked: marks{Replicas: "1"}, manifest: "serviceName: a", want: "serviceName: a",
+		},
+		"an autoscaler gets a replica to begin with": {
+			autoscaled: true, live: "replicas: 0", appliedZero: true, want: "replicas: 1",
+		},
+		"an autoscaler may scale to zero": {
+			autoscaled: true, live: "replicas: 0", want: "",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			change := updateOf(t, aStatefulSet, c.live, c.manifest)
+			change.Autoscaled = c.autoscaled
+			if c.stops {
+				change.Want = change.Stop(false)
+			}
+			if c.appliedZero {
+				change.Recorded = &record.Item{}
+				change.Recorded.Planned = `{"spec":{"replicas":0}}`
+			}
+			if c.marked.Replicas != "" {
+				s.Marks().Stop(change.Live, c.marked.Replicas)
+				s.Marks().SuspendRetention(change.Live, c.marked.Retention)
+			}
+			sent, err := Outgoing(t.Context(), s, Author{}, change)
+			if err != nil {
+				t.Fatal(err)
+			}
+			wantSpec(t, sent, c.want)
+			replicas, _ := s.Marks().StoppedAt(sent)
+			if diff := cmp.Diff(c.wantMarked, marks{replicas, s.Marks().RetentionBefore(sent)}); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}

@@ -10,7 +10,7 @@ import (
 )
 
 // Kind is the kind of a CustomResourceDefinition.
-var Kind = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+var Kind = object.CRDKind
 
 // DefinedKind returns the kind that a CustomResourceDefinition defines.
 func DefinedKind(crd *unstructured.Unstructured) schema.GroupKind {

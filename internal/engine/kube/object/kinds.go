@@ -5,6 +5,7 @@ import "k8s.io/apimachinery/pkg/runtime/schema"
 // Kinds of Kubernetes that get special treatment.
 var (
 	APIServiceKind  = schema.GroupKind{Group: "apiregistration.k8s.io", Kind: "APIService"}
+	CRDKind         = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 	NamespaceKind   = schema.GroupKind{Kind: "Namespace"}
 	SecretKind      = schema.GroupKind{Kind: "Secret"}
 	ConfigMapKind   = schema.GroupKind{Kind: "ConfigMap"}
@@ -33,7 +34,7 @@ type Type struct {
 // server.
 func BringsTypes(id ID) bool {
 	kind := id.GroupKind()
-	return kind == schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"} || kind == APIServiceKind
+	return kind == CRDKind || kind == APIServiceKind
 }
 
 // ControlsPods reports whether objects of a kind create and delete pods.

@@ -8,6 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // Of returns the readiness of a live object.
@@ -49,20 +51,20 @@ func ofKind(obj *unstructured.Unstructured, hints Hints) Result {
 		return result
 	}
 	switch obj.GroupVersionKind().GroupKind() {
-	case jobKind:
+	case object.JobKind:
 		return ofJob(obj)
-	case apiServiceKind:
+	case object.APIServiceKind:
 		return ofCondition(obj, "Available")
-	case crdKind:
+	case object.CRDKind:
 		if accepted := ofCondition(obj, "NamesAccepted"); accepted.State != Ready {
 			return accepted
 		}
 		return ofCondition(obj, "Established")
-	case podKind:
+	case object.PodKind:
 		if hints.RunsOnce {
 			return ofOneRun(obj)
 		}
-	case claimKind:
+	case object.ClaimKind:
 		if hints.BindsLate && unused(obj) {
 			return Result{Ready, "it is bound when a pod uses it"}
 		}
@@ -188,12 +190,4 @@ func observed(obj *unstructured.Unstructured) bool {
 	return ok && seen >= obj.GetGeneration()
 }
 
-var (
-	jobKind        = schema.GroupKind{Group: "batch", Kind: "Job"}
-	deploymentKind = schema.GroupKind{Group: "apps", Kind: "Deployment"}
-	daemonSetKind  = schema.GroupKind{Group: "apps", Kind: "DaemonSet"}
-	apiServiceKind = schema.GroupKind{Group: "apiregistration.k8s.io", Kind: "APIService"}
-	podKind        = schema.GroupKind{Kind: "Pod"}
-	claimKind      = schema.GroupKind{Kind: "PersistentVolumeClaim"}
-	crdKind        = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
-)
+var deploymentKind = schema.GroupKind{Group: "apps", Kind: "Deployment"}

@@ -24,9 +24,9 @@ func ofWorkload(obj *unstructured.Unstructured, hints Hints) (result Result, ok 
 	case deploymentKind:
 		paused, _, _ := unstructured.NestedBool(obj.Object, "spec", "paused")
 		return Result{Ready, "the Deployment is paused"}, paused && observed(obj)
-	case jobKind:
+	case object.JobKind:
 		return Result{Ready, "the Job is suspended"}, hints.Suspended
-	case daemonSetKind:
+	case object.DaemonSetKind:
 		strategy, _, _ := unstructured.NestedString(obj.Object, "spec", "updateStrategy", "type")
 		if strategy != "OnDelete" || !observed(obj) {
 			return Result{}, false
@@ -51,7 +51,7 @@ func hasPredecessorsStatus(obj *unstructured.Unstructured) bool {
 
 // HasFormerPods reports whether a workload may still have pods from before its last change.
 func HasFormerPods(workload *unstructured.Unstructured) bool {
-	if workload.GetGeneration() == 1 || workload.GroupVersionKind().GroupKind() == jobKind {
+	if workload.GetGeneration() == 1 || workload.GroupVersionKind().GroupKind() == object.JobKind {
 		return false // it has not changed, or cannot change
 	}
 	workload = withNumericGeneration(workload)
@@ -66,7 +66,7 @@ func HasFormerPods(workload *unstructured.Unstructured) bool {
 // by itself.
 func mayRecover(obj *unstructured.Unstructured) bool {
 	switch obj.GroupVersionKind().GroupKind() {
-	case podKind:
+	case object.PodKind:
 		// A node may be added, or get free capacity. A container that has crashed is started again.
 		phase, _, _ := unstructured.NestedString(obj.Object, "status", "phase")
 		return phase == "Pending" || phase == "Running"

@@ -91,7 +91,8 @@ func read(plan, log string, stdin io.Reader) (*report.Report, error) {
 			return nil, err
 		}
 		defer file.Close()
-		if r.Messages, err = report.ReadMessages(file); err != nil {
+		r.Messages, err = report.ReadMessages(file)
+		if err != nil {
 			return nil, err
 		}
 	}

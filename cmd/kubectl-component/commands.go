@@ -96,7 +96,8 @@ func (c *commands) named(verb, description string, run func(ctx context.Context,
 
 // connect applies the shared flags. It sends no request.
 func (c *commands) connect() error {
-	if c.plugin.JSON = c.output == "json"; c.output != "" && !c.plugin.JSON {
+	c.plugin.JSON = c.output == "json"
+	if c.output != "" && !c.plugin.JSON {
 		return fmt.Errorf("unknown output format %q: use json", c.output)
 	}
 	config, err := c.kube.ToRESTConfig()
@@ -107,7 +108,8 @@ func (c *commands) connect() error {
 	if raw, _ := c.kube.ToRawKubeConfigLoader().RawConfig(); len(raw.Clusters) == 0 && *c.kube.APIServer == "" && strings.HasPrefix(config.Host, "http://") {
 		return errors.New("no kubeconfig was found: set KUBECONFIG, or add --kubeconfig")
 	}
-	if c.plugin.Namespace, _, err = c.kube.ToRawKubeConfigLoader().Namespace(); err != nil {
+	c.plugin.Namespace, _, err = c.kube.ToRawKubeConfigLoader().Namespace()
+	if err != nil {
 		return err
 	}
 	cluster.Tune(config)

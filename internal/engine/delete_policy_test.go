@@ -30,7 +30,8 @@ func grid(corner string, rows, columns []string, cell func(row, column int) stri
 func lines(text string) string {
 	var out strings.Builder
 	for line := range strings.Lines(strings.TrimPrefix(text, "\n")) {
-		if line = strings.TrimSpace(line); line != "" {
+		line = strings.TrimSpace(line)
+		if line != "" {
 			out.WriteString(line + "\n")
 		}
 	}

@@ -336,7 +336,8 @@ func zipOf(t *testing.T, entries []entry) []byte {
 	archive := zip.NewWriter(&out)
 	for _, e := range entries {
 		header := &zip.FileHeader{Name: e.name}
-		if header.SetMode(0o644); e.link != "" {
+		header.SetMode(0o644)
+		if e.link != "" {
 			header.SetMode(0o777 | os.ModeSymlink)
 		}
 		to, err := archive.CreateHeader(header)

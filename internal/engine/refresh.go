@@ -93,10 +93,12 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 		},
 		Private: record.PrivateOf(rec, clusterID), Inputs: rec.Inputs, Summary: rec.Summary, found: here,
 	}
-	if refreshed.Exports, err = exportsOf(ctx, e.access, rec, prior.Exports); err != nil {
+	refreshed.Exports, err = exportsOf(ctx, e.access, rec, prior.Exports)
+	if err != nil {
 		return nil, err
 	}
-	if refreshed.Private.Capabilities, err = capabilitiesFor(ctx, e.access, rec); err != nil {
+	refreshed.Private.Capabilities, err = capabilitiesFor(ctx, e.access, rec)
+	if err != nil {
 		return nil, err
 	}
 	refreshed.Private.KeepInstance(prior.Private)
@@ -149,7 +151,8 @@ func exportsOf(ctx context.Context, s *session.Access, rec *record.Record, prior
 	for name, export := range rec.Exports {
 		err := observe.Promptly(ctx, s, schema.FromAPIVersionAndKind(export.APIVersion, export.ID.Kind), func(ctx context.Context) error {
 			live, err := observe.GetItem(ctx, s, &record.Item{ID: export.ID, Traits: record.Traits{APIVersion: export.APIVersion}})
-			if values[name] = ""; live != nil {
+			values[name] = ""
+			if live != nil {
 				values[name] = component.Export{Field: export.Field}.ValueIn(live.Object)
 			}
 			return err

@@ -57,7 +57,8 @@ func (e *Engine) Render(ctx context.Context, c component.Component) (*Rendering,
 	rendering := &Rendering{Objects: planned.Objects, Digest: rendered.Artifact.Digest, Notes: rendered.Notes, ChartInfo: rendered.ChartInfo}
 	for _, want := range rendered.Wants {
 		if planned.UnknownContent[want.Key] {
-			if rendering.Objects[want.Key], err = withoutUnstable(rendering.Objects[want.Key], want.UnstableFields); err != nil {
+			rendering.Objects[want.Key], err = withoutUnstable(rendering.Objects[want.Key], want.UnstableFields)
+			if err != nil {
 				return nil, err
 			}
 		}

@@ -178,7 +178,8 @@ func (c *conversion) timeout(a *hclsyntax.Attribute) {
 	var seconds int64
 	if !value.IsNull() {
 		var accuracy big.Accuracy
-		if seconds, accuracy = value.AsBigFloat().Int64(); accuracy != big.Exact {
+		seconds, accuracy = value.AsBigFloat().Int64()
+		if accuracy != big.Exact {
 			c.refuse(a.NameRange, "timeout is not a whole number of seconds.")
 		}
 	}
@@ -230,7 +231,8 @@ func (c *conversion) verify(a *hclsyntax.Attribute) {
 
 func (c *conversion) checkScheme(a *hclsyntax.Attribute) {
 	scheme, _, isURL := strings.Cut(knownPrefix(a.Expr), "://")
-	if scheme = strings.ToLower(scheme); isURL && scheme != "http" && scheme != "https" && scheme != "oci" {
+	scheme = strings.ToLower(scheme)
+	if isURL && scheme != "http" && scheme != "https" && scheme != "oci" {
 		c.refuse(a.NameRange, "%s:// needs a Helm plugin, which a component cannot run. Serve the chart with HTTP or OCI.", scheme)
 	}
 }

@@ -94,7 +94,8 @@ func Directory(root string, options Options) (*Result, error) {
 
 	slices.SortStableFunc(result.Notes, func(a, b Note) int { return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line)) })
 	result.Notes = slices.Compact(result.Notes)
-	if result.Changes, err = changesOf(root, modules); err != nil {
+	result.Changes, err = changesOf(root, modules)
+	if err != nil {
 		return nil, err
 	}
 	return result, nil

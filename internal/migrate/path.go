@@ -62,7 +62,8 @@ func stepsOf(traversal hcl.Traversal) path {
 		case hcl.TraverseAttr:
 			s.name = t.Name
 		case hcl.TraverseIndex:
-			if s.kind = indexStep; t.Key.Type() == cty.String && !t.Key.IsNull() {
+			s.kind = indexStep
+			if t.Key.Type() == cty.String && !t.Key.IsNull() {
 				s.name = t.Key.AsString()
 			}
 		}

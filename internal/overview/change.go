@@ -107,7 +107,8 @@ func (c Change) name(key string) string {
 func (c Change) names(keys []string) []string {
 	names := make([]string, len(keys))
 	for i, key := range keys {
-		if names[i] = c.name(key); i > 0 && idOf(keys[i-1]).kind == idOf(key).kind {
+		names[i] = c.name(key)
+		if i > 0 && idOf(keys[i-1]).kind == idOf(key).kind {
 			_, names[i], _ = strings.Cut(names[i], " ")
 		}
 	}

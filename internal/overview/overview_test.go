@@ -187,7 +187,8 @@ func TestPermissions(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			_, got, _ := strings.Cut(unfolded(Of(complete(t, test.change, test.privacy), nil)), "Permissions:\n")
 			got, _, _ = strings.Cut(got, "\n")
-			if _, got, _ = strings.Cut(got, " app: "); got != test.want {
+			_, got, _ = strings.Cut(got, " app: ")
+			if got != test.want {
 				t.Errorf("got %q, want %q", got, test.want)
 			}
 		})

@@ -60,7 +60,8 @@ func (c Change) Permissions(key string) Permissions {
 	if masked {
 		_, p.differ = diff.Between(granting(s.before), granting(s.after))
 	}
-	if p.compared = !masked && !s.noValues; !p.compared {
+	p.compared = !masked && !s.noValues
+	if !p.compared {
 		p.gained, p.lost, p.kept, p.hidden = nil, nil, nil, s.verb()
 	}
 	return p

@@ -88,7 +88,8 @@ func (p *Plugin) printTable(rows [][]string) error {
 	table := tabwriter.NewWriter(p.Out, 0, 0, 3, ' ', 0)
 	for _, row := range rows {
 		for i, cell := range row {
-			if row[i] = p.oneLine(cell); row[i] == "" {
+			row[i] = p.oneLine(cell)
+			if row[i] == "" {
 				row[i] = "-"
 			}
 		}

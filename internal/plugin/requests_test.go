@@ -155,7 +155,8 @@ func TestWatchDoesNotPoll(t *testing.T) {
 			requests[i] = count.Load()
 		})
 	}
-	if watches.Wait(); requests[0] != requests[1] {
+	watches.Wait()
+	if requests[0] != requests[1] {
 		t.Errorf("a short and a long watch have sent %v requests", requests)
 	}
 }

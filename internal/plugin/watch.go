@@ -72,7 +72,8 @@ func (s *screen) show(now *follow.Snapshot) {
 	for i, line := range frame {
 		// draw erases by lines, so no line may wrap.
 		runes := []rune(s.oneLine(line))
-		if frame[i] = string(runes); len(runes) >= columns {
+		frame[i] = string(runes)
+		if len(runes) >= columns {
 			frame[i] = string(runes[:max(columns-2, 0)]) + "…"
 		}
 	}

@@ -85,7 +85,8 @@ func (r *blueprintResource) planContent(
 		diags.AddWarning("Blueprint "+plan.ID.ValueString()+" was not planned", notPlanned)
 		return false
 	}
-	if addError(diags, err); diags.HasError() {
+	addError(diags, err)
+	if diags.HasError() {
 		return false
 	}
 	plan.setContent(values.Texts(plan.Files), digest)

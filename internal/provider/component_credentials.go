@@ -165,7 +165,8 @@ func (c *providerData) giveAccess(to *component.Component, own ownAccess) (unkno
 		return []string{registryBlocks}
 	}
 	access := c.downloader(c.settings.Registries, own)
-	if to.Bases = access; to.Charts != nil {
+	to.Bases = access
+	if to.Charts != nil {
 		to.Charts = access
 	}
 	return unknown

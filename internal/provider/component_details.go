@@ -55,7 +55,8 @@ func (m *componentModel) setDetails(p preview.Preview, option string) []fault.Wa
 	}
 	m.Details = planned(p.Details(option == config.DetailsOfManifests))
 	// Without its cluster, a plan cannot know the objects that depend on it.
-	if m.WhatChanges = types.StringUnknown(); !p.Baseline.IsOffline() || p.Baseline.IsCreate() && !p.AsksCluster() {
+	m.WhatChanges = types.StringUnknown()
+	if !p.Baseline.IsOffline() || p.Baseline.IsCreate() && !p.AsksCluster() {
 		m.WhatChanges = planned(p.Overview())
 	}
 	return detailsWarning(p.Component, strings.Join(shown, "\n"))

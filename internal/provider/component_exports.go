@@ -89,7 +89,8 @@ func (m *componentModel) exportsOf(values map[string]string, otherwise types.Str
 	}
 	// An import has the values before it has the attribute export.
 	for name, value := range values {
-		if elements[name] = otherwise; value != "" {
+		elements[name] = otherwise
+		if value != "" {
 			elements[name] = types.StringValue(value)
 		}
 	}

@@ -138,7 +138,8 @@ func (g *guesser) assignments(given []component.Assignment, entries []attr.Value
 				before = candidate.Value
 			}
 		}
-		if all[i].Value = g.assigned(value, before); g.former && before != "" {
+		all[i].Value = g.assigned(value, before)
+		if g.former && before != "" {
 			all[i].Value, g.replaced = before, append(g.replaced, before)
 		}
 	}

@@ -82,7 +82,8 @@ func withoutNulls(value any) any {
 	switch v := value.(type) {
 	case map[string]any:
 		for key, item := range v {
-			if v[key] = withoutNulls(item); item == nil {
+			v[key] = withoutNulls(item)
+			if item == nil {
 				delete(v, key)
 			}
 		}

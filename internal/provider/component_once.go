@@ -123,7 +123,8 @@ func editsOf(before, after map[string]string) textEdits {
 		edits[key] = nil
 	}
 	for key, text := range after {
-		if edits[key] = &text; before[key] == text {
+		edits[key] = &text
+		if before[key] == text {
 			delete(edits, key)
 		}
 	}
@@ -134,7 +135,8 @@ func (e textEdits) applyTo(attribute types.Map) types.Map {
 	texts := map[string]string{}
 	maps.Copy(texts, values.TextsIfAllKnown(attribute))
 	for key, text := range e {
-		if delete(texts, key); text != nil {
+		delete(texts, key)
+		if text != nil {
 			texts[key] = *text
 		}
 	}

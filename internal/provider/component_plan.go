@@ -297,7 +297,8 @@ func (r *componentResource) enginePlan(
 ) (planned *plan.Plan, err error) {
 	cluster := m.Cluster.ValueString()
 	e, unconnected := r.data.engineOf(ctx, cluster)
-	if err = unconnected; err == nil {
+	err = unconnected
+	if err == nil {
 		if e, err = e.As(m.Namespace.ValueString(), r.data.serviceAccount(m)); err == nil {
 			planned, err = e.Plan(ctx, c, prior, options)
 		}

@@ -88,10 +88,12 @@ func TestAnotherCaseOfAPolicyIsNoChange(t *testing.T) {
 	eachSpelling(t, func(t *testing.T, name, canonical, written string) {
 		for _, former := range append([]string{""}, policyValues(name)...) {
 			plan, state, want := modelWith(t, name, written), modelWith(t, name, canonical), written
-			if *policiesOf(&state)[name] = textOrNull(former); former == canonical {
+			*policiesOf(&state)[name] = textOrNull(former)
+			if former == canonical {
 				want = former
 			}
-			if plan.keepEquivalent(state); policiesOf(&plan)[name].ValueString() != want {
+			plan.keepEquivalent(state)
+			if policiesOf(&plan)[name].ValueString() != want {
 				t.Errorf("after %q, the plan has %s, want %q", former, policiesOf(&plan)[name], want)
 			}
 		}

@@ -66,7 +66,8 @@ func (r *componentResource) replacementCheck(
 	}
 	planned := tfsdk.Plan{Schema: componentSchema()}
 	var err error
-	if planned.Raw, err = (tfprotov6.DynamicValue{MsgPack: stored.Attributes}).Unmarshal(planned.Schema.Type().TerraformType(ctx)); err != nil {
+	planned.Raw, err = (tfprotov6.DynamicValue{MsgPack: stored.Attributes}).Unmarshal(planned.Schema.Type().TerraformType(ctx))
+	if err != nil {
 		diags.AddError("Private state cannot be read", err.Error())
 		return nil
 	}

@@ -70,7 +70,8 @@ func (r *componentResource) ModifyPlan(ctx context.Context, req resource.ModifyP
 	if r.data == nil || resp.Diagnostics.HasError() {
 		return
 	}
-	if r.refuseDuplicate(request, &resp.Diagnostics); resp.Diagnostics.HasError() {
+	r.refuseDuplicate(request, &resp.Diagnostics)
+	if resp.Diagnostics.HasError() {
 		return
 	}
 	response := r.planByPolicy(ctx, request, &resp.Diagnostics)

@@ -117,7 +117,8 @@ func TestUnknownAttributesAreNoticed(t *testing.T) {
 		}
 		var diags diag.Diagnostics
 		_, unknown := model.component(t.Context(), model.ValuesWO, &diags)
-		if unknown = append(unknown, model.unknownSettings(t.Context())...); !slices.Contains(unknown, open) {
+		unknown = append(unknown, model.unknownSettings(t.Context())...)
+		if !slices.Contains(unknown, open) {
 			t.Errorf("with %s unknown, the unknown attributes are %v", open, unknown)
 		}
 	}

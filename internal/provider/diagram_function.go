@@ -43,7 +43,8 @@ func (diagramFunction) Definition(_ context.Context, _ function.DefinitionReques
 // Run draws the diagram.
 func (diagramFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
 	var objects map[string]string
-	if resp.Error = req.Arguments.Get(ctx, &objects); resp.Error != nil {
+	resp.Error = req.Arguments.Get(ctx, &objects)
+	if resp.Error != nil {
 		return
 	}
 	text, err := diagram.Of(objects)

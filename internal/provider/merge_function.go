@@ -37,7 +37,8 @@ func (mergeFunction) Definition(_ context.Context, _ function.DefinitionRequest,
 // Run merges the arguments.
 func (mergeFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
 	var arguments []types.Dynamic
-	if resp.Error = req.Arguments.Get(ctx, &arguments); resp.Error != nil {
+	resp.Error = req.Arguments.Get(ctx, &arguments)
+	if resp.Error != nil {
 		return
 	}
 	layers := make([]map[string]any, len(arguments))

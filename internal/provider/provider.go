@@ -75,7 +75,8 @@ func (p *componentProvider) Configure(ctx context.Context, req provider.Configur
 		sources: newSourceCache(), secrets: p.secrets,
 	}
 	// If everything is destroyed, no object can move to another component.
-	if shared.destroying = hint.IsDestroying(); !shared.destroying {
+	shared.destroying = hint.IsDestroying()
+	if !shared.destroying {
 		shared.moves = moves.New()
 		shared.moves.Journal = shared.hints.Journal()
 	}

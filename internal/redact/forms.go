@@ -64,7 +64,8 @@ func partsOf(text string) []string {
 	if lines := strings.Split(text, "\n"); len(lines) > 1 {
 		for _, line := range lines {
 			// The first and last line of a PEM block are not secret.
-			if line = strings.TrimSpace(line); !strings.HasPrefix(line, "-----") && !strings.HasPrefix(line, "#") {
+			line = strings.TrimSpace(line)
+			if !strings.HasPrefix(line, "-----") && !strings.HasPrefix(line, "#") {
 				parts = append(parts, line)
 			}
 		}

@@ -58,7 +58,8 @@ var (
 
 func (g *guess) add(texts ...string) {
 	for _, text := range texts {
-		if text = strings.TrimSpace(text); len(text) >= shortest && !isCommon(text) && !reference.MatchString(text) {
+		text = strings.TrimSpace(text)
+		if len(text) >= shortest && !isCommon(text) && !reference.MatchString(text) {
 			g.found = append(g.found, text)
 		}
 	}
@@ -122,7 +123,8 @@ func (g *guess) scan(text string) {
 		random := slices.DeleteFunc(undelimited.FindAllString(field, -1), func(part string) bool {
 			return len(part) < shortest || !looksRandom(part) || g.isName(part)
 		})
-		if g.add(random...); len(random) > 0 && !strings.ContainsAny(field, ":{[") {
+		g.add(random...)
+		if len(random) > 0 && !strings.ContainsAny(field, ":{[") {
 			// The delimiters can be part of the secret, as in base64.
 			g.add(field)
 		}

@@ -122,7 +122,8 @@ func fit(blocks []*block, room int) (left string) {
 	})
 	missing := map[kind]int{}
 	for _, p := range all {
-		if show(p, p.text); p.part.printed != p.text {
+		show(p, p.text)
+		if p.part.printed != p.text {
 			missing[p.kind]++
 		}
 	}

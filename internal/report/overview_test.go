@@ -21,7 +21,8 @@ func upgrade(t *testing.T, details, secret string) *Report {
 		}
 		changes := texts{}
 		for id := range objects {
-			if objects[id], changes[id] = strings.ReplaceAll(objects[id], "V", version), "created (1)"; version == "2" && id[0] != 'S' {
+			objects[id], changes[id] = strings.ReplaceAll(objects[id], "V", version), "created (1)"
+			if version == "2" && id[0] != 'S' {
 				changes[id] = "updated (2)"
 			}
 		}

@@ -30,7 +30,8 @@ func stored(t *testing.T) *Report {
 		t.Fatal(err)
 	}
 	defer log.Close()
-	if r.Messages, err = ReadMessages(log); err != nil {
+	r.Messages, err = ReadMessages(log)
+	if err != nil {
 		t.Fatal(err)
 	}
 	return r

@@ -231,7 +231,8 @@ func (r reader) collected(
 			}
 		}
 		// An owner that orphans its dependents removes their references before it disappears.
-		if obj, err = r.get(resource, namespace, name); obj != nil && reflect.DeepEqual(owners, obj.GetOwnerReferences()) {
+		obj, err = r.get(resource, namespace, name)
+		if obj != nil && reflect.DeepEqual(owners, obj.GetOwnerReferences()) {
 			return obj, "its owner " + owners[0].Kind + " " + owners[0].Name + " is deleted", nil
 		}
 	}

@@ -104,7 +104,8 @@ func start() (*running, error) {
 		_ = writer.Close()
 		close(c.ended)
 	}()
-	if c.kubeconfig, err = awaitReady(reader); err != nil {
+	c.kubeconfig, err = awaitReady(reader)
+	if err != nil {
 		_ = c.stop() // the first error is more useful
 		return nil, fmt.Errorf("start the test cluster: %w\n%s", err, c.stderr.Bytes())
 	}

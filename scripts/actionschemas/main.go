@@ -53,10 +53,12 @@ func run(ctx context.Context) error {
 		lists[name] = tfjson.Schema{Block: block}
 	}
 	for _, parts := range schemas.Providers {
-		if parts["list_resource_schemas"], err = json.Marshal(lists); err != nil {
+		parts["list_resource_schemas"], err = json.Marshal(lists)
+		if err != nil {
 			return err
 		}
-		if parts["action_schemas"], err = json.Marshal(actions); err != nil {
+		parts["action_schemas"], err = json.Marshal(actions)
+		if err != nil {
 			return err
 		}
 	}

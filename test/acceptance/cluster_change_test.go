@@ -34,7 +34,8 @@ func TestAccComponentClusterChange(t *testing.T) {
 	s.expectExists("ConfigMap/NAMESPACE/settings")
 	moved := *s.world
 	var err error
-	if moved.cluster, err = live.Connect(other); err != nil {
+	moved.cluster, err = live.Connect(other)
+	if err != nil {
 		t.Fatal(err)
 	}
 	there := *s

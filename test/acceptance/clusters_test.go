@@ -37,7 +37,8 @@ func (s *story) at(kubeconfig string) *story {
 		s.Fatal(err)
 	}
 	elsewhere.cluster, elsewhere.kubeconfig = connected, kubeconfig
-	if elsewhere.types, err = typesOf(kubeconfig); err != nil {
+	elsewhere.types, err = typesOf(kubeconfig)
+	if err != nil {
 		s.Fatal(err)
 	}
 	there.world = &elsewhere
@@ -71,7 +72,8 @@ func (l *link) anonymous(text string) string {
 func (l *link) listen(t *testing.T, address string) {
 	t.Helper()
 	var err error
-	if l.listener, err = net.Listen("tcp", address); err != nil {
+	l.listener, err = net.Listen("tcp", address)
+	if err != nil {
 		t.Fatal(err)
 	}
 	go l.serve(l.listener)

@@ -219,7 +219,8 @@ func (h *dataHistory) play(step dataStep) (plan, output string, ok bool) {
 		// Terraform refuses both if they do not fit the state. The step is then a plain apply.
 		h.try(step.action, "component.web")
 	}
-	if plan, ok = h.try("plan", append(flags, "-out=saved")...); !ok {
+	plan, ok = h.try("plan", append(flags, "-out=saved")...)
+	if !ok {
 		return "", plan, false
 	}
 	if step.newHome {

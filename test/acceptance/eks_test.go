@@ -30,7 +30,8 @@ func (s *story) behindEKS(sessionLife time.Duration) *eks.Cloud {
 	}
 	proxy := httputil.NewSingleHostReverseProxy(server)
 	proxy.FlushInterval, proxy.ErrorLog = -1, log.New(io.Discard, "", 0)
-	if proxy.Transport, err = rest.TransportFor(config); err != nil {
+	proxy.Transport, err = rest.TransportFor(config)
+	if err != nil {
 		s.Fatal(err)
 	}
 	cloud := eks.Start(s.T, sessionLife, proxy)

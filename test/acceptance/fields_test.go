@@ -281,7 +281,8 @@ func (s *story) section(r *row, printed string) string {
 	if r.edit != "" {
 		fmt.Fprintf(&text, "%s\n\n", s.told(r))
 	}
-	if printed = strings.TrimSpace(printed); printed == "" {
+	printed = strings.TrimSpace(printed)
+	if printed == "" {
 		text.WriteString("The plan prints nothing about it.")
 	} else {
 		fmt.Fprintf(&text, "The plan:\n\n```text\n%s\n```", printed)

@@ -226,7 +226,8 @@ func writes(r *http.Request) bool {
 func (k *killer) wrote() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.left--; k.left != 0 {
+	k.left--
+	if k.left != 0 {
 		return nil
 	}
 	k.killed = true

@@ -31,7 +31,8 @@ func TestAccOwnSecretsAreHidden(t *testing.T) {
 	s.component()
 	quiet := func(text string, says ...string) {
 		t.Helper()
-		if s.expectSays(text, says...); strings.Contains(text, "hunter2") {
+		s.expectSays(text, says...)
+		if strings.Contains(text, "hunter2") {
 			t.Errorf("a secret is printed:\n%s", text)
 		}
 	}

@@ -23,7 +23,8 @@ func (s *story) querier() *querier {
 	server := provider.Server("test", &provider.Shutdown{})()
 	q := &querier{story: s, server: server, lists: server.(tfprotov6.ListResourceServer)}
 	var err error
-	if q.schema, err = server.GetProviderSchema(s.ctx, &tfprotov6.GetProviderSchemaRequest{}); err != nil {
+	q.schema, err = server.GetProviderSchema(s.ctx, &tfprotov6.GetProviderSchemaRequest{})
+	if err != nil {
 		s.Fatal(err)
 	}
 	config := q.value(q.schema.Provider.ValueType(), map[string]any{"kubernetes": map[string]any{"config_path": s.kubeconfig}})

@@ -24,7 +24,8 @@ func screens(output string) []string {
 	erased := erasure.FindAllStringSubmatch(output, -1)
 	for i, text := range erasure.Split(output, -1) {
 		lines = slices.AppendSeq(lines, strings.Lines(text))
-		if all = append(all, strings.Join(lines, "")); i < len(erased) {
+		all = append(all, strings.Join(lines, ""))
+		if i < len(erased) {
 			count, _ := strconv.Atoi(erased[i][1])
 			lines = lines[:len(lines)-count]
 		}

@@ -116,7 +116,8 @@ func TestAccCredentialsOfAResource(t *testing.T) {
 	s.expectSays(said, `text = "10000000"`)
 	s.replace("terraform.tfstate", repositoryPassword, "an-expired-password")
 	before := s.get("ConfigMap/NAMESPACE/page").GetResourceVersion()
-	if said += s.apply(); strings.Contains(said, repositoryPassword) || s.get("ConfigMap/NAMESPACE/page").GetResourceVersion() != before {
+	said += s.apply()
+	if strings.Contains(said, repositoryPassword) || s.get("ConfigMap/NAMESPACE/page").GetResourceVersion() != before {
 		t.Errorf("the password is printed, or has changed an object:\n%s", said)
 	}
 }

@@ -55,7 +55,8 @@ func TestMain(m *testing.M) {
 
 func inFolder(run func() int) (code int) {
 	var err error
-	if theWorld.dir, err = os.MkdirTemp("", "acceptance"); err != nil {
+	theWorld.dir, err = os.MkdirTemp("", "acceptance")
+	if err != nil {
 		panic(err)
 	}
 	defer os.RemoveAll(theWorld.dir)
@@ -89,10 +90,12 @@ func sharedWorld(t *testing.T) *world {
 
 func (w *world) make(ctx context.Context, kubeconfig string) error {
 	var err error
-	if w.kubeconfig, err = filepath.Abs(kubeconfig); err != nil {
+	w.kubeconfig, err = filepath.Abs(kubeconfig)
+	if err != nil {
 		return err
 	}
-	if w.terraform, err = tfcli.Path(); err != nil {
+	w.terraform, err = tfcli.Path()
+	if err != nil {
 		return err
 	}
 	if err := tfcli.BuildProvider(ctx, root, w.dir); err != nil {
@@ -101,7 +104,8 @@ func (w *world) make(ctx context.Context, kubeconfig string) error {
 	if err := w.ownCache(); err != nil {
 		return err
 	}
-	if w.cluster, err = live.Connect(kubeconfig); err != nil {
+	w.cluster, err = live.Connect(kubeconfig)
+	if err != nil {
 		return err
 	}
 	w.types, err = typesOf(kubeconfig)

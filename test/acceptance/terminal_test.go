@@ -64,7 +64,8 @@ func (a *attended) endedBy(interrupt func() error) string {
 	}
 	result := a.wait()
 	took := time.Since(asked)
-	if a.Logf("the apply ended %v after the interrupt", took); took > quickly || result.ExitCode != failure {
+	a.Logf("the apply ended %v after the interrupt", took)
+	if took > quickly || result.ExitCode != failure {
 		a.Fatalf("exit code %d after %v\n%s", result.ExitCode, took, result.Stderr)
 	}
 	return result.Stderr

@@ -66,7 +66,8 @@ func newKeyPair(template *x509.Certificate, issuer *keyPair) (keyPair, error) {
 	if err != nil {
 		return keyPair{}, err
 	}
-	if template.SerialNumber, err = rand.Int(rand.Reader, big.NewInt(1<<62)); err != nil {
+	template.SerialNumber, err = rand.Int(rand.Reader, big.NewInt(1<<62))
+	if err != nil {
 		return keyPair{}, err
 	}
 	parent, signer := template, crypto.Signer(key)

@@ -29,7 +29,8 @@ func findPrograms(folder string) (programs, error) {
 	}
 	found := programs{}
 	for _, name := range controlPlane {
-		if found[name], err = exec.LookPath(filepath.Join(folder, name)); err != nil {
+		found[name], err = exec.LookPath(filepath.Join(folder, name))
+		if err != nil {
 			return nil, fmt.Errorf("the folder of --kubernetes or %s needs the program %s: %w", kubernetesEnv, name, err)
 		}
 	}

@@ -108,10 +108,12 @@ func (c *cluster) launch(ctx context.Context, opts options) error {
 	defer cancel()
 	var port, etcdURL, extenderURL string
 	var err error
-	if port, c.port, err = reservePort(); err != nil {
+	port, c.port, err = reservePort()
+	if err != nil {
 		return err
 	}
-	if c.extender, extenderURL, err = startExtender(); err != nil {
+	c.extender, extenderURL, err = startExtender()
+	if err != nil {
 		return err
 	}
 	egress, err := net.Listen("tcp", "127.0.0.1:0")
@@ -123,7 +125,8 @@ func (c *cluster) launch(ctx context.Context, opts options) error {
 		return errors.Join(err, egress.Close())
 	}
 	c.egress = serveEgress(egress, f)
-	if c.etcd, etcdURL, err = startEtcd(ctx, filepath.Join(c.dir, "etcd"), filepath.Join(c.dir, "logs", "etcd.log")); err != nil {
+	c.etcd, etcdURL, err = startEtcd(ctx, filepath.Join(c.dir, "etcd"), filepath.Join(c.dir, "logs", "etcd.log"))
+	if err != nil {
 		return err
 	}
 	client, err := newClient(f.kubeconfig)

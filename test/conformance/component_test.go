@@ -79,10 +79,12 @@ func (c *componentOf) wanted(timeout string) (component.Component, error) {
 		},
 	}
 	var err error
-	if wanted.Defaults.ReapplyInterval, err = time.ParseDuration(or(a.ReapplyInterval, "60m")); err != nil {
+	wanted.Defaults.ReapplyInterval, err = time.ParseDuration(or(a.ReapplyInterval, "60m"))
+	if err != nil {
 		return wanted, err
 	}
-	if wanted.ReadyTimeout, err = c.timeout(timeout); err != nil {
+	wanted.ReadyTimeout, err = c.timeout(timeout)
+	if err != nil {
 		return wanted, err
 	}
 	for _, name := range a.Dependencies {

@@ -86,7 +86,8 @@ func (w *world) listIn(ctx context.Context, k kind, namespace string, into map[s
 		if !w.isOwn(obj) {
 			continue
 		}
-		if into[w.idOf(obj)], err = snapshotOf(obj); err != nil {
+		into[w.idOf(obj)], err = snapshotOf(obj)
+		if err != nil {
 			return nil, err
 		}
 		if k == crds {

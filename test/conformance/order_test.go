@@ -76,7 +76,8 @@ func (w *world) mustBeExpected(text string) bool {
 	id, appeared := strings.CutSuffix(text, appears)
 	if !appeared {
 		var gone bool
-		if id, gone = strings.CutSuffix(text, goes); !gone {
+		id, gone = strings.CutSuffix(text, goes)
+		if !gone {
 			return false
 		}
 	}

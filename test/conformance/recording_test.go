@@ -100,7 +100,8 @@ func wordOr(text []byte, word string, said *bool, into any) error {
 	if json.Unmarshal(text, &got) != nil {
 		return strict(text, into)
 	}
-	if *said = got == word; !*said {
+	*said = got == word
+	if !*said {
 		return fmt.Errorf("%q, where only %q is known", got, word)
 	}
 	return nil

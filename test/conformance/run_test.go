@@ -33,7 +33,8 @@ func (w *world) play(s story) int {
 			t.Fatal(err)
 		}
 	}
-	if w.seen, err = w.settle(t.Context()); err != nil {
+	w.seen, err = w.settle(t.Context())
+	if err != nil {
 		t.Fatal(err)
 	}
 	for i, step := range placed.Steps {

@@ -49,10 +49,12 @@ func newWorld(t *testing.T, name string) *world {
 	w.proxy = startProxy(t, config)
 	w.engine = newEngine(t, w.proxy.url)
 	var err error
-	if w.client, err = dynamic.NewForConfig(config); err != nil {
+	w.client, err = dynamic.NewForConfig(config)
+	if err != nil {
 		t.Fatal(err)
 	}
-	if w.records, err = cluster.New(config, "conformance"); err != nil {
+	w.records, err = cluster.New(config, "conformance")
+	if err != nil {
 		t.Fatal(err)
 	}
 	if err := w.do(t.Context(), action{Create: "{apiVersion: v1, kind: Namespace, metadata: {name: " + w.namespace + "}}"}); err != nil {

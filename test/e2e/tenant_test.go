@@ -38,14 +38,16 @@ func TestWhatAnOperatorAddsToANamespace(t *testing.T) {
 	w.kubectl("create", inOwn, "secret", "generic", "by-hand")
 	wantParts(t, w.terraform(0, "plan", "-destroy", "-out=plan", "-var=name=store"), "by-hand")
 	refusal := w.terraform(1, "apply", "plan")
-	if wantParts(t, refusal, "Secret/by-hand"); strings.Contains(refusal, "orders-tls") || data() != before {
+	wantParts(t, refusal, "Secret/by-hand")
+	if strings.Contains(refusal, "orders-tls") || data() != before {
 		t.Fatalf("the refusal blames the operator, or has deleted data:\n%s", refusal)
 	}
 
 	t.Log("destroy")
 	w.kubectl("delete", inOwn, "secret/by-hand")
 	plan := w.terraform(0, "plan", "-destroy", "-out=plan", "-var=name=store")
-	if wantParts(t, plan, "Namespace/"+own, "orders-data", "data-queue-"); strings.Contains(plan, "will stay") {
+	wantParts(t, plan, "Namespace/"+own, "orders-data", "data-queue-")
+	if strings.Contains(plan, "will stay") {
 		t.Errorf("the plan lets something stay in a Namespace that it deletes:\n%s", plan)
 	}
 	w.terraform(0, "apply", "plan")

@@ -71,7 +71,8 @@ func TestDigestOfAnExactCheckoutRunsNoHook(t *testing.T) {
 	}
 	// The files of a blueprint still count exactly, so one stands in for the earlier version.
 	stored := source.Blueprint{Name: "shop", Digest: exact.Digest, Files: map[string]string{}}
-	if stored.Files, err = source.Directory(chart).Texts(t.Context()); err != nil {
+	stored.Files, err = source.Directory(chart).Texts(t.Context())
+	if err != nil {
 		t.Fatal(err)
 	}
 	s.component.Source = stored

@@ -147,7 +147,8 @@ func TestCorpusApplied(t *testing.T) {
 	r := &rig{T: t, wire: &wire{}, kubeconfig: testcluster.Start(t)}
 	r.engine = r.newEngine(engine.Options{}, nil)
 	var err error
-	if r.others, err = cluster.New(r.config(), "kubectl-edit"); err != nil {
+	r.others, err = cluster.New(r.config(), "kubectl-edit")
+	if err != nil {
 		t.Fatal(err)
 	}
 	counts := map[string]int{}
@@ -210,7 +211,8 @@ func (b corpusBuild) run(t *testing.T, r *rig) string {
 		return reasonOf(err)
 	}
 	// Discovery can lag behind the CRDs of this build, or of the one before it.
-	if s.renewFingerprint(); !s.skipsRendering() {
+	s.renewFingerprint()
+	if !s.skipsRendering() {
 		s.Error("the plan after the first apply needs a rendering")
 	}
 	s.settles()

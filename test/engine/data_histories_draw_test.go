@@ -139,7 +139,8 @@ func drawDatabaseSteps(seed uint64) []databaseStep {
 			d.others(step)
 		}
 		if installed && !step.destroys {
-			if config = d.change(config); d.oneIn(3) {
+			config = d.change(config)
+			if d.oneIn(3) {
 				config = d.change(config)
 			}
 			step.rollsBack, step.reverts = d.oneIn(6), d.oneIn(4)
@@ -209,7 +210,8 @@ func (d databaseDice) change(c databaseConfig) databaseConfig {
 // mishap draws any request of a command. Those after a write of the StatefulSet are more likely.
 func (d databaseDice) mishap() mishap {
 	m := mishap{kind: anyOf(d, killedBefore, killedAfter, interrupted, failsBefore, failsAfter)}
-	switch m.from = anyOf(d, fromStart, fromWrite, fromSet); m.from {
+	m.from = anyOf(d, fromStart, fromWrite, fromSet)
+	switch m.from {
 	case fromSet:
 		m.offset = d.IntN(6)
 	default:

@@ -101,7 +101,8 @@ func (h *databaseHistory) play(seed uint64) {
 	h.component.ReadyTimeout, h.component.MissingNamespaces = time.Minute, component.DoNotCreateMissingNamespaces
 	for i, step := range drawDatabaseSteps(seed) {
 		h.note("%d. %s", i+1, step)
-		if h.step(step); h.Failed() {
+		h.step(step)
+		if h.Failed() {
 			return
 		}
 	}
@@ -172,7 +173,8 @@ func (h *databaseHistory) scaleByOthers(step databaseStep, to func(now int64) in
 		return false
 	}
 	h.scale(historySet, fmt.Sprint(to(now)))
-	if h.theirs = 0; step.config.replicas == 0 {
+	h.theirs = 0
+	if step.config.replicas == 0 {
 		h.theirs = to(now)
 	}
 	h.settle()
@@ -231,7 +233,8 @@ func (h *databaseHistory) command(step databaseStep) (disturbed bool, err error)
 		return false, err
 	}
 
-	if h.process(); step.mishap.kills() {
+	h.process()
+	if step.mishap.kills() {
 		h.engine.Access().Outage = 0
 	}
 	ctx, cancel := context.WithCancel(h.Context())
@@ -255,7 +258,8 @@ func (h *databaseHistory) command(step databaseStep) (disturbed bool, err error)
 	if err == nil && step.rollsBack {
 		h.Error("the apply succeeds without its last wave")
 	}
-	if h.checkLosses(step, wasStopped); !h.Failed() {
+	h.checkLosses(step, wasStopped)
+	if !h.Failed() {
 		h.settle()
 	}
 	return hit != "" || late || step.rollsBack, err
@@ -280,7 +284,8 @@ func (h *databaseHistory) afterMishap(step databaseStep, hit string) {
 // planStep is terraform plan -out. It returns the function that applies the plan; nil if there is no plan.
 func (h *databaseHistory) planStep(step databaseStep) (func(context.Context) error, error) {
 	if step.destroys {
-		if h.refresh(); h.prior == nil {
+		h.refresh()
+		if h.prior == nil {
 			return nil, nil
 		}
 		approved := throughJSON(h.rig, h.planDelete())

@@ -208,7 +208,8 @@ func TestAnApplyWithFlowingValuesThatDiesGoesOn(t *testing.T) {
 			r.wire.ended = kill
 			r.wire.dieAfter(n)
 			_, err := s.execute(ctx, nil)
-			if died = err != nil; died && !r.wire.died() {
+			died = err != nil
+			if died && !r.wire.died() {
 				t.Errorf("it fails by itself: %v", err)
 			}
 			r.wire.refuseAfter(nil)

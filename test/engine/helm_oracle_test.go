@@ -154,10 +154,14 @@ func (o oracle) compare(version int) bool {
 	audit := testcluster.OpenAudit(t, o.ours.kubeconfigFile())
 	output, theirs := o.runHelm(version, files)
 	var ours error
-	if o.ours.component.Source = files; version == uninstalled {
+	o.ours.component.Source = files
+	if version == uninstalled {
 		ours = o.ours.destroy()
-	} else if _, ours = o.ours.apply(); ours == nil {
-		o.ours.wantNothingToDo()
+	} else {
+		_, ours = o.ours.apply()
+		if ours == nil {
+			o.ours.wantNothingToDo()
+		}
 	}
 	writes := audit.Writes(t, func(w testcluster.Write) bool {
 		return !w.DryRun && w.Code < 300 && (w.UserAgent == cluster.UserAgent || strings.HasPrefix(strings.ToLower(w.UserAgent), "helm"))

@@ -34,7 +34,8 @@ func TestOverviewOfPublicUpgrades(t *testing.T) {
 	r := &rig{T: t, wire: &wire{}, kubeconfig: testcluster.Start(t)}
 	r.engine = r.newEngine(engine.Options{}, nil)
 	var err error
-	if r.others, err = cluster.New(r.config(), "kubectl-edit"); err != nil {
+	r.others, err = cluster.New(r.config(), "kubectl-edit")
+	if err != nil {
 		t.Fatal(err)
 	}
 	// The webhook of the last chart refuses all new Services, because nothing serves it.
@@ -246,7 +247,8 @@ schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, prope
 	s.write(definition("login: {type: string, default: hunter2}"))
 	s.component.SensitiveFields = component.FieldPaths{"*": {"/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/login/default"}}
 	s.mustApply()
-	if s.refresh(); len(s.prior.Private.Schemas) > 0 {
+	s.refresh()
+	if len(s.prior.Private.Schemas) > 0 {
 		t.Error("private state has a schema with a secret")
 	}
 	s.mustDestroy()

@@ -38,7 +38,8 @@ func TestAPodWithoutANodeIsNotHopeless(t *testing.T) {
 	s := r.story("c", troubledWorkload("Deployment", "cluster.test/fail: unschedulable"))
 	s.component.ReadyTimeout, s.component.PodFailureTimeout = 6*time.Second, time.Millisecond
 	_, err := s.apply()
-	if r.wantError(err, "is not ready after"); strings.Contains(full(err), "pod_failure_timeout") {
+	r.wantError(err, "is not ready after")
+	if strings.Contains(full(err), "pod_failure_timeout") {
 		t.Errorf("the error blames the pod: %v", err)
 	}
 }

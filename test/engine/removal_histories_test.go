@@ -262,7 +262,8 @@ func (h *removalHistory) savePlan() (said string, run func(context.Context) erro
 		return h.savePrune()
 	}
 	stale := h.prior.Private
-	if h.refresh(); h.prior == nil {
+	h.refresh()
+	if h.prior == nil {
 		return "", nil, nil
 	}
 	prior := *h.prior

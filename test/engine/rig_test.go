@@ -77,7 +77,8 @@ func newRigIn(t *testing.T, kubeconfig string, options engine.Options) *rig {
 	r := &rig{T: t, kubeconfig: kubeconfig, options: options, wire: &wire{}, namespace: namespace}
 	r.engine = r.newEngine(options, nil)
 	var err error
-	if r.others, err = cluster.New(r.config(), "kubectl-edit"); err != nil {
+	r.others, err = cluster.New(r.config(), "kubectl-edit")
+	if err != nil {
 		t.Fatal(err)
 	}
 	r.makeNamespace()
@@ -145,7 +146,8 @@ func (r *rig) newEngine(options engine.Options, change func(*rest.Config)) *engi
 	e.Access().Outage = 0
 	e.Access().Leases = session.LeasePace{Duration: time.Second, Renewal: 300 * time.Millisecond, Look: 50 * time.Millisecond}
 	var err error
-	if e.Access().Cluster, err = cluster.New(config, e.Access().Options.FieldManager); err != nil {
+	e.Access().Cluster, err = cluster.New(config, e.Access().Options.FieldManager)
+	if err != nil {
 		r.Fatal(err)
 	}
 	return e
@@ -795,7 +797,8 @@ func (r *rig) wantError(err error, says ...string) {
 	}
 	full := full(err)
 	for _, part := range says {
-		if part = r.place(part); !strings.Contains(full, part) {
+		part = r.place(part)
+		if !strings.Contains(full, part) {
 			r.Errorf("the error does not say %q:\n%s", part, full)
 		}
 	}

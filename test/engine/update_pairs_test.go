@@ -125,7 +125,8 @@ func drawPair(random *rand.Rand, kind string) drawnPair {
 	p.a = drawnChoice.ReplaceAllStringFunc(text, func(match string) string {
 		choices := strings.Split(match[2:len(match)-2], "|")
 		first := oneOf(random, choices...)
-		if second = append(second, first); random.IntN(rarity) == 0 {
+		second = append(second, first)
+		if random.IntN(rarity) == 0 {
 			second[len(second)-1] = oneOf(random, choices...)
 		}
 		return first

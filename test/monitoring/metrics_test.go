@@ -73,7 +73,8 @@ func (m *metrics) await(want map[string]string) []promql.Sample {
 	var got map[string]string
 	var problem error // kube-state-metrics may still be starting
 	err := wait.PollUntilContextTimeout(m.Context(), 100*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
-		if samples, problem = m.scrape(ctx); problem == nil {
+		samples, problem = m.scrape(ctx)
+		if problem == nil {
 			got = situation(samples, m.namespace)
 		}
 		return problem == nil && maps.Equal(got, want), nil

@@ -185,7 +185,8 @@ func (r *runner) run(ctx context.Context) error {
 		if err := r.do(ctx, step); err != nil {
 			return err
 		}
-		if steps = steps[1:]; step.Kind == schedule.Replan {
+		steps = steps[1:]
+		if step.Kind == schedule.Replan {
 			steps = schedule.After(step, workOf(r.plan))
 		}
 	}

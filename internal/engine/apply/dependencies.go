@@ -39,7 +39,8 @@ func (r *runner) awaitDependencies(ctx context.Context) error {
 	if headers, err = dependency.Headers(ctx, r.access, c.Dependencies); err != nil {
 		return err
 	}
-	if lines = dependency.Unready(c.Dependencies, headers); len(lines) > 0 {
+	lines = dependency.Unready(c.Dependencies, headers)
+	if len(lines) > 0 {
 		return fault.ComponentErrorf("Dependencies are not ready",
 			" Component %s waited %s for other components:\n   %s\n Nothing was applied. "+
 				"Apply these components first, or find out why they are not ready.\n %s",
@@ -62,7 +63,8 @@ func (r *runner) awaitReady(ctx context.Context, c component.Component) error {
 			err := record.AwaitHeaders(look, r.access.ProviderCluster(), needed.Namespace, func(headers []record.Header) bool {
 				circle = dependency.RefuseCycle(waitCtx, r.access, r.planner.Peers, c)
 				unready = dependency.Unready([]component.Identity{needed}, headers)
-				if over = circle != nil || len(unready) == 0; !over {
+				over = circle != nil || len(unready) == 0
+				if !over {
 					r.sink.Emit(waitCtx, progress.Pending("waiting for component %s", unready[0]))
 				}
 				return over

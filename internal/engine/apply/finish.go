@@ -28,7 +28,8 @@ func (r *runner) handle(ctx context.Context, cause error) error {
 		Writer: r.rollout.writer, Waiter: r.rollout.waiter, Remover: r.rollout.remover, Budget: r.budget, Sink: r.sink,
 		Changes: r.plan.Checked.Changes,
 	}
-	if r.rolledBack = rollback.Run(ctx, cause); r.rolledBack == nil {
+	r.rolledBack = rollback.Run(ctx, cause)
+	if r.rolledBack == nil {
 		return cause
 	}
 	return errors.Join(cause, r.rolledBack.Report(r.access, r.plan.Preview.Component.String()))

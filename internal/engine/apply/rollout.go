@@ -202,7 +202,8 @@ func (r *rollout) afterWait(ctx context.Context, wave progress.Wave, unready []*
 		return nil
 	case ctx.Err() != nil:
 		return fault.Explained(ctx, func(brief context.Context) error {
-			if unready = append(unready, r.stillUnready(brief)...); len(unready) == 0 {
+			unready = append(unready, r.stillUnready(brief)...)
+			if len(unready) == 0 {
 				return nil
 			}
 			return r.notReady(brief, wave, unready, fault.IsOutOfTime(ctx))

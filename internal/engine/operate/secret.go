@@ -48,7 +48,8 @@ func secretOf(rec *record.Record, name string) (*record.Item, error) {
 		if item.ID.GroupKind() != object.SecretKind {
 			continue
 		}
-		if all = append(all, item.Key); item.ID.Name == name || item.Key == name {
+		all = append(all, item.Key)
+		if item.ID.Name == name || item.Key == name {
 			matching = append(matching, item.Key)
 		}
 	}

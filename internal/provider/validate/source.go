@@ -71,7 +71,8 @@ var secretHeaders = regexp.MustCompile(`(?i)^(proxy-)?authorization$|cookie|toke
 func ChartLocation() validator.String {
 	const must = "must be a name, a path, or a URL that begins with https://, http:// or oci://"
 	return Text("The value "+must+".", func(text string) error {
-		switch text = strings.TrimSpace(text); {
+		text = strings.TrimSpace(text)
+		switch {
 		case !strings.Contains(text, "://"), chartURL.MatchString(text):
 			return nil
 		case urlWithUser.MatchString(text):
@@ -92,7 +93,8 @@ var (
 // ChartVersion is like [VersionRange], but also accepts an empty text.
 func ChartVersion() validator.String {
 	return Text("The value is a version, a range of versions, or empty.", func(text string) error {
-		if text = strings.TrimSpace(text); text == "" {
+		text = strings.TrimSpace(text)
+		if text == "" {
 			return nil
 		}
 		return checkVersionRange(text)

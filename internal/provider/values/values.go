@@ -267,7 +267,8 @@ func objectOf(path string, values map[string]any) (attr.Type, attr.Value, error)
 	elements := make(map[string]attr.Value, len(values))
 	for _, key := range slices.Sorted(maps.Keys(values)) {
 		var err error
-		if kinds[key], elements[key], err = valueOf(AtKey(path, key), values[key]); err != nil {
+		kinds[key], elements[key], err = valueOf(AtKey(path, key), values[key])
+		if err != nil {
 			return nil, nil, err
 		}
 	}
@@ -280,7 +281,8 @@ func tupleOf(path string, values []any) (attr.Type, attr.Value, error) {
 	elements := make([]attr.Value, len(values))
 	for i, v := range values {
 		var err error
-		if kinds[i], elements[i], err = valueOf(path+"["+strconv.Itoa(i)+"]", v); err != nil {
+		kinds[i], elements[i], err = valueOf(path+"["+strconv.Itoa(i)+"]", v)
+		if err != nil {
 			return nil, nil, err
 		}
 	}

@@ -74,7 +74,8 @@ func (r *Rollback) restorePatches(ctx context.Context) error {
 		want := &component.Want{Key: item.Key, ID: item.ID, Type: served, Policies: component.Policies{Update: component.UpdatePatch}}
 		want.Policies.StatusHints.ReadyWhen, want.Policies.StatusHints.FailedWhen = item.ReadyWhen, item.FailedWhen
 		o := &formerObject{change: &decide.Change{Want: want, Action: decide.Patch}}
-		if o.live, err = r.Writer.Patch(ctx, o.change, content, r.Ledger); err != nil {
+		o.live, err = r.Writer.Patch(ctx, o.change, content, r.Ledger)
+		if err != nil {
 			return err
 		}
 		want.Object, r.outcome.patched = o.live, append(r.outcome.patched, o)

@@ -20,7 +20,8 @@ func (r *Rollback) restoreReplaced(ctx context.Context, o *formerObject, live *u
 	if err := r.Writer.Resume(ctx, change); err != nil {
 		return err
 	}
-	if live = change.Live; live == nil || live.GetDeletionTimestamp() != nil || !send.KeepsPods(change) {
+	live = change.Live
+	if live == nil || live.GetDeletionTimestamp() != nil || !send.KeepsPods(change) {
 		return r.recreateFormer(ctx, o, live)
 	}
 	mutable := formerObject{original: o.original, change: o.change, live: live}

@@ -29,7 +29,8 @@ func TestOutlast(t *testing.T) {
 		requests, events := 0, 0
 		sink := progress.NewSink("c", strings.Clone).With(func(context.Context, progress.Event) { events++ })
 		err := Start(session.New(session.Options{}), sink, time.Hour).RetryOutage(t.Context(), func() error {
-			if requests++; requests < 3 {
+			requests++
+			if requests < 3 {
 				return c.failure
 			}
 			return nil

@@ -110,7 +110,8 @@ func (w *Waiter) failHopeless(ctx context.Context, t *Target) {
 	if now.Before(f.next) {
 		return
 	}
-	if f.next = now.Add(lookEvery); w.PodFailureTimeout == 0 {
+	f.next = now.Add(lookEvery)
+	if w.PodFailureTimeout == 0 {
 		f.next = f.next.Add(min(now.Sub(f.began), longestPause))
 	}
 	ctx, cancel := context.WithDeadline(ctx, t.Deadline)

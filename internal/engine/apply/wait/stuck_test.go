@@ -88,7 +88,8 @@ func TestAHealthyRolloutGivesNoReasonToReadPods(t *testing.T) {
 	} {
 		set, _ := blockedSet()
 		status.ObservedGeneration, status.UpdateRevision = set.Generation, "new"
-		if set.Status = status; set.mayBeStuck() {
+		set.Status = status
+		if set.mayBeStuck() {
 			t.Errorf("%s: the pods would be read", name)
 		}
 	}

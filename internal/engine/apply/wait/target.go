@@ -48,7 +48,8 @@ func (w *Waiter) Target(ctx context.Context, change *decide.Change, live *unstru
 	if own := change.Policies.ReadyTimeout; own > 0 {
 		t.Deadline = w.Access.Now().Add(own)
 	}
-	if t.hints = w.Access.Hints(cmp.Or(live, change.Object), change.Policies.StatusHints); live == nil {
+	t.hints = w.Access.Hints(cmp.Or(live, change.Object), change.Policies.StatusHints)
+	if live == nil {
 		return t, nil
 	}
 	if !t.isOthers() {

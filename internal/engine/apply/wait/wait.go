@@ -151,10 +151,12 @@ func (w *Waiter) follow(
 // lookAtPods deals with the pods that keep targets from becoming ready.
 func (w *Waiter) lookAtPods(ctx context.Context, pending map[object.ID]*Target, options Options) error {
 	for _, t := range pending {
-		if w.replaceStuck(ctx, t); options.Patient {
+		w.replaceStuck(ctx, t)
+		if options.Patient {
 			continue
 		}
-		if w.failHopeless(ctx, t); t.HasFailed() {
+		w.failHopeless(ctx, t)
+		if t.HasFailed() {
 			return ErrNotReady
 		}
 	}
@@ -245,7 +247,8 @@ func recreate(ctx context.Context, t *Target, pending map[object.ID]*Target, opt
 	if options.Vanished == nil {
 		return nil
 	}
-	if t.vanished++; t.vanished > mostVanished {
+	t.vanished++
+	if t.vanished > mostVanished {
 		return &fault.ObjectError{ID: t.Change.ID, Origin: t.Change.Origin, Title: "Object is deleted repeatedly",
 			Err:    fmt.Errorf("something else deleted it %d times while the provider waited for it", t.vanished),
 			Advice: "Find out which controller or tool deletes the object. Then run terraform apply again."}

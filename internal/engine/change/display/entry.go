@@ -24,10 +24,12 @@ func EntryFields(key, before, after string) string {
 	all := fields.Changed(before, after)
 	var names, images, others []string
 	for _, name := range all {
-		if name = overview.WholeSet(key, name); overview.IsVersionLabel(name) || slices.Contains(names, name) {
+		name = overview.WholeSet(key, name)
+		if overview.IsVersionLabel(name) || slices.Contains(names, name) {
 			continue
 		}
-		if names = append(names, name); strings.HasSuffix(name, ".image") {
+		names = append(names, name)
+		if strings.HasSuffix(name, ".image") {
 			images = append(images, name)
 		} else {
 			others = append(others, name)

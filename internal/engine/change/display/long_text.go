@@ -52,7 +52,8 @@ func longTextLines(c diff.Change, texts fields.LongTexts, whole bool) []string {
 func longValueLines(value any) []string {
 	text, _ := value.(string)
 	var broken bytes.Buffer
-	if text = strings.TrimSpace(text); strings.Contains(text, "\n") || json.Indent(&broken, []byte(text), "", "") != nil {
+	text = strings.TrimSpace(text)
+	if strings.Contains(text, "\n") || json.Indent(&broken, []byte(text), "", "") != nil {
 		return valueLines(value)
 	}
 	return textLines(broken.String())

@@ -77,7 +77,8 @@ func (v View) FieldDifferences(set *fieldpath.Set, before, after *unstructured.U
 	var lines []string
 	from, to, seen := v.comparable(before), v.comparable(after), fieldpath.NewSet()
 	set.Iterate(func(path fieldpath.Path) {
-		if path = outermost(path, from, to); seen.Has(path) {
+		path = outermost(path, from, to)
+		if seen.Has(path) {
 			return
 		}
 		seen.Insert(path)

@@ -93,7 +93,8 @@ func withControllers(
 		if err != nil {
 			return nil, false, err
 		}
-		if had = had.Intersection(extended).Intersection(ours); had.Empty() || !s.Managers().IsController(former) {
+		had = had.Intersection(extended).Intersection(ours)
+		if had.Empty() || !s.Managers().IsController(former) {
 			continue
 		}
 		i := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool { return cluster.IsSameManager(entry, former) })

@@ -17,7 +17,8 @@ func (l leftovers) suspects() *fieldpath.Set {
 	found, changed := fieldpath.NewSet(), fieldpath.NewSet()
 	for path := range l.dropped.Union(l.taken).All() {
 		top := outermost(path, func(outer fieldpath.Path) bool { return !fields.Reaches(l.asked, outer) })
-		if changed.Insert(top); len(top) < len(path) && len(top) > 1 {
+		changed.Insert(top)
+		if len(top) < len(path) && len(top) > 1 {
 			found.Insert(top)
 		}
 	}

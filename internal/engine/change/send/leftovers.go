@@ -47,7 +47,8 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	if err != nil {
 		return own, err
 	}
-	if own.taken, own.held, err = TakenFields(&others, takes); err != nil {
+	own.taken, own.held, err = TakenFields(&others, takes)
+	if err != nil {
 		return own, err
 	}
 	isFormer := yields(s, change)

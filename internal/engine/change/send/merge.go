@@ -40,7 +40,8 @@ func mergeOf(ctx context.Context, s *session.Access, change *decide.Change, obj 
 	if err != nil {
 		return m, err
 	}
-	if m.projected, err = observe.Project(ctx, s, obj.Object, change.Live.Object); err != nil {
+	m.projected, err = observe.Project(ctx, s, obj.Object, change.Live.Object)
+	if err != nil {
 		return m, err
 	}
 	existing, err := m.projected.Live.ToFieldSet()

@@ -81,10 +81,12 @@ func FindIgnored(ctx context.Context, s *session.Access, change *decide.Change) 
 	if change.Live == nil {
 		return nil
 	}
-	if change.IgnoredFields, change.Filled, err = observe.Filled(ctx, s, change.Object.Object, change.Live); err != nil {
+	change.IgnoredFields, change.Filled, err = observe.Filled(ctx, s, change.Object.Object, change.Live)
+	if err != nil {
 		return fmt.Errorf("%s: %w", change.ID, err)
 	}
-	if change.Additions, err = additionsOf(ctx, s, change); err != nil {
+	change.Additions, err = additionsOf(ctx, s, change)
+	if err != nil {
 		return fmt.Errorf("%s: %w", change.ID, err)
 	}
 	ignored := slices.Concat(change.Ignored, s.IgnoredMetadata(change.Live))

@@ -43,7 +43,8 @@ func PreparePatch(
 	ctx context.Context, s *session.Access, owner component.Owner, live *unstructured.Unstructured, previous *patch.Undo, content map[string]any,
 ) (p Patch, err error) {
 	p = Patch{access: s, live: live, manager: component.PatchManager(moves.ComponentOf(owner.ID))}
-	if p.served, err = s.Cluster.Catalog.AnyTypeFor(ctx, live.GroupVersionKind()); err != nil {
+	p.served, err = s.Cluster.Catalog.AnyTypeFor(ctx, live.GroupVersionKind())
+	if err != nil {
 		return p, err
 	}
 	var next patch.Patch
@@ -68,7 +69,8 @@ func (p Patch) Try(ctx context.Context) (*unstructured.Unstructured, error) {
 
 // Send writes the object. It fails with a conflict if the object has changed since it was read.
 func (p Patch) Send(ctx context.Context) (written *unstructured.Unstructured, err error) {
-	if written = p.live; !equality.Semantic.DeepEqual(p.Object.Object, p.live.Object) {
+	written = p.live
+	if !equality.Semantic.DeepEqual(p.Object.Object, p.live.Object) {
 		if written, err = p.access.Cluster.AsManager(p.manager).Replace(ctx, p.served, p.Object, cluster.Persist); err != nil {
 			return nil, err
 		}
@@ -93,7 +95,8 @@ func (p Patch) setManagers(ctx context.Context, written *unstructured.Unstructur
 		return nil, err
 	}
 	wanted := &unstructured.Unstructured{Object: map[string]any{}}
-	if wanted.SetManagedFields(entries); maps.Equal(FieldOwners(wanted), FieldOwners(written)) {
+	wanted.SetManagedFields(entries)
+	if maps.Equal(FieldOwners(wanted), FieldOwners(written)) {
 		return written, nil
 	}
 	if len(entries) == 0 {

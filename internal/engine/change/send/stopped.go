@@ -57,7 +57,8 @@ func retainClaims(s *session.Access, change *decide.Change, obj *unstructured.Un
 		return
 	}
 	running := *change.Want
-	if running.Stopped = false; decide.RulesAfter(live, &running).DeletesSurplusClaims() {
+	running.Stopped = false
+	if decide.RulesAfter(live, &running).DeletesSurplusClaims() {
 		s.Marks().SuspendRetention(obj, loss.Delete)
 	}
 	loss.WhenScaled.Set(obj.Object, loss.Retain)
@@ -67,7 +68,8 @@ func retainClaims(s *session.Access, change *decide.Change, obj *unstructured.Un
 // so that a later update does not reset these values if the apply is interrupted in between.
 func start(s *session.Access, change *decide.Change, obj *unstructured.Unstructured, before string) {
 	if field, value, decided := change.Resumes(before); !decided {
-		if jsonvalue.PutValueAt(obj.Object, field.Pointer, value); value == nil {
+		jsonvalue.PutValueAt(obj.Object, field.Pointer, value)
+		if value == nil {
 			obj.Object, _ = jsonvalue.Without(obj.Object, []string{field.Pointer}).(map[string]any)
 		}
 	}
@@ -76,7 +78,8 @@ func start(s *session.Access, change *decide.Change, obj *unstructured.Unstructu
 		loss.WhenScaled.Set(obj.Object, policy)
 	}
 	if change.Policies.Update.IsServerSide() && len(resumedFields(s, change)) > 0 {
-		if s.Marks().Stop(obj, before); policy != "" {
+		s.Marks().Stop(obj, before)
+		if policy != "" {
 			s.Marks().SuspendRetention(obj, policy)
 		}
 	}

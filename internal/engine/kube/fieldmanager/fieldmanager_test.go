@@ -20,7 +20,8 @@ func TestRoles(t *testing.T) {
 			if got := roles.Of(entry); got != want || roles.IsController(entry) != (want == Other) {
 				t.Errorf("%q has the role %d, want %d. It is a controller: %t", name, got, want, roles.IsController(entry))
 			}
-			if entry.Subresource = "status"; roles.Of(entry) != want || roles.IsController(entry) {
+			entry.Subresource = "status"
+			if roles.Of(entry) != want || roles.IsController(entry) {
 				t.Errorf("%q changes its role, or is a controller, because it has written the status", name)
 			}
 		}

@@ -49,7 +49,8 @@ func addedKeys(applied, live map[string]any) (any, bool) {
 		if !ok {
 			return nil, false
 		}
-		if added[key] = more; more == nil {
+		added[key] = more
+		if more == nil {
 			delete(added, key)
 		}
 	}

@@ -27,7 +27,8 @@ func TestNeededByPods(t *testing.T) {
 		}
 		var got []string
 		for _, id := range NeededByPods(obj) {
-			if got = append(got, id.String()); !PodsMayNeed(id) {
+			got = append(got, id.String())
+			if !PodsMayNeed(id) {
 				t.Errorf("%s: PodsMayNeed does not know %s", name, id)
 			}
 		}

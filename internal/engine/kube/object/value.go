@@ -84,13 +84,15 @@ func exactNumbers(value any, long map[float64]string) (any, error) {
 		return exactNumber(v, long)
 	case map[string]any:
 		for key, item := range v {
-			if v[key], err = exactNumbers(item, long); err != nil {
+			v[key], err = exactNumbers(item, long)
+			if err != nil {
 				return nil, err
 			}
 		}
 	case []any:
 		for i, item := range v {
-			if v[i], err = exactNumbers(item, long); err != nil {
+			v[i], err = exactNumbers(item, long)
+			if err != nil {
 				return nil, err
 			}
 		}

@@ -42,7 +42,8 @@ const maxMultiplied = 4 << 20
 func hasName(text []byte, indicator byte) bool {
 	for {
 		var found bool
-		if _, text, found = bytes.Cut(text, []byte{indicator}); !found {
+		_, text, found = bytes.Cut(text, []byte{indicator})
+		if !found {
 			return false
 		}
 		if len(text) > 0 && anchorName.Match(text[:1]) {
@@ -76,7 +77,8 @@ func (e expansion) of(node *yaml.Node) int {
 	}
 	size := len(node.Value) + 1
 	for _, inner := range node.Content {
-		if size += e.of(inner); size > e.most {
+		size += e.of(inner)
+		if size > e.most {
 			size = e.most + 1
 			break
 		}

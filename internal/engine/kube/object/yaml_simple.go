@@ -34,7 +34,8 @@ func simpleValue(parsed any, depth int) (value any, ok bool) {
 	case []any:
 		items := make([]any, len(v))
 		for i, item := range v {
-			if items[i], ok = simpleValue(item, depth+1); !ok {
+			items[i], ok = simpleValue(item, depth+1)
+			if !ok {
 				return nil, false
 			}
 		}
@@ -43,7 +44,8 @@ func simpleValue(parsed any, depth int) (value any, ok bool) {
 		entries := make(map[string]any, len(v))
 		for key, item := range v {
 			name, isText := key.(string)
-			if entries[name], ok = simpleValue(item, depth+1); !ok || !isText || !utf8.ValidString(name) {
+			entries[name], ok = simpleValue(item, depth+1)
+			if !ok || !isText || !utf8.ValidString(name) {
 				return nil, false
 			}
 		}

@@ -76,7 +76,8 @@ func pickItems(list []any, paths []fieldpath.Path) []any {
 			if _, matches := fields.At([]any{item}, path[:1]); !matches {
 				continue
 			}
-			if rest = append(rest, path[1:]); path[0].Key != nil {
+			rest = append(rest, path[1:])
+			if path[0].Key != nil {
 				for _, key := range *path[0].Key {
 					rest = append(rest, fieldpath.MakePathOrDie(key.Name))
 				}

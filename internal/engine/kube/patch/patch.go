@@ -92,7 +92,8 @@ func Change(live *unstructured.Unstructured, manager string, previous *Undo, nex
 		return slices.ContainsFunc(r.Undo.Fields, func(field Field) bool { return slices.Equal(field.Path, old.Path) })
 	})
 	if next.Content != nil {
-		if base.Object, err = next.ApplyTo(base.Object); err != nil {
+		base.Object, err = next.ApplyTo(base.Object)
+		if err != nil {
 			return r, err
 		}
 	}

@@ -47,7 +47,8 @@ func (f Field) path() (fieldpath.Path, error) {
 	path := make(fieldpath.Path, len(f.Path))
 	for i, text := range f.Path {
 		var err error
-		if path[i], err = fieldpath.DeserializePathElement(text); err != nil {
+		path[i], err = fieldpath.DeserializePathElement(text)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -50,7 +50,8 @@ func ParseHints(text string) (Hints, error) {
 		part = strings.TrimSpace(part)
 		name, value, hasValue := strings.Cut(part, "=")
 		conditions := conditionNames(value)
-		switch name = strings.ToLower(strings.ReplaceAll(name, "-", "")); {
+		name = strings.ToLower(strings.ReplaceAll(name, "-", ""))
+		switch {
 		case part == "":
 		case name == "hasobservedgeneration" && !hasValue:
 			hints.HasObservedGeneration = true
@@ -68,7 +69,8 @@ func ParseHints(text string) (Hints, error) {
 func conditionNames(text string) []string {
 	var names []string
 	for _, name := range strings.Split(text, ";") {
-		if name = strings.TrimSpace(name); name != "" {
+		name = strings.TrimSpace(name)
+		if name != "" {
 			names = append(names, name)
 		}
 	}

@@ -75,7 +75,8 @@ func describePods(pods []*corev1.Pod, clean func(string) string, logOf func(*cor
 		if len(about) == 0 {
 			continue
 		}
-		if troubled++; troubled > podLimit {
+		troubled++
+		if troubled > podLimit {
 			continue
 		}
 		for _, line := range about {
@@ -230,7 +231,8 @@ func cleaned(message string, clean func(string) string) string {
 
 // remark returns a text in parentheses, to be appended to a line.
 func remark(text string) string {
-	if text = strings.TrimSpace(text); text == "" {
+	text = strings.TrimSpace(text)
+	if text == "" {
 		return ""
 	}
 	return " (" + clip(text) + ")"
@@ -248,7 +250,8 @@ func withImage(container corev1.ContainerStatus, message string) string {
 func indented(log string, clean func(string) string) []string {
 	var lines []string
 	for line := range strings.Lines(log) {
-		if line = strings.TrimSpace(line); line != "" {
+		line = strings.TrimSpace(line)
+		if line != "" {
 			lines = append(lines, "       "+clip(clean(line)))
 		}
 	}

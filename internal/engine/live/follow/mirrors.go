@@ -74,7 +74,8 @@ func (m *mirrors) live(ctx context.Context, rec *record.Record, version string) 
 			state = append(state, obj.GetResourceVersion())
 		}
 	}
-	if slices.Sort(state); fmt.Sprint(state) == m.discovered {
+	slices.Sort(state)
+	if fmt.Sprint(state) == m.discovered {
 		return live, nil
 	}
 	m.discovered = fmt.Sprint(state)

@@ -176,7 +176,8 @@ func objectOf(rec *record.Record, reported health.ObjectReport, marks component.
 	o, item := Object{ObjectReport: reported}, reported.Item
 	switch {
 	case reported.Phase != health.PhaseAwaited && isLeaving(rec, item):
-		if o.Done = o.Live == nil || item.Shared; o.Done {
+		o.Done = o.Live == nil || item.Shared
+		if o.Done {
 			o.State, o.Message = "Removed", ""
 		} else if o.Live.GetDeletionTimestamp() == nil {
 			o.State, o.Message, o.Scheduled = "Scheduled", "", true

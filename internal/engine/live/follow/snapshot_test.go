@@ -87,7 +87,8 @@ func TestResult(t *testing.T) {
 		"the component is suspended":             {in(record.Pending, record.StatusSuspended, 2, 1), leaseAbsent, "Ready", Ready},
 	} {
 		s := snapshotOf(c.record, reported("web", record.Item{Phase: record.ItemReady}, "old", c.state))
-		if s.judge(first, c.lease); s.Result != c.want {
+		s.judge(first, c.lease)
+		if s.Result != c.want {
 			t.Errorf("%s: got %s, want %s", name, s.Result, c.want)
 		}
 	}

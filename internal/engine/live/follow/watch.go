@@ -94,7 +94,8 @@ func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
 		if err != nil {
 			return nil, err
 		}
-		if w.version = version; !exists {
+		w.version = version
+		if !exists {
 			return w.confirm(ctx, false)
 		}
 	}

@@ -126,7 +126,8 @@ func OfRecords(ctx context.Context, s *session.Access, records []*record.Record,
 	reporter.wide = len(namespaces) > observe.ManyNamespaces
 	reports := make([]*Report, len(records))
 	for i, rec := range records {
-		if reports[i], err = reporter.report(ctx, rec, rec.Owner()); err != nil {
+		reports[i], err = reporter.report(ctx, rec, rec.Owner())
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -247,7 +248,8 @@ func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *recor
 	// Invalid annotations were refused before the object was applied.
 	policies, _ := component.PoliciesOf(live, r.access.Options.AnnotationPrefix, component.Defaults{})
 	policies.StatusHints.ReadyWhen, policies.StatusHints.FailedWhen = item.ReadyWhen, item.FailedWhen
-	if policies.StatusHints.BindsLate, err = diagnosis.BindsLate(ctx, r.access, live); err != nil {
+	policies.StatusHints.BindsLate, err = diagnosis.BindsLate(ctx, r.access, live)
+	if err != nil {
 		return about, err
 	}
 	result := r.access.Readiness(live, policies.StatusHints)

@@ -32,7 +32,8 @@ func (m *Masks) Note(secrets *redact.Redactor, rec *record.Record, live observe.
 	secrets.AddGuesses(redact.Credentials(map[string]any(rec.Inputs)))
 	add := func(text string) {
 		if !m.seen[text] {
-			if m.seen[text] = true; !isPublic(rec, text) {
+			m.seen[text] = true
+			if !isPublic(rec, text) {
 				secrets.AddChoices(text)
 			}
 		}

@@ -29,7 +29,8 @@ func FillPlanned(ctx context.Context, s *session.Access, owner component.Owner, 
 		if err != nil {
 			return fmt.Errorf("%s: %w", item.ID, err)
 		}
-		if item.Planned, err = fields.Show(applied, nil, nil, func(string) string { return fields.Mask(1) }); err != nil {
+		item.Planned, err = fields.Show(applied, nil, nil, func(string) string { return fields.Mask(1) })
+		if err != nil {
 			return fmt.Errorf("%s: %w", item.ID, err)
 		}
 	}

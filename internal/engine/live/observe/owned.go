@@ -75,7 +75,8 @@ func RemoveMarks(ctx context.Context, s *session.Access, live *unstructured.Unst
 		}
 		if managers := live.GetManagedFields(); how.ToHelm && len(managers) > 0 {
 			var err error
-			if metadata["managedFields"], err = handedToHelm(managers, s.Options.FieldManager); err != nil {
+			metadata["managedFields"], err = handedToHelm(managers, s.Options.FieldManager)
+			if err != nil {
 				return err
 			}
 		}

@@ -41,7 +41,8 @@ func AddOwnedClaims(ctx context.Context, s *session.Access, dataOwners map[strin
 			return s.ConnectionError(err)
 		}
 		ReadClaimPolicies(s, snapshot.Claims)
-		if dataOwners[key] = snapshot; !snapshot.OwnsClaims() {
+		dataOwners[key] = snapshot
+		if !snapshot.OwnsClaims() {
 			delete(dataOwners, key)
 		}
 	}

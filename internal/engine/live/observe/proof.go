@@ -96,7 +96,8 @@ func (r *Refresher) listProven(ctx context.Context, target listTarget, selector 
 	for i := range found {
 		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&found[i])
 		live := unstructured.Unstructured{Object: content}
-		if live.SetGroupVersionKind(served.GVK); err != nil || !r.sufficesAsMetadata(&live) {
+		live.SetGroupVersionKind(served.GVK)
+		if err != nil || !r.sufficesAsMetadata(&live) {
 			return nil, false
 		}
 		list = append(list, live)

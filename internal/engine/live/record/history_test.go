@@ -16,7 +16,8 @@ func TestHistory(t *testing.T) {
 	var many []apply
 	var lastTen []string
 	for revision := range int64(13) {
-		if many = append(many, apply{revision, "Ready"}); revision >= 3 {
+		many = append(many, apply{revision, "Ready"})
+		if revision >= 3 {
 			lastTen = append(lastTen, fmt.Sprint(revision, " Ready"))
 		}
 	}

@@ -115,7 +115,8 @@ func (s *schema) violations(ctx context.Context, obj map[string]any) []string {
 		errs, _ := s.rules().Validate(ctx, nil, s.structural, obj, old, celconfig.RuntimeCELCostBudget)
 		return s.describe(slices.DeleteFunc(errs, isUncompiled))
 	}
-	if found = broken(nil); len(found) == 0 {
+	found = broken(nil)
+	if len(found) == 0 {
 		return nil
 	}
 	// A rule with optionalOldSelf can refuse new objects, and accept those that exist.

@@ -51,7 +51,8 @@ func Of(objects map[string]string) (string, error) {
 	var text string
 	for _, group := range groupings {
 		c := chart{nodes: map[node][]*item{}, group: group}
-		if text = c.draw(items, lines); c.isReadable(text) {
+		text = c.draw(items, lines)
+		if c.isReadable(text) {
 			break
 		}
 	}

@@ -61,7 +61,8 @@ var plainValueKey = regexp.MustCompile(`^[A-Za-z0-9_-]+$`)
 func valuePath(path []string) string {
 	keys := make([]string, len(path))
 	for i, key := range path {
-		if keys[i] = key; !plainValueKey.MatchString(key) {
+		keys[i] = key
+		if !plainValueKey.MatchString(key) {
 			keys[i] = strconv.Quote(key)
 		}
 	}

@@ -79,7 +79,8 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 		prior.Objects, p.Baseline.Prior = m.before, &prior
 	}
 	p.Planned = Describe(p)
-	if c = p.withoutGenerated(p.Change()); len(m.doubtful) == 0 {
+	c = p.withoutGenerated(p.Change())
+	if len(m.doubtful) == 0 {
 		c.Counts = p.Planned.Summary
 	}
 	maps.DeleteFunc(c.Unknown, func(key string, _ bool) bool { return m.doubtful[key] })

@@ -49,7 +49,8 @@ func (p Preview) MaskAlike() (*record.Prior, error) {
 		}
 		prior.Private.Intended[want.Key] = object.ShortDigest(intended)
 		if shown := prior.Objects[want.Key]; shown != "" {
-			if prior.Objects[want.Key], err = maskedAs(shown, want, p.Planned.Objects[want.Key]); err != nil {
+			prior.Objects[want.Key], err = maskedAs(shown, want, p.Planned.Objects[want.Key])
+			if err != nil {
 				return nil, err
 			}
 		}

@@ -55,7 +55,8 @@ func (d *describer) keepHooks() {
 		if gone || d.losesHost(item.ID) {
 			continue
 		}
-		if p.LeftOut = append(p.LeftOut, item); shown != "" {
+		p.LeftOut = append(p.LeftOut, item)
+		if shown != "" {
 			p.Objects[item.Key] = shown
 		}
 	}

@@ -106,7 +106,8 @@ func (m *Tracker) Lose(at Object, by Loss) (getter string) {
 	defer m.mu.Unlock()
 	m.tell(noteLoses, at, by)
 	m.learn()
-	if getter = m.gainerOf(at, by.Owner); getter == "" || !by.Destroyed {
+	getter = m.gainerOf(at, by.Owner)
+	if getter == "" || !by.Destroyed {
 		m.losses[at] = by
 	} else {
 		m.tell(noteKeeps, at, by)

@@ -72,7 +72,8 @@ func TestAwaitPlansEndsWithTheLastPlanOrAtItsLimit(t *testing.T) {
 			tracker, start := New(), time.Now()
 			tracker.BeginPlan(api.ID)
 			defer time.AfterFunc(planning, func() { tracker.EndPlan(api.ID) }).Stop()
-			if tracker.AwaitPlans(t.Context()); time.Since(start) != want {
+			tracker.AwaitPlans(t.Context())
+			if time.Since(start) != want {
 				t.Errorf("waited %s for a plan of %s", time.Since(start), planning)
 			}
 		})

@@ -83,7 +83,8 @@ func (t *Terminal) show(w *shownWait) {
 		}
 		line, failed := w.line, false
 		t.unlocked(func() { failed = t.writeLine(line) != nil })
-		if w.written = time.Now(); !failed {
+		w.written = time.Now()
+		if !failed {
 			w.shown = line
 		}
 	}

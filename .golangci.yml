@@ -17,6 +17,7 @@ linters:
     - govet
     - ineffassign
     - misspell
+    - nilerr
     - nolintlint
     - revive
     - staticcheck
@@ -65,9 +66,6 @@ linters:
       ignore-comments: true
     gocyclo:
       min-complexity: 20
-    nolintlint:
-      # A directive may say why an error is ignored that no linter would report.
-      allow-unused: true
     revive:
       rules:
         - name: blank-imports

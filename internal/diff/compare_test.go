@@ -64,7 +64,7 @@ func TestBothSidesOfASecretAreHidden(t *testing.T) {
 // Wherever a value gets or loses a mask, and whatever changes around it, the value is not printed.
 func TestRandomObjectsKeepTheirSecret(t *testing.T) {
 	for seed := range uint64(1000) {
-		random := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // it has to be repeatable
+		random := rand.New(rand.NewPCG(seed, 0)) // it has to be repeatable
 		var plain, masked any = "hunter2", "(sensitive, v1)"
 		for range 1 + random.IntN(5) {
 			shape := random.IntN(4)

@@ -61,7 +61,7 @@ func newCanaries(t *testing.T) *canaries {
 	script := "#!/bin/sh\necho \"$0 $*\" >> " + filepath.Join(c.folder, "ran") + "\nexit 1\n"
 	err := os.Mkdir(bin, 0o755)
 	for _, name := range []string{"git", "helm", "docker"} {
-		err = errors.Join(err, os.WriteFile(filepath.Join(bin, name), []byte(script), 0o755)) //nolint:gosec // a program
+		err = errors.Join(err, os.WriteFile(filepath.Join(bin, name), []byte(script), 0o755))
 	}
 	err = errors.Join(err, os.WriteFile(filepath.Join(bin, "secret"), []byte(c.token), 0o600))
 	text := "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: secret}\ndata: {a: " + c.token + "}\n"
@@ -233,7 +233,7 @@ func (showing) Load(address string) (any, error) {
 		}
 		return schema, err
 	}
-	resp, err := http.Get(address) //nolint:noctx // as Helm did
+	resp, err := http.Get(address) // as Helm did
 	if err != nil {
 		return nil, err
 	}
@@ -363,7 +363,7 @@ func extract(folder string, entries []entry) string {
 		if !filepath.IsAbs(name) {
 			name = filepath.Join(folder, name)
 		}
-		_ = os.MkdirAll(filepath.Dir(name), 0o755) //nolint:gosec // a folder of the test
+		_ = os.MkdirAll(filepath.Dir(name), 0o755)
 		if e.link != "" {
 			_ = os.Symlink(e.link, name)
 		} else {
@@ -428,7 +428,7 @@ func (a attack) run(t *testing.T, c *canaries) {
 	defer os.RemoveAll(folder)
 	for name, text := range a.files {
 		file := filepath.Join(folder, name)
-		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, []byte(c.expand(text)), 0o600)); err != nil { //nolint:gosec // a folder of the test
+		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, []byte(c.expand(text)), 0o600)); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -150,7 +150,7 @@ func (a *Audit) read(marker string) (writes []Write, found bool, err error) {
 	if err != nil {
 		return nil, false, err
 	}
-	defer file.Close() //nolint:errcheck // it was only read
+	defer file.Close() // it was only read
 	if _, err := file.Seek(a.offset, io.SeekStart); err != nil {
 		return nil, false, err
 	}

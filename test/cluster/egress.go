@@ -42,13 +42,13 @@ func serveEgress(listener net.Listener, f files) *http.Server {
 func tunnel(w http.ResponseWriter, r *http.Request) {
 	target, dialErr := dialLoopback(r.Context(), r.RequestURI)
 	if dialErr == nil {
-		defer target.Close() //nolint:errcheck // nothing is left to send
+		defer target.Close() // nothing is left to send
 	}
 	client, buffered, err := http.NewResponseController(w).Hijack()
 	if err != nil {
 		return
 	}
-	defer client.Close() //nolint:errcheck // nothing is left to send
+	defer client.Close() // nothing is left to send
 	if dialErr != nil {
 		// The error of the API server quotes only the status line.
 		_, _ = fmt.Fprintf(client, "HTTP/1.1 502 %v\r\nContent-Length: 0\r\n\r\n", dialErr)

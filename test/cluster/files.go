@@ -118,7 +118,7 @@ func publish(from, to string) error {
 	if err != nil {
 		return err
 	}
-	defer os.Remove(temp.Name()) //nolint:errcheck // after a successful rename, it does not exist
+	defer os.Remove(temp.Name()) // after a successful rename, it does not exist
 	if _, err := temp.Write(data); err != nil {
 		_ = temp.Close()
 		return err

@@ -49,7 +49,7 @@ func (p *processes) start(name string, args []string) error {
 	if err != nil {
 		return err
 	}
-	defer log.Close() //nolint:errcheck // the component has its own descriptor
+	defer log.Close() // the component has its own descriptor
 	cmd.Env = append([]string{lazyCollector}, withoutProxies(os.Environ())...)
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.ExtraFiles = []*os.File{p.pipe[0]}

@@ -90,7 +90,7 @@ func (c *cluster) run(ctx context.Context, opts options, stdout io.Writer) error
 	if err := c.launch(ctx, opts); err != nil {
 		return err
 	}
-	defer os.Remove(opts.kubeconfig) //nolint:errcheck // the file is useless without the cluster
+	defer os.Remove(opts.kubeconfig) // the file is useless without the cluster
 	if _, err := fmt.Fprintf(stdout, "KUBECONFIG=%s\nready\n", opts.kubeconfig); err != nil {
 		return err
 	}

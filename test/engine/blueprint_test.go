@@ -51,7 +51,7 @@ func TestABlueprintThatIsLarge(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	files := map[string]string{}
-	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // it has to be incompressible, not secret
+	random := rand.New(rand.NewPCG(1, 2)) // it has to be incompressible, not secret
 	for i := range 30 {
 		var text strings.Builder
 		for text.Len() < 100_000 {

@@ -70,7 +70,7 @@ func TestEmptyPlansAreTrueAndPlansSettle(t *testing.T) {
 	for _, seed := range testneed.Seeds(20, 1, 153869270) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
-			h := driftHistory{story: newRig(t).blobStory("{}"), random: rand.New(rand.NewPCG(seed, 0))} //nolint:gosec // it has to be repeatable
+			h := driftHistory{story: newRig(t).blobStory("{}"), random: rand.New(rand.NewPCG(seed, 0))} // it has to be repeatable
 			h.component.IgnoreFields = component.FieldPaths{"ConfigMap/*/x": {"/data/ignored"}}
 			for turn := 0; turn < 12 && !t.Failed(); turn++ {
 				h.play(turn)

@@ -122,7 +122,7 @@ func TestProofsHideNoDrift(t *testing.T) {
 	for _, seed := range testneed.Seeds(20, 1, 2, 3) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
-			random := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // it has to be repeatable, not secret
+			random := rand.New(rand.NewPCG(seed, 0)) // it has to be repeatable, not secret
 			s := newRig(t).story("c", provenObjects)
 			s.mustApply()
 			drifts := 0

@@ -75,7 +75,7 @@ func routeServices(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer unix.Close(socket) //nolint:errcheck // nothing was sent
+	defer unix.Close(socket) // nothing was sent
 	set := func(name string, request uint, fill func(*unix.Ifreq) error) {
 		change, err := unix.NewIfreq(name)
 		if err != nil {

@@ -261,7 +261,7 @@ func (c *cluster) log(t *testing.T, namespace string, options *corev1.PodLogOpti
 	if err != nil {
 		return "", err
 	}
-	defer stream.Close() //nolint:errcheck // was read to its end
+	defer stream.Close() // was read to its end
 	data, err := io.ReadAll(stream)
 	return string(data), err
 }

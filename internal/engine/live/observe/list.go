@@ -96,7 +96,7 @@ func listIn(
 	ctx context.Context, s *session.Access, target listTarget, selector string, items []record.Item, forbidden Denial,
 ) ([]unstructured.Unstructured, error) {
 	served, err := s.Cluster.Catalog.AnyTypeFor(ctx, target.gvk)
-	if cluster.ReasonOf(err) == cluster.NotServed && err != nil {
+	if cluster.ReasonOf(err) == cluster.NotServed {
 		return nil, nil
 	}
 	if err != nil {

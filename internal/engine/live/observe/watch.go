@@ -49,7 +49,7 @@ func sameObjects(a, b cluster.Selection) bool {
 func Drain(cancel context.CancelFunc, events <-chan cluster.Event) {
 	cancel()
 	go func() {
-		for range events { //nolint:revive // reading is all that is wanted
+		for range events { // reading is all that is wanted
 		}
 	}()
 }

@@ -81,7 +81,7 @@ func (s *secretStore) content(
 	}
 	list, err := secretData(secret, chunksKey)
 	if err != nil || len(list) == 0 {
-		return content, nil, nil
+		return content, nil, nil //nolint:nilerr // Without a list of parts, the Secret has the whole content.
 	}
 	chunks := strings.Split(string(list), ",")
 	for _, chunk := range chunks {

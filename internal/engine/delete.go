@@ -33,7 +33,7 @@ const (
 	Unexplained Verdict = "unexplained"
 )
 
-// verdictOn decides about a request to delete a component (CONTRACT.md, "Delete requests"). rec is
+// verdictOn decides about a request to delete a component by the rules in the package comment. rec is
 // nil if the component has no record in the cluster.
 func verdictOn(d Deletion, rec *record.Record) Verdict {
 	own := d.Prior.Private.Instance

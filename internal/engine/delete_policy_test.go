@@ -100,7 +100,7 @@ func TestAdoptedObjectsThatHoldOthersAreKept(t *testing.T) {
 	}
 }
 
-// TestVerdictOnADelete checks the rules (a) to (e) of CONTRACT.md, "Delete requests".
+// TestVerdictOnADelete checks the rules (a) to (e) of the package comment.
 func TestVerdictOnADelete(t *testing.T) {
 	self := component.Identity{Namespace: "n", Name: "c"}
 	other := component.Identity{Namespace: "n", Name: "other"}

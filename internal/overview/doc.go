@@ -3,4 +3,13 @@
 // "what_changes", and the report shows it, too.
 //
 // [Of] is a pure function of a [Change]. It prints values only as [diff.Privacy] allows.
+//
+// # What a plan knows
+//
+// The overview depends on configuration, state and private state, and on which new objects are adopted. So it
+// says "created if missing" for a namespace that the component begins to use, but does not contain. It leaves
+// out "default" and the other namespaces of every cluster.
+//
+// It describes a new object with generated values by its other fields. "component-report" cannot, because
+// "objects" does not contain such an object yet.
 package overview

@@ -18,8 +18,8 @@ const (
 	// privateKey contains a [record.Private] or a [blueprint.Private].
 	privateKey = "memory"
 	// plannedKey contains the identity of a component whose creation is planned. When Terraform
-	// replaces a tainted component, the deletion gets nothing else (CONTRACT.md, "Delete
-	// requests").
+	// replaces a tainted component, the deletion gets nothing else (see "Delete requests" in
+	// package engine).
 	plannedKey = "planned"
 	// replacementKey contains the [replacement] of a replaced component.
 	replacementKey = "successor"

@@ -5,4 +5,16 @@
 // only prints the versions of components, and what their attributes "changes", "details" and "objects"
 // say, without values that the plan marks as sensitive.
 // It never prints variables, outputs or attributes of other resources.
+//
+// # When values are hidden
+//
+// "details" names the fields that repeat a value of a Secret, in lines such as "ConfigMap/shop/web: gets a
+// secret at /data/url". If "details" is unknown, the report prints no values of a component with Secrets. In
+// a replacement, it prints none of the existing objects.
+//
+// For strings above 8 KiB, the report's objects show only digests if Terraform marks an ordinary argument,
+// such as "values", as sensitive.
+//
+// The report prints no values of fields during the takeover of a Helm release. Neither does it if a provider
+// block sets "plan_details" to anything but a literal.
 package report

@@ -763,7 +763,7 @@ func TestATypeThatIsGoneIsNoObstacle(t *testing.T) {
 	s.mustDestroy()
 }
 
-// CONTRACT.md, "Delete requests": a deletion that cannot be explained deletes nothing.
+// A deletion that cannot be explained deletes nothing.
 func TestDeletionsThatAreNotOurs(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)

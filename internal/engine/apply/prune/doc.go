@@ -5,4 +5,24 @@
 //
 // A deletion requires the version that was read, not only the UID. Otherwise, a component could delete an object
 // that another one has adopted in the meantime.
+//
+// # Objects that running pods need
+//
+// The plan keeps ConfigMaps and Secrets if pods can outlive the apply. That happens with wait = "Applied",
+// and with workloads that are paused, have a partition or a "terraform-provider-component/ready-when", or
+// replace pods only on request.
+//
+// The apply also asks the pods that descend from the remaining objects. It keeps each ConfigMap, Secret,
+// ServiceAccount and PVC that an unfinished pod names, unless a new pod template names it. If the owners of
+// such a pod cannot be listed, the pod counts. The apply warns, and the entry appears with the next refresh.
+//
+// Each refresh asks pods and pod templates again. Without permission to list pods, it considers templates,
+// and workloads with pods of a former revision.
+//
+// # Requests and waits
+//
+// An object that somebody recreates counts as gone. If other objects follow, workloads are deleted with
+// foreground propagation, so that their pods are gone first. All other requests use background propagation.
+//
+// After a timeout, the next run waits again for the objects that a deleted custom resource owned directly.
 package prune

@@ -1,5 +1,12 @@
 // Package schedule decides in which order an apply or a deletion does its work. Its functions send
 // no requests. They return steps, which package apply carries out one after the other.
+//
+// # Order
+//
+// The selectors of the component's Services identify the workloads behind its webhooks and APIServices.
+//
+// Before a failed hook is repeated, the hooks that the failure has deleted are recreated, except Jobs and
+// Pods.
 package schedule
 
 import (

@@ -1,6 +1,16 @@
 // Package wait watches objects until they are ready, and explains why they are not. Applies, hooks
 // and rollbacks use the same [Waiter]. Its only write deletes a pod that blocks the update of a
 // StatefulSet.
+//
+// # Waits for a status
+//
+// A recreated StatefulSet can get the "observedGeneration" of the one that it replaces. An apply that changes
+// such a StatefulSet waits up to 10 seconds for a new status.
+//
+// An update may have ended the pause of a custom resource, so its operator gets up to 10 seconds to say so.
+//
+// The wait for the first condition of a custom resource takes at most three quarters of the remaining time,
+// and never fails an apply.
 package wait
 
 import (

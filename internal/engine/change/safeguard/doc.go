@@ -1,5 +1,14 @@
 // Package safeguard decides about everything that the deletion of a type or a Namespace would take along.
 // Begin with [Safeguard]. survey.go reads the objects, and [rule.judge] decides for plans and applies alike.
+//
+// # When the checks run
+//
+// If a deleted object has a controller's finalizer, what only controllers have written blocks a Namespace
+// only at the last check, right before its deletion. A PVC always blocks at once.
+//
+// A controller's copy of ownership labels protects nothing.
+//
+// To name an object, the plan of a deletion needs permission to list it. It gives each list 10 seconds.
 package safeguard
 
 // ReasonBlocked is the reason of the event about a refused deletion.

@@ -1,5 +1,16 @@
 // Package loss says which data a request destroys, and which data a plan has named. It sends no
 // request, so plans and applies use the same rules.
+//
+// # The PVCs of custom resources
+//
+// A refresh lists the PVCs and each kind of their owners once for each namespace with custom resources. For a
+// custom resource without a namespace, it lists those of all namespaces.
+//
+// Custom resources that are deleted together share one list of PVCs.
+//
+// A failed list stops the deletion of custom resources, but "skip_safeguards" ignores custom owners that
+// cannot be read. A broken conversion webhook or API group only stops custom resources of the same domain,
+// such as "kubevirt.io".
 package loss
 
 import (

@@ -16,4 +16,20 @@
 //
 // A user without access to "kube-system" must set "cluster_id". An identity from the user's namespace would differ
 // between the components of one cluster. They could no longer see that an object moves.
+//
+// # Overwritten marks
+//
+// An object of the inventory with the same UID stays in its component if only controllers have overwritten
+// its ownership label. The owner that the label names must not list the object.
+//
+// It also stays if a controller has removed that label and annotation, and has become its owner, unless a
+// tool has deployed it since. No apply writes it only to restore the label.
+//
+// If the record has no UID yet, the provider must still manage a field of such an object. It is not deleted
+// if a readable record shows that another component has applied it since.
+//
+// # When the record is written
+//
+// The record is written before the first object, after each wave, and at the end. So the next run can
+// continue a killed one.
 package record

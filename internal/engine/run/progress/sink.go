@@ -1,6 +1,16 @@
 // Package progress tells others how an apply or a deletion advances. The engine emits each [Event]
 // into a [Sink], which masks secrets. The log, the [Terminal] and the events of Kubernetes subscribe
 // to the sink.
+//
+// # Lines on the terminal
+//
+//   - A wait is silent for its first 15 seconds. Each wave and each hook begins a new wait.
+//   - A line names the component, counts the ready objects of the wave, and gives the reason of the first
+//     other one. For a workload, that is the state of a new pod, if the provider may list pods.
+//   - Waits for dependencies, inputs, exports, types, deletions and the API server get a line, too.
+//   - A line appears only if it has changed, and at most once in ten seconds for each component.
+//   - Lines are masked, contain no control characters or logs, and end after 300 characters.
+//   - A terminal that blocks does not delay the provider. Lines that are out of date by then are dropped.
 package progress
 
 import (

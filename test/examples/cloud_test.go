@@ -34,7 +34,8 @@ func cloudStory(e *example, change string) []component {
 		"terraform_data.role: Destroying", "terraform_data.cluster: Destroying",
 	} {
 		var found bool
-		if _, rest, found = strings.Cut(rest, step); !found {
+		_, rest, found = strings.Cut(rest, step)
+		if !found {
 			e.t.Fatalf("%q is missing or out of order:\n%s", step, said)
 		}
 	}

@@ -242,7 +242,8 @@ func (e *example) expectSameState() {
 	for range refreshes {
 		before = after
 		e.terraform(0, e.withVariables("apply", "-refresh-only", "-auto-approve")...)
-		if after = e.stateResources(); after == before {
+		after = e.stateResources()
+		if after == before {
 			return
 		}
 	}

@@ -1,7 +1,6 @@
-# The blueprint and the three components change in one apply.
+# The red team gets the next release. Its migration runs again, and then its pods restart.
 #
-#   ~ ConfigMap/NAMESPACE/greeter-english: data.greeting
-#   ~ ConfigMap/NAMESPACE/greeter-french: data.greeting
-#   ~ ConfigMap/NAMESPACE/greeter-german: data.greeting
+#   ~ Job.batch/NAMESPACE-red/migrate: spec.template.spec.containers[0].command[1]
+#   ~ Deployment.apps/NAMESPACE-red/web: spec.template.spec.containers[0].image
 
-sign = "."
+releases = { red = "3.10", green = "3.9", blue = "3.10" }

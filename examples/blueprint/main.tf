@@ -13,15 +13,15 @@ variable "kubeconfig" {
 }
 
 variable "namespace" {
-  description = "Namespace of the blueprint and of the components. The provider creates it if it does not exist."
+  description = "Prefix of the namespaces of the blueprint and the teams. The provider creates them if they do not exist."
   type        = string
-  default     = "greeters"
+  default     = "team"
 }
 
-variable "sign" {
-  description = "How a greeting ends."
-  type        = string
-  default     = "!"
+variable "releases" {
+  description = "The release of the application that each team runs."
+  type        = map(string)
+  default     = { red = "3.9", green = "3.9", blue = "3.10" }
 }
 
 provider "component" {
@@ -30,41 +30,26 @@ provider "component" {
   }
 }
 
-# The cluster stores the files once. Each component evaluates the templates with its own values.
-resource "component_blueprint" "greeter" {
-  name      = "greeter"
-  namespace = var.namespace
-
-  files = {
-    "kustomization.yaml" = file("${path.module}/greeter/kustomization.yaml")
-    "greeter.yaml"       = replace(file("${path.module}/greeter/greeter.yaml"), "SIGN", var.sign)
-  }
+# The cluster stores the files once. Each component renders them with its own values.
+resource "component_blueprint" "web" {
+  name      = "web"
+  namespace = "${var.namespace}-blueprints"
+  directory = "${path.module}/web"
 }
 
-locals {
-  greetings = {
-    english = "hello"
-    french  = "bonjour"
-    german  = "guten Tag"
-  }
-}
-
-# Three components use the blueprint. Because of the digest, Terraform applies the blueprint first, and the plan shows
-# what a change of it does to each component.
-resource "component" "greeter" {
-  for_each  = local.greetings
-  name      = each.key
-  namespace = var.namespace
+# Because of the digest, one apply changes both the blueprint and the components.
+resource "component" "web" {
+  for_each  = var.releases
+  name      = "web"
+  namespace = "${var.namespace}-${each.key}"
 
   source = {
     blueprint = {
-      name   = component_blueprint.greeter.name
-      digest = component_blueprint.greeter.digest
+      namespace = component_blueprint.web.namespace
+      name      = component_blueprint.web.name
+      digest    = component_blueprint.web.digest
     }
   }
 
-  values = {
-    language = each.key
-    greeting = each.value
-  }
+  values = { release = each.value }
 }

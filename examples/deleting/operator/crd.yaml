@@ -1,0 +1,17 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: queues.messaging.example
+spec:
+  group: messaging.example
+  scope: Namespaced
+  names:
+    kind: Queue
+    plural: queues
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object

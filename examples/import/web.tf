@@ -1,0 +1,5 @@
+resource "component" "web" {
+  name      = "web"
+  namespace = "legacy"
+  source    = { directory = "${path.module}/manifests" }
+}

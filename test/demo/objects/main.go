@@ -1,100 +1,77 @@
-// Command objects lists what a component has in a cluster, for people without kubectl:
+// Command objects does for the demo what a user would do with kubectl, in one namespace:
 //
-//	objects -kubeconfig FILE -component NAMESPACE/NAME
-//
-// After the component is destroyed, -remove-namespace makes sure that nothing is left of it.
+//	objects KUBECONFIG NAMESPACE create-namespace|create-settings|scale-down|list|delete-namespace
 package main
 
 import (
 	"context"
-	"flag"
+	"errors"
 	"fmt"
 	"os"
-	"os/signal"
-	"strings"
-	"text/tabwriter"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/test/live"
 )
 
+// fieldManager makes the writes count as those of a person, not of a controller.
+const fieldManager = "kubectl"
+
+var (
+	namespaces  = schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}
+	configMaps  = schema.GroupVersionResource{Version: "v1", Resource: "configmaps"}
+	services    = schema.GroupVersionResource{Version: "v1", Resource: "services"}
+	deployments = schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: "deployments"}
+	jobs        = schema.GroupVersionResource{Group: "batch", Version: "v1", Resource: "jobs"}
+)
+
 func main() {
-	kubeconfig := flag.String("kubeconfig", "", "`file` that names the cluster")
-	component := flag.String("component", "", "the component, as `namespace/name`")
-	remove := flag.Bool("remove-namespace", false, "fail if there is an object, else delete the namespace")
-	flag.Parse()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
-	defer stop()
-	if err := run(ctx, *kubeconfig, *component, *remove); err != nil {
+	if err := run(os.Args[1:]); err != nil {
 		fmt.Fprintln(os.Stderr, "objects:", err)
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, kubeconfig, component string, remove bool) error {
+func run(args []string) error {
+	if len(args) != 3 {
+		return errors.New("usage: objects KUBECONFIG NAMESPACE STEP")
+	}
+	kubeconfig, namespace, step := args[0], args[1], args[2]
 	cluster, err := live.Connect(kubeconfig)
 	if err != nil {
 		return err
 	}
-	namespace, name, _ := strings.Cut(component, "/")
-	count, err := list(ctx, cluster, namespace, name)
-	if err != nil || !remove {
-		return err
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+	defer cancel()
+	client := cluster.Dynamic
+	switch step {
+	case "create-namespace":
+		_, err = client.Resource(namespaces).Create(ctx, coreObject("Namespace", namespace), metav1.CreateOptions{})
+	case "create-settings":
+		settings := coreObject("ConfigMap", "settings")
+		settings.Object["data"] = map[string]string{"LOG_LEVEL": "debug"}
+		_, err = client.Resource(configMaps).Namespace(namespace).Create(ctx, settings, metav1.CreateOptions{FieldManager: fieldManager})
+	case "scale-down":
+		_, err = client.Resource(deployments).Namespace(namespace).Patch(ctx, "web", types.MergePatchType,
+			[]byte(`{"spec": {"replicas": 1}}`), metav1.PatchOptions{FieldManager: fieldManager}, "scale")
+	case "list":
+		err = list(ctx, client, namespace)
+	case "delete-namespace":
+		err = client.Resource(namespaces).Delete(ctx, namespace, metav1.DeleteOptions{})
+	default:
+		err = fmt.Errorf("unknown step %q", step)
 	}
-	if count > 0 {
-		return fmt.Errorf("%d objects are left", count)
-	}
-	namespaces := cluster.Dynamic.Resource(schema.GroupVersionResource{Version: "v1", Resource: "namespaces"})
-	return namespaces.Delete(ctx, namespace, metav1.DeleteOptions{})
+	return err
 }
 
-// list prints the objects and returns how many there are.
-func list(ctx context.Context, cluster *live.Cluster, namespace, name string) (int, error) {
-	objects, err := cluster.Objects(ctx, namespace, name)
-	if err != nil {
-		return 0, err
-	}
-	if len(objects) == 0 {
-		fmt.Println("  no object is left")
-		return 0, nil
-	}
-	var table strings.Builder
-	w := tabwriter.NewWriter(&table, 0, 0, 3, ' ', 0)
-	for _, object := range objects {
-		state := "Unknown"
-		if result, err := status.Compute(&object); err == nil {
-			state = result.Status.String()
-		}
-		_, _ = fmt.Fprintf(w, "  %s\t%s\t%s\n", live.ID(&object), state, detail(&object))
-	}
-	if err := w.Flush(); err != nil {
-		return 0, err
-	}
-	for line := range strings.Lines(table.String()) {
-		fmt.Println(strings.TrimRight(line, " \n"))
-	}
-	return len(objects), nil
-}
-
-// detail returns what is most telling of an object that runs pods: how many, and of which image.
-func detail(object *unstructured.Unstructured) string {
-	containers, found, err := unstructured.NestedSlice(object.Object, "spec", "template", "spec", "containers")
-	if !found || err != nil {
-		return ""
-	}
-	var parts []string
-	if replicas, found, err := unstructured.NestedInt64(object.Object, "spec", "replicas"); found && err == nil {
-		available, _, _ := unstructured.NestedInt64(object.Object, "status", "availableReplicas")
-		parts = append(parts, fmt.Sprintf("%d of %d available", available, replicas))
-	}
-	for _, container := range containers {
-		if fields, ok := container.(map[string]any); ok {
-			parts = append(parts, fmt.Sprint(fields["image"]))
-		}
-	}
-	return strings.Join(parts, ", ")
+func coreObject(kind, name string) *unstructured.Unstructured {
+	var object unstructured.Unstructured
+	object.SetAPIVersion("v1")
+	object.SetKind(kind)
+	object.SetName(name)
+	return &object
 }

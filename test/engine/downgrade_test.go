@@ -8,6 +8,9 @@ import (
 
 const withShape = "properties: {size: {type: integer}, shape: {type: string}}"
 
+// awaitWidgets waits until the API server serves the kind of a new definition.
+func (r *rig) awaitWidgets() { r.parse(evolvingWidget("v1", "any", "")) }
+
 func TestAChartDowngradesNoDefinitionOfOthers(t *testing.T) {
 	t.Parallel()
 	for name, install := range map[string]func(*rig){
@@ -24,6 +27,7 @@ func TestAChartDowngradesNoDefinitionOfOthers(t *testing.T) {
 			r := newRig(t)
 			s := r.evolution()
 			install(r)
+			r.awaitWidgets()
 			s.component.Defaults.ReapplyInterval = time.Nanosecond
 			s.ships(evolving(onlySize, "v1"), evolvingWidget("v1", "own", "size: 1"))
 			s.wantPlanSays("will not be downgraded", ".spec.color is missing")
@@ -60,6 +64,7 @@ func TestTheBundleVersionTellsTheNewerDefinition(t *testing.T) {
 	r := newRig(t)
 	s := r.evolution()
 	r.apply("platform", bundled("v1.6.1", withColor))
+	r.awaitWidgets()
 	s.ships(bundled("v1.4.1", withShape), evolvingWidget("v1", "own", "shape: round"))
 	_, err := s.plan()
 	r.wantError(err, "Chart needs an older CRD", "NAMESPACE/own fits the chart's CRD (v1.4.1)")
@@ -80,6 +85,7 @@ func TestAnObjectShowsThatASmallerDefinitionIsNewer(t *testing.T) {
 	r := newRig(t)
 	s := r.evolution()
 	r.apply("platform", evolving(withColor+", required: [color]", "v1"))
+	r.awaitWidgets()
 	s.ships(evolving(onlySize, "v1"), evolvingWidget("v1", "own", "size: 1"))
 	s.wantPlanSays("will lose fields or versions")
 	s.mustApply()

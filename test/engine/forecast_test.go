@@ -131,6 +131,10 @@ func TestForecastKeepsKnownValuesInTheOtherOrder(t *testing.T) {
 		}()
 	})
 	app.wantTold(app.mustPlan(), false)
+	app.eventually("the apply of the kind has its plan", func() bool { return len(applying) > 0 })
+	if t.Failed() {
+		return
+	}
 	if _, err := widgets.run(t.Context(), <-applying, nil); err != nil {
 		t.Fatal(err)
 	}

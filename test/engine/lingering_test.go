@@ -17,6 +17,19 @@ func (r *rig) createGadget(name, finalizers string, owners ...string) {
 		name, finalizers, strings.Join(owners, ", ")))
 }
 
+// destroyUntil repeats a failing destroy until its error says something. On a busy machine, a short timeout can end
+// an earlier step.
+func (s *story) destroyUntil(says string) (err error) {
+	s.Helper()
+	s.eventually("the error says "+says, func() bool {
+		err = s.destroy()
+		s.wantError(err)
+		s.Log(full(err))
+		return strings.Contains(full(err), s.place(says))
+	})
+	return err
+}
+
 func TestADeletionWaitsForWhatACustomResourceOwned(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
@@ -30,9 +43,8 @@ func TestADeletionWaitsForWhatACustomResourceOwned(t *testing.T) {
 	s.component.ReadyTimeout = time.Second
 	var err error
 	for range 2 {
-		err = s.destroy()
-		r.wantError(err, "still terminating", "deletion of Gadget.GROUP/NAMESPACE/machine (example.com/shutdown).",
-			"kubectl patch gadget.GROUP/machine -n NAMESPACE")
+		err = s.destroyUntil("deletion of Gadget.GROUP/NAMESPACE/machine (example.com/shutdown).")
+		r.wantError(err, "still terminating", "kubectl patch gadget.GROUP/machine -n NAMESPACE")
 		// The garbage collector learns of new types only from time to time.
 		r.remove("Gadget.GROUP/machine")
 	}

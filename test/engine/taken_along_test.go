@@ -193,7 +193,7 @@ func TestAnOperatorOutlivesItsTerminatingInstances(t *testing.T) {
 				r.wire.onceBefore(writesTo("gadgets/ours"), terminate)
 			}
 			s.component.ReadyTimeout = 5 * time.Second
-			r.wantError(s.destroy(), "still terminating", "Gadget.GROUP/NAMESPACE/theirs (example.com/clean-up)")
+			r.wantError(s.destroyUntil("Gadget.GROUP/NAMESPACE/theirs (example.com/clean-up)"), "still terminating")
 			r.compare(nil, r.field("Deployment.apps/operator", "metadata.deletionTimestamp"))
 			r.edit("Gadget.GROUP/theirs", cleanedUp)
 			s.component.ReadyTimeout = patience

@@ -15,6 +15,7 @@ import (
 	"github.com/getsops/sops/v3/aes"
 	sopsage "github.com/getsops/sops/v3/age"
 	"github.com/getsops/sops/v3/config"
+	"github.com/getsops/sops/v3/keys"
 	"github.com/getsops/sops/v3/stores/dotenv"
 	sopsyaml "github.com/getsops/sops/v3/stores/yaml"
 )
@@ -22,18 +23,24 @@ import (
 // seal encrypts a YAML or dotenv file for an age recipient, as the command line of SOPS does.
 func (s *story) seal(name, text string, recipient *age.X25519Recipient) {
 	s.Helper()
+	dataKey := make([]byte, 32)
+	_, _ = rand.Read(dataKey)
+	key := &sopsage.MasterKey{Recipient: recipient.String()}
+	if err := key.Encrypt(dataKey); err != nil {
+		s.Fatal(err)
+	}
+	s.sealWith(name, text, dataKey, key)
+}
+
+// sealWith encrypts a file with a data key, which a master key holds in encrypted form.
+func (s *story) sealWith(name, text string, dataKey []byte, key keys.MasterKey) {
+	s.Helper()
 	var store sops.Store = sopsyaml.NewStore(&config.YAMLStoreConfig{})
 	if strings.HasSuffix(name, ".env") {
 		store = dotenv.NewStore(&config.DotenvStoreConfig{})
 	}
 	branches, err := store.LoadPlainFile([]byte(s.place(text)))
 	if err != nil {
-		s.Fatal(err)
-	}
-	dataKey := make([]byte, 32)
-	_, _ = rand.Read(dataKey)
-	key := &sopsage.MasterKey{Recipient: recipient.String()}
-	if err := key.Encrypt(dataKey); err != nil {
 		s.Fatal(err)
 	}
 	tree := sops.Tree{Branches: branches, Metadata: sops.Metadata{

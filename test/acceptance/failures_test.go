@@ -190,8 +190,9 @@ func TestAccComponentTwoStates(t *testing.T) {
 
 	// A state that is lost is imported again.
 	s.removeFile("terraform.tfstate")
-	s.expectSays(s.plan(), "already exists, so the apply will fail", "terraform import component.NAME NAMESPACE/web")
-	s.terraform(0, "import", "-no-color", "-input=false", "component.web", s.namespace+"/web")
+	said = s.plan()
+	s.expectSays(said, "already exists, so the apply will fail")
+	s.importAsAdvised(said)
 	s.expectSame(before)
 	s.destroy()
 }

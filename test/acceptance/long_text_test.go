@@ -57,6 +57,15 @@ func TestAccLongTexts(t *testing.T) {
 	report := s.report(0)
 	s.expectSays(report, ".data.interval.yml")
 	s.expectSilent(report, "hunter2", "shop-0")
+
+	// The plan abridges a long change, and says how to see all of it.
+	configure(`"15s"`, "2")
+	s.replace("chart/templates/files.yaml", "9090", "9091")
+	const last = "shop-399.example:9091"
+	said := s.plan()
+	s.expectSilent(said, last)
+	s.option(s.advised(said, "plan_details"))
+	quiet(s.plan(), last)
 }
 
 // privateState returns the private state of all components, unpacked.

@@ -38,7 +38,8 @@ func TestAccComponentUnusedValues(t *testing.T) {
 	s.replace("chart/templates/a.yaml", ".Values.size", ".Values.disk.size")
 	s.expectSays(s.plan(), "2 values of component NAMESPACE/web have no effect", "size   did you mean disk.size?")
 
-	s.file("skip_override.tf", `provider "component" { skip_checks = ["unused_values"] }`)
+	check := strings.Fields(s.quoted(said, `\S+\s+to\s+skip_checks`))[0]
+	s.option("skip_checks = [" + check + "]")
 	expectSilence(s.plan())
 }
 

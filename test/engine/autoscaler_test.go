@@ -98,6 +98,11 @@ func TestAWorkloadThatNothingStartsGetsAWarning(t *testing.T) {
 	s.compare("", text(s.mustPlan().Checked.Warnings))
 	s.mustApply()
 	s.rig.wantWarnings(warnings(), "1 workload at zero replicas")
+	s.runAdvised(text(warnings()))
+	s.wantReplicas(1)
+	s.compare("", text(warnings()))
+	s.wantNothingToDo()
+	s.scale("Deployment.apps/web", "0")
 
 	s.component.IgnoreFields = map[string][]string{"Deployment.apps/*/web": {"/spec/replicas"}}
 	s.mustApply()

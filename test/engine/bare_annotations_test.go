@@ -11,4 +11,9 @@ func TestAnAnnotationWithoutItsPrefixGetsAWarning(t *testing.T) {
 	s.mustApply()
 	s.wantNothingToDo()
 	s.wantWarnings(warning)
+
+	s.write(configMap("keep, annotations: {" + s.advised(s.planWarnings(), `Write ([\w/-]+)`) + ": orphan}"))
+	s.mustApply()
+	s.mustDestroy()
+	s.mustLive("ConfigMap/keep")
 }

@@ -53,7 +53,7 @@ func TestDeletingWhatFluxOrArgoCDKeepsGetsAWarning(t *testing.T) {
 	s.mustApply()
 	s.write(argo)
 	s.wantWarnings(gitOpsTitle, "prune: disabled   on ConfigMap/NAMESPACE/flux", "delete-policy: orphan")
-	r.edit("ConfigMap/flux", `{"metadata": {"annotations": {"terraform-provider-component/delete-policy": "orphan"}}}`)
+	r.annotateAsAdvised("ConfigMap/flux", s.planWarnings())
 	s.wantNoGitOpsWarning()
 	s.mustApply()
 
@@ -63,7 +63,7 @@ func TestDeletingWhatFluxOrArgoCDKeepsGetsAWarning(t *testing.T) {
 		return strings.Contains(text(warnings), r.place("Delete=false   on ConfigMap/NAMESPACE/argo"))
 	}
 	r.compare(true, destroyWarns())
-	r.edit("ConfigMap/argo", `{"metadata": {"annotations": {"terraform-provider-component/delete-policy": "orphan-on-delete"}}}`)
+	r.annotateAsAdvised("ConfigMap/argo", s.deletionWarnings())
 	r.compare(false, destroyWarns())
 	s.mustDestroy()
 	r.mustLive("ConfigMap/flux")

@@ -87,9 +87,10 @@ func TestUnreadableOwnersOfClaims(t *testing.T) {
 		t.Parallel()
 		s := broken(t, "disks.GROUP")
 		s.wantNothingToDo()
-		s.wantError(s.destroy(), "cannot tell which PVCs a deletion of Database", "listing the gadgets", "skip_safeguards = true")
+		err := s.destroy()
+		s.wantError(err, "cannot tell which PVCs a deletion of Database", "listing the gadgets")
 		s.mustLive(ordersID)
-		s.component.SkipSafeguards = true
+		s.skipSafeguardsAsAdvised(err)
 		s.write(orders("", ""))
 		s.mustApply()
 		s.mustDestroy()

@@ -1,0 +1,38 @@
+package engine_test
+
+import (
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+)
+
+func TestAdviceForAFileWithAnotherDigest(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", "")
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, settings) }))
+	t.Cleanup(server.Close)
+	s.component.Source = source.HTTP{URL: server.URL + "/a.yaml", Digest: "sha256:" + strings.Repeat("0", 64)}
+	_, err := s.plan()
+	s.wantError(err, "the file has changed")
+	s.component.Source = source.HTTP{URL: server.URL + "/a.yaml", Digest: s.advised(full(err), `set digest to ([\w:]+)`)}
+	s.mustApply()
+	s.mustLive("ConfigMap/settings")
+}
+
+func TestAdvisedSpellingsOfAVariable(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", annotatedMap("a", "", "'${HOME}'"))
+	s.component.PostBuild = &component.PostBuild{Substitute: map[string]string{"OTHER": "x"}}
+	_, err := s.plan()
+	s.wantError(err, "no value for HOME")
+	for words, want := range map[string]string{"a default with": "in/default", "an empty one with": "in/", "itself, write": "in/${HOME}"} {
+		s.write(annotatedMap("a", "", "'in/"+s.advised(full(err), words+` (\S+\})`)+"'"))
+		s.mustApply()
+		s.wantFields(map[string]any{"ConfigMap/a data.k": want})
+	}
+}

@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"context"
 	"os"
 	"os/exec"
 	"regexp"
@@ -41,7 +42,10 @@ func (r *rig) advisedReadyWhen(said string) component.Conditions {
 func (r *rig) runAdvised(said string) {
 	r.Helper()
 	testneed.Program(r.T, "kubectl")
-	command := exec.CommandContext(r.Context(), "sh", "-ec", r.advised(said, `((?: +kubectl .*\n?)+)`))
+	ctx, cancel := context.WithTimeout(r.Context(), patience)
+	defer cancel()
+	command := exec.CommandContext(ctx, "sh", "-ec", r.advised(said, `((?: +kubectl .*\n?)+)`))
+	command.WaitDelay = time.Second // kubectl can outlive its shell
 	command.Env = append(os.Environ(), "KUBECONFIG="+r.kubeconfigFile(), "HOME="+r.TempDir())
 	if out, err := command.CombinedOutput(); err != nil {
 		r.Fatalf("%s: %v\n%s", command, err, out)

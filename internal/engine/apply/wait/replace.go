@@ -98,8 +98,9 @@ func (r *replacement) advise(why, namespace, pod string) {
 	r.advice = append(r.advice, "   "+why, "     "+deleteCommand(namespace, pod))
 }
 
+// deleteCommand does not wait, because kubectl can mistake the successor for the pod, and then never ends.
 func deleteCommand(namespace, pod string) string {
-	return fmt.Sprintf("kubectl delete pod %s --namespace %s", pod, namespace)
+	return fmt.Sprintf("kubectl delete pod %s --namespace %s --wait=false", pod, namespace)
 }
 
 func isForbidden(err error) bool { return err != nil && cluster.ReasonOf(err) == cluster.Forbidden }

@@ -35,7 +35,8 @@ func pendingClaimLines(ctx context.Context, s *session.Access, f *Descendants, w
 			if wanted := otherClass(ctx, s, claimTemplate(workload, volume.Name), claim); wanted != "" {
 				lines = append(lines,
 					fmt.Sprintf("   Its template has %s, but a PVC keeps its class. This PVC has no volume yet. To recreate it, run:", wanted),
-					fmt.Sprintf("     kubectl delete pvc/%s pod/%s --namespace %s", name, pod.Name, pod.Namespace))
+					// Both come back under the same names, and kubectl can wait for their successors to vanish.
+					fmt.Sprintf("     kubectl delete pvc/%s pod/%s --namespace %s --wait=false", name, pod.Name, pod.Namespace))
 			}
 		}
 	}

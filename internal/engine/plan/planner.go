@@ -30,10 +30,12 @@ type Planner struct {
 // joined.
 func (pl Planner) Plan(ctx context.Context, c component.Component, base record.Baseline, options Options) (*Plan, error) {
 	key := c.Identity().Key()
+	// The apply of a create sees the kinds that its last plan has seen.
 	if planned, has := pl.Peers.PlannedWith.Load(key); has && options.Apply && base.IsCreate() {
 		pl = pl.seeing(planned)
 	}
 	pl.Peers.PlannedWith.Delete(key)
+
 	p, err := pl.alone(ctx, c, base, options)
 	if err != nil || p.NothingToDo {
 		pl.Peers.Forecast.Withdraw(key)
@@ -43,48 +45,68 @@ func (pl Planner) Plan(ctx context.Context, c component.Component, base record.B
 
 // alone returns the plan for the cluster as it is.
 func (pl Planner) alone(ctx context.Context, c component.Component, base record.Baseline, options Options) (*Plan, error) {
-	c, err := pl.Renderer.Inputs.Pin(ctx, c, base.Prior, base.Record, options.Apply)
+	req, err := readInputs(ctx, pl.Renderer.Inputs, c, base, options)
 	if err != nil {
 		return nil, err
 	}
-	try := func(step func() error) error { return step() }
-	if options.Apply {
-		try = func(step func() error) error { return inputs.Await(ctx, pl.Access, c, step) }
+	checksShortcut := pl.Access.Options.CheckShortcuts
+	var empty *Plan
+	if !options.Apply && !options.Unchecked && (options.SameArguments || checksShortcut) {
+		empty = pl.knownEmpty(ctx, req)
 	}
-	req := desired.Request{Component: c, Baseline: base}
-	if err := try(func() (err error) { req.Inputs, err = pl.Renderer.Inputs.Read(ctx, c); return err }); err != nil {
-		return nil, err
+	if empty != nil && !checksShortcut {
+		return empty, pl.announceEmpty(ctx, empty)
 	}
-	if err := req.Inputs.RefuseStale(c, base); err != nil {
-		return nil, err
-	}
-	var short *Plan
-	if check := pl.Access.Options.CheckShortcuts; !options.Apply && !options.Unchecked && (options.SameArguments || check) {
-		if short = pl.knownEmpty(ctx, req); short != nil && !check {
-			return short, pl.announceEmpty(ctx, short)
-		}
-	}
-	p, err := pl.rendered(ctx, req, options, try)
-	if short != nil && ctx.Err() == nil {
-		err = errors.Join(err, pl.compareEmpty(short, p, err))
+	p, err := pl.rendered(ctx, req, options)
+	if empty != nil && ctx.Err() == nil {
+		err = errors.Join(err, pl.compareEmpty(empty, p, err))
 	}
 	return p, err
 }
 
-// rendered returns the plan for a request. try runs the rendering, and may wait for missing inputs.
+// readInputs fixes the revision of the source, and reads the values.
+func readInputs(ctx context.Context, reader *inputs.Reader, c component.Component, base record.Baseline, options Options) (desired.Request, error) {
+	c, err := reader.Pin(ctx, c, base.Prior, base.Record, options.Apply)
+	if err != nil {
+		return desired.Request{}, err
+	}
+	req := desired.Request{Component: c, Baseline: base}
+	err = awaitAtApply(ctx, reader.Access, c, options, func() (err error) {
+		req.Inputs, err = reader.Read(ctx, c)
+		return err
+	})
+	if err != nil {
+		return req, err
+	}
+	return req, req.Inputs.RefuseStale(c, base)
+}
+
+// awaitAtApply runs a step. An apply repeats it while an input is missing.
+func awaitAtApply(ctx context.Context, s *session.Access, c component.Component, options Options, step func() error) error {
+	if options.Apply {
+		return inputs.Await(ctx, s, c, step)
+	}
+	return step()
+}
+
+// rendered returns the plan for a request.
 //
 // An unreadable manifest does not end the plan. The provider checks all other manifests, also in
 // dry runs, and reports all problems together. It only skips the objects that an apply would prune.
-func (pl Planner) rendered(ctx context.Context, req desired.Request, options Options, try func(func() error) error) (*Plan, error) {
+func (pl Planner) rendered(ctx context.Context, req desired.Request, options Options) (*Plan, error) {
 	var v preview.Preview
-	invalid := try(func() (err error) { v, err = pl.preview(ctx, req); return pl.explainLack(ctx, v, options, err) })
+	invalid := awaitAtApply(ctx, pl.Access, req.Component, options, func() (err error) {
+		v, err = pl.preview(ctx, req)
+		return pl.explainLack(ctx, v, options, err)
+	})
 	if _, comesLater := errors.AsType[*fault.MissingInputError](invalid); comesLater {
 		return nil, invalid
 	}
 	if invalid != nil {
 		return nil, errors.Join(invalid, pl.ValidObjects(ctx, check.Request{Preview: v, Options: options}))
 	}
-	if v.OpenSettings = options.Unchecked; v.OpenSettings {
+	v.OpenSettings = options.Unchecked
+	if v.OpenSettings {
 		return &Plan{Preview: v}, nil
 	}
 	if err := pl.RefuseCycle(ctx, v); err != nil {
@@ -96,33 +118,31 @@ func (pl Planner) rendered(ctx context.Context, req desired.Request, options Opt
 // checked adds what depends on the cluster to a preview. It does not look at the objects if the
 // component is suspended, or if there is nothing to do.
 func (pl Planner) checked(ctx context.Context, v preview.Preview, options Options) (*Plan, error) {
-	p, disposition := unchecked(v), options.DispositionOf(v.Baseline)
-	if options.Replaces != nil {
-		pl.Hints.Replace(p.Preview.Baseline.Owner.ID, options.Replaces.Owner)
-	}
-	if p.Replaced = disposition == replacements.Replaced; p.Replaced {
-		pl.Hints.Replace(p.Preview.Baseline.Owner.ID, p.Preview.Baseline.Owner.ID)
-	}
-	existing, exists := pl.Existing(p.Preview, options, disposition)
+	p := unchecked(v)
+	existing, exists := pl.checkExisting(p, options)
 	if p.Suspended {
 		p.Checked.Warnings = append(p.Checked.Warnings, existing...)
 		return p, exists
 	}
-	if !p.Preview.Baseline.IsCreate() && p.Preview.Planned.IsSettled(p.Preview.Baseline) {
+
+	if !v.Baseline.IsCreate() && v.Planned.IsSettled(v.Baseline) {
+		p.NothingToDo = true
 		// The manifests may now contain what somebody changed in the cluster before. State keeps its
 		// revision, even if the apply writes the record.
-		p.NothingToDo, p.Preview.Planned.Revision = true, p.Preview.Baseline.Prior.Revision
+		p.Preview.Planned.Revision = v.Baseline.Prior.Revision
 	}
-	awaited, err := check.ReadAwaited(ctx, pl.Access, p.Preview.Component, p.Preview.Desired.Rendered, p.NothingToDo)
-	if p.Checked.Awaited = awaited.Changes; err != nil {
+	awaited, err := check.ReadAwaited(ctx, pl.Access, v.Component, v.Desired.Rendered, p.NothingToDo)
+	p.Checked.Awaited = awaited.Changes
+	if err != nil {
 		return p, err
 	}
 	if p.NothingToDo && !options.Apply {
-		pl.Peers.Changing.Delete(session.Operation{Owner: p.Preview.Baseline.Owner.ID})
+		pl.Peers.Changing.Delete(session.Operation{Owner: v.Baseline.Owner.ID})
 		p.Checked.Warnings = pl.WarningsOfEmpty(ctx, p.Preview, awaited)
 		return p, nil
 	}
-	waits, unread := check.Dependencies(ctx, pl.Access, p.Preview.Component, p.Preview.Needs(), options.Apply)
+
+	waits, unread := check.Dependencies(ctx, pl.Access, v.Component, p.Preview.Needs(), options.Apply)
 	p.Checked, err = pl.Run(ctx, check.Request{
 		Preview: p.Preview, Options: options, Others: awaited, NothingToDo: p.NothingToDo, Replaced: p.Replaced,
 	})
@@ -130,6 +150,20 @@ func (pl Planner) checked(ctx context.Context, v preview.Preview, options Option
 	p.Preview.Baseline.Owner.FormerMarks = p.hasFormerMarks(pl.Access.Marks())
 	p.Checked.Warnings = slices.Concat(existing, waits, p.Checked.Warnings)
 	return p, errors.Join(exists, unread, err)
+}
+
+// checkExisting notes whether a plan replaces a component. It refuses a create that would take over another one.
+func (pl Planner) checkExisting(p *Plan, options Options) ([]fault.Warning, error) {
+	owner := p.Preview.Baseline.Owner.ID
+	disposition := options.DispositionOf(p.Preview.Baseline)
+	if options.Replaces != nil {
+		pl.Hints.Replace(owner, options.Replaces.Owner)
+	}
+	p.Replaced = disposition == replacements.Replaced
+	if p.Replaced {
+		pl.Hints.Replace(owner, owner)
+	}
+	return pl.Existing(p.Preview, options, disposition)
 }
 
 // Offline computes the planned values without a cluster, because the configuration of the provider

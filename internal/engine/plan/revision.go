@@ -49,7 +49,8 @@ func (pl Planner) previewAsIs(ctx context.Context, req desired.Request, found ma
 	if err != nil {
 		return v, err
 	}
-	if v, err = pl.revision(ctx, v, found); err == nil && v.Baseline.Prior != nil && v.Baseline.Prior.Private.Intended != nil {
+	v, err = pl.revision(ctx, v, found)
+	if err == nil && v.Baseline.Prior != nil && v.Baseline.Prior.Private.Intended != nil {
 		v, err = pl.sameOrNext(ctx, v, found)
 	}
 	if err != nil {
@@ -125,7 +126,8 @@ func (pl Planner) revision(ctx context.Context, v preview.Preview, found map[str
 		if set.Renewed == nil {
 			set.Renewed = v.Desired.Renewed
 		}
-		if v.Desired = set; err != nil {
+		v.Desired = set
+		if err != nil {
 			return v, err
 		}
 		if v.Planned, err = preview.Of(v.Request(), set); err != nil {

@@ -57,7 +57,7 @@ var stages = map[string]string{
 	"component":          "kube/loss kube/object kube/status kube/crd",
 	"manifest/sandbox":   "kube/object manifest/postbuild manifest/memfs manifest/sensitive manifest/lookup manifest/render/spec",
 	"run/replacements":   "",
-	"run/forecast":       "fault kube/crd kube/object",
+	"run/forecast":       "fault kube/crd kube/object manifest/lookup",
 	"run/hint":           "",
 	"run/moves":          "kube/object component run/hint",
 	"run/progress":       "fault",
@@ -77,7 +77,7 @@ var stages = map[string]string{
 	"live/follow": "component fault kube/cluster kube/crd kube/object live/diagnosis live/health live/observe live/record " +
 		"run/session kube/status",
 	"operate": "apply/retry apply/wait component fault kube/cluster kube/object live/diagnosis live/follow live/observe " +
-		"run/progress live/record live/health run/session kube/status change/decide manifest/render/hook",
+		"run/progress live/record live/health run/session kube/status change/decide change/send manifest/render/hook",
 	"manifest/inputs": "kube/object kube/status fault kube/cluster manifest/decrypt manifest/postbuild manifest/source manifest/render " +
 		"component manifest/sandbox run/session live/record manifest/blueprint run/progress manifest/sensitive " +
 		"manifest/lookup manifest/render/helm manifest/render/kustomize manifest/render/plain manifest/render/spec " +
@@ -102,7 +102,7 @@ var stages = map[string]string{
 	"plan/preview": "manifest/inputs kube/loss component fault kube/fields kube/object live/observe live/record " +
 		"manifest/desired change/decide change/display kube/crd",
 	"plan": "run/forecast fault run/replacements kube/object component run/session live/record live/observe manifest/inputs " +
-		"manifest/desired manifest/sandbox plan/check plan/notice plan/preview change/decide",
+		"kube/crd manifest/desired manifest/lookup manifest/sandbox plan/check plan/notice plan/preview change/decide",
 	"apply/retry":    "component kube/cluster run/progress live/record run/session",
 	"apply/schedule": "kube/crd kube/object kube/order run/progress live/record change/decide component manifest/render/hook",
 	"apply/write": "kube/patch apply/retry component fault kube/cluster kube/crd kube/object live/diagnosis live/observe " +

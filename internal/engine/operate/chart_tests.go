@@ -15,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/retry"
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/wait"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
@@ -52,7 +53,7 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 	run := &testRun{Operator: o, budget: retry.Start(o.Access, progress.Sink{}, o.Timeout), parts: health.SecretParts(rec, live)}
 	defer func() { warnings = run.cleanUp(ctx) }()
 	for _, test := range rec.Tests {
-		if err := run.hook(ctx, &unstructured.Unstructured{Object: test.Object}); ctx.Err() != nil {
+		if err := run.hook(ctx, test); ctx.Err() != nil {
 			return nil, interrupted("The remaining tests did not run.")
 		} else if err != nil {
 			return nil, err
@@ -75,8 +76,8 @@ type testRun struct {
 }
 
 // hook creates one object, and waits for it if it is a Pod or a Job.
-func (r *testRun) hook(ctx context.Context, obj *unstructured.Unstructured) error {
-	s := r.Access
+func (r *testRun) hook(ctx context.Context, test record.Hook) error {
+	s, obj := r.Access, &unstructured.Unstructured{Object: test.Object}
 	s.Secrets.AddChoices(object.SecretData(obj))
 	served, err := s.Cluster.Catalog.TypeFor(ctx, obj.GroupVersionKind())
 	if err != nil {
@@ -85,7 +86,7 @@ func (r *testRun) hook(ctx context.Context, obj *unstructured.Unstructured) erro
 	if !served.Namespaced {
 		obj.SetNamespace("")
 	}
-	want := &component.Want{ID: object.IDOf(obj), Object: obj, Type: served}
+	want := &component.Want{ID: object.IDOf(obj), Object: obj, Type: served, Substituted: test.Substituted}
 	if prefix := obj.GetGenerateName(); prefix != "" && strings.HasSuffix(obj.GetName(), "*") {
 		obj.SetName("")
 	} else if free, err := r.makeRoom(ctx, want); err != nil || !free {
@@ -155,7 +156,11 @@ func (r *testRun) create(ctx context.Context, want *component.Want) error {
 	// An interrupt must not lose the answer, because the object has to be deleted.
 	brief, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.Outage)
 	defer cancel()
-	live, err := s.Cluster.Create(brief, want.Type, want.Object, cluster.Persist)
+	change := &decide.Change{Want: want}
+	send.ConvertBySchema(brief, s, change)
+	live, err := send.Converting(s, change, func() (*unstructured.Unstructured, error) {
+		return s.Cluster.Create(brief, want.Type, change.Object, cluster.Persist)
+	})
 	if err != nil {
 		return r.refused(want.ID, err)
 	}

@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/hook"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
@@ -106,13 +105,13 @@ func (r *Rendered) Steps() []EventHook {
 
 // testsOf returns the test hooks, with exported values. Their namespace is that of the component's
 // objects by default, even if their kind turns out to have none.
-func testsOf(c component.Component, output *spec.Output) []*unstructured.Unstructured {
-	var tests []*unstructured.Unstructured
+func testsOf(c component.Component, output *spec.Output) []object.Manifest {
+	var tests []object.Manifest
 	for _, manifest := range output.Tests {
 		obj := manifest.Object.DeepCopy()
 		fillExports(c, obj)
 		obj.SetNamespace(cmp.Or(obj.GetNamespace(), c.ObjectNamespace()))
-		tests = append(tests, obj)
+		tests = append(tests, object.Manifest{Object: obj, Substituted: manifest.Substituted})
 	}
 	return tests
 }

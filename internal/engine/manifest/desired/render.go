@@ -5,8 +5,6 @@ import (
 	"errors"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -100,7 +98,7 @@ type Rendered struct {
 	// Hooks run when the component is deleted, or share their ID with one of the Wants.
 	Hooks []EventHook
 	// Tests only run on request. They are not checked, so that they cannot fail a plan.
-	Tests []*unstructured.Unstructured
+	Tests []object.Manifest
 	// Chart means that the objects come from a Helm chart.
 	Chart     bool
 	ChartName string

@@ -1,7 +1,6 @@
 package preview
 
 import (
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
@@ -9,7 +8,7 @@ import (
 func (p Preview) KeptTests() []record.Hook {
 	var kept []record.Hook
 	for _, test := range p.Desired.Rendered.Tests {
-		kept = append(kept, record.Hook{Event: "test", Key: object.IDOf(test).String(), Object: test.Object})
+		kept = append(kept, record.Hook{Event: "test", Key: test.ID().String(), Object: test.Object.Object, Substituted: test.Substituted})
 	}
 	return kept
 }

@@ -24,7 +24,7 @@ func Tests(objects []Object) []object.Manifest {
 	})
 	var manifests []object.Manifest
 	for _, o := range tests {
-		manifests = append(manifests, object.Manifest{Object: o.Object.DeepCopy(), Origin: o.Origin})
+		manifests = append(manifests, object.Manifest{Object: o.Object.DeepCopy(), Origin: o.Origin, Substituted: o.Substituted})
 	}
 	return manifests
 }

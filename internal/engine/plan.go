@@ -74,10 +74,11 @@ func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior re
 			Lines: []string{" Another instance of the resource has taken over the component. Terraform only removes this instance from the state."},
 		}}
 	}
-	e.peers.Moves.AwaitPlans(ctx)
 	rec := record.FromPrivate(id, owner, prior)
 	record.KeepUnder(rec.Inventory, planned.Policy)
 	removals := rec.Removals()
+	warnings = plan.AnnounceRemovals(ctx, e.peers, id, removals)
+	e.peers.Moves.AwaitPlans(ctx)
 	for _, removal := range removals {
 		if removal.Orphan {
 			continue
@@ -99,7 +100,7 @@ func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior re
 	guard := safeguard.NewDeletionSafeguard(e.access, e.peers, owner, c, rec)
 	others := guard.ForeseeDeletion(cluster.Approve(ctx, planned.Named), removals)
 	planned.Named = append(planned.Named, others.Named()...)
-	warnings = notice.DeletionWarnings(id.String(), prefix, removals, losses, others, &prior)
+	warnings = append(notice.DeletionWarnings(id.String(), prefix, removals, losses, others, &prior), warnings...)
 	if warning, ok := safeguard.KeptWithinWarning(id.String(), prefix, removals); ok {
 		warnings = append(warnings, warning)
 	}

@@ -43,3 +43,21 @@ func TestAccAdviceForAKindOfAnotherProvider(t *testing.T) {
 	s.expectExists("Monitor.GROUP/NAMESPACE/web")
 	s.expectEmptyPlan()
 }
+
+func TestAccChartBesideAnUnknownSourceAndADestroy(t *testing.T) {
+	s := newStory(t, "unknownpeer")
+	s.monitoredChart(drawnSettings("seen-{{ .Release.Name }}", "{{ "+hasPeerKind+" }}"))
+	s.file("kinds.tf", strings.Replace(kindsComponent, `"./kinds"`, "terraform_data.late.output", 1)+`
+resource "terraform_data" "late" { input = "./kinds" }`)
+	s.chart("depends_on = [component.kinds]")
+	s.expectSays(warnings(s.plan("-out=saved")), "component NAMESPACE/kinds may install it")
+	s.terraform(0, "apply", "saved")
+	s.expectPrinted("true", "ConfigMap/NAMESPACE/seen-web", "data", "v")
+	s.expectEmptyPlan()
+
+	s.removeFile("kinds.tf")
+	s.chart()
+	s.expectSays(warnings(s.terraform(0, approved...)), "will need a second apply", "component NAMESPACE/kinds removes it")
+	s.apply()
+	s.expectPrinted("false", "ConfigMap/NAMESPACE/seen-web", "data", "v")
+}

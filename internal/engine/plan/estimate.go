@@ -45,7 +45,8 @@ func (pl Planner) Estimate(ctx context.Context, c component.Component, base reco
 	c.SkipSchema = true
 	e := &preview.Estimate{Replaced: redact.New(), OnlyNames: guesses.Secret}
 	for i, guess := range guesses.Placeholders {
-		if e.Placeholders[i], err = pl.guessed(ctx, c, base, guess); err != nil {
+		e.Placeholders[i], err = pl.guessed(ctx, c, base, guess)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -36,7 +36,7 @@ func (pl Planner) amongPeers(ctx context.Context, p *Plan, options Options, refu
 	}
 	c := p.Preview.Component
 	if !p.NothingToDo && refusal == nil {
-		p.Checked.Warnings = append(p.Checked.Warnings, announce(ctx, pl.Peers, c, p.announcement())...)
+		p.Checked.Warnings = append(p.Checked.Warnings, announce(ctx, pl.Peers, c.Identity().Key(), p.announcement())...)
 	}
 	// A repeated plan must not have fewer known values than the first one. So only the cluster counts for it.
 	if !pl.Peers.Pace.IsApplying() && (p.Preview.Baseline.IsCreate() || !p.Preview.Baseline.IsOffline()) {
@@ -71,30 +71,40 @@ func (pl Planner) foresee(ctx context.Context, p *Plan, options Options) {
 	s := newSeer(pl, p)
 	// The refresh has fixed the capabilities of an update, and Terraform does not repeat an empty plan.
 	repeated, creates := !p.NothingToDo || !options.SameArguments, p.Preview.Baseline.IsCreate()
-	exposed := repeated && len(s.queries) > 0 || creates && s.missesAPIs()
+	exposed := repeated && len(s.queries) > 0 || creates && s.asksForCustomAPIs()
 	if exposed {
 		awaitPeers(ctx, pl.Peers, p.Preview)
 	}
 	announced := pl.Peers.Forecast.Watch(p.Preview.Component.Identity().Key(), s.warn)
 	t, found := s.try(ctx, announced, true)
-	if found == nil {
-		return
+	if found != nil {
+		s.told.Store(true)
 	}
-	s.told.Store(true)
-	decisive := found
-	if exposed && !creates && len(t.apis) > 0 {
-		t, decisive = s.try(ctx, announced, false)
-	}
-	if !exposed || decisive != found {
+	if found != nil && (!exposed || !creates && t.changesAPIs()) {
 		p.Checked.Warnings = append(p.Checked.Warnings, found.SecondApply(p.Preview.Component))
 	}
-	if !exposed || decisive == nil || s.isRepeated(ctx) {
-		return
+	if exposed {
+		p.Deferral = s.deferral(ctx, announced, t, found)
 	}
-	p.Deferral = &Deferral{Warning: decisive.Unknown(p.Preview.Component), onlyAdds: len(decisive.Changed) == 0 && !t.future.FoundNew}
-	if !pl.Access.Options.SkipChecks.Has(component.CheckEstimate) {
-		p.Deferral.Estimate = t.estimate(ctx)
+}
+
+// deferral returns nil if the second plan will repeat the first. t and found are the results of [seer.try].
+func (s *seer) deferral(ctx context.Context, announced []forecast.Announcement, t trial, found *notice.Influence) *Deferral {
+	if found != nil && !s.of.Baseline.IsCreate() && t.changesAPIs() {
+		t, found = s.try(ctx, announced, false)
 	}
+	if found == nil && len(announced) > 0 {
+		found = s.doubt(ctx, t)
+	}
+	if found == nil || s.isRepeated(ctx) {
+		return nil
+	}
+	s.told.Store(true)
+	d := &Deferral{Warning: found.Unknown(s.of.Component), onlyAdds: len(found.Changed) == 0 && !t.future.FoundNew}
+	if !s.planner.Access.Options.SkipChecks.Has(component.CheckEstimate) {
+		d.Estimate = t.estimate(ctx)
+	}
+	return d
 }
 
 // awaitPeers waits for the plans that Terraform makes beside this one. Without depends_on, it can apply them first.
@@ -129,25 +139,26 @@ func newSeer(pl Planner, p *Plan) *seer {
 	return &seer{planner: pl, of: p.Preview, queries: queries, asks: asks, repeated: !p.NothingToDo}
 }
 
-func (s *seer) missesAPIs() bool {
-	return s.asks().AnyAPI || len(s.asks().Unserved(s.of.Release.Capabilities.APIVersions)) > 0
+func (s *seer) asksForCustomAPIs() bool {
+	return s.asks().AnyAPI || len(s.asks().Unserved(nil)) > 0
 }
 
 // try returns the influence of announcements; nil for none. It only renders if templates ask for something in them.
 func (s *seer) try(ctx context.Context, announced []forecast.Announcement, withAPIs bool) (trial, *notice.Influence) {
-	if len(announced) == 0 || len(s.queries) == 0 && !s.missesAPIs() {
+	if len(announced) == 0 || len(s.queries) == 0 && !s.asksForCustomAPIs() {
 		return trial{}, nil
 	}
 	t := newTrial(s.planner, s.of, s.asks(), forecast.OutlookOf(ctx, announced...))
 	if !withAPIs {
-		t.apis = nil
+		t.apis, t.lost = nil, nil
 	}
-	if len(t.apis) == 0 && !t.concerns(s.queries) {
+	if !t.changesAPIs() && !t.concerns(s.queries) {
 		return t, nil
 	}
 	if t.of.Desired.Rendered == nil { // Neither a shortcut nor a guess has rendered them.
 		var err error
-		if t.of.Desired, err = s.planner.Renderer.Build(ctx, t.of.Request()); err != nil {
+		t.of.Desired, err = buildWithOwnCRDs(ctx, s.planner.Renderer, t.of.Request())
+		if err != nil {
 			return t, nil
 		}
 	}

@@ -65,7 +65,8 @@ func (pl Planner) previewAsIs(ctx context.Context, req desired.Request, found ma
 func (pl Planner) unrendered(ctx context.Context, req desired.Request, found map[string]string) (v preview.Preview, err error) {
 	v = preview.New(req)
 	v.Component.Hidden.Released = v.ReleasedValues()
-	if v.Capabilities, err = pl.capabilities(ctx, v.Baseline.Prior); err != nil {
+	v.Capabilities, err = pl.capabilities(ctx, v.Baseline.Prior)
+	if err != nil {
 		return v, err
 	}
 	v.Component.Exported = preview.KnownExports(v.Component, v.Baseline.Prior, found)
@@ -122,7 +123,7 @@ func hasDueHooks(v preview.Preview) bool {
 // if exported values turn out to be unknown.
 func (pl Planner) revision(ctx context.Context, v preview.Preview, found map[string]string) (preview.Preview, error) {
 	for {
-		set, err := pl.Renderer.Build(ctx, v.Request())
+		set, err := buildWithOwnCRDs(ctx, pl.Renderer, v.Request())
 		if set.Renewed == nil {
 			set.Renewed = v.Desired.Renewed
 		}
@@ -130,7 +131,8 @@ func (pl Planner) revision(ctx context.Context, v preview.Preview, found map[str
 		if err != nil {
 			return v, err
 		}
-		if v.Planned, err = preview.Of(v.Request(), set); err != nil {
+		v.Planned, err = preview.Of(v.Request(), set)
+		if err != nil {
 			return v, err
 		}
 		lasting := v.LastingExports(found)

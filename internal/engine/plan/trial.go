@@ -3,8 +3,8 @@ package plan
 import (
 	"context"
 	"maps"
+	"path"
 	"slices"
-	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
@@ -20,8 +20,8 @@ type trial struct {
 	planner Planner
 	of      preview.Preview
 	future  *desired.Future
-	// apis are the new API versions that templates may ask for, with the components that install them.
-	apis map[string]string
+	// apis are the new API versions that templates may ask for, and lost those that vanish. Each has its component.
+	apis, lost map[string]string
 }
 
 func newTrial(pl Planner, v preview.Preview, asks desired.Questions, outlook forecast.Outlook) trial {
@@ -30,14 +30,23 @@ func newTrial(pl Planner, v preview.Preview, asks desired.Questions, outlook for
 	maps.DeleteFunc(t.apis, func(api, _ string) bool {
 		return !asks.AsksFor(api) || slices.Contains(v.Release.Capabilities.APIVersions, api)
 	})
+	t.lost = outlook.LostAPIs(v.Capabilities.APIVersions)
+	maps.DeleteFunc(t.lost, func(api, _ string) bool { return !asks.AsksFor(api) || slices.Contains(v.Component.APIVersions, api) })
 	return t
 }
+
+func (t trial) changesAPIs() bool { return len(t.apis)+len(t.lost) > 0 }
 
 // capabilities returns what the cluster will offer, and further API versions.
 func (t trial) capabilities(further ...string) component.Capabilities {
 	var adding component.Component
 	adding.APIVersions = append(slices.Collect(maps.Keys(t.apis)), further...)
-	return desired.VisibleCapabilities(adding, t.of.Release.Capabilities)
+	return desired.VisibleCapabilities(adding, withoutAPIs(t.of.Release.Capabilities, slices.Collect(maps.Keys(t.lost))))
+}
+
+func withoutAPIs(capabilities component.Capabilities, apis []string) component.Capabilities {
+	capabilities.APIVersions = slices.DeleteFunc(slices.Clone(capabilities.APIVersions), func(api string) bool { return slices.Contains(apis, api) })
+	return capabilities
 }
 
 // render returns the objects. Its error can quote the secrets of other components.
@@ -47,7 +56,7 @@ func (t trial) render(ctx context.Context, furtherAPIs ...string) (desired.Set, 
 	if rendered := t.of.Desired.Rendered; rendered != nil {
 		req.Release.Generated = rendered.Generated
 	}
-	return t.planner.Renderer.Build(ctx, req)
+	return buildWithOwnCRDs(ctx, t.planner.Renderer, req)
 }
 
 // concerns reports whether the other components change the answer to one of the queries.
@@ -56,8 +65,8 @@ func (t trial) concerns(queries []forecast.Query) bool {
 }
 
 // influence returns what the other components do to the objects; nil for nothing.
-func (t trial) influence(ctx context.Context) *notice.Influence {
-	set, err := t.render(ctx)
+func (t trial) influence(ctx context.Context, furtherAPIs ...string) *notice.Influence {
+	set, err := t.render(ctx, furtherAPIs...)
 	found := &notice.Influence{Causes: t.causes()}
 	if err != nil {
 		return found
@@ -70,18 +79,24 @@ func (t trial) influence(ctx context.Context) *notice.Influence {
 }
 
 // causes returns what the renderings have seen of other components.
-func (t trial) causes() (causes []notice.Cause) {
-	for api, by := range t.apis {
-		if group := api[:strings.LastIndex(api, "/")]; t.apis[group] == "" {
-			causes = append(causes, notice.Cause{What: api, Component: by, Does: "installs"})
-		}
-	}
+func (t trial) causes() []notice.Cause {
+	causes := append(apiCauses(t.apis, "installs"), apiCauses(t.lost, "removes")...)
 	for _, match := range t.future.Matches {
 		cause := notice.Cause{What: match.ID.String(), Component: match.Component, Does: "writes"}
 		if match.Manifest == nil {
 			cause.Does = "deletes"
 		}
 		causes = append(causes, cause)
+	}
+	return causes
+}
+
+// apiCauses omits the kinds of a version that it names.
+func apiCauses(apis map[string]string, does string) (causes []notice.Cause) {
+	for api, by := range apis {
+		if apis[path.Dir(api)] == "" {
+			causes = append(causes, notice.Cause{What: api, Component: by, Does: does})
+		}
 	}
 	return causes
 }

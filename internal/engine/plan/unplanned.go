@@ -38,11 +38,31 @@ func (pl Planner) AnnounceGuess(ctx context.Context, u Unplanned) (warnings []fa
 	}
 	// A guess only rests on earlier ones, so that no two wait for each other.
 	earlier := pl.Peers.Forecast.Others(key)
-	return append(warnings, announce(ctx, pl.Peers, u.Component, lazily(func(ctx context.Context) forecast.Effect {
-		effect := effectOf(u.Component, guessed(ctx).likelyObjects(ctx, earlier))
+	return append(warnings, announce(ctx, pl.Peers, key, lazily(func(ctx context.Context) forecast.Effect {
+		return u.effect(guessed(ctx).likelyRendering(ctx, earlier))
+	}))...)
+}
+
+// effect returns the effect of a guessed rendering, which may be nil.
+func (u Unplanned) effect(likely *desired.Rendered) forecast.Effect {
+	if likely != nil {
+		effect := effectOf(u.Component.Identity(), likely.Wants, nil)
 		effect.Guessed = true
 		return effect
-	}))...)
+	}
+	effect := forecast.Effect{Component: u.Component.Identity().Key(), Guessed: true, Unknown: true}
+	for _, item := range inventoryOf(u.Prior) {
+		effect.Inventory = append(effect.Inventory, item.ID)
+	}
+	return effect
+}
+
+// inventoryOf returns the items of a state, which may be nil.
+func inventoryOf(prior *record.Prior) []record.Item {
+	if prior == nil {
+		return nil
+	}
+	return record.FromPrivate(component.Identity{}, component.Owner{}, *prior).Inventory
 }
 
 // lazily is [sync.OnceValue] with the context of the first caller.
@@ -94,16 +114,13 @@ func unrenderedGuess(ctx context.Context, pl Planner, u Unplanned) (v preview.Pr
 	return pl.unrendered(ctx, desired.Request{Component: c, Baseline: record.NewBaseline(record.Found{}, nil), Inputs: in}, nil)
 }
 
-// likelyObjects returns the objects after the announced changes. There are none if the seer is nil, or the rendering fails.
-func (s *seer) likelyObjects(ctx context.Context, announced []forecast.Announcement) []*component.Want {
+// likelyRendering returns the objects after the announced changes; nil if the seer is nil, or the rendering fails.
+func (s *seer) likelyRendering(ctx context.Context, announced []forecast.Announcement) *desired.Rendered {
 	if s == nil {
 		return nil
 	}
 	set, _ := newTrial(s.planner, s.of, s.asks(), forecast.OutlookOf(ctx, announced...)).render(ctx)
-	if set.Rendered == nil {
-		return nil
-	}
-	return set.Rendered.Wants
+	return set.Rendered
 }
 
 // warnOfGuess is the [forecast.Watcher] of a guess. The seer may be nil.
@@ -115,7 +132,7 @@ func (s *seer) warnOfGuess(ctx context.Context, other forecast.Announcement, isU
 	switch {
 	case found == nil || s.told.Swap(true):
 		return nil
-	case isUpdate && len(t.apis) > 0:
+	case isUpdate && t.changesAPIs():
 		return []fault.Warning{found.SecondApply(s.of.Component)}
 	}
 	return []fault.Warning{found.NeedsOrder(s.of.Component)}

@@ -22,6 +22,11 @@ type Effect struct {
 	Objects map[object.ID]*unstructured.Unstructured
 	// Guessed means that the objects are known only at apply, so there can be others.
 	Guessed bool
+	// Unknown means that there is not even a guess. Any object can appear, and those of Inventory can change.
+	Unknown   bool
+	Inventory []object.ID
+	// FormerCRDs are the CRDs that it changes or deletes, as they were applied.
+	FormerCRDs []object.Manifest
 }
 
 // Announcement returns an effect. A guess needs a rendering, so it is only made if somebody asks.
@@ -48,6 +53,10 @@ func (b *Board) Announce(component string, a Announcement) []Watcher {
 	b.announced[component] = a
 	return besides(component, b.watchers)
 }
+
+// DestroyOf returns the name under which the destroy of a component is announced. It sorts before those of all
+// components, so that an object which moves to another one counts as written.
+func DestroyOf(component string) string { return "-" + component }
 
 // Withdraw says that a component will do nothing more.
 func (b *Board) Withdraw(component string) {

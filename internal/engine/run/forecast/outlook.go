@@ -4,13 +4,11 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
@@ -29,34 +27,6 @@ func OutlookOf(ctx context.Context, announcements ...Announcement) (o Outlook) {
 // IsGuessed reports whether the components may do more than the outlook says.
 func (o Outlook) IsGuessed() bool {
 	return slices.ContainsFunc(o, func(e Effect) bool { return e.Guessed })
-}
-
-// APIs returns the API versions that the components install, in Helm's notation, each with its component. An
-// APIService does not tell its kinds, so it counts for all of its kinds in asked.
-func (o Outlook) APIs(asked []string) map[string]string {
-	apis := map[string]string{}
-	for _, effect := range o {
-		for id, manifest := range effect.Objects {
-			if manifest == nil {
-				continue
-			}
-			for gvk := range crd.DefinedTypes([]object.Manifest{{Object: manifest}}) {
-				version := gvk.GroupVersion().String()
-				apis[version], apis[version+"/"+gvk.Kind] = effect.Component, effect.Component
-			}
-			if id.GroupKind() != object.APIServiceKind {
-				continue
-			}
-			version, group, _ := strings.Cut(id.Name, ".")
-			apis[group+"/"+version] = effect.Component
-			for _, api := range asked {
-				if strings.HasPrefix(api, group+"/"+version+"/") {
-					apis[api] = effect.Component
-				}
-			}
-		}
-	}
-	return apis
 }
 
 // Query holds the arguments of a lookup. Without a name, it asks for a list.

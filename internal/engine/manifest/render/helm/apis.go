@@ -33,6 +33,14 @@ func newAPIs(known []string, crds []object.Manifest, objects []hook.Object) []st
 	return brought
 }
 
+// omittedCRDs returns the CustomResourceDefinitions of a pass that the next one lacks.
+func omittedCRDs(pass, next []hook.Object) []hook.Object {
+	return slices.DeleteFunc(slices.Clone(pass), func(o hook.Object) bool {
+		id := o.ID()
+		return id.GroupKind() != crd.Kind || slices.ContainsFunc(next, func(other hook.Object) bool { return other.ID() == id })
+	})
+}
+
 // servedBy returns "group/version" and "group/version/Kind" for all served
 // versions of a CRD, as Helm's capabilities list them.
 func servedBy(manifest object.Manifest) []string {

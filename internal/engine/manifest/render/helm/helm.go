@@ -132,19 +132,25 @@ func newRelease(cache *Cache, in spec.Input, src tree.Tree) (*release, error) {
 
 // renderUntilStable renders until the chart sees the API versions of its own CRDs. With Helm, a chart only
 // sees them at the next upgrade, so a second apply would add the objects that depend on them.
+// A chart does not see the API versions of a CRD that it then omits.
 func (r *release) renderUntilStable(ctx context.Context) (*Pass, error) {
 	crds, _, _ := r.crds() // each pass reports their problems
 	r.helm.APIVersions = append(r.helm.APIVersions, newAPIs(r.helm.APIVersions, crds, nil)...)
+	given := slices.Clone(r.helm.APIVersions)
+	var previous []hook.Object
+	var hidden []string
 	for range 4 {
 		pass, err := r.pass(ctx, time.Now())
 		if err != nil {
 			return pass, err
 		}
-		brought := newAPIs(r.helm.APIVersions, nil, pass.Objects)
-		if len(brought) == 0 {
+		hidden = append(hidden, newAPIs(given, nil, omittedCRDs(previous, pass.Objects))...)
+		next := slices.Concat(r.helm.APIVersions, newAPIs(r.helm.APIVersions, nil, pass.Objects))
+		next = slices.DeleteFunc(next, func(api string) bool { return slices.Contains(hidden, api) })
+		if slices.Equal(next, r.helm.APIVersions) {
 			return pass, nil
 		}
-		r.helm.APIVersions = append(r.helm.APIVersions, brought...)
+		r.helm.APIVersions, previous = next, pass.Objects
 	}
 	return nil, errors.New("the CustomResourceDefinitions of the chart change each time that the chart sees the API versions of the " +
 		"previous ones")

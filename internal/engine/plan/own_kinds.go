@@ -1,0 +1,41 @@
+package plan
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+)
+
+// buildWithOwnCRDs renders the objects of a request. Some templates render a CRD only while the cluster lacks
+// its kind. They do not see that kind if the CRD is their own, because the apply would prune it.
+func buildWithOwnCRDs(ctx context.Context, renderer *desired.Renderer, req desired.Request) (desired.Set, error) {
+	set, err := renderer.Build(ctx, req)
+	if err != nil {
+		return set, err
+	}
+	omitted := omittedCRDs(req.Prior, set)
+	if len(omitted) == 0 {
+		return set, nil
+	}
+	req.Release.Capabilities = withoutAPIs(req.Release.Capabilities, crd.APIVersions(omitted...))
+	if other, err := renderer.Build(ctx, req); err == nil && len(omittedCRDs(req.Prior, other)) < len(omitted) {
+		return other, nil
+	}
+	return set, ctx.Err()
+}
+
+// omittedCRDs returns the own CRDs of a state that a rendering lacks.
+func omittedCRDs(prior *record.Prior, set desired.Set) (omitted []object.Manifest) {
+	for _, item := range inventoryOf(prior) {
+		isItem := func(want *component.Want) bool { return want.ID == item.ID }
+		if item.ID.GroupKind() == crd.Kind && !item.Shared && !slices.ContainsFunc(set.Rendered.Wants, isItem) {
+			omitted = append(omitted, appliedCRD(&item)...)
+		}
+	}
+	return omitted
+}

@@ -1,0 +1,75 @@
+package engine_test
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+)
+
+const foundSetting = `{{ dig "data" "k" "none" (lookup "v1" "ConfigMap" "NAMESPACE" "found") }}`
+
+const foundMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: found}, data: {k: v}}"
+
+// announceUnknownSource returns the warnings.
+func (s *story) announceUnknownSource() string {
+	return text(s.engine.AnnounceGuess(s.Context(), plan.Unplanned{Component: s.component, Prior: s.prior, Warns: true}))
+}
+
+// announceDestroy returns the warnings.
+func (s *story) announceDestroy() string {
+	_, warnings := s.engine.PlanDelete(s.Context(), s.component.Identity(), *s.prior)
+	return text(warnings)
+}
+
+func TestForecastWithAnUnknownSource(t *testing.T) {
+	other, app := widgetsAnd(t, valueOf("x")+optionalWidget)
+	app.mustPlan()
+	app.compare("", other.announceUnknownSource())
+	app.wantTold(app.mustPlan(), true, "GROUP/v1   component NAMESPACE/widgets may install it", "ConfigMap/NAMESPACE/app: created")
+	app.writeTemplate(valueOf("x") + "{{ if .Values.off }}" + optionalWidget + "{{ end }}")
+	app.wantTold(app.mustPlan(), false)
+	app.writeTemplate("{apiVersion: v1, kind: Service, metadata: {name: app}, spec: {ports: [{port: 99999}]}}" + optionalWidget)
+	app.wantPlanError(false, "99999")
+	app.writeTemplate(valueOf(foundSetting))
+	app.wantTold(app.mustPlan(), true, "ConfigMap/NAMESPACE/found   component NAMESPACE/widgets may write it")
+
+	other.write(foundMap)
+	other.mustApply()
+	third := app.story("third", "")
+	beginRun(other, app, third)
+	third.announceUnknownSource()
+	app.wantTold(app.mustPlan(), false)
+	other.announceUnknownSource()
+	app.wantTold(app.mustPlan(), true, "component NAMESPACE/widgets may write it")
+}
+
+func TestForecastOfARemovedKind(t *testing.T) {
+	widgets, app := widgetsAnd(t, valueOf("{{ "+hasWidgets+" }}"))
+	widgets.mustApply()
+	const cause = "GROUP/v1   component NAMESPACE/widgets removes it"
+	beginRun(widgets, app)
+	widgets.announceDestroy()
+	app.wantTold(app.mustPlan(), true, cause)
+
+	beginRun(widgets, app)
+	widgets.write(foundMap)
+	widgets.mustPlan()
+	app.wantTold(app.mustPlan(), true, cause)
+
+	app.mustApply()
+	beginRun(widgets, app)
+	app.mustPlan()
+	app.wantError(errors.New(widgets.announceDestroy()), "Component NAMESPACE/app will need a second apply", cause)
+}
+
+func TestForecastOfADestroyedObject(t *testing.T) {
+	other, app := widgetsAnd(t, valueOf(foundSetting))
+	other.write(foundMap)
+	other.mustApply()
+	app.mustApply()
+	beginRun(other, app)
+	other.announceDestroy()
+	app.writeTemplate(valueOf("new " + foundSetting))
+	app.wantTold(app.mustPlan(), true, "ConfigMap/NAMESPACE/found   component NAMESPACE/widgets deletes it")
+}

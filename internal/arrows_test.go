@@ -297,10 +297,10 @@ func importsOf(t *testing.T, file string) []imported {
 // flow lists the parts of the engine in the order in which data flows. A package belongs to the first
 // line that names it or its folder.
 var flow = []string{
-	"kube fault run/hint run/replacements",
+	"kube fault run/hint run/replacements manifest/lookup",
 	"component",
 	"run live/record",
-	"manifest/lookup manifest/memfs manifest/render/generate manifest/render/helmlib manifest/render/template manifest/render/usage",
+	"manifest/memfs manifest/render/generate manifest/render/helmlib manifest/render/template manifest/render/usage",
 	"manifest/render/hook",
 	"manifest/render/spec",
 	"manifest/render/tree",

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 )
@@ -24,7 +25,7 @@ func (s *seer) doubt(ctx context.Context, t trial) *notice.Influence {
 		}
 		for _, query := range s.queries {
 			if s.mayChange(query, effect) {
-				causes = append(causes, notice.Cause{What: query.ID().String(), Component: effect.Component, Does: "may write"})
+				causes = append(causes, notice.Cause{What: forecast.IDOf(query).String(), Component: effect.Component, Does: "may write"})
 			}
 		}
 	}
@@ -47,8 +48,8 @@ func (s *seer) decisiveAPIs(ctx context.Context) []string {
 }
 
 // mayChange reports whether a component with unknown objects can change the answer to a lookup.
-func (s *seer) mayChange(query forecast.Query, unknown forecast.Effect) bool {
-	id, rendered := query.ID(), s.of.Desired.Rendered
+func (s *seer) mayChange(query lookup.Query, unknown forecast.Effect) bool {
+	id, rendered := forecast.IDOf(query), s.of.Desired.Rendered
 	if slices.ContainsFunc(rendered.Wants, func(own *component.Want) bool { return own.ID == id }) {
 		return false
 	}

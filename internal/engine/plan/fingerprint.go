@@ -11,9 +11,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/inputs"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
-	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -21,9 +21,9 @@ import (
 // the name in a lookup can derive from a secret.
 type emptyPlan struct {
 	// Calls are the lookups and downloads of the rendering. A plan repeats them.
-	Calls    []sandbox.Call   `json:"calls,omitempty"`
-	Queries  []forecast.Query `json:"queries,omitempty"`
-	Warnings []fault.Warning  `json:"warnings,omitempty"`
+	Calls    []sandbox.Call  `json:"calls,omitempty"`
+	Queries  []lookup.Query  `json:"queries,omitempty"`
+	Warnings []fault.Warning `json:"warnings,omitempty"`
 }
 
 // Fingerprint returns the fingerprint for the next plan of a component; nil if it cannot be made now. It renders,

@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
@@ -123,7 +124,7 @@ func (s *seer) isRepeated(ctx context.Context) bool {
 type seer struct {
 	planner Planner
 	of      preview.Preview
-	queries []forecast.Query
+	queries []lookup.Query
 	asks    func() desired.Questions
 	// repeated means that Terraform plans the component again, and told that a warning about it exists.
 	repeated bool

@@ -6,10 +6,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
-	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 )
 
 // Plan is what an apply will do.
@@ -28,7 +28,7 @@ type Plan struct {
 	Deferral *Deferral
 	// input and queries are those of the rendering that the shortcut has saved.
 	input   sandbox.Input
-	queries []forecast.Query
+	queries []lookup.Query
 }
 
 // Options say under which circumstances a plan is made.

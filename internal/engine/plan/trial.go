@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
@@ -60,8 +61,8 @@ func (t trial) render(ctx context.Context, furtherAPIs ...string) (desired.Set, 
 }
 
 // concerns reports whether the other components change the answer to one of the queries.
-func (t trial) concerns(queries []forecast.Query) bool {
-	return slices.ContainsFunc(queries, func(q forecast.Query) bool { return len(t.future.Outlook.Matches(q)) > 0 })
+func (t trial) concerns(queries []lookup.Query) bool {
+	return slices.ContainsFunc(queries, func(q lookup.Query) bool { return len(t.future.Outlook.Matches(q)) > 0 })
 }
 
 // influence returns what the other components do to the objects; nil for nothing.

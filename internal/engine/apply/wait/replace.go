@@ -64,7 +64,8 @@ func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
 // readStuck returns the stuck pods of a StatefulSet.
 func (w *Waiter) readStuck(ctx context.Context, t *Target) ([]*corev1.Pod, error) {
 	pods, err := diagnosis.ListPods(ctx, w.Access, t.Change.ID.Namespace, diagnosis.SelectorOf(t.last))
-	if pods = statefulSetOf(t.last).stuck(pods); err != nil || len(pods) == 0 {
+	pods = statefulSetOf(t.last).stuck(pods)
+	if err != nil || len(pods) == 0 {
 		return nil, err
 	}
 	// The watch can lag behind, and the pods may belong to a revision that it has not reported yet.

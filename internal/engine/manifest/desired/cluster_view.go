@@ -58,7 +58,7 @@ func (v *clusterView) forTemplates(reader *inputs.Reader, elsewhere lookup.Func)
 func (v *clusterView) lookup(q lookup.Query) (map[string]any, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	id := forecastOf(q).ID()
+	id := forecast.IDOf(q)
 	if q.Name != "" && v.hidden[id] {
 		return nil, nil
 	}
@@ -80,7 +80,7 @@ func (v *clusterView) lookup(q lookup.Query) (map[string]any, error) {
 }
 
 // queries returns the lookups of templates, except those for the Secrets and ConfigMaps of a rendering.
-func (v *clusterView) queries(out *spec.Output, namespace string) []forecast.Query {
+func (v *clusterView) queries(out *spec.Output, namespace string) []lookup.Query {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	own := map[object.ID]bool{}
@@ -88,10 +88,10 @@ func (v *clusterView) queries(out *spec.Output, namespace string) []forecast.Que
 		id := placedIn(manifest.ID(), namespace)
 		own[id] = isStorage(id)
 	}
-	var queries []forecast.Query
+	var queries []lookup.Query
 	for q := range v.asked {
-		if query := forecastOf(q); !own[query.ID()] {
-			queries = append(queries, query)
+		if !own[forecast.IDOf(q)] {
+			queries = append(queries, q)
 		}
 	}
 	return queries

@@ -36,18 +36,12 @@ func (f *Future) over(ask lookup.Func) lookup.Func {
 		if err != nil {
 			return nil, err
 		}
-		query := forecastOf(q)
-		answer := f.Outlook.Answer(query, present)
-		f.Matches = append(f.Matches, f.Outlook.Matches(query)...)
+		answer := f.Outlook.Answer(q, present)
+		f.Matches = append(f.Matches, f.Outlook.Matches(q)...)
 		f.FoundNew = f.FoundNew || q.Name != "" && present == nil && answer != nil
 		f.MayMiss = f.MayMiss || q.Name == "" || answer == nil
 		return answer, nil
 	}
-}
-
-// forecastOf returns a query for the cluster of the component as its forecast takes it.
-func forecastOf(q lookup.Query) forecast.Query {
-	return forecast.Query{APIVersion: q.APIVersion, Kind: q.Kind, Namespace: q.Namespace, Name: q.Name}
 }
 
 // Differences returns the sorted keys of the objects that another rendering adds, and of those that it changes

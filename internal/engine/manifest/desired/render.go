@@ -14,7 +14,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
-	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 )
 
 // Renderer renders components, and remembers the results. It is safe for concurrent use.
@@ -113,7 +112,7 @@ type Rendered struct {
 	// Secrets and ConfigMaps of the component, which templates find as the apply will leave them.
 	Missed []object.ID
 	// Queries are the lookups whose answers other components can change.
-	Queries []forecast.Query
+	Queries []lookup.Query
 	// randomJobs are the Jobs whose names are generated, by their ids in the source.
 	randomJobs []object.ID
 	// Input is what the objects were rendered from, and Calls are the questions that the rendering has asked.

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -29,11 +30,8 @@ func (o Outlook) IsGuessed() bool {
 	return slices.ContainsFunc(o, func(e Effect) bool { return e.Guessed })
 }
 
-// Query holds the arguments of a lookup. Without a name, it asks for a list.
-type Query struct{ APIVersion, Kind, Namespace, Name string }
-
-// ID returns the object that a query asks for.
-func (q Query) ID() object.ID {
+// IDOf returns the object that a query asks for.
+func IDOf(q lookup.Query) object.ID {
 	return object.ID{Group: schema.FromAPIVersionAndKind(q.APIVersion, q.Kind).Group, Kind: q.Kind, Namespace: q.Namespace, Name: q.Name}
 }
 
@@ -46,8 +44,8 @@ type Match struct {
 }
 
 // Matches returns the changes that concern a query.
-func (o Outlook) Matches(q Query) (matches []Match) {
-	asked := q.ID()
+func (o Outlook) Matches(q lookup.Query) (matches []Match) {
+	asked := IDOf(q)
 	for _, effect := range o {
 		for id, manifest := range effect.Objects {
 			if id.GroupKind() == asked.GroupKind() && (q.Name == "" || q.Name == id.Name) &&
@@ -61,7 +59,7 @@ func (o Outlook) Matches(q Query) (matches []Match) {
 
 // Answer returns what a lookup will find, given what it finds at present. New objects lack the fields that the
 // cluster fills in.
-func (o Outlook) Answer(q Query, present map[string]any) map[string]any {
+func (o Outlook) Answer(q lookup.Query, present map[string]any) map[string]any {
 	matches := o.Matches(q)
 	if q.Name != "" || len(matches) == 0 {
 		for _, match := range matches {

@@ -26,7 +26,7 @@ func TestForecastWithAnUnknownSource(t *testing.T) {
 	other, app := widgetsAnd(t, valueOf("x")+optionalWidget)
 	app.mustPlan()
 	app.compare("", other.announceUnknownSource())
-	app.wantTold(app.mustPlan(), true, "GROUP/v1   component NAMESPACE/widgets may install it", "ConfigMap/NAMESPACE/app: created")
+	app.wantTold(app.mustPlan(), true, "GROUP/v1   component NAMESPACE/widgets may install it", "New: ConfigMap app")
 	app.writeTemplate(valueOf("x") + "{{ if .Values.off }}" + optionalWidget + "{{ end }}")
 	app.wantTold(app.mustPlan(), false)
 	app.writeTemplate("{apiVersion: v1, kind: Service, metadata: {name: app}, spec: {ports: [{port: 99999}]}}" + optionalWidget)

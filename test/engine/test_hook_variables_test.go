@@ -9,9 +9,8 @@ import (
 func TestVariablesAreConvertedInTestHooks(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	r.create(evolving(typedSpec, "v1"))
 	s := r.story("c", "")
-	s.ships("", settings+"---\n"+evolvingWidget("v1", "probe, annotations: {helm.sh/hook: test}", `percent: "${PERCENT}"`))
+	s.ships(evolving(typedSpec, "v1"), settings+"---\n"+evolvingWidget("v1", "probe, annotations: {helm.sh/hook: test}", `percent: "${PERCENT}"`))
 	test := func(percent string) error {
 		s.substitutePercent(percent)
 		s.mustApply()

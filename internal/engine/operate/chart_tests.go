@@ -153,11 +153,11 @@ func (r *testRun) create(ctx context.Context, want *component.Want) error {
 			}))
 		}
 	}
+	change := &decide.Change{Want: want}
+	send.ConvertBySchema(ctx, s, change)
 	// An interrupt must not lose the answer, because the object has to be deleted.
 	brief, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.Outage)
 	defer cancel()
-	change := &decide.Change{Want: want}
-	send.ConvertBySchema(brief, s, change)
 	live, err := send.Converting(s, change, func() (*unstructured.Unstructured, error) {
 		return s.Cluster.Create(brief, want.Type, change.Object, cluster.Persist)
 	})

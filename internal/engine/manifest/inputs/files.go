@@ -51,7 +51,8 @@ func Files(ctx context.Context, c component.Component, in *Set, applied string) 
 	if want := c.SourceDigest; want != "" && forms.with(want) == nil {
 		return nil, unexpected(whole.URL, "source_digest", want, used.Digest)
 	}
-	in.files = map[string]*source.Artifact{applied: &used}
+	// At the end of an apply, the new digest is the applied one.
+	in.files = map[string]*source.Artifact{applied: &used, used.Digest: &used}
 	return &used, nil
 }
 

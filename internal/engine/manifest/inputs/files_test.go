@@ -38,6 +38,17 @@ func directory(t *testing.T, files map[string]string) source.Directory {
 	return source.Directory{Path: folder}
 }
 
+func TestFilesAreNotReadAgainForTheirOwnDigest(t *testing.T) {
+	in := &Set{Source: directory(t, map[string]string{"a.yaml": ""})}
+	first, err := Files(t.Context(), component.Component{}, in, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if again, err := Files(t.Context(), component.Component{}, in, first.Digest); again != first || err != nil {
+		t.Errorf("the files were read again, with the error %v", err)
+	}
+}
+
 func TestWhichFilesCount(t *testing.T) {
 	outside := "-> " + t.TempDir()
 	from := directory(t, map[string]string{

@@ -43,7 +43,7 @@ func (p *Pace) count(plans int) {
 	time.AfterFunc(lull, func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		if p.events == seen {
+		if p.events == seen && p.calm != nil {
 			close(p.calm)
 			p.calm = nil
 		}
@@ -51,8 +51,13 @@ func (p *Pace) count(plans int) {
 }
 
 // AwaitLull lets a plan wait until all other plans have ended or wait, too. They all continue together.
+// An apply ends the wait, because a repeated plan does not depend on the others.
 func (p *Pace) AwaitLull(ctx context.Context) {
 	p.mu.Lock()
+	if p.IsApplying() {
+		p.mu.Unlock()
+		return
+	}
 	if p.calm == nil {
 		p.calm = make(chan struct{})
 	}
@@ -68,7 +73,15 @@ func (p *Pace) AwaitLull(ctx context.Context) {
 }
 
 // BeginApply notes that Terraform applies a component. All further plans of the process are repeated ones.
-func (p *Pace) BeginApply() { p.applying.Store(true) }
+func (p *Pace) BeginApply() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.applying.Store(true)
+	if p.calm != nil {
+		close(p.calm)
+		p.calm = nil
+	}
+}
 
 // IsApplying reports whether [Pace.BeginApply] was called.
 func (p *Pace) IsApplying() bool { return p.applying.Load() }

@@ -39,3 +39,19 @@ func TestAnApplyWithinTheGraceMeansARepeatedPlan(t *testing.T) {
 		})
 	}
 }
+
+func TestAnApplyEndsTheWaitForOtherPlans(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var pace Pace
+		defer pace.BeginPlan()()
+		defer pace.BeginPlan()()
+		start := time.Now()
+		time.AfterFunc(time.Second, pace.BeginApply)
+		for _, began := range []string{"before", "after"} {
+			pace.AwaitLull(t.Context())
+			if waited := time.Since(start); waited != time.Second {
+				t.Errorf("a wait that began %s the apply ended after %s", began, waited)
+			}
+		}
+	})
+}

@@ -14,7 +14,7 @@ func TestVariablesAreConvertedInTestHooks(t *testing.T) {
 	test := func(percent string) error {
 		s.substitutePercent(percent)
 		s.mustApply()
-		s.engine.Access().Outage = patience // The API server delays the first objects of a new kind.
+		s.engine.Access().Outage = patience // It limits the request that creates a test.
 		_, err := operate.Operator{Access: s.engine.Access(), Record: s.record(), Timeout: patience, Say: func(string) {}}.Test(t.Context())
 		return err
 	}

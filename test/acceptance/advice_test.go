@@ -280,3 +280,16 @@ func TestAccMissingSecretIsNamed(t *testing.T) {
 	s.component(`sensitive_values = yamlencode({ secret = "runner-registration" })`)
 	s.expectSilent(s.plan(), "runner-registration")
 }
+
+func TestAccAdvisedRemovedBlock(t *testing.T) {
+	s := newStory(t, "advice-removed")
+	s.files(loginChart)
+	s.helmRelease()
+	s.terraform(0, approved...)
+	before := s.uids("ConfigMap/NAMESPACE/settings")
+	s.chart()
+	said := s.terraform(0, "import", "-no-color", "-input=false", "component.web", s.place("helm:NAMESPACE/web"))
+	s.file("removed.tf", "removed {\n  from = helm_release.web\n  lifecycle { "+s.advised(said, "destroy")+" }\n}\n")
+	s.apply()
+	s.expectSame(before)
+}

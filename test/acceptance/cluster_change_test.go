@@ -43,6 +43,8 @@ func TestAccComponentClusterChange(t *testing.T) {
 	there.expectExists("ConfigMap/NAMESPACE/settings", "Deployment.apps/NAMESPACE/web")
 	there.destroy()
 	s.expectExists("ConfigMap/NAMESPACE/settings", "Secret/NAMESPACE/component.web")
+
+	s.another().moveBlueprintTo(other)
 }
 
 const providerWith = `
@@ -59,3 +61,18 @@ provider "component" {
   # more
 }
 `
+
+// moveBlueprintTo creates a blueprint, points the provider to another cluster, and follows the advice of the error.
+func (s *story) moveBlueprintTo(kubeconfig string) {
+	s.file("main.tf", `resource "component_blueprint" "web" {
+  name      = "web"
+  namespace = "NAMESPACE"
+  files     = { "page.yaml" = "{apiVersion: v1, kind: ConfigMap, metadata: {name: page}}" }
+}`)
+	s.terraform(0, approved...)
+	s.file("provider.tf", strings.ReplaceAll(providerWith, "CONFIG", kubeconfig))
+	s.replace("provider.tf", "# more", s.advised(s.refused(), "allow_cluster_change"))
+	s.expectSilent(s.terraform(0, approved...), "No changes")
+	s.expectEmptyPlan()
+	s.terraform(0, "destroy", "-auto-approve")
+}

@@ -21,8 +21,10 @@ func TestAccImportGuideWithoutFiles(t *testing.T) {
 	expectAdoptionInPlace(w)
 
 	// What controllers have written into the export must not cause drift after a rollout.
-	w.replace("manifests/web.yaml", "pause:3.10", "pause:3.9")
-	w.expectSays(w.apply(), "restarts 3 pods")
+	w.runKubectl(`
+kubectl --namespace NAMESPACE rollout restart deployment web
+kubectl --namespace NAMESPACE rollout status deployment web`)
+	w.expectEmptyPlan()
 }
 
 // appliedWithKubectl follows the guide "Import what already runs" until the application runs.

@@ -64,7 +64,8 @@ func (w walkthrough) runKubectl(script string) {
 	for line := range strings.Lines(w.place(script)) {
 		if args, ok := strings.CutPrefix(line, "kubectl "); ok {
 			cmd := exec.CommandContext(w.ctx, "sh", "-c", `exec "$0" `+args, kubectl)
-			cmd.Dir, cmd.Env = w.path, []string{"KUBECONFIG=" + w.kubeconfig, "HOME=" + w.TempDir()}
+			cmd.Dir, cmd.Env = w.path, []string{"KUBECONFIG=" + w.kubeconfig, "HOME=" + w.TempDir(), "PATH=" + os.Getenv("PATH")}
+			cmd.WaitDelay = patience // the programs of a pipe outlive a killed shell
 			out, err := cmd.CombinedOutput()
 			if err != nil {
 				w.Fatalf("%s: %v\n%s", line, err, out)

@@ -52,7 +52,8 @@ func TestPage(t *testing.T) {
 			rest := text
 			for _, want := range c.want {
 				var found bool
-				if _, rest, found = strings.Cut(rest, strings.TrimRight(want, "\n")); !found {
+				_, rest, found = strings.Cut(rest, strings.TrimRight(want, "\n"))
+				if !found {
 					t.Fatalf("%q is missing or too early in:\n%s", want, text)
 				}
 			}

@@ -30,7 +30,8 @@ func TestRepeatContinues(t *testing.T) {
 	var order string
 	counting := func(name string) experiment {
 		return experiment{name, func(context.Context) (sample, error) {
-			if order += name; len(order) == 4 {
+			order += name
+			if len(order) == 4 {
 				return nil, interrupted
 			}
 			return sample{"position": int64(len(order))}, nil

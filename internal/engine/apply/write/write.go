@@ -69,7 +69,8 @@ func (w *Writer) Apply(ctx context.Context, change *decide.Change) (*unstructure
 		if err != nil {
 			return nil, w.writeError(change, err)
 		}
-		if change.Live = live; live != nil || change.Policies.Reconcile != component.ReconcileIfAbsent {
+		change.Live = live
+		if live != nil || change.Policies.Reconcile != component.ReconcileIfAbsent {
 			return live, nil
 		}
 		change.Action = decide.Create

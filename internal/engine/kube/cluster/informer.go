@@ -31,7 +31,8 @@ type Selection struct {
 }
 
 func (s Selection) narrow(options metav1.ListOptions) metav1.ListOptions {
-	if options.LabelSelector = s.Labels; s.Name != "" {
+	options.LabelSelector = s.Labels
+	if s.Name != "" {
 		options.FieldSelector = fields.OneTermEqualSelector(metav1.ObjectNameField, s.Name).String()
 	}
 	return options

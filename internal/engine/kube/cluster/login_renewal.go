@@ -53,7 +53,8 @@ func (r *renewedToken) get(ctx context.Context) (*issuedToken, error) {
 	}
 	text, expires, err := r.source(ctx, now)
 	if err != nil {
-		if now = r.now().Round(0); previous == nil || !now.Before(previous.expires) {
+		now = r.now().Round(0)
+		if previous == nil || !now.Before(previous.expires) {
 			return nil, err
 		}
 		text, expires = previous.text, previous.expires

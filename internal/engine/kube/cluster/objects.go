@@ -68,7 +68,8 @@ func allPages[Page metav1.ListInterface, Item any](
 			return nil, err
 		}
 		all = append(all, items(page)...)
-		if options.Continue = page.GetContinue(); options.Continue == "" {
+		options.Continue = page.GetContinue()
+		if options.Continue == "" {
 			return all, nil
 		}
 	}

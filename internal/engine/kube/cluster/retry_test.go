@@ -156,7 +156,8 @@ func TestRetryAfterOfAStatusIsHonoured(t *testing.T) {
 	calls := 0
 	start := time.Now()
 	_, err := retry(t.Context(), func() (struct{}, error) {
-		if calls++; calls == 1 {
+		calls++
+		if calls == 1 {
 			return struct{}{}, busy
 		}
 		return struct{}{}, nil
@@ -233,7 +234,8 @@ func TestPatienceEndsForEachReason(t *testing.T) {
 	start := time.Now()
 	calls := 0
 	_, err := Repeat(t.Context(), RetryPolicy{Transient: UntilDeadline, NotServed: 500 * time.Millisecond}, func() (struct{}, error) {
-		if calls++; time.Since(start) < time.Second {
+		calls++
+		if time.Since(start) < time.Second {
 			return struct{}{}, busy
 		}
 		return struct{}{}, missing

@@ -34,7 +34,8 @@ func Visit(
 			visit(&page.Items[i])
 		}
 		seen += len(page.Items)
-		if options.Continue = page.GetContinue(); options.Continue == "" {
+		options.Continue = page.GetContinue()
+		if options.Continue == "" {
 			return true, nil
 		}
 		options.Limit = int64(min(pageAfter(page.Items), limit-seen))

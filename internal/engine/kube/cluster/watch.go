@@ -73,7 +73,8 @@ func merge(ctx context.Context, feeds []feed) <-chan Event {
 			case apierrors.IsForbidden(err), IsLoggedOut(err):
 				events <- Event{Type: Refused, Err: err}
 			case err == nil && !isSynced:
-				if isSynced = true; synced.Add(1) == int64(len(feeds)) {
+				isSynced = true
+				if synced.Add(1) == int64(len(feeds)) {
 					events <- Event{Type: Synced}
 				}
 			}

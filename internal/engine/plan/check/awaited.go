@@ -41,7 +41,8 @@ func ReadAwaited(
 		if change.Live != nil {
 			found.Notices = append(found.Notices, notice.Kept(ctx, s, change)...)
 			result := s.Readiness(change.Live, want.Policies.StatusHints)
-			if missing = s.Clean(result.Message); result.State == status.Ready {
+			missing = s.Clean(result.Message)
+			if result.State == status.Ready {
 				continue
 			}
 		}

@@ -175,7 +175,8 @@ func TestCreateOverACompleteComponent(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			k, cache := checker(), t.TempDir()
-			if k.Hints = hint.OpenFor(cache, "state"); c.before != nil {
+			k.Hints = hint.OpenFor(cache, "state")
+			if c.before != nil {
 				c.before(hint.OpenFor(cache, "state"))
 			}
 			var p preview.Preview

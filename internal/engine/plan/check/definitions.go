@@ -49,7 +49,8 @@ func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) (
 	}
 	question := stored.AllEffects
 	if x.owners.options.Apply || x.access.Options.SkipChecks.Has(component.CheckStoredObjects) {
-		if question = stored.Losses; !protects {
+		question = stored.Losses
+		if !protects {
 			return nil, nil
 		}
 	}

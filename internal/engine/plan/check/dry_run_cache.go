@@ -41,7 +41,8 @@ const dryRunLifetime = 10 * time.Minute
 func (c *DryRunCache) Key(parts ...string) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.load(); c.key == nil {
+	c.load()
+	if c.key == nil {
 		return ""
 	}
 	return object.KeyedHash(c.key, strings.Join(parts, "\n"))

@@ -40,7 +40,8 @@ func (x objectChecker) checkPatch(ctx context.Context, change *decide.Change, op
 	case err != nil:
 		return nil, err
 	}
-	if change.Live = live; live == nil || open {
+	change.Live = live
+	if live == nil || open {
 		ownership = component.Absent
 	}
 	change.Action = decide.On(x.owners.Situation(x.access, change, ownership))

@@ -103,7 +103,8 @@ func (x objectChecker) recheckRefused(ctx context.Context, changes []*decide.Cha
 	defer cancel()
 	awaitPlans := sync.OnceFunc(func() { x.owners.awaitPlans(ctx) })
 	for i, change := range changes {
-		if change.NeedsFirst = explain(problems[i], change, changes, x.live, x.access.Options.AnnotationPrefix); change.NeedsFirst != nil {
+		change.NeedsFirst = explain(problems[i], change, changes, x.live, x.access.Options.AnnotationPrefix)
+		if change.NeedsFirst != nil {
 			found[i], problems[i] = x.checkDeferred(ctx, change, "it needs "+change.NeedsFirst.String()+", which the apply writes first")
 		} else if refusal, ok := errors.AsType[*fault.ServerError](problems[i]); ok && dependsOnOthers(refusal) {
 			awaitPlans()

@@ -53,7 +53,8 @@ func (x objectChecker) recheckVanished(ctx context.Context, changes []*decide.Ch
 			continue
 		}
 		change.Live = nil
-		if found[i], problems[i] = x.check(ctx, change, nil, false); problems[i] != nil && !isOfObject(problems[i]) {
+		found[i], problems[i] = x.check(ctx, change, nil, false)
+		if problems[i] != nil && !isOfObject(problems[i]) {
 			return problems[i]
 		}
 	}

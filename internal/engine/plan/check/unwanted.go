@@ -82,7 +82,8 @@ func (k Checker) findUnwanted(ctx context.Context, req Request, named loss.Named
 				return f, err
 			}
 		}
-		if f.deleted = append(f.deleted, Unwanted{removal, want.Type, live}); !loss.IsData(want.ID.GroupKind()) || dataOwner.Unbound {
+		f.deleted = append(f.deleted, Unwanted{removal, want.Type, live})
+		if !loss.IsData(want.ID.GroupKind()) || dataOwner.Unbound {
 			f.notices = append(f.notices, notice.Unwanted(want.ID, o.Access.Options.AnnotationPrefix)...)
 		}
 	}

@@ -17,6 +17,10 @@ type workload struct {
 	changes []step
 	// published means that the charts come from a Helm repository, which is as distant as the cluster.
 	published bool
+	// waits means that both resources wait for pods, as they do by default.
+	waits bool
+	// amongOthers means that the cluster is full of the CRDs and objects of others.
+	amongOthers bool
 }
 
 // A release is one installation of a chart.
@@ -56,6 +60,11 @@ func copies(count int) workload {
 	return w
 }
 
+var monitoringStack = single("kube-prometheus-stack", release{name: "monitoring", path: "../large/kube-prometheus-stack", values: `{
+    # The simulated pods answer no webhooks.
+    prometheusOperator = { admissionWebhooks = { enabled = false }, tls = { enabled = false }, podAnnotations = local.mark }
+  }`}, "monitoring.coreos.com")
+
 func workloads(releases int) []workload {
 	return []workload{
 		single("cert-manager", release{name: "cert-manager", path: "charts/cert-manager/chart", values: `{
@@ -67,10 +76,7 @@ func workloads(releases int) []workload {
 		single("bitnami-redis", release{
 			name: "bitnami-redis", path: "charts/bitnami-redis/chart", values: `{ master = { podAnnotations = local.mark } }`,
 		}),
-		single("kube-prometheus-stack", release{name: "monitoring", path: "../large/kube-prometheus-stack", values: `{
-    # The simulated pods answer no webhooks.
-    prometheusOperator = { admissionWebhooks = { enabled = false }, tls = { enabled = false }, podAnnotations = local.mark }
-  }`}, "monitoring.coreos.com"),
+		monitoringStack,
 		single("traefik", release{
 			name: "traefik", path: "traefik/new.tgz", inVersions: true, values: `{ deployment = { podAnnotations = local.mark } }`,
 		}, "traefik.io", "hub.traefik.io"),

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/metadata"
 
 	"github.com/kubewave/terraform-provider-component/test/live"
@@ -19,18 +20,21 @@ import (
 
 const (
 	pollInterval = 100 * time.Millisecond
-	cleanupTime  = 5 * time.Minute
+	patience     = 5 * time.Minute
 )
 
-// A cluster removes what a destroy leaves behind.
+// A cluster creates the objects of others, and removes what a destroy leaves behind.
 type cluster struct {
 	namespaces, crds metadata.ResourceInterface
 	pods             metadata.Getter
 	discovery        discovery.ServerVersionInterface
+	objects          dynamic.Interface
 	// prefix distinguishes the namespaces of this run from those of earlier ones.
 	prefix string
 	// used are the namespaces of this run.
 	used []string
+	// teamGroups are the API groups of [cluster.fill].
+	teamGroups []string
 }
 
 func newCluster(kubeconfig string) (*cluster, error) {
@@ -46,9 +50,14 @@ func newCluster(kubeconfig string) (*cluster, error) {
 	if err != nil {
 		return nil, err
 	}
+	objects, err := dynamic.NewForConfig(config)
+	if err != nil {
+		return nil, err
+	}
 	crds := schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}
 	return &cluster{
 		discovery:  versions,
+		objects:    objects,
 		prefix:     fmt.Sprintf("bench-%x", time.Now().Unix()),
 		pods:       client.Resource(schema.GroupVersionResource{Version: "v1", Resource: "pods"}),
 		namespaces: client.Resource(schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}),
@@ -73,7 +82,7 @@ func (c *cluster) definitions(ctx context.Context, groups []string) ([]string, e
 
 // deleteDefinitions deletes the definitions of API groups, and waits until they no longer exist.
 func (c *cluster) deleteDefinitions(ctx context.Context, groups []string) error {
-	return wait.PollUntilContextTimeout(ctx, pollInterval, cleanupTime, true, func(ctx context.Context) (bool, error) {
+	return wait.PollUntilContextTimeout(ctx, pollInterval, patience, true, func(ctx context.Context) (bool, error) {
 		names, err := c.definitions(ctx, groups)
 		for _, name := range names {
 			if err := c.crds.Delete(ctx, name, metav1.DeleteOptions{}); err != nil && !apierrors.IsNotFound(err) {
@@ -86,7 +95,7 @@ func (c *cluster) deleteDefinitions(ctx context.Context, groups []string) error 
 
 // awaitNoPods waits until the cluster has deleted the pods of a namespace, so that the next run does not pay for that.
 func (c *cluster) awaitNoPods(ctx context.Context, namespace string) error {
-	err := wait.PollUntilContextTimeout(ctx, pollInterval, cleanupTime, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, pollInterval, patience, true, func(ctx context.Context) (bool, error) {
 		list, err := c.pods.Namespace(namespace).List(ctx, metav1.ListOptions{Limit: 1})
 		return err == nil && len(list.Items) == 0, err
 	})
@@ -103,9 +112,12 @@ func (c *cluster) newNamespace() string {
 	return name
 }
 
-// deleteNamespaces deletes the namespaces of this run. That keeps the cluster busy for seconds, so
+// clean deletes the namespaces of this run, and the CRDs of others. That keeps the cluster busy, so
 // it comes after all measurements.
-func (c *cluster) deleteNamespaces(ctx context.Context) error {
+func (c *cluster) clean(ctx context.Context) error {
+	if err := c.deleteDefinitions(ctx, c.teamGroups); err != nil {
+		return err
+	}
 	for _, name := range c.used {
 		if err := c.namespaces.Delete(ctx, name, metav1.DeleteOptions{}); err != nil && !apierrors.IsNotFound(err) {
 			return err

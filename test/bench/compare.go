@@ -75,6 +75,11 @@ func (b *bench) measureLife(ctx context.Context, w workload, d distance, c conte
 	if err := errors.Join(noCorpus, noVersions, noProgram); err != nil {
 		return nil, fmt.Errorf("%w:\n%w", errNoMaterial, err)
 	}
+	if w.amongOthers {
+		if err := b.cluster.fill(ctx); err != nil {
+			return nil, err
+		}
+	}
 	kubeconfig, releases := b.kubeconfig, w.located(corpus, versions)
 	if d.roundTrip > 0 {
 		kubeconfig = filepath.Join(b.dir, "distant.kubeconfig")
@@ -93,7 +98,7 @@ func (b *bench) measureLife(ctx context.Context, w workload, d distance, c conte
 		defer from.close()
 	}
 	namespace := b.cluster.newNamespace()
-	dir, err := b.newWorkspace(c.header(kubeconfig, namespace) + c.resources(releases, from))
+	dir, err := b.newWorkspace(c.header(kubeconfig, namespace) + c.resources(releases, from, w.waits))
 	if err != nil {
 		return nil, err
 	}

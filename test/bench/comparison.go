@@ -46,7 +46,7 @@ func comparisonTable(all []comparison) table {
 		t.header = append(t.header, d.short+": component", "helm_release", "Ratio", "Target")
 	}
 	figures := []string{create, plan, change, destroy}
-	if all[0].pairs[0].helm[memory] > 0 {
+	if all[0].pairs[0].has(memory) {
 		figures = append(figures, memory)
 	}
 	for _, c := range all {

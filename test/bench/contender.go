@@ -8,10 +8,12 @@ import (
 // A contender is a resource that installs charts.
 type contender struct {
 	name string
-	// settings is a format for the path of the kubeconfig, and resource for the name, the chart and the values of a release.
+	// settings is a format for the path of the kubeconfig, and resource for the name, chart, values and wait of a release.
 	settings, resource string
 	// local is a format for the path of a chart, and published for its repository, name and version.
 	local, published string
+	// noWait is the argument that turns off the wait for pods.
+	noWait string
 }
 
 var (
@@ -34,11 +36,12 @@ resource "component" %[1]q {
   name      = %[1]q
   namespace = local.namespace
   source    = { helm_chart = { %[2]s } }
-  wait      = "Applied"
   values    = [yamlencode(%[3]s)]
+  %[4]s
 }
 `,
 		local: "path = %q", published: "repository = %q, name = %q, version = %q",
+		noWait: `wait = "Applied"`,
 	}
 	helmRelease = contender{
 		name: "helm_release",
@@ -51,12 +54,13 @@ resource "helm_release" %[1]q {
   name             = %[1]q
   namespace        = local.namespace
   create_namespace = true
-  wait             = false
   values           = [yamlencode(%[3]s)]
   %[2]s
+  %[4]s
 }
 `,
 		local: "chart = %q", published: "repository = %q\n  chart = %q\n  version = %q",
+		noWait: "wait = false",
 	}
 )
 
@@ -80,14 +84,18 @@ locals {
 }
 
 // resources returns a resource for each release. Without a repository, the charts are local.
-func (c contender) resources(releases []release, from *repository) string {
+func (c contender) resources(releases []release, from *repository, waits bool) string {
+	wait := c.noWait
+	if waits {
+		wait = ""
+	}
 	var text strings.Builder
 	for _, r := range releases {
 		chart := fmt.Sprintf(c.local, r.path)
 		if from != nil {
 			chart = fmt.Sprintf(c.published, from.url, from.charts[r.path].Name, from.charts[r.path].Version)
 		}
-		fmt.Fprintf(&text, c.resource, r.name, chart, r.values)
+		fmt.Fprintf(&text, c.resource, r.name, chart, r.values, wait)
 	}
 	return text.String()
 }

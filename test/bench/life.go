@@ -3,8 +3,12 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 )
 
 // The figures of a life.
@@ -17,12 +21,28 @@ const (
 	changeAll = "change of all charts"
 	destroy   = "destroy"
 	memory    = "peak memory"
+	state     = "size of the state"
 )
+
+// commands are the figures that say how long a command of Terraform takes.
+var commands = []string{create, plan, laterPlan, change, changeOne, changeAll, destroy}
 
 // memoryOf returns the name of the figure for the peak memory of one command.
 func memoryOf(figure string) string { return memory + ", " + figure }
 
-func isMemory(figure string) bool { return strings.HasPrefix(figure, memory) }
+// cpuOf returns the name of the figure for the provider's CPU time in one command.
+func cpuOf(figure string) string { return cpuTime + ", " + figure }
+
+// amount returns the number of a figure with its unit.
+func amount(figure string, number int64) string {
+	switch {
+	case figure == state:
+		return fmt.Sprintf("%d kB", number/1e3)
+	case strings.HasPrefix(figure, memory):
+		return megabytes(number)
+	}
+	return seconds(time.Duration(number))
+}
 
 // A step is a command with the variables that are set by then.
 type step struct {
@@ -43,11 +63,20 @@ var changeEach = []step{{change, applying, []string{"-var=level=debug"}}}
 func (w *workspace) live(ctx context.Context, changes []step) (sample, error) {
 	measured := sample{}
 	measure := func(s step) error {
-		peak := watchMemory()
+		stop := watchProviders()
 		took, err := w.run(ctx, s.command[0], slices.Concat(s.command[1:], s.variables)...)
-		measured[s.figure], measured[memoryOf(s.figure)] = int64(took), peak()
-		measured[memory] = max(measured[memory], measured[memoryOf(s.figure)])
-		return err
+		used := stop()
+		if err != nil {
+			return err
+		}
+		measured[s.figure], measured[memoryOf(s.figure)], measured[cpuOf(s.figure)] = int64(took), used.memory, int64(used.cpu)
+		measured[memory] = max(measured[memory], used.memory)
+		file, err := os.Stat(filepath.Join(w.path, "terraform.tfstate"))
+		if err != nil {
+			return err
+		}
+		measured[state] = max(measured[state], file.Size())
+		return nil
 	}
 	var err error
 	end := step{figure: destroy, command: []string{"destroy", "-auto-approve"}}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"os"
@@ -20,32 +21,67 @@ func hardware() string {
 	return text
 }
 
-// watchMemory samples the memory of the providers that Terraform starts. The function that it returns
-// ends that, and returns the peak in bytes. The peak is 0 on other systems than Linux.
-func watchMemory() (peak func() int64) {
-	result := make(chan int64)
+// usage is what all processes of a provider need for a command. It is zero on other systems than Linux.
+type usage struct {
+	// memory is the peak in bytes.
+	memory int64
+	cpu    time.Duration
+}
+
+// watchProviders samples the providers that Terraform starts, until stop is called. Terraform's own account of
+// its children would lack the renderers, because nobody waits for their end.
+func watchProviders() (stop func() usage) {
+	result := make(chan usage)
 	go func() {
-		var most int64
-		known := parents{}
+		var used usage
+		known, counted := parents{}, map[int]time.Duration{}
 		for ticks := time.Tick(50 * time.Millisecond); ; {
 			select {
 			case <-ticks:
-				most = max(most, known.providerMemory())
-			case result <- most:
+				running := known.providers()
+				used.memory = max(used.memory, residentMemory(running))
+				for id := range running {
+					more := max(0, processTime(id)-counted[id])
+					counted[id] += more
+					used.cpu += more
+				}
+			case result <- used:
 				return
 			}
 		}
 	}()
-	return func() int64 { return <-result }
+	return func() usage { return <-result }
+}
+
+// residentMemory returns the memory of processes. They share the pages of their program, which count once.
+func residentMemory(processes map[int]procFile) int64 {
+	var own, program int64
+	for _, status := range processes {
+		own, program = own+status.bytes("RssAnon"), max(program, status.bytes("RssFile")+status.bytes("RssShmem"))
+	}
+	return own + program
+}
+
+// processTime returns the CPU time of a process so far; 0 if it has ended.
+func processTime(id int) time.Duration {
+	// The positions count from the end of the name, which can contain spaces.
+	const userField, systemField, tick = 11, 12, 10 * time.Millisecond
+	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", id))
+	fields := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:]))
+	if len(fields) <= systemField {
+		return 0
+	}
+	user, _ := strconv.Atoi(fields[userField])
+	system, _ := strconv.Atoi(fields[systemField])
+	return time.Duration(user+system) * tick
 }
 
 // parents contains the ids of the parents of processes, so that a sample only reads few files.
 type parents map[int]int
 
-// providerMemory returns the resident memory of all processes below Terraform. They share the pages
-// of their program, which count once.
-func (p parents) providerMemory() int64 {
-	var own, program int64
+// providers returns the status of all processes below Terraform, by their ids.
+func (p parents) providers() map[int]procFile {
+	found := map[int]procFile{}
 	entries, _ := os.ReadDir("/proc")
 	for _, entry := range entries {
 		if id, err := strconv.Atoi(entry.Name()); err == nil && p.isProvider(id) {
@@ -53,10 +89,10 @@ func (p parents) providerMemory() int64 {
 			if strings.HasPrefix(status["Name"], "git") {
 				continue // the server of a source
 			}
-			own, program = own+status.bytes("RssAnon"), max(program, status.bytes("RssFile")+status.bytes("RssShmem"))
+			found[id] = status
 		}
 	}
-	return own + program
+	return found
 }
 
 // isProvider reports whether our Terraform has started a process, or one of its providers has.

@@ -28,13 +28,25 @@ type measurement struct {
 	measure func(*bench, context.Context) (table, error)
 }
 
+// measurements are in the order of the page. They run from the last to the first, because platform fills the cluster.
 var measurements = []measurement{
-	{"platform", (*bench).measurePlatform},
+	platformContest().measurement("platform"),
+	repositoryContest().measurement("repository"),
+	largeContest().measurement("large"),
 	{"charts", (*bench).measureCharts},
 	{"growth", (*bench).measureGrowth},
 	{"trips", (*bench).measureTrips},
 	{"many", (*bench).measureMany},
 	{"monorepo", (*bench).measureMonorepo},
+}
+
+// tableNames lists what -only accepts.
+func tableNames() string {
+	var names []string
+	for _, m := range measurements {
+		names = append(names, m.name)
+	}
+	return strings.Join(names, ", ")
 }
 
 // fewestRuns is the number of runs that a figure on the page needs.
@@ -63,7 +75,7 @@ func main() {
 	flag.StringVar(&b.kubeconfig, "kubeconfig", "", "`file` that names a throw-away cluster")
 	flag.StringVar(&b.terraform, "terraform", "", "`path` of Terraform or OpenTofu")
 	flag.StringVar(&b.provider, "provider", "", "`directory` of the provider")
-	flag.StringVar(&b.only, "only", "platform,charts,growth,trips,many,monorepo", "`tables` to measure")
+	flag.StringVar(&b.only, "only", "platform,large,trips", "`tables` to measure, among "+tableNames())
 	flag.StringVar(&b.chart, "chart", "", "compare only the charts with one of these `texts` in their names, separated by commas")
 	flag.StringVar(&b.write, "write", "", "`directory` for README.md and benchmarks.svg, with the chosen tables")
 	flag.StringVar(&b.resultsFile, "results", "", "JSON `file` that keeps each run; the runs in it are not measured again")
@@ -93,15 +105,13 @@ func (b *bench) chosen() ([]measurement, error) {
 	if _, err := chosenWorkloads(b.chart, b.releases); err != nil {
 		return nil, err
 	}
-	var found []measurement
-	for _, name := range strings.Split(b.only, ",") {
-		i := slices.IndexFunc(measurements, func(m measurement) bool { return m.name == name })
-		if i < 0 {
+	names := strings.Split(b.only, ",")
+	for _, name := range names {
+		if !slices.ContainsFunc(measurements, func(m measurement) bool { return m.name == name }) {
 			return nil, fmt.Errorf("there is no table %q", name)
 		}
-		found = append(found, measurements[i])
 	}
-	return found, nil
+	return slices.DeleteFunc(slices.Clone(measurements), func(m measurement) bool { return !slices.Contains(names, m.name) }), nil
 }
 
 func (b *bench) run(ctx context.Context) (err error) {
@@ -118,11 +128,11 @@ func (b *bench) run(ctx context.Context) (err error) {
 	defer os.RemoveAll(b.dir)
 	defer func() {
 		if b.cluster != nil && ctx.Err() == nil {
-			err = errors.Join(err, b.cluster.deleteNamespaces(ctx))
+			err = errors.Join(err, b.cluster.clean(ctx))
 		}
 	}()
 	var tables []table
-	for _, m := range chosen {
+	for _, m := range slices.Backward(chosen) {
 		t, err := m.measure(b, ctx)
 		if errors.Is(err, errNoMaterial) {
 			fmt.Fprintf(os.Stderr, "leaving out the table %s: %v\n", m.name, err)
@@ -132,7 +142,7 @@ func (b *bench) run(ctx context.Context) (err error) {
 			return err
 		}
 		fmt.Println(t.markdown())
-		tables = append(tables, t)
+		tables = slices.Insert(tables, 0, t)
 	}
 	fmt.Print(losses(tables))
 	if b.write == "" {

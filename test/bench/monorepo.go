@@ -81,9 +81,9 @@ resource "component" "bench" {
 	defer os.RemoveAll(w.path) // its cache is large
 	measured := sample{}
 	for _, p := range monorepoPlans {
-		peak := watchMemory()
+		stop := watchProviders()
 		took, err := w.run(ctx, "plan")
-		measured[p.name+": time"], measured[p.name+": memory"], measured[p.name+": downloads"] = int64(took), peak(), downloads.Swap(0)
+		measured[p.name+": time"], measured[p.name+": memory"], measured[p.name+": downloads"] = int64(took), stop().memory, downloads.Swap(0)
 		if err != nil {
 			return nil, err
 		}

@@ -2,18 +2,12 @@ package main
 
 import (
 	"cmp"
-	_ "embed"
 	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 )
-
-// whereTheTimeGoes explains the comparison with helm_release.
-//
-//go:embed where_the_time_goes.md
-var whereTheTimeGoes string
 
 // writePage writes the tables and the plot into the folder of -write.
 func (b *bench) writePage(tables []table) error {
@@ -62,12 +56,12 @@ cluster share this machine.
 		out.WriteString(losses(tables) + "\n")
 		if len(plotOf(tables)) > 0 {
 			fmt.Fprintf(&out, "![%s. The tables contain the numbers.](benchmarks.svg)\n\n", plotTitle)
-			fmt.Fprintf(&out, "## Where the time goes\n\n%s\n\n", strings.TrimSpace(whereTheTimeGoes))
 		}
 	}
 	out.WriteString(table{
-		title:  "How they were measured",
-		text:   "This command repeats the measurements and writes this page:\n\n```sh\n" + command + "\n```",
+		title: "How they were measured",
+		text: "This command repeats the measurements and writes this page:\n\n```sh\n" + command + "\n```\n\n" +
+			"The option `-only` selects among these tables: " + tableNames() + ".",
 		header: []string{"", ""}, labels: 2,
 		rows: [][]string{{"Date", s.Date}, {"CLI", s.CLI}, {"Kubernetes", s.Kubernetes}, {"Go", s.Go}},
 	}.markdown())

@@ -32,17 +32,14 @@ func TestPage(t *testing.T) {
 		// want is in the order of the page.
 		want, not []string
 	}{
-		"without the comparison, there is neither plot nor explanation": {
+		"without the comparison, there is no plot": {
 			[]table{within},
 			[]string{"commit `abc`", "median of 5 runs", "2 CPUs", "## Trips\n", "meets 1 of the 1 targets", "make bench"},
-			[]string{"benchmarks.svg", "Where the time goes", "\n- "},
+			[]string{"benchmarks.svg", "\n- "},
 		},
 		"the losses of all tables follow the first table": {
 			[]table{compared, over},
-			[]string{
-				"## Times\n", "meets 1 of the 3 targets", "\n- Slow.\n", "benchmarks.svg",
-				"## Where the time goes\n\n" + whereTheTimeGoes, "## Growth\n",
-			},
+			[]string{"## Times\n", "meets 1 of the 3 targets", "\n- Slow.\n", "benchmarks.svg", "## Growth\n"},
 			nil,
 		},
 	}

@@ -13,16 +13,20 @@ type pair struct {
 
 // ratio is rounded as the page shows it, so that no verdict contradicts its number.
 func (p pair) ratio(figure string) float64 {
-	return math.Round(100*float64(p.ours[figure])/float64(p.helm[figure])) / 100
+	return rounded(float64(p.ours[figure]) / float64(p.helm[figure]))
 }
 
-// cells returns the two numbers of a figure, and their ratio.
+func rounded(ratio float64) float64 { return math.Round(100*ratio) / 100 }
+
+// has reports whether a figure was measured. A workload may lack a step, and only Linux tells memory and CPU time.
+func (p pair) has(figure string) bool { return p.helm[figure] > 0 }
+
+// cells returns the two numbers of a figure, and their ratio. They are empty if it was not measured.
 func (p pair) cells(figure string) []string {
-	ratio := fmt.Sprintf("%.2f", p.ratio(figure))
-	if isMemory(figure) {
-		return []string{megabytes(p.ours[figure]), megabytes(p.helm[figure]), ratio}
+	if !p.has(figure) {
+		return []string{"", "", ""}
 	}
-	return []string{seconds(p.ours.time(figure)), seconds(p.helm.time(figure)), ratio}
+	return []string{amount(figure, p.ours[figure]), amount(figure, p.helm[figure]), fmt.Sprintf("%.2f", p.ratio(figure))}
 }
 
 // barsOf returns the bars of a figure, with a panel for each pair.
@@ -38,7 +42,7 @@ func barsOf(figure string, pairs ...pair) barRow {
 func (p pair) losses(title string, figures []string) []string {
 	var higher []string
 	for _, figure := range figures {
-		if p.helm[figure] > 0 && p.ratio(figure) > 1 {
+		if p.has(figure) && p.ratio(figure) > 1 {
 			higher = append(higher, fmt.Sprintf("%s (%.2f)", figure, p.ratio(figure)))
 		}
 	}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,12 +27,12 @@ var platformValues = [][2]string{
 }
 
 // platform returns the workload with all these charts.
-func platform(name string, published bool) workload {
+func platform(name string) workload {
 	one, all := []string{"-var=suffix=+"}, []string{"-var=suffix=+", "-var=level=debug"}
 	w := workload{
-		name: name, published: published,
+		name: name, waits: true,
 		groups:  []string{"aquasecurity.github.io", "argoproj.io", "hub.traefik.io", "nfd.k8s-sigs.io", "topology.node.k8s.io", "traefik.io"},
-		changes: []step{{changeOne, applying, one}, {changeAll, applying, all}, {laterPlan, planning, all}},
+		changes: []step{{changeOne, applying, one}, {laterPlan, planning, one}, {changeAll, applying, all}},
 	}
 	for _, chart := range platformValues {
 		w.releases = append(w.releases, release{name: chart[0], path: "charts/" + chart[0] + "/chart", values: chart[1]})
@@ -41,63 +40,56 @@ func platform(name string, published bool) workload {
 	return w
 }
 
-var (
-	platforms = []workload{platform("Local charts", false), platform("Repository", true)}
-	// platformFigures are the rows of the table.
-	platformFigures = []string{create, plan, changeOne, changeAll, laterPlan, destroy, memoryOf(create), memoryOf(plan), memoryOf(laterPlan)}
-	// platformTargets are the highest ratios to helm_release for local charts.
-	platformTargets = map[string]float64{create: 0.7, plan: 1, changeOne: 0.8, changeAll: 0.4, memoryOf(plan): 2, memoryOf(create): 2}
-)
-
-// measurePlatform compares the provider with helm_release for many different charts in one configuration.
-func (b *bench) measurePlatform(ctx context.Context) (table, error) {
-	var pairs []pair
-	for _, w := range platforms {
-		p, err := b.compare(ctx, w, distances[0])
-		if err != nil {
-			return table{}, err
-		}
-		pairs = append(pairs, p)
-	}
-	return platformTable(pairs[0], pairs[1]), nil
+var platformFigures = []string{
+	create, plan, changeOne, laterPlan, changeAll, destroy, cpuOf(create), memoryOf(create), memoryOf(plan), state,
 }
 
 const platformText = `One configuration installs 16 public charts with their default values and one annotation, ten at a time.
-The cluster is 40 ms away, and neither resource waits for pods. A ratio below 1 means that ` + "`component`" + ` needs
-less than ` + "`helm_release` " + helmVersion + `.
+Both resources wait for the pods, which are simulated and ready at once. A relay puts the cluster 40 ms away, and
+does not limit the bandwidth. A ratio below 1 means that ` + "`component` needs less than `helm_release` " + helmVersion + `.
 
-- The charts are %s.
-- For the columns "Repository", they come from a Helm repository that is also 40 ms away. It speaks HTTP, and
-  its index lists only these charts.
+- The charts are local: %s.
+- The full cluster also has %d CRDs with %d fields each, and %d objects of 1 kB in %d other namespaces.
+  Its targets are the ratios of the empty cluster, plus %v.
+- The resources take turns. Each run starts with a new namespace, empty caches, and none of the charts' CRDs.
 - A change is a plan and an apply. It replaces the annotation, either in grafana or in all charts.
-- The first plan follows the create. It renders most charts again, because others have added CRDs since their
-  installation. The later plan follows the changes, and renders nothing.
-- The memory is the peak of all processes of a provider together, sampled 20 times a second.`
+- A plan checks every object for drift, while Helm reads only its release. The first plan also renders most
+  charts again, because others have added CRDs since their installation. After any apply, a plan renders nothing.
+- CPU time and memory are those of all processes of a provider together, sampled 20 times a second.
+- The state contains the fields of all objects, so that a plan can show which of them change.`
 
-func platformTable(local, published pair) table {
+// fullMargin is how much higher a ratio may be in the full cluster.
+const fullMargin = 0.1
+
+// platformContest has many different charts in one configuration, in an empty cluster and in a full one.
+func platformContest() contest {
+	empty := side{platform("Empty cluster"), distances[0], map[string]target{
+		create: ratioAtMost(0.55), plan: ratioAtMost(1.2), laterPlan: ratioAtMost(1), destroy: ratioAtMost(0.6),
+		changeOne: ratioAtMost(0.8), changeAll: ratioAtMost(0.4), memoryOf(create): ratioAtMost(1.6), memoryOf(plan): ratioAtMost(2),
+	}}
+	full := side{platform("Full cluster"), distances[0], map[string]target{state: amountAtMost(700e3)}}
+	full.workload.amongOthers = true
+	// This step takes the longest, and only repeats the change of one chart.
+	full.workload.changes = slices.DeleteFunc(full.workload.changes, func(s step) bool { return s.figure == changeAll })
+	for _, figure := range []string{create, plan, laterPlan, destroy, memoryOf(create)} {
+		full.targets[figure] = worseAtMost(fullMargin)
+	}
 	var charts []string
 	for _, chart := range platformValues {
 		charts = append(charts, chart[0])
 	}
-	t := table{
-		title: "A platform of 16 charts", text: fmt.Sprintf(platformText, strings.Join(charts, ", ")), labels: 1,
-		header: []string{"", "Local charts: component", "helm_release", "Ratio", "Target", "Repository: component", "helm_release", "Ratio"},
+	return contest{
+		title: "A platform of 16 charts", figures: platformFigures, sides: []side{empty, full},
+		text: fmt.Sprintf(platformText, strings.Join(charts, ", "), teams*kindsPerTeam, fieldsPerKind, 3*teams*objectsPerTeam, teams, fullMargin),
 	}
-	group := barGroup{title: "16 charts, cluster 40 ms away", panels: []string{"Local charts", "Helm repository, 40 ms away"}}
-	for _, figure := range platformFigures {
-		if local.helm[figure] == 0 {
-			continue // Only Linux tells the memory.
-		}
-		var target string
-		if most, exists := platformTargets[figure]; exists {
-			target = budget(fmt.Sprint(most), local.ratio(figure) <= most)
-		}
-		t.rows = append(t.rows, slices.Concat([]string{figure}, local.cells(figure), []string{target}, published.cells(figure)))
-		if !isMemory(figure) {
-			group.rows = append(group.rows, barsOf(figure, local, published))
-		}
+}
+
+// repositoryContest downloads the charts of the platform.
+func repositoryContest() contest {
+	w := platform("Repository")
+	w.published = true
+	return contest{
+		title: "The platform from a repository", figures: platformFigures, sides: []side{{workload: w, distance: distances[0]}},
+		text: "The charts come from a Helm repository that is also 40 ms away. It speaks HTTP, and its index lists only these charts.",
 	}
-	t.plot = []barGroup{group}
-	t.losses = slices.Concat(local.losses("Platform with local charts", platformFigures), published.losses("Platform from a repository", platformFigures))
-	return t
 }

@@ -99,6 +99,9 @@ func plot(title string, groups []barGroup) string {
 			text(plotMargin, y+barStep+4, "", row.label)
 			for i, panel := range row.panels {
 				for series, took := range panel {
+					if took == 0 {
+						continue // not measured
+					}
 					x, top, width := barStart+i*panelWidth, y+series*barStep, max(1, scale*took.Seconds())
 					fmt.Fprintf(&body, `<rect x="%d" y="%d" width="%.1f" height="%d" rx="2" class="s%d"/>`+"\n", x, top, width, barHeight, series)
 					text(x+int(width)+6, top+barHeight-1, "value", seconds(took))

@@ -1,0 +1,16 @@
+package main
+
+// largeContest is the provider's worst case: many objects to check, and no round trips to save.
+func largeContest() contest {
+	w := monitoringStack
+	w.changes = nil
+	// The results of the table charts have other steps, so they need another name.
+	w.name = "Large chart"
+	return contest{
+		title: "One large chart, without latency",
+		text: `The chart is kube-prometheus-stack without its webhooks. The cluster is on the same machine, so there are no
+round trips to save. Neither resource waits for pods.`,
+		figures: []string{create, plan, destroy, memory},
+		sides:   []side{{workload: w, distance: distances[1]}},
+	}
+}

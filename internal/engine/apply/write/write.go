@@ -1,6 +1,22 @@
 // Package write sends objects to the API server. A [Writer] takes one change, and returns the live
 // object. It does not wait until the object is ready. It stores in the record only what a request
 // would destroy: the former values of a patch, and a StatefulSet that is recreated.
+//
+// # Requests
+//
+// Every update contains the UID that was read, so it never creates a deleted object. After a conflict, the
+// provider reads and decides again, at most five times.
+//
+// In a recreation, a quota gets 45 seconds to notice the deletion.
+//
+// # StatefulSets
+//
+// While a StatefulSet is recreated with its pods, the record holds its whole successor. After an
+// interruption, the next write, prune, rollback or deletion first creates that successor and restores its
+// field managers. It gets the "volumeClaimTemplates" of the current manifest.
+//
+// Only the successor gets a new "whenDeleted: Delete", or more replicas than are running. It gets
+// "whenScaled: Retain" if it would delete PVCs that the plan has not named.
 package write
 
 import (

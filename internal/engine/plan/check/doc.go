@@ -5,4 +5,51 @@
 //   - decides what to do (package decide),
 //   - lets the API server try that (dry_run.go),
 //   - and collects what the difference of the manifests does not show (package notice).
+//
+// # Problems that the run may solve
+//
+// The plan does not warn if it knows that the run solves the problem:
+//
+//   - A rejection concerns an object which the apply writes first.
+//   - The component changes a CRD, and the new one accepts the custom resource.
+//   - A component that is planned earlier installs a CRD that accepts the custom resource.
+//
+// If a rejection concerns an object that another component changes, the apply repeats the dry run for up to
+// 45 seconds before it changes anything.
+//
+// A lower wave may resolve a denial by admission, but the waves of hooks and "crds/" do not count. A
+// recreation repeats the dry run before it deletes the object.
+//
+// Without permission to write the record, a changed component gets one warning, instead of one for each
+// permission. Without a dry run, a refresh shows the fields that others have changed or removed as drift.
+//
+// # Pods that will not start
+//
+// The plan tries no Pod in a namespace that does not exist yet. It also stays silent in these cases:
+//
+//   - A component of the run creates or changes the object, the quota or the policy.
+//   - A custom resource or a Job names the object, so a program may create it. Routes of the Gateway API, and
+//     monitors and rules of Prometheus, do not count.
+//   - A role may create objects of that kind. If the values contain the name, the role must be a hook, or the
+//     name must also occur in a command, a variable, a role, a ConfigMap or a Secret.
+//   - The reference is optional, an image pull secret, or a volume that no container mounts.
+//   - The workload has no replicas, is suspended, or is known only at apply.
+//   - The user has no permission to read the object, or to create pods.
+//   - The API server or a webhook does not answer within 10 seconds.
+//
+// # Existing objects
+//
+// If the API server carries out no dry run, the plan reads the object and compares it. If that fails too, the
+// plan says that it cannot tell whether the object exists.
+//
+// An adoption is known after apply if the plan cannot look for the object, if it is being deleted, or if it
+// belongs to the replaced component.
+//
+// While a field manager of Helm still manages the annotation "meta.helm.sh/release-name" of an adopted
+// object, the next plan completes the takeover.
+//
+// # CRDs that are held back
+//
+// Differing "bundle-version" annotations, with any prefix, say whether the live CRD is newer than its
+// manifest. Otherwise, it must have more fields or versions, lack none, and accept the component's objects.
 package check

@@ -16,7 +16,8 @@ func (e *Engine) fingerprintAfter(ctx context.Context, p *plan.Plan, result *app
 	found, prior := p.Preview.Baseline.Found, record.Prior{State: result.State, Private: result.Private}
 	found.Record = result.Record
 	var err error
-	if prior.Private.Capabilities, err = capabilitiesFor(ctx, e.access, result.Record); err != nil {
+	prior.Private.Capabilities, err = capabilitiesFor(ctx, e.access, result.Record)
+	if err != nil {
 		return nil
 	}
 	return e.planner().Fingerprint(ctx, p.Preview.Component, record.NewBaseline(found, &prior), p.Preview.Inputs)

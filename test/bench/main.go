@@ -119,10 +119,12 @@ func (b *bench) run(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if b.results, err = readResults(b.resultsFile); err != nil {
+	b.results, err = readResults(b.resultsFile)
+	if err != nil {
 		return err
 	}
-	if b.dir, err = os.MkdirTemp("", "bench-"); err != nil {
+	b.dir, err = os.MkdirTemp("", "bench-")
+	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(b.dir)

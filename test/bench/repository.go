@@ -42,7 +42,8 @@ func startRepository(folder string, releases []release, roundTrip time.Duration)
 		return nil, err
 	}
 	r.server = httptest.NewServer(http.FileServer(http.Dir(folder)))
-	if r.relay, err = startRelay(r.server.Listener.Addr().String(), roundTrip); err != nil {
+	r.relay, err = startRelay(r.server.Listener.Addr().String(), roundTrip)
+	if err != nil {
 		r.server.Close()
 		return nil, err
 	}

@@ -41,7 +41,8 @@ func (b *bench) connect(ctx context.Context) (err error) {
 	if b.kubeconfig == "" || b.terraform == "" || b.provider == "" {
 		return errors.New("measuring needs -kubeconfig, -terraform and -provider. Use make bench, which sets them")
 	}
-	if b.cluster, err = newCluster(b.kubeconfig); err != nil {
+	b.cluster, err = newCluster(b.kubeconfig)
+	if err != nil {
 		return err
 	}
 	now, err := b.currentSetup(ctx)

@@ -120,7 +120,8 @@ func (h hasher) review(ctx context.Context, item *record.Item, final *unstructur
 	if doubtful, err := h.isDoubtful(ctx, c, first); doubtful || err != nil {
 		return edit, err
 	}
-	if item.Live, err = c.Hash(ctx, h.access); err != nil {
+	item.Live, err = c.Hash(ctx, h.access)
+	if err != nil {
 		return nil, err
 	}
 	item.Folded, h.proofs[item.Key] = fields.FoldedHashes(h.key, planned, c.Live.Object), c.Proof(item.Live)

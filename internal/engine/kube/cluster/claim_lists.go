@@ -72,7 +72,7 @@ func (s ownerScope) list(ctx context.Context, c *Cluster) (ownersByUID, error) {
 	case err != nil && ReasonOf(err) != NotServed:
 		return nil, err
 	case err != nil, !served.Namespaced && s.namespace != "": // An object in a namespace owns only objects in it.
-		return ownersByUID{}, nil
+		return ownersByUID{}, nil //nolint:nilerr // A kind that is not served has no objects.
 	}
 	items, _, err := listIfAllowed(ctx, c, served, s.namespace)
 	owners := make(ownersByUID, len(items))

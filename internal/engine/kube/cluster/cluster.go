@@ -94,7 +94,8 @@ func (c *Cluster) As(user string) (*Cluster, error) {
 		fieldManager: c.fieldManager, config: config,
 		Catalog: c.Catalog, core: c.core, throttle: c.throttle, own: c,
 	}
-	if actor.dynamic, err = newDynamic(config, client); err != nil {
+	actor.dynamic, err = newDynamic(config, client)
+	if err != nil {
 		return nil, err
 	}
 	actor.metadata, err = metadata.NewForConfigAndClient(config, client)

@@ -54,14 +54,16 @@ func (l *ClaimLists) DataOwner(ctx context.Context, c *Cluster, live *unstructur
 		return dataOwner, nil
 	}
 	claims, allowed, err := l.in(ctx, c, live.GetNamespace())
-	if dataOwner.FindClaims(prefixes, claims); !allowed {
+	dataOwner.FindClaims(prefixes, claims)
+	if !allowed {
 		dataOwner.AssumeClaims(prefixes)
 	}
 	if err != nil || !dataOwner.HasFormerReplicas() {
 		return dataOwner, err
 	}
 	pods, allowed, err := listIfAllowed(ctx, c, PodType, live.GetNamespace())
-	if dataOwner.FindPods(pods); !allowed {
+	dataOwner.FindPods(pods)
+	if !allowed {
 		dataOwner.AssumePods(live)
 	}
 	return dataOwner, err

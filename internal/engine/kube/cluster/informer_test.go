@@ -92,7 +92,7 @@ func wantEvents(t *testing.T, events <-chan Event, want ...string) {
 // drained returns events whose rest is read at the end of the test.
 func drained(t *testing.T, events <-chan Event) <-chan Event {
 	t.Cleanup(func() {
-		for range events { //nolint:revive // reading is all that is wanted
+		for range events { // reading is all that is wanted
 		}
 	})
 	return events

@@ -33,7 +33,8 @@ func ReadAwaited(
 		found.Changes = append(found.Changes, change)
 		missing, readable := "its kind is not served yet", true
 		if unserved[want.ID] == nil {
-			if change.Live, missing, err = readOther(ctx, s, want.Type, want.ID); err != nil {
+			change.Live, missing, err = readOther(ctx, s, want.Type, want.ID)
+			if err != nil {
 				return found, err
 			}
 			readable, missing = missing == "", cmp.Or(missing, "it does not exist")

@@ -107,7 +107,8 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 // findLeaving adds the objects that leave the component or must be absent, and tells the other components of the run.
 func (f *findings) findLeaving(ctx context.Context, named loss.Named) (err error) {
 	s, p := f.Access, f.Preview
-	if f.unwanted, err = f.findUnwanted(ctx, f.Request, named); err != nil {
+	f.unwanted, err = f.findUnwanted(ctx, f.Request, named)
+	if err != nil {
 		return err
 	}
 	f.Removals = removalsOf(s, p, f.Changes, f.live)
@@ -179,7 +180,8 @@ func (k Checker) examine(ctx context.Context, req Request) (f *findings, err err
 	}
 	f.wants = p.Stamper().Stamped(wants)
 	noteGains(k.Peers.Moves, p.Baseline.Found, f.wants)
-	if f.live, f.unreadable, err = observeComponent(ctx, s, p.Baseline, f.wants); err != nil {
+	f.live, f.unreadable, err = observeComponent(ctx, s, p.Baseline, f.wants)
+	if err != nil {
 		return f, err
 	}
 	maps.Copy(f.unreadable, undiscovered)
@@ -190,7 +192,8 @@ func (k Checker) examine(ctx context.Context, req Request) (f *findings, err err
 		change.CreateOrAdopt = req.Replaced && change.IsIdle() && (loss.IsData(kind) || loss.IsCustom(kind))
 	}
 	restarting := keySecretHashes(p, f.Changes, postbuild.SecretHashPointer(s.Options.AnnotationPrefix))
-	if f.absent, err = MissingNamespaces(ctx, s.AsProvider(), f.Changes); err != nil {
+	f.absent, err = MissingNamespaces(ctx, s.AsProvider(), f.Changes)
+	if err != nil {
 		return f, err
 	}
 	outOfOrder, err := checkDependsOn(ctx, s, p.Desired.Rendered, &f.ChangeSet)

@@ -53,7 +53,7 @@ func withoutFields(
 	without := projected.Live.RemoveItems(withEmptied(leaving, projected.Live))
 	merged, err := without.Merge(projected.Applied)
 	if err != nil {
-		return without, nil
+		return without, nil //nolint:nilerr // Only a refusal of the API server counts.
 	}
 	content, ok := merged.AsValue().Unstructured().(map[string]any)
 	if !ok {
@@ -65,7 +65,7 @@ func withoutFields(
 	}
 	put, err := projected.Typed(predicted)
 	if err != nil {
-		return without, nil
+		return without, nil //nolint:nilerr // Only a refusal of the API server counts.
 	}
 	return put, nil
 }

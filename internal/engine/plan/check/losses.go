@@ -110,7 +110,8 @@ func refuseWrite(ctx context.Context, s *session.Access, req Request, change *de
 	}
 	after := decide.RulesAfter(live, change.Want)
 	if after.DeletesSurplusClaims() {
-		if live.DataOwner, err = s.Cluster.DataOwner(ctx, change.Live); err != nil {
+		live.DataOwner, err = s.Cluster.DataOwner(ctx, change.Live)
+		if err != nil {
 			return s.ConnectionError(err)
 		}
 	}

@@ -43,7 +43,8 @@ func (o *owners) decideExisting(ctx context.Context, change *decide.Change) (dec
 	change.CreateOrAdopt = replaced || ownership == component.Ours && meetsComplete(o.Baseline) ||
 		ownership != component.Ours && change.Live != nil && change.Live.GetDeletionTimestamp() != nil
 	if inherited {
-		if change.HasData, err = observe.HasData(ctx, o.Access, &o.claims, change.Live); err != nil {
+		change.HasData, err = observe.HasData(ctx, o.Access, &o.claims, change.Live)
+		if err != nil {
 			return decide.Situation{}, err
 		}
 	}

@@ -158,7 +158,8 @@ func settersOf(s *session.Access, change *decide.Change) (map[string]*fieldpath.
 			continue
 		}
 		var err error
-		if setters[owner], err = cluster.FieldsOf(entry); err != nil {
+		setters[owner], err = cluster.FieldsOf(entry)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 )
 
@@ -49,9 +50,16 @@ func (p pair) losses(title string, figures []string) []string {
 	return lossLine(title, higher)
 }
 
+// lossesPerSentence keeps the page within the limit of test/docs for the words of a sentence.
+const lossesPerSentence = 4
+
 func lossLine(title string, higher []string) []string {
 	if len(higher) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("**%s:** %s.", title, strings.Join(higher, "; "))}
+	var sentences []string
+	for some := range slices.Chunk(higher, lossesPerSentence) {
+		sentences = append(sentences, strings.Join(some, "; "))
+	}
+	return []string{fmt.Sprintf("**%s:** %s.", title, strings.Join(sentences, ".\n  Also "))}
 }

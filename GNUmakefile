@@ -47,7 +47,7 @@ test-long: cluster ## Run all tests with their repetitions, then the fuzz tests
 fuzz: ## Run every fuzz test for FUZZTIME (30s)
 	scripts/fuzz $(FUZZTIME)
 
-demo: ## Plan, apply, change and destroy a Helm chart on a local cluster (KUBECONFIG_USE=1: on yours)
+demo: ## Show waves, adoption and drift on a local cluster (KUBECONFIG_USE=1: on yours)
 	@scripts/demo
 
 bench: cluster ## Compare the provider with helm_release (BENCHARGS='-only charts -chart redis', or -help)

@@ -36,7 +36,8 @@ func TestDemo(t *testing.T) {
 		"== 5.", "Destroy complete", "== Done",
 	} {
 		var found bool
-		if _, rest, found = strings.Cut(rest, want); !found {
+		_, rest, found = strings.Cut(rest, want)
+		if !found {
 			t.Fatalf("%q is missing or out of order:\n%s", want, output)
 		}
 	}

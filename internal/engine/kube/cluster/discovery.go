@@ -31,7 +31,7 @@ const discoveryAttempts = 4
 func (t repeated) RoundTrip(request *http.Request) (*http.Response, error) {
 	pace := backoff()
 	for attempt := 1; ; attempt++ {
-		response, err := whole(t.next.RoundTrip(request)) //nolint:bodyclose // whole closes it
+		response, err := whole(t.next.RoundTrip(request))
 		if attempt == discoveryAttempts || !isPassing(response, err, attempt) {
 			return response, err
 		}

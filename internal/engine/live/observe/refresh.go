@@ -134,7 +134,7 @@ func (r *Refresher) refresh(ctx context.Context, item *record.Item, live *unstru
 	}
 	if live == nil && r.Unreadable[item.ID.GroupKind()] != nil {
 		r.keep(item, item.Planned, item.Live)
-		return nil
+		return nil //nolint:nilerr // The refresh warns about the type.
 	}
 	if item.Hook && !item.Shared {
 		r.refreshHook(item, live)

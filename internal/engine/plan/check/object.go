@@ -86,7 +86,7 @@ func (x objectChecker) check(
 		return nil, switchError(change, x.access.Options.AnnotationPrefix)
 	case change.IsPatch() && notServed != nil:
 		change.Action = decide.Patch
-		return notice.Awaited(change.ID, "its kind is not served yet"), nil
+		return notice.Awaited(change.ID, "its kind is not served yet"), nil //nolint:nilerr // The apply waits for the kind.
 	case change.IsPatch():
 		return x.ifReadable(ctx, change, func(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 			return x.checkPatch(ctx, change, open)

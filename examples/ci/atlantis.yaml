@@ -3,4 +3,4 @@ version: 3
 projects:
   - dir: .
     autoplan:
-      when_modified: ["**/*.tf", "**/*.tfvars", ".terraform.lock.hcl", "charts/**", "manifests/**"]
+      when_modified: ["**/*.tf*", "**/*.tofu*", "**/terragrunt.hcl", ".terraform.lock.hcl", "charts/**", "manifests/**"]

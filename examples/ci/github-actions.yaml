@@ -6,7 +6,9 @@ on:
   push:
     branches: [main]
 
-concurrency: deploy
+concurrency:
+  group: deploy
+  queue: max
 
 jobs:
   terraform:

@@ -98,7 +98,8 @@ func sentences(page string) []string {
 	var all []string
 	for _, paragraph := range strings.Split(page, "\n\n") {
 		for _, sentence := range endOfSentence.Split(strings.Join(strings.Fields(paragraph), " ")+" ", -1) {
-			if sentence = strings.TrimSpace(sentence); sentence != "" {
+			sentence = strings.TrimSpace(sentence)
+			if sentence != "" {
 				all = append(all, sentence)
 			}
 		}

@@ -64,7 +64,8 @@ func pipelineStory(e *example, change string) []component {
 	}) {
 		order = append(order, write.Resource)
 	}
-	if order = slices.Compact(order); !slices.Equal(order, []string{"pods", "jobs.batch"}) {
+	order = slices.Compact(order)
+	if !slices.Equal(order, []string{"pods", "jobs.batch"}) {
 		e.t.Errorf("the reset and the end of the old pod are in the order %v", order)
 	}
 

@@ -74,7 +74,7 @@ spec:
     spec: {containers: [{name: podinfo, image: "registry.example.com/podinfo:1"}]}
 `
 
-// standInCertManager brings the kind ClusterIssuer. The guide quotes only the plan of the component that uses it.
+// standInCertManager brings the kind ClusterIssuer.
 const standInCertManager = `
 -- crd.yaml --
 {{ if .Values.crds.enabled }}
@@ -95,7 +95,7 @@ func TestAccGuideHelmCharts(t *testing.T) {
 	s := newStory(t, "podinfo")
 	url := serveStandIn(t, "podinfo", "6.14.1", "replicaCount: 1\n", sections(standInPodinfo))
 	s.followGuide("helm-charts", repository, url)
-	s.guide("helm-charts-install", strings.ReplaceAll(s.plan(), url, repository))
+	s.attributeExcerpt("helm-charts-install", s.plan(), "changes")
 	s.replace("main.tf", "replicaCount", "replicaCont")
 	s.guide("helm-charts-typo", warnings(s.plan()))
 }
@@ -104,9 +104,7 @@ func TestAccGuideSeveralComponents(t *testing.T) {
 	s := newStory(t, "cert-manager")
 	url := serveStandIn(t, "cert-manager", "v1.20.1", "crds: {enabled: false}\n", sections(s.place(standInCertManager)))
 	s.followGuide("several-components", "https://charts.jetstack.io", url, "cert-manager.io", "GROUP")
-	plan := strings.ReplaceAll(s.plan(), s.group, "cert-manager.io")
-	issuer := regexp.MustCompile(`(?s)  # component.issuer will be created.*?\n    }\n`).FindString(plan)
-	s.guide("several-components-issuer", issuer)
+	s.expectSays(warnings(s.plan()), "are known only at apply", "1 to create or adopt", "ClusterIssuer self-signed")
 	s.apply()
 	s.expectExists("ClusterIssuer." + s.group + "/self-signed")
 	s.destroy("issuer", "cert-manager")
@@ -125,7 +123,7 @@ func (s *story) followKustomizeGuide() {
 		s.Fatal(err)
 	}
 	s.followGuide("kustomize-and-yaml")
-	s.guide("kustomize-create", s.plan())
+	s.attributeExcerpt("kustomize-create", s.plan(), "changes")
 }
 
 func (s *story) followSourcesGuide() {
@@ -151,8 +149,7 @@ func (s *story) followSourcesGuide() {
 	s.followGuide("sources", host, server.URL)
 	s.apply()
 	s.replace("main.tf", "v1.0.0", "v1.1.0")
-	plan := regexp.MustCompile(`sha1:[0-9a-f]+`).ReplaceAllString(s.plan(), "sha1:COMMIT")
-	s.guide("sources-git", strings.ReplaceAll(plan, server.URL, host))
+	s.attributeExcerpt("sources-git", s.plan(), "what_changes")
 }
 
 // chartWithToken puts a token into a Secret, and its checksum into the pods.
@@ -190,5 +187,5 @@ func (s *story) followSecretsGuide() {
 	s.replace("terraform.tfvars", "first-token", "second-token")
 	plan := s.plan()
 	s.expectNoLeak("the plan", plan, "first-token", "second-token")
-	s.guide("values-and-secrets-change", plan)
+	s.attributeExcerpt("values-and-secrets-change", plan, "details")
 }

@@ -2,6 +2,7 @@ package acceptance
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -54,7 +55,8 @@ func TestAccGettingStarted(t *testing.T) {
 	const wrong = "replicaCount = 3\n    image = { tag = \"1.99\" }\n    podAnnotations = { \"cluster.test/fail\" = \"image-pull\" }"
 	s.replace("main.tf", "replicaCount = 3", wrong)
 	s.replace("main.tf", `"5m"`, `"5s"`)
-	said := s.applyFails()
+	// The guide waits longer than this test.
+	said := regexp.MustCompile(`after \d+s`).ReplaceAllString(s.applyFails(), "after 30s")
 	s.guide("getting-started-error", said[strings.Index(said, "Error: "):])
 	s.replace("main.tf", wrong, "replicaCount = 3")
 	s.replace("main.tf", `"5s"`, `"5m"`)

@@ -1,6 +1,8 @@
 package acceptance
 
 import (
+	"os"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -8,15 +10,39 @@ import (
 // plansOfTheGuide is where the plans are that the guides show.
 const plansOfTheGuide = "../excerpts/plans/"
 
-// guide keeps a plan for the documentation.
+// podOrCommit matches what differs from run to run in the outputs of the guides, besides [changing].
+var podOrCommit = regexp.MustCompile(`\bshop-[0-9a-z]{6,10}-[0-9a-z]{5}\b|\bsha1:[0-9a-f]+`)
+
+// excerpt compares an output with the file that the documentation quotes. The file keeps the digests, times
+// and pod names of the run that wrote it, and the comparison ignores them.
+func (s *story) excerpt(name, output string) {
+	s.Helper()
+	stable := func(text string) string { return normalised(podOrCommit.ReplaceAllString(text, "NAME")) }
+	path, output := plansOfTheGuide+name+".txt", strings.ReplaceAll(output, s.suffix, "")
+	if kept, err := os.ReadFile(path); err != nil || stable(string(kept)) != stable(output) {
+		s.goldenPage(path, output)
+	}
+}
+
+// attributeExcerpt keeps one attribute of a plan for the documentation: a map, or a string of several lines.
+func (s *story) attributeExcerpt(name, plan, attribute string) {
+	s.Helper()
+	lines := regexp.MustCompile(`(?ms)^ {6}[+~] ` + attribute + ` += .*?^ {8}(EOT|})$`).FindString(plan)
+	if lines == "" {
+		s.Fatalf("the plan does not change %s:\n%s", attribute, plan)
+	}
+	s.excerpt(name, regexp.MustCompile(`(?m)^ {6}`).ReplaceAllString(lines, ""))
+}
+
+// guide keeps a plan for the documentation, without Terraform's own explanations.
 func (s *story) guide(name, text string) {
 	s.Helper()
-	page := withoutExplanations(strings.ReplaceAll(text, s.suffix, ""))
+	page := strings.Trim(epilogue.ReplaceAllString(preamble.ReplaceAllString(text, ""), "\n"), "\n")
 	if ours(page) != page {
 		// A plan, and not only what we say about it: it begins as Terraform's does.
 		page = "Terraform will perform the following actions:\n\n" + page
 	}
-	s.goldenPage(plansOfTheGuide+name+".txt", page)
+	s.excerpt(name, page)
 }
 
 // The plans that the guide "Review a change or an upgrade" shows are real ones.
@@ -29,7 +55,7 @@ func TestAccComponentPlansOfTheGuide(t *testing.T) {
 	s.guide("change", s.plan())
 	s.apply()
 	s.set("ConfigMap/NAMESPACE/settings", "debug", "data", "LOG_LEVEL")
-	s.guide("drift", s.plan())
+	s.guide("drift", warnings(s.plan()))
 	s.apply()
 	s.replace("manifests/app.yaml", "first-secret", "second-secret")
 	s.guide("secret", s.plan())

@@ -19,11 +19,15 @@ func TestAccModuleOfTheGuides(t *testing.T) {
 	s.terraform(0, approved...)
 
 	s.replace("shops.tf", "{ replicas = 1 }", `{ replicas = 1, image = { tag = "1.29" } }`)
-	s.briefly("module", s.plan())
 	// The guide drops the lines with backticks that codefile adds, so the report's own fences use tildes.
 	report := strings.NewReplacer("-xxxxxx", "", "```", "~~~").Replace(s.report(0))
 	s.goldenPage(plansOfTheGuide+"report.md", report)
 	s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
 
 	s.expectSays(s.terraform(0, "-chdir=modules/shop", "test", "-no-color"), "2 passed, 0 failed")
+
+	for _, file := range []string{"mocks/main.tf", "mocks/defaults.tftest.hcl"} {
+		s.file(file, s.fileOfRepository("test/excerpts/"+file))
+	}
+	s.expectSays(s.terraform(0, "-chdir=mocks", "test", "-no-color"), "1 passed, 0 failed")
 }

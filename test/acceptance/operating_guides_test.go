@@ -3,24 +3,16 @@ package acceptance
 import (
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
 	"helm.sh/helm/v3/pkg/chartutil"
 )
 
-var (
-	printedTime = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
-	printedPod  = regexp.MustCompile(`\bshop-[0-9a-z]{6,10}-[0-9a-z]{5}\b`)
-)
-
-// pluginPage keeps an output of the plugin for the documentation. Times keep their width, so that columns stay aligned.
+// pluginPage keeps a command of the plugin and its output for the documentation.
 func (s *story) pluginPage(name string, exitCode int, args string) {
 	s.Helper()
-	said := strings.ReplaceAll(s.plugin(exitCode, args), s.suffix, "")
-	said = printedPod.ReplaceAllString(printedTime.ReplaceAllString(said, "YYYY-MM-DDThh:mm:ssZ"), "shop-HASH")
-	s.goldenPage(plansOfTheGuide+name+".txt", "$ kubectl component --namespace shop "+args+"\n"+said)
+	s.excerpt(name, "$ kubectl component --namespace shop "+args+"\n"+s.plugin(exitCode, args))
 }
 
 // fileOfExample returns a file below examples/.
@@ -38,16 +30,15 @@ func (s *story) fileOfRepository(name string) string {
 	return string(text)
 }
 
-// failingRollout applies an example whose image does not exist, and keeps the last error for the documentation.
-func (s *story) failingRollout(example string) {
+// failingRollout applies an example whose image does not exist, and returns the last error.
+func (s *story) failingRollout(example string) string {
 	s.Helper()
 	// The example waits for two minutes. The pods of the test cluster run with any image, unless they say otherwise.
 	s.file("main.tf", strings.NewReplacer(`namespace = "shop"`, `namespace = "NAMESPACE"`, `"2m"`, `"2s"`,
 		`image =`, `podAnnotations = { "cluster.test/fail" = "image-pull" }, image =`).
 		Replace(s.fileOfRepository("test/excerpts/"+example+"/shop.tf")))
 	said := s.applyFails()
-	said = strings.NewReplacer(s.suffix, "", "for 2s", "for 2m").Replace(said[strings.LastIndex(said, "\nError: "):])
-	s.guide(example, printedPod.ReplaceAllString(said, "shop-HASH"))
+	return said[strings.LastIndex(said, "\nError: "):]
 }
 
 // The guides show how a rollout fails, what the plugin then says, and how a rollback ends.
@@ -61,7 +52,7 @@ func TestAccFailedRolloutOfTheGuides(t *testing.T) {
 	s.file("main.tf", working)
 	s.apply()
 
-	s.failingRollout("failed-rollout")
+	s.expectSays(s.failingRollout("failed-rollout"), "unable to pull its image for 2s (pod_failure_timeout)", "ImagePullBackOff")
 	s.pluginPage("failed-rollout-status", notReady, "status shop")
 
 	s.file("main.tf", working)
@@ -69,7 +60,7 @@ func TestAccFailedRolloutOfTheGuides(t *testing.T) {
 	s.pluginPage("failed-rollout-history", 0, "history shop")
 	s.pluginPage("failed-rollout-list", 0, "list")
 
-	s.failingRollout("rollback")
+	s.guide("rollback", s.failingRollout("rollback"))
 	s.expectSays(s.plan(), `"nginx:1.29" -> "nginx:1.99"`)
 }
 

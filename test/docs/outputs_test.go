@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -32,6 +33,19 @@ func TestOutputsComeFromTests(t *testing.T) {
 	}
 }
 
+// placeholder matches what golden texts have in place of durations, digests, times and generated names.
+var placeholder = regexp.MustCompile(`\b(SECONDS|DIGEST|COMMIT|HASH|YYYY|xxxxxx|N restarts|process N)\b|:PORT\b`)
+
+func TestOutputsHaveNoPlaceholders(t *testing.T) {
+	for name, page := range manual(t) {
+		for _, s := range snippets(page) {
+			if found := placeholder.FindString(s.Text); found != "" && !slices.Contains(inputLanguages, s.Language) {
+				t.Errorf("%s:%d: the output has the placeholder %s. Quote a real one from test/excerpts/plans/", name, s.Line, found)
+			}
+		}
+	}
+}
+
 // comparedOutputs returns the golden texts of the stories, and the outputs in examples/ and test/excerpts/ that a test names.
 func comparedOutputs(t *testing.T) []string {
 	t.Helper()
@@ -46,7 +60,8 @@ func comparedOutputs(t *testing.T) []string {
 			file := path.Base(name)
 			tested := strings.Contains(tests, file+`"`) && file != "README.md"
 			if path.Dir(name) == "test/excerpts/plans" {
-				if tested = tested || strings.Contains(tests, `"`+strings.TrimSuffix(file, ".txt")+`"`); !tested {
+				tested = tested || strings.Contains(tests, `"`+strings.TrimSuffix(file, ".txt")+`"`)
+				if !tested {
 					t.Errorf("%s: no test names this file, so nothing keeps it true", name)
 				}
 			}

@@ -41,6 +41,17 @@ func TestWordsOfTheManual(t *testing.T) {
 	}
 }
 
+// wordOfTheCode matches terms that only the code and the contract define.
+var wordOfTheCode = regexp.MustCompile(`(?i)\b(private\s+state|inventory|fingerprints?|ledger|forecasts?|stor(y|ies))\b`)
+
+func TestGuidesUseNoWordsOfTheCode(t *testing.T) {
+	for name, page := range read(t, root+"/docs/guides") {
+		for _, word := range wordOfTheCode.FindAllString(strings.Join(sentences(page), "\n"), -1) {
+			t.Errorf("docs/guides/%s: users do not know the term %q. Say what they see instead", name, word)
+		}
+	}
+}
+
 // TestWordsOfMessages checks every string, because a noun such as "volume claim" is often a string of its own.
 func TestWordsOfMessages(t *testing.T) {
 	// Programs read this title in the JSON output of the plugin, so it cannot change.

@@ -263,7 +263,8 @@ output "absent" { value = data.component_status.absent }
 	}
 	s.heal()
 	s.component(`on_not_ready = "warn"`)
-	if said = s.apply(); strings.Contains(said, "Check block assertion failed") {
+	said = s.apply()
+	if strings.Contains(said, "Check block assertion failed") {
 		t.Errorf("a check fails:\n%s", said)
 	}
 	s.expectSays(s.terraform(0, "output", "-json", "all"), `{"NAMESPACE/web":"Healthy"}`)

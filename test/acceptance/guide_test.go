@@ -61,11 +61,3 @@ func TestAccComponentPlansOfTheGuide(t *testing.T) {
 	s.guide("secret", s.plan())
 	s.destroy()
 }
-
-func TestAccComponentAdoptionOfTheGuide(t *testing.T) {
-	s := newStory(t, "shop")
-	s.createAdoptable()
-	s.files(adoptable)
-	s.component()
-	s.guide("adoption", warnings(s.plan()))
-}

@@ -305,6 +305,7 @@ func TestLimits(t *testing.T) {
 			if _, err := pool.Render(t.Context(), test.in); err == nil || !strings.Contains(err.Error(), test.want) {
 				t.Errorf("the error is %v", err)
 			}
+			pool.limits.Time = defaults.Time // A busy machine can need longer to start a process.
 			if _, err := pool.Render(t.Context(), input(t, map[string]string{"a.yaml": configMap("a")})); err != nil {
 				t.Errorf("the next rendering: %v", err)
 			}

@@ -6,7 +6,11 @@ import (
 )
 
 // Map is a [sync.Map] with types.
-type Map[K comparable, V any] struct{ entries sync.Map }
+type Map[K comparable, V any] struct {
+	entries sync.Map
+	// building has a channel for each running build, which is closed at its end.
+	building sync.Map
+}
 
 // Load returns the value of a key, and whether there is one.
 func (m *Map[K, V]) Load(key K) (V, bool) {
@@ -22,8 +26,15 @@ func (m *Map[K, V]) Store(key K, value V) { m.entries.Store(key, value) }
 func (m *Map[K, V]) Delete(key K) { m.entries.Delete(key) }
 
 // LoadOrMake returns the value of a key, and calls build if there is none yet. Concurrent callers
-// all get the same value. Errors are not remembered.
+// wait for the first one, and all get the same value. Errors are neither remembered nor shared.
 func (m *Map[K, V]) LoadOrMake(key K, build func() (V, error)) (V, error) {
+	done := make(chan struct{})
+	if running, waits := m.building.LoadOrStore(key, done); waits {
+		<-running.(chan struct{})
+	} else {
+		defer close(done)
+		defer m.building.Delete(key)
+	}
 	if value, ok := m.Load(key); ok {
 		return value, nil
 	}

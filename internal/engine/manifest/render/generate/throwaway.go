@@ -39,6 +39,9 @@ func (s *Session) generate(function string, arguments []reflect.Value) []reflect
 		if key, err := sharedCertificateKey(); err == nil {
 			return withKey.Call(append(arguments, reflect.ValueOf(key)))
 		}
+	case withKey.IsValid():
+		// A comparison follows each new value. Another core can generate its key meanwhile.
+		go func() { _, _ = sharedCertificateKey() }()
 	case s.sharesKeys && function == "genPrivateKey" && arguments[0].String() == "rsa":
 		if key, err := sharedPrivateKey(); err == nil {
 			return []reflect.Value{reflect.ValueOf(key)}

@@ -32,6 +32,7 @@ func TestFingerprint(t *testing.T) {
 	stories := map[string]func(*story){
 		"downloads are repeated": repeatsDownloads, "an empty plan keeps its warnings": keepsWarnings, "a refresh renews it": isRenewed,
 		"the rendering of a refresh is only reused for its source": keepsSourcesApart,
+		"a create renders only what can give a new answer":         rendersOncePerAnswer,
 	}
 	run := func(t *testing.T, kubeconfig string, story func(*story)) {
 		s := newRigIn(t, kubeconfig, engine.Options{}).story("c", "")
@@ -283,6 +284,33 @@ func keepsSourcesApart(s *story) {
 	afterRefresh := s.mustPlan().Preview.Planned.Artifact
 	s.anotherRun()
 	s.compare(s.mustPlan().Preview.Planned.Artifact, afterRefresh)
+}
+
+func rendersOncePerAnswer(s *story) {
+	renderings := func(step func()) int64 {
+		before := sandbox.Renderings()
+		step()
+		return sandbox.Renderings() - before
+	}
+	s.template(valueOf("{{ randAlpha 9 }}") + "{{ if .Values.widget }}" + optionalWidget + "{{ end }}")
+	s.setFile("values.yaml", "widget: false")
+	s.component.Values = map[string]any{"widget": false}
+	// The second rendering finds the fields with generated values.
+	s.compare(int64(2), renderings(func() { s.engine.UnusedValues(s.Context(), s.mustPlan(), true) }))
+
+	definition, _, _ := strings.Cut(crdAndInstance, "---")
+	widgets := s.story("widgets", definition)
+	widgets.engine = s.engine
+	widgets.mustPlan()
+	// The trial with the new kind needs no masks, and that kind would outdate a fingerprint.
+	s.compare(int64(1), renderings(func() { s.mustPlan() }))
+	s.compare(int64(0), renderings(func() {
+		if _, err := s.execute(s.Context(), nil); err != nil {
+			s.Fatal(err)
+		}
+	}))
+	s.renewFingerprint()
+	s.compare(true, s.skipsRendering())
 }
 
 func countRenderings(t *testing.T, kubeconfig string) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -14,6 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -64,6 +66,20 @@ func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base r
 		return nil
 	}
 	return f
+}
+
+// ExpectsNewKinds reports whether other components are about to add to the capabilities that a component sees.
+// That outdates its fingerprint, so the next refresh has to make one in any case.
+func ExpectsNewKinds(ctx context.Context, peers *session.Peers, c component.Component, sees component.Capabilities) bool {
+	if !sees.Known() {
+		return false
+	}
+	for api := range forecast.OutlookOf(ctx, peers.Forecast.Others(c.Identity().Key())...).APIs(nil) {
+		if !slices.Contains(sees.APIVersions, api) {
+			return true
+		}
+	}
+	return false
 }
 
 // restsOnOneRendering reports whether an empty plan follows from the input and the calls of its rendering. It does not

@@ -67,6 +67,7 @@ func (t trial) concerns(queries []lookup.Query) bool {
 
 // influence returns what the other components do to the objects; nil for nothing.
 func (t trial) influence(ctx context.Context, furtherAPIs ...string) *notice.Influence {
+	t.of.Release.OnlyNamesShown = true
 	set, err := t.render(ctx, furtherAPIs...)
 	found := &notice.Influence{Causes: t.causes()}
 	if err != nil {

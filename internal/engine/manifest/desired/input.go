@@ -55,7 +55,7 @@ func (r *Renderer) encryptedInput(
 			SourceDigest:   cmp.Or(artifact.ArchiveDigest, artifact.Digest),
 			SourceRevision: cmp.Or(artifact.ArchiveRevision, artifact.Revision),
 		},
-		Secrets:          spec.Secrets{Sensitive: in.Sensitive, Alternatives: in.Alternatives},
+		Secrets:          spec.Secrets{Sensitive: in.Sensitive, Alternatives: in.Alternatives, OnlyNamesShown: release.OnlyNamesShown},
 		Values:           in.Values,
 		Lookup:           r.Inputs.Lookups(ctx, c, own),
 		AnnotationPrefix: s.Options.AnnotationPrefix,

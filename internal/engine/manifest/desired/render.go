@@ -54,7 +54,7 @@ func (r *Renderer) Render(
 	}
 	rendered, invalid := FromManifests(s, c, output)
 	rendered.LookedUp = view.used.Load()
-	rendered.Generated = output.Generated
+	rendered.Generated, rendered.declaresValues = output.Generated, output.DeclaresValues
 	if rendered.Generated == nil {
 		rendered.Generated = release.Generated
 	}
@@ -102,6 +102,8 @@ type Rendered struct {
 	Chart     bool
 	ChartName string
 	ChartInfo component.ChartInfo
+	// declaresValues is [spec.Output.DeclaresValues].
+	declaresValues bool
 	// LookedUp means that templates have looked up objects in the cluster.
 	LookedUp bool
 	// Generated are the values that templates have generated, now or before.
@@ -148,6 +150,8 @@ type ReleaseState struct {
 	FormerPolicies bool
 	// Written means that an apply has changed the cluster since the last rendering.
 	Written bool
+	// OnlyNamesShown is [spec.Secrets.OnlyNamesShown].
+	OnlyNamesShown bool
 }
 
 // VisibleCapabilities returns what templates see of the capabilities of a cluster.

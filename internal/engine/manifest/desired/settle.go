@@ -162,7 +162,7 @@ func (s *settler) renew(ctx context.Context, renewal *Renewal) error {
 // because they change with them. It also masks such values in the notes of a chart.
 func (s *settler) secretFields(ctx context.Context, out *spec.Output) map[object.ID][]string {
 	times := generated.Times(out.Generated)
-	if out.Independent || len(times) == len(out.Generated) {
+	if s.in.Secrets.OnlyNamesShown || out.Independent || len(times) == len(out.Generated) {
 		return nil
 	}
 	other := s.in

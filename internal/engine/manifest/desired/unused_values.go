@@ -11,7 +11,7 @@ import (
 // UnusedValues returns the keys among some values that have no effect on the rendered chart. It does not
 // use the cluster, so it renders an installation. If that fails, nothing is known and nothing is returned.
 func (r *Rendered) UnusedValues(ctx context.Context, among map[string]any) []spec.UnusedValue {
-	if !r.Chart || len(among) == 0 {
+	if !r.Chart || r.declaresValues || len(among) == 0 {
 		return nil
 	}
 	in := r.Input.Input

@@ -16,6 +16,9 @@ import (
 // unusedIn returns the unused keys of an input, each with its nearest key.
 func unusedIn(t *testing.T, in spec.Input) []string {
 	t.Helper()
+	if out, err := new(Renderer).Render(t.Context(), in); err == nil && out.DeclaresValues {
+		return nil
+	}
 	in.Helm.Examine = in.Values
 	var keys []string
 	for _, unused := range mustRender(t, in).UnusedValues {

@@ -228,7 +228,7 @@ func hideSecret(secret map[string]any, shown map[string]bool) {
 // up.
 func (r *Renderer) lookedUpLeaves(ctx context.Context, in spec.Input, out *spec.Output, seen *lookedUp) map[object.ID][]string {
 	seen.enterOwn(in, out)
-	if len(seen.secrets()) == 0 {
+	if in.Secrets.OnlyNamesShown || len(seen.secrets()) == 0 {
 		return nil
 	}
 	hidden := &placeholderSearch{renderer: &r.plain, in: in, out: out, hidden: in.Values, lookups: seen}

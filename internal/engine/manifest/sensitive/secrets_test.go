@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
@@ -153,6 +154,7 @@ func TestSecretNamesAreRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in := secretly(t, map[string]string{"templates/x.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: " + test.metadata + "}"},
 				nil, map[string]any{"password": "hidden-name", "pin": int64(471), "digit": int64(4), "short": "Qz", "size": int64(3)})
+			in.Secrets.OnlyNamesShown = true // Even such a rendering must refuse them.
 			_, err := new(Renderer).Render(t.Context(), in)
 			if !test.refused {
 				if err != nil {
@@ -270,5 +272,24 @@ func TestPasses(t *testing.T) {
 				t.Errorf("%d passes, want %d", passes, test.want)
 			}
 		})
+	}
+}
+
+func TestOnlyShownFieldsNeedAPassForLookedUpSecrets(t *testing.T) {
+	for onlyNames, want := range map[bool]int{false: 2, true: 1} {
+		in := helmChart(t, map[string]string{"templates/x.yaml": `{{ $_ := lookup "v1" "Secret" "app" "db" }}` + configMap("x")})
+		in.Secrets.OnlyNamesShown = onlyNames
+		in.Lookup = func(lookup.Query) (map[string]any, error) {
+			return secretNamed("db", map[string]string{"password": "hidden"}), nil
+		}
+		passes := 0
+		in.Post = func(_ context.Context, manifests []object.Manifest, _ spec.Variant) ([]object.Manifest, error) {
+			passes++
+			return manifests, nil
+		}
+		mustRender(t, in)
+		if passes != want {
+			t.Errorf("with OnlyNamesShown = %v: %d passes, want %d", onlyNames, passes, want)
+		}
 	}
 }

@@ -68,6 +68,8 @@ func Render(ctx context.Context, cache *Cache, in spec.Input, src tree.Tree) (*s
 		return nil, err
 	}
 	out, invalid := first.Output(in)
+	keys := keysOf(r.loaded.Content)
+	out.DeclaresValues = len(keys.suspects(in.Values, keys.defaults, nil)) == 0
 	if err := errors.Join(err, invalid); err != nil || in.ForComparison || first.Repeatable {
 		return out, err
 	}

@@ -109,6 +109,8 @@ type Secrets struct {
 	Alternatives []Alternative
 	// Variant says which values of this input are placeholders.
 	Variant Variant
+	// OnlyNamesShown means that nobody sees the fields and notes of the output, so it needs no [Output.LookedUp].
+	OnlyNamesShown bool
 }
 
 // Variant says which secret values an input replaces by placeholders.

@@ -38,6 +38,8 @@ type Output struct {
 	Unused []string
 	// UnusedValues are the keys of [Helm.Examine] that have no effect, in the order of their paths.
 	UnusedValues []UnusedValue
+	// DeclaresValues means that the defaults of a chart account for all keys of the values, so none needs to be examined.
+	DeclaresValues bool
 	// ChartName and ChartVersion are the name and the version of the Helm chart. They are empty for
 	// other sources.
 	ChartName, ChartVersion string

@@ -137,6 +137,7 @@ func (d *deletion) steps(ctx context.Context) error {
 
 // do carries out one step.
 func (d *deletion) do(ctx context.Context, step schedule.Step) error {
+	defer func() { d.remover.JustRead = nil }()
 	switch step.Kind {
 	case schedule.RunHooks:
 		return d.runHooks(ctx, step.Event)
@@ -190,7 +191,7 @@ func (d *deletion) prepare(ctx context.Context) error {
 	d.kept.Add(kept...)
 	d.ledger.Enter(record.Deleting, record.ReasonDeleting)
 	d.remover = prune.Remover{Access: d.access, Sink: d.sink, Owner: d.owner, Guard: guard, Timeout: d.Timeout, Spared: &d.kept}
-	d.remover.ToHelm = observe.ReturnsToHelm(d.access, d.ledger.Record())
+	d.remover.ToHelm, d.remover.JustRead = observe.ReturnsToHelm(d.access, d.ledger.Record()), live
 	if d.recorded {
 		d.remover.Announce = d.ledger.BeginRemoval(d.named())
 	}

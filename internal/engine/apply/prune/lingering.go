@@ -44,6 +44,7 @@ func (r *Remover) awaitLingering(ctx context.Context, read func() (lingering, er
 		if err != nil || len(left) == 0 {
 			return err
 		}
+		r.JustRead = nil
 		remaining := r.deadline.Sub(r.Access.Now())
 		if remaining <= 0 {
 			return r.stillLingering(left)

@@ -37,6 +37,9 @@ type Remover struct {
 	ToHelm bool
 	// Announce is called before each stage, so that the record can list its objects; nil for no call.
 	Announce func(context.Context, []*record.Removal) error
+	// JustRead are the objects of the component if the caller has read them and has not waited since, or else nil.
+	// The first stage uses them. Each request fails if its object has changed, and then reads it again.
+	JustRead observe.LiveObjects
 
 	// deadline and gone are the arguments of Run, which works on a copy of the remover.
 	deadline time.Time
@@ -57,13 +60,11 @@ func (r Remover) Run(ctx context.Context, removals []*record.Removal, deadline t
 	stages := Stages(removals, nil)
 	// A stage that only exists for finalizers is no reason to wait for pods.
 	last := stages[len(stages)-1]
-	var live observe.LiveObjects
 	if slices.ContainsFunc(removals, mayBeNeeded) {
-		var err error
-		if live, err = r.read(ctx, removals); err != nil {
+		if err := r.read(ctx, removals); err != nil {
 			return err
 		}
-		stages = Stages(removals, neededByFinalizers(removals, live))
+		stages = Stages(removals, neededByFinalizers(removals, r.JustRead))
 	}
 	for i, stage := range stages {
 		if r.Announce != nil {
@@ -72,31 +73,32 @@ func (r Remover) Run(ctx context.Context, removals []*record.Removal, deadline t
 			}
 		}
 		r.Sink.Emit(ctx, progress.Deleting(keysOf(stage)))
-		if live == nil {
-			var err error
-			if live, err = r.read(ctx, stage); err != nil {
-				return err
-			}
+		if err := r.read(ctx, stage); err != nil {
+			return err
 		}
 		more := slices.ContainsFunc(stage, func(removal *record.Removal) bool { return !slices.Contains(last, removal) })
-		if err := r.stageWithFamily(ctx, stage, live, more); err != nil {
+		if err := r.stageWithFamily(ctx, stage, r.JustRead, more); err != nil {
 			return err
 		}
 		if err := r.awaitAftermath(ctx, stage, slices.Concat(stages[i+1:]...)); err != nil {
 			return err
 		}
-		live = nil // It is too old for the next stage.
+		r.JustRead = nil // They are too old for the next stage.
 	}
 	return nil
 }
 
-// read returns the objects of removals that still belong to the component.
-func (r *Remover) read(ctx context.Context, removals []*record.Removal) (observe.LiveObjects, error) {
+// read sets JustRead to the objects of removals that still belong to the component, unless it is set.
+func (r *Remover) read(ctx context.Context, removals []*record.Removal) (err error) {
+	if r.JustRead != nil {
+		return nil
+	}
 	items := make([]record.Item, len(removals))
 	for i, removal := range removals {
 		items[i] = removal.Item
 	}
-	return observe.ListOwned(ctx, r.Access, r.Owner, items)
+	r.JustRead, err = observe.ListOwned(ctx, r.Access, r.Owner, items)
+	return err
 }
 
 // stageWithFamily is like [Remover.stage], and also waits for the objects that custom resources owned. The
@@ -162,7 +164,7 @@ func (r *Remover) stage(ctx context.Context, stage []*record.Removal, live obser
 			return err
 		})
 	}
-	if slices.ContainsFunc(stage, func(removal *record.Removal) bool { return object.BringsTypes(removal.Item.ID) }) {
+	if slices.ContainsFunc(stage, r.changesTypes) {
 		// The next component of the run may install the same types.
 		defer r.Access.Cluster.Catalog.ForgetTypes(ctx)
 	}
@@ -170,6 +172,11 @@ func (r *Remover) stage(ctx context.Context, stage []*record.Removal, live obser
 		return err
 	}
 	return r.awaitDeletions(ctx, waiting)
+}
+
+// changesTypes reports whether a removal can change what the cluster serves.
+func (r *Remover) changesTypes(removal *record.Removal) bool {
+	return object.BringsTypes(removal.Item.ID) && (removal.Item.Patch || !r.Guard.Keeps(removal))
 }
 
 // release lets an object leave the component without deleting it.

@@ -122,6 +122,13 @@ func (g Safeguard) definedBy(ctx context.Context, h host) ([]object.Type, error)
 	ctx, done := g.turn(ctx)
 	defer done()
 	s := g.access
+	if h.stays {
+		// Its owner does not matter, so the download of its schemas can be saved.
+		name := schema.ParseGroupResource(h.id.Name)
+		if served, err := s.ProviderCluster().Catalog.TypeOf(ctx, name); err == nil && served.Resource.GroupResource() == name {
+			return []object.Type{served}, nil
+		}
+	}
 	crdType, err := s.ProviderCluster().Catalog.AnyTypeFor(ctx, crd.Kind.WithVersion("v1"))
 	if err != nil {
 		return nil, s.ConnectionError(err)

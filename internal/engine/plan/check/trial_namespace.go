@@ -51,7 +51,7 @@ func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Chang
 		change.Unchecked = namespaceMissing(change.ID.Namespace)
 	}
 	key := t.dryRunKey(change, trialNamespace)
-	if t.passed.Knows(key) {
+	if t.passed.Knows(key) || t.awaitsOwnType(ctx, change) {
 		return nil
 	}
 	obj := t.access.Marks().Put(change.Want, t.base.Owner)
@@ -67,6 +67,16 @@ func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Chang
 		return t.access.ConnectionError(err)
 	}
 	return nil
+}
+
+// awaitsOwnType reports whether only the component itself defines the kind of an object, so that the API server
+// cannot validate it yet.
+func (t dryRunner) awaitsOwnType(ctx context.Context, change *decide.Change) bool {
+	if !change.Managed {
+		return false
+	}
+	_, err := t.access.Cluster.Catalog.TypeFor(ctx, change.Type.GVK)
+	return cluster.ReasonOf(err) == cluster.NotServed
 }
 
 // rejectionElsewhere returns the error of an object that the API server rejects in

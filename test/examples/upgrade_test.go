@@ -18,14 +18,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/test/tfcli"
 )
 
-// writers are commits that wrote the earlier formats of the record.
+// writers are commits that wrote the formats of the record.
 var writers = map[int]string{
 	1: "a386b27", 2: "6a89630", 3: "b882461", 4: "bec59a2", 5: "1d17278", 6: "cb47281", 7: "afddf91", 8: "892f29e", 9: "f765e279",
-	10: "7a2f231", 11: "87d820df", 12: "28484ca",
+	10: "7a2f231", 11: "87d820df", 12: "28484ca", 13: "452c16d5",
 }
 
 // releasedFormats are the formats whose writers count as releases.
-var releasedFormats = []int{1, 4, 8, 9, 10, 12}
+var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13}
 
 // formerPrefix is the prefix of the marks in format 1.
 const formerPrefix = "component-operator.cs.sap.com"

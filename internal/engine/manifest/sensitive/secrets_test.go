@@ -154,8 +154,11 @@ func TestSecretNamesAreRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in := secretly(t, map[string]string{"templates/x.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: " + test.metadata + "}"},
 				nil, map[string]any{"password": "hidden-name", "pin": int64(471), "digit": int64(4), "short": "Qz", "size": int64(3)})
-			in.Secrets.OnlyNamesShown = true // Even such a rendering must refuse them.
 			_, err := new(Renderer).Render(t.Context(), in)
+			in.Secrets.OnlyNamesShown = true
+			if _, other := new(Renderer).Render(t.Context(), in); fmt.Sprint(other) != fmt.Sprint(err) {
+				t.Errorf("if only names are shown, the error is %v instead of %v", other, err)
+			}
 			if !test.refused {
 				if err != nil {
 					t.Error(err)

@@ -1,33 +1,46 @@
 // Command testreport summarises the output of go test -json. It prints a line for each package, the
-// output of failed tests, the reasons for skipped tests, and the total.
+// output of failed tests, the reasons for skipped tests, the slowest tests, and the total.
 //
 //	go test -json ./... | testreport -suite engine -totals FILE   one suite
 //	testreport -totals FILE                                       the sum of all suites in FILE
 //
-// It exits with 1 if a test failed.
+// It exits with 1 if a test failed. If a test exceeds -deadline, it stops the go test of its pipeline,
+// prints the stacks, and exits with 3.
 package main
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"maps"
 	"os"
+	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
+const exitBlocked = 3
+
+var errBlocked = errors.New("has not ended")
+
 func main() {
 	suite := flag.String("suite", "", "`name` of the suite whose go test -json is read from standard input")
 	totals := flag.String("totals", "", "`file` that collects the totals of the suites")
+	deadline := flag.Duration("deadline", 0, "how long one test may take, without its subtests and its wait in t.Parallel")
 	flag.Parse()
-	failed, err := run(*suite, *totals, os.Stdin, os.Stdout)
+	failed, err := run(*suite, *totals, *deadline, os.Stdin, os.Stdout)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "testreport:", err)
+		if errors.Is(err, errBlocked) {
+			os.Exit(exitBlocked)
+		}
 		os.Exit(2)
 	}
 	if failed {
@@ -37,7 +50,7 @@ func main() {
 
 // run reports a suite, or the sum of all suites if suite is empty. failed reports whether a test
 // has failed.
-func run(suite, totals string, in io.Reader, out io.Writer) (failed bool, err error) {
+func run(suite, totals string, deadline time.Duration, in io.Reader, out io.Writer) (failed bool, err error) {
 	if suite == "" {
 		sum, err := readTotals(totals)
 		if err != nil {
@@ -46,15 +59,16 @@ func run(suite, totals string, in io.Reader, out io.Writer) (failed bool, err er
 		_, err = fmt.Fprintf(out, "total: %s\n", sum)
 		return sum.failed > 0, err
 	}
-	r := newReport(newProgress(suite, out))
+	r := newReport(newProgress(suite, deadline, out))
 	if err := r.read(in); err != nil {
 		return false, err
 	}
+	r.printSlowest()
 	sum := r.total()
 	if _, err := fmt.Fprintf(r.out, "%s: %s\n\n", suite, sum); err != nil {
 		return false, err
 	}
-	return sum.failed > 0, appendTotal(totals, sum)
+	return sum.failed > 0, errors.Join(r.out.blocked, appendTotal(totals, sum))
 }
 
 // total counts tests. A test with subtests counts as its subtests.
@@ -110,6 +124,8 @@ type event struct {
 	Elapsed    float64
 }
 
+func (e event) isEnd() bool { return e.Action == "pass" || e.Action == "fail" || e.Action == "skip" }
+
 // report collects the events of a suite. Its maps are keyed by package and test.
 type report struct {
 	out         *progress
@@ -118,6 +134,7 @@ type report struct {
 	order       []string          // the keys of ended
 	parents     map[string]bool   // tests that have subtests
 	failedBelow map[string]bool   // tests and packages with a failed test in them
+	seconds     map[string]float64
 }
 
 func newReport(out *progress) *report {
@@ -127,6 +144,7 @@ func newReport(out *progress) *report {
 		ended:       map[string]string{},
 		parents:     map[string]bool{},
 		failedBelow: map[string]bool{},
+		seconds:     map[string]float64{},
 	}
 }
 
@@ -168,6 +186,7 @@ func (r *report) add(e event) {
 		if e.Action == "skip" && skipReason(r.text(key)) == testneed.OtherTier {
 			e.Action = otherTier
 		}
+		r.seconds[key] = e.Elapsed
 		r.end(key, e.Action)
 	}
 }
@@ -202,11 +221,16 @@ func (r *report) endPackage(e event) {
 	if e.Action == "skip" {
 		return // a package without tests
 	}
+	if strings.Contains(r.text(testKey(e.Package, "")), "\t(cached)") {
+		r.printf("ok   %s (cached, not counted)\n", e.Package)
+		r.printResults(e.Package)
+		maps.DeleteFunc(r.ended, func(key, _ string) bool { return strings.HasPrefix(key, testKey(e.Package, "")) })
+		return
+	}
 	word := "ok"
 	if e.Action == "fail" {
 		word = "FAIL"
-		if !r.failedBelow[e.Package] {
-			r.printUnfinished(e.Package)
+		if crashed := r.printUnfinished(e.Package); crashed || !r.failedBelow[e.Package] {
 			r.end(testKey(e.Package, ""), "fail")
 		}
 	}
@@ -243,12 +267,29 @@ func (r *report) printResults(pkg string) {
 	}
 }
 
-// printUnfinished prints the output of tests that have not ended.
-func (r *report) printUnfinished(pkg string) {
+// printUnfinished prints the output of tests that have not ended, and reports whether there are any.
+func (r *report) printUnfinished(pkg string) (found bool) {
 	for _, key := range slices.Sorted(maps.Keys(r.output)) {
 		if strings.HasPrefix(key, testKey(pkg, "")) && key != testKey(pkg, "") && r.ended[key] == "" {
-			r.printf("%s", r.text(key))
+			found = true
+			for line := range strings.Lines(r.text(key)) {
+				// Hundreds of tests may have done nothing but pause.
+				if !strings.HasPrefix(line, "=== RUN") && !strings.HasPrefix(line, "=== PAUSE") {
+					r.printf("%s", line)
+				}
+			}
 		}
+	}
+	return found
+}
+
+// printSlowest prints the ten slowest tests without subtests, as far as they took a second.
+func (r *report) printSlowest() {
+	keys := slices.DeleteFunc(slices.Sorted(maps.Keys(r.ended)), func(key string) bool { return r.parents[key] || r.seconds[key] < 1 })
+	slices.SortStableFunc(keys, func(a, b string) int { return cmp.Compare(r.seconds[b], r.seconds[a]) })
+	for _, key := range keys[:min(len(keys), 10)] {
+		pkg, test, _ := strings.Cut(key, " ")
+		r.printf("slow: %3.0fs %s %s\n", r.seconds[key], path.Base(pkg), test)
 	}
 }
 

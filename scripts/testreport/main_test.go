@@ -115,6 +115,23 @@ skipped: p TestB: needs the public data in x
 s: 0 passed, 0 failed, 2 skipped
 `,
 		},
+		"the slowest tests are listed, and cached ones do not count": {
+			events: `
+{"Action":"pass","Package":"p","Test":"TestA/x","Elapsed":2}
+{"Action":"pass","Package":"p","Test":"TestA","Elapsed":2}
+{"Action":"pass","Package":"p","Test":"TestB","Elapsed":30}
+{"Action":"pass","Package":"p"}
+{"Action":"pass","Package":"q","Test":"TestC","Elapsed":50}
+{"Action":"output","Package":"q","Output":"ok  \tq\t(cached)\n"}
+{"Action":"pass","Package":"q"}`,
+			want: `
+ok   p (0.0s)
+ok   q (cached, not counted)
+slow:  30s p TestB
+slow:   2s p TestA/x
+s: 2 passed, 0 failed, 0 skipped
+`,
+		},
 		"a line that is no event is passed on": {
 			events: "\ngo: no module\n",
 			want:   "\ngo: no module\ns: 0 passed, 0 failed, 0 skipped\n",
@@ -123,7 +140,7 @@ s: 0 passed, 0 failed, 2 skipped
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			var out strings.Builder
-			failed, err := run("s", "", strings.NewReader(strings.TrimPrefix(c.events, "\n")), &out)
+			failed, err := run("s", "", 0, strings.NewReader(strings.TrimPrefix(c.events, "\n")), &out)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -143,12 +160,12 @@ func TestTotals(t *testing.T) {
 		`{"Action":"pass","Package":"p","Test":"TestA"}`,
 		`{"Action":"fail","Package":"q","Test":"TestB"}`,
 	} {
-		if _, err := run("s", totals, strings.NewReader(events), &strings.Builder{}); err != nil {
+		if _, err := run("s", totals, 0, strings.NewReader(events), &strings.Builder{}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	var out strings.Builder
-	failed, err := run("", totals, strings.NewReader(""), &out)
+	failed, err := run("", totals, 0, strings.NewReader(""), &out)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"sync"
 	"time"
 )
 
 // progress is the output of a report. While the report is silent, it says how far the suite is. A
-// terminal gets one line that changes, and a log a line for each silent minute.
+// terminal gets one line that changes, and a log a line for each silent minute. It also
+// ends the run if a test exceeds the deadline.
 type progress struct {
 	mutex      sync.Mutex
 	out        io.Writer
@@ -20,11 +22,14 @@ type progress struct {
 	started    bool // a test runs, so something is compiled
 	ended      int
 	shown      bool // the terminal has a line to erase
+	running    running
+	deadline   time.Duration // for each test; 0 means none
+	blocked    error         // names the test that has exceeded it
 }
 
-func newProgress(suite string, out io.Writer) *progress {
+func newProgress(suite string, deadline time.Duration, out io.Writer) *progress {
 	now := time.Now()
-	p := &progress{out: out, suite: suite, start: now, lastOutput: now}
+	p := &progress{out: out, suite: suite, start: now, lastOutput: now, running: newRunning(), deadline: deadline}
 	if file, ok := out.(*os.File); ok {
 		info, err := file.Stat()
 		p.terminal = err == nil && info.Mode()&os.ModeCharDevice != 0
@@ -47,7 +52,8 @@ func (p *progress) count(e event) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	p.started = p.started || e.Test != ""
-	if e.Test != "" && (e.Action == "pass" || e.Action == "fail" || e.Action == "skip") {
+	p.running.add(e, time.Now())
+	if e.Test != "" && e.isEnd() {
 		p.ended++
 	}
 }
@@ -61,6 +67,7 @@ func (p *progress) watch() (stop func()) {
 			select {
 			case now := <-ticker.C:
 				p.show(now)
+				p.enforceDeadline(now)
 			case <-done:
 				return
 			}
@@ -69,17 +76,40 @@ func (p *progress) watch() (stop func()) {
 	return func() { done <- struct{}{} }
 }
 
+func (p *progress) enforceDeadline(now time.Time) {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	working := p.running.working()
+	if p.deadline == 0 || p.blocked != nil || len(working) == 0 || now.Sub(working[0].since) < p.deadline {
+		return
+	}
+	oldest := working[0]
+	p.blocked = fmt.Errorf("%s %w within %s", testKey(oldest.pkg, oldest.name), errBlocked, p.deadline)
+	_, _ = fmt.Fprintf(p.out, "\n--- %v. Stopping the run, and printing the stacks.\n", p.blocked)
+	if err := stopTests(oldest.pkg); err != nil {
+		_, _ = fmt.Fprintln(p.out, "cannot stop the tests:", err)
+	}
+}
+
 func (p *progress) show(now time.Time) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	state := "compiling the tests"
 	if p.started {
-		state = fmt.Sprintf("%d tests and subtests have ended", p.ended)
+		state = fmt.Sprintf("%d tests have ended", p.ended)
 	}
 	line := fmt.Sprintf("%s: %s (%s)", p.suite, state, now.Sub(p.start).Round(time.Second))
+	var names []string
+	for _, t := range p.running.working() {
+		names = append(names, t.name)
+	}
+	if len(names) > 0 {
+		line += ", running " + strings.Join(names, ", ")
+	}
 	switch {
 	case p.terminal:
-		_, _ = fmt.Fprintf(p.out, "\r%s\033[K", line)
+		// A line that wraps could not be erased.
+		_, _ = fmt.Fprintf(p.out, "\r%.79s\033[K", line)
 		p.shown = true
 	case now.Sub(p.lastOutput) >= time.Minute:
 		_, _ = fmt.Fprintln(p.out, line)

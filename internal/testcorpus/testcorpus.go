@@ -16,7 +16,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-// dataSet is a folder in shared/ beside the repository, unless its variable names another one.
+// Fetched is the folder of the repository into which make corpus writes. Git and Go ignore it.
+const Fetched = "bin/.data"
+
+// dataSet is a folder in [Fetched], or else in shared/ beside the repository, unless its variable names another one.
 type dataSet struct{ name, variable string }
 
 var (
@@ -69,13 +72,18 @@ func (d dataSet) need(t testing.TB) string {
 }
 
 func (d dataSet) find() (string, error) {
+	// Go's cache of test results ignores files outside the module. It notes this variable, which differs in each run of scripts/test.
+	_, _ = os.LookupEnv("COMPONENT_TEST_RUN")
 	path := os.Getenv(d.variable)
 	if path == "" {
 		root, err := repository()
 		if err != nil {
 			return "", err
 		}
-		path = filepath.Join(root, "..", "shared", d.name)
+		path = filepath.Join(root, Fetched, d.name)
+		if _, err := os.Stat(path); err != nil {
+			path = filepath.Join(root, "..", "shared", d.name)
+		}
 	}
 	path, err := filepath.Abs(path)
 	if err != nil {

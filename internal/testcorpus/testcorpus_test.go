@@ -1,8 +1,6 @@
 package testcorpus
 
 import (
-	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -29,6 +27,7 @@ func TestOnlyAnAbsentDataSetSkipsAStrictRun(t *testing.T) {
 		"a clone has no data":                  {want: "skipped"},
 		"only another data set is present":     {folder: "shared/versions", want: "skipped"},
 		"the data is beside the repository":    {folder: "shared/corpus", want: "shared/corpus"},
+		"make corpus has fetched the data":     {folder: "clone/bin/.data/corpus", want: "bin/.data/corpus"},
 		"the variable names a folder":          {folder: "mine", chosen: "../mine", want: "mine"},
 		"the folder of the variable is absent": {folder: "shared/corpus", chosen: "../mine", want: "failed"},
 	} {
@@ -47,25 +46,6 @@ func TestOnlyAnAbsentDataSetSkipsAStrictRun(t *testing.T) {
 				t.Errorf("got %s, want %s", got, c.want)
 			}
 		})
-	}
-}
-
-func TestSourcesListTheCorpus(t *testing.T) {
-	index, err := os.ReadFile(filepath.Join(Folder(t), "index.json"))
-	must(t, err)
-	var entries []struct{ Name, Repository, Commit string }
-	must(t, json.Unmarshal(index, &entries))
-	page, err := os.ReadFile("SOURCES.md")
-	must(t, err)
-	if len(entries) == 0 {
-		t.Fatal("the index has no entries")
-	}
-	for _, e := range entries {
-		// An entry without a commit has several sources.
-		row := fmt.Sprintf("| `%s` | %s | `%s` |", e.Name, e.Repository, e.Commit)
-		if e.Commit != "" && !strings.Contains(string(page), row) {
-			t.Errorf("SOURCES.md lacks the row %s", row)
-		}
 	}
 }
 

@@ -81,10 +81,6 @@ type corpusBuild struct {
 func corpusBuilds(t *testing.T) []corpusBuild {
 	t.Helper()
 	corpus := testcorpus.Folder(t)
-	text, err := os.ReadFile(filepath.Join(corpus, "index.json"))
-	if err != nil {
-		t.Fatal(err)
-	}
 	var entries []struct {
 		Name, Kind string
 		Builds     []struct {
@@ -92,7 +88,7 @@ func corpusBuilds(t *testing.T) []corpusBuild {
 			Command        []string
 		}
 	}
-	if err := json.Unmarshal(text, &entries); err != nil {
+	if err := json.Unmarshal(testcorpus.Index, &entries); err != nil {
 		t.Fatal(err)
 	}
 	var builds []corpusBuild

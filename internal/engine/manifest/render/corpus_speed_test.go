@@ -17,7 +17,7 @@ var plainCharts = []string{
 // BenchmarkPlainCharts renders charts that generate nothing. They must not pay for the others.
 func BenchmarkPlainCharts(b *testing.B) {
 	corpus, _ := corpusFolders(b)
-	entries := corpusEntries(b, corpus)
+	entries := corpusEntries(b)
 	var inputs []spec.Input
 	for _, entry := range entries {
 		if !slices.Contains(plainCharts, entry.Name) {

@@ -50,14 +50,10 @@ func corpusFolders(t testing.TB) (corpus, expected string) {
 	return corpus, expected
 }
 
-func corpusEntries(t testing.TB, corpus string) []corpusEntry {
+func corpusEntries(t testing.TB) []corpusEntry {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(corpus, "index.json"))
-	if err != nil {
-		t.Fatal(err)
-	}
 	var entries []corpusEntry
-	if err := json.Unmarshal(text, &entries); err != nil {
+	if err := json.Unmarshal(testcorpus.Index, &entries); err != nil {
 		t.Fatal(err)
 	}
 	return entries
@@ -87,7 +83,7 @@ func (c *tally) count(kind string, right bool) {
 // be equal and the rendering must be refused for just that.
 func TestCorpus(t *testing.T) {
 	corpus, expected := corpusFolders(t)
-	entries := corpusEntries(t, corpus)
+	entries := corpusEntries(t)
 	counts := &tally{want: map[string]int{}, right: map[string]int{}}
 	lines := make([]string, len(entries))
 	t.Run("entries", func(t *testing.T) {

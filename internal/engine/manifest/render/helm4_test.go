@@ -60,7 +60,7 @@ func TestCorpusWithHelm4(t *testing.T) {
 	corpus, _ := corpusFolders(t)
 	helm := testneed.Program(t, "helm4")
 	sample := []string{"bitnami-redis", "podinfo", "prometheus"}
-	for _, entry := range corpusEntries(t, corpus) {
+	for _, entry := range corpusEntries(t) {
 		if entry.Kind != "chart" || !testneed.IsLong() && !slices.Contains(sample, entry.Name) {
 			continue
 		}

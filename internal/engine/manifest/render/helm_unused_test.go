@@ -108,7 +108,7 @@ func TestUnusedValuesOfTheCorpus(t *testing.T) {
 	corpus, _ := corpusFolders(t)
 	const planted = "keyOfNoChart"
 	got, builds := map[string][]string{}, 0
-	for _, entry := range corpusEntries(t, corpus) {
+	for _, entry := range corpusEntries(t) {
 		for _, build := range entry.Builds {
 			if entry.Kind != "chart" || build.Error != "" {
 				continue

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"math"
-	"os"
 	"path/filepath"
 	"reflect"
 	"strings"
@@ -55,15 +54,11 @@ func configMap(name string) string {
 func publicSources(t testing.TB) map[string]spec.Input {
 	t.Helper()
 	corpus := testcorpus.Folder(t)
-	text, err := os.ReadFile(filepath.Join(corpus, "index.json"))
-	if err != nil {
-		t.Fatal(err)
-	}
 	var entries []struct {
 		Name   string
 		Builds []struct{ Command []string }
 	}
-	if err := json.Unmarshal(text, &entries); err != nil {
+	if err := json.Unmarshal(testcorpus.Index, &entries); err != nil {
 		t.Fatal(err)
 	}
 	inputs := map[string]spec.Input{}

@@ -1,0 +1,34 @@
+package observe
+
+import (
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+func TestIsTakenOver(t *testing.T) {
+	s := &session.Access{Options: session.Options{
+		FieldManager: "own", AdoptedFieldManagers: []string{"helm"}, ReclaimedFieldManagers: []string{"kubectl"},
+	}}
+	type entry = metav1.ManagedFieldsEntry
+	for name, c := range map[string]struct {
+		entry                           entry
+		byMerge, byOverride, byAdoption bool
+	}{
+		"a controller keeps its fields":            {entry: entry{Manager: "operator"}},
+		"a reclaimed manager loses to an override": {entry: entry{Manager: "kubectl-edit"}, byOverride: true},
+		"a subresource is never taken":             {entry: entry{Manager: "kubectl", Subresource: "scale"}},
+		"an adopted manager loses to an adoption":  {entry: entry{Manager: "helm"}, byAdoption: true},
+		"so does component-operator":               {entry: entry{Manager: "component-operator.cs.sap.com"}, byAdoption: true},
+		"the Helm provider always loses":           {entry{Manager: "terraform-provider-helm_v3.1.2"}, true, true, true},
+		"an own update loses to an override":       {entry: entry{Manager: "own", Operation: metav1.ManagedFieldsOperationUpdate}, byOverride: true},
+		"an own apply needs no takeover":           {entry: entry{Manager: "own", Operation: metav1.ManagedFieldsOperationApply}},
+	} {
+		got := [3]bool{IsTakenOver(s, c.entry, false, false), IsTakenOver(s, c.entry, true, false), IsTakenOver(s, c.entry, false, true)}
+		if want := [3]bool{c.byMerge, c.byOverride, c.byAdoption}; got != want {
+			t.Errorf("%s: merge, override and adoption give %v, want %v", name, got, want)
+		}
+	}
+}

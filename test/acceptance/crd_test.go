@@ -108,6 +108,7 @@ resource "component" "web" {
 // The same again and again, each time with a fresh type and a fresh process.
 func TestAccComponentDefinitionAndInstanceRepeatedly(t *testing.T) {
 	testneed.Long(t)
+	acceptance(t)
 	for i := range repetitions {
 		t.Run(fmt.Sprintf("number %d", i+1), func(t *testing.T) {
 			s := newStory(t, "repeated")

@@ -13,6 +13,7 @@ import (
 // What is in the cluster comes back into a state: the next plan is at most an update in place.
 func TestAccComponentImport(t *testing.T) {
 	testneed.In(t, testneed.Smoke, testneed.CLIs, testneed.Versions)
+	acceptance(t)
 	ids := []string{"ConfigMap/NAMESPACE/settings", "Secret/NAMESPACE/password", "Service/NAMESPACE/web", "Deployment.apps/NAMESPACE/web"}
 	forgotten := func(t *testing.T) *story {
 		s := newStory(t, "import")

@@ -119,6 +119,7 @@ func TestAccComponentSensitiveValues(t *testing.T) {
 
 // What reaches the cluster is the value, never its mask, at every log level.
 func TestAccComponentTheMaskIsNotApplied(t *testing.T) {
+	acceptance(t)
 	for _, level := range []string{"", "DEBUG"} {
 		t.Run("level "+level, func(t *testing.T) {
 			s := newStory(t, "mask")

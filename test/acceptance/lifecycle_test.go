@@ -10,6 +10,7 @@ const createFirst = "lifecycle {\n    create_before_destroy = true\n  }"
 // With create_before_destroy Terraform creates first and deletes then what it created before, which is
 // the same component: nothing of it may go.
 func TestAccComponentCreateBeforeDestroy(t *testing.T) {
+	acceptance(t)
 	healthy := func(t *testing.T, name string) *story {
 		s := newStory(t, name)
 		s.onOneMachine()

@@ -64,6 +64,7 @@ func TestAccMovedHelmRelease(t *testing.T) {
 
 // An object of another provider becomes that of a component with a moved block: it is adopted.
 func TestAccMovedObject(t *testing.T) {
+	acceptance(t)
 	for name, c := range map[string]struct{ kind, golden string }{
 		"kubectl":       {kind: "kubectl_manifest", golden: "moved-object"},
 		"kubernetes":    {kind: "kubernetes_manifest"},
@@ -103,6 +104,7 @@ func TestAccMovedObject(t *testing.T) {
 // Several resources become one component: Terraform forgets them, and the component adopts their objects. One of them
 // can be moved, so that nothing is to add.
 func TestAccRemovedResources(t *testing.T) {
+	acceptance(t)
 	const forget = "\nremoved {\n  from = kustomization_resource.%s\n  lifecycle {\n    destroy = false\n  }\n}\n"
 	for name, test := range map[string]struct{ resources, blocks, want string }{
 		"all of them": {

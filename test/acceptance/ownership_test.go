@@ -126,6 +126,7 @@ func TestAccRenamedComponentKeepsItsData(t *testing.T) {
 // write, and no claim is lost. COMPONENT_TEST_SEED plays one history again.
 func TestAccOwnershipInRandomHistories(t *testing.T) {
 	testneed.In(t, testneed.LongRaces)
+	acceptance(t)
 	if runtime.GOOS != "linux" {
 		t.Skip("the process of the provider is found in /proc")
 	}

@@ -17,6 +17,7 @@ import (
 // A URL and a tag that get other content: a saved plan applies what it showed, whatever has come since, and the
 // next plan shows that.
 func TestAccMoving(t *testing.T) {
+	acceptance(t)
 	var given atomic.Pointer[string]
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("ETag", fmt.Sprintf("%q", *given.Load()))

@@ -7,6 +7,7 @@ import (
 
 // Bad input is refused whole, at plan, with object and place; nothing is applied.
 func TestAccComponentRefuses(t *testing.T) {
+	acceptance(t)
 	tests := map[string]struct {
 		files string
 		// golden is the file with the text of the refusal.
@@ -219,6 +220,7 @@ tag: "1.0"
 
 // A chart that cannot be rendered is refused with the template, the line and Helm's own words.
 func TestAccComponentRefusesCharts(t *testing.T) {
+	acceptance(t)
 	tests := map[string]struct{ files, more, golden string }{
 		"a template that fails": {golden: "refused-template", files: minimalChart + `
 -- chart/templates/app.yaml --

@@ -60,6 +60,7 @@ func TestAccTakeoverHidesValues(t *testing.T) {
 
 // With ignore_changes, the release's values take the place of the configured ones, also in later applies.
 func TestAccTakeoverWithIgnoredValues(t *testing.T) {
+	acceptance(t)
 	for ignored, level := range map[string]string{"values": "warn", "values.db.login, values.db.port": "debug"} {
 		t.Run(ignored, func(t *testing.T) {
 			s := loginRelease(t, "ignorevalues")

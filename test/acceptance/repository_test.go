@@ -125,6 +125,7 @@ func registryBlock(url string, more ...string) string {
 
 // A chart of a repository, and of a registry: it is applied, upgraded by its version, and its password is nowhere.
 func TestAccChartOfARepository(t *testing.T) {
+	acceptance(t)
 	plain := chartServer(t, "1.0.0", "1.1.0")
 	oci := chartRegistry(t, "1.0.0", "1.1.0")
 	for name, where := range map[string]struct{ repository, more string }{

@@ -97,6 +97,7 @@ spec:
 // After an apply there is nothing to do, and a second apply writes nothing, whatever the API
 // server has made of the manifests.
 func TestAccComponentSettles(t *testing.T) {
+	acceptance(t)
 	tests := map[string]struct {
 		files string
 		check func(s *story)

@@ -15,6 +15,7 @@ const loginSecret = `
 
 // With ignore_changes, a move keeps the values of the helm_release, also those in a Secret and beside set_sensitive.
 func TestAccMoveKeepsIgnoredSecrets(t *testing.T) {
+	acceptance(t)
 	for name, more := range map[string]string{
 		"set":           `set = [{ name = "level", value = "warning" }]`,
 		"set_sensitive": `set_sensitive = [{ name = "level", value = "warning" }]`,
@@ -80,6 +81,7 @@ func TestAccTakeoverSaysThatValuesStay(t *testing.T) {
 
 // A release must not take the record of a component that only has the same name, and an object that Helm does not mark.
 func TestAccMoveOntoAnotherComponent(t *testing.T) {
+	acceptance(t)
 	const hook = `{apiVersion: v1, kind: ConfigMap, metadata: {name: shared, annotations: {helm.sh/hook: pre-install}}}`
 	for name, shared := range map[string]string{"nothing in common": "", "a hook in common": hook} {
 		t.Run(name, func(t *testing.T) {

@@ -48,6 +48,7 @@ data: {LOG_LEVEL: info}
 // What another tool has deployed becomes a component: its fields are taken over, also those that the manifests do not
 // have, what others set stays, and no pod is restarted.
 func TestAccTakingOver(t *testing.T) {
+	acceptance(t)
 	for _, tool := range formerTools {
 		t.Run(tool.name, func(t *testing.T) {
 			s := newStory(t, "from-"+tool.name)

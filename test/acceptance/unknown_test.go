@@ -108,6 +108,7 @@ resource "terraform_data" "input" {
 
 // Where the cluster is comes to be known at apply. The plan makes do without.
 func TestAccComponentUnknownCluster(t *testing.T) {
+	acceptance(t)
 	tests := map[string]struct{ kubernetes, golden string }{
 		"the path of the kubeconfig": {golden: "unknown-kubeconfig", kubernetes: `config_path = terraform_data.cluster.output.config_path`},
 		"host and credentials": {golden: "unknown-host", kubernetes: `host = terraform_data.cluster.output.host

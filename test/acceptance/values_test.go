@@ -34,6 +34,7 @@ spec: {big: 9007199254740993}
 // Numbers and texts reach a chart as they reach it with Helm, whether values come from HCL
 // or from YAML; what a template prints reaches the cluster with all digits.
 func TestAccComponentExactValues(t *testing.T) {
+	acceptance(t)
 	tests := map[string]string{
 		"HCL": `values = {
     small = 3, retentionMs = 21600000, big = 9007199254740993, bigText = "9007199254740993", fraction = 0.1

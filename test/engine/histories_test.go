@@ -35,6 +35,7 @@ import (
 //
 // COMPONENT_TEST_SEED plays one history again.
 func TestOwnershipInRandomHistories(t *testing.T) {
+	t.Parallel()
 	seeds := testneed.Seeds(500, 1, 2, 3, 4, 5, 6, 7, 8, 969901590)
 	shared := newRig(t)
 	config := shared.config()

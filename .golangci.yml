@@ -4,6 +4,7 @@ run:
   concurrency: 2
 
 linters:
+  # scripts/lint runs go vet itself.
   default: none
   enable:
     - bodyclose
@@ -14,7 +15,6 @@ linters:
     - forbidigo
     - funlen
     - gocyclo
-    - govet
     - ineffassign
     - misspell
     - nilerr

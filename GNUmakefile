@@ -37,6 +37,16 @@ testacc-tofu: cluster ## Run the acceptance tests with OpenTofu, which is built 
 	cd tools/tofu && ../../scripts/compile OpenTofu ../../bin/tofu -ldflags '-s -w' github.com/opentofu/opentofu/cmd/tofu
 	TF_ACC_TERRAFORM_PATH=$(CURDIR)/bin/tofu scripts/test provider -- $(TESTARGS)
 
+.PHONY: corpus test-corpus test-upgrades
+corpus: ## Fetch the public charts, kustomizations and manifests of the tests (needs make neighbours)
+	bash -c 'source scripts/lib.sh && go run ./scripts/corpus'
+
+test-corpus: cluster ## Render, apply and take over the whole corpus
+	scripts/test corpus -- $(TESTARGS)
+
+test-upgrades: cluster ## Continue from what earlier releases have applied (TESTARGS='-run TestUpgrades/COMMIT')
+	scripts/test upgrades -- $(TESTARGS)
+
 test-e2e: ## Run real pods and an operator on the throw-away cluster in COMPONENT_E2E_KUBECONFIG
 	scripts/test-e2e $(TESTARGS)
 

@@ -140,6 +140,11 @@ build_provider() {
   fi
 }
 
+# build_linter builds bin/golangci-lint.
+build_linter() {
+  (cd "$root/tools/lint" && "$root/scripts/compile" golangci-lint "$root/bin/golangci-lint" github.com/golangci/golangci-lint/v2/cmd/golangci-lint)
+}
+
 # release_platforms prints the platforms that a release has, such as linux_amd64.
 release_platforms() {
   sed -n 's/.*&targets \[\(.*\)\].*/\1/p' "$root/.goreleaser.yml" | tr -d ,

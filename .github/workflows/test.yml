@@ -29,7 +29,8 @@ jobs:
         command:
           - make lint
           - make test
-          - make testacc
+          - make cluster && COMPONENT_TEST_TIER=rest scripts/test engine
+          - make cluster && COMPONENT_TEST_TIER=rest scripts/test provider policies
           - make cluster && scripts/test clis cluster races
           - make test-install release-dry-run test-release
     env:

@@ -37,13 +37,18 @@ var stages = map[string]string{
 	"manifest/decrypt":         "kube/object manifest/memfs",
 	"manifest/postbuild":       "kube/object component",
 	"manifest/render/generate": "component",
-	"manifest/render/helmlib":  "",
+	"manifest/render/helmlib":  "manifest/render/helmlib/probe manifest/render/helmlib/probe/chartutil manifest/render/helmlib/probe/common",
 	"manifest/render/usage":    "",
 	"manifest/render/template": "kube/object manifest/render/generate manifest/memfs manifest/lookup component",
 	"manifest/source":          "kube/object component manifest/memfs",
 	"live/release":             "kube/fieldmanager kube/object kube/cluster",
 	"manifest/render/helm": "component kube/crd kube/object manifest/lookup manifest/render/generate manifest/render/helmlib " +
-		"manifest/render/hook manifest/render/spec manifest/render/tree manifest/render/usage",
+		"manifest/render/hook manifest/render/spec manifest/render/tree manifest/render/usage manifest/render/helmlib/probe",
+
+	"manifest/render/helmlib/probe":           "",
+	"manifest/render/helmlib/probe/chartutil": "manifest/render/helmlib/probe",
+	"manifest/render/helmlib/probe/common":    "manifest/render/helmlib/probe",
+
 	"manifest/render/hook": "component kube/crd kube/object manifest/render/helmlib",
 	"manifest/render/kustomize": "component kube/object manifest/render/helm manifest/render/hook manifest/render/plain manifest/render/spec " +
 		"manifest/render/template manifest/render/tree",
@@ -187,7 +192,8 @@ var fences = map[string][]string{
 	"k8s.io/":                         belowProvider(),
 	"sigs.k8s.io/":                    belowProvider(),
 
-	"helm.sh/":               enginePaths("manifest/source manifest/render/helm manifest/render/helmlib manifest/render/kustomize live/release"),
+	"helm.sh/": enginePaths("manifest/source manifest/render/helm manifest/render/helmlib manifest/render/kustomize live/release " +
+		"manifest/render/helmlib/probe/chartutil manifest/render/helmlib/probe/common"),
 	"github.com/getsops/":    enginePaths("manifest/decrypt"),
 	"sigs.k8s.io/kustomize/": enginePaths("manifest/render/kustomize manifest/postbuild kube/object"),
 	// Other formats need the names of kustomization files, and must read YAML as kustomize does.

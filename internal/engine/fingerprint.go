@@ -17,7 +17,7 @@ func (e *Engine) fingerprintAfter(ctx context.Context, p *plan.Plan, result *app
 	found.Record = result.Record
 	var err error
 	prior.Private.Capabilities, err = capabilitiesFor(ctx, e.access, result.Record)
-	if err != nil || plan.ExpectsNewKinds(ctx, e.peers, p.Preview.Component, prior.Private.Capabilities) {
+	if err != nil {
 		return nil
 	}
 	return e.planner().Fingerprint(ctx, p.Preview.Component, record.NewBaseline(found, &prior), p.Preview.Inputs)

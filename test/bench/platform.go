@@ -53,8 +53,7 @@ does not limit the bandwidth. A ratio below 1 means that ` + "`component` needs 
   Its targets are the ratios of the empty cluster, plus %v.
 - The resources take turns. Each run starts with a new namespace, empty caches, and none of the charts' CRDs.
 - A change is a plan and an apply. It replaces the annotation, either in grafana or in all charts.
-- A plan checks every object for drift, while Helm reads only its release. The first plan also renders most
-  charts again, because others have added CRDs since their installation. After any apply, a plan renders nothing.
+- A plan checks every object for drift, while Helm reads only its release. After an apply, a plan renders nothing.
 - CPU time and memory are those of all processes of a provider together, sampled 20 times a second.
 - The state contains the fields of all objects, so that a plan can show which of them change.`
 

@@ -24,8 +24,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
 )
 
-// The stories have a cluster of their own, because the CRDs of others would change the fingerprints. They are
-// not parallel, because all engines share the processes that render.
+// The stories are not parallel, because they count renderings, and all engines share the processes that render.
 func TestFingerprint(t *testing.T) {
 	kubeconfig := testcluster.Start(t)
 	countRenderings(t, kubeconfig)
@@ -33,6 +32,7 @@ func TestFingerprint(t *testing.T) {
 		"downloads are repeated": repeatsDownloads, "an empty plan keeps its warnings": keepsWarnings, "a refresh renews it": isRenewed,
 		"the rendering of a refresh is only reused for its source": keepsSourcesApart,
 		"a create renders only what can give a new answer":         rendersOncePerAnswer,
+		"only the kinds that templates ask for count":              countsAskedKinds,
 	}
 	run := func(t *testing.T, kubeconfig string, story func(*story)) {
 		s := newRigIn(t, kubeconfig, engine.Options{}).story("c", "")
@@ -42,12 +42,8 @@ func TestFingerprint(t *testing.T) {
 	for name, story := range stories {
 		t.Run(name, func(t *testing.T) { run(t, kubeconfig, story) })
 	}
-	// The CRD of such a story disappears some time after its end, so no other story can follow it in a cluster.
-	for i, seed := range testneed.Seeds(10, 1) {
+	for _, seed := range testneed.Seeds(10, 1) {
 		t.Run(fmt.Sprint("it hides no change with seed ", seed), func(t *testing.T) {
-			if i > 0 {
-				kubeconfig = testcluster.Start(t)
-			}
 			run(t, kubeconfig, func(s *story) { hidesNoChange(s, seed) })
 		})
 	}
@@ -292,9 +288,9 @@ func rendersOncePerAnswer(s *story) {
 		step()
 		return sandbox.Renderings() - before
 	}
-	s.template(valueOf("{{ randAlpha 9 }}") + "{{ if .Values.widget }}" + optionalWidget + "{{ end }}")
-	s.setFile("values.yaml", "widget: false")
-	s.component.Values = map[string]any{"widget": false}
+	s.template(valueOf("{{ randAlpha 9 }}") + "{{ if .Values.widget }}# {{ " + hasWidgets + " }}{{ end }}")
+	s.setFile("values.yaml", "widget: true")
+	s.component.Values = map[string]any{"widget": true}
 	// The second rendering finds the fields with generated values.
 	s.compare(int64(2), renderings(func() { s.engine.UnusedValues(s.Context(), s.mustPlan(), true) }))
 
@@ -302,15 +298,45 @@ func rendersOncePerAnswer(s *story) {
 	widgets := s.story("widgets", definition)
 	widgets.engine = s.engine
 	widgets.mustPlan()
-	// The trial with the new kind needs no masks, and that kind would outdate a fingerprint.
+	// The trial with the new kind needs no masks.
 	s.compare(int64(1), renderings(func() { s.mustPlan() }))
-	s.compare(int64(0), renderings(func() {
+	// Only the fingerprint renders, with the stored value and for its masks.
+	s.compare(int64(2), renderings(func() {
 		if _, err := s.execute(s.Context(), nil); err != nil {
 			s.Fatal(err)
 		}
 	}))
-	s.renewFingerprint()
 	s.compare(true, s.skipsRendering())
+}
+
+func countsAskedKinds(s *story) {
+	const widgets = `"NAMESPACE.example/v1"`
+	chart := func(name, action string) *story {
+		other := s.story(name, "")
+		other.template("{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + "}, data: {v: '{{ " + action + " }}'}}")
+		other.mustApply()
+		return other
+	}
+	unrelated := chart("unrelated", `.Capabilities.APIVersions.Has "other.example/v1"`)
+	affected := []*story{
+		chart("named", ".Capabilities.APIVersions.Has "+widgets),
+		chart("listed", "has "+widgets+" .Capabilities.APIVersions"),
+		chart("encoded", "toJson .Capabilities | contains "+widgets),
+	}
+	changesOfInputs["the kinds of the cluster"](s, "")
+
+	// The engines of the applies still have their renderings.
+	unrelated.engine.Access().Cluster.Catalog.ForgetTypes(s.Context())
+	before := sandbox.Renderings()
+	s.compare(true, unrelated.mustPlan().NothingToDo)
+	unrelated.anotherRun()
+	s.compare(true, unrelated.skipsRendering())
+	unrelated.renewFingerprint()
+	s.compare(before, sandbox.Renderings())
+	for _, other := range affected {
+		other.engine.Access().Cluster.Catalog.ForgetTypes(s.Context())
+		s.compare("1 to update", other.shortPlan().Preview.Planned.Summary)
+	}
 }
 
 func countRenderings(t *testing.T, kubeconfig string) {

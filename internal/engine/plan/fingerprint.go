@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -15,7 +14,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
-	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -26,6 +24,18 @@ type emptyPlan struct {
 	Calls    []sandbox.Call  `json:"calls,omitempty"`
 	Queries  []lookup.Query  `json:"queries,omitempty"`
 	Warnings []fault.Warning `json:"warnings,omitempty"`
+	// Asked are the API versions that count for the fingerprint.
+	Asked component.AskedAPIs `json:"asked,omitzero"`
+}
+
+// emptyPlanOf returns what the fingerprint of a component with a record keeps. If it keeps nothing, all API versions count.
+func emptyPlanOf(base record.Baseline) (kept emptyPlan, ok bool) {
+	if f := base.Prior.Private.Fingerprint; f != nil && f.Sum != "" {
+		if content, err := f.Open(base.Record.Key); err == nil && json.Unmarshal(content, &kept) == nil {
+			return kept, true
+		}
+	}
+	return emptyPlan{Asked: component.AskedAPIs{All: true}}, false
 }
 
 // Fingerprint returns the fingerprint for the next plan of a component; nil if it cannot be made now. It renders,
@@ -35,7 +45,7 @@ type emptyPlan struct {
 // An apply changes what a chart sees, such as its own Secrets and CRDs. So it ends with the next plan, and renders
 // once more if necessary.
 //
-// A refresh renews the fingerprint if the provider, the cluster's capabilities or the revision of the source have
+// A refresh renews the fingerprint if the provider, the revision of the source or a capability that counts has
 // changed. Terraform does not store the private state of an empty plan, and a plan writes nothing to the cluster.
 // The refresh uses the arguments in the state, and the plan reuses its rendering.
 func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base record.Baseline, in *inputs.Set) *record.Fingerprint {
@@ -47,7 +57,8 @@ func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base r
 	if err != nil {
 		return nil
 	}
-	environment, err := pl.environment(v)
+	kept, _ := emptyPlanOf(base)
+	environment, err := pl.environment(v, kept.Asked)
 	if err != nil {
 		return nil
 	}
@@ -61,25 +72,16 @@ func (pl Planner) Fingerprint(ctx context.Context, c component.Component, base r
 	if err != nil || !v.Planned.IsSettled(base) {
 		return nil
 	}
-	f := &record.Fingerprint{Environment: environment}
-	if restsOnOneRendering(v) && pl.complete(ctx, f, v) != nil {
+	f := &record.Fingerprint{}
+	if restsOnOneRendering(v) {
+		err = pl.complete(ctx, f, v)
+	} else {
+		f.Environment, err = pl.environment(v, component.AskedAPIs{All: true})
+	}
+	if err != nil {
 		return nil
 	}
 	return f
-}
-
-// ExpectsNewKinds reports whether other components are about to add to the capabilities that a component sees.
-// That outdates its fingerprint, so the next refresh has to make one in any case.
-func ExpectsNewKinds(ctx context.Context, peers *session.Peers, c component.Component, sees component.Capabilities) bool {
-	if !sees.Known() {
-		return false
-	}
-	for api := range forecast.OutlookOf(ctx, peers.Forecast.Others(c.Identity().Key())...).APIs(nil) {
-		if !slices.Contains(sees.APIVersions, api) {
-			return true
-		}
-	}
-	return false
 }
 
 // restsOnOneRendering reports whether an empty plan follows from the input and the calls of its rendering. It does not
@@ -103,11 +105,16 @@ func (pl Planner) withInputs(ctx context.Context, req desired.Request) (_ desire
 
 // complete enters an empty plan in its fingerprint.
 func (pl Planner) complete(ctx context.Context, f *record.Fingerprint, v preview.Preview) (err error) {
-	f.Sum, err = sumOf(f.Environment, v, v.Desired.Rendered.Input)
+	rendered := v.Desired.Rendered
+	f.Environment, err = pl.environment(v, rendered.Asked)
 	if err != nil {
 		return err
 	}
-	kept := emptyPlan{Calls: v.Desired.Rendered.Calls, Queries: v.Desired.Rendered.Queries, Warnings: pl.cleaned(pl.LastingWarnings(ctx, v))}
+	f.Sum, err = sumOf(f.Environment, v, rendered.Input, rendered.Asked)
+	if err != nil {
+		return err
+	}
+	kept := emptyPlan{Calls: rendered.Calls, Queries: rendered.Queries, Asked: rendered.Asked, Warnings: pl.cleaned(pl.LastingWarnings(ctx, v))}
 	content, err := json.Marshal(kept)
 	if err != nil {
 		return err
@@ -131,8 +138,8 @@ func (pl Planner) knownEmpty(ctx context.Context, req desired.Request) *Plan {
 	if !req.Baseline.HasOwnRecord() {
 		return nil
 	}
-	f := req.Prior.Private.Fingerprint
-	if f == nil || f.Sum == "" || pl.NeedsObjects(req.Baseline) {
+	kept, ok := emptyPlanOf(req.Baseline)
+	if !ok || pl.NeedsObjects(req.Baseline) {
 		return nil
 	}
 	v, err := pl.unrendered(ctx, req, nil)
@@ -143,15 +150,12 @@ func (pl Planner) knownEmpty(ctx context.Context, req desired.Request) *Plan {
 	if err != nil {
 		return nil
 	}
-	environment, unknown := pl.environment(v)
-	if sum, err := sumOf(environment, v, input); errors.Join(unknown, err) != nil || sum != f.Sum {
+	environment, unknown := pl.environment(v, kept.Asked)
+	sum, err := sumOf(environment, v, input, kept.Asked)
+	if errors.Join(unknown, err) != nil || sum != req.Prior.Private.Fingerprint.Sum || !input.AnswersAlike(ctx, kept.Calls) {
 		return nil
 	}
-	var kept emptyPlan
-	if content, err := f.Open(req.Record.Key); err != nil || json.Unmarshal(content, &kept) != nil || !input.AnswersAlike(ctx, kept.Calls) {
-		return nil
-	}
-	p := &Plan{Preview: v, NothingToDo: true, input: input, queries: kept.Queries}
+	p := &Plan{Preview: v, NothingToDo: true, input: input, queries: kept.Queries, asked: kept.Asked}
 	p.Checked.Warnings = kept.Warnings
 	return p
 }
@@ -166,7 +170,8 @@ func (pl Planner) announceEmpty(ctx context.Context, p *Plan) error {
 }
 
 // environment returns [record.Fingerprint.Environment].
-func (pl Planner) environment(v preview.Preview) (string, error) {
+func (pl Planner) environment(v preview.Preview, asked component.AskedAPIs) (string, error) {
+	v.Capabilities.APIVersions = asked.Among(v.Capabilities.APIVersions)
 	build, unknown := sandbox.Build()
 	text, err := json.Marshal(struct {
 		Build        []byte
@@ -184,7 +189,8 @@ func (pl Planner) environment(v preview.Preview) (string, error) {
 }
 
 // sumOf returns [record.Fingerprint.Sum]. It takes whole values, so that a new field counts without any code.
-func sumOf(environment string, v preview.Preview, input sandbox.Input) (string, error) {
+func sumOf(environment string, v preview.Preview, input sandbox.Input, asked component.AskedAPIs) (string, error) {
+	input.Release.APIVersions = asked.Among(input.Release.APIVersions)
 	key, c := v.Baseline.Record.Key, v.Component
 	// The input has the files of the source. Hidden derives from the arguments.
 	c.Source, c.Charts, c.Bases, c.Loose, c.Hidden = nil, nil, nil, false, component.Hidden{AllValues: c.Hidden.AllValues}

@@ -23,9 +23,17 @@ func buildWithOwnCRDs(ctx context.Context, renderer *desired.Renderer, req desir
 		return set, nil
 	}
 	req.Release.Capabilities = withoutAPIs(req.Release.Capabilities, crd.APIVersions(omitted...))
-	if other, err := renderer.Build(ctx, req); err == nil && len(omittedCRDs(req.Prior, other)) < len(omitted) {
-		return other, nil
+	other, err := renderer.Build(ctx, req)
+	asked := component.AskedAPIs{All: true}
+	if err == nil {
+		asked = set.Rendered.Asked.Union(other.Rendered.Asked)
+		if len(omittedCRDs(req.Prior, other)) < len(omitted) {
+			set = other
+		}
 	}
+	// The choice depends on the questions of both renderings. The renderer keeps the original.
+	chosen := *set.Rendered
+	chosen.Asked, set.Rendered = asked, &chosen
 	return set, ctx.Err()
 }
 

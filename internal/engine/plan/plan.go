@@ -26,9 +26,10 @@ type Plan struct {
 	Replaced bool
 	// Deferral is nil if the planned values will hold. Otherwise, only their artifact does.
 	Deferral *Deferral
-	// input and queries are those of the rendering that the shortcut has saved.
+	// input, queries and asked are those of the rendering that the shortcut has saved.
 	input   sandbox.Input
 	queries []lookup.Query
+	asked   component.AskedAPIs
 }
 
 // Options say under which circumstances a plan is made.

@@ -65,6 +65,7 @@ func (p Prior) Decisive() ([]byte, error) {
 	// These only serve the next refresh, or a plan that has changes.
 	private.Fingerprint, private.Live, private.DataOwners, private.Schemas, private.SecretFields = nil, nil, nil, nil, nil
 	private.LongTexts = nil
+	private.Capabilities.APIVersions = nil // [Fingerprint.Environment] has those that count.
 	private.Inventory = slices.Clone(private.Inventory)
 	for i := range private.Inventory {
 		item := &private.Inventory[i]

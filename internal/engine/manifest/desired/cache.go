@@ -28,13 +28,13 @@ type renderEntry struct {
 // next.
 const kept = 2
 
-// get returns the rendering of a component for a key; nil if there is none.
-func (m *renderCache) get(component, key string) *Rendered {
+// get returns the rendering of a component for a key and the API versions of a cluster; nil if there is none.
+func (m *renderCache) get(component, key string, apis []string) *Rendered {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, entry := range m.entries[component] {
-		if entry.key == key && key != "" {
-			return entry.rendered
+		if r := entry.rendered; entry.key == key && key != "" && r.Asked.SameIn(apis, r.Input.Release.APIVersions) {
+			return r
 		}
 	}
 	return nil
@@ -51,12 +51,17 @@ func (m *renderCache) put(component, key string, rendered *Rendered) {
 	m.entries[component] = entries[:min(kept, len(entries))]
 }
 
-// renderKey identifies what the objects and their policies depend on. It is empty if that cannot be encoded.
+// renderKey identifies what the objects and their policies depend on, except for the API versions of a cluster.
+// It is empty if that cannot be encoded.
 func renderKey(files component.Artifact, in sandbox.Input, c component.Component, release ReleaseState, readsCluster bool) string {
 	content := c.Content
 	in.Files.FS, content.Source = nil, nil // The artifact identifies both.
+	seesDefaultAPIs := len(in.Release.APIVersions) == 0
+	in.Release.APIVersions = nil
 	sent, unsent := in.Digest()
-	text, err := object.EncodeCanonical([]any{files, sent, content, readsCluster, release.Renewal != nil, release.Alone, len(release.Held) > 0})
+	text, err := object.EncodeCanonical([]any{
+		files, sent, content, readsCluster, seesDefaultAPIs, release.Renewal != nil, release.Alone, len(release.Held) > 0,
+	})
 	if errors.Join(unsent, err) != nil {
 		return ""
 	}

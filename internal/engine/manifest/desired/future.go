@@ -21,6 +21,8 @@ type Future struct {
 	FoundNew bool
 	// MayMiss means that they have asked for a list, or for an object that they have not found.
 	MayMiss bool
+	// Asked are the API versions that they have asked for, also in renderings that have failed.
+	Asked component.AskedAPIs
 }
 
 // In returns a renderer whose templates look up objects in a future. It shares no results with this one.

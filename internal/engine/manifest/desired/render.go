@@ -36,7 +36,7 @@ func (r *Renderer) Render(
 		return nil, err
 	}
 	key := renderKey(artifactOf(files), input, c, release, own != nil)
-	if found := r.cache.get(c.String(), key); found != nil && found.isCurrent(ctx, input, release) {
+	if found := r.cache.get(c.String(), key, input.Release.APIVersions); found != nil && found.isCurrent(ctx, input, release) {
 		return found, nil
 	}
 	if input, err = r.decrypted(ctx, c, in, input); err != nil {
@@ -46,6 +46,13 @@ func (r *Renderer) Render(
 	watched := journal.Watch(input)
 	view := newClusterView(r.future.over(watched.Lookup))
 	watched.Lookup = view.forTemplates(r.Inputs, watched.Lookup)
+	var asked component.AskedAPIs
+	watched.NoteAPIs = func(more component.AskedAPIs) {
+		asked = asked.Union(more)
+		if r.future != nil {
+			r.future.Asked = r.future.Asked.Union(more)
+		}
+	}
 	settler := &settler{in: watched, view: view, alone: release.Alone, owns: ownerOf(ctx, s, c, release)}
 	output, err := settler.render(ctx, release.Renewal)
 	err = inputs.ExplainAbsent(ctx, s, fault.SourceErrors(err))
@@ -63,7 +70,7 @@ func (r *Renderer) Render(
 	rendered.addSecrets(output, in.AllWriteOnly)
 	rendered.enterSecrets(settler.secretFields(ctx, output), false)
 	rendered.randomJobs = settler.randomJobs(ctx, output)
-	rendered.Input, rendered.Calls, rendered.forCreate = input, journal.Calls(), release.Creates
+	rendered.Input, rendered.Calls, rendered.Asked, rendered.forCreate = input, journal.Calls(), asked, release.Creates
 	noteSecrets(s, rendered)
 	noteGenerated(s, rendered)
 	if err := errors.Join(err, invalid); err != nil {
@@ -120,6 +127,8 @@ type Rendered struct {
 	// Input is what the objects were rendered from, and Calls are the questions that the rendering has asked.
 	Input sandbox.Input
 	Calls []sandbox.Call
+	// Asked are the only API versions that count in Input. The others may be those of an earlier request.
+	Asked component.AskedAPIs
 	// forCreate is [ReleaseState.Creates].
 	forCreate bool
 	// foundClaims are the volume claims that templates have looked up.

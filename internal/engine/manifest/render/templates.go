@@ -106,7 +106,7 @@ func templateInput(in spec.Input, src tree.Tree, now time.Time) template.Input {
 		Values:             in.Values, Name: in.Release.Name, Namespace: in.Release.Namespace, Revision: in.Release.Revision,
 		Digest:    in.Component.Digest,
 		Component: in.Component.Name, Dependencies: in.Component.Dependencies, ForComparison: in.ForComparison,
-		KubeVersion: in.Release.KubeVersion, APIVersions: in.Release.APIVersions,
+		KubeVersion: in.Release.KubeVersion, APIVersions: in.Release.APIVersions, NoteAPIs: in.NoteAPIs,
 		SourceDigest: in.Component.SourceDigest, SourceRevision: in.Component.SourceRevision,
 		Lookup: in.Lookup, Now: now, Generated: in.Generated,
 	}

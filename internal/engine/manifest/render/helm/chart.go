@@ -84,6 +84,7 @@ func libraryOf(in spec.Input) helmlib.Library { return helmlib.Of(in.Helm.Versio
 type loadedChart struct {
 	*helmlib.Chart
 	templates   rewrites
+	probed      memo[string, []byte]
 	definitions memo[definitionFile, []object.Manifest]
 }
 
@@ -116,6 +117,8 @@ func loadChart(cache *Cache, in spec.Input, src tree.Tree) (*loadedChart, error)
 type configuredChart struct {
 	*helmlib.Configured
 	generating *generatingChart
+	// probed are the templates for an evaluation with a probe, by their paths.
+	probed map[string][]byte
 	// valid means that the values have passed the schemas.
 	valid bool
 }
@@ -130,7 +133,11 @@ func configure(cache *Cache, in spec.Input, loaded *loadedChart) (*configuredCha
 		if err != nil {
 			return nil, valuesError(err)
 		}
-		return &configuredChart{Configured: configured, generating: newGeneratingChart(&loaded.templates, configured.Part, values)}, nil
+		chart := &configuredChart{
+			Configured: configured, generating: newGeneratingChart(&loaded.templates, configured.Part, values), probed: map[string][]byte{},
+		}
+		chart.addProbed(&loaded.probed, configured.Part)
+		return chart, nil
 	})
 	if err != nil || chart.valid || in.Helm.SkipSchema {
 		return chart, err

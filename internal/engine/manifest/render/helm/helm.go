@@ -36,6 +36,9 @@ type release struct {
 	former map[string]string
 	// compared means that the next passes are only compared with others; see [generate.Session.ShareKeys].
 	compared bool
+	// asked are the questions of all passes. withoutProbe means that the chart can tell a probe from Helm's capabilities.
+	asked        component.AskedAPIs
+	withoutProbe bool
 }
 
 // Pass contains the objects of one pass over a chart, in the order of their files.
@@ -149,10 +152,11 @@ func (r *release) renderUntilStable(ctx context.Context) (*Pass, error) {
 		hidden = append(hidden, newAPIs(given, nil, omittedCRDs(previous, pass.Objects))...)
 		next := slices.Concat(r.helm.APIVersions, newAPIs(r.helm.APIVersions, nil, pass.Objects))
 		next = slices.DeleteFunc(next, func(api string) bool { return slices.Contains(hidden, api) })
-		if slices.Equal(next, r.helm.APIVersions) {
+		isStable := r.asked.SameIn(next, r.helm.APIVersions)
+		r.helm.APIVersions, previous = next, pass.Objects
+		if isStable {
 			return pass, nil
 		}
-		r.helm.APIVersions, previous = next, pass.Objects
 	}
 	return nil, errors.New("the CustomResourceDefinitions of the chart change each time that the chart sees the API versions of the " +
 		"previous ones")
@@ -222,7 +226,10 @@ func (r *release) execute(now time.Time) (map[string]string, *generate.Session, 
 	if rewritten != nil {
 		cluster.helpers = r.cache.helpers(session)
 	}
-	texts, err := r.chart.Evaluate(r.helm, cluster, rewritten)
+	texts, repeat, err := r.evaluate(cluster)
+	if repeat {
+		return r.execute(now)
+	}
 	if err != nil {
 		return nil, nil, r.templateError(r.originalError(err))
 	}

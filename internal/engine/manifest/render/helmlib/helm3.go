@@ -8,6 +8,8 @@ import (
 	"helm.sh/helm/v3/pkg/chart/loader"
 	"helm.sh/helm/v3/pkg/chartutil"
 	"helm.sh/helm/v3/pkg/engine"
+
+	wrapper "github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib/probe/chartutil"
 )
 
 // DefaultAPIVersions returns the API versions of Kubernetes itself.
@@ -103,5 +105,8 @@ func (helm3) evaluate(c *chart.Chart, r Release, cluster Cluster, values chartut
 		return nil, err
 	}
 	top["Values"] = values
+	if r.Probe != nil {
+		top["Capabilities"] = &wrapper.Capabilities{Capabilities: *caps, Probe: r.Probe}
+	}
 	return engine.RenderWithClientProvider(c, top, cluster)
 }

@@ -11,6 +11,8 @@ import (
 	"helm.sh/helm/v4/pkg/chart/v2/loader"
 	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
 	"helm.sh/helm/v4/pkg/engine"
+
+	wrapper "github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib/probe/common"
 )
 
 // helm4 is the library of Helm 4. Its steps are those of [helm3], but the libraries share no types.
@@ -100,5 +102,8 @@ func (helm4) evaluate(c *chart.Chart, r Release, cluster Cluster, values common.
 		return nil, err
 	}
 	top["Values"] = values
+	if r.Probe != nil {
+		top["Capabilities"] = &wrapper.Capabilities{Capabilities: *caps, Probe: r.Probe}
+	}
 	return engine.RenderWithClientProvider(c, top, cluster)
 }

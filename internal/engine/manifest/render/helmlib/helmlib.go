@@ -11,6 +11,8 @@ import (
 	"slices"
 
 	"k8s.io/client-go/dynamic"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib/probe"
 )
 
 // Library is one major version of Helm.
@@ -89,6 +91,8 @@ type Release struct {
 	IsInstall, IsUpgrade bool
 	KubeVersion          string
 	APIVersions          []string
+	// Probe observes how templates use APIVersions; nil to give them Helm's own capabilities.
+	Probe probe.Probe
 }
 
 // Cluster answers the function lookup.

@@ -36,6 +36,8 @@ type Input struct {
 	// Lookup reads clusters; nil to find nothing. It must repeat its answers, or a change in a cluster
 	// looks like an unstable template. It must also return copies, because templates may change them.
 	Lookup lookup.Func
+	// NoteAPIs gets the API versions that templates ask for, even if they fail afterwards. It may be nil.
+	NoteAPIs func(component.AskedAPIs)
 	// Fetch downloads a file that a kustomization uses as a resource. If it is nil, such resources
 	// and bases in git are rejected.
 	Fetch func(ctx context.Context, address string) ([]byte, error)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/Masterminds/sprig/v3"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/generate"
 )
 
@@ -49,6 +50,11 @@ func contextFunctions(in Input) template.FuncMap {
 		"componentDigest":   func() string { return in.Digest },
 		"componentRevision": func() int64 { return int64(in.Revision) },
 		"kubernetesVersion": func() any { return kubernetesVersion(in.KubeVersion) },
-		"apiResources":      func() any { return apiResources(in.APIVersions) },
+		"apiResources": func() any {
+			if in.NoteAPIs != nil {
+				in.NoteAPIs(component.AskedAPIs{All: true})
+			}
+			return apiResources(in.APIVersions)
+		},
 	}
 }

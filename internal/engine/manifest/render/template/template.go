@@ -48,6 +48,8 @@ type Input struct {
 	Digest      string
 	KubeVersion string
 	APIVersions []string
+	// NoteAPIs is called when templates read APIVersions. It may be nil.
+	NoteAPIs func(component.AskedAPIs)
 	// Lookup reads clusters; nil to find nothing. Templates may change its answers.
 	Lookup lookup.Func
 	// Now is the time for the templates.

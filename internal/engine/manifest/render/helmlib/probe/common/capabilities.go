@@ -1,0 +1,29 @@
+// Package common wraps the capabilities of Helm 4. Templates can print its name, so it has that of Helm's package.
+package common
+
+import (
+	helm "helm.sh/helm/v4/pkg/chart/common"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helmlib/probe"
+)
+
+// Capabilities tell a probe how templates use the API versions.
+type Capabilities struct {
+	helm.Capabilities
+	probe.Probe
+}
+
+// APIVersions hides Helm's field.
+func (c *Capabilities) APIVersions() helm.VersionSet {
+	probe.NoteAll(c.Probe)
+	return c.Capabilities.APIVersions
+}
+
+// APIVersionsHave is what templates call after [probe.Rewrite].
+func (c *Capabilities) APIVersionsHave(api string) bool {
+	probe.NoteName(c.Probe, api)
+	return c.Capabilities.APIVersions.Has(api)
+}
+
+// Copy hides Helm's method, whose result has no probe.
+func (c *Capabilities) Copy() *Capabilities { return &Capabilities{*c.Capabilities.Copy(), c.Probe} }

@@ -1,0 +1,77 @@
+// Package probe observes which API versions the templates of a chart ask for, which Helm does not tell.
+//
+// Templates get a wrapper in place of .Capabilities. [Rewrite] turns their calls of .APIVersions.Has into calls of
+// a method of the wrapper, which notes the name. Any other way to .APIVersions returns Helm's own list, all of
+// which then counts. That includes the texts that tpl evaluates, because they are not rewritten.
+//
+// The wrappers are in the packages chartutil and common, so that typeOf prints the same names as for Helm's types.
+package probe
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// maxNames limits what a fingerprint has to store. With more names, the whole list counts.
+const maxNames = 256
+
+// Result is what the templates of one evaluation have done with the capabilities.
+type Result struct {
+	// Names are the arguments of Has. All means that the whole list counts.
+	Names []string
+	All   bool
+	// Repeat means that the probe may have changed the output or the error, so the caller must evaluate without it.
+	Repeat bool
+}
+
+// Probe holds the [Result] of one evaluation. It is a channel because deepCopy would duplicate what a pointer
+// refers to, and deepEqual finds no two functions equal.
+type Probe chan *Result
+
+// New returns a probe that has seen nothing.
+func New() Probe {
+	p := make(Probe, 1)
+	p <- &Result{}
+	return p
+}
+
+func (p Probe) result() *Result {
+	r := <-p
+	p <- r
+	return r
+}
+
+// NoteName notes a call of Has. It is no method, because templates can call those.
+func NoteName(p Probe, api string) {
+	switch r := p.result(); {
+	case slices.Contains(r.Names, api):
+	case len(r.Names) < maxNames:
+		r.Names = append(r.Names, api)
+	default:
+		r.All = true
+	}
+}
+
+// NoteAll notes that templates have got the list itself.
+func NoteAll(p Probe) { p.result().All = true }
+
+// Format notes that a template prints the wrapper.
+func (p Probe) Format(fmt.State, rune) { p.result().Repeat = true }
+
+// MarshalText notes that a template encodes the wrapper as JSON, YAML or TOML.
+func (p Probe) MarshalText() ([]byte, error) {
+	p.result().Repeat = true
+	return nil, nil
+}
+
+// ResultOf returns what a probe has seen. failure is the error of the evaluation, or nil.
+func ResultOf(p Probe, failure error) Result {
+	r := *p.result()
+	// A rewritten call fails if a chart has put the list into a map of its own.
+	if failure != nil && strings.Contains(failure.Error(), "APIVersions") {
+		r.Repeat = true
+	}
+	r.All = r.All || r.Repeat
+	return r
+}

@@ -98,7 +98,8 @@ func (m merge) try(ctx context.Context) (_ *unstructured.Unstructured, removed *
 
 // repair is like [merge.try] after the API server has refused the merge.
 func (m merge) repair(ctx context.Context, refused error) (*unstructured.Unstructured, *fieldpath.Set, error) {
-	if cluster.ReasonOf(refused) != cluster.Invalid {
+	// A server-side apply follows the replacement, so it has to accept the manifest.
+	if cluster.ReasonOf(refused) != cluster.Invalid || cluster.IsUnparsable(refused) {
 		return nil, nil, refused
 	}
 	if !m.doubtful().Empty() || !m.taken.Empty() {

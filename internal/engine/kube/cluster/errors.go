@@ -207,6 +207,11 @@ func reasonOf500(s metav1.Status) Reason {
 // tooLargeWords are the phrases with which etcd and its client refuse a large object.
 var tooLargeWords = []string{"etcdserver: request is too large", "trying to send message larger than max"}
 
+// IsUnparsable reports whether server-side apply refuses a manifest, whatever the live object contains.
+func IsUnparsable(err error) bool {
+	return ReasonOf(err) == Invalid && strings.Contains(err.Error(), "failed to create typed patch object")
+}
+
 // schemaWords are the phrases with which the API server says that an object does not fit its schema. Most
 // are those of server-side apply, in k8s.io/apimachinery/pkg/util/managedfields and structured-merge-diff.
 var schemaWords = []string{

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -61,7 +62,7 @@ func noteCRDChanges(peers *session.Peers, changes []*decide.Change) {
 		if change.ID.GroupKind() != crd.Kind || change.SharedWith != "" || change.IsPatch() {
 			continue
 		}
-		if changes := change.Action == decide.Create || change.Action == decide.Update || change.Action == decide.Adopt; changes && !change.Held {
+		if changes := change.Action == decide.Create || change.Action == decide.Update || change.Action == decide.Adopt; changes && !keepsType(change) {
 			peers.ChangingTypes.Store(crd.DefinedKind(change.Object), change.Object)
 		} else {
 			peers.ChangingTypes.Delete(crd.DefinedKind(change.Object))
@@ -106,4 +107,10 @@ func MergeNotServed(problems []error) []error {
 		first[kind].Others = append(first[kind].Others, of.ID.String())
 		return true
 	})
+}
+
+// keepsType reports whether a CRD is held back, or adopted with the versions and schemas that it has.
+func keepsType(change *decide.Change) bool {
+	adopted := change.Action == decide.Adopt && replacesDefinition(change)
+	return change.Held || (adopted && reflect.DeepEqual(crd.Versions(change.Live), crd.Versions(change.Object)))
 }

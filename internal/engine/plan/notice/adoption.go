@@ -70,17 +70,23 @@ func Adoption(
 		return nil // See Inherited.
 	}
 	remark := describeOwner(s, change, ownership)
+	// Policies that the object gains are no difference. Those that it has may change.
+	live := change.Live.DeepCopy()
+	if !change.KeepsContent() {
+		observe.KeepPolicies(s, live.Object, change.Object.Object)
+		observe.KeepPolicies(s, live.Object, change.Live.Object)
+	}
 	var lines []string
 	if predicted != nil {
-		lines = display.ViewOf(s.Marks(), change).Differences(change.Live, predicted)
+		lines = display.ViewOf(s.Marks(), change).Differences(live, predicted)
 	}
 	switch {
 	case open:
 		remark += "; changes known after apply"
 	case predicted == nil && !change.KeepsContent():
 		remark += notComparable
-		fields, asked := unlike(ctx, s, change, change.Live)
-		lines = display.ViewOf(s.Marks(), change).FieldDifferences(fields, change.Live, asked)
+		fields, asked := unlike(ctx, s, change, live)
+		lines = display.ViewOf(s.Marks(), change).FieldDifferences(fields, live, asked)
 	case len(lines) == 0:
 		remark += noDifference
 	}

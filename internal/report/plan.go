@@ -178,6 +178,9 @@ func (r resourceChange) component(resource Resource, secrets []any, noValues boo
 	if err != nil {
 		return c, fmt.Errorf("%s: %w", r.Address, err)
 	}
+	if before.Status == "HelmRelease" && resource.Action == "update" {
+		before.useKeysOf(after)
+	}
 	switch {
 	case r.isSensitive("changes"):
 		c.Note = "The objects are sensitive."

@@ -17,10 +17,15 @@ import (
 // the record is left from before a return to Helm.
 func findFor(ctx context.Context, s *session.Access, id component.Identity, prior *record.Prior) (record.Found, error) {
 	f, err := record.Find(ctx, s, id)
-	if err != nil || prior == nil || prior.Private.Release == nil || record.TakingOver(f.Record) {
+	if err != nil || prior == nil || prior.Private.Release == nil {
 		return f, err
 	}
-	ofRelease, err := recordOfRelease(ctx, s, id, f.Owner, prior.Private.Release)
+	if record.TakingOver(f.Record) {
+		continued := *f.Record
+		f.Record = &continued
+		return f, addReleaseSecrets(ctx, s, f.Record)
+	}
+	ofRelease, err := recordOfRelease(ctx, s, id, f.Owner, prior.Private)
 	if ofRelease == nil {
 		return f, err
 	}
@@ -32,6 +37,12 @@ func findFor(ctx context.Context, s *session.Access, id component.Identity, prio
 	ofRelease.Instance = cmp.Or(prior.Private.Instance, ofRelease.Instance)
 	f.Record = ofRelease
 	return f, nil
+}
+
+// findAfresh is [findFor] for a refresh, which finds out again which objects a Helm release has.
+func findAfresh(ctx context.Context, s *session.Access, id component.Identity, prior record.Prior) (record.Found, error) {
+	prior.Private.Inventory = nil
+	return findFor(ctx, s, id, &prior)
 }
 
 // checkReturned fails unless Helm has marked an object of an existing component as part of the release. Otherwise,

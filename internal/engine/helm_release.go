@@ -2,22 +2,17 @@ package engine
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/uuid"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
-	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
@@ -26,8 +21,9 @@ import (
 // nil if the release does not exist. The record only exists in memory, with inventory, revision and keyed
 // hashes. Its key derives from the content of Helm's own Secret.
 func recordOfRelease(
-	ctx context.Context, s *session.Access, id component.Identity, owner component.Owner, ref *record.Release,
+	ctx context.Context, s *session.Access, id component.Identity, owner component.Owner, private record.Private,
 ) (*record.Record, error) {
+	ref := private.Release
 	found, err := release.Find(ctx, s.ProviderCluster(), ref.Namespace, ref.Name)
 	if err != nil {
 		return nil, s.ConnectionError(err)
@@ -35,65 +31,72 @@ func recordOfRelease(
 	if found == nil || found.Uninstalled() {
 		return nil, nil
 	}
-	c := component.Component{
-		Namespace: id.Namespace, Name: id.Name, Content: component.Content{
-			TargetNamespace: found.Namespace, Defaults: component.Defaults{Delete: component.DeleteDelete},
-		},
-	}
-	wants, rendered, err := wantsOfRelease(ctx, s, c, found)
+	history, err := readHistory(s, id, found)
 	if err != nil {
 		return nil, err
 	}
-	// A plan shows the objects as they are rendered, without the namespaces that only the cluster knows.
-	shown, err := preview.ValuesOf(rendered, int64(found.Revision), nil, display.Masker{Key: found.Key})
-	if err != nil {
-		return nil, err
-	}
+	newest := history.revisions[0]
 	rec := &record.Record{
 		Namespace: id.Namespace, Name: id.Name, OwnerID: owner.ID, Key: found.Key, Instance: string(uuid.NewUUID()),
-		Phase: record.Pending, Reason: record.StatusHelmRelease, Revision: int64(found.Revision), Generation: 1, HookRun: record.HookRun{
-			Generation: 1,
-		},
-		Installed: found.Deployed(), Install: found.Revision == 1, Chart: true, ChartName: found.Chart,
-		Artifact: record.Artifact{Revision: found.ChartVersion}, Inputs: inputsOfRelease(found, wants),
-		MaskedValues: shown.MaskedValues, Intended: shown.Intended, Release: ref, ReleaseValues: desired.ValuesDigest(found.Values),
-		ReleaseInput: found.Values,
+		Phase: record.Pending, Reason: record.StatusHelmRelease, Revision: int64(found.Revision), Generation: 1,
+		Installed: found.WasDeployed, Install: history.isInstall(), Chart: true, ChartName: found.Chart,
+		Artifact: record.Artifact{Revision: found.ChartVersion}, Inputs: inputsOfRelease(found.Release, history.wants()),
+		MaskedValues: maps.Clone(newest.shown.MaskedValues), Intended: map[string]string{},
+		Release: ref, ReleaseValues: desired.ValuesDigest(found.Values),
+		ReleaseInput: found.Values, ReleaseSecrets: history.noteSecrets(s), ReleaseByHelm4: found.ByHelm4,
 	}
-	for _, hook := range rendered.Hooks {
+	// Otherwise, the hooks of an upgrade are due, even if the first apply ends before it comes to them.
+	if found.Deployed() || !found.WasDeployed {
+		rec.HookRun.Generation = rec.Generation
+	}
+	for _, hook := range newest.rendered.Hooks {
+		rec.Intended[hook.InventoryKey()] = newest.shown.Intended[hook.InventoryKey()]
 		if !hook.IsTwin() {
 			rec.Hooks = append(rec.Hooks, record.Hook{Event: hook.Event, Key: hook.Key, Object: hook.Object.Object})
 		}
 	}
-	stamps := record.Stamper{Key: rec.Key, Generation: rec.Generation}
-	for _, want := range wants {
-		if want.Policies.Reconcile != component.ReconcileOnObjectChange && !found.Deployed() {
-			// Without a successful deployment, nothing tells which hooks have run.
-			delete(rec.Intended, want.Key)
-			continue
+	manifests, err := history.inventory(ctx, s, private)
+	if err != nil {
+		return nil, err
+	}
+	for _, manifest := range manifests {
+		enterReleased(rec, manifest)
+		if manifest.Hook == nil && manifest.helmRevision != newest {
+			rec.ReleaseOutdated = true
 		}
-		rec.Inventory = append(rec.Inventory, itemOfRelease(want, stamps, shown.Objects[want.Key]))
 	}
 	return rec, nil
 }
 
-// wantsOfRelease returns the objects of a Helm release. It ignores violations of the rules for
-// components, which the plan reports for the chart.
-func wantsOfRelease(
-	ctx context.Context, s *session.Access, c component.Component, found *release.Release,
-) ([]*component.Want, *desired.Rendered, error) {
-	output, err := helm.Released{
-		Chart: found.Chart, Version: found.ChartVersion, Manifest: found.Manifest, Hooks: found.Hooks, CRDs: found.CRDs,
-	}.Render(spec.Input{
-		Release:          spec.Release{Name: found.Name, Namespace: found.Namespace, Revision: found.Revision, IsInstall: found.Revision == 1},
-		AnnotationPrefix: s.Options.AnnotationPrefix,
-	})
-	if output == nil {
-		return nil, nil, fault.ComponentErrorf("The Helm release cannot be read", "Release %s: %w", found, err)
+// enterReleased adds an object to the record of a release.
+func enterReleased(rec *record.Record, m *releasedManifest) {
+	item := itemOfRelease(m.Want, record.Stamper{Key: rec.Key, Generation: rec.Generation}, m.shown.Objects[m.Key])
+	if m.Hook != nil && !rec.Installed {
+		item.Digest = "" // The hook has failed, and runs again.
+	} else {
+		rec.Intended[m.Key] = m.shown.Intended[m.Key]
 	}
-	rendered, _ := desired.FromManifests(s, c, output)
-	rendered = rendered.WithAutoscalers(c.ObjectNamespace())
-	wants, _, err := observe.Resolve(ctx, s, c, rendered.Wants)
-	return wants, rendered, err
+	delete(rec.MaskedValues, m.Key)
+	if masked := m.shown.MaskedValues[m.Key]; masked != nil {
+		rec.MaskedValues[m.Key] = masked
+	}
+	rec.Inventory = append(rec.Inventory, item)
+}
+
+// addReleaseSecrets lets a takeover that continues mask what its first plan has masked.
+func addReleaseSecrets(ctx context.Context, s *session.Access, rec *record.Record) error {
+	found, err := release.Find(ctx, s.ProviderCluster(), rec.Release.Namespace, rec.Release.Name)
+	if err != nil {
+		return s.ConnectionError(err)
+	}
+	if found == nil {
+		return nil
+	}
+	history, err := readHistory(s, rec.Identity(), found)
+	if err == nil {
+		rec.ReleaseSecrets = history.noteSecrets(s)
+	}
+	return err
 }
 
 // itemOfRelease returns the inventory entry of an object that Helm has applied. Hooks count as

@@ -36,7 +36,7 @@ type Refreshed struct {
 func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior record.Prior) (*Refreshed, error) {
 	ctx, done := e.reads.keep(ctx, id)
 	defer done()
-	here, err := findFor(ctx, e.access, id, &prior)
+	here, err := findAfresh(ctx, e.access, id, prior)
 	if err != nil {
 		return nil, err
 	}

@@ -24,7 +24,7 @@ func supersede(ctx context.Context, s *session.Access, rec *record.Record, owner
 	if !record.TakingOver(rec) {
 		return nil
 	}
-	by := "component " + rec.Namespace + "/" + rec.Name
+	by := rec.Namespace + "/" + rec.Name
 	if err := release.Supersede(ctx, s.ProviderCluster(), rec.Release.Namespace, rec.Release.Name, by); err != nil {
 		return s.ConnectionError(err)
 	}

@@ -50,6 +50,13 @@ func (pl Planner) previewAsIs(ctx context.Context, req desired.Request, found ma
 		return v, err
 	}
 	v, err = pl.revision(ctx, v, found)
+	if err != nil {
+		return v, err
+	}
+	if keys := v.RenamedKeys(); len(keys) > 0 {
+		v.Baseline = v.Baseline.WithKeys(keys)
+		v, err = pl.revision(ctx, v, found)
+	}
 	if err == nil && v.Baseline.Prior != nil && v.Baseline.Prior.Private.Intended != nil {
 		v, err = pl.sameOrNext(ctx, v, found)
 	}
@@ -95,7 +102,7 @@ func (pl Planner) sameOrNext(ctx context.Context, v preview.Preview, found map[s
 	if v.Desired.Rendered.Chart { // Other manifests contain what their author wants.
 		v.Planned = v.Planned.WithLeftOut(v.Baseline)
 	}
-	same := v.IsRecordedRevision()
+	same := v.IsRecordedRevision() && !record.IsUnfinishedUpgrade(v.Baseline.Record)
 	if same && !v.MayUpgrade() && !v.MayCountInputs() {
 		return v, nil
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -49,6 +50,11 @@ func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *r
 	}
 	of := release.Of(live.GetAnnotations())
 	return of == "" || of == rec.Release.Namespace+"/"+rec.Release.Name
+}
+
+// IsFailedHelmHook reports whether a live object is a hook that has failed.
+func IsFailedHelmHook(live *unstructured.Unstructured) bool {
+	return release.IsHook(live) && diagnosis.HasFailed(live)
 }
 
 // KeepPolicies copies the annotations of policies from one object to another. Neither Helm nor the

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -58,5 +59,10 @@ func ReadMark(s *session.Access, item *record.Item, live *unstructured.Unstructu
 	policies, problems := component.PoliciesOf(live, s.Options.AnnotationPrefix, component.Defaults{Delete: item.DeletePolicy})
 	if len(problems) == 0 && policies.DeleteExplicit && policies.Delete != component.DeleteDelete {
 		item.DeletePolicy, item.DeleteExplicit = policies.Delete, true
+	}
+	// Helm does not prune an object whose live annotation keeps it, whatever the manifest says.
+	annotations := live.GetAnnotations()
+	if release.Of(annotations) != "" && component.PolicyOn(annotations, s.Options.AnnotationPrefix) == component.DeleteOrphan {
+		item.DeletePolicy, item.DeleteExplicit = component.DeleteOrphan, true
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // Record is what the provider knows about one component. Only Hooks, Tests, Generated, Successors and
@@ -83,8 +84,14 @@ type Record struct {
 	KeptFields []component.KeptField `json:"keptFields,omitempty"`
 	// ReleaseValues identifies the values of the Helm release that this record stands for.
 	ReleaseValues string `json:"-"`
-	// ReleaseInput holds those values themselves, so that the plan can mask them. They may be secret.
+	// ReleaseInput holds those values themselves, which may be secret.
 	ReleaseInput map[string]any `json:"-"`
+	// ReleaseSecrets finds the values and secrets of all revisions of the release that may still have objects.
+	ReleaseSecrets *redact.Redactor `json:"-"`
+	// ReleaseOutdated means that some objects are still those of an earlier revision, which may have had other values.
+	ReleaseOutdated bool `json:"-"`
+	// ReleaseByHelm4 means that Helm 4 has written the release.
+	ReleaseByHelm4 bool `json:"-"`
 	// Regenerated is the attribute regenerate for which values were generated last.
 	Regenerated map[string]string `json:"regenerated,omitempty"`
 

@@ -44,6 +44,12 @@ func TakingOver(rec *Record) bool { return rec != nil && rec.Release != nil }
 // been taken over yet.
 func IsRelease(rec *Record) bool { return TakingOver(rec) && rec.Reason == StatusHelmRelease }
 
+// IsUnfinishedUpgrade reports whether the record stands for a Helm release that was deployed once, but not
+// with its newest revision.
+func IsUnfinishedUpgrade(rec *Record) bool {
+	return IsRelease(rec) && rec.HookRun.Generation < rec.Generation
+}
+
 // HeldBy returns " by ", followed by who runs or ran the last apply. It is empty if nobody is
 // known.
 func HeldBy(rec *Record) string {

@@ -27,7 +27,7 @@ const (
 	ManagedByHelm = `.metadata.labels.app.kubernetes.io/managed-by: "Helm"`
 )
 
-// Release is the newest revision of a Helm release.
+// Release is a revision of a Helm release.
 type Release struct {
 	Namespace, Name string
 	Revision        int
@@ -45,8 +45,10 @@ type Release struct {
 	CRDs     []string
 	// Key is derived from the whole content, so that only those who can read the release know it.
 	Key []byte
-	// ByTerraform means that a helm_release has written one of the revisions.
-	ByTerraform bool
+	// ByHelm4 means that Helm 4 has written the revision.
+	ByHelm4 bool
+	// deleted means that Helm has uninstalled the revision, whatever its status is now.
+	deleted bool
 }
 
 // String returns "namespace/name".
@@ -59,24 +61,6 @@ func (r *Release) Deployed() bool { return r.Status == helm.StatusDeployed.Strin
 // Uninstalled reports whether Helm has uninstalled the release but kept its history.
 func (r *Release) Uninstalled() bool {
 	return r.Status == helm.StatusUninstalled.String() || r.Status == helm.StatusUninstalling.String()
-}
-
-// Find reads the newest revision of a release. It returns nil if there is none.
-func Find(ctx context.Context, c *cluster.Cluster, namespace, name string) (*Release, error) {
-	history, err := secretsOf(ctx, c, namespace, name)
-	secret := newest(history)
-	if err != nil || secret == nil {
-		return nil, err
-	}
-	found, err := decode(secret)
-	if err != nil {
-		return nil, fmt.Errorf("the Helm release %s/%s cannot be read: %w", namespace, name, err)
-	}
-	r, err := of(found)
-	if err == nil {
-		r.ByTerraform = slices.ContainsFunc(history, func(revision unstructured.Unstructured) bool { return ByTerraform(&revision) })
-	}
-	return r, err
 }
 
 // ByTerraform reports whether the Helm provider for Terraform has written an object.
@@ -116,7 +100,7 @@ func Remove(ctx context.Context, c *cluster.Cluster, namespace, name string) err
 	return nil
 }
 
-// Supersede marks a release as taken over, so that Helm neither upgrades it nor deletes its
+// Supersede marks a release as taken over by a component, so that Helm neither upgrades it nor deletes its
 // objects. The mark is Helm's status "uninstalled": a release with the status "superseded" can
 // still be upgraded and deleted.
 func Supersede(ctx context.Context, c *cluster.Cluster, namespace, name, by string) error {
@@ -142,27 +126,32 @@ func supersede(ctx context.Context, c *cluster.Cluster, revision *unstructured.U
 	if err != nil {
 		return err
 	}
-	found.SetStatus(helm.StatusUninstalled, "superseded by "+by)
-	if err := encode(revision, found); err != nil {
+	found.SetStatus(helm.StatusUninstalled, takenOverBy+by)
+	if err := encode(revision, &found.Release); err != nil {
 		return err
 	}
 	_, err = c.Replace(ctx, secrets, revision, cluster.Persist)
 	return err
 }
 
-func of(found *helm.Release) (*Release, error) {
+// releaseIn returns the revision in a Secret.
+func releaseIn(secret *unstructured.Unstructured) (*Release, error) {
+	found, err := decode(secret)
+	if err != nil {
+		return nil, err
+	}
 	if found.Info == nil {
 		return nil, errors.New("it has no status")
 	}
-	text, err := json.Marshal(found)
+	text, err := json.Marshal(&found.Release)
 	if err != nil {
 		return nil, err
 	}
 	key := sha256.Sum256(text)
 	r := &Release{
 		Namespace: found.Namespace, Name: found.Name, Revision: found.Version, Status: found.Info.Status.String(),
-		Description: found.Info.Description,
-		Manifest:    found.Manifest, Key: key[:],
+		Description: found.Info.Description, ByHelm4: found.ApplyMethod != "", deleted: !found.Info.Deleted.IsZero(),
+		Manifest: found.Manifest, Key: key[:],
 	}
 	if found.Chart != nil && found.Chart.Metadata != nil {
 		r.Chart, r.ChartVersion = found.Chart.Metadata.Name, found.Chart.Metadata.Version
@@ -198,4 +187,9 @@ func Of(annotations map[string]string) string {
 		return ""
 	}
 	return strings.TrimPrefix(annotations[NamespaceAnnotation]+"/"+annotations[NameAnnotation], "/")
+}
+
+// IsHook reports whether a live object is a hook, and no regular object of any release.
+func IsHook(live *unstructured.Unstructured) bool {
+	return live.GetAnnotations()[helm.HookAnnotation] != "" && Of(live.GetAnnotations()) == ""
 }

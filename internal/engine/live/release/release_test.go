@@ -32,14 +32,6 @@ func secretWith(entry string) *unstructured.Unstructured {
 	return secret
 }
 
-func releaseIn(secret *unstructured.Unstructured) (*Release, error) {
-	found, err := decode(secret)
-	if err != nil {
-		return nil, err
-	}
-	return of(found)
-}
-
 func TestARevisionKeepsItsContentWithAnyStatus(t *testing.T) {
 	secret := secretWith(packed(t, `{"name": "web", "namespace": "shop", "version": 3, "info": {}, "config": {"size": 10000000}, "manifest": "m", "hooks": [{"manifest": "h"}],
 		"chart": {"metadata": {"name": "app", "version": "1.0.0"}, "files": [{"name": "crds/a.yaml", "data": "Yw=="}, {"name": "README.md"}]}}`))
@@ -52,7 +44,7 @@ func TestARevisionKeepsItsContentWithAnyStatus(t *testing.T) {
 			t.Fatal(err)
 		}
 		revision.SetStatus(status, "why")
-		if err := encode(secret, revision); err != nil {
+		if err := encode(secret, &revision.Release); err != nil {
 			t.Fatal(err)
 		}
 		got, err := releaseIn(secret)
@@ -63,7 +55,7 @@ func TestARevisionKeepsItsContentWithAnyStatus(t *testing.T) {
 			Namespace: "shop", Name: "web", Revision: 3, Status: status.String(), Description: "why", Chart: "app", ChartVersion: "1.0.0",
 			Values: map[string]any{"size": int64(10000000)}, Manifest: "m", Hooks: []string{"h"}, CRDs: []string{"c"},
 		}
-		if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(Release{}, "Key")); diff != "" {
+		if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(Release{}, "Key", "deleted")); diff != "" {
 			t.Error(diff)
 		}
 		if got.Deployed() != is.deployed || got.Uninstalled() != is.uninstalled || secret.GetLabels()["status"] != want.Status {

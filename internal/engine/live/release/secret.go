@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
 
 	helm "helm.sh/helm/v3/pkg/release"
 	corev1 "k8s.io/api/core/v1"
@@ -47,21 +46,15 @@ func secretsOf(ctx context.Context, c *cluster.Cluster, namespace, name string) 
 	return list, nil
 }
 
-// newest returns the Secret of the newest revision; nil if there is none.
-func newest(list []unstructured.Unstructured) *unstructured.Unstructured {
-	var last *unstructured.Unstructured
-	highest := -1
-	for i := range list {
-		version, err := strconv.Atoi(list[i].GetLabels()["version"])
-		if err == nil && version > highest {
-			last, highest = &list[i], version
-		}
-	}
-	return last
+// stored is the content of a Secret.
+type stored struct {
+	helm.Release
+	// ApplyMethod is set by Helm 4, and never by Helm 3.
+	ApplyMethod string `json:"apply_method"`
 }
 
 // decode reads the revision in a Secret. Its errors do not quote the content.
-func decode(secret *unstructured.Unstructured) (*helm.Release, error) {
+func decode(secret *unstructured.Unstructured) (*stored, error) {
 	text, _, _ := unstructured.NestedString(secret.Object, "data", contentKey)
 	once, err := base64.StdEncoding.DecodeString(text)
 	if err != nil || len(once) == 0 {
@@ -79,7 +72,7 @@ func decode(secret *unstructured.Unstructured) (*helm.Release, error) {
 	if err != nil {
 		return nil, fmt.Errorf("its Secret %s: %w", secret.GetName(), err)
 	}
-	found := &helm.Release{}
+	found := &stored{}
 	if json.Unmarshal(content, found) != nil {
 		return nil, errors.New("its content is not in the format of Helm 3")
 	}

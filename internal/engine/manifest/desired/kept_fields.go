@@ -115,7 +115,7 @@ func (req Request) withKeptCertificates(ids []string, rendered *Rendered) []stri
 
 // isSameRelease reports whether the component takes over a Helm release with its version and values.
 func (req Request) isSameRelease(rendered *Rendered) bool {
-	return req.IsRelease() && req.Record.Artifact.Revision == rendered.Artifact.Revision &&
+	return req.IsRelease() && !req.Record.ReleaseOutdated && req.Record.Artifact.Revision == rendered.Artifact.Revision &&
 		req.Record.ReleaseValues == ValuesDigest(req.Inputs.Values)
 }
 

@@ -2,6 +2,7 @@ package notice
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
@@ -56,8 +58,21 @@ func Takeover(p preview.Preview) []Notice {
 		lines = append(lines, " Helm has not finished the release: it failed, or Helm is still working on it. "+
 			"Before you apply, wait until Helm has finished. Hooks run again.")
 	}
+	if record.IsUnfinishedUpgrade(p.Baseline.Record) {
+		lines = append(lines, " Helm has not finished the release: its last upgrade or rollback failed, or Helm is still working on it. "+
+			"Before you apply, wait until Helm has finished. The takeover counts as an upgrade, also for hooks.")
+	}
+	if p.Baseline.Record.ReleaseByHelm4 && p.Desired.Rendered.Chart && p.Component.HelmVersion != 4 && changesManifests(p) {
+		lines = append(lines, " Helm 4 has written the release, but the component renders the chart with Helm 3. "+
+			"If you do not expect the changes in this plan, set helm_version = 4.")
+	}
 	title := fmt.Sprintf("The Helm release %s/%s will be taken over by component %s", of.Namespace, of.Name, p.Component)
 	return append(whole(topicTakeover, fault.Warning{Title: title, Lines: lines}), whole(topicTakeover, droppedValues(p)...)...)
+}
+
+// changesManifests reports whether a takeover changes objects for another reason than drift.
+func changesManifests(p preview.Preview) bool {
+	return p.Planned.Revision > p.Baseline.Record.Revision && !maps.Equal(p.Baseline.Shown(), p.Planned.Objects)
 }
 
 // droppedValues returns a warning if the release has values, and the component has none, or lacks secret ones.

@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"cmp"
 	"maps"
 	"strings"
 
@@ -23,13 +24,32 @@ func (d *describer) takes() int {
 // ReleasedValues returns the values of the Helm release that the plan takes over, or nil. Helm does not
 // say which of them are sensitive, so the plan prints none.
 func (p Preview) ReleasedValues() *redact.Redactor {
-	if !p.Baseline.IsRelease() {
+	if !p.Baseline.IsTakingOver() {
 		return nil
 	}
-	values := redact.New()
-	values.AddChoices(p.Baseline.Record.ReleaseInput)
-	values.Allow(p.Component.Namespace, p.Component.Name)
-	return values
+	return p.Baseline.Record.ReleaseSecrets
+}
+
+// RenamedKeys returns the planned keys that differ from those of an imported Helm release, by the imported key.
+// The key of a custom resource depends on whether the chart has its CRD, and Helm does not record those of subcharts.
+func (p Preview) RenamedKeys() map[string]object.ID {
+	if !p.Baseline.IsTakingOver() || p.Baseline.IsCreate() {
+		return nil
+	}
+	renamed, imported := map[string]object.ID{}, p.Baseline.Prior.Private.Items()
+	for _, want := range p.Desired.Rendered.Wants {
+		if _, same := imported[want.Key]; same {
+			continue
+		}
+		placed := want.ID
+		placed.Namespace = cmp.Or(placed.Namespace, p.Component.ObjectNamespace())
+		for key, item := range imported {
+			if p.Planned.Objects[key] == "" && (item.ID == want.Key || item.ID == placed.String()) {
+				renamed[key] = want.ID
+			}
+		}
+	}
+	return renamed
 }
 
 // MaskAlike returns prior state with the masks of the component, where the values are equal. Helm

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
@@ -162,8 +163,14 @@ func (p Preview) withoutNewNames(steps []desired.EventHook) []desired.EventHook 
 
 // IsRecordedRevision reports whether the manifests are those of the recorded revision. At a takeover,
 // hooks with generated values do not count: Helm has run them with values that it did not keep.
+// Neither do the objects in the crds/ of subcharts, which Helm does not record.
 func (p Preview) IsRecordedRevision() bool {
 	before, after := maps.Clone(p.IntendedBefore()), maps.Clone(p.Planned.Intended)
+	for _, want := range p.Desired.Rendered.Wants {
+		if p.Baseline.IsTakingOver() && want.Origin.Folder == object.ChartCRDs && before[want.Key] == "" {
+			delete(after, want.Key)
+		}
+	}
 	if p.Baseline.IsRelease() && p.Baseline.Record.Installed {
 		for _, want := range p.Desired.Rendered.Wants {
 			if want.Hook != nil && want.Unstable != "" {

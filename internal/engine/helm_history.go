@@ -1,0 +1,100 @@
+package engine
+
+import (
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/helm"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// helmHistory is the history of a Helm release, with the objects of its revisions.
+type helmHistory struct {
+	*release.History
+	component component.Component
+	// revisions begin with the newest.
+	revisions []*helmRevision
+}
+
+// helmRevision has the objects of a revision as a plan shows them: without the namespaces that only the cluster knows.
+type helmRevision struct {
+	rendered *desired.Rendered
+	shown    preview.Planned
+}
+
+// readHistory parses the manifests of a release. Only those of the newest revision must be readable.
+func readHistory(s *session.Access, id component.Identity, found *release.History) (*helmHistory, error) {
+	h := &helmHistory{History: found, component: component.Component{
+		Namespace: id.Namespace, Name: id.Name, Content: component.Content{
+			TargetNamespace: found.Namespace, Defaults: component.Defaults{Delete: component.DeleteDelete},
+		},
+	}}
+	for _, r := range append([]*release.Release{found.Release}, found.Earlier...) {
+		if revision, err := h.read(s, r); err == nil {
+			h.revisions = append(h.revisions, revision)
+		} else if r == found.Release {
+			return nil, err
+		}
+	}
+	return h, nil
+}
+
+// isInstall reports whether the newest revision counts as an installation.
+func (h *helmHistory) isInstall() bool { return !h.WasDeployed || h.Revision == 1 }
+
+// read returns the objects of one revision. It ignores violations of the rules for components, which
+// the plan reports for the chart.
+func (h *helmHistory) read(s *session.Access, r *release.Release) (*helmRevision, error) {
+	output, err := helm.Released{
+		Chart: r.Chart, Version: r.ChartVersion, Manifest: r.Manifest, Hooks: r.Hooks, CRDs: r.CRDs,
+	}.Render(spec.Input{
+		Release:          spec.Release{Name: h.Name, Namespace: h.Namespace, Revision: r.Revision, IsInstall: h.isInstall()},
+		AnnotationPrefix: s.Options.AnnotationPrefix,
+	})
+	if output == nil {
+		return nil, fault.ComponentErrorf("The Helm release cannot be read", "Release %s: %w", r, err)
+	}
+	rendered, _ := desired.FromManifests(s, h.component, output)
+	rendered = rendered.WithAutoscalers(h.component.ObjectNamespace())
+	shown, err := preview.ValuesOf(rendered, int64(r.Revision), nil, display.Masker{Key: h.Key})
+	return &helmRevision{rendered: rendered, shown: shown}, err
+}
+
+// wants returns the objects and hooks of all revisions.
+func (h *helmHistory) wants() []*component.Want {
+	var wants []*component.Want
+	for _, revision := range h.revisions {
+		wants = append(wants, revision.rendered.Wants...)
+		for _, hook := range revision.rendered.Hooks {
+			wants = append(wants, hook.Want)
+		}
+	}
+	return wants
+}
+
+// noteSecrets keeps the secrets in the Secrets of all revisions out of messages. It returns a search for
+// them and for all values, because Helm does not say which values are sensitive.
+func (h *helmHistory) noteSecrets(s *session.Access) *redact.Redactor {
+	hidden := redact.New()
+	hidden.Allow(h.component.Namespace, h.component.Name)
+	hidden.AddChoices(h.Values)
+	for _, earlier := range h.Earlier {
+		hidden.AddChoices(earlier.Values)
+	}
+	var keys []string
+	for _, revision := range h.revisions {
+		keys = append(keys, revision.shown.Keys()...)
+	}
+	for _, want := range h.wants() {
+		texts := object.SecretsIn(want.Object, keys)
+		hidden.AddChoices(texts)
+		s.Secrets.AddChoices(texts)
+	}
+	return hidden
+}

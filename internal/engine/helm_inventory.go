@@ -1,0 +1,147 @@
+package engine
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
+)
+
+// releasedManifest is an object as one revision of a Helm release has it.
+type releasedManifest struct {
+	*component.Want
+	*helmRevision
+}
+
+// releasedObject has the manifests of one object, the newest first.
+type releasedObject []*releasedManifest
+
+// inventory returns the objects that belong to the release, each with the manifest that Helm has applied last.
+//
+// Helm does not record how far an unfinished revision has come, so a refresh asks the live objects. Plan and
+// apply find its answer in private state, because planned values must not depend on the cluster.
+func (h *helmHistory) inventory(ctx context.Context, s *session.Access, private record.Private) ([]*releasedManifest, error) {
+	objects, err := h.objects(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	refreshed := private.Items()
+	applied, err := parallel.Map(ctx, s.Options.Workers, objects, func(ctx context.Context, o releasedObject) (*releasedManifest, error) {
+		switch {
+		case len(o) == 1 && h.isCertain(o):
+			return o[0], nil
+		case len(refreshed) > 0:
+			return o.asRefreshed(refreshed, private), nil
+		}
+		item := record.ItemOf(o[0].Want)
+		live, err := observe.GetItem(ctx, s, &item)
+		if err != nil && cluster.ReasonOf(err) != cluster.Forbidden {
+			return nil, err
+		}
+		if h.isCertain(o) || h.owns(s, o[0].Want, live) {
+			return o.closestTo(live), nil
+		}
+		return nil, nil
+	})
+	return slices.DeleteFunc(applied, func(m *releasedManifest) bool { return m == nil }), err
+}
+
+// objects returns the objects of all revisions. Those before a deployed revision only add the hooks that it
+// lacks: a rollback leaves the Job of a failed migration behind, and the next upgrade must replace it.
+func (h *helmHistory) objects(ctx context.Context, s *session.Access) ([]releasedObject, error) {
+	var objects []releasedObject
+	positions := map[object.ID]int{}
+	for i, revision := range h.revisions {
+		wants, _, err := observe.Resolve(ctx, s, h.component, revision.rendered.Wants)
+		if err != nil {
+			return nil, err
+		}
+		replaced := i > 0 && h.Deployed()
+		for _, want := range wants {
+			at, known := positions[want.ID]
+			switch {
+			case replaced && (known || want.Hook == nil):
+				continue
+			case !known:
+				at, positions[want.ID] = len(objects), len(objects)
+				objects = append(objects, nil)
+			case objects[at][0].Policies.Delete == component.DeleteOrphan:
+				// A newer revision asks to keep the object, although it may not have reached it.
+				want.Policies.Delete, want.Policies.DeleteExplicit = component.DeleteOrphan, true
+			}
+			objects[at] = append(objects[at], &releasedManifest{want, revision})
+		}
+	}
+	return objects, nil
+}
+
+// isCertain reports whether an object is part of the release, however far Helm has come.
+func (h *helmHistory) isCertain(o releasedObject) bool {
+	if h.Deployed() {
+		return o[0].helmRevision == h.revisions[0]
+	}
+	return len(o) >= len(h.revisions) && !h.mayNotHaveRun(o[0].Want)
+}
+
+// mayNotHaveRun reports whether an object is a hook, or runs like one, in a release that was never deployed.
+func (h *helmHistory) mayNotHaveRun(want *component.Want) bool {
+	return !h.WasDeployed && want.Policies.Reconcile != component.ReconcileOnObjectChange
+}
+
+// owns reports whether a live object, which may be nil, shows that it belongs to the release. Helm does not mark hooks.
+func (h *helmHistory) owns(s *session.Access, want *component.Want, live *unstructured.Unstructured) bool {
+	if live == nil || s.Marks().OwnerOf(live).Hash != "" {
+		return false
+	}
+	if h.mayNotHaveRun(want) {
+		return want.Hook != nil && observe.IsFailedHelmHook(live)
+	}
+	return release.Of(live.GetAnnotations()) == h.String() || (want.Hook != nil && release.IsHook(live))
+}
+
+// closestTo returns the manifest that agrees best with the live object, or the oldest if that is nil.
+func (o releasedObject) closestTo(live *unstructured.Unstructured) *releasedManifest {
+	if live == nil {
+		return o[len(o)-1]
+	}
+	return slices.MaxFunc(o, func(a, b *releasedManifest) int { return agreement(a.Object, live) - agreement(b.Object, live) })
+}
+
+// agreement counts the values of a manifest that the live object has, less those that it lacks.
+func agreement(manifest, live *unstructured.Unstructured) int {
+	count := 0
+	for at, leaf := range jsonvalue.Leaves(manifest.Object) {
+		if value, has := jsonvalue.ValueAt(live.Object, at.Pointer()); has && object.LeafText(value) == object.LeafText(leaf) {
+			count++
+		} else {
+			count--
+		}
+	}
+	return count
+}
+
+// asRefreshed returns the manifest that the last refresh has chosen; nil if it has left out the object.
+func (o releasedObject) asRefreshed(items map[string]record.PrivateItem, private record.Private) *releasedManifest {
+	var listed *releasedManifest
+	for _, m := range o {
+		if _, has := items[m.Key]; !has {
+			continue
+		}
+		if m.shown.Intended[m.Key] == private.Intended[m.Key] && maps.Equal(m.shown.MaskedValues[m.Key], private.MaskedValues[m.Key]) {
+			return m
+		}
+		listed = m
+	}
+	return listed
+}

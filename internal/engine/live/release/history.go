@@ -1,0 +1,106 @@
+package release
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	helm "helm.sh/helm/v3/pkg/release"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+)
+
+// History is the newest revision of a release, with the earlier ones that may still have objects.
+type History struct {
+	*Release
+	// Earlier lead back to the revision that was deployed last, the newest first. If the newest revision
+	// itself is deployed, they are the failed ones right before it.
+	Earlier []*Release
+	// WasDeployed means that a revision has succeeded since the release was last uninstalled.
+	WasDeployed bool
+	// ByTerraform means that a helm_release has written one of the revisions.
+	ByTerraform bool
+}
+
+// Find reads a release. It returns nil if there is none.
+func Find(ctx context.Context, c *cluster.Cluster, namespace, name string) (*History, error) {
+	list, err := secretsOf(ctx, c, namespace, name)
+	if err != nil {
+		return nil, err
+	}
+	history, err := historyOf(list)
+	if err != nil {
+		return nil, fmt.Errorf("the Helm release %s/%s cannot be read: %w", namespace, name, err)
+	}
+	return history, nil
+}
+
+func historyOf(list []unstructured.Unstructured) (*History, error) {
+	list = slices.DeleteFunc(list, func(secret unstructured.Unstructured) bool { return numberOf(secret) == 0 })
+	if len(list) == 0 {
+		return nil, nil
+	}
+	slices.SortFunc(list, func(a, b unstructured.Unstructured) int { return numberOf(b) - numberOf(a) })
+	newest, err := releaseIn(&list[0])
+	if err != nil {
+		return nil, err
+	}
+	h := &History{Release: newest}
+	h.ByTerraform = slices.ContainsFunc(list, func(secret unstructured.Unstructured) bool { return ByTerraform(&secret) })
+	h.WasDeployed = newest.hasSucceeded(list[1:])
+	if newest.Deployed() || !h.WasDeployed {
+		h.addEarlier(list[1:])
+	}
+	return h, nil
+}
+
+// addEarlier reads as many of the older revisions as the history needs. They are sorted, the newest first.
+func (h *History) addEarlier(older []unstructured.Unstructured) {
+	for i := range older {
+		r, err := releaseIn(&older[i])
+		if err != nil {
+			// Helm also passes over a damaged revision. Its label still tells whether it was deployed.
+			r = &Release{Revision: numberOf(older[i]), Status: older[i].GetLabels()["status"]}
+		}
+		takenOver := strings.HasPrefix(r.Description, takenOverBy)
+		if !takenOver && (r.deleted || r.Uninstalled()) {
+			return
+		}
+		succeeded := r.hasSucceeded(older[i+1:])
+		if succeeded && h.Deployed() {
+			return
+		}
+		// A takeover overwrites the status. To repeat the hooks of an installation would be the greater harm.
+		h.Earlier, h.WasDeployed = append(h.Earlier, r), h.WasDeployed || succeeded || takenOver
+		if succeeded {
+			return
+		}
+	}
+}
+
+// takenOverBy begins the description of the revisions that [Supersede] has marked.
+const takenOverBy = "superseded by component "
+
+// unfinished matches Helm's descriptions of failed and pending revisions.
+var unfinished = regexp.MustCompile(`^((Release|Upgrade|Rollback) ".*" failed|Initial install underway|Preparing upgrade)`)
+
+// hasSucceeded reports whether Helm has finished a revision. A failed rollback supersedes the revision
+// before it, whether that was deployed or not. So a running release may have no deployed revision.
+func (r *Release) hasSucceeded(older []unstructured.Unstructured) bool {
+	if r.Status != helm.StatusSuperseded.String() {
+		return r.Deployed()
+	}
+	return !unfinished.MatchString(r.Description) && !slices.ContainsFunc(older, func(secret unstructured.Unstructured) bool {
+		return secret.GetLabels()["status"] == helm.StatusDeployed.String()
+	})
+}
+
+// numberOf returns the number of the revision in a Secret; zero if it has none.
+func numberOf(secret unstructured.Unstructured) int {
+	number, _ := strconv.Atoi(secret.GetLabels()["version"])
+	return number
+}

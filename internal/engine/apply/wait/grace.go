@@ -37,7 +37,7 @@ func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstruc
 
 // see enters the current version of the object.
 func (t *Target) see(live *unstructured.Unstructured) {
-	t.last, t.Result = live, status.Of(live, t.hints)
+	t.last, t.Result = live, t.earlier.Tolerate(live, status.Of(live, t.hints))
 	if t.fresh && status.MayGetConditions(live, t.hints) || t.written && status.MayBeStale(live, t.hints) {
 		t.Result = unanswered
 	}

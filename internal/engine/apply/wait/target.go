@@ -25,6 +25,8 @@ type Target struct {
 
 	last  *unstructured.Unstructured
 	hints status.Hints
+	// earlier is the failure that the object had before the apply, which may bring the correction.
+	earlier status.Failure
 	// fresh and written report whether the object gets a grace for its first condition, and for a renewed
 	// status. It lasts until graceEnd.
 	fresh, written bool
@@ -57,6 +59,7 @@ func (w *Waiter) Target(ctx context.Context, change *decide.Change, live *unstru
 	}
 	t.UID, t.fresh = live.GetUID(), w.expectsConditions(ctx, t, live)
 	t.written = change.Action != decide.Keep && change.Action != decide.Await
+	t.earlier = status.RecoverableFailure(change.Live, t.hints)
 	t.see(live)
 	return t, err
 }

@@ -242,11 +242,16 @@ func (s *Snapshot) judge(first *record.Record, held lease) {
 		s.Result, s.Cause = Failed, rolledBack
 	case rec.Counts.Applies < first.Counts.Applies:
 		s.Result, s.Cause = Failed, "The apply has ended before it changed an object."
-	case slices.ContainsFunc(objects, func(o Object) bool { return !o.Done && o.State == string(status.Failed) }):
+	case slices.ContainsFunc(objects, s.endsWait):
 		s.Result = Failed
 	case slices.ContainsFunc(objects, func(o Object) bool { return !o.Done }):
 		s.Result = Waiting
 	default:
 		s.Result = Ready
 	}
+}
+
+// endsWait reports whether an object has failed, unless the last apply came later and may have corrected the cause.
+func (s *Snapshot) endsWait(o Object) bool {
+	return !o.Done && o.State == string(status.Failed) && !status.FailedBefore(o.Live, s.Record.Updated)
 }

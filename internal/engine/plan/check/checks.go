@@ -57,6 +57,7 @@ var checks = checklist{
 	{run: ofPreview(notice.WriteOnlyAfterEdit), when: inEmptyPlans},
 	{run: ofPreview(notice.KeptInState), when: withChanges | inEmptyPlans},
 	{run: addedByHand, when: withChanges | inEmptyPlans, needsObjects: notice.IsEdited},
+	{run: keptEdits, when: atPlan},
 	{run: awaitedObjects, when: withChanges | inEmptyPlans},
 	{run: ofPreview(notice.KeepsRunning), when: withChanges},
 	{run: restoredPatches, when: withChanges},
@@ -110,6 +111,10 @@ func serverWarnings(_ context.Context, f *findings) []notice.Notice {
 
 func addedByHand(ctx context.Context, f *findings) []notice.Notice {
 	return notice.AddedByHand(ctx, f.Access, f.Preview, f.Changes)
+}
+
+func keptEdits(_ context.Context, f *findings) []notice.Notice {
+	return notice.EditsKept(f.Preview, f.Changes)
 }
 
 func awaitedObjects(_ context.Context, f *findings) []notice.Notice { return f.Others.Notices }

@@ -14,6 +14,7 @@ var topics = []*topic{
 	topicFieldsReset,
 	topicAddedByHand,
 	topicFieldsContested,
+	topicEditsKept,
 	topicValuesReplaced,
 	topicValuesStay,
 	topicChangedBeyondManifest,

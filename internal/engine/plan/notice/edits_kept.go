@@ -1,0 +1,47 @@
+package notice
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+var topicEditsKept = &topic{
+	title: "{n} {object|objects} of component {component} will keep secret values that were edited outside Terraform",
+	closing: " The apply does not reset these fields, because the templates now render the edited values, usually with lookup. " +
+		"If the edit was a mistake, restore the former values in the cluster before you apply.",
+}
+
+// EditsKept names the masked fields that have drifted, and that templates render with their live values. Their
+// masks change as they do for a repair.
+func EditsKept(p preview.Preview, changes []*decide.Change) []Notice {
+	if p.Baseline.Prior == nil || !p.Desired.Rendered.LookedUp {
+		return nil
+	}
+	var lines []string
+	for _, change := range changes {
+		refreshed := p.Baseline.Prior.Objects[change.Key]
+		if change.Live == nil || !strings.Contains(refreshed, fields.DriftedMask) {
+			continue
+		}
+		shown, _ := object.DecodeCanonical(refreshed) // The refresh has encoded it.
+		kept := slices.DeleteFunc(fields.MaskedPointers(shown), func(pointer string) bool {
+			mask, _ := jsonvalue.ValueAt(shown, pointer)
+			live, _ := jsonvalue.ValueAt(change.Live.Object, pointer)
+			planned, rendered := jsonvalue.ValueAt(change.Object.Object, pointer)
+			return mask != fields.DriftedMask || !rendered || object.LeafText(planned) != object.LeafText(live)
+		})
+		if len(kept) > 0 {
+			slices.Sort(kept)
+			lines = append(lines, fmt.Sprintf(" %s   %s", change.ID, display.FieldNames(kept)))
+		}
+	}
+	return noticePerLine(topicEditsKept, lines)
+}

@@ -7,7 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 )
 
-const gitOpsTitle = "Annotations of Argo CD or Flux have no effect"
+const gitOpsTitle = "Annotations of Helm, Argo CD or Flux have no effect"
 
 func (s *story) wantNoGitOpsWarning() {
 	s.Helper()
@@ -75,4 +75,48 @@ func TestAHookOfArgoCDGetsAWarningWithoutACluster(t *testing.T) {
 	s := newRig(t).story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {argocd.argoproj.io/hook: PostDelete}}}")
 	s.engine = engine.Offline(engine.Options{})
 	s.wantWarnings(gitOpsTitle, "hook: PostDelete   on ConfigMap/NAMESPACE/a")
+}
+
+func TestHelmHooksWarnOnlyOutsideAChart(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	for events, warns := range map[string]bool{
+		"pre-delete": true, "post-delete": true, "test": true, "test-success": true, "pre-rollback": true, "post-rollback": true,
+		"pre-install": false, "pre-delete, post-upgrade": false,
+	} {
+		manifests := configMap("other") + "\n---\n" + annotatedMap("a", "helm.sh/hook: '"+events+"'", "v")
+		r.chartStory("c", manifests).wantNoGitOpsWarning()
+		if s := r.story("c", manifests); warns {
+			s.wantWarnings(gitOpsTitle, "helm.sh/hook: "+events+"   on ConfigMap/NAMESPACE/a")
+		} else {
+			s.wantNoGitOpsWarning()
+		}
+	}
+}
+
+func TestDeletingWhatHelmKeepsOrFluxIgnoresGetsAWarning(t *testing.T) {
+	t.Parallel()
+	for tool, annotation := range map[string]string{"Helm": "helm.sh/resource-policy: keep", "Flux": "kustomize.toolkit.fluxcd.io/ssa: Ignore"} {
+		t.Run(tool, func(t *testing.T) {
+			t.Parallel()
+			s := newRig(t).story("c", annotatedMap("a", annotation, "v"))
+			s.mustApply()
+			s.compare(true, strings.Contains(s.deletionWarnings(), annotation))
+			s.write(configMap("other"))
+			s.wantWarnings(gitOpsTitle, annotation+"   on ConfigMap/NAMESPACE/a")
+			s.annotateAsAdvised("ConfigMap/a", s.planWarnings())
+			s.wantNoGitOpsWarning()
+			s.mustApply()
+			s.mustLive("ConfigMap/a")
+		})
+	}
+}
+
+func TestTheResourcePolicyOfAChartGetsNoWarning(t *testing.T) {
+	t.Parallel()
+	const keep = "helm.sh/resource-policy: keep"
+	s := newRig(t).chartStory("c", annotatedMap("a", keep, "v")+"\n---\n"+
+		annotatedMap("b", keep+", terraform-provider-component/delete-policy: orphan-on-apply", "v"))
+	s.mustApply()
+	s.compare(false, strings.Contains(s.deletionWarnings(), gitOpsTitle))
 }

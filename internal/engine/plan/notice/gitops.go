@@ -17,7 +17,7 @@ import (
 )
 
 var topicGitOps = &topic{
-	title:    "Annotations of Argo CD or Flux have no effect in component {component}",
+	title:    "Annotations of Helm, Argo CD or Flux have no effect in component {component}",
 	complete: true,
 }
 
@@ -27,6 +27,8 @@ const (
 	argoWave       = "argocd.argoproj.io/sync-wave"
 	argoOptions    = "argocd.argoproj.io/sync-options"
 	fluxPrefix     = "kustomize.toolkit.fluxcd.io/"
+	helmHook       = "helm.sh/hook"
+	helmPolicy     = "helm.sh/resource-policy"
 )
 
 // handling is a set of things that an apply or a deletion does to an object.
@@ -58,6 +60,7 @@ type gitOpsRule struct {
 
 const (
 	adviceRemove = "The apply writes the object now, and a Job runs. Remove it from the source."
+	adviceChart  = adviceRemove + "\nHelm's hooks only work if the source is the chart itself."
 	adviceRepeat = "The hook does not run again. To run it with each change, set\n" +
 		"PREFIX/reconcile-policy: on-object-or-component-change and\nPREFIX/update-policy: recreate."
 	adviceLeave = "The apply writes the object. Remove it from the source if it should not exist.\n" +
@@ -66,6 +69,15 @@ const (
 )
 
 var gitOpsRules = []gitOpsRule{
+	// The rendering of a chart sets these hooks aside, and turns keep into a delete policy.
+	{helmHook, "pre-delete", written, adviceChart},
+	{helmHook, "post-delete", written, adviceChart},
+	{helmHook, "test", written, adviceChart},
+	{helmHook, "test-success", written, adviceChart},
+	{helmHook, "pre-rollback", written, adviceRemove},
+	{helmHook, "post-rollback", written, adviceRemove},
+	{helmPolicy, "keep", pruned | destroyed, adviceKeep + "orphan"},
+
 	{argoHook, "PreDelete", written, adviceRemove + "\nTo run it before a destroy, put it in a chart with helm.sh/hook: pre-delete."},
 	{argoHook, "PostDelete", written, adviceRemove + "\nTo run it after a destroy, put it in a chart with helm.sh/hook: post-delete."},
 	{argoHook, "SyncFail", written, adviceRemove + "\nTo undo a failed update, set on_not_ready = \"rollback\"."},
@@ -84,6 +96,7 @@ var gitOpsRules = []gitOpsRule{
 	{fluxPrefix + "ssa", "IfNotPresent", overwritten, "The apply overwrites the object. To keep its content, list the fields in ignore_fields.\n" +
 		"Before an adoption, you can set PREFIX/reconcile-policy: once instead."},
 	{fluxPrefix + "ssa", "Ignore", written, adviceLeave},
+	{fluxPrefix + "ssa", "Ignore", pruned | destroyed, adviceKeep + "orphan"},
 	{fluxPrefix + "reconcile", "disabled", written, adviceLeave},
 	{fluxPrefix + "reconcile", "disabled", pruned | destroyed, adviceKeep + "orphan"},
 	{fluxPrefix + "prune", "disabled", pruned | destroyed, adviceKeep + "orphan"},
@@ -109,6 +122,18 @@ func (d directives) has(key, value string) bool {
 	})
 }
 
+// isAppliedAnyway reports whether a rule objects to the write of a hook that its tool also applies, for a further event.
+func (d directives) isAppliedAnyway(rule gitOpsRule) bool {
+	switch rule.key {
+	case argoHook:
+		return rule.when == written && d.isSyncHook()
+	case helmHook:
+		return d.isSyncHook() || slices.ContainsFunc([]string{"pre-install", "post-install", "pre-upgrade", "post-upgrade"},
+			func(event string) bool { return d.has(helmHook, event) })
+	}
+	return false
+}
+
 // handled is an object with what happens to it.
 type handled struct {
 	key string
@@ -116,7 +141,7 @@ type handled struct {
 	handling
 }
 
-// GitOps names the annotations of Argo CD and Flux with which these tools would do something else than this apply.
+// GitOps names the annotations of Helm, Argo CD and Flux with which these tools would do something else than this apply.
 // found are the notices about the dry runs, which tell whether an adoption changes an object.
 func GitOps(prefix string, set decide.ChangeSet, live observe.LiveObjects, found []Notice) []Notice {
 	differs := map[string]bool{}
@@ -173,7 +198,11 @@ func deletedBy(how handling, removals []*record.Removal, read func(record.Item) 
 	for _, removal := range removals {
 		item := removal.Item
 		if asked := item.DeleteExplicit && item.DeletePolicy == component.DeleteDelete; !asked && !removal.Orphan && !item.Purged() {
-			all = append(all, handled{item.Key, directivesOf(read(item)), how})
+			h := handled{item.Key, directivesOf(read(item)), how}
+			if item.DeleteExplicit {
+				delete(h.directives, helmPolicy) // The object's own policy overrides it, also in a chart.
+			}
+			all = append(all, h)
 		}
 	}
 	return all
@@ -211,9 +240,7 @@ func gitOpsNotices(prefix string, objects []handled) (notices []Notice) {
 	for _, rule := range gitOpsRules {
 		var keys []string
 		for _, h := range objects {
-			// Argo CD also applies a hook that has a further event.
-			appliedAnyway := rule.key == argoHook && rule.when == written && h.isSyncHook()
-			if h.handling&rule.when != 0 && h.has(rule.key, rule.value) && !appliedAnyway {
+			if h.handling&rule.when != 0 && h.has(rule.key, rule.value) && !h.isAppliedAnyway(rule) {
 				keys = append(keys, h.key)
 			}
 		}

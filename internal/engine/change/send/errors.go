@@ -76,7 +76,7 @@ func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerEr
 		rejected.Advice = "The update policy SsaMerge keeps fields set by other tools, which may be the cause. " +
 			"To reset them, annotate the object with " + policyAdvice(s, change, "ssa-override")
 	}
-	rejected.Advice = strings.TrimSpace(variableAdvice(change, err) + " " + rejected.Advice)
+	rejected.Advice = strings.TrimSpace(variableAdvice(change, err) + " " + immutableChanges(s, change, err) + rejected.Advice)
 	return rejected
 }
 

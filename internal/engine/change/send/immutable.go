@@ -1,0 +1,86 @@
+package send
+
+import (
+	"cmp"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// immutableChanges returns a sentence that names the immutable fields which change in a StatefulSet, without
+// their values. It is empty for other refusals.
+func immutableChanges(s *session.Access, change *decide.Change, err *fault.ServerError) string {
+	if change.ID.GroupKind() != object.StatefulSetKind || change.Live == nil || !cluster.IsImmutable(err) {
+		return ""
+	}
+	sent := change.WithoutIgnored(change.Object.Object)
+	before, after := immutableSpec(change.Live.Object), immutableSpec(sent)
+	if before == nil || after == nil {
+		return ""
+	}
+	notIgnored := change.WithoutIgnored(change.Live.Object)
+	for name := range before {
+		has := func(set map[string]any) bool {
+			_, ok := jsonvalue.ValueAt(set, "/spec/"+name)
+			return ok
+		}
+		ignored := has(change.Live.Object) && !has(notIgnored)
+		unpatched := change.IsPatch() && !has(sent)
+		if ignored || unpatched || !mayConcern(cluster.Message(err.Cause, false), name) {
+			after[name] = before[name]
+		}
+	}
+	private := *change
+	private.Privacy.NoValues = true
+	lines := display.ViewOf(s.Marks(), &private).Differences(
+		&unstructured.Unstructured{Object: map[string]any{"spec": before}}, &unstructured.Unstructured{Object: map[string]any{"spec": after}})
+	if len(lines) == 0 {
+		return ""
+	}
+	for i, line := range lines {
+		lines[i] = strings.TrimSpace(line)
+	}
+	return "The API server refuses these differences (" + phrase.Listed(lines) + "). "
+}
+
+// mayConcern reports whether a refusal can be about a field of the spec. Older API servers list only the mutable
+// fields. Newer ones name the refused field, but not the part of it that changes.
+func mayConcern(refusal, field string) bool {
+	if _, mutable, found := strings.Cut(refusal, "for fields other than"); found {
+		return !strings.Contains(mutable, "'"+field+"'")
+	}
+	return strings.Contains(refusal, "spec."+field)
+}
+
+// immutableSpec returns the fields of a StatefulSet's spec that some version of Kubernetes refuses to update, with
+// the defaults and spellings of the API server. It is nil if the object is malformed.
+func immutableSpec(content map[string]any) map[string]any {
+	var set appsv1.StatefulSet
+	if runtime.DefaultUnstructuredConverter.FromUnstructured(content, &set) != nil {
+		return nil
+	}
+	spec := appsv1.StatefulSetSpec{
+		Selector:             set.Spec.Selector,
+		ServiceName:          set.Spec.ServiceName,
+		PodManagementPolicy:  cmp.Or(set.Spec.PodManagementPolicy, appsv1.OrderedReadyPodManagement),
+		RevisionHistoryLimit: cmp.Or(set.Spec.RevisionHistoryLimit, new(int32(10))),
+	}
+	for _, claim := range set.Spec.VolumeClaimTemplates {
+		claim.Spec.VolumeMode = cmp.Or(claim.Spec.VolumeMode, new(corev1.PersistentVolumeFilesystem))
+		spec.VolumeClaimTemplates = append(spec.VolumeClaimTemplates, corev1.PersistentVolumeClaim{ObjectMeta: claim.ObjectMeta, Spec: claim.Spec})
+	}
+	converted, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec) // It was just decoded.
+	return converted
+}

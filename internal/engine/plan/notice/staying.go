@@ -22,6 +22,10 @@ var topicValuesStay = &topic{
 // says if a volume is larger than its manifest. dropped may be nil.
 func Staying(s *session.Access, change *decide.Change, dropped *fieldpath.Set) []Notice {
 	staying := cmp.Or(dropped, fieldpath.NewSet())
+	if change.Recorded != nil && !staying.Empty() {
+		former, _ := change.Recorded.Sent() // An object that was never applied has no text.
+		staying = fields.Filter(staying, func(path fieldpath.Path) bool { return !asksForDefault(former, path) })
+	}
 	for _, pointer := range change.Filled {
 		asked, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
 		if size, _ := jsonvalue.ValueAt(change.Live.Object, pointer); object.CompareSizes(size, asked) > 0 {

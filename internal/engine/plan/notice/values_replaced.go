@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
@@ -29,15 +30,26 @@ var topicValuesReplaced = &topic{
 // know. Another spelling of the same value does not count, nor do additional defaults.
 func ValuesReplaced(ctx context.Context, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) []Notice {
 	differing, asked := unlike(ctx, s, change, predicted)
-	differing = fields.Filter(differing, func(path fieldpath.Path) bool { return !asksForDefault(asked, path) })
+	differing = fields.Filter(differing, func(path fieldpath.Path) bool {
+		return !asksForDefault(asked.Object, path) && !fillsOnlyBlanks(asked, predicted, path)
+	})
 	return noticeOf(topicValuesReplaced,
 		blockOf(change.ID.String(), display.ViewOf(s.Marks(), change).FieldDifferences(differing, asked, predicted))...)
 }
 
 // asksForDefault reports whether a manifest leaves a field to the API server, with an empty string or the node port 0.
-func asksForDefault(manifest *unstructured.Unstructured, path fieldpath.Path) bool {
-	value, _ := fields.At(manifest.Object, path)
+func asksForDefault(manifest map[string]any, path fieldpath.Path) bool {
+	value, _ := fields.At(manifest, path)
 	return value == "" || object.LeafText(value) == "0" && strings.HasSuffix(strings.ToLower(path.String()), "nodeport")
+}
+
+// fillsOnlyBlanks reports whether a map or list that counts as one field differs only where the manifest has empty strings.
+func fillsOnlyBlanks(manifest, stored *unstructured.Unstructured, path fieldpath.Path) bool {
+	asked, _ := fields.At(manifest.Object, path)
+	asked = runtime.DeepCopyJSONValue(asked)
+	fields.ReplaceLeaves(asked, func(leaf any) (any, bool) { return nil, leaf == "" })
+	is, _ := fields.At(stored.Object, path)
+	return isKept(asked, is)
 }
 
 // unlike returns the fields of the manifest that have another value in a stored object. It also

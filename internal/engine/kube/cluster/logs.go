@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"errors"
 	"io"
 	"net/http"
 	"strconv"
@@ -14,6 +15,9 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 )
+
+// ErrLogLost means that the kubelet has removed the run of a container whose log was requested.
+var ErrLogLost = errors.New("the kubelet no longer has the log")
 
 // PodLog returns the last lines of a container's log, or of its previous run. It makes a single
 // attempt, because logs only help to explain an error.
@@ -29,6 +33,9 @@ func (c *Cluster) PodLog(ctx context.Context, namespace, pod, container string, 
 	var log strings.Builder
 	for line := range bytes.Lines(text) {
 		log.Write(writtenByContainer(line))
+	}
+	if err == nil && len(text) > 0 && log.Len() == 0 {
+		return "", ErrLogLost
 	}
 	return log.String(), err
 }

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bufio"
+	"errors"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -17,6 +18,7 @@ func TestOnlyTheContainerIsQuoted(t *testing.T) {
 	const at = "2026-01-02T03:04:05.123456789Z "
 	for name, c := range map[string]struct{ answer, want string }{
 		"lines lose their time":          {at + "one\n" + at + "\n" + at + "  two\n", "one\n\n  two\n"},
+		"the container is silent":        {"", ""},
 		"the last line has no end":       {at + "one\n" + at + "two", "one\ntwo"},
 		"the container prints a time":    {at + at + "one\n", at + "one\n"},
 		"the kubelet has lost the file":  {`failed to try resolving symlinks in path "/var/log/pods/x/0.log": no such file`, ""},
@@ -32,7 +34,11 @@ func TestOnlyTheContainerIsQuoted(t *testing.T) {
 			}))
 			defer server.Close()
 			logs := connect(t, &rest.Config{Host: server.URL})
-			if got, err := logs.PodLog(t.Context(), "shop", "web", "main", false, 5); err != nil || got != c.want {
+			var lost error
+			if c.want == "" && c.answer != "" {
+				lost = ErrLogLost
+			}
+			if got, err := logs.PodLog(t.Context(), "shop", "web", "main", false, 5); !errors.Is(err, lost) || got != c.want {
 				t.Errorf("the log is %q, %v; want %q", got, err, c.want)
 			}
 			stream, err := logs.StreamLog(t.Context(), "shop", "web", "main", 5, true)

@@ -59,11 +59,9 @@ func DescribePods(ctx context.Context, s *session.Access, pods []*corev1.Pod) (l
 		return describePods(pods, func(string) string { return "message hidden" }, func(*corev1.Pod, podLine) string { return "" })
 	}
 	return describePods(pods, s.Clean, func(pod *corev1.Pod, line podLine) string {
-		text, err := s.ProviderCluster().PodLog(ctx, pod.Namespace, pod.Name, line.Container, line.Previous, logLines)
-		if err != nil {
-			return "" // There is no log, or no permission to read it.
-		}
-		return text
+		return lastLog(ctx, line.Previous, func(previous bool) (string, error) {
+			return s.ProviderCluster().PodLog(ctx, pod.Namespace, pod.Name, line.Container, previous, logLines)
+		})
 	})
 }
 

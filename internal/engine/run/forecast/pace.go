@@ -17,6 +17,8 @@ const (
 // Pace tells how far Terraform has come with a run. The zero value is ready, and safe for concurrent use.
 type Pace struct {
 	applying atomic.Bool
+	// waited means that no apply has followed a plan in time.
+	waited atomic.Bool
 
 	mu sync.Mutex
 	// busy counts the running plans, except those that wait for the others. events counts its changes.
@@ -88,10 +90,10 @@ func (p *Pace) IsApplying() bool { return p.applying.Load() }
 
 // AppliesWithin reports whether an apply has begun, or begins in time. Terraform applies a component right after
 // it has repeated its plan. So if a plan with changes has ended and no apply follows, it was a first one.
+// That holds for the later plans, too, so these do not wait.
 func (p *Pace) AppliesWithin(ctx context.Context, grace time.Duration) bool {
-	ctx, cancel := context.WithTimeout(ctx, grace)
-	defer cancel()
-	for !p.IsApplying() && ctx.Err() == nil {
+	defer time.AfterFunc(grace, func() { p.waited.Store(true) }).Stop()
+	for !p.IsApplying() && !p.waited.Load() && ctx.Err() == nil {
 		time.Sleep(lull / 10)
 	}
 	return p.IsApplying()

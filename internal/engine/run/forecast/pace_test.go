@@ -55,3 +55,22 @@ func TestAnApplyEndsTheWaitForOtherPlans(t *testing.T) {
 		}
 	})
 }
+
+func TestARunWaitsOnlyOnceForAnApply(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var pace Pace
+		start := time.Now()
+		for range 8 {
+			if pace.AppliesWithin(t.Context(), time.Second) {
+				t.Error("no apply has begun")
+			}
+		}
+		if waited := time.Since(start); waited > time.Second+lull {
+			t.Errorf("eight plans have waited %s", waited)
+		}
+		pace.BeginApply()
+		if !pace.AppliesWithin(t.Context(), time.Second) {
+			t.Error("a late apply does not count")
+		}
+	})
+}

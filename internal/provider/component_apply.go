@@ -76,6 +76,9 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 		if state.WhatChanges.IsUnknown() {
 			state.WhatChanges = types.StringNull()
 		}
+		if state.Summary.IsUnknown() && plan.NothingToDo && req.state != nil {
+			state.Summary = req.state.Summary
+		}
 		if state.Summary.IsUnknown() {
 			state.Summary = types.StringValue(plan.Preview.Planned.Summary)
 		}

@@ -23,7 +23,7 @@ var (
 	// clusterAttributes have no effect on a component that is only rendered.
 	clusterAttributes = []string{
 		"service_account_name", "suspend", "stopped", "stop_daemon_sets", "sticky", "additional_managed_types", "values_wo",
-		"values_wo_revision", "regenerate", "timeouts", "export", "reconcile_policy",
+		"values_wo_revision", "regenerate", "timeouts", "export", "reconcile_policy", "render_at_apply",
 	}
 	// partlyUnknown are attributes whose unknown parts are listed separately, or have no effect
 	// before the apply.

@@ -74,8 +74,8 @@ func (m componentModel) component(
 			Wait:              component.WaitPolicy(policy("wait", m.Wait)),
 			OnNotReady:        component.NotReadyPolicy(policy("on_not_ready", m.OnNotReady)),
 			Suspend:           m.Suspend.ValueBool(), Sticky: m.Sticky.ValueBool(), SkipSafeguards: m.SkipSafeguards.ValueBool(),
-			SkipDeleteHooks: m.SkipDeleteHooks.ValueBool(),
-			ServiceAccount:  m.ServiceAccountName.ValueString(),
+			SkipDeleteHooks: m.SkipDeleteHooks.ValueBool(), RenderAtApply: m.RenderAtApply.ValueBool(),
+			ServiceAccount: m.ServiceAccountName.ValueString(),
 		},
 	}
 	if given.dependencyUpdate || m.DependencyUpdate.ValueBool() {

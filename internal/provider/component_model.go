@@ -84,6 +84,7 @@ type componentModel struct {
 	Suspend                types.Bool   `tfsdk:"suspend"`
 	Stopped                types.Bool   `tfsdk:"stopped"`
 	StopDaemonSets         types.Bool   `tfsdk:"stop_daemon_sets"`
+	RenderAtApply          types.Bool   `tfsdk:"render_at_apply"`
 	Sticky                 types.Bool   `tfsdk:"sticky"`
 	SkipSafeguards         types.Bool   `tfsdk:"skip_safeguards"`
 	SkipDeleteHooks        types.Bool   `tfsdk:"skip_delete_hooks"`

@@ -78,10 +78,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 		addWarnings(diags, r.data.unusedValues(ctx, planned, plan, req.state))
 		plan.keepObjects(req.state, planned.Preview.Planned.State)
 	case outcomeDeferred:
-		if prior == nil { // An update can turn out to be empty, and then keeps its artifact.
-			plan.Artifact = artifactValue(planned.Preview.Planned.Artifact)
-		}
-		fallthrough
+		addWarnings(diags, plan.setDeferred(ctx, r, component, prior, planned, req.state))
 	case outcomeKnownAtApply:
 		addWarnings(diags, r.data.dataWarnings(component, prior))
 		addWarnings(diags, r.announceUnknown(ctx, component, nil, prior, plan, req.state))
@@ -222,7 +219,7 @@ const (
 	outcomePlanned planOutcome = iota
 	// outcomeEmpty means that both are already as they should be.
 	outcomeEmpty
-	// outcomeDeferred means that the objects depend on other components of the run, so only the source is known.
+	// outcomeDeferred means that the apply renders the objects again, so only the source is known.
 	outcomeDeferred
 	// outcomeKnownAtApply means that an input does not exist yet, so nothing is known about the objects.
 	outcomeKnownAtApply

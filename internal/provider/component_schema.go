@@ -258,7 +258,7 @@ func orderAttributes() map[string]schema.Attribute {
 			ElementType: types.StringType,
 			MarkdownDescription: "Other components, as `namespace/name`, that must be `Ready` before this one is applied. They can " +
 				"belong to other Terraform states. The apply waits for them for at most `ready_timeout`. A component is deleted before " +
-				"its dependencies. Within one configuration, you can use `depends_on` instead.",
+				"its dependencies. Templates are rendered before this wait, so use `depends_on` within one configuration.",
 			Validators: []validator.Set{setvalidator.ValueStringsAre(validate.ComponentName())},
 		},
 		"prerequisites": schema.SetAttribute{
@@ -301,6 +301,12 @@ func orderAttributes() map[string]schema.Attribute {
 				setvalidator.ValueStringsAre(validate.Pattern(`^[^\s/]+(/[^\s/]+){0,2}$`,
 					"must be an API version such as apps/v1 or apps/v1/Deployment")),
 			},
+		},
+		"render_at_apply": schema.BoolAttribute{
+			Optional: true,
+			MarkdownDescription: "If `true`, templates see the kinds and objects that the cluster has at apply. The plan of a create or " +
+				"an update then shows an estimate, and `objects` is unknown. See " +
+				"[Use what another provider installs](../guides/several-components.md#use-what-another-provider-installs). Default: `false`.",
 		},
 		"suspend": schema.BoolAttribute{
 			Optional: true,

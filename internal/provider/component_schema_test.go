@@ -47,7 +47,7 @@ func TestComponentSchema(t *testing.T) {
 			"delete_policy", "dependencies", "dependency_update", "export", "failed_when", "helm_version", "ignore_fields", "kubernetes_version",
 			"missing_namespaces_policy", "on_not_ready", "pass_credentials", "path", "pod_failure_timeout", "prerequisites", "ready_timeout",
 			"ready_when",
-			"reapply_interval", "reconcile_policy", "regenerate", "repository_ca_file", "repository_cert_file", "repository_key_file",
+			"reapply_interval", "reconcile_policy", "regenerate", "render_at_apply", "repository_ca_file", "repository_cert_file", "repository_key_file",
 			"repository_password", "repository_username",
 			"sensitive_fields", "sensitive_values", "service_account_name", "set", "set_list", "set_sensitive", "skip_delete_hooks", "skip_hooks",
 			"skip_safeguards", "skip_schema_validation", "source_digest", "source_revision", "sticky", "stop_daemon_sets", "stopped", "suspend",

@@ -114,7 +114,7 @@ func TestForecastWithUnknownValues(t *testing.T) {
 func TestForecastKeepsKnownValuesInTheOtherOrder(t *testing.T) {
 	widgets, app := widgetsAnd(t, valueOf("x")+optionalWidget)
 	first := app.mustPlan()
-	app.wantTold(first, false)
+	app.wantTold(first, false, "asks for an API that the cluster does not serve")
 	app.wantTold(widgets.mustPlan(), false, "Component NAMESPACE/app will need a second apply", "depends_on")
 
 	beginRun(widgets, app)

@@ -135,6 +135,8 @@ type Handling struct {
 	// Suspend stops all changes: nothing is applied or pruned (CONTRACT.md, "Suspended
 	// components").
 	Suspend bool
+	// RenderAtApply leaves the objects of a create or an update to the apply (CONTRACT.md, "What other components install").
+	RenderAtApply bool
 	// Sticky lets a component that is not ready yet keep the revision of its source for
 	// ReadyTimeout (CONTRACT.md, "References that move").
 	Sticky bool

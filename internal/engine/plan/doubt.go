@@ -37,11 +37,11 @@ func (s *seer) doubt(ctx context.Context, t trial) *notice.Influence {
 
 // decisiveAPIs returns the API versions that a create asks for in vain, if it renders differently with them.
 func (s *seer) decisiveAPIs(ctx context.Context) []string {
-	apis := s.asks().Unserved(s.of.Release.Capabilities.APIVersions)
-	if len(apis) == 0 || !s.of.Baseline.IsCreate() {
+	if !s.of.Baseline.IsCreate() {
 		return nil
 	}
-	if newTrial(s.planner, s.of, s.asks(), nil).influence(ctx, apis...) == nil {
+	t, apis := s.installableAPIs(ctx)
+	if len(apis) == 0 || t.influence(ctx, apis...) == nil {
 		return nil
 	}
 	return apis

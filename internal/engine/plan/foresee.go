@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"sync"
 	"sync/atomic"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -19,12 +18,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Deferral says that the objects of a plan are known only at apply, because other components change what
-// its templates find in the cluster.
+// Deferral says that the objects of a plan are known only at apply. Either the component asks for that, or other
+// components change what its templates find in the cluster.
 type Deferral struct {
 	Warning fault.Warning
 	// Estimate is nil if there is none.
 	Estimate *preview.Estimate
+	// Influenced means that other components of the run change the objects, or may do so.
+	Influenced bool
 	// onlyAdds means that the objects of the plan stay as they are, and so do their problems.
 	onlyAdds bool
 }
@@ -39,15 +40,16 @@ func (pl Planner) amongPeers(ctx context.Context, p *Plan, options Options, refu
 	if !p.NothingToDo && refusal == nil {
 		p.Checked.Warnings = append(p.Checked.Warnings, announce(ctx, pl.Peers, c.Identity().Key(), p.announcement())...)
 	}
-	// A repeated plan must not have fewer known values than the first one. So only the cluster counts for it.
-	if !pl.Peers.Pace.IsApplying() && (p.Preview.Baseline.IsCreate() || !p.Preview.Baseline.IsOffline()) {
+	switch base := p.Preview.Baseline; {
+	case base.IsOffline() && !base.IsCreate(): // Its objects are unknown in any case.
+	case p.rendersAtApply(options):
+		p.Deferral = newSeer(pl, p).requestedDeferral(ctx)
+	case !pl.Peers.Pace.IsApplying():
+		// A repeated plan must not have fewer known values than the first one. So only the cluster counts for it.
 		pl.foresee(ctx, p, options)
 	}
 	if p.Deferral != nil && !p.Deferral.onlyAdds && !isReplacement(p.Preview.Baseline, options) {
 		return p, nil
-	}
-	if p.Preview.Baseline.IsCreate() && !options.Apply && refusal == nil && p.Deferral == nil {
-		pl.Peers.PlannedWith.Store(c.Identity().Key(), p.Preview.Capabilities)
 	}
 	return p, refusal
 }
@@ -72,7 +74,8 @@ func (pl Planner) foresee(ctx context.Context, p *Plan, options Options) {
 	s := newSeer(pl, p)
 	// The refresh has fixed the capabilities of an update, and Terraform does not repeat an empty plan.
 	repeated, creates := !p.NothingToDo || !options.SameArguments, p.Preview.Baseline.IsCreate()
-	exposed := repeated && len(s.queries) > 0 || creates && s.asksForCustomAPIs()
+	looksUpAgain, discoversAgain := repeated && len(s.queries) > 0, creates && desired.AsksForCustomAPIs(s.asked)
+	exposed := looksUpAgain || discoversAgain
 	if exposed {
 		awaitPeers(ctx, pl.Peers, p.Preview)
 	}
@@ -86,6 +89,9 @@ func (pl Planner) foresee(ctx context.Context, p *Plan, options Options) {
 	}
 	if exposed {
 		p.Deferral = s.deferral(ctx, announced, t, found)
+	}
+	if creates && found == nil && p.Deferral == nil {
+		p.Checked.Warnings = append(p.Checked.Warnings, s.warnOfUnservedAPIs(ctx)...)
 	}
 }
 
@@ -101,7 +107,7 @@ func (s *seer) deferral(ctx context.Context, announced []forecast.Announcement, 
 		return nil
 	}
 	s.told.Store(true)
-	d := &Deferral{Warning: found.Unknown(s.of.Component), onlyAdds: len(found.Changed) == 0 && !t.future.FoundNew}
+	d := &Deferral{Warning: found.Unknown(s.of.Component), Influenced: true, onlyAdds: t.onlyAdds(found)}
 	if !s.planner.Access.Options.SkipChecks.Has(component.CheckEstimate) {
 		d.Estimate = t.estimate(ctx)
 	}
@@ -122,41 +128,40 @@ func (s *seer) isRepeated(ctx context.Context) bool {
 
 // seer finds out what other components do to the objects of a plan. It is safe for concurrent use.
 type seer struct {
-	planner Planner
-	of      preview.Preview
-	queries []lookup.Query
-	asks    func() desired.Questions
+	planner   Planner
+	of        preview.Preview
+	queries   []lookup.Query
+	asked     component.AskedAPIs
+	questions desired.Questions
 	// repeated means that Terraform plans the component again, and told that a warning about it exists.
 	repeated bool
 	told     atomic.Bool
 }
 
 func newSeer(pl Planner, p *Plan) *seer {
-	input, queries := p.input, p.queries
+	input, queries, asked := p.input, p.queries, p.asked
 	if rendered := p.Preview.Desired.Rendered; rendered != nil {
-		input, queries = rendered.Input, rendered.Queries
+		input, queries, asked = rendered.Input, rendered.Queries, rendered.Asked
 	}
-	asks := sync.OnceValue(func() desired.Questions { return desired.QuestionsOf(input) })
-	return &seer{planner: pl, of: p.Preview, queries: queries, asks: asks, repeated: !p.NothingToDo}
+	return &seer{planner: pl, of: p.Preview, queries: queries, asked: asked, questions: desired.QuestionsOf(input), repeated: !p.NothingToDo}
 }
 
-func (s *seer) asksForCustomAPIs() bool {
-	return s.asks().AnyAPI || len(s.asks().Unserved(nil)) > 0
-}
+// asksCluster reports whether other components can change an answer that the templates have got.
+func (s *seer) asksCluster() bool { return len(s.queries) > 0 || desired.AsksForCustomAPIs(s.asked) }
 
 // try returns the influence of announcements; nil for none. It only renders if templates ask for something in them.
 func (s *seer) try(ctx context.Context, announced []forecast.Announcement, withAPIs bool) (trial, *notice.Influence) {
-	if len(announced) == 0 || len(s.queries) == 0 && !s.asksForCustomAPIs() {
+	if len(announced) == 0 || !s.asksCluster() {
 		return trial{}, nil
 	}
-	t := newTrial(s.planner, s.of, s.asks(), forecast.OutlookOf(ctx, announced...))
+	t := s.trial(forecast.OutlookOf(ctx, announced...))
 	if !withAPIs {
 		t.apis, t.lost = nil, nil
 	}
 	if !t.changesAPIs() && !t.concerns(s.queries) {
 		return t, nil
 	}
-	if t.of.Desired.Rendered == nil { // Neither a shortcut nor a guess has rendered them.
+	if t.of.Desired.Rendered == nil { // The shortcut has not rendered them.
 		var err error
 		t.of.Desired, err = buildWithOwnCRDs(ctx, s.planner.Renderer, t.of.Request())
 		if err != nil {

@@ -10,7 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/lookup"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
@@ -25,9 +27,30 @@ func isOfTemplates(err error) bool {
 	return ofSource && !exceeds && !unresolved
 }
 
+// lackGrace returns a function that tells whether a component with [component.Handling.RenderAtApply] can still expect
+// what its templates lack. An apply waits as for the kind of a manifest, because it may block the resource that installs it.
+func lackGrace(pl Planner, req desired.Request, options Options) func() bool {
+	lastActivity := pl.Access.Now()
+	return func() bool {
+		if !req.Component.RenderAtApply || mustRender(req.Baseline, options) {
+			return false
+		}
+		if !options.Apply || pl.Peers.Applying.Load() > 0 {
+			lastActivity = pl.Access.Now()
+			return true
+		}
+		return pl.Access.Now().Sub(lastActivity) < pl.Access.TypesGrace
+	}
+}
+
+// mustRender reports whether a plan needs objects for its checks, even with [component.Handling.RenderAtApply].
+func mustRender(base record.Baseline, options Options) bool {
+	return isReplacement(base, options) || base.IsRelease()
+}
+
 // explainLack turns the failure of a preview into a missing input, if its templates lack a kind or an object that the run
-// may bring. If they lack a kind that no component brings, it adds advice.
-func (pl Planner) explainLack(ctx context.Context, v preview.Preview, options Options, failure error) error {
+// may bring. If no component brings it, it adds advice.
+func (pl Planner) explainLack(ctx context.Context, v preview.Preview, options Options, mayAppear bool, failure error) error {
 	if !isOfTemplates(failure) {
 		return failure
 	}
@@ -35,19 +58,22 @@ func (pl Planner) explainLack(ctx context.Context, v preview.Preview, options Op
 	if err != nil {
 		return failure
 	}
-	asks := desired.QuestionsOf(input)
-	if !asks.Lookups && !asks.AnyAPI && len(asks.Unserved(v.Release.Capabilities.APIVersions)) == 0 {
+	s := newSeer(pl, &Plan{Preview: v, input: input})
+	present := s.trial(nil)
+	_, _ = present.render(ctx) // Only its questions matter.
+	if !present.future.LookedUp && !desired.AsksForCustomAPIs(present.future.Asked) {
 		return failure
 	}
-	if !options.Apply {
+	s.asked = present.future.Asked
+	if !options.Apply && !mayAppear {
 		awaitPeers(ctx, pl.Peers, v)
 	}
 	announced := pl.Peers.Forecast.Others(v.Component.Identity().Key())
 	// A component that has finished since the failure has left the forecast.
 	if served, changed := rediscover(ctx, pl.Access, v.Capabilities); changed {
-		v.Release.Capabilities = desired.VisibleCapabilities(v.Component, served)
+		s.of.Release.Capabilities = desired.VisibleCapabilities(v.Component, served)
 	}
-	t := newTrial(pl, v, asks, forecast.OutlookOf(ctx, announced...))
+	t := s.trial(forecast.OutlookOf(ctx, announced...))
 	_, remaining := t.render(ctx)
 	mayHelp := t.future.FoundNew || len(t.future.Matches) > 0 && !isSame(remaining, failure)
 	needsProof := isReplacement(v.Baseline, options)
@@ -57,38 +83,47 @@ func (pl Planner) explainLack(ctx context.Context, v preview.Preview, options Op
 	case mayHelp:
 		return failure // The other error can quote the secrets of other components.
 	}
-	return t.explainRemaining(ctx, asks, remaining, needsProof)
+	return t.explainRemaining(ctx, options, mayAppear, remaining)
 }
 
-// explainRemaining explains a failure that no known object of another component prevents. With needsProof,
-// their unknown objects do not excuse it.
-func (t trial) explainRemaining(ctx context.Context, asks desired.Questions, failure error, needsProof bool) error {
-	mayMiss := t.future.MayMiss
-	lacking := t.lackingAPIs(ctx, asks.Unserved(t.capabilities().APIVersions), failure)
+// explainRemaining explains a failure that no known object of another component prevents.
+func (t trial) explainRemaining(ctx context.Context, options Options, mayAppear bool, failure error) error {
+	missed, readsAllAPIs := slices.Clone(t.future.Missed), t.future.Asked.All
+	lacking := t.lackingAPIs(ctx, failure)
+	lacksAny := len(lacking)+len(missed) > 0
 	switch {
-	case len(lacking) == 0 && !mayMiss:
+	case mayAppear && (lacksAny || readsAllAPIs):
+		return missing(failure, "The templates ask the cluster for a kind or an object that it may get later, and render_at_apply is set.")
+	case !lacksAny:
 		return failure
 	case t.planner.Access.Cluster == nil:
 		return missing(failure, "The templates ask the cluster, which is not known yet.")
-	case t.future.Outlook.IsGuessed() && !needsProof && !t.planner.Peers.Pace.IsApplying():
+	case t.peersMayBring(lacking, missed) && !isReplacement(t.of.Baseline, options) && !t.planner.Peers.Pace.IsApplying():
 		return missing(failure, "The templates ask the cluster, and the objects of another component of this run are not known yet.")
-	case len(lacking) == 0:
-		return failure
 	}
 	problems := object.Problems(failure)
 	last := len(problems) - 1
-	problems[last] = fmt.Errorf("%w\n\nThe templates ask for %s, which the cluster does not serve. "+
-		"If a component of this run installs it, add that component to depends_on. For a resource of another provider, also set:\n"+
-		"  api_versions = [\"%s\"]", problems[last], strings.Join(lacking, ", "),
-		strings.Join(slices.Concat(t.of.Component.APIVersions, lacking), `", "`))
+	problems[last] = fmt.Errorf("%w\n\n%s", problems[last], notice.LackAdvice(t.of.Component, lacking, mustRender(t.of.Baseline, options)))
 	return errors.Join(problems...)
 }
 
-// maxSuspects limits the renderings of [trial.lackingAPIs].
-const maxSuspects = 16
+// peersMayBring reports whether components with unknown objects may install what templates lack. Unknown values can
+// switch on objects that a guess does not have, but hardly those of another chart.
+func (t trial) peersMayBring(apis []string, missed []lookup.Query) bool {
+	// A failed rendering has no objects. But charts name theirs after the release.
+	c := t.of.Component
+	isForeign := func(q lookup.Query) bool {
+		return q.Namespace != c.ObjectNamespace() || !strings.HasPrefix(q.Name+"-", c.ReleaseName()+"-")
+	}
+	if len(apis) > 0 || slices.ContainsFunc(missed, isForeign) {
+		return t.future.Outlook.IsGuessed()
+	}
+	return slices.ContainsFunc(t.future.Outlook, func(e forecast.Effect) bool { return e.Unknown })
+}
 
-// lackingAPIs returns those of some API versions with which the templates get past a failure.
-func (t trial) lackingAPIs(ctx context.Context, suspects []string, failure error) []string {
+// lackingAPIs returns the API versions with which the templates get past a failure.
+func (t trial) lackingAPIs(ctx context.Context, failure error) []string {
+	suspects := t.unservedAPIs(ctx, nil)
 	if len(suspects) == 0 {
 		return nil
 	}
@@ -96,14 +131,10 @@ func (t trial) lackingAPIs(ctx context.Context, suspects []string, failure error
 	if isSame(best, failure) {
 		return nil
 	}
-	needed := suspects
-	for _, suspect := range suspects[:min(len(suspects), maxSuspects)] {
-		fewer := slices.DeleteFunc(slices.Clone(needed), func(api string) bool { return api == suspect })
-		if _, err := t.render(ctx, fewer...); err == nil || isSame(err, best) {
-			needed = fewer
-		}
-	}
-	return needed
+	return fewest(suspects, func(fewer []string) bool {
+		_, err := t.render(ctx, fewer...)
+		return err == nil || isSame(err, best)
+	})
 }
 
 func isSame(a, b error) bool { return a != nil && b != nil && a.Error() == b.Error() }

@@ -26,6 +26,8 @@ type Plan struct {
 	Replaced bool
 	// Deferral is nil if the planned values will hold. Otherwise, only their artifact does.
 	Deferral *Deferral
+	// approvedLosses is [check.Options.ApprovedLosses].
+	approvedLosses []string
 	// input, queries and asked are those of the rendering that the shortcut has saved.
 	input   sandbox.Input
 	queries []lookup.Query

@@ -30,17 +30,34 @@ type Planner struct {
 // joined.
 func (pl Planner) Plan(ctx context.Context, c component.Component, base record.Baseline, options Options) (*Plan, error) {
 	key := c.Identity().Key()
-	// The apply of a create sees the kinds that its last plan has seen.
-	if planned, has := pl.Peers.PlannedWith.Load(key); has && options.Apply && base.IsCreate() {
-		pl = pl.seeing(planned)
+	if last, has := pl.Peers.LastPlans.Load(key); has && options.Apply {
+		options.ApprovedLosses = last.Losses
+		if base.IsCreate() || c.RenderAtApply {
+			pl.fixed = last.Capabilities
+		}
 	}
-	pl.Peers.PlannedWith.Delete(key)
+	pl.Peers.LastPlans.Delete(key)
 
 	p, err := pl.alone(ctx, c, base, options)
 	if err != nil || p.NothingToDo {
 		pl.Peers.Forecast.Withdraw(key)
 	}
-	return pl.amongPeers(ctx, p, options, err)
+	p, err = pl.amongPeers(ctx, p, options, err)
+	if err == nil && !options.Apply {
+		pl.Peers.LastPlans.Store(key, p.forApply())
+	}
+	return p, err
+}
+
+// forApply returns what the apply keeps of a plan.
+func (p *Plan) forApply() (last session.LastPlan) {
+	if p.Deferral == nil {
+		last.Capabilities = new(p.Preview.Capabilities)
+	}
+	if p.Preview.Component.RenderAtApply && p.Preview.Desired.Rendered != nil {
+		last.Losses = p.Preview.Losses().Keys()
+	}
+	return last
 }
 
 // alone returns the plan for the cluster as it is.
@@ -95,9 +112,10 @@ func awaitAtApply(ctx context.Context, s *session.Access, c component.Component,
 // dry runs, and reports all problems together. It only skips the objects that an apply would prune.
 func (pl Planner) rendered(ctx context.Context, req desired.Request, options Options) (*Plan, error) {
 	var v preview.Preview
+	mayAppear := lackGrace(pl, req, options)
 	invalid := awaitAtApply(ctx, pl.Access, req.Component, options, func() (err error) {
-		v, err = pl.preview(ctx, req)
-		return pl.explainLack(ctx, v, options, err)
+		v, err = currentPreview(ctx, pl, req, options)
+		return pl.explainLack(ctx, v, options, mayAppear(), err)
 	})
 	if _, comesLater := errors.AsType[*fault.MissingInputError](invalid); comesLater {
 		return nil, invalid
@@ -119,6 +137,7 @@ func (pl Planner) rendered(ctx context.Context, req desired.Request, options Opt
 // component is suspended, or if there is nothing to do.
 func (pl Planner) checked(ctx context.Context, v preview.Preview, options Options) (*Plan, error) {
 	p := unchecked(v)
+	p.approvedLosses = options.ApprovedLosses
 	existing, exists := pl.checkExisting(p, options)
 	if p.Suspended {
 		p.Checked.Warnings = append(p.Checked.Warnings, existing...)
@@ -179,7 +198,7 @@ func (pl Planner) Offline(ctx context.Context, c component.Component, prior *rec
 	}
 	v, err := pl.preview(ctx, desired.Request{Component: c, Baseline: record.NewBaseline(record.Found{}, prior), Inputs: in})
 	if err != nil {
-		return &Plan{Preview: v}, pl.explainLack(ctx, v, options, err)
+		return &Plan{Preview: v}, pl.explainLack(ctx, v, options, false, err)
 	}
 	v.Planned = v.Planned.WithoutCluster()
 	p := unchecked(v)
@@ -205,9 +224,10 @@ func (pl Planner) Continue(ctx context.Context, p *Plan, rec *record.Record, fou
 		}
 	}
 	awaited, unread := check.ReadAwaited(ctx, pl.Access, v.Component, v.Desired.Rendered, false)
+	options := Options{Apply: true, Approved: approved, ApprovedLosses: p.approvedLosses}
 	result, err := pl.Run(ctx, check.Request{
-		Preview: v, Options: Options{Apply: true, Approved: approved}, Others: awaited, Replaced: p.Replaced, Done: done,
+		Preview: v, Options: options, Others: awaited, Replaced: p.Replaced, Done: done,
 	})
 	v.Planned = v.Planned.WithAdoptions(result.Changes, approved)
-	return &Plan{Preview: v, Checked: result, Replaced: p.Replaced}, errors.Join(unread, err)
+	return &Plan{Preview: v, Checked: result, Replaced: p.Replaced, approvedLosses: p.approvedLosses}, errors.Join(unread, err)
 }

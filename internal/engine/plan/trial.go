@@ -12,31 +12,53 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/forecast"
-	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // trial renders a component for the cluster as other components will leave it. Its objects never become
 // planned values, because Terraform's two plans do not see the same components.
 type trial struct {
-	planner Planner
-	of      preview.Preview
-	future  *desired.Future
-	// apis are the new API versions that templates may ask for, and lost those that vanish. Each has its component.
+	planner   Planner
+	of        preview.Preview
+	future    *desired.Future
+	questions desired.Questions
+	// apis are the new API versions, and lost those that vanish. Each has its component. Both are nil to keep the present ones.
 	apis, lost map[string]string
 }
 
-func newTrial(pl Planner, v preview.Preview, asks desired.Questions, outlook forecast.Outlook) trial {
-	t := trial{planner: pl, of: v, future: &desired.Future{Outlook: outlook}, apis: outlook.APIs(asks.APIs)}
-	t.planner.Renderer = pl.Renderer.In(t.future)
-	maps.DeleteFunc(t.apis, func(api, _ string) bool {
-		return !asks.AsksFor(api) || slices.Contains(v.Release.Capabilities.APIVersions, api)
-	})
-	t.lost = outlook.LostAPIs(v.Capabilities.APIVersions)
-	maps.DeleteFunc(t.lost, func(api, _ string) bool { return !asks.AsksFor(api) || slices.Contains(v.Component.APIVersions, api) })
+// trial returns a trial with the effects of other components.
+func (s *seer) trial(outlook forecast.Outlook) trial {
+	t := trial{
+		planner: s.planner, of: s.of, questions: s.questions, future: &desired.Future{Outlook: outlook, Asked: s.asked},
+		apis: map[string]string{}, lost: outlook.LostAPIs(s.of.Capabilities.APIVersions),
+	}
+	t.planner.Renderer = s.planner.Renderer.In(t.future)
+	t.addNewAPIs()
+	maps.DeleteFunc(t.lost, func(api, _ string) bool { return slices.Contains(s.of.Component.APIVersions, api) })
 	return t
 }
 
-func (t trial) changesAPIs() bool { return len(t.apis)+len(t.lost) > 0 }
+// addNewAPIs reports whether it has found further ones. Only the questions of templates tell the kinds of an APIService.
+func (t trial) addNewAPIs() bool {
+	if t.apis == nil {
+		return false
+	}
+	known, served := len(t.apis), t.of.Release.Capabilities.APIVersions
+	for api, by := range t.future.Outlook.APIs(t.questions.Unserved(t.future.Asked, served)) {
+		if !slices.Contains(served, api) {
+			t.apis[api] = by
+		}
+	}
+	return len(t.apis) > known
+}
+
+// askedAmong returns those of some API versions that templates have asked for so far.
+func (t trial) askedAmong(apis map[string]string) map[string]string {
+	asked := maps.Clone(apis)
+	maps.DeleteFunc(asked, func(api, _ string) bool { return !t.future.Asked.Includes(api) })
+	return asked
+}
+
+func (t trial) changesAPIs() bool { return len(t.askedAmong(t.apis))+len(t.askedAmong(t.lost)) > 0 }
 
 // capabilities returns what the cluster will offer, and further API versions.
 func (t trial) capabilities(further ...string) component.Capabilities {
@@ -53,12 +75,20 @@ func withoutAPIs(capabilities component.Capabilities, apis []string) component.C
 // render returns the objects. Its error can quote the secrets of other components.
 func (t trial) render(ctx context.Context, furtherAPIs ...string) (desired.Set, error) {
 	req := t.of.Request()
-	req.Release.Capabilities = t.capabilities(furtherAPIs...)
 	if rendered := t.of.Desired.Rendered; rendered != nil {
 		req.Release.Generated = rendered.Generated
 	}
-	return buildWithOwnCRDs(ctx, t.planner.Renderer, req)
+	for round := 1; ; round++ {
+		req.Release.Capabilities = t.capabilities(furtherAPIs...)
+		set, err := buildWithOwnCRDs(ctx, t.planner.Renderer, req)
+		if round == maxRounds || !t.addNewAPIs() {
+			return set, err
+		}
+	}
 }
+
+// maxRounds limits the renderings in which one answer leads to the next question.
+const maxRounds = 8
 
 // concerns reports whether the other components change the answer to one of the queries.
 func (t trial) concerns(queries []lookup.Query) bool {
@@ -80,9 +110,14 @@ func (t trial) influence(ctx context.Context, furtherAPIs ...string) *notice.Inf
 	return found
 }
 
+// onlyAdds reports whether an influence leaves the present objects as they are.
+func (t trial) onlyAdds(found *notice.Influence) bool {
+	return len(found.Changed) == 0 && !t.future.FoundNew
+}
+
 // causes returns what the renderings have seen of other components.
 func (t trial) causes() []notice.Cause {
-	causes := append(apiCauses(t.apis, "installs"), apiCauses(t.lost, "removes")...)
+	causes := append(apiCauses(t.askedAmong(t.apis), "installs"), apiCauses(t.askedAmong(t.lost), "removes")...)
 	for _, match := range t.future.Matches {
 		cause := notice.Cause{What: match.ID.String(), Component: match.Component, Does: "writes"}
 		if match.Manifest == nil {
@@ -109,6 +144,8 @@ func (t trial) estimate(ctx context.Context) *preview.Estimate {
 	if err != nil {
 		return nil
 	}
+	e := estimateOf(v)
 	// This component does not know which fields of another one are secret.
-	return &preview.Estimate{Placeholders: [2]preview.Preview{v, v}, Replaced: redact.New(), OnlyNames: len(t.future.Matches) > 0}
+	e.OnlyNames = len(t.future.Matches) > 0
+	return e
 }

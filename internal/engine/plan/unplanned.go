@@ -26,11 +26,17 @@ type Unplanned struct {
 // AnnounceGuess tells the other components of the run what a component will probably do. It returns warnings
 // about those that were planned before, and about the component itself.
 func (pl Planner) AnnounceGuess(ctx context.Context, u Unplanned) (warnings []fault.Warning) {
+	if u.Prior != nil {
+		defer pl.Peers.Moves.EndPlan(u.Prior.Private.Owner)
+	}
+	if u.Component.Suspend {
+		return nil
+	}
 	key := u.Component.Identity().Key()
 	guessed := lazily(func(ctx context.Context) *seer { return seerOfGuess(ctx, pl, u) })
 	if u.Warns {
 		watcher := func(ctx context.Context, other forecast.Announcement) []fault.Warning {
-			return guessed(ctx).warnOfGuess(ctx, other, u.Prior != nil)
+			return guessed(ctx).warnOfUnknown(ctx, other, u.Prior != nil && !u.Component.RenderAtApply)
 		}
 		for _, other := range pl.Peers.Forecast.Watch(key, watcher) {
 			warnings = append(warnings, watcher(ctx, other)...)
@@ -88,13 +94,12 @@ func seerOfGuess(ctx context.Context, pl Planner, u Unplanned) *seer {
 	if err != nil {
 		return nil
 	}
-	s := newSeer(pl, &Plan{Preview: v, input: input})
-	if u.Warns && s.asks().Lookups {
+	if u.Warns {
 		if set, err := pl.Renderer.Build(ctx, v.Request()); err == nil {
-			s.of.Desired, s.queries = set, set.Rendered.Queries
+			v.Desired = set
 		}
 	}
-	return s
+	return newSeer(pl, &Plan{Preview: v, input: input})
 }
 
 // unrenderedGuess leaves out the values that do not exist yet.
@@ -119,12 +124,16 @@ func (s *seer) likelyRendering(ctx context.Context, announced []forecast.Announc
 	if s == nil {
 		return nil
 	}
-	set, _ := newTrial(s.planner, s.of, s.asks(), forecast.OutlookOf(ctx, announced...)).render(ctx)
+	if rendered := s.of.Desired.Rendered; rendered != nil && !s.asksCluster() {
+		return rendered
+	}
+	set, _ := s.trial(forecast.OutlookOf(ctx, announced...)).render(ctx)
 	return set.Rendered
 }
 
-// warnOfGuess is the [forecast.Watcher] of a guess. The seer may be nil.
-func (s *seer) warnOfGuess(ctx context.Context, other forecast.Announcement, isUpdate bool) []fault.Warning {
+// warnOfUnknown is the [forecast.Watcher] of a plan with unknown objects. keepsKinds means that its apply sees the kinds
+// of the refresh. The seer may be nil.
+func (s *seer) warnOfUnknown(ctx context.Context, other forecast.Announcement, keepsKinds bool) []fault.Warning {
 	if s == nil || s.told.Load() {
 		return nil
 	}
@@ -132,7 +141,7 @@ func (s *seer) warnOfGuess(ctx context.Context, other forecast.Announcement, isU
 	switch {
 	case found == nil || s.told.Swap(true):
 		return nil
-	case isUpdate && t.changesAPIs():
+	case keepsKinds && t.changesAPIs():
 		return []fault.Warning{found.SecondApply(s.of.Component)}
 	}
 	return []fault.Warning{found.NeedsOrder(s.of.Component)}

@@ -19,8 +19,9 @@ type Future struct {
 	// FoundNew means that they have asked for a new object by its name. The cluster fills in some of its
 	// fields, so no rendering can show that the object makes no difference.
 	FoundNew bool
-	// MayMiss means that they have asked for a list, or for an object that they have not found.
-	MayMiss bool
+	// LookedUp means that they have made a lookup. Missed are those for a list, or for an object that they have not found.
+	LookedUp bool
+	Missed   []lookup.Query
 	// Asked are the API versions that they have asked for, also in renderings that have failed.
 	Asked component.AskedAPIs
 }
@@ -34,6 +35,7 @@ func (f *Future) over(ask lookup.Func) lookup.Func {
 		return ask
 	}
 	return func(q lookup.Query) (map[string]any, error) {
+		f.LookedUp = true
 		present, err := ask(q)
 		if err != nil {
 			return nil, err
@@ -41,7 +43,9 @@ func (f *Future) over(ask lookup.Func) lookup.Func {
 		answer := f.Outlook.Answer(q, present)
 		f.Matches = append(f.Matches, f.Outlook.Matches(q)...)
 		f.FoundNew = f.FoundNew || q.Name != "" && present == nil && answer != nil
-		f.MayMiss = f.MayMiss || q.Name == "" || answer == nil
+		if q.Name == "" || answer == nil {
+			f.Missed = append(f.Missed, q)
+		}
 		return answer, nil
 	}
 }

@@ -10,46 +10,75 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 )
 
-// Questions are what the text of a source may ask the cluster. Helm does not tell which capabilities a template
-// has read. The text only says which renderings are worth a try, and these decide.
+// Questions turns what the renderings of a source have asked for into API versions that a resource can install.
+// It is safe for concurrent use.
 type Questions struct {
-	// APIs are the API versions that templates ask for by name.
-	APIs []string
-	// AnyAPI means that templates also compute such names, or read the whole list. Mentioned are then the likely ones.
-	AnyAPI    bool
-	Mentioned []string
-	// Lookups means that templates may look up objects.
-	Lookups bool
+	// mentioned stands in for the names that templates search in the whole list, where no rendering can observe them.
+	mentioned func() []string
 }
 
-var (
-	apiQuestion = regexp.MustCompile(`APIVersions(?:\.Has\s+"([\w./-]+)")?`)
-	customAPI   = regexp.MustCompile(`[a-z0-9-]+(?:\.[a-z0-9-]+)+/v\d[a-z0-9]*(?:/[A-Z]\w*)?`)
-)
+var customAPI = regexp.MustCompile(`[a-z0-9-]+(?:\.[a-z0-9-]+)+/v\d[a-z0-9]*(?:/[A-Z]\w*)?`)
 
 // maxUnpacked is how many bytes of a packed subchart are searched.
 const maxUnpacked = 32 << 20
 
-// QuestionsOf searches the files and the values of a rendering. The rendering reports what cannot be read.
+// QuestionsOf returns the questions of a source with its values.
 func QuestionsOf(in sandbox.Input) Questions {
-	var q Questions
+	return Questions{mentioned: sync.OnceValue(func() []string { return mentionedAPIs(in) })}
+}
+
+// Unserved returns the sorted API versions that templates ask for in vain. It leaves out the groups of Kubernetes, and
+// texts that are no API version: a template can compute these from a secret.
+func (q Questions) Unserved(asked component.AskedAPIs, served []string) []string {
+	apis := slices.Clone(asked.Names)
+	if asked.All {
+		apis = append(apis, q.mentioned()...)
+	}
+	slices.Sort(apis)
+	return slices.DeleteFunc(slices.Compact(apis), func(api string) bool {
+		return !isCustom(api) || customAPI.FindString(api) != api || slices.Contains(served, api)
+	})
+}
+
+// AsksForCustomAPIs reports whether a CRD or an APIService can change the answers that templates get.
+func AsksForCustomAPIs(asked component.AskedAPIs) bool {
+	return asked.All || slices.ContainsFunc(asked.Names, isCustom)
+}
+
+func isCustom(api string) bool {
+	group, _, grouped := strings.Cut(api, "/")
+	return grouped && strings.Contains(group, ".") && !object.IsBuiltin(group)
+}
+
+// IsOfOpenShift reports whether an API version is one with which charts recognize OpenShift.
+func IsOfOpenShift(api string) bool {
+	group, _, _ := strings.Cut(api, "/")
+	return strings.HasSuffix(group, ".openshift.io")
+}
+
+// mentionedAPIs searches the values and files that use capabilities. The rendering reports what cannot be read.
+func mentionedAPIs(in sandbox.Input) (apis []string) {
+	search := func(text []byte) {
+		if bytes.Contains(text, []byte("APIVersions")) || bytes.Contains(text, []byte("apiVersions.has")) {
+			apis = append(apis, customAPI.FindAllString(string(text), -1)...)
+		}
+	}
 	values, _ := json.Marshal(in.Values)
-	q.search(values)
+	search(values)
 	_ = fs.WalkDir(in.Files.FS, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err == nil && !entry.IsDir() && path.Ext(name) != ".md" {
-			q.search(unpacked(in.Files.FS, name))
+			search(unpacked(in.Files.FS, name))
 		}
 		return nil
 	})
-	slices.Sort(q.APIs)
-	slices.Sort(q.Mentioned)
-	q.APIs, q.Mentioned = slices.Compact(q.APIs), slices.Compact(q.Mentioned)
-	return q
+	return apis
 }
 
 func unpacked(files fs.FS, name string) []byte {
@@ -58,37 +87,4 @@ func unpacked(files fs.FS, name string) []byte {
 		text, _ = io.ReadAll(io.LimitReader(archive, maxUnpacked))
 	}
 	return text
-}
-
-func (q *Questions) search(text []byte) {
-	has := func(word string) bool { return bytes.Contains(text, []byte(word)) }
-	q.Lookups = q.Lookups || has("lookup") || has("Lookup")
-	q.AnyAPI = q.AnyAPI || has("apiResources")
-	for _, match := range apiQuestion.FindAllSubmatch(text, -1) {
-		if api := string(match[1]); api != "" {
-			q.APIs = append(q.APIs, api)
-		} else {
-			q.AnyAPI = true
-		}
-	}
-	if has("APIVersions") || has("apiVersions.has") {
-		q.Mentioned = append(q.Mentioned, customAPI.FindAllString(string(text), -1)...)
-	}
-}
-
-// AsksFor reports whether templates may ask for an API version.
-func (q Questions) AsksFor(api string) bool { return q.AnyAPI || slices.Contains(q.APIs, api) }
-
-// Unserved returns the API versions that templates probably ask for in vain.
-func (q Questions) Unserved(served []string) []string {
-	apis := slices.Clone(q.APIs)
-	if q.AnyAPI {
-		apis = append(apis, q.Mentioned...)
-	}
-	slices.Sort(apis)
-	// No resource installs a group of Kubernetes itself.
-	return slices.DeleteFunc(slices.Compact(apis), func(api string) bool {
-		group, _, grouped := strings.Cut(api, "/")
-		return !grouped || object.IsBuiltin(group) || slices.Contains(served, api)
-	})
 }

@@ -8,35 +8,38 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sandbox"
 )
 
 func TestQuestionsOfASource(t *testing.T) {
-	const named = `{{ $.Capabilities.APIVersions.Has "a.example/v1" }}`
+	const named = `{{ has "a.example/v1" .Capabilities.APIVersions }}`
 	var packed bytes.Buffer
 	archive := gzip.NewWriter(&packed)
 	if _, err := archive.Write([]byte(named)); errors.Join(err, archive.Close()) != nil {
 		t.Fatal("the text cannot be packed")
 	}
 	for name, c := range map[string]struct {
-		file, value, unserved string
-		anyAPI                bool
+		file, value, names, unserved string
+		all                          bool
 	}{
-		"a manifest asks nothing":        {file: "apiVersion: a.example/v1"},
-		"a template names a version":     {file: named, unserved: "a.example/v1"},
-		"a subchart is packed":           {file: packed.String(), unserved: "a.example/v1"},
-		"a value is a template":          {value: named, unserved: "a.example/v1", anyAPI: true},
-		"a name is piped":                {file: `{{ "a.example/v1/A" | .Capabilities.APIVersions.Has }}`, unserved: "a.example/v1/A", anyAPI: true},
-		"nobody installs a built-in API": {file: `{{ .Capabilities.APIVersions.Has "policy/v1beta1" }}`},
-		"the cluster serves the version": {file: `{{ .Capabilities.APIVersions.Has "b.example/v1" }}`},
+		"only a question that was asked counts": {file: named, names: "c.example/v1/C", unserved: "c.example/v1/C"},
+		"a template searches the whole list":    {file: named, all: true, unserved: "a.example/v1"},
+		"a subchart is packed":                  {file: packed.String(), all: true, unserved: "a.example/v1"},
+		"a value is a template":                 {value: named, all: true, unserved: "a.example/v1"},
+		"a manifest asks nothing":               {file: "apiVersion: a.example/v1", all: true},
+		"nobody installs a built-in API":        {names: "policy/v1beta1 v1/Pod extensions/v1beta1 networking.k8s.io/v1beta1"},
+		"the cluster serves the version":        {names: "b.example/v1"},
+		"a text is no API version":              {names: "pass.word/42 a.example"},
 	} {
 		q := QuestionsOf(sandbox.Input{Input: spec.Input{
 			Files:  spec.Files{FS: fstest.MapFS{"a/b": {Data: []byte(c.file)}}},
 			Values: map[string]any{"v": c.value},
 		}})
-		if got := strings.Join(q.Unserved([]string{"b.example/v1"}), " "); got != c.unserved || q.AsksFor("c.example/v1") != c.anyAPI {
-			t.Errorf("%s: got %q from %+v", name, got, q)
+		asked := component.AskedAPIs{Names: strings.Fields(c.names), All: c.all}
+		if got := strings.Join(q.Unserved(asked, []string{"b.example/v1"}), " "); got != c.unserved {
+			t.Errorf("%s: got %q", name, got)
 		}
 	}
 }

@@ -82,6 +82,9 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 		return Result{}, err
 	}
 	f.losses, f.readOnly = p.Losses(), readOnly
+	if req.Options.Apply && p.Component.RenderAtApply {
+		f.losses = f.losses.Among(req.Options.ApprovedLosses)
+	}
 	named, purged := f.losses.Named(), purgedNew(req, f.Changes)
 	if err := f.findLeaving(ctx, named); err != nil {
 		return Result{}, err

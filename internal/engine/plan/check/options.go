@@ -30,6 +30,9 @@ type Options struct {
 	SameArguments bool
 	// Approved are the known entries of the attribute "changes" in the plan that is applied.
 	Approved map[string]string
+	// ApprovedLosses are the keys of the data that this plan has named. With render_at_apply, the apply can have other
+	// objects, but it destroys no other data.
+	ApprovedLosses []string
 }
 
 // replaces reports whether the component of another owner is deleted before this create.

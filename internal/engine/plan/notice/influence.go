@@ -55,7 +55,8 @@ func (i Influence) SecondApply(c component.Component) fault.Warning {
 func (i Influence) TooLate(c component.Component) fault.Warning {
 	warning := i.SecondApply(c)
 	warning.Lines = append(warning.Lines, fmt.Sprintf(" If Terraform applies the other component first, the apply of %s can stop "+
-		"because its plan is stale. To need only one run, add the other component to the depends_on of %[1]s.", c))
+		"because its plan is stale. To need only one run, add the other component to the depends_on of %[1]s, "+
+		"unless it depends on %[1]s itself.", c))
 	return warning
 }
 

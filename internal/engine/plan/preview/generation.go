@@ -50,11 +50,11 @@ func (p Preview) MayCountInputs() bool {
 		p.Generation() != p.Baseline.Record.HookRun.Generation
 }
 
-// uncounted are the inputs that only control whether an apply runs and how long it waits. Changing them
+// uncounted are the inputs that only control whether an apply runs, when it renders and how long it waits. Changing them
 // is no reason to run hooks again.
 var uncounted = []string{
 	"source_revision", "source_digest", "suspend", "stopped", "stop_daemon_sets", "failed_when", "wait", "on_not_ready", "ready_timeout",
-	"pod_failure_timeout", "reconcile_policy", "timeouts",
+	"pod_failure_timeout", "reconcile_policy", "timeouts", "render_at_apply",
 }
 
 // inputsThatCount returns the inputs whose change is a change of the component. It leaves out the

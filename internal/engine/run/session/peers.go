@@ -21,9 +21,8 @@ type Peers struct {
 	// Forecast is what templates will find after the applies of this run, and Pace how far the run has come.
 	Forecast forecast.Board
 	Pace     forecast.Pace
-	// PlannedWith are the capabilities of the last plan of each create, by the key of the component. Its apply
-	// keeps them, even if another component has installed a kind in the meantime.
-	PlannedWith Map[string, component.Capabilities]
+	// LastPlans are the plans that Terraform may apply next, by the key of the component.
+	LastPlans Map[string, LastPlan]
 	// ChangingTypes are the types that this run creates or changes, with the manifests of their CRDs.
 	ChangingTypes Map[schema.GroupKind, *unstructured.Unstructured]
 	// Changing are the objects that the components of this run write (false) or delete (true).
@@ -36,6 +35,14 @@ type Peers struct {
 	Applied Map[string, bool]
 	// Applying counts the components that are being applied, except those that wait for others.
 	Applying atomic.Int32
+}
+
+// LastPlan is what an apply keeps of the plan that Terraform has repeated for it.
+type LastPlan struct {
+	// Capabilities hold even if somebody has installed a kind since. They are nil if the plan has left its objects unknown.
+	Capabilities *component.Capabilities
+	// Losses are the keys of the data that a plan with render_at_apply has named.
+	Losses []string
 }
 
 // Operation is the apply or the destroy of a component. A replacement consists of both.

@@ -1,0 +1,56 @@
+package plan
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// currentPreview is [Planner.preview] with the kinds that the cluster serves now, unless a refresh or a plan has fixed them.
+// This process does not notice when other providers or operators install a kind.
+func currentPreview(ctx context.Context, pl Planner, req desired.Request, options Options) (preview.Preview, error) {
+	if pl.fixed != nil || req.Component.Suspend {
+		return pl.preview(ctx, req)
+	}
+	if options.Apply && req.Component.RenderAtApply {
+		served, err := discover(ctx, pl.Access)
+		if err != nil {
+			return preview.New(req), err
+		}
+		return pl.seeing(served).preview(ctx, req)
+	}
+	v, err := pl.preview(ctx, req)
+	if err != nil || !v.Baseline.IsCreate() || !needsDiscovery(v, pl.Peers.Pace.IsApplying()) {
+		return v, err
+	}
+	served, err := discover(ctx, pl.Access)
+	if err != nil || slices.Equal(served.APIVersions, v.Capabilities.APIVersions) {
+		return v, err
+	}
+	return pl.seeing(served).preview(ctx, req)
+}
+
+// needsDiscovery reports whether a rendering may rest on old discovery. That is rare before the first apply of a
+// component, because only another type of resource can have read it. Then, only a missing kind is worth the requests.
+func needsDiscovery(v preview.Preview, applying bool) bool {
+	asked := v.Desired.Rendered.Asked
+	if !applying {
+		asked.Names = slices.DeleteFunc(slices.Clone(asked.Names), func(api string) bool {
+			return desired.IsOfOpenShift(api) || slices.Contains(v.Release.Capabilities.APIVersions, api)
+		})
+	}
+	return desired.AsksForCustomAPIs(asked)
+}
+
+// discover returns what the cluster offers at this moment.
+func discover(ctx context.Context, s *session.Access) (component.Capabilities, error) {
+	if err := s.ProviderCluster().Catalog.Rediscover(ctx); err != nil {
+		return component.Capabilities{}, s.ConnectionError(err)
+	}
+	return observe.Capabilities(ctx, s)
+}

@@ -1,0 +1,40 @@
+package acceptance
+
+import (
+	"testing"
+)
+
+func TestAccSwitchingRenderAtApplyChangesNothing(t *testing.T) {
+	s := newStory(t, "atapply")
+	s.monitoredChart(drawnSettings("revision", "{{ .Release.Revision }}") + "---" + drawnJob("hook", "helm.sh/hook: pre-upgrade"))
+	for _, setting := range []string{"", "render_at_apply = true", "render_at_apply = false"} {
+		s.chart(setting)
+		s.terraform(0, approved...)
+		s.expectPrinted("1", "ConfigMap/NAMESPACE/revision", "data", "v")
+		s.expectGone("Job.batch/NAMESPACE/hook")
+		s.expectEmptyPlan()
+	}
+}
+
+// Terraform's second plan finds another object than the approved one did, and would name the claim unseen.
+func TestAccRenderAtApplyKeepsDataThatALookupDrops(t *testing.T) {
+	s := newStory(t, "atapplydata")
+	const claim = "PersistentVolumeClaim/NAMESPACE/data"
+	s.monitoredChart(`{{ if not (lookup "v1" "ConfigMap" .Release.Namespace "external") }}
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+{{ end }}
+---` + drawnSettings("version", "{{ .Values.v }}"))
+	s.chart("render_at_apply = true", "values = { v = 1 }")
+	s.terraform(0, approved...)
+	s.chart("render_at_apply = true", "values = { v = 2 }")
+	said := warnings(s.plan("-out=saved"))
+	s.expectSays(said, "This is an estimate")
+	s.expectSilent(said, "PersistentVolumeClaim")
+	s.create(s.manifests("{apiVersion: v1, kind: ConfigMap, metadata: {name: external, namespace: NAMESPACE}}")[0])
+	s.expectSays(s.terraform(failure, "apply", "-no-color", "saved"), "inconsistent final plan", claim)
+	s.expectExists(claim)
+
+	s.expectSays(s.terraform(0, approved...), "will be deleted with its data")
+	s.expectGone(claim)
+	s.expectEmptyPlan()
+}

@@ -1,0 +1,103 @@
+package engine_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+)
+
+// installWidgets installs the kind as another provider does, unnoticed by the engine.
+func (r *rig) installWidgets() {
+	r.Helper()
+	definition, _, _ := strings.Cut(crdAndInstance, "---")
+	r.create(definition)
+	r.typeOf(r.parse(appWidget)[0])
+}
+
+// applyUnknown applies a plan that has left its objects to the apply. Only the data that it has named may go.
+func (s *story) applyUnknown() *apply.Result {
+	s.Helper()
+	p, err := s.engine.Plan(s.Context(), s.component, s.prior, plan.Options{Apply: true})
+	s.must(err)
+	result, err := s.run(s.Context(), p, p.Preview.Planned.Objects)
+	s.must(err)
+	return result
+}
+
+// planUnedited is a plan with the arguments of the state.
+func (s *story) planUnedited() *plan.Plan {
+	s.Helper()
+	s.refresh()
+	p, err := s.engine.Plan(s.Context(), s.component, s.prior, plan.Options{SameArguments: true})
+	s.must(err)
+	return p
+}
+
+func TestRenderAtApplyOfACreate(t *testing.T) {
+	widgets, app := widgetsAnd(t, "{apiVersion: v1, kind: Service, metadata: {name: app}, spec: {ports: [{port: 99999}]}}"+optionalWidget)
+	app.component.RenderAtApply = true
+	app.wantPlanError(false, "99999")
+	app.writeTemplate(valueOf("x") + optionalWidget)
+	app.wantTold(app.mustPlan(), true, "render_at_apply", "New: ConfigMap app")
+	app.wantTold(widgets.mustPlan(), false, "Component NAMESPACE/app depends on another one")
+	app.wantTold(app.mustPlan(), true, "component NAMESPACE/widgets installs it", "Widget")
+
+	app.installWidgets()
+	app.applyUnknown()
+	app.mustLive("Widget.GROUP/app")
+	app.wantTold(app.planUnedited(), false)
+	app.edit("ConfigMap/app", `{"data": {"v": "drift"}}`)
+	app.wantTold(app.planUnedited(), true, "1 to update")
+	app.applyUnknown()
+	app.wantNothingToDo()
+}
+
+func TestRenderAtApplyOfAnUpdateThatOnlyAKindReveals(t *testing.T) {
+	_, app := widgetsAnd(t, valueOf("x")+"{{ if .Values.on }}"+optionalWidget+"{{ end }}")
+	app.mustApply()
+	app.component.RenderAtApply, app.component.Values = true, map[string]any{"on": true}
+	app.wantTold(app.mustPlan(), true, "render_at_apply")
+	app.installWidgets()
+	app.applyUnknown()
+	app.mustLive("Widget.GROUP/app")
+	app.wantNothingToDo()
+}
+
+func TestRenderAtApplyDestroysOnlyNamedData(t *testing.T) {
+	unnamed := valueOf("x") + "{{ if not " + hasWidgets + " }}\n---\n" + claimNamed("unnamed") + "\n{{ end }}"
+	_, app := widgetsAnd(t, unnamed+"\n---\n"+claimNamed("named"))
+	app.component.RenderAtApply = true
+	app.mustApply()
+	app.writeTemplate(unnamed)
+	app.wantTold(app.mustPlan(), true, "1 object of component NAMESPACE/app will be deleted with its data")
+	app.installWidgets()
+	app.applyUnknown()
+	if app.mustLive("PersistentVolumeClaim/unnamed").GetDeletionTimestamp() != nil || app.live("PersistentVolumeClaim/named") != nil {
+		t.Errorf("the apply has deleted %v", app.lost)
+	}
+	app.wantNothingToDo()
+}
+
+func TestRenderAtApplyOfFailingTemplates(t *testing.T) {
+	_, app := widgetsAnd(t, valueOf("x"))
+	app.mustApply()
+	app.engine.Access().TypesGrace = 0
+	for _, template := range []string{valueOf(`{{ (lookup "v1" "ConfigMap" "NAMESPACE" "found").data.k }}`), requiredWidget} {
+		app.writeTemplate(template)
+		app.component.RenderAtApply = false
+		app.wantPlanError(false, "render_at_apply = true")
+		app.component.RenderAtApply = true
+		app.wantPlanError(true, "render_at_apply is set")
+		_, err := app.engine.Plan(t.Context(), app.component, nil, plan.Options{Replaces: &app.prior.Private})
+		app.wantError(err, "must render at plan")
+		_, err = app.execute(t.Context(), nil)
+		app.wantError(err, "to depends_on")
+	}
+	app.installWidgets()
+	app.applyUnknown()
+	app.mustLive("Widget.GROUP/app")
+	app.writeTemplate(`{{ required "set a size" .Values.size }}`)
+	app.wantPlanError(false, "set a size")
+}

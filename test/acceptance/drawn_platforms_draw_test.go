@@ -92,8 +92,10 @@ type drawnChart struct {
 	since, kindSince int
 	// keepsKind means that the CRD is in crds/, and unknownValue that the first plan does not know a value.
 	keepsKind, unknownValue bool
-	after                   []string
-	files                   []drawnFile
+	// byHelm means that a helm_release installs the chart among the components. Those that ask for it have atApply.
+	byHelm, atApply bool
+	after           []string
+	files           []drawnFile
 }
 
 type drawnFile struct {
@@ -114,6 +116,20 @@ func drawPlatform(seed uint64) *drawnPlatform {
 			p.drawRelation(random, c, peer)
 		}
 		p.charts = append(p.charts, c)
+	}
+	return p
+}
+
+// halfMigrated leaves the first chart to a helm_release. All others ask for it, and no plan can warn them of a
+// wrong order, so they depend on it.
+func (p *drawnPlatform) halfMigrated() *drawnPlatform {
+	first := p.charts[0]
+	first.byHelm = true
+	for _, c := range p.charts[1:] {
+		c.atApply = true
+		if !slices.Contains(c.after, first.name) {
+			c.after = append(c.after, first.name)
+		}
 	}
 	return p
 }
@@ -169,35 +185,42 @@ func (p *drawnPlatform) drawRelation(random *rand.Rand, c, peer *drawnChart) {
 // archive returns the files of a step, with resources of the type component or helm_release.
 func (p *drawnPlatform) archive(step int, resource string) string {
 	var files, main strings.Builder
-	var present []string
+	present := map[string]string{}
 	for _, c := range p.charts {
 		if c.since > step {
 			continue
 		}
-		present = append(present, c.name)
+		present[c.name] = resource
+		if c.byHelm {
+			present[c.name] = "helm_release"
+		}
 		fmt.Fprintf(&files, "-- %s/Chart.yaml --\n{apiVersion: v2, name: %[1]s, version: %d.0.0}\n", c.name, step)
 		for _, file := range c.files {
 			if file.since <= step && step <= file.until {
 				fmt.Fprintf(&files, "-- %s --\n%s\n", file.path, file.text)
 			}
 		}
-		main.WriteString(c.block(resource, present))
+		main.WriteString(c.block(present))
 	}
 	return files.String() + "-- main.tf --\n" + main.String() + `resource "terraform_data" "late" { input = "KUBECONFIG" }` + "\n"
 }
 
-func (c *drawnChart) block(resource string, present []string) string {
+// block returns the resource of a chart. present has the resource type of each chart.
+func (c *drawnChart) block(present map[string]string) string {
+	resource := present[c.name]
 	source, from := `source = { helm_chart = { path = "./`+c.name+`" } }`, `"plan"`
 	if resource == "helm_release" {
 		source = `chart = "./` + c.name + `"`
+	} else if c.atApply {
+		source += "\n  render_at_apply = true"
 	}
 	if c.unknownValue {
 		from = "basename(terraform_data.late.output)"
 	}
 	var after []string
 	for _, name := range c.after {
-		if slices.Contains(present, name) {
-			after = append(after, resource+"."+name)
+		if present[name] != "" {
+			after = append(after, present[name]+"."+name)
 		}
 	}
 	return fmt.Sprintf(`resource %q %q {

@@ -25,8 +25,20 @@ func TestAccDrawnPlatforms(t *testing.T) {
 	}
 }
 
+// The same holds during a migration, while a helm_release still installs what the components ask for.
+func TestAccDrawnPlatformsBesideHelm(t *testing.T) {
+	acceptance(t)
+	for _, seed := range testneed.Seeds(50, 1, 2) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { drawPlatform(seed).halfMigrated().live(newStory(t, "drawn")) })
+	}
+}
+
 func (p *drawnPlatform) live(s *story) {
 	helm := s.withHelmBeside()
+	if p.charts[0].byHelm {
+		s.configureHelm("helm.tf")
+		s.makeNamespace()
+	}
 	if p.unknownCluster {
 		s.provider("config_path = terraform_data.late.output")
 		helm.replace("provider.tf", `"KUBECONFIG"`, "terraform_data.late.output")
@@ -59,13 +71,18 @@ func (s *story) withHelmBeside() *story {
 	helm := s.another()
 	helm.namespace, helm.group = "helm"+s.suffix, "helm"+s.suffix+".example"
 	helm.dir = helm.dir.ObservedBy(nil)
-	if err := helm.dir.Override("hashicorp/helm", filepath.Dir(testneed.Program(s.T, "terraform-provider-helm_v3.1.2"))); err != nil {
-		s.Fatal(err)
-	}
-	helm.file("provider.tf", `provider "helm" { kubernetes = { config_path = "KUBECONFIG" } }`)
+	helm.configureHelm("provider.tf")
 	helm.makeNamespace()
 	s.Cleanup(helm.leave)
 	return helm
+}
+
+// configureHelm writes the block of the real hashicorp/helm into a file.
+func (s *story) configureHelm(file string) {
+	if err := s.dir.Override("hashicorp/helm", filepath.Dir(testneed.Program(s.T, "terraform-provider-helm_v3.1.2"))); err != nil {
+		s.Fatal(err)
+	}
+	s.file(file, `provider "helm" { kubernetes = { config_path = "KUBECONFIG" } }`)
 }
 
 // converge applies a step. It accepts a second apply only after a warning, and never for an ordered installation.
@@ -106,9 +123,12 @@ func (p *drawnPlatform) objects(s *story, withHooks bool) map[string]string {
 			s.Fatal(err)
 		}
 		for _, item := range list.Items {
+			// A helm_release has the same hooks in both platforms.
+			ofHelm := p.charts[0].byHelm && strings.Contains(item.GetName(), p.charts[0].name)
+			isLeftOut := item.GetAnnotations()["helm.sh/hook"] != "" && (!withHooks || ofHelm)
 			// Records and the objects of Kubernetes have a dot in their names.
 			if name := item.GetName(); strings.Contains(name, ".") || strings.HasPrefix(name, unorderedPrefix) ||
-				item.GetDeletionTimestamp() != nil || !withHooks && item.GetAnnotations()["helm.sh/hook"] != "" {
+				item.GetDeletionTimestamp() != nil || isLeftOut {
 				continue
 			}
 			data, _ := item.Object["data"].(map[string]any)

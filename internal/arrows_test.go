@@ -163,8 +163,8 @@ func allArrows() map[string][]string {
 		"internal/migrate":   {},
 		"internal/parallel":  {},
 		"internal/phrase":    {},
-		"internal/overview":  {"internal/phrase", "internal/diff", "internal/jsonvalue"},
-		"internal/diff":      {"internal/jsonvalue"},
+		"internal/overview":  {"internal/phrase", "internal/diff", "internal/jsonvalue", "internal/redact"},
+		"internal/diff":      {"internal/jsonvalue", "internal/redact"},
 		"internal/redact":    {"internal/jsonvalue"},
 		"internal/jsonvalue": {},
 	}

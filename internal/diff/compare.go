@@ -77,7 +77,7 @@ func Between(before, after any) (change Change, differs bool) {
 	if (before == nil) == (after == nil) && JSON(Reveal(before)) == JSON(Reveal(after)) {
 		return Change{}, false
 	}
-	return Change{Before: opposite(before, after), After: opposite(after, before)}, true
+	return Change{Before: opposite(before, after), After: opposite(after, before)}.withoutPasswords(), true
 }
 
 // children returns the parts of two maps or lists. There are none if the values have to be compared as

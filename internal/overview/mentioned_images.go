@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 var (
@@ -46,7 +47,7 @@ func isImage(setting, text string) bool {
 func imagesIn(setting string, value any) (found []string) {
 	switch v := value.(type) {
 	case string:
-		for _, text := range word.FindAllString(v, -1) {
+		for _, text := range word.FindAllString(redact.WithoutPasswords(v), -1) {
 			if strings.Contains(text, ":") && isImage(setting, text) {
 				found = append(found, text)
 			}

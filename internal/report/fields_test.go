@@ -3,6 +3,8 @@ package report
 import (
 	"slices"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
 )
 
 func TestListsAreComparedByItem(t *testing.T) {
@@ -22,5 +24,16 @@ func TestListsAreComparedByItem(t *testing.T) {
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
+	}
+}
+
+func TestPasswordsInTextsAreHidden(t *testing.T) {
+	changes := compared(`{"file": "a = 1\npassword = hunter2"}`, `{"file": "a = 1\npassword = hunter3"}`, diff.Privacy{})
+	want := []diff.Line{{Sign: " ", Text: "a = 1"}, {Sign: "-", Text: "password = (sensitive #1)"}, {Sign: "+", Text: "password = (sensitive #2)"}}
+	if got := fieldsOf(changes, diff.Privacy{})[0].Lines; !slices.Equal(got, want) {
+		t.Errorf("got %q", got)
+	}
+	if got := detailsOf("A/a\n  .file:\n    + password = hunter2\n", "A/a", ".file"); got[0].Text != "password = (sensitive)" {
+		t.Errorf("the details of an earlier version give %q", got)
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // quoteLongTexts replaces the digests of long texts by their changed lines. Only the attribute "details" has these.
@@ -55,7 +56,8 @@ func detailsOf(details, id, path string) []diff.Line {
 		if sign != "+" && sign != "-" {
 			sign, text = " ", strings.TrimPrefix(line, "  ")
 		}
-		lines = append(lines, diff.Line{Sign: sign, Text: phrase.Visible(text)})
+		// An earlier version of the provider may have saved the plan.
+		lines = append(lines, diff.Line{Sign: sign, Text: phrase.Visible(redact.WithoutPasswords(text))})
 	}
 	return lines
 }

@@ -169,7 +169,7 @@ func manifestLines(key, text string, privacy diff.Privacy) []string {
 	if err != nil || privacy.NoValues {
 		return nil
 	}
-	manifest, err := yaml.Marshal(privacy.Cover(content))
+	manifest, err := yaml.Marshal(diff.WithoutPasswords(privacy.Cover(content)))
 	if err != nil {
 		return nil
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
 // LongTexts are the texts that shown objects fold, by their folds. An empty text is withheld, because it is
@@ -31,7 +32,7 @@ type TextSources struct {
 	Former LongTexts
 	// Objects are whole objects, live or rendered, by key.
 	Objects map[string]*unstructured.Unstructured
-	// IsSecret reports whether a text contains a secret.
+	// IsSecret reports whether a text contains a known secret.
 	IsSecret func(text string) bool
 }
 
@@ -54,7 +55,7 @@ func (s TextSources) TextsOf(shown map[string]string) LongTexts {
 	for _, fold := range slices.Sorted(maps.Keys(texts)) {
 		// A secret text takes its room, too. Otherwise, a better search for secrets would let other texts in.
 		room -= len(texts[fold])
-		if room < 0 || s.IsSecret(texts[fold]) {
+		if room < 0 || s.IsSecret(texts[fold]) || redact.HasPassword(texts[fold]) {
 			texts[fold] = ""
 		}
 	}

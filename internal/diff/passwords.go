@@ -1,0 +1,59 @@
+package diff
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// WithoutPasswords returns a value with placeholders for the passwords inside its texts.
+func WithoutPasswords(value any) any { return Change{After: value}.withoutPasswords().After }
+
+// withoutPasswords hides the passwords inside the texts of both sides. If the sides have different ones, each
+// gets a number. So a line with a password still differs if that has changed.
+func (c Change) withoutPasswords() Change {
+	was, is := passwordsIn(c.Before), passwordsIn(c.After)
+	all := slices.Concat(was, is)
+	if len(all) == 0 {
+		return c
+	}
+	numbers := map[string]int{}
+	if len(was) > 0 && len(is) > 0 && !slices.Equal(was, is) {
+		for _, password := range all {
+			if numbers[password] == 0 {
+				numbers[password] = len(numbers) + 1
+			}
+		}
+	}
+	mask := func(password string) string {
+		if number := numbers[password]; number > 0 {
+			return fmt.Sprintf("(sensitive #%d)", number)
+		}
+		return redact.Redacted
+	}
+	replace := func(leaf any) any {
+		if text, ok := leaf.(string); ok && !IsFold(text) {
+			return redact.ReplacePasswords(text, all, mask)
+		}
+		return leaf
+	}
+	c.Before, c.After = jsonvalue.Map(c.Before, replace), jsonvalue.Map(c.After, replace)
+	return c
+}
+
+// passwordsIn returns the passwords in the texts of a value. Their order is fixed, because Terraform plans twice.
+func passwordsIn(value any) (all []string) {
+	found := map[string][]string{}
+	for at, text := range jsonvalue.Texts(value) {
+		if passwords := redact.Passwords(text); len(passwords) > 0 {
+			found[at.Pointer()] = passwords
+		}
+	}
+	for _, pointer := range slices.Sorted(maps.Keys(found)) {
+		all = append(all, found[pointer]...)
+	}
+	return all
+}

@@ -1,0 +1,171 @@
+package redact
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// HasPassword reports whether [Passwords] finds anything.
+func HasPassword(text string) bool { return len(passwordSpans(text)) > 0 }
+
+// Passwords returns the values behind keys such as "password" in a text of any format, the passwords of its URLs,
+// and its private keys. Unlike [InSecret], it ignores what only looks random, because ordinary files have IDs.
+// This is a guess, so it must only affect what is printed.
+func Passwords(text string) (found []string) {
+	for _, at := range passwordSpans(text) {
+		found = append(found, text[at.start:at.end])
+	}
+	return found
+}
+
+// WithoutPasswords returns a text with a placeholder for each of its [Passwords].
+func WithoutPasswords(text string) string {
+	return ReplacePasswords(text, Passwords(text), func(string) string { return Redacted })
+}
+
+// ReplacePasswords replaces the [Passwords] of a text. It also replaces the known ones where they have no key, if
+// they look random. To hide an ordinary word everywhere would give it away.
+func ReplacePasswords(text string, known []string, mask func(password string) string) string {
+	spans := passwordSpans(text)
+	for _, password := range slices.Compact(slices.Sorted(slices.Values(known))) {
+		if strings.Contains(text, password) && looksRandom(password) {
+			spans = append(spans, occurrences(text, password)...)
+		}
+	}
+	var out strings.Builder
+	written := 0
+	for _, at := range merged(spans) {
+		out.WriteString(text[written:at.start] + mask(text[at.start:at.end]))
+		written = at.end
+	}
+	return out.String() + text[written:]
+}
+
+// span is a part of a text, by its offsets.
+type span struct{ start, end int }
+
+func occurrences(text, part string) (all []span) {
+	for from := 0; ; {
+		i := strings.Index(text[from:], part)
+		if i < 0 {
+			return all
+		}
+		from += i + len(part)
+		all = append(all, span{from - len(part), from})
+	}
+}
+
+// merged sorts spans, and joins those that overlap.
+func merged(spans []span) (all []span) {
+	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.start, b.start) })
+	for _, at := range spans {
+		if last := len(all) - 1; last >= 0 && at.start < all[last].end {
+			all[last].end = max(all[last].end, at.end)
+		} else {
+			all = append(all, at)
+		}
+	}
+	return all
+}
+
+// keyless match the passwords that need no key. Only texts with the hint are searched, which is much faster.
+var keyless = []struct {
+	hint    string
+	pattern *regexp.Regexp
+}{
+	{"@", regexp.MustCompile(`:\\?/\\?/[^\s:/"]*:([^\s/"]+)@`)},
+	{"@tcp(", regexp.MustCompile(`\w:([^\s/"]+)@tcp\(`)},
+	{"@", regexp.MustCompile(`^[\w.-]+:([^\s/"]+)@[\w.-]+(?::\d{1,5}(?:/|$)|/)`)},
+	{"PRIVATE KEY", regexp.MustCompile(`(?s)PRIVATE KEY(?: BLOCK)?-----\s*(.*?)\s*-----END[A-Z ]*`)},
+	{"uthorization", regexp.MustCompile(`uthorization[\\"':= \t]+(?i:bearer|basic|token) ([\w.~+/=-]+)`)},
+	{`"auths"`, regexp.MustCompile(`"auth"\s*:\s*"([\w+/=]+)"`)},
+}
+
+func passwordSpans(text string) []span {
+	spans := keyedPasswords(text)
+	for _, form := range keyless {
+		if !strings.Contains(text, form.hint) {
+			continue
+		}
+		for _, at := range form.pattern.FindAllStringSubmatchIndex(text, -1) {
+			if at[2] < at[3] && !isPlaceholder(text[at[2]:at[3]]) {
+				spans = append(spans, span{at[2], at[3]})
+			}
+		}
+	}
+	return merged(spans)
+}
+
+// keyedPasswords finds the values behind keys that suggest a secret.
+func keyedPasswords(text string) (spans []span) {
+	for start := 0; start < len(text); {
+		end := start
+		for end < len(text) && isKeyByte(text[end]) {
+			end++
+		}
+		if key := text[start:end]; isPasswordKey(key) {
+			if at := valueOfKey(text, span{start, end}); isPassword(key, text[at.start:at.end]) {
+				spans, end = append(spans, at), at.end
+			}
+		}
+		start = end + 1
+	}
+	return spans
+}
+
+func isKeyByte(c byte) bool {
+	isLetter := 'a' <= c|0x20 && c|0x20 <= 'z'
+	isDigit := '0' <= c && c <= '9'
+	return isLetter || isDigit || c == '_' || c == '.' || c == '-'
+}
+
+// keyHints has a part of every key that [isSecretSetting] accepts. It spares most words that slow test.
+var keyHints = []string{"pass", "pw", "token", "secret", "credential", "key", "pin", "salt", "auth"}
+
+var (
+	// harmlessKey matches the upstreams of nginx and Apache.
+	harmlessKey = regexp.MustCompile(`^((proxy|fastcgi|grpc|uwsgi|scgi|memcached)_pass|ProxyPass)$`)
+	// secretNameKey matches keys that can also name a Secret, unless sharedSecretKey matches, too.
+	secretNameKey   = regexp.MustCompile(`(?i)secret$`)
+	sharedSecretKey = regexp.MustCompile(`(?i)(client|consumer|jwt|session|cookie|app|api|shared|hmac|signing|key)[-_.]?secret$`)
+	// holderKey matches keys that always name a Secret.
+	holderKey  = regexp.MustCompile(`(?i)(password|credentials?|cert|certificate)[-_.]?secret$`)
+	objectName = regexp.MustCompile(`^[a-z][a-z0-9]*([-./][a-z0-9]+)+$`)
+	filePath   = regexp.MustCompile(`^(file:/*|\.{0,2})(/[\w.-]+){2,}$`)
+	// placeholder matches the beginning of a variable, a template or a mask.
+	placeholder = regexp.MustCompile(`^(\$*\$\w*[{(].*[})]|\$[{(]\w*$|\$[A-Z_][A-Z_\d]*[,;]?(\s|$)|\{\{|<%|%[{(]\w+[})]|<[A-Za-z_ -]+>$|\(sensitive|\*+$)`)
+	// expression matches a variable or a call, unless its name looks random.
+	expression = regexp.MustCompile(`^(?:\$([\w.:-]+)$|([A-Za-z_][\w.:]*)(?:\(.*\)|\[.*\]|[(\[]$))`)
+)
+
+func isPasswordKey(key string) bool {
+	lower := strings.ToLower(key)
+	hinted := len(key) > 1 && slices.ContainsFunc(keyHints, func(hint string) bool { return strings.Contains(lower, hint) })
+	return hinted && isSecretSetting(key) && !harmlessKey.MatchString(key)
+}
+
+// isPassword reports whether the value of a key is the secret itself, and does not just say where that is.
+func isPassword(key, value string) bool {
+	if len(value) >= largeValue {
+		// No reference is that long, and a search for further keys in it would not be linear.
+		return true
+	}
+	if len(value) < shortest || isCommon(value) || isPlaceholder(value) {
+		return false
+	}
+	mayNameSecret := secretNameKey.MatchString(key) && !sharedSecretKey.MatchString(key)
+	namesSecret := mayNameSecret && objectName.MatchString(value)
+	if namesSecret || holderKey.MatchString(key) {
+		return looksRandom(value)
+	}
+	return !filePath.MatchString(value) || looksRandom(value)
+}
+
+// isPlaceholder reports whether a program replaces a value with a secret from elsewhere.
+func isPlaceholder(value string) bool {
+	match := expression.FindStringSubmatch(value)
+	isExpression := match != nil && !looksRandom(match[1]+match[2])
+	return isExpression || placeholder.MatchString(value)
+}

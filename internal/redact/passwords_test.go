@@ -1,0 +1,93 @@
+package redact
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
+)
+
+// filesWithPasswords have each password between « and ».
+var filesWithPasswords = []string{
+	"[db]\nuser = postgres\npassword = «postgres»\nport = 1\n",
+	"\ufeffpassword = «two words; #more»  \n",
+	"# password = «former one»\n",
+	"db.password:«hunter2»\n", "db.password=«first\\\n  second»\na=b",
+	"export DB_PASSWORD='«it''s mine»'\nAPI_TOKEN=«a$b&c,d»\n",
+	"password = \"\"\"«\nhunter2\n»\"\"\"\n",
+	"password = «\"never closed»\n",
+	"password = «$2y$10$abcdefg»\n", "password = «{noop}hunter2»\n", "password = «$uperS3cret»", "password = «Xk9w(L4b)»",
+	"db:\n  password: «correct horse\n    battery»\n  user: shop\n",
+	"- password: |-\n    «a: b\n\n    c»\n- user: shop\n",
+	"password:\n  «hunter2»\nuser: shop", "password:\n  value: «hunter2»\n", "passwords:\n- «first\n- second»\nuser: shop",
+	"db: {password: «two words», user: shop}", "db: {password: «hunter2»}",
+	"- name: DB_PASSWORD\n  value: «hunter2»\n- name: A\n  value: shop",
+	"client_secret: «my-own-words»", "secret: «swordfish»", "secret: «a8f3-k2j9x»", "credentials: «abcd»",
+	`{"user":"shop","password":"«a\"b, c»","pin":«123456»,"port":1}`, `{"passwords": ["«first", "second»"]}`,
+	`{"password": "«, and more»"}`, `[{"name": "TOKEN", "value": "«hunter2»"}]`,
+	`{"inner": "{\"apiKey\":\"«hunter2»\"}"}`, `{"file": "a = 1\npassword = «hunter2»\nb = 2"}`,
+	`{"auths": {"a": {"auth": "«YTpodW50ZXIy»"}}}`,
+	"<db><password>«two words»</password></db>", "<password type=\"plain\">\n  «hunter2»\n</password>",
+	"<password><![CDATA[«a<b>c»]]></password>", `<user name="shop" password="«hunter2»"/>`,
+	`<add key="Password" value="«hunter2»"/>`, `<entry key="db.password">«hunter2»</entry>`,
+	"<name>db.password</name>\n<value>«hunter2»</value>",
+	"requirepass «hunter2»\nport 1", "  HTTP_Passwd \"«two words»\"\n",
+	"shop = host=db password=«a,b;c» port=1", "Server=db;Password=«hunter2»;User Id=shop",
+	"--db-password=«hunter2»", "run --token «hunter2» --fast", `["--password", "«hunter2»"]`,
+	"CREATE USER shop WITH PASSWORD '«hunter2»';", "define('DB_PASSWORD', '«hunter2»');", "$c['password'] = '«hunter2»';",
+	"password: ${DB_PASSWORD:-«hunter2»}",
+	"url: postgres://shop:«p@ss%20»@db/shop", "redis://:«abc»@cache", "dsn: shop:«hunter2»@tcp(db)/shop", "shop:«hunter2»@db:5432",
+	"https://example.com/?token=«hunter2»&page=1", "Authorization: Bearer «abc.def»",
+	"-----BEGIN EC PRIVATE KEY-----\n«abcd\nefgh»\n-----END EC PRIVATE KEY-----\n",
+	"password = «Tq7vR2mXk9»\nrun = mysql -p«Tq7vR2mXk9»",
+
+	"password_file: /etc/login\nbearer_token_file: /var/token\nprivate_key: /etc/tls/tls.key",
+	"password = ${PASSWORD}\ntoken: \"$(TOKEN)\"\nsecret: $__env{A}\npass: {{ .Values.a }}\nclientSecret: $dex.clientSecret",
+	"PGPASSWORD=$PASSWORD psql", "postgres://shop:${PASSWORD}@db", "${PASSWORD:?is missing} ${TOKEN:-}", `password = os.getenv("A")`,
+	"secretName: login\nexistingSecret: login\nsecret: db-login\npasswordSecret: login", "--webhook-secret=webhook-cert",
+	"password:\n  name: login\n  key: password\nuser: shop", "secret: {name: login}", "password =\nuser = shop", `password: ""`,
+	"{\n  \"token\": true,\n  \"secret\": {\n    \"name\": \"login\"}}", `{"uid": "Tq7vR2mXk9wL4b"}`,
+	`kube_secret_info{secret=~"shop.+"}`,
+	"proxy_pass http://shop;", "redis:7.2.1@sha256:0123abcd", "example.com/vault-token:1.2.3", "# The password is elsewhere",
+	"read -p \"Your password: \" answer\necho \"done\"", `{"url":"http://db:80","mail":"a@example.com"}`,
+}
+
+func TestPasswordsInFiles(t *testing.T) {
+	for _, file := range filesWithPasswords {
+		for _, want := range []string{file, strings.ReplaceAll(file, "\n", "\r\n")} {
+			text := strings.NewReplacer("«", "", "»", "").Replace(want)
+			got := ReplacePasswords(text, Passwords(text), func(password string) string { return "«" + password + "»" })
+			if got != want || HasPassword(text) != (text != want) {
+				t.Errorf("got %q, want %q", got, want)
+			}
+		}
+	}
+}
+
+func TestPasswordsInFilesThatAreCutAnywhere(t *testing.T) {
+	for _, file := range filesWithPasswords {
+		file = strings.NewReplacer("«", "", "»", "").Replace(file)
+		for i := range file {
+			for _, text := range []string{file[:i], file[i:], file[:i] + "\n" + file[i:]} {
+				if got := ReplacePasswords(text, nil, func(password string) string { return password }); got != text {
+					t.Errorf("%q has become %q", text, got)
+				}
+			}
+		}
+	}
+}
+
+func TestPublicDashboardsHaveNoPasswords(t *testing.T) {
+	files, err := filepath.Glob(filepath.Join(testcorpus.Large(t), "kube-prometheus-stack", "templates", "grafana", "dashboards-*", "*.yaml"))
+	if err != nil || len(files) == 0 {
+		t.Fatalf("found no dashboards: %v", err)
+	}
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if found := Passwords(string(text)); err != nil || len(found) > 0 {
+			t.Errorf("%s: found %q (%v)", file, found, err)
+		}
+	}
+}

@@ -3,7 +3,6 @@ package safeguard
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"strings"
 
@@ -117,7 +116,8 @@ func (g Safeguard) typesOf(ctx context.Context, h host, discovered []object.Type
 	}), nil
 }
 
-// definedBy returns the type of a CRD in one version, because all versions have the same objects.
+// definedBy returns the type of a CRD in one version, because all versions have the same objects. It prefers the
+// storage version, which needs no conversion webhook.
 func (g Safeguard) definedBy(ctx context.Context, h host) ([]object.Type, error) {
 	ctx, done := g.turn(ctx)
 	defer done()
@@ -142,9 +142,10 @@ func (g Safeguard) definedBy(ctx context.Context, h host) ([]object.Type, error)
 			return nil, err
 		}
 	}
-	types := slices.Collect(maps.Values(crd.DefinedTypes([]object.Manifest{{Object: definition}})))
-	if len(types) == 0 {
+	kind := crd.DefinedKind(definition).WithVersion(crd.ReadVersion(definition))
+	served, ok := crd.DefinedTypes([]object.Manifest{{Object: definition}})[kind]
+	if !ok {
 		return nil, g.unknown(h.String()+" has custom resources", errors.New("it serves no version"), "Serve one of its versions again.")
 	}
-	return types[:1], nil
+	return []object.Type{served}, nil
 }

@@ -21,7 +21,10 @@ type fate string
 const (
 	mustSurvive fate = "blocks"
 	mustBeNamed fate = "named"
-	mayVanish   fate = "derived"
+	// followsOwner needs no name if its owner is gone, too.
+	followsOwner fate = "child"
+	// isRemoved is for the objects of the manifests.
+	isRemoved fate = "own"
 )
 
 // bystander is an object that others create beside the component.
@@ -74,7 +77,7 @@ func drawRemoval(seed uint64) removalScript {
 	}
 	for _, group := range [][]bystander{
 		{{id: data("issued"), writer: anyOf(d, "cert-manager", "OpenAPI-Generator"), fate: mustBeNamed}},
-		{{id: "Database/copy", owner: clusterWideOwner, writer: "operator", fate: mayVanish}},
+		{{id: "Database/copy", owner: clusterWideOwner, writer: "operator", fate: followsOwner}},
 		d.chain(ourDatabase, "disk", "", mustBeNamed),
 	} {
 		if !d.oneIn(3) {
@@ -90,7 +93,7 @@ func drawRemoval(seed uint64) removalScript {
 // chain draws a claim that descends from an object through up to three others.
 func (d databaseDice) chain(owner, name, annotation string, ofClaim fate) (links []bystander) {
 	for i := range d.IntN(4) {
-		link := bystander{id: anyOf(d, "Database/", "ConfigMap/") + name + strings.Repeat("-child", i+1), owner: owner, writer: "operator", fate: mayVanish}
+		link := bystander{id: anyOf(d, "Database/", "ConfigMap/") + name + strings.Repeat("-child", i+1), owner: owner, writer: "operator", fate: followsOwner}
 		links, owner = append(links, link), link.id
 	}
 	return append(links, bystander{id: "PersistentVolumeClaim/" + name, owner: owner, writer: "operator", annotation: annotation, fate: ofClaim})

@@ -26,7 +26,7 @@ import (
 // Each object gets its fate when it is drawn, so the checks share no rule with the provider.
 //
 //   - An object that must survive blocks the removal, and nothing else does.
-//   - Whatever vanishes was named by the plan of that run, or is derived.
+//   - An object of others that vanishes was named by the plan of that run, or has no data and has lost its owner.
 //   - A finalizer finds its account and its Secret.
 //   - After a mishap, the same command finishes the removal.
 //
@@ -95,7 +95,7 @@ func (h *removalHistory) install() {
 	}
 	for _, id := range []string{ourDatabase, "ServiceAccount/deployer", "Secret/token"} {
 		manifests += h.manifest(id, "")
-		h.present = append(h.present, bystander{id: id, fate: mayVanish})
+		h.present = append(h.present, bystander{id: id, fate: isRemoved})
 	}
 	h.write(manifests + strings.Replace(dbWith(h.script.retention), "name: db", "name: db"+inOwn, 1))
 	h.mustApply()
@@ -107,7 +107,7 @@ func (h *removalHistory) install() {
 		h.annotateClaim(h.key(claimOfSet), h.script.keep)
 		claim.annotation, claim.fate = h.script.keep, mustSurvive
 	}
-	h.present = append(h.present, bystander{id: dbSet, fate: mayVanish}, claim)
+	h.present = append(h.present, bystander{id: dbSet, fate: isRemoved}, claim)
 	for _, b := range h.script.bystanders {
 		h.add(b)
 	}
@@ -242,12 +242,24 @@ func (h *removalHistory) command(m mishap, lateClaim bool) error {
 	h.eventually("the controllers have finished", h.isSettled)
 	h.present = slices.DeleteFunc(h.present, func(b bystander) bool {
 		vanished := h.live(h.key(b.id)) == nil
-		if vanished && (b.fate == mustSurvive || b.fate == mustBeNamed && !h.namesAsLost(said, b.id)) {
+		if vanished && !h.mayVanish(b, said) {
 			h.Errorf("%+v has vanished. The plan said:\n%s", b, said)
 		}
 		return vanished
 	})
 	return err
+}
+
+// mayVanish reports whether a user who has read the warnings of the plan can expect the loss of an object.
+func (h *removalHistory) mayVanish(b bystander, said string) bool {
+	switch b.fate {
+	case mustBeNamed:
+		return h.namesAsLost(said, b.id)
+	case followsOwner:
+		namedWithOwner := h.namesAsLost(said, b.id) && strings.Contains(said, "owned by "+h.place(b.owner))
+		return namedWithOwner || h.live(h.key(b.owner)) == nil
+	}
+	return b.fate == isRemoved
 }
 
 // namesAsLost reports whether a warning about lost data has a line for an object.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
@@ -37,6 +39,8 @@ type Taken struct {
 	Name string
 	// Writers are the field managers.
 	Writers []string
+	// Owner is the kind and name of its controller; empty if it has none.
+	Owner string
 }
 
 // Named returns the objects that the plan approves by naming them.
@@ -100,6 +104,9 @@ func contentOf(verdicts []verdict) map[object.ID]Content {
 			taken := Taken{Data: loss.Data{ID: o.id}, Name: v.nameOf(o), Writers: o.writers}
 			if o.id.GroupKind() == object.ClaimKind {
 				taken.UID = o.UID
+			}
+			if ref := metav1.GetControllerOfNoCopy(o); ref != nil {
+				taken.Owner = ref.Kind + "/" + ref.Name
 			}
 			content.Named = append(content.Named, taken)
 		}

@@ -75,9 +75,7 @@ func (r rule) judge(in host, o *occupant) outcome {
 		return derived
 	case !o.ofControllers:
 		return blocks
-	case r.hasClusterController(o):
-		return derived
-	case slices.Contains(platformKinds, o.id.GroupKind()):
+	case r.hasClusterController(o), slices.Contains(platformKinds, o.id.GroupKind()):
 		return named
 	case r.finalizing:
 		return deferred
@@ -125,6 +123,7 @@ func (r rule) ownersGoWithNamespace(o *occupant) bool {
 }
 
 // hasClusterController reports whether a cluster-scoped object controls an object, and so can restore it.
+// It cannot restore its data.
 func (r rule) hasClusterController(o *occupant) bool {
 	ref := metav1.GetControllerOfNoCopy(o)
 	return ref != nil && r.clusterScoped.Has(kindOf(*ref))

@@ -60,7 +60,7 @@ func TestOutcomesInANamespace(t *testing.T) {
 		"Pod/n/a owner:Db.x.io/n/b; Db.x.io/n/b":                                      derived,
 		"Pod/n/a owner:Db.x.io/n/b owner:Fleet.x.io/c; Db.x.io/n/b; Fleet.x.io/c":     blocks,
 		"Pod/n/a owner:Db.x.io/n/b owner:Fleet.x.io/c; Db.x.io/n/b; Fleet.x.io/c own": derived,
-		"Db.x.io/n/a by:operator controller:Fleet.x.io/c; Fleet.x.io/c":               derived,
+		"Db.x.io/n/a by:operator controller:Fleet.x.io/c; Fleet.x.io/c":               named,
 		"Db.x.io/n/a by:operator by:Mozilla controller:Fleet.x.io/c; Fleet.x.io/c":    blocks,
 		"Db.x.io/n/a by:operator owner:Fleet.x.io/c; Fleet.x.io/c":                    blocks,
 		"Db.x.io/n/a by:operator controller:Unserved.x.io/c":                          blocks,

@@ -26,7 +26,11 @@ func contentLines(content safeguard.Content) (lines []string) {
 			"   Otherwise, the apply deletes the component's other objects, keeps the namespace, and fails.")
 	}
 	for _, taken := range content.Named {
-		lines = append(lines, fmt.Sprintf("   including %s   written by %s", taken.Name, strings.Join(taken.Writers, ", ")))
+		line := fmt.Sprintf("   including %s   written by %s", taken.Name, strings.Join(taken.Writers, ", "))
+		if taken.Owner != "" {
+			line += "; owned by " + taken.Owner
+		}
+		lines = append(lines, line)
 	}
 	return lines
 }

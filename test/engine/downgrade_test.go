@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 )
 
 const withShape = "properties: {size: {type: integer}, shape: {type: string}}"
@@ -90,4 +92,26 @@ func TestAnObjectShowsThatASmallerDefinitionIsNewer(t *testing.T) {
 	s.wantPlanSays("will lose fields or versions")
 	s.mustApply()
 	r.wantColorDeclared(false)
+}
+
+func TestAnOldAlphaVersionIsDroppedUnlessItIsStored(t *testing.T) {
+	t.Parallel()
+	for says, test := range map[string]struct {
+		versions []string
+		stays    bool
+	}{
+		"will lose fields or versions": {[]string{"v1alpha1", "v1"}, false},
+		"will stay as in the cluster":  {[]string{"v1", "v1alpha1"}, true},
+	} {
+		t.Run(says, func(t *testing.T) {
+			t.Parallel()
+			s := newRig(t).evolution()
+			s.rig.apply("platform", evolving(onlySize, test.versions...))
+			s.create(evolvingWidget("v1", "theirs", "size: 1"))
+			s.ships(evolving(onlySize, "v1"), "")
+			s.wantPlanSays(says, "v1alpha1", "!will not be downgraded")
+			s.mustApply()
+			s.compare(test.stays, crd.Serves(s.mustLive(evolvingID), "v1alpha1"))
+		})
+	}
 }

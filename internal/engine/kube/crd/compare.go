@@ -12,6 +12,11 @@ import (
 // Missing lists what the live CustomResourceDefinition lacks compared with the one in a manifest:
 // served versions, and fields of their schemas.
 func Missing(live, manifest *unstructured.Unstructured) []string {
+	return missingIn(live, manifest, servedVersions(manifest))
+}
+
+// missingIn is [Missing] for some versions of the manifest.
+func missingIn(live, manifest *unstructured.Unstructured, versions []string) []string {
 	var missing []string
 	for _, field := range [][]string{{"spec", "scope"}, {"spec", "names", "kind"}} {
 		has, _, _ := unstructured.NestedString(live.Object, field...)
@@ -20,7 +25,7 @@ func Missing(live, manifest *unstructured.Unstructured) []string {
 		}
 	}
 	has, needs, served := Versions(live), Versions(manifest), servedVersions(live)
-	for _, name := range servedVersions(manifest) {
+	for _, name := range versions {
 		if !slices.Contains(served, name) {
 			missing = append(missing, fmt.Sprintf("version %s is not served", name))
 			continue

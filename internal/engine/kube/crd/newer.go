@@ -2,11 +2,13 @@ package crd
 
 import (
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	kubeversion "k8s.io/apimachinery/pkg/version"
 )
 
 // Bundles returns the releases that two definitions declare in an annotation such as
@@ -28,9 +30,29 @@ func Bundles(live, manifest *unstructured.Unstructured) (has, brings *semver.Ver
 
 // IsNewer reports whether a manifest would downgrade the live definition. Their [Bundles] decide, because a newer
 // release can also drop a field. Without them, the live one must have all fields and versions of the manifest, and more.
+// A version that precedes one of the manifest is not more, because newer releases drop such versions.
 func IsNewer(live, manifest *unstructured.Unstructured) bool {
 	if has, brings, ok := Bundles(live, manifest); ok {
 		return has.GreaterThan(brings)
 	}
-	return len(Missing(live, manifest)) == 0 && len(Missing(manifest, live)) > 0
+	return len(Missing(live, manifest)) == 0 && len(missingIn(manifest, live, currentVersions(live, manifest))) > 0
+}
+
+// currentVersions returns the served versions of a live definition, except the earlier ones that a manifest has dropped.
+func currentVersions(live, manifest *unstructured.Unstructured) []string {
+	brought := servedVersions(manifest)
+	return slices.DeleteFunc(servedVersions(live), func(name string) bool {
+		return !slices.Contains(brought, name) && slices.ContainsFunc(brought, func(other string) bool { return precedes(name, other) })
+	})
+}
+
+var majorVersion = regexp.MustCompile(`^v\d+`)
+
+// precedes reports whether an API version is older than another. Kubernetes ranks v2alpha1 below v1, but it is newer.
+func precedes(a, b string) bool {
+	majorA, majorB := majorVersion.FindString(a), majorVersion.FindString(b)
+	if majorA != majorB {
+		a, b = majorA, majorB
+	}
+	return majorA != "" && majorB != "" && kubeversion.CompareKubeAwareVersionStrings(a, b) < 0
 }

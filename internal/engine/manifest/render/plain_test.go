@@ -139,3 +139,16 @@ func TestOptionalFilesOfIncludedFolders(t *testing.T) {
 		t.Errorf("got %q", notes)
 	}
 }
+
+func TestKustomizationInAnotherCase(t *testing.T) {
+	for content, warns := range map[string]bool{
+		"resources: [a.yaml]": true,
+		"{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization, resources: [a.yaml]}": true,
+		"{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: a}}":  false,
+	} {
+		notes := mustRender(t, files(t, map[string]string{"a.yaml": configMap("a"), "kustomization.YAML": content})).Unused
+		if strings.Contains(strings.Join(notes, "\n"), "deployed as plain files") != warns {
+			t.Errorf("%s: got %q", content, notes)
+		}
+	}
+}

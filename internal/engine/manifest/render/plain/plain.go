@@ -52,11 +52,30 @@ func Render(ctx context.Context, in spec.Input, src tree.Tree) (*spec.Output, er
 		problems = append(problems, object.Problems(err)...)
 	}
 	manifests, notes := addOptional(in, src, manifests, optional)
+	notes = append(notes, misspelledKustomizations(src, names)...)
 	if len(manifests) == 0 && len(problems) == 0 && !mayBeEmpty(src, names) {
 		return nil, withoutManifests(src, notes)
 	}
 	manifests, found := spec.Finish(ctx, in, manifests, src.Incomplete || len(problems) > 0)
 	return &spec.Output{Manifests: manifests, Unused: notes}, errors.Join(append(problems, found...)...)
+}
+
+// misspelledKustomizations returns a note for each file such as kustomization.YAML. Flux has a kind of that name,
+// whose manifests are no such files.
+func misspelledKustomizations(src tree.Tree, names []string) (notes []string) {
+	for _, file := range names {
+		base, known := path.Base(file), konfig.RecognizedKustomizationFileNames()
+		if slices.Contains(known, base) || !slices.ContainsFunc(known, func(name string) bool { return strings.EqualFold(name, base) }) {
+			continue
+		}
+		text, _ := fs.ReadFile(src.FS, file) // The rendering has reported a file that it cannot read.
+		found, _ := src.Decode(file, text)
+		if !slices.ContainsFunc(found, func(m object.Manifest) bool { return m.ID().Group != "kustomize.config.k8s.io" }) {
+			notes = append(notes, src.Origin(file).File+" is not used as a kustomization, so its folder is deployed as plain files. "+
+				"To use it, rename it to kustomization.yaml.")
+		}
+	}
+	return notes
 }
 
 // withoutManifests returns the error for a folder or a file without any object.

@@ -131,7 +131,7 @@ func TestAdviceForADefinitionThatDropsAUsedField(t *testing.T) {
 	folder := s.chart(map[string]string{"widget.json": s.asJSON(evolving(withShape, "v1"))})
 	s.runAdvised(s.advised(full(err), `( kubectl apply [^.]*)`) + " --filename " + folder)
 	s.eventually("the API server knows the shape", func() bool { return s.field("Widget.GROUP/theirs", "spec.color") == nil })
-	s.unannounced = []string{s.place(evolvingID)} // kubectl has already made the change, so the plan shows none.
 	s.mustApply()
+	s.compare("applied again (2)", s.prior.Changes[s.place(evolvingID)])
 	s.wantFields(map[string]any{"Widget.GROUP/own spec.shape": "round"})
 }

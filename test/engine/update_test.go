@@ -507,6 +507,7 @@ func TestTheRevisionStaysWhileNothingIsApplied(t *testing.T) {
 				t.Errorf("the revision is %d after the apply, and was %d", result.Revision, before)
 			}
 			s.wantNothingToDo()
+			r.compare(false, strings.HasPrefix(s.prior.Changes[r.place("ConfigMap/NAMESPACE/x")], "drifted"))
 		})
 	}
 }

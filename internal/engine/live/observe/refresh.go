@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"strings"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -404,6 +405,9 @@ func (r *Refresher) keep(item *record.Item, text, hash string) {
 	r.Changes[item.Key] = cmp.Or(item.Changed, overview.Imported.String())
 	if text != item.Planned && item.Digest != record.OnceDigest {
 		r.Changes[item.Key] = overview.Entry{Verb: overview.Drifted, Fields: fields.FewOf(fields.Changed(item.Planned, text))}.String()
+	} else if strings.HasPrefix(item.Changed, overview.Drifted.String()) {
+		// An apply without planned changes has recorded the entry of the state, and has ended the drift.
+		r.Changes[item.Key] = overview.AppliedAgain.String()
 	}
 }
 

@@ -129,23 +129,38 @@ func (d *describer) describe() {
 	d.keepHooks()
 	d.Planned.Hooks = d.hookHistory().plan(d.Rendered.Steps(), d.Component.Stopped)
 	d.postpone()
-	d.announceChanges(nil)
+	d.announceChanges(nil, nil)
 	if d.IsCreate() || d.Planned.IsSettled(d.Baseline) {
 		return
 	}
-	// Failed Jobs and postponed deletions are no reason for an apply, but every apply takes care of them.
+	// Failed Jobs, drift that the manifests have copied, and postponed deletions are no reason for an apply.
+	// But every apply takes care of them.
 	failed := d.Prior.Private.Failed()
 	if d.Component.Stopped {
 		failed = nil
 	}
-	if d.deletePostponed() || len(failed) > 0 {
-		d.announceChanges(failed)
+	if copied := d.copiedDrift(); d.deletePostponed() || len(failed)+len(copied) > 0 {
+		d.announceChanges(failed, copied)
 	}
 }
 
+// copiedDrift returns the keys of the drifted objects whose manifests now have the live values. An apply writes
+// them to become the manager of these fields.
+func (d *describer) copiedDrift() map[string]bool {
+	copied := map[string]bool{}
+	for key, item := range d.recordedItems() {
+		// What an unfinished apply has written looks like drift, too.
+		if item.Phase == record.ItemReady && item.Planned != d.Planned.Objects[key] &&
+			overview.ParseEntry(d.Planned.Changes[key]).Verb == overview.Drifted {
+			copied[key] = true
+		}
+	}
+	return copied
+}
+
 // announceChanges does the work of [Describe]. repeated holds the keys of the failed
-// Jobs that the apply runs again.
-func (d *describer) announceChanges(repeated map[string]bool) {
+// Jobs that the apply runs again, and copied is the result of [describer.copiedDrift].
+func (d *describer) announceChanges(repeated, copied map[string]bool) {
 	d.Planned.Changes, d.Planned.UnknownChange, d.Planned.Restarts = map[string]string{}, map[string]bool{}, map[string]overview.Restart{}
 	var prior record.Prior
 	if d.Prior != nil {
@@ -156,6 +171,7 @@ func (d *describer) announceChanges(repeated map[string]bool) {
 	for _, want := range d.Rendered.Wants {
 		key := want.Key
 		seen := d.expectedChangeOf(want, recorded[key], remembered[key], repeated[key])
+		seen.due = seen.due || copied[key]
 		happens := seen.verb()
 		d.Planned.Changes[key] = cmp.Or(prior.Changes[key], overview.Imported.String())
 		if happens != "" && !seen.onlyRelabelled(prior.Changes[key]) {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -54,9 +53,8 @@ func addedTo(ctx context.Context, s *session.Access, change *decide.Change) []No
 	if change.Recorded.Shared || send.FindIgnored(ctx, s, change) != nil {
 		return nil
 	}
-	managers := send.ManagersToTakeOver(s, change)
 	leaving, _, err := send.LeavingFields(ctx, s, change)
-	if err != nil || len(managers) == 0 {
+	if err != nil {
 		return nil
 	}
 	outermost := fields.Filter(leaving, func(path fieldpath.Path) bool {
@@ -70,7 +68,10 @@ func addedTo(ctx context.Context, s *session.Access, change *decide.Change) []No
 	if outermost.Empty() {
 		return nil
 	}
-	lines := []string{fmt.Sprintf(" %s   set by %s:", change.Recorded.ID, strings.Join(managers, ", "))}
+	managers := listedManagers(s, change, func(taken *fieldpath.Set) bool {
+		return !fields.Filter(outermost, func(path fieldpath.Path) bool { return fields.Reaches(taken, path) }).Empty()
+	})
+	lines := []string{fmt.Sprintf(" %s   set by %s:", change.Recorded.ID, managers)}
 	for _, name := range display.ViewOf(s.Marks(), change).Names(outermost, change.Live) {
 		lines = append(lines, "     "+name)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
@@ -27,16 +28,32 @@ var topicFieldsReset = &topic{
 // FieldsReset lists the fields of a live object that change because the component takes over the fields of
 // other managers. left is the object without the leaving fields.
 func FieldsReset(s *session.Access, rec *record.Record, change *decide.Change, leaving *fieldpath.Set, left *typed.TypedValue) []Notice {
-	lines := display.ViewOf(s.Marks(), change).FieldDifferences(leaving, change.Live, display.ObjectOf(left))
-	remark := fmt.Sprintf("set by %s, not in the manifest:", strings.Join(send.ManagersToTakeOver(s, change), ", "))
-	n := noticeAbout(topicFieldsReset, change.ID.String(), remark, lines...)
-	if observe.BelongsToRelease(s, change.Live, rec) {
-		n.lines = withoutMarks(n.lines)
+	linesOf := func(lost *fieldpath.Set) []string {
+		lines := blockOf(change.ID.String(), display.ViewOf(s.Marks(), change).FieldDifferences(lost, change.Live, display.ObjectOf(left)))
+		if observe.BelongsToRelease(s, change.Live, rec) {
+			return withoutMarks(lines)
+		}
+		return lines
 	}
-	if len(n.lines) <= 1 {
+	lines := linesOf(leaving)
+	if len(lines) == 0 {
 		return nil
 	}
+	managers := listedManagers(s, change, func(taken *fieldpath.Set) bool { return len(linesOf(taken.Intersection(leaving))) > 0 })
+	n := noticeAbout(topicFieldsReset, change.ID.String(), fmt.Sprintf("set by %s, not in the manifest:", managers), lines[1:]...)
 	return withPrefix(s.Options.AnnotationPrefix, []Notice{n})
+}
+
+// listedManagers names the managers from which the component takes over a field that a notice lists.
+func listedManagers(s *session.Access, change *decide.Change, isListed func(taken *fieldpath.Set) bool) string {
+	managers := send.ManagersToTakeOver(s, change)
+	if len(managers) > 1 {
+		managers = slices.DeleteFunc(managers, func(manager string) bool {
+			taken, _, err := send.TakenFields(change, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == manager })
+			return err == nil && !isListed(taken)
+		})
+	}
+	return strings.Join(managers, ", ")
 }
 
 // lostField identifies a field that several objects can lose in the same way.

@@ -35,16 +35,17 @@ func TestWhatControllersWriteBack(t *testing.T) {
 		spec, manager, patch string
 		drifts               bool
 	}{
-		"empty values":          {"{m: {b: false, s: '', l: []}}", "operator", "{own: 1, m: {b: null, s: null, l: null}}", false},
-		"empty in an item":      {"{l: [{k: a, b: false}]}", "operator", "{l: [{k: a, x: 1}, {k: more}]}", false},
-		"no controller":         {"{k: a, b: false}", "kubectl-edit", "{own: 1, b: null}", true},
+		"empty values":          {"{m: {s: '', l: []}}", "operator", "{own: 1, m: {s: null, l: null}}", false},
+		"empty in an item":      {"{l: [{k: a, s: ''}]}", "operator", "{l: [{k: a, x: 1}, {k: more}]}", false},
+		"no controller":         {"{k: a, b: ''}", "kubectl-edit", "{own: 1, b: null}", true},
+		"an untyped false":      {"{k: a, b: false}", "operator", "{own: 1, b: null}", true},
 		"a removed true":        {"{b: true}", "operator", "{own: 1, b: null}", true},
 		"an empty map":          {"{sync: {automated: {}}}", "operator", "{own: 1, sync: {automated: null}}", true},
 		"a map of empty values": {"{sync: {automated: {prune: false}}}", "operator", "{own: 1, sync: {automated: null}}", true},
 		"a map in an item":      {"{l: [{k: a, m: {}}]}", "operator", "{l: [{k: a}]}", true},
 		"a key of a console":    {"{l: [{k: a}]}", "Mozilla", "{l: [{k: a, x: 1}]}", true},
 		"a key and a change":    {"{l: [{name: a, v: 1}]}", "operator", "{l: [{name: a, v: 2, x: 1}]}", true},
-		"false in a template":   {"{template: {k: a, b: false}}", "operator", "{own: 1, template: {b: null}}", true},
+		"empty in a template":   {"{template: {k: a, b: ''}}", "operator", "{own: 1, template: {b: null}}", true},
 		"a key in a template":   {"{l: [{template: {k: a}}]}", "operator", "{l: [{template: {k: a, hostPID: true}}]}", true},
 		"a key in a container":  {"{initContainers: [{name: a}]}", "operator", "{initContainers: [{name: a, command: [sh]}]}", true},
 	} {

@@ -60,6 +60,31 @@ func addedKeys(applied, live map[string]any) (any, bool) {
 	return added, true
 }
 
+// WithoutAppended returns a result of [Additions] without the entries that were appended to applied lists, and
+// whether it had any. The keys that were added to maps remain.
+func WithoutAppended(applied, added any) (rest any, found bool) {
+	if applied == nil {
+		return added, false
+	}
+	more, isMap := added.(map[string]any)
+	if !isMap {
+		return nil, added != nil
+	}
+	asked, _ := applied.(map[string]any)
+	keys := map[string]any{}
+	for key, value := range more {
+		kept, appended := WithoutAppended(asked[key], value)
+		if kept != nil || !appended {
+			keys[key] = kept
+		}
+		found = found || appended
+	}
+	if len(keys) == 0 {
+		return nil, found
+	}
+	return keys, found
+}
+
 // covers reports whether a live value is an applied one, apart from defaults in its maps. The API server
 // omits empty values.
 func covers(live, applied any) bool {
@@ -109,11 +134,15 @@ func Extend(asked, added any) any {
 // Addition is what others have added to a list or map that the API server only replaces as a whole.
 type Addition struct {
 	Path fieldpath.Path
+	// Applied is the value as it was last applied.
+	Applied any
 	// Entries is the result of [Additions].
 	Entries any
 	Keys    AddedKeys
 	// Contested means that others have also changed an applied part of the value.
 	Contested bool
+	// AppendedByHand means that the live value also has list entries of people, which Entries lacks.
+	AppendedByHand bool
 }
 
 // PutAdditions extends the lists and maps of a manifest, in place.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -28,7 +29,8 @@ func MayHaveAdditions(s *session.Access, live *unstructured.Unstructured) bool {
 // which they have only omitted empty keys has an empty addition.
 //
 // Selectors and many lists are one value to the API server. So a controller that appends an entry, or adds a key
-// to an item, becomes the manager of the whole value. That is no drift, and an update keeps it.
+// to an item, becomes the manager of the whole value. That is no drift, and an update keeps it. The list
+// entries that people append in Argo CD are left out.
 func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructured) ([]fields.Addition, error) {
 	if !MayHaveAdditions(s, live) {
 		return nil, nil
@@ -41,6 +43,12 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 	if err != nil {
 		return nil, err
 	}
+	entered, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return !fieldmanager.IsArgoCDServer(entry)
+	})...)
+	if err != nil {
+		return nil, err
+	}
 	var all []fields.Addition
 	for path := range p.Fields.Intersection(managed).All() {
 		if cluster.IsBookkeeping(path) || fields.DescribesPods(live.Object, path) {
@@ -50,18 +58,36 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 		was, _ := fields.At(remaining, path)
 		is, _ := fields.At(live.Object, path)
 		entries, intact := fields.Additions(was, is)
-		addition := fields.Addition{Path: path.Copy(), Contested: !intact}
-		if intact {
-			addition.Entries = entries
+		addition := fields.Addition{Path: path.Copy(), Applied: whole, Entries: entries, Contested: !intact}
+		if !intact {
+			addition.Entries = nil
+		} else if entered.Has(path) {
+			addition.Entries, addition.AppendedByHand = fields.WithoutAppended(whole, entries)
+			addition.Contested = addition.AppendedByHand
 		}
 		if toleratesWriteBack(live.GroupVersionKind().GroupKind()) && !isStrict(live.Object, path) {
 			addition.Keys = fields.KeysInItems(was, is)
 		}
-		if addition.Entries != nil || !addition.Keys.IsEmpty() || !reflect.DeepEqual(was, whole) {
+		if addition.Entries != nil || addition.AppendedByHand || !addition.Keys.IsEmpty() || !reflect.DeepEqual(was, whole) {
 			all = append(all, addition)
 		}
 	}
 	return all, nil
+}
+
+// appendedByHand returns the values with list entries that people have appended in Argo CD.
+func (p *Projection) appendedByHand(s *session.Access, live *unstructured.Unstructured) (*fieldpath.Set, error) {
+	appended := fieldpath.NewSet()
+	if !slices.ContainsFunc(live.GetManagedFields(), fieldmanager.IsArgoCDServer) {
+		return appended, nil
+	}
+	additions, err := p.Additions(s, live)
+	for _, addition := range additions {
+		if addition.AppendedByHand {
+			appended.Insert(addition.Path)
+		}
+	}
+	return appended, err
 }
 
 // IgnoredAdditions returns the keys that match patterns of ignore_fields, and that only the live object has inside

@@ -33,13 +33,17 @@ func (c Comparison) EditSince(ctx context.Context, s *session.Access, written *u
 	if reflect.DeepEqual(compared(c.Planned, written.Object, nil), compared(c.Planned, c.Live.Object, nil)) {
 		return nil, nil
 	}
-	changed, err := c.changedSince(ctx, s, written)
+	projected, err := c.projectSince(ctx, s, written)
+	if err != nil {
+		return nil, err
+	}
+	changed, err := c.changedSince(ctx, s, projected, written)
 	if err != nil {
 		return nil, err
 	}
 	edit := &Edit{Before: written, Fields: fields.Filter(changed, func(path fieldpath.Path) bool {
 		_, exists := fields.At(c.Live.Object, path)
-		return !exists && !isOmittedSince(s, written, c.Live, path)
+		return !exists && !projected.isOmittedSince(s, written, c.Live, path)
 	})}
 	for _, entry := range c.Live.GetManagedFields() {
 		if !isEditor(s, c.Live, entry) {
@@ -59,18 +63,21 @@ func (c Comparison) EditSince(ctx context.Context, s *session.Access, written *u
 	return edit, nil
 }
 
-// changedSince returns the applied fields that differ from an earlier state, and that a refresh would compare.
-func (c Comparison) changedSince(ctx context.Context, s *session.Access, written *unstructured.Unstructured) (*fieldpath.Set, error) {
+// projectSince is like [Comparison.Project] for an object of which an earlier state is known.
+func (c Comparison) projectSince(ctx context.Context, s *session.Access, written *unstructured.Unstructured) (*Projection, error) {
 	// The earlier state has the values behind the masks, and the live one those that are ignored.
 	applied := fields.Fill(c.Planned, written.Object, c.Item.Ignored)
 	for _, pointer := range c.Item.Ignored {
 		value, _ := jsonvalue.ValueAt(c.Live.Object, pointer)
 		jsonvalue.SetValueAt(applied, pointer, value)
 	}
-	projected, err := Project(ctx, s, applied, c.Live.Object)
-	if err != nil {
-		return nil, err
-	}
+	return Project(ctx, s, applied, c.Live.Object)
+}
+
+// changedSince returns the applied fields that differ from an earlier state, and that a refresh would compare.
+func (c Comparison) changedSince(
+	ctx context.Context, s *session.Access, projected *Projection, written *unstructured.Unstructured,
+) (*fieldpath.Set, error) {
 	unexpected, err := projected.unexpected(ctx, s, c.Item, c.Live)
 	if err != nil {
 		return nil, err
@@ -86,15 +93,21 @@ func (c Comparison) changedSince(ctx context.Context, s *session.Access, written
 
 func isEditor(s *session.Access, live *unstructured.Unstructured, entry metav1.ManagedFieldsEntry) bool {
 	role := s.Managers().Among(live.GetManagedFields(), entry)
-	return entry.Subresource != "status" && (role == fieldmanager.Tool || role == fieldmanager.Client)
+	edits := role == fieldmanager.Tool || role == fieldmanager.Client || fieldmanager.IsArgoCDServer(entry)
+	return edits && entry.Subresource != "status"
 }
 
 // isOmittedSince reports whether a missing field is an empty value that a controller has dropped from a custom
 // resource since it was written. The author of a removal is unknown, so any other removal is an edit.
-func isOmittedSince(s *session.Access, written, live *unstructured.Unstructured, path fieldpath.Path) bool {
+func (p *Projection) isOmittedSince(s *session.Access, written, live *unstructured.Unstructured, path fieldpath.Path) bool {
 	kind := live.GroupVersionKind().GroupKind()
 	if object.IsBuiltin(kind.Group) {
 		return false
+	}
+	if was, _ := fields.At(written.Object, path); was == false {
+		if within, keeps := p.keepsFalse(live, patternOf(path)); keeps && !isRewritten(s, written.Object, live, within) {
+			return false
+		}
 	}
 	for len(path) > 1 {
 		if _, exists := fields.At(live.Object, path[:len(path)-1]); exists {

@@ -19,6 +19,9 @@ func (p *Projection) expected(ctx context.Context, s *session.Access, item *reco
 	if err != nil {
 		return nil, err
 	}
+	for _, removed := range p.removedFalses(content, live) {
+		removed.restore(content)
+	}
 	additions, err := p.Additions(s, live)
 	if err != nil {
 		return nil, err
@@ -45,7 +48,13 @@ func (p *Projection) unexpected(ctx context.Context, s *session.Access, item *re
 	if err != nil {
 		return nil, err
 	}
-	return projected.changedByOthers(s, live)
+	changed, err := projected.changedByOthers(s, live)
+	if err != nil {
+		return nil, err
+	}
+	// The provider also manages such a list if an update has once kept the entry.
+	appended, err := p.appendedByHand(s, live)
+	return changed.Union(appended), err
 }
 
 // Project returns the projection of the live object to the planned fields.

@@ -23,7 +23,7 @@ func toleratesWriteBack(kind schema.GroupKind) bool {
 }
 
 // withoutOmitted returns a copy of the applied object without the empty values that a controller has omitted
-// from the live one.
+// from the live one. [Projection.removedFalses] tells which of them are drift all the same.
 //
 // The API server does not note who removes a field. So it suffices that a controller has written the object.
 // Inside a list or map that is one value, the last writer is known, and must be a controller.

@@ -32,6 +32,8 @@ type Projection struct {
 	// converter has the schema of both objects. Values of another converter cannot be compared with
 	// them, even if it only read the same schema again.
 	converter managedfields.TypeConverter
+	// published has the schema of the cluster, even if the objects do not fit it.
+	published managedfields.TypeConverter
 	// deduced means that the schema is not known, so that each list is one value.
 	deduced bool
 }
@@ -52,7 +54,7 @@ func Project(ctx context.Context, s *session.Access, applied, live map[string]an
 	}
 	made, err := projectWith(managedfields.NewDeducedTypeConverter(), appliedObj, liveObj)
 	if err == nil {
-		made.deduced = true
+		made.deduced, made.published = true, converter
 	}
 	return made, err
 }
@@ -87,7 +89,7 @@ func projectWith(converter managedfields.TypeConverter, applied, live *unstructu
 	if err != nil {
 		return nil, err
 	}
-	return &Projection{Applied: typedApplied, Live: typedLive, Fields: set.Leaves(), converter: converter}, nil
+	return &Projection{Applied: typedApplied, Live: typedLive, Fields: set.Leaves(), converter: converter, published: converter}, nil
 }
 
 // Hash returns a keyed hash of the live values of the applied fields.

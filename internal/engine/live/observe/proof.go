@@ -23,13 +23,17 @@ type Comparison struct {
 	Live    *unstructured.Unstructured
 }
 
+// driftRules must change whenever more differences count as drift, so that stored proofs match nothing.
+// See also [Refresher.isAccepted].
+const driftRules = "2"
+
 // Proof returns the proof that the [Projection] of the live object has a hash. It is empty without a key or a hash.
 func (c Comparison) Proof(hash string) record.Proof {
 	text, err := object.EncodeCanonical(compared(c.Planned, c.Live.Object, nil))
 	if err != nil || hash == "" {
 		return record.Proof{}
 	}
-	proof := record.Proof{Content: c.hashOf(hash, text)}
+	proof := record.Proof{Content: c.hashOf(hash, driftRules+text)}
 	// These kinds can be large, they rarely change, and a refresh only compares their content.
 	if kind := c.Item.ID.GroupKind(); kind == crd.Kind || kind == object.ConfigMapKind {
 		proof.Version, proof.Size = c.version(hash), len(text)

@@ -215,7 +215,7 @@ func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstru
 	if err != nil {
 		return err
 	}
-	if hash != "" && (hash == item.Live || hash == r.Renewed[item.Key]) {
+	if r.isAccepted(c, projected, hash) {
 		r.keepProven(item, hash, c.Proof(hash))
 		return nil
 	}

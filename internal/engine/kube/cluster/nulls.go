@@ -44,12 +44,17 @@ func dropNull(value any, tokens []string) bool {
 	}
 	switch v := value.(type) {
 	case map[string]any:
-		item, has := v[tokens[0]]
-		if len(tokens) == 1 && has && item == nil {
-			delete(v, tokens[0])
-			return true
+		for n := 1; n <= len(tokens); n++ {
+			key := strings.Join(tokens[:n], ".") // A key can contain dots, as that of a label does.
+			item, has := v[key]
+			if n == len(tokens) && has && item == nil {
+				delete(v, key)
+				return true
+			}
+			if dropNull(item, tokens[n:]) {
+				return true
+			}
 		}
-		return dropNull(item, tokens[1:])
 	case []any:
 		if i, err := strconv.Atoi(tokens[0]); err == nil && i < len(v) {
 			return dropNull(v[i], tokens[1:])

@@ -69,13 +69,14 @@ func TestUpdatesKeepTheKeysInListItems(t *testing.T) {
 			s.mustApply()
 			r.editAs("operator", "Blob.GROUP/x", r.asJSON("spec: {l: [{name: a, x: 1}, {name: b, x: 2}]}"))
 			s.wantNothingToDo()
-			for _, step := range []struct{ spec, want string }{
-				{"{l: [{name: b, v: 1}, {name: a}]}", "{l: [{name: b, v: 1, x: 2}, {name: a, x: 1}]}"},
-				{"{l: [{name: c}, {name: b}]}", "{l: [{name: c}, {name: b, x: 2}]}"},
-				{"{k: a}", "{k: a}"},
+			for _, step := range []struct{ spec, want, says string }{
+				{"{l: [{name: b, v: 1}, {name: a}]}", "{l: [{name: b, v: 1, x: 2}, {name: a, x: 1}]}", "x\n     keeps .spec.l[1].x\n Check"},
+				{"{l: [{name: c}, {name: b}]}", "{l: [{name: c}, {name: b, x: 2}]}", "x\n     keeps .spec.l[0].x\n Check"},
+				{"{l: [{name: b}]}", "{l: [{name: b, x: 2}]}", "!object"},
+				{"{k: a}", "{k: a}", "!object"},
 			} {
 				s.write(blobWith(step.spec))
-				r.compare("", text(s.mustPlan().Checked.Warnings))
+				s.wantPlanSays(step.says, "!outside Terraform")
 				s.mustApply()
 				r.compare(r.asJSON(step.want), canonical(r.field("Blob.GROUP/x", "spec")))
 			}

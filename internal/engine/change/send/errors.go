@@ -77,6 +77,7 @@ func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerEr
 			"To reset them, annotate the object with " + policyAdvice(s, change, "ssa-override")
 	}
 	rejected.Advice = strings.TrimSpace(variableAdvice(change, err) + " " + immutableChanges(s, change, err) + rejected.Advice)
+	rejected.Advice = strings.TrimSpace(foreignKeyAdvice(s, change) + " " + rejected.Advice)
 	return rejected
 }
 

@@ -60,6 +60,8 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	// A list stays ours although a controller has added to it, so it leaves with the manifest.
 	extended := extendedFields(change)
 	ours, own.held = ours.Union(extended), own.held.Difference(extended)
+	nulled := nulledKeys(change, own.held)
+	ours, own.held = ours.Union(nulled), own.held.Difference(nulled)
 	ignored := cmp.Or(change.IgnoredFields, fieldpath.NewSet())
 	own.ours, own.held = ours.Difference(ignored), own.held.Union(ignored)
 	return own, nil

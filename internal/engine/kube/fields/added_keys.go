@@ -12,6 +12,8 @@ import (
 type AddedKeys struct {
 	// without and with are the value without the keys and with them. Their lists have the same items.
 	without, with any
+	// ignored means that ignore_fields leaves the keys to others, whatever the manifest says.
+	ignored bool
 }
 
 // IsEmpty reports whether there are no keys.
@@ -20,7 +22,7 @@ func (k AddedKeys) IsEmpty() bool { return reflect.DeepEqual(k.without, k.with) 
 // KeysInItems returns the keys that the list items in a live value have besides the applied ones. It leaves out
 // pod templates, and items with a changed value, because their further keys may belong to that change.
 func KeysInItems(applied, live any) AddedKeys {
-	return AddedKeys{applied, withKeys(applied, live, false)}
+	return AddedKeys{without: applied, with: withKeys(applied, live, false)}
 }
 
 func withKeys(applied, live any, inItem bool) any {
@@ -64,7 +66,9 @@ func intactItems(applied, live []any) map[int]int {
 }
 
 // IgnoredKeys returns the keys of a live value that have [IgnoredMask] in a copy of that value.
-func IgnoredKeys(masked, live any) AddedKeys { return AddedKeys{withoutMasked(masked), live} }
+func IgnoredKeys(masked, live any) AddedKeys {
+	return AddedKeys{without: withoutMasked(masked), with: live, ignored: true}
+}
 
 // withoutMasked removes the keys that have [IgnoredMask], and the maps that have no others.
 func withoutMasked(masked any) any {
@@ -107,8 +111,8 @@ func (k AddedKeys) AddTo(manifest any) any {
 		all := maps.Clone(asked)
 		for key, value := range with {
 			if asked[key] != nil {
-				all[key] = AddedKeys{without[key], value}.AddTo(asked[key])
-			} else if without[key] == nil && value != nil {
+				all[key] = AddedKeys{without[key], value, k.ignored}.AddTo(asked[key])
+			} else if without[key] == nil && value != nil && !k.isRemovedBy(asked, key) {
 				all[key] = runtime.DeepCopyJSONValue(value)
 			}
 		}
@@ -121,9 +125,18 @@ func (k AddedKeys) AddTo(manifest any) any {
 		}
 		all := slices.Clone(asked)
 		for i, j := range matchItems(asked, without, with) {
-			all[i] = AddedKeys{without[j], with[j]}.AddTo(asked[i])
+			all[i] = AddedKeys{without[j], with[j], k.ignored}.AddTo(asked[i])
 		}
 		return all
 	}
 	return manifest
+}
+
+// isRemovedBy reports whether a map of the manifest has a null for a key that is new since the last apply.
+// Templates also write null by accident, so an old one removes nothing.
+func (k AddedKeys) isRemovedBy(manifest map[string]any, key string) bool {
+	applied, _ := k.without.(map[string]any)
+	_, had := applied[key]
+	value, has := manifest[key]
+	return has && value == nil && !had && !k.ignored
 }

@@ -30,6 +30,9 @@ func TestAddedKeysFollowTheirItem(t *testing.T) {
 		"the manifest wins":              {"[{name: a}]", "[{name: a, x: 1, l: [a]}]", "[{name: a, x: 2, l: [b]}]", "[{name: a, x: 2, l: [b]}]"},
 		"a map leaves with its keys":     {"[{name: a, m: {v: 1}}]", "[{name: a, m: {v: 1, x: 1}}]", "[{name: a}]", "[{name: a}]"},
 		"a changed item is reset":        {"[{name: a, value: v}]", "[{name: a, from: w}]", "[{name: a, value: v}]", "[{name: a, value: v}]"},
+		"a new null removes a key":       {"[{k: a}]", "[{k: a, x: 1, z: 1}]", "[{k: a, x: null}]", "[{k: a, x: null, z: 1}]"},
+		"an old null removes nothing":    {"[{k: a, x: null}]", "[{k: a, x: 1}]", "[{k: a, x: null}]", "[{k: a, x: 1}]"},
+		"a null in an added map":         {"[{k: a}]", "[{k: a, m: {x: 1, z: 1}}]", "[{k: a, m: {x: null}}]", "[{k: a, m: {x: null, z: 1}}]"},
 		"inner items count":              {"[{l: [{k: a}]}]", "[{l: [{k: a, x: 1}]}]", "[{l: [{k: a}]}]", "[{l: [{k: a, x: 1}]}]"},
 		"an inner list may not grow":     {"[{l: [a]}]", "[{l: [a, x]}]", "[{l: [a]}]", "[{l: [a]}]"},
 		"a label is no template":         {"[{m: {}}]", "[{m: {template-hash: a}}]", "[{m: {}}]", "[{m: {template-hash: a}}]"},
@@ -46,7 +49,7 @@ func TestAddedKeysFollowTheirItem(t *testing.T) {
 
 func TestOnlyIgnoredKeysAreTakenFromTheLiveItem(t *testing.T) {
 	keys := IgnoredKeys(fromYAML(t, "[{k: a, other: 1, m: {x: "+IgnoredMask+"}}]"), fromYAML(t, "[{k: a, other: 1, m: {x: 1}}]"))
-	if diff := cmp.Diff(fromYAML(t, "[{k: b}, {k: a, m: {x: 1}}]"), keys.AddTo(fromYAML(t, "[{k: b}, {k: a}]"))); diff != "" {
+	if diff := cmp.Diff(fromYAML(t, "[{k: b}, {k: a, m: {x: 1}}]"), keys.AddTo(fromYAML(t, "[{k: b}, {k: a, m: null}]"))); diff != "" {
 		t.Error(diff)
 	}
 }

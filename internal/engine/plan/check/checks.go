@@ -58,6 +58,7 @@ var checks = checklist{
 	{run: ofPreview(notice.KeptInState), when: withChanges | inEmptyPlans},
 	{run: addedByHand, when: withChanges | inEmptyPlans, needsObjects: notice.IsEdited},
 	{run: keptEdits, when: atPlan},
+	{run: foreignKeys, when: withChanges},
 	{run: awaitedObjects, when: withChanges | inEmptyPlans},
 	{run: ofPreview(notice.KeepsRunning), when: withChanges},
 	{run: restoredPatches, when: withChanges},
@@ -115,6 +116,10 @@ func addedByHand(ctx context.Context, f *findings) []notice.Notice {
 
 func keptEdits(_ context.Context, f *findings) []notice.Notice {
 	return notice.EditsKept(f.Preview, f.Changes)
+}
+
+func foreignKeys(_ context.Context, f *findings) []notice.Notice {
+	return notice.ForeignKeys(f.Access, f.Changes)
 }
 
 func awaitedObjects(_ context.Context, f *findings) []notice.Notice { return f.Others.Notices }

@@ -15,6 +15,7 @@ var topics = []*topic{
 	topicAddedByHand,
 	topicFieldsContested,
 	topicEditsKept,
+	topicForeignKeys,
 	topicValuesReplaced,
 	topicValuesStay,
 	topicChangedBeyondManifest,

@@ -1,0 +1,79 @@
+package send
+
+import (
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// ForeignKeys names the keys of others in the list items that an update changes. It is silent about the kept keys
+// that are in ignore_fields.
+func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []string) {
+	if change.Action != decide.Update || change.Live == nil || change.IsPatch() || object.IsBuiltin(change.ID.Group) {
+		return nil, nil
+	}
+	bare := *change
+	bare.Additions = nil
+	keys := fields.ForeignKeysOf(bare.WithoutIgnored(change.Object.Object), change.Additions)
+	if managed, err := cluster.FieldsOf(change.Live.GetManagedFields()...); err == nil {
+		keys.Removed = keys.Removed.Union(nulledKeys(change, managed).Leaves())
+	}
+	if keys.Kept.Empty() && keys.Removed.Empty() {
+		return nil, nil
+	}
+	compared := jsonvalue.Without(change.Live.Object, change.Ignored)
+	keys.Kept = fields.Filter(keys.Kept, func(path fieldpath.Path) bool {
+		_, exists := fields.At(change.Live.Object, path)
+		_, counts := fields.At(compared, path)
+		return counts || !exists // Others may have moved the item.
+	})
+	view := display.ViewOf(s.Marks(), change)
+	return view.Names(keys.Kept, change.Live), view.Names(keys.Removed, change.Live)
+}
+
+// nulledKeys returns those fields of a custom resource that a new null removes from the item of a list with keys.
+// A server-side apply would leave them to their managers. For other lists, see [fields.AddedKeys.AddTo].
+func nulledKeys(change *decide.Change, managed *fieldpath.Set) *fieldpath.Set {
+	if change.Recorded == nil || object.IsBuiltin(change.ID.Group) {
+		return fieldpath.NewSet()
+	}
+	applied, _ := change.Recorded.Sent() // An object that was never applied has no text, and so no items.
+	return fields.Filter(managed, func(path fieldpath.Path) bool {
+		item := slices.IndexFunc(path, func(e fieldpath.PathElement) bool { return e.Key != nil })
+		ignored := change.IgnoredFields != nil && fields.Overlaps(change.IgnoredFields, path)
+		if item < 0 || ignored || cluster.IsBookkeeping(path) {
+			return false
+		}
+		_, known := fields.At(applied, path[:item+1])
+		for end := item + 2; known && end <= len(path); end++ {
+			if value, has := fields.At(change.Object.Object, path[:end]); has && value == nil {
+				_, had := fields.At(applied, path[:end])
+				return !had
+			}
+		}
+		return false
+	})
+}
+
+// foreignKeyAdvice names the keys of others that may have caused the refusal of an update; empty if there are none.
+func foreignKeyAdvice(s *session.Access, change *decide.Change) (advice string) {
+	kept, removed := ForeignKeys(s, change)
+	if len(kept) > 0 {
+		advice = " The update keeps keys that others have added to list items: " + phrase.Listed(kept) +
+			". To remove a key, add it to the manifest with the value null."
+	}
+	if len(removed) > 0 {
+		advice += " The update removes keys that others have added to list items: " + phrase.Listed(removed) +
+			". To keep a key, add it to the manifest with its value."
+	}
+	return advice
+}

@@ -42,6 +42,8 @@ var (
 		{"Blob", "/spec/sync/heal"}, {"Blob", "/spec/sync/automated"}, {"Blob", "/spec/subsets/0/labels/app"},
 		{"Blob", "/spec/subsets/0/mirror"}, {"Blob", "/spec/subsets/1/mode"}, {"Blob", "/spec/template/mountToken"},
 	}
+	// booleanPlaces are removed more often, because a missing false is easy to take for the work of a controller.
+	booleanPlaces = []driftPlace{{"Blob", "/spec/paused"}, {"Blob", "/spec/sync/heal"}, {"Blob", "/spec/subsets/0/mirror"}}
 	// freePlaces can be added.
 	freePlaces = []driftPlace{
 		{"ConfigMap", "/data/more"}, {"Secret", "/metadata/labels/more"}, {"Service", "/spec/selector/hash"}, {"Blob", "/spec/more"},
@@ -51,13 +53,15 @@ var (
 
 const driftController = "some-operator"
 
-// A driftHistory lets others write to the objects of a component. It judges plans only by the live objects
-// and the manifests.
+// A driftHistory lets others write to the objects of a component. It judges plans only by the live objects,
+// the manifests, and who has written what.
 type driftHistory struct {
 	*story
 	random *rand.Rand
 	// manifests are those of the current turn, by kind.
 	manifests map[string]*unstructured.Unstructured
+	// edits are those in the manifests of the current turn.
+	edits []driftEdit
 	// respelled are the values that the controller has left behind during the last wait.
 	respelled map[driftPlace][]any
 	// added are the additions of the controller in a turn without other writes.
@@ -87,13 +91,12 @@ func (h *driftHistory) play(turn int) {
 		h.disturb("before the plan", onlyAdditions)
 		h.judge(onlyAdditions)
 	}
-	manifests := strings.ReplaceAll(driftObjects, "TURN", strconv.Itoa(turn))
-	h.manifests, h.respelled = map[string]*unstructured.Unstructured{}, map[driftPlace][]any{}
-	for _, obj := range h.parse(manifests) {
-		h.manifests[obj.GetKind()] = obj
-	}
-	h.write(gated(manifests, turn))
-	h.duringWait(strconv.Itoa(turn), func() { h.disturb("during the wait", onlyAdditions) })
+	nulled := h.editManifests(turn)
+	h.respelled = map[driftPlace][]any{}
+	h.duringWait(strconv.Itoa(turn), func() {
+		h.wantArrived(nulled)
+		h.disturb("during the wait", onlyAdditions)
+	})
 	result, err := h.apply()
 	h.must(err)
 	if empty := h.judge(onlyAdditions); empty == strings.Contains(text(result.Warnings), "edited during the apply") && len(h.respelled) == 0 {
@@ -120,6 +123,8 @@ func (h *driftHistory) disturb(moment string, onlyAdditions bool) {
 		place := writtenPlaces[h.random.IntN(len(writtenPlaces))]
 		if verb == "adds" {
 			place = freePlaces[h.random.IntN(len(freePlaces))]
+		} else if verb == "removes" && h.random.IntN(2) == 0 {
+			place = booleanPlaces[h.random.IntN(len(booleanPlaces))]
 		}
 		live := h.liveOf(place.kind)
 		var value any = fmt.Sprintf("v%03d", h.random.IntN(1000)) // It is also valid Base64.
@@ -144,8 +149,8 @@ func (h *driftHistory) disturb(moment string, onlyAdditions bool) {
 	}
 }
 
-// noteRespelled notes what the contract accepts of the controller during the wait. The API server knows only the last
-// writer of a list or a selector, and nobody as the author of a removal.
+// noteRespelled notes what the cluster cannot tell from a write of the controller during the wait.
+// The API server knows only the last writer of a list or a selector, and nobody as the author of a removal.
 func (h *driftHistory) noteRespelled(at driftPlace, live *unstructured.Unstructured) {
 	for _, place := range writtenPlaces {
 		if place.kind != at.kind {
@@ -178,7 +183,7 @@ func (h *driftHistory) judge(onlyAdditions bool) bool {
 	for _, place := range writtenPlaces {
 		asked, _ := jsonvalue.ValueAt(h.manifests[place.kind].Object, place.pointer)
 		is, _ := jsonvalue.ValueAt(live[place.kind].Object, place.pointer)
-		if reflect.DeepEqual(asked, is) || place.pointer == "/data/ignored" || is == nil && asked == false && mayOmit(live[place.kind], place) {
+		if reflect.DeepEqual(asked, is) || place.pointer == "/data/ignored" {
 			continue
 		}
 		intact = false
@@ -199,8 +204,51 @@ func (h *driftHistory) judge(onlyAdditions bool) bool {
 	return empty
 }
 
-// mayOmit reports whether the contract accepts a missing false.
-func mayOmit(live *unstructured.Unstructured, place driftPlace) bool {
-	return !strings.Contains(place.pointer, "template") &&
-		slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == driftController })
+// A driftEdit is what the user writes at a place of a manifest.
+type driftEdit struct {
+	driftPlace
+	value any
+}
+
+// driftEdits leave each list item recognisable: the one without a name only gains or loses a key.
+var driftEdits = []driftEdit{
+	{driftPlace{"ConfigMap", "/data/k"}, "b"}, {driftPlace{"Service", "/spec/selector/app"}, "api"},
+	{driftPlace{"Blob", "/spec/paused"}, true}, {driftPlace{"Blob", "/spec/sync/heal"}, false},
+	{driftPlace{"Blob", "/spec/subsets/0/labels/app"}, "api"}, {driftPlace{"Blob", "/spec/subsets/0/mirror"}, true},
+	{driftPlace{"Blob", "/spec/subsets/0/labels/hash"}, nil}, {driftPlace{"Blob", "/spec/subsets/1/block"}, nil},
+}
+
+// editManifests draws the manifests of a turn. It returns the places with a null that the last turn did not have.
+func (h *driftHistory) editManifests(turn int) (nulled []driftPlace) {
+	h.manifests = map[string]*unstructured.Unstructured{}
+	objects := h.parse(strings.ReplaceAll(driftObjects, "TURN", strconv.Itoa(turn)))
+	for _, obj := range objects {
+		h.manifests[obj.GetKind()] = obj
+	}
+	former := h.edits
+	h.edits = slices.DeleteFunc(slices.Clone(driftEdits), func(driftEdit) bool { return h.random.IntN(5) >= 2 })
+	h.Log("the user writes", h.edits)
+	for _, edit := range h.edits {
+		jsonvalue.PutValueAt(h.manifests[edit.kind].Object, edit.pointer, edit.value)
+		if edit.value == nil && !slices.Contains(former, edit) {
+			nulled = append(nulled, edit.driftPlace)
+			delete(h.added, edit.driftPlace)
+		}
+	}
+	var documents []string
+	for _, obj := range objects {
+		documents = append(documents, canonical(obj.Object))
+	}
+	h.write(gated("---\n"+strings.Join(documents, "\n---\n"), turn))
+	return nulled
+}
+
+// wantArrived checks the live objects right after their writes.
+func (h *driftHistory) wantArrived(nulled []driftPlace) {
+	for _, edit := range h.edits {
+		is, _ := jsonvalue.ValueAt(h.liveOf(edit.kind).Object, edit.pointer)
+		if counts := edit.value != nil || slices.Contains(nulled, edit.driftPlace); counts && is != edit.value {
+			h.Errorf("the user has written %v, but the value is %v", edit, is)
+		}
+	}
 }

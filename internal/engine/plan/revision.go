@@ -54,7 +54,7 @@ func (pl Planner) previewAsIs(ctx context.Context, req desired.Request, found ma
 		return v, err
 	}
 	if keys := v.RenamedKeys(); len(keys) > 0 {
-		v.Baseline = v.Baseline.WithKeys(keys)
+		v.Baseline = record.WithKeys(v.Baseline, keys)
 		v, err = pl.revision(ctx, v, found)
 	}
 	if err == nil && v.Baseline.Prior != nil && v.Baseline.Prior.Private.Intended != nil {

@@ -11,7 +11,7 @@ import (
 
 // WithKeys returns a copy of a baseline with state and record, in which some objects have other keys.
 // A new key differs from the former one only in its namespace.
-func (b Baseline) WithKeys(keys map[string]object.ID) Baseline {
+func WithKeys(b Baseline, keys map[string]object.ID) Baseline {
 	rec, prior := *b.Record, *b.Prior
 	private := &prior.Private
 	rec.Intended, rec.MaskedValues = renamed(rec.Intended, keys), renamed(rec.MaskedValues, keys)

@@ -190,6 +190,9 @@ func (d *describer) announceChanges(repeated, copied map[string]bool) {
 	for _, item := range d.Planned.LeftOut {
 		if text, shown := prior.Changes[item.Key]; shown {
 			d.Planned.Changes[item.Key] = text
+			if d.IsRelease() {
+				d.Planned.Changes[item.Key] = overview.Entry{Verb: overview.TakenOver, Apply: d.Planned.Apply}.String()
+			}
 		}
 	}
 	for _, item := range d.Planned.Postponed {

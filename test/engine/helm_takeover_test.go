@@ -1,0 +1,259 @@
+package engine_test
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
+)
+
+// helmRelease is the story of a chart that Helm manages first.
+type helmRelease struct {
+	*story
+	program string
+}
+
+func newHelmRelease(t *testing.T, program, template string) helmRelease {
+	t.Parallel()
+	return helmRelease{newRig(t).chartStory("c", template), testneed.Program(t, program)}
+}
+
+// helm runs Helm next to a folder with the story's chart.
+func (s helmRelease) helm(args ...string) error {
+	home, chart := s.TempDir(), fstest.MapFS{}
+	for name, text := range s.chart() {
+		chart["chart/"+name] = &fstest.MapFile{Data: []byte(text)}
+	}
+	if err := os.CopyFS(home, chart); err != nil {
+		s.Fatal(err)
+	}
+	command := exec.CommandContext(s.Context(), s.program, append(args, "--namespace", s.namespace, "--kubeconfig", s.kubeconfigFile())...)
+	command.Dir, command.Env = home, []string{"HOME=" + home}
+	if output, err := command.CombinedOutput(); err != nil {
+		return fmt.Errorf("%w: %s", err, output)
+	}
+	return nil
+}
+
+func (s helmRelease) chart() source.Files {
+	files, _ := s.component.Source.(source.Files)
+	return files
+}
+
+func (s helmRelease) upgrade(args ...string) error {
+	return s.helm(append([]string{"upgrade", "--install", "--disable-openapi-validation", "c", "./chart"}, args...)...)
+}
+
+func (s helmRelease) must(err error) {
+	s.Helper()
+	if err != nil {
+		s.Fatal(err)
+	}
+}
+
+func (s helmRelease) importIt() {
+	s.Helper()
+	private, _, err := s.engine.ImportRelease(s.Context(), s.identity())
+	s.must(err)
+	s.prior = &record.Prior{Private: private}
+}
+
+// planText returns the details and warnings of a plan.
+func (s helmRelease) planText() string {
+	s.Helper()
+	p := s.mustPlan()
+	details, _ := p.Preview.Details(true)
+	return details + text(p.Checked.Warnings)
+}
+
+func (s helmRelease) wantUnsaid(texts ...string) {
+	s.Helper()
+	said := s.planText()
+	for _, text := range texts {
+		if strings.Contains(said, text) {
+			s.Errorf("the plan says %q:\n%s", text, said)
+		}
+	}
+}
+
+// takeOver applies the component, and returns the Jobs and ConfigMaps that this creates.
+func (s helmRelease) takeOver() string { return s.createdDuring(func() { s.mustApply() }) }
+
+func releasedMaps(names ...string) (template string) {
+	for _, name := range names {
+		template += "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + "}}\n"
+	}
+	return template
+}
+
+func TestTakeoverOfAFailedUpgradeIsAnUpgrade(t *testing.T) {
+	const login = `
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: login}
+stringData: {password: Pw-%[1]d-x7Kq9zLm}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: client}
+data: {url: "db?Pw-%[1]d-x7Kq9zLm", licence: "{{ .Values.licence }}", only%[1]d: x}
+`
+	seed, migrate := hookJob("seed", "post-install", ", helm.sh/hook-delete-policy: hook-succeeded"), hookJob("migrate", "pre-upgrade", "")
+	s := newHelmRelease(t, "helm3", fmt.Sprintf(login, 1)+seed)
+	s.must(s.upgrade("--set", "licence=first-4711"))
+	next := fmt.Sprintf(login, 2) + seed + releasedMaps("added")
+	s.template(next + withFailingPods(migrate))
+	s.wantError(s.upgrade(), "pre-upgrade")
+
+	s.importIt()
+	s.wantUnsaid("x7Kq9zLm", "first-4711", "drifted", "other tools", "adopted")
+	s.compare("migrate", s.createdDuring(func() {
+		_, err := s.apply()
+		s.wantError(err, "pre-upgrade hook")
+	}))
+	s.wantUnsaid("x7Kq9zLm", "first-4711")
+	s.template(next + migrate)
+	s.compare("migrate added", s.takeOver())
+}
+
+func TestTakeoverAfterAFailedPostHookRunsItAgain(t *testing.T) {
+	const app = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: app}\ndata: {sum: '{{ randAlphaNum 20 | sha256sum }}'}"
+	s := newHelmRelease(t, "helm3", app+withFailingPods(hookJob("verify", "post-upgrade", "")))
+	s.must(s.upgrade())
+	s.wantError(s.upgrade(), "post-upgrade")
+	generated := s.field("ConfigMap/app", "data.sum")
+	s.importIt()
+	s.wantUnsaid("ConfigMap")
+	s.compare("verify", s.createdDuring(func() {
+		_, err := s.apply()
+		s.wantError(err, "post-upgrade hook")
+	}))
+	s.compare(generated, s.field("ConfigMap/app", "data.sum"))
+}
+
+func TestTakeoverPrunesOnlyWhatBelongsToTheRelease(t *testing.T) {
+	const claim = "---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: files}, " +
+		"spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
+	s := newHelmRelease(t, "helm3", releasedMaps("stays", "old", "annotated", "foreign", "replaced", "vanishes",
+		"kept, annotations: {helm.sh/resource-policy: keep}")+claim)
+	s.must(s.upgrade())
+	s.awaitBound("files")
+	s.template(releasedMaps("stays", "between") + "---\n{apiVersion: v1, kind: Service, metadata: {name: invalid}}")
+	s.wantError(s.upgrade(), "invalid")
+	s.template(releasedMaps("stays", "unreached") + withFailingPods(hookJob("migrate", "pre-upgrade", "")))
+	s.wantError(s.upgrade(), "pre-upgrade")
+	s.edit("ConfigMap/annotated", `{"metadata": {"annotations": {"helm.sh/resource-policy": "keep"}}}`)
+	s.edit("ConfigMap/foreign", `{"metadata": {"annotations": {"meta.helm.sh/release-name": "other"}}}`)
+	s.remove("ConfigMap/replaced")
+	s.create(releasedMaps("replaced", "unreached"))
+
+	s.template(releasedMaps("stays"))
+	s.importIt()
+	first := s.mustPlan()
+	deleted := []string{"ConfigMap/between", "ConfigMap/old", "ConfigMap/vanishes", "PersistentVolumeClaim/files"}
+	s.compare(strings.Join(deleted, " "), strings.ReplaceAll(strings.Join(first.Preview.Change().Deleted, " "), s.namespace+"/", ""))
+	s.remove("ConfigMap/vanishes")
+	again, err := s.rig.newEngine(engine.Options{}, nil).Plan(s.Context(), s.component, s.prior, plan.Options{})
+	s.must(err)
+	s.compare(first.Preview.Planned.Summary, again.Preview.Planned.Summary)
+
+	s.mustApply()
+	for _, id := range deleted {
+		s.compare(true, s.live(id) == nil)
+	}
+	s.mustDestroy()
+	for _, name := range []string{"kept", "annotated", "foreign", "replaced", "unreached"} {
+		s.mustLive("ConfigMap/" + name)
+	}
+}
+
+func TestTakeoverAfterARollbackReplacesTheFailedHook(t *testing.T) {
+	app, migrate := releasedMaps("app"), hookJob("migrate", "pre-upgrade", "")
+	s := newHelmRelease(t, "helm3", app)
+	s.must(s.upgrade())
+	s.template(app + withFailingPods(migrate))
+	s.wantError(s.upgrade(), "pre-upgrade")
+	s.must(s.helm("rollback", "c", "1"))
+	s.template(app)
+	s.importIt()
+	s.compare(int64(3), s.mustPlan().Preview.Planned.Revision)
+	s.template(app + migrate)
+	s.compare("migrate", s.takeOver())
+}
+
+func TestTakeoverOfAFailedInstallationInstalls(t *testing.T) {
+	rest := releasedMaps("app") + hookJob("seed", "post-install", "") + hookJob("migrate", "pre-upgrade", "")
+	s := newHelmRelease(t, "helm3", rest+withFailingPods(hookJob("prepare", "pre-install", "")))
+	s.wantError(s.upgrade(), "pre-install")
+	s.template(rest + hookJob("prepare", "pre-install", ""))
+	s.importIt()
+	s.compare("prepare app seed", s.takeOver())
+}
+
+// withSubchartCRD adds a subchart that defines the kind Queue.
+func (s helmRelease) withSubchartCRD(scope, properties string) {
+	definition := s.place(`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: queues.GROUP},
+  spec: {group: GROUP, scope: ` + scope + `, names: {kind: Queue, plural: queues}, versions: [{name: v1, served: true, storage: true,
+    schema: {openAPIV3Schema: {type: object, properties: {` + properties + `}}}}]}}`)
+	s.leaves(s.parse(definition)[0])
+	s.chart()["charts/operator/Chart.yaml"] = "{apiVersion: v2, name: operator, version: 1.0.0}"
+	s.chart()["charts/operator/crds/queue.yaml"] = "---\n" + definition
+}
+
+func TestTakeoverWithCRDsInASubchartChangesNothing(t *testing.T) {
+	for scope, metadata := range map[string]string{"Namespaced": "{name: orders}", "Cluster": "{name: orders, namespace: NAMESPACE}"} {
+		t.Run(scope, func(t *testing.T) {
+			s := newHelmRelease(t, "helm3", "apiVersion: GROUP/v1\nkind: Queue\nmetadata: "+metadata+hookJob("migrate", "pre-upgrade", ""))
+			s.withSubchartCRD(scope, "size: {type: integer}")
+			s.must(s.upgrade())
+			s.importIt()
+			s.wantUnsaid("orders", "(none) ->")
+			s.compare(0, len(s.mustPlan().Preview.Change().Deleted))
+			s.compare("", s.takeOver())
+			s.compare(int64(1), s.prior.Revision)
+		})
+	}
+}
+
+func TestTakeoverFailsInThePlanIfAManifestCannotBeParsed(t *testing.T) {
+	const template = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec: {replicas: 0, selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
+  spec: {containers: [{name: web, image: web, env: [%s{name: HOST, value: mine}]}]}}}
+---
+{apiVersion: GROUP/v1, kind: Queue, metadata: {name: orders}, depth: 1}`
+	s := newHelmRelease(t, "helm3", fmt.Sprintf(template, "{name: HOST, value: default}, "))
+	s.withSubchartCRD("Namespaced", "size: {type: integer}")
+	s.must(s.upgrade())
+	s.importIt()
+	_, err := s.plan()
+	s.wantError(err, "duplicate entries", ".depth: field not declared", "update-policy")
+
+	// The duplicate is only in the live object now, and the new CRD has the field.
+	s.template(fmt.Sprintf(template, ""))
+	s.withSubchartCRD("Namespaced", "size: {type: integer}, depth: {type: integer}")
+	s.mustApply()
+}
+
+func TestTakeoverFromHelm4NamesTheVersionIfObjectsChange(t *testing.T) {
+	s := newHelmRelease(t, "helm4", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: app}\ndata: {keys: '{{ len .Values.config }}'}")
+	s.chart()["values.yaml"] = "config: {level: info, proxy: null}"
+	s.must(s.upgrade())
+	s.importIt()
+	s.wantError(errors.New(s.planText()), "set helm_version = 4")
+	s.chart()["values.yaml"] = "config: {level: info}"
+	s.wantUnsaid("helm_version")
+	s.chart()["values.yaml"], s.component.HelmVersion = "config: {level: info, proxy: a}", 4
+	s.wantUnsaid("helm_version")
+}

@@ -38,12 +38,20 @@ type placeholderSearch struct {
 	lookups *lookedUp
 
 	trials int
+	// tried are the results of trials by their real values, because the search comes back to some of them.
+	tried map[string]trial
 	// closest is the rendering with the most objects of out. keptReal are the pointers of the real
 	// values in it.
 	closest  *spec.Output
 	keptReal []string
 	// secretInName are objects whose names contain placeholders.
 	secretInName map[object.ID]bool
+}
+
+// trial is the result of one rendering of a search.
+type trial struct {
+	out *spec.Output
+	err error
 }
 
 // differing returns the fields that change with placeholders. For values that could not be
@@ -116,7 +124,7 @@ func (s *placeholderSearch) unchanged() []any {
 
 // settle finds a minimal set of values that cannot be replaced. It finds each by binary search.
 func (s *placeholderSearch) settle(ctx context.Context) {
-	s.closest, s.secretInName = &spec.Output{}, map[object.ID]bool{}
+	s.closest, s.secretInName, s.tried = &spec.Output{}, map[object.ID]bool{}, map[string]trial{}
 	err := s.try(ctx, nil)
 	if err == nil || s.isFirst() {
 		return
@@ -162,14 +170,21 @@ func named(err error, pointer string) int {
 
 var errOtherObjects = errors.New("other objects come out")
 
-// try renders with some of the real values. It returns an error if objects are missing.
-func (s *placeholderSearch) try(ctx context.Context, keepReal []string) error {
-	s.trials++
+// render renders with some of the real values, unless it remembers the result.
+func (s *placeholderSearch) render(ctx context.Context, keepReal []string) (*spec.Output, error) {
 	shown := map[string]bool{}
 	for _, pointer := range keepReal {
 		shown[pointer] = true
 	}
+	// Outputs are large, so only the closest one stays.
+	maps.DeleteFunc(s.tried, func(_ string, t trial) bool { return t.out != nil && t.out != s.closest })
+	key := fmt.Sprintf("%q", slices.Sorted(maps.Keys(shown)))
+	if known, ok := s.tried[key]; ok {
+		return known.out, known.err
+	}
 	other := s.in
+	// Only the first error is read, to sort the values for the search.
+	other.ErrorUnread = len(keepReal) > 0 || s.isFirst()
 	other.Values, _ = withReal(s.in.Values, s.hidden, "", shown).(map[string]any)
 	if s.in.Values == nil {
 		other.Values = nil // the files are no templates
@@ -179,6 +194,14 @@ func (s *placeholderSearch) try(ctx context.Context, keepReal []string) error {
 		other.Lookup = s.lookups.hidden(shown)
 	}
 	rendered, err := s.renderer.Render(ctx, other)
+	s.tried[key] = trial{rendered, err}
+	return rendered, err
+}
+
+// try renders with some of the real values. It returns an error if objects are missing.
+func (s *placeholderSearch) try(ctx context.Context, keepReal []string) error {
+	s.trials++
+	rendered, err := s.render(ctx, keepReal)
 	if rendered == nil {
 		return cmp.Or(err, errOtherObjects)
 	}

@@ -243,7 +243,7 @@ func (r *release) execute(now time.Time) (map[string]string, *generate.Session, 
 // originalError returns the error of the original templates. err is the error of the rewritten
 // ones, which has other positions.
 func (r *release) originalError(err error) error {
-	if r.chart.generating.texts == nil {
+	if r.chart.generating.texts == nil || r.in.ErrorUnread {
 		return err
 	}
 	if _, original := r.chart.Evaluate(r.helm, lookupProvider{lookup: r.in.Lookup}, nil); original != nil {

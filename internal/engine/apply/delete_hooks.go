@@ -24,6 +24,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/check"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/parallel"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -97,26 +98,28 @@ func (d *deletion) hookChanges(ctx context.Context, c component.Component, event
 	if err != nil || len(wants) == 0 {
 		return nil, err
 	}
-	var changes []*decide.Change
-	var problems []error
-	var skipped []string
-	for _, want := range resolved {
-		if unserved[want.ID] != nil {
-			skipped = append(skipped, fmt.Sprintf(" %s   the cluster no longer serves its kind", want.ID))
-			continue
-		}
-		if finished[want.Key] {
-			// No step writes it, but the end of its event may delete it.
-			changes = append(changes, &decide.Change{Want: want, Action: decide.Keep, Event: event})
-			continue
+	var decided session.Map[*component.Want, *decide.Change]
+	problems := parallel.Collect(ctx, d.access.Options.Workers, resolved, func(want *component.Want) error {
+		if unserved[want.ID] != nil || finished[want.Key] {
+			return nil
 		}
 		change, err := d.hookChange(ctx, c, want, event)
-		if change == nil && err == nil {
-			skipped = append(skipped, fmt.Sprintf(" %s   its namespace no longer exists", want.ID))
-		}
-		problems = append(problems, err)
-		if change != nil {
+		decided.Store(want, change)
+		return err
+	})
+	var changes []*decide.Change
+	var skipped []string
+	for i, want := range resolved {
+		switch change, _ := decided.Load(want); {
+		case unserved[want.ID] != nil:
+			skipped = append(skipped, fmt.Sprintf(" %s   the cluster no longer serves its kind", want.ID))
+		case finished[want.Key]:
+			// No step writes it, but the end of its event may delete it.
+			changes = append(changes, &decide.Change{Want: want, Action: decide.Keep, Event: event})
+		case change != nil:
 			changes = append(changes, change)
+		case problems[i] == nil:
+			skipped = append(skipped, fmt.Sprintf(" %s   its namespace no longer exists", want.ID))
 		}
 	}
 	if len(skipped) > 0 {

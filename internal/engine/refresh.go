@@ -133,9 +133,9 @@ func withOwnInventory(found record.Found) record.Found {
 func (r *Refreshed) withoutRecord(id component.Identity, prior record.Prior) {
 	r.Exports, r.ChartInfo = prior.Exports, prior.ChartInfo
 	r.Status, r.Artifact = observe.StatusWithoutRecord(prior.Status), prior.Artifact
-	inventory, pin := r.Private.Inventory, r.Private.Pin
+	inventory, pin, texts := r.Private.Inventory, r.Private.Pin, r.Private.LongTexts
 	r.Private = prior.Private
-	r.Private.Inventory, r.Private.Pin, r.Private.Lost = inventory, pin, true
+	r.Private.Inventory, r.Private.Pin, r.Private.LongTexts, r.Private.Lost = inventory, pin, texts, true
 	// Only the record says which schemas are free of secrets.
 	r.Private.Schemas = nil
 	r.Warnings = append(r.Warnings, fault.Warning{

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
@@ -82,6 +83,11 @@ func TestLongTextWithASecretIsNeitherStoredNorShown(t *testing.T) {
 		"the old text repeats a Secret":        {before: telling + secret, after: plain},
 		"a value moves from a Secret":          {before: plain + secret, after: telling},
 		"the field is one of sensitive_fields": {before: telling, after: plain, masked: "/data/file"},
+		"the old text has a password":          {before: withLongFile("password = " + password), after: plain},
+		"the new text has a password":          {before: plain, after: withLongFile("url: redis://:" + password + "@cache")},
+		"somebody types a password": {
+			before: plain, after: plain, edited: "ConfigMap/long", edit: `{"data":{"file":` + longFile("token: "+password) + `}}`,
+		},
 		"somebody pastes a secret": {
 			before: plain + secret, after: plain + secret, edited: "ConfigMap/long", edit: `{"data":{"file":` + longFile(password) + `}}`,
 		},
@@ -121,4 +127,34 @@ func TestLongTextWithASecretIsNeitherStoredNorShown(t *testing.T) {
 			check("after the second apply")
 		})
 	}
+}
+
+func TestARefreshDropsAStoredTextWithAPassword(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", withLongFile("password = hunter2"))
+	s.mustApply()
+	check := func() {
+		s.compare(1, len(s.prior.Private.LongTexts))
+		for fold := range s.prior.Private.LongTexts {
+			s.prior.Private.LongTexts[fold] = fmt.Sprint(s.field("ConfigMap/long", "data.file"))
+			s.refresh()
+			s.compare(0, len(s.prior.Private.LongTexts[fold]))
+		}
+	}
+	check()
+	s.wantNothingToDo()
+	s.remove("Secret/" + record.SecretName("c"))
+	check()
+}
+
+func TestMessagesHideThePasswordsOfShortTexts(t *testing.T) {
+	t.Parallel()
+	const manifest = `{apiVersion: v1, kind: ConfigMap, metadata: {name: short}, data: {file: "password = hunter2\nworkers = 1"}}`
+	s := newRig(t).story("c", manifest)
+	s.create(strings.Replace(manifest, "hunter2", "hunter3", 1))
+	s.wantPlanSays("password = (sensitive #1)", "password = (sensitive #2)", "!hunter")
+	s.write(`{apiVersion: v1, kind: ConfigMap, metadata: {name: other, labels: {url: "redis://:hunter2@cache"}}}`)
+	_, err := s.plan()
+	s.wantError(err, "metadata.labels")
+	s.compare(false, strings.Contains(full(err), "hunter"))
 }

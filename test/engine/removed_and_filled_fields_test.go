@@ -207,3 +207,36 @@ func TestADryRunKnowsTheRestOfTheApply(t *testing.T) {
 	_, err = s.plan()
 	r.wantError(err, "already allocated", r.place("concerns Service/NAMESPACE/old"), "a separate apply")
 }
+
+func TestTheRevisionOfAnExportedDeploymentIsNoDrift(t *testing.T) {
+	t.Parallel()
+	for name, exists := range map[string]bool{"adopted": true, "created": false} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			exported := strings.Replace(everydayWeb, "{name: web}", "{name: web, annotations: {deployment.kubernetes.io/revision: '1'}}", 1)
+			s := newRig(t).story("c", exported)
+			revision := func() string {
+				return s.mustLive("Deployment.apps/web").GetAnnotations()["deployment.kubernetes.io/revision"]
+			}
+			if exists {
+				s.create(everydayWeb)
+			}
+			s.mustApply()
+			s.edit("Deployment.apps/web", `{"spec": {"template": {"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": "now"}}}}}`)
+			s.eventually("the second rollout", func() bool { return revision() == "2" })
+			s.wantNothingToDo()
+			s.write(strings.Replace(exported, "web:1", "web:2", 1))
+			s.wantPlanSays("!kubernetes.io/revision")
+			s.mustApply()
+			s.compare("3", revision())
+		})
+	}
+}
+
+func TestLostFieldsNameOnlyTheirManagers(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", everydayWeb)
+	s.create(everydayWeb)
+	s.editAs("kubectl-label", "Deployment.apps/web", `{"metadata": {"labels": {"tier": "front"}}}`)
+	s.wantWarnings("web   set by kubectl-label, not in the manifest")
+}

@@ -50,6 +50,11 @@ var filledFields = map[string][]filledField{
 	},
 }
 
+// rolloutRevision counts the rollouts of a Deployment. A manifest has it if it was exported from a cluster.
+const rolloutRevision = "/metadata/annotations/deployment.kubernetes.io~1revision"
+
+func always(map[string]any, fieldpath.Path, *unstructured.Unstructured) bool { return true }
+
 func isUnset(manifest map[string]any, at fieldpath.Path, _ *unstructured.Unstructured) bool {
 	value, _ := fields.At(manifest, at)
 	return value == nil
@@ -89,7 +94,7 @@ func isClosedByIstio(manifest map[string]any, at fieldpath.Path, live *unstructu
 func Filled(
 	ctx context.Context, s *session.Access, manifest map[string]any, live *unstructured.Unstructured,
 ) (*fieldpath.Set, []string, error) {
-	if !slices.ContainsFunc(filledFieldsOf(live), func(f filledField) bool { return len(jsonvalue.Expand(live.Object, f.pattern)) > 0 }) {
+	if !slices.ContainsFunc(filledFieldsOf(manifest, live), func(f filledField) bool { return len(jsonvalue.Expand(live.Object, f.pattern)) > 0 }) {
 		return fieldpath.NewSet(), nil, nil
 	}
 	ours, err := OwnFields(s, live)
@@ -103,15 +108,20 @@ func Filled(
 	return projected.filled(manifest, live, ours)
 }
 
-func filledFieldsOf(obj *unstructured.Unstructured) []filledField {
-	return filledFields[obj.GroupVersionKind().GroupKind().String()]
+func filledFieldsOf(manifest map[string]any, live *unstructured.Unstructured) []filledField {
+	kind := live.GroupVersionKind().GroupKind().String()
+	// Every live Deployment has a revision, so an entry in filledFields would cost each of them a projection.
+	if _, exported := jsonvalue.ValueAt(manifest, rolloutRevision); exported && kind == "Deployment.apps" {
+		return []filledField{{rolloutRevision, always}}
+	}
+	return filledFields[kind]
 }
 
 func (p *Projection) filled(
 	manifest map[string]any, live *unstructured.Unstructured, ours *fieldpath.Set,
 ) (all *fieldpath.Set, pointers []string, _ error) {
 	all = fieldpath.NewSet()
-	for _, field := range filledFieldsOf(live) {
+	for _, field := range filledFieldsOf(manifest, live) {
 		found, err := p.without(p.Live, []string{field.pattern})
 		if err != nil {
 			return nil, nil, err

@@ -2,6 +2,7 @@ package notice
 
 import (
 	"cmp"
+	"strings"
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -27,6 +28,9 @@ func Staying(s *session.Access, change *decide.Change, dropped *fieldpath.Set) [
 		staying = fields.Filter(staying, func(path fieldpath.Path) bool { return !asksForDefault(former, path) })
 	}
 	for _, pointer := range change.Filled {
+		if !strings.HasSuffix(pointer, "/storage") {
+			continue
+		}
 		asked, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
 		if size, _ := jsonvalue.ValueAt(change.Live.Object, pointer); object.CompareSizes(size, asked) > 0 {
 			staying = staying.Union(fieldpath.NewSet(fields.PathOf(pointer)))

@@ -271,3 +271,17 @@ func TestARemovedVersionBlocksNoUpdate(t *testing.T) {
 		})
 	}
 }
+
+func TestThePruneOfADefinitionListsItsStorageVersion(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).evolution()
+	s.write(evolving(onlySize, "v4", "v3", "v2", "v1"))
+	s.mustApply()
+	s.create(evolvingWidget("v1", "theirs", "size: 1"))
+	s.write(settings)
+	s.wire.clear()
+	s.wantPlanSays("with all its custom resources", "NAMESPACE/theirs", "To keep the data", "!volumes")
+	s.compare(0, len(s.wire.all(func(q request) bool {
+		return strings.HasSuffix(q.path, "/widgets") && !strings.HasSuffix(q.path, "/v1/widgets")
+	})))
+}

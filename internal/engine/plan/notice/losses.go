@@ -20,6 +20,8 @@ import (
 const reclaimed = " With whenScaled: Delete, Kubernetes deletes the PVCs of the replicas that a StatefulSet loses. " +
 	"With the reclaim policy Delete, it deletes a volume that is not bound to a PVC. To keep the data, first apply the policy Retain."
 
+const orphanAdvice = ` To keep the data, first apply delete_policy = "Orphan", or the annotation PREFIX/delete-policy: orphan.`
+
 // deletedWithData is the title of every warning that announces a loss of data.
 const deletedWithData = "{n} {object|objects} of component {component} will be deleted with {its|their} data"
 
@@ -37,12 +39,12 @@ var (
 		complete: true,
 	}
 	topicDataDeleted = &topic{
-		title: deletedWithData,
-		closing: ` Kubernetes also deletes the volumes, unless their reclaim policy is Retain. ` +
-			`To keep the data, first apply delete_policy = "Orphan", or the annotation PREFIX/delete-policy: orphan.`,
+		title:    deletedWithData,
+		closing:  ` Kubernetes also deletes the volumes, unless their reclaim policy is Retain.` + orphanAdvice,
 		complete: true,
 	}
-	topicDataPurged = &topic{
+	topicOnlyCRDsDeleted = &topic{title: deletedWithData, closing: orphanAdvice, complete: true}
+	topicDataPurged      = &topic{
 		title: deletedWithData,
 		closing: " The apply deletes each object when the waves up to its purge-order are ready. " +
 			"To keep the data, remove the annotation PREFIX/purge-order.",
@@ -69,6 +71,9 @@ var lossTopics = map[preview.Cause]*topic{
 // each Namespace and CRD.
 func Losses(losses preview.Losses, others map[object.ID]safeguard.Content, prefix string) []Notice {
 	var notices []Notice
+	deletesVolumes := slices.ContainsFunc(losses, func(lost preview.Loss) bool {
+		return lost.Cause == preview.Deletion && lost.ID.GroupKind() != crd.Kind
+	})
 	for _, lost := range distinct(losses) {
 		line := " " + lost.ID.String()
 		switch kind := lost.ID.GroupKind(); {
@@ -84,6 +89,9 @@ func Losses(losses preview.Losses, others map[object.ID]safeguard.Content, prefi
 		about := lossTopics[lost.Cause]
 		if lost.Cause == preview.Recreation && lost.ID != lost.DataOwner {
 			about = topicOwnerRecreated
+		}
+		if lost.Cause == preview.Deletion && !deletesVolumes {
+			about = topicOnlyCRDsDeleted
 		}
 		notices = append(notices, noticeOf(about, append([]string{line}, contentLines(others[lost.ID])...)...)...)
 	}

@@ -55,6 +55,7 @@ var topics = []*topic{
 	topicReadOnly,
 	topicRightMissing,
 	topicDataDeleted,
+	topicOnlyCRDsDeleted,
 	topicDataPurged,
 	topicDataReclaimed,
 	topicDataAtRisk,

@@ -179,3 +179,37 @@ func TestAControllerExtendsAListWithAConvertedValue(t *testing.T) {
 	s.mustApply()
 	r.compare([]any{"17", "18"}, r.field(typedID, "spec.versions"))
 }
+
+func TestAnotherSpellingOfAVariableArrives(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		field  string
+		values []string
+		masked bool
+	}{
+		"a boolean":       {"note", []string{"false", "off", "no", "false"}, false},
+		"a masked number": {"versions", []string{"[7391.8]", "[7391.80]", "[7391.8]"}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r := newRig(t)
+			r.create(evolving(`properties: {note: {type: string}, versions: {type: array, items: {type: string}},
+  free: {x-kubernetes-preserve-unknown-fields: true}}`, "v1"))
+			r.awaitSchema(evolvingWidget("v1", "probe", ""))
+			r.create("{apiVersion: v1, kind: Secret, metadata: {name: variables}}")
+			s := r.story("c", evolvingWidget("v1", "own", c.field+`: "${V}"`)+"---\n"+evolvingWidget("v1", "unconverted", `free: "${V}"`))
+			s.component.PostBuild = &component.PostBuild{SubstituteFrom: []component.Reference{{Kind: "Secret", Namespace: r.namespace, Name: "variables"}}}
+			for i, value := range c.values {
+				r.edit("Secret/variables", fmt.Sprintf(`{"stringData": {"V": %q}}`, value))
+				if preview := s.mustPlan().Preview; i > 0 {
+					r.compare("1 to update", preview.Planned.Summary)
+					details, _ := preview.Details(false)
+					r.offeredIn(details, ".spec."+c.field)
+					r.compare(!c.masked, strings.Contains(details, `-> "`+strings.Trim(value, "[]")))
+				}
+				s.mustApply()
+				r.compare(value, fmt.Sprint(r.field(typedID, "spec."+c.field)))
+			}
+		})
+	}
+}

@@ -90,7 +90,7 @@ func (l *Ledger) Applied(change *decide.Change, live *unstructured.Unstructured)
 	item.Digest, item.Superseded = change.Digest, item.Superseded && change.Held
 	item.Converted = record.ConversionsOf(item.Planned, change.Want)
 	if send.HasOpenTypes(change) {
-		noteSent(l.record.MaskedValues[change.Key], change.Object.Object, l.record.Key) // The write may have converted them.
+		noteSent(l.record.MaskedValues[change.Key], change.Want, l.record.Key) // The write may have converted them.
 	}
 	item.LastApplied = l.access.Now().UTC()
 	if change.Same || item.Shared && !item.Patch {

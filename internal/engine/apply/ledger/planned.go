@@ -128,17 +128,18 @@ func leaves(p *plan.Plan, key []byte) map[string]map[string]record.MaskedValue {
 		enter(hook.InventoryKey(), hook.Want)
 	}
 	for _, change := range p.Checked.Changes {
-		noteSent(all[change.Key], change.Object.Object, key)
+		noteSent(all[change.Key], change.Want, key)
 	}
 	return all
 }
 
-// noteSent stores the hashes of masked fields that are sent with a different value than in the
+// noteSent stores the hashes of masked fields that are sent with a different value or type than in the
 // manifest.
-func noteSent(leaves map[string]record.MaskedValue, sent map[string]any, key []byte) {
+func noteSent(leaves map[string]record.MaskedValue, sent *component.Want, key []byte) {
 	for pointer, leaf := range leaves {
-		value, ok := jsonvalue.ValueAt(sent, pointer)
-		if hash := object.KeyedHash(key, object.LeafText(value)); ok && hash != leaf.Hash {
+		value, ok := jsonvalue.ValueAt(sent.Object.Object, pointer)
+		hash := object.KeyedHash(key, object.LeafText(value))
+		if differs := ok && hash != leaf.Hash; differs || record.IsSentAsText(sent, pointer) {
 			leaf.Sent = hash
 			leaves[pointer] = leaf
 		}

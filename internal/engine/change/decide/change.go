@@ -24,6 +24,8 @@ type Change struct {
 	Live *unstructured.Unstructured
 	// Drifted says that the object in Terraform's state differs from the planned one.
 	Drifted bool
+	// Respelled says that the reason is a changed variable, which the digest does not show.
+	Respelled bool
 	// Rerun says that a Helm hook writes the object. Earlier steps may change it, so the apply reads it
 	// and decides again. Event is set if the change is the step of a hook.
 	Rerun bool

@@ -41,6 +41,8 @@ type Situation struct {
 	Recorded *record.Item
 	// Drifted says that the live object differs from what was last applied.
 	Drifted bool
+	// Respelled is [Change.Respelled].
+	Respelled bool
 	// Failed says that the live object has failed, FailedJob that it is also a Job.
 	Failed, FailedJob bool
 	// Released says that a replaced component has left the object to its successor.
@@ -111,7 +113,7 @@ func adoptUnless(refused bool) Action {
 // reconcile policies once and if-absent.
 func Completed(s Situation) bool {
 	goes := s.Ownership == component.Absent || s.Ownership == component.Ours && s.Terminating
-	if s.Rerun || s.Recorded == nil || !goes || !s.Recorded.Done() {
+	if s.Rerun || s.Respelled || s.Recorded == nil || !goes || !s.Recorded.Done() {
 		return false
 	}
 	return s.Recorded.Digest == s.Digest || s.Policies.Reconcile.WritesOnce() && s.Recorded.Digest == record.OnceDigest

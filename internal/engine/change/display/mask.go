@@ -28,6 +28,9 @@ func (m Masker) Show(key string, want *component.Want) (string, map[string]recor
 	text, err := fields.Show(want.Object, want.Secrets, want.Ignored, func(pointer string) string {
 		value, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
 		leaf := m.number(m.Before[key][pointer], object.LeafText(value))
+		if m.Before[key][pointer].IsRespelled(m.Key, want, pointer) {
+			leaf.Version++
+		}
 		text := fields.Mask(leaf.Version)
 		if want.Secrets[pointer] {
 			leaf.Version, text = int(m.Revision), fields.WriteOnlyMask(m.Revision)

@@ -1,6 +1,8 @@
 package record
 
 import (
+	"slices"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
@@ -25,6 +27,49 @@ func ConversionsOf(planned string, sent *component.Want) Conversions {
 		}
 	}
 	return all
+}
+
+// Respelled returns the new texts of the values that are planned as before, but would be sent as another string.
+// For example, YAML reads both false and off as the same boolean, so the digest of the object stays.
+func (c Conversions) Respelled(want *component.Want) Conversions {
+	changed := Conversions{}
+	for pointer, sent := range c {
+		value, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
+		_, same := object.OtherReading(value, sent)
+		if texts := variableTexts(want, pointer); same && len(texts) > 0 && !slices.Contains(texts, sent) {
+			changed[pointer] = texts[0]
+		}
+	}
+	return changed
+}
+
+// IsRespelled is like [Conversions.Respelled] for the masked value at a pointer. key is that of the record.
+func (v MaskedValue) IsRespelled(key []byte, want *component.Want, pointer string) bool {
+	if v.Sent == "" || len(key) == 0 {
+		return false
+	}
+	value, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
+	_, isString := value.(string)
+	texts := variableTexts(want, pointer)
+	return !isString && len(texts) > 0 && object.KeyedHash(key, object.LeafText(value)) == v.Hash &&
+		!slices.ContainsFunc(texts, func(text string) bool { return object.KeyedHash(key, text) == v.Sent })
+}
+
+// IsSentAsText reports whether a field has the text of a variable that could also be a number or a boolean.
+func IsSentAsText(sent *component.Want, pointer string) bool {
+	value, _ := jsonvalue.ValueAt(sent.Object.Object, pointer)
+	text, _ := value.(string)
+	return slices.Contains(variableTexts(sent, pointer), text)
+}
+
+// variableTexts returns each [object.Substituted.Text] of a field. It can have several after a patch has moved list items.
+func variableTexts(want *component.Want, pointer string) (texts []string) {
+	for _, field := range want.Substituted {
+		if field.Pointer == pointer && field.Text != "" {
+			texts = append(texts, field.Text)
+		}
+	}
+	return texts
 }
 
 // Swap turns the planned values in an object into the sent ones, or the reverse. It leaves drifted values alone.

@@ -133,7 +133,7 @@ func (t dryRunner) bringsNamespace(name string) bool {
 // the own one, or nothing for a plain create.
 func (t dryRunner) dryRunKey(change *decide.Change, target string) string {
 	return t.passed.Key(t.base.ClusterID, t.access.Account.User(), t.base.Owner.ID, target, change.ID.String(), change.Object.GetAPIVersion(),
-		change.Content+change.Created)
+		change.Content+change.Created, fmt.Sprint(change.Substituted))
 }
 
 // tryCreate lets the API server try to create an object that the component does not have. It

@@ -59,6 +59,9 @@ func changesOf(p preview.Preview, wants []*component.Want, live observe.LiveObje
 			Want: want, Live: live[want.ID], Recorded: recorded[want.ID], Drifted: drifted || preview.CompletesTakeover(want, remembered[want.Key]),
 			Privacy: p.Component.Privacy(want.Key),
 		}
+		if p.Planned.Respelled[want.Key] != nil {
+			changes[i].Drifted, changes[i].Respelled = true, true
+		}
 		changes[i].Rerun = p.Planned.Hooks.Written[want.Key]
 		if changes[i].IsIdle() {
 			changes[i].Action = decide.Keep

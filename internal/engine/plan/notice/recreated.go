@@ -36,7 +36,7 @@ func Recreated(change *decide.Change, s decide.Situation) []Notice {
 		why = "an immutable field changes; it has never been bound, and holds no data"
 	case change.Immutable:
 		why = "an immutable field changes"
-	case s.LiveDigest == s.Digest && s.Drifted:
+	case s.LiveDigest == s.Digest && s.Drifted && !s.Respelled:
 		why = "it was changed outside Terraform"
 	case s.FailedJob:
 		why = "it failed"

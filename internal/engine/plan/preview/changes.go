@@ -222,7 +222,10 @@ func (d *describer) expectedChangeOf(want *component.Want, item *record.Item, re
 		key:       key, hook: want.Hook != nil,
 	}
 	seen.mayRecreate = seen.mayRecreate || correctsUnbound(d.Prior, want, seen.after)
-	if d.unchanged[key] {
+	if respelled := d.Planned.Respelled[key]; respelled != nil {
+		seen.before, seen.after = respelled.show(seen.before, seen.after)
+		seen.due = true
+	} else if d.unchanged[key] {
 		seen.before = seen.after
 	}
 	if written := d.Planned.Hooks.Written[key]; want.Hook != nil {

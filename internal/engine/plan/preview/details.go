@@ -48,7 +48,8 @@ func (p Preview) Change() overview.Change {
 	}
 	// A state without objects has moved from another resource or cluster, so all of them would seem new.
 	if prior := p.Baseline.Prior; prior != nil && len(prior.Objects) > 0 {
-		c.From, c.Before = overview.Version{Source: prior.Artifact.Revision, App: prior.ChartInfo.AppVersion}, prior.Objects
+		c.From = overview.Version{Source: prior.Artifact.Revision, App: prior.ChartInfo.AppVersion}
+		c.Before, c.After = p.Planned.showRespelled(prior.Objects)
 		maps.DeleteFunc(c.Entries, func(key, entry string) bool { return entry == prior.Changes[key] })
 	}
 	if p.Planned.UnknownNames {

@@ -50,5 +50,5 @@ func (p Preview) replacesObject(export component.Export) bool {
 	before, exists := p.Baseline.Prior.Objects[want.Key]
 	return !exists || (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated() ||
 		correctsUnbound(p.Baseline.Prior, want, p.Planned.Objects[want.Key])) &&
-		(before != p.Planned.Objects[want.Key] || p.Planned.UnknownContent[want.Key])
+		(before != p.Planned.Objects[want.Key] || p.Planned.UnknownContent[want.Key] || p.Planned.Respelled[want.Key] != nil)
 }

@@ -33,6 +33,8 @@ type Planned struct {
 	// Kept holds the manifests of the objects that were created once and stay as they are, in the
 	// form of Objects.
 	Kept map[string]string
+	// Respelled holds the objects that change only as they are sent.
+	Respelled map[string]*Respelling
 	// UnknownChange holds the keys of the objects of which Changes are known only at apply.
 	UnknownChange map[string]bool
 	// Restarts holds what Changes announce about the pods of each object.
@@ -99,6 +101,7 @@ func Of(req desired.Request, set desired.Set) (Planned, error) {
 		p.Intended, p.digests = running.Intended, running.digests
 	}
 	p.Status, p.Exports, p.OpenExports = req.Component.GoodStatus(), req.Component.Exported, req.Component.OpenExports()
+	p.Respelled = respellings(set.Rendered.Wants, req.Prior, masks)
 	for _, key := range set.Unresolved() {
 		p.UnknownContent[key], p.Intended[key] = true, "unresolved"
 	}

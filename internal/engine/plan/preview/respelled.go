@@ -1,0 +1,77 @@
+package preview
+
+import (
+	"maps"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// A Respelling is a change of variables that the digest of their object does not show; see [record.Conversions.Respelled].
+type Respelling struct {
+	// from and to are the texts that are not masked.
+	from, to record.Conversions
+}
+
+// respellings returns the objects that an apply has to write because of a [Respelling], by key.
+func respellings(wants []*component.Want, prior *record.Prior, masks display.Masker) map[string]*Respelling {
+	if prior == nil {
+		return nil
+	}
+	all, items := map[string]*Respelling{}, prior.Private.Items()
+	for _, want := range wants {
+		if len(want.Substituted) == 0 || want.Hook != nil || want.Policies.Reconcile.WritesOnce() {
+			continue
+		}
+		sent, ignored := items[want.Key].Converted, jsonvalue.ExpandAll(want.Object.Object, want.Ignored)
+		r := &Respelling{from: maps.Clone(sent), to: sent.Respelled(want)}
+		maps.DeleteFunc(r.to, func(pointer, _ string) bool {
+			_, secret := want.Secrets[pointer]
+			return secret || fields.IsWithin(pointer, ignored)
+		})
+		maps.DeleteFunc(r.from, func(pointer, _ string) bool { return r.to[pointer] == "" })
+		changes := len(r.to) > 0
+		for pointer, leaf := range masks.Before[want.Key] {
+			writeOnly := want.Secrets[pointer] // Only its revision announces a change.
+			if !writeOnly && leaf.IsRespelled(masks.Key, want, pointer) {
+				changes = true
+			}
+		}
+		if changes {
+			all[want.Key] = r
+		}
+	}
+	return all
+}
+
+// show returns the former and the planned text of an object with the strings that differ.
+func (r *Respelling) show(before, after string) (was, is string) {
+	return withStrings(before, r.from), withStrings(after, r.to)
+}
+
+func withStrings(shown string, texts record.Conversions) string {
+	content, err := object.DecodeCanonical(shown)
+	if err != nil {
+		return shown // The object is missing.
+	}
+	texts.Swap(content)
+	if text, err := object.EncodeForState(content); err == nil {
+		return text
+	}
+	return shown
+}
+
+// showRespelled returns the former and the planned objects with the result of [Respelling.show].
+func (p Planned) showRespelled(before map[string]string) (was, is map[string]string) {
+	was, is = maps.Clone(before), maps.Clone(p.Objects)
+	for key, r := range p.Respelled {
+		if was[key] != "" {
+			was[key], is[key] = r.show(was[key], is[key])
+		}
+	}
+	return was, is
+}

@@ -69,7 +69,7 @@ func foreignKeyAdvice(s *session.Access, change *decide.Change) (advice string) 
 	kept, removed := ForeignKeys(s, change)
 	if len(kept) > 0 {
 		advice = " The update keeps keys that others have added to list items: " + phrase.Listed(kept) +
-			". To remove a key, add it to the manifest with the value null."
+			". To remove a key, add it to the manifest with the value null. A null that was applied before removes nothing."
 	}
 	if len(removed) > 0 {
 		advice += " The update removes keys that others have added to list items: " + phrase.Listed(removed) +

@@ -10,7 +10,8 @@ import (
 var topicForeignKeys = &topic{
 	title: "{n} {object|objects} of component {component} {has|have} keys of others in list items that change",
 	closing: " Check that the changed items are right with the keys that stay. To set a key, add it to the manifest. " +
-		"To remove it, add it with the value null. To leave it to others without this warning, add it to ignore_fields.",
+		"To remove it, add it with the value null. A null that was applied before removes nothing. " +
+		"To leave it to others without this warning, add it to ignore_fields.",
 }
 
 // ForeignKeys names the keys of others that changed list items keep or lose. Their values can be secrets.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
@@ -14,7 +15,13 @@ import (
 // forgotten when the component is written.
 type Reads struct {
 	mu      sync.Mutex
-	answers map[request][]unstructured.Unstructured
+	answers map[request]reply
+}
+
+// reply is what a request has found, or the error that its object does not exist.
+type reply struct {
+	objects []unstructured.Unstructured
+	absence error
 }
 
 // request identifies a GET or LIST request. A LIST has no name.
@@ -30,6 +37,8 @@ type readsKey struct{}
 type readsUse struct {
 	reads *Reads
 	keep  bool
+	// withAbsence is set by [BeforeCreate].
+	withAbsence bool
 }
 
 // Keep returns a context whose requests leave their answers here.
@@ -42,6 +51,17 @@ func (r *Reads) Use(ctx context.Context) context.Context {
 	return context.WithValue(ctx, readsKey{}, readsUse{reads: r})
 }
 
+// BeforeCreate returns a context in which [Reads] also keep and repeat that an object does not exist. That is
+// safe for an object that the next step creates, because the API server refuses the create if it has appeared.
+func BeforeCreate(ctx context.Context) context.Context {
+	use, ok := ctx.Value(readsKey{}).(readsUse)
+	if !ok {
+		return ctx
+	}
+	use.withAbsence = true
+	return context.WithValue(ctx, readsKey{}, use)
+}
+
 // once answers a request from the [Reads] of a context, or sends it.
 func (r request) once(ctx context.Context, send func() ([]unstructured.Unstructured, error)) ([]unstructured.Unstructured, error) {
 	use, ok := ctx.Value(readsKey{}).(readsUse)
@@ -49,19 +69,20 @@ func (r request) once(ctx context.Context, send func() ([]unstructured.Unstructu
 		return send()
 	}
 	if !use.keep {
-		if answer, ok := use.reads.take(r); ok {
-			return answer, nil
+		answer, ok := use.reads.take(r)
+		if counts := answer.absence == nil || use.withAbsence; ok && counts {
+			return answer.objects, answer.absence
 		}
 		return send()
 	}
 	answer, err := send()
-	if err == nil {
-		use.reads.put(r, answer)
+	if keepsAbsence := use.withAbsence && apierrors.IsNotFound(err); err == nil || keepsAbsence {
+		use.reads.put(r, answer, err)
 	}
 	return answer, err
 }
 
-func (r *Reads) take(question request) ([]unstructured.Unstructured, bool) {
+func (r *Reads) take(question request) (reply, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	answer, ok := r.answers[question]
@@ -70,7 +91,7 @@ func (r *Reads) take(question request) ([]unstructured.Unstructured, bool) {
 }
 
 // put keeps a copy, because the first step may change its objects.
-func (r *Reads) put(question request, answer []unstructured.Unstructured) {
+func (r *Reads) put(question request, answer []unstructured.Unstructured, absence error) {
 	copied := make([]unstructured.Unstructured, len(answer))
 	for i := range answer {
 		answer[i].DeepCopyInto(&copied[i])
@@ -78,7 +99,7 @@ func (r *Reads) put(question request, answer []unstructured.Unstructured) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.answers == nil {
-		r.answers = map[request][]unstructured.Unstructured{}
+		r.answers = map[request]reply{}
 	}
-	r.answers[question] = copied
+	r.answers[question] = reply{copied, absence}
 }

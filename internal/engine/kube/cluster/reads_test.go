@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
@@ -43,5 +44,33 @@ func TestReads(t *testing.T) {
 	want := [][2]string{{"before", "before"}, {"before", "before"}, {"after", "after"}, {"after", "after"}}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestReadsRepeatAnAbsenceOnlyBeforeACreate(t *testing.T) {
+	t.Parallel()
+	plain := func(ctx context.Context) context.Context { return ctx }
+	for name, c := range map[string]struct {
+		first, second func(context.Context) context.Context
+		sent          int
+	}{
+		"both steps prepare a create":        {BeforeCreate, BeforeCreate, 1},
+		"the first step has another reason":  {plain, BeforeCreate, 2},
+		"the second step has another reason": {BeforeCreate, plain, 2},
+	} {
+		reads, sent := &Reads{}, 0
+		for _, ctx := range []context.Context{c.first(reads.Keep(t.Context())), c.second(reads.Use(t.Context()))} {
+			question := request{name: "a"}
+			_, err := question.once(ctx, func() ([]unstructured.Unstructured, error) {
+				sent++
+				return nil, apierrors.NewNotFound(question.resource.GroupResource(), question.name)
+			})
+			if !apierrors.IsNotFound(err) {
+				t.Errorf("%s: got %v", name, err)
+			}
+		}
+		if sent != c.sent {
+			t.Errorf("%s: %d requests, want %d", name, sent, c.sent)
+		}
 	}
 }

@@ -150,7 +150,7 @@ func (t dryRunner) tryCreate(ctx context.Context, change *decide.Change) (*unstr
 	}
 	if t.passed.Knows(key) || t.passed.Knows(tried) {
 		// The API server accepts the object. It was not asked whether one exists.
-		live, err := t.access.Get(ctx, change.Type, change.ID)
+		live, err := t.access.Get(cluster.BeforeCreate(ctx), change.Type, change.ID)
 		if cluster.ReasonOf(err) != cluster.Forbidden {
 			return live, nil, err
 		}

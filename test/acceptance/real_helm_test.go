@@ -3,9 +3,7 @@ package acceptance
 import (
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,10 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/testcluster"
-	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
-	"github.com/kubewave/terraform-provider-component/test/live"
 )
 
 const movedRelease = "moved {\n  from = helm_release.web\n  to   = component.web\n}\n"
@@ -187,113 +182,5 @@ func TestAccMovedReleaseKeepsItsSecretValues(t *testing.T) {
 				t.Errorf("revision %d has the licence %v", revision, licence)
 			}
 		})
-	}
-}
-
-// ownMarks are the fields that name an owner, or that the cluster counts up.
-var ownMarks = regexp.MustCompile(`terraform-provider-component/|meta\.helm\.sh/|\.labels\.app\.kubernetes\.io/managed-by|/revision$|template\.generation$|\.annotations\.(pv|volume)\.`)
-
-// regular returns the content of objects without marks. It omits hooks, types, and what controllers create.
-func regular(objects []unstructured.Unstructured) leaves {
-	all := leaves{}
-	for _, object := range objects {
-		if object.GetAnnotations()["helm.sh/hook"] != "" || object.GetKind() == "CustomResourceDefinition" || len(object.GetOwnerReferences()) > 0 {
-			continue
-		}
-		id := live.ID(&object)
-		metadata, _ := object.Object["metadata"].(map[string]any)
-		object.Object["metadata"], object.Object["status"] = map[string]any{"labels": metadata["labels"], "annotations": metadata["annotations"]}, nil
-		all.add(id, object.Object)
-	}
-	maps.DeleteFunc(all, func(at, _ string) bool { return ownMarks.MatchString(at) })
-	return all
-}
-
-// releasedObjects returns the objects that carry the marks of the release.
-func (s *story) releasedObjects() []unstructured.Unstructured {
-	s.Helper()
-	objects, err := s.cluster.Labelled(s.ctx, "app.kubernetes.io/managed-by=Helm")
-	if err != nil {
-		s.Fatal(err)
-	}
-	return slices.DeleteFunc(objects, func(object unstructured.Unstructured) bool {
-		return object.GetAnnotations()["meta.helm.sh/release-namespace"] != s.namespace
-	})
-}
-
-// The real helm_release installs a public chart, upgrades it and goes back. The takeover changes
-// nothing, and the same upgrade then gives the objects that it gave with Helm.
-func TestAccHelmReleaseOfTheCorpus(t *testing.T) {
-	acceptance(t)
-	corpus, sample := testcorpus.Folder(t), []string{"podinfo", "bitnami-postgresql"}
-	charts, err := filepath.Glob(filepath.Join(corpus, "charts", "*", "chart"))
-	if err != nil || len(charts) == 0 {
-		t.Fatalf("the corpus has no charts: %v", err)
-	}
-	for _, chart := range charts {
-		name := filepath.Base(filepath.Dir(chart))
-		sampled := slices.Contains(sample, name)
-		if !sampled && !testneed.IsLong() {
-			continue
-		}
-		t.Run(name, func(t *testing.T) {
-			s := newStory(t, "corpus")
-			if !sampled {
-				// Nobody serves the webhooks of a chart, so they would block other tests.
-				s = s.at(testcluster.Start(t))
-				s.provider(`config_path = "KUBECONFIG"`)
-			}
-			if err := os.CopyFS(filepath.Join(s.path, "chart"), os.DirFS(chart)); err != nil {
-				t.Fatal(err)
-			}
-			s.compareWithHelm(sampled)
-		})
-	}
-}
-
-func (s *story) compareWithHelm(mustInstall bool) {
-	text, err := os.ReadFile(filepath.Join(s.path, "chart", "Chart.yaml"))
-	if err != nil {
-		s.Fatal(err)
-	}
-	before, after := string(text), regexp.MustCompile(`(?m)^version:.*`).ReplaceAllString(string(text), "version: 999.0.0")
-	s.helmRelease()
-	var ofHelm []leaves
-	for _, version := range []string{before, after, before} {
-		s.file("chart/Chart.yaml", version)
-		result, err := s.dir.Run(s.ctx, approved...)
-		if err != nil || result.ExitCode != 0 && mustInstall {
-			s.Fatalf("helm_release: %v\n%s", err, result.Stderr)
-		}
-		if result.ExitCode != 0 {
-			s.Skipf("helm_release fails with the default values: %s", strings.Join(strings.Fields(result.Stderr), " "))
-		}
-		ofHelm = append(ofHelm, regular(s.releasedObjects()))
-	}
-	values := s.running()
-	settings := `wait = "Applied"`
-	if slices.ContainsFunc(slices.Collect(maps.Keys(ofHelm[0])), func(at string) bool { return strings.HasPrefix(at, "APIService") }) {
-		// Simulated pods serve no API.
-		settings += "\n  ready_when = { \"APIService.apiregistration.k8s.io/*\" = \"true\" }"
-	}
-	s.chart(settings)
-	s.file("moved.tf", movedRelease)
-	s.terraform(0, approved...)
-	s.expectEmptyPlan()
-	s.expectChanged("the takeover", values)
-	if left := s.releases(); left > 0 {
-		s.Errorf("%d records of Helm are left", left)
-	}
-
-	s.file("chart/Chart.yaml", after)
-	s.terraform(0, approved...)
-	want, got := ofHelm[1], regular(s.owned("web"))
-	// What Helm renders differently for the same version derives from generated values.
-	for _, at := range differingLeaves(ofHelm[0], ofHelm[2]) {
-		delete(want, at)
-		delete(got, at)
-	}
-	for _, at := range differingLeaves(want, got) {
-		s.Errorf("after the upgrade, %s is %.80q, but %.80q with Helm", at, got[at], want[at])
 	}
 }

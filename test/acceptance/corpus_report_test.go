@@ -1,0 +1,57 @@
+package acceptance
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+)
+
+// livesReport sums up the lives of the corpus.
+type livesReport struct {
+	mu           sync.Mutex
+	right, wrong []string
+	// warnings has, for each title, the name of the chart for each time that it was printed.
+	warnings map[string][]string
+}
+
+var (
+	endOfWarning  = regexp.MustCompile(`(?m)^(component\.web: |Apply complete|Destroy complete|Error: |─)`)
+	numberInTitle = regexp.MustCompile(`\b\d+\b`)
+	// aroundWarning matches what Terraform adds to a warning.
+	aroundWarning = regexp.MustCompile(`\n\n  with .*\n.*\n.*\n|\(and .* elsewhere\)`)
+)
+
+// noteWarnings logs and counts the warnings that Terraform has printed.
+func (l *life) noteWarnings(step, said string) {
+	l.report.mu.Lock()
+	defer l.report.mu.Unlock()
+	for _, warning := range strings.Split(said, "\nWarning: ")[1:] {
+		warning = strings.TrimSpace(aroundWarning.ReplaceAllString(endOfWarning.Split(warning, 2)[0], ""))
+		l.Logf("%s warns: %s", step, warning)
+		title, _, _ := strings.Cut(strings.ReplaceAll(warning, l.namespace, "NAMESPACE"), "\n")
+		title = numberInTitle.ReplaceAllString(title, "N")
+		l.report.warnings[title] = append(l.report.warnings[title], l.name)
+	}
+}
+
+func (r *livesReport) add(name string, failed bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if failed {
+		r.wrong = append(r.wrong, name)
+	} else {
+		r.right = append(r.right, name)
+	}
+}
+
+func (r *livesReport) log(t *testing.T) {
+	t.Helper()
+	t.Logf("%d of %d lives go right; wrong: %v", len(r.right), len(r.right)+len(r.wrong), r.wrong)
+	for _, title := range slices.Sorted(maps.Keys(r.warnings)) {
+		charts := slices.Sorted(slices.Values(r.warnings[title]))
+		t.Logf("%3d times %q: %v", len(charts), title, slices.Compact(charts))
+	}
+}

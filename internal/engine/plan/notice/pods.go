@@ -8,7 +8,7 @@ import (
 
 var topicPodsWontStart = &topic{
 	title: "The pods of {n} {object|objects} of component {component} are not expected to start",
-	closing: " Unless an operator or another resource provides what is missing, the pods cannot start, and the apply times out. " +
+	closing: " Unless an operator or another resource provides what is missing, the pods cannot start. " +
 		`To turn off this check, add "pod_start" to skip_checks.`,
 }
 

@@ -257,3 +257,14 @@ func TestTakeoverFromHelm4NamesTheVersionIfObjectsChange(t *testing.T) {
 	s.chart()["values.yaml"], s.component.HelmVersion = "config: {level: info, proxy: a}", 4
 	s.wantUnsaid("helm_version")
 }
+
+func TestTakeoverKeepsDefaultsOfEmptyMap(t *testing.T) {
+	s := newHelmRelease(t, "helm3", `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {}}, selector: {matchLabels: {app: db}},
+  template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "registry.example/db:1"}]}}}}`)
+	s.must(s.upgrade())
+	before := s.field("StatefulSet.apps/db", "spec")
+	s.importIt()
+	s.mustApply()
+	s.compare(before, s.field("StatefulSet.apps/db", "spec"))
+}

@@ -167,15 +167,20 @@ func (l leftovers) remaining(set *fieldpath.Set, result *unstructured.Unstructur
 // missed returns the fields that a result of the update gets wrong: leftovers that have stayed, and emptied
 // maps and lists that have not.
 func (l leftovers) missed(result *unstructured.Unstructured) *fieldpath.Set {
+	return l.remaining(l.doubtful().Difference(l.held), result).Union(l.vanished(result))
+}
+
+// vanished returns the emptied maps and lists of the manifest that a result of the update lacks.
+func (l leftovers) vanished(result *unstructured.Unstructured) *fieldpath.Set {
 	doubtful := l.doubtful()
-	return l.remaining(doubtful.Difference(l.held), result).Union(fields.Filter(l.asked, func(path fieldpath.Path) bool {
+	return fields.Filter(l.asked, func(path fieldpath.Path) bool {
 		if !fields.Reaches(doubtful, path) {
 			return false
 		}
 		asked, _ := fields.At(l.manifest, path)
 		is, _ := fields.At(result.Object, path)
 		return asked != nil && is == nil
-	}))
+	})
 }
 
 // emptyLists returns the empty lists in the maps of an object. If a list has keys, no manager has it as a

@@ -191,6 +191,10 @@ func (m merge) write(ctx context.Context, taken *unstructured.Unstructured) (*un
 		if err := m.replace(ctx, taken, removed); err != nil {
 			return nil, err
 		}
+		// A replacement cannot remove the defaults in an empty map. The first apply drops them with the map, and a second one restores it.
+		if written, err := apply(); err != nil || m.vanished(written).Empty() {
+			return written, err
+		}
 	}
 	return apply()
 }

@@ -111,7 +111,10 @@ func resourceOf(id string) string {
 		name = "/" + name
 	}
 	kind, group, _ := strings.Cut(kind, ".")
-	plural, _ := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Group: group, Kind: kind})
+	plural, singular := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Group: group, Kind: kind})
+	if strings.HasSuffix(kind, "Params") {
+		plural = singular
+	}
 	return fmt.Sprintf("%s %s", plural.GroupResource(), name)
 }
 

@@ -1,6 +1,7 @@
 package acceptance
 
 import (
+	"encoding/json"
 	"maps"
 	"regexp"
 	"slices"
@@ -81,17 +82,36 @@ func (r stepResult) withoutHookObjects() stepResult {
 }
 
 // resultOfApply ends a step of the component.
-// Difference: a prune keeps what old pods may still need, if the plan says so. The destroy must delete it.
+// Difference: a prune keeps what old pods may still need, if the plan or a warning says so. The destroy must delete it.
 func (l *life) resultOfApply() stepResult {
-	r := l.result()
-	for id, entry := range l.changes()["component.web"].Changes {
-		mountable := slices.Contains([]string{"ConfigMap", "Secret", "ServiceAccount", "PersistentVolumeClaim"}, r.objects[id][".kind"])
-		if mountable && strings.HasPrefix(entry, "kept for running pods") {
-			l.Logf("%s is %s", id, entry)
+	r, entries := l.result(), l.changes()["component.web"].Changes
+	for id, fields := range r.objects {
+		announced := strings.HasPrefix(entries[id], "kept for running pods") || strings.Contains(l.warned, " "+id+"   needed by pod")
+		mountable := slices.Contains([]string{"ConfigMap", "Secret", "ServiceAccount", "PersistentVolumeClaim"}, fields[".kind"])
+		if mountable && announced {
+			l.Logf("%s is kept for running pods", id)
 			delete(r.objects, id)
 		}
 	}
 	return r
+}
+
+// changedInEmptyFields returns the objects whose manifests only gain or lose empty fields, such as "annotations: {}".
+// Difference: the plan shows such an update, but an object is not written if that would change nothing.
+func changedInEmptyFields(before, after shown) (ids []string) {
+	valuesIn := func(text string) leaves {
+		var content map[string]any
+		_ = json.Unmarshal([]byte(text), &content) // A new object has no former text.
+		values := leaves{}
+		values.add("", content)
+		return values
+	}
+	for id, text := range after.Objects {
+		if values := valuesIn(text); text != before.Objects[id] && len(values) > 0 && maps.Equal(values, valuesIn(before.Objects[id])) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 // fieldCheck reports whether a field may have another value than the expected one.

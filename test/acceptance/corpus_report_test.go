@@ -31,6 +31,7 @@ func (l *life) noteWarnings(step, said string) {
 	for _, warning := range strings.Split(said, "\nWarning: ")[1:] {
 		warning = strings.TrimSpace(aroundWarning.ReplaceAllString(endOfWarning.Split(warning, 2)[0], ""))
 		l.Logf("%s warns: %s", step, warning)
+		l.warned += warning + "\n"
 		title, _, _ := strings.Cut(strings.ReplaceAll(warning, l.namespace, "NAMESPACE"), "\n")
 		title = numberInTitle.ReplaceAllString(title, "N")
 		l.report.warnings[title] = append(l.report.warnings[title], l.name)

@@ -88,6 +88,8 @@ type life struct {
 	tracked, prepared map[string]trackedObject
 	// hooks has "KIND/NAME" for each hook that Helm has rendered.
 	hooks map[string]bool
+	// warned is the text of all warnings so far.
+	warned string
 }
 
 func drawLife(s *story, name string, seed uint64, report *livesReport) *life {
@@ -238,7 +240,8 @@ func (l *life) applyStep(step string) {
 	})
 	l.noteWarnings(step, said)
 	after := l.changes()["component.web"]
-	audit.ExpectAnnounced(l.T, before.Changes, testcluster.Announced(before.Changes, after.Changes, before.Objects, after.Objects))
+	announced := testcluster.Announced(before.Changes, after.Changes, before.Objects, after.Objects)
+	audit.ExpectAnnounced(l.T, before.Changes, announced, changedInEmptyFields(before, after)...)
 	next, err := l.dir.Run(l.ctx, "plan", "-no-color", "-input=false", "-detailed-exitcode")
 	l.succeeds(err)
 	if next.ExitCode != nothingToDo {

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"helm.sh/helm/v3/pkg/ignore"
+	"helm.sh/helm/v4/pkg/ignore"
 )
 
 // defaultIgnoreRule is what Helm adds to the rules of every chart.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"helm.sh/helm/v3/pkg/cli"
-	"helm.sh/helm/v3/pkg/repo"
+	"helm.sh/helm/v4/pkg/cli"
+	repo "helm.sh/helm/v4/pkg/repo/v1"
 )
 
 func (r Registry) hasLogin() bool { return r.Username != "" || r.Password != "" || r.Token != "" }

@@ -14,7 +14,7 @@ import (
 	"github.com/ProtonMail/go-crypto/openpgp"
 	"github.com/ProtonMail/go-crypto/openpgp/clearsign"
 	pgperrors "github.com/ProtonMail/go-crypto/openpgp/errors"
-	"helm.sh/helm/v3/pkg/provenance"
+	"helm.sh/helm/v4/pkg/provenance"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
@@ -41,7 +41,7 @@ func pgpKeys(text string) (openpgp.EntityList, error) {
 }
 
 // checkProvenance returns an error if the archive of a chart does not match its provenance file, or
-// if no key of the keyring has signed that file. Helm's own check does the same, but needs files.
+// if no key of the keyring has signed that file. Helm's own check also demands the original name of the archive.
 func checkProvenance(archive, file []byte, keyring string) error {
 	keys, err := pgpKeys(keyring)
 	if err != nil {

@@ -21,19 +21,29 @@ type Message struct {
 	Address  string `json:"address"`
 }
 
+// missingMessages takes the place of the messages of a log that has none in JSON. With a cloud block,
+// Terraform prints only its version as JSON, and then the log of the remote run as text.
+var missingMessages = Message{
+	Severity: "warning",
+	Summary:  "This report lacks the warnings and errors of the plan",
+	Detail: "The log does not have them as JSON, which is usual for a remote run.\n" +
+		"Read them in the run itself before you approve it. They name the data that will be deleted.",
+}
+
 // ReadMessages reads the warnings and errors from the output of "terraform plan -json". Other lines
 // are ignored. Excerpts of the configuration, which can contain values of variables, are not read.
+// If the log has no entry but the version, a warning says that the messages are missing.
 func ReadMessages(from io.Reader) ([]Message, error) {
 	var messages []Message
-	reader, isLog := bufio.NewReader(from), false
+	reader, isLog, hasRun := bufio.NewReader(from), false, false
 	for {
 		line, err := reader.ReadBytes('\n')
 		var entry struct {
 			Type       string  `json:"type"`
 			Diagnostic Message `json:"diagnostic"`
 		}
-		if json.Unmarshal(line, &entry) == nil {
-			isLog = isLog || entry.Type != ""
+		if json.Unmarshal(line, &entry) == nil && entry.Type != "" {
+			isLog, hasRun = true, hasRun || entry.Type != "version"
 			if entry.Type == "diagnostic" && !slices.Contains(messages, entry.Diagnostic) {
 				messages = append(messages, entry.Diagnostic)
 			}
@@ -41,6 +51,8 @@ func ReadMessages(from io.Reader) ([]Message, error) {
 		switch {
 		case errors.Is(err, io.EOF) && !isLog:
 			return nil, errors.New("the log is not the output of terraform plan -json")
+		case errors.Is(err, io.EOF) && !hasRun:
+			return []Message{missingMessages}, nil
 		case errors.Is(err, io.EOF):
 			return messages, nil
 		case err != nil:

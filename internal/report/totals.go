@@ -67,6 +67,9 @@ func (c Component) Totals() string {
 
 // Headline summarises the plan, and counts its warnings.
 func (r *Report) Headline() string {
+	if slices.Contains(r.Messages, missingMessages) {
+		return r.outcome() + " The warnings and errors of the plan are missing here."
+	}
 	if n := len(r.Warnings()); n > 0 && !r.failed() {
 		return r.outcome() + " The plan has " + phrase.Counted(n, "warning", "warnings") + "."
 	}

@@ -1,9 +1,6 @@
 package main
 
-import (
-	"fmt"
-	"strings"
-)
+import "fmt"
 
 // memoryBudget is the memory in bytes that the processes of the provider may take for one chart.
 const memoryBudget = 500e6
@@ -62,9 +59,6 @@ func comparisonTable(all []comparison) table {
 		}
 		t.plot = append(t.plot, group)
 	}
-	for _, figure := range figures {
-		t.losses = append(t.losses, chartLosses(all, figure)...)
-	}
 	return t
 }
 
@@ -81,15 +75,4 @@ func (c comparison) row(figure string) []string {
 		row = append(append(row, p.cells(figure)...), target)
 	}
 	return row
-}
-
-// chartLosses names the workloads for which a figure is higher than that of helm_release, with their worse ratio.
-func chartLosses(all []comparison, figure string) []string {
-	var higher []string
-	for _, c := range all {
-		if ratio := max(c.pairs[0].ratio(figure), c.pairs[1].ratio(figure)); ratio > 1 {
-			higher = append(higher, fmt.Sprintf("%s (%.2f)", c.workload.name, ratio))
-		}
-	}
-	return lossLine(strings.ToUpper(figure[:1])+figure[1:], higher)
 }

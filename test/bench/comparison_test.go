@@ -26,10 +26,4 @@ func TestComparisonTable(t *testing.T) {
 	if diff := cmp.Diff(rows, got.rows[:len(rows)]); diff != "" {
 		t.Error(diff)
 	}
-	losses := []string{
-		"**Plan without changes:** shop (1.40); 2 shops (2.00).", "**Destroy:** shop (1.50).", "**Peak memory:** shop (2.00).",
-	}
-	if diff := cmp.Diff(losses, got.losses); diff != "" {
-		t.Error(diff)
-	}
 }

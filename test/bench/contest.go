@@ -65,13 +65,12 @@ func (c contest) measurement(name string) measurement {
 func (c contest) table(pairs []pair) table {
 	t := table{title: c.title, text: c.text, header: []string{""}, labels: 1}
 	group := barGroup{title: c.title}
-	for i, s := range c.sides {
+	for _, s := range c.sides {
 		t.header = append(t.header, s.workload.name+": component", "helm_release", "Ratio")
 		if s.targets != nil {
 			t.header = append(t.header, "Target")
 		}
 		group.panels = append(group.panels, s.workload.name)
-		t.losses = append(t.losses, pairs[i].losses(s.workload.name, c.figures)...)
 	}
 	for _, figure := range c.figures {
 		if !pairs[0].has(figure) {

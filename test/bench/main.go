@@ -146,7 +146,6 @@ func (b *bench) run(ctx context.Context) (err error) {
 		fmt.Println(t.markdown())
 		tables = slices.Insert(tables, 0, t)
 	}
-	fmt.Print(losses(tables))
 	if b.write == "" {
 		return nil
 	}

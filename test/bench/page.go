@@ -36,7 +36,7 @@ func plotOf(tables []table) (groups []barGroup) {
 	return groups
 }
 
-// page returns the page with the tables. The first one comes before the summary of all.
+// page returns the page with the tables. The first one comes before the plot.
 func page(s setup, runs int, command string, tables []table) string {
 	var out strings.Builder
 	fmt.Fprintf(&out, `# Benchmarks
@@ -49,12 +49,8 @@ cluster share this machine.
 
 `, cmp.Or(s.Commit, "unknown"), runs, s.Hardware)
 	for i, t := range tables {
-		out.WriteString(t.markdown() + "\n")
-		if i > 0 {
-			continue
-		}
-		out.WriteString(losses(tables) + "\n")
-		if len(plotOf(tables)) > 0 {
+		out.WriteString(t.withoutTargets().markdown() + "\n")
+		if i == 0 && len(plotOf(tables)) > 0 {
 			fmt.Fprintf(&out, "![%s. The tables contain the numbers.](benchmarks.svg)\n\n", plotTitle)
 		}
 	}
@@ -65,24 +61,6 @@ cluster share this machine.
 		header: []string{"", ""}, labels: 2,
 		rows: [][]string{{"Date", s.Date}, {"CLI", s.CLI}, {"Kubernetes", s.Kubernetes}, {"Go", s.Go}},
 	}.markdown())
-	return out.String()
-}
-
-// losses returns the section that says where helm_release is ahead, and how many targets and budgets are missed.
-func losses(tables []table) string {
-	var out strings.Builder
-	out.WriteString("## Where the provider loses\n\n")
-	var within, all int
-	var items []string
-	for _, t := range tables {
-		met, missed := t.verdicts()
-		within, all = within+met, all+met+missed
-		items = append(items, t.losses...)
-	}
-	fmt.Fprintf(&out, "The provider meets %d of the %d targets and budgets on this page. The tables mark the others.\n", within, all)
-	if len(items) > 0 {
-		fmt.Fprintf(&out, "It needs more than `helm_release` in these cases, by the ratio in parentheses:\n\n- %s\n", strings.Join(items, "\n- "))
-	}
 	return out.String()
 }
 

@@ -22,11 +22,9 @@ func TestCommandLine(t *testing.T) {
 }
 
 func TestPage(t *testing.T) {
-	within := table{title: "Trips", header: []string{"a"}, rows: [][]string{{budget("1", true)}}}
-	over := table{title: "Growth", header: []string{"a"}, rows: [][]string{{budget("1", true)}, {budget("2", false)}}}
-	compared := table{
-		title: "Times", header: []string{"a"}, rows: [][]string{{budget("1", false)}}, plot: []barGroup{{}}, losses: []string{"Slow."},
-	}
+	within := table{title: "Trips", header: []string{"Budget", "Time"}, rows: [][]string{{budget("1", true), "4 s"}}}
+	over := table{title: "Growth", header: []string{"Ratio", "Target"}, rows: [][]string{{"2.50", budget("2", false)}}}
+	compared := table{title: "Times", header: []string{"Ratio"}, rows: [][]string{{"1.50"}}, plot: []barGroup{{}}}
 	cases := map[string]struct {
 		tables []table
 		// want is in the order of the page.
@@ -34,13 +32,13 @@ func TestPage(t *testing.T) {
 	}{
 		"without the comparison, there is no plot": {
 			[]table{within},
-			[]string{"commit `abc`", "median of 5 runs", "2 CPUs", "## Trips\n", "meets 1 of the 1 targets", "make bench"},
-			[]string{"benchmarks.svg", "\n- "},
+			[]string{"commit `abc`", "median of 5 runs", "2 CPUs", "## Trips\n", "4 s", "make bench"},
+			[]string{"benchmarks.svg", "Budget", "within"},
 		},
-		"the losses of all tables follow the first table": {
+		"the page has all ratios, but no targets": {
 			[]table{compared, over},
-			[]string{"## Times\n", "meets 1 of the 3 targets", "\n- Slow.\n", "benchmarks.svg", "## Growth\n"},
-			nil,
+			[]string{"## Times\n", "1.50", "benchmarks.svg", "## Growth\n", "2.50"},
+			[]string{"Target", "OVER"},
 		},
 	}
 	for name, c := range cases {

@@ -3,8 +3,6 @@ package main
 import (
 	"fmt"
 	"math"
-	"slices"
-	"strings"
 )
 
 // A pair has the medians of both contenders for one workload.
@@ -37,29 +35,4 @@ func barsOf(figure string, pairs ...pair) barRow {
 		row.panels = append(row.panels, bars{p.ours.time(figure), p.helm.time(figure)})
 	}
 	return row
-}
-
-// losses names the figures that are higher than those of helm_release, in one line or none.
-func (p pair) losses(title string, figures []string) []string {
-	var higher []string
-	for _, figure := range figures {
-		if p.has(figure) && p.ratio(figure) > 1 {
-			higher = append(higher, fmt.Sprintf("%s (%.2f)", figure, p.ratio(figure)))
-		}
-	}
-	return lossLine(title, higher)
-}
-
-// lossesPerSentence keeps the page within the limit of test/docs for the words of a sentence.
-const lossesPerSentence = 4
-
-func lossLine(title string, higher []string) []string {
-	if len(higher) == 0 {
-		return nil
-	}
-	var sentences []string
-	for some := range slices.Chunk(higher, lossesPerSentence) {
-		sentences = append(sentences, strings.Join(some, "; "))
-	}
-	return []string{fmt.Sprintf("**%s:** %s.", title, strings.Join(sentences, ".\n  Also "))}
 }

@@ -50,7 +50,6 @@ does not limit the bandwidth. A ratio below 1 means that ` + "`component` needs 
 
 - The charts are local: %s.
 - The full cluster also has %d CRDs with %d fields each, and %d objects of 1 kB in %d other namespaces.
-  Its targets are the ratios of the empty cluster, plus %v.
 - The resources take turns. Each run starts with a new namespace, empty caches, and none of the charts' CRDs.
 - A change is a plan and an apply. It replaces the annotation, either in grafana or in all charts.
 - A plan checks every object for drift, while Helm reads only its release. After an apply, a plan renders nothing.
@@ -79,7 +78,7 @@ func platformContest() contest {
 	}
 	return contest{
 		title: "A platform of 16 charts", figures: platformFigures, sides: []side{empty, full},
-		text: fmt.Sprintf(platformText, strings.Join(charts, ", "), teams*kindsPerTeam, fieldsPerKind, 3*teams*objectsPerTeam, teams, fullMargin),
+		text: fmt.Sprintf(platformText, strings.Join(charts, ", "), teams*kindsPerTeam, fieldsPerKind, 3*teams*objectsPerTeam, teams),
 	}
 }
 

@@ -27,12 +27,6 @@ func TestPlatformTable(t *testing.T) {
 	if diff := cmp.Diff(rows, got.rows); diff != "" {
 		t.Error(diff)
 	}
-	losses := []string{
-		"**Empty cluster:** peak memory, create (1.50).", "**Full cluster:** plan without changes (1.50); size of the state (1.50).",
-	}
-	if diff := cmp.Diff(losses, got.losses); diff != "" {
-		t.Error(diff)
-	}
 	if plotted := got.plot[0].rows; len(plotted) != 3 {
 		t.Errorf("the plot must have only the three commands, but has %v", plotted)
 	}

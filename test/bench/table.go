@@ -18,8 +18,6 @@ type table struct {
 	rows   [][]string
 	// plot is the part of the plot with these numbers, if there is one.
 	plot []barGroup
-	// losses say in Markdown where helm_release is ahead.
-	losses []string
 }
 
 // markdown returns the table with its title and text.
@@ -77,21 +75,25 @@ func megabytes(bytes int64) string {
 	return fmt.Sprintf("%d MB", bytes/1e6)
 }
 
-const (
-	withinBudget = ": within"
-	overBudget   = ": OVER"
-)
-
-// verdicts counts the budgets that the table meets, and those that it misses.
-func (t table) verdicts() (met, missed int) {
-	grid := t.grid()
-	return strings.Count(grid, withinBudget), strings.Count(grid, overBudget)
+// withoutTargets drops the columns with the project's own targets, which only the terminal shows.
+func (t table) withoutTargets() table {
+	published := table{title: t.title, text: t.text, labels: t.labels, rows: make([][]string, len(t.rows))}
+	for column, name := range t.header {
+		if name == "Target" || name == "Budget" {
+			continue
+		}
+		published.header = append(published.header, name)
+		for i, row := range t.rows {
+			published.rows[i] = append(published.rows[i], row[column])
+		}
+	}
+	return published
 }
 
 // budget returns a budget, and whether the measured number is within it.
 func budget(limit string, within bool) string {
 	if within {
-		return limit + withinBudget
+		return limit + ": within"
 	}
-	return limit + overBudget
+	return limit + ": OVER"
 }

@@ -192,8 +192,11 @@ var fences = map[string][]string{
 	"k8s.io/":                         belowProvider(),
 	"sigs.k8s.io/":                    belowProvider(),
 
-	"helm.sh/": enginePaths("manifest/source manifest/render/helm manifest/render/helmlib manifest/render/kustomize live/release " +
-		"manifest/render/helmlib/probe/chartutil manifest/render/helmlib/probe/common"),
+	"helm.sh/": enginePaths("manifest/source manifest/render/helmlib manifest/render/helmlib/probe/common"),
+	// Helm 3 is for rendering. live/release only uses its types: the key for the hashes in an imported state derives
+	// from their JSON, and the types of Helm 4 encode the same release differently.
+	"helm.sh/helm/v3/": enginePaths("manifest/render/helm manifest/render/helmlib manifest/render/helmlib/probe/chartutil " +
+		"manifest/render/kustomize live/release"),
 	"github.com/getsops/":    enginePaths("manifest/decrypt"),
 	"sigs.k8s.io/kustomize/": enginePaths("manifest/render/kustomize manifest/postbuild kube/object"),
 	// Other formats need the names of kustomization files, and must read YAML as kustomize does.

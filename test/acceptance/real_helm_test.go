@@ -161,6 +161,7 @@ func TestAccTakeoverKeepsGeneratedFields(t *testing.T) {
 
 // Helm merges secret values into those of the release, and a chart need not put them into a Secret.
 func TestAccMovedReleaseKeepsItsSecretValues(t *testing.T) {
+	acceptance(t)
 	const entry = `[{ name = "licence", value = "Hidden-42" }]`
 	for name, c := range map[string]struct{ release, component string }{
 		"set_sensitive": {"set_sensitive = " + entry, "set_sensitive = " + entry},

@@ -101,7 +101,7 @@ func (d *deletion) hookChanges(ctx context.Context, c component.Component, event
 	var decided session.Map[*component.Want, *decide.Change]
 	problems := parallel.Collect(ctx, d.access.Options.Workers, resolved, func(want *component.Want) error {
 		if unserved[want.ID] != nil || finished[want.Key] {
-			return nil
+			return nil //nolint:nilerr // The warning below names a hook whose kind is not served.
 		}
 		change, err := d.hookChange(ctx, c, want, event)
 		decided.Store(want, change)

@@ -291,15 +291,15 @@ func rendersOncePerAnswer(s *story) {
 	s.template(valueOf("{{ randAlpha 9 }}") + "{{ if .Values.widget }}# {{ " + hasWidgets + " }}{{ end }}")
 	s.setFile("values.yaml", "widget: true")
 	s.component.Values = map[string]any{"widget": true}
-	// The second rendering finds the fields with generated values.
-	s.compare(int64(2), renderings(func() { s.engine.UnusedValues(s.Context(), s.mustPlan(), true) }))
+	// The second rendering finds the fields with generated values. The third tries the kind that the chart asks for in vain.
+	s.compare(int64(3), renderings(func() { s.engine.UnusedValues(s.Context(), s.mustPlan(), true) }))
 
 	definition, _, _ := strings.Cut(crdAndInstance, "---")
 	widgets := s.story("widgets", definition)
 	widgets.engine = s.engine
 	widgets.mustPlan()
-	// The trial with the new kind needs no masks.
-	s.compare(int64(1), renderings(func() { s.mustPlan() }))
+	// The trial with the new kind needs no masks. It changes nothing, so the trial for the warning follows.
+	s.compare(int64(2), renderings(func() { s.mustPlan() }))
 	// Only the fingerprint renders, with the stored value and for its masks.
 	s.compare(int64(2), renderings(func() {
 		if _, err := s.execute(s.Context(), nil); err != nil {

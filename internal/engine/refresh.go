@@ -72,8 +72,8 @@ func (e *Engine) Refresh(ctx context.Context, id component.Identity, prior recor
 	observe.IgnoreAutoscaled(rec.Inventory)
 	e.peers.Moves.BeginPlan(owner.ID)
 	r := &observe.Refresher{
-		Access: e.access, Moves: e.peers.Moves, Owner: owner, Record: rec, Renewed: prior.Private.Live, Schemas: prior.Private.Schemas,
-		Proofs: prior.Private.Proofs(), LongTexts: prior.Private.LongTexts, Hidden: prior.Hidden,
+		Access: e.access, Moves: e.peers.Moves, Owner: owner, Record: rec, PriorHashes: prior.Private.Live, Schemas: prior.Private.Schemas,
+		LastSeen: prior.Private.LastSeen(), LongTexts: prior.Private.LongTexts, Hidden: prior.Hidden,
 	}
 	objects, hashes, err := r.Objects(ctx)
 	if err != nil {

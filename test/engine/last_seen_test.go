@@ -22,14 +22,14 @@ import (
 // longText makes an object so large that a refresh first asks for its metadata.
 var longText = strings.Repeat("long ", 8000)
 
-func provenVersions(kind string) string {
+func seenVersions(kind string) string {
 	return `[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object","description":"` + longText +
 		`","properties":{"size":{"type":"` + kind + `"}}}}}]`
 }
 
-var provenObjects = `
+var seenObjects = `
 {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: widgets.GROUP, labels: {tier: a}},
-  spec: {group: GROUP, scope: Namespaced, names: {kind: Widget, plural: widgets}, versions: ` + provenVersions("integer") + `}}
+  spec: {group: GROUP, scope: Namespaced, names: {kind: Widget, plural: widgets}, versions: ` + seenVersions("integer") + `}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: large, labels: {tier: a}}, data: {text: "` + longText + `", k: a}}
 ---
@@ -40,11 +40,11 @@ var provenObjects = `
 {apiVersion: v1, kind: Service, metadata: {name: web, labels: {tier: a}}, spec: {clusterIP: None, selector: {app: web}}}
 `
 
-// A provenField is a field of one of these objects, with its planned and another value in JSON.
-type provenField struct{ id, path, planned, other string }
+// A seenField is a field of one of these objects, with its planned and another value in JSON.
+type seenField struct{ id, path, planned, other string }
 
-var provenFields = []provenField{
-	{"CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP", "spec.versions", provenVersions("integer"), provenVersions("string")},
+var seenFields = []seenField{
+	{"CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP", "spec.versions", seenVersions("integer"), seenVersions("string")},
 	{"ConfigMap/NAMESPACE/large", "data.text", `"` + longText + `"`, `"` + strings.ToUpper(longText) + `"`},
 	{"ConfigMap/NAMESPACE/large", "data.k", `"a"`, `null`},
 	{"ConfigMap/NAMESPACE/small", "data.k", `"a"`, `"b"`},
@@ -76,7 +76,7 @@ func (s *story) restoreFrom(id string, backup *unstructured.Unstructured) {
 // meddle changes, replaces or restores one object, and says what it did.
 func (s *story) meddle(random *rand.Rand) string {
 	s.Helper()
-	field := provenFields[random.IntN(len(provenFields))]
+	field := seenFields[random.IntN(len(seenFields))]
 	if random.IntN(4) == 0 {
 		field.path, field.planned, field.other = "metadata.labels.tier", `"a"`, `"b"`
 	}
@@ -97,15 +97,15 @@ func (s *story) meddle(random *rand.Rand) string {
 	return fmt.Sprint([]string{"change", "change", "reset", "annotate", "restore", "replace"}[kind], " ", field.path, " of ", id)
 }
 
-// refreshBothWays refreshes with the proofs of the state and without them, and requires the same result.
+// refreshBothWays refreshes with the [record.LastSeen] of the state and without it, and requires the same result.
 func (s *story) refreshBothWays() *engine.Refreshed {
 	s.Helper()
-	unproven := *s.prior
-	unproven.Private.Inventory, unproven.Private.Schemas = slices.Clone(unproven.Private.Inventory), nil
-	for i := range unproven.Private.Inventory {
-		unproven.Private.Inventory[i].Proof = record.Proof{}
+	unseen := *s.prior
+	unseen.Private.Inventory, unseen.Private.Schemas = slices.Clone(unseen.Private.Inventory), nil
+	for i := range unseen.Private.Inventory {
+		unseen.Private.Inventory[i].LastSeen = record.LastSeen{}
 	}
-	full, err := s.engine.Refresh(s.Context(), s.identity(), unproven)
+	full, err := s.engine.Refresh(s.Context(), s.identity(), unseen)
 	s.must(err)
 	short, err := s.engine.Refresh(s.Context(), s.identity(), *s.prior)
 	s.must(err)
@@ -117,13 +117,13 @@ func (s *story) refreshBothWays() *engine.Refreshed {
 }
 
 // COMPONENT_TEST_SEED plays one history again.
-func TestProofsHideNoDrift(t *testing.T) {
+func TestLastSeenHidesNoDrift(t *testing.T) {
 	t.Parallel()
 	for _, seed := range testneed.Seeds(20, 1, 2, 3) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(seed, 0)) // it has to be repeatable, not secret
-			s := newRig(t).story("c", provenObjects)
+			s := newRig(t).story("c", seenObjects)
 			s.mustApply()
 			drifts := 0
 			for step := 0; step < 20 || drifts == 0; step++ {
@@ -149,7 +149,7 @@ func TestProofsHideNoDrift(t *testing.T) {
 func TestARefreshReadsOnlyWhatHasChanged(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s := r.story("c", provenObjects)
+	s := r.story("c", seenObjects)
 	_, err := s.apply()
 	r.must(err)
 	// reads returns the schemas and the large objects that the refresh of a new process reads in full.

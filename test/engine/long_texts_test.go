@@ -45,7 +45,7 @@ func TestDetailsShowTheLinesOfALongText(t *testing.T) {
 	s.write(withLongFile("interval: 2m"))
 	r.compare(want("interval: 1m", "interval: 2m"), s.unrefreshedDetails())
 
-	// A state of format 12 has a proof for the object, but not its text.
+	// A state of format 12 can recognise the object, but lacks its text.
 	s.prior.Private.LongTexts = nil
 	s.refresh()
 	r.compare(want("interval: 1m", "interval: 2m"), s.unrefreshedDetails())

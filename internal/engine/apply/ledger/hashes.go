@@ -34,8 +34,8 @@ func (l *Ledger) TakeHashes(ctx context.Context, unseen map[object.ID]bool, prio
 	if err != nil {
 		return nil, err
 	}
-	l.unused, l.proofs = observe.UnusedConfig(l.record.Inventory, live), prior.Proofs()
-	h := hasher{access: l.access, key: l.record.Key, first: l.live, kept: l.kept, refreshed: prior.Live, proofs: l.proofs}
+	l.unused, l.lastSeen = observe.UnusedConfig(l.record.Inventory, live), prior.LastSeen()
+	h := hasher{access: l.access, key: l.record.Key, first: l.live, kept: l.kept, refreshed: prior.Live, lastSeen: l.lastSeen}
 	edits := map[object.ID]*observe.Edit{}
 	for i := range l.record.Inventory {
 		item := &l.record.Inventory[i]
@@ -92,8 +92,8 @@ type hasher struct {
 	kept  map[object.ID]bool
 	// refreshed are the hashes that the last refresh has accepted, by key.
 	refreshed map[string]string
-	// proofs gets the proof of each new hash.
-	proofs map[string]record.Proof
+	// lastSeen gets an entry for each new hash, by key.
+	lastSeen map[string]record.LastSeen
 }
 
 // review returns the edit of an object during the apply, and takes its hash if it has none.
@@ -124,7 +124,7 @@ func (h hasher) review(ctx context.Context, item *record.Item, final *unstructur
 	if err != nil {
 		return nil, err
 	}
-	item.Folded, h.proofs[item.Key] = fields.FoldedHashes(h.key, planned, c.Live.Object), c.Proof(item.Live)
+	item.Folded, h.lastSeen[item.Key] = fields.FoldedHashes(h.key, planned, c.Live.Object), c.LastSeen(item.Live)
 	return edit, nil
 }
 

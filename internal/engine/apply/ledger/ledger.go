@@ -40,9 +40,9 @@ type Ledger struct {
 	positions map[object.ID]int
 	// unused are the keys of the ConfigMaps and Secrets that no pod reads at the end.
 	unused map[string]bool
-	// proofs and schemas are those for private state, by key. Only an apply that succeeds has them.
-	proofs  map[string]record.Proof
-	schemas map[string][]byte
+	// lastSeen and schemas are those for private state, by key. Only an apply that succeeds has them.
+	lastSeen map[string]record.LastSeen
+	schemas  map[string][]byte
 }
 
 // New returns a ledger that changes rec in place.
@@ -144,7 +144,7 @@ func (l *Ledger) Private(clusterID string, capabilities component.Capabilities) 
 	private := record.PrivateOf(l.record, clusterID)
 	for i := range private.Inventory {
 		item := &private.Inventory[i]
-		item.Unused, item.Proof = l.unused[item.Key], l.proofs[item.Key]
+		item.Unused, item.LastSeen = l.unused[item.Key], l.lastSeen[item.Key]
 	}
 	private.Schemas = l.schemas
 	if l.record.Chart {

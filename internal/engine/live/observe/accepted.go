@@ -2,10 +2,10 @@ package observe
 
 import "slices"
 
-// isAccepted reports whether the last apply or refresh has seen the same hash, and its verdict still holds.
+// isAccepted reports whether the last apply or refresh has seen the same hash, and today's rules accept it, too.
 // Up to format 13, both have accepted a [removedFalse], and the list entries that people append in Argo CD.
 func (r *Refresher) isAccepted(c Comparison, projected *Projection, hash string) bool {
-	byApply, byRefresh := hash == c.Item.Live, hash == r.Renewed[c.Item.Key]
+	byApply, byRefresh := hash == c.Item.Live, hash == r.PriorHashes[c.Item.Key]
 	if seen := byApply || byRefresh; hash == "" || !seen {
 		return false
 	}

@@ -23,25 +23,26 @@ type Comparison struct {
 	Live    *unstructured.Unstructured
 }
 
-// driftRules must change whenever more differences count as drift, so that stored proofs match nothing.
+// driftRules must change whenever more differences count as drift, so that no stored [record.LastSeen] matches.
 // See also [Refresher.isAccepted].
 const driftRules = "2"
 
-// Proof returns the proof that the [Projection] of the live object has a hash. It is empty without a key or a hash.
-func (c Comparison) Proof(hash string) record.Proof {
+// LastSeen returns what a later refresh needs to recognise the live object, whose [Projection] has the given hash.
+// It is empty without a key or a hash.
+func (c Comparison) LastSeen(hash string) record.LastSeen {
 	text, err := object.EncodeCanonical(compared(c.Planned, c.Live.Object, nil))
 	if err != nil || hash == "" {
-		return record.Proof{}
+		return record.LastSeen{}
 	}
-	proof := record.Proof{Content: c.hashOf(hash, driftRules+text)}
+	seen := record.LastSeen{Content: c.hashOf(hash, driftRules+text)}
 	// These kinds can be large, they rarely change, and a refresh only compares their content.
 	if kind := c.Item.ID.GroupKind(); kind == crd.Kind || kind == object.ConfigMapKind {
-		proof.Version, proof.Size = c.version(hash), len(text)
+		seen.Version, seen.Size = c.version(hash), len(text)
 	}
-	return proof
+	return seen
 }
 
-// version returns [record.Proof.Version]. The generation would not do: ConfigMaps have none, labels don't count in it,
+// version returns [record.LastSeen.Version]. The generation would not do: ConfigMaps have none, labels don't count in it,
 // and it can repeat after a restore of the cluster.
 func (c Comparison) version(hash string) string {
 	return c.hashOf(hash, fmt.Sprint(c.Live.GetUID(), "/", c.Live.GetResourceVersion()))
@@ -73,18 +74,18 @@ func compared(planned, live map[string]any, path []string) map[string]any {
 // largeSize is the size in bytes from which the objects of a LIST are worth a second request after a change.
 const largeSize = 32 << 10
 
-// listProven reads only the metadata of a target with large objects. ok is false unless that proves each of them to be
+// listUnchanged reads only the metadata of a target with large objects. ok is false unless that shows each of them to be
 // as last seen. Errors are left to the complete LIST that follows.
-func (r *Refresher) listProven(ctx context.Context, target listTarget, selector string) (list []unstructured.Unstructured, ok bool) {
+func (r *Refresher) listUnchanged(ctx context.Context, target listTarget, selector string) (list []unstructured.Unstructured, ok bool) {
 	size := 0
 	for _, item := range r.Record.Inventory {
-		if !target.covers(item) || r.Proofs[item.Key].Version == "" {
+		if !target.covers(item) || r.LastSeen[item.Key].Version == "" {
 			continue
 		}
 		if !r.LongTexts.Cover(item.Planned) {
 			return nil, false // Only the whole object has the texts that private state lacks.
 		}
-		size += r.Proofs[item.Key].Size
+		size += r.LastSeen[item.Key].Size
 	}
 	if size < largeSize || r.Access.Options.CheckShortcuts {
 		return nil, false
@@ -123,28 +124,28 @@ func (r *Refresher) sufficesAsMetadata(live *unstructured.Unstructured) bool {
 
 // hasSeenVersion reports whether a live object is the very one that was last seen to be as planned.
 func (r *Refresher) hasSeenVersion(item *record.Item, live *unstructured.Unstructured) bool {
-	seen := r.Proofs[item.Key].Version
-	return seen != "" && seen == Comparison{Key: r.Record.Key, Item: item, Live: live}.version(r.Renewed[item.Key])
+	seen := r.LastSeen[item.Key].Version
+	return seen != "" && seen == Comparison{Key: r.Record.Key, Item: item, Live: live}.version(r.PriorHashes[item.Key])
 }
 
-// proven returns the current proof of an object if its former one says that it is as planned.
-func (r *Refresher) proven(c Comparison) (proof record.Proof, ok bool) {
-	former := r.Proofs[c.Item.Key]
+// recognise reports whether an object is as last seen, and so as planned. If it is, seen is the entry to store.
+func (r *Refresher) recognise(c Comparison) (seen record.LastSeen, ok bool) {
+	former := r.LastSeen[c.Item.Key]
 	if r.hasSeenVersion(c.Item, c.Live) {
 		return former, true
 	}
 	if former.Content == "" {
-		return proof, false
+		return seen, false
 	}
-	proof = c.Proof(r.Renewed[c.Item.Key])
-	return proof, proof.Content == former.Content
+	seen = c.LastSeen(r.PriorHashes[c.Item.Key])
+	return seen, seen.Content == former.Content
 }
 
-var errWrongProof = errors.New("a shortcut says that the object is as last seen, but the complete comparison disagrees. Please report this bug")
+var errWrongShortcut = errors.New("a shortcut says that the object is as last seen, but the complete comparison disagrees. Please report this bug")
 
-// unproven returns the items for which a refresh will need the schema in any case.
-func (r *Refresher) unproven() []record.Item {
+// neverSeen returns the items for which a refresh will need the schema in any case.
+func (r *Refresher) neverSeen() []record.Item {
 	return slices.DeleteFunc(record.Applied(r.Record.Inventory), func(item record.Item) bool {
-		return r.Proofs[item.Key].Content != "" || item.Hook || item.Postponed || item.Done() || isSharedDefinition(&item)
+		return r.LastSeen[item.Key].Content != "" || item.Hook || item.Postponed || item.Done() || isSharedDefinition(&item)
 	})
 }

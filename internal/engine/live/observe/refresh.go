@@ -33,11 +33,11 @@ type Refresher struct {
 	Moves  *moves.Tracker
 	Owner  component.Owner
 	Record *record.Record
-	// Renewed are the hashes in private state. They are newer than those of the record if a refresh
+	// PriorHashes are the hashes in private state. They are newer than those of the record if a refresh
 	// found that the server prints an unchanged object differently.
-	Renewed map[string]string
-	// Proofs are those in private state, by key.
-	Proofs map[string]record.Proof
+	PriorHashes map[string]string
+	// LastSeen is from private state, by key.
+	LastSeen map[string]record.LastSeen
 	// Hidden finds the secrets among the arguments of the state.
 	Hidden component.Hidden
 	// Unreadable are the kinds whose objects are shown as they were applied.
@@ -49,7 +49,7 @@ type Refresher struct {
 	MovesTo map[string]string
 	shown   map[string]string
 	hashes  map[string]string
-	proofs  map[string]record.Proof
+	seen    map[string]record.LastSeen
 	// Changes are the last changes of the objects, by key. For drifted objects they name the
 	// fields.
 	Changes map[string]string
@@ -75,11 +75,11 @@ type Refresher struct {
 
 // Objects returns the text that state should show for each object, and the hash of its live fields.
 func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]string, err error) {
-	PrefetchSchemas(ctx, r.Access, r.unproven())
+	PrefetchSchemas(ctx, r.Access, r.neverSeen())
 	applied := record.Applied(r.Record.Inventory)
 	live, unreadable, err := listAvailable(ctx, r.Access, r.Owner, applied,
 		func(ctx context.Context, target listTarget, selector string) ([]unstructured.Unstructured, error) {
-			if list, ok := r.listProven(ctx, target, selector); ok {
+			if list, ok := r.listUnchanged(ctx, target, selector); ok {
 				return list, nil
 			}
 			return listIn(ctx, r.Access, target, selector, applied, Refuse)
@@ -105,7 +105,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	if err := r.findUnwanted(ctx); err != nil {
 		return nil, nil, err
 	}
-	r.absent, r.proofs = map[string]bool{}, map[string]record.Proof{}
+	r.absent, r.seen = map[string]bool{}, map[string]record.LastSeen{}
 	r.unused = unusedOf(ctx, r.Access, r.Record.Inventory, live)
 	r.helmFields = map[string]bool{}
 	group, ctx := errgroup.WithContext(ctx)
@@ -202,9 +202,9 @@ func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstru
 		return fmt.Errorf("the record contains an unreadable object %s: %w", item.ID, err)
 	}
 	c := Comparison{Key: r.Record.Key, Item: item, Planned: planned, Live: live}
-	proof, proven := r.proven(c)
-	if proven && !r.Access.Options.CheckShortcuts {
-		r.keepProven(item, r.Renewed[item.Key], proof)
+	seen, unchanged := r.recognise(c)
+	if unchanged && !r.Access.Options.CheckShortcuts {
+		r.keepAsPlanned(item, r.PriorHashes[item.Key], seen)
 		return nil
 	}
 	projected, err := c.Project(ctx, r.Access)
@@ -216,7 +216,7 @@ func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstru
 		return err
 	}
 	if r.isAccepted(c, projected, hash) {
-		r.keepProven(item, hash, c.Proof(hash))
+		r.keepAsPlanned(item, hash, c.LastSeen(hash))
 		return nil
 	}
 	text, same, err := r.examine(ctx, item, planned, projected, live)
@@ -224,9 +224,9 @@ func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstru
 	case err != nil:
 		return err
 	case same:
-		r.keepProven(item, hash, c.Proof(hash))
-	case proven:
-		return fmt.Errorf("%s: %w", item.ID, errWrongProof)
+		r.keepAsPlanned(item, hash, c.LastSeen(hash))
+	case unchanged:
+		return fmt.Errorf("%s: %w", item.ID, errWrongShortcut)
 	default:
 		r.keep(item, text, item.Live)
 	}
@@ -411,12 +411,12 @@ func (r *Refresher) keep(item *record.Item, text, hash string) {
 	}
 }
 
-// keepProven keeps the planned text of an object that is as planned.
-func (r *Refresher) keepProven(item *record.Item, hash string, proof record.Proof) {
+// keepAsPlanned keeps the planned text of an object that is as planned.
+func (r *Refresher) keepAsPlanned(item *record.Item, hash string, seen record.LastSeen) {
 	r.keep(item, item.Planned, hash)
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.proofs[item.Key] = proof
+	r.seen[item.Key] = seen
 }
 
 // noteMissing notes that an object is gone.
@@ -440,11 +440,11 @@ func (r *Refresher) notePostponed(item *record.Item) {
 	r.Changes[item.Key] = item.Changed
 }
 
-// Note enters failed Jobs, unread configuration, fields of Helm and proofs into private state.
+// Note enters failed Jobs, unread configuration, fields of Helm and [record.LastSeen] into private state.
 func (r *Refresher) Note(items []record.PrivateItem) {
 	for i := range items {
 		items[i].Failed, items[i].Unused = r.failed[items[i].Key], r.unused[items[i].Key]
-		items[i].Absent, items[i].Proof = r.absent[items[i].Key], r.proofs[items[i].Key]
+		items[i].Absent, items[i].LastSeen = r.absent[items[i].Key], r.seen[items[i].Key]
 		items[i].HelmFields = r.helmFields[items[i].Key]
 	}
 }

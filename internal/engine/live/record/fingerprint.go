@@ -69,7 +69,7 @@ func (p Prior) Decisive() ([]byte, error) {
 	private.Inventory = slices.Clone(private.Inventory)
 	for i := range private.Inventory {
 		item := &private.Inventory[i]
-		item.Unused, item.Absent, item.Proof = false, item.Absent && state.Objects[item.Key] == "", Proof{}
+		item.Unused, item.Absent, item.LastSeen = false, item.Absent && state.Objects[item.Key] == "", LastSeen{}
 	}
 	return json.Marshal(struct {
 		State   State

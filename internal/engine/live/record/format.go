@@ -25,7 +25,7 @@ var migrations = [SchemaVersion + 1]func(*Record){
 	9:  toFormat9,
 	10: nil, // adds the fingerprint in private state
 	11: nil, // adds the PVCs of custom resources, unbound PVCs and the fields with secrets in private state
-	12: nil, // adds the proofs in private state
+	12: nil, // adds LastSeen to private state
 	// Format 13 adds the waves, and for objects their UIDs, ignored patterns and replicas, converted variables, approved
 	// PVCs and superseded CRDs. It packs private state, and adds its long texts.
 	13: nil,

@@ -113,8 +113,8 @@ type PrivateItem struct {
 	// Unused means that the object is a ConfigMap, a Secret or a postponed object which no pod of the
 	// component needed any more at the last refresh or apply.
 	Unused bool `json:"unread,omitempty"`
-	// Proof is that of the last refresh or apply.
-	Proof Proof `json:"proof,omitzero"`
+	// LastSeen is empty unless the last refresh or apply has found the object as planned.
+	LastSeen LastSeen `json:"proof,omitzero"`
 }
 
 // Item returns the item of the inventory as far as private state knows it.

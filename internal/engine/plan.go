@@ -98,7 +98,7 @@ func (e *Engine) PlanDelete(ctx context.Context, id component.Identity, prior re
 	c := component.Component{Namespace: id.Namespace, Name: id.Name, Handling: component.Handling{SkipSafeguards: prior.SkipSafeguards}}
 	rec.ManagedTypes = prior.AdditionalManagedTypes
 	guard := safeguard.NewDeletionSafeguard(e.access, e.peers, owner, c, rec)
-	others := guard.ForeseeDeletion(cluster.Approve(ctx, planned.Named), removals)
+	others := guard.PreviewDeletion(cluster.Approve(ctx, planned.Named), removals)
 	planned.Named = append(planned.Named, others.Named()...)
 	warnings = append(notice.DeletionWarnings(id.String(), prefix, removals, losses, others, &prior), warnings...)
 	if warning, ok := safeguard.KeptWithinWarning(id.String(), prefix, removals); ok {

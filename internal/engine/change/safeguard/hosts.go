@@ -87,7 +87,7 @@ func (g Safeguard) discover(ctx context.Context, hosts []host, patterns []compon
 		return namespace >= 0 || slices.Contains(hosts, host{id: apiServiceOf(gv)}) ||
 			slices.ContainsFunc(patterns, func(pattern component.TypePattern) bool { return pattern.MatchesGroup(gv.Group) })
 	}
-	ctx, done := g.turn(ctx)
+	ctx, done := g.acquire(ctx)
 	defer done()
 	catalog := g.access.ProviderCluster().Catalog
 	types, err := catalog.DeletableTypes(ctx, selected)
@@ -119,7 +119,7 @@ func (g Safeguard) typesOf(ctx context.Context, h host, discovered []object.Type
 // definedBy returns the type of a CRD in one version, because all versions have the same objects. It prefers the
 // storage version, which needs no conversion webhook.
 func (g Safeguard) definedBy(ctx context.Context, h host) ([]object.Type, error) {
-	ctx, done := g.turn(ctx)
+	ctx, done := g.acquire(ctx)
 	defer done()
 	s := g.access
 	if h.stays {

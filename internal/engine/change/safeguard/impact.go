@@ -13,12 +13,12 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// Forecast is what a plan says about the objects of others that its deletions affect.
-type Forecast struct {
+// Impact is what a plan says about the objects of others that its deletions affect.
+type Impact struct {
 	// Content has the objects in each deleted Namespace and CRD.
 	Content map[object.ID]Content
-	// Stranded are the custom resources that may lose their operator.
-	Stranded []Stranded
+	// WithoutOperator are the custom resources that may lose their operator.
+	WithoutOperator []WithoutOperator
 }
 
 // Content lists the objects in a Namespace or a CRD that are not derived.
@@ -44,8 +44,8 @@ type Taken struct {
 }
 
 // Named returns the objects that the plan approves by naming them.
-func (f Forecast) Named() (all loss.Named) {
-	for _, content := range f.Content {
+func (i Impact) Named() (all loss.Named) {
+	for _, content := range i.Content {
 		for _, taken := range content.Named {
 			all = append(all, taken.Data)
 		}
@@ -54,15 +54,15 @@ func (f Forecast) Named() (all loss.Named) {
 	return all
 }
 
-// Foresee is [Safeguard.Check] for a plan. It returns the obstacles of Namespaces and CRDs instead of an error,
+// Preview is [Safeguard.Check] for a plan. It returns the obstacles of Namespaces and CRDs instead of an error,
 // because the run may remove them first. The run cannot remove objects that the component keeps or still has.
-func (g Safeguard) Foresee(ctx context.Context, removals []*record.Removal, changes []*decide.Change) (Forecast, error) {
+func (g Safeguard) Preview(ctx context.Context, removals []*record.Removal, changes []*decide.Change) (Impact, error) {
 	if g.off {
-		return Forecast{}, g.checkKept(ctx, removals)
+		return Impact{}, g.checkKept(ctx, removals)
 	}
-	verdicts, err := g.survey(ctx, deletedHosts(removals), nil)
+	results, err := g.survey(ctx, deletedHosts(removals), nil)
 	if err != nil {
-		return Forecast{}, err
+		return Impact{}, err
 	}
 	own := keptBy(removals)
 	for _, change := range changes {
@@ -72,36 +72,38 @@ func (g Safeguard) Foresee(ctx context.Context, removals []*record.Removal, chan
 			}
 		}
 	}
-	if slices.ContainsFunc(verdicts, func(v verdict) bool { return len(v.with[blocks]) > 0 && (len(own[v.id]) > 0 || v.isAPIService()) }) {
-		return Forecast{}, g.refuse(ctx, verdicts)
+	if slices.ContainsFunc(results, func(scan scanResult) bool {
+		return len(scan.with[blocks]) > 0 && (len(own[scan.id]) > 0 || scan.isAPIService())
+	}) {
+		return Impact{}, g.refuse(ctx, results)
 	}
 	// Recreations and purges have their own checks, which report obstacles and errors.
-	g.impatient, g.last = true, true
+	g.bestEffort, g.last = true, true
 	emptied, _ := g.survey(ctx, hostsAmong(changes, func(c *decide.Change) bool { return isRecreated(c) || c.Policies.PurgeOrder != nil }), nil)
-	for _, v := range emptied {
-		delete(v.with, blocks)
+	for _, scan := range emptied {
+		delete(scan.with, blocks)
 	}
-	return Forecast{Content: contentOf(append(verdicts, emptied...)), Stranded: g.stranded(ctx, removals, changes)}, nil
+	return Impact{Content: contentOf(append(results, emptied...)), WithoutOperator: g.withoutOperator(ctx, removals, changes)}, nil
 }
 
-// ForeseeDeletion is [Safeguard.CheckAll] for a plan, as far as the cluster answers. It never fails: the deletion
+// PreviewDeletion is [Safeguard.CheckAll] for a plan, as far as the cluster answers. It never fails: the deletion
 // checks again, reports the errors, and refuses what the plan could not name.
-func (g Safeguard) ForeseeDeletion(ctx context.Context, removals []*record.Removal) Forecast {
+func (g Safeguard) PreviewDeletion(ctx context.Context, removals []*record.Removal) Impact {
 	if g.off || g.access.Cluster == nil {
-		return Forecast{}
+		return Impact{}
 	}
-	g.impatient = true
+	g.bestEffort = true
 	g.Expect(removals)
-	verdicts, _ := g.survey(ctx, slices.DeleteFunc(deletedHosts(removals), host.isAPIService), nil)
-	return Forecast{Content: contentOf(verdicts), Stranded: g.stranded(ctx, removals, nil)}
+	results, _ := g.survey(ctx, slices.DeleteFunc(deletedHosts(removals), host.isAPIService), nil)
+	return Impact{Content: contentOf(results), WithoutOperator: g.withoutOperator(ctx, removals, nil)}
 }
 
-func contentOf(verdicts []verdict) map[object.ID]Content {
+func contentOf(results []scanResult) map[object.ID]Content {
 	all := map[object.ID]Content{}
-	for _, v := range verdicts {
-		content := Content{Obstacles: v.names(v.with[blocks]), Deferred: v.names(v.with[deferred])}
-		for _, o := range v.with[named] {
-			taken := Taken{Data: loss.Data{ID: o.id}, Name: v.nameOf(o), Writers: o.writers}
+	for _, scan := range results {
+		content := Content{Obstacles: scan.names(scan.with[blocks]), Deferred: scan.names(scan.with[deferred])}
+		for _, o := range scan.with[named] {
+			taken := Taken{Data: loss.Data{ID: o.id}, Name: scan.nameOf(o), Writers: o.writers}
 			if o.id.GroupKind() == object.ClaimKind {
 				taken.UID = o.UID
 			}
@@ -111,7 +113,7 @@ func contentOf(verdicts []verdict) map[object.ID]Content {
 			content.Named = append(content.Named, taken)
 		}
 		slices.SortFunc(content.Named, func(a, b Taken) int { return a.ID.Compare(b.ID) })
-		all[v.id] = content
+		all[scan.id] = content
 	}
 	return all
 }

@@ -24,8 +24,8 @@ const (
 	garbage
 )
 
-// lineage follows owner references through the objects that one check has read.
-type lineage struct {
+// ownerGraph follows owner references through the objects that one check has read.
+type ownerGraph struct {
 	isDeleted func(object.ID) bool
 	// following are the objects with the fate follows, also from earlier checks. The last check of a CRD reads
 	// only its own instances, and not their owners.
@@ -41,36 +41,36 @@ type scope struct {
 	namespace string
 }
 
-func (g Safeguard) newLineage() *lineage {
-	return &lineage{
+func (g Safeguard) newOwnerGraph() *ownerGraph {
+	return &ownerGraph{
 		isDeleted: func(id object.ID) bool { return g.deleted[id] != nil || g.ofRun.Has(id) },
 		following: g.following, listed: sets.New[scope](), objects: map[object.ID]*occupant{}, fates: map[*occupant]fate{},
 	}
 }
 
 // add enters all objects of a scope.
-func (l *lineage) add(in scope, occupants []*occupant) {
-	l.listed.Insert(in)
+func (graph *ownerGraph) add(in scope, occupants []*occupant) {
+	graph.listed.Insert(in)
 	for _, o := range occupants {
-		l.objects[o.id] = o
+		graph.objects[o.id] = o
 	}
 }
 
-func (l *lineage) fateOf(o *occupant) fate {
-	if _, known := l.fates[o]; !known {
-		l.fates[o] = stays // Owner references can form a cycle.
-		l.fates[o] = l.trace(o)
-		if l.fates[o] == follows {
-			l.following.Store(o.UID, true)
+func (graph *ownerGraph) fateOf(o *occupant) fate {
+	if _, known := graph.fates[o]; !known {
+		graph.fates[o] = stays // Owner references can form a cycle.
+		graph.fates[o] = graph.trace(o)
+		if graph.fates[o] == follows {
+			graph.following.Store(o.UID, true)
 		}
 	}
-	return l.fates[o]
+	return graph.fates[o]
 }
 
-func (l *lineage) trace(o *occupant) fate {
+func (graph *ownerGraph) trace(o *occupant) fate {
 	inherited := garbage
 	for _, ref := range o.OwnerReferences {
-		inherited = min(inherited, l.fateOfOwner(o, ref))
+		inherited = min(inherited, graph.fateOfOwner(o, ref))
 	}
 	switch {
 	case o.own:
@@ -80,38 +80,38 @@ func (l *lineage) trace(o *occupant) fate {
 	case o.DeletionTimestamp != nil:
 		return leaves
 	case o.byProduct != nil && o.byProduct.Sources != nil:
-		return l.fateOfSources(o.byProduct.Sources(o.Name))
+		return graph.fateOfSources(o.byProduct.Sources(o.Name))
 	}
 	return stays
 }
 
-func (l *lineage) fateOfOwner(child *occupant, ref metav1.OwnerReference) fate {
+func (graph *ownerGraph) fateOfOwner(child *occupant, ref metav1.OwnerReference) fate {
 	kind := kindOf(ref)
 	for _, namespace := range []string{child.Namespace, ""} {
 		id := object.ID{Group: kind.Group, Kind: kind.Kind, Namespace: namespace, Name: ref.Name}
-		if owner := l.objects[id]; owner != nil && owner.UID == ref.UID {
-			return l.fateOf(owner)
+		if owner := graph.objects[id]; owner != nil && owner.UID == ref.UID {
+			return graph.fateOf(owner)
 		}
-		if l.isDeleted(id) {
+		if graph.isDeleted(id) {
 			return follows
 		}
 	}
-	if l.listed.HasAny(scope{kind, child.Namespace}, scope{kind, ""}) {
+	if graph.listed.HasAny(scope{kind, child.Namespace}, scope{kind, ""}) {
 		return garbage
 	}
-	if _, known := l.following.Load(ref.UID); known {
+	if _, known := graph.following.Load(ref.UID); known {
 		return follows
 	}
 	return stays
 }
 
 // fateOfSources returns the fate of a by-product, which is that of the source that exists.
-func (l *lineage) fateOfSources(candidates []object.ID) fate {
+func (graph *ownerGraph) fateOfSources(candidates []object.ID) fate {
 	for _, id := range candidates {
-		if source := l.objects[id]; source != nil {
-			return l.fateOf(source)
+		if source := graph.objects[id]; source != nil {
+			return graph.fateOf(source)
 		}
-		if l.isDeleted(id) {
+		if graph.isDeleted(id) {
 			return follows
 		}
 	}

@@ -13,15 +13,15 @@ import (
 )
 
 // refuse returns the error about the objects that block a deletion, or else about those that the plan had to name.
-func (g Safeguard) refuse(ctx context.Context, verdicts []verdict) error {
+func (g Safeguard) refuse(ctx context.Context, results []scanResult) error {
 	var blocked, unnamed []string
-	for _, v := range verdicts {
+	for _, scan := range results {
 		what := noun{"custom resource", "custom resources"}
-		if v.isNamespace() {
+		if scan.isNamespace() {
 			what = noun{"object in it", "objects in it"}
 		}
-		blocked = append(blocked, inUseLine(v.String(), what, v.names(v.with[blocks]))...)
-		unnamed = append(unnamed, inUseLine(v.String(), what, v.names(g.unapproved(ctx, v)))...)
+		blocked = append(blocked, inUseLine(scan.String(), what, scan.names(scan.with[blocks]))...)
+		unnamed = append(unnamed, inUseLine(scan.String(), what, scan.names(g.unapproved(ctx, scan)))...)
 	}
 	if len(blocked) > 0 || len(unnamed) == 0 {
 		return g.refusal(blocked)
@@ -34,11 +34,11 @@ func (g Safeguard) refuse(ctx context.Context, verdicts []verdict) error {
 // unapproved returns the objects that the approved plan should have named, and has not. Terraform passes that plan
 // only to the deletion of a whole component. A controller may restore an object whose deletion the plan shows.
 // A Namespace or a CRD that the plan has not named stays, so it takes nothing along.
-func (g Safeguard) unapproved(ctx context.Context, v verdict) []*occupant {
-	if !g.whole || v.stays || !cluster.IsNamed(ctx, v.id, "") {
+func (g Safeguard) unapproved(ctx context.Context, scan scanResult) []*occupant {
+	if !g.whole || scan.stays || !cluster.IsNamed(ctx, scan.id, "") {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(v.with[named]), func(o *occupant) bool { return o.approved || g.deleted[o.id] != nil })
+	return slices.DeleteFunc(slices.Clone(scan.with[named]), func(o *occupant) bool { return o.approved || g.deleted[o.id] != nil })
 }
 
 // noun is a word in singular and plural.

@@ -35,7 +35,7 @@ const (
 
 // rule judges the objects that one check has read. It sends no request.
 type rule struct {
-	*lineage
+	*ownerGraph
 	// owner is the ID of the component, and prefix that of the provider's annotations.
 	owner, prefix string
 	// whole means that the whole component is deleted.

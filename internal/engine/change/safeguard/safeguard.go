@@ -32,7 +32,7 @@ type Safeguard struct {
 	deleted map[object.ID]*record.Item
 	// ofRun are objects that other components delete. Only a warning may rely on that.
 	ofRun sets.Set[object.ID]
-	// following is the memory of [lineage].
+	// following is the memory of [ownerGraph].
 	following *session.Map[types.UID, bool]
 	// requests has an entry for each running request of all checks.
 	requests chan struct{}
@@ -48,8 +48,8 @@ type Safeguard struct {
 	last bool
 	// resumed reports whether an earlier run has begun the deletion.
 	resumed bool
-	// impatient gives up on a request that gets no answer soon, because it only serves a warning.
-	impatient bool
+	// bestEffort gives up on a request that gets no answer soon, because it only serves a warning.
+	bestEffort bool
 }
 
 // NewSafeguard returns the safeguard for objects that leave their component during an apply.
@@ -96,11 +96,11 @@ func (g Safeguard) Check(ctx context.Context, removals []*record.Removal) error 
 	if g.off {
 		return g.checkKept(ctx, removals)
 	}
-	verdicts, err := g.survey(ctx, deletedHosts(removals), nil)
+	results, err := g.survey(ctx, deletedHosts(removals), nil)
 	if err != nil {
 		return err
 	}
-	return g.refuse(ctx, verdicts)
+	return g.refuse(ctx, results)
 }
 
 // CheckAll is [Safeguard.Check] for the deletion of a whole component, which also deletes the
@@ -121,11 +121,11 @@ func (g Safeguard) CheckAll(ctx context.Context, removals []*record.Removal) err
 	if err != nil {
 		return err
 	}
-	verdicts, err := g.survey(ctx, deletedHosts(removals), nil)
+	results, err := g.survey(ctx, deletedHosts(removals), nil)
 	if err != nil {
 		return err
 	}
-	return g.refuse(ctx, append(managed, verdicts...))
+	return g.refuse(ctx, append(managed, results...))
 }
 
 // CheckRecreated is [Safeguard.Check] for objects that are deleted and recreated. A type or a
@@ -135,14 +135,14 @@ func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change)
 		return nil
 	}
 	g.last = true
-	verdicts, err := g.survey(ctx, hostsAmong(changes, isRecreated), nil)
+	results, err := g.survey(ctx, hostsAmong(changes, isRecreated), nil)
 	if err != nil {
 		return err
 	}
-	for _, v := range verdicts {
-		v.with[blocks] = append(v.with[blocks], v.with[awaited]...)
+	for _, scan := range results {
+		scan.with[blocks] = append(scan.with[blocks], scan.with[awaited]...)
 	}
-	return g.refuse(ctx, verdicts)
+	return g.refuse(ctx, results)
 }
 
 func isRecreated(change *decide.Change) bool { return change.Action == decide.Recreate }
@@ -166,14 +166,14 @@ func (g Safeguard) Leaving(ctx context.Context, removals []*record.Removal) (map
 		return nil, nil
 	}
 	removals = slices.DeleteFunc(slices.Clone(removals), func(r *record.Removal) bool { return !object.BringsTypes(r.Item.ID) })
-	verdicts, err := g.survey(ctx, deletedHosts(removals), g.types)
+	results, err := g.survey(ctx, deletedHosts(removals), g.types)
 	found := map[object.ID]metav1.PartialObjectMetadata{}
-	for _, v := range verdicts {
-		for _, o := range v.with[awaited] {
+	for _, scan := range results {
+		for _, o := range scan.with[awaited] {
 			found[o.id] = metav1.PartialObjectMetadata{ObjectMeta: o.ObjectMeta}
 		}
 	}
-	if err == nil && len(found) == 0 && slices.ContainsFunc(verdicts, func(v verdict) bool { return !v.stays && len(v.with[blocks]) > 0 }) {
+	if err == nil && len(found) == 0 && slices.ContainsFunc(results, func(scan scanResult) bool { return !scan.stays && len(scan.with[blocks]) > 0 }) {
 		// The lists are not simultaneous, so a by-product may only seem to have outlived its source.
 		return nil, g.Check(ctx, removals)
 	}

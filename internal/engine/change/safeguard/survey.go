@@ -17,16 +17,16 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
-// verdict has the occupants of a host by their outcome.
-type verdict struct {
+// scanResult has the objects in a Namespace or of a type, by their outcome.
+type scanResult struct {
 	host
 	with map[outcome][]*occupant
 }
 
 // names returns the sorted names of occupants.
-func (v verdict) names(occupants []*occupant) (names []string) {
+func (scan scanResult) names(occupants []*occupant) (names []string) {
 	for _, o := range occupants {
-		names = append(names, v.nameOf(o))
+		names = append(names, scan.nameOf(o))
 	}
 	slices.Sort(names)
 	return names
@@ -39,8 +39,8 @@ type listing struct {
 }
 
 // survey reads and judges the objects in hosts, and those of the types that match the patterns. After an error, it
-// also returns the verdicts on what it has read.
-func (g Safeguard) survey(ctx context.Context, hosts []host, patterns []component.TypePattern) ([]verdict, error) {
+// also returns the results for what it has read.
+func (g Safeguard) survey(ctx context.Context, hosts []host, patterns []component.TypePattern) ([]scanResult, error) {
 	discovered, err := g.discover(ctx, hosts, patterns)
 	if err != nil {
 		return nil, err
@@ -65,15 +65,15 @@ func (g Safeguard) survey(ctx context.Context, hosts []host, patterns []componen
 	}
 	// The finalizers are only read if they make a difference.
 	r.finalizing = err == nil && !g.last
-	if slices.ContainsFunc(r.verdicts(hosts, occupants), func(v verdict) bool { return len(v.with[deferred]) > 0 }) {
+	if slices.ContainsFunc(r.results(hosts, occupants), func(scan scanResult) bool { return len(scan.with[deferred]) > 0 }) {
 		r.finalizing, err = g.hasFinalizer(ctx)
 	}
-	return r.verdicts(hosts, occupants), err
+	return r.results(hosts, occupants), err
 }
 
 func (g Safeguard) newRule(discovered []object.Type) rule {
 	r := rule{
-		lineage: g.newLineage(), owner: g.owner.ID, prefix: g.access.Options.AnnotationPrefix, whole: g.whole,
+		ownerGraph: g.newOwnerGraph(), owner: g.owner.ID, prefix: g.access.Options.AnnotationPrefix, whole: g.whole,
 		namespaced: sets.New[schema.GroupKind](), clusterScoped: sets.New[schema.GroupKind](),
 	}
 	for _, served := range discovered {
@@ -86,22 +86,22 @@ func (g Safeguard) newRule(discovered []object.Type) rule {
 	return r
 }
 
-func (r rule) verdicts(hosts []host, occupants map[host][]*occupant) []verdict {
-	verdicts := make([]verdict, len(hosts))
+func (r rule) results(hosts []host, occupants map[host][]*occupant) []scanResult {
+	results := make([]scanResult, len(hosts))
 	for i, h := range hosts {
-		verdicts[i] = verdict{host: h, with: map[outcome][]*occupant{}}
+		results[i] = scanResult{host: h, with: map[outcome][]*occupant{}}
 		for _, o := range occupants[h] {
-			result := r.judge(h, o)
-			verdicts[i].with[result] = append(verdicts[i].with[result], o)
+			judged := r.judge(h, o)
+			results[i].with[judged] = append(results[i].with[judged], o)
 		}
 	}
-	return verdicts
+	return results
 }
 
-// turn waits until the safeguard may send another request. Call done after the answer.
-func (g Safeguard) turn(ctx context.Context) (_ context.Context, done func()) {
+// acquire waits until the safeguard may send another request. Call done after the answer.
+func (g Safeguard) acquire(ctx context.Context) (_ context.Context, done func()) {
 	g.requests <- struct{}{}
-	if !g.impatient {
+	if !g.bestEffort {
 		return ctx, func() { <-g.requests }
 	}
 	ctx, cancel := context.WithTimeout(ctx, g.access.Silence)
@@ -123,7 +123,7 @@ func (g Safeguard) read(ctx context.Context, h host, discovered []object.Type) (
 		switch kind := object.ShortKind(served.GVK.GroupKind()); {
 		case err == nil:
 			return list, nil
-		case g.impatient && cluster.ReasonOf(err) == cluster.Forbidden:
+		case g.bestEffort && cluster.ReasonOf(err) == cluster.Forbidden:
 			// A plan can have fewer permissions than its apply, and must still name the objects of the other kinds.
 			return listing{}, nil
 		case h.isNamespace():
@@ -135,7 +135,7 @@ func (g Safeguard) read(ctx context.Context, h host, discovered []object.Type) (
 }
 
 func (g Safeguard) list(ctx context.Context, served object.Type, namespace string) (listing, error) {
-	limited, done := g.turn(ctx)
+	limited, done := g.acquire(ctx)
 	defer done()
 	items, err := g.access.ProviderCluster().ListStored(limited, served, namespace, "")
 	if err != nil {
@@ -160,11 +160,11 @@ func (g Safeguard) findClaims(ctx context.Context, r rule, occupants map[host][]
 			continue
 		}
 		for _, o := range all {
-			if result := r.judge(h, o); o.own || result != derived && result != named {
+			if judged := r.judge(h, o); o.own || judged != derived && judged != named {
 				continue
 			}
 			owner := loss.DataOwner{ID: o.id, UID: o.UID}
-			limited, done := g.turn(ctx)
+			limited, done := g.acquire(ctx)
 			err := claims.FindOwned(limited, g.access.ProviderCluster(), &owner)
 			done()
 			if err != nil {

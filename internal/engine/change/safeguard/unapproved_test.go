@@ -27,7 +27,7 @@ func TestUnapproved(t *testing.T) {
 			if c.restored {
 				g.deleted = map[object.ID]*record.Item{secret: {}}
 			}
-			found := g.unapproved(ctx, verdict{host: host{id: namespace, stays: c.stays}, with: map[outcome][]*occupant{
+			found := g.unapproved(ctx, scanResult{host: host{id: namespace, stays: c.stays}, with: map[outcome][]*occupant{
 				named:   {{id: secret, approved: c.approved}},
 				derived: {{id: object.ID{Kind: "Pod", Namespace: "shop", Name: "web"}}},
 			}})

@@ -16,33 +16,33 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Stranded are the custom resources of one kind that outlive the workloads of the component.
-type Stranded struct {
+// WithoutOperator are the custom resources of one kind that outlive the workloads of the component.
+type WithoutOperator struct {
 	Kind  schema.GroupKind
 	Names []string
 	// Refused means that they block the deletion, because their kind is in additional_managed_types.
 	Refused bool
 }
 
-// stranded returns the instances that may lose their operator, as far as they can be listed.
-func (g Safeguard) stranded(ctx context.Context, removals []*record.Removal, changes []*decide.Change) (all []Stranded) {
+// withoutOperator returns the instances that may lose their operator, as far as they can be listed.
+func (g Safeguard) withoutOperator(ctx context.Context, removals []*record.Removal, changes []*decide.Change) (all []WithoutOperator) {
 	hosts := g.abandoned(removals, changes)
 	if len(hosts) == 0 && len(g.types) == 0 {
 		return nil
 	}
 	g.ofRun, g.following = g.deletedByOthers(), &session.Map[types.UID, bool]{}
-	verdicts, _ := g.survey(ctx, hosts, g.types)
-	for _, v := range verdicts {
-		left := v.with[blocks]
-		if !v.isManagedType() {
-			left = append(left, v.with[awaited]...) // The deletion does not wait for these.
+	results, _ := g.survey(ctx, hosts, g.types)
+	for _, scan := range results {
+		left := scan.with[blocks]
+		if !scan.isManagedType() {
+			left = append(left, scan.with[awaited]...) // The deletion does not wait for these.
 		}
 		if len(left) == 0 {
 			continue
 		}
-		// A managed type has a verdict of its own, besides that of its CRD.
-		if kind := left[0].id.GroupKind(); v.isManagedType() || !component.MatchesAny(g.types, kind) {
-			all = append(all, Stranded{Kind: kind, Names: v.names(left), Refused: v.isManagedType()})
+		// A managed type has a result of its own, besides that of its CRD.
+		if kind := left[0].id.GroupKind(); scan.isManagedType() || !component.MatchesAny(g.types, kind) {
+			all = append(all, WithoutOperator{Kind: kind, Names: scan.names(left), Refused: scan.isManagedType()})
 		}
 	}
 	return all

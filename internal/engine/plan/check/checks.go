@@ -143,7 +143,7 @@ func lostData(_ context.Context, f *findings) []notice.Notice {
 func stayingObjects(_ context.Context, f *findings) []notice.Notice {
 	removals := slices.Concat(f.existing, RemovalsOf(f.unwanted.deleted))
 	return slices.Concat(notice.Removals(removals, f.losses, f.Preview.Baseline.Prior), f.unwanted.notices,
-		notice.Stranded(f.Preview.Component.String(), f.forecast.Stranded))
+		notice.Stranded(f.Preview.Component.String(), f.forecast.WithoutOperator))
 }
 
 func missingRights(ctx context.Context, f *findings) []notice.Notice {

@@ -35,7 +35,7 @@ var (
 // DeletionWarnings returns the warnings about the deletion of a component: which data is deleted, and which
 // objects and namespaces stay in the cluster.
 func DeletionWarnings(
-	component, prefix string, removals []*record.Removal, losses preview.Losses, others safeguard.Forecast, prior *record.Prior,
+	component, prefix string, removals []*record.Removal, losses preview.Losses, others safeguard.Impact, prior *record.Prior,
 ) []fault.Warning {
 	var stay []string
 	for _, name := range prior.Private.Namespaces {
@@ -45,7 +45,7 @@ func DeletionWarnings(
 		}
 	}
 	slices.Sort(stay)
-	return Warnings(component, slices.Concat(Losses(losses, others.Content, prefix), Stranded(component, others.Stranded),
+	return Warnings(component, slices.Concat(Losses(losses, others.Content, prefix), Stranded(component, others.WithoutOperator),
 		noticePerLine(topicStays, stay), Removals(removals, losses, prior), gitOpsOfDeletion(prefix, removals, prior)))
 }
 

@@ -36,7 +36,7 @@ func contentLines(content safeguard.Content) (lines []string) {
 }
 
 // Stranded names the custom resources that outlive the workloads of a component, and so may lose their operator.
-func Stranded(component string, all []safeguard.Stranded) []Notice {
+func Stranded(component string, all []safeguard.WithoutOperator) []Notice {
 	var refused, left, patterns []string
 	for _, of := range all {
 		kind := object.ShortKind(of.Kind)

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-func TestTheFamilyRemembersChainsOfOwners(t *testing.T) {
+func TestDependentsRememberChainsOfOwners(t *testing.T) {
 	owned := func(name string, owners ...types.UID) (item metav1.PartialObjectMetadata) {
 		item.Name, item.UID = name, types.UID(name)
 		for _, owner := range owners {
@@ -16,13 +16,13 @@ func TestTheFamilyRemembersChainsOfOwners(t *testing.T) {
 		}
 		return item
 	}
-	f := &family{members: map[scope][]metav1.PartialObjectMetadata{}, gone: map[types.UID]bool{"pool": true}}
-	f.members[scope{}] = []metav1.PartialObjectMetadata{owned("pool", "other")} // The deleted head had an owner itself.
+	deps := &dependents{members: map[scope][]metav1.PartialObjectMetadata{}, gone: map[types.UID]bool{"pool": true}}
+	deps.members[scope{}] = []metav1.PartialObjectMetadata{owned("pool", "other")} // The deleted pool had an owner itself.
 	step := func(want []string, items ...metav1.PartialObjectMetadata) {
 		t.Helper()
-		f.enter(scope{}, items)
+		deps.enter(scope{}, items)
 		var got []string
-		left := f.leaving()
+		left := deps.leaving()
 		for _, name := range []string{"set", "machine", "shared", "released", "child", "stranger"} {
 			if _, leaves := left[scope{}.idOf(owned(name))]; leaves {
 				got = append(got, name)

@@ -77,7 +77,7 @@ func (r Remover) Run(ctx context.Context, removals []*record.Removal, deadline t
 			return err
 		}
 		more := slices.ContainsFunc(stage, func(removal *record.Removal) bool { return !slices.Contains(last, removal) })
-		if err := r.stageWithFamily(ctx, stage, r.JustRead, more); err != nil {
+		if err := r.stageWithDependents(ctx, stage, r.JustRead, more); err != nil {
 			return err
 		}
 		if err := r.awaitAftermath(ctx, stage, slices.Concat(stages[i+1:]...)); err != nil {
@@ -101,27 +101,27 @@ func (r *Remover) read(ctx context.Context, removals []*record.Removal) (err err
 	return err
 }
 
-// stageWithFamily is like [Remover.stage], and also waits for the objects that custom resources owned. The
+// stageWithDependents is like [Remover.stage], and also waits for the objects that custom resources owned. The
 // stage stays in the record until then, so that the next run waits again.
-func (r Remover) stageWithFamily(ctx context.Context, stage []*record.Removal, live observe.LiveObjects, more bool) error {
-	f := r.readFamily(ctx, stage)
-	if !f.hasHeirs() {
-		return r.stage(ctx, stage, live, more, f.gone)
+func (r Remover) stageWithDependents(ctx context.Context, stage []*record.Removal, live observe.LiveObjects, more bool) error {
+	deps := r.readDependents(ctx, stage)
+	if !deps.hasDependents() {
+		return r.stage(ctx, stage, live, more, deps.gone)
 	}
 	gone := r.gone
 	r.gone = func(removal *record.Removal) {
-		if !f.heads[removal.Item.ID] {
+		if !deps.owners[removal.Item.ID] {
 			gone(removal)
 		}
 	}
-	if err := r.stage(ctx, stage, live, more, f.gone); err != nil {
+	if err := r.stage(ctx, stage, live, more, deps.gone); err != nil {
 		return err
 	}
-	if err := r.awaitFamily(ctx, f); err != nil {
+	if err := r.awaitDependents(ctx, deps); err != nil {
 		return err
 	}
 	for _, removal := range stage {
-		if f.heads[removal.Item.ID] {
+		if deps.owners[removal.Item.ID] {
 			gone(removal)
 		}
 	}
@@ -151,11 +151,11 @@ func (r *Remover) stage(ctx context.Context, stage []*record.Removal, live obser
 			if r.Guard.Keeps(removal) {
 				return r.release(groupCtx, removal, obj)
 			}
-			dependents := cluster.Background
+			propagation := cluster.Background
 			if more && object.ControlsPods(removal.Item.ID.GroupKind()) {
-				dependents = cluster.Foreground
+				propagation = cluster.Foreground
 			}
-			leaving, err := r.remove(groupCtx, removal, obj, dependents)
+			leaving, err := r.remove(groupCtx, removal, obj, propagation)
 			mu.Lock()
 			defer mu.Unlock()
 			if leaving != nil {
@@ -203,7 +203,7 @@ type terminatingObject struct {
 
 // remove requests the deletion of one object. It returns nil if there is no need to wait.
 func (r *Remover) remove(
-	ctx context.Context, removal *record.Removal, live *unstructured.Unstructured, dependents cluster.Propagation,
+	ctx context.Context, removal *record.Removal, live *unstructured.Unstructured, propagation cluster.Propagation,
 ) (*terminatingObject, error) {
 	id := removal.Item.ID
 	if object.BringsTypes(id) || id.GroupKind() == object.NamespaceKind {
@@ -217,7 +217,7 @@ func (r *Remover) remove(
 	if err != nil {
 		return nil, r.Access.ConnectionError(err)
 	}
-	err = r.DeleteSparing(ctx, served, live, r.deadline, func() error { return r.delete(ctx, served, live, dependents) })
+	err = r.DeleteSparing(ctx, served, live, r.deadline, func() error { return r.delete(ctx, served, live, propagation) })
 	_, explained := errors.AsType[*fault.ObjectError](err)
 	switch reason := cluster.ReasonOf(err); {
 	case cluster.IsUnnamed(err) && id.GroupKind() != object.StatefulSetKind:
@@ -242,11 +242,11 @@ func (r *Remover) remove(
 	}
 }
 
-func (r *Remover) delete(ctx context.Context, served object.Type, live *unstructured.Unstructured, dependents cluster.Propagation) error {
+func (r *Remover) delete(ctx context.Context, served object.Type, live *unstructured.Unstructured, propagation cluster.Propagation) error {
 	ctx, cancel := context.WithDeadline(ctx, r.deadline)
 	defer cancel()
 	_, err := cluster.Eventually(ctx, func() (struct{}, error) {
-		return struct{}{}, observe.DeleteOwned(ctx, r.Access, served, live, r.Owner, dependents)
+		return struct{}{}, observe.DeleteOwned(ctx, r.Access, served, live, r.Owner, propagation)
 	}, cluster.Webhook, cluster.Transient)
 	return err
 }

@@ -56,7 +56,7 @@ func TestAPlanGivesUpOnATriedPod(t *testing.T) {
 	var limited atomic.Bool
 	r.troubled(s, http.MethodPost, "pods", func(req *http.Request) error {
 		deadline, has := req.Context().Deadline()
-		limited.Store(has && time.Until(deadline) <= s.engine.Access().Silence)
+		limited.Store(has && time.Until(deadline) <= s.engine.Access().ReadTimeout)
 		return http.ErrHandlerTimeout
 	})
 	r.compare([]string(nil), podReasons(s.mustPlan().Checked.Warnings))

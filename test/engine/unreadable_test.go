@@ -75,7 +75,7 @@ func (c *converter) manifests(operator string, size int) string {
 func TestAnUnreadableTypeDoesNotBlockItsRepair(t *testing.T) {
 	t.Parallel()
 	r := newRigInOwnCluster(t)
-	r.engine.Access().Silence = 2 * time.Second
+	r.engine.Access().ReadTimeout = 2 * time.Second
 	t.Run("an aggregated API server is down", func(t *testing.T) { r.in(t).repairAggregatedAPI() })
 	t.Run("a conversion webhook is down", func(t *testing.T) { r.in(t).repairConversion() })
 }

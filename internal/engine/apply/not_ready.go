@@ -41,7 +41,7 @@ func (r *rollout) stillUnready(ctx context.Context) []*wait.Target {
 		items[i] = record.ItemOf(t.Change.Want)
 		items[i].UID, items[i].Shared = t.UID, t.Change.IsOthers()
 	}
-	ctx, cancel := context.WithTimeout(ctx, r.access.Silence)
+	ctx, cancel := context.WithTimeout(ctx, r.access.ReadTimeout)
 	defer cancel()
 	live, _, _ := observe.ListAvailable(ctx, r.access, r.waiter.Owner, items, observe.LeaveOut)
 	var unready []*wait.Target

@@ -51,7 +51,7 @@ func (r *Remover) readDependents(ctx context.Context, stage []*record.Removal) *
 	if len(deps.owners) == 0 {
 		return deps
 	}
-	ctx, cancel := context.WithTimeout(ctx, r.Access.Silence)
+	ctx, cancel := context.WithTimeout(ctx, r.Access.ReadTimeout)
 	defer cancel()
 	all, _ := r.Access.ProviderCluster().Catalog.DeletableTypes(ctx, func(gv schema.GroupVersion) bool { return namespaces[gv.Group] != nil })
 	for _, served := range all {

@@ -31,7 +31,7 @@ func (w *Writer) get(ctx context.Context, change *decide.Change) (*unstructured.
 		return w.Access.Get(ctx, change.Type, change.ID)
 	}
 	live, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (live *unstructured.Unstructured, err error) {
-		err = observe.Within(ctx, w.Access, change.Type.GVK, w.Access.Silence, func(ctx context.Context) error {
+		err = observe.Within(ctx, w.Access, change.Type.GVK, w.Access.ReadTimeout, func(ctx context.Context) error {
 			live, err = w.Access.Get(ctx, change.Type, change.ID)
 			return err
 		})

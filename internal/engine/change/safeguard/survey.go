@@ -104,7 +104,7 @@ func (g Safeguard) acquire(ctx context.Context) (_ context.Context, done func())
 	if !g.bestEffort {
 		return ctx, func() { <-g.requests }
 	}
-	ctx, cancel := context.WithTimeout(ctx, g.access.Silence)
+	ctx, cancel := context.WithTimeout(ctx, g.access.ReadTimeout)
 	return ctx, func() { cancel(); <-g.requests }
 }
 

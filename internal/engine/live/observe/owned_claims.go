@@ -30,7 +30,7 @@ func HasData(ctx context.Context, s *session.Access, claims *cluster.ClaimLists,
 // AddOwnedClaims gives the snapshots of custom resources their claims, and drops those that own none. It lists
 // the claims of each namespace once.
 func AddOwnedClaims(ctx context.Context, s *session.Access, dataOwners map[string]loss.Snapshot) error {
-	claims := cluster.ClaimLists{Patience: s.Silence}
+	claims := cluster.ClaimLists{Patience: s.ReadTimeout}
 	for key, snapshot := range dataOwners {
 		if !loss.IsCustom(snapshot.ID.GroupKind()) {
 			continue

@@ -23,7 +23,7 @@ func PresentData(ctx context.Context, s *session.Access, id component.Identity, 
 	if s.Cluster == nil || prior.Private.Release != nil || len(dataItems(rec)) == 0 {
 		return known
 	}
-	ctx, cancel := context.WithTimeout(ctx, s.Silence)
+	ctx, cancel := context.WithTimeout(ctx, s.ReadTimeout)
 	defer cancel()
 	here, err := record.Find(ctx, s, id)
 	if err != nil || prior.Private.IsElsewhere(here.ClusterID) {

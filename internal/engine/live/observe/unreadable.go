@@ -76,9 +76,9 @@ const silenceLasts = time.Minute
 // Promptly makes a read, and gives up early if its type is a custom one that does not answer.
 func Promptly(ctx context.Context, s *session.Access, gvk schema.GroupVersionKind, read func(context.Context) error) error {
 	if at, silent := s.Known.Silent.Load(gvk); silent && s.Now().Sub(at) < silenceLasts {
-		return silence(s.Silence)
+		return silence(s.ReadTimeout)
 	}
-	return Within(ctx, s, gvk, s.Silence, read)
+	return Within(ctx, s, gvk, s.ReadTimeout, read)
 }
 
 // Within makes requests for a type. For a custom type it ends them after a time limit, with

@@ -137,7 +137,7 @@ type survey struct {
 func (v *survey) read(ctx context.Context, s *session.Access, version string, changes []transition) error {
 	served := crd.DefinedTypes([]object.Manifest{{Object: v.Live}})[crd.DefinedKind(v.Live).WithVersion(version)]
 	examine := func(obj *unstructured.Unstructured) { v.examine(ctx, obj, changes) }
-	complete, err := cluster.Visit(ctx, s.ProviderCluster(), served, Limit, s.Silence, examine)
+	complete, err := cluster.Visit(ctx, s.ProviderCluster(), served, Limit, s.ReadTimeout, examine)
 	mayLose, reason := slices.ContainsFunc(changes, func(t transition) bool { return t.mayLose }), cluster.ReasonOf(err)
 	if ctx.Err() != nil || mayLose && !v.OnlyWarns && (reason == cluster.Unreachable || reason == cluster.Unauthorized) {
 		return s.ConnectionError(cmp.Or(err, context.Cause(ctx)))

@@ -99,7 +99,7 @@ func newPodOf(p preview.Preview, change *decide.Change) *corev1.Pod {
 
 // ask sends the requests of all trials. It does not wait long, because webhooks for pods can be slow or down.
 func (c *podChecker) ask(ctx context.Context, trials []*podTrial) {
-	ctx, cancel := context.WithTimeout(ctx, c.owners.Access.Silence)
+	ctx, cancel := context.WithTimeout(ctx, c.owners.Access.ReadTimeout)
 	defer cancel()
 	var group errgroup.Group
 	group.SetLimit(c.owners.Access.Options.Workers)

@@ -23,9 +23,9 @@ type Timing struct {
 	ApplyGrace time.Duration
 	// OperatorGrace is how long an apply waits for the first condition of a new custom resource.
 	OperatorGrace time.Duration
-	// Silence is how long the objects of a custom type may take to be read. After that, the type counts
+	// ReadTimeout is how long the objects of a custom type may take to be read. After that, the type counts
 	// as unreadable. A plan waits as long for the answers about new pods.
-	Silence time.Duration
+	ReadTimeout time.Duration
 }
 
 // LeasePace says how a Lease is kept: it expires Duration after its last renewal, the holder renews
@@ -38,7 +38,7 @@ var defaultTiming = Timing{
 	Outage:       2 * time.Minute,  // The restart of an API server takes about a minute.
 	TypesGrace:   30 * time.Second, // Some operators create their types after they are ready.
 	WebhookGrace: 2 * time.Minute,  // This covers the restart of a webhook's pods.
-	Silence:      10 * time.Second, // The API server itself waits 30 seconds for a conversion webhook.
+	ReadTimeout:  10 * time.Second, // The API server itself waits 30 seconds for a conversion webhook.
 
 	RecheckGrace:  45 * time.Second, // The controller of quotas pauses for up to 30 seconds.
 	ApplyGrace:    2 * time.Second,

@@ -12,19 +12,19 @@ import (
 
 // doubt returns what components whose objects cannot be guessed may do to those of a plan; nil for nothing.
 // It names no changed object, because a mere possibility excuses no error.
-func (s *seer) doubt(ctx context.Context, t trial) *notice.Influence {
-	unknown := slices.DeleteFunc(slices.Clone(t.future.Outlook), func(e forecast.Effect) bool { return !e.Unknown })
-	if len(unknown) == 0 || s.of.Baseline.IsOffline() {
+func (pc *peerCheck) doubt(ctx context.Context, t trial) *notice.Influence {
+	unknown := slices.DeleteFunc(slices.Clone(t.future.Effects), func(e forecast.Effect) bool { return !e.Unknown })
+	if len(unknown) == 0 || pc.of.Baseline.IsOffline() {
 		return nil
 	}
 	var causes []notice.Cause
-	apis := s.decisiveAPIs(ctx)
+	apis := pc.decisiveAPIs(ctx)
 	for _, effect := range unknown {
 		for _, api := range apis {
 			causes = append(causes, notice.Cause{What: api, Component: effect.Component, Does: "may install"})
 		}
-		for _, query := range s.queries {
-			if s.mayChange(query, effect) {
+		for _, query := range pc.queries {
+			if pc.mayChange(query, effect) {
 				causes = append(causes, notice.Cause{What: forecast.IDOf(query).String(), Component: effect.Component, Does: "may write"})
 			}
 		}
@@ -36,11 +36,11 @@ func (s *seer) doubt(ctx context.Context, t trial) *notice.Influence {
 }
 
 // decisiveAPIs returns the API versions that a create asks for in vain, if it renders differently with them.
-func (s *seer) decisiveAPIs(ctx context.Context) []string {
-	if !s.of.Baseline.IsCreate() {
+func (pc *peerCheck) decisiveAPIs(ctx context.Context) []string {
+	if !pc.of.Baseline.IsCreate() {
 		return nil
 	}
-	t, apis := s.installableAPIs(ctx)
+	t, apis := pc.installableAPIs(ctx)
 	if len(apis) == 0 || t.influence(ctx, apis...) == nil {
 		return nil
 	}
@@ -48,8 +48,8 @@ func (s *seer) decisiveAPIs(ctx context.Context) []string {
 }
 
 // mayChange reports whether a component with unknown objects can change the answer to a lookup.
-func (s *seer) mayChange(query lookup.Query, unknown forecast.Effect) bool {
-	id, rendered := forecast.IDOf(query), s.of.Desired.Rendered
+func (pc *peerCheck) mayChange(query lookup.Query, unknown forecast.Effect) bool {
+	id, rendered := forecast.IDOf(query), pc.of.Desired.Rendered
 	if slices.ContainsFunc(rendered.Wants, func(own *component.Want) bool { return own.ID == id }) {
 		return false
 	}

@@ -58,22 +58,22 @@ func (pl Planner) explainLack(ctx context.Context, v preview.Preview, options Op
 	if err != nil {
 		return failure
 	}
-	s := newSeer(pl, &Plan{Preview: v, input: input})
-	present := s.trial(nil)
+	pc := newPeerCheck(pl, &Plan{Preview: v, input: input})
+	present := pc.trial(nil)
 	_, _ = present.render(ctx) // Only its questions matter.
 	if !present.future.LookedUp && !desired.AsksForCustomAPIs(present.future.Asked) {
 		return failure
 	}
-	s.asked = present.future.Asked
+	pc.asked = present.future.Asked
 	if !options.Apply && !mayAppear {
 		awaitPeers(ctx, pl.Peers, v)
 	}
 	announced := pl.Peers.Forecast.Others(v.Component.Identity().Key())
 	// A component that has finished since the failure has left the forecast.
 	if served, changed := rediscover(ctx, pl.Access, v.Capabilities); changed {
-		s.of.Release.Capabilities = desired.VisibleCapabilities(v.Component, served)
+		pc.of.Release.Capabilities = desired.VisibleCapabilities(v.Component, served)
 	}
-	t := s.trial(forecast.OutlookOf(ctx, announced...))
+	t := pc.trial(forecast.EffectsOf(ctx, announced...))
 	_, remaining := t.render(ctx)
 	mayHelp := t.future.FoundNew || len(t.future.Matches) > 0 && !isSame(remaining, failure)
 	needsProof := isReplacement(v.Baseline, options)
@@ -116,9 +116,9 @@ func (t trial) peersMayBring(apis []string, missed []lookup.Query) bool {
 		return q.Namespace != c.ObjectNamespace() || !strings.HasPrefix(q.Name+"-", c.ReleaseName()+"-")
 	}
 	if len(apis) > 0 || slices.ContainsFunc(missed, isForeign) {
-		return t.future.Outlook.IsGuessed()
+		return t.future.Effects.IsGuessed()
 	}
-	return slices.ContainsFunc(t.future.Outlook, func(e forecast.Effect) bool { return e.Unknown })
+	return slices.ContainsFunc(t.future.Effects, func(e forecast.Effect) bool { return e.Unknown })
 }
 
 // lackingAPIs returns the API versions with which the templates get past a failure.

@@ -43,10 +43,10 @@ func (pl Planner) amongPeers(ctx context.Context, p *Plan, options Options, refu
 	switch base := p.Preview.Baseline; {
 	case base.IsOffline() && !base.IsCreate(): // Its objects are unknown in any case.
 	case p.rendersAtApply(options):
-		p.Deferral = newSeer(pl, p).requestedDeferral(ctx)
+		p.Deferral = newPeerCheck(pl, p).requestedDeferral(ctx)
 	case !pl.Peers.Pace.IsApplying():
 		// A repeated plan must not have fewer known values than the first one. So only the cluster counts for it.
-		pl.foresee(ctx, p, options)
+		pl.checkPeers(ctx, p, options)
 	}
 	if p.Deferral != nil && !p.Deferral.onlyAdds && !isReplacement(p.Preview.Baseline, options) {
 		return p, nil
@@ -68,47 +68,47 @@ func isOfObjects(err error) bool {
 	})
 }
 
-// foresee defers a plan that would not survive the applies of other components. If these only change the plan after
+// checkPeers defers a plan that would not survive the applies of other components. If these only change the plan after
 // it, it adds a warning.
-func (pl Planner) foresee(ctx context.Context, p *Plan, options Options) {
-	s := newSeer(pl, p)
+func (pl Planner) checkPeers(ctx context.Context, p *Plan, options Options) {
+	pc := newPeerCheck(pl, p)
 	// The refresh has fixed the capabilities of an update, and Terraform does not repeat an empty plan.
 	repeated, creates := !p.NothingToDo || !options.SameArguments, p.Preview.Baseline.IsCreate()
-	looksUpAgain, discoversAgain := repeated && len(s.queries) > 0, creates && desired.AsksForCustomAPIs(s.asked)
+	looksUpAgain, discoversAgain := repeated && len(pc.queries) > 0, creates && desired.AsksForCustomAPIs(pc.asked)
 	exposed := looksUpAgain || discoversAgain
 	if exposed {
 		awaitPeers(ctx, pl.Peers, p.Preview)
 	}
-	announced := pl.Peers.Forecast.Watch(p.Preview.Component.Identity().Key(), s.warn)
-	t, found := s.try(ctx, announced, true)
+	announced := pl.Peers.Forecast.Watch(p.Preview.Component.Identity().Key(), pc.warn)
+	t, found := pc.try(ctx, announced, true)
 	if found != nil {
-		s.told.Store(true)
+		pc.told.Store(true)
 	}
 	if found != nil && (!exposed || !creates && t.changesAPIs()) {
 		p.Checked.Warnings = append(p.Checked.Warnings, found.SecondApply(p.Preview.Component))
 	}
 	if exposed {
-		p.Deferral = s.deferral(ctx, announced, t, found)
+		p.Deferral = pc.deferral(ctx, announced, t, found)
 	}
 	if creates && found == nil && p.Deferral == nil {
-		p.Checked.Warnings = append(p.Checked.Warnings, s.warnOfUnservedAPIs(ctx)...)
+		p.Checked.Warnings = append(p.Checked.Warnings, pc.warnOfUnservedAPIs(ctx)...)
 	}
 }
 
-// deferral returns nil if the second plan will repeat the first. t and found are the results of [seer.try].
-func (s *seer) deferral(ctx context.Context, announced []forecast.Announcement, t trial, found *notice.Influence) *Deferral {
-	if found != nil && !s.of.Baseline.IsCreate() && t.changesAPIs() {
-		t, found = s.try(ctx, announced, false)
+// deferral returns nil if the second plan will repeat the first. t and found are the results of [peerCheck.try].
+func (pc *peerCheck) deferral(ctx context.Context, announced []forecast.Announcement, t trial, found *notice.Influence) *Deferral {
+	if found != nil && !pc.of.Baseline.IsCreate() && t.changesAPIs() {
+		t, found = pc.try(ctx, announced, false)
 	}
 	if found == nil && len(announced) > 0 {
-		found = s.doubt(ctx, t)
+		found = pc.doubt(ctx, t)
 	}
-	if found == nil || s.isRepeated(ctx) {
+	if found == nil || pc.isRepeated(ctx) {
 		return nil
 	}
-	s.told.Store(true)
-	d := &Deferral{Warning: found.Unknown(s.of.Component), Influenced: true, onlyAdds: t.onlyAdds(found)}
-	if !s.planner.Access.Options.SkipChecks.Has(component.CheckEstimate) {
+	pc.told.Store(true)
+	d := &Deferral{Warning: found.Unknown(pc.of.Component), Influenced: true, onlyAdds: t.onlyAdds(found)}
+	if !pc.planner.Access.Options.SkipChecks.Has(component.CheckEstimate) {
 		d.Estimate = t.estimate(ctx)
 	}
 	return d
@@ -118,16 +118,16 @@ func (s *seer) deferral(ctx context.Context, announced []forecast.Announcement, 
 func awaitPeers(ctx context.Context, peers *session.Peers, v preview.Preview) {
 	peers.Moves.EndPlan(v.Baseline.Owner.ID)
 	peers.Moves.AwaitPlans(ctx)
-	peers.Pace.AwaitLull(ctx)
+	peers.Pace.WaitIdle(ctx)
 }
 
 // isRepeated reports whether Terraform repeats a plan, given that the plan of another component has ended.
-func (s *seer) isRepeated(ctx context.Context) bool {
-	return s.planner.Access.Cluster != nil && s.planner.Peers.Pace.AppliesWithin(ctx, s.planner.Access.ApplyGrace)
+func (pc *peerCheck) isRepeated(ctx context.Context) bool {
+	return pc.planner.Access.Cluster != nil && pc.planner.Peers.Pace.AppliesWithin(ctx, pc.planner.Access.ApplyGrace)
 }
 
-// seer finds out what other components do to the objects of a plan. It is safe for concurrent use.
-type seer struct {
+// peerCheck finds out what other components do to the objects of a plan. It is safe for concurrent use.
+type peerCheck struct {
 	planner   Planner
 	of        preview.Preview
 	queries   []lookup.Query
@@ -138,32 +138,36 @@ type seer struct {
 	told     atomic.Bool
 }
 
-func newSeer(pl Planner, p *Plan) *seer {
+func newPeerCheck(pl Planner, p *Plan) *peerCheck {
 	input, queries, asked := p.input, p.queries, p.asked
 	if rendered := p.Preview.Desired.Rendered; rendered != nil {
 		input, queries, asked = rendered.Input, rendered.Queries, rendered.Asked
 	}
-	return &seer{planner: pl, of: p.Preview, queries: queries, asked: asked, questions: desired.QuestionsOf(input), repeated: !p.NothingToDo}
+	return &peerCheck{
+		planner: pl, of: p.Preview, queries: queries, asked: asked, questions: desired.QuestionsOf(input), repeated: !p.NothingToDo,
+	}
 }
 
 // asksCluster reports whether other components can change an answer that the templates have got.
-func (s *seer) asksCluster() bool { return len(s.queries) > 0 || desired.AsksForCustomAPIs(s.asked) }
+func (pc *peerCheck) asksCluster() bool {
+	return len(pc.queries) > 0 || desired.AsksForCustomAPIs(pc.asked)
+}
 
 // try returns the influence of announcements; nil for none. It only renders if templates ask for something in them.
-func (s *seer) try(ctx context.Context, announced []forecast.Announcement, withAPIs bool) (trial, *notice.Influence) {
-	if len(announced) == 0 || !s.asksCluster() {
+func (pc *peerCheck) try(ctx context.Context, announced []forecast.Announcement, withAPIs bool) (trial, *notice.Influence) {
+	if len(announced) == 0 || !pc.asksCluster() {
 		return trial{}, nil
 	}
-	t := s.trial(forecast.OutlookOf(ctx, announced...))
+	t := pc.trial(forecast.EffectsOf(ctx, announced...))
 	if !withAPIs {
 		t.apis, t.lost = nil, nil
 	}
-	if !t.changesAPIs() && !t.concerns(s.queries) {
+	if !t.changesAPIs() && !t.concerns(pc.queries) {
 		return t, nil
 	}
 	if t.of.Desired.Rendered == nil { // The shortcut has not rendered them.
 		var err error
-		t.of.Desired, err = buildWithOwnCRDs(ctx, s.planner.Renderer, t.of.Request())
+		t.of.Desired, err = buildWithOwnCRDs(ctx, pc.planner.Renderer, t.of.Request())
 		if err != nil {
 			return t, nil
 		}
@@ -172,16 +176,16 @@ func (s *seer) try(ctx context.Context, announced []forecast.Announcement, withA
 }
 
 // warn is the [forecast.Watcher] of a plan.
-func (s *seer) warn(ctx context.Context, later forecast.Announcement) []fault.Warning {
-	if s.told.Load() {
+func (pc *peerCheck) warn(ctx context.Context, later forecast.Announcement) []fault.Warning {
+	if pc.told.Load() {
 		return nil
 	}
-	t, found := s.try(ctx, []forecast.Announcement{later}, true)
+	t, found := pc.try(ctx, []forecast.Announcement{later}, true)
 	switch {
-	case found == nil || s.told.Swap(true):
+	case found == nil || pc.told.Swap(true):
 		return nil
-	case s.of.Baseline.IsCreate() || s.repeated && t.concerns(s.queries):
-		return []fault.Warning{found.TooLate(s.of.Component)}
+	case pc.of.Baseline.IsCreate() || pc.repeated && t.concerns(pc.queries):
+		return []fault.Warning{found.TooLate(pc.of.Component)}
 	}
-	return []fault.Warning{found.SecondApply(s.of.Component)}
+	return []fault.Warning{found.SecondApply(pc.of.Component)}
 }

@@ -20,28 +20,28 @@ func (p *Plan) rendersAtApply(options Options) bool {
 
 // requestedDeferral returns the deferral for [component.Handling.RenderAtApply]. It waits for no other plan. The
 // components that are planned already improve its estimate.
-func (s *seer) requestedDeferral(ctx context.Context) *Deferral {
-	c, peers := s.of.Component, s.planner.Peers
+func (pc *peerCheck) requestedDeferral(ctx context.Context) *Deferral {
+	c, peers := pc.of.Component, pc.planner.Peers
 	var announced []forecast.Announcement
 	if !peers.Pace.IsApplying() {
 		announced = peers.Forecast.Watch(c.Identity().Key(), func(ctx context.Context, later forecast.Announcement) []fault.Warning {
-			return s.warnOfUnknown(ctx, later, false)
+			return pc.warnOfUnknown(ctx, later, false)
 		})
 	}
-	t, found := s.try(ctx, announced, true)
+	t, found := pc.try(ctx, announced, true)
 	d := &Deferral{Warning: notice.RenderedAtApply(c, found), Influenced: found != nil, onlyAdds: true}
 	if d.Influenced {
-		s.told.Store(true)
+		pc.told.Store(true)
 		// The repeated plan of an update has the kinds of the refresh, so new kinds end none of its problems.
-		keepsKinds := !s.of.Baseline.IsCreate() && t.changesAPIs()
+		keepsKinds := !pc.of.Baseline.IsCreate() && t.changesAPIs()
 		d.onlyAdds = keepsKinds || t.onlyAdds(found)
 	}
 	switch {
-	case s.planner.Access.Options.SkipChecks.Has(component.CheckEstimate):
+	case pc.planner.Access.Options.SkipChecks.Has(component.CheckEstimate):
 	case d.Influenced:
 		d.Estimate = t.estimate(ctx)
 	default:
-		d.Estimate = estimateOf(s.of)
+		d.Estimate = estimateOf(pc.of)
 	}
 	return d
 }

@@ -26,14 +26,14 @@ type trial struct {
 }
 
 // trial returns a trial with the effects of other components.
-func (s *seer) trial(outlook forecast.Outlook) trial {
+func (pc *peerCheck) trial(effects forecast.Effects) trial {
 	t := trial{
-		planner: s.planner, of: s.of, questions: s.questions, future: &desired.Future{Outlook: outlook, Asked: s.asked},
-		apis: map[string]string{}, lost: outlook.LostAPIs(s.of.Capabilities.APIVersions),
+		planner: pc.planner, of: pc.of, questions: pc.questions, future: &desired.Future{Effects: effects, Asked: pc.asked},
+		apis: map[string]string{}, lost: effects.LostAPIs(pc.of.Capabilities.APIVersions),
 	}
-	t.planner.Renderer = s.planner.Renderer.In(t.future)
+	t.planner.Renderer = pc.planner.Renderer.In(t.future)
 	t.addNewAPIs()
-	maps.DeleteFunc(t.lost, func(api, _ string) bool { return slices.Contains(s.of.Component.APIVersions, api) })
+	maps.DeleteFunc(t.lost, func(api, _ string) bool { return slices.Contains(pc.of.Component.APIVersions, api) })
 	return t
 }
 
@@ -43,7 +43,7 @@ func (t trial) addNewAPIs() bool {
 		return false
 	}
 	known, served := len(t.apis), t.of.Release.Capabilities.APIVersions
-	for api, by := range t.future.Outlook.APIs(t.questions.Unserved(t.future.Asked, served)) {
+	for api, by := range t.future.Effects.APIs(t.questions.Unserved(t.future.Asked, served)) {
 		if !slices.Contains(served, api) {
 			t.apis[api] = by
 		}
@@ -92,7 +92,7 @@ const maxRounds = 8
 
 // concerns reports whether the other components change the answer to one of the queries.
 func (t trial) concerns(queries []lookup.Query) bool {
-	return slices.ContainsFunc(queries, func(q lookup.Query) bool { return len(t.future.Outlook.Matches(q)) > 0 })
+	return slices.ContainsFunc(queries, func(q lookup.Query) bool { return len(t.future.Effects.Matches(q)) > 0 })
 }
 
 // influence returns what the other components do to the objects; nil for nothing.

@@ -33,7 +33,7 @@ func (pl Planner) AnnounceGuess(ctx context.Context, u Unplanned) (warnings []fa
 		return nil
 	}
 	key := u.Component.Identity().Key()
-	guessed := lazily(func(ctx context.Context) *seer { return seerOfGuess(ctx, pl, u) })
+	guessed := lazily(func(ctx context.Context) *peerCheck { return peerCheckOfGuess(ctx, pl, u) })
 	if u.Warns {
 		watcher := func(ctx context.Context, other forecast.Announcement) []fault.Warning {
 			return guessed(ctx).warnOfUnknown(ctx, other, u.Prior != nil && !u.Component.RenderAtApply)
@@ -81,8 +81,8 @@ func lazily[T any](compute func(context.Context) T) func(context.Context) T {
 	}
 }
 
-// seerOfGuess returns a seer for an installation of the component; nil if its source cannot be read.
-func seerOfGuess(ctx context.Context, pl Planner, u Unplanned) *seer {
+// peerCheckOfGuess returns a check for an installation of the component; nil if its source cannot be read.
+func peerCheckOfGuess(ctx context.Context, pl Planner, u Unplanned) *peerCheck {
 	if u.Guess == nil {
 		return nil
 	}
@@ -99,7 +99,7 @@ func seerOfGuess(ctx context.Context, pl Planner, u Unplanned) *seer {
 			v.Desired = set
 		}
 	}
-	return newSeer(pl, &Plan{Preview: v, input: input})
+	return newPeerCheck(pl, &Plan{Preview: v, input: input})
 }
 
 // unrenderedGuess leaves out the values that do not exist yet.
@@ -119,30 +119,30 @@ func unrenderedGuess(ctx context.Context, pl Planner, u Unplanned) (v preview.Pr
 	return pl.unrendered(ctx, desired.Request{Component: c, Baseline: record.NewBaseline(record.Found{}, nil), Inputs: in}, nil)
 }
 
-// likelyRendering returns the objects after the announced changes; nil if the seer is nil, or the rendering fails.
-func (s *seer) likelyRendering(ctx context.Context, announced []forecast.Announcement) *desired.Rendered {
-	if s == nil {
+// likelyRendering returns the objects after the announced changes; nil if the check is nil, or the rendering fails.
+func (pc *peerCheck) likelyRendering(ctx context.Context, announced []forecast.Announcement) *desired.Rendered {
+	if pc == nil {
 		return nil
 	}
-	if rendered := s.of.Desired.Rendered; rendered != nil && !s.asksCluster() {
+	if rendered := pc.of.Desired.Rendered; rendered != nil && !pc.asksCluster() {
 		return rendered
 	}
-	set, _ := s.trial(forecast.OutlookOf(ctx, announced...)).render(ctx)
+	set, _ := pc.trial(forecast.EffectsOf(ctx, announced...)).render(ctx)
 	return set.Rendered
 }
 
 // warnOfUnknown is the [forecast.Watcher] of a plan with unknown objects. keepsKinds means that its apply sees the kinds
-// of the refresh. The seer may be nil.
-func (s *seer) warnOfUnknown(ctx context.Context, other forecast.Announcement, keepsKinds bool) []fault.Warning {
-	if s == nil || s.told.Load() {
+// of the refresh. The check may be nil.
+func (pc *peerCheck) warnOfUnknown(ctx context.Context, other forecast.Announcement, keepsKinds bool) []fault.Warning {
+	if pc == nil || pc.told.Load() {
 		return nil
 	}
-	t, found := s.try(ctx, []forecast.Announcement{other}, true)
+	t, found := pc.try(ctx, []forecast.Announcement{other}, true)
 	switch {
-	case found == nil || s.told.Swap(true):
+	case found == nil || pc.told.Swap(true):
 		return nil
 	case keepsKinds && t.changesAPIs():
-		return []fault.Warning{found.SecondApply(s.of.Component)}
+		return []fault.Warning{found.SecondApply(pc.of.Component)}
 	}
-	return []fault.Warning{found.NeedsOrder(s.of.Component)}
+	return []fault.Warning{found.NeedsOrder(pc.of.Component)}
 }

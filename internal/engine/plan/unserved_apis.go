@@ -45,22 +45,22 @@ func fewest(apis []string, areEnough func([]string) bool) []string {
 
 // installableAPIs returns the unserved API versions that any resource of the run may install, and a trial for them.
 // Those of OpenShift come with the cluster, and a chart already sees those of its own CRDs.
-func (s *seer) installableAPIs(ctx context.Context) (trial, []string) {
+func (pc *peerCheck) installableAPIs(ctx context.Context) (trial, []string) {
 	var own []string
-	for _, want := range s.of.Desired.Rendered.Wants {
+	for _, want := range pc.of.Desired.Rendered.Wants {
 		own = append(own, crd.APIVersions(object.Manifest{Object: want.Object})...)
 	}
-	t := s.trial(nil)
+	t := pc.trial(nil)
 	t.of.Release.OnlyNamesShown = true
 	return t, t.unservedAPIs(ctx, func(api string) bool { return desired.IsOfOpenShift(api) || slices.Contains(own, api) })
 }
 
 // warnOfUnservedAPIs returns a warning if the exact plan of a create would not survive the installation of a kind.
-func (s *seer) warnOfUnservedAPIs(ctx context.Context) []fault.Warning {
-	if s.of.Component.APIVersions != nil || s.of.Baseline.IsOffline() || s.of.Planned.UnknownNames {
+func (pc *peerCheck) warnOfUnservedAPIs(ctx context.Context) []fault.Warning {
+	if pc.of.Component.APIVersions != nil || pc.of.Baseline.IsOffline() || pc.of.Planned.UnknownNames {
 		return nil
 	}
-	t, apis := s.installableAPIs(ctx)
+	t, apis := pc.installableAPIs(ctx)
 	with := func(apis ...string) *desired.Rendered {
 		if len(apis) == 0 {
 			return nil
@@ -79,7 +79,7 @@ func (s *seer) warnOfUnservedAPIs(ctx context.Context) []fault.Warning {
 	if all == nil {
 		return nil
 	}
-	objects := slices.Concat(s.of.Desired.Rendered.Differences(all))
+	objects := slices.Concat(pc.of.Desired.Rendered.Differences(all))
 	if len(objects) == 0 {
 		return nil
 	}
@@ -87,5 +87,5 @@ func (s *seer) warnOfUnservedAPIs(ctx context.Context) []fault.Warning {
 		some := with(fewer...)
 		return some != nil && len(slices.Concat(all.Differences(some))) == 0
 	})
-	return []fault.Warning{notice.UnservedAPIs(s.of.Component, apis, objects)}
+	return []fault.Warning{notice.UnservedAPIs(pc.of.Component, apis, objects)}
 }

@@ -13,7 +13,7 @@ import (
 // Future answers lookups as the cluster will after other components have been applied. It notes what
 // templates find, and serves one rendering at a time.
 type Future struct {
-	Outlook forecast.Outlook
+	Effects forecast.Effects
 	// Matches are the changes that templates have seen.
 	Matches []forecast.Match
 	// FoundNew means that they have asked for a new object by its name. The cluster fills in some of its
@@ -40,8 +40,8 @@ func (f *Future) over(ask lookup.Func) lookup.Func {
 		if err != nil {
 			return nil, err
 		}
-		answer := f.Outlook.Answer(q, present)
-		f.Matches = append(f.Matches, f.Outlook.Matches(q)...)
+		answer := f.Effects.Answer(q, present)
+		f.Matches = append(f.Matches, f.Effects.Matches(q)...)
 		f.FoundNew = f.FoundNew || q.Name != "" && present == nil && answer != nil
 		if q.Name == "" || answer == nil {
 			f.Missed = append(f.Missed, q)

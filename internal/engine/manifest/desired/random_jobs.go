@@ -14,7 +14,7 @@ import (
 
 // randomJobs returns the Jobs of a chart whose names depend on a generated value or on the clock.
 // With Helm, each upgrade creates such a Job again.
-func (s *settler) randomJobs(ctx context.Context, out *spec.Output) []object.ID {
+func (s *selfLookups) randomJobs(ctx context.Context, out *spec.Output) []object.ID {
 	var jobs []object.ID
 	for _, manifest := range out.Manifests {
 		if manifest.Hook == nil && manifest.ID().GroupKind() == object.JobKind {

@@ -53,8 +53,8 @@ func (r *Renderer) Render(
 			r.future.Asked = r.future.Asked.Union(more)
 		}
 	}
-	settler := &settler{in: watched, view: view, alone: release.Alone, owns: ownerOf(ctx, s, c, release)}
-	output, err := settler.render(ctx, release.Renewal)
+	self := &selfLookups{in: watched, view: view, alone: release.Alone, owns: ownerOf(ctx, s, c, release)}
+	output, err := self.render(ctx, release.Renewal)
 	err = inputs.ExplainAbsent(ctx, s, fault.SourceErrors(err))
 	if output == nil {
 		return nil, err
@@ -68,8 +68,8 @@ func (r *Renderer) Render(
 	rendered.FoundOwn, rendered.Missed = len(view.found(output, input.Release.Namespace)) > 0, view.missed()
 	rendered.foundClaims, rendered.Queries = view.claims(), view.queries(output, input.Release.Namespace)
 	rendered.addSecrets(output, in.AllWriteOnly)
-	rendered.enterSecrets(settler.secretFields(ctx, output), false)
-	rendered.randomJobs = settler.randomJobs(ctx, output)
+	rendered.enterSecrets(self.secretFields(ctx, output), false)
+	rendered.randomJobs = self.randomJobs(ctx, output)
 	rendered.Input, rendered.Calls, rendered.Asked, rendered.forCreate = input, journal.Calls(), asked, release.Creates
 	noteSecrets(s, rendered)
 	noteGenerated(s, rendered)

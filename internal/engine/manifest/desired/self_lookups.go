@@ -28,10 +28,10 @@ type Renewal struct {
 	Fields map[object.ID][]string
 }
 
-// settler renders a source in such a way that the next rendering, after the apply, returns the same
+// selfLookups renders a source in such a way that the next rendering, after the apply, returns the same
 // objects. Templates may look up objects of the component itself: a Secret with a password that
 // they generated before, or an object that they omit if it exists.
-type settler struct {
+type selfLookups struct {
 	in   sandbox.Input
 	view *clusterView
 	// alone means that templates find none of the objects of the component.
@@ -42,7 +42,7 @@ type settler struct {
 
 // render returns the objects as they are after the apply, including those that depend on new
 // values.
-func (s *settler) render(ctx context.Context, renewal *Renewal) (*spec.Output, error) {
+func (s *selfLookups) render(ctx context.Context, renewal *Renewal) (*spec.Output, error) {
 	if renewal != nil {
 		if err := s.renew(ctx, renewal); err != nil {
 			return nil, err
@@ -79,7 +79,7 @@ func (s *settler) render(ctx context.Context, renewal *Renewal) (*spec.Output, e
 
 // renderAlone renders like a new installation, for which no object of the component exists yet. known
 // is a rendering that finds them.
-func (s *settler) renderAlone(ctx context.Context, known *spec.Output) (*spec.Output, error) {
+func (s *selfLookups) renderAlone(ctx context.Context, known *spec.Output) (*spec.Output, error) {
 	s.view.hide(s.view.found(known, s.in.Release.Namespace))
 	defer s.view.hide(nil)
 	again := s.in
@@ -89,7 +89,7 @@ func (s *settler) renderAlone(ctx context.Context, known *spec.Output) (*spec.Ou
 
 // keepExisting adds the objects that templates omit because they exist. They are not written again,
 // unless their values are renewed.
-func (s *settler) keepExisting(ctx context.Context, out *spec.Output, renewal *Renewal) error {
+func (s *selfLookups) keepExisting(ctx context.Context, out *spec.Output, renewal *Renewal) error {
 	ids := s.view.unrendered(out, s.in.Release.Namespace, s.owns)
 	if len(ids) == 0 {
 		return nil
@@ -122,7 +122,7 @@ func (s *settler) keepExisting(ctx context.Context, out *spec.Output, renewal *R
 // renew generates new values. Templates that look up their own Secrets generate nothing if they find
 // them. So the source is rendered like a new installation first, and then finds its Secrets with
 // the new values.
-func (s *settler) renew(ctx context.Context, renewal *Renewal) error {
+func (s *selfLookups) renew(ctx context.Context, renewal *Renewal) error {
 	s.in.Generated = maps.Clone(s.in.Generated)
 	for _, id := range renewal.Values {
 		delete(s.in.Generated, id)
@@ -160,7 +160,7 @@ func (s *settler) renew(ctx context.Context, renewal *Renewal) error {
 
 // secretFields returns the JSON pointers to values that derive from secret generated values,
 // because they change with them. It also masks such values in the notes of a chart.
-func (s *settler) secretFields(ctx context.Context, out *spec.Output) map[object.ID][]string {
+func (s *selfLookups) secretFields(ctx context.Context, out *spec.Output) map[object.ID][]string {
 	times := generated.Times(out.Generated)
 	if s.in.Secrets.OnlyNamesShown || out.Independent || len(times) == len(out.Generated) {
 		return nil

@@ -18,7 +18,7 @@ import (
 // stays in the cluster until a refresh finds that no pod reads it, and the next apply deletes it. That alone
 // is no reason for an apply.
 //
-// A plan can only foresee that from the configuration. The apply also asks the pods, and postpones whatever
+// A plan can only predict that from the configuration. The apply also asks the pods, and postpones whatever
 // else they need.
 func (d *describer) postpone() {
 	d.Planned.Postponed = nil

@@ -10,9 +10,9 @@ import (
 
 // APIs returns the API versions that the components install, in Helm's notation, each with its component. An
 // APIService does not tell its kinds, so it counts for all of its kinds in asked.
-func (o Outlook) APIs(asked []string) map[string]string {
+func (e Effects) APIs(asked []string) map[string]string {
 	apis := map[string]string{}
-	for _, effect := range o {
+	for _, effect := range e {
 		for id, manifest := range effect.Objects {
 			if manifest == nil {
 				continue
@@ -37,14 +37,14 @@ func (o Outlook) APIs(asked []string) map[string]string {
 
 // LostAPIs returns the API versions that the components remove, each with its component. The version of a group
 // stays as long as one of its served kinds does.
-func (o Outlook) LostAPIs(served []string) map[string]string {
+func (e Effects) LostAPIs(served []string) map[string]string {
 	lost := map[string]string{}
-	for _, effect := range o {
+	for _, effect := range e {
 		for _, api := range crd.APIVersions(effect.FormerCRDs...) {
 			lost[api] = effect.Component
 		}
 	}
-	for api := range o.APIs(nil) {
+	for api := range e.APIs(nil) {
 		delete(lost, api)
 	}
 	for _, api := range served {

@@ -22,14 +22,14 @@ func TestLostAPIs(t *testing.T) {
 	writes := Effect{Component: "b", Objects: map[object.ID]*unstructured.Unstructured{object.IDOf(widgets): widgets}}
 	const version, kind = "g.example/v1", "g.example/v1/Widget"
 	for name, test := range map[string]struct {
-		outlook      Outlook
+		effects      Effects
 		served, want []string
 	}{
-		"the last kind takes its version along": {Outlook{removes}, []string{version, kind}, []string{version, kind}},
-		"another kind keeps the version":        {Outlook{removes}, []string{version, kind, version + "/Tool"}, []string{kind}},
-		"another component installs the CRD":    {Outlook{removes, writes}, []string{version, kind}, nil},
+		"the last kind takes its version along": {Effects{removes}, []string{version, kind}, []string{version, kind}},
+		"another kind keeps the version":        {Effects{removes}, []string{version, kind, version + "/Tool"}, []string{kind}},
+		"another component installs the CRD":    {Effects{removes, writes}, []string{version, kind}, nil},
 	} {
-		if diff := cmp.Diff(test.want, slices.Sorted(maps.Keys(test.outlook.LostAPIs(test.served)))); diff != "" {
+		if diff := cmp.Diff(test.want, slices.Sorted(maps.Keys(test.effects.LostAPIs(test.served)))); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}

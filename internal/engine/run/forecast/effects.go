@@ -14,20 +14,20 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Outlook is what other components will do to the cluster.
-type Outlook []Effect
+// Effects are what other components will do to the cluster.
+type Effects []Effect
 
-// OutlookOf returns the effects of announcements.
-func OutlookOf(ctx context.Context, announcements ...Announcement) (o Outlook) {
+// EffectsOf returns the effects of announcements.
+func EffectsOf(ctx context.Context, announcements ...Announcement) (e Effects) {
 	for _, announced := range announcements {
-		o = append(o, announced(ctx))
+		e = append(e, announced(ctx))
 	}
-	return o
+	return e
 }
 
-// IsGuessed reports whether the components may do more than the outlook says.
-func (o Outlook) IsGuessed() bool {
-	return slices.ContainsFunc(o, func(e Effect) bool { return e.Guessed })
+// IsGuessed reports whether the components may do more than their effects say.
+func (e Effects) IsGuessed() bool {
+	return slices.ContainsFunc(e, func(effect Effect) bool { return effect.Guessed })
 }
 
 // IDOf returns the object that a query asks for.
@@ -44,9 +44,9 @@ type Match struct {
 }
 
 // Matches returns the changes that concern a query.
-func (o Outlook) Matches(q lookup.Query) (matches []Match) {
+func (e Effects) Matches(q lookup.Query) (matches []Match) {
 	asked := IDOf(q)
-	for _, effect := range o {
+	for _, effect := range e {
 		for id, manifest := range effect.Objects {
 			if id.GroupKind() == asked.GroupKind() && (q.Name == "" || q.Name == id.Name) &&
 				(q.Namespace == "" || id.Namespace == "" || q.Namespace == id.Namespace) {
@@ -59,8 +59,8 @@ func (o Outlook) Matches(q lookup.Query) (matches []Match) {
 
 // Answer returns what a lookup will find, given what it finds at present. New objects lack the fields that the
 // cluster fills in.
-func (o Outlook) Answer(q lookup.Query, present map[string]any) map[string]any {
-	matches := o.Matches(q)
+func (e Effects) Answer(q lookup.Query, present map[string]any) map[string]any {
+	matches := e.Matches(q)
 	if q.Name != "" || len(matches) == 0 {
 		for _, match := range matches {
 			present = match.after(present)

@@ -8,10 +8,10 @@ import (
 )
 
 const (
-	// lull is the time in which Terraform starts the plans that have waited for a finished one.
-	lull = 100 * time.Millisecond
-	// lullLimit is how long a plan waits for the plans beside it.
-	lullLimit = 10 * time.Second
+	// debounce is the time in which Terraform starts the plans that have waited for a finished one.
+	debounce = 100 * time.Millisecond
+	// idleTimeout is how long a plan waits for the plans beside it.
+	idleTimeout = 10 * time.Second
 )
 
 // Pace tells how far Terraform has come with a run. The zero value is ready, and safe for concurrent use.
@@ -23,8 +23,8 @@ type Pace struct {
 	mu sync.Mutex
 	// busy counts the running plans, except those that wait for the others. events counts its changes.
 	busy, events int
-	// calm is closed at the next lull; nil if no plan waits for one.
-	calm chan struct{}
+	// idle is closed once no plan has run for the time of debounce; nil if no plan waits for that.
+	idle chan struct{}
 }
 
 // BeginPlan notes that Terraform has asked for a plan. Call end when it gets the answer.
@@ -38,38 +38,38 @@ func (p *Pace) count(plans int) {
 	defer p.mu.Unlock()
 	p.busy += plans
 	p.events++
-	if p.busy > 0 || p.calm == nil {
+	if p.busy > 0 || p.idle == nil {
 		return
 	}
 	seen := p.events
-	time.AfterFunc(lull, func() {
+	time.AfterFunc(debounce, func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		if p.events == seen && p.calm != nil {
-			close(p.calm)
-			p.calm = nil
+		if p.events == seen && p.idle != nil {
+			close(p.idle)
+			p.idle = nil
 		}
 	})
 }
 
-// AwaitLull lets a plan wait until all other plans have ended or wait, too. They all continue together.
+// WaitIdle lets a plan wait until all other plans have ended or wait, too. They all continue together.
 // An apply ends the wait, because a repeated plan does not depend on the others.
-func (p *Pace) AwaitLull(ctx context.Context) {
+func (p *Pace) WaitIdle(ctx context.Context) {
 	p.mu.Lock()
 	if p.IsApplying() {
 		p.mu.Unlock()
 		return
 	}
-	if p.calm == nil {
-		p.calm = make(chan struct{})
+	if p.idle == nil {
+		p.idle = make(chan struct{})
 	}
-	calm := p.calm
+	idle := p.idle
 	p.mu.Unlock()
 	p.count(-1)
 	defer p.count(1)
 	select {
-	case <-calm:
-	case <-time.After(lullLimit):
+	case <-idle:
+	case <-time.After(idleTimeout):
 	case <-ctx.Done():
 	}
 }
@@ -79,9 +79,9 @@ func (p *Pace) BeginApply() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.applying.Store(true)
-	if p.calm != nil {
-		close(p.calm)
-		p.calm = nil
+	if p.idle != nil {
+		close(p.idle)
+		p.idle = nil
 	}
 }
 
@@ -94,7 +94,7 @@ func (p *Pace) IsApplying() bool { return p.applying.Load() }
 func (p *Pace) AppliesWithin(ctx context.Context, grace time.Duration) bool {
 	defer time.AfterFunc(grace, func() { p.waited.Store(true) }).Stop()
 	for !p.IsApplying() && !p.waited.Load() && ctx.Err() == nil {
-		time.Sleep(lull / 10)
+		time.Sleep(debounce / 10)
 	}
 	return p.IsApplying()
 }

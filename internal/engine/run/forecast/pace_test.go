@@ -8,7 +8,7 @@ import (
 )
 
 func TestWaitingPlansContinueTogether(t *testing.T) {
-	for other, want := range map[time.Duration]time.Duration{time.Second: time.Second + lull, time.Minute: lullLimit} {
+	for other, want := range map[time.Duration]time.Duration{time.Second: time.Second + debounce, time.Minute: idleTimeout} {
 		synctest.Test(t, func(t *testing.T) {
 			var pace Pace
 			var plans sync.WaitGroup
@@ -17,7 +17,7 @@ func TestWaitingPlansContinueTogether(t *testing.T) {
 			for range 3 {
 				plans.Go(func() {
 					defer pace.BeginPlan()()
-					pace.AwaitLull(t.Context())
+					pace.WaitIdle(t.Context())
 					if waited := time.Since(start); waited != want {
 						t.Errorf("waited %s for a plan of %s", waited, other)
 					}
@@ -48,7 +48,7 @@ func TestAnApplyEndsTheWaitForOtherPlans(t *testing.T) {
 		start := time.Now()
 		time.AfterFunc(time.Second, pace.BeginApply)
 		for _, began := range []string{"before", "after"} {
-			pace.AwaitLull(t.Context())
+			pace.WaitIdle(t.Context())
 			if waited := time.Since(start); waited != time.Second {
 				t.Errorf("a wait that began %s the apply ended after %s", began, waited)
 			}
@@ -65,7 +65,7 @@ func TestARunWaitsOnlyOnceForAnApply(t *testing.T) {
 				t.Error("no apply has begun")
 			}
 		}
-		if waited := time.Since(start); waited > time.Second+lull {
+		if waited := time.Since(start); waited > time.Second+debounce {
 			t.Errorf("eight plans have waited %s", waited)
 		}
 		pace.BeginApply()

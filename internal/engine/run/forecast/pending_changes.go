@@ -35,23 +35,23 @@ type Announcement func(context.Context) Effect
 // Watcher returns the warnings about a planned component that follow from a later announcement.
 type Watcher func(context.Context, Announcement) []fault.Warning
 
-// Board holds the announcements of the components that are planned, but not applied yet. The zero value is
+// PendingChanges holds the announcements of the components that are planned, but not applied yet. The zero value is
 // ready, and safe for concurrent use.
-type Board struct {
+type PendingChanges struct {
 	mu        sync.Mutex
 	announced map[string]Announcement
 	watchers  map[string]Watcher
 }
 
 // Announce publishes the effect of a component. It returns the watchers of the other components.
-func (b *Board) Announce(component string, a Announcement) []Watcher {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.announced == nil {
-		b.announced = map[string]Announcement{}
+func (p *PendingChanges) Announce(component string, a Announcement) []Watcher {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.announced == nil {
+		p.announced = map[string]Announcement{}
 	}
-	b.announced[component] = a
-	return besides(component, b.watchers)
+	p.announced[component] = a
+	return besides(component, p.watchers)
 }
 
 // DestroyOf returns the name under which the destroy of a component is announced. It sorts before those of all
@@ -59,29 +59,29 @@ func (b *Board) Announce(component string, a Announcement) []Watcher {
 func DestroyOf(component string) string { return "-" + component }
 
 // Withdraw says that a component will do nothing more.
-func (b *Board) Withdraw(component string) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	delete(b.announced, component)
-	delete(b.watchers, component)
+func (p *PendingChanges) Withdraw(component string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	delete(p.announced, component)
+	delete(p.watchers, component)
 }
 
 // Others returns the announcements of all other components.
-func (b *Board) Others(component string) []Announcement {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return besides(component, b.announced)
+func (p *PendingChanges) Others(component string) []Announcement {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return besides(component, p.announced)
 }
 
-// Watch is like [Board.Others]. The watcher is for exactly those announcements that come later.
-func (b *Board) Watch(component string, w Watcher) []Announcement {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.watchers == nil {
-		b.watchers = map[string]Watcher{}
+// Watch is like [PendingChanges.Others]. The watcher is for exactly those announcements that come later.
+func (p *PendingChanges) Watch(component string, w Watcher) []Announcement {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.watchers == nil {
+		p.watchers = map[string]Watcher{}
 	}
-	b.watchers[component] = w
-	return besides(component, b.announced)
+	p.watchers[component] = w
+	return besides(component, p.announced)
 }
 
 func besides[T any](component string, all map[string]T) (others []T) {

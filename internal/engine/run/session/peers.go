@@ -19,7 +19,7 @@ type Peers struct {
 	// Moves knows which objects move between components; nil if this does not matter.
 	Moves *moves.Tracker
 	// Forecast is what templates will find after the applies of this run, and Pace how far the run has come.
-	Forecast forecast.Board
+	Forecast forecast.PendingChanges
 	Pace     forecast.Pace
 	// LastPlans are the plans that Terraform may apply next, by the key of the component.
 	LastPlans Map[string, LastPlan]

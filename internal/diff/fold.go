@@ -14,7 +14,7 @@ func IsFold(text string) bool {
 	return strings.HasPrefix(text, "(") && strings.Contains(text, FoldMark)
 }
 
-// Folds returns the folds that only one side of a change has.
+// Folds returns the stand-ins for large values that only one side of a change has.
 func (c Change) Folds() map[string]bool {
 	folds := map[string]bool{}
 	for _, sides := range [][2]any{{c.Before, c.After}, {c.After, c.Before}} {

@@ -42,7 +42,7 @@ type rollout struct {
 	later []schedule.Step
 }
 
-// newRollout returns a rollout for the component of a writer.
+// newRollout prepares the types that carry out steps, for the component of a writer.
 func newRollout(w *write.Writer, l *ledger.Ledger) *rollout {
 	id, owner := w.Component.Identity(), w.Author.Owner
 	return &rollout{

@@ -28,7 +28,7 @@ type backend struct {
 	pods      labels.Selector
 }
 
-// backendsOf returns the backends among the objects of a component.
+// backendsOf returns the Services of a component that stand behind its webhooks and aggregated APIs.
 func backendsOf(changes []*decide.Change) backends {
 	selectors := map[object.ID]map[string]string{}
 	for _, change := range changes {

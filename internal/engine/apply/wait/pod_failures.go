@@ -25,7 +25,7 @@ const (
 	crashing     trouble = "has kept crashing"
 )
 
-// troubleOf returns the current trouble of a container; empty if it has none.
+// troubleOf returns what is wrong with a container now; empty if nothing is.
 func troubleOf(container corev1.ContainerStatus) trouble {
 	if ended := container.State.Terminated; ended != nil && ended.ExitCode != 0 && container.RestartCount > 0 {
 		return crashing

@@ -15,14 +15,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// host is a Namespace, a CRD or an APIService, or else an additional managed type, whose ID has no name.
+// host is an object whose deletion takes others along: a Namespace, a CRD or an APIService. It can also be an
+// additional managed type, whose ID has no name.
 type host struct {
 	id object.ID
 	// stays means that the host is not deleted, and may belong to others.
 	stays bool
 }
 
-// deletedHosts returns the hosts that removals delete.
+// deletedHosts returns the Namespaces, CRDs and APIServices that removals delete.
 func deletedHosts(removals []*record.Removal) (hosts []host) {
 	for _, removal := range removals {
 		if h := (host{id: removal.Item.ID}); !removal.Orphan && (h.isNamespace() || object.BringsTypes(h.id)) {

@@ -21,13 +21,13 @@ type Impact struct {
 	WithoutOperator []WithoutOperator
 }
 
-// Content lists the objects in a Namespace or a CRD that are not derived.
+// Content lists the foreign objects that block the deletion of a Namespace or CRD, or need approval.
 type Content struct {
 	// Obstacles block the deletion, unless the run removes them first.
 	Obstacles []string
 	// Deferred block it, unless a finalizer removes them.
 	Deferred []string
-	// Named are deleted with the Namespace or the CRD.
+	// Named are deleted with the Namespace or the CRD, so the plan has to list them.
 	Named []Taken
 }
 

@@ -27,8 +27,8 @@ const (
 // ownerGraph follows owner references through the objects that one check has read.
 type ownerGraph struct {
 	isDeleted func(object.ID) bool
-	// following are the objects with the fate follows, also from earlier checks. The last check of a CRD reads
-	// only its own instances, and not their owners.
+	// following are the objects that leave with one that the component deletes, also from earlier checks. The
+	// last check of a CRD reads only its own instances, and not their owners.
 	following *session.Map[types.UID, bool]
 	listed    sets.Set[scope]
 	objects   map[object.ID]*occupant

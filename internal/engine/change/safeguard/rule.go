@@ -20,7 +20,7 @@ type outcome string
 const (
 	// blocks refuses the deletion.
 	blocks outcome = "blocks"
-	// named is deleted if the plan has named it.
+	// named is deleted only if the user has seen it in the plan.
 	named outcome = "named"
 	// derived belongs to something that is deleted, too, and needs no line of its own.
 	derived outcome = "derived"
@@ -38,7 +38,7 @@ type rule struct {
 	*ownerGraph
 	// owner is the ID of the component, and prefix that of the provider's annotations.
 	owner, prefix string
-	// whole means that the whole component is deleted.
+	// whole is true for the deletion of a component, and false for a prune.
 	whole bool
 	// namespaced and clusterScoped are the kinds whose scope is known.
 	namespaced, clusterScoped sets.Set[schema.GroupKind]

@@ -32,7 +32,7 @@ type Safeguard struct {
 	deleted map[object.ID]*record.Item
 	// ofRun are objects that other components delete. Only a warning may rely on that.
 	ofRun sets.Set[object.ID]
-	// following is the memory of [ownerGraph].
+	// following keeps [ownerGraph.following] from one check to the next.
 	following *session.Map[types.UID, bool]
 	// requests has an entry for each running request of all checks.
 	requests chan struct{}
@@ -40,7 +40,7 @@ type Safeguard struct {
 	types []component.TypePattern
 	// off reports whether the user has set skip_safeguards.
 	off bool
-	// whole reports whether the whole component is deleted.
+	// whole is true for the deletion of a component, and false for a prune.
 	whole bool
 	// begun reports whether objects of the component may already be deleted.
 	begun bool
@@ -52,7 +52,7 @@ type Safeguard struct {
 	bestEffort bool
 }
 
-// NewSafeguard returns the safeguard for objects that leave their component during an apply.
+// NewSafeguard returns the checks for objects that leave their component during an apply.
 func NewSafeguard(s *session.Access, peers *session.Peers, owner component.Owner, c component.Component, removals []*record.Removal) Safeguard {
 	g := Safeguard{
 		access: s, peers: peers, owner: owner, off: c.SkipSafeguards, title: fmt.Sprintf("Objects of component %s cannot be removed yet", c),
@@ -62,7 +62,7 @@ func NewSafeguard(s *session.Access, peers *session.Peers, owner component.Owner
 	return g
 }
 
-// NewDeletionSafeguard returns the safeguard for the deletion of a whole component.
+// NewDeletionSafeguard returns the checks for a destroy or a replacement, which deletes all objects.
 func NewDeletionSafeguard(s *session.Access, peers *session.Peers, owner component.Owner, c component.Component, rec *record.Record) Safeguard {
 	g := NewSafeguard(s, peers, owner, c, nil)
 	g.title, g.whole = fmt.Sprintf("Component %s cannot be deleted yet", c), true
@@ -147,7 +147,7 @@ func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change)
 
 func isRecreated(change *decide.Change) bool { return change.Action == decide.Recreate }
 
-// hostsAmong returns the existing hosts among the changes for which a condition holds.
+// hostsAmong returns the existing Namespaces, CRDs and APIServices among the changes for which a condition holds.
 func hostsAmong(changes []*decide.Change, holds func(*decide.Change) bool) []host {
 	var removals []*record.Removal
 	for _, change := range changes {

@@ -57,7 +57,7 @@ type watchable[Page listPage] interface {
 	Watch(context.Context, metav1.ListOptions) (watch.Interface, error)
 }
 
-// clientFeed is the feed of one client.
+// clientFeed lists and watches objects through one client.
 type clientFeed[Page listPage] struct {
 	client   watchable[Page]
 	selected Selection

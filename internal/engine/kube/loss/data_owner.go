@@ -50,7 +50,7 @@ type Claim struct {
 	Annotations map[string]string `json:"-"`
 }
 
-// DataOwnerOf returns the data owner for a live object, without its claims.
+// DataOwnerOf reads what decides whether a request for a live object destroys data. It leaves out the claims.
 func DataOwnerOf(live *unstructured.Unstructured) DataOwner {
 	dataOwner := DataOwner{ID: object.IDOf(live), UID: live.GetUID(), Gone: live.GetDeletionTimestamp() != nil, Unbound: IsUnbound(live)}
 	if !IsCustom(dataOwner.ID.GroupKind()) {

@@ -57,7 +57,7 @@ func (p *Projection) unexpected(ctx context.Context, s *session.Access, item *re
 	return changed.Union(appended), err
 }
 
-// Project returns the projection of the live object to the planned fields.
+// Project reduces the live object to the planned fields.
 func (c Comparison) Project(ctx context.Context, s *session.Access) (*Projection, error) {
 	return Project(ctx, s, fields.Fill(c.Planned, c.Live.Object, c.Item.Ignored), c.Live.Object)
 }

@@ -39,8 +39,8 @@ func IsTakenOver(s *session.Access, entry metav1.ManagedFieldsEntry, overrides, 
 	}
 }
 
-// SnapshotOf returns the snapshot of a live object, without its claims. adopts means that
-// the next update adopts the object.
+// SnapshotOf returns what a plan needs to predict the data loss of a live object, without its claims. adopts means
+// that the next update adopts the object.
 func SnapshotOf(s *session.Access, live *unstructured.Unstructured, adopts bool) loss.Snapshot {
 	// Invalid annotations were refused before the object was applied.
 	policies, _ := component.PoliciesOf(live, s.Options.AnnotationPrefix, component.Defaults{})

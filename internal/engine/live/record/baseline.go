@@ -14,7 +14,7 @@ type Baseline struct {
 	newKey []byte
 }
 
-// NewBaseline returns the baseline for one plan.
+// NewBaseline combines what state and record say about earlier runs, for one plan.
 func NewBaseline(found Found, prior *Prior) Baseline {
 	return Baseline{Found: found, Prior: prior, newKey: NewKey()}
 }

@@ -92,7 +92,7 @@ type Traits struct {
 	Changed string `json:"changed,omitempty"`
 }
 
-// ItemOf returns the item for an object with the policies in force.
+// ItemOf returns the inventory entry for an object, with the policies in force.
 func ItemOf(want *component.Want) Item {
 	return Item{
 		Key: want.Key, ID: want.ID,

@@ -97,7 +97,7 @@ type Record struct {
 
 	// Key is the key of all hashes. It never leaves the cluster.
 	Key []byte `json:"key"`
-	// MaskedValues are the masked values, by object and JSON pointer.
+	// MaskedValues identify the values that plans hide, by object and JSON pointer.
 	MaskedValues map[string]map[string]MaskedValue `json:"leaves,omitempty"`
 	// Intended are digests of the planned objects of this revision.
 	Intended map[string]string `json:"intended,omitempty"`

@@ -25,7 +25,7 @@ type Consent struct {
 	SkipSafeguards bool
 }
 
-// consent returns the consent of an apply whose plan names some data.
+// consent returns what the apply may delete.
 func (r Request) consent(named loss.Named) Consent {
 	return Consent{Named: named, SkipSafeguards: r.Preview.Component.SkipSafeguards}
 }

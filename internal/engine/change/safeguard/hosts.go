@@ -26,7 +26,9 @@ type host struct {
 // deletedHosts returns the Namespaces, CRDs and APIServices that removals delete.
 func deletedHosts(removals []*record.Removal) (hosts []host) {
 	for _, removal := range removals {
-		if h := (host{id: removal.Item.ID}); !removal.Orphan && (h.isNamespace() || object.BringsTypes(h.id)) {
+		h := host{id: removal.Item.ID}
+		takesOthersAlong := h.isNamespace() || object.BringsTypes(h.id)
+		if takesOthersAlong && !removal.Orphan {
 			hosts = append(hosts, h)
 		}
 	}
@@ -92,7 +94,8 @@ func (g Safeguard) discover(ctx context.Context, hosts []host, patterns []compon
 	defer done()
 	catalog := g.access.ProviderCluster().Catalog
 	types, err := catalog.DeletableTypes(ctx, selected)
-	if cluster.IsUndiscovered(err) && (g.begun || g.resumed) {
+	mayHaveStoppedAPI := g.begun || g.resumed
+	if mayHaveStoppedAPI && cluster.IsUndiscovered(err) {
 		types, err = catalog.DeletableTypes(ctx, func(gv schema.GroupVersion) bool { return selected(gv) && g.deleted[apiServiceOf(gv)] == nil })
 	}
 	if err != nil {

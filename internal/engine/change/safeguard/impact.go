@@ -72,9 +72,11 @@ func (g Safeguard) Preview(ctx context.Context, removals []*record.Removal, chan
 			}
 		}
 	}
-	if slices.ContainsFunc(results, func(scan scanResult) bool {
-		return len(scan.with[blocks]) > 0 && (len(own[scan.id]) > 0 || scan.isAPIService())
-	}) {
+	refusesPlan := func(scan scanResult) bool {
+		blocked, hasOwnObjects := len(scan.with[blocks]) > 0, len(own[scan.id]) > 0
+		return blocked && (hasOwnObjects || scan.isAPIService())
+	}
+	if slices.ContainsFunc(results, refusesPlan) {
 		return Impact{}, g.refuse(ctx, results)
 	}
 	// Recreations and purges have their own checks, which report obstacles and errors.

@@ -61,7 +61,8 @@ func (g Safeguard) occupantOf(ctx context.Context, kind schema.GroupKind, meta m
 	o.writers = slices.Compact(slices.Sorted(slices.Values(o.writers)))
 	o.ofControllers = !o.deployed && len(o.writers) > 0 && len(others) == 0
 	edited := slices.ContainsFunc(others, func(manager string) bool { return manager != known.Manager })
-	if mayBeByProduct && !o.deployed && !edited && slices.Contains(o.writers, known.Manager) {
+	ofOperator := slices.Contains(o.writers, known.Manager) && !edited
+	if mayBeByProduct && ofOperator && !o.deployed {
 		o.byProduct = &known
 	}
 	return o, err

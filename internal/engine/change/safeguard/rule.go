@@ -88,6 +88,8 @@ func (r rule) judge(in host, o *occupant) outcome {
 func (r rule) judgeClaim(o *occupant, fate fate) outcome {
 	ofPod := func(ref metav1.OwnerReference) bool { return kindOf(ref) == object.PodKind }
 	untraced := func(ref metav1.OwnerReference) bool { return !loss.IsDataOwner(kindOf(ref)) }
+	deployedByOthers := o.deployed && fate != follows
+	followsUntracedOwners := fate == follows && o.allOwners(untraced)
 	switch {
 	case o.DeletionTimestamp != nil:
 		return derived
@@ -95,10 +97,10 @@ func (r rule) judgeClaim(o *occupant, fate fate) outcome {
 		return blocks
 	case fate == garbage, o.allOwners(ofPod):
 		return derived
-	case o.approved && (!o.deployed || fate == follows):
+	case o.approved && !deployedByOthers:
 		// The plan names it among the data of a StatefulSet or a custom resource.
 		return derived
-	case r.whole && fate == follows && !o.deployed && o.allOwners(untraced):
+	case r.whole && followsUntracedOwners && !o.deployed:
 		// No other part of the plan names the PVC of a Job. The apply of a prune could not tell whether its plan has.
 		return named
 	}
@@ -110,8 +112,11 @@ func (r rule) isBookkeeping(o *occupant) bool {
 	if o.id.GroupKind() == object.SecretKind {
 		return record.BelongsTo(o.Labels, r.owner) || o.Annotations[corev1.ServiceAccountNameKey] != ""
 	}
-	return object.IsBuiltin(o.id.Group) &&
-		(object.ComesWithNamespace(o.id.Kind, o.Name) || slices.Contains([]string{"Event", "Endpoints", "EndpointSlice", "Lease"}, o.id.Kind))
+	if !object.IsBuiltin(o.id.Group) {
+		return false
+	}
+	transient := slices.Contains([]string{"Event", "Endpoints", "EndpointSlice", "Lease"}, o.id.Kind)
+	return transient || object.ComesWithNamespace(o.id.Kind, o.Name)
 }
 
 // ownersGoWithNamespace reports whether no owner of an object outlives its Namespace. An owner in the Namespace

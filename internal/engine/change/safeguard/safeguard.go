@@ -173,7 +173,8 @@ func (g Safeguard) Leaving(ctx context.Context, removals []*record.Removal) (map
 			found[o.id] = metav1.PartialObjectMetadata{ObjectMeta: o.ObjectMeta}
 		}
 	}
-	if err == nil && len(found) == 0 && slices.ContainsFunc(results, func(scan scanResult) bool { return !scan.stays && len(scan.with[blocks]) > 0 }) {
+	isBlocked := func(scan scanResult) bool { return !scan.stays && len(scan.with[blocks]) > 0 }
+	if err == nil && len(found) == 0 && slices.ContainsFunc(results, isBlocked) {
 		// The lists are not simultaneous, so a by-product may only seem to have outlived its source.
 		return nil, g.Check(ctx, removals)
 	}

@@ -160,7 +160,9 @@ func (g Safeguard) findClaims(ctx context.Context, r rule, occupants map[host][]
 			continue
 		}
 		for _, o := range all {
-			if judged := r.judge(h, o); o.own || judged != derived && judged != named {
+			judged := r.judge(h, o)
+			takenAlong := judged == derived || judged == named
+			if o.own || !takenAlong {
 				continue
 			}
 			owner := loss.DataOwner{ID: o.id, UID: o.UID}

@@ -58,7 +58,8 @@ func DataOwnerOf(live *unstructured.Unstructured) DataOwner {
 		dataOwner.Rules = RulesOf(live.Object)
 	}
 	phase, _, _ := unstructured.NestedString(live.Object, "status", "phase")
-	if dataOwner.ID.GroupKind() == object.VolumeKind && (phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)) {
+	hasLostClaim := phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)
+	if dataOwner.ID.GroupKind() == object.VolumeKind && hasLostClaim {
 		claim, _, _ := unstructured.NestedString(live.Object, "spec", "claimRef", "uid")
 		dataOwner.Released, dataOwner.Claim = true, types.UID(claim)
 	}
@@ -77,7 +78,10 @@ func IsUnbound(live *unstructured.Unstructured) bool {
 
 // HasData reports whether the object has to stay for its data to stay. A StatefulSet does not, because its
 // claims can be detached.
-func (h *DataOwner) HasData() bool { return IsData(h.ID.GroupKind()) && !h.Unbound || h.OwnsClaims() }
+func (h *DataOwner) HasData() bool {
+	isDataItself := IsData(h.ID.GroupKind()) && !h.Unbound
+	return isDataItself || h.OwnsClaims()
+}
 
 // OwnsClaims reports whether the object is a custom resource with claims.
 func (h *DataOwner) OwnsClaims() bool { return IsCustom(h.ID.GroupKind()) && len(h.Claims) > 0 }
@@ -137,7 +141,8 @@ func (h *DataOwner) FindPods(pods []metav1.PartialObjectMetadata) {
 	for i := range pods {
 		pod := &pods[i]
 		adoptable := metav1.GetControllerOf(pod) == nil && pod.DeletionTimestamp == nil
-		if ordinal, ok := ordinalIn(pod.Name, h.ID.Name+"-"); ok && (adoptable || h.owns(pod)) {
+		belongsToSet := adoptable || h.owns(pod)
+		if ordinal, ok := ordinalIn(pod.Name, h.ID.Name+"-"); ok && belongsToSet {
 			ordinals = append(ordinals, ordinal)
 		}
 	}

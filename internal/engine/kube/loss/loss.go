@@ -53,20 +53,24 @@ func IsCustom(kind schema.GroupKind) bool { return !object.IsBuiltin(kind.Group)
 // Of returns the data that a request destroys. after are the rules of the object after the request;
 // nil for a deletion.
 func Of(live DataOwner, after Rules) []Data {
-	switch kind := live.ID.GroupKind(); {
-	case live.Unbound, live.Gone && after == nil:
+	kind, deletes := live.ID.GroupKind(), after == nil
+	switch {
+	case live.Unbound, live.Gone && deletes:
 		return nil
-	case kind == object.StatefulSetKind && after == nil:
+	case kind == object.StatefulSetKind && deletes:
 		// A claim without a pod keeps its owner reference when the policy changes to Retain.
-		return live.claims(func(claim Claim) bool { return claim.Owned || live.Rules.DeletesClaims() && live.runs(claim) })
+		return live.claims(func(claim Claim) bool {
+			deletedByPolicy := live.Rules.DeletesClaims() && live.runs(claim)
+			return claim.Owned || deletedByPolicy
+		})
 	case kind == object.StatefulSetKind && after.DeletesSurplusClaims():
 		return live.claims(func(claim Claim) bool {
 			doomed := live.Rules.DeletesSurplusClaims() && !live.Rules.hasReplica(claim.Ordinal)
 			return live.runs(claim) && !doomed && !after.hasReplica(claim.Ordinal)
 		})
-	case IsCustom(kind) && after == nil:
+	case IsCustom(kind) && deletes:
 		return live.AllClaims()
-	case IsData(kind) && after == nil:
+	case IsData(kind) && deletes:
 		return []Data{{ID: live.ID, UID: live.UID}}
 	case live.Released && after.Reclaims() && !live.Rules.Reclaims():
 		return []Data{{ID: live.ID, UID: live.UID, Claim: live.Claim}}
@@ -80,7 +84,8 @@ type Named []Data
 // Has reports whether data is named itself. A newer object with the same name is other data.
 func (n Named) Has(data Data) bool {
 	return slices.ContainsFunc(n, func(named Data) bool {
-		return named.ID == data.ID && (named.UID == data.UID || named.UID == "" || data.UID == "")
+		mayBeSame := named.UID == data.UID || named.UID == "" || data.UID == ""
+		return named.ID == data.ID && mayBeSame
 	})
 }
 
@@ -89,7 +94,9 @@ func (n Named) Has(data Data) bool {
 func (n Named) Covers(data Data) bool {
 	return n.Has(data) || slices.ContainsFunc(n, func(named Data) bool {
 		inside := named.ID.GroupKind() == object.NamespaceKind && named.ID.Name == data.ID.Namespace
-		return inside || named.ID == data.Owner || data.Claim != "" && data.Claim == named.UID
+		isItsOwner := named.ID == data.Owner
+		isItsClaim := data.Claim != "" && data.Claim == named.UID
+		return inside || isItsOwner || isItsClaim
 	})
 }
 

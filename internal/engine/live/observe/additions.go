@@ -68,7 +68,8 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 		if toleratesWriteBack(live.GroupVersionKind().GroupKind()) && !isStrict(live.Object, path) {
 			addition.Keys = fields.KeysInItems(was, is)
 		}
-		if addition.Entries != nil || addition.AppendedByHand || !addition.Keys.IsEmpty() || !reflect.DeepEqual(was, whole) {
+		extended := addition.Entries != nil || addition.AppendedByHand || !addition.Keys.IsEmpty()
+		if extended || !reflect.DeepEqual(was, whole) {
 			all = append(all, addition)
 		}
 	}
@@ -105,7 +106,9 @@ func (p *Projection) IgnoredAdditions(live *unstructured.Unstructured, patterns 
 	for path := range p.Fields.All() {
 		asked, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
 		rest, exists := fields.At(masked, path)
-		if content, isMap := asked.(map[string]any); !exists || rest == fields.IgnoredMask || isMap && len(content) == 0 {
+		content, isMap := asked.(map[string]any)
+		isEmptyMap := isMap && len(content) == 0
+		if !exists || rest == fields.IgnoredMask || isEmptyMap {
 			continue // These are fields of their own, which [Projection.Select] finds.
 		}
 		is, _ := fields.At(live.Object, path)

@@ -15,8 +15,9 @@ func IgnoreAutoscaled(items []record.Item) {
 	targets := map[object.ID]bool{}
 	for _, item := range items {
 		// The text of an object that is leaving, shared or written once may differ from its manifest.
-		if object.IsAutoscaler(item.ID.GroupKind()) && item.Phase == record.ItemReady && item.PurgeOrder == nil && !item.Hook && !item.Shared &&
-			item.Digest != record.OnceDigest {
+		stays := item.Phase == record.ItemReady && item.PurgeOrder == nil && !item.Hook
+		followsManifest := !item.Shared && item.Digest != record.OnceDigest
+		if object.IsAutoscaler(item.ID.GroupKind()) && stays && followsManifest {
 			content, _ := object.DecodeCanonical(item.Planned) // The comparison reports an unreadable text.
 			targets[object.ScaleTarget(item.ID, content)] = true
 		}

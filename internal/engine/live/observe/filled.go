@@ -66,7 +66,8 @@ func isPlaceholder(manifest map[string]any, at fieldpath.Path, live *unstructure
 	parent, _ := fields.At(manifest, at[:len(at)-1])
 	value, _ := fields.At(manifest, at)
 	filled, _ := fields.At(live.Object, at)
-	return parent != nil && value != filled && (value == nil || value == "" || value == "Cg==")
+	blank := value == nil || value == "" || value == "Cg=="
+	return parent != nil && value != filled && blank
 }
 
 func isAggregated(manifest map[string]any, _ fieldpath.Path, _ *unstructured.Unstructured) bool {

@@ -18,8 +18,8 @@ import (
 func ReturnsToHelm(s *session.Access, rec *record.Record) bool {
 	return rec.Chart && slices.Contains(s.Options.AdoptedFieldManagers, fieldmanager.Helm) &&
 		slices.ContainsFunc(rec.Inventory, func(item record.Item) bool {
-			return !item.DeleteExplicit &&
-				(item.DeletePolicy == component.DeleteOrphan || item.DeletePolicy == component.DeleteOrphanOnDelete)
+			stays := item.DeletePolicy == component.DeleteOrphan || item.DeletePolicy == component.DeleteOrphanOnDelete
+			return stays && !item.DeleteExplicit
 		})
 }
 
@@ -27,8 +27,9 @@ func ReturnsToHelm(s *session.Access, rec *record.Record) bool {
 func handedToHelm(entries []metav1.ManagedFieldsEntry, manager string) ([]metav1.ManagedFieldsEntry, error) {
 	var applied, others []metav1.ManagedFieldsEntry
 	for _, entry := range entries {
-		if (entry.Manager == manager || entry.Manager == fieldmanager.Helm) && entry.Operation == metav1.ManagedFieldsOperationApply &&
-			entry.Subresource == "" {
+		oursOrHelms := entry.Manager == manager || entry.Manager == fieldmanager.Helm
+		appliesObject := entry.Operation == metav1.ManagedFieldsOperationApply && entry.Subresource == ""
+		if oursOrHelms && appliesObject {
 			applied = append(applied, entry)
 		} else {
 			others = append(others, entry)

@@ -62,7 +62,9 @@ func compared(planned, live map[string]any, path []string) map[string]any {
 			continue
 		}
 		asked, _ := planned[name].(map[string]any)
-		separate := len(path) == 0 && name == "metadata" || len(path) == 1 && (name == "labels" || name == "annotations")
+		isMetadata := len(path) == 0 && name == "metadata"
+		isLabelsOrAnnotations := len(path) == 1 && (name == "labels" || name == "annotations")
+		separate := isMetadata || isLabelsOrAnnotations
 		if has, isMap := value.(map[string]any); isMap && separate && len(asked) > 0 {
 			value = compared(asked, has, append(path, name))
 		}

@@ -31,8 +31,9 @@ func (r *Refresher) longTexts(live LiveObjects, own *redact.Redactor) fields.Lon
 // applied values, and the refresh cannot search for them.
 func (r *Refresher) hasLostSecret(item record.Item, live LiveObjects) bool {
 	shown := r.shown[item.Key]
-	return item.ID.GroupKind() == object.SecretKind && !item.Postponed && item.Planned != "" &&
-		(live[item.ID] == nil || shown == "" || strings.Contains(shown, fields.DriftedMask))
+	isAppliedSecret := item.ID.GroupKind() == object.SecretKind && !item.Postponed && item.Planned != ""
+	absent := live[item.ID] == nil || shown == ""
+	return isAppliedSecret && (absent || strings.Contains(shown, fields.DriftedMask))
 }
 
 // mayKeepTexts reports whether the folds of a refreshed object are known to stand for no masked value. What looks
@@ -42,5 +43,7 @@ func (r *Refresher) mayKeepTexts(item record.Item) bool {
 	if record.IsRelease(r.Record) || item.Phase != record.ItemReady {
 		return false
 	}
-	return r.shown[item.Key] == item.Planned || r.Record.Phase == record.Ready && len(r.Record.MaskedValues[item.Key]) == 0
+	asPlanned := r.shown[item.Key] == item.Planned
+	masksNothing := r.Record.Phase == record.Ready && len(r.Record.MaskedValues[item.Key]) == 0
+	return asPlanned || masksNothing
 }

@@ -14,7 +14,8 @@ import (
 // EnsureNamespace creates a namespace if it does not exist. created reports whether it did.
 func EnsureNamespace(ctx context.Context, s *session.Access, name string) (created bool, err error) {
 	live, err := s.Get(ctx, cluster.NamespaceType, object.ID{Kind: "Namespace", Name: name})
-	if err != nil && cluster.ReasonOf(err) != cluster.Forbidden || live != nil {
+	failed := err != nil && cluster.ReasonOf(err) != cluster.Forbidden
+	if failed || live != nil {
 		return false, err
 	}
 	return CreateNamespace(ctx, s, name)

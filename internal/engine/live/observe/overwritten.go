@@ -32,7 +32,8 @@ func addOverwritten(ctx context.Context, s *session.Access, owner component.Owne
 
 // MayBeOverwritten reports whether to look for the object of an item by name if its label does not find it.
 func MayBeOverwritten(item *record.Item) bool {
-	return item.WasApplied() && (!item.Done() || item.Phase == record.Completing)
+	mayExist := !item.Done() || item.Phase == record.Completing
+	return item.WasApplied() && mayExist
 }
 
 // getOverwritten reads the object of an item; nil unless it belongs to the owner. The listing has already decided

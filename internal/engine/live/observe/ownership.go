@@ -25,15 +25,17 @@ func OwnershipOf(
 	}
 	has := s.Marks().OwnerOf(live)
 	_, namespace, name, ok := has.Ours()
+	sameComponent := ok && namespace == c.Namespace && name == c.Name
+	// Most controllers copy labels to the objects that they create, so the label alone is not enough there.
+	mayBeCopy := has.Controller != "" && has.ID != owner.ID
 	switch ours, err := record.Owns(ctx, s, owner, item, live); {
 	case err != nil:
 		return component.Foreign, err
-	// Most controllers copy labels to the objects that they create, so the label alone is not enough there.
-	case ours && (has.ID == owner.ID || has.Controller == "" || item.WasAppliedTo(s, live)):
+	case ours && !mayBeCopy, ours && item.WasAppliedTo(s, live):
 		return component.Ours, nil
 	case has.Controller != "":
 		return component.Foreign, nil
-	case has.Hash == "", ok && namespace == c.Namespace && name == c.Name:
+	case has.Hash == "", sameComponent:
 		return component.Unowned, nil
 	}
 	if listed, err := record.MayList(ctx, s, has, object.IDOf(live)); listed {

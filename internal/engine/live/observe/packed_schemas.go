@@ -28,6 +28,7 @@ func PackedSchemas(rec *record.Record, live map[object.ID]*unstructured.Unstruct
 // keepsSchemas reports whether an item is a CRD whose schemas private state may keep, because they contain no secret.
 // Helm does not say which values of a release are secret.
 func keepsSchemas(rec *record.Record, item record.Item) bool {
-	return item.ID.GroupKind() == crd.Kind && !item.Shared && item.Phase == record.ItemReady && len(rec.MaskedValues[item.Key]) == 0 &&
-		!record.IsRelease(rec)
+	isAppliedCRD := item.ID.GroupKind() == crd.Kind && !item.Shared && item.Phase == record.ItemReady
+	mayHaveSecrets := len(rec.MaskedValues[item.Key]) > 0 || record.IsRelease(rec)
+	return isAppliedCRD && !mayHaveSecrets
 }

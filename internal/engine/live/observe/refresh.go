@@ -141,7 +141,8 @@ func (r *Refresher) refresh(ctx context.Context, item *record.Item, live *unstru
 		r.refreshHook(item, live)
 		return nil
 	}
-	if goes := live == nil || live.GetDeletionTimestamp() != nil; item.Purged() || goes && item.Done() {
+	completed := isGone(live) && item.Done()
+	if item.Purged() || completed {
 		r.keep(item, item.Planned, item.Live)
 		return nil
 	}
@@ -154,7 +155,7 @@ func (r *Refresher) refresh(ctx context.Context, item *record.Item, live *unstru
 			return err
 		}
 	}
-	if live == nil || live.GetDeletionTimestamp() != nil {
+	if isGone(live) {
 		// The next apply waits until the object is gone, and creates it again.
 		r.noteMissing(item)
 		return nil
@@ -165,6 +166,11 @@ func (r *Refresher) refresh(ctx context.Context, item *record.Item, live *unstru
 	return r.compare(ctx, item, live)
 }
 
+// isGone reports whether an object does not exist, or is being deleted.
+func isGone(live *unstructured.Unstructured) bool {
+	return live == nil || live.GetDeletionTimestamp() != nil
+}
+
 // isSharedDefinition reports whether an object is a CRD of another owner that the component only uses.
 func isSharedDefinition(item *record.Item) bool {
 	return item.Shared && !item.Patch && item.Digest != record.OnceDigest
@@ -173,8 +179,9 @@ func isSharedDefinition(item *record.Item) bool {
 // refreshHook shows a hook as it has run, whatever has happened to its object. It is missing only if a
 // deletion of the component has removed it, or if the record is lost as well.
 func (r *Refresher) refreshHook(item *record.Item, live *unstructured.Unstructured) {
-	absent := live == nil || live.GetDeletionTimestamp() != nil
-	if absent && (item.Phase == "" || item.Phase == record.ItemDeleting) {
+	absent := isGone(live)
+	unrecordedOrDeleted := item.Phase == "" || item.Phase == record.ItemDeleting
+	if absent && unrecordedOrDeleted {
 		r.noteMissing(item)
 	} else {
 		r.keep(item, item.Planned, item.Live)
@@ -188,8 +195,11 @@ func (r *Refresher) refreshHook(item *record.Item, live *unstructured.Unstructur
 // it no longer has our label although it is ours.
 func (r *Refresher) getUnlisted(ctx context.Context, item *record.Item) (*unstructured.Unstructured, error) {
 	live, err := GetItem(ctx, r.Access, item)
-	if err != nil || live == nil || !item.Shared && r.Access.Marks().OwnerOf(live).Hash != r.Owner.Hash {
+	if err != nil || live == nil {
 		return nil, err
+	}
+	if lostLabel := !item.Shared && r.Access.Marks().OwnerOf(live).Hash != r.Owner.Hash; lostLabel {
+		return nil, nil
 	}
 	return live, nil
 }
@@ -384,7 +394,7 @@ func (r *Refresher) coverKnown(item *record.Item, content any) {
 // state does not contain them.
 func (r *Refresher) compareShared(ctx context.Context, item *record.Item) error {
 	live, err := GetItem(ctx, r.Access, item)
-	if err != nil || live == nil || live.GetDeletionTimestamp() != nil {
+	if err != nil || isGone(live) {
 		return err
 	}
 	planned, err := object.DecodeCanonical(item.Planned)

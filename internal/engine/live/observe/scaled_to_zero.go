@@ -50,5 +50,6 @@ func isScaledToZero(s *session.Access, item *record.Item, live *unstructured.Uns
 	_, stopped := s.Marks().StoppedAt(live)
 	planned, _ := object.DecodeCanonical(item.Planned) // The comparison reports an unreadable text.
 	replicas, _ := jsonvalue.ValueAt(planned, object.Replicas)
-	return !stopped && (replicas == nil || replicas == fields.IgnoredMask)
+	leftToAutoscaler := replicas == nil || replicas == fields.IgnoredMask
+	return !stopped && leftToAutoscaler
 }

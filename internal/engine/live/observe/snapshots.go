@@ -28,8 +28,10 @@ func IsTakenOver(s *session.Access, entry metav1.ManagedFieldsEntry, overrides, 
 		return false
 	case entry.Manager == s.Options.FieldManager:
 		return overrides && entry.Operation == metav1.ManagedFieldsOperationUpdate
-	case adopts && (fieldmanager.HasPrefix(entry, object.OperatorPrefix) || fieldmanager.HasPrefix(entry, s.Options.AdoptedFieldManagers...)):
+	case adopts && fieldmanager.HasPrefix(entry, object.OperatorPrefix):
 		// This also removes the marks of component-operator.
+		return true
+	case adopts && fieldmanager.HasPrefix(entry, s.Options.AdoptedFieldManagers...):
 		return true
 	case s.Managers().IsEmbeddedHelm(entry):
 		// An update also completes a takeover that has missed these fields.
@@ -106,7 +108,9 @@ func droppedFields(s *session.Access, live *unstructured.Unstructured, overrides
 // noteDataOwner stores the snapshot of an object that can hold data. live is nil if it does not exist. A custom
 // resource gets its claims from [AddOwnedClaims].
 func (r *Refresher) noteDataOwner(ctx context.Context, item *record.Item, live *unstructured.Unstructured) (err error) {
-	if kind := item.ID.GroupKind(); !loss.IsDataOwner(kind) || loss.IsCustom(kind) && (live == nil || item.Shared) {
+	kind, absentOrShared := item.ID.GroupKind(), live == nil || item.Shared
+	customWithoutOwnClaims := loss.IsCustom(kind) && absentOrShared
+	if !loss.IsDataOwner(kind) || customWithoutOwnClaims {
 		return nil
 	}
 	if live == nil && item.Patch {

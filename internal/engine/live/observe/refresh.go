@@ -49,7 +49,6 @@ type Refresher struct {
 	MovesTo map[string]string
 	shown   map[string]string
 	hashes  map[string]string
-	seen    map[string]record.LastSeen
 	// Changes are the last changes of the objects, by key. For drifted objects they name the
 	// fields.
 	Changes map[string]string
@@ -63,14 +62,8 @@ type Refresher struct {
 	SecretFields map[string][]string
 	// Warnings are about the live objects.
 	Warnings []fault.Warning
-	// failed are the keys of failed Jobs.
-	failed map[string]bool
-	// absent are the keys of the hooks that do not exist.
-	absent map[string]bool
-	// unused are the keys of the objects that no pod needs any more.
-	unused map[string]bool
-	// helmFields are the keys of the objects with fields that Helm still manages.
-	helmFields map[string]bool
+	// findings has an entry for each object of the inventory, by key, with the fields that [Refresher.Note] copies.
+	findings map[string]*record.PrivateItem
 }
 
 // Objects returns the text that state should show for each object, and the hash of its live fields.
@@ -96,7 +89,7 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	ReadMarks(r.Access, r.Record.Inventory, live)
 	noteEdited(r.Access, r.Owner, live)
 	r.MovesTo = wantedElsewhere(r.Moves, r.Owner, r.Record.Inventory, live)
-	r.shown, r.hashes, r.Changes, r.failed = map[string]string{}, map[string]string{}, map[string]string{}, map[string]bool{}
+	r.shown, r.hashes, r.Changes = map[string]string{}, map[string]string{}, map[string]string{}
 	r.DataOwners, r.Warnings = map[string]loss.Snapshot{}, unreadyWarnings(r.Access, r.Record, live)
 	r.Warnings = append(r.Warnings, scaledToZeroWarnings(r.Access, r.Record, live)...)
 	for _, key := range r.Record.Awaited {
@@ -105,15 +98,16 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	if err := r.findUnwanted(ctx); err != nil {
 		return nil, nil, err
 	}
-	r.absent, r.seen = map[string]bool{}, map[string]record.LastSeen{}
-	r.unused = unusedOf(ctx, r.Access, r.Record.Inventory, live)
-	r.helmFields = map[string]bool{}
+	unused := unusedOf(ctx, r.Access, r.Record.Inventory, live)
+	r.findings = map[string]*record.PrivateItem{}
+	for _, item := range r.Record.Inventory {
+		r.findings[item.Key] = &record.PrivateItem{Unused: unused[item.Key], HelmFields: hasHelmFields(r.Access, live[item.ID])}
+	}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(r.Access.Options.Workers)
 	group.Go(func() (err error) { r.Schemas, err = PackedSchemas(r.Record, live, r.Schemas); return err })
 	for i := range r.Record.Inventory {
 		item := &r.Record.Inventory[i]
-		r.helmFields[item.Key] = hasHelmFields(r.Access, live[item.ID])
 		group.Go(func() error { return r.refresh(ctx, item, live[item.ID]) })
 		group.Go(func() error { return r.noteDataOwner(ctx, item, live[item.ID]) })
 	}
@@ -188,7 +182,7 @@ func (r *Refresher) refreshHook(item *record.Item, live *unstructured.Unstructur
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.absent[item.Key], r.failed[item.Key] = absent, diagnosis.HasFailed(live)
+	r.findings[item.Key].Absent, r.findings[item.Key].Failed = absent, diagnosis.HasFailed(live)
 }
 
 // getUnlisted reads an object that the LIST did not return. It returns nil if the object is gone, or if
@@ -426,7 +420,7 @@ func (r *Refresher) keepAsPlanned(item *record.Item, hash string, seen record.La
 	r.keep(item, item.Planned, hash)
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.seen[item.Key] = seen
+	r.findings[item.Key].LastSeen = seen
 }
 
 // noteMissing notes that an object is gone.
@@ -440,7 +434,7 @@ func (r *Refresher) noteMissing(item *record.Item) {
 func (r *Refresher) noteFailed(item *record.Item) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.failed[item.Key] = true
+	r.findings[item.Key].Failed = true
 }
 
 // notePostponed keeps the entry of an object that has left the component and still exists.
@@ -451,11 +445,12 @@ func (r *Refresher) notePostponed(item *record.Item) {
 }
 
 // Note enters failed Jobs, unread configuration, fields of Helm and [record.LastSeen] into private state.
+// items must be those of the record that [Refresher.Objects] has compared.
 func (r *Refresher) Note(items []record.PrivateItem) {
 	for i := range items {
-		items[i].Failed, items[i].Unused = r.failed[items[i].Key], r.unused[items[i].Key]
-		items[i].Absent, items[i].LastSeen = r.absent[items[i].Key], r.seen[items[i].Key]
-		items[i].HelmFields = r.helmFields[items[i].Key]
+		item, found := &items[i], r.findings[items[i].Key]
+		item.Failed, item.Unused, item.Absent = found.Failed, found.Unused, found.Absent
+		item.HelmFields, item.LastSeen = found.HelmFields, found.LastSeen
 	}
 }
 

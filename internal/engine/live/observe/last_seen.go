@@ -23,8 +23,8 @@ type Comparison struct {
 	Live    *unstructured.Unstructured
 }
 
-// driftRules must change whenever more differences count as drift, so that no stored [record.LastSeen] matches.
-// See also [Refresher.isAccepted].
+// driftRules must change whenever more differences count as drift, so that no stored [record.LastSeen.Content]
+// matches. A new rule for ConfigMaps or CRDs must also change [Comparison.version]. See also [Refresher.isAccepted].
 const driftRules = "2"
 
 // LastSeen returns what a later refresh needs to recognise the live object, whose [Projection] has the given hash.

@@ -75,7 +75,8 @@ func (pl Planner) explainLack(ctx context.Context, v preview.Preview, options Op
 	}
 	t := pc.trial(forecast.EffectsOf(ctx, announced...))
 	_, remaining := t.render(ctx)
-	mayHelp := t.future.FoundNew || len(t.future.Matches) > 0 && !isSame(remaining, failure)
+	getsFurther := len(t.future.Matches) > 0 && !isSame(remaining, failure)
+	mayHelp := t.future.FoundNew || getsFurther
 	needsProof := isReplacement(v.Baseline, options)
 	switch {
 	case remaining == nil, mayHelp && !needsProof:
@@ -91,8 +92,9 @@ func (t trial) explainRemaining(ctx context.Context, options Options, mayAppear 
 	missed, readsAllAPIs := slices.Clone(t.future.Missed), t.future.Asked.All
 	lacking := t.lackingAPIs(ctx, failure)
 	lacksAny := len(lacking)+len(missed) > 0
+	mayLack := lacksAny || readsAllAPIs
 	switch {
-	case mayAppear && (lacksAny || readsAllAPIs):
+	case mayAppear && mayLack:
 		return missing(failure, "The templates ask the cluster for a kind or an object that it may get later, and render_at_apply is set.")
 	case !lacksAny:
 		return failure

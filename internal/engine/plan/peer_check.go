@@ -57,7 +57,8 @@ func (pl Planner) amongPeers(ctx context.Context, p *Plan, options Options, refu
 // isReplacement reports whether Terraform may delete a component before it applies a create. Such a plan keeps every
 // error that it cannot prove wrong, because the apply would report it too late.
 func isReplacement(base record.Baseline, options Options) bool {
-	return options.Replaces != nil || base.CreateFindsRecord() && record.IsComplete(base.Record)
+	findsInstalled := base.CreateFindsRecord() && record.IsComplete(base.Record)
+	return options.Replaces != nil || findsInstalled
 }
 
 // isOfObjects reports whether an error has no problems except those of single objects.
@@ -84,7 +85,9 @@ func (pl Planner) checkPeers(ctx context.Context, p *Plan, options Options) {
 	if found != nil {
 		pc.told.Store(true)
 	}
-	if found != nil && (!exposed || !creates && t.changesAPIs()) {
+	missesNewKinds := !creates && t.changesAPIs()
+	applyMissesChange := !exposed || missesNewKinds
+	if found != nil && applyMissesChange {
 		p.Checked.Warnings = append(p.Checked.Warnings, found.SecondApply(p.Preview.Component))
 	}
 	if exposed {
@@ -181,10 +184,11 @@ func (pc *peerCheck) warn(ctx context.Context, later forecast.Announcement) []fa
 		return nil
 	}
 	t, found := pc.try(ctx, []forecast.Announcement{later}, true)
-	switch {
-	case found == nil || pc.told.Swap(true):
+	if found == nil || pc.told.Swap(true) {
 		return nil
-	case pc.of.Baseline.IsCreate() || pc.repeated && t.concerns(pc.queries):
+	}
+	repeatsLookup := pc.repeated && t.concerns(pc.queries)
+	if pc.of.Baseline.IsCreate() || repeatsLookup {
 		return []fault.Warning{found.TooLate(pc.of.Component)}
 	}
 	return []fault.Warning{found.SecondApply(pc.of.Component)}

@@ -55,8 +55,10 @@ func unchecked(v preview.Preview) *Plan {
 // hasFormerMarks reports whether objects of the component may have the marks of record format 1.
 // If the record is lost, the live objects tell. Those that leave the component are not among them.
 func (p *Plan) hasFormerMarks(marks component.Marks) bool {
-	if p.Preview.Baseline.Record != nil && p.Preview.Baseline.Record.FormerMarks || p.Preview.Baseline.Record == nil &&
-		len(p.Checked.Removals) > 0 {
+	rec := p.Preview.Baseline.Record
+	recorded := rec != nil && rec.FormerMarks
+	cannotTell := rec == nil && len(p.Checked.Removals) > 0
+	if recorded || cannotTell {
 		return true
 	}
 	return slices.ContainsFunc(p.Checked.Changes, func(c *decide.Change) bool { return c.Live != nil && marks.HasFormer(c.Live) })

@@ -67,8 +67,9 @@ func (pl Planner) alone(ctx context.Context, c component.Component, base record.
 		return nil, err
 	}
 	checksShortcut := pl.Access.Options.CheckShortcuts
+	triesShortcut := options.SameArguments || checksShortcut
 	var empty *Plan
-	if !options.Apply && !options.Unchecked && (options.SameArguments || checksShortcut) {
+	if !options.Apply && !options.Unchecked && triesShortcut {
 		empty = pl.knownEmpty(ctx, req)
 	}
 	if empty != nil && !checksShortcut {

@@ -15,7 +15,10 @@ import (
 // for them if the values or the source change. configured says that the configuration changes one of them.
 func (pl Planner) UnusedValues(ctx context.Context, p *Plan, configured bool) []fault.Warning {
 	v := p.Preview
-	if pl.Access.Options.SkipChecks.Has(component.CheckUnusedValues) || !configured && !p.readsOtherInputs() {
+	if pl.Access.Options.SkipChecks.Has(component.CheckUnusedValues) {
+		return nil
+	}
+	if !configured && !p.readsOtherInputs() {
 		return nil
 	}
 	// The keys of secret inputs are secret, too. So are parts of a value that Helm has taken for keys.
@@ -44,6 +47,9 @@ func (p *Plan) readsOtherInputs() bool {
 	if base.IsCreate() || base.LacksRecord() {
 		return true
 	}
-	return !p.NothingToDo && !p.Suspended && (base.Prior.Artifact.Digest != p.Preview.Planned.Artifact.Digest ||
-		!maps.Equal(base.Record.Reads, p.Preview.Inputs.Hashes(base.Record.Key)))
+	if p.NothingToDo || p.Suspended {
+		return false
+	}
+	otherSource := base.Prior.Artifact.Digest != p.Preview.Planned.Artifact.Digest
+	return otherSource || !maps.Equal(base.Record.Reads, p.Preview.Inputs.Hashes(base.Record.Key))
 }

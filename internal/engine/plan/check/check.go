@@ -192,7 +192,8 @@ func (k Checker) examine(ctx context.Context, req Request) (f *findings, err err
 	for _, change := range f.Changes {
 		// The hooks of a replaced component count as done, so nothing else notices that their data stays.
 		kind := change.ID.GroupKind()
-		change.CreateOrAdopt = req.Replaced && change.IsIdle() && (loss.IsData(kind) || loss.IsCustom(kind))
+		mayHoldData := loss.IsData(kind) || loss.IsCustom(kind)
+		change.CreateOrAdopt = req.Replaced && change.IsIdle() && mayHoldData
 	}
 	restarting := keySecretHashes(p, f.Changes, postbuild.SecretHashPointer(s.Options.AnnotationPrefix))
 	f.absent, err = MissingNamespaces(ctx, s.AsProvider(), f.Changes)

@@ -76,7 +76,8 @@ var checks = checklist{
 func (l checklist) warnings(ctx context.Context, f *findings, now occasion) []fault.Warning {
 	notices := slices.Clone(f.notices)
 	for _, c := range l {
-		if c.when&now != 0 && !f.Access.Options.SkipChecks.Has(c.name) && (c.needsObjects == nil || !f.forFingerprint) {
+		lacksObjects := c.needsObjects != nil && f.forFingerprint
+		if c.when&now != 0 && !f.Access.Options.SkipChecks.Has(c.name) && !lacksObjects {
 			notices = append(notices, c.run(ctx, f)...)
 		}
 	}

@@ -70,8 +70,9 @@ func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) (
 
 // replacesDefinition reports whether a change gives a definition new content, while its instances stay.
 func replacesDefinition(change *decide.Change) bool {
-	return change.ID.GroupKind() == crd.Kind && change.Live != nil && change.Live.GetDeletionTimestamp() == nil &&
-		(change.Action == decide.Update || change.Action == decide.Adopt) && !change.KeepsContent()
+	exists := change.Live != nil && change.Live.GetDeletionTimestamp() == nil
+	inPlace := change.Action == decide.Update || change.Action == decide.Adopt
+	return change.ID.GroupKind() == crd.Kind && exists && inPlace && !change.KeepsContent()
 }
 
 // rewritten returns the former manifests of the custom objects that the apply updates in full.

@@ -51,5 +51,6 @@ func (x objectChecker) isInstalledByOthers(change *decide.Change) bool {
 		return true
 	}
 	own, err := observe.OwnFields(x.access, change.Live)
-	return existed && (err != nil || !own.Has(fieldpath.MakePathOrDie("spec", "versions")))
+	ownsVersions := err == nil && own.Has(fieldpath.MakePathOrDie("spec", "versions"))
+	return existed && !ownsVersions
 }

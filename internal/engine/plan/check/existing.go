@@ -22,8 +22,7 @@ import (
 func (k Checker) Existing(p preview.Preview, options Options, disposition replacements.Disposition) ([]fault.Warning, error) {
 	rec := p.Baseline.Record
 	switch {
-	case rec == nil, disposition == replacements.Replaced, !p.Baseline.IsCreate() &&
-		(!p.Baseline.Moved() || rec.Instance == p.Baseline.Prior.Private.Instance):
+	case rec == nil, disposition == replacements.Replaced, updatesOwnRecord(p.Baseline):
 		return nil, nil
 	case disposition == replacements.Managed:
 		return nil, ExistsError(p.Component, rec)
@@ -108,4 +107,12 @@ func leftBehind(rec *record.Record, planned preview.Planned) []string {
 	}
 	slices.Sort(keys)
 	return keys
+}
+
+// updatesOwnRecord reports whether the record of a baseline belongs to the instance in the state. The record must exist.
+func updatesOwnRecord(base record.Baseline) bool {
+	if base.IsCreate() {
+		return false
+	}
+	return !base.Moved() || base.Record.Instance == base.Prior.Private.Instance
 }

@@ -57,8 +57,11 @@ func comesBefore(first, second *decide.Change) bool {
 	if a, b := first.Policies.ApplyOrder, second.Policies.ApplyOrder; a != b {
 		return a < b
 	}
-	return slices.Contains(second.Policies.DependsOn, first.ID) ||
-		!slices.Contains(first.Policies.DependsOn, second.ID) && order.RankOf(first.ID.GroupKind()) < order.RankOf(second.ID.GroupKind())
+	if slices.Contains(second.Policies.DependsOn, first.ID) {
+		return true
+	}
+	waitsForSecond := slices.Contains(first.Policies.DependsOn, second.ID)
+	return !waitsForSecond && order.RankOf(first.ID.GroupKind()) < order.RankOf(second.ID.GroupKind())
 }
 
 // isAbout reports whether the refusal of a change concerns another object. live is nil if that does not exist.

@@ -20,9 +20,11 @@ import (
 func purgedNew(req Request, changes []*decide.Change) (own loss.Named) {
 	for _, change := range changes {
 		left := req.Preview.Baseline.IsCreate() && change.Recorded != nil && change.Recorded.PurgeOrder != nil
-		replaced := change.Action == decide.Recreate || change.Live != nil && change.Live.GetDeletionTimestamp() != nil
+		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
+		replaced := change.Action == decide.Recreate || terminating
+		mayHoldData := loss.IsData(change.ID.GroupKind()) || loss.IsCustom(change.ID.GroupKind())
 		switch {
-		case change.Policies.PurgeOrder == nil || !loss.IsData(change.ID.GroupKind()) && !loss.IsCustom(change.ID.GroupKind()):
+		case change.Policies.PurgeOrder == nil || !mayHoldData:
 		case change.Live == nil, left, replaced && !req.Preview.Baseline.IsCreate():
 			own = append(own, loss.Data{ID: change.ID})
 		}
@@ -61,7 +63,8 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 // refuseDeletion returns an error if an object is recreated or purged with data that the plan does not name,
 // or that is marked to be kept.
 func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.ClaimLists, change *decide.Change, consent Consent) error {
-	deleted := change.Action == decide.Recreate || change.Policies.PurgeOrder != nil && !change.IsOthers()
+	purged := change.Policies.PurgeOrder != nil && !change.IsOthers()
+	deleted := change.Action == decide.Recreate || purged
 	if !deleted || change.ID.GroupKind() == object.StatefulSetKind {
 		return nil
 	}

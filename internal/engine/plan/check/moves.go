@@ -20,7 +20,9 @@ func noteGains(tracker *moves.Tracker, here record.Found, wants []*component.Wan
 		if here.Record != nil {
 			item = here.Record.Find(want.ID)
 		}
-		if want.IsPatch() || item != nil && item.Shared || item == nil && want.Policies.Reconcile == component.ReconcileIfAbsent {
+		shared := item != nil && item.Shared
+		onlyIfAbsent := item == nil && want.Policies.Reconcile == component.ReconcileIfAbsent
+		if want.IsPatch() || shared || onlyIfAbsent {
 			continue
 		}
 		tracker.Gain(moves.ObjectOf(here.Owner, want.ID), here.Owner.ID)

@@ -120,7 +120,8 @@ func (x objectChecker) checkChange(ctx context.Context, change *decide.Change) (
 			return notices, err
 		}
 		live, problem := x.access.Get(ctx, change.Type, change.ID)
-		if problem != nil || live != nil && live.GetUID() == change.Live.GetUID() {
+		sameObject := live != nil && live.GetUID() == change.Live.GetUID()
+		if problem != nil || sameObject {
 			return notices, err
 		}
 		change.Live = live

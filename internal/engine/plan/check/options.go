@@ -37,7 +37,10 @@ type Options struct {
 
 // replaces reports whether the component of another owner is deleted before this create.
 func (o Options) replaces(owner string) bool {
-	return o.Replaces != nil && o.Replaces.Owner == owner || o.IsReplaced != nil && o.IsReplaced(owner)
+	if o.Replaces != nil && o.Replaces.Owner == owner {
+		return true
+	}
+	return o.IsReplaced != nil && o.IsReplaced(owner)
 }
 
 // DispositionOf returns what the run does with the component that a create finds under its name. A tainted

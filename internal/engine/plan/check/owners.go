@@ -39,9 +39,10 @@ func (o *owners) decideExisting(ctx context.Context, change *decide.Change) (dec
 	}
 	replaced := o.goesBefore(change, ownership)
 	inherited := o.inherits(change, ownership, replaced)
+	ofCompleteComponent := ownership == component.Ours && meetsComplete(o.Baseline)
+	othersTerminating := ownership != component.Ours && change.Live != nil && change.Live.GetDeletionTimestamp() != nil
 	// The object may be gone when the apply gets to it, or it may have lost its owner.
-	change.CreateOrAdopt = replaced || ownership == component.Ours && meetsComplete(o.Baseline) ||
-		ownership != component.Ours && change.Live != nil && change.Live.GetDeletionTimestamp() != nil
+	change.CreateOrAdopt = replaced || ofCompleteComponent || othersTerminating
 	if inherited {
 		change.HasData, err = observe.HasData(ctx, o.Access, &o.claims, change.Live)
 		if err != nil {
@@ -72,8 +73,9 @@ func (o *owners) inherits(change *decide.Change, ownership component.Ownership, 
 	former := o.Access.Marks().OwnerOf(change.Live).ID
 	if replaced {
 		o.Hints.Replace(o.Owner.ID, former)
+		return true
 	}
-	return replaced || o.IsCreate() && o.Hints.Replaces(o.Owner.ID, former)
+	return o.IsCreate() && o.Hints.Replaces(o.Owner.ID, former)
 }
 
 // checkRecord refuses an object that is a record of the provider.
@@ -140,6 +142,10 @@ func (o *owners) checkOwner(ctx context.Context, change *decide.Change, ownershi
 // shownAsOurs reports whether the approved plan showed the object as one that the component has
 // already. Completed and shared objects do not count: state lists them anyway.
 func (o *owners) shownAsOurs(change *decide.Change) bool {
-	others := change.Recorded != nil && (change.Recorded.Done() || change.Recorded.Hook || change.Recorded.Shared)
-	return !others && o.Prior != nil && o.Prior.Objects[change.Key] != ""
+	if item := change.Recorded; item != nil {
+		if item.Done() || item.Hook || item.Shared {
+			return false
+		}
+	}
+	return o.Prior != nil && o.Prior.Objects[change.Key] != ""
 }

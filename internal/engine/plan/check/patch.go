@@ -97,7 +97,8 @@ func (x objectChecker) checkPatched(ctx context.Context, change *decide.Change) 
 	return x.checkRivals(change, fields.Filter(asked.Fields, func(path fieldpath.Path) bool {
 		value, _ := fields.At(asked.Content, path)
 		entries, isMap := value.(map[string]any)
-		return value != nil && (!isMap || len(entries) > 0)
+		isEmptyMap := isMap && len(entries) == 0
+		return value != nil && !isEmptyMap
 	}))
 }
 
@@ -215,7 +216,8 @@ func restoredPatches(ctx context.Context, f *findings) (notices []notice.Notice)
 				notices = append(notices, notice.Restored(s, change, predicted)...)
 			}
 		}
-		if err != nil && (cluster.ReasonOf(err) != cluster.Forbidden || f.readOnly == nil) {
+		reportedAsReadOnly := cluster.ReasonOf(err) == cluster.Forbidden && f.readOnly != nil
+		if err != nil && !reportedAsReadOnly {
 			change.Unchecked = "the apply may fail to restore its previous values: " + s.ServerText(change.ID, err)
 			notices = append(notices, notice.Unchecked([]*decide.Change{change})...)
 		}

@@ -36,7 +36,10 @@ func mayProvide(obj *unstructured.Unstructured, id object.ID) bool {
 	switch _, isWorkload := object.PodTemplateAt(kind); {
 	case mayCreateObjects(kind):
 		// An operator gets the name, as for a certificate, or derives it from that of the instance.
-		return inNamespace && (strings.Contains(id.Name, obj.GetName()) || jsonvalue.ContainsText(obj.Object, isName))
+		if !inNamespace {
+			return false
+		}
+		return strings.Contains(id.Name, obj.GetName()) || jsonvalue.ContainsText(obj.Object, isName)
 	case !inNamespace:
 		return false
 	case isWorkload:
@@ -57,12 +60,15 @@ func mayProvide(obj *unstructured.Unstructured, id object.ID) bool {
 func roleMayProvide(changes []*decide.Change, id object.ID, values map[string]any) bool {
 	roles := slices.DeleteFunc(slices.Clone(changes), func(change *decide.Change) bool {
 		namespace := change.Object.GetNamespace()
-		return change.ID.Group != rbacv1.GroupName || namespace != "" && namespace != id.Namespace ||
-			!object.IsConfig(id) || !letsCreate(change.Object, strings.ToLower(id.Kind)+"s")
+		elsewhere := namespace != "" && namespace != id.Namespace
+		return change.ID.Group != rbacv1.GroupName || elsewhere || !object.IsConfig(id) || !letsCreate(change.Object, strings.ToLower(id.Kind)+"s")
 	})
-	return len(roles) > 0 && (!isChosen(id.Name, values) ||
+	if len(roles) == 0 {
+		return false
+	}
+	return !isChosen(id.Name, values) ||
 		slices.ContainsFunc(roles, func(role *decide.Change) bool { return role.Hook != nil }) ||
-		slices.ContainsFunc(changes, func(change *decide.Change) bool { return tellsName(change.Object, id.Name) }))
+		slices.ContainsFunc(changes, func(change *decide.Change) bool { return tellsName(change.Object, id.Name) })
 }
 
 // isChosen reports whether values contain a name. The name of a release does not count, because programs
@@ -104,7 +110,8 @@ func letsCreate(obj *unstructured.Unstructured, resource string) (lets bool) {
 		return jsonvalue.ContainsText(list, func(text string) bool { return text == word || text == "*" })
 	}
 	jsonvalue.EachMap(obj.Object["rules"], func(rule map[string]any) {
-		lets = lets || has(rule["apiGroups"], "") && has(rule["resources"], resource) && has(rule["verbs"], "create")
+		grants := has(rule["apiGroups"], "") && has(rule["resources"], resource) && has(rule["verbs"], "create")
+		lets = lets || grants
 	})
 	role, _, _ := unstructured.NestedString(obj.Object, "roleRef", "name")
 	return lets || slices.Contains([]string{"cluster-admin", "admin", "edit"}, role)
@@ -127,7 +134,8 @@ func requirementsOf(pod *corev1.Pod, changes []*decide.Change, values map[string
 	// The driver of a secret store can write Secrets when it mounts its volume.
 	syncs := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.CSI != nil })
 	return slices.DeleteFunc(object.RequiredBy(pod), func(r object.Requirement) bool {
-		return object.ComesWithNamespace(r.ID.Kind, r.ID.Name) || syncs && r.ID.GroupKind() == object.SecretKind ||
+		mayBeSynced := syncs && r.ID.GroupKind() == object.SecretKind
+		return object.ComesWithNamespace(r.ID.Kind, r.ID.Name) || mayBeSynced ||
 			slices.ContainsFunc(changes, func(change *decide.Change) bool { return change.ID == r.ID }) || roleMayProvide(changes, r.ID, values) ||
 			slices.ContainsFunc(changes, func(change *decide.Change) bool { return mayProvide(change.Object, r.ID) })
 	})

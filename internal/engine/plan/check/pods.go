@@ -171,7 +171,8 @@ func (c *podChecker) reasons(t *podTrial, p preview.Preview) (reasons []string) 
 		// A name that the plan masks derives from a secret.
 		isShown := func(name string) bool { return strings.Contains(p.Planned.Objects[t.change.Key], `"`+name+`"`) }
 		lacking := missingKeys(live, required.Keys)
-		if !known || live != nil && len(lacking) == 0 || !isShown(required.ID.Name) || c.othersProvide(required.ID) {
+		complete := live != nil && len(lacking) == 0
+		if !known || complete || !isShown(required.ID.Name) || c.othersProvide(required.ID) {
 			continue
 		}
 		if live == nil {
@@ -206,8 +207,10 @@ func missingKeys(live *unstructured.Unstructured, keys []string) []string {
 // othersProvide reports whether another component of the run writes an object, or a custom resource that may bring it.
 func (c *podChecker) othersProvide(id object.ID) bool {
 	return slices.ContainsFunc(c.owners.otherChanges(), func(other otherChange) bool {
-		mayBring := mayCreateObjects(other.id.GroupKind()) && (other.id.Namespace == id.Namespace || strings.Contains(id.Name, other.id.Name))
-		return !other.deleted && (other.id == id || mayBring)
+		related := other.id.Namespace == id.Namespace || strings.Contains(id.Name, other.id.Name)
+		mayBring := mayCreateObjects(other.id.GroupKind()) && related
+		provides := other.id == id || mayBring
+		return !other.deleted && provides
 	})
 }
 
@@ -244,7 +247,8 @@ func (c *podChecker) ownChanges(besides *decide.Change) (all []otherChange) {
 	}
 	for _, change := range c.changes {
 		_, isWorkload := object.PodTemplateAt(change.ID.GroupKind())
-		if change != besides && change.Action != decide.Keep && (!isWorkload || change.Action != decide.Create) {
+		isNewWorkload := isWorkload && change.Action == decide.Create
+		if change != besides && change.Action != decide.Keep && !isNewWorkload {
 			all = append(all, otherChange{id: change.ID})
 		}
 	}

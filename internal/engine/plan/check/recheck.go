@@ -161,7 +161,8 @@ func (o *owners) resolvedBy(change *decide.Change, refusal *fault.ServerError, p
 	for _, other := range o.otherChanges() {
 		makesRoom := other.deleted && exceedsQuota(refusal) &&
 			other.id.GroupKind() == change.ID.GroupKind() && other.id.Namespace == change.ID.Namespace
-		if makesRoom || other.id != change.ID && isAbout(refusal, change, other.id, portOwners[other.id]) {
+		isCause := other.id != change.ID && isAbout(refusal, change, other.id, portOwners[other.id])
+		if makesRoom || isCause {
 			return other, true
 		}
 	}

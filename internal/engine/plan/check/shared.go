@@ -17,7 +17,9 @@ import (
 // other object, because planned values cannot depend on the cluster. The record marks it as shared, so that a
 // refresh keeps it while it exists, and the component neither changes nor deletes it.
 func (o *owners) shareOrRefuse(change *decide.Change, ownership component.Ownership) error {
-	if change.ID.GroupKind() != crd.Kind || ownership == component.Unowned && len(crd.Missing(change.Live, change.Object)) > 0 {
+	isCRD := change.ID.GroupKind() == crd.Kind
+	needsAdoption := isCRD && ownership == component.Unowned && len(crd.Missing(change.Live, change.Object)) > 0
+	if !isCRD || needsAdoption {
 		return send.OwnerError(o.Access, change, ownership)
 	}
 	owner := "nobody"

@@ -49,7 +49,8 @@ func (x objectChecker) recheckVanished(ctx context.Context, changes []*decide.Ch
 	}
 	for i, change := range changes {
 		kept := change.Action == decide.Keep && change.Live != nil && !change.IsIdle()
-		if !kept || !types[change.ID.GroupKind()] && !namespaces[change.ID.Namespace] {
+		losesHost := types[change.ID.GroupKind()] || namespaces[change.ID.Namespace]
+		if !kept || !losesHost {
 			continue
 		}
 		change.Live = nil

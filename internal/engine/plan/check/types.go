@@ -62,7 +62,8 @@ func noteCRDChanges(peers *session.Peers, changes []*decide.Change) {
 		if change.ID.GroupKind() != crd.Kind || change.SharedWith != "" || change.IsPatch() {
 			continue
 		}
-		if changes := change.Action == decide.Create || change.Action == decide.Update || change.Action == decide.Adopt; changes && !keepsType(change) {
+		written := change.Action == decide.Create || change.Action == decide.Update || change.Action == decide.Adopt
+		if written && !keepsType(change) {
 			peers.ChangingTypes.Store(crd.DefinedKind(change.Object), change.Object)
 		} else {
 			peers.ChangingTypes.Delete(crd.DefinedKind(change.Object))
@@ -112,5 +113,6 @@ func MergeNotServed(problems []error) []error {
 // keepsType reports whether a CRD is held back, or adopted with the versions and schemas that it has.
 func keepsType(change *decide.Change) bool {
 	adopted := change.Action == decide.Adopt && replacesDefinition(change)
-	return change.Held || (adopted && reflect.DeepEqual(crd.Versions(change.Live), crd.Versions(change.Object)))
+	adoptedAsItIs := adopted && reflect.DeepEqual(crd.Versions(change.Live), crd.Versions(change.Object))
+	return change.Held || adoptedAsItIs
 }

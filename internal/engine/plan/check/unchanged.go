@@ -52,7 +52,8 @@ func (t dryRunner) writesNothing(change *decide.Change, predicted *unstructured.
 // objects are compared later anyway.
 func (t dryRunner) isUnchanged(ctx context.Context, change *decide.Change) bool {
 	lost := change.Recorded == nil && !record.IsStampedWith(t.base.HashKey(), change.Live.GetAnnotations()[t.access.Marks().Digest()])
-	rewritten := change.Action == decide.Recreate || change.Action == decide.Update && change.Policies.Update == component.UpdateReplace
+	replaced := change.Action == decide.Update && change.Policies.Update == component.UpdateReplace
+	rewritten := change.Action == decide.Recreate || replaced
 	if !lost || !rewritten || change.Drifted || diagnosis.HasFailed(change.Live) || change.Live.GetDeletionTimestamp() != nil {
 		return false
 	}

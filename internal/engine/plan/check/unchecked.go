@@ -32,5 +32,7 @@ func (f *findings) getsFittingCRD(ctx context.Context, change *decide.Change) bo
 		return false
 	}
 	own := slices.ContainsFunc(f.Changes, func(other *decide.Change) bool { return other.Object == definition })
-	return (change.Unserved || change.CRDChanges && own) && stored.Accepts(ctx, definition, change.Object)
+	ownCRDChanges := change.CRDChanges && own
+	crdComesFirst := change.Unserved || ownCRDChanges
+	return crdComesFirst && stored.Accepts(ctx, definition, change.Object)
 }

@@ -43,7 +43,8 @@ func (x objectChecker) ifReadable(
 
 // presumed returns what happens to an object if it is as the record says.
 func presumed(change *decide.Change) decide.Action {
-	switch item := change.Recorded; {
+	item := change.Recorded
+	switch {
 	case change.IsPatch():
 		return decide.On(decide.Situation{
 			Ownership: component.Unowned, Policies: change.Policies, Digest: change.Digest, Recorded: item, Drifted: change.Drifted,
@@ -52,7 +53,9 @@ func presumed(change *decide.Change) decide.Action {
 		return decide.Create
 	case item.Shared:
 		return decide.Await
-	case !change.Drifted && !change.Rerun && (item.Digest == change.Digest || item.Digest == record.OnceDigest):
+	}
+	applied := item.Digest == change.Digest || item.Digest == record.OnceDigest
+	if applied && !change.Drifted && !change.Rerun {
 		return decide.Keep
 	}
 	return decide.Update

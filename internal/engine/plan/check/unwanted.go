@@ -57,7 +57,8 @@ func (k Checker) findUnwanted(ctx context.Context, req Request, named loss.Named
 		}
 		live, err := k.Access.Get(ctx, want.Type, want.ID)
 		// Another resource of the run may grant the permission.
-		if err != nil && (req.Options.Apply || cluster.ReasonOf(err) != cluster.Forbidden) {
+		mayBeGranted := !req.Options.Apply && cluster.ReasonOf(err) == cluster.Forbidden
+		if err != nil && !mayBeGranted {
 			return f, err
 		}
 		if live == nil || live.GetDeletionTimestamp() != nil {

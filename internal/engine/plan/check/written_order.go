@@ -43,7 +43,8 @@ func isDenial(problem error) bool {
 func orderedBefore(change *decide.Change, changes []*decide.Change) *decide.Change {
 	for _, other := range changes {
 		lower := other.Policies.ApplyOrder < change.Policies.ApplyOrder && hasUsersWave(other) && hasUsersWave(change)
-		if isWritten(other) && (lower || slices.Contains(change.Policies.DependsOn, other.ID)) {
+		comesFirst := lower || slices.Contains(change.Policies.DependsOn, other.ID)
+		if isWritten(other) && comesFirst {
 			return other
 		}
 	}

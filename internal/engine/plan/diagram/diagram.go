@@ -99,7 +99,8 @@ func linesBetween(items []*item) []line {
 			continue
 		}
 		for _, to := range items {
-			if to != from && (needed[to] || from.selects(to)) {
+			refers := needed[to] || from.selects(to)
+			if to != from && refers {
 				from.linked, to.linked = true, true
 				if from.wave <= to.wave {
 					lines = append(lines, line{from, to})

@@ -36,10 +36,11 @@ func sumUpAdoptions(notices []Notice) (single, common []Notice) {
 	var named []Notice
 	equal := map[string][]Notice{}
 	for _, n := range notices {
+		showsNoChange := strings.HasSuffix(n.remark, noDifference) || strings.HasSuffix(n.remark, notComparable)
 		switch {
 		case len(n.lines) > 1:
 			single = append(single, n)
-		case !strings.HasPrefix(n.remark, ownedBy) && (strings.HasSuffix(n.remark, noDifference) || strings.HasSuffix(n.remark, notComparable)):
+		case !strings.HasPrefix(n.remark, ownedBy) && showsNoChange:
 			equal[n.remark] = append(equal[n.remark], n)
 		default:
 			named = append(named, n)

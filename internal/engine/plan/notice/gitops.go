@@ -146,7 +146,8 @@ type handled struct {
 func GitOps(prefix string, set decide.ChangeSet, live observe.LiveObjects, found []Notice) []Notice {
 	differs := map[string]bool{}
 	for _, n := range found {
-		differs[n.object] = differs[n.object] || n.topic == topicAdopted && !strings.HasSuffix(n.remark, noDifference)
+		adoptedWithChanges := n.topic == topicAdopted && !strings.HasSuffix(n.remark, noDifference)
+		differs[n.object] = differs[n.object] || adoptedWithChanges
 	}
 	// The provider runs Helm hooks as their charts intend.
 	changes := slices.DeleteFunc(slices.Clone(set.Changes), func(c *decide.Change) bool { return c.Hook != nil })
@@ -225,7 +226,8 @@ func writeOf(change *decide.Change, differs map[string]bool) handling {
 // metadata and replicas.
 func ignoresContent(change *decide.Change) bool {
 	return slices.ContainsFunc(change.Ignored, func(pattern string) bool {
-		return !strings.Contains(pattern, "/metadata/") && (!change.Autoscaled || pattern != "/spec/replicas")
+		ofAutoscaler := change.Autoscaled && pattern == "/spec/replicas"
+		return !strings.Contains(pattern, "/metadata/") && !ofAutoscaler
 	})
 }
 

@@ -42,7 +42,8 @@ func outOfSyncOrder(writes []*decide.Change, prefix string) map[*decide.Change]b
 	}
 	ordered, broken := map[*decide.Change]bool{}, false
 	for _, place := range places {
-		if (place.phase != 0 || place.wave != 0) && !hasOwn(place.Change, prefix, "apply-order") {
+		hasSyncOrder := place.phase != 0 || place.wave != 0
+		if hasSyncOrder && !hasOwn(place.Change, prefix, "apply-order") {
 			ordered[place.Change] = true
 			broken = broken || slices.ContainsFunc(places, func(other syncPlace) bool {
 				return place.overtakes(other) || other.overtakes(place)

@@ -44,7 +44,8 @@ func Kept(ctx context.Context, s *session.Access, change *decide.Change) []Notic
 // keptFieldsIn returns the lines of [Kept] for an object that state shows. It leaves out
 // values that do not exist yet.
 func keptFieldsIn(c component.Component, planned preview.Planned, want *component.Want) []string {
-	if planned.Kept[want.Key] == planned.Objects[want.Key] || want.Unstable != "" && len(want.UnstableFields) == 0 {
+	whollyUnstable := want.Unstable != "" && len(want.UnstableFields) == 0
+	if planned.Kept[want.Key] == planned.Objects[want.Key] || whollyUnstable {
 		return nil
 	}
 	has, err := object.DecodeCanonical(planned.Objects[want.Key])

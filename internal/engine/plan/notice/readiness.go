@@ -46,7 +46,8 @@ func NoRollback(p preview.Preview) []Notice {
 func Unready(ctx context.Context, s *session.Access, p preview.Preview, changes []*decide.Change) (notices []Notice) {
 	for _, change := range changes {
 		ofRelease := p.Baseline.IsRelease() && change.Action != decide.Recreate
-		if !ofRelease && change.Action != decide.Adopt || !isAwaitedAsItIs(p.Component, change) {
+		takenOver := ofRelease || change.Action == decide.Adopt
+		if !takenOver || !isAwaitedAsItIs(p.Component, change) {
 			continue
 		}
 		result := s.Readiness(change.Live, change.Policies.StatusHints)

@@ -27,8 +27,8 @@ func KeepsRunning(p preview.Preview) []Notice {
 	for _, want := range p.Desired.Rendered.Wants {
 		kind := want.ID.GroupKind()
 		_, stops := component.SwitchOf(kind)
-		if (stops || kind == object.DaemonSetKind || kind == object.PodKind) && !want.Stopped && !want.IsPatch() &&
-			!want.Policies.StatusHints.RunsOnce {
+		runsPods := stops || kind == object.DaemonSetKind || kind == object.PodKind
+		if runsPods && !want.Stopped && !want.IsPatch() && !want.Policies.StatusHints.RunsOnce {
 			lines = append(lines, " "+want.ID.String())
 		}
 	}
@@ -39,7 +39,9 @@ func KeepsRunning(p preview.Preview) []Notice {
 // these fields before gets them back.
 func withoutSwitch(s *session.Access, change *decide.Change, set *fieldpath.Set) *fieldpath.Set {
 	field, has := component.SwitchOf(change.ID.GroupKind())
-	if _, stopped := s.Marks().StoppedAt(change.Live); !has || !stopped && !change.Stopped {
+	_, wasStopped := s.Marks().StoppedAt(change.Live)
+	usesSwitch := wasStopped || change.Stopped
+	if !has || !usesSwitch {
 		return set
 	}
 	return set.Difference(fieldpath.NewSet(fields.PathOf(field.Pointer), fields.PathOf(string(loss.WhenScaled))))

@@ -40,7 +40,8 @@ func ValuesReplaced(ctx context.Context, s *session.Access, change *decide.Chang
 // asksForDefault reports whether a manifest leaves a field to the API server, with an empty string or the node port 0.
 func asksForDefault(manifest map[string]any, path fieldpath.Path) bool {
 	value, _ := fields.At(manifest, path)
-	return value == "" || object.LeafText(value) == "0" && strings.HasSuffix(strings.ToLower(path.String()), "nodeport")
+	anyNodePort := object.LeafText(value) == "0" && strings.HasSuffix(strings.ToLower(path.String()), "nodeport")
+	return value == "" || anyNodePort
 }
 
 // fillsOnlyBlanks reports whether a map or list that counts as one field differs only where the manifest has empty strings.
@@ -93,8 +94,10 @@ func isKept(asked, stored any) bool {
 		return true
 	case []any:
 		has, ok := stored.([]any)
-		// An empty list may have a default.
-		return len(want) == 0 && (ok || stored == nil) || ok && areKept(want, has)
+		if len(want) == 0 { // An empty list may have a default.
+			return ok || stored == nil
+		}
+		return ok && areKept(want, has)
 	case nil:
 		// A null asks for the default.
 		return true
@@ -119,8 +122,9 @@ func areKept(asked, stored []any) bool {
 // own spelling for numbers, quantities, durations, times and addresses.
 func isSpelledOtherwise(asked, stored any) bool {
 	was, is := object.LeafText(asked), object.LeafText(stored)
-	if was == is || stored == nil && (was == "" || was == "0" || was == "false") {
-		// The server may leave out zero values.
+	isZero := was == "" || was == "0" || was == "false"
+	leftOut := stored == nil && isZero // The server may leave out zero values.
+	if was == is || leftOut {
 		return true
 	}
 	if a, err := strconv.ParseFloat(was, 64); err == nil {

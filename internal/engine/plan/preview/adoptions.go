@@ -27,7 +27,8 @@ func (p Planned) WithAdoptions(changes []*decide.Change, approved map[string]str
 			continue
 		}
 		// The apply waits for the end of a deletion, and creates the object.
-		if change.Action == decide.Adopt && (change.Live == nil || change.Live.GetDeletionTimestamp() == nil) {
+		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
+		if change.Action == decide.Adopt && !terminating {
 			p.Changes[change.Key] = overview.Entry{Verb: overview.Adopted, Apply: p.Apply}.String()
 		}
 		p.CreateOrAdopt[change.Key] = change.CreateOrAdopt

@@ -212,12 +212,15 @@ func (d *describer) announceChanges(repeated, copied map[string]bool) {
 // expectedChangeOf returns what is known about an object. failed means that it is a failed Job that may run again.
 func (d *describer) expectedChangeOf(want *component.Want, item *record.Item, remembered record.PrivateItem, failed bool) expectedChange {
 	key := want.Key
+	purged := item != nil && item.Purged()
+	retries := failed && want.Policies.Update == component.UpdateRecreate
+	inRelease := d.IsRelease() && item != nil
 	seen := expectedChange{
 		before: d.Shown()[key], after: d.Planned.Objects[key], kind: want.ID.Kind, mayRecreate: want.MayBeRecreated(), patch: want.IsPatch(),
-		recreates: want.Policies.Update == component.UpdateRecreate || item != nil && item.Purged(),
-		due:       d.runsAgain(want, item) || failed && want.Policies.Update == component.UpdateRecreate,
+		recreates: want.Policies.Update == component.UpdateRecreate || purged,
+		due:       d.runsAgain(want, item) || retries,
 		ifAbsent:  want.Policies.Reconcile == component.ReconcileIfAbsent,
-		ofHelm:    d.IsRelease() && item != nil || CompletesTakeover(want, remembered),
+		ofHelm:    inRelease || CompletesTakeover(want, remembered),
 		kept:      remembered.Postponed,
 		key:       key, hook: want.Hook != nil,
 	}
@@ -248,7 +251,8 @@ func CompletesTakeover(want *component.Want, item record.PrivateItem) bool {
 // isOpen reports whether what happens to an object that exists is known only at apply.
 func (d *describer) isOpen(want *component.Want, seen expectedChange) bool {
 	dependsOnComponent := want.Policies.Reconcile == component.ReconcileOnObjectOrComponentChange || seen.due
-	return d.Planned.UnknownContent[want.Key] || len(d.Component.Unresolved) > 0 && dependsOnComponent
+	dependsOnUnknown := len(d.Component.Unresolved) > 0 && dependsOnComponent
+	return d.Planned.UnknownContent[want.Key] || dependsOnUnknown
 }
 
 // recordedItems returns the inventory of the record by key.

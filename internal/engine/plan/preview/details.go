@@ -31,11 +31,13 @@ func (p Preview) Details(manifests bool) (text string, known bool) {
 		return text, true
 	}
 	// Unknown variables may turn out to be unchanged, so that nothing runs again.
+	mayRunHooks := updates && len(c.Hooks) > 0
 	// An unknown Secret may hide fields of other objects, and an unknown object may repeat a Secret.
 	printsObjects := manifests || updates || len(p.secrets()) > 0
-	open := len(p.Desired.Unresolved()) > 0 && printsObjects || updates && len(c.Hooks) > 0
+	printsUnknown := len(p.Desired.Unresolved()) > 0 && printsObjects
 	// Once a password is known, it hides every field that contains it.
-	return text, !open && (text == "" || !slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential))
+	mayHideMore := text != "" && slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential)
+	return text, !mayRunHooks && !printsUnknown && !mayHideMore
 }
 
 // Change returns what the overview and the attribute "details" are made of. It depends on planned values,

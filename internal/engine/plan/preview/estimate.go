@@ -91,7 +91,8 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 	for key := range m.pointers {
 		delete(c.Schemas, key)
 		entry := overview.ParseEntry(c.Entries[key])
-		if entry.Restart == overview.RestartSure && (e.Former == nil || e.Former.Planned.Restarts[key] != overview.RestartSure) {
+		restartsAnyway := e.Former != nil && e.Former.Planned.Restarts[key] == overview.RestartSure
+		if entry.Restart == overview.RestartSure && !restartsAnyway {
 			// The unknown value may turn out to be the former one.
 			entry.Restart = overview.RestartPossible
 			c.Entries[key] = entry.String()
@@ -103,7 +104,10 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 		isSecret := privacy.IsSecret
 		privacy.Pointers = slices.Concat(privacy.Pointers, m.pointers[key])
 		privacy.IsSecret = func(text string) bool {
-			return m.formerTexts[text] || e.Replaced.Finds(text) || isSecret != nil && isSecret(text)
+			if m.formerTexts[text] || e.Replaced.Finds(text) {
+				return true
+			}
+			return isSecret != nil && isSecret(text)
 		}
 		return privacy
 	}

@@ -48,7 +48,11 @@ func (p Preview) replacesObject(export component.Export) bool {
 	}
 	want := p.Desired.Rendered.Wants[i]
 	before, exists := p.Baseline.Prior.Objects[want.Key]
-	return !exists || (want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated() ||
-		correctsUnbound(p.Baseline.Prior, want, p.Planned.Objects[want.Key])) &&
-		(before != p.Planned.Objects[want.Key] || p.Planned.UnknownContent[want.Key] || p.Planned.Respelled[want.Key] != nil)
+	if !exists {
+		return true
+	}
+	after := p.Planned.Objects[want.Key]
+	mayRecreate := want.Policies.Update == component.UpdateRecreate || want.MayBeRecreated() || correctsUnbound(p.Baseline.Prior, want, after)
+	mayChange := before != after || p.Planned.UnknownContent[want.Key] || p.Planned.Respelled[want.Key] != nil
+	return mayRecreate && mayChange
 }

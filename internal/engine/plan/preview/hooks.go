@@ -71,12 +71,16 @@ func (h hookHistory) plan(steps []desired.EventHook, stopped bool) Hooks {
 			hooks.Pending = append(hooks.Pending, step.Event)
 		}
 		// These objects were deleted or replaced when their event ended.
-		due := h.isDue(step) || (step.ServesHooks() || step.IsTwin()) && !slices.Contains(h.pending, step.Event)
+		temporary := step.ServesHooks() || step.IsTwin()
+		gone := temporary && !slices.Contains(h.pending, step.Event)
+		due := h.isDue(step) || gone
 		if due {
 			hooks.Pending = append(hooks.Pending, step.InventoryKey())
 		}
 		_, earlier := hooks.Written[step.Key]
-		hooks.Written[step.Key] = hooks.Written[step.Key] || step.IsTwin() || due && (earlier || !h.isRunning(step))
+		onlyAwaited := !earlier && h.isRunning(step)
+		starts := due && !onlyAwaited
+		hooks.Written[step.Key] = hooks.Written[step.Key] || step.IsTwin() || starts
 		hooks.Steps = append(hooks.Steps, step)
 	}
 	if stopped && !h.begins && !h.IsCreate() {
@@ -97,7 +101,10 @@ func (h hookHistory) isDue(step desired.EventHook) bool {
 	}
 	// Another attempt to install repeats a finished install hook only if its manifest has changed.
 	item := h.items[step.Key]
-	return item == nil || item.Digest != record.OnceDigest && !strings.HasPrefix(item.Digest, h.stamper.Stamp(step.Want))
+	if item == nil {
+		return true
+	}
+	return item.Digest != record.OnceDigest && !strings.HasPrefix(item.Digest, h.stamper.Stamp(step.Want))
 }
 
 // isMissing reports whether nothing shows that a hook has run.
@@ -115,8 +122,11 @@ func (h hookHistory) isMissing(key string) bool {
 // isRunning reports whether an earlier apply has started a step, so that this one only waits for it.
 func (h hookHistory) isRunning(step desired.EventHook) bool {
 	item, seen := h.items[step.Key], h.remembered[step.Key]
-	return !h.begins && !h.IsCreate() && item != nil && (item.Phase == record.Creating || item.Phase == record.Updating) && !seen.Failed &&
-		!seen.Absent
+	if h.begins || h.IsCreate() || item == nil {
+		return false
+	}
+	started := item.Phase == record.Creating || item.Phase == record.Updating
+	return started && !seen.Failed && !seen.Absent
 }
 
 // runningHooks returns the hooks that run. A create lists all hooks, because its text must

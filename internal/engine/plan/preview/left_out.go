@@ -22,7 +22,8 @@ func (p Planned) WithLeftOut(base record.Baseline) Planned {
 	for _, item := range base.Inventory() {
 		_, rendered := p.Objects[item.Key]
 		intended, known := base.Prior.Private.Intended[item.Key]
-		if rendered || !known || !item.Purged() && !lingers(item, base.Prior.Private) || base.Prior.Objects[item.Key] == "" {
+		needsNoPrune := item.Purged() || lingers(item, base.Prior.Private)
+		if rendered || !known || !needsNoPrune || base.Prior.Objects[item.Key] == "" {
 			continue
 		}
 		p.Objects[item.Key], p.Intended[item.Key] = base.Prior.Objects[item.Key], intended
@@ -34,7 +35,8 @@ func (p Planned) WithLeftOut(base record.Baseline) Planned {
 // lingers reports whether an object stays when the chart no longer renders it. Helm never prunes hooks,
 // and charts rely on that.
 func lingers(item record.Item, private record.Private) bool {
-	return item.Hook && (!item.DeleteExplicit || item.DeletePolicy != component.DeleteDelete) && private.MovesTo[item.Key] == ""
+	asksForPrune := item.DeleteExplicit && item.DeletePolicy == component.DeleteDelete
+	return item.Hook && !asksForPrune && private.MovesTo[item.Key] == ""
 }
 
 // keepHooks retains the objects of former hooks.
@@ -51,7 +53,8 @@ func (d *describer) keepHooks() {
 		}
 		// A hook that no longer exists is no reason for an apply. The next revision forgets it.
 		shown := prior.Objects[item.Key]
-		gone := remembered[item.Key].Absent && (p.Revision > prior.Revision || shown == "")
+		mayForget := p.Revision > prior.Revision || shown == ""
+		gone := remembered[item.Key].Absent && mayForget
 		if gone || d.losesHost(item.ID) {
 			continue
 		}
@@ -66,7 +69,8 @@ func (d *describer) keepHooks() {
 func (d *describer) losesHost(id object.ID) bool {
 	return slices.ContainsFunc(d.Inventory(), func(host record.Item) bool {
 		_, group, _ := strings.Cut(host.ID.Name, ".")
-		holds := host.ID == object.ID{Kind: "Namespace", Name: id.Namespace} || host.ID.GroupKind() == crd.Kind && group == id.Group
+		definesGroup := host.ID.GroupKind() == crd.Kind && group == id.Group
+		holds := host.ID == object.ID{Kind: "Namespace", Name: id.Namespace} || definesGroup
 		return holds && !host.Hook && !d.has(host.Key) && !record.RemovalOf(host, false).Orphan
 	})
 }

@@ -57,8 +57,10 @@ func (l Losses) Named() (named loss.Named) {
 // It names the claims of a StatefulSet only if its policy was Delete at the refresh. Otherwise, every plan
 // with unknown manifests would have to name the claims of every StatefulSet.
 func lossesOf(live loss.Snapshot, after loss.Rules, cause Cause) Losses {
-	deletes := after == nil && live.Rules.DeletesClaims() || after != nil && live.Rules.DeletesSurplusClaims()
-	if live.Gone || live.ID.GroupKind() == object.StatefulSetKind && !deletes {
+	deletesAll := after == nil && live.Rules.DeletesClaims()
+	deletesSurplus := after != nil && live.Rules.DeletesSurplusClaims()
+	keepsClaims := live.ID.GroupKind() == object.StatefulSetKind && !deletesAll && !deletesSurplus
+	if live.Gone || keepsClaims {
 		return nil
 	}
 	if cause == Purge {
@@ -197,18 +199,22 @@ func (p Preview) Announces(key string) bool {
 func (p Preview) lossesOfWant(prior *record.Prior, want *component.Want, kept bool) (losses Losses) {
 	live, isData := SnapshotOf(prior, want.Key, want.ID), loss.IsData(want.ID.GroupKind())
 	_, refreshed := prior.Private.DataOwners[want.Key]
-	writes := p.Announces(want.Key) && (want.Hook == nil || p.Planned.Hooks.Written[want.Key])
+	isIdleHook := want.Hook != nil && !p.Planned.Hooks.Written[want.Key]
+	writes := p.Announces(want.Key) && !isIdleHook
 	// A plan with unknown manifests names a kept object only if it is disposable already.
 	deletable := !kept || live.Disposable
+	mayExist := writes || refreshed
 	switch {
 	case want.Policies.PurgeOrder == nil:
 	case live.Gone && writes && isData:
 		return Losses{{Data: loss.Data{ID: want.ID}, DataOwner: want.ID, Cause: PurgeOfNew}}
-	case deletable && (writes || refreshed):
+	case deletable && mayExist:
 		losses = respectKept(lossesOf(live, nil, Purge), false)
 	}
-	switch recreates := want.Policies.Update == component.UpdateRecreate; {
-	case !writes, recreates && (!live.HasData() || !deletable): // A recreated StatefulSet keeps its claims.
+	recreates := want.Policies.Update == component.UpdateRecreate
+	hasDeletableData := live.HasData() && deletable // A recreated StatefulSet keeps its claims.
+	switch {
+	case !writes, recreates && !hasDeletableData:
 		return losses
 	case recreates:
 		return append(losses, lossesOf(live, nil, Recreation)...)

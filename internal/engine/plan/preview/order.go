@@ -71,5 +71,6 @@ func isChanged(c overview.Change, want *component.Want) bool {
 		return slices.ContainsFunc(c.Hooks, func(hook overview.Hook) bool { return hook.Key == want.Key })
 	}
 	verb := overview.ParseEntry(c.Entries[want.Key]).Verb
-	return c.Unknown[want.Key] || verb != "" && verb != overview.TakenOver && verb != overview.Imported
+	changesContent := verb != "" && verb != overview.TakenOver && verb != overview.Imported
+	return c.Unknown[want.Key] || changesContent
 }

@@ -27,7 +27,8 @@ func (p Preview) Overview() (text string, known bool) {
 		// Settings decide which objects stay, and what happens to pods.
 		c.Deleted, c.Staying, c.Entries = nil, nil, nil
 	}
-	if p.Planned.counts == (counts{}) || !sure && len(c.Keys())+len(c.Hooks) == 0 {
+	knowsNothing := !sure && len(c.Keys())+len(c.Hooks) == 0
+	if p.Planned.counts == (counts{}) || knowsNothing {
 		return "", sure
 	}
 	return display.Text(overview.Of(c, order)), sure && p.Planned.KnowsAdoptions()
@@ -39,7 +40,8 @@ func (p Preview) dependsOnVariables(c overview.Change) bool {
 		return false
 	}
 	// They may turn out to be unchanged, so that nothing runs again.
-	mayRun := !p.Baseline.IsCreate() && len(c.Hooks) > 0 || anyOf(p.Planned.UnknownChange)
+	updatesWithHooks := !p.Baseline.IsCreate() && len(c.Hooks) > 0
+	mayRun := updatesWithHooks || anyOf(p.Planned.UnknownChange)
 	// Once a password is known, it hides every field that contains it.
 	return mayRun || len(p.Desired.Unresolved()) > 0 || slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential)
 }

@@ -64,7 +64,8 @@ func (p Preview) formerSecrets() []string {
 	candidates, long := map[string]bool{}, p.changingTexts()
 	for _, sides := range [][2]map[string]string{{prior.Objects, p.Planned.Objects}, {p.Planned.Objects, prior.Objects}} {
 		for key, text := range sides[0] {
-			if text == sides[1][key] || p.Planned.UnknownContent[key] && text != prior.Objects[key] {
+			unknown := p.Planned.UnknownContent[key] && text != prior.Objects[key]
+			if text == sides[1][key] || unknown {
 				continue
 			}
 			content, _ := object.DecodeCanonical(text)

@@ -31,7 +31,9 @@ func (d *describer) postpone() {
 			continue
 		}
 		known := remembered[item.Key]
-		if known.Postponed || object.IsConfig(item.ID) && d.Prior.Objects[item.Key] != "" && !known.Unused && d.keepsFormerPods(item.ID.Namespace) {
+		mayBeInUse := object.IsConfig(item.ID) && d.Prior.Objects[item.Key] != "" && !known.Unused
+		keptForPods := mayBeInUse && d.keepsFormerPods(item.ID.Namespace)
+		if known.Postponed || keptForPods {
 			d.Planned.Postponed = append(d.Planned.Postponed, item)
 		}
 	}

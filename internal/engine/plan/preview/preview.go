@@ -49,7 +49,8 @@ func (p Preview) Needs() []component.Identity {
 	if p.Component.Stopped && !p.Baseline.IsCreate() {
 		return nil
 	}
-	if p.Baseline.WasInstalled() || p.Baseline.Prior != nil && p.Baseline.Prior.Private.Installed {
+	installedInState := p.Baseline.Prior != nil && p.Baseline.Prior.Private.Installed
+	if p.Baseline.WasInstalled() || installedInState {
 		return p.Component.Dependencies
 	}
 	return slices.Concat(p.Component.Dependencies, p.Component.Prerequisites)
@@ -59,7 +60,8 @@ func (p Preview) Needs() []component.Identity {
 // objects, and charts can ask for the version and the types of the cluster, unless the component
 // sets them.
 func (p Preview) AsksCluster() bool {
-	return p.Desired.Rendered.LookedUp || p.Desired.Rendered.Chart && !p.Component.DefinesCapabilities()
+	seesCapabilities := p.Desired.Rendered.Chart && !p.Component.DefinesCapabilities()
+	return p.Desired.Rendered.LookedUp || seesCapabilities
 }
 
 // IsSettled reports whether prior state already has everything that this plan would change.

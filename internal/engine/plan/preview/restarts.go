@@ -62,7 +62,8 @@ func mayBeDefault(name string, change diff.Change) bool {
 	case []any:
 		return len(v) == 0
 	}
-	return isAbsent(value) || !strings.HasPrefix(name, podTemplate+"metadata.") && !strings.HasSuffix(name, "]")
+	isPlainField := !strings.HasPrefix(name, podTemplate+"metadata.") && !strings.HasSuffix(name, "]")
+	return isAbsent(value) || isPlainField
 }
 
 // RestartedPods says which pods a controller replaces when a live object becomes the predicted one, such as
@@ -71,7 +72,8 @@ func RestartedPods(live, predicted map[string]any) string {
 	was, _ := jsonvalue.ValueAt(live, "/spec/template")
 	is, _ := jsonvalue.ValueAt(predicted, "/spec/template")
 	resumes := !rollsOut(live) && hasOutdatedPods(live)
-	if !rollsOut(predicted) || !resumes && reflect.DeepEqual(was, is) {
+	keepsPods := !resumes && reflect.DeepEqual(was, is)
+	if !rollsOut(predicted) || keepsPods {
 		return ""
 	}
 	return podsOf(live, predicted)

@@ -12,7 +12,8 @@ import (
 // Objects of the inventory are left to the prune.
 func (p Preview) AnnouncedAbsent() []*component.Want {
 	return slices.DeleteFunc(slices.Clone(p.Desired.Rendered.Unwanted), func(want *component.Want) bool {
-		return p.Baseline.Prior != nil && p.Baseline.Prior.Changes[want.Key] == overview.KeptAbsent.String() || isAmong(p.Baseline.Inventory(), want.Key)
+		knownAbsent := p.Baseline.Prior != nil && p.Baseline.Prior.Changes[want.Key] == overview.KeptAbsent.String()
+		return knownAbsent || isAmong(p.Baseline.Inventory(), want.Key)
 	})
 }
 

@@ -190,7 +190,9 @@ func createdOnce(prior *record.Prior) map[string]bool {
 // settledText returns what state shows of an object that was created once and is never changed
 // afterwards, or of a dormant hook. It is empty for all other objects.
 func settledText(want *component.Want, prior *record.Prior, once map[string]bool) string {
-	if prior == nil || !want.IsDormant() && !want.UnlessExists && (!want.Policies.Reconcile.WritesOnce() || !once[want.Key]) {
+	writtenOnce := want.Policies.Reconcile.WritesOnce() && once[want.Key]
+	settled := want.IsDormant() || want.UnlessExists || writtenOnce
+	if prior == nil || !settled {
 		return ""
 	}
 	return prior.Objects[want.Key]

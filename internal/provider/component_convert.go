@@ -173,7 +173,7 @@ func identityOf(text string) component.Identity {
 // applied yet.
 func (m componentModel) isNameless() bool { return m.Name.IsNull() }
 
-// identity returns the identity of the component.
+// identity returns the cluster, namespace and name of the component.
 func (m componentModel) identity() component.Identity {
 	return component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
 }

@@ -97,7 +97,7 @@ func (m *componentModel) keepObjects(state *componentModel, planned record.State
 	}
 }
 
-// instanceOf returns the instance that has a private state.
+// instanceOf identifies the Terraform resource to which a private state belongs.
 func instanceOf(stored record.Private) replacements.Instance {
 	return replacements.Instance{ID: stored.Instance, Owner: stored.Owner}
 }

@@ -38,7 +38,7 @@ func emptyPlanOf(base record.Baseline) (kept emptyPlan, ok bool) {
 	return emptyPlan{Asked: component.AskedAPIs{All: true}}, false
 }
 
-// Fingerprint returns the fingerprint for the next plan of a component; nil if it cannot be made now. It renders,
+// Fingerprint returns the hash with which the next plan can skip its rendering; nil if it cannot be made now. It renders,
 // unless the renderer remembers the result, and requires an empty plan. in is nil if the inputs are not read yet.
 // If anything goes wrong with a fingerprint, the plan renders, and reports its own errors.
 //
@@ -169,7 +169,7 @@ func (pl Planner) announceEmpty(ctx context.Context, p *Plan) error {
 	return pl.RefuseCycle(ctx, p.Preview)
 }
 
-// environment returns [record.Fingerprint.Environment].
+// environment hashes the provider's build and options, the cluster and the record; see [record.Fingerprint.Environment].
 func (pl Planner) environment(v preview.Preview, asked component.AskedAPIs) (string, error) {
 	v.Capabilities.APIVersions = asked.Among(v.Capabilities.APIVersions)
 	build, unknown := sandbox.Build()

@@ -18,7 +18,7 @@ func (p *Plan) rendersAtApply(options Options) bool {
 	return p.Preview.Component.RenderAtApply && !options.Apply && !isEmpty
 }
 
-// requestedDeferral returns the deferral for [component.Handling.RenderAtApply]. It waits for no other plan. The
+// requestedDeferral leaves the objects unknown for [component.Handling.RenderAtApply]. It waits for no other plan. The
 // components that are planned already improve its estimate.
 func (pc *peerCheck) requestedDeferral(ctx context.Context) *Deferral {
 	c, peers := pc.of.Component, pc.planner.Peers
@@ -53,7 +53,7 @@ func (p *Plan) KnowsLosses() bool {
 	return c.RenderAtApply && !p.Preview.OpenSettings && len(c.Unresolved) == 0
 }
 
-// estimateOf returns a preview as an estimate.
+// estimateOf presents a preview without placeholders as the probable change.
 func estimateOf(v preview.Preview) *preview.Estimate {
 	return &preview.Estimate{Placeholders: [2]preview.Preview{v, v}, Replaced: redact.New()}
 }

@@ -25,7 +25,7 @@ type trial struct {
 	apis, lost map[string]string
 }
 
-// trial returns a trial with the effects of other components.
+// trial prepares renderings for the cluster as it will be after the effects. Without any, they see it as it is.
 func (pc *peerCheck) trial(effects forecast.Effects) trial {
 	t := trial{
 		planner: pc.planner, of: pc.of, questions: pc.questions, future: &desired.Future{Effects: effects, Asked: pc.asked},

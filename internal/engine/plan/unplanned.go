@@ -49,7 +49,7 @@ func (pl Planner) AnnounceGuess(ctx context.Context, u Unplanned) (warnings []fa
 	}))...)
 }
 
-// effect returns the effect of a guessed rendering, which may be nil.
+// effect returns what the apply probably writes. likely is nil if the guess cannot be rendered.
 func (u Unplanned) effect(likely *desired.Rendered) forecast.Effect {
 	if likely != nil {
 		effect := effectOf(u.Component.Identity(), likely.Wants, nil)
@@ -81,7 +81,7 @@ func lazily[T any](compute func(context.Context) T) func(context.Context) T {
 	}
 }
 
-// peerCheckOfGuess returns a check for an installation of the component; nil if its source cannot be read.
+// peerCheckOfGuess treats the component as a new installation with guessed values. It returns nil if the source cannot be read.
 func peerCheckOfGuess(ctx context.Context, pl Planner, u Unplanned) *peerCheck {
 	if u.Guess == nil {
 		return nil

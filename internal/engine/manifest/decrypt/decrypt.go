@@ -75,7 +75,7 @@ func filesOf(source fs.FS) ([]string, error) {
 	return names, err
 }
 
-// result is the result for one file. It is empty if the file is not encrypted.
+// result is what the decryption of one file returns. It is empty if the file is not encrypted.
 type result struct {
 	encrypted bool
 	clear     []byte

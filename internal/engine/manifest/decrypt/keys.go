@@ -11,7 +11,7 @@ import (
 	"github.com/ProtonMail/go-crypto/openpgp"
 )
 
-// Keys are the keys that can decrypt files.
+// Keys can decrypt the files of a source.
 type Keys struct {
 	// Age are age identities in the format of age-keygen: one per line, with comments.
 	Age []string

@@ -29,7 +29,7 @@ var customAPI = regexp.MustCompile(`[a-z0-9-]+(?:\.[a-z0-9-]+)+/v\d[a-z0-9]*(?:/
 // maxUnpacked is how many bytes of a packed subchart are searched.
 const maxUnpacked = 32 << 20
 
-// QuestionsOf returns the questions of a source with its values.
+// QuestionsOf prepares the search for API versions in a source and its values. It reads no file yet.
 func QuestionsOf(in sandbox.Input) Questions {
 	return Questions{mentioned: sync.OnceValue(func() []string { return mentionedAPIs(in) })}
 }

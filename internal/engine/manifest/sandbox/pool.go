@@ -11,7 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
-// Pool is a pool of processes that render.
+// Pool starts the processes that render, and reuses them.
 //
 // A rendering needs a slot, which stands for the memory of a process, and a core. If it waits long for
 // its calls, it gives up the core, and finishes without one. So a rendering that has begun never waits for

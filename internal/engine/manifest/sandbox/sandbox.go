@@ -68,7 +68,7 @@ func (p *PostBuild) apply(ctx context.Context, manifests []object.Manifest, vari
 	return postbuild.Apply(ctx, manifests, changes, p.Options)
 }
 
-// Limits are the limits of one rendering, and of the processes of a [Pool].
+// Limits bound the resources of one rendering, and of the processes of a [Pool].
 type Limits struct {
 	// Memory is the maximum memory in bytes.
 	Memory int64

@@ -28,7 +28,7 @@ type Unwanted struct {
 	Live    *unstructured.Unstructured
 }
 
-// RemovalsOf returns the removals of unwanted objects.
+// RemovalsOf returns objects that must be absent in the form that a prune takes.
 func RemovalsOf(unwanted []Unwanted) []*record.Removal {
 	removals := make([]*record.Removal, len(unwanted))
 	for i := range unwanted {

@@ -73,7 +73,7 @@ func (o expectedChange) verb() overview.Verb {
 // runningKinds lists the kinds whose objects run to completion once they are created.
 var runningKinds = []string{"Job", "Pod"}
 
-// entry returns the entry of the object after the apply with the given number.
+// entry returns what the attribute "changes" says about the object after the apply with the given number.
 func (o expectedChange) entry(apply int64) overview.Entry {
 	entry := overview.Entry{Verb: o.verb(), Apply: apply}
 	if entry.Verb == overview.Updated && o.mayRecreate {

@@ -26,7 +26,7 @@ func inWaves(rendered *desired.Rendered) []*component.Want {
 	})
 }
 
-// Waves returns the waves of the rendered revision.
+// Waves returns the groups in which an apply writes the rendered objects.
 func (p Preview) Waves() (waves component.Waves) {
 	for _, want := range inWaves(p.Desired.Rendered) {
 		waves = waves.With(want.Policies.ApplyOrder)

@@ -77,7 +77,7 @@ func (p Planned) Keys() []string { return slices.Sorted(maps.Keys(p.Objects)) }
 // prior and planned objects in one message of at most 256 MiB.
 const maxObjects = 64 << 20
 
-// maskerOf returns the masker that continues with the masks of the last apply.
+// maskerOf returns what hides secret values in a plan. It continues with the masks of the last apply.
 func maskerOf(req desired.Request) display.Masker {
 	masks := display.Masker{Revision: req.Component.WriteOnlyRevision}
 	if req.Record != nil {

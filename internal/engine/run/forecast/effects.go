@@ -17,7 +17,7 @@ import (
 // Effects are what other components will do to the cluster.
 type Effects []Effect
 
-// EffectsOf returns the effects of announcements.
+// EffectsOf returns what the announced applies will write and delete. It renders the guesses among them.
 func EffectsOf(ctx context.Context, announcements ...Announcement) (e Effects) {
 	for _, announced := range announcements {
 		e = append(e, announced(ctx))

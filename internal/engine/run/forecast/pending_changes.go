@@ -29,7 +29,7 @@ type Effect struct {
 	FormerCRDs []object.Manifest
 }
 
-// Announcement returns an effect. A guess needs a rendering, so it is only made if somebody asks.
+// Announcement returns what a planned component will do. A guess needs a rendering, so it is only made if somebody asks.
 type Announcement func(context.Context) Effect
 
 // Watcher returns the warnings about a planned component that follow from a later announcement.

@@ -43,7 +43,7 @@ func NewTerminal(writeLine func(string) error) *Terminal {
 	return &Terminal{writeLine: writeLine, waits: map[componentKey]*shownWait{}}
 }
 
-// subscriber returns the subscriber for a component. It never waits for the terminal. name is what
+// subscriber turns the events of a component into lines. It never waits for the terminal. name is what
 // its lines begin with.
 func (t *Terminal) subscriber(key componentKey, name func() string) Subscriber {
 	return func(ctx context.Context, e Event) {

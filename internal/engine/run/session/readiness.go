@@ -15,7 +15,7 @@ func (s *Access) Hints(live *unstructured.Unstructured, own status.Hints) status
 	return own
 }
 
-// Readiness returns the readiness of a live object by its own hints and the provider's rules.
+// Readiness tells whether a live object is ready or has failed, by its own hints and the provider's rules.
 func (s *Access) Readiness(live *unstructured.Unstructured, own status.Hints) status.Result {
 	return status.Of(live, s.Hints(live, own))
 }

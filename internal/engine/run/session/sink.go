@@ -5,7 +5,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
-// Sink returns the sink for the progress of a component. The provider's log and terminal subscribe to it.
+// Sink returns where a component reports its progress. The provider's log and terminal subscribe to it.
 func (s *Access) Sink(id component.Identity) progress.Sink {
 	sink := progress.NewSink(id.String(), s.Secrets.Clean).WithTerminal(s.Options.Terminal, s.Options.ClusterName)
 	if s.Options.Progress == nil {

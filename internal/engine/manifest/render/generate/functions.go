@@ -41,7 +41,7 @@ var kinds = map[string]Kind{
 	"keys": Unordered, "values": Unordered,
 }
 
-// KindOf returns the kind of a function.
+// KindOf tells whether a template function is repeatable, or depends on chance, the clock or the order of a map.
 func KindOf(function string) Kind { return kinds[function] }
 
 // ClockFunctions returns the functions of sprig that read the clock or the time zone. They only

@@ -298,8 +298,8 @@ func rendersOncePerAnswer(s *story) {
 	widgets := s.story("widgets", definition)
 	widgets.engine = s.engine
 	widgets.mustPlan()
-	// The trial with the new kind needs no masks. It changes nothing, so the trial for the warning follows.
-	s.compare(int64(2), renderings(func() { s.mustPlan() }))
+	// The trial with the new kind needs no masks. It also shows that no warning about that kind is due.
+	s.compare(int64(1), renderings(func() { s.mustPlan() }))
 	// Only the fingerprint renders, with the stored value and for its masks.
 	s.compare(int64(2), renderings(func() {
 		if _, err := s.execute(s.Context(), nil); err != nil {

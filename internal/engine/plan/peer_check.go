@@ -93,7 +93,8 @@ func (pl Planner) checkPeers(ctx context.Context, p *Plan, options Options) {
 	if exposed {
 		p.Deferral = pc.deferral(ctx, announced, t, found)
 	}
-	if creates && found == nil && p.Deferral == nil {
+	isExactCreate := creates && found == nil && p.Deferral == nil
+	if isExactCreate && !t.coversUnservedAPIs() {
 		p.Checked.Warnings = append(p.Checked.Warnings, pc.warnOfUnservedAPIs(ctx)...)
 	}
 }

@@ -55,6 +55,17 @@ func (pc *peerCheck) installableAPIs(ctx context.Context) (trial, []string) {
 	return t, t.unservedAPIs(ctx, func(api string) bool { return desired.IsOfOpenShift(api) || slices.Contains(own, api) })
 }
 
+// coversUnservedAPIs reports whether a trial has rendered with all API versions that the templates ask for in vain,
+// and has changed no other answer. If the objects have stayed the same, there is nothing to warn about.
+func (t trial) coversUnservedAPIs() bool {
+	if len(t.askedAmong(t.apis)) == 0 {
+		return false
+	}
+	changesOtherAnswers := len(t.askedAmong(t.lost))+len(t.future.Matches) > 0
+	untried := slices.DeleteFunc(t.questions.Unserved(t.future.Asked, t.capabilities().APIVersions), desired.IsOfOpenShift)
+	return !changesOtherAnswers && len(untried) == 0
+}
+
 // warnOfUnservedAPIs returns a warning if the exact plan of a create would not survive the installation of a kind.
 func (pc *peerCheck) warnOfUnservedAPIs(ctx context.Context) []fault.Warning {
 	if pc.of.Component.APIVersions != nil || pc.of.Baseline.IsOffline() || pc.of.Planned.UnknownNames {

@@ -5,6 +5,8 @@
 // which then counts. That includes the texts that tpl evaluates, because they are not rewritten.
 //
 // The wrappers are in the packages chartutil and common, so that typeOf prints the same names as for Helm's types.
+// Two mistakes in a chart still show the wrapper. One is printf with the invalid verb %w, for which fmt calls no
+// method. The other names a member that only the wrapper has, which is an error with Helm.
 package probe
 
 import (

@@ -65,6 +65,24 @@ func TestRenderAtApplyOfAnUpdateThatOnlyAKindReveals(t *testing.T) {
 	app.wantNothingToDo()
 }
 
+// The repeated plan still has the discovery of an earlier component, so its lookup finds nothing.
+func TestRenderAtApplyLooksUpAnObjectOfANewKind(t *testing.T) {
+	_, app := widgetsAnd(t, valueOf("x")+`{{ if lookup "GROUP/v1" "Widget" "NAMESPACE" "app" }}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: found}}
+{{ end }}`)
+	app.component.RenderAtApply = true
+	earlier := app.story("earlier", "{apiVersion: v1, kind: ConfigMap, metadata: {name: earlier}}")
+	earlier.engine = app.engine
+	earlier.mustApply()
+
+	app.installWidgets()
+	app.create("{apiVersion: GROUP/v1, kind: Widget, metadata: {name: app, namespace: NAMESPACE}}")
+	app.mustPlan()
+	app.applyUnknown()
+	app.mustLive("ConfigMap/found")
+}
+
 func TestRenderAtApplyDestroysOnlyNamedData(t *testing.T) {
 	unnamed := valueOf("x") + "{{ if not " + hasWidgets + " }}\n---\n" + claimNamed("unnamed") + "\n{{ end }}"
 	_, app := widgetsAnd(t, unnamed+"\n---\n"+claimNamed("named"))

@@ -22,6 +22,8 @@ func currentPreview(ctx context.Context, pl Planner, req desired.Request, option
 		if err != nil {
 			return preview.New(req), err
 		}
+		// With old discovery, the lookups of the repeated plan have found no object of a new kind.
+		req.Release.Written = true
 		return pl.seeing(served).preview(ctx, req)
 	}
 	v, err := pl.preview(ctx, req)

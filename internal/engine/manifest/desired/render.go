@@ -157,7 +157,7 @@ type ReleaseState struct {
 	Creates bool
 	// FormerPolicies is [spec.Helm.FormerPolicies].
 	FormerPolicies bool
-	// Written means that an apply has changed the cluster since the last rendering.
+	// Written means that the cluster may have changed since the last rendering, so its calls are repeated before it is reused.
 	Written bool
 	// OnlyNamesShown is [spec.Secrets.OnlyNamesShown].
 	OnlyNamesShown bool

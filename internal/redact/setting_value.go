@@ -7,17 +7,18 @@ import (
 
 // These match the line before a key.
 var (
-	lineStart  = regexp.MustCompile(`^\x{FEFF}?[ \t#;-]*(export )?["']?$`)
+	lineStart  = regexp.MustCompile(`^[ \t#;-]*(export )?["']?$`)
+	tagStart   = regexp.MustCompile(`<([\w.-]+:)?$`)
 	nameOfPair = regexp.MustCompile(`(?i)(name|key)["']?\s*[:=>]\s*["']?$`)
 )
 
 // These match what follows a key.
 var (
-	valueOfPair = regexp.MustCompile(`^["']?(?:</\w+>)?[\s,]*["'<]?[Vv]alue\b`)
+	valueOfPair = regexp.MustCompile(`^["']?(?:</\w+>|>\s*<)?[\s,]*["'<]?[Vv]alue\b`)
 	element     = regexp.MustCompile(`^["']?(?:\s[^<>]*)?>\s*(?:<!\[CDATA\[(?s:(.*?))(?:\]\]>|$)|([^<]*?)\s*</)`)
 	fallback    = regexp.MustCompile(`^:[-=]?([^-=?+}"'\s$][^}\n]*)\}`)
 	separator   = regexp.MustCompile(`^(?:\\*["'])?\]?[ \t]*(?:=>|:=|==?|:)[ \t]*`)
-	argument    = regexp.MustCompile(`^(?:["'],\s*|[ \t]+)`)
+	argument    = regexp.MustCompile(`^(?:["']?\s*\n[ \t]*- +|["'],\s*|[ \t]+)`)
 	lastWord    = regexp.MustCompile(`^[ \t]+(?:"([^\n]*)"|'([^\n]*)'|(\S+?));?(?:[ \t]+#.*)?[ \t\r]*(?:\n|$)`)
 	sqlString   = regexp.MustCompile(`^ +'([^'\s][^'\n]*)'`)
 )
@@ -52,7 +53,7 @@ func valueOfKey(text string, key span) span {
 	switch between := separator.FindString(text[key.end:]); {
 	case strings.HasSuffix(before, "${"):
 		form = fallback
-	case strings.HasSuffix(before, "<"):
+	case tagStart.MatchString(before):
 		form = element
 	case between != "":
 		return assignedValue(text, key, before, between)
@@ -103,7 +104,7 @@ func endsString(before, rest string) bool {
 	return closingQuote.MatchString(rest) && strings.Count(strings.TrimRight(before, `"'`), rest[:1])%2 == 1
 }
 
-// nextArgument returns the argument that follows a flag.
+// nextArgument returns the argument that follows a flag, in a command line or in a list.
 func nextArgument(text string, from int) span {
 	gap := argument.FindString(text[from:])
 	at, ok := capture(quotedValue, text, from+len(gap))
@@ -158,9 +159,9 @@ func capture(pattern *regexp.Regexp, text string, from int) (_ span, ok bool) {
 	return span{}, false
 }
 
-// lineBefore returns the end of the line before an offset.
+// lineBefore returns the end of the line before an offset, without a byte order mark.
 func lineBefore(text string, at int) string {
 	const longest = 200
 	text = text[max(at-longest, 0):at]
-	return text[strings.LastIndexByte(text, '\n')+1:]
+	return strings.TrimPrefix(text[strings.LastIndexByte(text, '\n')+1:], "\ufeff")
 }

@@ -41,7 +41,7 @@ func platform(name string) workload {
 }
 
 var platformFigures = []string{
-	create, plan, changeOne, laterPlan, changeAll, destroy, cpuOf(create), memoryOf(create), memoryOf(plan), state,
+	create, plan, changeOne, laterPlan, changeAll, destroy, cpuOf(create), memoryOf(create), memoryOf(plan), memoryOf(laterPlan), state,
 }
 
 const platformText = `One configuration installs 16 public charts with their default values and one annotation, ten at a time.

@@ -349,7 +349,7 @@ func (s *story) manifestDiff(r *row) string {
 func (s *story) goldenPage(path, page string) {
 	s.Helper()
 	if s.isOpenTofu() {
-		// The pages show what Terraform prints.
+		s.Logf("%s is not compared, because it shows what Terraform prints", path)
 		return
 	}
 	page = strings.TrimRight(page, "\n") + "\n"

@@ -94,7 +94,7 @@ func (k Checker) Run(ctx context.Context, req Request) (Result, error) {
 	if req.Options.Apply {
 		inUse = guard.Check(cluster.Approve(ctx, named), f.leaving)
 	} else {
-		f.forecast, inUse = guard.Preview(cluster.Approve(ctx, named), f.leaving, f.Changes)
+		f.impact, inUse = guard.Preview(cluster.Approve(ctx, named), f.leaving, f.Changes)
 	}
 	problems := slices.Concat(f.problems, refuseLosses(ctx, s, req, f.Changes, named, purged),
 		[]error{inUse, guard.CheckRecreated(ctx, f.Changes)}, desired.Duplicates(f.wants))
@@ -164,8 +164,8 @@ type findings struct {
 	unwanted unwantedFindings
 	// existing are the removals whose objects exist, and leaving all removals with the unwanted objects.
 	existing, leaving []*record.Removal
-	// forecast has the objects of others that the deletions affect.
-	forecast safeguard.Impact
+	// impact has the objects of others that the deletions affect.
+	impact safeguard.Impact
 	// readOnly is the notice that the user could not apply the plan; nil if the user could.
 	readOnly []notice.Notice
 	// forFingerprint leaves out the checks that depend on live objects.

@@ -138,13 +138,13 @@ func gitOpsAnnotations(_ context.Context, f *findings) []notice.Notice {
 }
 
 func lostData(_ context.Context, f *findings) []notice.Notice {
-	return notice.Losses(f.losses, f.forecast.Content, f.Access.Options.AnnotationPrefix)
+	return notice.Losses(f.losses, f.impact.Content, f.Access.Options.AnnotationPrefix)
 }
 
 func stayingObjects(_ context.Context, f *findings) []notice.Notice {
 	removals := slices.Concat(f.existing, RemovalsOf(f.unwanted.deleted))
 	return slices.Concat(notice.Removals(removals, f.losses, f.Preview.Baseline.Prior), f.unwanted.notices,
-		notice.Stranded(f.Preview.Component.String(), f.forecast.WithoutOperator))
+		notice.WithoutOperator(f.Preview.Component.String(), f.impact.WithoutOperator))
 }
 
 func missingRights(ctx context.Context, f *findings) []notice.Notice {

@@ -45,7 +45,7 @@ func DeletionWarnings(
 		}
 	}
 	slices.Sort(stay)
-	return Warnings(component, slices.Concat(Losses(losses, others.Content, prefix), Stranded(component, others.WithoutOperator),
+	return Warnings(component, slices.Concat(Losses(losses, others.Content, prefix), WithoutOperator(component, others.WithoutOperator),
 		noticePerLine(topicStays, stay), Removals(removals, losses, prior), gitOpsOfDeletion(prefix, removals, prior)))
 }
 

@@ -35,8 +35,8 @@ func contentLines(content safeguard.Content) (lines []string) {
 	return lines
 }
 
-// Stranded names the custom resources that outlive the workloads of a component, and so may lose their operator.
-func Stranded(component string, all []safeguard.WithoutOperator) []Notice {
+// WithoutOperator names the custom resources that outlive the workloads of a component, and so may lose their operator.
+func WithoutOperator(component string, all []safeguard.WithoutOperator) []Notice {
 	var refused, left, patterns []string
 	for _, of := range all {
 		kind := object.ShortKind(of.Kind)

@@ -1,6 +1,7 @@
 package acceptance
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -56,6 +57,21 @@ func TestAccTakeoverHidesValues(t *testing.T) {
 	if state, err := os.ReadFile(filepath.Join(s.path, "terraform.tfstate")); err != nil || strings.Contains(string(state), "Helm value") {
 		t.Errorf("the state still has placeholders: %v", err)
 	}
+}
+
+// After a failed takeover, the state no longer says that its objects are those of a Helm release.
+func TestAccReportOfAFailedTakeoverHidesValues(t *testing.T) {
+	s := loginRelease(t, "reportvalues")
+	s.file("chart/templates/probe.yaml", fmt.Sprintf(failingProbe, "pre-upgrade"))
+	s.chart()
+	s.expectSilent(s.applyFails(), "Hidden-42")
+	s.expectSettings(releasedURL, "warn")
+
+	s.removeFile("chart/templates/probe.yaml")
+	report := s.report(0)
+	s.expectSays(report, ".data.level", ".data.url")
+	s.expectSilent(report, "Hidden-42", "db:5432", `"warn"`)
+	s.expectSilent(s.apply(), "Hidden-42")
 }
 
 // With ignore_changes, the release's values take the place of the configured ones, also in later applies.

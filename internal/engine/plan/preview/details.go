@@ -17,8 +17,8 @@ func (p Preview) Details(manifests bool) (text string, known bool) {
 	c := p.Change()
 	c.LongTexts = p.changingTexts()
 	text = display.Details(c, manifests)
-	if own := p.Component.Hidden.Own; own != nil {
-		text += display.Text(c.SecretLines(own.Finds))
+	if hidden := p.unknownToReport(); hidden.Own != nil || hidden.Released != nil {
+		text += display.Text(c.SecretLines(hidden.Finds))
 	}
 	updates := !p.Baseline.IsCreate()
 	// Settings decide which objects stay.
@@ -38,6 +38,16 @@ func (p Preview) Details(manifests bool) (text string, known bool) {
 	// Once a password is known, it hides every field that contains it.
 	mayHideMore := text != "" && slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential)
 	return text, !mayRunHooks && !printsUnknown && !mayHideMore
+}
+
+// unknownToReport returns the secrets that component-report can only learn from "details". It recognises the
+// first plan of a takeover by its status, and prints no values then. After a failed apply, that status is gone.
+func (p Preview) unknownToReport() component.Hidden {
+	hidden := component.Hidden{Own: p.Component.Hidden.Own}
+	if !p.Baseline.IsRelease() {
+		hidden.Released = p.Component.Hidden.Released
+	}
+	return hidden
 }
 
 // Change returns what the overview and the attribute "details" are made of. It depends on planned values,

@@ -296,7 +296,8 @@ func orderAttributes() map[string]schema.Attribute {
 			ElementType: types.StringType,
 			MarkdownDescription: "Additional API versions that charts see, such as `monitoring.coreos.com/v1` or " +
 				"`monitoring.coreos.com/v1/ServiceMonitor`. Name the ones that another provider installs in the same run. Charts " +
-				"always see the API versions of the cluster and of the component's own CRDs.",
+				"always see the API versions of the cluster and of the component's own CRDs. Any list, even an empty " +
+				"one, turns off the warning about an API that the cluster does not serve.",
 			Validators: []validator.Set{
 				setvalidator.ValueStringsAre(validate.Pattern(`^[^\s/]+(/[^\s/]+){0,2}$`,
 					"must be an API version such as apps/v1 or apps/v1/Deployment")),

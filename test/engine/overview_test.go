@@ -72,7 +72,6 @@ var upgradeHeading = regexp.MustCompile(`^Overview: \d+ to .*; version \S+ -> `)
 
 // quotesOverview names the files from which the manual quotes the overview of a chart.
 var quotesOverview = map[string]string{
-	"traefik":       "../excerpts/plans/overview-traefik.txt",
 	"ingress-nginx": "../excerpts/plans/overview-ingress-nginx.txt",
 }
 

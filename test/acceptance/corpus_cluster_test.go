@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 	"github.com/kubewave/terraform-provider-component/test/live"
 )
@@ -191,8 +192,15 @@ func (l *life) removeAll(objects map[string]trackedObject) {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(objects)) {
-		l.eventually(id+" is gone", func() bool { return l.read(objects[id]) == nil })
-		if name, ok := strings.CutPrefix(id, definitionKind+"/"); ok {
+		name, isDefinition := strings.CutPrefix(id, definitionKind+"/")
+		l.eventually(id+" is gone", func() bool {
+			found := l.read(objects[id])
+			if found != nil && isDefinition {
+				l.retryCleanup(objects[id], found)
+			}
+			return found == nil
+		})
+		if isDefinition {
 			l.eventually(name+" are no longer served", func() bool {
 				_, err := l.types.KindFor(schema.ParseGroupResource(name).WithVersion(""))
 				l.types.Reset()
@@ -201,4 +209,16 @@ func (l *life) removeAll(objects map[string]trackedObject) {
 		}
 	}
 	clear(objects)
+}
+
+// retryCleanup makes the API server try again to delete the instances of a CRD. If nobody has ever read them, its first
+// attempt fails. It can lose the retry to a conflict with its own write, and then waits five minutes for a change of the CRD.
+func (l *life) retryCleanup(o trackedObject, definition *unstructured.Unstructured) {
+	if terminating, _ := status.Condition(definition, "Terminating"); terminating.Reason != "InstanceDeletionFailed" {
+		return
+	}
+	patch := fmt.Sprintf(`{"metadata": {"annotations": {"retried": %q}}}`, definition.GetResourceVersion())
+	if _, err := o.client.Patch(l.ctx, o.name, types.MergePatchType, []byte(patch), metav1.PatchOptions{}); !apierrors.IsNotFound(err) {
+		l.succeeds(err)
+	}
 }

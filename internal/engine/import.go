@@ -33,10 +33,10 @@ func (e *Engine) Import(ctx context.Context, id component.Identity) (record.Priv
 	if len(items) == 0 && partial {
 		return record.Private{}, fault.ComponentErrorf("There is nothing to import",
 			"%w\nThe provider has no permission to search all kinds in all namespaces. "+
-				"If the component has objects there, run terraform apply without an import.", nothingToImport(ctx, e.access, id))
+				"If the component has objects there, run terraform apply without an import.", noSuchComponent(ctx, e.access, id))
 	}
 	if len(items) == 0 {
-		return record.Private{}, nothingToImport(ctx, e.access, id)
+		return record.Private{}, noSuchComponent(ctx, e.access, id)
 	}
 	private := record.Private{Instance: string(uuid.NewUUID()), ClusterID: here.ClusterID, Owner: here.Owner.ID, Lost: true}
 	rec := &record.Record{Inventory: items}
@@ -73,7 +73,7 @@ func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (priv
 	installed := found != nil && !found.Uninstalled()
 	switch {
 	case here.Record == nil && !installed:
-		err = nothingToImport(ctx, e.access, id)
+		err = nothingToImport(ctx, e.access, id, fmt.Sprintf("The Helm release %s is not installed.", id))
 	case here.Record != nil && installed && !record.TakingOver(here.Record):
 		err = fault.ComponentErrorf("The component already exists",
 			"Component %s is already in the cluster, so it cannot be imported as a Helm release. Import it without the prefix \"helm:\".", id)
@@ -82,8 +82,15 @@ func (e *Engine) ImportRelease(ctx context.Context, id component.Identity) (priv
 	return record.Private{Release: &record.Release{Namespace: id.Namespace, Name: id.Name}}, installed && found.ByTerraform, err
 }
 
-// nothingToImport returns an error that lists what can be imported instead.
-func nothingToImport(ctx context.Context, s *session.Access, id component.Identity) error {
+func noSuchComponent(ctx context.Context, s *session.Access, id component.Identity) error {
+	text := fmt.Sprintf("Component %s does not exist in the cluster. It has neither a record (Secret/%s/%s) nor objects with its "+
+		"ownership label. Objects of other tools need no import, because the component adopts them when you apply it.",
+		id, id.Namespace, record.SecretName(id.Name))
+	return nothingToImport(ctx, s, id, text)
+}
+
+// nothingToImport returns an error that begins with a text, and lists what can be imported instead.
+func nothingToImport(ctx context.Context, s *session.Access, id component.Identity, text string) error {
 	var names []string
 	headers, err := record.Headers(ctx, s.ProviderCluster(), id.Namespace)
 	for _, header := range headers {
@@ -93,9 +100,6 @@ func nothingToImport(ctx context.Context, s *session.Access, id component.Identi
 	for _, name := range releases {
 		names = append(names, "helm:"+component.Identity{Cluster: id.Cluster, Namespace: id.Namespace, Name: name}.String())
 	}
-	text := fmt.Sprintf("Component %s does not exist in the cluster. It has neither a record (Secret/%s/%s) nor objects with its "+
-		"ownership label. Objects of other tools need no import, because the component adopts them when you apply it.",
-		id, id.Namespace, record.SecretName(id.Name))
 	switch {
 	case err != nil || releasesErr != nil:
 		return fault.ComponentErrorf("There is nothing to import", "%s The components and Helm releases of namespace %s cannot be listed.", text,

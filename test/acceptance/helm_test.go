@@ -121,7 +121,7 @@ func TestAccHelmReleaseFailed(t *testing.T) {
 	s.replace("chart/templates/app.yaml", ", annotations: {cluster.test/fail: not-ready}", "")
 	s.chart()
 	said := s.terraform(failure, "import", "-no-color", "-input=false", "component.web", s.place("helm:NAMESPACE/nothing"))
-	s.expectSays(said, "There is nothing to import", "helm:NAMESPACE/web")
+	s.expectSays(said, "There is nothing to import", "The Helm release NAMESPACE/nothing is not installed", "helm:NAMESPACE/web")
 	s.terraform(0, "import", "-no-color", "-input=false", "component.web", s.place("helm:NAMESPACE/web"))
 	s.expectSays(s.plan(), "Helm has not finished the release")
 	objects := s.uids(shopIDs[:4]...)

@@ -44,10 +44,13 @@ func Takeover(p preview.Preview) []Notice {
 		return nil
 	}
 	of := p.Baseline.Record.Release
-	objects := len(p.Baseline.Record.Inventory)
+	// After a failed apply, the inventory also has objects that Helm has never seen.
+	objects, stay := "objects", "stay unchanged"
+	if n := len(p.Baseline.Record.Inventory); p.Baseline.IsRelease() {
+		objects, stay = phrase.Counted(n, "object", "objects"), phrase.Plural(n, "stays unchanged", "stay unchanged")
+	}
 	lines := []string{
-		fmt.Sprintf(" The %s that Helm has recorded %s, except for the changes in this plan. %s",
-			phrase.Counted(objects, "object", "objects"), phrase.Plural(objects, "stays unchanged", "stay unchanged"), rollouts(p)),
+		fmt.Sprintf(" The %s that Helm has recorded %s, except for the changes in this plan. %s", objects, stay, rollouts(p)),
 		fmt.Sprintf(" The apply marks the release as uninstalled. "+
 			"When the component is Ready, the records of the release (Secret/%s/sh.helm.release.v1.%s.*) are deleted.", of.Namespace, of.Name),
 	}
@@ -56,11 +59,11 @@ func Takeover(p preview.Preview) []Notice {
 	}
 	if !p.Baseline.Record.Installed && p.Baseline.IsRelease() {
 		lines = append(lines, " Helm has not finished the release: it failed, or Helm is still working on it. "+
-			"Before you apply, wait until Helm has finished. Hooks run again.")
+			"If Helm is still running, wait before you apply. Hooks run again.")
 	}
 	if record.IsUnfinishedUpgrade(p.Baseline.Record) {
 		lines = append(lines, " Helm has not finished the release: its last upgrade or rollback failed, or Helm is still working on it. "+
-			"Before you apply, wait until Helm has finished. The takeover counts as an upgrade, also for hooks.")
+			"If Helm is still running, wait before you apply. The takeover counts as an upgrade, also for hooks.")
 	}
 	if p.Baseline.Record.ReleaseByHelm4 && p.Desired.Rendered.Chart && p.Component.HelmVersion != 4 && changesManifests(p) {
 		lines = append(lines, " Helm 4 has written the release, but the component renders the chart with Helm 3. "+

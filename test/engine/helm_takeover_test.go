@@ -126,6 +126,28 @@ data: {url: "db?Pw-%[1]d-x7Kq9zLm", licence: "{{ .Values.licence }}", only%[1]d:
 	s.compare("migrate added", s.takeOver())
 }
 
+// An object that the failed apply has not reached is still Helm's. A new mask is no change of it.
+func TestContinuedTakeoverPlansTheRemainingObjectsAsBefore(t *testing.T) {
+	const settings = `{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {licence: "{{ .Values.licence }}"}}`
+	migrate := hookJob("migrate", "pre-upgrade", "")
+	s := newHelmRelease(t, "helm3", settings)
+	s.must(s.upgrade("--set", "licence=first-4711"))
+	s.importIt()
+	s.component.Sensitive = map[string]any{"licence": "first-4711"}
+	next := settings + releasedMaps("added")
+	s.template(next + withFailingPods(migrate))
+	_, err := s.apply()
+	s.wantError(err, "pre-upgrade hook")
+
+	s.template(next + migrate)
+	planned := s.mustPlan().Preview.Planned
+	s.compare("taken over (2)", planned.Changes["ConfigMap/"+s.namespace+"/settings"])
+	s.compare("1 to create, 1 to update, 1 to take over", planned.Summary)
+	s.wantUnsaid("first-4711", ".data.licence")
+	s.compare("migrate added", s.takeOver())
+	s.wantNothingToDo()
+}
+
 func TestTakeoverAfterAFailedPostHookRunsItAgain(t *testing.T) {
 	const app = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: app}\ndata: {sum: '{{ randAlphaNum 20 | sha256sum }}'}"
 	s := newHelmRelease(t, "helm3", app+withFailingPods(hookJob("verify", "post-upgrade", "")))

@@ -92,7 +92,7 @@ func (pl Planner) unrendered(ctx context.Context, req desired.Request, found map
 // manifests have changed, or if changed inputs make the hooks of an upgrade run. Changed inputs also begin
 // a revision if templates print its number.
 func (pl Planner) sameOrNext(ctx context.Context, v preview.Preview, found map[string]string) (preview.Preview, error) {
-	if v.Baseline.IsRelease() {
+	if v.Baseline.IsTakingOver() {
 		masked, err := v.MaskAlike()
 		if err != nil {
 			return v, err

@@ -214,13 +214,12 @@ func (d *describer) expectedChangeOf(want *component.Want, item *record.Item, re
 	key := want.Key
 	purged := item != nil && item.Purged()
 	retries := failed && want.Policies.Update == component.UpdateRecreate
-	inRelease := d.IsRelease() && item != nil
 	seen := expectedChange{
 		before: d.Shown()[key], after: d.Planned.Objects[key], kind: want.ID.Kind, mayRecreate: want.MayBeRecreated(), patch: want.IsPatch(),
 		recreates: want.Policies.Update == component.UpdateRecreate || purged,
 		due:       d.runsAgain(want, item) || retries,
 		ifAbsent:  want.Policies.Reconcile == component.ReconcileIfAbsent,
-		ofHelm:    inRelease || CompletesTakeover(want, remembered),
+		ofHelm:    d.BelongsToRelease(item) || CompletesTakeover(want, remembered),
 		kept:      remembered.Postponed,
 		key:       key, hook: want.Hook != nil,
 	}

@@ -14,11 +14,13 @@ import (
 )
 
 // takes counts the objects that still belong to a Helm release.
-func (d *describer) takes() int {
-	if !d.IsRelease() {
-		return 0
+func (d *describer) takes() (count int) {
+	for _, item := range d.recordedItems() {
+		if d.BelongsToRelease(item) {
+			count++
+		}
 	}
-	return len(d.Record.Inventory)
+	return count
 }
 
 // ReleasedValues returns the values of the Helm release that the plan takes over, or nil. Helm does not
@@ -44,7 +46,8 @@ func (p Preview) RenamedKeys() map[string]object.ID {
 		placed := want.ID
 		placed.Namespace = cmp.Or(placed.Namespace, p.Component.ObjectNamespace())
 		for key, item := range imported {
-			if p.Planned.Objects[key] == "" && (item.ID == want.Key || item.ID == placed.String()) {
+			sameObject := item.ID == want.Key || item.ID == placed.String()
+			if sameObject && p.Planned.Objects[key] == "" {
 				renamed[key] = want.ID
 			}
 		}
@@ -60,14 +63,16 @@ func (p Preview) MaskAlike() (*record.Prior, error) {
 	applied := p.Baseline.Record.Keys()
 	for _, want := range p.Desired.Rendered.Wants {
 		item := applied[want.Key]
-		if len(want.Secrets) == 0 || item == nil {
+		if len(want.Secrets) == 0 || !p.Baseline.BelongsToRelease(item) {
 			continue
 		}
 		intended, err := maskedAs(item.Planned, want, p.Planned.Objects[want.Key])
 		if err != nil {
 			return nil, err
 		}
-		prior.Private.Intended[want.Key] = object.ShortDigest(intended)
+		if p.Baseline.IsRelease() { // After a failed apply, the digests are already those of the component.
+			prior.Private.Intended[want.Key] = object.ShortDigest(intended)
+		}
 		if shown := prior.Objects[want.Key]; shown != "" {
 			prior.Objects[want.Key], err = maskedAs(shown, want, p.Planned.Objects[want.Key])
 			if err != nil {

@@ -398,6 +398,7 @@ func computedAttributes() map[string]schema.Attribute {
 			Sensitive:   true,
 			ElementType: types.StringType,
 			MarkdownDescription: "Fields that are applied, as JSON, for each object. The keys have the form `Kind.group/namespace/name`. " +
+				"The key of a custom resource lacks the namespace if its manifest does, unless the component contains its CRD. " +
 				"Secret values are masked. Terraform prints `(sensitive value)` instead, only to keep plans short. Policies and " +
 				"reports find it in the output of `terraform show -json`. To use it in an output, write " +
 				"`nonsensitive(component.NAME.objects)`.",

@@ -38,12 +38,6 @@ func (b Baseline) IsRelease() bool { return IsRelease(b.Record) }
 // IsTakingOver reports whether the Helm release of the component still exists, also after a failed apply.
 func (b Baseline) IsTakingOver() bool { return TakingOver(b.Record) }
 
-// BelongsToRelease reports whether an item, which may be nil, is an object of the Helm release that no apply has reached yet.
-func (b Baseline) BelongsToRelease(item *Item) bool {
-	unreached := item != nil && item.Planned != "" && item.Changed == ""
-	return unreached && b.IsTakingOver() && !b.IsCreate()
-}
-
 // IsOffline reports whether the plan has not seen a cluster.
 func (b Baseline) IsOffline() bool { return b.ClusterID == "" }
 

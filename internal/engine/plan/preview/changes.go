@@ -219,7 +219,7 @@ func (d *describer) expectedChangeOf(want *component.Want, item *record.Item, re
 		recreates: want.Policies.Update == component.UpdateRecreate || purged,
 		due:       d.runsAgain(want, item) || retries,
 		ifAbsent:  want.Policies.Reconcile == component.ReconcileIfAbsent,
-		ofHelm:    d.BelongsToRelease(item) || CompletesTakeover(want, remembered),
+		ofHelm:    awaitsTakeover(d.Baseline, item) || CompletesTakeover(want, remembered),
 		kept:      remembered.Postponed,
 		key:       key, hook: want.Hook != nil,
 	}

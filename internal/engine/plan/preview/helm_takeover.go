@@ -13,10 +13,16 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
+// awaitsTakeover reports whether an item, which may be nil, is an object of the Helm release that no apply has reached yet.
+func awaitsTakeover(b record.Baseline, item *record.Item) bool {
+	unreached := item != nil && item.Planned != "" && item.Changed == ""
+	return unreached && b.IsTakingOver() && !b.IsCreate()
+}
+
 // takes counts the objects that still belong to a Helm release.
 func (d *describer) takes() (count int) {
 	for _, item := range d.recordedItems() {
-		if d.BelongsToRelease(item) {
+		if awaitsTakeover(d.Baseline, item) {
 			count++
 		}
 	}
@@ -63,7 +69,7 @@ func (p Preview) MaskAlike() (*record.Prior, error) {
 	applied := p.Baseline.Record.Keys()
 	for _, want := range p.Desired.Rendered.Wants {
 		item := applied[want.Key]
-		if len(want.Secrets) == 0 || !p.Baseline.BelongsToRelease(item) {
+		if len(want.Secrets) == 0 || !awaitsTakeover(p.Baseline, item) {
 			continue
 		}
 		intended, err := maskedAs(item.Planned, want, p.Planned.Objects[want.Key])

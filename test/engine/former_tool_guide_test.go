@@ -1,0 +1,271 @@
+package engine_test
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+)
+
+// These stories follow the guide "Import what already runs". No controller runs: each formerTool has the rule
+// by which its controller deletes, as of Flux 2.9 and Argo CD 3.5. The rule of component-operator is the guide's.
+
+// formerTool deploys the shop because of an object of its own, such as a Kustomization.
+type formerTool struct {
+	kind, manager string
+	// marks is the metadata that it adds to the shop's objects.
+	marks string
+	// takesShopAlong says whether it deletes the shop when it finalizes its own object.
+	takesShopAlong func(own *unstructured.Unstructured) bool
+}
+
+const (
+	fluxFinalizer     = "finalizers.fluxcd.io"
+	argoFinalizer     = "resources-finalizer.argocd.argoproj.io"
+	operatorFinalizer = "component-operator.cs.sap.com/finalizer"
+)
+
+var (
+	kustomizeController = formerTool{
+		"Kustomization", "kustomize-controller", "labels: {kustomize.toolkit.fluxcd.io/name: shop, kustomize.toolkit.fluxcd.io/namespace: NAMESPACE}",
+		func(own *unstructured.Unstructured) bool { return !isSet(own, "suspend") && isSet(own, "prune") },
+	}
+	helmController = formerTool{
+		kind: "HelmRelease", takesShopAlong: func(own *unstructured.Unstructured) bool { return !isSet(own, "suspend") },
+	}
+	argoController = formerTool{
+		"Application", "argocd-controller", "annotations: {" + argoTracking + ": 'shop:/Kind:NAMESPACE/name'}",
+		func(own *unstructured.Unstructured) bool { return slices.Contains(own.GetFinalizers(), argoFinalizer) },
+	}
+	componentOperator = formerTool{
+		"Component", "component-operator.cs.sap.com",
+		"labels: {component-operator.cs.sap.com/owner-id: abc}, annotations: {component-operator.cs.sap.com/owner-id: NAMESPACE/shop}",
+		func(own *unstructured.Unstructured) bool {
+			inventory, _, _ := unstructured.NestedSlice(own.Object, "status", "inventory")
+			return slices.ContainsFunc(inventory, func(entry any) bool { return canonical(entry) != `{"deletePolicy":"Orphan"}` })
+		},
+	}
+)
+
+func isSet(obj *unstructured.Unstructured, field string) bool {
+	set, _, _ := unstructured.NestedBool(obj.Object, "spec", field)
+	return set
+}
+
+func shopWith(marks string) string {
+	return fmt.Sprintf(`
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, %[1]s}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, %[1]s}, spec: {selector: {matchLabels: {app: web}},
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: app}]}}}}`, marks)
+}
+
+// handover is the story of a shop that leaves its former tool.
+type handover struct {
+	*story
+	formerTool
+	guide string
+	// shop has the IDs of what the tool has deployed.
+	shop []string
+}
+
+func newHandover(s *story, tool formerTool, shop ...string) handover {
+	guide, err := os.ReadFile("../../templates/guides/moving-to-component.md.tmpl")
+	s.must(err)
+	s.create(schemalessType(tool.kind, "GROUP"))
+	return handover{s, tool, string(guide), shop}
+}
+
+func (h handover) ownID() string { return h.kind + ".GROUP/shop" }
+
+// sync applies the tool's own object, as its parent does from git.
+func (h handover) sync(finalizers, spec string) {
+	h.Helper()
+	h.rig.apply("parent", fmt.Sprintf("{apiVersion: GROUP/v1, kind: %s, metadata: {name: shop, finalizers: [%s]}, spec: {%s}}", h.kind, finalizers, spec))
+}
+
+// finalize plays the controller after its object was deleted.
+func (h handover) finalize() {
+	h.Helper()
+	own := h.live(h.ownID())
+	if own == nil {
+		return
+	}
+	if h.takesShopAlong(own) {
+		for _, id := range h.shop {
+			h.remove(id)
+		}
+	}
+	h.edit(h.ownID(), `{"metadata": {"finalizers": null}}`)
+	h.compare(true, h.live(h.ownID()) == nil)
+}
+
+func (h handover) deleteOwn() {
+	h.Helper()
+	h.remove(h.ownID())
+	h.finalize()
+}
+
+// generate plays an ApplicationSet, which adds the finalizer to a template without one, unless it is to preserve resources.
+func (h handover) generate(finalizers, applicationSet string) {
+	h.Helper()
+	if finalizers == "" && applicationSet != "spec.syncPolicy.preserveResourcesOnDeletion: true" {
+		finalizers = argoFinalizer
+	}
+	h.sync(finalizers, "")
+}
+
+// takeInventory plays a run of component-operator. An annotation overrides the policy of the Component.
+func (h handover) takeInventory() {
+	h.Helper()
+	var entries []string
+	for _, id := range h.shop {
+		policy := h.field(h.ownID(), "spec.deletePolicy")
+		if h.mustLive(id).GetAnnotations()["component-operator.cs.sap.com/delete-policy"] == "delete" {
+			policy = "Delete"
+		}
+		entries = append(entries, fmt.Sprintf("{deletePolicy: %s}", policy))
+	}
+	h.applyStatus(h.manager, h.ownID(), "{inventory: ["+strings.Join(entries, ", ")+"]}")
+}
+
+// identities changes if an object of the shop is recreated or being deleted, or if its pods restart.
+func (h handover) identities() (found []string) {
+	for _, id := range h.shop {
+		if obj := h.live(id); obj != nil && obj.GetDeletionTimestamp() == nil {
+			template, _, _ := unstructured.NestedMap(obj.Object, "spec", "template")
+			found = append(found, string(obj.GetUID())+canonical(template))
+		}
+	}
+	return found
+}
+
+// departure is a way in which the shop leaves a tool.
+type departure struct {
+	tool formerTool
+	// start creates the tool's own object.
+	start func(handover)
+	// steps are those of the guide, and shortcut is what the guide warns of.
+	steps, shortcut func(handover)
+}
+
+func departures() map[string]departure {
+	kustomization := func(h handover) { h.sync(fluxFinalizer, "suspend: false, prune: true") }
+	application := func(h handover) { h.sync(argoFinalizer, "") }
+	withoutFinalizer := func(h handover) string {
+		return strings.ReplaceAll(argoFinalizer, h.advised(h.guide, "1\\. Commit the Application without its `(.*?)`"), "")
+	}
+	removeApplication := func(h handover) {
+		h.compare(0, len(h.mustLive(h.ownID()).GetFinalizers()))
+		h.deleteOwn()
+	}
+	orphan := func(h handover) {
+		h.edit(h.ownID(), h.asJSON("spec: {"+h.advised(h.guide, "1\\. Set `spec\\.(.*?)` on the `Component`")+"}"))
+	}
+	return map[string]departure{
+		"a Kustomization": {kustomizeController, kustomization, func(h handover) {
+			commands := h.advised(h.guide, "(?s)For a Flux Kustomization.*?```sh\n(.*?)\n```")
+			h.runAdvised(h.place(" " + strings.NewReplacer(
+				"\\\n", "", "\n", "\n ", "flux-system", "NAMESPACE", "kustomization", "kustomization.GROUP").Replace(commands) + " --wait=false"))
+			h.finalize()
+		}, handover.deleteOwn},
+		"a Kustomization with a parent": {kustomizeController, kustomization, func(h handover) {
+			h.sync(fluxFinalizer, strings.Join(h.offeredIn(h.guide, "has a parent, commit `(.*?)`, and for a Kustomization `(.*?)`"), ", "))
+			h.deleteOwn()
+		}, func(h handover) {
+			h.edit(h.ownID(), `{"spec": {"suspend": true, "prune": false}}`)
+			kustomization(h)
+			h.deleteOwn()
+		}},
+		"an Application": {argoController, application, func(h handover) {
+			if h.advised(h.guide, `argocd app delete shop --cascade=(\w+)`) == "false" {
+				h.edit(h.ownID(), `{"metadata": {"finalizers": null}}`)
+			}
+			h.deleteOwn()
+		}, handover.deleteOwn},
+		"an Application with a parent": {argoController, application, func(h handover) {
+			h.sync(withoutFinalizer(h), "")
+			removeApplication(h)
+		}, func(h handover) {
+			h.edit(h.ownID(), `{"metadata": {"finalizers": null}}`)
+			h.deleteOwn()
+			application(h)
+			h.deleteOwn()
+		}},
+		"an Application of an ApplicationSet": {argoController, func(h handover) { h.generate(argoFinalizer, "") }, func(h handover) {
+			h.generate(withoutFinalizer(h), h.advised(h.guide, "from the template, and set `(.*?)`"))
+			removeApplication(h)
+		}, func(h handover) {
+			h.generate(withoutFinalizer(h), "")
+			h.deleteOwn()
+		}},
+		"a Component of component-operator": {componentOperator, func(h handover) {
+			h.sync(operatorFinalizer, "deletePolicy: Delete")
+			h.edit("PersistentVolumeClaim/data", `{"metadata": {"annotations": {"component-operator.cs.sap.com/delete-policy": "delete"}}}`)
+			h.takeInventory()
+		}, func(h handover) {
+			orphan(h)
+			h.edit("PersistentVolumeClaim/data", `{"metadata": {"annotations": {"component-operator.cs.sap.com/delete-policy": null}}}`)
+			h.takeInventory()
+			h.deleteOwn()
+			adoption := h.component.Defaults.Adoption
+			h.component.Defaults.Adoption = component.AdoptionPolicy(h.advised(h.guide, "3\\. Apply once with `adoption_policy = \"(\\w+)\"`"))
+			h.mustApply()
+			h.component.Defaults.Adoption = adoption
+		}, func(h handover) {
+			orphan(h)
+			h.takeInventory()
+			h.deleteOwn()
+		}},
+	}
+}
+
+// begin lets the tool deploy the shop.
+func (d departure) begin(t *testing.T) handover {
+	t.Parallel()
+	h := newHandover(newRig(t).story("shop", shopWith("")), d.tool, "Deployment.apps/web", "PersistentVolumeClaim/data")
+	h.rig.apply(d.tool.manager, shopWith(d.tool.marks))
+	h.awaitBound(h.namespace + "/data")
+	d.start(h)
+	return h
+}
+
+func TestTheGuidesStepsKeepWhatAFormerToolHasDeployed(t *testing.T) {
+	t.Parallel()
+	for name, d := range departures() {
+		t.Run(name, func(t *testing.T) {
+			h := d.begin(t)
+			before := h.identities()
+			d.steps(h)
+			h.mustApply()
+			h.compare(before, h.identities())
+			for _, id := range h.shop {
+				obj := h.mustLive(id)
+				marks := fmt.Sprint(obj.GetLabels(), obj.GetAnnotations())
+				if strings.Contains(marks, "fluxcd") || strings.Contains(marks, "argocd") || strings.Contains(marks, "sap.com") {
+					t.Errorf("%s keeps marks of the former tool: %s", id, marks)
+				}
+			}
+		})
+		t.Run("a shortcut for "+name, func(t *testing.T) {
+			h := d.begin(t)
+			d.shortcut(h)
+			h.compare(0, len(h.identities()))
+		})
+	}
+}
+
+func TestTheGuidesStepsKeepTheReleaseOfAHelmRelease(t *testing.T) {
+	s := newFluxRelease(t, "", "")
+	h := newHandover(s.story, helmController, "ConfigMap/app", releaseSecret)
+	h.sync(fluxFinalizer, "")
+	h.sync(fluxFinalizer, h.advised(h.guide, "has a parent, commit `(.*?)`"))
+	h.deleteOwn()
+	s.importIt()
+	s.wantQuietTakeover()
+}

@@ -296,7 +296,9 @@ func (r *componentResource) setChanges(
 func (r *componentResource) enginePlan(
 	ctx context.Context, c component.Component, prior *record.Prior, options plan.Options, m componentModel, diags *diag.Diagnostics,
 ) (planned *plan.Plan, err error) {
-	cluster := m.Cluster.ValueString()
+	cluster, what := m.Cluster.ValueString(), "component "+c.String()
+	creates := prior == nil && options.Replaces == nil
+	options.CreatePlanned = creates && r.data.hasPlannedCreate(cluster, what)
 	e, unconnected := r.data.engineOf(ctx, cluster)
 	err = unconnected
 	if err == nil {
@@ -304,8 +306,8 @@ func (r *componentResource) enginePlan(
 			planned, err = e.Plan(ctx, c, prior, options)
 		}
 	}
-	if prior == nil && options.Replaces == nil {
-		if offline, warnings := r.data.engineForCreate(ctx, cluster, "component "+c.String(), err); offline != nil {
+	if creates {
+		if offline, warnings := r.data.engineForCreate(ctx, cluster, what, err); offline != nil {
 			addWarnings(diags, warnings)
 			return offline.Plan(ctx, c, prior, options)
 		}

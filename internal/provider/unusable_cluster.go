@@ -22,12 +22,11 @@ import (
 // A create has nothing to lose. If it cannot use its cluster, the run may still create the cluster, write its
 // kubeconfig or grant the access. So the create is planned without the cluster, and its apply fails if the reason remains.
 func (c *providerData) engineForCreate(ctx context.Context, name, what string, err error) (*engine.Engine, []fault.Warning) {
-	create := c.addressOf(name) + what
 	if err == nil && c.known(name) {
-		c.hints.Reach(create)
+		c.hints.Reach(c.addressOf(name) + what)
 	}
 	// A plan that Terraform repeats must not have fewer known values, and its apply would fail anyway.
-	if err == nil || hint.IsApplyingSavedPlan() || c.hints.WasReached(create) {
+	if err == nil || hint.IsApplyingSavedPlan() || c.hasPlannedCreate(name, what) {
 		return nil, nil
 	}
 	_, unconnected := c.engineOf(ctx, name)
@@ -45,6 +44,11 @@ func (c *providerData) engineForCreate(ctx context.Context, name, what string, e
 		Lines: append(lines, " This plan does not use the cluster. If another resource of the run solves the problem, add it to depends_on. "+
 			"Otherwise, the apply fails."),
 	}}
+}
+
+// hasPlannedCreate reports whether a hint shows that this run has planned a create with its cluster before.
+func (c *providerData) hasPlannedCreate(name, what string) bool {
+	return c.hints.WasReached(c.addressOf(name) + what)
 }
 
 // addressOf tells a cluster from those of other provider configurations, which can have components of the same name.

@@ -1,6 +1,7 @@
 package acceptance
 
 import (
+	"strings"
 	"testing"
 )
 
@@ -36,5 +37,19 @@ func TestAccRenderAtApplyKeepsDataThatALookupDrops(t *testing.T) {
 
 	s.expectSays(s.terraform(0, approved...), "will be deleted with its data")
 	s.expectGone(claim)
+	s.expectEmptyPlan()
+}
+
+// The warning costs a rendering, and is of no use after the approval.
+func TestAccUnservedAPIIsNamedOnceInEachRun(t *testing.T) {
+	const title = "asks for an API that the cluster does not serve"
+	s := newStory(t, "unserved")
+	s.onOneMachine()
+	s.monitoredChart(drawnSettings("always", "1") + `{{ if .Capabilities.APIVersions.Has "GROUP/v1" }}---` + drawnSettings("extra", "1") + "{{ end }}")
+	s.chart()
+	s.expectSays(s.plan(), title)
+	if said := s.terraform(0, "apply", "-json", "-auto-approve"); strings.Count(said, `"summary":"Component `+s.namespace+"/web "+title) != 1 {
+		t.Errorf("the apply does not have the warning exactly once:\n%s", said)
+	}
 	s.expectEmptyPlan()
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // Options say under which circumstances a plan is made. Terraform repeats a plan right before it
-// applies it. The provider cannot tell the two apart, so they have the same options.
+// applies it. The provider cannot always tell the two apart, so they must have the same planned values.
 type Options struct {
 	// Replaces is the private state of the instance that this create replaces, if that is known. Its
 	// objects and its record do not prevent the create.
@@ -29,6 +29,9 @@ type Options struct {
 	Refreshed bool
 	// SameArguments says that the configuration is that of the state. An empty plan then needs no planned values.
 	SameArguments bool
+	// CreatePlanned says that this run has planned the create before, so the user has seen its warnings. If it is
+	// false, the plan can still be a repeated one.
+	CreatePlanned bool
 	// Approved are the known entries of the attribute "changes" in the plan that is applied.
 	Approved map[string]string
 	// ApprovedLosses are the keys of the data that this plan has named. With render_at_apply, the apply can have other

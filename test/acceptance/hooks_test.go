@@ -217,6 +217,17 @@ spec:
 	line.expect("settings deleted")
 }
 
+// Both arguments are the advice of a failed destroy. Following it must not run a migration.
+func TestAccWaysOutOfAFailedDestroyRunNoHook(t *testing.T) {
+	s := newStory(t, "wayout")
+	s.monitoredChart(drawnJob("migrate", "helm.sh/hook: pre-upgrade"))
+	for _, setting := range []string{"", "skip_delete_hooks = true", "skip_safeguards = true"} {
+		s.chart(setting)
+		s.apply()
+		s.expectGone("Job.batch/NAMESPACE/migrate")
+	}
+}
+
 // Hooks run when they have to, in the order of their weights, and what has succeeded goes
 // only when its whole phase is over.
 func TestAccComponentHooks(t *testing.T) {

@@ -28,7 +28,7 @@ func ChangedInputs(c component.Component, in *inputs.Set, rec *record.Record) []
 }
 
 // readFromState are the inputs that a refresh or a deletion takes from the state, and not from the record.
-var readFromState = []string{"skip_safeguards", "skip_delete_hooks", "service_account_name", "sticky"}
+var readFromState = []string{"service_account_name", "sticky"}
 
 // inputTexts returns the inputs that affect objects, in a form that can be compared.
 func inputTexts(all map[string]any) map[string]string {

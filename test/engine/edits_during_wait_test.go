@@ -127,3 +127,37 @@ func TestTheEditOfAHookStaysIfItIsIgnored(t *testing.T) {
 	s.mustApply()
 	r.compare("by the hook", r.field("ConfigMap/two", "data.k"))
 }
+
+func TestAnEntryInAnEmptyMapIsOnlyAnEditOfASelector(t *testing.T) {
+	t.Parallel()
+	const id = "NetworkPolicy.networking.k8s.io/x"
+	for patch, edited := range map[string]bool{"metadata: {annotations: {a: b}}": false, "spec: {podSelector: {matchLabels: {a: b}}}": true} {
+		t.Run(patch, func(t *testing.T) {
+			t.Parallel()
+			r := newRig(t)
+			s := r.story("c", gated("{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: x, annotations: {}}, spec: {podSelector: {}}}", 1))
+			r.duringWait("1", func() { r.edit(id, r.asJSON(patch)) })
+			result, err := s.apply()
+			r.must(err)
+			r.compare(edited, strings.Contains(text(result.Warnings), "edited during the apply"))
+			r.compare(edited, !s.mustPlan().NothingToDo)
+		})
+	}
+}
+
+// Charts print "annotations: {}". The controller of a Deployment counts its revisions there.
+func TestAnAdditionToAnEmptyMapIsNoEdit(t *testing.T) {
+	t.Parallel()
+	const id = "Deployment.apps/web"
+	for name, past := range map[string]string{"healthy": "{}", "without managedFields": `{"metadata": {"managedFields": [{}]}}`} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			web := strings.Replace(everydayWeb, "{name: web}", "{name: web, annotations: {}}", 1)
+			s := newRig(t).story("c", web)
+			s.mustApply()
+			s.editAs("backup-tool", id, past)
+			s.write(strings.Replace(web, "web:1", "web:2", 1))
+			s.compare("", text(s.mustApply().Warnings))
+		})
+	}
+}

@@ -129,8 +129,21 @@ func (p *Projection) changedByOthers(s *session.Access, live *unstructured.Unstr
 	differing := comparison.Added.Union(comparison.Modified).Union(comparison.Removed)
 	return fields.Filter(differing.Difference(own.Leaves()), func(path fieldpath.Path) bool {
 		asked, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
-		return asked != nil // The others are defaults.
+		return asked != nil && !p.onlyGainedEntries(path) // The others are defaults.
 	}), nil
+}
+
+// onlyGainedEntries reports whether an applied empty map, as in "annotations: {}", has entries of others. They are no
+// drift. An atomic map, such as a selector, is one value, and keeps its entries when it is reduced.
+func (p *Projection) onlyGainedEntries(path fieldpath.Path) bool {
+	asked, _ := fields.At(p.Applied.AsValue().Unstructured(), path)
+	live, _ := fields.At(p.Live.AsValue().Unstructured(), path)
+	wanted, isMap := asked.(map[string]any)
+	if entries, _ := live.(map[string]any); !isMap || len(wanted) > 0 || len(entries) == 0 {
+		return false
+	}
+	reduced, _ := fields.At(p.reduced(p.Live).AsValue().Unstructured(), path)
+	return reduced == nil
 }
 
 // withLive returns the applied object with the live values of the given fields. A list that has

@@ -115,7 +115,7 @@ func TestAccRecipesForTheDaysAfter(t *testing.T) {
 	const secret = "Secret/NAMESPACE/db"
 	password := s.field(secret, "data", "password")
 	said := s.destroy()
-	s.expectSays(said, "PersistentVolumeClaim/NAMESPACE/data-db-*", "will outlive 1 Secret", secret+" used by StatefulSet.apps/NAMESPACE/db")
+	s.expectSays(said, "PersistentVolumeClaim/NAMESPACE/data-db-*", "The volumes outlive "+secret+".")
 	s.expectExists(databaseClaim)
 	s.apply()
 	if s.field(secret, "data", "password") == password {
@@ -126,7 +126,7 @@ func TestAccRecipesForTheDaysAfter(t *testing.T) {
 	password = s.field(secret, "data", "password")
 	annotation, value, _ := strings.Cut(s.quoted(said, `\S+/delete-policy=\w+`), "=")
 	s.set(secret, value, "metadata", "annotations", annotation)
-	s.expectSilent(s.destroy(), "will outlive")
+	s.expectSilent(s.destroy(), "The volumes outlive")
 	s.apply()
 	if s.field(secret, "data", "password") != password {
 		t.Error("the annotation has not kept the password")

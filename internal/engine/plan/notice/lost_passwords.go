@@ -2,6 +2,7 @@ package notice
 
 import (
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -9,21 +10,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-var topicPasswordLost = &topic{
-	title: "Volumes of component {component} will outlive {n} {Secret|Secrets}",
-	closing: " A generated password is lost with its Secret, but a database on these volumes still expects it. " +
-		"To keep it, first annotate the Secret with PREFIX/delete-policy=orphan. To start empty, delete the PVCs after the destroy.",
-	complete: true,
-}
-
 // lostPasswords names the Secrets that a destroy deletes, although the volumes of a StatefulSet that uses them stay.
-// The next installation would generate another password for the old data.
-func lostPasswords(removals []*record.Removal, prior *record.Prior) []Notice {
+// The next installation would generate another password for the old data. The lines end the warning about these volumes.
+func lostPasswords(prefix string, removals []*record.Removal, prior *record.Prior) []string {
 	deleted := map[object.ID]bool{}
 	for _, removal := range removals {
 		deleted[removal.Item.ID] = !removal.Orphan
 	}
-	var lines []string
+	var secrets []string
 	for _, removal := range removals {
 		item, shown := removal.Item, prior.Objects[removal.Item.Key]
 		namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: item.ID.Namespace}
@@ -34,11 +28,17 @@ func lostPasswords(removals []*record.Removal, prior *record.Prior) []Notice {
 		for _, id := range object.NeededByPods(&unstructured.Unstructured{Object: content}) {
 			id.Namespace = item.ID.Namespace
 			if id.GroupKind() == object.SecretKind && deleted[id] {
-				lines = append(lines, " "+id.String()+"   used by "+item.Key)
-				deleted[id] = false // Each Secret gets one line.
+				secrets = append(secrets, id.String())
+				deleted[id] = false // Each Secret is named once.
 			}
 		}
 	}
-	slices.Sort(lines)
-	return noticePerLine(topicPasswordLost, lines)
+	if len(secrets) == 0 {
+		return nil
+	}
+	slices.Sort(secrets)
+	return []string{
+		" The volumes outlive " + strings.Join(secrets, ", ") + ". A generated password is lost with its Secret, but a database still expects it.",
+		" To keep it, first annotate the Secret with " + prefix + "/delete-policy=orphan. To start empty, delete the PVCs after the destroy.",
+	}
 }

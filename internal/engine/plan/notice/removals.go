@@ -47,9 +47,12 @@ func DeletionWarnings(
 		}
 	}
 	slices.Sort(stay)
+	staying := append(noticePerLine(topicStays, stay), Removals(removals, losses, prior)...)
+	if last := len(staying) - 1; last >= 0 {
+		staying[last].lines = slices.Concat(staying[last].lines, lostPasswords(prefix, removals, prior))
+	}
 	return Warnings(component, slices.Concat(Losses(losses, others.Content, prefix), WithoutOperator(component, others.WithoutOperator),
-		noticePerLine(topicStays, stay), Removals(removals, losses, prior), withPrefix(prefix, lostPasswords(removals, prior)),
-		gitOpsOfDeletion(prefix, removals, prior)))
+		staying, gitOpsOfDeletion(prefix, removals, prior)))
 }
 
 // Removals returns notices about what stays in the cluster when objects leave a component. prior is nil for a

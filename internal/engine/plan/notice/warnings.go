@@ -62,7 +62,6 @@ var topics = []*topic{
 	topicDataReclaimed,
 	topicDataAtRisk,
 	topicStays,
-	topicPasswordLost,
 	topicOwnerless,
 	topicInherited,
 }

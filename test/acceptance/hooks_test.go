@@ -218,7 +218,7 @@ spec:
 }
 
 // Both arguments are the advice of a failed destroy. Following it must not run a migration.
-func TestAccWaysOutOfAFailedDestroyRunNoHook(t *testing.T) {
+func TestAccSkippingDeleteHooksOrSafeguardsIsNoUpgrade(t *testing.T) {
 	s := newStory(t, "wayout")
 	s.monitoredChart(drawnJob("migrate", "helm.sh/hook: pre-upgrade"))
 	for _, setting := range []string{"", "skip_delete_hooks = true", "skip_safeguards = true"} {

@@ -33,7 +33,10 @@ const (
 var (
 	kustomizeController = formerTool{
 		"Kustomization", "kustomize-controller", "labels: {kustomize.toolkit.fluxcd.io/name: shop, kustomize.toolkit.fluxcd.io/namespace: NAMESPACE}",
-		func(own *unstructured.Unstructured) bool { return !isSet(own, "suspend") && isSet(own, "prune") },
+		func(own *unstructured.Unstructured) bool {
+			policy, _, _ := unstructured.NestedString(own.Object, "spec", "deletionPolicy")
+			return !isSet(own, "suspend") && (isSet(own, "prune") || policy == "Delete")
+		},
 	}
 	helmController = formerTool{
 		kind: "HelmRelease", takesShopAlong: func(own *unstructured.Unstructured) bool { return !isSet(own, "suspend") },
@@ -155,7 +158,7 @@ type departure struct {
 }
 
 func departures() map[string]departure {
-	kustomization := func(h handover) { h.sync(fluxFinalizer, "suspend: false, prune: true") }
+	kustomization := func(h handover) { h.sync(fluxFinalizer, "deletionPolicy: Delete, suspend: false, prune: true") }
 	application := func(h handover) { h.sync(argoFinalizer, "") }
 	withoutFinalizer := func(h handover) string {
 		return strings.ReplaceAll(argoFinalizer, h.advised(h.guide, "1\\. Commit the Application without its `(.*?)`"), "")
@@ -175,7 +178,7 @@ func departures() map[string]departure {
 			h.finalize()
 		}, handover.deleteOwn},
 		"a Kustomization with a parent": {kustomizeController, kustomization, func(h handover) {
-			h.sync(fluxFinalizer, strings.Join(h.offeredIn(h.guide, "has a parent, commit `(.*?)`, and for a Kustomization `(.*?)`"), ", "))
+			h.sync(fluxFinalizer, "deletionPolicy: Delete, "+strings.Join(h.offeredIn(h.guide, "has a parent, commit `(.*?)`, and for a Kustomization `(.*?)`"), ", "))
 			h.deleteOwn()
 		}, func(h handover) {
 			h.edit(h.ownID(), `{"spec": {"suspend": true, "prune": false}}`)

@@ -410,9 +410,9 @@ func (s *story) versionsOf() map[string]string {
 	versions := map[string]string{}
 	for key, live := range s.inventoried() {
 		versions[key] = live.GetResourceVersion()
-		if live.GetKind() == "CronJob" {
+		if kind := live.GetKind(); kind == "CronJob" || kind == "HorizontalPodAutoscaler" {
 			// Its controller writes the status, at any time.
-			versions[key] = fmt.Sprint(live.GetGeneration(), live.GetLabels(), live.GetAnnotations())
+			versions[key] = fmt.Sprint(live.GetGeneration(), live.Object["spec"], live.GetLabels(), live.GetAnnotations())
 		}
 	}
 	return versions

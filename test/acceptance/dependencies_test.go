@@ -146,7 +146,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: migrate, imag
 	s.component()
 	s.apply()
 	s.expectSame(first)
-	s.component("skip_safeguards = true")
+	s.component(`adoption_policy = "Always"`)
 	s.apply()
 	s.expectOther(first)
 	s.destroy()

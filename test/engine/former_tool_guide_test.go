@@ -272,3 +272,11 @@ func TestTheGuidesStepsKeepTheReleaseOfAHelmRelease(t *testing.T) {
 	s.importIt()
 	s.wantQuietTakeover()
 }
+
+func TestAHelmReleaseThatIsNotSuspendedTakesItsReleaseAlong(t *testing.T) {
+	s := newFluxRelease(t, "", "")
+	h := newHandover(s.story, helmController, "ConfigMap/app", releaseSecret)
+	h.sync(fluxFinalizer, "")
+	h.deleteOwn()
+	h.compare(0, len(h.identities()))
+}

@@ -133,7 +133,7 @@ func (p *Projection) changedByOthers(s *session.Access, live *unstructured.Unstr
 	}), nil
 }
 
-// onlyGainedEntries reports whether an applied empty map, as in "annotations: {}", has entries of others. They are no
+// onlyGainedEntries reports whether an applied empty map, as in "annotations: {}", has only gained entries. That is not
 // drift. An atomic map, such as a selector, is one value, and keeps its entries when it is reduced.
 func (p *Projection) onlyGainedEntries(path fieldpath.Path) bool {
 	asked, _ := fields.At(p.Applied.AsValue().Unstructured(), path)

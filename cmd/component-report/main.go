@@ -5,8 +5,8 @@
 //	component-report -log plan.log plan.json | gh pr comment --body-file -
 //
 // It begins with a table of the changed components, and the warnings of the plan. With "-format text", it prints
-// only these, for a terminal. Then it lists what happens to each object, and the fields that change. If the plan
-// failed, only the log exists, and the report lists its errors.
+// only these and the other resources, for a terminal. Then it lists what happens to each object, and the fields that
+// change. If the plan failed, only the log exists, and the report lists its errors.
 package main
 
 import (

@@ -17,17 +17,13 @@ const terminalColumns = 120
 // gap separates the columns of the table.
 const gap = "  "
 
-// Text prints the table of the components, the invoked actions, and the errors and warnings for a terminal.
+// Text prints the table of the components, the other resources, and the errors and warnings for a terminal.
 func (r *Report) Text() string {
 	lines := brokenLines(cmp.Or(r.Title, "Terraform plan")+": "+r.Headline(), terminalColumns)
 	if table := textTable(r.Sections()); len(table) > 0 {
 		lines = append(append(lines, ""), table...)
 	}
-	for _, other := range r.Others {
-		if other.Action == actionInvoke {
-			lines = append(append(lines, ""), brokenLines("Invokes "+other.Address, terminalColumns)...)
-		}
-	}
+	lines = append(lines, r.otherLines()...)
 	for _, m := range slices.Concat(r.Errors(), r.Warnings()) {
 		lines = append(append(lines, ""), brokenLines(capitalised(m.Severity)+": "+m.Summary, terminalColumns)...)
 		for line := range strings.Lines(m.Text()) {
@@ -35,6 +31,23 @@ func (r *Report) Text() string {
 		}
 	}
 	return strings.Join(lines, "\n") + "\n"
+}
+
+// otherLines lists what the apply does besides the components. Terraform applies a saved plan without a prompt,
+// so this may be the only place where the user sees that a database is replaced.
+func (r *Report) otherLines() []string {
+	var resources, invoked []string
+	for _, other := range r.Others {
+		if other.Action == actionInvoke {
+			invoked = append(append(invoked, ""), brokenLines("Invokes "+other.Address, terminalColumns)...)
+		} else {
+			resources = append(resources, brokenLines(gap+other.Action+" "+other.Address, terminalColumns)...)
+		}
+	}
+	if len(resources) == 0 {
+		return invoked
+	}
+	return slices.Concat([]string{"", "Other resources:"}, resources, invoked)
 }
 
 // widestCells limits the columns before the last one, so that a long address leaves room for what to look at.

@@ -13,7 +13,7 @@ func TestTextFitsATerminal(t *testing.T) {
 	long := []string{strings.Repeat("x", 500), strings.Repeat("word ", 99), strings.Repeat("名", 200), strings.Repeat(" ", 300) + "x"}
 	for _, h := range append(append(long, "\x1b[2J\a\b\tx\u009b"), hostile...) {
 		r := hostileReport(h)
-		r.Others = append(r.Others, Resource{Address: h, Action: actionInvoke})
+		r.Others = append(r.Others, Resource{Address: h, Action: actionInvoke}, Resource{Address: h, Action: "delete"})
 		for line := range strings.SplitSeq(r.Text(), "\n") {
 			wide := strings.Count(line, "名")
 			if len([]rune(line))+wide > 120 || strings.ContainsFunc(line, func(r rune) bool { return !unicode.IsPrint(r) }) {
@@ -21,6 +21,13 @@ func TestTextFitsATerminal(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestTextNamesOtherResources(t *testing.T) {
+	r := &Report{Components: []Component{changed("web", "update", Object{ID: "A/a", Action: "update"})}, Others: []Resource{
+		{Address: "aws_db_instance.shop", Action: "replace"}, {Address: "aws_s3_bucket.logs", Action: "delete"},
+	}}
+	expectInOrder(t, r.Text(), "LOOK AT", "\nOther resources:\n  replace aws_db_instance.shop\n  delete aws_s3_bucket.logs\n")
 }
 
 func TestANarrowRowKeepsWhatTheApplyTakesAway(t *testing.T) {

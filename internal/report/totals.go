@@ -128,7 +128,7 @@ func (r *Report) Deletes() bool {
 }
 
 // deletionNote explains the action "delete".
-const deletionNote = "Objects whose delete policy is Orphan stay in the cluster when they leave their component."
+const deletionNote = "If an object is not deleted after all, such as the CRD of a chart, a warning says that it stays."
 
 func capitalised(word string) string {
 	return strings.ToUpper(word[:1]) + word[1:]

@@ -213,8 +213,10 @@ spec: {big: {{ .Capabilities.KubeVersion.Major }}}
 	s.replace("chart/Chart.yaml", ">=1.25.0-0", ">=9.0.0-0")
 	s.expectSays(s.refused(), "requires kubeVersion: >=9.0.0-0", "incompatible with Kubernetes v1.")
 	s.replace("chart/Chart.yaml", ">=9.0.0-0", ">=1.25.0-0")
-	s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
+	said := s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
 	// What is in crds/ is kept, as Helm does.
+	s.expectSays(said, "widgets.GROUP the chart keeps its CRDs")
+	s.expectSilent(said, "delete policy")
 	s.expectExists("CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP")
 	s.expectGone("Widget.GROUP/NAMESPACE/w")
 }

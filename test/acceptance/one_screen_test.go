@@ -66,6 +66,8 @@ func TestAccPlanDetailsOfTheOverview(t *testing.T) {
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: app}, data: {url: "app/Zq81-xLw7-N/db", level: level-N}}
 ---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: large}, data: {rules: "`+strings.Repeat(`allow all\n`, 1000)+`deny rule-N"}}
+---
 apiVersion: batch/v1
 kind: Job
 metadata: {name: migrate, annotations: {helm.sh/hook: post-upgrade}}
@@ -83,16 +85,20 @@ spec:
 	}
 	s := newStory(t, "brief")
 	s.files(minimalChart)
-	s.file("chart/templates/all.yaml", manifests(1, "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: kept, annotations: {helm.sh/resource-policy: keep}}}"))
+	s.file("chart/templates/all.yaml", manifests(1, `---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: kept, annotations: {helm.sh/resource-policy: keep}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`))
 	s.chart()
 	s.apply()
 	s.file("chart/templates/all.yaml", manifests(2, ""))
 	whole := s.reportOfPlan("markdown")
-	s.expectSays(whole, "level-2", "size-1", "leave&nbsp;in&nbsp;the&nbsp;cluster", "post-upgrade")
+	s.expectSays(whole, "level-2", "deny rule-2", "size-1", "leave&nbsp;in&nbsp;the&nbsp;cluster", "post-upgrade")
 
 	s.option(`plan_details = "overview"`)
 	said := s.plan()
-	s.expectSays(said, "ConfigMap app: data.level, data.url", "it has the annotation helm.sh/resource-policy: keep")
+	s.expectSays(said, "ConfigMap app: data.level, data.url", "it has the annotation helm.sh/resource-policy: keep",
+		"will be deleted with its data", "PersistentVolumeClaim/NAMESPACE/data")
 	s.expectSilent(said, "level-2", "Zq81")
 	brief := s.reportOfPlan("markdown")
 	s.expectSilent(brief, "Zq81")
@@ -138,6 +144,8 @@ func TestAccReportOfActionsAndImports(t *testing.T) {
 	if said := s.reportOfPlan("markdown"); !slices.Contains(strings.Split(said, "\n"), "- import `terraform_data.note`") {
 		t.Errorf("the report lacks the import:\n%s", said)
 	}
+	s.terraform(0, "apply", "-no-color", "-input=false", "report.tfplan")
 	s.removeFile("note.tf")
+	s.expectSays(s.reportOfPlan("text"), "Other resources: delete terraform_data.note")
 	s.destroy()
 }

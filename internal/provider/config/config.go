@@ -186,8 +186,8 @@ func Schema() schema.Schema {
 				Optional: true,
 				MarkdownDescription: "What plans show of the objects besides the summary. `changes` (default): the changed fields of " +
 					"existing objects. `manifests`: the manifests of new objects, too. `fields`: only the names of changed fields, " +
-					"without values, in warnings as well. `overview`: no changed fields in `details`, for a shorter plan. It hides no " +
-					"values from warnings or from `component-report`.",
+					"without values, in warnings as well. `overview`: a shorter plan, whose `details` have no changed fields " +
+					"except schemas and long texts. It hides no values from warnings or from `component-report`.",
 				Validators: []validator.String{validate.OneOf(DetailsOfOverview, DetailsOfFields, DetailsOfChanges, DetailsOfManifests)},
 			},
 			"terminal_progress": schema.BoolAttribute{

@@ -9,19 +9,20 @@ import (
 )
 
 // BriefDetails is [Details] without the changed fields, for a plan of many components. It keeps the lines that
-// [overview.Change.ReadDetails] needs for the report: what stays, how schemas change, and the hooks.
+// the report finds nowhere else: what stays, how schemas and long texts change, and the hooks.
 func BriefDetails(c overview.Change) string {
 	var lines []string
 	for _, key := range c.Keys() {
 		switch {
 		case slices.Contains(c.Staying, key):
 			lines = append(lines, overview.StayingLine(key))
-		case len(c.Schemas[key]) > 0 && !c.Unknown[key]:
-			schemas := slices.DeleteFunc(fields.Compare(c.Before[key], c.After[key], c.Privacy(key), diff.Whole), func(change diff.Change) bool {
+		case c.Before[key] != "" && c.After[key] != "" && !c.Unknown[key]:
+			privacy := c.Privacy(key)
+			folded := slices.DeleteFunc(fields.Compare(c.Before[key], c.After[key], privacy, diff.Whole), func(change diff.Change) bool {
 				_, isSchema := c.SchemaAt(key, change.Path.String())
-				return !isSchema
+				return !isSchema && (len(change.Folds()) == 0 || privacy.NoValues)
 			})
-			lines = append(lines, objectLines(key, changeLines(c, key, schemas, false))...)
+			lines = append(lines, objectLines(key, changeLines(c, key, folded, false))...)
 		}
 	}
 	for _, hook := range c.Hooks {

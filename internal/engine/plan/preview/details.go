@@ -14,17 +14,17 @@ import (
 // With manifests, that includes the manifests of new objects. known is false if the text depends on variables
 // or settings that are known only at apply. Terraform refuses a text that differs when it plans again.
 func (p Preview) Details(manifests bool) (text string, known bool) {
-	c := p.Change()
-	c.LongTexts, c.Withheld = textChange{p}.texts(), textChange{p}.passwords()
-	return p.details(c, manifests, func(c overview.Change) string { return display.Details(c, manifests) })
+	return p.details(manifests, func(c overview.Change) string { return display.Details(c, manifests) })
 }
 
 // BriefDetails is like [Preview.Details], but leaves out the changed fields. It keeps what the report reads.
 func (p Preview) BriefDetails() (text string, known bool) {
-	return p.details(p.Change(), false, display.BriefDetails)
+	return p.details(false, display.BriefDetails)
 }
 
-func (p Preview) details(c overview.Change, manifests bool, describe func(overview.Change) string) (text string, known bool) {
+func (p Preview) details(manifests bool, describe func(overview.Change) string) (text string, known bool) {
+	c := p.Change()
+	c.LongTexts, c.Withheld = textChange{p}.texts(), textChange{p}.passwords()
 	text = describe(c)
 	if hidden := p.unknownToReport(); hidden.Own != nil || hidden.Released != nil {
 		text += display.Text(c.SecretLines(hidden.Finds))

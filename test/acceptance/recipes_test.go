@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"oras.land/oras-go/v2/registry/remote"
 
+	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 	"github.com/kubewave/terraform-provider-component/test/live"
 	"github.com/kubewave/terraform-provider-component/test/registry"
 )
@@ -75,9 +76,10 @@ func TestAccRecipesForLabelsAndVolumes(t *testing.T) {
 		s.apply()
 	}
 
-	pod := s.uids("Pod/NAMESPACE/db-0")
+	pod, ran := s.uids("Pod/NAMESPACE/db-0"), s.uids(databaseHook)
 	follow("Label all objects")
 	s.expectSame(pod)
+	s.expectOther(ran)
 	for _, id := range []string{"Secret/NAMESPACE/db", "StatefulSet.apps/NAMESPACE/db", databaseHook} {
 		if got := s.field(id, "metadata", "labels", "team"); got != "checkout" {
 			t.Errorf("%s has the label %v", id, got)
@@ -89,6 +91,20 @@ func TestAccRecipesForLabelsAndVolumes(t *testing.T) {
 	s.expectSays(said, "will be deleted with its data", databaseClaim)
 	s.eventually("the claim is gone", func() bool { return !s.exists(databaseClaim) })
 	s.destroy("namespace")
+	s.expectGone("Namespace/NAMESPACE")
+}
+
+// The usual case: the chart is installed first, and somebody wants the label later.
+func TestAccRecipeForANamespaceThatExists(t *testing.T) {
+	s := newStory(t, "recipes")
+	s.makeNamespace()
+	s.file("main.tf", s.recipe("Label a chart's namespace"))
+	s.apply()
+	if got := s.field("Namespace/NAMESPACE", "metadata", "labels", "istio-injection"); got != "enabled" {
+		t.Errorf("the namespace has the label %v", got)
+	}
+	s.expectSays(s.destroy("namespace"), "Namespace/NAMESPACE it existed before the component")
+	s.expectExists("Namespace/NAMESPACE")
 }
 
 func TestAccRecipesForTheDaysAfter(t *testing.T) {
@@ -244,9 +260,23 @@ func TestAccRecipeForABackup(t *testing.T) {
 		t.Error("the password has changed")
 	}
 
-	// The state of a new cluster knows no installation either.
+	other := testcluster.Start(t)
+	there := s.at(other)
+	there.makeNamespace()
+	there.restore(backup[secret])
+	there.restore(backup[record])
+	s.provider(`config_path = "` + other + `"`)
+	s.option("allow_cluster_change = true")
+	there.apply()
+	there.expectGone(databaseHook)
+	if there.field(secret, "data", "password") != password {
+		t.Error("the password has changed in the new cluster")
+	}
+	there.destroy()
+
+	// A backup that selects objects by a label has missed the record.
 	loseAndRestore(secret)
-	s.terraform(0, "state", "rm", "component.web")
+	s.provider(`config_path = "KUBECONFIG"`)
 	s.apply()
 	s.expectExists(databaseHook)
 	s.destroy()

@@ -60,13 +60,14 @@ func TestAccReportOfSeveralComponents(t *testing.T) {
 
 // With plan_details = "overview", the plan has no changed fields, and the report learns all that it needs.
 func TestAccPlanDetailsOfTheOverview(t *testing.T) {
+	long := strings.Repeat(`allow all\n`, 1000)
 	manifests := func(version int, more string) string {
 		return strings.ReplaceAll(`
 {apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: Zq81-xLw7-N}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: app}, data: {url: "app/Zq81-xLw7-N/db", level: level-N}}
 ---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: large}, data: {rules: "`+strings.Repeat(`allow all\n`, 1000)+`deny rule-N"}}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: large}, data: {rules: "`+long+`deny rule-N", logins: "`+long+`deny Zq81-xLw7-N"}}
 ---
 apiVersion: batch/v1
 kind: Job

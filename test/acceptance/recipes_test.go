@@ -94,6 +94,23 @@ func TestAccRecipesForLabelsAndVolumes(t *testing.T) {
 	s.expectGone("Namespace/NAMESPACE")
 }
 
+func TestAccRecipeForANamespaceWithAClaim(t *testing.T) {
+	s := newStory(t, "recipes")
+	s.file("main.tf", s.recipe("Label a chart's namespace"))
+	s.apply()
+	s.create(map[string]any{
+		"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": map[string]any{"name": "data-db-0"},
+		"spec": map[string]any{
+			"accessModes": []any{"ReadWriteOnce"}, "resources": map[string]any{"requests": map[string]any{"storage": "1Gi"}},
+		},
+	})
+	s.expectSays(problems(s.terraform(failure, "destroy", "-no-color", "-input=false", "-auto-approve")), "PersistentVolumeClaim/data-db-0")
+	s.expectExists(databaseClaim)
+	s.delete(databaseClaim)
+	s.destroy("namespace")
+	s.expectGone("Namespace/NAMESPACE")
+}
+
 // The usual case: the chart is installed first, and somebody wants the label later.
 func TestAccRecipeForANamespaceThatExists(t *testing.T) {
 	s := newStory(t, "recipes")

@@ -17,8 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
-	"github.com/kubewave/terraform-provider-component/test/inprocess"
-	"github.com/kubewave/terraform-provider-component/test/live"
+	"github.com/kubewave/terraform-provider-component/test/support/inprocess"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
 )
 
 // testAcc runs the life cycle of a resource with terraform-plugin-testing, in a namespace of its own.

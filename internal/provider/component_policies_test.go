@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/test/tfvalue"
+	"github.com/kubewave/terraform-provider-component/test/support/tfvalue"
 )
 
 // modelWith returns a component with one more argument.

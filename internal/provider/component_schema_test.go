@@ -14,7 +14,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
 	"github.com/kubewave/terraform-provider-component/internal/provider/values"
-	"github.com/kubewave/terraform-provider-component/test/tfvalue"
+	"github.com/kubewave/terraform-provider-component/test/support/tfvalue"
 )
 
 func TestComponentSchema(t *testing.T) {

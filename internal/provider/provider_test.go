@@ -18,8 +18,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/provider/config"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
-	"github.com/kubewave/terraform-provider-component/test/tfvalue"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/support/tfvalue"
 )
 
 type (

@@ -17,7 +17,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/testcorpus"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
-	"github.com/kubewave/terraform-provider-component/test/gitserver"
+	"github.com/kubewave/terraform-provider-component/test/servers/gitserver"
 )
 
 const index = `[{

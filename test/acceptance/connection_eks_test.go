@@ -12,9 +12,9 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/kubewave/terraform-provider-component/test/eks"
-	"github.com/kubewave/terraform-provider-component/test/live"
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/servers/eks"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 // behindEKS puts the login of EKS in front of the cluster. The keys of its role last for the given time.

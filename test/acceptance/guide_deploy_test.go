@@ -12,7 +12,7 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
 
-	"github.com/kubewave/terraform-provider-component/test/gitserver"
+	"github.com/kubewave/terraform-provider-component/test/servers/gitserver"
 )
 
 // These stories run the first example of each guide about deploying, and write the output that it quotes.

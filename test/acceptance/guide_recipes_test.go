@@ -14,8 +14,8 @@ import (
 	"oras.land/oras-go/v2/registry/remote"
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
-	"github.com/kubewave/terraform-provider-component/test/live"
-	"github.com/kubewave/terraform-provider-component/test/registry"
+	"github.com/kubewave/terraform-provider-component/test/servers/registry"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
 )
 
 // recipe returns the block below a heading of the guide "Recipes", for the namespace of the story.

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
-	"github.com/kubewave/terraform-provider-component/test/live"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
 )
 
 // filesOfTheGuide passes a chart as the guide does for Terraform Stacks, where path.module is an absolute

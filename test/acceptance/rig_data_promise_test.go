@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 // dataPromise checks that the applies and destroys of a story delete only data that their plans have named.

@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/transport"
 
-	"github.com/kubewave/terraform-provider-component/test/live"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
 )
 
 // Helm names its field manager after the program. This is the name that helm_release leaves behind.

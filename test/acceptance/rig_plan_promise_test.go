@@ -9,8 +9,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubewave/terraform-provider-component/test/judge"
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/support/judge"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 // planPromise lets the judge check each successful apply and destroy of a story.

@@ -31,8 +31,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
-	"github.com/kubewave/terraform-provider-component/test/live"
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/test/bucket"
+	"github.com/kubewave/terraform-provider-component/test/servers/bucket"
 )
 
 // The files of a bucket are replaced between plans and applies, and its keys are nowhere.

@@ -5,7 +5,7 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/test/flux"
+	"github.com/kubewave/terraform-provider-component/test/servers/flux"
 )
 
 // greetingOf is a folder deploy whose ConfigMap greeting says a text.

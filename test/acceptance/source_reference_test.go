@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/test/registry"
+	"github.com/kubewave/terraform-provider-component/test/servers/registry"
 )
 
 // A URL and a tag that get other content: a saved plan applies what it showed, whatever has come since, and the

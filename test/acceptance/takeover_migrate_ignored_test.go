@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 // Argo CD has upgraded itself since helm_release installed it. The advice must not lead to a downgrade.

@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/metadata"
 
-	"github.com/kubewave/terraform-provider-component/test/live"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
 )
 
 const (

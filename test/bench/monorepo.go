@@ -13,7 +13,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/kubewave/terraform-provider-component/test/gitserver"
+	"github.com/kubewave/terraform-provider-component/test/servers/gitserver"
 )
 
 const (

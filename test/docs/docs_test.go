@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 const root = "../.."

@@ -16,7 +16,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 const (

@@ -15,10 +15,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"oras.land/oras-go/v2/registry/remote"
 
-	"github.com/kubewave/terraform-provider-component/test/bucket"
-	"github.com/kubewave/terraform-provider-component/test/flux"
-	"github.com/kubewave/terraform-provider-component/test/gitserver"
-	"github.com/kubewave/terraform-provider-component/test/registry"
+	"github.com/kubewave/terraform-provider-component/test/servers/bucket"
+	"github.com/kubewave/terraform-provider-component/test/servers/flux"
+	"github.com/kubewave/terraform-provider-component/test/servers/gitserver"
+	"github.com/kubewave/terraform-provider-component/test/servers/registry"
 )
 
 // servers serve the files of an example, by the name of their folder. Each function returns the URL

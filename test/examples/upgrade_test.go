@@ -14,8 +14,8 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
-	"github.com/kubewave/terraform-provider-component/test/live"
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 // writers are commits that wrote the formats of the record.

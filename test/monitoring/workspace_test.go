@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubewave/terraform-provider-component/test/live"
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 // workspace is a copy of the example, with the components of testdata beside it.

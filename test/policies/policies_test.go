@@ -15,7 +15,7 @@ import (
 
 	"github.com/open-policy-agent/opa/v1/rego"
 
-	"github.com/kubewave/terraform-provider-component/test/tfcli"
+	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 const examples = "../../examples"

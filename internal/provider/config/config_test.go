@@ -11,7 +11,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/test/tfvalue"
+	"github.com/kubewave/terraform-provider-component/test/support/tfvalue"
 )
 
 type (

@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
 
-	"github.com/kubewave/terraform-provider-component/test/live"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
 )
 
 // owned returns the objects in a namespace that belong to a component, of the kinds that the demo's chart has.

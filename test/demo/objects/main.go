@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubewave/terraform-provider-component/test/live"
+	"github.com/kubewave/terraform-provider-component/test/support/live"
 )
 
 // fieldManager makes the writes count as those of a person, not of a controller.

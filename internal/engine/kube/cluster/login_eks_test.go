@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubewave/terraform-provider-component/test/eks"
+	"github.com/kubewave/terraform-provider-component/test/servers/eks"
 )
 
 // These tests are about the credentials of requests, so the API server is a fake.

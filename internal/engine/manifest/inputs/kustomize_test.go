@@ -21,7 +21,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/source"
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
-	"github.com/kubewave/terraform-provider-component/test/gitserver"
+	"github.com/kubewave/terraform-provider-component/test/servers/gitserver"
 )
 
 func settings(name, value string) string {

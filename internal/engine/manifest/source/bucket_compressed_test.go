@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/test/bucket"
+	"github.com/kubewave/terraform-provider-component/test/servers/bucket"
 )
 
 // Cloudflare R2 compresses texts for clients that accept it, and then weakens their ETags.

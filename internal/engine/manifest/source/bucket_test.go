@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubewave/terraform-provider-component/test/bucket"
+	"github.com/kubewave/terraform-provider-component/test/servers/bucket"
 )
 
 // bucketOf is a server whose bucket has some files.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/test/registry"
+	"github.com/kubewave/terraform-provider-component/test/servers/registry"
 )
 
 // signers are one of each type of key.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/test/gitserver"
+	"github.com/kubewave/terraform-provider-component/test/servers/gitserver"
 )
 
 func TestModuleURL(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubewave/terraform-provider-component/test/gitserver"
+	"github.com/kubewave/terraform-provider-component/test/servers/gitserver"
 )
 
 const shopRepository = "team/shop.git"

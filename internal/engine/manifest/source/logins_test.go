@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/test/bucket"
-	"github.com/kubewave/terraform-provider-component/test/registry"
+	"github.com/kubewave/terraform-provider-component/test/servers/bucket"
+	"github.com/kubewave/terraform-provider-component/test/servers/registry"
 )
 
 // withoutLogins hides the logins of this machine from a test.

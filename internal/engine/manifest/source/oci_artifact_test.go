@@ -11,7 +11,7 @@ import (
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 	"oras.land/oras-go/v2"
 
-	"github.com/kubewave/terraform-provider-component/test/registry"
+	"github.com/kubewave/terraform-provider-component/test/servers/registry"
 )
 
 // pushed is an artifact with these layers, by media type and title, and its digest.

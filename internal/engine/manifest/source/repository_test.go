@@ -25,7 +25,7 @@ import (
 	helmregistry "helm.sh/helm/v3/pkg/registry"
 	"helm.sh/helm/v3/pkg/repo"
 
-	"github.com/kubewave/terraform-provider-component/test/registry"
+	"github.com/kubewave/terraform-provider-component/test/servers/registry"
 )
 
 // packaged is the archive of a chart, as helm package writes it.

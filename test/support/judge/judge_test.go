@@ -343,7 +343,7 @@ func TestExceptionsQuoteTheContract(t *testing.T) {
 		}
 		return string(text)
 	}
-	contract := strings.Join(strings.Fields(read("../../CONTRACT.md")), " ")
+	contract := strings.Join(strings.Fields(read("../../../CONTRACT.md")), " ")
 	quotes := regexp.MustCompile(`(?m)^\t\w+ +Exception = "(.*)"$`).FindAllStringSubmatch(read("exceptions.go"), -1)
 	if len(quotes) == 0 {
 		t.Fatal("exceptions.go has no exceptions")

@@ -216,7 +216,7 @@ spec: {big: {{ .Capabilities.KubeVersion.Major }}}
 	said := s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
 	// What is in crds/ is kept, as Helm does.
 	s.expectSays(said, "widgets.GROUP the chart keeps its CRDs")
-	s.expectSilent(said, "delete policy")
+	s.expectOmits(said, "delete policy")
 	s.expectExists("CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP")
 	s.expectGone("Widget.GROUP/NAMESPACE/w")
 }

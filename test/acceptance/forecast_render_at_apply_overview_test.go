@@ -22,13 +22,13 @@ spec:
 	s.chart("render_at_apply = true", `values = { password = "first-text" }`)
 	s.terraform(0, approved...)
 	s.chart("render_at_apply = true", `values = { password = "`+password+`" }`)
-	s.expectSilent(warnings(s.plan("-out=saved")), "fallback")
+	s.expectOmits(warnings(s.plan("-out=saved")), "fallback")
 	s.create(s.manifests("{apiVersion: v1, kind: ConfigMap, metadata: {name: external, namespace: NAMESPACE}}")[0])
 	said := s.terraform(0, "apply", "-no-color", "saved")
 	s.expectSays(said, "The apply has rendered component NAMESPACE/web", "Overview: 1 to update, 1 to delete",
 		"ConfigMap/NAMESPACE/fallback: deleted", "Deployment.apps/NAMESPACE/web: updated (2)", "(sensitive)")
-	s.expectSilent(said, password)
-	s.expectSilent(said, "first-text")
+	s.expectOmits(said, password)
+	s.expectOmits(said, "first-text")
 	s.expectGone("ConfigMap/NAMESPACE/fallback")
 	s.expectEmptyPlan()
 }

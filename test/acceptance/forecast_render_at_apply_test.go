@@ -30,7 +30,7 @@ func TestAccRenderAtApplyKeepsDataThatALookupDrops(t *testing.T) {
 	s.chart("render_at_apply = true", "values = { v = 2 }")
 	said := warnings(s.plan("-out=saved"))
 	s.expectSays(said, "This is an estimate")
-	s.expectSilent(said, "PersistentVolumeClaim")
+	s.expectOmits(said, "PersistentVolumeClaim")
 	s.create(s.manifests("{apiVersion: v1, kind: ConfigMap, metadata: {name: external, namespace: NAMESPACE}}")[0])
 	s.expectSays(s.terraform(failure, "apply", "-no-color", "saved"), "inconsistent final plan", claim)
 	s.expectExists(claim)

@@ -159,7 +159,7 @@ func TestAccRecipesForTheDaysAfter(t *testing.T) {
 	password = s.field(secret, "data", "password")
 	annotation, value, _ := strings.Cut(s.quoted(said, `\S+/delete-policy=\w+`), "=")
 	s.set(secret, value, "metadata", "annotations", annotation)
-	s.expectSilent(s.destroy(), "The volumes outlive")
+	s.expectOmits(s.destroy(), "The volumes outlive")
 	s.apply()
 	if s.field(secret, "data", "password") != password {
 		t.Error("the annotation has not kept the password")

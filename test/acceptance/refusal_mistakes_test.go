@@ -32,9 +32,9 @@ func TestAccAdvisedRemovalOfUnknownFieldsKeepsThePodsOfARelease(t *testing.T) {
 	said := s.refused()
 	s.expectOneError(said)
 	s.expectSays(said, ".securityContext.enabled", ".securityContext.fsGroup", "did you mean readOnlyRootFilesystem?", ".metadata.a/${b}")
-	s.expectSilent(said, "update-policy")
+	s.expectOmits(said, "update-policy")
 	s.chart(s.advisedBlock(said, "post_build"))
-	s.expectSilent(s.apply(), "will differ", "will restart")
+	s.expectOmits(s.apply(), "will differ", "will restart")
 	if after := fmt.Sprint(s.field(web, "spec")); after != before {
 		t.Errorf("the takeover has changed the Deployment:\n%s\n%s", before, after)
 	}

@@ -141,7 +141,7 @@ data: {title: "${TITLE}", password: "${PASSWORD}", empty: "${EMPTY}"}
       name = "login"
     }
   }`)
-	s.expectSilent(s.apply(), "Zq81", "xLw7")
+	s.expectOmits(s.apply(), "Zq81", "xLw7")
 	const settings = "ConfigMap/NAMESPACE/settings"
 	for key, want := range map[string]string{"title": "Shop #2", "password": "!Zq81 #xLw7", "empty": ""} {
 		if got := s.field(settings, "data", key); got != want {

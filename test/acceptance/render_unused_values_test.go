@@ -39,7 +39,7 @@ func TestAccComponentUnusedValues(t *testing.T) {
 	s.chart(`values = { size = 3, color = "a-value", sise = 4 }`, secret)
 	again := warnings(s.plan())
 	s.expectSays(again, "1 value of component NAMESPACE/web has no effect", "sise")
-	s.expectSilent(again, "color", "did you mean")
+	s.expectOmits(again, "color", "did you mean")
 	s.chart(`values = { size = 3, color = "a-value" }`, secret)
 
 	// The next version of the chart moves a key.
@@ -58,8 +58,8 @@ func TestAccValuesWithoutTemplates(t *testing.T) {
 	s.component(`values = { HOST = "a-value" }`, `sensitive_values = yamlencode({ hiddenKey = "hidden-value" })`)
 	said := warnings(s.plan())
 	s.expectSays(said, "The values of component NAMESPACE/web have no effect", "HOST", "(secret values)", "use substitute")
-	s.expectSilent(said, "a-value", "hidden")
+	s.expectOmits(said, "a-value", "hidden")
 
 	s.replace("manifests/a.yaml", "${HOST}", "{{ .HOST }}")
-	s.expectSilent(s.plan(), "no effect")
+	s.expectOmits(s.plan(), "no effect")
 }

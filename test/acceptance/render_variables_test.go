@@ -11,7 +11,7 @@ func TestAccDefaultsWithoutAnyVariable(t *testing.T) {
 	s.expectSays(said, "nothing replaces LEVEL (in data.level)")
 
 	s.replace("main.tf", "post_build {", "post_build {\n"+s.advised(said, "substitute"))
-	s.expectSilent(s.apply(), "nothing replaces")
+	s.expectOmits(s.apply(), "nothing replaces")
 	if got := s.field("ConfigMap/NAMESPACE/web", "data", "level"); got != "info" {
 		t.Errorf("the level is %v, want the default", got)
 	}

@@ -410,7 +410,7 @@ func (s *story) expectSamePlan(last lastPlan, said string) {
 		if strings.HasPrefix(part, "Some objects will no longer be managed by Terraform") {
 			continue // only a plan says that
 		}
-		s.expectSays(said, part)
+		s.expectSays(said, strings.TrimSpace(part))
 	}
 }
 
@@ -873,15 +873,4 @@ func warnings(text string) string {
 		return ""
 	}
 	return text[at:]
-}
-
-// expectSays fails when a text does not contain all parts, whatever the line breaks.
-func (s *story) expectSays(text string, parts ...string) {
-	s.Helper()
-	flat := strings.Join(strings.Fields(text), " ")
-	for _, part := range parts {
-		if !strings.Contains(flat, strings.Join(strings.Fields(s.place(part)), " ")) {
-			s.Errorf("it does not say %q:\n%s", s.place(part), text)
-		}
-	}
 }

@@ -37,7 +37,7 @@ metadata: {name: second, annotations: {terraform-provider-component/apply-order:
 
 	s.delete(quota)
 	s.apply()
-	s.expectSilent(s.plugin(0, "status web"), "Rejected")
+	s.expectOmits(s.plugin(0, "status web"), "Rejected")
 
 	limit("3")
 	s.replace("chart/templates/roles.yaml", "first", "third")

@@ -29,7 +29,7 @@ func TestAccMoveKeepsIgnoredSecrets(t *testing.T) {
 
 			s.chart(`values = ["db: {login: other}"]`, more, "lifecycle { ignore_changes = [values] }")
 			s.file("moved.tf", movedRelease)
-			s.expectSilent(s.apply(), "Hidden-42", "drops")
+			s.expectOmits(s.apply(), "Hidden-42", "drops")
 			s.expectSettings(releasedURL, "warning")
 
 			s.replace("chart/templates/settings.yaml", "app:", "shop:")
@@ -59,10 +59,10 @@ func TestAccImportWarnsOfDroppedSecrets(t *testing.T) {
 	s.chart(ignored)
 	said := s.plan()
 	s.expectSays(said, warning, "sensitive_values")
-	s.expectSilent(said, "Hidden-42")
+	s.expectOmits(said, "Hidden-42")
 
 	s.chart(ignored, `sensitive_values = "db: {login: Hidden-42}"`)
-	s.expectSilent(s.plan(), warning)
+	s.expectOmits(s.plan(), warning)
 }
 
 // The state of an imported release has all its values in "values", so those that the configuration gives with set look deleted.
@@ -76,7 +76,7 @@ func TestAccTakeoverSaysThatValuesStay(t *testing.T) {
 	s.expectSays(s.plan(), same)
 
 	s.chart(`values = ["db: {port: 5432}"]`)
-	s.expectSilent(s.plan(), same)
+	s.expectOmits(s.plan(), same)
 }
 
 // A release must not take the record of a component that only has the same name, and an object that Helm does not mark.

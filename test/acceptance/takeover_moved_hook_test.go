@@ -44,6 +44,6 @@ func TestAccChangedHookRunsAfterAMove(t *testing.T) {
 	s.expectChanged("the move", values)
 
 	s.chart(`values = { tag = 2 }`)
-	s.expectSilent(s.apply(), "Warning")
+	s.expectOmits(s.apply(), "Warning")
 	s.expectChanged("the upgrade", values, "Deployment.apps/web.spec.containers[0].image", "Job.batch/migrate")
 }

@@ -100,7 +100,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: migrate, imag
 	s.chart(`sensitive_values = jsonencode({ licence = "Hidden-42" })`)
 	s.file("import.tf", "import {\n  to = component.web\n  id = \"helm:NAMESPACE/web\"\n}\n")
 	hook := s.uids("Job.batch/NAMESPACE/migrate")
-	s.expectSilent(s.apply(), "Hidden-42", "pre-upgrade hook")
+	s.expectOmits(s.apply(), "Hidden-42", "pre-upgrade hook")
 	s.expectSame(hook)
 	if revision := s.web().Revision; revision != 1 {
 		t.Errorf("the revision is %d", revision)

@@ -42,7 +42,7 @@ resource "component" %q {
 
 			s.terraform(0, "apply", "-no-color", "-input=false", "-auto-approve", s.quoted(said, `-target=`)+"component.web")
 			s.expectExists("ConfigMap/NAMESPACE/cache")
-			s.expectSilent(s.plan(), warning)
+			s.expectOmits(s.plan(), warning)
 			s.apply()
 			s.destroy("cache", "store")
 		})

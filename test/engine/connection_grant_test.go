@@ -21,7 +21,7 @@ func (s *story) withoutPermissions() *story {
 // grantAsAdvised runs the commands of an error as an administrator, and waits until the account may delete some objects.
 func (s *story) grantAsAdvised(said string, ids ...string) {
 	s.Helper()
-	s.wantOmitted(said, "escalate", "bind,", ",bind", "*")
+	s.wantOmits(said, "escalate", "bind,", ",bind", "*")
 	for _, name := range regexp.MustCompile(`create clusterrolebinding (\S+)`).FindAllStringSubmatch(said, -1) {
 		s.leaves(s.named("ClusterRole.rbac.authorization.k8s.io/" + name[1]))
 		s.leaves(s.named("ClusterRoleBinding.rbac.authorization.k8s.io/" + name[1]))
@@ -55,12 +55,12 @@ func TestOneGrantLastsForTheLifeOfAComponent(t *testing.T) {
 	)
 	manifests := settings + secret + later + deploymentOf("web", "args: [one]")
 	s := newRig(t).chartStory("c", manifests).withoutPermissions()
-	s.wantOmitted(text(s.mustPlan().Checked.Warnings), "kubectl")
+	s.wantOmits(s.planWarnings(), "kubectl")
 	_, err := s.apply()
 	problems := session.Reported(err)
 	s.compare(1, len(problems))
 	said := session.GrantAdvice(err) + "\n"
-	s.wantOmitted(said, "clusterrole")
+	s.wantOmits(said, "clusterrole")
 	s.compare("configmaps,deployments.apps,jobs.batch,secrets,services", s.advised(said, `--resource=(\S+)`))
 	s.grantAsAdvised(said, "ConfigMap/settings")
 
@@ -85,7 +85,7 @@ func TestOneGrantCoversTheClusterAndAKindThatIsNotServedYet(t *testing.T) {
 		"---\n{apiVersion: v1, kind: Namespace, metadata: {name: NAMESPACE-own}}").withoutPermissions()
 	_, err := s.apply()
 	said := r.oneError(err, "Missing permission", "--resource=customresourcedefinitions.apiextensions.k8s.io,namespaces\n")
-	r.wantOmitted(r.advised(said, `(create clusterrole .*)`), "configmaps", "gadgets")
+	r.wantOmits(r.advised(said, `(create clusterrole .*)`), "configmaps", "gadgets")
 	s.grantAsAdvised(said, "ConfigMap/settings", "Namespace/NAMESPACE-own")
 	s.mustApply()
 	r.mustLive("Gadget.GROUP/ours")
@@ -121,6 +121,6 @@ func TestOtherRefusalsGrantNoFurtherVerbs(t *testing.T) {
 		_, err := s.apply()
 		s.grantAsAdvised(s.oneError(err, "Missing permission"), "Role.rbac.authorization.k8s.io/nodes")
 		_, err = s.apply()
-		s.wantOmitted(s.oneError(err, "not currently held"), "kubectl")
+		s.wantOmits(s.oneError(err, "not currently held"), "kubectl")
 	})
 }

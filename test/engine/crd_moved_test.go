@@ -31,7 +31,7 @@ func TestACRDThatMovesToAnotherComponent(t *testing.T) {
 		}, ownerless},
 		"the owner keeps its CRDs, and is planned first": {newValue, func(operator, crds *story) string {
 			operator.component.Defaults.Delete = component.DeleteOrphan
-			operator.wantPlanSays("!without an owner")
+			operator.wantOmits(operator.planWarnings(), "without an owner")
 			return text(crds.mustPlan().Checked.Warnings)
 		}, ownerless},
 		"the owner is destroyed": {newValue, func(operator, crds *story) string {
@@ -58,19 +58,21 @@ func TestACRDThatMovesToAnotherComponent(t *testing.T) {
 
 			newRun()
 			said := c.plans(operator, crds)
-			r.wantMentions(said, c.want)
+			r.wantSays(said, c.want)
 			r.compare(false, strings.Contains(said, "takes it over"))
 
 			newRun()
 			crds.component.Defaults.Adoption = map[string]component.AdoptionPolicy{"Always": component.AdoptAlways}[r.advised(said, `adoption_policy = "(\w+)"`)]
 			crds.mustPlan()
-			operator.wantPlanSays("component NAMESPACE/crds takes it over", "!without an owner")
+			warned := operator.planWarnings()
+			operator.wantSays(warned, "component NAMESPACE/crds takes it over")
+			operator.wantOmits(warned, "without an owner")
 			crds.mustApply()
 			operator.mustApply()
 			live := r.mustLive(evolvingID)
 			r.compare(uid, live.GetUID())
-			r.wantMentions(fmt.Sprint(crd.SchemasOf(live)), "priority")
-			r.wantMentions(r.engine.Access().Marks().OwnerOf(live).String(), "NAMESPACE/crds")
+			r.wantSays(fmt.Sprint(crd.SchemasOf(live)), "priority")
+			r.wantSays(r.engine.Access().Marks().OwnerOf(live).String(), "NAMESPACE/crds")
 		})
 	}
 }

@@ -51,7 +51,7 @@ func TestAnUnboundClaimIsCorrected(t *testing.T) {
 			planned := s.mustPlan()
 			s.compare(s.place("1 object of component NAMESPACE/c will be deleted and recreated\n PersistentVolumeClaim/NAMESPACE/data   "+
 				"an immutable field changes; it has never been bound, and holds no data\n"), text(planned.Checked.Warnings))
-			s.wantMentions(planned.Preview.Planned.Changes[s.place("PersistentVolumeClaim/NAMESPACE/data")], "recreated")
+			s.wantSays(planned.Preview.Planned.Changes[s.place("PersistentVolumeClaim/NAMESPACE/data")], "recreated")
 			_, err := s.apply()
 			s.must(err)
 			s.wantNothingToDo()
@@ -108,7 +108,7 @@ func TestAClaimThatGetsBoundAfterThePlanStays(t *testing.T) {
 		s.wire.onceBefore(deletes, s.bindClaim)
 		warnings, err := s.runDeletion(t.Context(), request)
 		s.must(err)
-		s.wantMentions(text(warnings), "stays in the cluster\n PersistentVolumeClaim/NAMESPACE/data")
+		s.wantSays(text(warnings), "stays in the cluster\n PersistentVolumeClaim/NAMESPACE/data")
 		wantBound(s)
 	})
 }

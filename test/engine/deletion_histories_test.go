@@ -284,7 +284,7 @@ func (h *removalHistory) savePlan() (said string, run func(context.Context) erro
 	}
 	planned, warnings := h.engine.PlanDelete(h.Context(), h.identity(), prior)
 	request := engine.Deletion{Identity: h.identity(), Prior: prior, Timeout: patience, Approved: throughJSON(h.rig, planned)}
-	return printed(warnings), func(ctx context.Context) error {
+	return asPrinted(warnings), func(ctx context.Context) error {
 		_, _, err := h.engine.Delete(ctx, request)
 		return err
 	}, nil
@@ -296,7 +296,7 @@ func (h *removalHistory) savePrune() (said string, run func(context.Context) err
 	if err != nil || approved.NothingToDo {
 		return "", nil, err
 	}
-	return printed(approved.Checked.Warnings), func(ctx context.Context) error {
+	return asPrinted(approved.Checked.Warnings), func(ctx context.Context) error {
 		again, err := h.engine.Plan(ctx, h.component, h.prior, plan.Options{Apply: true})
 		if err != nil {
 			return err

@@ -36,7 +36,7 @@ func TestKeepThatWasSetByHandOnlyWarnsOutsideCharts(t *testing.T) {
 	s.mustApply()
 	s.edit("ConfigMap/old", keptByHand)
 	s.write(releasedMaps("app"))
-	s.wantError(errors.New(text(s.mustPlan().Checked.Warnings)), "helm.sh/resource-policy: keep", "will be deleted")
+	s.wantError(errors.New(s.planWarnings()), "helm.sh/resource-policy: keep", "will be deleted")
 	s.mustApply()
 	s.compare(true, s.live("ConfigMap/old") == nil)
 }

@@ -53,7 +53,7 @@ func TestPruningAsksThePods(t *testing.T) {
 	result, err := s.execute(t.Context(), approved.Objects)
 	r.must(err)
 	r.compare(approved.Changes, result.Changes)
-	r.wantWarnings(result.Warnings, "keeps 3 objects for running pods", "ConfigMap/NAMESPACE/a   needed by pod tonight-")
+	r.wantSays(text(result.Warnings), "keeps 3 objects for running pods", "ConfigMap/NAMESPACE/a   needed by pod tonight-")
 	unrefreshed, err := s.engine.Plan(t.Context(), s.component, s.prior, plan.Options{})
 	r.must(err)
 	r.compare(true, unrefreshed.NothingToDo)
@@ -71,9 +71,9 @@ func TestPruningAsksThePods(t *testing.T) {
 	r.eventually("the pod is gone", func() bool { return pods() == 0 })
 	s.wantNothingToDo()
 	blind, _ := notice.DataWarning(s.prior, s.component, "example.com")
-	r.wantMentions(strings.Join(blind.Lines, "\n"), "PersistentVolumeClaim/NAMESPACE/a")
+	r.wantSays(strings.Join(blind.Lines, "\n"), "PersistentVolumeClaim/NAMESPACE/a")
 	s.write(strings.ReplaceAll(nightlyReport, "VERSION", "c") + "\n---\n" + onlyX)
-	r.wantWarnings(s.mustPlan().Checked.Warnings, "deleted with", "PersistentVolumeClaim/NAMESPACE/a")
+	r.wantSays(s.planWarnings(), "deleted with", "PersistentVolumeClaim/NAMESPACE/a")
 	s.mustApply()
 	for _, kind := range []string{"ConfigMap", "ServiceAccount", "PersistentVolumeClaim"} {
 		if r.live(kind+"/a") != nil {

@@ -87,8 +87,8 @@ func TestWhatOutlivesTheFinalizersStillBlocks(t *testing.T) {
 
 	s.write(configMap("x"))
 	s.whenWaiting(func() { t.Error("a plan waits") })
-	r.wantMentions(s.planWarnings(), "release")
-	r.wantMentions(s.deletionWarnings(), "release")
+	r.wantSays(s.planWarnings(), "release")
+	r.wantSays(s.deletionWarnings(), "release")
 
 	ctx, end := context.WithCancelCause(t.Context())
 	request := engine.Deletion{Identity: s.identity(), Prior: *s.prior, Approved: s.planDelete(), Timeout: patience}

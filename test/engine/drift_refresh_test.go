@@ -237,7 +237,7 @@ func TestAComponentThatExistsIsNotCreatedAgain(t *testing.T) {
 	r := newRig(t)
 	r.story("c", twoMaps).mustApply()
 	other := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
-	r.wantMentions(text(other.mustPlan().Checked.Warnings), "already exists, so the apply will fail")
+	r.wantSays(text(other.mustPlan().Checked.Warnings), "already exists, so the apply will fail")
 	_, err := other.apply()
 	r.wantError(err, "The component already exists", "Component NAMESPACE/c is already in the cluster (revision 1, 2 objects)",
 		"moved", "terraform import component.NAME NAMESPACE/c")

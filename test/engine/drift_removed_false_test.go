@@ -35,16 +35,16 @@ func TestAFalseThatAControllerMayHaveDropped(t *testing.T) {
 	t.Run("without a controller, it is ordinary drift", func(t *testing.T) {
 		s, _ := start(t, open, "kubectl-edit")
 		s.compare(false, s.mustPlan().NothingToDo)
-		s.wantPlanSays("!" + warning)
+		s.wantOmits(s.planWarnings(), warning)
 	})
 	t.Run("ignore_fields ends the drift", func(t *testing.T) {
 		s, drop := start(t, open, "operator")
 		planned := s.mustPlan()
 		s.compare(false, planned.NothingToDo)
 		said := text(planned.Checked.Warnings)
-		s.wantMentions(said, warning, "ignore_fields")
+		s.wantSays(said, warning, "ignore_fields")
 		s.component.IgnoreFields = component.FieldPaths{s.advised(said, `"(.*)" = \[`): {s.advised(said, ` = \["(.*)"\]`)}}
-		s.wantPlanSays("!" + warning)
+		s.wantOmits(s.planWarnings(), warning)
 		s.unannounced = []string{s.place(typedID)} // The dry run shows that there is nothing to write.
 		s.mustApply()
 		drop()
@@ -53,7 +53,7 @@ func TestAFalseThatAControllerMayHaveDropped(t *testing.T) {
 	t.Run("so does a manifest without the field", func(t *testing.T) {
 		s, drop := start(t, open, "operator")
 		s.write(evolvingWidget("v1", "own", "git: {url: a}"))
-		s.wantPlanSays("!" + warning)
+		s.wantOmits(s.planWarnings(), warning)
 		s.mustApply()
 		drop()
 		s.wantNothingToDo()

@@ -26,14 +26,14 @@ func TestThePlanSaysWhenAChartKeepsAnEditedSecret(t *testing.T) {
 			}
 			former := fmt.Sprint(r.field("Secret/login", "data.password"))
 			set("password", encoded)
-			s.wantWarnings(title, "restore the former values")
+			s.wantSays(s.planWarnings(), title, "restore the former values")
 			set("password", former)
 			s.wantNothingToDo()
 
 			set("user", encoded)
 			r.compare(false, strings.Contains(s.planWarnings(), title))
 			set("password", encoded)
-			s.wantWarnings(title, "Secret/NAMESPACE/login   .data.password\n")
+			s.wantSays(s.planWarnings(), title, "Secret/NAMESPACE/login   .data.password\n")
 			if said := s.planWarnings(); strings.Contains(said, plain) || strings.Contains(said, encoded) {
 				t.Errorf("the plan prints the value:\n%s", said)
 			}

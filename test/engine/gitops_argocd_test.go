@@ -42,7 +42,7 @@ func TestARoleMovesFromArgoCD(t *testing.T) {
 			first := role("app: web, tier: front", "pods, secrets")
 			r.syncAsArgoCD("shop", first)
 			s := r.story("c", first)
-			s.wantWarnings("deployed by the Argo CD Application shop; fields set by argocd-")
+			s.wantSays(s.planWarnings(), "deployed by the Argo CD Application shop; fields set by argocd-")
 			r.compare(false, strings.Contains(s.planWarnings(), "no owner"))
 			s.mustApply()
 			r.compare(adopted != nil, r.mustLive(id).GetAnnotations()[argoTracking] != "")

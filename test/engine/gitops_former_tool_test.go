@@ -41,7 +41,7 @@ func TestAFormerToolKeepsNoFieldOfAPod(t *testing.T) {
 			r := newRig(t)
 			s := r.adoptedFrom("HashiCorp", web("web", own+pod), web("web", pod))
 			s.write(web("web", plain))
-			r.compare("", text(s.mustPlan().Checked.Warnings))
+			r.compare("", s.planWarnings())
 			s.mustApply()
 			r.create(web("fresh", own+plain))
 			r.compare(r.field("Deployment.apps/fresh", "spec.template"), r.field("Deployment.apps/web", "spec.template"))

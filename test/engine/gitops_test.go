@@ -11,7 +11,7 @@ const gitOpsTitle = "Annotations of Helm, Argo CD or Flux have no effect"
 
 func (s *story) wantNoGitOpsWarning() {
 	s.Helper()
-	if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, gitOpsTitle) {
+	if said := s.planWarnings(); strings.Contains(said, gitOpsTitle) {
 		s.Errorf("the plan says:\n%s", said)
 	}
 }
@@ -27,14 +27,14 @@ func TestOverwritingWhatFluxWritesOnceGetsAWarning(t *testing.T) {
 	s.wantNoGitOpsWarning()
 	r.edit("ConfigMap/seed", `{"data": {"token": "rotated"}}`)
 	s.engine = r.newEngine(engine.Options{}, nil)
-	s.wantWarnings(gitOpsTitle, "ssa: IfNotPresent   on ConfigMap/NAMESPACE/seed", advice)
+	s.wantSays(s.planWarnings(), gitOpsTitle, "ssa: IfNotPresent   on ConfigMap/NAMESPACE/seed", advice)
 	s.write(strings.Replace(seed, "IfNotPresent", "IfNotPresent, "+advice, 1))
 	s.wantNoGitOpsWarning()
 
 	s.write(seed)
 	s.mustApply()
 	r.edit("ConfigMap/seed", `{"data": {"token": "rotated"}}`)
-	s.wantWarnings(gitOpsTitle, "ignore_fields")
+	s.wantSays(s.planWarnings(), gitOpsTitle, "ignore_fields")
 	s.component.IgnoreFields = map[string][]string{r.place("ConfigMap/NAMESPACE/seed"): {"/data/token"}}
 	s.wantNoGitOpsWarning()
 	s.mustApply()
@@ -52,7 +52,7 @@ func TestDeletingWhatFluxOrArgoCDKeepsGetsAWarning(t *testing.T) {
 	s.wantNoWarning()
 	s.mustApply()
 	s.write(argo)
-	s.wantWarnings(gitOpsTitle, "prune: disabled   on ConfigMap/NAMESPACE/flux", "delete-policy: orphan")
+	s.wantSays(s.planWarnings(), gitOpsTitle, "prune: disabled   on ConfigMap/NAMESPACE/flux", "delete-policy: orphan")
 	r.annotateAsAdvised("ConfigMap/flux", s.planWarnings())
 	s.wantNoGitOpsWarning()
 	s.mustApply()
@@ -74,7 +74,7 @@ func TestAHookOfArgoCDGetsAWarningWithoutACluster(t *testing.T) {
 	t.Parallel()
 	s := newRig(t).story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {argocd.argoproj.io/hook: PostDelete}}}")
 	s.engine = engine.Offline(engine.Options{})
-	s.wantWarnings(gitOpsTitle, "hook: PostDelete   on ConfigMap/NAMESPACE/a")
+	s.wantSays(s.planWarnings(), gitOpsTitle, "hook: PostDelete   on ConfigMap/NAMESPACE/a")
 }
 
 func TestHelmHooksWarnOnlyOutsideAChart(t *testing.T) {
@@ -87,7 +87,7 @@ func TestHelmHooksWarnOnlyOutsideAChart(t *testing.T) {
 		manifests := configMap("other") + "\n---\n" + annotatedMap("a", "helm.sh/hook: '"+events+"'", "v")
 		r.chartStory("c", manifests).wantNoGitOpsWarning()
 		if s := r.story("c", manifests); warns {
-			s.wantWarnings(gitOpsTitle, "helm.sh/hook: "+events+"   on ConfigMap/NAMESPACE/a")
+			s.wantSays(s.planWarnings(), gitOpsTitle, "helm.sh/hook: "+events+"   on ConfigMap/NAMESPACE/a")
 		} else {
 			s.wantNoGitOpsWarning()
 		}
@@ -103,7 +103,7 @@ func TestDeletingWhatHelmKeepsOrFluxIgnoresGetsAWarning(t *testing.T) {
 			s.mustApply()
 			s.compare(true, strings.Contains(s.deletionWarnings(), annotation))
 			s.write(configMap("other"))
-			s.wantWarnings(gitOpsTitle, annotation+"   on ConfigMap/NAMESPACE/a")
+			s.wantSays(s.planWarnings(), gitOpsTitle, annotation+"   on ConfigMap/NAMESPACE/a")
 			s.annotateAsAdvised("ConfigMap/a", s.planWarnings())
 			s.wantNoGitOpsWarning()
 			s.mustApply()

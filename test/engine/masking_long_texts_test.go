@@ -152,7 +152,9 @@ func TestMessagesHideThePasswordsOfShortTexts(t *testing.T) {
 	const manifest = `{apiVersion: v1, kind: ConfigMap, metadata: {name: short}, data: {file: "password = hunter2\nworkers = 1"}}`
 	s := newRig(t).story("c", manifest)
 	s.create(strings.Replace(manifest, "hunter2", "hunter3", 1))
-	s.wantPlanSays("password = (sensitive #1)", "password = (sensitive #2)", "!hunter")
+	warned := s.planWarnings()
+	s.wantSays(warned, "password = (sensitive #1)", "password = (sensitive #2)")
+	s.wantOmits(warned, "hunter")
 	s.write(`{apiVersion: v1, kind: ConfigMap, metadata: {name: other, labels: {url: "redis://:hunter2@cache"}}}`)
 	_, err := s.plan()
 	s.wantError(err, "metadata.labels")

@@ -22,7 +22,7 @@ func TestAWithheldTextNamesItsPassword(t *testing.T) {
 			s.mustApply()
 			s.write(withLongFile("replicas: 2\n"+c.line) + c.beside)
 			details := s.unrefreshedDetails()
-			s.wantMentions(details, c.want)
+			s.wantSays(details, c.want)
 			if strings.Contains(details, "hunter") || strings.Contains(details, "replicas") {
 				t.Errorf("the plan shows the text:\n%s", details)
 			}
@@ -33,7 +33,7 @@ func TestAWithheldTextNamesItsPassword(t *testing.T) {
 			s.write(withLongFile("replicas: 2") + c.beside)
 			s.mustApply()
 			s.write(withLongFile("replicas: 3") + c.beside)
-			s.wantMentions(s.unrefreshedDetails(), "+ replicas: 3")
+			s.wantSays(s.unrefreshedDetails(), "+ replicas: 3")
 		})
 	}
 }

@@ -54,7 +54,7 @@ func TestAStatefulSetRecoversFromABadRevision(t *testing.T) {
 	}
 	wantRecovered := func(said, want string) {
 		t.Helper()
-		r.wantMentions(said, "A stuck pod of component NAMESPACE/c was deleted", "Pod/NAMESPACE/db-0 was not ready")
+		r.wantSays(said, "A stuck pod of component NAMESPACE/c was deleted", "Pod/NAMESPACE/db-0 was not ready")
 		if image, ready := r.databaseImage(); image != want || !ready {
 			t.Errorf("the pod has the image %q and is ready: %v, want %q", image, ready, want)
 		}

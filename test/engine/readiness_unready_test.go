@@ -21,7 +21,7 @@ func TestARefreshWarnsOfWorkloadsThatNoApplyHasWaitedFor(t *testing.T) {
 	}
 	_, err := s.apply()
 	r.must(err)
-	r.wantMentions(warnings(), "Component NAMESPACE/c is not ready\n Deployment.apps/NAMESPACE/web\n")
+	r.wantSays(warnings(), "Component NAMESPACE/c is not ready\n Deployment.apps/NAMESPACE/web\n")
 	s.wantNothingToDo()
 	s.write(healthy)
 	_, err = s.apply()

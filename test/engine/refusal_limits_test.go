@@ -39,9 +39,11 @@ func TestABrokenListOfInstancesOnlyWarns(t *testing.T) {
 	s.mustApply()
 	r.troubled(s, http.MethodGet, "widgets", func(*http.Request) error { return syscall.ECONNREFUSED })
 	s.write(evolving(onlySize, "v1") + "---\n" + settings)
-	s.wantPlanSays("were not all checked")
+	s.wantSays(s.planWarnings(), "were not all checked")
 	s.ships(evolving(withColor+", required: [size]", "v1"), settings)
-	s.wantPlanSays("were not all checked", "!will stay as in the cluster")
+	warned := s.planWarnings()
+	s.wantSays(warned, "were not all checked")
+	s.wantOmits(warned, "will stay as in the cluster")
 
 	// Here the instances decide whether the definition is written.
 	s.ships(evolving(onlySize, "v1"), settings)

@@ -78,7 +78,7 @@ func TestPodsThatNeedALaterObject(t *testing.T) {
 			if len(reasons) != 1 {
 				t.Fatalf("the reasons are %q, want one", reasons)
 			}
-			r.wantMentions(reasons[0], c.want)
+			r.wantSays(reasons[0], c.want)
 
 			r.compare([]string(nil), reasonsWith(r.advisedAnnotation(reasons[0], "apply-order")))
 			r.wire.clear()

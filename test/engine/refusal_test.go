@@ -104,7 +104,7 @@ func TestWarningsAtPlan(t *testing.T) {
 		_, err := record.OpenStore(s.engine.Access(), r.namespace, "c").Load(t.Context())
 		return err == nil
 	})
-	warnings := text(s.mustPlan().Checked.Warnings)
+	warnings := s.planWarnings()
 	for _, part := range []string{
 		"4 objects of component NAMESPACE/c could not be checked", "Namespace/NAMESPACE-mine: ",
 		"Widget.GROUP/unserved: the cluster does not serve the kind Widget of GROUP/v1",
@@ -128,7 +128,7 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 		options, first := engine.Options{CacheDir: s.TempDir()}, ""
 		for i := range 2 {
 			s.engine = process(options)
-			said := text(s.mustPlan().Checked.Warnings)
+			said := s.planWarnings()
 			if !strings.Contains(said, "1 object of component "+s.namespace+"/c could not be checked") || !strings.Contains(said, says) {
 				s.Errorf("plan %d does not say %q:\n%s", i+1, says, said)
 			}
@@ -144,7 +144,7 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 		r.create(deadWebhook)
 		s := r.story("c", onlyX)
 		r.eventually("the webhook is asked", func() bool {
-			return strings.Contains(text(s.mustPlan().Checked.Warnings), "failed calling webhook")
+			return strings.Contains(s.planWarnings(), "failed calling webhook")
 		})
 		saysTwice(s, "down.example.org", func(options engine.Options) *engine.Engine { return r.newEngine(options, nil) })
 	})

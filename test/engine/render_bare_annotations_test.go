@@ -7,10 +7,10 @@ func TestAnAnnotationWithoutItsPrefixGetsAWarning(t *testing.T) {
 	s := newRig(t).story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: keep, annotations: {delete-policy: orphan}}}")
 	const warning = "ConfigMap/NAMESPACE/keep: the annotation delete-policy has no effect without its prefix. " +
 		"Write terraform-provider-component/delete-policy"
-	s.wantWarnings(warning)
+	s.wantSays(s.planWarnings(), warning)
 	s.mustApply()
 	s.wantNothingToDo()
-	s.wantWarnings(warning)
+	s.wantSays(s.planWarnings(), warning)
 
 	s.write(configMap("keep, annotations: {" + s.advised(s.planWarnings(), `Write ([\w/-]+)`) + ": orphan}"))
 	s.mustApply()

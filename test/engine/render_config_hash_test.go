@@ -125,11 +125,11 @@ func TestALostRecordDoesNotRestartPods(t *testing.T) {
 	// If the Secret changes while there is no record, the plan cannot show that as a change of fields.
 	const restarts = "1 object of component NAMESPACE/c will restart its pods"
 	r.remove("Secret/component.c")
-	if said := text(s.mustPlan().Checked.Warnings); strings.Contains(said, r.place(restarts)) {
+	if said := s.planWarnings(); strings.Contains(said, r.place(restarts)) {
 		t.Errorf("the plan announces a restart without need:\n%s", said)
 	}
 	s.login("5555", 2)
-	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, r.place(restarts)) {
+	if said := s.planWarnings(); !strings.Contains(said, r.place(restarts)) {
 		t.Errorf("the plan does not announce the restart:\n%s", said)
 	}
 	s.unannounced = []string{r.place("Secret/NAMESPACE/login"), r.place("Deployment.apps/NAMESPACE/web")}

@@ -599,11 +599,11 @@ func (s *story) plan() (*plan.Plan, error) {
 // approve is the consent of a user who has read the warnings of a plan.
 func (s *story) approve(warnings []fault.Warning) testcluster.Approval {
 	s.Helper()
-	return testcluster.Approve(s.T, s.kubeconfigFile(), printed(warnings))
+	return testcluster.Approve(s.T, s.kubeconfigFile(), asPrinted(warnings))
 }
 
-// printed is the text of warnings in the output of Terraform.
-func printed(warnings []fault.Warning) string {
+// asPrinted is the text of warnings in the output of Terraform.
+func asPrinted(warnings []fault.Warning) string {
 	var out strings.Builder
 	for _, warning := range warnings {
 		out.WriteString("Warning: " + text([]fault.Warning{warning}))
@@ -670,7 +670,7 @@ func (s *story) runApply(ctx context.Context, plan *plan.Plan, approved map[stri
 	if approved == nil && s.prior != nil {
 		// The approved plan did not know the manifests.
 		blind, _ := notice.DataWarning(s.prior, s.component, object.AnnotationPrefix)
-		named = named.And(testcluster.Named(printed([]fault.Warning{blind})))
+		named = named.And(testcluster.Named(asPrinted([]fault.Warning{blind})))
 	}
 	data := s.watchData(plan.Preview.Planned.Objects)
 	result, err := s.engine.Apply(ctx, plan, approved)
@@ -795,13 +795,7 @@ func (r *rig) wantError(err error, says ...string) {
 	if err == nil {
 		r.Fatalf("there is no error, want one that says %q", says)
 	}
-	full := full(err)
-	for _, part := range says {
-		part = r.place(part)
-		if !strings.Contains(full, part) {
-			r.Errorf("the error does not say %q:\n%s", part, full)
-		}
-	}
+	r.wantSays(full(err), says...)
 }
 
 // full is the text of an error with the titles that the provider prints.

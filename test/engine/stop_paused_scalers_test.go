@@ -61,7 +61,7 @@ func TestAStopPausesKEDA(t *testing.T) {
 			r.compare(running, r.pauses(names...))
 
 			s.component.Stopped = true
-			s.wantPlanSays("!is stopped, but")
+			s.wantOmits(s.planWarnings(), "is stopped, but")
 			s.switchTo(component.StatusStopped)
 			const atZero = "paused-replicas=0"
 			r.compare(map[string]string{"web": atZero, "fixed": atZero, "edited": atZero, "db": "paused=true"}, r.pauses(names...))
@@ -83,6 +83,6 @@ func TestAStopPausesKEDA(t *testing.T) {
 		s := newRig(t).story("c", workload("Deployment", "web", "")+
 			scaledObject("web", "name: web", "terraform-provider-component/reconcile-policy: once"))
 		s.component.Stopped = true
-		s.wantPlanSays("1 object will keep its pods\n ScaledObject.keda.sh/")
+		s.wantSays(s.planWarnings(), "1 object will keep its pods\n ScaledObject.keda.sh/")
 	})
 }

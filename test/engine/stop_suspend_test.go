@@ -134,7 +134,7 @@ func TestSuspendedChanges(t *testing.T) {
 	// What somebody else changes meanwhile is left, too.
 	r.edit("ConfigMap/kept", `{"data": {"k": "theirs"}}`)
 	s.wantNothingToDo()
-	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, `.data.k: "theirs" -> "new"`) {
+	if said := s.planWarnings(); !strings.Contains(said, `.data.k: "theirs" -> "new"`) {
 		t.Errorf("it says %q", said)
 	}
 

@@ -32,15 +32,16 @@ func TestATakeoverNamesTheEditsThatItResets(t *testing.T) {
 		manager  string
 		policy   component.UpdatePolicy
 		says     []string
+		omits    []string
 		restarts bool
 	}{
-		"no edit": {func(map[string]any) {}, "kubectl-set", component.UpdateSSAOverride, []string{noRollout, "!set by", "!keep values"}, false},
+		"no edit": {func(map[string]any) {}, "kubectl-set", component.UpdateSSAOverride, []string{noRollout}, []string{"set by", "keep values"}, false},
 		"a hotfix": {hotfix, "kubectl-set", component.UpdateSSAOverride,
-			[]string{rollout, editedOutside, "set by kubectl-set:", `[name="web"].image`, "!web:4711"}, true},
-		"a hotfix with replace":   {hotfix, "web-console", component.UpdateReplace, []string{rollout, editedOutside, "set by web-console:"}, true},
-		"an argument":             {debug, "kubectl-set", component.UpdateSSAOverride, []string{rollout, "will lose fields", ".args"}, true},
-		"an argument and replace": {debug, "kubectl-set", component.UpdateReplace, []string{rollout, "will lose fields", ".args"}, true},
-		"an argument that stays":  {debug, "kubectl-set", component.UpdateSSAMerge, []string{noRollout, "!set by"}, false},
+			[]string{rollout, editedOutside, "set by kubectl-set:", `[name="web"].image`}, []string{"web:4711"}, true},
+		"a hotfix with replace":   {hotfix, "web-console", component.UpdateReplace, []string{rollout, editedOutside, "set by web-console:"}, nil, true},
+		"an argument":             {debug, "kubectl-set", component.UpdateSSAOverride, []string{rollout, "will lose fields", ".args"}, nil, true},
+		"an argument and replace": {debug, "kubectl-set", component.UpdateReplace, []string{rollout, "will lose fields", ".args"}, nil, true},
+		"an argument that stays":  {debug, "kubectl-set", component.UpdateSSAMerge, []string{noRollout}, []string{"set by"}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newHelmRelease(t, "helm3", strings.Replace(everydayWeb, "web:1", "{{ .Values.image }}", 1))
@@ -48,7 +49,9 @@ func TestATakeoverNamesTheEditsThatItResets(t *testing.T) {
 			s.editWeb(c.manager, c.edit)
 			s.importIt()
 			s.component.Values, s.component.Defaults.Update = map[string]any{"image": "web:4711"}, c.policy
-			s.wantPlanSays(c.says...)
+			warned := s.planWarnings()
+			s.wantSays(warned, c.says...)
+			s.wantOmits(warned, c.omits...)
 			before := canonical(s.field(releasedWebID, "spec.template"))
 			s.mustApply()
 			s.compare(c.restarts, before != canonical(s.field(releasedWebID, "spec.template")))
@@ -69,17 +72,17 @@ func TestWhatHelmHasDeployedIsNoEdit(t *testing.T) {
 			s.importIt()
 			s.component.Defaults.Update = policy
 			s.template(chart("web:1", "first-text"))
-			s.wantPlanSays("!set by", "!keep values")
+			s.wantOmits(s.planWarnings(), "set by", "keep values")
 			s.mustApply()
 			s.compare(false, strings.Contains(canonical(s.field(releasedWebID, "spec.template")), `"C"`))
 
 			s.template(chart("web:2", "second-text"))
-			s.wantPlanSays("!" + editedOutside)
+			s.wantOmits(s.planWarnings(), editedOutside)
 			s.mustApply()
 
 			s.editWeb("helm", func(container map[string]any) { container["image"] = "web:3" })
 			s.editAs("helm", "Secret/login", `{"data": {"b": "b3RoZXI="}}`)
-			s.wantPlanSays("2 objects of component NAMESPACE/c were "+editedOutside, "set by helm:", ".image", ".data.b")
+			s.wantSays(s.planWarnings(), "2 objects of component NAMESPACE/c were "+editedOutside, "set by helm:", ".image", ".data.b")
 			s.mustApply()
 		})
 	}
@@ -91,5 +94,5 @@ func TestATakeoverWithAnUpgradeBlamesNobody(t *testing.T) {
 	s.importIt()
 	s.template(strings.Replace(everydayWeb, `image: "web:1"`, `image: "web:2", imagePullPolicy: Always`, 1))
 	s.compare(1, len(s.mustPlan().Checked.Warnings))
-	s.wantPlanSays("will be taken over", "This workload starts a rolling update")
+	s.wantSays(s.planWarnings(), "will be taken over", "This workload starts a rolling update")
 }

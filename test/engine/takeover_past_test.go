@@ -73,7 +73,7 @@ template: {spec: {containers: [{name: web, image: "web:1", args: ["{{ $password 
 
 	s.template(next + migrate)
 	s.importIt()
-	s.wantUnsaid("will be replaced")
+	s.wantOmits(s.planText(), "will be replaced")
 	s.compare("migrate", s.takeOver())
 	s.compare(password, s.field("Secret/login", "data.password"))
 	s.compare(args, container("args"))

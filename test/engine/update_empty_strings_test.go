@@ -22,7 +22,7 @@ func TestADroppedFieldWarnsOnlyIfItHadAValue(t *testing.T) {
 			if c.warning == "" {
 				s.wantNoWarning()
 			} else {
-				s.wantWarnings(c.warning)
+				s.wantSays(s.planWarnings(), c.warning)
 			}
 		})
 	}

@@ -39,7 +39,9 @@ func TestOnlyANewNullRemovesAForeignKey(t *testing.T) {
 			const theirs = "name: a, target: theirs, fault: {abort: theirs}"
 			r.editAs("operator", typedID, r.asJSON("spec: {l: [{"+theirs+"}]}"))
 			s.write(routeWith("target: null, fault: null"))
-			s.wantPlanSays("removes .spec.l[", "].target", "].fault", "!theirs")
+			warned := s.planWarnings()
+			s.wantSays(warned, "removes .spec.l[", "].target", "].fault")
+			s.wantOmits(warned, "theirs")
 			s.mustApply()
 			r.compare(r.asJSON("[{name: a}]"), canonical(r.field(typedID, "spec.l")))
 
@@ -64,7 +66,9 @@ func TestARefusalNamesTheForeignKeys(t *testing.T) {
 
 	s.component.IgnoreFields = component.FieldPaths{"*": {"/spec/l/*/v"}}
 	s.write(routeWith("redirect: b, target: null, fault: {example.com/abort: null}"))
-	s.wantPlanSays("removes .spec.l[0].target", "!keeps")
+	warned := s.planWarnings()
+	s.wantSays(warned, "removes .spec.l[0].target")
+	s.wantOmits(warned, "keeps")
 	s.mustApply()
 	r.compare(r.asJSON("[{name: a, redirect: b, v: 1, fault: {}}]"), canonical(r.field(typedID, "spec.l")))
 }

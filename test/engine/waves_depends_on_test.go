@@ -165,7 +165,7 @@ func TestTheRunMayCreateADependency(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", dependent(configMap("a"), "/namespaces/NAMESPACE/ConfigMap/b"))
-	s.wantWarnings("could not be checked", "ConfigMap/NAMESPACE/a: it depends on ConfigMap/NAMESPACE/b, which exists neither")
+	s.wantSays(s.planWarnings(), "could not be checked", "ConfigMap/NAMESPACE/a: it depends on ConfigMap/NAMESPACE/b, which exists neither")
 	approved := s.mustPlan().Preview.Planned.Objects
 	r.story("other", configMap("b")).mustApply()
 	if _, err := s.execute(t.Context(), approved); err != nil {

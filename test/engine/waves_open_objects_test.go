@@ -68,7 +68,7 @@ func TestAdoptionOfAnObjectThatReadsAnExport(t *testing.T) {
 	_, err := s.plan()
 	r.wantError(err, "Object already exists", "ConfigMap/NAMESPACE/theirs")
 	s.component.Defaults.Adoption = component.AdoptIfUnowned
-	if said := text(s.mustPlan().Checked.Warnings); !strings.Contains(said, "1 existing object will be adopted") {
+	if said := s.planWarnings(); !strings.Contains(said, "1 existing object will be adopted") {
 		t.Errorf("the plan says:\n%s", said)
 	}
 	s.mustApply()

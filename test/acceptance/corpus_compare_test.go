@@ -98,7 +98,7 @@ func (l *life) resultOfApply() stepResult {
 
 // changedInEmptyFields returns the objects whose manifests only gain or lose empty fields, such as "annotations: {}".
 // Difference: the plan shows such an update, but an object is not written if that would change nothing.
-func changedInEmptyFields(before, after shown) (ids []string) {
+func changedInEmptyFields(before, after shownObjects) (ids []string) {
 	valuesIn := func(text string) leaves {
 		var content map[string]any
 		_ = json.Unmarshal([]byte(text), &content) // A new object has no former text.

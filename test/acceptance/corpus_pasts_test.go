@@ -129,9 +129,9 @@ func (l *life) liveAgain(objects int) {
 	l.applyStep("the resumed create")
 
 	now := l.result()
-	l.setBy(stranger, "ConfigMap/NAMESPACE/probe-keys", "b", "data", "edited")
+	l.setBy(unknownManager, "ConfigMap/NAMESPACE/probe-keys", "b", "data", "edited")
 	for _, id := range drawObject(l.dice, now, workloadKinds...) {
-		l.setImageBy(stranger, id)
+		l.setImageBy(unknownManager, id)
 	}
 	for _, id := range slices.Sorted(maps.Keys(now.objects)) {
 		if l.dice.IntN(2) == 0 && l.exists(id) {

@@ -57,12 +57,12 @@ func TestAccComponentImport(t *testing.T) {
 	t.Run("what kubectl has made is adopted instead", func(t *testing.T) {
 		s := newStory(t, "import")
 		s.makeNamespace()
-		for _, manifest := range s.manifests(sections(deployed)["manifests/app.yaml"] + "---" + widgetCRD) {
+		for _, manifest := range s.manifests(sections(oneDeployment)["manifests/app.yaml"] + "---" + widgetCRD) {
 			s.create(manifest)
 		}
 		made := []string{"Deployment.apps/NAMESPACE/web", "CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP"}
 		before := s.uids(made...)
-		s.files(deployed)
+		s.files(oneDeployment)
 		s.file("manifests/crd.yaml", widgetCRD)
 		s.component()
 		said := s.terraform(failure, "import", "-no-color", "-input=false", "component.web", s.place("NAMESPACE/web"))
@@ -239,10 +239,10 @@ func TestAccComponentImportByLabel(t *testing.T) {
 // While another run changes a component it cannot be imported.
 func TestAccComponentImportHeld(t *testing.T) {
 	s := newStory(t, "importheld")
-	s.files(unable)
+	s.files(neverReadyComponent)
 	s.component()
 	other := s.another()
-	other.files(unable)
+	other.files(neverReadyComponent)
 	other.component()
 	s.interrupted(func() bool {
 		if !s.exists("Deployment.apps/NAMESPACE/web") {

@@ -84,7 +84,7 @@ func (h planHistory) drawChart(step int) {
 
 // disturb lets somebody edit or restore an object. After a killed create, that may not exist.
 func (h planHistory) disturb() {
-	id, by := h.oneOf(judgedSettings, judgedWorkload, judgedWorkload, judgedProject), h.oneOf(stranger, stranger, editor)
+	id, by := h.oneOf(judgedSettings, judgedWorkload, judgedWorkload, judgedProject), h.oneOf(unknownManager, unknownManager, editor)
 	what, key := h.oneOf("edit", "edit", "add", "drop the managers", "restore"), h.oneOf("a", "b")
 	if !h.exists(id) {
 		return

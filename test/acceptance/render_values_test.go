@@ -251,7 +251,7 @@ kind: Namespace
 metadata: {name: NAMESPACE, labels: {team: blue}}
 `
 	s.steps(
-		resource.TestStep{Config: s.inline(files), Check: nothing(func() {
+		resource.TestStep{Config: s.inline(files), Check: stepCheck(func() {
 			if labels := s.get("Namespace/NAMESPACE").GetLabels(); labels["team"] != "blue" || labels[ownerLabel] == "" {
 				s.Errorf("the labels are %v", labels)
 			}

@@ -12,8 +12,8 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files instead of comparing with them")
 
-// changing is what differs from run to run, and what stands for it.
-var changing = []struct {
+// varyingParts is what differs from run to run, and what stands for it.
+var varyingParts = []struct {
 	pattern *regexp.Regexp
 	instead string
 }{
@@ -40,7 +40,7 @@ var changing = []struct {
 
 // normalised is a text without what differs from run to run.
 func normalised(text string) string {
-	for _, c := range changing {
+	for _, c := range varyingParts {
 		text = c.pattern.ReplaceAllString(text, c.instead)
 	}
 	return strings.Trim(text, "\n") + "\n"
@@ -70,9 +70,9 @@ var wrapped = regexp.MustCompile(`(\S)\n(\S)`)
 // isOpenTofu says that the CLI is OpenTofu's.
 func (s *story) isOpenTofu() bool { return strings.Contains(filepath.Base(s.world.terraform), "tofu") }
 
-// ours is what is not up to the CLI: from the first warning or error on. OpenTofu prints changes of
+// providerText is what is not up to the CLI: from the first warning or error on. OpenTofu prints changes of
 // lists and of write-only attributes in its own way.
-func ours(text string) string {
+func providerText(text string) string {
 	if at := ownText.FindStringIndex(text); at != nil {
 		return text[at[0]:]
 	}
@@ -82,7 +82,7 @@ func ours(text string) string {
 var ownText = regexp.MustCompile(`(?m)^(Warning|Error): `)
 
 // golden compares a text that a user reads with testdata/golden/NAME.txt; under OpenTofu only what is
-// ours of it.
+// providerText of it.
 func (s *story) golden(name, text string) {
 	s.Helper()
 	text = withoutExplanations(strings.ReplaceAll(text, s.suffix, "-xxxxxx"))
@@ -106,7 +106,7 @@ func (s *story) golden(name, text string) {
 		s.Fatalf("run the test with -update to write the golden file: %v", err)
 	}
 	if s.isOpenTofu() {
-		want, text = []byte(ours(string(want))), ours(text)
+		want, text = []byte(providerText(string(want))), providerText(text)
 	}
 	if diff := cmp.Diff(strings.Split(string(want), "\n"), strings.Split(text, "\n")); diff != "" {
 		s.Errorf("%s (-want +got):\n%s", path, diff)

@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// stranger is a field manager that the provider does not know.
-const stranger = "web-console"
+// unknownManager is a field manager that the provider does not know.
+const unknownManager = "web-console"
 
 // setBy changes one field of a live object as a field manager.
 func (s *story) setBy(fieldManager, id string, value any, path ...string) {
@@ -20,7 +20,7 @@ func (s *story) setBy(fieldManager, id string, value any, path ...string) {
 // dropManagers leaves a live object without managedFields.
 func (s *story) dropManagers(id string) {
 	s.Helper()
-	s.setBy(stranger, id, []any{map[string]any{}}, "metadata", "managedFields")
+	s.setBy(unknownManager, id, []any{map[string]any{}}, "metadata", "managedFields")
 }
 
 // trouble lets an unknown tool label an object, if that exists. With unmanaged, the object then loses its managedFields.
@@ -29,7 +29,7 @@ func (s *story) trouble(id string, unmanaged bool) {
 	if !s.exists(id) || s.get(id).GetDeletionTimestamp() != nil {
 		return
 	}
-	s.setBy(stranger, id, "yes", "metadata", "labels", "edited")
+	s.setBy(unknownManager, id, "yes", "metadata", "labels", "edited")
 	if unmanaged {
 		s.dropManagers(id)
 	}

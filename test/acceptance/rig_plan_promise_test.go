@@ -80,8 +80,8 @@ func (p *planPromise) judge(command string, output judge.Output, watches []*judg
 	}
 }
 
-// both lets two observers see the commands.
-func both(first, second tfcli.Observer) tfcli.Observer {
+// bothObservers lets two observers see the commands.
+func bothObservers(first, second tfcli.Observer) tfcli.Observer {
 	return func(args []string) func(tfcli.Result) {
 		one, other := first(args), second(args)
 		return func(result tfcli.Result) {

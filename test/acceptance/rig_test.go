@@ -212,7 +212,7 @@ func (s *story) useCLI(program string) {
 	if err != nil {
 		s.Fatal(err)
 	}
-	s.dir = dir.ObservedBy(both(s.data.observer(s.path), s.plans.observer(s.path)))
+	s.dir = dir.ObservedBy(bothObservers(s.data.observer(s.path), s.plans.observer(s.path)))
 }
 
 // onOneMachine lets all further commands share their home, for what needs a hint or a cache.
@@ -448,14 +448,14 @@ func (s *story) apply(args ...string) string {
 	return said
 }
 
-// shown are the attributes of a component that say what it has.
-type shown struct{ Changes, Objects map[string]string }
+// shownObjects are the attributes of a component that say what it has.
+type shownObjects struct{ Changes, Objects map[string]string }
 
 // changes returns what state shows of each component of the shared cluster. It reads the file that
 // Terraform keeps, because to ask the CLI takes longer than most applies.
-func (s *story) changes() map[string]shown {
+func (s *story) changes() map[string]shownObjects {
 	s.Helper()
-	all := map[string]shown{}
+	all := map[string]shownObjects{}
 	text, err := os.ReadFile(filepath.Join(s.path, "terraform.tfstate"))
 	if errors.Is(err, os.ErrNotExist) {
 		return all
@@ -479,7 +479,7 @@ func (s *story) changes() map[string]shown {
 		for _, instance := range resource.Instances {
 			var attributes struct {
 				Cluster string
-				shown
+				shownObjects
 			}
 			if resource.Type != "component" {
 				continue

@@ -46,8 +46,8 @@ func TestACRDThatMovesToAnotherComponent(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := newRig(t)
-			r.leaves(r.parse(evolving(former, "v1"))[0])
-			operator, crds := r.story("operator", evolving(former, "v1")+"---\n"+settings), r.story("crds", evolving(c.schema, "v1"))
+			r.leaves(r.parse(evolvingCRD(former, "v1"))[0])
+			operator, crds := r.story("operator", evolvingCRD(former, "v1")+"---\n"+settings), r.story("crds", evolvingCRD(c.schema, "v1"))
 			newRun := func() {
 				operator.engine = r.newEngine(engine.Options{Moves: moves.New()}, nil)
 				crds.engine = operator.engine

@@ -72,7 +72,7 @@ func TestPruningAsksThePods(t *testing.T) {
 	s.wantNothingToDo()
 	blind, _ := notice.DataWarning(s.prior, s.component, "example.com")
 	r.wantSays(strings.Join(blind.Lines, "\n"), "PersistentVolumeClaim/NAMESPACE/a")
-	s.write(strings.ReplaceAll(nightlyReport, "VERSION", "c") + "\n---\n" + onlyX)
+	s.write(strings.ReplaceAll(nightlyReport, "VERSION", "c") + "\n---\n" + configMapX)
 	r.wantSays(s.planWarnings(), "deleted with", "PersistentVolumeClaim/NAMESPACE/a")
 	s.mustApply()
 	for _, kind := range []string{"ConfigMap", "ServiceAccount", "PersistentVolumeClaim"} {

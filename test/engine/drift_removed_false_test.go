@@ -17,7 +17,7 @@ func TestAFalseThatAControllerMayHaveDropped(t *testing.T) {
 	start := func(t *testing.T, schema, manager string) (s *story, drop func()) {
 		t.Parallel()
 		r := newRig(t)
-		r.create(evolving(schema, "v1"))
+		r.create(evolvingCRD(schema, "v1"))
 		widget := evolvingWidget("v1", "own", spec)
 		r.awaitSchema(widget)
 		s = r.story("c", widget)

@@ -57,7 +57,7 @@ func TestAKilledDeletionRunsEachHookOnce(t *testing.T) {
 			ctx, kill := context.WithCancel(t.Context())
 			defer kill()
 			r.wire.ended = kill
-			r.wire.refuseAfter(nth(2, createsJob))
+			r.wire.refuseAfter(nthRequest(2, createsJob))
 			if _, err := s.runDeletion(ctx,
 				engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience, Approved: s.planDelete()}); err == nil {
 				t.Fatal("the deletion was not interrupted")

@@ -105,7 +105,7 @@ func behindGate(t *testing.T) (*rig, *faultyGate, *story) {
 func TestRefusedOnce(t *testing.T) {
 	t.Parallel()
 	_, g, s := behindGate(t)
-	g.arm(20, answered("401", 401, "Unauthorized"))
+	g.arm(20, errorAnswer("401", 401, "Unauthorized"))
 	s.mustApply()
 	if g.hits() == "" {
 		t.Error("there was no such request")

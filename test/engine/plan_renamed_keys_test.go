@@ -14,7 +14,7 @@ func sizedWidget(metadata, size string) string {
 }
 
 func (r *rig) serveSizedWidgets(scope string) {
-	r.create(strings.Replace(evolving("properties: {size: {type: integer}}", "v1"), "Namespaced", scope, 1))
+	r.create(strings.Replace(evolvingCRD("properties: {size: {type: integer}}", "v1"), "Namespaced", scope, 1))
 	r.awaitSchema(sizedWidget("", "1"))
 }
 

@@ -35,18 +35,18 @@ func TestABrokenListOfInstancesOnlyWarns(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.evolution()
-	s.ships(evolving(withColor, "v1"), settings)
+	s.ships(evolvingCRD(withColor, "v1"), settings)
 	s.mustApply()
 	r.troubled(s, http.MethodGet, "widgets", func(*http.Request) error { return syscall.ECONNREFUSED })
-	s.write(evolving(onlySize, "v1") + "---\n" + settings)
+	s.write(evolvingCRD(onlySize, "v1") + "---\n" + settings)
 	s.wantSays(s.planWarnings(), "were not all checked")
-	s.ships(evolving(withColor+", required: [size]", "v1"), settings)
+	s.ships(evolvingCRD(withColor+", required: [size]", "v1"), settings)
 	warned := s.planWarnings()
 	s.wantSays(warned, "were not all checked")
 	s.wantOmits(warned, "will stay as in the cluster")
 
 	// Here the instances decide whether the definition is written.
-	s.ships(evolving(onlySize, "v1"), settings)
+	s.ships(evolvingCRD(onlySize, "v1"), settings)
 	_, err := s.plan()
 	r.wantError(err, "connection refused")
 }

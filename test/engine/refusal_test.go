@@ -142,7 +142,7 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
 		r.create(deadWebhook)
-		s := r.story("c", onlyX)
+		s := r.story("c", configMapX)
 		r.eventually("the webhook is asked", func() bool {
 			return strings.Contains(s.planWarnings(), "failed calling webhook")
 		})
@@ -151,7 +151,7 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 	t.Run("a right is missing", func(t *testing.T) {
 		t.Parallel()
 		r := newRig(t)
-		s := r.story("c", onlyX)
+		s := r.story("c", configMapX)
 		s.mustApply()
 		r.create(`
 {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: reads},
@@ -174,7 +174,7 @@ func TestASecondPlanSaysWhatCouldNotBeChecked(t *testing.T) {
 			_, err := record.OpenStore(process(engine.Options{}).Access(), r.namespace, "c").Load(t.Context())
 			return err == nil
 		})
-		s.write(strings.ReplaceAll(onlyX, "k: v", "k: w"))
+		s.write(strings.ReplaceAll(configMapX, "k: v", "k: w"))
 		saysTwice(s, "cannot patch resource", process)
 	})
 	for name, namespace := range map[string]string{
@@ -328,7 +328,7 @@ func TestTheServerIsUnreachableAtPlan(t *testing.T) {
 func TestAPlanWithoutACluster(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s := r.story("c", mixture)
+	s := r.story("c", mixedObjects)
 	online := s.mustPlan()
 	s.engine = engine.Offline(engine.Options{})
 	offline := s.mustPlan()

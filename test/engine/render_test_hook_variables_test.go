@@ -10,7 +10,7 @@ func TestVariablesAreConvertedInTestHooks(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	s := r.story("c", "")
-	s.ships(evolving(typedSpec, "v1"), settings+"---\n"+evolvingWidget("v1", "probe, annotations: {helm.sh/hook: test}", `percent: "${PERCENT}"`))
+	s.ships(evolvingCRD(typedSpec, "v1"), settings+"---\n"+evolvingWidget("v1", "probe, annotations: {helm.sh/hook: test}", `percent: "${PERCENT}"`))
 	test := func(percent string) error {
 		s.substitutePercent(percent)
 		s.mustApply()

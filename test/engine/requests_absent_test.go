@@ -10,7 +10,7 @@ import (
 func TestAnApplyDoesNotReadAnAbsentObjectAgain(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
-	s, dir := r.story("c", onlyX), t.TempDir()
+	s, dir := r.story("c", configMapX), t.TempDir()
 	s.process(dir)
 	approved := s.mustPlan().Preview.Planned
 	s.process(dir)

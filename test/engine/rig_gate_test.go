@@ -121,7 +121,7 @@ func (g *faultyGate) closeAfter(last func(string) bool) {
 func (g *faultyGate) throttle(part string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	busy, behind := answered("429", http.StatusTooManyRequests, "TooManyRequests"), g.behind
+	busy, behind := errorAnswer("429", http.StatusTooManyRequests, "TooManyRequests"), g.behind
 	g.behind = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.Contains(r.URL.RequestURI(), part) {
 			busy.answer(w, r, nil)
@@ -177,8 +177,8 @@ func (g *faultyGate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	answer(w, r, behind)
 }
 
-// answered is a fault that is an answer of the API server.
-func answered(name string, code int, reason string) disturbance {
+// errorAnswer is a fault that is an answer of the API server.
+func errorAnswer(name string, code int, reason string) disturbance {
 	return disturbance{name: name, answer: func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
 		_, _ = io.Copy(io.Discard, r.Body)
 		w.Header().Set("Content-Type", "application/json")
@@ -208,10 +208,10 @@ func reset(w http.ResponseWriter) {
 
 // faults are what the API server, or what stands before it, can do to a request.
 var faults = []disturbance{
-	answered("429", http.StatusTooManyRequests, "TooManyRequests"),
-	answered("500 with a reason", http.StatusInternalServerError, "InternalError"),
-	answered("500 without a reason", http.StatusInternalServerError, ""),
-	answered("503", http.StatusServiceUnavailable, "ServiceUnavailable"),
+	errorAnswer("429", http.StatusTooManyRequests, "TooManyRequests"),
+	errorAnswer("500 with a reason", http.StatusInternalServerError, "InternalError"),
+	errorAnswer("500 without a reason", http.StatusInternalServerError, ""),
+	errorAnswer("503", http.StatusServiceUnavailable, "ServiceUnavailable"),
 	{name: "reset before", resets: true, answer: func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { reset(w) }},
 	{name: "reset after", resets: true, answer: func(w http.ResponseWriter, r *http.Request, forward http.Handler) {
 		if r.URL.Query().Get("watch") == "" {
@@ -219,11 +219,11 @@ var faults = []disturbance{
 		}
 		reset(w)
 	}},
-	slow,
+	slowAnswer,
 }
 
-// slow is an answer that takes half a minute.
-var slow = disturbance{name: "slow by 30 s", answer: func(w http.ResponseWriter, r *http.Request, forward http.Handler) {
+// slowAnswer is an answer that takes half a minute.
+var slowAnswer = disturbance{name: "slow by 30 s", answer: func(w http.ResponseWriter, r *http.Request, forward http.Handler) {
 	late, cancel := context.WithTimeout(r.Context(), 30*time.Second)
 	defer cancel()
 	<-late.Done()

@@ -11,7 +11,7 @@ const keyedByName = "x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [n
 
 // routeStory applies a list with one item, in which redirect excludes target.
 func (r *rig) routeStory(listType string) *story {
-	r.create(evolving(`properties: {l: {type: array, `+listType+` items: {type: object, required: [name], not: {required: [redirect, target]},
+	r.create(evolvingCRD(`properties: {l: {type: array, `+listType+` items: {type: object, required: [name], not: {required: [redirect, target]},
   properties: {name: {type: string}, v: {type: integer}, redirect: {type: string}, target: {type: string},
     fault: {type: object, additionalProperties: {type: string}}}}}}`, "v1"))
 	r.awaitSchema(routeWith(""))

@@ -220,8 +220,8 @@ spec:
 // Both arguments are the advice of a failed destroy. Following it must not run a migration.
 func TestAccSkippingDeleteHooksOrSafeguardsIsNoUpgrade(t *testing.T) {
 	s := newStory(t, "wayout")
-	s.monitoredChart(drawnJob("migrate", "helm.sh/hook: pre-upgrade"))
-	for _, setting := range []string{"", "skip_delete_hooks = true", "skip_safeguards = true"} {
+	s.monitoredChart(drawnJob("migrate", "helm.sh/hook: pre-upgrade") + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}")
+	for _, setting := range []string{"", "skip_delete_hooks = true", "skip_safeguards = true", `ready_when = { "ConfigMap/*/settings" = "true" }`} {
 		s.chart(setting)
 		s.apply()
 		s.expectGone("Job.batch/NAMESPACE/migrate")

@@ -50,20 +50,13 @@ func (p Preview) MayCountInputs() bool {
 		p.Generation() != p.Baseline.Record.HookRun.Generation
 }
 
-// uncounted are the inputs that only control whether an apply runs, when it renders and how long it waits, or that
-// get a failed destroy going. Changing them is no reason to run hooks again.
-var uncounted = []string{
-	"source_revision", "source_digest", "suspend", "stopped", "stop_daemon_sets", "failed_when", "wait", "on_not_ready", "ready_timeout",
-	"pod_failure_timeout", "reconcile_policy", "timeouts", "render_at_apply", "skip_delete_hooks", "skip_safeguards",
-}
-
 // inputsThatCount returns the inputs whose change is a change of the component. It leaves out the
 // source, which the artifact represents. The result is nil if no inputs are left, so that it does not
 // matter whether the record has an empty map or none.
 func inputsThatCount(inputs map[string]any) map[string]any {
 	counted := maps.Clone(inputs)
 	delete(counted, component.SourceInput)
-	for _, name := range uncounted {
+	for _, name := range component.UncountedArguments {
 		delete(counted, name)
 	}
 	if build, ok := counted["post_build"].(map[string]any); ok {

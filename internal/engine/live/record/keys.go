@@ -11,7 +11,7 @@ import (
 
 // WithKeys returns a copy of a baseline with state, in which some objects have other keys. A new key differs from the
 // former one only in its namespace.
-func WithKeys(b Baseline, keys map[string]object.ID) Baseline {
+func (b Baseline) WithKeys(keys map[string]object.ID) Baseline {
 	prior := priorWithKeys(*b.Prior, keys)
 	// Another spelling of the namespace begins no revision.
 	respell := func(intended map[string]string, id object.ID, text string) {

@@ -24,7 +24,8 @@ func (p Preview) BriefDetails() (text string, known bool) {
 
 func (p Preview) details(manifests bool, describe func(overview.Change) string) (text string, known bool) {
 	c := p.Change()
-	c.LongTexts, c.Withheld = textChange{p}.texts(), textChange{p}.passwords()
+	c.LongTexts = p.changedLongTexts()
+	c.Withheld = p.passwordsInLongTexts()
 	text = describe(c)
 	if hidden := p.unknownToReport(); hidden.Own != nil || hidden.Released != nil {
 		text += display.Text(c.SecretLines(hidden.Finds))

@@ -45,8 +45,8 @@ func (e Estimate) Lines() (lines []string, complete bool) {
 	if len(c.Keys()) == 0 {
 		return nil, complete
 	}
-	order := orderOf(e.Placeholders[0], c)
-	if !complete || !slices.Equal(order, orderOf(e.Placeholders[1], c)) {
+	order := e.Placeholders[0].orderOf(c)
+	if !complete || !slices.Equal(order, e.Placeholders[1].orderOf(c)) {
 		order = nil
 	}
 	return strings.Split(strings.TrimSuffix(display.Text(overview.Of(c, order)), "\n"), "\n"), complete

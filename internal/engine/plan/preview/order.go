@@ -36,7 +36,7 @@ func (p Preview) Waves() (waves component.Waves) {
 
 // orderOf returns the waves in which objects change. It is empty unless the user has set several of them, or an
 // object is purged.
-func orderOf(p Preview, c overview.Change) overview.Order {
+func (p Preview) orderOf(c overview.Change) overview.Order {
 	var writes []overview.Write
 	var ofUser component.Waves
 	waves, purges := p.Waves(), false

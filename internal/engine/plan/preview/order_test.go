@@ -48,7 +48,7 @@ func TestWhenTheOverviewShowsTheOrder(t *testing.T) {
 		if test.unnamed {
 			delete(c.After, "B/b")
 		}
-		if got := strings.Join(orderOf(p, c), "; "); got != test.want {
+		if got := strings.Join(p.orderOf(c), "; "); got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
 		}
 	}

@@ -17,7 +17,7 @@ func (p Preview) Overview() (text string, known bool) {
 		return "", true
 	}
 	c := p.withoutGenerated(p.Change())
-	order := orderOf(p, c)
+	order := p.orderOf(c)
 	sure := !p.OpenSettings && !p.dependsOnVariables(c)
 	if sure {
 		c.Counts = p.Planned.countsWith(p.Planned.CreateOrAdopt).String()

@@ -61,7 +61,7 @@ func (p Preview) formerSecrets() []string {
 	if len(dataKeys) == 0 {
 		return nil
 	}
-	candidates, long := map[string]bool{}, textChange{p}.texts()
+	candidates, long := map[string]bool{}, p.changedLongTexts()
 	for _, sides := range [][2]map[string]string{{prior.Objects, p.Planned.Objects}, {p.Planned.Objects, prior.Objects}} {
 		for key, text := range sides[0] {
 			unknown := p.Planned.UnknownContent[key] && text != prior.Objects[key]

@@ -71,12 +71,13 @@ func valueOfKey(text string, key span) span {
 }
 
 // contentOfElement returns the text of an element that has a key as an attribute, as in <entry key="password">.
-// That search reads up to the next tag. So it skips keys that follow no tag, or YAML with many references to Secrets
-// would be read to its end for each of them.
 func contentOfElement(text string, key span, before string) (_ span, ok bool) {
 	const longestTag = 1000
-	isAttribute := strings.HasSuffix(strings.TrimRight(before, "\"' \t"), "=")
-	if !isAttribute || !strings.Contains(text[max(key.start-longestTag, 0):key.start], "<") {
+	if !strings.HasSuffix(strings.TrimRight(before, "\"' \t"), "=") {
+		return span{}, false // The key is not the value of an attribute, as in the YAML "name: password".
+	}
+	if !strings.Contains(text[max(key.start-longestTag, 0):key.start], "<") {
+		// No tag is open. The pattern would look for its end, and read a long script again for each key.
 		return span{}, false
 	}
 	return capture(element, text, key.end)

@@ -28,13 +28,18 @@ var quantityWords = regexp.MustCompile(`quantities must match the regular expres
 func explainMistakes(s *session.Access, change *decide.Change, refusal error) *fault.ObjectError {
 	message := cluster.Message(refusal, false)
 	unknown := strings.Contains(message, unknownFieldWords)
-	// The former schema of a CRD would call its new fields unknown.
-	if !unknown && !quantityWords.MatchString(message) || change.CRDChanges || s.Cluster == nil {
-		return nil
+	if !unknown && !quantityWords.MatchString(message) {
+		return nil // The refusal has another cause.
+	}
+	if change.CRDChanges {
+		return nil // The former schema would call the new fields unknown.
+	}
+	if s.Cluster == nil {
+		return nil // Only a cluster has schemas.
 	}
 	like := s.Cluster.Catalog.EmptyObject(change.Object.GroupVersionKind())
 	if like == nil {
-		return nil
+		return nil // The cluster publishes no schema for the kind.
 	}
 	manifest := change.AsPlanned().Object.Object // A patch sees the repeated items.
 	found := fields.MistakesIn(manifest, like)
@@ -42,12 +47,16 @@ func explainMistakes(s *session.Access, change *decide.Change, refusal error) *f
 		return cluster.RefusesField(message, change.Repeated.Shift(field.Pointer))
 	}
 	switch {
-	case unknown && slices.ContainsFunc(found.Unknown, isRefused) && !mayBeSecret(change, found.Unknown):
-		return unknownFields(s, change, refusal, found.Unknown)
-	case !unknown && len(found.Quantities) > 0:
+	case !unknown && len(found.Quantities) == 0:
+		return nil // The schema does not say which field is the quantity.
+	case !unknown:
 		return invalidQuantities(s, change, refusal, manifest, found.Quantities)
+	case !slices.ContainsFunc(found.Unknown, isRefused):
+		return nil // The published schema disagrees with the server, so it would blame the wrong fields.
+	case mayBeSecret(change, found.Unknown):
+		return nil // The names of the fields would print parts of a secret.
 	}
-	return nil
+	return unknownFields(s, change, refusal, found.Unknown)
 }
 
 // plainPath matches the fields that look like names.

@@ -63,16 +63,17 @@ func (s TextSources) TextsOf(shown map[string]string) LongTexts {
 	return texts
 }
 
-// PasswordsIn says where the texts behind the folds of shown objects have their first password, by fold. Only its
-// author can tell whether that is a sample, and remove it.
+// PasswordsIn returns the place of the first password in each long text of some objects, by the fold of the text.
+// A plan hides such a text, and names the place. If the password is only a sample, the user can then remove it.
 func (s TextSources) PasswordsIn(shown map[string]string) map[string]string {
 	places := map[string]string{}
 	for id, whole := range s.Objects {
 		for pointer, fold := range textFolds(shown[id]) {
 			text := textAt(whole, pointer, fold)
 			switch key, line := redact.FirstPassword(text); {
-			case line == 0:
-			case key == "" || s.IsSecret(text): // The key can be a part of that secret.
+			case line == 0: // The text has no password.
+			case key == "", // The password has no key, as in a URL.
+				s.IsSecret(text): // The text has a known secret, and what looks like a key can be a part of it.
 				places[fold] = fmt.Sprintf("a value in line %d", line)
 			default:
 				places[fold] = fmt.Sprintf("%s in line %d", Short(key), line)

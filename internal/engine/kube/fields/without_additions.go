@@ -6,12 +6,14 @@ import (
 	"slices"
 )
 
-// Without returns a live value without what [PutAdditions] keeps of it. The rest is what a repair changes.
+// Without returns a live value without the keys and entries that others have added. A repair of drift keeps these,
+// so a plan must not show them as removed.
 func (a Addition) Without(live any) any {
-	return withoutEntries(a.Keys.removeFrom(live), a.Applied, a.Entries)
+	withoutKeys := a.Keys.removeFrom(live)
+	return withoutEntries(withoutKeys, a.Applied, a.Entries)
 }
 
-// removeFrom returns a copy of the live value in which [KeysInItems] has found the keys, without them.
+// removeFrom returns a copy of a live value without the added keys. It must be the value that [KeysInItems] has read.
 func (k AddedKeys) removeFrom(live any) any {
 	switch has := live.(type) {
 	case map[string]any:
@@ -20,10 +22,11 @@ func (k AddedKeys) removeFrom(live any) any {
 		rest := maps.Clone(has)
 		for key, value := range with {
 			switch {
-			case value == nil, has[key] == nil:
-			case without[key] == nil:
+			case value == nil: // A null adds nothing.
+			case has[key] == nil: // The live object lacks the key, so there is nothing to remove.
+			case without[key] == nil: // Others have added the whole key.
 				delete(rest, key)
-			default:
+			default: // The key is in the manifest, but others may have added keys below it.
 				rest[key] = AddedKeys{without: without[key], with: value}.removeFrom(has[key])
 			}
 		}
@@ -46,13 +49,13 @@ func withoutEntries(live, applied, entries any) any {
 	case map[string]any:
 		has, isMap := live.(map[string]any)
 		if !isMap {
-			return live
+			return live // Somebody has replaced the map, and its added entries with it.
 		}
 		asked, _ := applied.(map[string]any)
 		rest := maps.Clone(has)
 		for key, value := range added {
 			if asked[key] == nil {
-				delete(rest, key)
+				delete(rest, key) // Others have added the whole key.
 			} else {
 				rest[key] = withoutEntries(has[key], asked[key], value)
 			}
@@ -62,7 +65,7 @@ func withoutEntries(live, applied, entries any) any {
 		has, _ := live.([]any)
 		rest := slices.Clone(has)
 		for _, entry := range added {
-			// An appended entry can repeat an applied one.
+			// An appended entry can equal one of the manifest, so only the last match goes.
 			for i, item := range slices.Backward(rest) {
 				if reflect.DeepEqual(item, entry) {
 					rest = slices.Delete(rest, i, i+1)

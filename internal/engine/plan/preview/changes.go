@@ -43,8 +43,14 @@ type expectedChange struct {
 	rekeyed bool
 }
 
-// differs reports whether the manifest of the object changes. Another key counts, because it changes the digest.
-func (o expectedChange) differs() bool { return o.before != o.after || o.rekeyed }
+// differs reports whether the object gets another digest, so that the apply writes it.
+func (o expectedChange) differs() bool {
+	if o.rekeyed {
+		// The manifest names another namespace for the same object. Only the key shows that, but the digest covers it.
+		return true
+	}
+	return o.before != o.after
+}
 
 // verb says what the apply does to the object. It is empty if nothing happens.
 func (o expectedChange) verb() overview.Verb {

@@ -21,11 +21,11 @@ import (
 // writers are commits that wrote the formats of the record.
 var writers = map[int]string{
 	1: "a386b27", 2: "6a89630", 3: "b882461", 4: "bec59a2", 5: "1d17278", 6: "cb47281", 7: "afddf91", 8: "892f29e", 9: "f765e279",
-	10: "7a2f231", 11: "87d820df", 12: "28484ca", 13: "3274ed2",
+	10: "7a2f231", 11: "87d820df", 12: "28484ca", 13: "3274ed2", 14: "970db87",
 }
 
 // releasedFormats are the formats whose writers count as releases.
-var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13}
+var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, 14}
 
 // formerPrefix is the prefix of the marks in format 1.
 const formerPrefix = "component-operator.cs.sap.com"

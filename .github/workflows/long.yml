@@ -38,4 +38,5 @@ jobs:
       - name: Let the tests of the local cluster create a network namespace
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: make neighbours
+      - run: make corpus
       - run: make test-long

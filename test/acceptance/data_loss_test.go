@@ -1,6 +1,7 @@
 package acceptance
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -52,6 +53,26 @@ func TestAccSavedPlanDeletesNoLaterClaim(t *testing.T) {
 		return !s.exists("PersistentVolumeClaim/NAMESPACE/data-db-0") && !s.exists("PersistentVolumeClaim/NAMESPACE/data-db-1")
 	})
 	s.expectExists("PersistentVolumeClaim/NAMESPACE/data-db-3")
+}
+
+// No object of the component is deleted, so the report learns of the loss only from the title of a warning.
+func TestAccReportShowsTheClaimOfALostReplica(t *testing.T) {
+	s := newStory(t, "lost-replica")
+	s.files(scalingSet)
+	s.component()
+	s.apply()
+	row := func() string {
+		return regexp.MustCompile(`(?m)^\|.*component\.web.*$`).FindString(s.reportOfPlan("markdown"))
+	}
+	s.replace("manifests/app.yaml", "replicas: 2", "replicas: 3")
+	growing := row()
+	s.expectSays(growing, "component.web")
+	s.expectOmits(growing, "data")
+
+	s.replace("manifests/app.yaml", "replicas: 3", "replicas: 1")
+	s.expectSays(row(), "loses data")
+	s.apply()
+	s.eventually("the claim is gone", func() bool { return !s.exists("PersistentVolumeClaim/NAMESPACE/data-db-1") })
 }
 
 // A plan that does not know the manifests names all that its apply may destroy.

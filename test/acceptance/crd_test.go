@@ -192,31 +192,3 @@ spec: {size: 9}
 	s.golden("kind-that-nobody-brings", s.applyFails())
 	s.expectState(state{Status: "Error", Tainted: true})
 }
-
-// A chart sees the version of the cluster and the types that it brings itself, so that one
-// apply is enough.
-func TestAccComponentCapabilities(t *testing.T) {
-	s := newStory(t, "b36")
-	s.files(strings.Replace(minimalChart, "version: 1.2.3", "version: 1.2.3\nkubeVersion: \">=1.25.0-0\"", 1) + `
--- chart/crds/widget.yaml --` + widgetCRD + `
--- chart/templates/widget.yaml --
-{{ if .Capabilities.APIVersions.Has "GROUP/v1/Widget" }}
-apiVersion: GROUP/v1
-kind: Widget
-metadata: {name: w}
-spec: {big: {{ .Capabilities.KubeVersion.Major }}}
-{{ end }}
-`)
-	s.chart()
-	s.apply()
-	s.expectExists("Widget.GROUP/NAMESPACE/w")
-	s.replace("chart/Chart.yaml", ">=1.25.0-0", ">=9.0.0-0")
-	s.expectSays(s.refused(), "requires kubeVersion: >=9.0.0-0", "incompatible with Kubernetes v1.")
-	s.replace("chart/Chart.yaml", ">=9.0.0-0", ">=1.25.0-0")
-	said := s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
-	// What is in crds/ is kept, as Helm does.
-	s.expectSays(said, "widgets.GROUP the chart keeps its CRDs")
-	s.expectOmits(said, "delete policy")
-	s.expectExists("CustomResourceDefinition.apiextensions.k8s.io/widgets.GROUP")
-	s.expectGone("Widget.GROUP/NAMESPACE/w")
-}

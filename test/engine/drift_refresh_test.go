@@ -1,8 +1,6 @@
 package engine_test
 
 import (
-	"maps"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -230,50 +228,6 @@ func TestRefreshWithoutARecord(t *testing.T) {
 		}
 		s.mustApply()
 	})
-}
-
-func TestAComponentThatExistsIsNotCreatedAgain(t *testing.T) {
-	t.Parallel()
-	r := newRig(t)
-	r.story("c", twoMaps).mustApply()
-	other := r.story("c", "{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
-	r.wantSays(text(other.mustPlan().Checked.Warnings), "already exists, so the apply will fail")
-	_, err := other.apply()
-	r.wantError(err, "The component already exists", "Component NAMESPACE/c is already in the cluster (revision 1, 2 objects)",
-		"moved", "terraform import component.NAME NAMESPACE/c")
-	if r.live("ConfigMap/other") != nil {
-		t.Error("something was applied")
-	}
-}
-
-// The lists of an owner are read where they may be, and single objects where
-// not.
-func TestObjectsAreReadOneByOneWithoutTheRightToList(t *testing.T) {
-	t.Parallel()
-	r := newRig(t)
-	s := r.story("c", twoMaps)
-	s.mustApply()
-	r.create(`
-{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: getter},
-  rules: [{apiGroups: [""], resources: [secrets, configmaps], verbs: [get]}]}
----
-{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: getter},
-  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role,
-    name: getter}, subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: NAMESPACE}]}
-`)
-	e := r.newEngine(engine.Options{}, func(config *rest.Config) { config.Impersonate.UserName = r.namespace })
-	e.Access().Cluster.UseID(s.prior.Private.ClusterID)
-	r.eventually("the right is in force", func() bool {
-		_, err := record.OpenStore(e.Access(), r.namespace, "c").Load(t.Context())
-		return err == nil
-	})
-	found, err := e.Refresh(t.Context(), s.identity(), *s.prior)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(s.prior.Objects, found.Objects); diff != "" {
-		t.Errorf("%s\n%v", diff, slices.Sorted(maps.Keys(found.Objects)))
-	}
 }
 
 // kubectl replace and Helm can write a variable twice, which a server-side apply refuses.

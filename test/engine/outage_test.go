@@ -3,7 +3,11 @@ package engine_test
 import (
 	"strings"
 	"testing"
+	"time"
 
+	"k8s.io/client-go/rest"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 )
@@ -109,5 +113,18 @@ func TestRefusedOnce(t *testing.T) {
 	s.mustApply()
 	if g.hits() == "" {
 		t.Error("there was no such request")
+	}
+}
+
+func TestTheServerIsUnreachableAtPlan(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	s := r.story("c", twoMaps)
+	s.engine = r.newEngine(engine.Options{}, func(config *rest.Config) { config.Host = "https://127.0.0.1:1" })
+	start := time.Now()
+	_, err := s.plan()
+	r.wantError(err, "The cluster cannot be reached", "connection refused", "Nothing was changed")
+	if took := time.Since(start); took > 10*time.Second {
+		t.Errorf("it took %v to say so", took)
 	}
 }

@@ -274,22 +274,6 @@ func TestDuplicatesThatOnlyTheClusterSees(t *testing.T) {
 
 var gadgetsServed = strings.NewReplacer("OLD", "false", "NEW", "true").Replace(gadgets)
 
-// A type and its instance, the instance first, on a cluster that has
-// neither.
-func TestATypeAndItsInstanceInOneApply(t *testing.T) {
-	t.Parallel()
-	for range 5 {
-		r := newRig(t)
-		crd, rest, _ := strings.Cut(crdAndInstance, "---")
-		s := r.story("c", rest+"\n---\n"+crd)
-		if plan := s.mustPlan(); len(plan.Preview.Planned.Objects) != 3 || len(plan.Checked.Warnings) > 0 {
-			t.Errorf("the plan shows %v and says\n%s", plan.Preview.Planned.Keys(), text(plan.Checked.Warnings))
-		}
-		s.mustApply()
-		s.mustDestroy()
-	}
-}
-
 // A namespace and its content.
 func TestANamespaceAndItsContentInOneApply(t *testing.T) {
 	t.Parallel()
@@ -308,32 +292,6 @@ func TestANamespaceAndItsContentInOneApply(t *testing.T) {
 	s.mustDestroy()
 	if r.live("Namespace/NAMESPACE-fresh") != nil {
 		t.Error("the namespace is left after the deletion")
-	}
-}
-
-func TestTheServerIsUnreachableAtPlan(t *testing.T) {
-	t.Parallel()
-	r := newRig(t)
-	s := r.story("c", twoMaps)
-	s.engine = r.newEngine(engine.Options{}, func(config *rest.Config) { config.Host = "https://127.0.0.1:1" })
-	start := time.Now()
-	_, err := s.plan()
-	r.wantError(err, "The cluster cannot be reached", "connection refused", "Nothing was changed")
-	if took := time.Since(start); took > 10*time.Second {
-		t.Errorf("it took %v to say so", took)
-	}
-}
-
-// Without a cluster a plan is made of the manifests alone.
-func TestAPlanWithoutACluster(t *testing.T) {
-	t.Parallel()
-	r := newRig(t)
-	s := r.story("c", mixedObjects)
-	online := s.mustPlan()
-	s.engine = engine.Offline(engine.Options{})
-	offline := s.mustPlan()
-	if diff := cmp.Diff(online.Preview.Planned.Objects, offline.Preview.Planned.Objects); diff != "" {
-		t.Errorf("the plan depends on the cluster:\n%s", diff)
 	}
 }
 

@@ -62,11 +62,7 @@ func (s *story) estimateIn(said string) string {
 		s.Fatalf("the plan has no estimate:\n%s", said)
 	}
 	encoded := base64.StdEncoding.EncodeToString([]byte("db://me:hunter22@host"))
-	for _, hidden := range []string{"hunter", "HUNTER", encoded, "8080", "xq7unknown", "notyetknown", "17131"} {
-		if strings.Contains(estimate, hidden) {
-			s.Errorf("the estimate prints %q:\n%s", hidden, estimate)
-		}
-	}
+	s.expectOmits(estimate, "hunter", "HUNTER", encoded, "8080", "xq7unknown", "notyetknown", "17131")
 	return estimate
 }
 
@@ -97,9 +93,7 @@ func TestAccComponentEstimate(t *testing.T) {
 
 	s.chart("values = { " + unknown + " }")
 	s.file("skip_override.tf", `provider "component" { skip_checks = ["estimate"] }`)
-	if said := s.plan(); strings.Contains(said, "This is an estimate") {
-		t.Errorf("skip_checks has no effect:\n%s", said)
-	}
+	s.expectOmits(s.plan(), "This is an estimate")
 }
 
 func TestAccComponentEstimateOfSet(t *testing.T) {

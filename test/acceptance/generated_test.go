@@ -2,7 +2,6 @@ package acceptance
 
 import (
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -57,9 +56,7 @@ func (s *story) generated() map[string]any {
 // expectAllKnown fails when a plan leaves an object open.
 func (s *story) expectAllKnown(plan string) {
 	s.Helper()
-	if strings.Contains(plan, "known after apply") {
-		s.Errorf("the plan leaves something open:\n%s", plan)
-	}
+	s.expectOmits(plan, "known after apply")
 }
 
 // A chart that generates its passwords has an empty plan after the first apply. Each later plan shows

@@ -44,18 +44,14 @@ spec:
 	s.chart(`values = { greeting = "good morning", unused = true }`)
 	said := s.plan()
 	s.expectChanges(said, `~ "Job.batch/NAMESPACE/migrate" = "ran again (3)" -> "ran again (4)"`)
-	if strings.Contains(said, "deleted and recreated") {
-		t.Errorf("a hook that runs again gives a warning: %s", warnings(said))
-	}
+	s.expectOmits(said, "deleted and recreated")
 	s.apply()
 	s.expectOther(before)
 	before = s.uids(job)
 
 	// Healing what somebody changed is no change of the component.
 	s.set("ConfigMap/NAMESPACE/settings", "theirs", "data", "greeting")
-	if said := s.plan(); strings.Contains(said, "ran again (5)") {
-		t.Errorf("the plan that heals runs the hook:\n%s", said)
-	}
+	s.expectOmits(s.plan(), "ran again (5)")
 	s.apply()
 	s.expectSame(before)
 	s.destroy()
@@ -220,8 +216,8 @@ spec:
 // Both arguments are the advice of a failed destroy. Following it must not run a migration.
 func TestAccSkippingDeleteHooksOrSafeguardsIsNoUpgrade(t *testing.T) {
 	s := newStory(t, "wayout")
-	s.monitoredChart(drawnJob("migrate", "helm.sh/hook: pre-upgrade") + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}")
-	for _, setting := range []string{"", "skip_delete_hooks = true", "skip_safeguards = true", `ready_when = { "ConfigMap/*/settings" = "true" }`} {
+	s.monitoredChart(drawnJob("migrate", "helm.sh/hook: pre-upgrade"))
+	for _, setting := range []string{"", "skip_delete_hooks = true", "skip_safeguards = true", `ready_when = { "ConfigMap/*/web" = "true" }`} {
 		s.chart(setting)
 		s.apply()
 		s.expectGone("Job.batch/NAMESPACE/migrate")

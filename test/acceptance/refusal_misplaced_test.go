@@ -26,7 +26,5 @@ func TestAccComponentMisplacedKeys(t *testing.T) {
 
 	// One object provides source and the attribute beside it.
 	s.file("main.tf", webComponent(`source = { directory = "./manifests", path = "." }`, `path = "."`))
-	if said := s.terraform(0, "validate", "-no-color"); strings.Contains(said, "has no effect") {
-		t.Errorf("the key has its effect, but:\n%s", said)
-	}
+	s.expectOmits(s.terraform(0, "validate", "-no-color"), "has no effect")
 }

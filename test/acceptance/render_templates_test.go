@@ -85,9 +85,7 @@ func TestAccComponentTemplates(t *testing.T) {
 	s.replace("manifests/app.yaml.tpl", "{{ .greeting | quote }}", "{{ .greting }}\n  other: {{ .size.what }}")
 	said := s.refused()
 	s.golden("template-errors", said)
-	if strings.Contains(said, "<no value>") {
-		t.Errorf("the error says: %s", said)
-	}
+	s.expectOmits(said, "<no value>")
 	s.replace("manifests/app.yaml.tpl", "{{ .greting }}\n  other: {{ .size.what }}", "{{ .greeting | quote }}")
 
 	// A secret value is masked wherever a template uses it.

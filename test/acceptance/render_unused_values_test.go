@@ -16,9 +16,7 @@ func TestAccComponentUnusedValues(t *testing.T) {
 `)
 	expectSilence := func(said string) {
 		t.Helper()
-		if strings.Contains(said, "no effect") {
-			t.Errorf("the plan warns:\n%s", said)
-		}
+		s.expectOmits(said, "no effect")
 	}
 	const secret = `sensitive_values = yamlencode({ hiddenKey = "hidden-value" })`
 	s.chart(`values = { size = 2 }`, secret)

@@ -2,7 +2,6 @@ package acceptance
 
 import (
 	"path/filepath"
-	"strings"
 	"testing"
 )
 
@@ -35,7 +34,5 @@ spec:
 	s.terraform(0, "import", "-no-color", "-input=false", "component.web", s.place("helm:NAMESPACE/web"))
 	said := s.plan()
 	s.expectSays(said, "LEGACY", "livenessProbe")
-	if strings.Contains(said, "set by other tools") {
-		t.Errorf("the plan blames other tools:\n%s", said)
-	}
+	s.expectOmits(said, "set by other tools")
 }

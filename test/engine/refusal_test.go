@@ -310,7 +310,8 @@ func TestWhatIsTooLargeIsRefusedAtPlan(t *testing.T) {
 		"ConfigMap/NAMESPACE/annotated", "262144",
 		"ConfigMap/NAMESPACE/data", "may not be more than 1048576 bytes",
 		"ConfigMap/NAMESPACE/request", "3145728")
-	if strings.Contains(err.Error(), "ConfigMap/NAMESPACE/fits") || len(err.Error()) > 4000 {
+	r.wantOmits(err.Error(), "ConfigMap/NAMESPACE/fits")
+	if len(err.Error()) > 4000 {
 		t.Errorf("the error has %d bytes: %.500s", len(err.Error()), err)
 	}
 	s.write(strings.TrimPrefix(large("fits", 400_000), "\n---\n"))

@@ -38,11 +38,11 @@ var translated = []struct {
 }
 
 // TestLanguage checks the documentation with the descriptions of all attributes, the texts in the root folder, and the
-// index of the examples.
+// indexes of the stories and examples.
 func TestLanguage(t *testing.T) {
 	pages := read(t, filepath.Join(root, "docs"))
 	maps.DeleteFunc(pages, func(name, _ string) bool { return filepath.Ext(name) != ".md" })
-	for _, name := range []string{"README.md", "CHANGELOG.md", "CONTRACT.md", "CONTRIBUTING.md", "DESIGN.md", exampleIndex} {
+	for _, name := range []string{"README.md", "CHANGELOG.md", "CONTRACT.md", "CONTRIBUTING.md", "DESIGN.md", "test/README.md", exampleIndex} {
 		text, err := os.ReadFile(filepath.Join(root, name))
 		if err != nil {
 			t.Fatal(err)

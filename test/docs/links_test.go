@@ -23,7 +23,7 @@ var (
 // TestLinks checks that all links within the repository lead to a file and a section.
 func TestLinks(t *testing.T) {
 	files := os.DirFS(root)
-	for _, pattern := range []string{"*.md", "docs/*.md", "docs/*/*.md", exampleIndex, "examples/*/README.md", "test/*/README.md"} {
+	for _, pattern := range []string{"*.md", "docs/*.md", "docs/*/*.md", exampleIndex, "examples/*/README.md", "test/README.md", "test/*/README.md"} {
 		pages, err := fs.Glob(files, pattern)
 		if err != nil || len(pages) == 0 {
 			t.Fatalf("no pages match %s: %v", pattern, err)

@@ -492,7 +492,7 @@ func (s *story) changes() map[string]shownObjects {
 				if instance.Key != nil {
 					address += fmt.Sprintf("[%#v]", instance.Key)
 				}
-				all[address] = attributes.shown
+				all[address] = attributes.shownObjects
 			}
 		}
 	}

@@ -1,7 +1,6 @@
 package send
 
 import (
-	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -27,18 +26,6 @@ func duplicatesAdvice(s *session.Access, change *decide.Change) (advice string, 
 		return policyAdvice(s, change, remove+" To create the object without server-side apply, and again after each change, annotate it with ", "recreate")
 	}
 	return policyAdvice(s, change, remove+" To write the object without server-side apply, annotate it with ", "replace")
-}
-
-// immutableAdvice begins the advice for a change of an immutable field. It names the argument only if that
-// reaches the object, and changes nothing else about the updates of the component.
-func immutableAdvice(change *decide.Change) string {
-	isPolicy := func(key string) bool { return strings.HasSuffix(key, "/update-policy") }
-	annotated := slices.ContainsFunc(slices.Collect(maps.Keys(change.Object.GetAnnotations())), isPolicy)
-	if annotated || change.Policies.Update != component.UpdateSSAOverride {
-		return "The change affects an immutable field. To recreate the object for such changes, annotate it with "
-	}
-	return `The change affects an immutable field. To recreate objects for such changes, set update_policy = "RecreateIfImmutable". ` +
-		"To allow that for a single object, annotate it with "
 }
 
 // policyAdvice ends a sentence with the annotation for an update policy. The user of a chart usually cannot

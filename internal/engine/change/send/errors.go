@@ -68,7 +68,9 @@ func RejectionWith(s *session.Access, change *decide.Change, err *fault.ServerEr
 		rejected.Advice = "The manifest differs in an immutable field, and an adoption never recreates an object. " +
 			"Adopt the object with its current value first, or delete it."
 	case cluster.IsImmutable(err):
-		rejected.Advice, rejected.Patches = policyAdvice(s, change, immutableAdvice(change), "recreate-if-immutable")
+		// The argument update_policy would also let later changes recreate other objects, such as a database.
+		rejected.Advice, rejected.Patches = policyAdvice(s, change,
+			"The change affects an immutable field. To recreate the object for such changes, annotate it with ", "recreate-if-immutable")
 	case strings.Contains(err.Text, "duplicate entries for key"):
 		rejected.Advice, rejected.Patches = duplicatesAdvice(s, change)
 	case strings.Contains(cluster.Message(err.Cause, false), unknownFieldWords):

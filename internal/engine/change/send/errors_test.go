@@ -25,7 +25,7 @@ func TestAdviceAfterARejection(t *testing.T) {
 		says, omits string
 	}{
 		"an immutable field":      {kind: aDeployment, refusal: immutable, says: "update-policy: recreate-if-immutable.", omits: "post_build"},
-		"the argument for it":     {kind: aDeployment, refusal: immutable, policy: component.UpdateSSAOverride, says: `update_policy = "RecreateIfImmutable"`},
+		"with the default policy": {kind: aDeployment, refusal: immutable, policy: component.UpdateSSAOverride, says: "recreate-if-immutable", omits: "update_policy"},
 		"one in a merge":          {kind: aDeployment, refusal: immutable, policy: component.UpdateSSAMerge, says: "recreate-if-immutable", omits: "update_policy"},
 		"one in a patch":          {kind: aDeployment, refusal: immutable, policy: component.UpdatePatch, says: "Remove the field from the patch"},
 		"one in an adoption":      {kind: aDeployment, refusal: immutable, adopts: true, says: "an adoption never recreates"},

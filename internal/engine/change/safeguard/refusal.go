@@ -60,7 +60,7 @@ func (g Safeguard) refusal(findings []string) error {
 	}
 	advice := keepAdvice(g.access.Options.AnnotationPrefix)
 	if !g.off {
-		advice += " To also delete objects that the component does not manage, apply skip_safeguards = true first."
+		advice += " To also delete objects that the component does not manage, apply skip_safeguards = true first. " + skipOnce
 	}
 	return &fault.ComponentError{
 		Title: g.title,
@@ -101,4 +101,7 @@ func (g Safeguard) unknown(question string, cause error, advice string) error {
 		question, cause, g.progress(), advice, skipAdvice)
 }
 
-const skipAdvice = "To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting."
+const skipAdvice = "To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting. " + skipOnce
+
+// skipOnce keeps the user from turning off the safeguards of all later deletions.
+const skipOnce = "If the component stays, remove the setting afterwards."

@@ -17,12 +17,14 @@ import (
 
 // OwnerError returns the error of an object that may not be adopted. It says who owns the object.
 func OwnerError(s *session.Access, change *decide.Change, ownership component.Ownership) error {
-	annotation := s.Options.AnnotationPrefix + "/adoption-policy"
+	annotate := "annotate its manifest with " + s.Options.AnnotationPrefix + "/adoption-policy: "
+	// If the argument stayed, a later version of the chart could take any object of another owner.
+	takeOwnership := annotate + `always, or set adoption_policy = "Always" for one apply only.`
 	if ownership == component.Unowned {
 		return &fault.ObjectError{
 			ID: change.ID, Origin: change.Origin, Title: "Object already exists",
 			Err: errors.New("it already exists and is not managed by any component. Its adoption policy is Never, so it cannot be adopted"),
-			Advice: `To adopt the object, set adoption_policy = "IfUnowned" (or the annotation ` + annotation + ": if-unowned). " +
+			Advice: "To adopt the object, " + annotate + `if-unowned, or set adoption_policy = "IfUnowned" for one apply only. ` +
 				"Otherwise, delete it.",
 		}
 	}
@@ -30,16 +32,14 @@ func OwnerError(s *session.Access, change *decide.Change, ownership component.Ow
 		return &fault.ObjectError{
 			ID: change.ID, Origin: change.Origin, Title: "Object belongs to a controller",
 			Err: fmt.Errorf("%s creates and changes it", has),
-			Advice: `Remove it from the manifests. To take ownership anyway, ` +
-				`set adoption_policy = "Always" (or the annotation ` + annotation + ": always). " +
-				"The controller may still change or delete the object.",
+			Advice: "Remove it from the manifests. To take ownership anyway, " + takeOwnership +
+				" The controller may still change or delete the object.",
 		}
 	}
 	return &fault.ObjectError{
 		ID: change.ID, Origin: change.Origin, Title: "Object belongs to another component",
-		Err: errors.New(s.Marks().OwnerOf(change.Live).Describe()),
-		Advice: `Remove the object from one of the two components. ` +
-			`To take ownership, set adoption_policy = "Always" (or the annotation ` + annotation + ": always).",
+		Err:    errors.New(s.Marks().OwnerOf(change.Live).Describe()),
+		Advice: "Remove the object from one of the two components. To take ownership, " + takeOwnership,
 	}
 }
 

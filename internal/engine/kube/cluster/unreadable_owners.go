@@ -38,7 +38,8 @@ func (e *UnreadableOwnersError) about(ctx context.Context, id object.ID) error {
 		return nil
 	}
 	return fmt.Errorf("the provider cannot tell which PVCs a deletion of %s would take along: %w. "+
-		"To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting", id, e)
+		"To delete without this check, set skip_safeguards = true. Before a destroy, apply that setting. "+
+		"If the component stays, remove the setting afterwards", id, e)
 }
 
 // domainOf returns the part that the API groups of one project share, such as kubevirt.io for cdi.kubevirt.io.

@@ -99,7 +99,7 @@ func moveError(id object.ID, by moves.Loss, getter, prefix string) error {
 		return problem
 	}
 	problem.Advice = fmt.Sprintf("In the resource of component %s, add the resource of component %s to depends_on. "+
-		"Also set adoption_policy = \"Always\" for component %[2]s, or annotate each object with %[3]s/adoption-policy: always. "+
+		"In component %[2]s, annotate each object with %[3]s/adoption-policy: always, or set adoption_policy = \"Always\" for one apply only. "+
 		"If depends_on causes a cycle, move the object in two runs: first annotate it with %[3]s/delete-policy: orphan, then move it.",
 		from, to, prefix)
 	return problem

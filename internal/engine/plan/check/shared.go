@@ -40,7 +40,7 @@ func ShareDefinition(change *decide.Change, owner, prefix string, evolves bool) 
 		}
 		ownership := "Do not take ownership of the CRD, because its owner needs it, too."
 		if _, _, _, ofComponent := (component.Marks{Prefix: prefix}).OwnerOf(change.Live).Ours(); ofComponent {
-			ownership = `If the CRD moves from there to this component, set adoption_policy = "Always" here instead. ` +
+			ownership = `If the CRD moves from there to this component, set adoption_policy = "Always" here instead, for one apply only. ` +
 				"Do not take ownership while its owner needs it, too."
 		}
 		return &fault.ObjectError{

@@ -1,6 +1,7 @@
 package postbuild
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -39,10 +40,33 @@ func jsonSteps(field string, target *selector, operations []any, documents int) 
 		out, err := applyOperations(patch, content)
 		if err != nil && jsonvalue.MapIn(content, "metadata")["annotations"] == nil {
 			// As in kustomize, a patch can add the first annotation without replacing the whole map.
-			return applyOperations(patch, withEmptyAnnotations(content))
+			content = withEmptyAnnotations(content)
+			out, err = applyOperations(patch, content)
 		}
-		return out, err
+		if err != nil {
+			return nil, cmp.Or(needlessRemoval(patch, content), err)
+		}
+		return out, nil
 	}}}, nil
+}
+
+// needlessRemoval explains a patch that fails because it removes a missing field; nil for other failures.
+// That happens when a new version of a chart corrects the field that the user had to remove.
+func needlessRemoval(patch jsonpatch.Patch, content map[string]any) error {
+	for i, operation := range patch {
+		after, err := applyOperations(jsonpatch.Patch{operation}, content)
+		if err == nil {
+			content = after
+			continue
+		}
+		if operation.Kind() != "remove" {
+			return nil
+		}
+		path, _ := operation.Path() // checkOperation has checked it.
+		return fmt.Errorf("operation %d removes %s, which the object does not have. If the source no longer has this field, "+
+			"delete this operation from post_build, or its whole patch if it is the only one. Otherwise, correct the path", i+1, path)
+	}
+	return nil
 }
 
 func withEmptyAnnotations(content map[string]any) map[string]any {

@@ -165,6 +165,11 @@ func TestJSONPatches(t *testing.T) {
 			spec: Spec{Patches: at(Target{Kind: "ConfigMap"}, "- {op: replace, path: /spec/nope, value: "+secret+"}\n")},
 			errs: []string{"ConfigMap/c, from a.yaml, document 1, line 1: patches[0]: replace operation does not apply: doc is missing path: /spec/nope"},
 		},
+		"the removal of a field that is gone can be deleted": {
+			objects: config("x"),
+			spec:    Spec{Patches: at(Target{Kind: "ConfigMap"}, "[{op: add, path: /a, value: 1}, {op: remove, path: /a}, {op: remove, path: /b/c}]")},
+			errs:    []string{"operation 3 removes /b/c, which the object does not have. If the source no longer has this field, delete this operation"},
+		},
 		"a test that fails does not quote": {
 			objects: config(secret), spec: Spec{Patches: at(Target{Kind: "ConfigMap"}, "- {op: test, path: /data/a, value: "+secret+"2}\n")},
 			errs: []string{"patches[0]: testing value /data/a failed"},

@@ -202,6 +202,17 @@ func TestDefinitionsOfSubcharts(t *testing.T) {
 	in = helmChart(t, map[string]string{"crds/a.yaml": definition("one") + "---\n" + definition("one")})
 	_, err := new(Renderer).Render(t.Context(), in)
 	wantProblems(t, err, "crds/a.yaml, document 2, line 5: the object is also defined in crds/a.yaml, document 1, line 1")
+	if strings.Contains(err.Error(), "skip_crds") {
+		t.Errorf("skip_crds would drop both definitions: %v", err)
+	}
+
+	in = helmChart(t, map[string]string{"crds/a.yaml": definition("one"), "templates/a.yaml": definition("two")})
+	_, err = new(Renderer).Render(t.Context(), in)
+	wantProblems(t, err, "set skip_crds = true in source.helm_chart")
+	in.Helm.SkipCRDs = true
+	if out := mustRender(t, in); len(out.Manifests) != 1 {
+		t.Errorf("after the advice, the chart has %v", ids(out.Manifests))
+	}
 }
 
 // TestChartOrigins: a path in the source and inline files show in origins.

@@ -40,6 +40,22 @@ func TestAccAdvisedRemovalOfUnknownFieldsKeepsThePodsOfARelease(t *testing.T) {
 	}
 }
 
+func TestAccEditedReleaseWithAnUnknownFieldShowsOnlyTheEdit(t *testing.T) {
+	const web = "Deployment.apps/NAMESPACE/web"
+	s := newStory(t, "edited-unknown")
+	s.files(minimalChart)
+	s.file("chart/templates/all.yaml", `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {priorityClassName: high,
+  selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "web:1"}]}}}}`)
+	s.helmCLI("helm3", "install web ./chart --create-namespace --disable-openapi-validation")
+	s.set(web, []any{map[string]any{"name": "main", "image": "web:hotfix"}}, "spec", "template", "spec", "containers")
+	s.chart()
+	s.terraform(0, "import", "-no-color", "-input=false", "component.web", s.place("helm:NAMESPACE/web"))
+	s.chart(s.advisedBlock(s.refused(), "post_build"))
+	said := s.apply()
+	s.expectSays(said, "web:hotfix")
+	s.expectOmits(said, "terminationMessage", "imagePullPolicy")
+}
+
 func TestAccOneAdvisedBlockRecreatesAllJobs(t *testing.T) {
 	s := newStory(t, "advice-jobs")
 	s.files(minimalChart)

@@ -62,6 +62,23 @@ func (c Comparison) Project(ctx context.Context, s *session.Access) (*Projection
 	return Project(ctx, s, fields.Fill(c.Planned, c.Live.Object, c.Item.Ignored), c.Live.Object)
 }
 
+// withoutUnknownFields returns the planned object without the fields that the API server has dropped as unknown.
+func (c Comparison) withoutUnknownFields(s *session.Access) map[string]any {
+	like := s.Cluster.Catalog.EmptyObject(c.Live.GroupVersionKind())
+	if like == nil {
+		return c.Planned
+	}
+	if len(fields.MistakesIn(c.Live.Object, like).Unknown) > 0 {
+		return c.Planned // The published schema is older than the CRD.
+	}
+	var unknown []string
+	for _, field := range fields.MistakesIn(c.Planned, like).Unknown {
+		unknown = append(unknown, field.Pointer)
+	}
+	known, _ := jsonvalue.Without(c.Planned, unknown).(map[string]any)
+	return known
+}
+
 // MayHaveDrifted reports whether others have changed or removed an applied field, as far as that is known
 // without a dry run.
 func (c Comparison) MayHaveDrifted(ctx context.Context, s *session.Access) (bool, error) {

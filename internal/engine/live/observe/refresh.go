@@ -223,6 +223,14 @@ func (r *Refresher) compare(ctx context.Context, item *record.Item, live *unstru
 		r.keepAsPlanned(item, hash, c.LastSeen(hash))
 		return nil
 	}
+	if projected.deduced && BelongsToRelease(r.Access, live, r.Record) {
+		// Helm ignores unknown fields. With them, lists are compared as a whole, and their defaults look like edits.
+		known := c
+		known.Planned = c.withoutUnknownFields(r.Access)
+		if projected, err = known.Project(ctx, r.Access); err != nil {
+			return fmt.Errorf("%s: %w", item.ID, err)
+		}
+	}
 	text, same, err := r.examine(ctx, item, planned, projected, live)
 	switch {
 	case err != nil:

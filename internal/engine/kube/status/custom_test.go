@@ -286,6 +286,7 @@ func TestAStatusMayPredateTheSpec(t *testing.T) {
 		"with a condition for failure":       {application, synced, Hints{FailedWhen: "!(" + isSynced + ")"}, true},
 		"the condition is not met":           {application, "status: {sync: {status: Unknown}}", Hints{ReadyWhen: isSynced}, false},
 		"an ApplicationSet":                  {"ApplicationSet.argoproj.io", `status: {conditions: [{type: ResourcesUpToDate, status: "True"}]}`, Hints{}, true},
+		"a ScaledObject":                     {"ScaledObject.keda.sh", `status: {conditions: [{type: Ready, status: "True"}]}`, Hints{}, true},
 		"a Prometheus":                       {prometheus, available, Hints{}, true},
 		"an agent":                           {"PrometheusAgent.monitoring.coreos.com", available, Hints{}, true},
 		"an Alertmanager":                    {"Alertmanager.monitoring.coreos.com", available, Hints{}, true},

@@ -260,6 +260,7 @@
 # https://github.com/kedacore/keda/blob/v2.21.1/apis/keda/v1alpha1/condition_types.go
 - operator: KEDA
   kinds: [ScaledJob.keda.sh, ScaledObject.keda.sh]
+  expects: [*anyStatus]
   needs: [Ready]
   waits:
     - "status.conditions.filter(c, c.type == 'Fallback' && c.status == 'True').map(c, 'Fallback is True: ' + c.?message.orValue(''))"

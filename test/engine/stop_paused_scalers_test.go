@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -78,6 +79,23 @@ func TestAStopPausesKEDA(t *testing.T) {
 			}
 		})
 	}
+	t.Run("a ScaledObject of a later wave is paused before the next wave", func(t *testing.T) {
+		const wave = "terraform-provider-component/apply-order: "
+		r := newRig(t)
+		s := r.story("c", annotatedMap("between", wave+"'1'", "running")+workload("Deployment", "web", "")+scaledObject("web", "name: web", wave+"'2'"))
+		s.component.ReadyWhen = component.Conditions{"ScaledObject.keda.sh/*/*": "true"}
+		s.mustApply()
+		s.write(annotatedMap("between", wave+"'1'", "stopped") + workload("Deployment", "web", "") + scaledObject("web", "name: web", wave+"'2'"))
+		s.component.Stopped = true
+		s.mustApply()
+		written := func(id string) int {
+			version, err := strconv.Atoi(r.mustLive(id).GetResourceVersion())
+			r.must(err)
+			return version
+		}
+		r.compare(map[string]string{"web": "paused-replicas=0"}, r.pauses("web"))
+		r.compare(true, written("ScaledObject.keda.sh/web") < written("ConfigMap/between"))
+	})
 	t.Run("a ScaledObject that is never changed is named", func(t *testing.T) {
 		t.Parallel()
 		s := newRig(t).story("c", workload("Deployment", "web", "")+

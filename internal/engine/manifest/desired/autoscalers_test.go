@@ -68,3 +68,28 @@ func TestUnknownVariablesOfAutoscalers(t *testing.T) {
 		}
 	}
 }
+
+func TestAStopPausesKEDAInTheWaveOfItsWorkload(t *testing.T) {
+	const wave = "terraform-provider-component/apply-order: "
+	for name, c := range map[string]struct {
+		annotations string
+		want        int
+	}{
+		"a later ScaledObject moves":      {wave + "'5'", 1},
+		"an earlier one stays":            {wave + "'0'", 0},
+		"it still follows its dependency": {wave + "'5', config.kubernetes.io/depends-on: /namespaces/app/ConfigMap/login", 3},
+	} {
+		set := build(t, component.Content{},
+			"{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, annotations: {"+wave+"'1'}}, spec: {replicas: 2}}\n---\n"+
+				"{apiVersion: v1, kind: ConfigMap, metadata: {name: login, annotations: {"+wave+"'3'}}}\n---\n"+
+				"{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: k, annotations: {"+c.annotations+"}}, "+
+				"spec: {scaleTargetRef: {name: web}}}")
+		orders := map[string]int{}
+		for _, want := range set.Rendered.Stopped("app", false).Wants {
+			orders[want.ID.Name] = want.Policies.ApplyOrder
+		}
+		if orders["k"] != c.want || orders["web"] != 1 {
+			t.Errorf("%s: the orders are %v", name, orders)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package desired
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -14,11 +15,11 @@ import (
 func (r *Rendered) Stopped(namespace string, daemonSets bool) *Rendered {
 	stopped := *r
 	stopped.Wants = slices.Clone(r.Wants)
-	off := map[object.ID]bool{}
+	off := map[object.ID]*component.Want{}
 	stop := func(i int, want *component.Want) {
 		stopped.Wants[i] = want.Stop(daemonSets)
 		if stopped.Wants[i] != want {
-			off[placedIn(want.ID, namespace)] = true
+			off[placedIn(want.ID, namespace)] = want
 			// It has a digest already, so it gets another one.
 			_ = identify(stopped.Wants[i])
 		}
@@ -29,9 +30,36 @@ func (r *Rendered) Stopped(namespace string, daemonSets bool) *Rendered {
 		}
 	}
 	for i, want := range r.Wants {
-		if scales(want) && off[placedIn(object.ScaleTarget(want.ID, want.Object.Object), namespace)] {
-			stop(i, want)
+		if !scales(want) {
+			continue
+		}
+		workload := off[placedIn(object.ScaleTarget(want.ID, want.Object.Object), namespace)]
+		if workload == nil {
+			continue
+		}
+		stop(i, want)
+		if paused := stopped.Wants[i]; paused != want {
+			paused.Policies.ApplyOrder = r.orderOfPause(want, workload, namespace)
 		}
 	}
 	return &stopped
+}
+
+// orderOfPause returns the wave in which a stop pauses a ScaledObject. If that came after the wave of its workload,
+// KEDA would start new pods while the apply waits for the last one to go.
+func (r *Rendered) orderOfPause(scaler, workload *component.Want, namespace string) int {
+	if len(scaler.Reads) > 0 {
+		return scaler.Policies.ApplyOrder // Its exported values may come from any earlier wave.
+	}
+	order := workload.Policies.ApplyOrder
+	for _, other := range slices.Concat(r.Wants, r.Awaited) {
+		definesIt := object.BringsTypes(other.ID) && strings.HasSuffix(other.ID.Name, "."+scaler.ID.Group)
+		isDependency := slices.ContainsFunc(scaler.Policies.DependsOn, func(id object.ID) bool {
+			return placedIn(id, namespace) == placedIn(other.ID, namespace)
+		})
+		if definesIt || isDependency {
+			order = max(order, other.Policies.ApplyOrder)
+		}
+	}
+	return min(order, scaler.Policies.ApplyOrder)
 }

@@ -46,7 +46,15 @@ func ConditionLines(obj *unstructured.Unstructured) []string {
 		if good || condition.Message == "" {
 			continue
 		}
-		lines = append(lines, fmt.Sprintf("   Condition %s is %s: %s: %s", condition.Type, condition.Status, condition.Reason, condition.Message))
+		// The conditions of Argo CD have only a type and a message.
+		line := "   Condition " + condition.Type
+		if condition.Status != "" {
+			line += " is " + condition.Status
+		}
+		if condition.Reason != "" {
+			line += ": " + condition.Reason
+		}
+		lines = append(lines, line+": "+condition.Message)
 	}
 	return lines
 }

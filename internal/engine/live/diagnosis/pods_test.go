@@ -106,6 +106,8 @@ func TestConditionLines(t *testing.T) {
 		"type: Ready, status: 'True', message: fine":                      "",
 		"type: Ready, status: 'False'":                                    "",
 		"type: Ready, status: 'False', reason: R, message: late":          "   Condition Ready is False: R: late",
+		"type: Ready, status: 'False', message: late":                     "   Condition Ready is False: late",
+		"type: ComparisonError, message: no such path":                    "   Condition ComparisonError: no such path",
 		"type: ReplicaFailure, status: 'True', reason: R, message: quota": "   Condition ReplicaFailure is True: R: quota",
 	} {
 		obj := parsed[*unstructured.Unstructured](t, "{kind: A, status: {conditions: [{"+condition+"}]}}")

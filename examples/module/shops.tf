@@ -6,9 +6,14 @@ terraform {
   }
 }
 
+variable "kubeconfig" {
+  type    = string
+  default = "~/.kube/config"
+}
+
 provider "component" {
   kubernetes {
-    config_path = "~/.kube/config"
+    config_path = var.kubeconfig
   }
 }
 

@@ -58,6 +58,24 @@ func TestFirstExamples(t *testing.T) {
 	}
 }
 
+// A reader who sets TF_VAR_kubeconfig for a throw-away cluster must not deploy to their real one.
+func TestExamplesFollowTheVariableKubeconfig(t *testing.T) {
+	for _, row := range indexRow.FindAllStringSubmatch(readFile(t, exampleIndex), -1) {
+		var configuration string
+		for name, text := range read(t, path.Join(root, "examples", row[1])) {
+			if path.Ext(name) == ".tf" {
+				configuration += text
+			}
+		}
+		if strings.Contains(configuration, `resource "component`) && !strings.Contains(configuration, "var.kubeconfig") {
+			t.Errorf("examples/%s deploys, but does not use var.kubeconfig", row[1])
+		}
+		if regexp.MustCompile(`config_path\s*=\s*"`).MatchString(configuration) {
+			t.Errorf("examples/%s has a fixed config_path", row[1])
+		}
+	}
+}
+
 func TestGuidesLinkToTheirExamples(t *testing.T) {
 	for _, row := range indexRow.FindAllStringSubmatch(readFile(t, exampleIndex), -1) {
 		example, guide := row[1], "templates/"+row[2]+".tmpl"

@@ -32,6 +32,8 @@ type Change struct {
 	Event string
 	// Leftover says that the live object is a finished hook that Helm has left behind, and that this one replaces.
 	Leftover bool
+	// OfRelease says that the live object belongs to the Helm release that the component takes over.
+	OfRelease bool
 	// Same says that the manifest has changed, but the live object already matches it.
 	Same bool
 	// SharedWith names the owner of a definition that the component only uses. It is empty for

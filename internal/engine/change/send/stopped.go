@@ -51,7 +51,7 @@ func isScaledToZero(change *decide.Change) bool {
 // retainClaims keeps Kubernetes from deleting the claims of a StatefulSet that is stopped. If others have set
 // the policy, a mark keeps it for the start.
 func retainClaims(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
-	live := observe.SnapshotOf(s, change.Live, change.Action == decide.Adopt)
+	live := observe.SnapshotOf(s, change.Live, AdoptionOf(change))
 	if !live.Rules.DeletesSurplusClaims() && s.Marks().RetentionBefore(change.Live) == "" {
 		return
 	}

@@ -42,8 +42,19 @@ func TakenFields(change *decide.Change, takes func(metav1.ManagedFieldsEntry) bo
 // manager before an apply.
 func TakesOver(s *session.Access, change *decide.Change) func(metav1.ManagedFieldsEntry) bool {
 	return func(entry metav1.ManagedFieldsEntry) bool {
-		return !change.KeepsContent() && observe.IsTakenOver(s, entry, change.Policies.Update.Overrides(), change.Action == decide.Adopt)
+		return !change.KeepsContent() && observe.IsTakenOver(s, entry, change.Policies.Update.Overrides(), AdoptionOf(change))
 	}
+}
+
+// AdoptionOf returns from where a change adopts its object.
+func AdoptionOf(change *decide.Change) observe.Adoption {
+	switch {
+	case change.Action != decide.Adopt:
+		return observe.NoAdoption
+	case change.OfRelease:
+		return observe.FromRelease
+	}
+	return observe.FromTool
 }
 
 // ManagersToTakeOver returns the names of the managers whose fields the component takes over.

@@ -7,6 +7,8 @@ const (
 	Helm = "helm"
 	// HelmProvider begins the field manager of the Helm provider for Terraform.
 	HelmProvider = "terraform-provider-helm"
+	// Terraform is the field manager of kubernetes_manifest, kubernetes_annotations and similar resources.
+	Terraform = "Terraform"
 )
 
 // known has the beginnings of the names of field managers. Case does not matter, and the first match counts.

@@ -26,9 +26,23 @@ func TestIsTakenOver(t *testing.T) {
 		"an own update loses to an override":       {entry: entry{Manager: "own", Operation: metav1.ManagedFieldsOperationUpdate}, byOverride: true},
 		"an own apply needs no takeover":           {entry: entry{Manager: "own", Operation: metav1.ManagedFieldsOperationApply}},
 	} {
-		got := [3]bool{IsTakenOver(s, c.entry, false, false), IsTakenOver(s, c.entry, true, false), IsTakenOver(s, c.entry, false, true)}
+		got := [3]bool{IsTakenOver(s, c.entry, false, NoAdoption), IsTakenOver(s, c.entry, true, NoAdoption), IsTakenOver(s, c.entry, false, FromTool)}
 		if want := [3]bool{c.byMerge, c.byOverride, c.byAdoption}; got != want {
 			t.Errorf("%s: merge, override and adoption give %v, want %v", name, got, want)
+		}
+	}
+}
+
+func TestOnlyTerraformKeepsItsFieldsInARelease(t *testing.T) {
+	adopted := []string{"helm", "Terraform", "kustomize-controller", "argocd-controller"}
+	s := &session.Access{Options: session.Options{FieldManager: "own", AdoptedFieldManagers: adopted}}
+	for _, manager := range append(adopted, "helm-controller", "terraform-provider-helm_v3.1.2") {
+		entry := metav1.ManagedFieldsEntry{Manager: manager}
+		if !IsTakenOver(s, entry, true, FromTool) {
+			t.Errorf("%s keeps its fields in the adoption of a single object", manager)
+		}
+		if stays := !IsTakenOver(s, entry, true, FromRelease); stays != (manager == "Terraform") {
+			t.Errorf("%s keeps its fields in the takeover of a release: %t", manager, stays)
 		}
 	}
 }

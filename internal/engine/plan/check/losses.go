@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
@@ -97,7 +98,7 @@ func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.Clai
 
 // refuseWrite returns an error if a write of a StatefulSet or a volume destroys data that the plan does not name.
 func refuseWrite(ctx context.Context, s *session.Access, req Request, change *decide.Change, named loss.Named) (err error) {
-	live := observe.SnapshotOf(s, change.Live, change.Action == decide.Adopt)
+	live := observe.SnapshotOf(s, change.Live, send.AdoptionOf(change))
 	switch change.Action {
 	case decide.Patch:
 		var undo *patch.Undo

@@ -2,7 +2,10 @@ package engine_test
 
 import (
 	"errors"
+	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 const keptByHand = `{"metadata": {"annotations": {"helm.sh/resource-policy": "keep"}}}`
@@ -39,4 +42,31 @@ func TestKeepThatWasSetByHandOnlyWarnsOutsideCharts(t *testing.T) {
 	s.wantError(errors.New(s.planWarnings()), "helm.sh/resource-policy: keep", "will be deleted")
 	s.mustApply()
 	s.compare(true, s.live("ConfigMap/old") == nil)
+}
+
+func TestProtectionByHandOutlivesTakeoverAndUpdates(t *testing.T) {
+	const policy = "terraform-provider-component/delete-policy"
+	version := func(v string) string {
+		return strings.ReplaceAll(releasedMaps("kept", "orphaned", "deleted"), "metadata: {", "metadata: {labels: {chart: "+v+"}, ")
+	}
+	s := newHelmRelease(t, "helm3", version("a"))
+	s.must(s.upgrade())
+	s.edit("ConfigMap/kept", keptByHand)
+	s.edit("ConfigMap/orphaned", s.asJSON("metadata: {annotations: {"+policy+": orphan}}"))
+	s.edit("ConfigMap/deleted", s.asJSON("metadata: {annotations: {"+policy+": delete}}"))
+	s.importIt()
+	s.mustApply()
+	s.compare("", s.mustLive("ConfigMap/deleted").GetAnnotations()[policy])
+	for _, update := range []component.UpdatePolicy{component.UpdateSSAOverride, component.UpdateReplace} {
+		s.component.Defaults.Update = update
+		s.template(version(string(update)))
+		s.compare("", s.planWarnings())
+		s.mustApply()
+	}
+
+	s.template(releasedMaps("app"))
+	s.mustApply()
+	s.mustLive("ConfigMap/kept")
+	s.mustLive("ConfigMap/orphaned")
+	s.compare(true, s.live("ConfigMap/deleted") == nil)
 }

@@ -44,6 +44,13 @@ func findFor(ctx context.Context, s *session.Access, id component.Identity, prio
 			return f, err
 		}
 	}
+	if record.TakingOver(f.Record) {
+		left, err := leftByTakeover(ctx, s, f, ofRelease, prior.Private)
+		if err != nil {
+			return f, err
+		}
+		ofRelease.Inventory = append(ofRelease.Inventory, left...)
+	}
 	ofRelease.Instance = cmp.Or(prior.Private.Instance, ofRelease.Instance)
 	f.Record = ofRelease
 	return f, nil

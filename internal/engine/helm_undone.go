@@ -1,0 +1,85 @@
+package engine
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// hasReadRelease reports whether the inventory in private state comes from the refresh of a Helm release, and
+// not from an apply.
+func hasReadRelease(private record.Private) bool {
+	return private.Applies == 0 && len(private.Inventory) > 0
+}
+
+// leftByTakeover returns the objects that an undone takeover has created, and that the release lacks. helm rollback
+// leaves them running. Their hashes need the former key, so they count as the objects of an unfinished run.
+//
+// A refresh asks the live objects. Plan and apply find its answer in private state.
+func leftByTakeover(ctx context.Context, s *session.Access, undone record.Found, ofRelease *record.Record, private record.Private) ([]record.Item, error) {
+	var items []record.Item
+	for _, former := range undone.Record.Inventory {
+		if former.Shared || ofRelease.Find(former.ID) != nil {
+			continue
+		}
+		item := record.Item{Key: former.Key, ID: former.ID, Traits: former.Traits, UID: former.UID, Phase: record.Scheduled}
+		item.Changed, item.Postponed = "", false
+		if former.Digest == record.OnceDigest {
+			item.Digest = record.OnceDigest
+		}
+		items = append(items, item)
+	}
+	if hasReadRelease(private) {
+		refreshed := private.Items()
+		return slices.DeleteFunc(items, func(item record.Item) bool { return refreshed[item.Key].ID == "" }), nil
+	}
+	owned, _, err := observe.ListAvailable(ctx, s, undone.Owner, items, observe.LeaveOut)
+	return slices.DeleteFunc(items, func(item record.Item) bool {
+		live := owned[item.ID]
+		if live == nil {
+			return true
+		}
+		of := release.Of(live.GetAnnotations())
+		return of != "" && !ofRelease.TakesOver(of)
+	}), err
+}
+
+// asPlanned returns the record that the plan of a deletion has shown, and a warning about the objects that Helm has
+// added since. Terraform plans the deletion of a removed resource before it refreshes it.
+func asPlanned(ctx context.Context, s *session.Access, here record.Found, private record.Private) (record.Found, []fault.Warning, error) {
+	if !record.IsRelease(here.Record) || len(private.Inventory) == 0 {
+		return here, nil, nil
+	}
+	current, shown, planned := here.Record, *here.Record, private.Items()
+	shown.Inventory = slices.DeleteFunc(slices.Clone(current.Inventory), func(item record.Item) bool { return planned[item.Key].ID == "" })
+	here.Record = &shown
+	if !hasReadRelease(private) {
+		// Only the record of the undone takeover has the policies and the hooks of that state.
+		undone, err := record.Find(ctx, s, current.Identity())
+		if err != nil {
+			return here, nil, err
+		}
+		if record.TakingOver(undone.Record) {
+			here = undone
+		}
+	}
+	var lines []string
+	for _, item := range current.Inventory {
+		if here.Record.Find(item.ID) == nil {
+			lines = append(lines, " "+item.Key)
+		}
+	}
+	if len(lines) == 0 {
+		return here, nil, nil
+	}
+	return here, []fault.Warning{{
+		Title: fmt.Sprintf("Some objects of the Helm release %s were not deleted", current.Identity()),
+		Lines: append(lines, " The plan has not named them, because Helm has added them since the last refresh. If you do not need them, delete them with kubectl."),
+	}}, nil
+}

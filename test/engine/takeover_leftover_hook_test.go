@@ -2,12 +2,15 @@ package engine_test
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
 const leftByHelm = "finished Helm hook without an owner"
@@ -104,4 +107,25 @@ func TestLeftoverHookStaysWithoutConsent(t *testing.T) {
 	_, err = s.run(s.Context(), planned, planned.Preview.Planned.Objects)
 	s.wantError(err, "The object was not changed")
 	s.compare(uid, s.mustLive("Job.batch/seed").GetUID())
+}
+
+func TestAdoptionOfARunningApplicationSparesItsInstallHooks(t *testing.T) {
+	t.Parallel()
+	web, failed := deploymentOf("web", ""), hookJob("failed", "post-install", "")
+	seed, migrate := hookJob("seed", "pre-install,post-install", ""), hookJob("migrate", "pre-install,pre-upgrade", "")
+	s := newRig(t).chartStory("c", web+seed+migrate+failed)
+	s.create(withFailingPods(failed))
+	s.finishedJob("seed", seed)
+	s.finishedJob("migrate", migrate)
+	s.eventually("the Job has failed", func() bool { return diagnosis.HasFailed(s.mustLive("Job.batch/failed")) })
+	listed := func() string { return fmt.Sprint(s.mustPlan().Preview.Change().Hooks) }
+	s.wantSays(listed(), "/seed") // As after helm uninstall.
+
+	s.create(web)
+	s.wantOmits(listed(), "/seed")
+	blind := s.mustPlan().Preview
+	blind.Planned = preview.Describe(blind).WithoutCluster()
+	_, known := blind.Details(false)
+	s.compare(false, known)
+	s.compare("migrate failed", s.createdDuring(func() { s.mustApply() }))
 }

@@ -37,7 +37,7 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 				want.Type = object.Type{}
 			}
 			// The digest tells the object of this step from those of earlier ones.
-			want.Digest = fmt.Sprintf("%s.%s.%d", stamper.Stamp(hook.Want), hook.Event, p.Preview.Planned.Revision)
+			want.Digest = fmt.Sprintf("%s.%s.%d", stamper.Stamp(hook.Want), runOf(planned, hook.Event), p.Preview.Planned.Revision)
 			want.Policies.ApplyOrder = hook.Policies.ApplyOrder
 			step.Want, step.Event, step.Rerun, step.Action, step.Drifted = &want, hook.Event, hooks.IsDue(hook), action, false
 			if step.Rerun && action == decide.Adopt {
@@ -52,6 +52,16 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 		}
 	}
 	return changes
+}
+
+// runOf names the run of a hook for an event. An adopted install hook has run for all of its events, so its
+// post-install step must not replace what its pre-install step has adopted.
+func runOf(hook *decide.Change, event string) string {
+	adoptedEarlier := hook.Recorded != nil && hook.Recorded.Adopted
+	if hook.IsInstallTask() && (hook.Action == decide.Adopt || adoptedEarlier) {
+		return "adopted"
+	}
+	return event
 }
 
 // runHook applies one hook and waits for it. If it fails, the earlier temporary hooks are deleted, as

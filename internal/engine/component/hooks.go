@@ -32,3 +32,14 @@ func (w *Want) IsTemporary() bool { return w.Hook != nil && w.Hook.Temporary }
 // ServesHooks reports whether an object exists only for the other hooks of its event, such as the
 // ServiceAccount of a Job.
 func (w *Want) ServesHooks() bool { return w.IsTemporary() && !w.IsTask() }
+
+// IsInstallTask reports whether an object is a Job or a Pod that runs as a hook, but not at upgrades.
+func (w *Want) IsInstallTask() bool {
+	return w.Hook != nil && w.IsTask() && w.Policies.Reconcile.WritesOnce()
+}
+
+// IsApplication reports whether an object is a lasting workload of the component itself.
+func (w *Want) IsApplication() bool {
+	mayBeOthers := w.IsPatch() || w.Policies.Reconcile == ReconcileIfAbsent
+	return object.ControlsPods(w.ID.GroupKind()) && !w.IsTask() && w.Hook == nil && !mayBeOthers
+}

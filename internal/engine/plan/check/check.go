@@ -213,7 +213,7 @@ func (k Checker) examine(ctx context.Context, req Request) (f *findings, err err
 		access: s, planned: p.Planned, unreadable: f.unreadable, live: f.live,
 		owners: &owners{
 			Checker: k, Circumstances: Circumstances{Baseline: p.Baseline, Stopped: c.Stopped, NothingToDo: req.NothingToDo},
-			component: c, options: req.Options, replaced: req.Replaced,
+			component: c, options: req.Options, replaced: req.Replaced, wants: f.wants,
 		},
 		dryRunner: dryRunner{
 			access: s, peers: k.Peers, passed: k.DryRuns, base: p.Baseline,

@@ -21,6 +21,7 @@ type owners struct {
 	Circumstances
 	component component.Component
 	options   Options
+	wants     []*component.Want
 	// replaced says that the existing component is deleted before this one is created.
 	replaced bool
 	releases helmReleases
@@ -53,7 +54,9 @@ func (o *owners) decideExisting(ctx context.Context, change *decide.Change) (dec
 		change.Action, change.Live = decide.Create, nil
 		return decide.Situation{}, nil
 	}
-	change.Leftover = o.options.mayReplaceLeftover(change.Key) && observe.IsLeftoverHook(change.Want, change.Live, ownership)
+	if change.Leftover, err = o.isLeftover(ctx, change, ownership); err != nil {
+		return decide.Situation{}, err
+	}
 	situation := o.Situation(o.Access, change, ownership)
 	change.Action, change.Inherited = decide.On(situation), inherited
 	change.Leftover = change.Leftover && change.Action == decide.Recreate

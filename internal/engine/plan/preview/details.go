@@ -11,8 +11,8 @@ import (
 )
 
 // Details returns what the attribute "details" says about the apply: which fields change.
-// With manifests, that includes the manifests of new objects. known is false if the text depends on variables
-// or settings that are known only at apply. Terraform refuses a text that differs when it plans again.
+// With manifests, that includes the manifests of new objects. known is false if the text depends on adoptions,
+// variables or settings that are known only at apply. Terraform refuses a text that differs when it plans again.
 func (p Preview) Details(manifests bool) (text string, known bool) {
 	return p.details(manifests, func(c overview.Change) string { return display.Details(c, manifests) })
 }
@@ -36,6 +36,9 @@ func (p Preview) details(manifests bool, describe func(overview.Change) string) 
 	if p.OpenSettings && leaves {
 		c.Deleted, c.Staying = nil, nil
 		return describe(c), false
+	}
+	if !p.knowsHooks() {
+		return text, false
 	}
 	if len(p.Component.Unresolved) == 0 {
 		return text, true

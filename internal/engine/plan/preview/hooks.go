@@ -136,11 +136,30 @@ func (p Preview) runningHooks() []overview.Hook {
 	if p.Baseline.IsCreate() && !p.Component.Suspend {
 		steps = p.Desired.Rendered.Steps()
 	}
+	adopted := overview.Entry{Verb: overview.Adopted, Apply: p.Planned.Apply}.String()
+	steps = slices.DeleteFunc(steps, func(step desired.EventHook) bool {
+		return p.Planned.Changes[step.Key] == adopted && p.maySpare(step.Want)
+	})
 	var hooks []overview.Hook
 	for _, step := range p.withoutNewNames(steps) {
 		hooks = append(hooks, overview.Hook{Event: step.Event, Key: step.Key})
 	}
 	return hooks
+}
+
+// maySpare reports whether an object is a hook that does not run if it is adopted together with the application.
+func (p Preview) maySpare(want *component.Want) bool {
+	replacesIt := func(hook desired.EventHook) bool { return hook.IsTwin() && hook.Key == want.Key }
+	return want.IsInstallTask() && !slices.ContainsFunc(p.Desired.Rendered.Hooks, replacesIt) &&
+		slices.ContainsFunc(p.Desired.Rendered.Wants, (*component.Want).IsApplication)
+}
+
+// knowsHooks reports whether the repeated plan lists the same hooks, whichever objects it finds to adopt.
+func (p Preview) knowsHooks() bool {
+	return !slices.ContainsFunc(p.Desired.Rendered.Wants, func(want *component.Want) bool {
+		unchecked := p.OpenSettings && p.Planned.isNew(want.Key)
+		return (unchecked || p.Planned.CreateOrAdopt[want.Key]) && p.maySpare(want)
+	})
 }
 
 // newName stands for a generated name that is not stored yet.

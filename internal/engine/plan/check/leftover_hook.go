@@ -1,0 +1,57 @@
+package check
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+)
+
+// isLeftover reports whether a hook replaces the finished Job or Pod in its place. It does not if that has
+// installed an application which still runs: such hooks create schemas and seed data.
+func (o *owners) isLeftover(ctx context.Context, change *decide.Change, ownership component.Ownership) (bool, error) {
+	if !o.options.mayReplaceLeftover(change.Key) || !observe.IsLeftoverHook(change.Want, change.Live, ownership) {
+		return false, nil
+	}
+	hasInstalled := change.IsInstallTask() && !diagnosis.HasFailed(change.Live)
+	// A takeover has install hooks only if Helm has never finished the installation.
+	if !hasInstalled || o.IsTakingOver() {
+		return true, nil
+	}
+	running, err := o.adoptsApplication(ctx)
+	return !running, err
+}
+
+// adoptsApplication reports whether a workload has existed before the component. A failed apply may have adopted it already.
+func (o *owners) adoptsApplication(ctx context.Context) (bool, error) {
+	for _, want := range o.wants {
+		if served := want.Type.Resource.Resource != ""; !served || !want.IsApplication() {
+			continue
+		}
+		live, err := o.Access.Get(ctx, want.Type, want.ID)
+		if err != nil && cluster.ReasonOf(err) != cluster.Forbidden {
+			return false, err
+		}
+		if live != nil && live.GetDeletionTimestamp() == nil && o.isAdopted(live) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// isAdopted reports whether somebody else has created a live object, and no replacement deletes it first.
+func (o *owners) isAdopted(live *unstructured.Unstructured) bool {
+	switch owner := o.Access.Marks().OwnerOf(live); owner.Hash {
+	case "":
+		return true
+	case o.Owner.Hash:
+		return o.Access.Marks().IsAdopted(live) && !o.replaced
+	default:
+		return !o.options.replaces(owner.ID)
+	}
+}

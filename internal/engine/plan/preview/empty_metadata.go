@@ -1,0 +1,99 @@
+package preview
+
+import (
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// SpellAlike returns the baseline of a Helm release, with empty labels and annotations as the chart spells them.
+// Flux drops them before Helm records a manifest, and their return is no upgrade.
+func (p Preview) SpellAlike() (record.Baseline, error) {
+	base := p.Baseline
+	if !base.IsRelease() {
+		return base, nil
+	}
+	rec, prior := *base.Record, *base.Prior
+	rec.Inventory, prior.Objects, prior.Private.Intended = slices.Clone(rec.Inventory), maps.Clone(prior.Objects), maps.Clone(prior.Private.Intended)
+	p.Baseline.Record, p.Baseline.Prior = &rec, &prior
+	items := rec.Keys()
+	for _, want := range p.Desired.Rendered.Wants {
+		if item := items[want.Key]; awaitsTakeover(base, item) {
+			if err := p.spellItem(item, want); err != nil {
+				return base, err
+			}
+		}
+	}
+	return p.Baseline, nil
+}
+
+// spellItem changes the texts and digests of one object in the baseline.
+func (p Preview) spellItem(item *record.Item, want *component.Want) error {
+	prior, key := p.Baseline.Prior, want.Key
+	recorded, err := object.DecodeCanonical(item.Planned)
+	if err != nil {
+		return err
+	}
+	asRecorded, err := textWithEmptyMetadataOf(recorded, p.Planned.Objects[key])
+	if err != nil || asRecorded == p.Planned.Objects[key] {
+		return err
+	}
+	if prior.Private.Intended[key] == object.ShortDigest(asRecorded) && !p.Planned.UnknownContent[key] {
+		prior.Private.Intended[key] = p.Planned.Intended[key]
+	}
+	// With another digest, a Job that has expired would run again.
+	former, stamper := *want, p.Stamper()
+	former.Digest, err = object.DigestOf(&unstructured.Unstructured{Object: withEmptyMetadataOf(recorded, want.Object.Object)})
+	if err != nil {
+		return err
+	}
+	if item.Digest == stamper.Stamp(&former) {
+		item.Digest = stamper.Stamp(want)
+	}
+	item.Planned, err = textWithEmptyMetadataOf(want.Object.Object, item.Planned)
+	if shown := prior.Objects[key]; err == nil && shown != "" {
+		prior.Objects[key], err = textWithEmptyMetadataOf(want.Object.Object, shown)
+	}
+	return err
+}
+
+// textWithEmptyMetadataOf is [withEmptyMetadataOf] for the text of an object.
+func textWithEmptyMetadataOf(model map[string]any, text string) (string, error) {
+	content, err := object.DecodeCanonical(text)
+	if err != nil {
+		return "", err
+	}
+	return object.EncodeForState(withEmptyMetadataOf(model, content))
+}
+
+// withEmptyMetadataOf returns a copy of an object. If neither it nor the model has labels, they are missing, null
+// or empty as in the model. The same holds for annotations.
+func withEmptyMetadataOf(model, content map[string]any) map[string]any {
+	like, _ := model["metadata"].(map[string]any)
+	metadata, ok := content["metadata"].(map[string]any)
+	if !ok {
+		return content
+	}
+	content, metadata = maps.Clone(content), maps.Clone(metadata)
+	content["metadata"] = metadata
+	for _, field := range []string{"labels", "annotations"} {
+		if !hasNoEntries(metadata[field]) || !hasNoEntries(like[field]) {
+			continue
+		}
+		delete(metadata, field)
+		if empty, has := like[field]; has {
+			metadata[field] = empty
+		}
+	}
+	return content
+}
+
+func hasNoEntries(value any) bool {
+	entries, isMap := value.(map[string]any)
+	return value == nil || isMap && len(entries) == 0
+}

@@ -37,7 +37,7 @@ func (e *ObjectError) Error() string {
 		text.WriteString("\n\n" + e.Advice)
 	}
 	if len(e.Patches) > 0 {
-		text.WriteString("\n\n" + postBuild(e.Patches))
+		text.WriteString("\n\n" + PostBuild(e.Patches))
 	}
 	return text.String()
 }

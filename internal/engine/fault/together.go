@@ -69,8 +69,8 @@ func (e *ObjectError) statement() string {
 	return text
 }
 
-// postBuild returns the block with some patches. Its lines begin with a space, so that Terraform does not wrap them.
-func postBuild(patches []string) string {
+// PostBuild returns the block with some patches. Its lines begin with a space, so that Terraform does not wrap them.
+func PostBuild(patches []string) string {
 	lines := phrase.Indented("     ", strings.Split(strings.Join(patches, "\n"), "\n"))
 	return "   post_build {\n" + strings.Join(lines, "\n") + "\n   }\n\n" +
 		"A resource can have only one post_build block. If yours has one, add the patches at its end."

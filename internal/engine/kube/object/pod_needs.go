@@ -43,6 +43,11 @@ func NeededByPods(obj *unstructured.Unstructured) []ID {
 	return ids
 }
 
+// ConfigReadByPods is [ConfigReadBy] for a Pod, or for the pod template of a workload.
+func ConfigReadByPods(obj *unstructured.Unstructured) []ConfigRead {
+	return ConfigReadBy(podSpecOf(obj))
+}
+
 // SecretReferences returns the names and keys of the Secrets that a Pod or a pod template uses.
 func SecretReferences(obj *unstructured.Unstructured) (texts []string) {
 	for _, id := range NeededByPods(obj) {

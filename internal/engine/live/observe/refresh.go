@@ -101,7 +101,10 @@ func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]strin
 	unused := unusedOf(ctx, r.Access, r.Record.Inventory, live)
 	r.findings = map[string]*record.PrivateItem{}
 	for _, item := range r.Record.Inventory {
-		r.findings[item.Key] = &record.PrivateItem{Unused: unused[item.Key], HelmFields: hasHelmFields(r.Access, live[item.ID])}
+		expired := !item.Hook && item.Expires && item.Done() && isGone(live[item.ID])
+		r.findings[item.Key] = &record.PrivateItem{
+			Unused: unused[item.Key], HelmFields: hasHelmFields(r.Access, live[item.ID]), Absent: expired,
+		}
 	}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(r.Access.Options.Workers)

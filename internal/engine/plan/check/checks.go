@@ -59,6 +59,7 @@ var checks = checklist{
 	{run: addedByHand, when: withChanges | inEmptyPlans, needsObjects: notice.IsEdited},
 	{run: keptEdits, when: atPlan},
 	{run: removedFalses, when: atPlan},
+	{run: expiredJobs, when: withChanges},
 	{run: foreignKeys, when: withChanges},
 	{run: awaitedObjects, when: withChanges | inEmptyPlans},
 	{run: ofPreview(notice.KeepsRunning), when: withChanges},
@@ -124,6 +125,10 @@ func addedByHand(ctx context.Context, f *findings) []notice.Notice {
 
 func keptEdits(_ context.Context, f *findings) []notice.Notice {
 	return notice.EditsKept(f.Preview, f.Changes)
+}
+
+func expiredJobs(_ context.Context, f *findings) []notice.Notice {
+	return notice.ExpiredJobs(f.Preview, f.Changes, f.Access.Options.AnnotationPrefix)
 }
 
 func foreignKeys(_ context.Context, f *findings) []notice.Notice {

@@ -44,6 +44,7 @@ var topics = []*topic{
 	topicServer,
 	topicSource,
 	topicKept,
+	topicExpiredJobs,
 	topicAwaited,
 	topicLost,
 	topicKeepsRunning,

@@ -224,11 +224,11 @@ func (d *describer) announceChanges(repeated, copied map[string]bool) {
 // expectedChangeOf returns what is known about an object. failed means that it is a failed Job that may run again.
 func (d *describer) expectedChangeOf(want *component.Want, item *record.Item, remembered record.PrivateItem, failed bool) expectedChange {
 	key := want.Key
-	purged := item != nil && item.Purged()
+	gone := item != nil && item.Purged() || remembered.Absent
 	retries := failed && want.Policies.Update == component.UpdateRecreate
 	seen := expectedChange{
 		before: d.Shown()[key], after: d.Planned.Objects[key], kind: want.ID.Kind, mayRecreate: want.MayBeRecreated(), patch: want.IsPatch(),
-		recreates: want.Policies.Update == component.UpdateRecreate || purged,
+		recreates: want.Policies.Update == component.UpdateRecreate || gone,
 		due:       d.runsAgain(want, item) || retries,
 		ifAbsent:  want.Policies.Reconcile == component.ReconcileIfAbsent,
 		ofHelm:    awaitsTakeover(d.Baseline, item) || CompletesTakeover(want, remembered),

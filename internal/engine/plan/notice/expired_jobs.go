@@ -1,0 +1,93 @@
+package notice
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// The warning about expired Jobs ends with their patches, so it is worded as a whole.
+var topicExpiredJobs = &topic{}
+
+// ExpiredJobs names the expired Jobs of a chart that do not run, although a ConfigMap or Secret that they read changes.
+// Helm creates a missing Job at each upgrade, and some charts rely on that for their migrations.
+func ExpiredJobs(p preview.Preview, changes []*decide.Change, prefix string) []Notice {
+	if !p.Desired.Rendered.Chart || p.Baseline.IsCreate() {
+		return nil
+	}
+	var lines, patches []string
+	for _, job := range changes {
+		if !staysExpired(job, prefix) {
+			continue
+		}
+		if changed := changedConfigOf(p, job, changes); len(changed) > 0 {
+			lines = append(lines, fmt.Sprintf(" %s   reads changed data of %s", job.ID, phrase.Listed(changed)))
+			patches = append(patches, send.RepeatPatch(job, prefix))
+		}
+	}
+	if len(lines) == 0 {
+		return nil
+	}
+	return whole(topicExpiredJobs, fault.Warning{
+		Title: fmt.Sprintf("%s of component %s will not run again", phrase.Counted(len(lines), "expired Job", "expired Jobs"), p.Component),
+		Lines: slices.Concat(lines, []string{
+			" Helm recreates an expired Job at each upgrade. A component does that only if the manifest of the Job changes.",
+			" To run such a Job now and with each change of the component, add this block:", "",
+		}, strings.Split(fault.PostBuild(patches), "\n")),
+	})
+}
+
+// staysExpired reports whether an object is an expired Job that the apply leaves alone. With a reconcile policy of
+// its own, which every hook has, its author has decided when it runs.
+func staysExpired(job *decide.Change, prefix string) bool {
+	if expired := job.Recorded != nil && job.Recorded.Expires && job.Live == nil; !expired {
+		return false
+	}
+	own, _ := object.Annotation(job.Object.GetAnnotations(), prefix, "reconcile-policy")
+	return job.Action == decide.Keep && own == ""
+}
+
+// changedConfigOf returns the keys of the ConfigMaps and Secrets whose manifests change data that a Job reads.
+func changedConfigOf(p preview.Preview, job *decide.Change, changes []*decide.Change) (keys []string) {
+	reads := object.ConfigReadByPods(job.Object)
+	for _, config := range changes {
+		var recorded string
+		if config.Recorded != nil {
+			recorded = config.Recorded.Planned
+		}
+		if slices.ContainsFunc(reads, func(read object.ConfigRead) bool {
+			if config.ID != (object.ID{Kind: read.Kind, Namespace: job.ID.Namespace, Name: read.Name}) {
+				return false
+			}
+			// In a repair of drift, only the state differs. In an unchanged takeover, only the masks of the record do.
+			planned := dataRead(p.Planned.Objects[config.Key], read)
+			return !maps.Equal(planned, dataRead(recorded, read)) && !maps.Equal(planned, dataRead(p.Baseline.Shown()[config.Key], read))
+		}) {
+			keys = append(keys, config.Key)
+		}
+	}
+	return keys
+}
+
+// dataRead returns the entries that pods read in the planned text of a ConfigMap or Secret.
+func dataRead(text string, read object.ConfigRead) map[string]string {
+	content, _ := object.DecodeCanonical(text) // An object that was never applied has no text.
+	found := map[string]string{}
+	for _, field := range []string{"data", "binaryData"} {
+		entries, _ := content[field].(map[string]any)
+		for key, value := range entries {
+			if len(read.Keys) == 0 || slices.Contains(read.Keys, key) {
+				found[key] = object.LeafText(value)
+			}
+		}
+	}
+	return found
+}

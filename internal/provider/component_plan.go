@@ -43,7 +43,8 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	if r.data.destroying {
 		return resp
 	}
-	defer r.estimator(ctx, plan).BeginPlan()()
+	e := r.estimator(ctx, plan)
+	defer e.BeginPlan()()
 	prior, options := r.priorOf(ctx, req, plan, diags)
 	if diags.HasError() {
 		return resp
@@ -53,6 +54,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	if diags.HasError() {
 		return resp
 	}
+	addWarnings(diags, e.FluxWarnings(ctx, component, prior))
 	if req.state == nil && !plan.ID.IsUnknown() {
 		writePrivate(ctx, req.private, plannedKey, plan.identity(), diags)
 	}

@@ -220,6 +220,7 @@ func (k Checker) examine(ctx context.Context, req Request) (f *findings, err err
 			absent: f.absent, wants: p.Desired.Rendered.Wants, missingNamespaces: c.MissingNamespaces, restarts: p.Planned.Restarts,
 		},
 	}.checkAll(ctx, f.Changes, unserved, p.Desired.UsesUnknown, req.Done)
-	f.notices, f.problems = slices.Concat(restarting, notices, undecided), slices.Concat(problems, releaseProblems(c, f.Changes), outOfOrder)
+	f.notices = slices.Concat(restarting, notices, undecided)
+	f.problems = slices.Concat(problems, releaseProblems(ctx, s.ProviderCluster(), c, f.Changes), outOfOrder)
 	return f, err
 }

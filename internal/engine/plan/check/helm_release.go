@@ -69,29 +69,37 @@ func RefuseSecondCopy(c component.Component, rec *record.Record) error {
 }
 
 // releaseProblems returns one error for each installed Helm release that has objects of the plan.
-func releaseProblems(c component.Component, changes []*decide.Change) []error {
+func releaseProblems(ctx context.Context, in *cluster.Cluster, c component.Component, changes []*decide.Change) []error {
 	objects, byTerraform := map[string][]string{}, map[string]bool{}
+	labels := map[string]map[string]string{}
 	for _, change := range changes {
 		if change.HelmRelease != "" {
 			objects[change.HelmRelease] = append(objects[change.HelmRelease], change.ID.String())
 			byTerraform[change.HelmRelease] = byTerraform[change.HelmRelease] || release.ByTerraform(change.Live)
+			if has := change.Live.GetLabels(); has[release.FluxNameLabel] != "" {
+				labels[change.HelmRelease] = has
+			}
 		}
 	}
 	var problems []error
 	for _, of := range slices.Sorted(maps.Keys(objects)) {
 		slices.Sort(objects[of])
-		problems = append(problems, releaseProblem(c, of, objects[of], byTerraform[of]))
+		problems = append(problems, releaseProblem(c, of, objects[of], byTerraform[of], release.ActiveHelmRelease(ctx, in, labels[of])))
 	}
 	return problems
 }
 
 // releaseProblem says how to take over a release. For a release of Terraform, it advises neither a plain
 // import nor an adoption: both leave the helm_release in the state, and its destroy deletes the objects.
-func releaseProblem(c component.Component, of string, objects []string, byTerraform bool) error {
+// The same holds for an active HelmRelease of Flux, which ofFlux names.
+func releaseProblem(c component.Component, of string, objects []string, byTerraform bool, ofFlux string) error {
 	const title = "Objects belong to a Helm release"
 	namespace, name, _ := strings.Cut(of, "/")
 	id := component.Identity{Cluster: c.Cluster, Namespace: namespace, Name: name}
 	problem := fmt.Sprintf("Component %s contains objects of the installed Helm release %s: %s.", c, of, phrase.Listed(objects))
+	if ofFlux != "" {
+		return fault.ComponentErrorf(title, "%s %s", problem, fault.FluxAdvice(ofFlux))
+	}
 	advice := "To take over the release,"
 	if id != c.Identity() {
 		advice += " give the component the same namespace and name, and"

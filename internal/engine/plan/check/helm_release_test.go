@@ -18,7 +18,7 @@ func TestAdviceForAnInstalledRelease(t *testing.T) {
 		live := &unstructured.Unstructured{}
 		live.SetManagedFields([]metav1.ManagedFieldsEntry{{Manager: "kube-controller-manager"}, {Manager: manager}})
 		changes := []*decide.Change{{Want: &component.Want{}, Live: live, HelmRelease: "shop/web"}}
-		said := errors.Join(releaseProblems(component.Component{Namespace: "shop", Name: "web"}, changes)...).Error()
+		said := errors.Join(releaseProblems(t.Context(), nil, component.Component{Namespace: "shop", Name: "web"}, changes)...).Error()
 		imports, adopts := strings.Contains(said, "terraform import component.NAME helm:shop/web"), strings.Contains(said, "adoption_policy")
 		if !strings.Contains(said, "moved block") || imports != safe || adopts != safe {
 			t.Errorf("%s: %s", manager, said)

@@ -27,6 +27,8 @@ type formerTool struct {
 const (
 	fluxFinalizer     = "finalizers.fluxcd.io"
 	argoFinalizer     = "resources-finalizer.argocd.argoproj.io"
+	hookFinalizer     = "pre-delete-finalizer.argocd.argoproj.io"
+	skipReconcile     = "argocd.argoproj.io/skip-reconcile"
 	operatorFinalizer = "component-operator.cs.sap.com/finalizer"
 )
 
@@ -43,7 +45,10 @@ var (
 	}
 	argoController = formerTool{
 		"Application", "argocd-controller", "annotations: {" + argoTracking + ": 'shop:/Kind:NAMESPACE/name'}",
-		func(own *unstructured.Unstructured) bool { return slices.Contains(own.GetFinalizers(), argoFinalizer) },
+		func(own *unstructured.Unstructured) bool {
+			// The delete hook of the shop destroys it, too.
+			return slices.Contains(own.GetFinalizers(), argoFinalizer) || slices.Contains(own.GetFinalizers(), hookFinalizer)
+		},
 	}
 	componentOperator = formerTool{
 		"Component", "component-operator.cs.sap.com",
@@ -123,6 +128,29 @@ func (h handover) generate(finalizers, applicationSet string) {
 	h.sync(finalizers, "")
 }
 
+// reconcileHooks plays Argo CD for a chart with a delete hook, whose finalizer it restores.
+func (h handover) reconcileHooks() {
+	h.Helper()
+	if h.mustLive(h.ownID()).GetAnnotations()[skipReconcile] != "true" {
+		h.editAs(h.manager, h.ownID(), `{"metadata": {"finalizers": ["`+hookFinalizer+`"]}}`)
+	}
+}
+
+// stopReconciling sends the guide's patch for delete hooks that cannot be removed.
+func (h handover) stopReconciling() {
+	h.Helper()
+	h.edit(h.ownID(), h.asJSON(fmt.Sprintf("metadata: {annotations: {%s}, %s}",
+		h.advised(h.guide, "annotate the Application with `(.*?)`"), h.advised(h.guide, "set the annotation and `(.*?)` in one patch"))))
+}
+
+// regenerate plays an ApplicationSet, which removes the annotations that its field does not preserve.
+func (h handover) regenerate(listedIn string) {
+	h.Helper()
+	if listedIn != "spec.preservedFields.annotations" {
+		h.edit(h.ownID(), `{"metadata": {"annotations": null}}`)
+	}
+}
+
 // takeInventory plays a run of component-operator. An annotation overrides the policy of the Component.
 func (h handover) takeInventory() {
 	h.Helper()
@@ -170,7 +198,28 @@ func departures() map[string]departure {
 	orphan := func(h handover) {
 		h.edit(h.ownID(), h.asJSON("spec: {"+h.advised(h.guide, "1\\. Set `spec\\.(.*?)` on the `Component`")+"}"))
 	}
+	withHook := func(h handover) { h.sync(hookFinalizer, "") }
+	deleteLater := func(h handover) {
+		h.reconcileHooks()
+		h.deleteOwn()
+	}
 	return map[string]departure{
+		"a packaged delete hook": {argoController, withHook, func(h handover) {
+			h.stopReconciling()
+			deleteLater(h)
+		}, func(h handover) {
+			h.sync("", "")
+			deleteLater(h)
+		}},
+		"a packaged delete hook of an ApplicationSet": {argoController, withHook, func(h handover) {
+			h.stopReconciling()
+			h.regenerate(h.advised(h.guide, "also list the annotation in `(.*?)`"))
+			deleteLater(h)
+		}, func(h handover) {
+			h.stopReconciling()
+			h.regenerate("")
+			deleteLater(h)
+		}},
 		"a Kustomization": {kustomizeController, kustomization, func(h handover) {
 			commands := h.advised(h.guide, "(?s)For a Flux Kustomization.*?```sh\n(.*?)\n```")
 			h.runAdvised(h.place(" " + strings.NewReplacer(
@@ -279,4 +328,30 @@ func TestAHelmReleaseThatIsNotSuspendedTakesItsReleaseAlong(t *testing.T) {
 	h.sync(fluxFinalizer, "")
 	h.deleteOwn()
 	h.compare(0, len(h.identities()))
+}
+
+func TestTheGuidesAnnotationKeepsTheNamespaceOfAParent(t *testing.T) {
+	t.Parallel()
+	// Each function says whether the parent deletes an object that leaves git, or when the parent itself is deleted.
+	for tool, deletes := range map[string]func(annotations map[string]string) bool{
+		"Flux": func(annotations map[string]string) bool {
+			return annotations["kustomize.toolkit.fluxcd.io/prune"] != "disabled"
+		},
+		"Argo CD": func(annotations map[string]string) bool {
+			options := strings.Split(annotations["argocd.argoproj.io/sync-options"], ",")
+			return !slices.Contains(options, "Prune=false") || !slices.Contains(options, "Delete=false")
+		},
+	} {
+		t.Run(tool, func(t *testing.T) {
+			t.Parallel()
+			const namespace = "Namespace/NAMESPACE"
+			s := newRig(t).story("shop", settings)
+			guide, err := os.ReadFile("../../templates/guides/moving-to-component.md.tmpl")
+			s.must(err)
+			s.compare(true, deletes(s.mustLive(namespace).GetAnnotations()))
+			s.editAs("parent", namespace, s.asJSON("metadata:\n  annotations:\n    "+s.advised(string(guide), `\| `+tool+" \\| `(.*?)`")))
+			s.mustApply()
+			s.compare(false, deletes(s.mustLive(namespace).GetAnnotations()))
+		})
+	}
 }

@@ -213,13 +213,14 @@ func (k Checker) examine(ctx context.Context, req Request) (f *findings, err err
 		access: s, planned: p.Planned, unreadable: f.unreadable, live: f.live,
 		owners: &owners{
 			Checker: k, Circumstances: Circumstances{Baseline: p.Baseline, Stopped: c.Stopped, NothingToDo: req.NothingToDo},
-			component: c, options: req.Options, replaced: req.Replaced,
+			component: c, options: req.Options, replaced: req.Replaced, wants: f.wants,
 		},
 		dryRunner: dryRunner{
 			access: s, peers: k.Peers, passed: k.DryRuns, base: p.Baseline,
 			absent: f.absent, wants: p.Desired.Rendered.Wants, missingNamespaces: c.MissingNamespaces, restarts: p.Planned.Restarts,
 		},
 	}.checkAll(ctx, f.Changes, unserved, p.Desired.UsesUnknown, req.Done)
-	f.notices, f.problems = slices.Concat(restarting, notices, undecided), slices.Concat(problems, releaseProblems(c, f.Changes), outOfOrder)
+	f.notices = slices.Concat(restarting, notices, undecided)
+	f.problems = slices.Concat(problems, releaseProblems(ctx, s.ProviderCluster(), c, f.Changes), outOfOrder)
 	return f, err
 }

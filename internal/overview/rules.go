@@ -123,6 +123,10 @@ func powerOf(p permission, resources []string) (power int) {
 	among := func(some []string, others ...string) bool {
 		return slices.ContainsFunc(some, func(one string) bool { return slices.Contains(others, one) })
 	}
+	if !slices.ContainsFunc(resources, func(resource string) bool { return !isHousekeeping(p.group, resource) }) {
+		return 0
+	}
+	power = 1
 	if among(verbs, "create", "update", "patch", "delete", "deletecollection", "*") {
 		power += 2
 	}
@@ -134,4 +138,9 @@ func powerOf(p permission, resources []string) (power int) {
 		power += 4
 	}
 	return power
+}
+
+// isHousekeeping reports whether nearly every operator writes a resource, to report its work or to elect a leader.
+func isHousekeeping(group, resource string) bool {
+	return slices.Contains([]string{"/events", "events.k8s.io/events", "coordination.k8s.io/leases"}, group+"/"+resource)
 }

@@ -46,3 +46,17 @@ func TestANarrowerRoleListsWhatItKeeps(t *testing.T) {
 		t.Error(diff)
 	}
 }
+
+func TestEventsAndLeasesComeLast(t *testing.T) {
+	c := complete(t, update(role, "{}", `{rules: [
+  {apiGroups: ['', events.k8s.io], resources: [events], verbs: [create]}, {apiGroups: [coordination.k8s.io], resources: [leases], verbs: ['*']},
+  {apiGroups: [shop.example], resources: [leases], verbs: [get]}, {apiGroups: [''], resources: [pods], verbs: [delete]}]}`), diff.Privacy{})
+	var got []string
+	for _, line := range c.Permissions(role).Lines() {
+		got = append(got, line.Text)
+	}
+	want := []string{"pods: delete", "leases in shop.example: get", "events: create", "leases in coordination.k8s.io: *", "events in events.k8s.io: create"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}

@@ -44,7 +44,7 @@ func (c Change) Concerns() []Concern {
 	}
 	data := slices.DeleteFunc(slices.Clone(c.Deleted), func(key string) bool { return !holdsData(key) })
 	add(RiskData, "deletes the data of ", c.names(data))
-	add(RiskDeletion, "deletes ", c.names(slices.DeleteFunc(slices.Clone(c.Deleted), holdsData)))
+	add(RiskDeletion, "deletes ", c.names(slices.DeleteFunc(slices.Concat(c.deletedByClass()...), holdsData)))
 	add(RiskDeletion, "recreates ", c.names(c.recreated(Recreated)))
 	add(RiskDeletion, "may recreate ", c.names(c.recreated(UpdatedOrRecreated)))
 	if versions := all.types.unserved.keys; len(versions) > 0 {

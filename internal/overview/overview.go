@@ -12,7 +12,7 @@ import (
 func Of(c Change, order Order) []string {
 	all := partsOf(c)
 	lines := slices.Concat(
-		listed("Deleted", c.names(c.Deleted)),
+		c.deletedLines(),
 		c.staying(),
 		listed("Adopted", c.names(all.adopted)),
 		c.namespaceLines(),

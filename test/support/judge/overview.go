@@ -34,7 +34,8 @@ func readOverview(lines []string) *overview {
 	}
 	for _, section := range o.sections {
 		if found := deletedLine.FindStringSubmatch(section[0]); found != nil {
-			o.deleted, o.countsDeleted = readNames(found[1]), countedRest.MatchString(found[1])
+			o.deleted = append(o.deleted, readNames(found[1])...)
+			o.countsDeleted = o.countsDeleted || countedRest.MatchString(found[1])
 		} else if hooksSection.MatchString(section[0]) {
 			for _, found := range hooksOfEvent.FindAllStringSubmatch(strings.Join(section, "\n"), -1) {
 				o.hooks = append(o.hooks, readNames(found[1])...)

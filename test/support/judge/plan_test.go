@@ -83,7 +83,8 @@ func TestReadOverview(t *testing.T) {
 	got := readOverview(strings.Split(` Text.
 
    Overview: 9 to delete
-   Deleted: ConfigMap a, other/b, CRD c.example.com and 6 more
+   Deleted: ConfigMap a, other/b and 6 more
+   Deleted: CRD c.example.com
    Hooks: pre-upgrade: Job d, with 1 other object; post-upgrade: Pod e
  Deleted: Secret f`, "\n"))
 	want := [][]ID{

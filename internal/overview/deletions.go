@@ -1,0 +1,52 @@
+package overview
+
+import (
+	"slices"
+	"strings"
+)
+
+// The classes of deleted objects, by how much a reviewer needs to see them.
+const (
+	deletesData = iota
+	deletesWorkload
+	deletesOther
+	// deletesAccessory is for what usually leaves together with a workload.
+	deletesAccessory
+	classesOfDeletions
+)
+
+func classOfDeletion(key string) int {
+	switch group, kind := idOf(key).group, groupKindOf(key); {
+	case holdsData(key), kind == "StatefulSet.apps":
+		return deletesData
+	case group == "apps", group == "batch", kind == "Pod":
+		return deletesWorkload
+	case group == rbacGroup, kind == "ConfigMap", kind == "ServiceAccount":
+		return deletesAccessory
+	}
+	return deletesOther
+}
+
+// deletedByClass returns the keys of the deleted objects of each class, the worst first.
+func (c Change) deletedByClass() [][]string {
+	classes := make([][]string, classesOfDeletions)
+	for _, key := range c.Deleted {
+		class := classOfDeletion(key)
+		classes[class] = append(classes[class], key)
+	}
+	return classes
+}
+
+// deletedLines names the deleted objects. If they do not fit on one line, each class gets its own. So neither
+// ten PVCs nor ten ConfigMaps hide a Deployment.
+func (c Change) deletedLines() (lines []string) {
+	const title = "Deleted"
+	classes := c.deletedByClass()
+	if all := c.names(slices.Concat(classes...)); len(title+": "+strings.Join(all, ", ")) <= width {
+		return listed(title, all)
+	}
+	for _, keys := range classes {
+		lines = append(lines, listed(title, c.names(keys))...)
+	}
+	return lines
+}

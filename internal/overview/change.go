@@ -56,6 +56,11 @@ func (c Change) Keys() []string {
 	return slices.Compact(keys)
 }
 
+// Postponed returns the sorted keys of the objects that leave the component now, but stay while pods may read them.
+func (c Change) Postponed() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(c.Entries)), func(key string) bool { return ParseEntry(c.Entries[key]).Verb != KeptForPods })
+}
+
 // states is one object before and after the apply, with its secrets covered. A side is nil if the object
 // does not exist.
 type states struct {

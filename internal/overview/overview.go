@@ -14,6 +14,7 @@ func Of(c Change, order Order) []string {
 	lines := slices.Concat(
 		c.deletedLines(),
 		c.staying(),
+		listed("Deleted by a later apply", c.names(c.Postponed())),
 		listed("Adopted", c.names(all.adopted)),
 		c.namespaceLines(),
 	)

@@ -27,8 +27,9 @@ func (p Preview) Overview() (text string, known bool) {
 		// Settings decide which objects stay, and what happens to pods.
 		c.Deleted, c.Staying, c.Entries = nil, nil, nil
 	}
-	knowsNothing := !sure && len(c.Keys())+len(c.Hooks) == 0
-	if p.Planned.counts == (counts{}) || knowsNothing {
+	knowsNothing := !sure && len(c.Keys())+len(c.Hooks)+len(c.Postponed()) == 0
+	changesNothing := p.Planned.counts == (counts{}) && len(c.Postponed()) == 0
+	if changesNothing || knowsNothing {
 		return "", sure
 	}
 	return display.Text(overview.Of(c, order)), sure && p.Planned.KnowsAdoptions()

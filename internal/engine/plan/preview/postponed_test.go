@@ -62,3 +62,15 @@ func TestConfigurationOfRunningPods(t *testing.T) {
 		})
 	}
 }
+
+func TestTheOverviewNamesAPostponedDeletionOnce(t *testing.T) {
+	const key, kept = "ConfigMap/default/old", "kept for running pods (2)"
+	for was, want := range map[string]string{"created (1)": "Overview: nothing to change\nDeleted by a later apply: ConfigMap old\n", kept: ""} {
+		p := firstPlan(&component.Want{Key: "A/a"}, "{}")
+		p.Baseline.Prior = &record.Prior{State: record.State{Objects: p.Planned.Objects, Changes: map[string]string{key: was}}}
+		p.Planned.Changes, p.Planned.counts = map[string]string{key: kept}, counts{}
+		if got, known := p.Overview(); got != want || !known {
+			t.Errorf("after %q: got %q, known %v", was, got, known)
+		}
+	}
+}

@@ -89,7 +89,8 @@ func TestAccGeneratedValues(t *testing.T) {
 	s.expectPods(pods)
 
 	s.chart(`values = { level = "debug" }`, `regenerate = { "Secret/*/login" = "today" }`)
-	s.expectSays(s.plan(), "1 generated value of component NAMESPACE/web will be replaced", "templates/login.yaml")
+	s.expectSays(s.plan(), "1 generated value of component NAMESPACE/web will be replaced", "templates/login.yaml",
+		"Restarts: Deployment web, possibly its pods: annotations.checksum/login")
 	s.apply()
 	after := s.generated()
 	if cmp.Equal(values["login"], after["login"]) || !cmp.Equal(values["token"], after["token"]) || !cmp.Equal(values["tls"], after["tls"]) {

@@ -23,12 +23,14 @@ func (p Preview) BriefDetails() (text string, known bool) {
 }
 
 func (p Preview) details(manifests bool, describe func(overview.Change) string) (text string, known bool) {
-	c := p.Change()
-	c.LongTexts = p.changedLongTexts()
-	c.Withheld = p.passwordsInLongTexts()
+	shown := p.withKnownFields()
+	c := p.coverGenerated(shown.Change())
+	c.LongTexts = shown.changedLongTexts()
+	c.Withheld = shown.passwordsInLongTexts()
 	text = describe(c)
 	if hidden := p.unknownToReport(); hidden.Own != nil || hidden.Released != nil {
-		text += display.Text(c.SecretLines(hidden.Finds))
+		// A saved plan lacks the objects with generated values, so the report could not find their fields.
+		text += display.Text(p.Change().SecretLines(hidden.Finds))
 	}
 	updates := !p.Baseline.IsCreate()
 	// Settings decide which objects stay.

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
@@ -16,7 +15,7 @@ func (p Preview) Overview() (text string, known bool) {
 	if p.Component.Suspend {
 		return "", true
 	}
-	c := p.withoutGenerated(p.Change())
+	c := p.withoutGenerated(p.withKnownFields().Change())
 	order := p.orderOf(c)
 	sure := !p.OpenSettings && !p.dependsOnVariables(c)
 	if sure {
@@ -50,20 +49,14 @@ func (p Preview) dependsOnVariables(c overview.Change) bool {
 // withoutGenerated treats new objects as known, except for their fields with generated values. Otherwise, the
 // checksum of a password would keep the image of a workload out of the first overview.
 func (p Preview) withoutGenerated(c overview.Change) overview.Change {
-	generated, unresolved, others := map[string][]string{}, p.Desired.Unresolved(), c.Privacy
+	unresolved := p.Desired.Unresolved()
 	c.Unknown = maps.Clone(c.Unknown)
 	for _, want := range p.Desired.Rendered.Wants {
 		if key := want.Key; c.Unknown[key] && c.Before[key] == "" && len(want.UnstableFields) > 0 && !slices.Contains(unresolved, key) {
-			generated[key] = want.UnstableFields
 			delete(c.Unknown, key)
 		}
 	}
-	c.Privacy = func(key string) diff.Privacy {
-		privacy := others(key)
-		privacy.Pointers = slices.Concat(privacy.Pointers, generated[key])
-		return privacy
-	}
-	return c
+	return p.coverGenerated(c)
 }
 
 // anyOf reports whether a set has a member.

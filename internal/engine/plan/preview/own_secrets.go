@@ -29,7 +29,7 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 		own.Texts.AddChoices(redact.InSecret(data, names))
 	}
 	if prior := p.Baseline.Prior; prior != nil {
-		own.Texts.AddChoices(p.formerSecrets())
+		own.Texts.AddChoices(p.withKnownFields().formerSecrets())
 		for key, pointers := range prior.Private.SecretFields {
 			content, _ := object.DecodeCanonical(prior.Objects[key])
 			for _, pointer := range pointers {

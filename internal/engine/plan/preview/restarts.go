@@ -31,7 +31,7 @@ func (o expectedChange) restart() (overview.Restart, string) {
 	for _, change := range fields.Compare(o.before, o.after, diff.Privacy{}, diff.Whole) {
 		switch name := change.Path.String(); {
 		case !strings.HasPrefix(name, podTemplate), slices.Contains(rewritten, fields.Short(name)):
-		case mayBeDefault(name, change):
+		case mayBeDefault(name, change), mayRepeat(change):
 			restart = max(restart, overview.RestartPossible)
 		default:
 			restart = overview.RestartSure
@@ -65,6 +65,9 @@ func mayBeDefault(name string, change diff.Change) bool {
 	isPlainField := !strings.HasPrefix(name, podTemplate+"metadata.") && !strings.HasSuffix(name, "]")
 	return isAbsent(value) || isPlainField
 }
+
+// mayRepeat reports whether a field gets a generated value that can be the former one, as a date can.
+func mayRepeat(change diff.Change) bool { return change.Before != nil && change.After == generatedMask }
 
 // RestartedPods says which pods a controller replaces when a live object becomes the predicted one, such as
 // "3 pods". It is empty if there are none.

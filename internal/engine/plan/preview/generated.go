@@ -1,0 +1,95 @@
+package preview
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+)
+
+// generatedMask replaces the value that an apply generates for a field of an existing object.
+const generatedMask = "(sensitive, generated at apply)"
+
+// withKnownFields returns the preview for the texts of a plan. In it, existing objects are known, and have a mask in
+// each field with a new generated value. Otherwise, the checksum of a new password would hide the image of an upgrade.
+//
+// Terraform's second plan generates other values, so the entries of these objects come from the masks, too.
+func (p Preview) withKnownFields() Preview {
+	masked := p.maskedUpdates()
+	if len(masked) == 0 {
+		return p
+	}
+	changes := map[string]string{}
+	maps.Copy(changes, p.Planned.Changes)
+	p.Planned.Changes, p.Planned.Objects, p.Planned.UnknownContent = changes, maps.Clone(p.Planned.Objects), maps.Clone(p.Planned.UnknownContent)
+	d := describer{Component: p.Component, Baseline: p.Baseline, Rendered: p.Desired.Rendered, Planned: p.Planned, stamper: p.Stamper()}
+	recorded, remembered := d.recordedItems(), p.Baseline.Prior.Private.Items()
+	for want, text := range masked {
+		key := want.Key
+		p.Planned.Objects[key] = text
+		delete(p.Planned.UnknownContent, key)
+		changes[key] = d.expectedChangeOf(want, recorded[key], remembered[key], false).entry(p.Planned.Apply).String()
+	}
+	return p
+}
+
+// maskedUpdates returns the texts of the existing objects of which only some generated fields are unknown.
+func (p Preview) maskedUpdates() map[*component.Want]string {
+	if p.Baseline.Prior == nil {
+		return nil
+	}
+	masked, unresolved := map[*component.Want]string{}, p.Desired.Unresolved()
+	for _, want := range p.Desired.Rendered.Wants {
+		key := want.Key
+		onlyGenerated := p.Planned.UnknownContent[key] && want.Unstable == component.UnstableContent && !slices.Contains(unresolved, key)
+		if before := p.Baseline.Prior.Objects[key]; onlyGenerated && before != "" {
+			if text, ok := maskGenerated(p.Planned.Objects[key], want); ok && text != before {
+				masked[want] = text
+			}
+		}
+	}
+	return masked
+}
+
+// maskGenerated replaces single values of a shown object. ok is false if more than these is unknown, such as the
+// keys of a map or the length of a list.
+func maskGenerated(shown string, want *component.Want) (text string, ok bool) {
+	content, err := object.DecodeCanonical(shown)
+	if err != nil || len(want.UnstableFields) == 0 {
+		return "", false
+	}
+	for _, pointer := range want.UnstableFields {
+		switch rendered, _ := jsonvalue.ValueAt(want.Object.Object, pointer); rendered.(type) {
+		case map[string]any, []any:
+			return "", false
+		}
+		value, isShown := jsonvalue.ValueAt(content, pointer)
+		if !isShown {
+			return "", false // It is a part of a masked or folded value.
+		}
+		if value != fields.IgnoredMask {
+			jsonvalue.SetValueAt(content, pointer, generatedMask)
+		}
+	}
+	text, err = object.EncodeForState(content)
+	return text, err == nil
+}
+
+// coverGenerated hides both sides of each generated field. The former value may be a password that Helm has generated.
+func (p Preview) coverGenerated(c overview.Change) overview.Change {
+	generated, others := map[string][]string{}, c.Privacy
+	for _, want := range p.Desired.Rendered.Wants {
+		generated[want.Key] = want.UnstableFields
+	}
+	c.Privacy = func(key string) diff.Privacy {
+		privacy := others(key)
+		privacy.Pointers = slices.Concat(privacy.Pointers, generated[key])
+		return privacy
+	}
+	return c
+}

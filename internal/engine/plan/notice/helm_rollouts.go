@@ -22,7 +22,7 @@ func rollouts(s *session.Access, p preview.Preview, changes []*decide.Change, fo
 	sure := changedTemplates(p)
 	for _, n := range found {
 		switch n.topic {
-		case topicRestarts, topicRestartConfirmed:
+		case topicRestarts, topicRestartUnannounced:
 			sure.Insert(n.object)
 		case topicNoRestart:
 			sure.Delete(n.object)

@@ -16,8 +16,8 @@ var (
 		title:   willRestart,
 		closing: " The pods read Secrets that have changed. The plan cannot show the changed values, because the component has no record.",
 	}
-	topicRestartConfirmed = &topic{title: willRestart}
-	topicNoRestart        = &topic{
+	topicRestartUnannounced = &topic{title: willRestart}
+	topicNoRestart          = &topic{
 		title:   "{n} {object|objects} of component {component} will not restart {its|their} pods",
 		closing: " The API server stores the same pod template as before, so no pod is replaced.",
 	}
@@ -27,14 +27,15 @@ var (
 func Restarts(id object.ID) []Notice { return []Notice{noticeOfPods(topicRestarts, id, "")} }
 
 // Restart says whether a change restarts pods, unless the attribute "changes" says that already.
+// It does not confirm a possible restart: a warning about one of nine workloads would read like the total.
 // predicted is the answer of the dry run, or nil if there is none.
 func Restart(change *decide.Change, announced overview.Restart, predicted *unstructured.Unstructured) []Notice {
 	if predicted == nil || object.HasNoReplicas(change.Live.Object) {
 		return nil
 	}
 	switch pods := preview.RestartedPods(change.Live.Object, predicted.Object); {
-	case pods != "" && announced != overview.RestartSure:
-		return []Notice{noticeOfPods(topicRestartConfirmed, change.ID, "   restarts "+pods)}
+	case pods != "" && announced == overview.RestartNone:
+		return []Notice{noticeOfPods(topicRestartUnannounced, change.ID, "   restarts "+pods)}
 	case pods == "" && announced != overview.RestartNone:
 		return []Notice{noticeOfPods(topicNoRestart, change.ID, "")}
 	}

@@ -31,7 +31,7 @@ var topics = []*topic{
 	topicClaimsStay,
 	topicWriteOnly,
 	topicRestarts,
-	topicRestartConfirmed,
+	topicRestartUnannounced,
 	topicNoRestart,
 	topicPodsWontStart,
 	topicAlreadyFailed,

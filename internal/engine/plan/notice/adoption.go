@@ -12,6 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
@@ -88,10 +89,20 @@ func Adoption(
 		remark += notComparable
 		fields, asked := unlike(ctx, s, change, live)
 		lines = display.ViewOf(s.Marks(), change).FieldDifferences(fields, live, asked)
+	case len(lines) == 0 && isUnrecordedCRD(s, rec, change):
+		return nil
 	case len(lines) == 0:
 		remark += noDifference
 	}
 	return []Notice{noticeAbout(topicAdopted, change.ID.String(), remark, lines...)}
+}
+
+// isUnrecordedCRD reports whether a takeover adopts an object of crds/ that nobody owns. Helm installs those of
+// subcharts, but neither marks nor records them.
+func isUnrecordedCRD(s *session.Access, rec *record.Record, change *decide.Change) bool {
+	live := change.Live
+	hasOwner := s.Marks().OwnerOf(live).Hash != "" || release.Of(live.GetAnnotations()) != "" || trackingApplication(live) != ""
+	return record.TakingOver(rec) && change.Origin.Folder == object.ChartCRDs && !hasOwner
 }
 
 // describeOwner says who owns a live object that will be adopted, who has set its fields, and

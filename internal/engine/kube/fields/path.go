@@ -39,7 +39,14 @@ func itemAt(content any, element fieldpath.PathElement) (any, bool) {
 	return nil, false
 }
 
+// indexOf prefers an item that has all parts of a key. Otherwise, a port without a protocol would be taken for the
+// UDP port with the same number.
 func indexOf(list []any, element fieldpath.PathElement) int {
+	if element.Key != nil {
+		if i := slices.IndexFunc(list, func(item any) bool { return hasWholeKey(item, *element.Key) }); i >= 0 {
+			return i
+		}
+	}
 	for i, item := range list {
 		if element.Index != nil && *element.Index == i || isItem(item, element) {
 			return i
@@ -113,4 +120,9 @@ func hasKey(item any, key value.FieldList) bool {
 		}
 	}
 	return true
+}
+
+func hasWholeKey(item any, key value.FieldList) bool {
+	fields, _ := item.(map[string]any)
+	return hasKey(item, key) && !slices.ContainsFunc(key, func(part value.Field) bool { return fields[part.Name] == nil })
 }

@@ -29,3 +29,15 @@ func TestPutAndRemove(t *testing.T) {
 		}
 	}
 }
+
+func TestAPortWithoutAProtocolIsNotItsUDPTwin(t *testing.T) {
+	const tcp, udp = "{port: 53, name: TCP}", "{port: 53, protocol: UDP, name: UDP}"
+	for _, ports := range []string{tcp + ", " + udp, udp + ", " + tcp} {
+		for _, protocol := range []string{"TCP", "UDP"} {
+			path := fieldpath.MakePathOrDie("ports", fieldpath.KeyByFields("port", 53, "protocol", protocol), "name")
+			if got, _ := At(parsed(t, "{ports: ["+ports+"]}"), path); got != protocol {
+				t.Errorf("%s of %s is %v", path, ports, got)
+			}
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
+	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -21,16 +22,21 @@ type unusedValues struct {
 }
 
 // namedValues returns the keys without effect that earlier applies have named.
-func namedValues(ctx context.Context, req planRequest, diags *diag.Diagnostics) (keys []string) {
+func namedValues(ctx context.Context, req planRequest, diags *diag.Diagnostics) (named plan.NamedValues) {
 	if req.state != nil {
-		readPrivate(ctx, req.private, unusedValuesKey, &keys, diags)
+		readPrivate(ctx, req.private, unusedValuesKey, &named.Keys, diags)
 	}
-	return keys
+	if len(named.Keys) > 0 {
+		// Only the configuration can have mistakes that the user should hear of.
+		applied, _ := req.state.component(ctx, types.DynamicNull(), &diag.Diagnostics{})
+		named.Applied = applied.Content
+	}
+	return named
 }
 
 // warnOfUnusedValues returns a warning about the values without effect that are not named yet. state is nil for a create.
 func (c *providerData) warnOfUnusedValues(
-	ctx context.Context, planned *plan.Plan, named []string, m componentModel, state *componentModel,
+	ctx context.Context, planned *plan.Plan, named plan.NamedValues, m componentModel, state *componentModel,
 ) []fault.Warning {
 	// A new key without effect changes no object, so only the attributes show it.
 	configured := state == nil || !m.Values.Equal(state.Values) || !m.Set.Equal(state.Set) || !m.SetList.Equal(state.SetList) ||

@@ -38,6 +38,10 @@ func TestAccComponentUnusedValues(t *testing.T) {
 	again := warnings(s.plan())
 	s.expectSays(again, "1 value of component NAMESPACE/web has no effect", "sise")
 	s.expectOmits(again, "color", "did you mean")
+
+	// An edit of the misspelt key is meant to have an effect.
+	s.chart(`values = { size = 3, color = "blue" }`, secret)
+	s.expectSays(warnings(s.plan()), "color   did you mean colour?")
 	s.chart(`values = { size = 3, color = "a-value" }`, secret)
 
 	// The next version of the chart moves a key.

@@ -3,6 +3,7 @@ package plan
 import (
 	"context"
 	"maps"
+	"reflect"
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -12,17 +13,24 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
+// NamedValues are the values without effect that earlier applies have named.
+type NamedValues struct {
+	Keys []string
+	// Applied is the configuration of the last apply, which has their values.
+	Applied component.Content
+}
+
 // UnusedValues returns a warning about keys of the values that have no effect. It only looks
 // for them if the values or the source change. configured says that the configuration changes one of them.
 //
 // It leaves out the keys that an earlier apply has named, and returns those that count as named after this one.
-func (pl Planner) UnusedValues(ctx context.Context, p *Plan, configured bool, named []string) ([]fault.Warning, []string) {
+func (pl Planner) UnusedValues(ctx context.Context, p *Plan, configured bool, named NamedValues) ([]fault.Warning, []string) {
 	v := p.Preview
 	if pl.Access.Options.SkipChecks.Has(component.CheckUnusedValues) {
-		return nil, named
+		return nil, named.Keys
 	}
 	if !configured && !p.readsOtherInputs() {
-		return nil, named
+		return nil, named.Keys
 	}
 	// The keys of secret inputs are secret, too. So are parts of a value that Helm has taken for keys.
 	public := v.Inputs.PublicValues(pl.Access.Secrets)
@@ -32,7 +40,7 @@ func (pl Planner) UnusedValues(ctx context.Context, p *Plan, configured bool, na
 	}
 	if v.Desired.Rendered.IgnoresValues() {
 		names := slices.DeleteFunc(slices.Sorted(maps.Keys(public)), func(key string) bool { return slices.Contains(stray, key) })
-		return notice.NoTemplateWarning(v.Component, names, len(names) < len(v.Inputs.Values), named)
+		return notice.NoTemplateWarning(v.Component, names, len(names) < len(v.Inputs.Values), named.Keys)
 	}
 	var keys []notice.UnusedKey
 	for _, value := range v.Desired.Rendered.UnusedValues(ctx, public) {
@@ -40,10 +48,11 @@ func (pl Planner) UnusedValues(ctx context.Context, p *Plan, configured bool, na
 			value.Nearest = nil
 		}
 		if !slices.Contains(stray, value.Path[len(value.Path)-1]) {
-			keys = append(keys, notice.UnusedKey(value))
+			was, is := inputs.ConfiguredAt(named.Applied, value.Path), inputs.ConfiguredAt(v.Component.Content, value.Path)
+			keys = append(keys, notice.UnusedKey{Path: value.Path, Nearest: value.Nearest, Edited: !reflect.DeepEqual(was, is)})
 		}
 	}
-	return notice.UnusedValuesWarning(v.Component, v.Desired.Rendered, keys, named)
+	return notice.UnusedValuesWarning(v.Component, v.Desired.Rendered, keys, named.Keys)
 }
 
 // readsOtherInputs reports whether objects change, and the source or values from the cluster differ from

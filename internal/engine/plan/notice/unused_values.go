@@ -14,7 +14,11 @@ import (
 )
 
 // UnusedKey is the path of a value without effect, and the path that was probably meant, if there is one.
-type UnusedKey struct{ Path, Nearest []string }
+type UnusedKey struct {
+	Path, Nearest []string
+	// Edited means that the configuration changes the value.
+	Edited bool
+}
 
 // UnusedValuesWarning names keys of the values that a chart does not use, except those that are named already. It
 // prints no value. all has the names of both.
@@ -22,7 +26,11 @@ func UnusedValuesWarning(c component.Component, chart *desired.Rendered, keys []
 	for _, key := range keys {
 		all = append(all, valuePath(key.Path))
 	}
-	keys = slices.DeleteFunc(slices.Clone(keys), func(key UnusedKey) bool { return slices.Contains(named, valuePath(key.Path)) })
+	keys = slices.DeleteFunc(slices.Clone(keys), func(key UnusedKey) bool {
+		// Whoever edits a misspelt key expects an effect. Other keys may serve another chart, as a tag in shared values does.
+		editsTypo := key.Edited && key.Nearest != nil
+		return slices.Contains(named, valuePath(key.Path)) && !editsTypo
+	})
 	if len(keys) == 0 {
 		return nil, all
 	}

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -54,7 +55,30 @@ func (p *plan) namesDeletion(c *component, id ID, object States, recreated bool)
 
 // staying reports whether the plan says that an object leaves its component, but not the cluster.
 func (p *plan) staying(c *component, id ID) bool {
-	return slices.ContainsFunc(c.details.staying, id.is) || p.warnings.of(c).titled(titleStays).list(id)
+	warned := p.warnings.of(c).titled(titleStays)
+	return slices.ContainsFunc(c.details.staying, id.is) || warned.list(id) ||
+		slices.ContainsFunc(warned.allLines(), func(line string) bool { return c.sumsUp(line, id) })
+}
+
+// sumsUp reports whether a line such as "25 CRDs of a.io, b.io" includes an object. It must count every CRD of these
+// groups that leaves the component. Otherwise, nobody can tell which ones it means.
+func (c *component) sumsUp(line string, id ID) bool {
+	found := summedCRDs.FindStringSubmatch(line)
+	if found == nil {
+		return false
+	}
+	includes := func(id ID) bool {
+		_, group, _ := strings.Cut(id.Name, ".")
+		return id.Kind == shortKinds["CRD"] && slices.Contains(strings.Split(found[2], ", "), group)
+	}
+	leaving := 0
+	for _, e := range c.entries {
+		if includes(e.id) && e.after == "" && !entryOfOthers.MatchString(e.before) {
+			leaving++
+		}
+	}
+	counted, _ := strconv.Atoi(found[1]) // The pattern only matches digits.
+	return includes(id) && leaving <= counted
 }
 
 // shownAsDeleted returns the objects that the plan of a component deletes for good.

@@ -203,6 +203,21 @@ func TestDeletions(t *testing.T) {
 	})
 }
 
+func TestSummedCRDs(t *testing.T) {
+	const three = `- "KEY" = "created (1)"
+- "CustomResourceDefinition.apiextensions.k8s.io/b.one.io" = "created (1)"
+- "CustomResourceDefinition.apiextensions.k8s.io/c.two.io" = "created (1)"`
+	sum := func(text string) string {
+		return "W: will stay in the cluster\n " + text + "   the chart keeps its CRDs"
+	}
+	play(t, "CustomResourceDefinition.apiextensions.k8s.io/a.one.io", map[string]story{
+		"it stays":             {symbol: "-", changes: three, warnings: sum("3 CRDs of one.io, two.io"), before: exists, after: exists},
+		"it is deleted":        {symbol: "-", changes: three, warnings: sum("3 CRDs of one.io, two.io"), before: exists, writes: "d", finding: "does not say so"},
+		"the sum is too low":   {symbol: "-", changes: three, warnings: sum("2 CRDs of one.io, two.io"), before: exists, after: exists, finding: "still there"},
+		"it has another group": {symbol: "-", changes: three, warnings: sum("3 CRDs of hub.one.io"), before: exists, after: exists, finding: "still there"},
+	})
+}
+
 func TestRestarts(t *testing.T) {
 	const (
 		old, changed = "spec: {replicas: 2, template: {a: 1}}", "spec: {replicas: 2, template: {a: 2}}"

@@ -109,6 +109,8 @@ var (
 	listsRestarts     = regexp.MustCompile(`starts? a rolling update: |may cause a rolling update of |which may restart its pods`)
 	// lostWithOwner is for a PVC whose deletion is left to Kubernetes, which takes its time.
 	lostWithOwner = regexp.MustCompile(`^ \S+   of `)
+	// summedCRDs has the number and the groups of CRDs that stay.
+	summedCRDs = regexp.MustCompile(`^ (\d+) CRDs of (.*?)   `)
 	// changedObject begins the fields that a resumed installation changes.
 	changedObject = regexp.MustCompile(`^ ~ `)
 	fieldLine     = regexp.MustCompile(`^ {5}(?:keeps )?(\.(?:[^ \[]|\[[^\]]*\])*?):?(?: |$)`)

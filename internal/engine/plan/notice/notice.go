@@ -22,6 +22,8 @@ type Notice struct {
 	title string
 	// object and remark are the parts of the first line. Only topics that sum up their notices need them.
 	object, remark string
+	// group is the API group that can stand for a kept CRD in a sum.
+	group string
 }
 
 // fieldIndent begins the lines below the one that names an object.

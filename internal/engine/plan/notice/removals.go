@@ -24,6 +24,7 @@ import (
 var (
 	topicStays = &topic{
 		title:    "{n} {object|objects} of component {component} will stay in the cluster",
+		sumUp:    sumUpKeptCRDs,
 		complete: true,
 	}
 	topicInherited = &topic{
@@ -66,6 +67,7 @@ func Removals(removals []*record.Removal, losses preview.Losses, prior *record.P
 	}
 	named := losses.Named()
 	var stay []string
+	kept := map[string]string{}
 	for _, removal := range removals {
 		switch item, shown := removal.Item, prior.Objects[removal.Item.Key]; {
 		case item.Done(), named.Has(loss.Data{ID: item.ID}):
@@ -73,13 +75,14 @@ func Removals(removals []*record.Removal, losses preview.Losses, prior *record.P
 		case removal.Restores && strings.Contains(shown, `"template":`) && object.ControlsPods(item.ID.GroupKind()):
 			stay = append(stay, fmt.Sprintf(" %s   %s, which may restart its pods", item.Key, removal.Why))
 		case removal.Orphan:
-			stay = append(stay, fmt.Sprintf(" %s   %s", item.Key, whyItStays(removal, shown)))
+			kept[item.Key] = whyItStays(removal, shown)
 		case leavesClaims(prior, item):
 			stay = append(stay, claimsThatStay(item, shown)...)
 		}
 	}
-	slices.Sort(stay)
-	return noticePerLine(topicStays, stay)
+	notices := append(noticePerLine(topicStays, stay), keptObjects(removals, kept)...)
+	slices.SortFunc(notices, func(a, b Notice) int { return slices.Compare(a.lines, b.lines) })
+	return notices
 }
 
 // whyItStays does not speak of a delete policy that the user has never set, but that comes from Helm's rules.

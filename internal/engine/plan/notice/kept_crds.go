@@ -1,0 +1,64 @@
+package notice
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// keptObjects returns a notice for each removal that has a reason to stay. reasons has them by key.
+// A group can stand for its CRDs only if all that leave stay for the same reason. So a sum never seems to include a deleted one.
+func keptObjects(removals []*record.Removal, reasons map[string]string) (notices []Notice) {
+	reasonOfGroup, mixed := map[string]string{}, map[string]bool{}
+	for _, removal := range removals {
+		group, reason := definedGroup(removal.Item.ID), reasons[removal.Item.Key]
+		if other, seen := reasonOfGroup[group]; seen && other != reason {
+			mixed[group] = true
+		}
+		reasonOfGroup[group] = reason
+	}
+	for _, removal := range removals {
+		if reason, stays := reasons[removal.Item.Key]; stays {
+			n := noticeAbout(topicStays, removal.Item.Key, reason)
+			if group := definedGroup(removal.Item.ID); !mixed[group] && !removal.Spared {
+				n.group = group
+			}
+			notices = append(notices, n)
+		}
+	}
+	return notices
+}
+
+// definedGroup returns the API group that a CRD defines. It is empty for other objects.
+func definedGroup(id object.ID) (group string) {
+	if id.GroupKind() == crd.Kind {
+		_, group, _ = strings.Cut(id.Name, ".")
+	}
+	return group
+}
+
+// sumUpKeptCRDs counts the CRDs that stay for the same reason. A line for each would push the lost data of a destroy
+// off the screen. A sum takes the place of its first CRD, because advice about volumes can end the list.
+func sumUpKeptCRDs(notices []Notice) (all, _ []Notice) {
+	groups, summed := map[string][]string{}, map[string]bool{}
+	for _, n := range notices {
+		if n.group != "" {
+			groups[n.remark] = append(groups[n.remark], n.group)
+		}
+	}
+	for _, n := range notices {
+		switch of := groups[n.remark]; {
+		case n.group == "", len(of) < many:
+			all = append(all, n)
+		case !summed[n.remark]:
+			summed[n.remark] = true
+			names := strings.Join(slices.Compact(slices.Sorted(slices.Values(of))), ", ")
+			all = append(all, noticeAbout(n.topic, fmt.Sprintf("%d CRDs of %s", len(of), names), n.remark))
+		}
+	}
+	return all, nil
+}

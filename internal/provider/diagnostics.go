@@ -80,8 +80,7 @@ func sourceTitle(err error) string {
 	return "The source cannot be rendered"
 }
 
-// addWarnings reports warnings of the engine. Their lines begin with a space, so that Terraform
-// does not wrap them.
+// addWarnings reports warnings of the engine. [wording.Wrappable] decides which of their lines Terraform wraps.
 func addWarnings(diags *diag.Diagnostics, warnings []fault.Warning) {
 	for _, warning := range warnings {
 		diags.AddWarning(warning.Title, strings.Join(warning.Lines, "\n"))

@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-log/tflog"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/hint"
+	"github.com/kubewave/terraform-provider-component/internal/provider/wording"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -41,10 +42,10 @@ type fullServer interface {
 
 var _ fullServer = (*server)(nil)
 
-// clean masks secrets in diagnostics.
+// clean masks secrets in diagnostics, and lets Terraform wrap their sentences.
 func (s *server) clean(diagnostics []*tfprotov6.Diagnostic) {
 	for _, d := range diagnostics {
-		d.Summary, d.Detail = s.secrets.Clean(d.Summary), s.secrets.Clean(d.Detail)
+		d.Summary, d.Detail = s.secrets.Clean(d.Summary), wording.Wrappable(s.secrets.Clean(d.Detail))
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/testneed"
+	"github.com/kubewave/terraform-provider-component/test/support/printed"
 )
 
 // Components and the real helm_release install, change and destroy the same random charts, with the same result.
@@ -85,7 +86,7 @@ func (p *drawnPlatform) converge(s *story, step int) {
 		said = s.terraform(0, approved...)
 	}
 	s.Log(warnings(said))
-	if p.unordered && strings.Contains(said, "a second apply") || step == atChange && strings.Contains(said, "will need a second apply") {
+	if p.unordered && printed.Contains(said, "a second apply") || step == atChange && strings.Contains(said, "will need a second apply") {
 		s.terraform(0, approved...)
 	}
 	s.expectEmptyPlan()

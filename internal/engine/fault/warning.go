@@ -1,7 +1,8 @@
 package fault
 
 // Warning is a message that does not stop anything. Title contains the name of the component,
-// because Terraform groups warnings with the same title. Lines are printed as they are.
+// because Terraform groups warnings with the same title. Lines begin with a space, and commands
+// and blocks with several. Only sentences with one space are wrapped.
 type Warning struct {
 	Title string
 	Lines []string

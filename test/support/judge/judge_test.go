@@ -259,6 +259,21 @@ func TestRestarts(t *testing.T) {
 	play(t, "Deployment.apps/shop/web", stories)
 }
 
+func TestWrappedSentences(t *testing.T) {
+	restart := func(text, finding string) story {
+		return story{warnings: "W: will be taken over\n" + text, before: "spec: {template: {a: 1}}", after: "spec: {template: {a: 2}}", writes: "u", finding: finding}
+	}
+	play(t, "Deployment.apps/shop/web", map[string]story{
+		"a restart is announced":  restart("This workload starts a\nrolling update:\nKEY.", ""),
+		"a restart is denied":     restart("No workload starts\na rolling update.", "says that it does not"),
+		"another sentence has it": restart("This workload starts a rolling update: A/b.\nIt keeps KEY.", "does not say so"),
+		"a sentence is no row": {
+			symbol: "-", changes: `- "KEY" = "created (1)"`, warnings: "W: will stay in the cluster\nThe volumes outlive\nKEY and others.",
+			before: exists, after: exists, finding: "still there",
+		},
+	})
+}
+
 func TestHooks(t *testing.T) {
 	const hook, notRun, adopted = "pre-upgrade hook: KEY", "has not run", `+ "KEY" = "adopted (1)"`
 	play(t, "Job.batch/shop/migrate", map[string]story{

@@ -64,7 +64,7 @@ func podsOf(workload *unstructured.Unstructured) int64 {
 
 func (p *plan) announcesRestart(c *component, id ID, object States) bool {
 	warned, entry := p.warningsAbout(c), c.entryOf(id)
-	listed := slices.ContainsFunc(warned.allLines(), func(line string) bool {
+	listed := slices.ContainsFunc(warned.statements(), func(line string) bool {
 		return listsRestarts.MatchString(line) && (mentions(line, id) || countedRest.MatchString(line))
 	})
 	switch {

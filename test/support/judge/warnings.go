@@ -49,8 +49,28 @@ func (all warnings) of(c *component) warnings {
 	})
 }
 
+// statements returns the indented lines, and the sentences of the others, which Terraform may have wrapped.
+func (w warning) statements() (all []string) {
+	var prose []string
+	for _, line := range w.lines {
+		if indentOf(line) > 0 {
+			all = append(all, line)
+		} else {
+			prose = append(prose, line)
+		}
+	}
+	return append(all, strings.SplitAfter(strings.Join(prose, " "), ". ")...)
+}
+
+func (all warnings) statements() (found []string) {
+	for _, w := range all {
+		found = append(found, w.statements()...)
+	}
+	return found
+}
+
 func (w warning) says(what *regexp.Regexp) bool {
-	return slices.ContainsFunc(w.lines, what.MatchString)
+	return slices.ContainsFunc(w.statements(), what.MatchString)
 }
 
 func (all warnings) say(what *regexp.Regexp) bool {
@@ -69,8 +89,11 @@ func (all warnings) list(id ID) bool {
 	return slices.ContainsFunc(all.allLines(), func(line string) bool { return beginsWith(line, id) || omittedObject.MatchString(line) })
 }
 
-// subjectOf returns the object with which a line begins.
+// subjectOf returns the object with which a row begins. A line without indentation is part of a sentence.
 func subjectOf(line string) (ID, bool) {
+	if indentOf(line) == 0 {
+		return ID{}, false
+	}
 	first, _, _ := strings.Cut(strings.TrimLeft(line, " "), " ")
 	return ParseID(strings.TrimSuffix(first, ":"))
 }

@@ -37,7 +37,7 @@ func unreadyWarnings(s *session.Access, rec *record.Record, live LiveObjects) []
 	slices.Sort(lines)
 	return []fault.Warning{{
 		Title: fmt.Sprintf("Component %s is not ready", rec.Identity()),
-		Lines: append(lines, fmt.Sprintf(` With wait = "Applied", no apply waits for these workloads. To see why they are not ready, run: `+
-			"kubectl component status -n %s %s", rec.Namespace, rec.Name)),
+		Lines: append(lines, ` With wait = "Applied", no apply waits for these workloads. To see why they are not ready, run:`,
+			fmt.Sprintf("   kubectl component status -n %s %s", rec.Namespace, rec.Name)),
 	}}
 }

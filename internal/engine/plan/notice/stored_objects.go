@@ -12,8 +12,8 @@ var (
 	topicDefinitionHeld = &topic{
 		title: "{n} {CRD|CRDs} of component {component} will stay as in the cluster",
 		closing: " A CRD from crds/ is not applied if it removes fields or versions that are in use. The apply keeps the live CRD, " +
-			"although the plan shows the chart's CRD. To replace it anyway, migrate the objects, and apply the chart's file with " +
-			"kubectl apply --server-side --force-conflicts.",
+			"although the plan shows the chart's CRD. To replace it anyway, migrate the objects, and apply the chart's file with:\n" +
+			"   kubectl apply --server-side --force-conflicts",
 		complete: true,
 	}
 	topicFieldsLost = &topic{

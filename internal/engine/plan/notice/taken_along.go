@@ -17,13 +17,13 @@ func contentLines(content safeguard.Content) (lines []string) {
 	if n := len(content.Obstacles); n > 0 {
 		lines = append(lines,
 			fmt.Sprintf("   %s in the way: %s", phrase.Counted(n, "object is", "objects are"), phrase.Listed(content.Obstacles)),
-			fmt.Sprintf("   Unless this run removes %[1]s first, the apply fails. Delete or move %[1]s before you apply.", phrase.Plural(n, "it", "them")))
+			fmt.Sprintf(" Unless this run removes %[1]s first, the apply fails. Delete or move %[1]s before you apply.", phrase.Plural(n, "it", "them")))
 	}
 	if n := len(content.Deferred); n > 0 {
 		lines = append(lines,
 			fmt.Sprintf("   %s may be removed by a controller during the deletion: %s", phrase.Counted(n, "object", "objects"),
 				strings.Join(content.Deferred, ", ")),
-			"   Otherwise, the apply deletes the component's other objects, keeps the namespace, and fails.")
+			" Otherwise, the apply deletes the component's other objects, keeps the namespace, and fails.")
 	}
 	for _, taken := range content.Named {
 		line := fmt.Sprintf("   including %s   written by %s", taken.Name, strings.Join(taken.Writers, ", "))
@@ -35,7 +35,7 @@ func contentLines(content safeguard.Content) (lines []string) {
 	if n := len(content.Unlisted); n > 0 {
 		lines = append(lines,
 			fmt.Sprintf("   %s could not be listed: %s", phrase.Counted(n, "kind", "kinds"), phrase.Listed(content.Unlisted)),
-			"   If others have created such objects, the apply can fail. To see them, plan with an account that can list these kinds.")
+			" If others have created such objects, the apply can fail. To see them, plan with an account that can list these kinds.")
 	}
 	return lines
 }

@@ -12,8 +12,9 @@ import (
 func Of(c Change, order Order) []string {
 	all := partsOf(c)
 	lines := slices.Concat(
-		listed("Deleted", c.names(c.Deleted)),
+		c.deletedLines(),
 		c.staying(),
+		listed("Deleted by a later apply", c.names(c.Postponed())),
 		listed("Adopted", c.names(all.adopted)),
 		c.namespaceLines(),
 	)

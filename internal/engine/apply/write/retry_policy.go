@@ -35,6 +35,10 @@ func (w *Writer) retryPolicy(change *decide.Change) cluster.RetryPolicy {
 	if change.NeedsFirst != nil {
 		// Admission reads the other object from a cache.
 		retries[cluster.Denied] = settlingGrace
+		if change.NeedsFirst.GroupKind() == cluster.ServiceType.GVK.GroupKind() {
+			// A quota may still count the load balancer that this Service gives up.
+			retries[cluster.Denied] = quotaGrace
+		}
 	}
 	return retries
 }

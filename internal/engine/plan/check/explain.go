@@ -10,10 +10,12 @@ import (
 	"strings"
 	"unicode"
 
+	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -34,10 +36,16 @@ func explain(problem error, change *decide.Change, changes []*decide.Change, liv
 	leaving := maps.Clone(live)
 	for _, other := range changes {
 		delete(leaving, other.ID)
-		if other == change || other.Action == decide.Keep || other.Action == decide.Await || !isAbout(refusal, change, other.ID, other.Live) {
+		if other == change || other.Action == decide.Keep || other.Action == decide.Await {
 			continue
 		}
-		if comesBefore(other, change) {
+		frees := freesQuota(refusal, change, other)
+		if !frees && !isAbout(refusal, change, other.ID, other.Live) {
+			continue
+		}
+		// Services of one wave are written at the same time, and the refused one is retried.
+		inTime := frees && !comesBefore(change, other)
+		if inTime || comesBefore(other, change) {
 			return &other.ID
 		}
 		rejected.Patches = nil
@@ -62,14 +70,23 @@ func comesBefore(first, second *decide.Change) bool {
 	if slices.Contains(second.Policies.DependsOn, first.ID) {
 		return true
 	}
+	if runsAlone(first) && runsAlone(second) {
+		return component.CompareHooks(first.Want, second.Want) < 0
+	}
 	waitsForSecond := slices.Contains(first.Policies.DependsOn, second.ID)
 	return !waitsForSecond && order.RankOf(first.ID.GroupKind()) < order.RankOf(second.ID.GroupKind())
 }
+
+// runsAlone reports whether an object is a hook that has its turn as in Helm, where the name counts before the kind.
+func runsAlone(change *decide.Change) bool { return change.Hook != nil && !change.Hook.InWave }
 
 // isAbout reports whether the refusal of a change concerns another object. live is nil if that does not exist.
 func isAbout(refusal *fault.ServerError, change *decide.Change, other object.ID, live *unstructured.Unstructured) bool {
 	if cluster.IsTaken(refusal) && live != nil && sharesAddress(change.Object, live) {
 		return true
+	}
+	if role, missing := missingRole(refusal, change); missing {
+		return other == role
 	}
 	if reason := cluster.ReasonOf(refusal); reason != cluster.Denied && reason != cluster.NotFound {
 		return false // The validation of an object reads no other one.
@@ -79,6 +96,40 @@ func isAbout(refusal *fault.ServerError, change *decide.Change, other object.ID,
 	isClass := other.Kind == "StorageClass" && other.Name == class && strings.Contains(message, "storageclass")
 	return isClass || concerns(message, change.ID.Namespace, other)
 }
+
+// missingRole returns the role for whose absence a binding is refused. For a user without the verb bind, the API
+// server reads the role to compare permissions. Its answer names the binding, and not the role.
+func missingRole(refusal error, change *decide.Change) (role object.ID, missing bool) {
+	ref, isBinding, _ := unstructured.NestedStringMap(change.Object.Object, "roleRef")
+	if change.ID.Group != rbacv1.GroupName || !isBinding || !cluster.IsGone(refusal) {
+		return role, false
+	}
+	role = object.ID{Group: rbacv1.GroupName, Kind: ref["kind"], Name: ref["name"]}
+	if role.Kind == "Role" {
+		role.Namespace = change.ID.Namespace
+	}
+	return role, true
+}
+
+// freesQuota reports whether another Service gives up the load balancer or the node ports for which a quota has no room.
+func freesQuota(refusal error, change, other *decide.Change) bool {
+	isNeighbour := other.ID.GroupKind() == change.ID.GroupKind() && other.ID.Namespace == change.ID.Namespace
+	if !exceedsQuota(refusal) || !isNeighbour || other.Live == nil {
+		return false
+	}
+	was, _, _ := unstructured.NestedString(other.Live.Object, "spec", "type")
+	will, _, _ := unstructured.NestedString(other.Object.Object, "spec", "type")
+	for resource, types := range countedServices {
+		leaves := slices.Contains(types, was) && !slices.Contains(types, will)
+		if leaves && strings.Contains(cluster.Message(refusal, false), resource+"=") {
+			return true
+		}
+	}
+	return false
+}
+
+// countedServices are the types of Services that use a resource of a quota.
+var countedServices = map[string][]string{"services.loadbalancers": {"LoadBalancer"}, "services.nodeports": {"LoadBalancer", "NodePort"}}
 
 // concerns reports whether a refusal by admission in a namespace is about an object. Pod security and limit
 // ranges do not name their objects.

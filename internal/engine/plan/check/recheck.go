@@ -165,7 +165,7 @@ func (x objectChecker) checkAfterOthers(ctx, grace context.Context, change *deci
 	resolving, found := x.owners.resolvedBy(change, refusal, portOwners)
 	switch {
 	case !found:
-		advise(problem, adviceIfUnresolved(refusal, portOwners))
+		advise(problem, adviceIfUnresolved(refusal, change, portOwners))
 		return nil, problem
 	case !x.owners.options.Apply:
 		return x.checkDeferred(ctx, change, "the API server refuses it now because of "+resolving.String())
@@ -218,9 +218,12 @@ func portOwnersOf(ctx context.Context, s *session.Access, change *decide.Change,
 }
 
 // adviceIfUnresolved says how to get past a refusal that no known change of the run is about.
-func adviceIfUnresolved(refusal error, portOwners observe.LiveObjects) string {
+func adviceIfUnresolved(refusal error, change *decide.Change, portOwners observe.LiveObjects) string {
 	const inThisRun = "If a component of this run does that, add its resource to depends_on. " +
 		"If another resource does, first run terraform apply -target=ADDRESS."
+	if role, missing := missingRole(refusal, change); missing {
+		return fmt.Sprintf("The binding refers to %s, which does not exist. Create that role first. %s", role, inThisRun)
+	}
 	switch ids := slices.SortedFunc(maps.Keys(portOwners), object.ID.Compare); {
 	case len(ids) > 0:
 		return fmt.Sprintf("%s has this port or address. Choose another one, or change that Service. %s", ids[0], inThisRun)

@@ -66,7 +66,7 @@ func WarnOfDependents(ctx context.Context, s *session.Access, id component.Ident
 	}
 	ctx, cancel := context.WithTimeout(ctx, s.ReadTimeout)
 	defer cancel()
-	_, _, headers, _ := dependentsInSight(ctx, s, id)
+	_, headers, _ := dependentsInSight(ctx, s, id)
 	var names []string
 	for _, header := range stay(dependents(id, headers)) {
 		names = append(names, header.String())
@@ -91,23 +91,23 @@ func WarnOfDependents(ctx context.Context, s *session.Access, id component.Ident
 // A deletion waits for dependents that are being deleted. For other dependents, it waits ten
 // seconds, because Terraform starts all deletions of a run at about the same time. Without
 // permission to list records in all namespaces, the provider looks for dependents in one namespace
-// only, and shows a warning. The alternative would be to refuse every deletion.
+// only. The alternative would be to refuse every deletion.
 func AwaitDependents(
 	ctx context.Context, s *session.Access, id component.Identity, deadline time.Time, pending func(names string) error,
-) ([]fault.Warning, error) {
-	scope, warnings, headers, err := dependentsInSight(ctx, s, id)
+) error {
+	scope, headers, err := dependentsInSight(ctx, s, id)
 	left := dependents(id, headers)
 	if err != nil || len(left) == 0 {
-		return warnings, err
+		return err
 	}
 	if err := pending(record.Names(left)); err != nil {
-		return warnings, err
+		return err
 	}
 	left, err = awaitDeletions(ctx, s, scope, deadline, left, func(headers []record.Header) []record.Header { return dependents(id, headers) })
 	if err != nil || len(left) == 0 {
-		return warnings, err
+		return err
 	}
-	return warnings, fault.ComponentErrorf(fmt.Sprintf("Component %s cannot be deleted yet", id),
+	return fault.ComponentErrorf(fmt.Sprintf("Component %s cannot be deleted yet", id),
 		"Other components depend on it: %s. Delete them first, or remove it from their dependencies. %s "+
 			`With reconcile_policy = "Once", also remove that argument. Nothing was deleted.`, record.Names(left), targetAdvice)
 }
@@ -145,7 +145,7 @@ const usersTimeout = 10 * time.Minute
 // AwaitUsers waits until no component uses a blueprint that is to be deleted. It returns an error
 // if a user remains.
 func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) ([]fault.Warning, error) {
-	scope, _, headers, err := dependentsInSight(ctx, s, id)
+	scope, headers, err := dependentsInSight(ctx, s, id)
 	left := record.UsersOfBlueprint(id, headers)
 	if err != nil {
 		return nil, err
@@ -172,22 +172,12 @@ func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) (
 }
 
 // dependentsInSight returns the headers of all records in the cluster. Without permission for
-// that, it returns those in the namespace of the component, with that namespace as scope and a
-// warning.
-func dependentsInSight(
-	ctx context.Context, s *session.Access, id component.Identity,
-) (scope string, warnings []fault.Warning, headers []record.Header, err error) {
+// that, it returns those in the namespace of the component, with that namespace as scope.
+func dependentsInSight(ctx context.Context, s *session.Access, id component.Identity) (scope string, headers []record.Header, err error) {
 	headers, err = record.Headers(ctx, s.ProviderCluster(), "")
-	if err == nil || cluster.ReasonOf(err) != cluster.Forbidden {
-		return "", nil, headers, s.ConnectionError(err)
+	if cluster.ReasonOf(err) == cluster.Forbidden {
+		scope = id.Namespace
+		headers, err = record.Headers(ctx, s.ProviderCluster(), scope)
 	}
-	headers, err = record.Headers(ctx, s.ProviderCluster(), id.Namespace)
-	if err != nil {
-		return id.Namespace, nil, nil, s.ConnectionError(err)
-	}
-	return id.Namespace, []fault.Warning{{
-		Title: fmt.Sprintf("Components in other namespaces may still depend on %s", id),
-		Lines: []string{" The provider has no permission to list Secrets in all namespaces. " +
-			"Once the component is deleted, components that depend on it can no longer be applied."},
-	}}, headers, nil
+	return scope, headers, s.ConnectionError(err)
 }

@@ -36,7 +36,9 @@ func NewBackup(s *session.Access, p *plan.Plan, l *ledger.Ledger, budget *retry.
 	}) {
 		l.SetBackup(true)
 	}
-	return &Backup{access: s, ledger: l, budget: budget, store: record.OpenBackup(s, p.Preview.Component.Namespace, p.Preview.Component.Name)}
+	store := record.OpenBackup(s, p.Preview.Component.Namespace, p.Preview.Component.Name)
+	store.LabelLike(p.Preview.Baseline.Store)
+	return &Backup{access: s, ledger: l, budget: budget, store: store}
 }
 
 // Content returns what a rollback restores; nil if the apply is not rolled back.

@@ -295,13 +295,23 @@ func Message(err error, secret bool) string {
 	if match := undeclared.FindStringSubmatch(s.Message); match != nil {
 		fmt.Fprintf(&text, "; field %s is not in the schema", match[1])
 	}
+	if match := denier.FindStringSubmatch(s.Message); match != nil {
+		fmt.Fprintf(&text, "; %s", match[1])
+	}
 	if s.Details != nil {
 		for _, cause := range s.Details.Causes {
-			fmt.Fprintf(&text, "; field %s: %s", cause.Field, cause.Type)
+			if cause.Field != "" {
+				fmt.Fprintf(&text, "; field %s: %s", cause.Field, cause.Type)
+			}
 		}
 	}
 	return text.String() + "; the server's message is omitted, because it may contain secret values"
 }
+
+// denier matches the words with which the API server names the quota, policy or webhook that denies a Secret. They
+// begin the message. The author of a policy writes the rest, which can quote values.
+var denier = regexp.MustCompile(`^(?:secrets "[\w.-]+" is forbidden: )?((?:exceeded|failed|status unknown for) quota: [\w.-]+|` +
+	`ValidatingAdmissionPolicy '[\w.-]+'(?: with binding '[\w.-]+')? denied request|admission webhook "[\w.-]+" denied the request)`)
 
 // undeclared matches the message about the first field that the schema of a Secret does not have.
 // It contains the name of the field and no value.

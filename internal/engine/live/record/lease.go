@@ -54,11 +54,11 @@ func newLease(s *session.Access, subject, namespace, name string) *Lease {
 
 // Hold takes the Lease, also from a holder that has died. The returned context ends if another run
 // takes the Lease. Without permission for Leases, or before the namespace exists, the run continues
-// unprotected and the returned Lease is nil.
+// unprotected and the returned Lease is nil. So it does if admission or a quota denies a Lease that no other run holds.
 func (c *Lease) Hold(ctx context.Context) (context.Context, *Lease, error) {
 	err := c.take(ctx)
 	switch cluster.ReasonOf(err) {
-	case cluster.Forbidden, cluster.NamespaceMissing, cluster.NamespaceTerminating:
+	case cluster.Forbidden, cluster.Denied, cluster.NamespaceMissing, cluster.NamespaceTerminating:
 		return ctx, nil, nil
 	}
 	if err != nil && ctx.Err() != nil {
@@ -118,15 +118,8 @@ func (c *Lease) take(ctx context.Context) error {
 	var seen string
 	since := time.Now()
 	for {
-		err := c.create(ctx)
-		if err == nil || cluster.ReasonOf(err) != cluster.Conflict {
-			return err
-		}
-		other, err := c.read(ctx)
-		if err != nil {
-			if cluster.IsGone(err) {
-				continue
-			}
+		other, err := c.createOrRead(ctx)
+		if err != nil || other == nil {
 			return err
 		}
 		renewed := other.Spec.RenewTime.String()
@@ -147,6 +140,24 @@ func (c *Lease) take(ctx context.Context) error {
 		case <-ctx.Done():
 			return fault.Interrupted(ctx)
 		case <-time.After(c.access.Leases.Look):
+		}
+	}
+}
+
+// createOrRead creates the Lease, or else returns that of another run. Admission answers before the API server
+// looks for an existing Lease, which may be the very one that fills a quota.
+func (c *Lease) createOrRead(ctx context.Context) (*coordinationv1.Lease, error) {
+	for {
+		refusal := c.create(ctx)
+		reason := cluster.ReasonOf(refusal)
+		if reason != cluster.Conflict && reason != cluster.Denied {
+			return nil, refusal
+		}
+		if other, err := c.read(ctx); !cluster.IsGone(err) {
+			return other, err
+		}
+		if reason == cluster.Denied {
+			return nil, refusal
 		}
 	}
 }

@@ -40,6 +40,7 @@ type secretStore struct {
 	resourceVersion string
 	uid             types.UID
 	chunks          []string
+	foreign         foreignMetadata
 	// unanswered is the data of the writes that have failed since the last success, for example because
 	// the run was interrupted. One of them may have succeeded.
 	unanswered []any
@@ -68,6 +69,7 @@ func (s *secretStore) load(ctx context.Context, into Document) (bool, error) {
 		return false, err
 	}
 	s.resourceVersion, s.uid, s.chunks = secret.GetResourceVersion(), secret.GetUID(), chunks
+	s.foreign = foreignMetadataOf(secret)
 	return true, s.decode(content, into)
 }
 
@@ -142,7 +144,7 @@ func (s *secretStore) save(ctx context.Context, doc document) error {
 		return err
 	}
 	secret := s.secret(s.name, doc, first)
-	secret.SetAnnotations(doc.annotations)
+	secret.SetAnnotations(merged(s.foreign.annotations, doc.annotations))
 	if len(chunks) > 0 {
 		setData(secret, chunksKey, []byte(strings.Join(chunks, ",")))
 	}
@@ -155,9 +157,9 @@ func (s *secretStore) save(ctx context.Context, doc document) error {
 		err = cmp.Or(context.Cause(ctx), err)
 	}
 	if err != nil {
-		return fmt.Errorf("writing the %s: %w", s, err)
+		return s.writeError(s.name, err)
 	}
-	s.unanswered = nil
+	s.unanswered, s.foreign = nil, foreignMetadataOf(written)
 	old := s.chunks
 	s.resourceVersion, s.uid, s.chunks = written.GetResourceVersion(), written.GetUID(), chunks
 	return s.removeChunks(ctx, old, chunks)
@@ -176,7 +178,7 @@ func (s *secretStore) saveChunks(ctx context.Context, doc document, content []by
 		name := fmt.Sprintf("%s--%s-%d", s.name, hex.EncodeToString(sum[:4]), i+1)
 		_, err := s.cluster.Create(ctx, SecretType, s.secret(name, doc, part), cluster.Persist)
 		if err != nil && cluster.ReasonOf(err) != cluster.Conflict {
-			return nil, nil, fmt.Errorf("writing the %s Secret/%s/%s: %w", s.what, s.namespace, name, err)
+			return nil, nil, s.writeError(name, err)
 		}
 		names = append(names, name)
 	}
@@ -238,7 +240,8 @@ func (s *secretStore) secret(name string, doc document, content []byte) *unstruc
 	secret.SetGroupVersionKind(SecretType.GVK)
 	secret.SetNamespace(s.namespace)
 	secret.SetName(name)
-	secret.SetLabels(doc.labels)
+	secret.SetLabels(merged(s.foreign.labels, doc.labels))
+	secret.SetAnnotations(merged(s.foreign.annotations, nil))
 	setData(secret, contentKey, content)
 	return secret
 }

@@ -1,0 +1,51 @@
+package record
+
+import (
+	"fmt"
+	"maps"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+)
+
+// foreignMetadata has the labels and annotations that others have given a Secret of the provider. Each write keeps
+// them, because admission may demand them.
+type foreignMetadata struct{ labels, annotations map[string]string }
+
+func foreignMetadataOf(secret *unstructured.Unstructured) foreignMetadata {
+	found := foreignMetadata{secret.GetLabels(), secret.GetAnnotations()}
+	isOurs := func(key, _ string) bool { return key == managedByLabel || strings.HasPrefix(key, managedBy+"/") }
+	maps.DeleteFunc(found.labels, isOurs)
+	maps.DeleteFunc(found.annotations, isOurs)
+	return found
+}
+
+// merged returns the entries of both maps.
+func merged(foreign, own map[string]string) map[string]string {
+	if len(foreign) == 0 {
+		return own
+	}
+	all := maps.Clone(foreign)
+	maps.Copy(all, own)
+	return all
+}
+
+// LabelLike gives the backup the labels and annotations that others have given the record.
+func (s *BackupStore) LabelLike(record *Store) { s.foreign = record.foreign }
+
+// writeError returns the error of a failed write of one of the store's Secrets.
+func (s *secretStore) writeError(name string, err error) error {
+	secret := fmt.Sprintf("%s Secret/%s/%s", s.what, s.namespace, name)
+	if cluster.ReasonOf(err) != cluster.Denied {
+		return fmt.Errorf("writing the %s: %w", secret, err)
+	}
+	advice := "Ask an administrator to exempt Secrets of the type " + secretType + ". " +
+		"If the Secret exists and only lacks a label or an annotation, you can add that with kubectl."
+	if cluster.IsTaken(err) {
+		advice = "Raise the quota, or delete a Secret that you no longer need."
+	}
+	return fault.ComponentErrorf("Admission denies a Secret of the provider", "The %s cannot be written: %s. %s", secret, cluster.Message(err, true), advice)
+}

@@ -32,7 +32,7 @@ func findFor(ctx context.Context, s *session.Access, id component.Identity, prio
 		if !isBackWithHelm(f.Record, found) {
 			continued := *f.Record
 			f.Record = &continued
-			return f, addReleaseSecrets(s, f.Record, found)
+			return f, addRelease(s, f.Record, found)
 		}
 	}
 	ofRelease, err := recordOfRelease(ctx, s, id, f.Owner, prior.Private)
@@ -67,7 +67,7 @@ func checkReturned(ctx context.Context, s *session.Access, existing, ofRelease *
 	name := ofRelease.ObjectNamespace() + "/" + ofRelease.Release.Name
 	for i := range ofRelease.Inventory {
 		item := &ofRelease.Inventory[i]
-		if existing.Find(item.ID) == nil {
+		if existing.Find(item.ID) == nil || ofRelease.MaySkip(*item) {
 			continue
 		}
 		live, err := observe.GetItem(ctx, s, item)

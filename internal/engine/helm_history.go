@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"slices"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
@@ -79,6 +81,15 @@ func (h *helmHistory) wants() []*component.Want {
 		}
 	}
 	return wants
+}
+
+// crds says for each key whether the newest revision with that object has it in the folder crds/.
+func (h *helmHistory) crds() map[string]bool {
+	inFolder := map[string]bool{}
+	for _, want := range slices.Backward(h.wants()) {
+		inFolder[want.Key] = want.Origin.Folder == object.ChartCRDs
+	}
+	return inFolder
 }
 
 // noteSecrets keeps the secrets in the Secrets of all revisions out of messages. It returns a search for

@@ -44,6 +44,7 @@ func recordOfRelease(
 		MaskedValues: maps.Clone(newest.shown.MaskedValues), Intended: map[string]string{},
 		Release: ref, ReleaseValues: desired.ValuesDigest(found.Values),
 		ReleaseInput: found.Values, ReleaseSecrets: history.noteSecrets(s), ReleaseByHelm4: found.ByHelm4,
+		ReleaseInstalled: true, ReleaseCRDs: history.crds(),
 	}
 	if found.Namespace != id.Namespace {
 		rec.Inputs[component.TargetNamespaceInput] = found.Namespace
@@ -86,14 +87,14 @@ func enterReleased(rec *record.Record, m *releasedManifest) {
 	rec.Inventory = append(rec.Inventory, item)
 }
 
-// addReleaseSecrets lets a takeover that continues mask what its first plan has masked.
-func addReleaseSecrets(s *session.Access, rec *record.Record, found *release.History) error {
+// addRelease tells a takeover that continues what its record does not store, such as the values to mask.
+func addRelease(s *session.Access, rec *record.Record, found *release.History) error {
 	if found == nil {
 		return nil
 	}
 	history, err := readHistory(s, rec.Identity(), found)
 	if err == nil {
-		rec.ReleaseSecrets = history.noteSecrets(s)
+		rec.ReleaseSecrets, rec.ReleaseCRDs, rec.ReleaseInstalled = history.noteSecrets(s), history.crds(), !found.Uninstalled()
 	}
 	return err
 }

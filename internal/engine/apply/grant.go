@@ -60,7 +60,7 @@ func scopeOf(change *decide.Change) session.Scope {
 func isDryRunRefused(change *decide.Change) bool {
 	refusal, _ := session.RefusalIn(change.Unchecked)
 	// The server's words about a Secret are never kept.
-	return change.Forbidden && (refusal.Resource == scopeOf(change).Resource || change.ID.GroupKind() == object.SecretKind)
+	return change.Forbidden != nil && (refusal.Resource == scopeOf(change).Resource || change.ID.GroupKind() == object.SecretKind)
 }
 
 // refusesWriteOf returns a test for whether a problem is the write of an object that lacked a verb for its kind.

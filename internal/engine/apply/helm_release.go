@@ -35,19 +35,17 @@ func supersede(ctx context.Context, s *session.Access, rec *record.Record, owner
 		if writes(item.ID) {
 			continue
 		}
-		group.Go(func() error {
-			live, err := observe.GetItem(ctx, s, item)
-			if err != nil || !observe.BelongsToRelease(s, live, rec) {
-				return err
-			}
-			return mark(ctx, s, item, live, owner)
-		})
+		group.Go(func() error { return mark(ctx, s, rec, item, owner, cluster.Persist) })
 	}
 	return group.Wait()
 }
 
-// mark gives an object the label and the annotations of its owner, and changes nothing else.
-func mark(ctx context.Context, s *session.Access, item *record.Item, live *unstructured.Unstructured, owner component.Owner) error {
+// mark gives an object of the release the label and the annotations of its owner, and changes nothing else.
+func mark(ctx context.Context, s *session.Access, rec *record.Record, item *record.Item, owner component.Owner, mode cluster.Mode) error {
+	live, err := observe.GetItem(ctx, s, item)
+	if err != nil || !observe.BelongsToRelease(s, live, rec) {
+		return err
+	}
 	served, err := s.Cluster.Catalog.AnyTypeFor(ctx, live.GroupVersionKind())
 	if err != nil {
 		return s.ConnectionError(err)
@@ -59,13 +57,22 @@ func mark(ctx context.Context, s *session.Access, item *record.Item, live *unstr
 	marks.SetUID(live.GetUID())
 	marks.SetLabels(map[string]string{s.Marks().Owner(): owner.Hash})
 	marks.SetAnnotations(map[string]string{s.Marks().Owner(): owner.ID, s.Marks().Digest(): item.Digest})
-	if _, err = s.Cluster.Apply(ctx, served, marks, cluster.Persist); err != nil && !cluster.IsGone(err) {
-		return &fault.ObjectError{
-			ID: item.ID, Title: "Object cannot be taken over", Err: &fault.ServerError{Text: s.ServerText(item.ID, err), Cause: err},
-			Advice: "Correct the cause, and run terraform apply again. It continues with the takeover.",
-		}
+	if _, err = s.Cluster.Apply(ctx, served, marks, mode); err != nil && !cluster.IsGone(err) {
+		return takeoverError(rec, *item, &fault.ServerError{Text: s.ServerText(item.ID, err), Cause: err}, mode)
 	}
 	return nil
+}
+
+// takeoverError returns the error of an object whose write, or its dry run, the API server has refused.
+func takeoverError(rec *record.Record, item record.Item, refusal *fault.ServerError, mode cluster.Mode) error {
+	advice := "Correct the cause, and run terraform apply again. It continues with the takeover."
+	if mode == cluster.DryRun {
+		advice = "Nothing was changed, and Helm still manages the release. A takeover writes every object, even an unchanged one."
+	}
+	if rec.MaySkip(item) {
+		advice += " " + fault.SkipCRDsAdvice
+	}
+	return &fault.ObjectError{ID: item.ID, Title: "Object cannot be taken over", Err: refusal, Advice: advice}
 }
 
 // removeRelease deletes the records of Helm, after the component has taken over all objects.
@@ -87,6 +94,9 @@ func takeWhole(ctx context.Context, s *session.Access, l *ledger.Ledger, owner c
 	rec := l.Record()
 	if !record.TakingOver(rec) {
 		return nil
+	}
+	if err := tryTakeWhole(ctx, s, l, owner); err != nil {
+		return err
 	}
 	l.Enter(record.DeletionPending, record.ReasonDeleting)
 	if err := l.Save(ctx); err != nil {

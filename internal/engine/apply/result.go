@@ -7,6 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
 // Result is the state after an apply. It is correct even if the apply returns an error: objects
@@ -68,6 +69,10 @@ func (r *runner) result() *Result {
 			delete(objects, removal.Item.Key)
 			delete(changes, removal.Item.Key)
 		}
+	}
+	for key := range preview.SkippedCRDs(p.Preview) {
+		delete(objects, key)
+		delete(changes, key)
 	}
 	if r.ledger.Record().Phase == record.Ready {
 		objects, changes = p.Preview.Planned.Objects, p.Preview.Planned.Changes

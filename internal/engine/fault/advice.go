@@ -32,3 +32,6 @@ func UndeletableAdvice(id object.ID, prefix string) string {
 	return "Correct the cause, and run the same command again. To leave the object in the cluster instead, first run:" +
 		kubectl("annotate", id, "--overwrite "+prefix+"/delete-policy=orphan")
 }
+
+// SkipCRDsAdvice is for an object of a chart's folder crds/ that the API server refuses.
+const SkipCRDsAdvice = "If the cluster provides the CRDs of this chart, set skip_crds = true in helm_chart."

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -43,8 +44,8 @@ type Change struct {
 	// Unchecked says why the API server could not try the object at plan. It is empty if there
 	// was nothing to try, or if it could.
 	Unchecked string
-	// Forbidden says that the object is unchecked because the user may not write it.
-	Forbidden bool
+	// Forbidden is the answer of the API server if the object is unchecked because the user may not write it.
+	Forbidden *fault.ServerError
 	// Unserved says that the object is unchecked because the cluster does not serve its kind.
 	Unserved bool
 	// Unreadable says that the type of the object could not be read at plan. The action is only what the

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"sync"
 
@@ -15,6 +16,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
@@ -70,12 +72,13 @@ type Refresher struct {
 func (r *Refresher) Objects(ctx context.Context) (shown, hashes map[string]string, err error) {
 	PrefetchSchemas(ctx, r.Access, r.neverSeen())
 	applied := record.Applied(r.Record.Inventory)
+	required := slices.DeleteFunc(slices.Clone(applied), r.Record.MaySkip)
 	live, unreadable, err := listAvailable(ctx, r.Access, r.Owner, applied,
 		func(ctx context.Context, target listTarget, selector string) ([]unstructured.Unstructured, error) {
 			if list, ok := r.listUnchanged(ctx, target, selector); ok {
 				return list, nil
 			}
-			return listIn(ctx, r.Access, target, selector, applied, Refuse)
+			return listIn(ctx, r.Access, target, selector, required, Refuse)
 		})
 	r.Unreadable = unreadable
 	if err == nil {
@@ -146,7 +149,7 @@ func (r *Refresher) refresh(ctx context.Context, item *record.Item, live *unstru
 	if live == nil {
 		var err error
 		if live, err = r.getUnlisted(ctx, item); err != nil {
-			return err
+			return r.keepIfSkippable(item, err)
 		}
 	}
 	if isGone(live) {
@@ -158,6 +161,16 @@ func (r *Refresher) refresh(ctx context.Context, item *record.Item, live *unstru
 		r.noteFailed(item)
 	}
 	return r.compare(ctx, item, live)
+}
+
+// keepIfSkippable returns the error of a read, unless the user may not read an object that skip_crds can leave out.
+// The refresh after an import has no configuration, so the plan decides whether the component needs the object.
+func (r *Refresher) keepIfSkippable(item *record.Item, unread error) error {
+	if cluster.ReasonOf(unread) != cluster.Forbidden || !r.Record.MaySkip(*item) {
+		return unread
+	}
+	r.keep(item, item.Planned, item.Live)
+	return nil
 }
 
 // isGone reports whether an object does not exist, or is being deleted.

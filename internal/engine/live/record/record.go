@@ -92,6 +92,10 @@ type Record struct {
 	ReleaseOutdated bool `json:"-"`
 	// ReleaseByHelm4 means that Helm 4 has written the release.
 	ReleaseByHelm4 bool `json:"-"`
+	// ReleaseInstalled means that no apply has marked the release as uninstalled yet.
+	ReleaseInstalled bool `json:"-"`
+	// ReleaseCRDs is true for the keys of the objects in the release's folder crds/.
+	ReleaseCRDs map[string]bool `json:"-"`
 	// Regenerated is the attribute regenerate for which values were generated last.
 	Regenerated map[string]string `json:"regenerated,omitempty"`
 

@@ -21,3 +21,9 @@ func (r *Record) TakesOver(release string) bool {
 	}
 	return release == r.Release.Namespace+"/"+r.Release.Name || release == r.ObjectNamespace()+"/"+r.Release.Name
 }
+
+// MaySkip reports whether an item comes from the folder crds/ of a Helm release, and no apply has taken it over.
+// Helm records these objects even with --skip-crds, so they may belong to the platform.
+func (r *Record) MaySkip(item Item) bool {
+	return TakingOver(r) && r.ReleaseCRDs[item.Key] && item.Changed == "" && item.DeletePolicy == component.DeleteOrphan
+}

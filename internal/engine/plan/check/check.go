@@ -185,6 +185,9 @@ func (k Checker) examine(ctx context.Context, req Request) (f *findings, err err
 	f.wants = p.Stamper().Stamped(wants)
 	noteGains(k.Peers.Moves, p.Baseline.Found, f.wants)
 	f.live, f.unreadable, err = observeComponent(ctx, s, p.Baseline, f.wants)
+	if err == nil {
+		err = requireReleaseCRDs(ctx, s, p, f.live)
+	}
 	if err != nil {
 		return f, err
 	}

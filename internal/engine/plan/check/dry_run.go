@@ -90,7 +90,9 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 		return nil
 	case cluster.Forbidden, cluster.Webhook, cluster.Transient:
 		change.Unchecked = t.access.ServerText(change.ID, err)
-		change.Forbidden = cluster.ReasonOf(err) == cluster.Forbidden
+		if cluster.ReasonOf(err) == cluster.Forbidden {
+			change.Forbidden = &fault.ServerError{Text: change.Unchecked, Cause: err}
+		}
 		return nil
 	}
 	if cluster.LacksDryRun(err) {
@@ -180,7 +182,7 @@ func (t dryRunner) findRefused(ctx context.Context, change *decide.Change, refus
 	live, err := t.access.Get(ctx, change.Type, change.ID)
 	switch reason := cluster.ReasonOf(err); {
 	case live != nil:
-		change.Unchecked, change.CRDChanges, change.Forbidden = "", false, false
+		change.Unchecked, change.CRDChanges, change.Forbidden = "", false, nil
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return nil, err
 	case err != nil:

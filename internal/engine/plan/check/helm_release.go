@@ -15,6 +15,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -108,4 +110,25 @@ func releaseProblem(c component.Component, of string, objects []string, byTerraf
 			"  terraform import component.NAME helm:%s\n"+
 			"To take over only these objects, set adoption_policy = \"Always\".",
 		problem, advice, id)
+}
+
+// requireReleaseCRDs fails if the takeover needs an object of the release's folder crds/ that the user may not read.
+// The refresh has let that pass, because it does not know skip_crds.
+func requireReleaseCRDs(ctx context.Context, s *session.Access, p preview.Preview, live observe.LiveObjects) error {
+	skipped := preview.SkippedCRDs(p)
+	for _, item := range p.Baseline.Inventory() {
+		if _, skips := skipped[item.Key]; skips || !p.Baseline.Record.MaySkip(item) || live[item.ID] != nil {
+			continue
+		}
+		_, err := observe.GetItem(ctx, s, &item)
+		if cluster.ReasonOf(err) == cluster.Forbidden {
+			return &fault.ObjectError{
+				ID: item.ID, Title: "Missing permission", Err: &fault.ServerError{Text: s.ServerText(item.ID, err), Cause: err}, Advice: fault.SkipCRDsAdvice,
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -76,6 +76,11 @@ func removalsOf(s *session.Access, p preview.Preview, changes []*decide.Change, 
 	for _, change := range changes {
 		stays[change.ID] = true
 	}
+	for _, item := range preview.SkippedCRDs(p) {
+		// An unfinished takeover may have marked the object, which then has to be released.
+		live := objects[item.ID]
+		stays[item.ID] = live == nil || s.Marks().OwnerOf(live).Hash != p.Baseline.Owner.Hash
+	}
 	ofChart := p.Desired.Rendered.Chart
 	if p.Baseline.Record != nil {
 		ofChart = p.Baseline.Record.Chart // The source of the objects that leave.

@@ -16,7 +16,7 @@ func uncheckedObjects(ctx context.Context, f *findings) []notice.Notice {
 		switch {
 		case change.Unchecked == "":
 		case change.NeedsFirst != nil, f.getsFittingCRD(ctx, change):
-		case change.Forbidden && !change.CreateOrAdopt && f.readOnly != nil:
+		case change.Forbidden != nil && !change.CreateOrAdopt && f.readOnly != nil:
 		default:
 			open = append(open, change)
 		}

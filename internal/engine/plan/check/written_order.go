@@ -19,7 +19,7 @@ func (x objectChecker) checkDenied(ctx context.Context, change *decide.Change, p
 	first := orderedBefore(change, x.changes)
 	switch {
 	case change.Origin.Folder == object.ChartCRDs && first == nil:
-		advise(problem, "If the cluster provides the CRDs of this chart, set skip_crds = true in helm_chart.")
+		advise(problem, fault.SkipCRDsAdvice)
 		return nil, problem
 	case x.owners.replaced || x.owners.options.Replaces != nil:
 		return nil, problem // A replacement would delete the component before it knows the answer.

@@ -51,7 +51,7 @@ func Takeover(s *session.Access, p preview.Preview, changes []*decide.Change, fo
 	of := p.Baseline.Record.Release
 	// After a failed apply, the inventory also has objects that Helm has never seen.
 	objects, stay := "objects", "stay unchanged"
-	if n := len(p.Baseline.Record.Inventory); p.Baseline.IsRelease() {
+	if n := len(p.Baseline.Record.Inventory) - len(preview.SkippedCRDs(p)); p.Baseline.IsRelease() {
 		objects, stay = phrase.Counted(n, "object", "objects"), phrase.Plural(n, "stays unchanged", "stay unchanged")
 	}
 	restarts := rollouts(s, p, changes, found)

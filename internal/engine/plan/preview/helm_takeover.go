@@ -21,7 +21,7 @@ func awaitsTakeover(b record.Baseline, item *record.Item) bool {
 // takes counts the objects that still belong to a Helm release.
 func (d *describer) takes() (count int) {
 	for _, item := range d.recordedItems() {
-		if awaitsTakeover(d.Baseline, item) {
+		if awaitsTakeover(d.Baseline, item) && !isSkipped(d.Component, d.Record, d.Planned, *item) {
 			count++
 		}
 	}

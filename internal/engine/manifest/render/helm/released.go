@@ -35,6 +35,7 @@ func (d Released) Render(in spec.Input) (*spec.Output, error) {
 		found, invalid := r.decode(map[string]string{fmt.Sprintf("%s/crds %d", d.Chart, i+1): file})
 		problems = append(problems, invalid...)
 		for _, crd := range found {
+			crd.Origin.Folder = object.ChartCRDs
 			pass.CRDs = append(pass.CRDs, crd.Manifest)
 		}
 	}

@@ -1,0 +1,40 @@
+package preview
+
+import (
+	"maps"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// SkippedCRDs returns the objects of a Helm release that its takeover leaves alone because of skip_crds, by key.
+func SkippedCRDs(p Preview) map[string]record.Item {
+	if !p.Baseline.IsTakingOver() {
+		return nil
+	}
+	skipped := map[string]record.Item{}
+	for _, item := range p.Baseline.Record.Inventory {
+		if isSkipped(p.Component, p.Baseline.Record, p.Planned, item) {
+			skipped[item.Key] = item
+		}
+	}
+	return skipped
+}
+
+func isSkipped(c component.Component, rec *record.Record, planned Planned, item record.Item) bool {
+	_, inTemplates := planned.Objects[item.Key]
+	return c.SkipCRDs && rec.MaySkip(item) && !inTemplates
+}
+
+// SkipCRDs returns prior state in which the [SkippedCRDs] are no part of the revision, so that they cause no upgrade.
+// It shows them as Helm has recorded them, because planned values must not depend on whether the user may read them.
+func SkipCRDs(p Preview) *record.Prior {
+	prior := *p.Baseline.Prior
+	prior.Objects, prior.Private.Intended = map[string]string{}, maps.Clone(prior.Private.Intended)
+	maps.Copy(prior.Objects, p.Baseline.Prior.Objects)
+	for key, item := range SkippedCRDs(p) {
+		prior.Objects[key] = item.Planned
+		delete(prior.Private.Intended, key)
+	}
+	return &prior
+}

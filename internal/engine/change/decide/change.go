@@ -46,6 +46,8 @@ type Change struct {
 	Unchecked string
 	// Forbidden is the answer of the API server if the object is unchecked because the user may not write it.
 	Forbidden *fault.ServerError
+	// MayLoseFields says that the object has fields of other tools, and that no dry run has told which of them it loses.
+	MayLoseFields bool
 	// Unserved says that the object is unchecked because the cluster does not serve its kind.
 	Unserved bool
 	// Unreadable says that the type of the object could not be read at plan. The action is only what the

@@ -305,7 +305,11 @@ func (r *Refresher) liveFields(
 	if err == nil {
 		fields, err = projected.difference(predicted)
 	}
-	if err != nil && record.AppliedDigest(r.Access, item, live) == item.Digest {
+	switch {
+	case err == nil:
+	case BelongsToRelease(r.Access, live, r.Record):
+		fields, err = projected.changedSinceHelm(ctx, r.Access, item, live)
+	case record.AppliedDigest(r.Access, item, live) == item.Digest:
 		fields, err = projected.unexpected(ctx, r.Access, item, live)
 	}
 	switch {

@@ -168,7 +168,7 @@ func stayingObjects(_ context.Context, f *findings) []notice.Notice {
 
 func missingRights(ctx context.Context, f *findings) []notice.Notice {
 	if f.readOnly != nil {
-		return f.readOnly
+		return slices.Concat(f.readOnly, notice.Untried(f.Access, f.Changes))
 	}
 	return notice.MissingRights(ctx, f.Access, f.ChangeSet)
 }

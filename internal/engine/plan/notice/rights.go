@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -127,4 +128,35 @@ func ReadOnly(ctx context.Context, s *session.Access, id component.Identity, rec
 		return nil
 	}
 	return noticeOf(topicReadOnly, " The provider's user may not "+missing+", which the record of the component requires.")
+}
+
+// Untried completes the notice of [ReadOnly] with what only the refused dry runs could have told.
+func Untried(s *session.Access, changes []*decide.Change) []Notice {
+	var recreated, losing, lines []string
+	for _, change := range changes {
+		if change.Forbidden != nil && mayBeRecreated(s, change) {
+			recreated = append(recreated, change.ID.String())
+		}
+		if change.Forbidden != nil && change.MayLoseFields {
+			losing = append(losing, change.ID.String())
+		}
+	}
+	slices.Sort(recreated)
+	slices.Sort(losing)
+	if len(recreated) > 0 {
+		lines = append(lines, " If an immutable field changes, the apply deletes and recreates "+strings.Join(recreated, ", ")+".")
+	}
+	if len(losing) > 0 {
+		lines = append(lines, " Whether fields set by other tools are lost is unknown for "+phrase.FirstOf(losing, 3)+".")
+	}
+	return noticePerLine(topicReadOnly, lines)
+}
+
+// mayBeRecreated reports whether a dry run can turn an update into a recreation. Larger claim templates need no policy for that.
+func mayBeRecreated(s *session.Access, change *decide.Change) bool {
+	if change.Action != decide.Update {
+		return false
+	}
+	grows := send.KeepsPods(change) && send.WithoutGrowth(s, change) != nil
+	return grows || change.MayBeRecreated()
 }

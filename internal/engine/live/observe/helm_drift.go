@@ -1,0 +1,80 @@
+package observe
+
+import (
+	"context"
+	"reflect"
+	"slices"
+
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/kubernetes/scheme"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// changedSinceHelm is [Projection.unexpected] for an object of a Helm release. A field that Helm still manages has not
+// drifted. Helm 3 does not manage the values that the API server drops, such as "hostNetwork: false", so the
+// type of the object tells these from values that somebody has removed.
+func (p *Projection) changedSinceHelm(
+	ctx context.Context, s *session.Access, item *record.Item, live *unstructured.Unstructured,
+) (*fieldpath.Set, error) {
+	differing, err := p.unexpected(ctx, s, item, live)
+	if err != nil {
+		return nil, err
+	}
+	byHelm, err := fieldsOfHelm(s, live)
+	if err != nil {
+		return nil, err
+	}
+	applied, err := contentOf(p.Applied)
+	if err != nil {
+		return nil, err
+	}
+	stored := asStored(applied)
+	return fields.Filter(differing.Difference(byHelm.Leaves()), func(path fieldpath.Path) bool {
+		is, exists := fields.At(live.Object, path)
+		if exists && !p.Fields.Has(path) {
+			return false // The fields within it say whether it has changed.
+		}
+		was, _ := fields.At(stored, path)
+		return !reflect.DeepEqual(was, is)
+	}), nil
+}
+
+// fieldsOfHelm returns the fields that have the values of the release's manifest. Helm neither annotates nor upgrades
+// the objects of crds/, so their fields may be those of an older chart.
+func fieldsOfHelm(s *session.Access, live *unstructured.Unstructured) (*fieldpath.Set, error) {
+	if release.Of(live.GetAnnotations()) == "" {
+		return fieldpath.NewSet(), nil
+	}
+	return cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return !fieldmanager.HasPrefix(entry, fieldmanager.Helm) && !s.Managers().IsEmbeddedHelm(entry)
+	})...)
+}
+
+// asStored returns a manifest of a built-in kind as the API server spells it, without defaults. It returns any
+// other manifest as it is, and also one that does not fit the type.
+func asStored(manifest map[string]any) map[string]any {
+	gvk := (&unstructured.Unstructured{Object: manifest}).GroupVersionKind()
+	typed, err := scheme.Scheme.New(gvk)
+	if gvk.GroupKind() == crd.Kind {
+		typed, err = &apiextensionsv1.CustomResourceDefinition{}, nil
+	}
+	if err != nil || runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(manifest, typed, true) != nil {
+		return manifest
+	}
+	stored, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
+	if err != nil {
+		return manifest
+	}
+	return stored
+}

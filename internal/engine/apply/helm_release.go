@@ -64,7 +64,7 @@ func mark(ctx context.Context, s *session.Access, rec *record.Record, item *reco
 }
 
 // takeoverError returns the error of an object whose write, or its dry run, the API server has refused.
-func takeoverError(rec *record.Record, item record.Item, refusal *fault.ServerError, mode cluster.Mode) error {
+func takeoverError(rec *record.Record, item record.Item, refusal error, mode cluster.Mode) error {
 	advice := "Correct the cause, and run terraform apply again. It continues with the takeover."
 	if mode == cluster.DryRun {
 		advice = "Nothing was changed, and Helm still manages the release. A takeover writes every object, even an unchanged one."

@@ -7,7 +7,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
 // Result is the state after an apply. It is correct even if the apply returns an error: objects
@@ -70,9 +69,11 @@ func (r *runner) result() *Result {
 			delete(changes, removal.Item.Key)
 		}
 	}
-	for key := range preview.SkippedCRDs(p.Preview) {
-		delete(objects, key)
-		delete(changes, key)
+	for _, item := range p.Preview.Baseline.Inventory() {
+		if skipped := p.Preview.Baseline.Record.MaySkip(item) && r.ledger.Record().Find(item.ID) == nil; skipped {
+			delete(objects, item.Key)
+			delete(changes, item.Key)
+		}
 	}
 	if r.ledger.Record().Phase == record.Ready {
 		objects, changes = p.Preview.Planned.Objects, p.Preview.Planned.Changes

@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -45,7 +44,7 @@ type Change struct {
 	// was nothing to try, or if it could.
 	Unchecked string
 	// Forbidden is the answer of the API server if the object is unchecked because the user may not write it.
-	Forbidden *fault.ServerError
+	Forbidden error
 	// MayLoseFields says that the object has fields of other tools, and that no dry run has told which of them it loses.
 	MayLoseFields bool
 	// Unserved says that the object is unchecked because the cluster does not serve its kind.

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
@@ -494,5 +495,25 @@ func TestMessageNamesTheWebhookThatDoesNotAnswer(t *testing.T) {
 	if got := Message(err, false); !strings.Contains(got, `failed calling webhook "down.example.org"`) ||
 		!strings.Contains(got, "connection refused") {
 		t.Errorf("it says %q", got)
+	}
+}
+
+func TestMessagesNameWhatDeniesASecret(t *testing.T) {
+	const forbidden, policy = `secrets "login" is forbidden: `, `ValidatingAdmissionPolicy 'teams' with binding 'all' denied request`
+	const webhook = `admission webhook "check.example.com" denied the request`
+	for name, test := range map[string]struct{ message, want string }{
+		"a quota":                      {forbidden + "exceeded quota: team, requested: secrets=1", "exceeded quota: team; "},
+		"a policy":                     {forbidden + policy + ": hunter2 is weak", policy + "; "},
+		"a webhook":                    {webhook + ": exceeded quota: hunter2", webhook + "; "},
+		"a value with a quota's words": {`Secret "login" is invalid: exceeded quota: hunter2`, ""},
+	} {
+		err := &apierrors.StatusError{ErrStatus: metav1.Status{
+			Code: 403, Reason: metav1.StatusReasonForbidden, Message: test.message,
+			Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Message: test.message}}},
+		}}
+		want := "Forbidden (403); " + test.want + "the server's message is omitted, because it may contain secret values"
+		if got := Message(err, true); got != want {
+			t.Errorf("%s: got %q", name, got)
+		}
 	}
 }

@@ -3,23 +3,8 @@ package engine_test
 import (
 	"testing"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
-
-// onlyReading returns an engine whose user may read everything in the namespace, and write nothing.
-func (r *rig) onlyReading() *engine.Engine {
-	r.Helper()
-	e := r.inNamespaceOnly()
-	r.edit("Role.rbac.authorization.k8s.io/all", `{"rules": [{"apiGroups": ["*"], "resources": ["*"], "verbs": ["get", "list", "watch"]}]}`)
-	r.eventually("the user may only read", func() bool {
-		may, err := e.Access().Cluster.May(r.Context(), cluster.Permission{Verb: "create", Type: record.SecretType, Namespace: r.namespace})
-		return err == nil && !may
-	})
-	return e
-}
 
 // respelledWeb has values that the API server drops, completes or spells differently.
 const respelledWeb = `---

@@ -35,6 +35,10 @@ func (p *Projection) changedSinceHelm(
 	if err != nil {
 		return nil, err
 	}
+	managed, err := cluster.FieldsOf(live.GetManagedFields()...)
+	if err != nil {
+		return nil, err
+	}
 	applied, err := contentOf(p.Applied)
 	if err != nil {
 		return nil, err
@@ -46,7 +50,9 @@ func (p *Projection) changedSinceHelm(
 			return false // The fields within it say whether it has changed.
 		}
 		was, _ := fields.At(stored, path)
-		return !reflect.DeepEqual(was, is)
+		// Nobody manages the address that the API server allocates for clusterIP: "".
+		allocated := was == nil && !managed.Empty() && !fields.Reaches(managed, path)
+		return !allocated && !reflect.DeepEqual(was, is)
 	}), nil
 }
 

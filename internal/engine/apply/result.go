@@ -69,6 +69,12 @@ func (r *runner) result() *Result {
 			delete(changes, removal.Item.Key)
 		}
 	}
+	for _, item := range p.Preview.Baseline.Inventory() {
+		if skipped := p.Preview.Baseline.Record.MaySkip(item) && r.ledger.Record().Find(item.ID) == nil; skipped {
+			delete(objects, item.Key)
+			delete(changes, item.Key)
+		}
+	}
 	if r.ledger.Record().Phase == record.Ready {
 		objects, changes = p.Preview.Planned.Objects, p.Preview.Planned.Changes
 	}

@@ -8,10 +8,10 @@ import (
 
 const destroyAdvice = "If this error stops a destroy, add -refresh=false to that command."
 
-// adviseOnDestroy adds a way out to the last error in the plan of an existing resource. Before a destroy,
-// Terraform plans the configuration as it is, and ends with the errors of that plan.
+// adviseOnDestroy adds a way out to the last error in the plan of a create or an update. Before a destroy,
+// Terraform plans the configuration as it is, and ends with the errors of that plan. A tainted resource is planned as a create.
 func adviseOnDestroy(req *tfprotov6.PlanResourceChangeRequest, diagnostics []*tfprotov6.Diagnostic) {
-	if !isPresent(req.PriorState) || !isPresent(req.ProposedNewState) {
+	if !isPresent(req.ProposedNewState) {
 		return
 	}
 	for _, d := range slices.Backward(diagnostics) {

@@ -33,7 +33,7 @@ func TestAFailedPlanSaysHowToDestroy(t *testing.T) {
 	}{
 		"the last error gets the advice":      {true, some, some, "Second.\n\nIf this error stops a destroy, add -refresh=false to that command."},
 		"a known command needs none":          {false, some, some, "Second."},
-		"a new resource cannot be destroyed":  {true, none, some, "Second."},
+		"a create stops a destroy, too":       {true, none, some, "Second.\n\n" + destroyAdvice},
 		"the option does not skip a deletion": {true, some, none, "Second."},
 	} {
 		s := &server{inner: failingPlans{}, secrets: redact.New(), mayDestroy: c.mayDestroy}

@@ -14,8 +14,10 @@
 //     apply. If that is wrong, component_secret fails at apply instead of at plan.
 //   - moves: An object that one component loses and another one gains in the same run moves between them. A
 //     destroy waits two seconds for the other plans. If they come later, they fail and ask for depends_on.
-//   - hint: Provider processes with the same parent belong to one run. Outside Linux, that is not known, so
-//     one provider configuration does not see the moves of another one.
+//   - moves: The deletion of a component that another process has refreshed is part of a destroy, so the gains of other
+//     processes do not count. If that is wrong, the plan announces the deletion of an object that an alias adopts.
+//   - hint: Provider processes with the same parent belong to one run. If the system hides its start time, a run of the
+//     last hour can have had the same process number. A plan may then keep an object, or refuse a move, because of that run.
 //   - hint: A create that follows the plan of a replacement in the same working directory is its first half.
 //     If the hint is missing, the create fails because the component exists. If it is wrong, the create takes
 //     over a component that this directory has planned to replace within the last hour.

@@ -26,14 +26,14 @@ type Journal struct {
 	read map[string]int64
 }
 
-// Journal creates the file of this process. It returns nil if that is impossible, as outside Linux.
+// Journal creates the file of this process. It returns nil if that is impossible.
 func (f *Folder) Journal() *Journal {
 	if f == nil {
 		return nil
 	}
 	dir := filepath.Join(f.dir, "moves")
 	removeOlder(dir, journalAge)
-	return OpenJournal(dir, runOfParent())
+	return OpenJournal(dir, thisRun())
 }
 
 // journalAge is the age from which files are deleted. A file has to outlive its process, because
@@ -42,7 +42,7 @@ const journalAge = time.Hour
 
 // OpenJournal is like [Folder.Journal], for a run with a given name.
 func OpenJournal(dir, run string) *Journal {
-	if run == "" || os.MkdirAll(dir, 0o700) != nil {
+	if os.MkdirAll(dir, 0o700) != nil {
 		return nil
 	}
 	own, err := os.CreateTemp(dir, run+"-*")

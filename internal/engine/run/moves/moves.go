@@ -28,6 +28,8 @@ type Tracker struct {
 	creators map[Object]string
 	// foreign are those gains that other processes have told.
 	foreign map[Object]string
+	// passes tells the gains of this pass from those of an earlier one.
+	passes passes
 	// planning are the owner ids of the components that have been read but not planned yet. changed
 	// is closed when one of them has been planned.
 	planning map[string]bool
@@ -39,7 +41,7 @@ type Tracker struct {
 // New returns a Tracker for a run.
 func New() *Tracker {
 	return &Tracker{gains: map[Object]map[string]bool{}, losses: map[Object]Loss{}, creators: map[Object]string{},
-		shares: map[gain]bool{}, releases: map[Object]string{},
+		shares: map[gain]bool{}, releases: map[Object]string{}, passes: newPasses(),
 		foreign: map[Object]string{}, planning: map[string]bool{}, changed: make(chan struct{})}
 }
 
@@ -97,6 +99,7 @@ func (m *Tracker) Gain(at Object, owner string) {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	m.passes.ownGains[gain{at, owner}] = true
 	if !m.gains[at][owner] || m.shares[gain{at, owner}] {
 		m.enterGain(at, owner, false)
 		m.tell(noteGets, at, Loss{Owner: owner})
@@ -113,6 +116,7 @@ func (m *Tracker) Lose(at Object, by Loss) (getter string) {
 	defer m.mu.Unlock()
 	m.tell(noteLoses, at, by)
 	m.learn()
+	m.passes.destroyed[by.Owner] = by.Destroyed
 	getter = m.gainerOf(at, by.Owner)
 	if getter == "" || !by.Destroyed {
 		m.losses[at] = by
@@ -137,7 +141,7 @@ func (m *Tracker) Gainer(at Object, besides string) string {
 func (m *Tracker) gainerOf(at Object, besides string) (sharer string) {
 	for _, owner := range slices.Sorted(maps.Keys(m.gains[at])) {
 		switch {
-		case owner == besides:
+		case owner == besides, m.passes.isObsolete(gain{at, owner}, besides):
 		case !m.shares[gain{at, owner}]:
 			return owner
 		default:
@@ -214,6 +218,7 @@ const (
 	noteShares = "shares"
 	noteLoses  = "loses"
 	noteKeeps  = "keeps" // takes back that an object is lost
+	noteReads  = "reads" // concerns a component, and no object
 )
 
 // tell writes to the journal.
@@ -234,6 +239,10 @@ func (m *Tracker) Update() {
 // learn enters what the other processes have written.
 func (m *Tracker) learn() {
 	for _, news := range m.Journal.News() {
+		if news.What == noteReads {
+			m.passes.readElsewhere[news.Owner] = true
+			continue
+		}
 		id, err := object.ParseID(news.ID)
 		if err != nil {
 			continue

@@ -1,7 +1,6 @@
 package moves
 
 import (
-	"runtime"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -46,9 +45,6 @@ func TestTheFirstCreatorIsRemembered(t *testing.T) {
 }
 
 func TestProcessesOfARunShareTheirMoves(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("journals only exist on Linux")
-	}
 	dir, at := t.TempDir(), ObjectOf(web, settings)
 	gaining, losing := New(), New()
 	gaining.Journal, losing.Journal = hint.OpenJournal(dir, "run"), hint.OpenJournal(dir, "run")
@@ -75,6 +71,37 @@ func TestAwaitPlansEndsWithTheLastPlanOrAtItsLimit(t *testing.T) {
 			tracker.AwaitPlans(t.Context())
 			if time.Since(start) != want {
 				t.Errorf("waited %s for a plan of %s", time.Since(start), planning)
+			}
+		})
+	}
+}
+
+func TestADestroyIgnoresTheGainsOfThePlanBeforeIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		// reader and gainer are the processes that refresh web, and that plan api. The process "own" plans web.
+		reader, gainer string
+		destroyed      bool
+		getter         string
+	}{
+		"a destroy deletes an object that was about to move": {"earlier", "earlier", true, ""},
+		"also if it was about to move to an alias":           {"earlier", "alias", true, ""},
+		"a removed component leaves it to an alias":          {"own", "alias", true, api.ID},
+		"a gain of the same process always counts":           {"earlier", "own", true, api.ID},
+		"an update heeds every gain":                         {"earlier", "alias", false, api.ID},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir, at := t.TempDir(), ObjectOf(web, settings)
+			processes := map[string]*Tracker{"earlier": New(), "alias": New(), "own": New()}
+			for _, process := range processes {
+				process.Journal = hint.OpenJournal(dir, "run")
+				t.Cleanup(process.StopSharing)
+			}
+			processes[c.reader].BeginRefresh(web.ID)
+			processes[c.gainer].BeginRefresh(api.ID)
+			processes[c.gainer].Gain(at, api.ID)
+			getter := processes["own"].Lose(at, Loss{Owner: web.ID, Destroyed: c.destroyed})
+			if later := processes["own"].Gainer(at, web.ID); getter != c.getter || later != c.getter {
+				t.Errorf("the getter is %q, and then %q, want %q", getter, later, c.getter)
 			}
 		})
 	}

@@ -1,8 +1,6 @@
 package hint
 
 import (
-	"fmt"
-	"os"
 	"slices"
 	"strings"
 )
@@ -10,7 +8,7 @@ import (
 // IsDestroying reports whether Terraform was started to destroy the configuration. Before it does,
 // it plans the configuration as it is. It uses nothing of that plan, but ends with the errors in it,
 // such as an upgrade that the API server refuses. The protocol does not say what a plan is for, so
-// the command line of the parent process does. Only Linux shows that. Elsewhere, a broken
+// the command line of the parent process does. If the system hides it, a broken
 // configuration is destroyed with -refresh=false.
 func IsDestroying() bool { return destroys(commandLine()) }
 
@@ -19,7 +17,6 @@ func IsDestroying() bool { return destroys(commandLine()) }
 func IsCommandKnown() bool { return commandLine()[0] != "" }
 
 // IsApplyingSavedPlan reports whether Terraform was started with a saved plan, so that it only repeats plans.
-// Only Linux shows that.
 func IsApplyingSavedPlan() bool { return appliesSavedPlan(commandLine()) }
 
 // appliesSavedPlan reports whether a command line is terraform apply with a file. It misses a file that follows an option
@@ -36,15 +33,6 @@ func appliesSavedPlan(line []string) bool {
 	before := line[last-1]
 	return !strings.HasPrefix(before, "-") || strings.Contains(before, "=") ||
 		slices.Contains([]string{"auto-approve", "no-color", "json", "compact-warnings"}, strings.TrimLeft(before, "-"))
-}
-
-// commandLine returns the command line of the parent process, if that is known.
-func commandLine() []string {
-	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", os.Getppid()))
-	if err != nil {
-		return []string{""}
-	}
-	return strings.Split(string(text), "\x00")
 }
 
 // destroys reports whether a command line is terraform destroy, or has the option -destroy.

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -105,8 +104,6 @@ func (f *Folder) WasReached(create string) bool {
 	run, _ := os.ReadFile(filepath.Join(f.dir, reaching(create)))
 	return string(run) == thisRun()
 }
-
-func thisRun() string { return cmp.Or(runOfParent(), strconv.Itoa(os.Getppid())) }
 
 // Create notes that this process creates a resource instance, until [Folder.Close].
 //

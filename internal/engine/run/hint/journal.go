@@ -3,7 +3,6 @@ package hint
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -119,21 +118,4 @@ type Move struct {
 	Owner   string `json:"owner"`
 	// Destroyed means that the whole component that loses the object is destroyed.
 	Destroyed bool `json:"destroyed,omitempty"`
-}
-
-// runOfParent identifies the process of Terraform, which is the parent of all its providers. The
-// start time distinguishes it from an earlier process with the same number. The result is empty
-// where the start time is unknown.
-func runOfParent() string {
-	parent := os.Getppid()
-	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", parent))
-	if err != nil {
-		return ""
-	}
-	// The name of the program is in parentheses, and may itself contain spaces and parentheses.
-	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
-	if len(fields) < 20 {
-		return ""
-	}
-	return fmt.Sprintf("%d-%s", parent, fields[19])
 }

@@ -1,0 +1,22 @@
+package hint
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+)
+
+func readProcess(id int) (p process) {
+	if line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", id)); len(line) > 0 {
+		p.arguments = strings.Split(strings.TrimSuffix(string(line), "\x00"), "\x00")
+	}
+	stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", id))
+	// The name of the program is in parentheses, and may itself contain spaces and parentheses.
+	const startTime = 19 // among the fields after the name
+	if fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:])); len(fields) > startTime {
+		p.started, _ = strconv.ParseInt(fields[startTime], 10, 64)
+	}
+	return p
+}

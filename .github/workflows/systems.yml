@@ -17,15 +17,10 @@ env:
   GO_VERSION: "1.26"
 
 jobs:
-  # People plan on these systems. The tests with a cluster only run on Linux.
-  unit:
-    name: unit tests on ${{ matrix.system }}
-    runs-on: ${{ matrix.system }}
+  macos:
+    name: make test on macOS
+    runs-on: macos-15
     timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        system: [macos-15, windows-2025]
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
@@ -34,7 +29,37 @@ jobs:
         with:
           go-version: ${{ env.GO_VERSION }}
           check-latest: true
-      - shell: bash
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
+        with:
+          init-shell: none
+      - run: make test
+
+  # The local cluster does not run on Windows.
+  windows:
+    name: unit tests and the provider on Windows
+    runs-on: windows-2025
+    timeout-minutes: 90
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+        with:
+          go-version: ${{ env.GO_VERSION }}
+          check-latest: true
+      - name: Run the unit tests
         run: |
           source scripts/lib.sh
           go test -vet=off -timeout 30m ./cmd/... ./internal/...
+      - name: Start the provider with OpenTofu
+        if: ${{ !cancelled() }}
+        env:
+          TF_ACC: "1"
+          TF_ACC_TERRAFORM_PATH: ${{ runner.temp }}\tofu.exe
+        run: |
+          source scripts/lib.sh
+          go build -C tools/tofu -ldflags '-s -w' -o "$TF_ACC_TERRAFORM_PATH" github.com/opentofu/opentofu/cmd/tofu
+          go test -vet=off -timeout 30m -v ./test/system

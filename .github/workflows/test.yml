@@ -31,7 +31,7 @@ jobs:
           - make test
           - make cluster && COMPONENT_TEST_TIER=rest scripts/test engine
           - make cluster && COMPONENT_TEST_TIER=rest scripts/test provider policies
-          - make cluster && scripts/test clis cluster races
+          - make cluster && scripts/test portable clis cluster races
           - make test-install release-dry-run test-release
     env:
       COMPONENT_TEST_STRICT: "1"

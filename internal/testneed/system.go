@@ -27,3 +27,6 @@ func Symlink(tb testing.TB, target, name string) {
 		tb.Fatal(err)
 	}
 }
+
+// IsPortable reports whether the suite portable runs, whose builds must use neither /proc nor seccomp.
+func IsPortable() bool { return os.Getenv("COMPONENT_TEST_PORTABLE") != "" }

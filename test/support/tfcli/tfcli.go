@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -59,7 +60,10 @@ func Path() (string, error) {
 // BuildProvider builds the provider of this checkout, which has the given root, into a directory.
 // If COMPONENT_TEST_PROVIDER names a build, it links to that instead.
 func BuildProvider(ctx context.Context, root, dir string) error {
-	const name = "terraform-provider-component"
+	name := "terraform-provider-component"
+	if runtime.GOOS == "windows" {
+		name += ".exe"
+	}
 	if built := os.Getenv("COMPONENT_TEST_PROVIDER"); built != "" {
 		return errors.Join(os.MkdirAll(dir, 0o755), os.Symlink(built, filepath.Join(dir, name)))
 	}

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+
+	"github.com/kubewave/terraform-provider-component/internal/linux"
 )
 
 // Holder names this process in records and Leases, such as "host, process 123".
@@ -52,7 +54,7 @@ func isHere(holder string) bool {
 // process numbers mean different processes.
 func ProcessSpace() string {
 	link, err := os.Readlink("/proc/self/ns/pid")
-	if err != nil {
+	if err != nil || !linux.IsAvailable() {
 		return "0"
 	}
 	return strings.Trim(link, "pid:[]")

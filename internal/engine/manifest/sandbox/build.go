@@ -5,9 +5,10 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"runtime"
 	"runtime/debug"
 	"sync"
+
+	"github.com/kubewave/terraform-provider-component/internal/linux"
 )
 
 // headSize is the part of a program in which Go's linker leaves the build ID, a hash of the whole content.
@@ -37,7 +38,7 @@ var Build = sync.OnceValues(func() ([]byte, error) {
 
 // runningFile returns the path of the running program. The file at its original path may have been replaced.
 func runningFile(program string) string {
-	if runtime.GOOS == "linux" {
+	if linux.IsAvailable() {
 		return "/proc/self/exe"
 	}
 	return program

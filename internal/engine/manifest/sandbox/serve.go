@@ -18,6 +18,7 @@ import (
 	_ "time/tzdata" // files of the machine cannot be read
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/sensitive"
+	"github.com/kubewave/terraform-provider-component/internal/linux"
 )
 
 // init turns this process into one that renders, if it was started for that. This happens before
@@ -49,7 +50,9 @@ func confine(memory int64) {
 	}
 	debug.SetGCPercent(200)
 	debug.SetMemoryLimit(memory / 8 * 7)
-	refuseSystemCalls()
+	if linux.IsAvailable() {
+		refuseSystemCalls()
+	}
 }
 
 var errOffline = errors.New("sources cannot use the network while they are rendered")

@@ -6,9 +6,14 @@ import (
 	"os"
 	"strconv"
 	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/linux"
 )
 
 func readProcess(id int) (p process) {
+	if !linux.IsAvailable() {
+		return p
+	}
 	if line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", id)); len(line) > 0 {
 		p.arguments = strings.Split(strings.TrimSuffix(string(line), "\x00"), "\x00")
 	}

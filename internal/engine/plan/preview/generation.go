@@ -3,6 +3,7 @@ package preview
 import (
 	"fmt"
 	"maps"
+	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -66,12 +67,21 @@ func inputsThatCount(inputs map[string]any) map[string]any {
 			blocks, isList := value.([]any)
 			return isList && len(blocks) == 0
 		})
-		counted["post_build"] = build
+		counted["post_build"] = jsonvalue.Map(build, withUnixLines)
 	}
 	if len(counted) == 0 {
 		return nil
 	}
 	return counted
+}
+
+// withUnixLines replaces CRLF in a text of post_build, which a heredoc has in a checkout on Windows. Patches
+// are parsed, and variables lose their line breaks, so no object differs.
+func withUnixLines(leaf any) any {
+	if text, ok := leaf.(string); ok {
+		return strings.ReplaceAll(text, "\r\n", "\n")
+	}
+	return leaf
 }
 
 // withPublicTexts returns a copy of a value with [object.StripCredentials] applied to each text.

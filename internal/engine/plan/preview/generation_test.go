@@ -15,6 +15,12 @@ func TestGeneration(t *testing.T) {
 	with := func(name string, value any) map[string]any {
 		return map[string]any{"values": values["values"], name: value}
 	}
+	patch := func(text string) map[string]any {
+		return with("post_build", map[string]any{"patch": []any{map[string]any{"patch": "first"}, map[string]any{"patch": text}}})
+	}
+	variable := func(text string) map[string]any {
+		return with("post_build", map[string]any{"substitute": map[string]any{"A": text}})
+	}
 	for name, c := range map[string]struct {
 		before, after map[string]any
 		grows         bool
@@ -23,6 +29,12 @@ func TestGeneration(t *testing.T) {
 		"another value":              {values, with("values", map[string]any{"tag": "2"}), true},
 		"another patch":              {values, with("post_build", map[string]any{"config_hash": true}), true},
 		"the component is suspended": {values, with("suspend", true), false},
+		"a patch gets CRLF":          {patch("a: 1\n"), patch("a: 1\r\n"), false},
+		"a patch loses CRLF":         {patch("a: 1\r\n"), patch("a: 1\n"), false},
+		"a patch keeps CRLF":         {patch("a: 1\r\n"), patch("a: 1\r\n"), false},
+		"a patch with CRLF changes":  {patch("a: 1\r\n"), patch("a: 2\r\n"), true},
+		"a patch writes CRLF":        {patch(`a: "\n"`), patch(`a: "\r\n"`), true},
+		"a variable gets CRLF":       {variable("a\n"), variable("a\r\n"), false},
 		"it is resumed":              {with("suspend", true), values, false},
 		"it is stopped":              {values, with("stopped", true), false},
 		"another way to wait":        {with("wait", "Ready"), with("wait", "Applied"), false},

@@ -74,7 +74,7 @@ func (m credentialsModel) credentials(diags *diag.Diagnostics) ownAccess {
 		if file.ValueString() == "" {
 			return ""
 		}
-		content, err := os.ReadFile(file.ValueString())
+		content, err := os.ReadFile(source.LocalPath(file.ValueString()))
 		if err != nil || !strings.Contains(string(content), "-----BEGIN ") {
 			// The path is left out, because it may be the key itself.
 			diags.AddAttributeError(path.Root(attribute), "Invalid "+attribute,

@@ -63,7 +63,7 @@ func readYAML[T any](files fs.FS, name string) (content T, err error) {
 }
 
 func (h HelmChart) read(ctx context.Context) (*memfs.FS, error) {
-	info, err := os.Stat(h.Path)
+	info, err := os.Stat(LocalPath(h.Path))
 	switch {
 	case h.Path == "":
 		return nil, errors.New("the path of the chart is empty")
@@ -74,7 +74,7 @@ func (h HelmChart) read(ctx context.Context) (*memfs.FS, error) {
 	case info.IsDir():
 		return openDirectory(ctx, h.Path)
 	}
-	opened, err := os.Open(h.Path)
+	opened, err := os.Open(LocalPath(h.Path))
 	if err != nil {
 		return nil, fmt.Errorf("chart %q cannot be read: %w", h.Path, withoutPath(err))
 	}

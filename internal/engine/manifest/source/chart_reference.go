@@ -77,7 +77,7 @@ func (r ChartReference) inRegistry(address string) (Source, error) {
 
 // onThisMachine reads a path, or else "repository/chart" with a repository of `helm repo add`.
 func (r ChartReference) onThisMachine(name string) (Source, error) {
-	if _, err := os.Stat(name); err == nil || filepath.IsAbs(name) || strings.HasPrefix(name, ".") {
+	if _, err := os.Stat(name); err == nil || filepath.IsAbs(LocalPath(name)) || strings.HasPrefix(name, ".") {
 		return HelmChart{Path: name}, nil
 	}
 	alias, chart, hasAlias := strings.Cut(name, "/")

@@ -206,7 +206,7 @@ func (s *Selection) locate(ctx context.Context, folder string, want chart.Depend
 		return from, ".", err
 	case s.from.LocalChart != "":
 		if !filepath.IsAbs(target) {
-			target = filepath.Join(s.from.LocalChart, folder, target)
+			target = filepath.Join(LocalPath(s.from.LocalChart), folder, target)
 		}
 		from, err := HelmChart{Path: target}.Load(ctx)
 		return from, ".", err

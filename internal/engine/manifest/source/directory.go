@@ -25,7 +25,7 @@ type Directory struct{ Path string }
 // its target, which must be in the folder as well.
 func (d Directory) Load(ctx context.Context) (*Artifact, error) {
 	address := "directory:" + filepath.ToSlash(d.Path)
-	if info, err := os.Stat(d.Path); err == nil && info.Mode().IsRegular() {
+	if info, err := os.Stat(LocalPath(d.Path)); err == nil && info.Mode().IsRegular() {
 		content, err := readManifestFile(d.Path, info.Size())
 		if err != nil {
 			return nil, err
@@ -44,7 +44,7 @@ func readManifestFile(name string, size int64) ([]byte, error) {
 	if size > maxBytes {
 		return nil, tooLarge(fmt.Sprintf("the file %q", name), maxBytes)
 	}
-	content, err := os.ReadFile(name)
+	content, err := os.ReadFile(LocalPath(name))
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("the file %q cannot be read: %w", name, withoutPath(err))
@@ -59,7 +59,8 @@ func openDirectory(ctx context.Context, name string) (*memfs.FS, error) {
 	if name == "" {
 		return nil, errors.New("the path of the directory is empty")
 	}
-	info, err := os.Stat(name)
+	dir := LocalPath(name)
+	info, err := os.Stat(dir)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("directory %q does not exist", name)
@@ -68,22 +69,23 @@ func openDirectory(ctx context.Context, name string) (*memfs.FS, error) {
 	case !info.IsDir():
 		return nil, fmt.Errorf("%q is a file, not a directory", name)
 	}
-	root := (&reader{name: name}).folder(ctx, ".", []fs.FileInfo{info})
+	root := (&reader{name: name, dir: dir}).folder(ctx, ".", []fs.FileInfo{info})
 	return limited(root), ctx.Err()
 }
 
 // reader reads a directory through [os.Root], which rejects paths that leave the directory, even if a
 // link changes in the meantime.
 type reader struct {
-	name   string
-	listed atomic.Int64
+	// name is the path as the user wrote it, and dir the one to open.
+	name, dir string
+	listed    atomic.Int64
 }
 
 // folder returns a folder that is listed once. above are the folder and those above it, to detect
 // links that would never end.
 func (r *reader) folder(ctx context.Context, folder string, above []fs.FileInfo) memfs.Node {
 	return memfs.LazyFolder(func() ([]memfs.Node, error) {
-		root, err := os.OpenRoot(r.name)
+		root, err := os.OpenRoot(r.dir)
 		if err != nil {
 			return nil, r.problem(folder, err)
 		}
@@ -130,7 +132,7 @@ func (r *reader) entry(ctx context.Context, root *os.Root, name string, above []
 var errSavedPlan = errors.New("the file is a saved plan")
 
 func (r *reader) regular(name string, size int64) ([]byte, error) {
-	opened, err := os.OpenInRoot(r.name, name)
+	opened, err := os.OpenInRoot(r.dir, name)
 	if err != nil {
 		return nil, r.problem(name, err)
 	}
@@ -177,7 +179,7 @@ func (r *reader) problem(name string, err error) error {
 // repository may share files with other parts of the repository.
 func (r *reader) leaves(name string) error {
 	const problem = "the symbolic link points outside the directory. Copy the file"
-	dir, err := filepath.Abs(r.name)
+	dir, err := filepath.Abs(r.dir)
 	if err == nil {
 		dir, err = filepath.EvalSymlinks(dir)
 	}
@@ -185,7 +187,7 @@ func (r *reader) leaves(name string) error {
 	if err != nil || unresolved != nil {
 		return errors.New(problem)
 	}
-	for above, steps := dir, r.name; !isCheckout(above) && filepath.Dir(above) != above; {
+	for above, steps := dir, r.dir; !isCheckout(above) && filepath.Dir(above) != above; {
 		above, steps = filepath.Dir(above), filepath.Join(steps, "..")
 		if inside, err := filepath.Rel(above, target); err == nil && filepath.IsLocal(inside) {
 			path, _ := filepath.Rel(above, dir)

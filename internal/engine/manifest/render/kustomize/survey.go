@@ -164,7 +164,7 @@ func widerSource(src tree.Tree, target string) string {
 			break
 		}
 		name := path.Base(directory)
-		if name == "." || name == ".." || name == "/" {
+		if name == "." || name == ".." || name == "/" || directory == "~" {
 			return "Use a source that contains it too, such as a directory further up. Then set path to the folder to deploy"
 		}
 		directory, folder = path.Dir(directory), path.Join(name, folder)

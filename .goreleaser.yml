@@ -11,7 +11,7 @@ builds:
     env: &env
       - CGO_ENABLED=0
     ldflags: &ldflags
-      - -s -w -X main.version={{ .Version }}
+      - -s -w -X main.version={{ .Version }} -X main.commit={{ .FullCommit }}
     mod_timestamp: "{{ .CommitTimestamp }}"
     # scripts/lib.sh reads this line, and scripts/release replaces it for a dry run.
     targets: &targets [darwin_amd64, darwin_arm64, linux_amd64, linux_arm64, windows_amd64, windows_arm64]

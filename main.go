@@ -15,12 +15,17 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/provider"
 )
 
-// version is set by the linker.
-var version = "dev"
+// version and commit are set by the linker. All builds of make install have the same version.
+var version, commit = "dev", "unknown"
 
 func main() {
 	debugged := flag.Bool("debug", false, "run under a debugger: print how to attach Terraform, and keep running")
+	asked := flag.Bool("version", false, "print the version and the commit of this build")
 	flag.Parse()
+	if *asked {
+		fmt.Printf("terraform-provider-component %s, commit %s\n", version, commit)
+		return
+	}
 	// Helm writes warnings to the standard logger, and they can contain secret values. Terraform
 	// would copy them to its log.
 	log.SetOutput(io.Discard)

@@ -153,9 +153,15 @@ release_platforms() {
 # source_version is the version of all builds that users make from source.
 source_version=0.0.1
 
+# source_commit prints the commit of the checkout, followed by -dirty if a tracked file has changed.
+source_commit() {
+  { [[ -e $root/.git ]] && git -C "$root" describe --always --dirty --abbrev=40 --exclude '*' 2>/dev/null; } || echo unknown
+}
+
 # build_source_version FILE builds the provider with that version, for the platform in GOOS and GOARCH.
+# With Go's own stamp of the commit, a stray file or a tag would change the checksum.
 build_source_version() {
-  (cd "$root" && go build -ldflags "-s -w -X main.version=$source_version" -o "$1" .)
+  (cd "$root" && go build -buildvcs=false -ldflags "-s -w -X main.version=$source_version -X main.commit=$(source_commit)" -o "$1" .)
 }
 
 # install_provider builds that version of the provider into a folder with the layout of the

@@ -3,7 +3,6 @@ package hint
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -26,14 +25,14 @@ type Journal struct {
 	read map[string]int64
 }
 
-// Journal creates the file of this process. It returns nil if that is impossible, as outside Linux.
+// Journal creates the file of this process. It returns nil if that is impossible.
 func (f *Folder) Journal() *Journal {
 	if f == nil {
 		return nil
 	}
 	dir := filepath.Join(f.dir, "moves")
 	removeOlder(dir, journalAge)
-	return OpenJournal(dir, runOfParent())
+	return OpenJournal(dir, thisRun())
 }
 
 // journalAge is the age from which files are deleted. A file has to outlive its process, because
@@ -42,7 +41,7 @@ const journalAge = time.Hour
 
 // OpenJournal is like [Folder.Journal], for a run with a given name.
 func OpenJournal(dir, run string) *Journal {
-	if run == "" || os.MkdirAll(dir, 0o700) != nil {
+	if os.MkdirAll(dir, 0o700) != nil {
 		return nil
 	}
 	own, err := os.CreateTemp(dir, run+"-*")
@@ -119,21 +118,4 @@ type Move struct {
 	Owner   string `json:"owner"`
 	// Destroyed means that the whole component that loses the object is destroyed.
 	Destroyed bool `json:"destroyed,omitempty"`
-}
-
-// runOfParent identifies the process of Terraform, which is the parent of all its providers. The
-// start time distinguishes it from an earlier process with the same number. The result is empty
-// where the start time is unknown.
-func runOfParent() string {
-	parent := os.Getppid()
-	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", parent))
-	if err != nil {
-		return ""
-	}
-	// The name of the program is in parentheses, and may itself contain spaces and parentheses.
-	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
-	if len(fields) < 20 {
-		return ""
-	}
-	return fmt.Sprintf("%d-%s", parent, fields[19])
 }

@@ -78,9 +78,9 @@ func chartAttribute() schema.Attribute {
 			},
 			"repository": schema.StringAttribute{
 				Optional: true,
-				MarkdownDescription: "URL of a Helm repository, such as `https://charts.example.com`. For an OCI registry, the part " +
-					"before the name of the chart, such as `oci://registry.example.com/charts`. It can also be a local folder, or a " +
-					"name from `helm repo add`.",
+				MarkdownDescription: "URL of a Helm repository, such as `https://charts.example.com`, `s3://BUCKET/PREFIX` or " +
+					"`gs://BUCKET/PREFIX`. For an OCI registry, the part before the name of the chart, such as " +
+					"`oci://registry.example.com/charts`. It can also be a local folder, or a name from `helm repo add`.",
 				Validators: []validator.String{validate.ChartLocation()},
 			},
 			"name": schema.StringAttribute{

@@ -30,6 +30,9 @@ type SourceFiles struct {
 	Attached []string
 	// Notes name the parts of the source that are not in FS.
 	Notes []string
+	// Local means that the files are on this machine or in the configuration. A bucket that they name gets
+	// the login of the machine.
+	Local bool
 	// LocalChart is the path of a chart on this machine; empty for other sources.
 	LocalChart string
 	// Digest is only set for files in the configuration and for blueprints, which count as a whole.
@@ -77,8 +80,9 @@ type RemoteChart struct{ Folder, Repository, Name, Version string }
 
 // ChartRepositories downloads the charts that a source refers to.
 type ChartRepositories interface {
-	// FetchChart returns the highest version of a chart in a range, which can be empty.
-	FetchChart(ctx context.Context, repository, name, version string) (*SourceFiles, error)
+	// FetchChart returns the highest version of a chart in a range, which can be empty. namedBy is the source
+	// that refers to the chart.
+	FetchChart(ctx context.Context, namedBy *SourceFiles, repository, name, version string) (*SourceFiles, error)
 }
 
 // Pin is the content of a reference at one moment.

@@ -52,22 +52,23 @@ func registriesSchema() schema.ListNestedBlock {
 	}
 	return schema.ListNestedBlock{
 		MarkdownDescription: "Credentials and certificates for the servers of sources. For each source, the provider uses the block with " +
-			"the longest matching `url`. Without one, it falls back to [the logins of Docker, Helm and " +
-			"AWS](" + guides + "sources.md#credentials).",
+			"the longest matching `url`. Without one, it falls back to [the logins of Docker, Helm, " +
+			"AWS and Google Cloud](" + guides + "sources.md#credentials).",
 		NestedObject: schema.NestedBlockObject{Attributes: map[string]schema.Attribute{
 			"url": schema.StringAttribute{
 				Required: true, MarkdownDescription: "Beginning of the source URLs, such as `https://charts.example.com/team`, " +
-					"`oci://registry.example.com` or `ssh://git.example.com`. It matches whole folders only. `ssh://git.example.com` " +
-					"also matches `git@git.example.com:PATH`.",
+					"`oci://registry.example.com`, `s3://charts` or `ssh://git.example.com`. It matches whole folders only. " +
+					"`ssh://git.example.com` also matches `git@git.example.com:PATH`.",
 				Validators: []validator.String{
-					validate.URL(`^((https?|oci)://[^/\s@]+|ssh://[^/\s]+)(/\S*)?$`, "must be a URL that begins with https://, http://, "+
-						"oci:// or ssh://, without a user name. Set the user name in the username argument"),
+					validate.URL(`^((https?|oci|s3|gs)://[^/\s@]+|ssh://[^/\s]+)(/\S*)?$`, "must be a URL that begins with https://, http://, "+
+						"oci://, s3://, gs:// or ssh://, without a user name. Set the user name in the username argument"),
 				},
 			},
 			"username": text("User name. For a bucket, the access key.", false, beside("password")),
 			"password": text("Password, or a token that is used as a password. For a bucket, the secret key.", true, beside("username")),
 			"token": text("Bearer token, instead of a user name and a password. For git on GitHub or GitLab, put the token into "+
-				"`password` instead. For a bucket, the session token, in addition to both keys.", true),
+				"`password` instead. For a bucket, the session token, in addition to both keys. "+
+				"For `gs://`, an access token without keys.", true),
 			"ca_certificate": text("PEM-encoded CA certificates for the server, instead of those of the machine.", false,
 				stringvalidator.ConflictsWith(path.MatchRelative().AtParent().AtName("insecure"))),
 			"client_certificate": text("PEM-encoded client certificate.", false, beside("client_key")),

@@ -37,12 +37,13 @@ func SignedChart() validator.Object {
 		verify, _ := attributes["verify"].(types.Object)
 		repository, _ := attributes["repository"].(types.String)
 		key := verify.Attributes()["cosign_key"]
+		hasIndex := strings.HasPrefix(repository.ValueString(), "http") || source.IsBucketURL(repository.ValueString())
 		switch {
 		case verify.IsNull():
 		case isSet(attributes["path"]):
 			diags.AddAttributeError(at.AtName("verify"), "A local chart cannot be verified",
 				"verify requires a chart in a repository. Remove verify, or set repository and name instead of path.")
-		case key != nil && !key.IsNull() && strings.HasPrefix(repository.ValueString(), "http"):
+		case key != nil && !key.IsNull() && hasIndex:
 			diags.AddAttributeError(at.AtName("verify"), "cosign_key requires an OCI registry",
 				"This chart is in a Helm repository, which has no cosign signatures. To verify its provenance file, set keyring instead.")
 		}
@@ -69,7 +70,7 @@ var secretHeaders = regexp.MustCompile(`(?i)^(proxy-)?authorization$|cookie|toke
 // ChartLocation accepts a name, a path, or a URL that the provider can read. Messages do not quote the
 // value, because it can contain a password.
 func ChartLocation() validator.String {
-	const must = "must be a name, a path, or a URL that begins with https://, http:// or oci://"
+	const must = "must be a name, a path, or a URL that begins with https://, http://, oci://, s3:// or gs://"
 	return Text("The value "+must+".", func(text string) error {
 		text = strings.TrimSpace(text)
 		switch {
@@ -77,17 +78,14 @@ func ChartLocation() validator.String {
 			return nil
 		case urlWithUser.MatchString(text):
 			return errors.New("the URL must not contain a user name or password. Set credentials in a registry block of the provider")
-		case bucketURL.MatchString(text):
-			return errors.New("the value " + must + ". The provider cannot run Helm plugins, such as those for s3:// and gs://")
 		}
 		return errors.New("the value " + must)
 	})
 }
 
 var (
-	chartURL    = regexp.MustCompile(`^(https?|oci)://[^/\s@]+(/\S*)?$`)
-	urlWithUser = regexp.MustCompile(`^(https?|oci)://[^/]*@`)
-	bucketURL   = regexp.MustCompile(`^(s3|gs)://`)
+	chartURL    = regexp.MustCompile(`^(https?|oci|s3|gs)://[^/\s@]+(/\S*)?$`)
+	urlWithUser = regexp.MustCompile(`^(https?|oci|s3|gs)://[^/]*@`)
 )
 
 // ChartVersion is like [VersionRange], but also accepts an empty text.

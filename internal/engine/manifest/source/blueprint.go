@@ -42,6 +42,8 @@ func (b Blueprint) Load(ctx context.Context) (*Artifact, error) {
 	if b.OperatorRevision != "" {
 		artifact.ArchiveDigest, artifact.ArchiveRevision = b.operatorDigest(), b.OperatorRevision
 	}
+	// Others can write the blueprints of a cluster.
+	artifact.Local = false
 	return artifact, nil
 }
 

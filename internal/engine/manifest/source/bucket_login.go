@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 
+	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/config"
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
@@ -38,11 +39,11 @@ func (b Bucket) open(ctx context.Context, atAmazon bool) (*minio.Client, []minio
 	if !atAmazon || !errors.As(err, new(deniedError)) {
 		return client, listed, err
 	}
-	login, found := b.awsLogin(ctx)
+	keys, found := awsKeys(ctx, b.Region)
 	if !found {
 		return nil, nil, fmt.Errorf("%w. This machine has no valid login for AWS. Check it with `aws sts get-caller-identity`", err)
 	}
-	return b.openAs(ctx, login)
+	return b.openAs(ctx, credentials.NewStaticV4(keys.AccessKeyID, keys.SecretAccessKey, keys.SessionToken))
 }
 
 func (b Bucket) openAs(ctx context.Context, login *credentials.Credentials) (*minio.Client, []minio.ObjectInfo, error) {
@@ -54,13 +55,13 @@ func (b Bucket) openAs(ctx context.Context, login *credentials.Credentials) (*mi
 	return client, listed, err
 }
 
-// awsLogin returns the credentials of a profile, of SSO, or of a role. It drops the errors of the SDK,
+// awsKeys returns the credentials of a profile, of SSO, or of a role. It drops the errors of the SDK,
 // because they can quote the output of a credential process.
-func (b Bucket) awsLogin(ctx context.Context) (*credentials.Credentials, bool) {
-	settings, err := config.LoadDefaultConfig(ctx, config.WithDefaultRegion(b.Region))
+func awsKeys(ctx context.Context, defaultRegion string) (aws.Credentials, bool) {
+	settings, err := config.LoadDefaultConfig(ctx, config.WithDefaultRegion(defaultRegion))
 	if err != nil {
-		return nil, false
+		return aws.Credentials{}, false
 	}
 	keys, err := settings.Credentials.Retrieve(ctx)
-	return credentials.NewStaticV4(keys.AccessKeyID, keys.SecretAccessKey, keys.SessionToken), err == nil
+	return keys, err == nil
 }

@@ -38,7 +38,7 @@ func (h HelmChart) Load(ctx context.Context) (*Artifact, error) {
 	if err != nil {
 		return nil, fmt.Errorf("chart %q: %w", h.Path, err)
 	}
-	return &Artifact{FS: tree, Chart: true, LocalChart: h.Path, URL: "chart " + filepath.ToSlash(h.Path), Revision: chart.Version}, nil
+	return &Artifact{FS: tree, Chart: true, Local: true, LocalChart: h.Path, URL: "chart " + filepath.ToSlash(h.Path), Revision: chart.Version}, nil
 }
 
 // chartVersion is what identifies a chart in its Chart.yaml.

@@ -32,12 +32,13 @@ func (r ChartReference) Source() Source {
 
 func (r ChartReference) locate() (Source, error) {
 	isPlain := !strings.ContainsAny(r.Name, `/\`) && !strings.HasPrefix(r.Name, ".")
+	hasIndex := isWebURL(r.Repository) || IsBucketURL(r.Repository)
 	switch {
 	case strings.HasPrefix(r.Name, ociScheme):
 		return r.inRegistry(r.Name)
-	case isWebURL(r.Name):
+	case isWebURL(r.Name), IsBucketURL(r.Name):
 		return HTTP{URL: r.Name, Chart: true}, nil
-	case isPlain && (isWebURL(r.Repository) || strings.HasPrefix(r.Repository, ociScheme) && !tagOrDigest.MatchString(r.Name)):
+	case isPlain && (hasIndex || strings.HasPrefix(r.Repository, ociScheme) && !tagOrDigest.MatchString(r.Name)):
 		// Helm prefers a folder with the name of the chart. A stray folder must not replace what is deployed.
 		return r.in(r.Repository, r.Name), nil
 	case strings.HasPrefix(r.Repository, ociScheme):

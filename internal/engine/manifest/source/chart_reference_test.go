@@ -44,7 +44,7 @@ func TestChartReferences(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := ChartReference{Repository: test.repository, Name: test.name, Version: test.version}.Source()
-			if diff := cmp.Diff(test.want, got, cmp.AllowUnexported(RepositoryChart{}, HTTP{})); diff != "" {
+			if diff := cmp.Diff(test.want, got, cmp.AllowUnexported(Downloader{}, RepositoryChart{}, HTTP{})); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})

@@ -202,7 +202,7 @@ func (s *Selection) locate(ctx context.Context, folder string, want chart.Depend
 	case want.Repository == "":
 		return nil, "", errors.New("its entry in Chart.yaml has no repository. Add one, or put the chart into charts/")
 	case !isFolder:
-		from, err := s.charts.FetchChart(ctx, want.Repository, want.Name, want.Version)
+		from, err := s.charts.FetchChart(ctx, s.from, want.Repository, want.Name, want.Version)
 		return from, ".", err
 	case s.from.LocalChart != "":
 		if !filepath.IsAbs(target) {
@@ -218,13 +218,16 @@ func (s *Selection) locate(ctx context.Context, folder string, want chart.Depend
 
 // FetchChart downloads the highest version of a chart in a range. A process resolves each range once,
 // because a plan selects its files several times.
-func (a Downloader) FetchChart(ctx context.Context, repository, name, version string) (*Artifact, error) {
+func (a Downloader) FetchChart(ctx context.Context, namedBy *Artifact, repository, name, version string) (*Artifact, error) {
 	address, err := repositoryURL(repository)
 	if err != nil {
 		return nil, err
 	}
+	// If the source itself is in that bucket, the configuration has named the bucket.
+	a.forStranger = IsBucketURL(address) && !namedBy.Local && !sameHost(address, namedBy.URL)
 	wanted := RepositoryChart{Repository: address, Name: name, Version: cmp.Or(version, "*"), Access: a}
-	return loadOnce(ctx, a.accepting(wanted.String()), func() (*Artifact, error) { return wanted.Load(ctx) })
+	key := fmt.Sprintf("%s %t", a.accepting(wanted.String()), a.forStranger)
+	return loadOnce(ctx, key, func() (*Artifact, error) { return wanted.Load(ctx) })
 }
 
 // repositoryName returns the name in "@name" or "alias:name", which refer to the local configuration

@@ -30,13 +30,13 @@ func (d Directory) Load(ctx context.Context) (*Artifact, error) {
 		if err != nil {
 			return nil, err
 		}
-		return &Artifact{FS: newTree(map[string][]byte{info.Name(): content}), File: info.Name(), URL: address}, nil
+		return &Artifact{FS: newTree(map[string][]byte{info.Name(): content}), File: info.Name(), Local: true, URL: address}, nil
 	}
 	tree, err := openDirectory(ctx, d.Path)
 	if err != nil {
 		return nil, err
 	}
-	return &Artifact{FS: tree, URL: address}, nil
+	return &Artifact{FS: tree, Local: true, URL: address}, nil
 }
 
 // readManifestFile reads a file of this machine. The user has named it, so it can be a link to any place.

@@ -36,7 +36,7 @@ func (f Files) Load(context.Context) (*Artifact, error) {
 		}
 		contents[name] = []byte(f[name])
 	}
-	return &Artifact{FS: newTree(contents), Inline: true, URL: "files", Digest: digestOfFiles(contents)}, nil
+	return &Artifact{FS: newTree(contents), Inline: true, Local: true, URL: "files", Digest: digestOfFiles(contents)}, nil
 }
 
 // checkNames returns an error for every name that is not a valid path, or that differs from another

@@ -81,7 +81,7 @@ func (f FluxArtifact) fetch(ctx context.Context) ([]byte, error) {
 		return nil, err
 	}
 	if place.Through == nil {
-		archive, err := f.checked(Registry{}.fetch(ctx, place.URL, place.URL, maxArchive))
+		archive, err := f.checked(Downloader{forStranger: true}.fetch(ctx, place.URL, place.URL, maxArchive))
 		if err != nil {
 			return nil, fmt.Errorf("the archive %s cannot be downloaded: %w", place.URL, err)
 		}
@@ -89,7 +89,7 @@ func (f FluxArtifact) fetch(ctx context.Context) ([]byte, error) {
 	}
 	brief, cancel := context.WithTimeout(ctx, serviceLimit)
 	defer cancel()
-	archive, direct := f.checked(Registry{}.fetch(brief, place.URL, place.URL, maxArchive))
+	archive, direct := f.checked(Downloader{forStranger: true}.fetch(brief, place.URL, place.URL, maxArchive))
 	if direct == nil {
 		return archive, nil
 	}

@@ -22,6 +22,7 @@ type HTTP struct {
 	// is the name of the header with the revision for users. The default of both is ETag.
 	DigestHeader, RevisionHeader string
 	// Chart means that the file must be the archive of a Helm chart. Its folder is the root of the source.
+	// Such a file can also be in a bucket.
 	Chart  bool
 	Access Downloader
 	pin    Pin

@@ -132,5 +132,5 @@ func (h HTTP) ask(ctx context.Context, method string) (*http.Response, error) {
 	for name, value := range h.Headers {
 		headers.Set(name, value)
 	}
-	return h.Access.For(h.URL).ask(ctx, method, h.URL, h.URL, headers)
+	return h.Access.ask(ctx, method, h.URL, h.URL, headers)
 }

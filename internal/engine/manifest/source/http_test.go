@@ -225,6 +225,6 @@ func chained(folders int) []zipEntry {
 }
 
 func TestDownloadWithoutLengthHasALimit(t *testing.T) {
-	_, err := Registry{}.fetch(t.Context(), served(t, make([]byte, 2<<20)), "", 1<<20)
+	_, err := Downloader{}.fetch(t.Context(), served(t, make([]byte, 2<<20)), "", 1<<20)
 	wantError(t, err, "larger than 1 MiB")
 }

@@ -20,10 +20,10 @@ func helmRepositories() []*repo.Entry {
 }
 
 // withHelmLogin adds the password that Helm has for exactly this repository, unless the provider has
-// its own credentials for it.
+// its own credentials for it. Helm's plugins for buckets ignore such a password.
 func (a Downloader) withHelmLogin(repository string) Downloader {
 	known := a.For(repository)
-	if known.hasLogin() {
+	if known.hasLogin() || IsBucketURL(repository) {
 		return a
 	}
 	for _, entry := range helmRepositories() {

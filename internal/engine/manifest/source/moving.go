@@ -63,6 +63,8 @@ type Downloader struct {
 	Indexes *Indexes
 	// AcceptedDigests are those of chart archives that are used although their index states another one.
 	AcceptedDigests []string
+	// forStranger means that the address does not come from the user, but from a downloaded file or the cluster.
+	forStranger bool
 }
 
 // current returns the current content of a URL. If the content is cached, the server is only asked
@@ -75,7 +77,7 @@ func (a Downloader) current(ctx context.Context, address, origin string, limit i
 	if len(tag) > 0 {
 		headers.Set("If-None-Match", string(tag))
 	}
-	resp, err := a.For(origin).get(ctx, address, origin, headers)
+	resp, err := a.get(ctx, address, origin, headers)
 	if err != nil {
 		return nil, err
 	}

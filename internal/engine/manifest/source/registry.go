@@ -22,7 +22,7 @@ import (
 // Registry contains the settings of the provider for servers whose URLs begin with a prefix. They
 // can be secret, so they are never printed.
 type Registry struct {
-	// URL is the prefix: "https://charts.example/team", "oci://registry.example" or
+	// URL is the prefix: "https://charts.example/team", "oci://registry.example", "s3://bucket" or
 	// "ssh://git.example".
 	URL string
 	// Username and Password, or Token, are the credentials. Token is a bearer token. A bucket uses
@@ -201,9 +201,9 @@ func (r Registry) authorize(req *http.Request) {
 
 // fetch downloads at most limit bytes from a URL. It sends credentials only to the host of origin,
 // unless PassCredentials is set.
-func (r Registry) fetch(ctx context.Context, address, origin string, limit int64) ([]byte, error) {
+func (a Downloader) fetch(ctx context.Context, address, origin string, limit int64) ([]byte, error) {
 	// Servers label archives with Content-Encoding: gzip. Without this header, Go would unpack them.
-	resp, err := r.get(ctx, address, origin, http.Header{"Accept-Encoding": {"identity"}})
+	resp, err := a.get(ctx, address, origin, http.Header{"Accept-Encoding": {"identity"}})
 	if err != nil {
 		return nil, err
 	}
@@ -212,16 +212,25 @@ func (r Registry) fetch(ctx context.Context, address, origin string, limit int64
 }
 
 // get requests a URL. The status of the response is 200 or, with the header If-None-Match, 304.
-func (r Registry) get(ctx context.Context, address, origin string, headers http.Header) (*http.Response, error) {
-	resp, err := r.ask(ctx, http.MethodGet, address, origin, headers)
+func (a Downloader) get(ctx context.Context, address, origin string, headers http.Header) (*http.Response, error) {
+	resp, err := a.ask(ctx, http.MethodGet, address, origin, headers)
 	if err != nil {
 		return nil, err
 	}
 	if resp.StatusCode != http.StatusOK && (headers.Get("If-None-Match") == "" || resp.StatusCode != http.StatusNotModified) {
 		_ = resp.Body.Close()
-		return nil, r.failure(resp, loginAdvice)
+		return nil, a.For(origin).failure(resp, loginAdvice)
 	}
 	return resp, nil
+}
+
+// ask requests a file from a web server or a bucket. origin is the address that has led to the file, such
+// as its repository.
+func (a Downloader) ask(ctx context.Context, method, address, origin string, headers http.Header) (*http.Response, error) {
+	if IsBucketURL(address) {
+		return a.askBucket(ctx, method, address, origin, headers)
+	}
+	return a.For(origin).ask(ctx, method, address, origin, headers)
 }
 
 // ask sends a request with headers. The response can have any status.

@@ -55,7 +55,7 @@ func TestRequestsShareTheirConnection(t *testing.T) {
 	}))
 	clients := map[string]bool{}
 	for range 3 {
-		client, err := Registry{URL: server.URL, Insecure: true}.fetch(t.Context(), server.URL, server.URL, 100)
+		client, err := Downloader{Registries: Registries{{URL: server.URL, Insecure: true}}}.fetch(t.Context(), server.URL, server.URL, 100)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -65,6 +65,6 @@ func TestRequestsShareTheirConnection(t *testing.T) {
 		t.Errorf("the requests came from %v", clients)
 	}
 	// Other settings do not get that connection.
-	_, err := Registry{URL: server.URL}.fetch(t.Context(), server.URL, server.URL, 100)
+	_, err := Downloader{Registries: Registries{{URL: server.URL}}}.fetch(t.Context(), server.URL, server.URL, 100)
 	wantError(t, err, "certificate")
 }

@@ -160,7 +160,7 @@ func sameVersion(one, other string) bool {
 	return strings.TrimPrefix(one, "v") == strings.TrimPrefix(other, "v")
 }
 
-// inRepository finds the version in the index of an HTTP repository.
+// inRepository finds the version in the index of a repository.
 func (c RepositoryChart) inRepository(ctx context.Context) (version, digest string, err error) {
 	entry, err := c.entry(ctx, c.wanted())
 	if err != nil {
@@ -258,10 +258,15 @@ func (c RepositoryChart) download(ctx context.Context, at string, file published
 		return c.Access.layerAt(ctx, at, file.layers...)
 	}
 	access, origin := c.Access.withHelmLogin(c.Repository), c.Repository
-	if !sameHost(at, origin) && !access.For(origin).PassCredentials && access.For(at).URL != "" {
+	switch {
+	case sameHost(at, origin), IsBucketURL(at):
+	case IsBucketURL(origin):
+		// Even with pass_credentials, the keys of a bucket are no password for a web server.
+		origin = at
+	case !access.For(origin).PassCredentials && access.For(at).URL != "":
 		origin = at
 	}
-	return access.For(origin).fetch(ctx, at+file.suffix, origin, file.limit)
+	return access.fetch(ctx, at+file.suffix, origin, file.limit)
 }
 
 func (c RepositoryChart) urlOf(entry *repo.ChartVersion) (string, error) {

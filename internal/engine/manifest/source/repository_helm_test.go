@@ -118,7 +118,9 @@ func TestAcceptedDigests(t *testing.T) {
 		"a chart": func(a Downloader) (*Artifact, error) {
 			return RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: a}.Load(t.Context())
 		},
-		"a dependency": func(a Downloader) (*Artifact, error) { return a.FetchChart(t.Context(), server.URL, "page", "1.0.0") },
+		"a dependency": func(a Downloader) (*Artifact, error) {
+			return a.FetchChart(t.Context(), &Artifact{}, server.URL, "page", "1.0.0")
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			artifact, err := load(Downloader{Cache: cache, AcceptedDigests: []string{other, digest}})

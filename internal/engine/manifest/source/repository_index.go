@@ -41,7 +41,7 @@ func (c RepositoryChart) entry(ctx context.Context, version string) (*repo.Chart
 	access := c.Access.withHelmLogin(c.Repository)
 	indexes := &cmp.Or(access.Indexes, new(Indexes)).read
 	// The server must accept the credentials of each component.
-	key := fmt.Sprintf("%q %#v", c.Repository, access.For(c.Repository))
+	key := fmt.Sprintf("%q %#v %t", c.Repository, access.For(c.Repository), access.forStranger)
 	if known, ok := indexes.known(key); ok {
 		if chosen, err := known.choose(c.Name, version); err == nil {
 			return chosen, nil
@@ -85,7 +85,7 @@ func (x *index) choose(name, version string) (*repo.ChartVersion, error) {
 	return nil, noMatch(have, version)
 }
 
-// index reads the current index of an HTTP repository. Parsing a large one takes seconds and hundreds of
+// index reads the current index of a repository. Parsing a large one takes seconds and hundreds of
 // megabytes, so the cache keeps the result for the next command.
 func (a Downloader) index(ctx context.Context, repository string) (*index, error) {
 	at, err := repo.ResolveReferenceURL(repository, "index.yaml")

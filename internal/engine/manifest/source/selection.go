@@ -106,7 +106,7 @@ func (s *Selection) fetch(ctx context.Context, needs component.SourceNeeds) erro
 		if hasFolder(s.fetched, remote.Folder) {
 			continue
 		}
-		from, err := s.charts.FetchChart(ctx, remote.Repository, remote.Name, remote.Version)
+		from, err := s.charts.FetchChart(ctx, s.from, remote.Repository, remote.Name, remote.Version)
 		if err == nil {
 			err = s.addChart(remote.Folder, from, ".")
 		}

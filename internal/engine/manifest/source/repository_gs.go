@@ -1,0 +1,80 @@
+package source
+
+import (
+	"cmp"
+	"context"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"strings"
+
+	"golang.org/x/oauth2"
+	"golang.org/x/oauth2/google"
+)
+
+const (
+	googleStorage = "https://storage.googleapis.com"
+	// googleScope is not limited to storage, because a login may have to impersonate a service account.
+	googleScope = "https://www.googleapis.com/auth/cloud-platform"
+)
+
+// googleCloud reads the settings for gs://. Google's XML API serves files and errors like S3.
+func googleCloud() (cloud, error) {
+	const emulator = "STORAGE_EMULATOR_HOST"
+	server, err := endpointIn(emulator, cmp.Or(os.Getenv(emulator), googleStorage), "http")
+	if err != nil {
+		return cloud{}, err
+	}
+	login := googleLogin
+	if host := server.Hostname(); server.String() != googleStorage && host != "localhost" && !net.ParseIP(host).IsLoopback() {
+		login = func(context.Context) bucketLogin {
+			return bucketLogin{missing: emulator + " names another machine, which does not get the Google login of this one. " +
+				"Unset the variable, or set token in a registry block of the provider"}
+		}
+	}
+	return cloud{
+		region: "auto", permission: "storage.objects.get", login: login,
+		bucketURL: func(_ context.Context, bucket, _ string) (url.URL, error) {
+			return url.URL{Scheme: server.Scheme, Host: server.Host, Path: "/" + bucket}, nil
+		},
+	}, nil
+}
+
+// googleLogin logs in like helm-gcs. It drops the errors of the library, because they can quote credentials.
+func googleLogin(ctx context.Context) bucketLogin {
+	if token := strings.TrimSpace(os.Getenv("GOOGLE_OAUTH_ACCESS_TOKEN")); token != "" {
+		return bucketLogin{token: token, name: "the token in GOOGLE_OAUTH_ACCESS_TOKEN"}
+	}
+	keyFile := os.Getenv("HELM_GCS_SERVICE_ACCOUNT")
+	switch token, err := googleToken(ctx, keyFile); {
+	case err == nil:
+		return bucketLogin{token: token.AccessToken, expires: token.Expiry, name: "the Google login of this machine"}
+	case keyFile != "":
+		return bucketLogin{missing: "The login with HELM_GCS_SERVICE_ACCOUNT failed. Set it to the path of a valid key of a service account"}
+	}
+	return bucketLogin{missing: "This machine has no valid login for Google Cloud. Run `gcloud auth application-default login`, " +
+		"check GOOGLE_APPLICATION_CREDENTIALS, or set token in a registry block of the provider"}
+}
+
+// googleToken gets a token with the key of a service account or, without one, with the default credentials.
+func googleToken(ctx context.Context, keyFile string) (*oauth2.Token, error) {
+	// For a service account, the library ignores the deadline of the context.
+	ctx = context.WithValue(ctx, oauth2.HTTPClient, &http.Client{Transport: retrying(http.DefaultTransport), Timeout: fetchTimeout})
+	if keyFile == "" {
+		found, err := google.DefaultTokenSource(ctx, googleScope)
+		if err != nil {
+			return nil, err
+		}
+		return found.Token()
+	}
+	key, err := os.ReadFile(keyFile)
+	if err != nil {
+		return nil, err
+	}
+	account, err := google.JWTConfigFromJSON(key, googleScope)
+	if err != nil {
+		return nil, err
+	}
+	return account.TokenSource(ctx).Token()
+}

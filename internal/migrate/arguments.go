@@ -232,7 +232,7 @@ func (c *conversion) verify(a *hclsyntax.Attribute) {
 func (c *conversion) checkScheme(a *hclsyntax.Attribute) {
 	scheme, _, isURL := strings.Cut(knownPrefix(a.Expr), "://")
 	scheme = strings.ToLower(scheme)
-	if isURL && scheme != "http" && scheme != "https" && scheme != "oci" {
+	if isURL && scheme != "http" && scheme != "https" && scheme != "oci" && scheme != "s3" && scheme != "gs" {
 		c.refuse(a.NameRange, "%s:// needs a Helm plugin, which a component cannot run. Serve the chart with HTTP or OCI.", scheme)
 	}
 }

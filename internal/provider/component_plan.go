@@ -61,6 +61,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 		addWarnings(diags, r.unknownWarnings(ctx, component, unknown, named, prior, plan, req.state))
 		addWarnings(diags, r.data.dataWarnings(component, prior))
 		addWarnings(diags, r.announceUnknown(ctx, component, unknown, prior, plan, req.state))
+		plan.keepPinnedVersion(ctx, req.state, prior)
 		return resp
 	}
 	options.SameArguments = plan.hasArgumentsOf(req.state)
@@ -84,6 +85,7 @@ func (r *componentResource) plan(ctx context.Context, req planRequest, diags *di
 	case outcomeSkipped:
 		plan.keepComputed(req.state)
 	}
+	plan.keepPinnedVersion(ctx, req.state, prior)
 	if showsEffectOfValues(planned) {
 		addWarnings(diags, r.data.warnOfUnusedValues(ctx, planned, named, plan, req.state))
 	}

@@ -81,6 +81,9 @@ func run(args []string, stdout, stderr io.Writer) error {
 		fmt.Fprintln(stderr, note)
 	}
 	fmt.Fprintln(stderr, summary(result, *write))
+	if result.Remote > 0 {
+		fmt.Fprintf(stderr, "Further releases stay in %d of the modules from elsewhere. The notes above name them.\n", result.Remote)
+	}
 	return nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 const release = `resource "helm_release" "web" {
@@ -57,5 +58,21 @@ func TestRun(t *testing.T) {
 				t.Errorf("the file is now:\n%s\n%v", after, err)
 			}
 		})
+	}
+}
+
+func TestSummaryCountsRemoteModules(t *testing.T) {
+	root := t.TempDir()
+	err := os.CopyFS(root, fstest.MapFS{
+		"main.tf":                         {Data: []byte(`module "web" { source = "example/web/helm" }`)},
+		".terraform/modules/modules.json": {Data: []byte(`{"Modules": [{"Key": "web", "Dir": ".terraform/modules/web"}]}`)},
+		".terraform/modules/web/main.tf":  {Data: []byte(release)},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var said strings.Builder
+	if err := run([]string{root}, &said, &said); err != nil || !strings.Contains(said.String(), "Further releases stay in 1 of") {
+		t.Errorf("got %v, and the output:\n%s", err, &said)
 	}
 }

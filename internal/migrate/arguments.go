@@ -7,15 +7,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 )
 
 // A rule converts one argument of helm_release.
 type rule func(*conversion, *hclsyntax.Attribute)
-
-const postrenderReason = "postrender runs a program, which a component cannot do. Express its changes with post_build."
 
 // arguments has a rule for each argument of the Helm provider 2.17 and 3.1, and for Terraform's own.
 var arguments = map[string]rule{
@@ -51,8 +48,8 @@ var arguments = map[string]rule{
 	"take_ownership":   choice("adoption_policy", "Always", "IfUnowned"),
 	"disable_webhooks": renamed("skip_hooks"),
 
-	"postrender":   unlessNull(postrenderReason),
-	"set_wo":       unlessNull("set_wo reads its values like --set, and values_wo takes them as they are. Convert this release by hand."),
+	"postrender":   (*conversion).postrender,
+	"set_wo":       (*conversion).setWriteOnly,
 	"devel":        (*conversion).devel,
 	"reuse_values": (*conversion).reuseValues,
 	"verify":       (*conversion).verify,
@@ -102,38 +99,13 @@ func choice(name, yes, no string) rule {
 	}
 }
 
-// unlessNull keeps a release that can have a value for the argument.
-func unlessNull(reason string) rule {
-	return func(c *conversion, a *hclsyntax.Attribute) {
-		if list, ok := a.Expr.(*hclsyntax.TupleConsExpr); isNull(a.Expr) || ok && len(list.Exprs) == 0 {
-			c.drop(a)
-		} else {
-			c.refuseArgument(a, reason)
-		}
+func (c *conversion) setWriteOnly(a *hclsyntax.Attribute) {
+	if isEmpty(a.Expr) {
+		c.drop(a)
+	} else {
+		c.requireOff(option{a.Name, a.SrcRange, a.Expr, condition("try(length(" + c.file.code(a.Expr) + "), 0) == 0")},
+			"set_wo reads its values like --set, and values_wo takes them as they are. Convert this release by hand.")
 	}
-}
-
-// refuseArgument keeps a release because of an option. Modules often pass on options that no caller uses.
-func (c *conversion) refuseArgument(a *hclsyntax.Attribute, reason string) {
-	switch a.Expr.(type) {
-	case *hclsyntax.ObjectConsExpr, *hclsyntax.TupleConsExpr:
-	default:
-		if len(a.Expr.Variables()) > 0 {
-			reason = c.unlessUnused(a.Name, a.SrcRange, reason)
-		}
-	}
-	c.refuse(a.NameRange, "%s", reason)
-}
-
-// unlessUnused says what to delete, before a reason that only applies if a computed option is in use. It quotes
-// the code, because the numbers of lines change when other releases of the file are converted.
-func (c *conversion) unlessUnused(option string, at hcl.Range, reason string) string {
-	first, _, several := strings.Cut(c.file.source[at.Start.Byte:at.End.Byte], "\n")
-	lines := "the line `" + strings.Join(strings.Fields(first), " ") + "`"
-	if several {
-		lines += " and the " + strconv.Itoa(at.End.Line-at.Start.Line) + " after it"
-	}
-	return fmt.Sprintf("If you never turn %s on, delete %s, and run the command again. Otherwise: %s", option, lines, reason)
 }
 
 func (c *conversion) provider(a *hclsyntax.Attribute) {
@@ -208,7 +180,7 @@ func (c *conversion) devel(a *hclsyntax.Attribute) {
 	if knownPrefix(argument(c.Body, "version")) != "" || c.condition(a.Name, never) == never {
 		c.drop(a)
 	} else {
-		c.refuseArgument(a, "devel can select a prerelease, which a component does only if version names it. Set version, and remove devel.")
+		c.requireOff(c.flag(a), "devel can select a prerelease, which a component does only if version names it. Set version, and remove devel.")
 	}
 }
 
@@ -216,7 +188,7 @@ func (c *conversion) reuseValues(a *hclsyntax.Attribute) {
 	if c.condition(a.Name, never) == never || c.condition("reset_values", never) == always {
 		c.drop(a)
 	} else {
-		c.refuseArgument(a, "With reuse_values, the release can have values that the configuration lacks. "+
+		c.requireOff(c.flag(a), "With reuse_values, the release can have values that the configuration lacks. "+
 			"Add those that helm get values prints, and remove reuse_values.")
 	}
 }
@@ -225,7 +197,7 @@ func (c *conversion) verify(a *hclsyntax.Attribute) {
 	if c.condition(a.Name, never) == never {
 		c.drop(a)
 	} else {
-		c.refuseArgument(a, "verify reads a binary keyring, and source.helm_chart.verify needs armored keys. Convert this release by hand.")
+		c.requireOff(c.flag(a), "verify reads a binary keyring, and source.helm_chart.verify needs armored keys. Convert this release by hand.")
 	}
 }
 

@@ -61,6 +61,12 @@ func isNull(e hclsyntax.Expression) bool {
 	return ok && value.IsNull()
 }
 
+// isEmpty reports whether an expression is null or an empty list.
+func isEmpty(e hclsyntax.Expression) bool {
+	list, ok := e.(*hclsyntax.TupleConsExpr)
+	return isNull(e) || ok && len(list.Exprs) == 0
+}
+
 // knownPrefix returns the text with which the value of an expression certainly begins.
 func knownPrefix(e hclsyntax.Expression) string {
 	if template, ok := e.(*hclsyntax.TemplateExpr); ok && len(template.Parts) > 0 {

@@ -29,7 +29,7 @@ func (c *conversion) ignoreChanges(lifecycle *hclsyntax.Block) {
 		}
 	}
 	switch {
-	case len(kept) == 0 && len(lifecycle.Body.Attributes)+len(lifecycle.Body.Blocks) == 1:
+	case len(kept) == 0 && len(lifecycle.Body.Attributes)+len(lifecycle.Body.Blocks)+len(c.preconditions) == 1:
 		c.remove(lifecycle.Range())
 	case len(kept) == 0:
 		c.remove(a.SrcRange)

@@ -2,6 +2,7 @@
 //
 // It works on the text alone, and knows neither the state nor the values of variables. So it converts a
 // release only if no value makes the result deploy other objects. A null that the code does not show fails the plan.
+// So does an option without a counterpart, if a caller turns it on.
 // The exception is the order of computed set blocks, which the Helm provider 2.x does not define. They get a note.
 package migrate
 
@@ -25,6 +26,8 @@ type Result struct {
 	Notes   []Note
 	// Converted and Kept count the helm_release blocks.
 	Converted, Kept int
+	// Remote counts the installed modules with further releases, whose sources are not in the directory.
+	Remote int
 }
 
 // A Note tells the user why a release stays, or what to do or check after a conversion. Nothing else gets a note.
@@ -69,7 +72,9 @@ func Directory(root string, options Options) (*Result, error) {
 	result := &Result{}
 	var converted []*release
 	for _, m := range modules {
-		result.Notes = append(result.Notes, m.unreadNotes()...)
+		remote, count := m.remoteNotes()
+		result.Notes = slices.Concat(result.Notes, m.unreadNotes(), remote)
+		result.Remote += count
 		for _, r := range m.releases(options) {
 			r.examine()
 			if len(r.obstacles) > 0 {

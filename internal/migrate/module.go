@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -20,7 +21,11 @@ type module struct {
 	files  []*file
 	// json and tests are files that can mention releases, and that are never changed.
 	json, tests []unread
-	callers     []block
+	// declarations are the places at which other files, such as those of tests and Terragrunt, name the Helm provider.
+	declarations []hcl.Range
+	callers      []block
+	// called has the module of each call whose source is in the directory.
+	called map[*hclsyntax.Block]*module
 }
 
 // An unread file is only searched for words.
@@ -38,6 +43,8 @@ type block struct {
 	file   *file
 	module *module
 }
+
+func (b block) label() string { return strings.Join(b.Labels, ".") }
 
 // load reads all modules below root, in the order of their folders. It reports all invalid files together.
 func load(root string) ([]*module, error) {
@@ -67,7 +74,7 @@ func load(root string) ([]*module, error) {
 	if err = errors.Join(append(invalid, err)...); err != nil {
 		return nil, err
 	}
-	maps.DeleteFunc(byFolder, func(_ string, m *module) bool { return len(m.files)+len(m.json)+len(m.tests) == 0 })
+	maps.DeleteFunc(byFolder, func(_ string, m *module) bool { return len(m.files)+len(m.json)+len(m.tests)+len(m.declarations) == 0 })
 	if len(byFolder) == 0 {
 		return nil, fmt.Errorf("%s contains no Terraform files: name the directory of a module, or one above it", root)
 	}
@@ -76,24 +83,33 @@ func load(root string) ([]*module, error) {
 	return modules, nil
 }
 
-// read adds a file to the module if Terraform or OpenTofu would read it.
+// helmDeclaration matches a block that configures or mocks the Helm provider, also inside a text, and its requirement.
+var helmDeclaration = regexp.MustCompile(`provider\s+(\\?"helm\\?"|helm\s*\{)|hashicorp/helm\b|(?s:provider"\s*:.*"helm"\s*:)`)
+
+// read adds a file to the module if Terraform or OpenTofu would read it, or if it can generate such a file.
 func (m *module) read(path string) error {
 	has := func(suffixes ...string) bool {
 		return slices.ContainsFunc(suffixes, func(suffix string) bool { return strings.HasSuffix(path, suffix) })
 	}
-	isJSON, isTest := has(".tf.json", ".tofu.json"), has(".tftest.hcl", ".tofutest.hcl")
-	if !isJSON && !isTest && !has(".tf", ".tofu") {
+	isJSON, isTest := has(".tf.json", ".tofu.json"), has(".tftest.hcl", ".tofutest.hcl", ".tftest.json", ".tofutest.json")
+	isCode, canDeclare := has(".tf", ".tofu"), isTest || has(".hcl") && !has(".lock.hcl")
+	if !isJSON && !isCode && !canDeclare {
 		return nil
 	}
 	content, err := os.ReadFile(path)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+	if canDeclare && helmDeclaration.Match(content) {
+		at, _ := unread{path, string(content)}.find(string(helmDeclaration.Find(content)))
+		m.declarations = append(m.declarations, at)
+	}
+	switch {
 	case isJSON:
 		m.json = append(m.json, unread{path, string(content)})
 	case isTest:
 		m.tests = append(m.tests, unread{path, string(content)})
-	default:
+	case isCode:
 		f, err := parse(path, string(content))
 		if err != nil {
 			return err
@@ -103,7 +119,7 @@ func (m *module) read(path string) error {
 	return nil
 }
 
-// linkCalls tells each module which blocks call it by a local path.
+// linkCalls tells each module which blocks call it by a local path, and which modules it calls so.
 func linkCalls(modules []*module) {
 	absolute := func(path string) string {
 		if full, err := filepath.Abs(path); err == nil {
@@ -116,6 +132,7 @@ func linkCalls(modules []*module) {
 		byFolder[absolute(m.folder)] = m
 	}
 	for _, m := range modules {
+		m.called = map[*hclsyntax.Block]*module{}
 		for _, call := range m.blocks("module") {
 			source, _ := constantText(argument(call.Body, "source"))
 			source = strings.ReplaceAll(source, `\`, "/")
@@ -124,6 +141,7 @@ func linkCalls(modules []*module) {
 			}
 			if called := byFolder[absolute(filepath.Join(m.folder, source))]; called != nil {
 				called.callers = append(called.callers, call)
+				m.called[call.Block] = called
 			}
 		}
 	}
@@ -147,7 +165,7 @@ func (m *module) deploys() bool {
 	return len(m.blocks("resource"))+len(m.blocks("module"))+len(m.json) > 0
 }
 
-// unreadNotes names the files that mention releases, but are not rewritten.
+// unreadNotes names the files that mention releases or their provider, but are not rewritten.
 func (m *module) unreadNotes() []Note {
 	r := report{subject: releaseType}
 	for _, u := range m.json {
@@ -159,6 +177,12 @@ func (m *module) unreadNotes() []Note {
 		if at, found := u.find(releaseType); found {
 			r.note(at, "Tests are not converted. If this release is now a component, change the test by hand.")
 		}
+	}
+	r.subject = "provider"
+	for _, at := range m.declarations {
+		r.note(at, "This file mocks, configures or requires the Helm provider, and is not converted. "+
+			"Do the same for component, or it can reach another cluster. "+
+			"Each module, also a generated one, needs %s in its one required_providers block.", providerSource)
 	}
 	return r.notes
 }

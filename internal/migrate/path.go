@@ -122,3 +122,46 @@ func (p path) names() string {
 	}
 	return strings.Join(names, ".")
 }
+
+// pathsFromElement returns the paths in a for expression that begin with its variable for the element.
+func pathsFromElement(loop *hclsyntax.ForExpr) []path {
+	var found []path
+	for _, part := range []hclsyntax.Expression{loop.KeyExpr, loop.ValExpr, loop.CondExpr} {
+		if part != nil {
+			found = append(found, pathsFrom(part, loop.ValVar)...)
+		}
+	}
+	return found
+}
+
+// A place is an expression, followed by those around it, up to the whole value of an argument.
+type place []hclsyntax.Expression
+
+// placeOf returns the place of a path that was found in an expression.
+func placeOf(e hclsyntax.Expression, p path) place {
+	finder := placeFinder{path: p}
+	_ = hclsyntax.Walk(e, &finder)
+	return finder.found
+}
+
+type placeFinder struct {
+	path           path
+	current, found place
+}
+
+func (f *placeFinder) Enter(node hclsyntax.Node) hcl.Diagnostics {
+	if e, ok := node.(hclsyntax.Expression); ok {
+		f.current = append(place{e}, f.current...)
+		if f.found == nil && slices.Equal(pathOf(e), f.path) {
+			f.found = f.current
+		}
+	}
+	return nil
+}
+
+func (f *placeFinder) Exit(node hclsyntax.Node) hcl.Diagnostics {
+	if _, ok := node.(hclsyntax.Expression); ok {
+		f.current = f.current[1:]
+	}
+	return nil
+}

@@ -17,6 +17,8 @@ type counterpart struct {
 	differs string
 }
 
+func (c counterpart) suits(reader site) bool { return c.differs == "" || reader.Type == "output" }
+
 var counterparts = map[string]counterpart{
 	"id":                   {code: "@.name"},
 	"name":                 {code: "@.name"},
@@ -46,6 +48,14 @@ var counterparts = map[string]counterpart{
 	},
 }
 
+func (r *release) counterpart(name string) (counterpart, bool) {
+	if name == "metadata.chart" && strings.HasPrefix(knownPrefix(argument(r.Body, "repository")), "http") {
+		name = "chart" // The index of a repository lists charts by their names.
+	}
+	c, exists := counterparts[name]
+	return c, exists
+}
+
 // A reference is a place that reads a release.
 type reference struct {
 	file *file
@@ -68,40 +78,48 @@ func (s site) at(p path) hcl.Range {
 	return hcl.Range{Filename: s.file.path, Start: hcl.Pos{Line: 1 + strings.Count(s.file.source[:p[0].from], "\n")}}
 }
 
-// findReferences finds all references to the release in its module.
-func (r *release) findReferences() {
-	for _, f := range r.module.files {
+// sites returns the arguments of the module that can read values.
+func (m *module) sites() []site {
+	var all []site
+	for _, f := range m.files {
 		for _, top := range f.body.Blocks {
 			// Earlier moves keep their addresses, and the new one continues them.
 			if !slices.Contains([]string{"moved", "removed", "import"}, top.Type) {
-				r.searchBlock(block{top, f, r.module}, top)
+				all = append(all, sitesIn(block{top, f, m}, top)...)
 			}
 		}
 	}
+	return all
 }
 
-func (r *release) searchBlock(top block, b *hclsyntax.Block) {
+func sitesIn(top block, b *hclsyntax.Block) []site {
+	var all []site
 	for _, a := range inOrder(b.Body) {
-		s := site{top, a, b.Type}
-		for _, p := range pathsFrom(a.Expr, releaseType) {
+		all = append(all, site{top, a, b.Type})
+	}
+	for _, nested := range b.Body.Blocks {
+		all = append(all, sitesIn(top, nested)...)
+	}
+	return all
+}
+
+// findReferences finds all references to the release in its module.
+func (r *release) findReferences() {
+	for _, s := range r.module.sites() {
+		for _, p := range pathsFrom(s.argument.Expr, releaseType) {
 			if p.name(1) == r.name {
 				r.addReference(s, p)
 			}
 		}
-		if top.Block == r.Block {
-			for _, p := range pathsFrom(a.Expr, "self") {
+		if s.Block == r.Block {
+			for _, p := range pathsFrom(s.argument.Expr, "self") {
 				r.addAttribute(s, p, 1)
 			}
 		}
 	}
-	for _, nested := range b.Body.Blocks {
-		r.searchBlock(top, nested)
-	}
 }
 
-func (r *release) isRepeated() bool {
-	return r.Body.Attributes["count"] != nil || r.Body.Attributes["for_each"] != nil
-}
+func (r *release) isRepeated() bool { return len(instancesOf(r.block)) > 0 }
 
 // addReference adds a path that begins with the address of the release.
 func (r *release) addReference(s site, p path) {
@@ -116,6 +134,8 @@ func (r *release) addReference(s site, p path) {
 		r.references = append(r.references, reference{file: s.file, path: p, attribute: attribute, end: len(p), code: "@"})
 	case s.argument.Name == "depends_on", attribute == len(p) && r.followInstances(s, p):
 		r.references = append(r.references, reference{file: s.file, path: p})
+	case attribute == len(p):
+		r.addWhole(s, p)
 	default:
 		r.addAttribute(s, p, attribute)
 	}
@@ -137,12 +157,8 @@ func (r *release) followInstances(s site, p path) (followed bool) {
 				return
 			}
 			followed = true
-			for _, part := range []hclsyntax.Expression{e.KeyExpr, e.ValExpr, e.CondExpr} {
-				if part != nil {
-					for _, inner := range pathsFrom(part, e.ValVar) {
-						r.addAttribute(s, inner, 1)
-					}
-				}
+			for _, inner := range pathsFromElement(e) {
+				r.addAttribute(s, inner, 1)
 			}
 		}
 	})
@@ -158,23 +174,19 @@ func (r *release) addAttribute(s site, p path, attribute int) {
 		}
 		name, end = strings.TrimSuffix(name+"."+p.name(end), "."), end+1
 	}
-	c, exists := counterparts[name]
-	if name == "metadata.chart" && strings.HasPrefix(knownPrefix(argument(r.Body, "repository")), "http") {
-		c = counterparts["chart"] // The index of a repository lists charts by their names.
-	}
+	c, exists := r.counterpart(name)
 	switch {
 	case name == "":
-		r.refuse(s.at(p), "This expression uses the whole resource, and a component has other attributes. Name the ones that you need.")
+		r.refuse(s.at(p), wholeReason)
 	case name == "metadata":
-		r.refuse(s.at(p), "This expression uses all of metadata, including the merged values, for which a component has no attribute. "+
-			"Name the fields that you need.")
+		r.addMetadata(s, p, attribute)
 	case name == "metadata.values":
 		r.refuse(s.at(p), "This expression uses the merged values, for which a component has no attribute. Use the inputs instead.")
 	case name == "values" && r.ignoresValues():
 		r.refuse(s.at(p), "This expression uses values, which would have placeholders because of ignore_changes. Use the inputs instead.")
 	case !exists:
 		r.refuse(s.at(p), "This expression uses %s, which a component does not have in this form. Remove the reference.", name)
-	case c.differs != "" && s.Type != "output":
+	case !c.suits(s):
 		r.refuse(s.at(p), "This expression uses %s, whose value could change. %s", name, c.differs)
 	default:
 		r.references = append(r.references, reference{file: s.file, path: p, attribute: attribute, end: end, code: c.code})

@@ -61,8 +61,8 @@ func (r *release) examine() {
 		}
 	}
 	r.refuseImports(r.module, r.subject, nil)
-	r.findReferences()
 	r.findProviders()
+	r.findReferences()
 }
 
 // refuseImports looks for import blocks in a module and its callers. The release may not be in the state yet.
@@ -76,7 +76,7 @@ func (r *release) refuseImports(m *module, address string, seen []*module) {
 		}
 	}
 	for _, call := range m.callers {
-		r.refuseImports(call.module, "module."+strings.Join(call.Labels, ".")+"."+address, append(seen, m))
+		r.refuseImports(call.module, "module."+call.label()+"."+address, append(seen, m))
 	}
 }
 
@@ -97,6 +97,8 @@ type conversion struct {
 	unit    string // one level of indentation
 	edits   []edit
 	removed []span
+	// preconditions are the blocks that take the place of options.
+	preconditions []string
 }
 
 func (r *release) convert() *conversion {
@@ -110,21 +112,22 @@ func (r *release) convert() *conversion {
 			c.refuse(a.NameRange, "%s is not an argument of the Helm provider 2.17 or 3.1.", a.Name)
 		}
 	}
+	var lifecycle *hclsyntax.Block
 	for _, b := range r.Body.Blocks {
 		switch kind := kindOf(b); kind {
 		case "set", "set_list", "set_sensitive", "provisioner", "connection":
 		case "lifecycle":
-			c.ignoreChanges(b)
+			lifecycle = b
 		case "postrender":
-			reason := postrenderReason
-			if b.Type == "dynamic" {
-				reason = c.unlessUnused(kind, b.Range(), reason)
-			}
-			c.refuse(b.DefRange(), "%s", reason)
+			c.postrenderBlock(b)
 		default:
 			c.refuse(b.DefRange(), "%s is not a block of the Helm provider 2.17 or 3.1.", kind)
 		}
 	}
+	if lifecycle != nil {
+		c.ignoreChanges(lifecycle)
+	}
+	c.addPreconditions(lifecycle)
 	c.addNamespace()
 	c.nestChart()
 	for _, kind := range []string{"set", "set_list", "set_sensitive"} {
@@ -147,10 +150,10 @@ func (c *conversion) become(a *hclsyntax.Attribute, name, code string) {
 	c.put(spanOf(a.SrcRange), c.file.commentsIn(spanOf(a.SrcRange), copied...)+name+" = "+code)
 }
 
-// remove removes an argument or a block, but none of its comments.
-func (c *conversion) remove(part hcl.Range) {
+// remove removes an argument or a block, but keeps the comments that other code has not copied.
+func (c *conversion) remove(part hcl.Range, copied ...span) {
 	s := span{part.Start.Byte, c.file.trailingEnd(part.End.Byte)}
-	if comments := c.file.commentsIn(s); comments != "" {
+	if comments := c.file.commentsIn(s, copied...); comments != "" {
 		c.put(s, comments)
 	} else {
 		c.removed = append(c.removed, s)

@@ -1,0 +1,96 @@
+package migrate
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+)
+
+// A helmVersion is a major version of the Helm provider.
+type helmVersion int
+
+const (
+	unclearVersion helmVersion = iota
+	version2
+	version3
+	// bothVersions means that the callers of a module use different versions.
+	bothVersions
+)
+
+// helmVersion returns the version for which the release is written. It needs the wiring.
+func (r *release) helmVersion() helmVersion {
+	if own := versionBySyntax(r.Body, "set", "set_list", "set_sensitive", "set_wo", "postrender"); own != unclearVersion {
+		return own
+	}
+	var signs []helmVersion
+	for _, b := range r.wiring.providers {
+		signs = append(signs, versionBySyntax(b.Body, "kubernetes", "registry", "registries", "experiments"))
+	}
+	for _, u := range r.wiring.uses {
+		signs = append(signs, cmp.Or(u.at.module.requiredVersion(), u.at.module.lockedVersion()))
+	}
+	if slices.Contains(signs, version2) && slices.Contains(signs, version3) {
+		return bothVersions
+	}
+	return cmp.Or(signs...)
+}
+
+// versionBySyntax looks for names that are blocks in 2.x, and arguments in 3.x.
+func versionBySyntax(body *hclsyntax.Body, names ...string) helmVersion {
+	switch {
+	case slices.ContainsFunc(body.Blocks, func(b *hclsyntax.Block) bool { return slices.Contains(names, kindOf(b)) }):
+		return version2
+	case slices.ContainsFunc(names, func(name string) bool { return body.Attributes[name] != nil }):
+		return version3
+	}
+	return unclearVersion
+}
+
+func (m *module) requiredVersion() helmVersion {
+	terraform, required := m.requirements()
+	if required == nil || argument(required.Body, helmProvider) == nil {
+		return unclearVersion
+	}
+	entry := argument(required.Body, helmProvider)
+	return versionByConstraint(cmp.Or(terraform.file.fieldsOf(entry).items["version"], entry))
+}
+
+func (m *module) lockedVersion() helmVersion {
+	path := filepath.Join(m.folder, ".terraform.lock.hcl")
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return unclearVersion
+	}
+	lock, err := parse(path, string(content))
+	if err != nil {
+		return unclearVersion
+	}
+	for _, b := range lock.body.Blocks {
+		if len(b.Labels) == 1 && strings.HasSuffix(b.Labels[0], "/hashicorp/helm") {
+			return versionByConstraint(argument(b.Body, "version"))
+		}
+	}
+	return unclearVersion
+}
+
+// These match a part of a constraint that excludes the other major version.
+var (
+	onlyVersion2 = regexp.MustCompile(`^((=|~>|<=?)?2\b|<3(\.0)*$)`)
+	onlyVersion3 = regexp.MustCompile(`^(=|~>|>=?)?3\b`)
+)
+
+func versionByConstraint(e hclsyntax.Expression) helmVersion {
+	text, _ := constantText(e)
+	switch parts := strings.Split(strings.ReplaceAll(text, " ", ""), ","); {
+	case slices.ContainsFunc(parts, onlyVersion2.MatchString):
+		return version2
+	case slices.ContainsFunc(parts, onlyVersion3.MatchString):
+		return version3
+	}
+	return unclearVersion
+}

@@ -232,6 +232,7 @@ var referenceCases = []argumentCase{
 	{`[helm_release.many["a"], { all = helm_release.many }]`, `[component.many["a"], { all = component.many }]`, "its id and status differ"},
 	{`helm_release.web.metadata[0]`, `value = { name = component.web.name namespace =`, "loses values, first_deployed and last_deployed"},
 	{`one(helm_release.web[*].metadata[0]).name`, `one([for release in component.web[*] : { name = release.name`, "loses values"},
+	{`try(helm_release.web.metadata[0], null).name`, `try({ name = component.web.name`, "loses values"},
 	{`{ for k, r in helm_release.many : k => r.metadata.0 }`, `k => { name = r.name`, "loses values"},
 
 	{`jsonencode([helm_release.web])`, "", "the whole resource"},

@@ -60,7 +60,7 @@ func TestOptionThatIsOnKeepsTheRelease(t *testing.T) {
 }
 
 func TestCallersReadTheSameValues(t *testing.T) {
-	const whole, metadata = "helm_release.web", "try(helm_release.web.metadata, null)"
+	const whole, metadata = "helm_release.web", "var.a ? helm_release.web.metadata : null"
 	for _, c := range []struct{ output, call, read, reason string }{
 		{whole, "", `module.app.out.name`, ""},
 		{whole, "", `[module.app.other.id, module.other.out.id]`, ""},
@@ -89,6 +89,9 @@ func TestCallersReadTheSameValues(t *testing.T) {
 		{metadata, "", `try(module.app.out[0].values, "")`, "reads values"},
 		{metadata, "", `module.app.out[*].notes`, "reads notes"},
 		{metadata, "", `jsonencode(module.app.out)`, "all of metadata"},
+		{metadata, "", `try(module.app.out[0].namespace, "")`, ""},
+		{"try(helm_release.web.metadata, null)", "", `module.app.other`, ""},
+		{"try(helm_release.web.metadata, null)", "", `module.app.out[0].namespace`, "could replace resources"},
 		{"helm_release.web[*].metadata", "", `module.app.out[0][0].revision`, ""},
 	} {
 		t.Run(c.output+" "+c.read, func(t *testing.T) {

@@ -16,6 +16,8 @@ type trace struct {
 	survives func(reader site, name string) bool
 	// passed are the arguments on the way so far. Invalid code can lead in a circle.
 	passed []*hclsyntax.Attribute
+	// tried is true after a call of try, whose whole result is unknown if any attribute is, such as the notes in a takeover.
+	tried bool
 }
 
 // follow examines what happens to the value of the first expression of a place, which contains the object.
@@ -30,6 +32,9 @@ func (t trace) follow(s site, at place, n nesting) {
 			t.read(s, placeOf(s.argument.Expr, p), p[1:], n[1:])
 		}
 		return
+	}
+	if call, ok := outer.(*hclsyntax.FunctionCallExpr); ok && call.Name == "try" {
+		t.tried = true
 	}
 	if steps := selection(outer, inner); steps != nil {
 		t.read(s, at[1:], steps, n)
@@ -51,6 +56,9 @@ func (t trace) read(s site, at place, steps path, n nesting) {
 	case !t.survives(s, inside.name(0)):
 		t.refuse(at[0].Range(), "This expression reads %s, which would be missing or mean something else. "+
 			"Pass on only the attributes that you need, each by its name.", inside.name(0))
+	case t.tried && (s.Type != "output" || len(s.module.callers) > 0):
+		t.refuse(at[0].Range(), "This expression reads %s from a result of try, which is unknown in the plan of the takeover. "+
+			"That could replace resources. Pass this attribute on by its name.", inside.name(0))
 	}
 }
 

@@ -48,13 +48,13 @@ func (c withoutValidation) Build(manifests io.Reader, _ bool) (kube.ResourceList
 
 // helmCommand returns the configuration for one command of Helm.
 func (l *life) helmCommand() *action.Configuration {
-	config, err := live.Config(l.kubeconfig)
+	config, err := live.Config(l.helmUser)
 	l.succeeds(err)
 	config.UserAgent = helmAgent
 	found, err := discovery.NewDiscoveryClientForConfig(config)
 	l.succeeds(err)
 	cached, flags := memory.NewMemCacheClient(found), genericclioptions.NewConfigFlags(true)
-	flags.KubeConfig, flags.Namespace = &l.kubeconfig, &l.namespace
+	flags.KubeConfig, flags.Namespace = &l.helmUser, &l.namespace
 	connection := helmConnection{ConfigFlags: flags, config: config, discovery: cached, mapper: restmapper.NewDeferredDiscoveryRESTMapper(cached)}
 	command := &action.Configuration{}
 	l.succeeds(command.Init(connection, l.namespace, "secret", func(string, ...any) {}))

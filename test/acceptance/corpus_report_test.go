@@ -13,6 +13,8 @@ import (
 type livesReport struct {
 	mu           sync.Mutex
 	right, wrong []string
+	// circumstances has the names of the charts for each circumstance.
+	circumstances map[string][]string
 	// warnings has, for each title, the name of the chart for each time that it was printed.
 	warnings map[string][]string
 	// expected has the same for the steps that follow a troubled past. A healthy chart should not add to warnings.
@@ -20,7 +22,7 @@ type livesReport struct {
 }
 
 func newLivesReport() *livesReport {
-	return &livesReport{warnings: map[string][]string{}, expected: map[string][]string{}}
+	return &livesReport{circumstances: map[string][]string{}, warnings: map[string][]string{}, expected: map[string][]string{}}
 }
 
 var (
@@ -48,9 +50,10 @@ func (l *life) noteWarnings(step, said string) {
 	}
 }
 
-func (r *livesReport) add(name string, failed bool) {
+func (r *livesReport) add(name string, under circumstance, failed bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.circumstances[string(under)] = append(r.circumstances[string(under)], name)
 	if failed {
 		r.wrong = append(r.wrong, name)
 	} else {
@@ -61,6 +64,8 @@ func (r *livesReport) add(name string, failed bool) {
 func (r *livesReport) log(t *testing.T) {
 	t.Helper()
 	t.Logf("%d of %d lives go right; wrong: %v", len(r.right), len(r.right)+len(r.wrong), r.wrong)
+	logTitles(t, r.circumstances)
+	t.Log("warnings:")
 	logTitles(t, r.warnings)
 	t.Log("after a troubled past:")
 	logTitles(t, r.expected)

@@ -23,6 +23,7 @@ var sampledLives = map[string]string{"podinfo": "prod", "bitnami-postgresql": "d
 // edits by hand and a destroy. The oracle is a twin that stays with Helm, and lives first under the same name.
 // After each step, both have run the same hooks and have the same objects. A third of the lives begin with a
 // helm_release. Another third go on with a second installation, which has a troubled past and only the judge as its oracle.
+// In the long run, each life also draws a circumstance.
 //
 // A comment with "Difference" marks each exception, and CONTRACT.md has it. COMPONENT_TEST_SEED repeats a run.
 func TestAccHelmReleaseOfTheCorpus(t *testing.T) {
@@ -37,8 +38,9 @@ func TestAccHelmReleaseOfTheCorpus(t *testing.T) {
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			l, setups := drawLife(newStory(t, "corpus"), name, seed, extras[name], report), charts[name]
-			t.Cleanup(func() { report.add(name, t.Failed()) })
+			t.Cleanup(func() { report.add(name, l.circumstances[0], t.Failed()) })
 			if l.alone {
+				l.circumstances = drawCircumstances(name, seed)
 				l.story = l.at(pool.borrow(t))
 				l.provider(`config_path = "KUBECONFIG"`)
 				defer func() {
@@ -71,6 +73,7 @@ type life struct {
 	*story
 	name   string
 	report *livesReport
+	seed   uint64
 	random *rand.Rand
 	past   releasePast
 	// moved means that the takeover begins with a helm_release instead of an import.
@@ -78,6 +81,14 @@ type life struct {
 	lifeExtras
 	// alone means that no other test uses the cluster.
 	alone bool
+	// waits means that the component waits for its workloads.
+	waits bool
+
+	// circumstances begins with that of the life. A second one is for a chart that Helm cannot install under the first.
+	circumstances []circumstance
+	needs         footprint
+	// helmUser is Helm's kubeconfig.
+	helmUser string
 
 	setup corpusSetup
 	// first, second and third are the folders of the chart's versions. Only the history upgrades to the second.
@@ -100,12 +111,11 @@ type life struct {
 
 func drawLife(s *story, name string, seed uint64, extras lifeExtras, report *livesReport) *life {
 	random, past, moved := drawRelease(name, seed)
-	l := &life{
+	return &life{
 		story: s, name: name, report: report, random: random, past: past, moved: moved || extras.byProvider, lifeExtras: extras,
 		alone: testneed.IsLong(), tracked: map[string]trackedObject{}, prepared: map[string]trackedObject{}, hooks: map[string]bool{},
+		circumstances: []circumstance{clusterAdmin}, seed: seed,
 	}
-	l.Logf("seed %d: %s, moved: %v, %s", seed, l.past, l.moved, extras)
-	return l
 }
 
 // drawRelease makes the first draws of a life. Keep their order, so that the warnings for a seed can be compared between commits.
@@ -118,6 +128,7 @@ func drawRelease(name string, seed uint64) (random *rand.Rand, past releasePast,
 
 // live uses the first setup with which Helm itself gets through the life.
 func (l *life) live(setups []corpusSetup) {
+	l.Logf("seed %d: %s, moved: %v, %s", l.seed, l.past, l.moved, l.lifeExtras)
 	l.audit = testcluster.OpenAudit(l.T, l.kubeconfig)
 	l.makeNamespace()
 	l.eventually("pods can be created", func() bool { return l.exists("ServiceAccount/NAMESPACE/default") })
@@ -127,12 +138,12 @@ func (l *life) live(setups []corpusSetup) {
 		if l.alone {
 			l.prepare()
 		}
-		twin, err := l.withHelm()
-		l.vacate()
+		twin, err := l.liveTwin()
 		if err == nil {
-			l.Logf("Helm gets through with %s", setup)
+			l.Logf("Helm gets through with %s; circumstance: %s", setup, l.circumstances[0])
 			l.withComponent(twin)
-			if l.reinstalls {
+			// A takeover creates few objects, so it does not show that a tenant can install the chart.
+			if l.reinstalls || l.circumstances[0] == namespaceAdmin {
 				l.liveAgain(len(twin.history.objects))
 			}
 			return
@@ -238,12 +249,16 @@ func (l *life) takeOver() {
 	} else {
 		l.configure(l.first)
 	}
+	l.under(l.circumstances[0], l.seed+uint64(crc32.ChecksumIEEE([]byte(l.name))), l.needs)
 	l.applyStep("the takeover")
 }
 
-// configure writes the component. Like the twin, it does not wait for workloads: the cluster has one node and no operators.
+// configure writes the component. Like the twin, a public chart does not wait for workloads: the cluster has one node and no operators.
 func (l *life) configure(chart string) {
-	settings := []string{`wait = "Applied"`, `ready_timeout = "2m"`}
+	settings := []string{`ready_timeout = "2m"`}
+	if !l.waits {
+		settings = append(settings, `wait = "Applied"`)
+	}
 	if l.setup.values != "" {
 		settings = append(settings, fmt.Sprintf("values = [file(%q)]", l.setup.values))
 	}
@@ -272,8 +287,7 @@ func (l *life) applyStep(step string) {
 	after := l.changes()["component.web"]
 	announced := testcluster.Announced(before.Changes, after.Changes, before.Objects, after.Objects)
 	audit.ExpectAnnounced(l.T, before.Changes, announced, changedInEmptyFields(before, after)...)
-	next, err := l.dir.Run(l.ctx, "plan", "-no-color", "-input=false", "-detailed-exitcode")
-	l.succeeds(err)
+	next := l.runAsSet("plan", "-no-color", "-input=false", "-detailed-exitcode")
 	if next.ExitCode != nothingToDo {
 		l.Errorf("the plan after %s is not empty:\n%s%s", step, next.Stdout, next.Stderr)
 	}

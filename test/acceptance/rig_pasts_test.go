@@ -81,6 +81,7 @@ func (s *story) throughKiller() *killer {
 func (s *story) killCreate(n int) {
 	s.Helper()
 	s.Logf("the create is killed after write %d: %t", n, s.killed(s.throughKiller(), n, "apply"))
+	s.connectAsSet()
 }
 
 // applyApproved saves a plan and applies it, so that the judge can tell its warnings from those of the apply. It

@@ -42,7 +42,7 @@ func (p *planPromise) observer(path string) tfcli.Observer {
 				plan, _ := known.(savedPlan)
 				output = judge.Output{Plan: plan.printed, Apply: result.Stdout}
 			}
-			p.judge(args[0], output, watches)
+			allVerdicts.add(args[0], p.judge(args[0], output, watches))
 		}
 	}
 }
@@ -63,21 +63,21 @@ func (p *planPromise) watch() (watches []*judge.Watch) {
 	return watches
 }
 
-func (p *planPromise) judge(command string, output judge.Output, watches []*judge.Watch) {
+func (p *planPromise) judge(command string, output judge.Output, watches []*judge.Watch) judge.Verdict {
 	var clusters []judge.Cluster
 	for _, watch := range watches {
 		watch.End(p.data.T, output.Plan+output.Apply)
 		clusters = append(clusters, watch)
 	}
 	if len(clusters) == 0 {
-		return // The test has failed already.
+		return judge.Verdict{} // The test has failed already.
 	}
 	verdict := judge.Judge(output, clusters...)
-	allVerdicts.add(command, verdict)
 	if len(verdict.Findings) > 0 {
 		p.data.Errorf("the %s has not done what its plan has said:\n  %s\n%.30000s", command, strings.Join(verdict.Findings, "\n  "),
 			strippedOfOverrides(output.Plan+output.Apply))
 	}
+	return verdict
 }
 
 // bothObservers lets two observers see the commands.

@@ -158,6 +158,7 @@ type story struct {
 	unannounced []string
 	data        *dataPromise
 	plans       *planPromise
+	setting     setting
 }
 
 // lastPlan is what Terraform planned last for the configuration in a folder. It is empty
@@ -201,6 +202,7 @@ func (s *story) another() *story {
 	other.path = s.TempDir()
 	other.useCLI(s.world.terraform)
 	other.provider(`config_path = "KUBECONFIG"`)
+	other.connectAsSet()
 	return &other
 }
 
@@ -332,6 +334,9 @@ provider "component" {
   }
 }
 `)
+	if s.setting.clusterID != "" {
+		s.option(fmt.Sprintf("cluster_id = %q", s.setting.clusterID))
+	}
 }
 
 // component configures the component NAMESPACE/web, the resource component.web, whose source is
@@ -371,10 +376,7 @@ func (s *story) terraform(exitCode int, args ...string) string {
 	if args[0] != "plan" && args[0] != "show" {
 		*s.last = lastPlan{}
 	}
-	result, err := s.dir.Run(s.ctx, args...)
-	if err != nil {
-		s.Fatalf("terraform %s: %v", args[0], err)
-	}
+	result := s.runAsSet(args...)
 	said := strippedOfOverrides(result.Stdout + result.Stderr)
 	if result.ExitCode != exitCode {
 		s.Fatalf("terraform %s: exit code %d, want %d\n%s", strings.Join(args, " "), result.ExitCode, exitCode, said)

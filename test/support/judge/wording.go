@@ -19,9 +19,10 @@ var (
 )
 
 const (
-	unknownValue  = "(known after apply)"
-	deposedObject = "(deposed"
-	warningPrefix = "Warning: "
+	unknownValue   = "(known after apply)"
+	deposedObject  = "(deposed"
+	endOfResources = "\nPlan: "
+	warningPrefix  = "Warning: "
 )
 
 // Entries of the attribute "changes".
@@ -98,6 +99,7 @@ var (
 	titleNoRestart  = regexp.MustCompile(`will not restart \w+ pods$`)
 	titleTakeover   = regexp.MustCompile(`^(The|A) Helm release .*will be taken over`)
 	titleUnchecked  = regexp.MustCompile(`(could not be|were not) checked$|without permission to write$|be used yet$|is not known yet$`)
+	countedWords    = regexp.MustCompile(`\b(\d+ (existing |generated )?\w+|has|have|is|are|was|were|its|their|manifests?)\b`)
 	// titleOtherValues is for the warnings that say that a field does not get the value in "details".
 	titleOtherValues = regexp.MustCompile(`will keep (secret )?values|will differ from|will get changes that are not in|` +
 		`will not be updated to match|keys of others|will stay as in the cluster$|will not be downgraded$`)
@@ -107,6 +109,7 @@ var (
 var (
 	promisesNoRestart = regexp.MustCompile(`No workload starts a rolling update`)
 	listsRestarts     = regexp.MustCompile(`starts? a rolling update: |may cause a rolling update of |which may restart its pods`)
+	possibleRestart   = regexp.MustCompile(`may cause a rolling update of `)
 	// lostWithOwner is for a PVC whose deletion is left to Kubernetes, which takes its time.
 	lostWithOwner = regexp.MustCompile(`^ \S+   of `)
 	// changedObject begins the fields that a resumed installation changes.

@@ -2,6 +2,7 @@ package observe
 
 import (
 	"context"
+	"maps"
 	"reflect"
 	"slices"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fieldmanager"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
@@ -71,6 +73,9 @@ func fieldsOfHelm(s *session.Access, live *unstructured.Unstructured) (*fieldpat
 // other manifest as it is, and also one that does not fit the type.
 func asStored(manifest map[string]any) map[string]any {
 	gvk := (&unstructured.Unstructured{Object: manifest}).GroupVersionKind()
+	if gvk.GroupKind() == object.APIServiceKind {
+		return apiServiceAsStored(manifest)
+	}
 	typed, err := scheme.Scheme.New(gvk)
 	if gvk.GroupKind() == crd.Kind {
 		typed, err = &apiextensionsv1.CustomResourceDefinition{}, nil
@@ -82,5 +87,15 @@ func asStored(manifest map[string]any) map[string]any {
 	if err != nil {
 		return manifest
 	}
+	return stored
+}
+
+// apiServiceAsStored is [asStored] for the one built-in kind whose type the provider does not link. The API server
+// drops its empty values, such as "insecureSkipTLSVerify: false" in the chart of metrics-server.
+func apiServiceAsStored(manifest map[string]any) map[string]any {
+	given, _ := manifest["spec"].(map[string]any)
+	stored, spec := maps.Clone(manifest), maps.Clone(given)
+	maps.DeleteFunc(spec, func(_ string, value any) bool { return slices.Contains([]any{false, ""}, value) })
+	stored["spec"] = spec
 	return stored
 }

@@ -1,0 +1,194 @@
+package preview
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/hex"
+	"fmt"
+	"math/rand/v2"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+	"github.com/kubewave/terraform-provider-component/internal/report"
+	"github.com/kubewave/terraform-provider-component/internal/testneed"
+)
+
+const fileKey, loginKey = "ConfigMap/shop/files", "Secret/shop/login"
+
+// fileState is a component with one file, before or after an apply.
+type fileState struct {
+	lines []string
+	// passwords are among its values, and token is in its Secret.
+	passwords []any
+	token     string
+}
+
+// fileUpdate is the plan between two such states.
+type fileUpdate struct {
+	before, after              fileState
+	drifted, refreshed, inList bool
+}
+
+func (u fileUpdate) objects(s fileState) map[string]string {
+	var file any = strings.Join(s.lines, "\n") + "\n"
+	if u.inList {
+		file = []any{"-c", file}
+	}
+	mask := "(sensitive, v1)"
+	if s.token != u.before.token {
+		mask = "(sensitive, v2)"
+	}
+	return map[string]string{fileKey: `{"data":{"file":` + diff.JSON(file) + "}}", loginKey: `{"data":{"token":"` + mask + `"}}`}
+}
+
+func inBase64(text string) string { return base64.StdEncoding.EncodeToString([]byte(text)) }
+
+func (u fileUpdate) preview() (p Preview) {
+	prior := &record.Prior{State: record.State{Objects: u.objects(u.before), Changes: map[string]string{fileKey: "created (1)"}}}
+	prior.Status = component.StatusReady
+	if u.drifted {
+		prior.Changes[fileKey] = "drifted: .data.file"
+	}
+	key := []byte("key")
+	hash := object.KeyedHash(key, object.LeafText(inBase64(u.before.token)))
+	prior.Private.MaskedValues = map[string]map[string]record.MaskedValue{loginKey: {"/data/token": {Hash: hash}}}
+	if u.refreshed && redact.New(u.before.token).Finds(strings.Join(u.before.lines, "\n")) {
+		prior.Private.SecretFields = map[string][]string{fileKey: {"/data/file", "/data/file/1"}}
+	}
+	p.Baseline.Prior, p.Baseline.Record = prior, &record.Record{Key: key}
+	p.Planned.Objects, p.Planned.Changes = u.objects(u.after), map[string]string{fileKey: "updated (2): .data.file"}
+	login := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "v1", "kind": "Secret", "data": map[string]any{"token": inBase64(u.after.token)},
+	}}
+	p.Desired.Rendered = &desired.Rendered{Wants: []*component.Want{{Key: loginKey, ID: object.ID{Kind: "Secret"}, Object: login}}}
+	p.Component.Hidden.Texts = redact.New()
+	p.Component.Hidden.Texts.AddGuesses([]any{u.before.passwords, u.after.passwords})
+	p.Component.Hidden.Own = p.OwnSecrets()
+	return p
+}
+
+// printed returns all that users read about the update, by its place.
+func (u fileUpdate) printed(t *testing.T, p Preview) map[string]string {
+	t.Helper()
+	type tree = map[string]any
+	details, _ := p.Details(true)
+	state := func(s fileState, of record.State) tree {
+		return tree{"values": tree{"passwords": s.passwords}, "objects": of.Objects, "changes": of.Changes, "details": details}
+	}
+	change := tree{"actions": []string{"update"}, "before": state(u.before, p.Baseline.Prior.State), "after": state(u.after, p.Planned.State)}
+	r, err := report.Read(strings.NewReader(diff.JSON(tree{
+		"format_version": "1.2", "resource_changes": []tree{{"mode": "managed", "type": "component", "change": change}},
+	})))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return map[string]string{
+		"details": details, "overview": display.Text(overview.Of(p.Change(), nil)), "report": r.Markdown(report.CommentLimit),
+		"warning": display.Text(display.PendingChanges(p.Baseline.Prior.Objects, p.Planned.Objects, nil, p.Component.Privacy)),
+	}
+}
+
+// fileWriter draws files, and remembers each secret as it has written it.
+type fileWriter struct {
+	*rand.Rand
+	written []string
+}
+
+func (w *fileWriter) secret() string {
+	word := func() string { return fmt.Sprintf("Zq%XxW%x", w.Uint32(), w.Uint32()) }
+	rest := []string{"", "", "", "&/" + word(), " " + word(), word() + word(), "\n# " + word()}
+	return word() + rest[w.IntN(len(rest))]
+}
+
+// template returns a way to write a secret into a file. Only if it may wrap does it break the secret into two lines.
+func (w *fileWriter) template(mayWrap bool) func(secret string) string {
+	encodings := []func(string) string{
+		strings.Clone, strings.Clone, strings.ToUpper, url.QueryEscape, inBase64,
+		func(s string) string { return inBase64("shop:" + s) },
+		func(s string) string { return hex.EncodeToString([]byte(s)) },
+		func(s string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(s))) },
+	}
+	layouts := []string{
+		"login: %s", "login: %s", "  - %s", "login: |\n  %s", "password = %s", "run --as '%s' \\\r", "<a>%s</a>", "image: a/%s:1.2",
+		strings.Repeat("a, ", 50) + "%s, b",
+	}
+	encode, layout, wraps := encodings[w.IntN(len(encodings))], layouts[w.IntN(len(layouts))], mayWrap && w.IntN(5) == 0
+	return func(secret string) string {
+		text := encode(secret)
+		w.written = append(w.written, text)
+		if at := len(text) * 2 / 3; wraps {
+			text = text[:at] + "\n  " + text[at:]
+		}
+		return fmt.Sprintf(layout, text)
+	}
+}
+
+// update draws a file with a password that stays, and with a second secret to which anything can happen.
+func (w *fileWriter) update() fileUpdate {
+	staying, former, next := w.secret(), w.secret(), w.secret()
+	lines := []string{"host: one", "", "[pool]", w.template(false)(staying)}
+	w.Shuffle(len(lines), func(i, j int) { lines[i], lines[j] = lines[j], lines[i] })
+	u := fileUpdate{refreshed: w.IntN(2) == 0, inList: w.IntN(4) == 0}
+	u.before = fileState{lines: lines, passwords: []any{staying}}
+	u.after = fileState{lines: slices.Clone(lines), passwords: []any{staying}}
+	if w.IntN(3) > 0 {
+		u.after.lines[slices.Index(lines, "host: one")] = "host: two"
+	}
+	if w.IntN(3) == 0 {
+		next = former
+	}
+	write, at := w.template(true), w.IntN(len(lines)+1)
+	u.before.lines = slices.Insert(u.before.lines, at, write(former))
+	if w.IntN(3) == 0 { // It moves.
+		write, at = w.template(true), w.IntN(len(lines)+1)
+	}
+	removed := w.IntN(4) == 0
+	if !removed {
+		u.after.lines = slices.Insert(u.after.lines, at, write(next))
+	}
+	switch w.IntN(5) {
+	case 0: // Somebody has typed the former one into the cluster.
+		u.drifted, u.after.passwords = true, append(u.after.passwords, next)
+	case 1:
+		u.before.token, u.after.token = former, next
+	case 2: // The new value has a key that suggests no secret.
+		u.before.passwords = append(u.before.passwords, former)
+	default:
+		u.before.passwords, u.after.passwords = append(u.before.passwords, former), append(u.after.passwords, next)
+	}
+	if w.IntN(2) == 0 && !removed && !u.drifted { // The change is reverted.
+		u.before, u.after = u.after, u.before
+	}
+	return u
+}
+
+func TestRandomFilesKeepTheirSecrets(t *testing.T) {
+	const telling = 8 // No output has so many characters of a secret by chance.
+	for _, seed := range testneed.Seeds(50, 1, 2) {
+		for i := range uint64(300) {
+			w := fileWriter{Rand: rand.New(rand.NewPCG(seed, i))}
+			u := w.update()
+			for place, text := range u.printed(t, u.preview()) {
+				for _, secret := range w.written {
+					for at := range len(secret) - telling + 1 {
+						if part := secret[at : at+telling]; strings.Contains(text, part) {
+							t.Fatalf("seed %d, file %d: %q is in the %s of %#v:\n%s", seed, i, part, place, u, text)
+						}
+					}
+				}
+			}
+		}
+	}
+}

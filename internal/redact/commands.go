@@ -25,3 +25,72 @@ func isCommand(text string, key, value span) bool {
 	}
 	return substitution.MatchString(rest) && !strings.HasSuffix(setting, "'")
 }
+
+// shellWord matches one argument of a command, with its quotes.
+const shellWord = `(?:'[^']*'|"[^"]*"|[^\s|;&<>()'"` + "`])+"
+
+var (
+	// secretArguments match the arguments from which a command takes a secret: what it echoes, and the password of a login.
+	secretArguments = []*regexp.Regexp{
+		regexp.MustCompile(`\b(?:echo|printf)(?:[ \t]+-[neE-]+)*((?:[ \t]+` + shellWord + `)+)`),
+		regexp.MustCompile(`<<<?[ \t]*(` + shellWord + `)`),
+		regexp.MustCompile(`\s(?:-[a-zA-Z]*[uU]|-a|--(?:proxy-)?user|--auth)[ \t=]*[^\s:+]*:([^\s)]+)`),
+		// Many services take an API key as the user, without a password.
+		regexp.MustCompile(`\s(?:-[a-zA-Z]*u|--user)[ \t=]*([^\s:]+):["']?[\s)]`),
+		regexp.MustCompile(`\b(?:mysql|mariadb|mongo|sshpass|login)[^|;\n]*?\s-p[ \t]*(` + shellWord + `)`),
+		regexp.MustCompile(`\bredis-cli[^|;\n]*?\s-a[ \t]*(` + shellWord + `)`),
+	}
+	// filledIn matches the variables, inner commands and formats in an argument. '$word' is no variable.
+	filledIn     = regexp.MustCompile(`('\$\w)|\$\w+|\$\{\w+\}|\$\([^)]*\)?|%s|\\n`)
+	continuation = strings.NewReplacer("\\\r\n", " ", "\\\n", " ")
+)
+
+// commandWithSecret returns the command with which a value begins, if the secret is written in it. An example is
+// PASSWORD=$(echo aHVudGVyMg== | base64 -d).
+func commandWithSecret(text string, value span) (_ span, ok bool) {
+	if value.start == value.end {
+		return span{}, false
+	}
+	command := leadingCommand(text[value.start:min(len(text), value.start+largeValue)])
+	joined := continuation.Replace(command)
+	for _, form := range secretArguments {
+		for _, match := range form.FindAllStringSubmatch(joined, -1) {
+			if words.MatchString(filledIn.ReplaceAllString(match[1], "$1")) {
+				return span{value.start, max(value.end, value.start+len(command))}, true
+			}
+		}
+	}
+	return span{}, false
+}
+
+// commandToken matches a bracket, or a part of a command in which brackets do not count.
+var commandToken = regexp.MustCompile(`'[^'\n]*'|"[^"\n]*"|\\.|[()]`)
+
+// leadingCommand returns the command substitution at the start of a text. One without an end takes the rest of its line.
+func leadingCommand(text string) string {
+	switch {
+	case strings.HasPrefix(text, "`"):
+		if inner, _, closed := strings.Cut(text[1:], "`"); closed {
+			return "`" + inner + "`"
+		}
+	case strings.HasPrefix(text, "$("):
+		for end, depth := 0, 0; ; {
+			token := commandToken.FindStringIndex(text[end:])
+			if token == nil {
+				break
+			}
+			switch text[end+token[0]] {
+			case '(':
+				depth++
+			case ')':
+				depth--
+			}
+			if end += token[1]; depth == 0 {
+				return text[:end]
+			}
+		}
+	default:
+		return ""
+	}
+	return restOfLine.FindString(text)
+}

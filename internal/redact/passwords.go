@@ -121,7 +121,7 @@ func keyedPasswords(text string) (keys, values []span) {
 		}
 		if key := text[start:end]; isPasswordKey(key) {
 			name := span{start, end}
-			if at := valueOfKey(text, name); isPassword(key, text[at.start:at.end]) && !isCommand(text, name, at) {
+			if at, ok := passwordOfKey(text, name); ok {
 				keys, values = append(keys, name), append(values, at)
 				end = at.end
 			}
@@ -129,6 +129,15 @@ func keyedPasswords(text string) (keys, values []span) {
 		start = end + 1
 	}
 	return keys, values
+}
+
+// passwordOfKey returns the value of a key, if that is or contains the secret.
+func passwordOfKey(text string, key span) (_ span, ok bool) {
+	value := valueOfKey(text, key)
+	if command, found := commandWithSecret(text, value); found {
+		return command, true
+	}
+	return value, isPassword(text[key.start:key.end], text[value.start:value.end]) && !isCommand(text, key, value)
 }
 
 func isKeyByte(c byte) bool {

@@ -50,7 +50,13 @@ var filesWithPasswords = []string{
 	"<entry\n  key=\"password\" note=\"" + strings.Repeat("long ", 100) + "\">«hunter2»</entry>",
 	"PGPASSWORD=«$login psql»", "PASSWORD='«$(not run»'", "password = «`two words`»", "PASSWORD=«`Tq7vR2mXk9 more»",
 	"PASSWORD=«`swordfish»\nUSER=shop", "TOKEN=$(login --password «hunter2» \\\n  --fast)",
+	"PASSWORD=«`echo aHVudGVyMg== | base64 -d`»\nrun", "PASSWORD=«$(echo -n 'a)b' | rev)»\nrun", `export TOKEN="«$(printf %s "mine")»"`,
+	"run --token «$(base64 -d <<< bWluZQ==)» --fast", "TOKEN=«$(\n  echo \\\n  mine\n)»\nrun", "TOKEN=«$(echo '$mine')»", "TOKEN=«$(echo ${A:-mine})»",
+	"TOKEN=«$(curl -u admin:mine \\\n  https://example.com)»\nrun", "TOKEN=«$(curl \\\n  --user=\"$A:mine\" a)»", "TOKEN=«$(curl -su mine: a)»",
+	"TOKEN=«$(mysql -pmine -e a)»", "TOKEN=«$(redis-cli -a mine get a)»", "TOKEN=«$(echo never closed»\nrun",
 
+	"TOKEN=$(echo \"$A\" | base64 -d)\necho done", `TOKEN=$(printf '%s\n' ${A})`, `TOKEN=$(curl -u "admin:$A" https://example.com)`,
+	`TOKEN=$(jq -r .a <<< "$A")`, "TOKEN=$(date -u +%H:%M)", "TOKEN=$(psql -p 5432)",
 	"TOKEN=$(curl -sf \\\n  https://example.com/a)", "TOKEN=`curl -sf \\\n  https://example.com/a`", "TOKEN=`cat /run/login`",
 	"export TOKEN=\"$(/usr/bin/python3 login.py \\\n  --fast)\"", "local token=$( aws-vault exec \\\n  shop)", "run --token `cat login`",
 	"password_file: /etc/login\nbearer_token_file: /var/token\nprivate_key: /etc/tls/tls.key",

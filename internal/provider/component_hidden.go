@@ -35,7 +35,7 @@ func (c *providerData) hide(models ...*componentModel) component.Hidden {
 		})
 		variables, _ := m.PostBuild.Attributes()["substitute"].(types.Map)
 		for name, text := range values.KnownEntries(variables) {
-			if redact.IsCredential(name) {
+			if redact.IsCredential(name) && !redact.IsVariable(text) {
 				guessed = append(guessed, text)
 			}
 		}

@@ -28,7 +28,7 @@ func credentials(key string, value any) []string {
 		}
 	case nil, bool:
 	default:
-		if IsCredential(key) {
+		if IsCredential(key) && !IsVariable(textOf(v)) {
 			found = append(found, textOf(v))
 		}
 	}
@@ -41,9 +41,13 @@ func IsCredential(key string) bool {
 	return credentialKey.MatchString(words) && !referenceKey.MatchString(words)
 }
 
+// IsVariable reports whether a value is wholly ${NAME} or $(NAME), which the container fills in.
+func IsVariable(value string) bool { return variable.MatchString(value) }
+
 func snakeCase(key string) string { return strings.ToLower(wordStart.ReplaceAllString(key, "${1}_$2")) }
 
 var (
+	variable      = regexp.MustCompile(`^\$(\{[A-Za-z_]\w*\}|\([A-Za-z_]\w*\))$`)
 	wordStart     = regexp.MustCompile(`([a-z0-9])([A-Z])`)
 	credentialKey = regexp.MustCompile(`(passwords?|passwd|passphrase|(^|[-_.])(pass|pwd)|token|secret|credentials?|(api|access|secret|private|license|encryption|signing)[-_.]?key)$`)
 	referenceKey  = regexp.MustCompile(`existing|(pull|tls|from)[-_.]?secret$`)

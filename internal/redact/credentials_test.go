@@ -37,3 +37,17 @@ automountServiceAccountToken: true`), &values)
 		t.Error(diff)
 	}
 }
+
+func TestOnlyAWholeVariableIsNoSecret(t *testing.T) {
+	for value, secret := range map[string]bool{
+		"${DB_PASSWORD}": false, "$(AUTH0_SECRET)": false,
+		"${PW:-hunter2}": true, "Summer(2024)": true, "${A}hunter2": true, "x$(NAME)": true, "$HUNTER": true, "${NAME)": true, "$(4711)": true,
+	} {
+		values, declared := map[string]any{"password": value}, New()
+		declared.AddInputs(values)
+		inValues, inSecret := Credentials(values), InSecret(map[string][]byte{"password": []byte(value)}, nil)
+		if (len(inValues) > 0) != secret || (len(inSecret) > 0) != secret || !declared.Finds(value) {
+			t.Errorf("%s: found %q in values and %q in a Secret; declared, it is %s", value, inValues, inSecret, declared.Redact(value))
+		}
+	}
+}

@@ -72,6 +72,9 @@ func (g *guess) entry(key, value string) {
 		return
 	}
 	value = strings.TrimSpace(certificate.ReplaceAllString(value, ""))
+	if IsVariable(value) {
+		return
+	}
 	isJSON := strings.IndexAny(value, "{[") == 0 && json.Valid([]byte(value))
 	if isJSON || strings.Contains(value, "\n") && structure.MatchString(value) {
 		g.document(value)

@@ -77,7 +77,8 @@ func Between(before, after any) (change Change, differs bool) {
 	if (before == nil) == (after == nil) && JSON(Reveal(before)) == JSON(Reveal(after)) {
 		return Change{}, false
 	}
-	return Change{Before: opposite(before, after), After: opposite(after, before)}.withoutPasswords(), true
+	change = Change{Before: opposite(before, after), After: opposite(after, before)}
+	return change.withoutPasswords().withHarmlessLines(before, after), true
 }
 
 // children returns the parts of two maps or lists. There are none if the values have to be compared as

@@ -2,5 +2,5 @@
 // details of a plan, its warnings and the report all use it, and only differ in their layout.
 //
 // Values are what encoding/json decodes. [Privacy.Cover] marks the secret ones. [Compare] hides both
-// sides of a field if one of them is secret.
+// sides of a field if one of them is secret. A secret that is only guessed can hide just its line of a text.
 package diff

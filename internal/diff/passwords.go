@@ -20,14 +20,7 @@ func (c Change) withoutPasswords() Change {
 	if len(all) == 0 {
 		return c
 	}
-	numbers := map[string]int{}
-	if len(was) > 0 && len(is) > 0 && !slices.Equal(was, is) {
-		for _, password := range all {
-			if numbers[password] == 0 {
-				numbers[password] = len(numbers) + 1
-			}
-		}
-	}
+	numbers := numbersOf(was, is)
 	mask := func(password string) string {
 		if number := numbers[password]; number > 0 {
 			return fmt.Sprintf("(sensitive #%d)", number)
@@ -42,6 +35,19 @@ func (c Change) withoutPasswords() Change {
 	}
 	c.Before, c.After = jsonvalue.Map(c.Before, replace), jsonvalue.Map(c.After, replace)
 	return c
+}
+
+// numbersOf numbers the secrets of two sides from 1, if both have some and these differ.
+func numbersOf(was, is []string) map[string]int {
+	numbers := map[string]int{}
+	if len(was) > 0 && len(is) > 0 && !slices.Equal(was, is) {
+		for _, text := range slices.Concat(was, is) {
+			if numbers[text] == 0 {
+				numbers[text] = len(numbers) + 1
+			}
+		}
+	}
+	return numbers
 }
 
 // passwordsIn returns the passwords in the texts of a value. Their order is fixed, because Terraform plans twice.

@@ -14,6 +14,9 @@ type Privacy struct {
 	Pointers []string
 	// IsSecret reports whether a text contains a secret. It can be nil.
 	IsSecret func(text string) bool
+	// WithoutGuesses masks further secrets, which are only guessed. A change can show the other lines of such a text.
+	// It can be nil.
+	WithoutGuesses func(text string) string
 	// NoValues means that no value is printed, only [Change.Path] and [Change.Verb].
 	NoValues bool
 }
@@ -35,14 +38,29 @@ func (p Privacy) Cover(object any) any {
 		if slices.ContainsFunc(patterns, matches) || p.IsSecret != nil && p.IsSecret(fmt.Sprint(leaf)) {
 			return hide(leaf)
 		}
-		return leaf
+		return p.coverGuesses(leaf)
 	})
+}
+
+func (p Privacy) coverGuesses(leaf any) any {
+	if p.WithoutGuesses == nil || leaf == nil || IsHidden(leaf) {
+		return leaf
+	}
+	text := fmt.Sprint(leaf)
+	if masked := p.WithoutGuesses(text); masked != text {
+		return secret{value: leaf, withoutGuesses: masked}
+	}
+	return leaf
 }
 
 var unescape = strings.NewReplacer("~1", "/", "~0", "~")
 
 // secret is a value that prints as a placeholder.
-type secret struct{ value any }
+type secret struct {
+	value any
+	// withoutGuesses is the result of [Privacy.WithoutGuesses]. It is empty if all of the value is secret.
+	withoutGuesses string
+}
 
 func (secret) String() string { return "(sensitive)" }
 
@@ -53,7 +71,7 @@ func hide(leaf any) any {
 	if leaf == nil || leaf == (Null{}) || IsHidden(leaf) {
 		return leaf
 	}
-	return secret{leaf}
+	return secret{value: leaf}
 }
 
 // IsHidden reports whether a value stands for a secret: it is covered, or it is the mask that the

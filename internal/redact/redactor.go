@@ -190,9 +190,7 @@ func (r *Redactor) match(text string, at, limit int) (start, end int) {
 		return 0, 0
 	}
 	for _, f := range r.forms[[shortest]byte([]byte(text[at:at+shortest]))] {
-		isWrongGuess := r.guessed[f.of] && r.dismissed[f.of]
-		isPrintedName := r.names[f.of] && r.printed[f.of]
-		if r.public[f.text] || isWrongGuess || isPrintedName {
+		if r.isExempt(f) {
 			continue
 		}
 		if from, to := f.in(text, at, limit); to > end {
@@ -200,6 +198,13 @@ func (r *Redactor) match(text string, at, limit int) (start, end int) {
 		}
 	}
 	return start, end
+}
+
+// isExempt reports whether a form is printed although it is known.
+func (r *Redactor) isExempt(f form) bool {
+	isWrongGuess := r.guessed[f.of] && r.dismissed[f.of]
+	isPrintedName := r.names[f.of] && r.printed[f.of]
+	return r.public[f.text] || isWrongGuess || isPrintedName
 }
 
 // redactSpaced redacts sensitive values whose characters are separated by others, such as "s e c r

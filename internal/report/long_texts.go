@@ -12,16 +12,25 @@ import (
 )
 
 // quoteLongTexts replaces the digests of long texts by their changed lines. Only the attribute "details" has these.
+// The same goes for a text with a guessed secret: only the provider knows whether its other lines are harmless.
 func (r *comparison) quoteLongTexts(id string, changes []diff.Change, fields []Field) {
+	privacy := r.change.Privacy(id)
 	for _, c := range changes {
 		i := slices.IndexFunc(fields, func(f Field) bool { return f.Path == c.Path.String() })
-		if i < 0 || len(c.Folds()) == 0 || r.change.Privacy(id).NoValues || !r.mayQuoteDetails() {
+		isLong := len(c.Folds()) > 0
+		if i < 0 || !isLong && !c.HidesLines() || privacy.NoValues || !r.mayQuoteDetails() {
 			continue
 		}
-		if lines := detailsOf(r.after.Details, id, fields[i].Path); len(lines) > 0 {
+		if lines := detailsOf(r.after.Details, id, fields[i].Path); len(lines) > 0 && (isLong || areHarmless(lines, privacy)) {
 			fields[i].Lines = lines
 		}
 	}
+}
+
+// areHarmless reports whether the report itself finds no secret in some lines. One that is cut can end within a secret.
+func areHarmless(lines []diff.Line, privacy diff.Privacy) bool {
+	return len(privacy.Pointers) == 0 &&
+		!slices.ContainsFunc(lines, func(line diff.Line) bool { return privacy.IsSecret(line.Text) || cutLine.MatchString(line.Text) })
 }
 
 // mayQuoteDetails reports whether the provider has known of every secret input. The report cannot search a text

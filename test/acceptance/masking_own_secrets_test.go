@@ -22,6 +22,7 @@ data:
   user: orders
   url: "postgres://orders:hunter2-one@db"
   header: "Bearer hunter2-inner"
+  start.sh: "login hunter2-one\nshop migrate\n"
 `
 
 // What looks like a secret in a Secret is hidden in the objects beside it, and the words around it are not.
@@ -39,11 +40,15 @@ func TestAccOwnSecretsAreHidden(t *testing.T) {
 	quiet(s.report(0), `.data.user: "orders"`, ".data.url: ")
 	quiet(s.apply(), "gets a secret at /data/url")
 
+	s.replace("manifests/app.yaml", "shop migrate", "shop drop-tables")
+	quiet(s.apply(), "(sensitive line) - shop migrate + shop drop-tables")
+
 	s.set("ConfigMap/NAMESPACE/settings", "component", "data", "user")
 	quiet(s.plan(), "1 object of component", `"component" -> "orders"`)
 
 	// Only the refresh knows the token in the former document.
 	s.replace("manifests/app.yaml", "password: hunter2-one", "password: hunter2-two")
+	s.replace("manifests/app.yaml", "login hunter2-one", "login hunter2-two")
 	s.replace("manifests/app.yaml", "orders:hunter2-one", "orders:hunter2-two")
 	s.replace("manifests/app.yaml", `\ntoken: hunter2-inner`, "")
 	s.replace("manifests/app.yaml", `header: "Bearer hunter2-inner"`, "level: debug")

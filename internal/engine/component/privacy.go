@@ -32,3 +32,29 @@ func (c Component) Privacy(key string) diff.Privacy {
 func (h Hidden) Finds(text string) bool {
 	return h.Texts != nil && h.Texts.Finds(text) || h.Released != nil && h.Released.Finds(text) || h.Own.Finds(text)
 }
+
+// PrivacyByLine is like [Component.Privacy], but a secret that is only guessed hides just its own line of a text.
+func (c Component) PrivacyByLine(key string) diff.Privacy {
+	privacy := c.Privacy(key)
+	privacy.IsSecret, privacy.WithoutGuesses = c.Hidden.hidesWhole, c.Hidden.withoutGuesses
+	return privacy
+}
+
+// hidesWhole reports whether a text has a secret for which it is not enough to hide single lines.
+func (h Hidden) hidesWhole(text string) bool {
+	if !h.Finds(text) {
+		return false
+	}
+	isReleased := h.Released != nil && h.Released.Finds(text)
+	return isReleased || !h.Texts.FindsOnlyGuessedLines(text) || h.Own.hidesWhole(text)
+}
+
+func (h Hidden) withoutGuesses(text string) string {
+	if h.Texts != nil {
+		text = h.Texts.Redact(text)
+	}
+	if h.Own != nil {
+		text = h.Own.Texts.Redact(text)
+	}
+	return text
+}

@@ -65,7 +65,7 @@ func (p Preview) unknownToReport() component.Hidden {
 func (p Preview) Change() overview.Change {
 	c := overview.Change{
 		Namespace: p.Component.Namespace, To: overview.Version{Source: p.Planned.Artifact.Revision, App: p.Planned.ChartInfo.AppVersion},
-		After: p.Planned.Objects, Unknown: p.Planned.UnknownContent, Hooks: p.runningHooks(), Privacy: p.Component.Privacy,
+		After: p.Planned.Objects, Unknown: p.Planned.UnknownContent, Hooks: p.runningHooks(), Privacy: p.privacy(),
 		Entries: maps.Clone(p.Planned.Changes), CreatesNamespaces: p.Component.MissingNamespaces != component.DoNotCreateMissingNamespaces,
 	}
 	// A state without objects has moved from another resource or cluster, so all of them would seem new.

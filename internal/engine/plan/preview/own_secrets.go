@@ -26,10 +26,17 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 		maps.DeleteFunc(data, func(key string, _ []byte) bool {
 			return want.Secrets["/data"] || want.Secrets["/data/"+jsonvalue.Escape(key)]
 		})
-		own.Texts.AddChoices(redact.InSecret(data, names))
+		own.Texts.AddGuesses(redact.InSecret(data, names))
+		for _, value := range data {
+			if text := string(value); strings.Contains(strings.TrimSpace(text), "\n") {
+				own.Blocks.AddChoices(text)
+			}
+		}
 	}
 	if prior := p.Baseline.Prior; prior != nil {
-		own.Texts.AddChoices(p.formerSecrets())
+		former, recognised := p.formerSecrets()
+		own.Texts.AddGuesses(former)
+		own.Recognised = recognised
 		for key, pointers := range prior.Private.SecretFields {
 			content, _ := object.DecodeCanonical(prior.Objects[key])
 			for _, pointer := range pointers {
@@ -56,10 +63,10 @@ func (p Preview) secrets() []*component.Want {
 
 // formerSecrets returns the secrets of the last apply that occur in changing objects. It recognises them by their
 // keyed hashes. So it needs no refresh, and also finds a value that moves from a Secret to another object.
-func (p Preview) formerSecrets() []string {
+func (p Preview) formerSecrets() (found []string, hashes map[string]bool) {
 	prior, dataKeys := p.Baseline.Prior, p.formerDataKeys()
 	if len(dataKeys) == 0 {
-		return nil
+		return nil, nil
 	}
 	candidates, long := map[string]bool{}, p.changedLongTexts()
 	for _, sides := range [][2]map[string]string{{prior.Objects, p.Planned.Objects}, {p.Planned.Objects, prior.Objects}} {
@@ -79,15 +86,16 @@ func (p Preview) formerSecrets() []string {
 			}
 		}
 	}
-	var found []string
+	hashes = map[string]bool{}
 	names := slices.Collect(maps.Keys(prior.Objects))
 	for candidate := range candidates {
 		hash := object.KeyedHash(p.Baseline.Record.Key, object.LeafText(base64.StdEncoding.EncodeToString([]byte(candidate))))
 		for _, key := range dataKeys[hash] {
+			hashes[hash] = true
 			found = append(found, redact.InSecret(map[string][]byte{key: []byte(candidate)}, names)...)
 		}
 	}
-	return found
+	return found, hashes
 }
 
 // formerDataKeys returns the keys in the data of the Secrets that were applied last, by the hashes of their values.

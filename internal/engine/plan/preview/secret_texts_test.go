@@ -176,7 +176,7 @@ func (w *fileWriter) update() fileUpdate {
 
 func TestRandomFilesKeepTheirSecrets(t *testing.T) {
 	const telling = 8 // No output has so many characters of a secret by chance.
-	for _, seed := range testneed.Seeds(50, 1, 2) {
+	for _, seed := range testneed.Seeds(50, 1, 864487136) {
 		for i := range uint64(300) {
 			w := fileWriter{Rand: rand.New(rand.NewPCG(seed, i))}
 			u := w.update()

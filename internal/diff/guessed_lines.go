@@ -1,0 +1,166 @@
+package diff
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
+
+// HidesLines reports whether a change hides a text of several lines as a whole.
+func (c Change) HidesLines() bool {
+	for _, leaf := range jsonvalue.Leaves([]any{c.Before, c.After}) {
+		if s, covered := leaf.(secret); covered && hasLines(fmt.Sprint(s.value)) {
+			return true
+		}
+	}
+	return false
+}
+
+func hasLines(text string) bool { return strings.Contains(strings.TrimSpace(text), "\n") }
+
+// withHarmlessLines uncovers the lines without a secret in a text that only a guess has hidden. before and after are
+// the covered values from which the change was made.
+func (c Change) withHarmlessLines(before, after any) Change {
+	// If several secret items of a list differ, they may have shifted, and nothing says which belong together.
+	pointers := differingSecrets(before, after)
+	if len(pointers) != 1 {
+		return c
+	}
+	at := pointers[0]
+	// A line that is hidden can have the key of a password in the next one. So passwords are masked first.
+	plain := Change{Before: Reveal(before), After: Reveal(after)}.withoutPasswords()
+	was, wasText := guessedTextAt(before, plain.Before, at)
+	is, isText := guessedTextAt(after, plain.After, at)
+	if !wasText || !isText || was.mayReplaceSecretOf(is) || is.mayReplaceSecretOf(was) {
+		return c
+	}
+	numbers := numbersOf(was.secretLines(), is.secretLines())
+	c.Before, c.After = withText(c.Before, at, was.print(numbers)), withText(c.After, at, is.print(numbers))
+	return c
+}
+
+// differingSecrets returns the JSON pointers to the values that differ, and are hidden on at least one side.
+func differingSecrets(before, after any) (pointers []string) {
+	for _, sides := range [][2]any{{before, after}, {after, before}} {
+		for at, leaf := range jsonvalue.Leaves(sides[0]) {
+			if !IsHidden(leaf) {
+				continue
+			}
+			if other, _ := jsonvalue.ValueAt(sides[1], at.Pointer()); leaf != other {
+				pointers = append(pointers, at.Pointer())
+			}
+		}
+	}
+	slices.Sort(pointers)
+	return slices.Compact(pointers)
+}
+
+func withText(value any, pointer, text string) any {
+	return jsonvalue.MapAt(value, func(at jsonvalue.Path, leaf any) any {
+		if leaf != nil && at.Pointer() == pointer {
+			return text
+		}
+		return leaf
+	})
+}
+
+// guessedText is one side of a changed text with guessed secrets.
+type guessedText []guessedLine
+
+type guessedLine struct {
+	text string
+	// withoutGuesses is never printed: a gap in the place of an ordinary word would give that word away.
+	withoutGuesses   string
+	withoutPasswords string
+}
+
+func (l guessedLine) isSecret() bool { return l.text != l.withoutGuesses }
+
+// around returns the parts of a line before, between and after its secrets.
+func (l guessedLine) around() []string {
+	return strings.Split(strings.TrimSpace(l.withoutGuesses), redact.Redacted)
+}
+
+// guessedTextAt returns the lines of a text in a covered value. ok is false if the text has to stay hidden.
+func guessedTextAt(covered, withoutPasswords any, pointer string) (all guessedText, ok bool) {
+	if covered == nil {
+		return nil, true
+	}
+	leaf, _ := jsonvalue.ValueAt(covered, pointer)
+	text, _ := Reveal(leaf).(string)
+	withoutGuesses := text
+	if s, isCovered := leaf.(secret); isCovered {
+		withoutGuesses = s.withoutGuesses
+	}
+	printable, _ := jsonvalue.ValueAt(withoutPasswords, pointer)
+	lines, masked, shown := strings.Split(text, "\n"), strings.Split(withoutGuesses, "\n"), strings.Split(fmt.Sprint(printable), "\n")
+	if !hasLines(withoutGuesses) || len(masked) != len(lines) || len(shown) != len(lines) {
+		return nil, false
+	}
+	for i := range lines {
+		if strings.TrimSpace(masked[i]) == redact.Redacted {
+			return nil, false // It can be one line of a block, such as a key.
+		}
+		all = append(all, guessedLine{lines[i], masked[i], shown[i]})
+	}
+	return all, true
+}
+
+// mayReplaceSecretOf reports whether a line that only this side has can hold an unknown value for a secret of the other
+// side. That is so if the line looks like that of the secret, or if the secret has no counterpart here.
+func (t guessedText) mayReplaceSecretOf(other guessedText) bool {
+	type setting struct {
+		key     string
+		secrets int
+	}
+	counterparts, shared := map[setting]int{}, map[string]bool{}
+	for _, line := range other {
+		shared[line.text] = true
+	}
+	var own []string
+	for _, line := range t {
+		if parts := line.around(); line.isSecret() {
+			counterparts[setting{parts[0], len(parts) - 1}]++
+		} else if !shared[line.text] {
+			own = append(own, strings.TrimSpace(line.text))
+		}
+	}
+	return len(own) > 0 && slices.ContainsFunc(other, func(line guessedLine) bool {
+		if !line.isSecret() {
+			return false
+		}
+		parts := line.around()
+		its, end := setting{parts[0], len(parts) - 1}, parts[len(parts)-1]
+		counterparts[its]--
+		looksAlike := func(text string) bool { return strings.HasPrefix(text, its.key) && strings.HasSuffix(text, end) }
+		return counterparts[its] < 0 || slices.ContainsFunc(own, looksAlike)
+	})
+}
+
+func (t guessedText) secretLines() (lines []string) {
+	for _, line := range t {
+		if line.isSecret() {
+			lines = append(lines, line.text)
+		}
+	}
+	return lines
+}
+
+// print returns the text with a placeholder for each line that has a secret.
+func (t guessedText) print(numbers map[string]int) string {
+	lines := make([]string, len(t))
+	for i, line := range t {
+		switch {
+		case !line.isSecret():
+			lines[i] = line.withoutPasswords
+		case numbers[line.text] > 0:
+			lines[i] = fmt.Sprintf("(sensitive line #%d)", numbers[line.text])
+		default:
+			lines[i] = "(sensitive line)"
+		}
+	}
+	return strings.Join(lines, "\n")
+}

@@ -1,0 +1,37 @@
+package preview
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestWhenAGuessedSecretHidesOnlyItsLine(t *testing.T) {
+	file := func(host, password, token string) fileState {
+		return fileState{lines: []string{"host: " + host, "login: " + password, "as " + token}, passwords: []any{password}, token: token}
+	}
+	for name, test := range map[string]struct {
+		edit  func(p *Preview)
+		shown bool
+	}{
+		"all old and new secrets are known": {func(*Preview) {}, true},
+		"another object has drifted":        {func(p *Preview) { p.Baseline.Prior.Changes[loginKey] = "drifted: .type" }, true},
+		"the file has drifted":              {func(p *Preview) { p.Baseline.Prior.Changes[fileKey] = "drifted: .data.file" }, false},
+		"a replaced object has drifted":     {func(p *Preview) { p.Baseline.Prior.Changes[fileKey+"-5f7b9"] = "drifted: .data" }, false},
+		"the last apply has failed":         {func(p *Preview) { p.Baseline.Prior.Status = "Error" }, false},
+		"the user declares the password":    {func(p *Preview) { p.Component.Hidden.Texts.AddChoices("hunter1") }, false},
+		"the new Secret is unknown":         {func(p *Preview) { p.Planned.UnknownContent = map[string]bool{loginKey: true} }, false},
+		"the former token is unknown":       {func(p *Preview) { p.Baseline.Prior.Private.MaskedValues = nil }, false},
+		"the token has drifted":             {func(p *Preview) { p.Baseline.Prior.Objects[loginKey] = `{"data":{"token":"(sensitive, drifted)"}}` }, false},
+	} {
+		u := fileUpdate{before: file("replica", "hunter1", "hunter2"), after: file("primary", "hunter3", "hunter4"), refreshed: true}
+		p := u.preview()
+		test.edit(&p)
+		p.Component.Hidden.Own = p.OwnSecrets()
+		printed := u.printed(t, p)
+		for _, text := range []string{printed["details"], printed["report"]} {
+			if strings.Contains(text, "hunter") || strings.Contains(text, "host: primary") != test.shown {
+				t.Errorf("%s:\n%s", name, text)
+			}
+		}
+	}
+}

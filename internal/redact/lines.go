@@ -1,0 +1,37 @@
+package redact
+
+import "strings"
+
+// FindsOnlyGuessedLines reports whether it is enough to hide the lines of a text in which the redactor finds something.
+// It is not if a secret is more than a guess, or reaches into another line. A nil redactor finds nothing.
+func (r *Redactor) FindsOnlyGuessedLines(text string) bool {
+	if r == nil {
+		return true
+	}
+	var lines []string
+	for line := range strings.Lines(text) {
+		lines = append(lines, strings.TrimSuffix(strings.TrimSpace(r.Redact(line)), `\`))
+	}
+	// YAML folds a long value at a space, and base64 is wrapped anywhere.
+	isWrapped := r.Finds(strings.Join(lines, " ")) || r.Finds(strings.Join(lines, ""))
+	return !isWrapped && r.findsOnlyWholeGuesses(text)
+}
+
+// findsOnlyWholeGuesses reports whether each match in a text is a guess of one line, and is not cut.
+func (r *Redactor) findsOnlyWholeGuesses(text string) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.prepare()
+	for at := 0; at+shortest <= len(text); at++ {
+		for _, f := range r.forms[[shortest]byte([]byte(text[at:at+shortest]))] {
+			if _, end := f.in(text, at, at); end == 0 || r.isExempt(f) {
+				continue
+			}
+			hasLines, isCut := strings.Contains(strings.TrimSpace(f.of), "\n"), !strings.HasPrefix(text[at:], f.text)
+			if !r.guessed[f.of] || hasLines || isCut {
+				return false
+			}
+		}
+	}
+	return true
+}

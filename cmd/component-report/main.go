@@ -1,12 +1,12 @@
 // Command component-report turns a Terraform plan into a report for a pull request:
 //
-//	terraform plan -json -out=plan.tfplan > plan.log
-//	terraform show -json plan.tfplan > plan.json
+//	terraform plan -json -out=tfplan > plan.log
+//	terraform show -json tfplan > plan.json
 //	component-report -log plan.log plan.json | gh pr comment --body-file -
 //
 // It begins with a table of the changed components, and the warnings of the plan. With "-format text", it prints
 // only these and the other resources, for a terminal. Then it lists what happens to each object, and the fields that
-// change. If the plan failed, only the log exists, and the report lists its errors.
+// change. If the plan failed, the report lists the errors of the log.
 package main
 
 import (
@@ -15,6 +15,9 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
+
+	"golang.org/x/term"
 
 	"github.com/kubewave/terraform-provider-component/internal/report"
 )
@@ -65,7 +68,7 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	r.Title = *title
+	r.Title, r.Columns = *title, columnsOf(stdout)
 	switch *format {
 	case "html":
 		err = r.HTML(stdout)
@@ -78,36 +81,45 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) error {
 }
 
 // read reads the plan and the log. Either name can be empty.
-func read(plan, log string, stdin io.Reader) (*report.Report, error) {
-	r := &report.Report{Incomplete: true}
-	if plan != "" {
-		file, err := open(plan, stdin)
-		if err != nil {
-			return nil, err
-		}
-		defer file.Close()
-		if r, err = report.Read(file); err != nil {
-			return nil, err
-		}
-	}
+func read(plan, log string, stdin io.Reader) (r *report.Report, err error) {
+	var messages []report.Message
 	if log != "" {
-		file, err := open(log, stdin)
-		if err != nil {
-			return nil, err
-		}
-		defer file.Close()
-		r.Messages, err = report.ReadMessages(file)
-		if err != nil {
+		if messages, err = readFile(log, stdin, report.ReadMessages); err != nil {
 			return nil, err
 		}
 	}
+	r = &report.Report{Incomplete: true}
+	if plan != "" {
+		switch saved, err := readFile(plan, stdin, report.Read); {
+		case err == nil:
+			r = saved
+		case !slices.ContainsFunc(messages, report.Message.IsError): // Otherwise, the log says why there is no plan.
+			return nil, err
+		}
+	}
+	r.SetMessages(messages)
 	return r, nil
 }
 
-// open opens a file, or standard input for "-".
-func open(name string, stdin io.Reader) (io.ReadCloser, error) {
+// readFile parses a file, or standard input for "-".
+func readFile[T any](name string, stdin io.Reader, parse func(io.Reader) (T, error)) (content T, err error) {
 	if name == "-" {
-		return io.NopCloser(stdin), nil
+		return parse(stdin)
 	}
-	return os.Open(name)
+	file, err := os.Open(name)
+	if err != nil {
+		return content, err
+	}
+	defer file.Close()
+	return parse(file)
+}
+
+// columnsOf returns the width of a terminal, and 0 for any other output.
+func columnsOf(out io.Writer) int {
+	if file, ok := out.(*os.File); ok {
+		if columns, _, err := term.GetSize(int(file.Fd())); err == nil {
+			return columns
+		}
+	}
+	return 0
 }

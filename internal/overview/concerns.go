@@ -66,11 +66,11 @@ func holdsData(key string) bool {
 	return isCRD(key) || slices.Contains([]string{"PersistentVolumeClaim", "PersistentVolume", "Namespace"}, groupKindOf(key))
 }
 
-// recreated returns the objects with a verb. A hook is created anew for each run, so it does not count.
+// recreated returns the objects with a verb. A hook that only runs again does not count.
 func (c Change) recreated(verb Verb) []string {
 	var keys []string
 	for key, entry := range c.Entries {
-		if ParseEntry(entry).Verb == verb && !c.IsHook(key) {
+		if ParseEntry(entry).Verb == verb && !c.OnlyRunsAgain(key) {
 			keys = append(keys, key)
 		}
 	}
@@ -78,9 +78,11 @@ func (c Change) recreated(verb Verb) []string {
 	return keys
 }
 
-// IsHook reports whether an object is among the hooks that run.
-func (c Change) IsHook(key string) bool {
-	return slices.ContainsFunc(c.Hooks, func(hook Hook) bool { return hook.Key == key })
+// OnlyRunsAgain reports whether an object is a hook that is created anew for each run, without any harm. Some charts
+// start their database as a hook, and to recreate that is an outage.
+func (c Change) OnlyRunsAgain(key string) bool {
+	keepsRunning := idOf(key).group == "apps"
+	return !keepsRunning && slices.ContainsFunc(c.Hooks, func(hook Hook) bool { return hook.Key == key })
 }
 
 // newRights returns the most powerful grant that a role or a binding gains.
@@ -96,13 +98,17 @@ func (c Change) newRights(all []Permissions) []string {
 	return nil
 }
 
-// harmless describes the objects of a change without any risk.
+// harmless describes the objects of a change without any risk. An image with another major version comes first.
 func (c Change) harmless(all parts) []string {
-	var texts []string
+	var major, others []string
 	for _, change := range all.images.changes.keys {
-		texts = append(texts, change.image)
+		if change.isMajor() {
+			major = append(major, change.image)
+		} else {
+			others = append(others, change.image)
+		}
 	}
-	texts = append(texts, all.restarts...)
+	texts := slices.Concat(major, others, all.restarts)
 	for _, o := range all.changed {
 		texts = append(texts, withFields(c.name(o.key), o.fields))
 	}

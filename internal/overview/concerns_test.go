@@ -45,6 +45,15 @@ func TestConcerns(t *testing.T) {
 		"a harmless change is described": {
 			change: update(web, "{spec: {replicas: 1}}", "{spec: {replicas: 2}}"), want: "Deployment web: replicas 1 -> 2",
 		},
+		"a new major version comes first": {
+			change: update(web, "{spec: {containers: [{name: a, image: 'exporter:v1.6'}, {name: b, image: 'redis:7.4-alpine'}]}}",
+				"{spec: {containers: [{name: a, image: 'exporter:v1.7'}, {name: b, image: 'redis:8'}]}}"),
+			want: "redis 7.4-alpine -> 8 and 1 more",
+		},
+		"a workload is recreated although it is a hook": {
+			change: Change{Before: texts{web: "{}"}, After: texts{web: "{}"}, Entries: texts{web: "recreated (2)"}, Hooks: []Hook{{"pre-upgrade", web}}},
+			want:   "recreates Deployment web",
+		},
 		"the riskiest comes first": {
 			change: Change{
 				Before:  texts{role: rules("get"), "Secret/shop/a": "{}", "Secret/shop/b": "{}", widgets: "{spec: {versions: [{name: v1, served: true}]}}"},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -23,6 +24,15 @@ type images struct {
 
 // imageChange is a change of an image, and what happens to the pods.
 type imageChange struct{ image, pods string }
+
+// majorVersions matches the first numbers of both tags in a result of [fromTo].
+var majorVersions = regexp.MustCompile(`[ :]v?(\d+)(?:[.-]\S*)? -> (?:\S+:)?v?(\d+)(?:[.-][^\s/]*)?$`)
+
+// isMajor reports whether the image gets another major version.
+func (c imageChange) isMajor() bool {
+	match := majorVersions.FindStringSubmatch(c.image)
+	return match != nil && match[1] != match[2]
+}
 
 // add enters an object that exists after the apply. It reports whether the object is named.
 func (i *images) add(c Change, s states) bool {

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/overview"
-	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // Section is a component with its place in the report. Its concerns include its warnings.
@@ -27,6 +26,7 @@ func (r *Report) Sections() []Section {
 	sections := make([]Section, len(r.Components))
 	for i, c := range r.Components {
 		c.Concerns = c.allConcerns(warnings[c.Address])
+		c.Objects = withWarnedRestarts(c.Objects, warnings[c.Address])
 		sections[i] = Section{Component: c, Warnings: len(warnings[c.Address]), Folded: len(r.Components) > 1 && len(c.Overview) > 0}
 	}
 	slices.SortStableFunc(sections, func(a, b Section) int {
@@ -62,8 +62,8 @@ func (c Component) allConcerns(warnings []Message) []overview.Concern {
 	case "replace":
 		add(overview.RiskComponent, "replaces the component")
 	}
-	if len(warnings) > 0 {
-		add(overview.RiskWarning, phrase.Counted(len(warnings), "warning", "warnings"))
+	for _, title := range titlesOf(warnings) {
+		add(overview.RiskWarning, title)
 	}
 	slices.SortStableFunc(all, func(a, b overview.Concern) int { return cmp.Compare(a.Risk, b.Risk) })
 	return all

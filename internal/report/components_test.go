@@ -70,7 +70,7 @@ func TestTheRiskiestComponentsComeFirst(t *testing.T) {
 	for _, text := range []string{markdown, strings.ReplaceAll(html, "<wbr>", ""), r.Text()} {
 		expectInOrder(t, text, "Changes 9 components. The plan has 3 warnings.",
 			"component.shrunk", "loses data", "component.gone", "deletes the component", "component.pruned", "component.unserved",
-			"component.entitled", "component.exposed", "component.warned", "1 warning", "component.restarted", "2 pods", "component.new", "Drift")
+			"component.entitled", "component.exposed", "component.warned", "Drift", "component.restarted", "2 pods", "component.new", "Drift")
 	}
 }
 

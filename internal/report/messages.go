@@ -1,7 +1,6 @@
 package report
 
 import (
-	"bufio"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -19,6 +18,27 @@ type Message struct {
 	Summary  string `json:"summary"`
 	Detail   string `json:"detail"`
 	Address  string `json:"address"`
+	Place    Place  `json:"range"`
+}
+
+// Place is the part of the configuration that a message is about. File is empty if there is none.
+type Place struct {
+	File  string `json:"filename"`
+	Start struct {
+		Line int `json:"line"`
+	} `json:"start"`
+}
+
+// IsError reports whether the message has failed the plan.
+func (m Message) IsError() bool { return m.Severity == "error" }
+
+// SetMessages adds the messages of the log. After some errors, Terraform saves no plan and leaves an older file in
+// place. The report then drops its changes, but still hides its secrets.
+func (r *Report) SetMessages(messages []Message) {
+	r.Messages = messages
+	if !r.Incomplete && slices.ContainsFunc(messages, Message.IsError) {
+		r.Components, r.Others, r.Outputs, r.Incomplete = nil, nil, 0, true
+	}
 }
 
 // missingMessages takes the place of the messages of a log that has none in JSON. With a cloud block,
@@ -35,7 +55,7 @@ var missingMessages = Message{
 // If the log has no entry but the version, a warning says that the messages are missing.
 func ReadMessages(from io.Reader) ([]Message, error) {
 	var messages []Message
-	reader, isLog, hasRun := bufio.NewReader(from), false, false
+	reader, isLog, hasRun := asUTF8(from), false, false
 	for {
 		line, err := reader.ReadBytes('\n')
 		var entry struct {
@@ -61,7 +81,7 @@ func ReadMessages(from io.Reader) ([]Message, error) {
 	}
 }
 
-// Text returns the detail of the message and the resource that it is about.
+// Text returns the detail of the message, and the resource and line that it is about.
 func (m Message) Text() string {
 	lines := textLines(m.Detail)
 	// Terraform does not wrap lines that begin with a space. If all of them do, it has no other meaning.
@@ -72,8 +92,16 @@ func (m Message) Text() string {
 		}
 		lines[i] = phrase.Visible(line)
 	}
+	var origin []string
 	if m.Address != "" {
-		lines = append(lines, "", "Resource: "+phrase.Visible(m.Address))
+		origin = append(origin, "Resource: "+phrase.Visible(m.Address))
+	}
+	// A warning about a resource is mostly about the cluster, not about a line.
+	if m.Place.File != "" && (m.IsError() || m.Address == "") {
+		origin = append(origin, fmt.Sprintf("File: %s, line %d", phrase.Visible(m.Place.File), m.Place.Start.Line))
+	}
+	if len(origin) > 0 {
+		lines = append(append(lines, ""), origin...)
 	}
 	return strings.TrimPrefix(strings.Join(lines, "\n"), "\n")
 }

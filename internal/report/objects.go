@@ -57,7 +57,7 @@ func (r *comparison) object(id string) Object {
 		o.Action, o.Summary = "update", onlyLabels
 	default:
 		entry := overview.ParseEntry(is)
-		if entry.Verb == overview.Recreated && r.change.IsHook(id) {
+		if entry.Verb == overview.Recreated && r.change.OnlyRunsAgain(id) {
 			entry.Verb = overview.RanAgain // Helm, too, creates the ServiceAccount of a hook anew for each run.
 		}
 		o.Action, o.Summary, o.Restarts = cmp.Or(entry.Verb.Action(), entry.Verb.String()), entry.Fields, restartedPods(entry)

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"bufio"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -27,6 +26,8 @@ type Report struct {
 	Messages []Message
 	// Incomplete means that Terraform could not finish the plan.
 	Incomplete bool
+	// Columns is the width of the terminal for [Report.Text], or 0 if there is none.
+	Columns int
 
 	// secrets are those of all components. Messages do not print them.
 	secrets redact.Redactor
@@ -132,7 +133,7 @@ type attributes struct {
 // Read reads the output of "terraform show -json PLAN".
 func Read(from io.Reader) (*Report, error) {
 	var p plan
-	buffered := bufio.NewReader(from)
+	buffered := asUTF8(from)
 	// A saved plan is a zip archive. If the input is shorter or unreadable, the decoder reports that.
 	if start, _ := buffered.Peek(4); string(start) == "PK\x03\x04" {
 		return nil, errors.New("this is a saved plan. Convert it first: terraform show -json PLAN > plan.json")

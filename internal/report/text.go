@@ -8,26 +8,32 @@ import (
 
 	"golang.org/x/text/width"
 
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// terminalColumns is the width that no line of [Report.Text] exceeds.
-const terminalColumns = 120
+// Widths of [Report.Text].
+const (
+	defaultColumns = 120
+	// fewestColumns is what the table needs.
+	fewestColumns = 40
+)
 
 // gap separates the columns of the table.
 const gap = "  "
 
 // Text prints the table of the components, the other resources, and the errors and warnings for a terminal.
 func (r *Report) Text() string {
-	lines := brokenLines(cmp.Or(r.Title, "Terraform plan")+": "+r.Headline(), terminalColumns)
-	if table := textTable(r.Sections()); len(table) > 0 {
+	columns := max(cmp.Or(r.Columns, defaultColumns), fewestColumns)
+	lines := brokenLines(cmp.Or(r.Title, "Terraform plan")+": "+r.Headline(), columns)
+	if table := textTable(r.Sections(), columns); len(table) > 0 {
 		lines = append(append(lines, ""), table...)
 	}
-	lines = append(lines, r.otherLines()...)
+	lines = append(lines, r.otherLines(columns)...)
 	for _, m := range slices.Concat(r.Errors(), r.Warnings()) {
-		lines = append(append(lines, ""), brokenLines(capitalised(m.Severity)+": "+m.Summary, terminalColumns)...)
+		lines = append(append(lines, ""), brokenLines(capitalised(m.Severity)+": "+m.Summary, columns)...)
 		for line := range strings.Lines(m.Text()) {
-			lines = append(lines, brokenLines(gap+strings.TrimSuffix(line, "\n"), terminalColumns)...)
+			lines = append(lines, brokenLines(gap+strings.TrimSuffix(line, "\n"), columns)...)
 		}
 	}
 	return strings.Join(lines, "\n") + "\n"
@@ -35,13 +41,13 @@ func (r *Report) Text() string {
 
 // otherLines lists what the apply does besides the components. Terraform applies a saved plan without a prompt,
 // so this may be the only place where the user sees that a database is replaced.
-func (r *Report) otherLines() []string {
+func (r *Report) otherLines(columns int) []string {
 	var resources, invoked []string
 	for _, other := range r.Others {
 		if other.Action == actionInvoke {
-			invoked = append(append(invoked, ""), brokenLines("Invokes "+other.Address, terminalColumns)...)
+			invoked = append(append(invoked, ""), brokenLines("Invokes "+other.Address, columns)...)
 		} else {
-			resources = append(resources, brokenLines(gap+other.Action+" "+other.Address, terminalColumns)...)
+			resources = append(resources, brokenLines(gap+other.Action+" "+other.Address, columns)...)
 		}
 	}
 	if len(resources) == 0 {
@@ -54,7 +60,7 @@ func (r *Report) otherLines() []string {
 var widestCells = []int{40, 22, 14}
 
 // textTable returns a line for each component, and further ones where a cell does not fit.
-func textTable(sections []Section) []string {
+func textTable(sections []Section, columns int) []string {
 	if len(sections) == 0 {
 		return nil
 	}
@@ -62,12 +68,16 @@ func textTable(sections []Section) []string {
 	for _, s := range sections {
 		rows = append(rows, []string{s.Address, s.Version, s.RestartedPods()})
 	}
-	widths, room := make([]int, len(widestCells)), terminalColumns
+	widths, room := make([]int, len(widestCells)), columns
 	for i, widest := range widestCells {
 		for _, row := range rows {
 			widths[i] = max(widths[i], min(columnsOf(onOneLine(row[i])), widest))
 		}
 		room -= widths[i] + len(gap)
+	}
+	// In a narrow terminal, the widest cells give way.
+	for ; room < columns*3/10; room++ {
+		widths[slices.Index(widths, slices.Max(widths))]--
 	}
 	widths = append(widths, room)
 	lines := textRow(append(rows[0], "LOOK AT"), widths)
@@ -77,7 +87,7 @@ func textTable(sections []Section) []string {
 	return lines
 }
 
-// lookAt returns the grave concerns, and as many others as fit on the line. It counts the rest.
+// lookAt returns the grave concerns, all up to the last warning, and as many others as fit on the line. It counts the rest.
 func (s Section) lookAt(room int) string {
 	if len(s.Concerns) == 0 {
 		return strings.TrimSuffix(s.Totals(), ".")
@@ -89,7 +99,8 @@ func (s Section) lookAt(room int) string {
 		if left > 1 {
 			needed += countColumns
 		}
-		if !isGrave(concern) && needed > room {
+		warningIsLeft := s.Warnings > 0 && concern.Risk <= overview.RiskWarning
+		if !isGrave(concern) && !warningIsLeft && needed > room {
 			return fmt.Sprintf("%s; %d more", text, left)
 		}
 		text += "; " + concern.Text

@@ -14,10 +14,13 @@ func TestTextFitsATerminal(t *testing.T) {
 	for _, h := range append(append(long, "\x1b[2J\a\b\tx\u009b"), hostile...) {
 		r := hostileReport(h)
 		r.Others = append(r.Others, Resource{Address: h, Action: actionInvoke}, Resource{Address: h, Action: "delete"})
-		for line := range strings.SplitSeq(r.Text(), "\n") {
-			wide := strings.Count(line, "名")
-			if len([]rune(line))+wide > 120 || strings.ContainsFunc(line, func(r rune) bool { return !unicode.IsPrint(r) }) {
-				t.Errorf("%.20q: the line %q", h, line)
+		for columns, widest := range map[int]int{0: 120, 1: 40, 80: 80, 100: 100, 200: 200} {
+			r.Columns = columns
+			for line := range strings.SplitSeq(r.Text(), "\n") {
+				wide := strings.Count(line, "名")
+				if len([]rune(line))+wide > widest || strings.ContainsFunc(line, func(r rune) bool { return !unicode.IsPrint(r) }) {
+					t.Errorf("%.20q in %d columns: the line %q", h, columns, line)
+				}
 			}
 		}
 	}

@@ -1,0 +1,50 @@
+package report
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+)
+
+// ownName matches the component in the title of a warning.
+var ownName = regexp.MustCompile(`^Component \S+/\S+ | (of|by|in) component \S+/\S+`)
+
+// titlesOf returns the titles of a component's warnings for its row, which names the component already.
+func titlesOf(warnings []Message) (titles []string) {
+	for _, m := range warnings {
+		if title := onOneLine(ownName.ReplaceAllString(m.Summary, "")); !slices.Contains(titles, title) {
+			titles = append(titles, title)
+		}
+	}
+	return titles
+}
+
+// These match the provider's warnings about restarts.
+var (
+	restartTitle = regexp.MustCompile(`will (not )?restart (?:its|their) pods$`)
+	restartLine  = regexp.MustCompile(`(?m)^ *([\w.-]+/\S+)(?: +restarts ((?:its|\d+) pods?))?$`)
+)
+
+// withWarnedRestarts corrects the restarts of objects by what only a dry run knows. For example, pods restart if the
+// apply removes a variable that was set by hand.
+func withWarnedRestarts(objects []Object, warnings []Message) []Object {
+	objects = slices.Clone(objects)
+	for _, m := range warnings {
+		title := restartTitle.FindStringSubmatch(m.Summary)
+		if title == nil {
+			continue
+		}
+		for _, line := range restartLine.FindAllStringSubmatch(m.Detail, -1) {
+			id, pods := line[1], cmp.Or(line[2], "its pods")
+			if denies := title[1] != ""; denies {
+				pods = ""
+			}
+			if i := slices.IndexFunc(objects, func(o Object) bool { return o.ID == id }); i >= 0 {
+				objects[i].Restarts = pods
+			} else if pods != "" {
+				objects = append(objects, Object{ID: id, Action: "update", Restarts: pods})
+			}
+		}
+	}
+	return objects
+}

@@ -1,0 +1,39 @@
+package report
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestARowHasTheTitlesOfAllWarnings(t *testing.T) {
+	r := &Report{Components: []Component{changed("web", "update", Object{ID: "A/a", Action: "update"})}, Columns: 80}
+	for _, title := range []string{
+		"2 existing objects will be adopted by component a/b", "1 PVC of component a/b will grow",
+		"Component a/b will need a second apply", "A value loses a backslash", "A value loses a backslash",
+	} {
+		r.Messages = append(r.Messages, Message{Severity: "warning", Summary: title, Address: "component.web"})
+	}
+	expectInOrder(t, strings.Join(strings.Fields(r.Text()), " "),
+		"web 2 existing objects will be adopted; 1 PVC will grow; will need a second apply; A value loses a backslash Warning:")
+}
+
+func TestWarningsCorrectTheRestartsOfARow(t *testing.T) {
+	const web = "Deployment.apps/a/web"
+	for name, test := range map[string]struct{ planned, verb, detail, want string }{
+		"only the warning knows":   {"", "will restart", web + "   restarts 2 pods", "2 pods"},
+		"it confirms a restart":    {"up to 2 pods", "will restart", web + "   restarts 2 pods", "2 pods"},
+		"it names another object":  {"2 pods", "will restart", "DaemonSet.apps/a/b\nThe pods read Secrets.", "2 pods, 1 workload"},
+		"it denies a restart":      {"2 pods", "will not restart", web, ""},
+		"it is about another case": {"", "will keep", web, ""},
+	} {
+		r := &Report{
+			Components: []Component{changed("web", "update", Object{ID: web, Action: "update", Restarts: test.planned})},
+			Messages: []Message{{
+				Severity: "warning", Summary: "1 object of component a/b " + test.verb + " its pods", Detail: " " + test.detail, Address: "component.web",
+			}},
+		}
+		if got := r.Sections()[0].RestartedPods(); got != test.want {
+			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}

@@ -21,6 +21,6 @@ jobs:
       - uses: actions/checkout@v4
       - uses: hashicorp/setup-terraform@v3
       - run: terraform init -input=false
-      - run: terraform plan -input=false -out=saved.tfplan
+      - run: terraform plan -input=false -out=tfplan
       - if: github.event_name == 'push'
-        run: terraform apply -input=false saved.tfplan
+        run: terraform apply -input=false tfplan

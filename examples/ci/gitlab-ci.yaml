@@ -11,15 +11,15 @@ default:
 plan:
   stage: plan
   script:
-    - terraform plan -input=false -out=saved.tfplan
+    - terraform plan -input=false -out=tfplan
   artifacts:
-    paths: [saved.tfplan]
+    paths: [tfplan]
     expire_in: 1 day
 
 apply:
   stage: apply
   script:
-    - terraform apply -input=false saved.tfplan
+    - terraform apply -input=false tfplan
   resource_group: production
   rules:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH

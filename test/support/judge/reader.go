@@ -24,10 +24,10 @@ func Unfounded(reader, writer string) (findings []string) {
 		var confirmed []string
 		for _, other := range known {
 			if other.topic() == w.topic() {
-				confirmed = append(confirmed, other.statements()...)
+				confirmed = append(confirmed, other.certainties()...)
 			}
 		}
-		for _, statement := range surplus(w.statements(), confirmed) {
+		for _, statement := range surplus(w.certainties(), confirmed) {
 			findings = append(findings, fmt.Sprintf("only the reader warns %q: %s", w.title, statement))
 		}
 	}
@@ -59,9 +59,9 @@ func surplus(lines, others []string) []string {
 // topic returns the title without the words that depend on the number of objects.
 func (w warning) topic() string { return countedWords.ReplaceAllString(w.title, "") }
 
-// statements returns the sentences and list items that a warning presents as certain.
-func (w warning) statements() (all []string) {
-	for _, line := range w.lines {
+// certainties returns the sentences and list items that a warning presents as certain.
+func (w warning) certainties() (all []string) {
+	for _, line := range w.statements() {
 		for sentence := range strings.SplitSeq(line, ". ") {
 			if sentence = strings.TrimSuffix(strings.TrimSpace(sentence), "."); sentence != "" && !possibleRestart.MatchString(sentence) {
 				all = append(all, sentence)

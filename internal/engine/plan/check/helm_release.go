@@ -123,7 +123,7 @@ func releaseProblem(c component.Component, of string, objects []string, byTerraf
 // requireReleaseCRDs fails if the takeover needs an object of the release's folder crds/ that the user may not read.
 // The refresh has let that pass, because it does not know skip_crds.
 func requireReleaseCRDs(ctx context.Context, s *session.Access, p preview.Preview, live observe.LiveObjects) error {
-	skipped := preview.SkippedCRDs(p)
+	skipped := p.SkippedCRDs()
 	for _, item := range p.Baseline.Inventory() {
 		if _, skips := skipped[item.Key]; skips || !p.Baseline.Record.MaySkip(item) || live[item.ID] != nil {
 			continue

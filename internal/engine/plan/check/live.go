@@ -76,7 +76,7 @@ func removalsOf(s *session.Access, p preview.Preview, changes []*decide.Change, 
 	for _, change := range changes {
 		stays[change.ID] = true
 	}
-	for _, item := range preview.SkippedCRDs(p) {
+	for _, item := range p.SkippedCRDs() {
 		// An unfinished takeover may have marked the object, which then has to be released.
 		live := objects[item.ID]
 		stays[item.ID] = live == nil || s.Marks().OwnerOf(live).Hash != p.Baseline.Owner.Hash

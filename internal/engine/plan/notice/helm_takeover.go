@@ -43,6 +43,16 @@ func withoutMarks(lines []string) []string {
 	return append([]string{lines[0]}, kept...)
 }
 
+// countReleased returns the number of objects that a takeover gets from its release.
+func countReleased(p preview.Preview) (count int) {
+	for _, item := range p.Baseline.Record.Inventory {
+		if leftByUndoneTakeover := item.Planned == ""; !leftByUndoneTakeover {
+			count++
+		}
+	}
+	return count - len(p.SkippedCRDs())
+}
+
 // Takeover says what happens to a Helm release that the component takes over. found are the notices of the dry runs.
 func Takeover(s *session.Access, p preview.Preview, changes []*decide.Change, found []Notice) []Notice {
 	if !p.Baseline.IsTakingOver() {
@@ -51,7 +61,7 @@ func Takeover(s *session.Access, p preview.Preview, changes []*decide.Change, fo
 	of := p.Baseline.Record.Release
 	// After a failed apply, the inventory also has objects that Helm has never seen.
 	objects, stay := "objects", "stay unchanged"
-	if n := len(p.Baseline.Record.Inventory) - len(preview.SkippedCRDs(p)); p.Baseline.IsRelease() {
+	if n := countReleased(p); p.Baseline.IsRelease() {
 		objects, stay = phrase.Counted(n, "object", "objects"), phrase.Plural(n, "stays unchanged", "stay unchanged")
 	}
 	restarts := rollouts(s, p, changes, found)

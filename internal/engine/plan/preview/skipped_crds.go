@@ -8,7 +8,7 @@ import (
 )
 
 // SkippedCRDs returns the objects of a Helm release that its takeover leaves alone because of skip_crds, by key.
-func SkippedCRDs(p Preview) map[string]record.Item {
+func (p Preview) SkippedCRDs() map[string]record.Item {
 	if !p.Baseline.IsTakingOver() {
 		return nil
 	}
@@ -26,13 +26,13 @@ func isSkipped(c component.Component, rec *record.Record, planned Planned, item 
 	return c.SkipCRDs && rec.MaySkip(item) && !inTemplates
 }
 
-// SkipCRDs returns prior state in which the [SkippedCRDs] are no part of the revision, so that they cause no upgrade.
+// SkipCRDs returns prior state in which the [Preview.SkippedCRDs] are no part of the revision, so that they cause no upgrade.
 // It shows them as Helm has recorded them, because planned values must not depend on whether the user may read them.
-func SkipCRDs(p Preview) *record.Prior {
+func (p Preview) SkipCRDs() *record.Prior {
 	prior := *p.Baseline.Prior
 	prior.Objects, prior.Private.Intended = map[string]string{}, maps.Clone(prior.Private.Intended)
 	maps.Copy(prior.Objects, p.Baseline.Prior.Objects)
-	for key, item := range SkippedCRDs(p) {
+	for key, item := range p.SkippedCRDs() {
 		prior.Objects[key] = item.Planned
 		delete(prior.Private.Intended, key)
 	}

@@ -116,7 +116,7 @@ func releaseProblem(c component.Component, of string, objects []string, byTerraf
 	return fault.ComponentErrorf(title,
 		"%s \"helm uninstall\" would delete them. %s use a moved block if a helm_release manages it. Otherwise, import it:\n"+
 			"  terraform import component.NAME helm:%s\n"+
-			"To take over only these objects, set adoption_policy = \"Always\".",
+			"To take over only these objects, set adoption_policy = \"Always\" for one apply only.",
 		problem, advice, id)
 }
 

@@ -9,7 +9,7 @@ import (
 var topicOwnerless = &topic{
 	title: "Component {component} will leave {n} {CRD|CRDs} without an owner",
 	closing: " A component does not update a CRD that it only shares, so the cluster keeps the current schema. " +
-		`To move a CRD, set adoption_policy = "Always" in the component that gets it, before you apply.`,
+		`To move a CRD, set adoption_policy = "Always" in the component that gets it, before you apply. Remove it afterwards.`,
 }
 
 // Ownerless names a CRD that leaves one component, and that another one only shares.

@@ -210,6 +210,8 @@ func TestServerOfABucket(t *testing.T) {
 		{"s3://team", "AWS_ENDPOINT=https://minio.example/s3/ AWS_DISABLE_SSL=true", "https://minio.example/s3/team"},
 		{"s3://team", "AWS_ENDPOINT_URL=http://minio.example", "http://minio.example/team"},
 		{"s3://team", "AWS_PROFILE=minio", "https://profile.example/team"},
+		{"s3://team", "AWS_PROFILE=minio AWS_ENDPOINT_URL=http://a.example AWS_ENDPOINT_URL_S3=http://b.example", "http://b.example/team"},
+		{"s3://team", "AWS_PROFILE=minio AWS_IGNORE_CONFIGURED_ENDPOINT_URLS=true", "https://team.s3.us-east-1.amazonaws.com"},
 		{"gs://a_team", "AWS_ENDPOINT=minio.example", "https://storage.googleapis.com/a_team"},
 		{"gs://team", "STORAGE_EMULATOR_HOST=localhost:4443", "http://localhost:4443/team"},
 	} {

@@ -21,15 +21,28 @@ func amazonCloud(ctx context.Context) (cloud, error) {
 	if err != nil {
 		return cloud{}, fmt.Errorf("the AWS settings of this machine cannot be read: %w. Check them with `aws configure list`", err)
 	}
-	server, err := amazonServer(s3.NewFromConfig(settings).Options())
+	var env config.EnvConfig
+	var profile config.SharedConfig
+	for _, from := range settings.ConfigSources {
+		switch from := from.(type) {
+		case config.EnvConfig:
+			env = from
+		case config.SharedConfig:
+			profile = from
+		}
+	}
+	server, err := amazonServer(ctx, env, profile)
 	if err != nil {
 		return cloud{}, err
 	}
-	authorities, err := amazonAuthorities(settings)
+	var authorities []byte
+	if name := cmp.Or(env.CustomCABundle, profile.CustomCABundle); name != "" {
+		authorities, err = os.ReadFile(name)
+	}
 	// The region also selects the servers of GovCloud and China.
 	region := cmp.Or(os.Getenv("HELM_S3_REGION"), settings.Region, "us-east-1")
 	return cloud{
-		region: region, authorities: authorities, permission: "s3:GetObject",
+		region: region, authorities: string(authorities), permission: "s3:GetObject",
 		login: func(ctx context.Context) bucketLogin { return amazonLogin(ctx, region) },
 		bucketURL: func(ctx context.Context, bucket, region string) (url.URL, error) {
 			wanted := server
@@ -40,16 +53,19 @@ func amazonCloud(ctx context.Context) (cloud, error) {
 	}, err
 }
 
-// amazonServer chooses between Amazon and another server, such as MinIO.
-func amazonServer(options s3.Options) (s3.EndpointParameters, error) {
+// amazonServer chooses between Amazon and another server, such as MinIO. The SDK's client could read
+// these settings, but would add megabytes to the provider.
+func amazonServer(ctx context.Context, env config.EnvConfig, profile config.SharedConfig) (s3.EndpointParameters, error) {
 	setting, value := "AWS_ENDPOINT", os.Getenv("AWS_ENDPOINT")
-	if value == "" {
-		setting, value = "the endpoint URL in the AWS settings", aws.ToString(options.BaseEndpoint)
+	if value == "" && !aws.ToBool(cmp.Or(env.IgnoreConfiguredEndpoints, profile.IgnoreConfiguredEndpoints)) {
+		ofEnv, _, _ := env.GetServiceBaseEndpoint(ctx, s3.ServiceID)
+		ofProfile, _, _ := profile.GetServiceBaseEndpoint(ctx, s3.ServiceID)
+		setting, value = "the endpoint URL in the AWS settings", cmp.Or(ofEnv, env.BaseEndpoint, ofProfile, profile.BaseEndpoint)
 	}
 	if value == "" {
 		return s3.EndpointParameters{
-			UseFIPS:      aws.Bool(options.EndpointOptions.UseFIPSEndpoint == aws.FIPSEndpointStateEnabled),
-			UseDualStack: aws.Bool(options.EndpointOptions.UseDualStackEndpoint == aws.DualStackEndpointStateEnabled),
+			UseFIPS:      aws.Bool(cmp.Or(env.UseFIPSEndpoint, profile.UseFIPSEndpoint) == aws.FIPSEndpointStateEnabled),
+			UseDualStack: aws.Bool(cmp.Or(env.UseDualStackEndpoint, profile.UseDualStackEndpoint) == aws.DualStackEndpointStateEnabled),
 		}, nil
 	}
 	scheme := "https"
@@ -61,21 +77,6 @@ func amazonServer(options s3.Options) (s3.EndpointParameters, error) {
 		return s3.EndpointParameters{}, err
 	}
 	return s3.EndpointParameters{Endpoint: aws.String(at.String()), ForcePathStyle: aws.Bool(true)}, nil
-}
-
-// amazonAuthorities returns the certificates of AWS_CA_BUNDLE, or of ca_bundle in the profile.
-func amazonAuthorities(settings aws.Config) (string, error) {
-	name := os.Getenv("AWS_CA_BUNDLE")
-	for _, from := range settings.ConfigSources {
-		if profile, ok := from.(config.SharedConfig); ok {
-			name = cmp.Or(name, profile.CustomCABundle)
-		}
-	}
-	if name == "" {
-		return "", nil
-	}
-	text, err := os.ReadFile(name)
-	return string(text), err
 }
 
 func amazonLogin(ctx context.Context, region string) bucketLogin {

@@ -78,7 +78,7 @@ func (c Change) recreated(verb Verb) []string {
 	return keys
 }
 
-// OnlyRunsAgain reports whether an object is a hook that is created anew for each run, without any harm. Some charts
+// OnlyRunsAgain reports whether an object is a hook that is recreated for each run, without any harm. Some charts
 // start their database as a hook, and to recreate that is an outage.
 func (c Change) OnlyRunsAgain(key string) bool {
 	keepsRunning := idOf(key).group == "apps"

@@ -8,7 +8,6 @@ import (
 
 	"golang.org/x/text/width"
 
-	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -87,7 +86,8 @@ func textTable(sections []Section, columns int) []string {
 	return lines
 }
 
-// lookAt returns the grave concerns, all up to the last warning, and as many others as fit on the line. It counts the rest.
+// lookAt returns the grave concerns, and as many others as fit on the line. It counts the rest. A row with warnings
+// leaves nothing out, because their titles would displace the change itself.
 func (s Section) lookAt(room int) string {
 	if len(s.Concerns) == 0 {
 		return strings.TrimSuffix(s.Totals(), ".")
@@ -99,8 +99,7 @@ func (s Section) lookAt(room int) string {
 		if left > 1 {
 			needed += countColumns
 		}
-		warningIsLeft := s.Warnings > 0 && concern.Risk <= overview.RiskWarning
-		if !isGrave(concern) && !warningIsLeft && needed > room {
+		if !isGrave(concern) && s.Warnings == 0 && needed > room {
 			return fmt.Sprintf("%s; %d more", text, left)
 		}
 		text += "; " + concern.Text

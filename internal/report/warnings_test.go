@@ -3,10 +3,13 @@ package report
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 func TestARowHasTheTitlesOfAllWarnings(t *testing.T) {
 	r := &Report{Components: []Component{changed("web", "update", Object{ID: "A/a", Action: "update"})}, Columns: 80}
+	r.Components[0] = concerning(r.Components[0], overview.RiskNone, "redis 7 -> 8")
 	for _, title := range []string{
 		"2 existing objects will be adopted by component a/b", "1 PVC of component a/b will grow",
 		"Component a/b will need a second apply", "A value loses a backslash", "A value loses a backslash",
@@ -14,7 +17,7 @@ func TestARowHasTheTitlesOfAllWarnings(t *testing.T) {
 		r.Messages = append(r.Messages, Message{Severity: "warning", Summary: title, Address: "component.web"})
 	}
 	expectInOrder(t, strings.Join(strings.Fields(r.Text()), " "),
-		"web 2 existing objects will be adopted; 1 PVC will grow; will need a second apply; A value loses a backslash Warning:")
+		"web 2 existing objects will be adopted; 1 PVC will grow; will need a second apply; A value loses a backslash; redis 7 -> 8 Warning:")
 }
 
 func TestWarningsCorrectTheRestartsOfARow(t *testing.T) {

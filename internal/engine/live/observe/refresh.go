@@ -310,7 +310,7 @@ func (r *Refresher) liveFields(
 	case BelongsToRelease(r.Access, live, r.Record):
 		fields, err = projected.changedSinceHelm(ctx, r.Access, item, live)
 	case record.AppliedDigest(r.Access, item, live) == item.Digest:
-		fields, err = projected.unexpected(ctx, r.Access, item, live)
+		fields, err = projected.changedSinceApply(ctx, r.Access, item, live)
 	}
 	switch {
 	case err != nil:

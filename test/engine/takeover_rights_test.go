@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 )
 
 // respelledWeb has values that the API server drops, completes or spells differently.
@@ -136,4 +137,26 @@ func TestATakeoverThatMayNotWriteLeavesTheReleaseToHelm(t *testing.T) {
 	s.wantError(s.destroy(), "ResourceQuota/NAMESPACE/team", "Helm still manages the release")
 	s.compare(before, s.versions(releaseSecret, "ConfigMap/app"))
 	s.compare(true, s.live("Secret/component.c") == nil)
+}
+
+func TestATakeoverThatMayNotPruneLeavesTheReleaseToHelm(t *testing.T) {
+	s := newHelmRelease(t, "helm3", releasedMaps("app", "old"))
+	s.must(s.upgrade())
+	s.engine = s.inNamespaceOnly()
+	s.edit("Role.rbac.authorization.k8s.io/all", s.asJSON(`rules: [{apiGroups: ["*"], resources: [secrets, leases], verbs: ["*"]},
+  {apiGroups: ["*"], resources: ["*"], verbs: [get, list, watch, create, update, patch]}]`))
+	s.eventually("the verb delete is withdrawn", func() bool {
+		maps := s.typeOf(s.mustLive("ConfigMap/old"))
+		allowed, err := s.engine.Access().Cluster.May(s.Context(), cluster.Permission{Verb: "delete", Type: maps, Namespace: s.namespace})
+		return err == nil && !allowed
+	})
+	s.importIt()
+	before := s.versions(releaseSecret, "ConfigMap/app")
+	s.template(releasedMaps("app"))
+	_, err := s.apply()
+	s.wantError(err, "ConfigMap/NAMESPACE/old", "lacks the verb delete", "without that change first")
+	s.compare(before, s.versions(releaseSecret, "ConfigMap/app"))
+
+	s.template(releasedMaps("app", "old"))
+	s.mustApply()
 }

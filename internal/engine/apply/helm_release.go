@@ -67,7 +67,8 @@ func mark(ctx context.Context, s *session.Access, rec *record.Record, item *reco
 func takeoverError(rec *record.Record, item record.Item, refusal error, mode cluster.Mode) error {
 	advice := "Correct the cause, and run terraform apply again. It continues with the takeover."
 	if mode == cluster.DryRun {
-		advice = "Nothing was changed, and Helm still manages the release. A takeover writes every object, even an unchanged one."
+		advice = "Nothing was changed, and Helm still manages the release. A takeover writes every object, even an unchanged one. " +
+			"If only a change of the chart is refused, take over the release without that change first."
 	}
 	if rec.MaySkip(item) {
 		advice += " " + fault.SkipCRDsAdvice

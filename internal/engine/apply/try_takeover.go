@@ -5,6 +5,8 @@ import (
 	"errors"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/ledger"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -32,7 +34,45 @@ func (r *runner) tryTakeover(ctx context.Context) error {
 	}
 	rest := slices.DeleteFunc(record.Applied(rec.Inventory), func(item record.Item) bool { return tried[item.Key] })
 	problems = append(problems, tryMarks(ctx, r.access, rec, rest, r.plan.Preview.Baseline.Owner)...)
-	return r.rollout.withGrant(ctx, changes, errors.Join(problems...))
+	if err := errors.Join(problems...); err != nil {
+		return r.rollout.withGrant(ctx, changes, err)
+	}
+	return r.tryDeletions(ctx)
+}
+
+// tryDeletions fails if the user may not delete an object that the takeover prunes or recreates.
+func (r *runner) tryDeletions(ctx context.Context) error {
+	var deleted []record.Item
+	for _, removal := range r.plan.Checked.Removals {
+		if !removal.Orphan && !removal.Restores {
+			deleted = append(deleted, removal.Item)
+		}
+	}
+	for _, change := range r.plan.Checked.Changes {
+		if change.Action == decide.Recreate {
+			deleted = append(deleted, record.ItemOf(change.Want))
+		}
+	}
+	return errors.Join(parallel.Collect(ctx, r.access.Options.Workers, deleted, func(item record.Item) error {
+		if !isUndeletable(ctx, r.access, item) {
+			return nil
+		}
+		return takeoverError(r.ledger.Record(), item, errors.New("the apply has to delete it, but the user lacks the verb delete"), cluster.DryRun)
+	})...)
+}
+
+// isUndeletable reports whether an object exists, and the API server says that the user may not delete it.
+func isUndeletable(ctx context.Context, s *session.Access, item record.Item) bool {
+	served, err := s.Cluster.Catalog.AnyTypeFor(ctx, schema.FromAPIVersionAndKind(item.APIVersion, item.ID.Kind))
+	if err != nil {
+		return false
+	}
+	allowed, err := s.Cluster.May(ctx, cluster.Permission{Verb: "delete", Type: served, Namespace: item.ID.Namespace, Name: item.ID.Name})
+	if err != nil || allowed {
+		return false
+	}
+	live, _ := s.Get(ctx, served, item.ID) // Without an answer, the deletion itself reports the problem.
+	return live != nil
 }
 
 // tryTakeWhole is [runner.tryTakeover] for a deletion, which has no configuration with skip_crds. The objects of

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
 // foreignMetadata has the labels and annotations that others have given a Secret of the provider. Each write keeps
@@ -20,6 +21,8 @@ func foreignMetadataOf(secret *unstructured.Unstructured) foreignMetadata {
 	isOurs := func(key, _ string) bool { return key == managedByLabel || strings.HasPrefix(key, managedBy+"/") }
 	maps.DeleteFunc(found.labels, isOurs)
 	maps.DeleteFunc(found.annotations, isOurs)
+	// After a restore with kubectl apply, this annotation has a copy of the record, with its former passwords.
+	delete(found.annotations, object.LastAppliedAnnotation)
 	return found
 }
 

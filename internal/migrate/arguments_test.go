@@ -272,6 +272,13 @@ func TestReferences(t *testing.T) {
 	}
 }
 
+func TestTheChartOfABucketKeepsItsName(t *testing.T) {
+	for _, repository := range []string{"s3://team/charts", "gs://team/charts"} {
+		text := surroundings + releaseWith(`repository = "`+repository+`"`) + "output \"a\" {\n  value = helm_release.web.metadata.chart\n}\n"
+		expect(t, text, `value = component.web.source.helm_chart.name }`, "")
+	}
+}
+
 func TestOptionsOfTheProvider(t *testing.T) {
 	for _, c := range []argumentCase{
 		{"debug = true\nqps = 5\nhelm_driver = \"secret\"\nexperiments {}", `provider "component" {}`, ""},

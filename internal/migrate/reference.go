@@ -2,6 +2,7 @@ package migrate
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -48,8 +49,10 @@ var counterparts = map[string]counterpart{
 	},
 }
 
+var repositoryWithIndex = regexp.MustCompile(`^(http|s3://|gs://)`)
+
 func (r *release) counterpart(name string) (counterpart, bool) {
-	if name == "metadata.chart" && strings.HasPrefix(knownPrefix(argument(r.Body, "repository")), "http") {
+	if name == "metadata.chart" && repositoryWithIndex.MatchString(knownPrefix(argument(r.Body, "repository"))) {
 		name = "chart" // The index of a repository lists charts by their names.
 	}
 	c, exists := counterparts[name]

@@ -87,7 +87,7 @@ func TestAStopPausesKEDA(t *testing.T) {
 		s.mustApply()
 		s.write(annotatedMap("between", wave+"'1'", "stopped") + workload("Deployment", "web", "") + scaledObject("web", "name: web", wave+"'2'"))
 		s.component.Stopped = true
-		s.mustApply()
+		s.switchTo(component.StatusStopped)
 		written := func(id string) int {
 			version, err := strconv.Atoi(r.mustLive(id).GetResourceVersion())
 			r.must(err)

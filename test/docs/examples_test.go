@@ -67,8 +67,8 @@ func TestExamplesFollowTheVariableKubeconfig(t *testing.T) {
 				configuration += text
 			}
 		}
-		if strings.Contains(configuration, `resource "component`) && !strings.Contains(configuration, "var.kubeconfig") {
-			t.Errorf("examples/%s deploys, but does not use var.kubeconfig", row[1])
+		if strings.Contains(configuration, `provider "component"`) && !strings.Contains(configuration, "var.kubeconfig") {
+			t.Errorf("examples/%s connects to a cluster, but does not use var.kubeconfig", row[1])
 		}
 		if regexp.MustCompile(`config_path\s*=\s*"`).MatchString(configuration) {
 			t.Errorf("examples/%s has a fixed config_path", row[1])

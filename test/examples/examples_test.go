@@ -28,8 +28,8 @@ import (
 const (
 	root    = "../.."
 	manager = "terraform-provider-component"
-	// timeout bounds one example. It is generous: what is slow is the machine.
-	timeout = 5 * time.Minute
+	// cleanupTimeout bounds the requests after a test, whose context has ended by then.
+	cleanupTimeout = 5 * time.Minute
 )
 
 func TestExamples(t *testing.T) {
@@ -82,8 +82,6 @@ type example struct {
 
 func newExample(t *testing.T, source, terraform, providerDir, kubeconfig string) *example {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), timeout)
-	t.Cleanup(cancel)
 	work := t.TempDir()
 	if err := os.CopyFS(work, os.DirFS(source)); err != nil {
 		t.Fatal(err)
@@ -97,7 +95,7 @@ func newExample(t *testing.T, source, terraform, providerDir, kubeconfig string)
 		t.Fatal(err)
 	}
 	e := &example{
-		t: t, name: filepath.Base(source), ctx: ctx, work: work, dir: dir, cluster: cluster, kubeconfig: kubeconfig,
+		t: t, name: filepath.Base(source), ctx: t.Context(), work: work, dir: dir, cluster: cluster, kubeconfig: kubeconfig,
 		namespace: fmt.Sprintf("example-%s-%04x", filepath.Base(source), rand.IntN(1<<16)),
 	}
 	e.variables = []string{"-var=kubeconfig=" + kubeconfig, "-var=namespace=" + e.namespace}
@@ -385,7 +383,7 @@ func ours(object *unstructured.Unstructured) string {
 var namespaces = schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}
 
 func (e *example) removeNamespace() {
-	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
 	defer cancel()
 	if err := e.cluster.Dynamic.Resource(namespaces).Delete(ctx, e.namespace, metav1.DeleteOptions{}); err != nil {
 		e.t.Logf("delete namespace %s: %v", e.namespace, err)

@@ -1,7 +1,6 @@
 package acceptance
 
 import (
-	"context"
 	"hash/crc32"
 	"math/rand/v2"
 	"slices"
@@ -28,10 +27,6 @@ func TestAccLifeUnderCircumstances(t *testing.T) {
 			extras := lifeExtras{reinstalls: true, dice: rand.New(rand.NewPCG(seed, 0))}
 			l := drawLife(newStory(t, "life"), "shop", seed, extras, newLivesReport())
 			l.circumstances, l.past, l.moved, l.alone, l.waits = []circumstance{c}, pastHealthy, false, false, true
-			// With a reader, a life has about 30 commands, which take long on a busy machine.
-			ctx, cancel := context.WithTimeout(t.Context(), 2*storyTimeout)
-			defer cancel()
-			l.ctx = ctx
 			chart, err := shopchart.Write(t.TempDir())
 			l.succeeds(err)
 			l.live([]corpusSetup{{variant: "default", first: chart, chart: chart}})

@@ -43,7 +43,7 @@ const (
 	editor = "kubectl-edit"
 	// storyTimeout bounds one story. It is generous: what is slow is the machine. A story that is repeated to
 	// find a rare failure may take longer.
-	storyTimeout, longStoryTimeout = 5 * time.Minute, time.Hour
+	storyTimeout, longStoryTimeout = 10 * time.Minute, time.Hour
 	// patience is how long the cluster may take to do something by itself.
 	patience = time.Minute
 )

@@ -18,7 +18,7 @@ import (
 //
 // Terraform does not tell a provider which values are sensitive, so their keys have to.
 func (c *providerData) hide(models ...*componentModel) component.Hidden {
-	secrets := redact.New()
+	secrets, variables := redact.New(), redact.New()
 	for _, m := range models {
 		if m == nil {
 			continue
@@ -30,15 +30,13 @@ func (c *providerData) hide(models ...*componentModel) component.Hidden {
 		from, _, _ := values.Of(types.DynamicValue(m.Source))
 		c.secrets.Add(object.CredentialsIn(from))
 		set, setSensitive := m.assignments()
-		guessed := slices.DeleteFunc(redact.Credentials(append(inputs.Assigned(set), content)), func(text string) bool {
-			return text == values.UnknownMarker
-		})
-		variables, _ := m.PostBuild.Attributes()["substitute"].(types.Map)
-		for name, text := range values.KnownEntries(variables) {
-			if redact.IsCredential(name) && !redact.IsVariable(text) {
-				guessed = append(guessed, text)
-			}
+		ordinary := append(inputs.Assigned(set), content)
+		substitute, _ := m.PostBuild.Attributes()["substitute"].(types.Map)
+		for name, text := range values.KnownEntries(substitute) {
+			ordinary = append(ordinary, map[string]any{name: text})
 		}
+		guessed := slices.DeleteFunc(redact.Credentials(ordinary), func(text string) bool { return text == values.UnknownMarker })
+		variables.AddGuesses(redact.CredentialVariables(ordinary))
 		for _, r := range []*redact.Redactor{secrets, c.secrets} {
 			r.AddGuesses(guessed)
 			r.Allow(m.Namespace.ValueString(), m.Name.ValueString())
@@ -47,5 +45,5 @@ func (c *providerData) hide(models ...*componentModel) component.Hidden {
 		secrets.AddInputChoices(append(inputs.Assigned(setSensitive), sensitive))
 	}
 	option := c.settings.PlanDetails
-	return component.Hidden{Texts: secrets, AllValues: option == config.DetailsOfFields || option == ""}
+	return component.Hidden{Texts: secrets, Variables: variables, AllValues: option == config.DetailsOfFields || option == ""}
 }

@@ -2,12 +2,19 @@ package redact
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
 // Credentials returns the texts that stand under keys such as "password" in some values. An item such
 // as {name: DB_PASSWORD, value: …} counts, too. This is a guess, so it must only affect what is printed.
-func Credentials(values any) []string { return credentials("", values) }
+func Credentials(values any) []string { return slices.DeleteFunc(credentials("", values), IsVariable) }
+
+// CredentialVariables returns the variables that [Credentials] leaves out. They are no secrets, but what somebody
+// types in their place is one.
+func CredentialVariables(values any) []string {
+	return slices.DeleteFunc(credentials("", values), func(text string) bool { return !IsVariable(text) })
+}
 
 func credentials(key string, value any) []string {
 	var found []string
@@ -28,7 +35,7 @@ func credentials(key string, value any) []string {
 		}
 	case nil, bool:
 	default:
-		if IsCredential(key) && !IsVariable(textOf(v)) {
+		if IsCredential(key) {
 			found = append(found, textOf(v))
 		}
 	}

@@ -84,6 +84,7 @@ func (r resourceChange) change(before, after attributes, privacy diff.Privacy) o
 		return own
 	}
 	r.hideOwnSecrets(&c, after.Details)
+	r.hideReplacedVariables(&c, before)
 	if r.isSensitive("details") {
 		after.Details = ""
 	}

@@ -10,6 +10,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
@@ -33,9 +35,32 @@ func secretsAmong(inputs map[string]any, marks any) []any {
 	// These attributes are always marked, only to keep plans short. The provider masks the secrets in them.
 	delete(inputs, "objects")
 	delete(inputs, "chart_notes")
+	return append(marked(inputs, marks), redact.Credentials(ordinaryValues(inputs)))
+}
+
+// ordinaryValues returns the inputs in which only a key tells of a secret.
+func ordinaryValues(inputs map[string]any) []any {
 	postBuild, _ := inputs["post_build"].(map[string]any)
-	return append(marked(inputs, marks),
-		redact.Credentials([]any{layers(inputs["values"]), inputs["set"], inputs["set_list"], postBuild["substitute"]}))
+	return []any{layers(inputs["values"]), inputs["set"], inputs["set_list"], postBuild["substitute"]}
+}
+
+// hideReplacedVariables hides the texts of edited objects that have a variable instead of a password. Somebody may
+// have typed the password in its place.
+func (r resourceChange) hideReplacedVariables(c *overview.Change, before attributes) {
+	variables, others := redact.New(), c.Privacy
+	for _, state := range []json.RawMessage{r.Change.Before, r.Change.After} {
+		variables.AddGuesses(redact.CredentialVariables(ordinaryValues(inputsOf(state))))
+	}
+	// After a failed apply, the entries need not tell of drift.
+	isSettled := slices.Contains([]string{"", "Ready", "Applied", "Stopped"}, before.Status)
+	c.Privacy = func(id string) diff.Privacy {
+		privacy := others(id)
+		if verb := overview.ParseEntry(before.Changes[id]).Verb; verb == overview.Drifted || verb == overview.Imported || !isSettled {
+			isSecret := privacy.IsSecret
+			privacy.IsSecret = func(text string) bool { return variables.Finds(text) || isSecret(text) }
+		}
+		return privacy
+	}
 }
 
 // hasPlaceholder reports whether one of some secrets stands for a value of a Helm release.

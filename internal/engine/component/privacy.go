@@ -11,6 +11,9 @@ type Hidden struct {
 	// Texts finds secrets among the inputs of configuration and state; nil for none. It knows nothing
 	// else, because Terraform refuses details that differ when it plans again.
 	Texts *redact.Redactor
+	// Variables finds the variables that the inputs have instead of a password; nil for none. They hide a text
+	// that is compared with the cluster, where somebody may have typed the password in their place.
+	Variables *redact.Redactor
 	// Released finds the values of the Helm release that the plan takes over; nil for none.
 	Released *redact.Redactor
 	// Own finds the secrets of the component's own Secrets; nil for none.
@@ -22,8 +25,8 @@ type Hidden struct {
 // Privacy returns what plans do not print of the object with a key.
 func (c Component) Privacy(key string) diff.Privacy {
 	privacy := diff.Privacy{Pointers: c.SensitiveFields.Of(c.Spellings(key)...), NoValues: c.Hidden.AllValues}
-	if c.Hidden.Texts != nil || c.Hidden.Released != nil || c.Hidden.Own != nil {
-		privacy.IsSecret = c.Hidden.Finds
+	if c.Hidden.Texts != nil || c.Hidden.Released != nil || c.Hidden.Own != nil || c.Hidden.Variables != nil {
+		privacy.IsSecret = func(text string) bool { return c.Hidden.Finds(text) || c.Hidden.FindsVariable(text) }
 	}
 	return privacy
 }
@@ -32,6 +35,9 @@ func (c Component) Privacy(key string) diff.Privacy {
 func (h Hidden) Finds(text string) bool {
 	return h.Texts != nil && h.Texts.Finds(text) || h.Released != nil && h.Released.Finds(text) || h.Own.Finds(text)
 }
+
+// FindsVariable reports whether a text contains one of [Hidden.Variables].
+func (h Hidden) FindsVariable(text string) bool { return h.Variables != nil && h.Variables.Finds(text) }
 
 // PrivacyByLine is like [Component.Privacy], but a secret that is only guessed hides just its own line of a text.
 func (c Component) PrivacyByLine(key string) diff.Privacy {

@@ -15,31 +15,41 @@ import (
 // privacy says what the plan does not print of each object. A guessed secret hides only its own line of a text, unless
 // the other lines can have a former secret that the plan does not know.
 func (p Preview) privacy() display.PrivacyOf {
-	if !p.knowsFormerSecrets() {
-		return p.Component.Privacy
-	}
-	// Somebody may have typed any password into these objects.
-	edited := map[string]bool{}
-	for key, entry := range p.Baseline.Prior.Changes {
-		verb := overview.ParseEntry(entry).Verb
-		edited[key] = verb == overview.Drifted || verb == overview.Imported
-		if edited[key] && p.Planned.Objects[key] == "" {
-			// The plan can show its text under another key, as for a configMapGenerator.
-			return p.Component.Privacy
-		}
-	}
+	mayBeEdited, byLine := p.editedObjects(), p.knowsFormerSecrets()
+	unedited := p.Component
+	unedited.Hidden.Variables = nil
 	return func(key string) diff.Privacy {
-		if edited[key] {
+		switch {
+		case mayBeEdited(key):
 			return p.Component.Privacy(key)
+		case byLine:
+			return unedited.PrivacyByLine(key)
 		}
-		return p.Component.PrivacyByLine(key)
+		return unedited.Privacy(key)
 	}
 }
 
-// knowsFormerSecrets reports whether the plan can search for the secrets with which the objects were applied. After a
-// failed apply or in a takeover, the objects need not come from the values in the state.
+// editedObjects returns a test for the prior objects into which somebody may have typed any password. After a
+// failed apply or in a takeover, no object needs to come from the values in the state.
+func (p Preview) editedObjects() func(key string) bool {
+	prior := p.Baseline.Prior
+	if prior == nil {
+		return func(string) bool { return false }
+	}
+	all, edited := !component.IsGood(prior.Status), map[string]bool{}
+	for key, entry := range prior.Changes {
+		verb := overview.ParseEntry(entry).Verb
+		edited[key] = verb == overview.Drifted || verb == overview.Imported
+		if edited[key] && p.Planned.Objects[key] == "" {
+			all = true // The plan can show its text under another key, as for a configMapGenerator.
+		}
+	}
+	return func(key string) bool { return all || edited[key] }
+}
+
+// knowsFormerSecrets reports whether the plan can search for the data with which the Secrets were applied.
 func (p Preview) knowsFormerSecrets() bool {
-	if p.Baseline.IsCreate() || !component.IsGood(p.Baseline.Prior.Status) {
+	if p.Baseline.IsCreate() {
 		return false
 	}
 	for key := range p.Baseline.Prior.Objects {

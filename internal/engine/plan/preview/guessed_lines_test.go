@@ -35,3 +35,26 @@ func TestWhenAGuessedSecretHidesOnlyItsLine(t *testing.T) {
 		}
 	}
 }
+
+func TestAPasswordThatWasTypedOverAVariableIsHidden(t *testing.T) {
+	file := func(lines ...string) fileState { return fileState{lines: lines, passwords: []any{"$(NAME)"}} }
+	for _, u := range []fileUpdate{
+		{before: file("hunter2"), after: file("$(NAME)"), drifted: true},
+		{before: file("a", "login hunter2"), after: file("b", "login $(NAME)"), drifted: true, inList: true},
+	} {
+		for place, text := range u.printed(t, u.preview()) {
+			if strings.Contains(text, "hunter2") {
+				t.Errorf("the %s has the password:\n%s", place, text)
+			}
+		}
+	}
+	u := fileUpdate{before: file("replica as $(NAME)"), after: file("primary as $(NAME)")}
+	p := u.preview()
+	p.Planned.UnknownContent = map[string]bool{loginKey: true}
+	printed := u.printed(t, p)
+	for _, place := range []string{"details", "report"} {
+		if !strings.Contains(printed[place], "primary as $(NAME)") {
+			t.Errorf("without drift, the variable hides a change in the %s:\n%s", place, printed[place])
+		}
+	}
+}

@@ -33,7 +33,15 @@ func (p Preview) changedLongTexts() fields.LongTexts {
 	texts := fields.LongTexts{}
 	if prior := p.Baseline.Prior; prior != nil {
 		maps.Copy(texts, p.LongTexts(p.differingObjects(prior.Objects, p.Planned.Objects)))
-		maps.Copy(texts, p.LongTexts(p.differingObjects(p.Planned.Objects, prior.Objects)))
+		changing, mayBeEdited := p.differingObjects(p.Planned.Objects, prior.Objects), p.editedObjects()
+		maps.Copy(texts, p.LongTexts(changing))
+		// Where an edited object gets a variable back, the line that it replaces can have the password.
+		maps.DeleteFunc(changing, func(key, _ string) bool { return !mayBeEdited(key) })
+		for fold, text := range p.LongTexts(changing) {
+			if p.Component.Hidden.FindsVariable(text) {
+				texts[fold] = ""
+			}
+		}
 	}
 	return texts
 }

@@ -74,7 +74,9 @@ func (u fileUpdate) preview() (p Preview) {
 	}}
 	p.Desired.Rendered = &desired.Rendered{Wants: []*component.Want{{Key: loginKey, ID: object.ID{Kind: "Secret"}, Object: login}}}
 	p.Component.Hidden.Texts = redact.New()
-	p.Component.Hidden.Texts.AddGuesses([]any{u.before.passwords, u.after.passwords})
+	values := map[string]any{"passwords": []any{u.before.passwords, u.after.passwords}}
+	p.Component.Hidden.Texts.AddGuesses(redact.Credentials(values))
+	p.Component.Hidden.Variables = redact.New(redact.CredentialVariables(values))
 	p.Component.Hidden.Own = p.OwnSecrets()
 	return p
 }

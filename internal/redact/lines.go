@@ -17,6 +17,20 @@ func (r *Redactor) FindsOnlyGuessedLines(text string) bool {
 	return !isWrapped && r.findsOnlyWholeGuesses(text)
 }
 
+// GuessedLines returns the indexes of the lines with a secret in a text of several lines. There are none if it is not
+// enough to hide these.
+func (r *Redactor) GuessedLines(text string) (indexes []int) {
+	if !strings.Contains(text, "\n") || !r.FindsOnlyGuessedLines(text) {
+		return nil
+	}
+	for i, line := range strings.Split(text, "\n") {
+		if r.Finds(line) {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
+}
+
 // findsOnlyWholeGuesses reports whether each match in a text is a guess of one line, and is not cut.
 func (r *Redactor) findsOnlyWholeGuesses(text string) bool {
 	r.mu.Lock()

@@ -1,6 +1,10 @@
 package component
 
-import "github.com/kubewave/terraform-provider-component/internal/redact"
+import (
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/redact"
+)
 
 // OwnSecrets finds what looks like a secret in the component's own Secrets, before and after an apply.
 type OwnSecrets struct {
@@ -11,6 +15,8 @@ type OwnSecrets struct {
 	Blocks redact.Redactor
 	// Fields are the texts of the fields in which the refresh has found a secret.
 	Fields map[string]bool
+	// Lines are the lines of these texts in which it has found one. A text has none if they are unknown.
+	Lines map[string][]string
 	// Recognised holds the keyed hashes of the former values that the plan has found in other objects.
 	Recognised map[string]bool
 }
@@ -28,6 +34,8 @@ func (o *OwnSecrets) hidesWhole(text string) bool {
 	if o == nil {
 		return false
 	}
-	onlyRefreshKnows := o.Fields[text] && !o.Texts.Finds(text)
+	lines := o.Lines[text]
+	findsEachLine := len(lines) > 0 && !slices.ContainsFunc(lines, func(line string) bool { return !o.Texts.Finds(line) })
+	onlyRefreshKnows := o.Fields[text] && !findsEachLine
 	return onlyRefreshKnows || o.Blocks.Finds(text) || !o.Texts.FindsOnlyGuessedLines(text)
 }

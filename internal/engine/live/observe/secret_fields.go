@@ -22,14 +22,15 @@ func (r *Refresher) noteSecrets(live LiveObjects) *redact.Redactor {
 		}
 	}
 	own := redact.New()
+	own.AddGuesses(texts)
+	r.Access.Secrets.AddChoices(texts)
 	for _, secrets := range []*redact.Redactor{own, r.Access.Secrets} {
-		secrets.AddChoices(texts)
 		secrets.Allow(r.Record.Namespace, r.Record.Name)
 	}
 	return own
 }
 
-// secretFields returns the sorted JSON pointers to the fields that contain a secret, by the key of the object.
+// secretFields returns the sorted JSON pointers to the fields and lines that contain a secret, by the key of the object.
 func secretFields(shown map[string]string, secrets *redact.Redactor) map[string][]string {
 	if secrets.Empty() {
 		return nil
@@ -41,6 +42,9 @@ func secretFields(shown map[string]string, secrets *redact.Redactor) map[string]
 		for at, leaf := range jsonvalue.Leaves(content) {
 			if !fields.IsMasked(leaf) && secrets.Finds(fmt.Sprint(leaf)) {
 				found[key] = append(found[key], at.Pointer())
+				for _, line := range secrets.GuessedLines(fmt.Sprint(leaf)) {
+					found[key] = append(found[key], fmt.Sprintf("%s/%d", at.Pointer(), line))
+				}
 			}
 		}
 		slices.Sort(found[key])

@@ -58,3 +58,20 @@ func TestAPasswordThatWasTypedOverAVariableIsHidden(t *testing.T) {
 		}
 	}
 }
+
+func TestAValueOfOnlyTheLiveSecretIsHiddenBesideAKnownOne(t *testing.T) {
+	file := func(host string) fileState {
+		return fileState{lines: []string{"as hunter1", host, "with hunter2"}, token: "hunter1"}
+	}
+	u := fileUpdate{before: file("replica"), after: file("primary"), refreshed: true, onlyLive: "hunter2"}
+	withoutLines := u.preview()
+	withoutLines.Baseline.Prior.Private.SecretFields[fileKey] = []string{"/data/file"}
+	withoutLines.Component.Hidden.Own = withoutLines.OwnSecrets()
+	for _, p := range []Preview{u.preview(), withoutLines} {
+		for place, text := range u.printed(t, p) {
+			if strings.Contains(text, "hunter") {
+				t.Errorf("the %s has a secret:\n%s", place, text)
+			}
+		}
+	}
+}

@@ -17,7 +17,7 @@ import (
 // OwnSecrets returns the search for the secrets in the component's own Secrets, before and after the apply. It
 // is nil if there are none. It uses no live object, because the attribute "details" depends on it.
 func (p Preview) OwnSecrets() *component.OwnSecrets {
-	own := &component.OwnSecrets{Texts: redact.New(), Fields: map[string]bool{}}
+	own := &component.OwnSecrets{Texts: redact.New(), Fields: map[string]bool{}, Lines: map[string][]string{}}
 	own.Texts.Allow(p.Component.Namespace, p.Component.Name)
 	names := p.Planned.Keys()
 	for _, want := range p.secrets() {
@@ -41,7 +41,8 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 			content, _ := object.DecodeCanonical(prior.Objects[key])
 			for _, pointer := range pointers {
 				if value, exists := jsonvalue.ValueAt(content, pointer); exists && !fields.IsMasked(value) {
-					own.Fields[fmt.Sprint(value)] = true
+					text := fmt.Sprint(value)
+					own.Fields[text], own.Lines[text] = true, namedLines(text, pointer, pointers)
 				}
 			}
 		}
@@ -50,6 +51,16 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 		return nil
 	}
 	return own
+}
+
+// namedLines returns the lines of the text in a field that some pointers name.
+func namedLines(text, field string, pointers []string) (lines []string) {
+	for i, line := range strings.Split(text, "\n") {
+		if slices.Contains(pointers, fmt.Sprintf("%s/%d", field, i)) {
+			lines = append(lines, line)
+		}
+	}
+	return lines
 }
 
 // secrets returns the Secrets among the rendered objects and hooks.

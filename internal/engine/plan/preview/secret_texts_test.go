@@ -39,6 +39,8 @@ type fileState struct {
 type fileUpdate struct {
 	before, after              fileState
 	drifted, refreshed, inList bool
+	// onlyLive is a value that somebody else has added to the Secret.
+	onlyLive string
 }
 
 func (u fileUpdate) objects(s fileState) map[string]string {
@@ -64,8 +66,17 @@ func (u fileUpdate) preview() (p Preview) {
 	key := []byte("key")
 	hash := object.KeyedHash(key, object.LeafText(inBase64(u.before.token)))
 	prior.Private.MaskedValues = map[string]map[string]record.MaskedValue{loginKey: {"/data/token": {Hash: hash}}}
-	if u.refreshed && redact.New(u.before.token).Finds(strings.Join(u.before.lines, "\n")) {
-		prior.Private.SecretFields = map[string][]string{fileKey: {"/data/file", "/data/file/1"}}
+	live := redact.New()
+	live.AddGuesses([]string{u.before.token, u.onlyLive})
+	if text := strings.Join(u.before.lines, "\n") + "\n"; u.refreshed && live.Finds(text) {
+		pointers := []string{"/data/file"}
+		if u.inList {
+			pointers[0] += "/1"
+		}
+		for _, line := range live.GuessedLines(text) {
+			pointers = append(pointers, fmt.Sprintf("%s/%d", pointers[0], line))
+		}
+		prior.Private.SecretFields = map[string][]string{fileKey: pointers}
 	}
 	p.Baseline.Prior, p.Baseline.Record = prior, &record.Record{Key: key}
 	p.Planned.Objects, p.Planned.Changes = u.objects(u.after), map[string]string{fileKey: "updated (2): .data.file"}

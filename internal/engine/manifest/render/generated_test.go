@@ -507,3 +507,23 @@ func TestCorpusUpgrades(t *testing.T) {
 		})
 	}
 }
+
+func TestAShortRandomValueIsNeverTakenForAConstant(t *testing.T) {
+	const coins = 30
+	text := "data:\n  constant: a{{ randInt 1 2 }}\n"
+	for i := range coins {
+		text += fmt.Sprintf("  coin%d: a{{ randInt 0 2 }}\n", i)
+	}
+	templates := files(t, map[string]string{"a.yaml": configMap("a") + text})
+	templates.Values = map[string]any{}
+	for name, in := range map[string]spec.Input{
+		"chart":         helmChart(t, map[string]string{"templates/a.yaml": configMap("a") + text}),
+		"templates":     templates,
+		"kustomization": withCharts(t, "{name: app}", text),
+	} {
+		out := mustRender(t, in)
+		if fields := slices.Concat(slices.Collect(maps.Values(out.UnstableFields))...); len(fields) != coins {
+			t.Errorf("%s: the unstable fields are %v, want all %d coins", name, fields, coins)
+		}
+	}
+}

@@ -70,6 +70,7 @@ func (r *Renderer) renderTemplates(ctx context.Context, in spec.Input, src tree.
 	if err := errors.Join(err, invalid); err != nil || in.ForComparison {
 		return out, err
 	}
+	input.Unlike = first.Generated
 	again, err := evaluateAgain(ctx, input)
 	if err != nil {
 		return nil, err

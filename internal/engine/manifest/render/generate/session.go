@@ -36,6 +36,8 @@ type Session struct {
 	frames  []*frame
 	// sharesKeys is set by [Session.ShareKeys].
 	sharesKeys bool
+	// avoided is set by [Session.Avoid].
+	avoided component.Generated
 }
 
 // frame is a file during its rendering, or a template that it includes.
@@ -164,7 +166,7 @@ func (s *Session) function(name, site, place string, items ...any) (any, error) 
 		}
 		s.recognise(&c)
 		c.identity = s.identity(name, site, items, c.identifying())
-		return s.draw(c, original.Type(), func() []reflect.Value { return s.generate(name, arguments) })
+		return s.draw(c, original.Type(), func() []reflect.Value { return s.generateAnother(c, arguments) })
 	}).Interface(), nil
 }
 

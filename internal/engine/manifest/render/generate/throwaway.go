@@ -1,12 +1,16 @@
 package generate
 
 import (
+	"bytes"
 	"crypto/rand"
 	"crypto/rsa"
 	"crypto/x509"
+	"encoding/json"
 	"encoding/pem"
 	"reflect"
 	"sync"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 // ShareKeys is for a rendering that is only compared with another one, and whose values are never
@@ -28,6 +32,22 @@ func sharedKey(bits int) func() (string, error) {
 		}
 		return string(pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)})), nil
 	})
+}
+
+// Avoid makes new values differ from those of another rendering. If randInt 0 60 gave the same minute in both, the
+// plan would take it for a constant, and Terraform would refuse the other minute of its second plan.
+func (s *Session) Avoid(values component.Generated) { s.avoided = values }
+
+// generateAnother generates a value until it is not the avoided one. It gives up for a call with only one result.
+func (s *Session) generateAnother(c call, arguments []reflect.Value) (results []reflect.Value) {
+	const attempts = 40
+	for range attempts {
+		results = s.generate(c.function, arguments)
+		if text, err := json.Marshal(results[0].Interface()); err != nil || !bytes.Equal(text, s.avoided[c.identity].Value) {
+			break
+		}
+	}
+	return results
 }
 
 // generate calls the original function, or its equivalent with a shared key.

@@ -132,7 +132,7 @@ func (s *survey) chart(folder string, k *types.Kustomization, entry types.HelmCh
 	}
 	// Two releases of one chart must not share their passwords.
 	scope := path.Join("helmCharts", in.Release.Namespace, in.Release.Name, entry.Name) + "#"
-	in.Generated = rescoped(s.in.Generated, scope, "")
+	in.Generated, in.Unlike = rescoped(s.in.Generated, scope, ""), rescoped(s.in.Unlike, scope, "")
 	src := s.src
 	src.Path = in.Files.Path
 	pass, err := helm.RenderPass(s.remotes.ctx, s.cache, in, src, s.charts.clock)

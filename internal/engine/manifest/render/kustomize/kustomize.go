@@ -28,6 +28,7 @@ func Render(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree
 	if err != nil || in.ForComparison || seen.charts.Repeatable {
 		return out, err
 	}
+	in.Unlike = seen.charts.Generated
 	_, again, err := kustomizationPass(ctx, cache, in, src, spec.OtherTime(time.Now()))
 	if err != nil {
 		return nil, err

@@ -26,6 +26,8 @@ type Input struct {
 	// Generated are the values of previous renderings. They are only read. Missing values are
 	// generated.
 	Generated component.Generated
+	// Unlike are the values of the pass with which this one is compared. New values differ from them.
+	Unlike component.Generated
 	// ForComparison means that the caller only compares the objects with others. The output does not
 	// say which of them are unstable or secret, and errors are not fit to be shown.
 	ForComparison bool

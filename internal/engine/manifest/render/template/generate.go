@@ -31,6 +31,7 @@ func newSession(in Input, groups []*group, former map[string]string) (*generate.
 		return nil, nil
 	}
 	session := generate.NewSession(in.Generated, in.Now, files, former)
+	session.Avoid(in.Unlike)
 	if in.ForComparison {
 		session.ShareKeys()
 	}

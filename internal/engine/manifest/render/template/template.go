@@ -56,6 +56,8 @@ type Input struct {
 	Now time.Time
 	// Generated are the values of previous evaluations.
 	Generated component.Generated
+	// Unlike are values from which new ones differ; see [generate.Session.Avoid].
+	Unlike component.Generated
 	// ForComparison means that new values are never stored; see [generate.Session.ShareKeys].
 	ForComparison bool
 

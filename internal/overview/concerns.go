@@ -34,7 +34,7 @@ type Concern struct {
 
 // Concerns returns what most needs a look, the riskiest first. It prints no more values than [Of] does. A change
 // without any risk is described by its first changed object.
-func (c Change) Concerns() []Concern {
+func (c Change) Concerns(generated Generated) []Concern {
 	all := partsOf(c)
 	var concerns []Concern
 	add := func(risk Risk, prefix string, texts []string) {
@@ -54,7 +54,16 @@ func (c Change) Concerns() []Concern {
 	add(RiskRights, "new rights: ", c.newRights(all.permissions))
 	add(RiskExposure, "exposes ", all.exposures.opened)
 	add(RiskOldImage, "pods keep the old image: ", c.names(all.images.kept))
-	add(RiskUnknown, "known after apply: ", c.names(all.unknown))
+	for _, image := range generated.images {
+		all.images.changes.add(imageChange{image: image}, "")
+	}
+	if generated.described && len(all.unknown) > 0 {
+		// The row keeps its rank, because only the overview tells of rights and access that these objects add.
+		add(RiskUnknown, "", c.harmless(all))
+		add(RiskUnknown, "generated values in ", c.names(all.unknown))
+	} else {
+		add(RiskUnknown, "known after apply: ", c.names(all.unknown))
+	}
 	if len(concerns) == 0 {
 		add(RiskNone, "", c.harmless(all))
 	}

@@ -65,7 +65,7 @@ func TestConcerns(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got []string
-			for _, concern := range complete(t, test.change, test.privacy).Concerns() {
+			for _, concern := range complete(t, test.change, test.privacy).Concerns(Generated{}) {
 				got = append(got, concern.Text)
 			}
 			if diff := cmp.Diff(test.want, strings.Join(got, "; ")); diff != "" {

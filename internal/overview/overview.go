@@ -32,7 +32,7 @@ func Of(c Change, order Order) []string {
 		created, changed = "New", "Changed"
 	}
 	lines = slices.Concat(lines, notable,
-		listed("Known after apply", c.names(all.unknown)),
+		listed(unknownTitle, c.names(all.unknown)),
 		listed(created, c.names(all.created)),
 		c.changedLines(changed, all.changed),
 	)

@@ -156,3 +156,23 @@ func TestARebuiltOverviewKeepsTheOrder(t *testing.T) {
 		t.Errorf("got:\n%s", got)
 	}
 }
+
+func TestARowQuotesTheOverviewAboutGeneratedValues(t *testing.T) {
+	const api, web, named = "Deployment.apps/default/api", "Deployment.apps/default/web", "generated values in Deployment api and 1 more"
+	for lines, want := range map[string]string{
+		"Images:\n  Deployment api, web: a 1.1 -> 1.2; each restarts 2 pods\n  Deployment web: b 7 -> 8": "4 pods|b 7 -> 8 and 1 more; " + named,
+		"Images: Deployment web: a 1 -> 2; may restart 1 pod":                                            "up to 1 pod|a 1 -> 2; " + named,
+		"Restarts:\n  Deployment api, 1 pod: env\n  Deployment web, possibly 2 pods: env":                "up to 3 pods|" + named,
+		"Known after apply: Deployment api, web":                                                         "|known after apply: Deployment api and 1 more",
+	} {
+		unknown := map[string]any{api: true, web: true}
+		row := planOf(t, []string{"update"}, map[string]any{
+			"before":        state(texts{api: "created (1)", web: "created (1)"}, texts{api: "{}", web: "{}"}),
+			"after":         map[string]any{"namespace": "default", "what_changes": "Overview: 2 to update\n" + lines, "objects": texts{}},
+			"after_unknown": map[string]any{"objects": unknown, "changes": unknown},
+		}).Sections()[0]
+		if got := row.RestartedPods() + "|" + row.lookAt(defaultColumns); got != want {
+			t.Errorf("%s\ngot %q, want %q", lines, got, want)
+		}
+	}
+}

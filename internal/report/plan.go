@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -223,13 +224,15 @@ func (r resourceChange) component(resource Resource, secrets []any, harmless []s
 				c.Overview = append(c.Overview, printable(line, own))
 			}
 		}
+		generated := planned.ReadGenerated(c.Overview)
 		if resource.Action != "delete" { // Only its warnings know which objects stay.
-			for _, concern := range planned.Concerns() {
+			for _, concern := range planned.Concerns(generated) {
 				c.Concerns = append(c.Concerns, overview.Concern{Risk: concern.Risk, Text: printable(concern.Text, own)})
 			}
 		}
 		c.Labels = printable(all.labels.Line(), own)
-		for i := range c.Objects {
+		for i, o := range c.Objects {
+			c.Objects[i].Restarts = cmp.Or(o.Restarts, restartedPods(generated.Restarts[o.ID]))
 			c.Objects[i].redactNames(own)
 		}
 		if len(c.Objects) == 0 {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
@@ -19,6 +20,8 @@ type Message struct {
 	Detail   string `json:"detail"`
 	Address  string `json:"address"`
 	Place    Place  `json:"range"`
+	// RunBegan is the time of the first entry in the log, or zero if it has none.
+	RunBegan time.Time `json:"-"`
 }
 
 // Place is the part of the configuration that a message is about. File is empty if there is none.
@@ -36,7 +39,12 @@ func (m Message) IsError() bool { return m.Severity == "error" }
 // place. The report then drops its changes, but still hides its secrets.
 func (r *Report) SetMessages(messages []Message) {
 	r.Messages = messages
-	if !r.Incomplete && slices.ContainsFunc(messages, Message.IsError) {
+	if !slices.ContainsFunc(messages, Message.IsError) {
+		return
+	}
+	// The older plan may have failed, too.
+	isOlder := !r.planned.IsZero() && r.planned.Before(messages[0].RunBegan.Truncate(time.Second))
+	if !r.Incomplete || isOlder {
 		r.Components, r.Others, r.Outputs, r.Incomplete = nil, nil, 0, true
 	}
 }
@@ -55,14 +63,20 @@ var missingMessages = Message{
 // If the log has no entry but the version, a warning says that the messages are missing.
 func ReadMessages(from io.Reader) ([]Message, error) {
 	var messages []Message
+	var began time.Time
 	reader, isLog, hasRun := asUTF8(from), false, false
 	for {
 		line, err := reader.ReadBytes('\n')
 		var entry struct {
 			Type       string  `json:"type"`
+			Time       string  `json:"@timestamp"`
 			Diagnostic Message `json:"diagnostic"`
 		}
 		if json.Unmarshal(line, &entry) == nil && entry.Type != "" {
+			if !isLog {
+				began, _ = time.Parse(time.RFC3339, entry.Time) // Without a time, no plan counts as older.
+			}
+			entry.Diagnostic.RunBegan = began
 			isLog, hasRun = true, hasRun || entry.Type != "version"
 			if entry.Type == "diagnostic" && !slices.Contains(messages, entry.Diagnostic) {
 				messages = append(messages, entry.Diagnostic)

@@ -34,3 +34,22 @@ func TestReportSaysThatMessagesAreMissing(t *testing.T) {
 		})
 	}
 }
+
+func TestAFailedPlanOfAnEarlierRunIsDropped(t *testing.T) {
+	messages, err := ReadMessages(strings.NewReader(`{"type":"version","@timestamp":"2026-05-01T12:00:05.7+02:00"}
+{"type":"diagnostic","@timestamp":"2026-05-01T12:00:09.1+02:00","diagnostic":{"severity":"error"}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for planned, shown := range map[string]bool{`"2026-05-01T10:00:04Z"`: false, `"2026-05-01T10:00:05Z"`: true, "null": true} {
+		r, err := Read(strings.NewReader(`{"format_version":"1.2","errored":true,"timestamp":` + planned +
+			`,"resource_changes":[{"address":"database.shop","mode":"managed","change":{"actions":["delete"]}}]}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.SetMessages(messages)
+		if text := r.Text(); strings.Contains(text, "database.shop") != shown {
+			t.Errorf("the plan of %s:\n%s", planned, text)
+		}
+	}
+}

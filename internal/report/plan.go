@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/overview"
@@ -32,6 +33,8 @@ type Report struct {
 
 	// secrets are those of all components. Messages do not print them.
 	secrets redact.Redactor
+	// planned is the time of the plan in whole seconds, or zero if it has none.
+	planned time.Time
 }
 
 // Resource is a resource that the plan changes.
@@ -88,6 +91,7 @@ func (o Object) ShortFields() []string {
 type plan struct {
 	FormatVersion string                  `json:"format_version"`
 	Errored       bool                    `json:"errored"`
+	Time          time.Time               `json:"timestamp"`
 	Resources     []resourceChange        `json:"resource_changes"`
 	Invocations   []invocation            `json:"action_invocations"`
 	Outputs       map[string]outputChange `json:"output_changes"`
@@ -148,7 +152,7 @@ func Read(from io.Reader) (*Report, error) {
 	if !strings.HasPrefix(p.FormatVersion, "1.") {
 		return nil, fmt.Errorf("the plan has the format version %q, expected 1.x: pass the output of terraform show -json", p.FormatVersion)
 	}
-	r := &Report{Incomplete: p.Errored}
+	r := &Report{Incomplete: p.Errored, planned: p.Time}
 	harmless := p.printedWords()
 	r.secrets.Allow(harmless...)
 	var problems []error

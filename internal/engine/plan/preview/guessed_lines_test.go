@@ -35,3 +35,43 @@ func TestWhenAGuessedSecretHidesOnlyItsLine(t *testing.T) {
 		}
 	}
 }
+
+func TestAPasswordThatWasTypedOverAVariableIsHidden(t *testing.T) {
+	file := func(lines ...string) fileState { return fileState{lines: lines, passwords: []any{"$(NAME)"}} }
+	for _, u := range []fileUpdate{
+		{before: file("hunter2"), after: file("$(NAME)"), drifted: true},
+		{before: file("a", "login hunter2"), after: file("b", "login $(NAME)"), drifted: true, inList: true},
+	} {
+		for place, text := range u.printed(t, u.preview()) {
+			if strings.Contains(text, "hunter2") {
+				t.Errorf("the %s has the password:\n%s", place, text)
+			}
+		}
+	}
+	u := fileUpdate{before: file("replica as $(NAME)"), after: file("primary as $(NAME)")}
+	p := u.preview()
+	p.Planned.UnknownContent = map[string]bool{loginKey: true}
+	printed := u.printed(t, p)
+	for _, place := range []string{"details", "report"} {
+		if !strings.Contains(printed[place], "primary as $(NAME)") {
+			t.Errorf("without drift, the variable hides a change in the %s:\n%s", place, printed[place])
+		}
+	}
+}
+
+func TestAValueOfOnlyTheLiveSecretIsHiddenBesideAKnownOne(t *testing.T) {
+	file := func(host string) fileState {
+		return fileState{lines: []string{"as hunter1", host, "with hunter2"}, token: "hunter1"}
+	}
+	u := fileUpdate{before: file("replica"), after: file("primary"), refreshed: true, onlyLive: "hunter2"}
+	withoutLines := u.preview()
+	withoutLines.Baseline.Prior.Private.SecretFields[fileKey] = []string{"/data/file"}
+	withoutLines.Component.Hidden.Own = withoutLines.OwnSecrets()
+	for _, p := range []Preview{u.preview(), withoutLines} {
+		for place, text := range u.printed(t, p) {
+			if strings.Contains(text, "hunter") {
+				t.Errorf("the %s has a secret:\n%s", place, text)
+			}
+		}
+	}
+}

@@ -38,8 +38,10 @@ func TestWhenAGuessedSecretHidesOnlyItsLine(t *testing.T) {
 
 func TestAPasswordThatWasTypedOverAVariableIsHidden(t *testing.T) {
 	file := func(lines ...string) fileState { return fileState{lines: lines, passwords: []any{"$(NAME)"}} }
+	inSecret := func(line string) fileState { return fileState{lines: []string{line}, token: "$(NAME)"} }
 	for _, u := range []fileUpdate{
 		{before: file("hunter2"), after: file("$(NAME)"), drifted: true},
+		{before: inSecret("hunter2"), after: inSecret("$(NAME)"), drifted: true},
 		{before: file("a", "login hunter2"), after: file("b", "login $(NAME)"), drifted: true, inList: true},
 	} {
 		for place, text := range u.printed(t, u.preview()) {

@@ -20,6 +20,8 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 	own := &component.OwnSecrets{Texts: redact.New(), Fields: map[string]bool{}, Lines: map[string][]string{}}
 	own.Texts.Allow(p.Component.Namespace, p.Component.Name)
 	names := p.Planned.Keys()
+	// In an adopted or edited object, somebody may have typed the password in the place of its variable.
+	hidesVariables := p.Baseline.Prior == nil || slices.ContainsFunc(names, p.editedObjects())
 	for _, want := range p.secrets() {
 		data := object.DataOf(want.Object)
 		// A write-only value can differ when Terraform plans again. What derives from it has a mask anyway.
@@ -30,6 +32,8 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 		for _, value := range data {
 			if text := string(value); strings.Contains(strings.TrimSpace(text), "\n") {
 				own.Blocks.AddChoices(text)
+			} else if hidesVariables && redact.IsVariable(strings.TrimSpace(text)) {
+				own.Texts.AddGuesses(strings.TrimSpace(text))
 			}
 		}
 	}

@@ -37,7 +37,7 @@ func policyAdvice(s *session.Access, change *decide.Change, beginning, policy st
 		return advice, nil
 	}
 	operation := []string{`op    = "add"`, "path  = " + quoted("/metadata/annotations/"+jsonvalue.Escape(annotation)), "value = " + quoted(policy)}
-	return advice + " If you cannot edit the chart, add the annotation with this block:", []string{patchBlock(change, "[{", operation, "}]")}
+	return advice + " If you cannot edit the chart, add the annotation with this post_build:", []string{patchBlock(change, "[{", operation, "}]")}
 }
 
 // patchBlock returns the block for a JSON patch of an object. The lines of its operations stand between two brackets.

@@ -16,7 +16,7 @@ func ruleLines(t *Target) []string {
 		return nil
 	}
 	return []string{
-		fmt.Sprintf("   The provider follows %s. If the object works, override that in the resource:", rule),
+		fmt.Sprintf(" The provider follows %s. If the object works, override that in the resource:", rule),
 		fmt.Sprintf("     ready_when = { %q = \"true\" }", t.Change.Key),
 	}
 }

@@ -47,7 +47,7 @@ func daemonSetAdvice(u Unready, nodes int) []string {
 	}
 	updated, _, _ := unstructured.NestedInt64(u.Live.Object, "status", "updatedNumberScheduled")
 	if desired, _, _ := unstructured.NestedInt64(u.Live.Object, "status", "desiredNumberScheduled"); rolls && updated < desired {
-		lines = append(lines, fmt.Sprintf("   Kubernetes updates the other pods only if maxUnavailable or maxSurge of the DaemonSet is above %d.", nodes))
+		lines = append(lines, fmt.Sprintf(" Kubernetes updates the other pods only if maxUnavailable or maxSurge of the DaemonSet is above %d.", nodes))
 	}
 	return lines
 }

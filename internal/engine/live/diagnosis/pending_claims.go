@@ -34,7 +34,7 @@ func pendingClaimLines(ctx context.Context, s *session.Access, f *Descendants, w
 			lines = append(lines, f.EventLines(claim.GetUID(), s.Now(), lines)...)
 			if wanted := otherClass(ctx, s, claimTemplate(workload, volume.Name), claim); wanted != "" {
 				lines = append(lines,
-					fmt.Sprintf("   Its template has %s, but a PVC keeps its class. This PVC has no volume yet. To recreate it, run:", wanted),
+					fmt.Sprintf(" Its template has %s, but a PVC keeps its class. This PVC has no volume yet. To recreate it, run:", wanted),
 					// Both come back under the same names, and kubectl can wait for their successors to vanish.
 					fmt.Sprintf("     kubectl delete pvc/%s pod/%s --namespace %s --wait=false", name, pod.Name, pod.Namespace))
 			}

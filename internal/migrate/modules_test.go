@@ -104,6 +104,26 @@ func TestCallersReadTheSameValues(t *testing.T) {
 	}
 }
 
+func TestValueThatCanDifferReachesNoResourceThroughOutputs(t *testing.T) {
+	const deploys = `resource "a" "b" { input = module.app[0].out }`
+	for _, c := range []struct{ inner, outer, root, reason string }{
+		{"metadata", ".notes", deploys, "reads notes"},
+		{"metadata.notes", "", deploys, "could change"},
+		{"metadata.version", "", deploys, ""},
+		{"status", "", deploys, ""},
+		{"metadata.notes", "", `output "a" { value = module.app[0].out }`, ""},
+		{"metadata.notes", "", `resource "a" "b" {; input = module.app[0].other; depends_on = [module.app]; }`, ""},
+	} {
+		t.Run(c.inner+" "+c.root, func(t *testing.T) {
+			expectVerdict(t, files{
+				"main.tf":         lines(`module "app" {; source = "./app"; count = 1; }; ` + c.root),
+				"app/main.tf":     lines(`module "web" { source = "./web" }; output "out" { value = module.web.out` + c.outer + ` }`),
+				"app/web/main.tf": lines(`output "out" { value = helm_release.web.`+c.inner+` }`) + releaseWith(""),
+			}, c.reason)
+		})
+	}
+}
+
 func TestCalledModulesReadTheSameValues(t *testing.T) {
 	for _, c := range []struct{ passed, inside, reason string }{
 		{`a = helm_release.web[0]`, `locals { b = var.a.namespace }`, ""},

@@ -16,9 +16,41 @@ type counterpart struct {
 	code string
 	// differs says how the value can differ. Only an output may read such a value, because it deploys nothing.
 	differs string
+	// sameIfHealthy lets callers read that output, as they do to wait for the release.
+	sameIfHealthy bool
 }
 
-func (c counterpart) suits(reader site) bool { return c.differs == "" || reader.Type == "output" }
+func (c counterpart) suits(reader site) bool {
+	return c.differs == "" || reader.isOnlyShown(nil) || c.sameIfHealthy && reader.Type == "output"
+}
+
+// isOnlyShown reports whether a site is an output that callers at most repeat in such outputs. Otherwise, other
+// notes of a wrapped release could replace a resource of the caller. passed ends a circle of calls.
+func (s site) isOnlyShown(passed []*module) bool {
+	if s.Type != "output" || slices.Contains(passed, s.module) {
+		return false
+	}
+	for _, call := range s.module.callers {
+		output := slices.Concat(instancesOf(call), nesting{{key: s.label()}}).in(level{key: call.label()})
+		for _, reader := range call.module.sites() {
+			if reader.readsOutput(output) && !reader.isOnlyShown(append(passed, s.module)) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// readsOutput reports whether the value of a site can depend on an output, whose nesting begins with the name of the call.
+func (s site) readsOutput(output nesting) bool {
+	if s.argument.Name == "depends_on" && s.Type != "locals" {
+		return false
+	}
+	return slices.ContainsFunc(pathsFrom(s.argument.Expr, "module"), func(p path) bool {
+		_, _, reached := output.after(p[1:])
+		return reached
+	})
+}
 
 var counterparts = map[string]counterpart{
 	"id":                   {code: "@.name"},
@@ -46,6 +78,8 @@ var counterparts = map[string]counterpart{
 	"status": {
 		code:    `(contains(["Ready", "Applied"], @.status) ? "deployed" : lower(@.status))`,
 		differs: `Only the status "deployed" has an exact counterpart.`,
+
+		sameIfHealthy: true,
 	},
 }
 

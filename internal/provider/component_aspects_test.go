@@ -14,7 +14,7 @@ import (
 
 func TestEachArgumentSaysWhetherItRunsUpgradeHooks(t *testing.T) {
 	counted := []string{
-		"adoption_policy", "update_policy", "delete_policy", "missing_namespaces_policy", "reapply_interval", "dependencies",
+		"update_policy", "delete_policy", "missing_namespaces_policy", "reapply_interval", "dependencies",
 		"prerequisites", "service_account_name", "sticky", "additional_managed_types", "values_wo_revision", "regenerate", "export",
 		"values_wo", // It counts through values_wo_revision.
 	}

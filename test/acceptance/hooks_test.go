@@ -213,11 +213,13 @@ spec:
 	line.expect("settings deleted")
 }
 
-// Both arguments are the advice of a failed destroy. Following it must not run a migration.
+// Errors advise these arguments. Setting them, or removing them again, must not run a migration.
 func TestAccSkippingDeleteHooksOrSafeguardsIsNoUpgrade(t *testing.T) {
 	s := newStory(t, "wayout")
 	s.monitoredChart(drawnJob("migrate", "helm.sh/hook: pre-upgrade"))
-	for _, setting := range []string{"", "skip_delete_hooks = true", "skip_safeguards = true", `ready_when = { "ConfigMap/*/web" = "true" }`} {
+	for _, setting := range []string{
+		`adoption_policy = "Always"`, "skip_delete_hooks = true", "skip_safeguards = true", `ready_when = { "ConfigMap/*/web" = "true" }`,
+	} {
 		s.chart(setting)
 		s.apply()
 		s.expectGone("Job.batch/NAMESPACE/migrate")

@@ -35,6 +35,8 @@ func TestGeneration(t *testing.T) {
 		"a patch with CRLF changes":  {patch("a: 1\r\n"), patch("a: 2\r\n"), true},
 		"a patch writes CRLF":        {patch(`a: "\n"`), patch(`a: "\r\n"`), true},
 		"a variable gets CRLF":       {variable("a\n"), variable("a\r\n"), false},
+		"an adoption is over":        {with("adoption_policy", "Always"), values, false},
+		"adoptions stay allowed":     {with("adoption_policy", "Always"), with("adoption_policy", "Always"), false},
 		"it is resumed":              {with("suspend", true), values, false},
 		"it is stopped":              {values, with("stopped", true), false},
 		"another way to wait":        {with("wait", "Ready"), with("wait", "Applied"), false},

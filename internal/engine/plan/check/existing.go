@@ -66,7 +66,7 @@ func describe(c component.Component, rec *record.Record) string {
 
 func existsAdvice(c component.Component) string {
 	return "If you renamed the resource or its for_each key, add a moved block. " +
-		`For create_before_destroy with plan and apply on different machines, set adoption_policy = "Always". ` +
+		`For create_before_destroy with plan and apply on different machines, set adoption_policy = "Always" for one apply only. ` +
 		"To manage the existing component with this resource, import it:\n  terraform import component.NAME " + c.String()
 }
 

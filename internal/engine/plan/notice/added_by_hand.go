@@ -21,7 +21,7 @@ import (
 var topicAddedByHand = &topic{
 	title: "{n} {object|objects} of component {component} {has|have} fields that are not in {its manifest|their manifests}",
 	closing: ` The next update of an object removes these fields. To keep them, add them to the manifests or to ignore_fields, ` +
-		`or set update_policy = "SsaMerge".`,
+		`or give the manifest the annotation PREFIX/update-policy: ssa-merge.`,
 }
 
 // AddedByHand names the fields that reclaimed managers have added to objects which the apply does not write. They are
@@ -45,7 +45,7 @@ func AddedByHand(ctx context.Context, s *session.Access, p preview.Preview, chan
 			Want: want, Action: decide.Update, Live: edited[item.ID], Recorded: item, Privacy: p.Component.Privacy(want.Key),
 		})...)
 	}
-	return notices
+	return withPrefix(s.Options.AnnotationPrefix, notices)
 }
 
 // addedTo prints no values, because nothing says which of them are secret. An update reports its own errors.

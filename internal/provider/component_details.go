@@ -61,7 +61,7 @@ func (m *componentModel) setDetails(p preview.Preview, option string) string {
 	}
 	// Without its cluster, a plan cannot know the objects that depend on it.
 	m.WhatChanges = types.StringUnknown()
-	if !p.Baseline.IsOffline() || p.Baseline.IsCreate() && !p.AsksCluster() {
+	if !p.AwaitsCluster() {
 		m.WhatChanges = planned(p.Overview())
 	}
 	return strings.Join(shown, "\n")

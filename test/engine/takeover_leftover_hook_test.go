@@ -127,5 +127,8 @@ func TestAdoptionOfARunningApplicationSparesItsInstallHooks(t *testing.T) {
 	blind.Planned = preview.Describe(blind).WithoutCluster()
 	_, known := blind.Details(false)
 	s.compare(false, known)
+	blind.Baseline.ClusterID = ""
+	_, needsNoWarning := blind.Details(false)
+	s.compare(true, blind.AwaitsCluster() && needsNoWarning)
 	s.compare("migrate failed", s.createdDuring(func() { s.mustApply() }))
 }

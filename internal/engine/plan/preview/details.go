@@ -39,7 +39,8 @@ func (p Preview) details(manifests bool, describe func(overview.Change) string) 
 		c.Deleted, c.Staying = nil, nil
 		return describe(c), false
 	}
-	if !p.knowsHooks() {
+	// A plan that awaits its cluster publishes no details, so open hooks need no warning of their own.
+	if !p.knowsHooks() && !p.AwaitsCluster() {
 		return text, false
 	}
 	if len(p.Component.Unresolved) == 0 {
@@ -53,6 +54,11 @@ func (p Preview) details(manifests bool, describe func(overview.Change) string) 
 	// Once a password is known, it hides every field that contains it.
 	mayHideMore := text != "" && slices.ContainsFunc(p.Component.Unresolved, redact.IsCredential)
 	return text, !mayRunHooks && !printsUnknown && !mayHideMore
+}
+
+// AwaitsCluster reports whether the objects depend on a cluster that the plan lacks. All computed attributes then stay unknown.
+func (p Preview) AwaitsCluster() bool {
+	return p.Baseline.IsOffline() && (!p.Baseline.IsCreate() || p.AsksCluster())
 }
 
 // unknownToReport returns the secrets that component-report can only learn from "details". It recognises the

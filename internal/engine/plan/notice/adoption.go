@@ -79,18 +79,20 @@ func Adoption(
 		observe.KeepPolicies(s, live.Object, change.Live.Object)
 	}
 	var lines []string
+	byManifest := predicted == nil && !change.KeepsContent() && !open
 	if predicted != nil {
 		lines = display.ViewOf(s.Marks(), change).Differences(live, predicted)
+	} else if byManifest {
+		fields, asked := unlike(ctx, s, change, live)
+		lines = display.ViewOf(s.Marks(), change).FieldDifferences(fields, live, asked)
 	}
 	switch {
 	case open:
 		remark += "; changes known after apply"
-	case predicted == nil && !change.KeepsContent():
-		remark += notComparable
-		fields, asked := unlike(ctx, s, change, live)
-		lines = display.ViewOf(s.Marks(), change).FieldDifferences(fields, live, asked)
 	case len(lines) == 0 && isUnrecordedCRD(s, rec, change):
 		return nil
+	case byManifest:
+		remark += notComparable
 	case len(lines) == 0:
 		remark += noDifference
 	}

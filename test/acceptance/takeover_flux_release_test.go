@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 )
 
 // installByFlux installs the release web as helm-controller of Flux 2.9 does for a HelmRelease with targetNamespace.
@@ -33,17 +35,21 @@ func (s *story) installByFlux() string {
 	return storage
 }
 
-// expectWarningOfActiveHelmRelease plans the takeover while the HelmRelease of installByFlux exists.
-func (s *story) expectWarningOfActiveHelmRelease() {
-	s.Helper()
-	definition := s.create(s.manifests(`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition,
+// The story has its own cluster, because others install this CRD, too.
+func TestAccImportWarnsOfAnActiveHelmRelease(t *testing.T) {
+	s := newStory(t, "fluxactive").at(testcluster.Start(t))
+	s.provider(`config_path = "KUBECONFIG"`)
+	storage := s.installByFlux()
+	s.chart()
+	s.replace("main.tf", `"NAMESPACE"`, `"`+storage+`"`)
+	s.replace("main.tf", "source =", "target_namespace = \"NAMESPACE\"\nsource =")
+	s.file("import.tf", strings.Replace(importedRelease, "NAMESPACE", storage, 1))
+	s.create(s.manifests(`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition,
   metadata: {name: helmreleases.helm.toolkit.fluxcd.io},
   spec: {group: helm.toolkit.fluxcd.io, scope: Namespaced, names: {kind: HelmRelease, plural: helmreleases},
   versions: [{name: v2, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}`)[0])
-	defer s.delete(definitionKind + "/" + definition.GetName())
 	s.create(s.manifests("{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: web, namespace: NAMESPACE-flux}}")[0])
 	s.expectSays(s.plan(), "Flux can still delete the objects", "HelmRelease NAMESPACE-flux/web")
-	s.delete("HelmRelease.helm.toolkit.fluxcd.io/NAMESPACE-flux/web")
 }
 
 // The user knows the release by the namespace in which "helm list" shows it, and follows the errors from there.
@@ -53,7 +59,6 @@ func TestAccImportFromTheNamespaceOfFlux(t *testing.T) {
 		"into the namespace of the objects": func(s *story, storage string) {
 			id := s.quoted(s.refused(), `helm:\S+`)
 			s.replace("import.tf", "helm:"+storage+"/web", id)
-			s.expectWarningOfActiveHelmRelease()
 		},
 		"with target_namespace": func(s *story, storage string) {
 			s.replace("main.tf", `"NAMESPACE"`, `"`+storage+`"`)

@@ -60,7 +60,7 @@ func ReadMark(s *session.Access, item *record.Item, live *unstructured.Unstructu
 	item.Controlled = metav1.GetControllerOf(live) != nil
 	policies, problems := component.PoliciesOf(live, s.Options.AnnotationPrefix, component.Defaults{Delete: item.DeletePolicy})
 	if len(problems) == 0 && policies.DeleteExplicit && policies.Delete != component.DeleteDelete {
-		item.DeletePolicy, item.DeleteExplicit = policies.Delete, true
+		item.DeletePolicy, item.DeleteExplicit = record.Strictest(*item, policies.Delete), true
 	}
 	// Helm does not prune an object whose live annotation keeps it, whatever the manifest says.
 	annotations := live.GetAnnotations()

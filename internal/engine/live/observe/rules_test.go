@@ -81,6 +81,30 @@ func TestTheStrictestDeletePolicyWins(t *testing.T) {
 	}
 }
 
+func TestALiveAnnotationOnlyPreventsDeletions(t *testing.T) {
+	policies := map[string]component.DeletePolicy{
+		"delete": component.DeleteDelete, "orphan": component.DeleteOrphan,
+		"orphan-on-apply": component.DeleteOrphanOnApply, "orphan-on-delete": component.DeleteOrphanOnDelete,
+	}
+	for annotation, live := range policies {
+		claim := parse(t, "metadata: {annotations: {terraform-provider-component/delete-policy: "+annotation+"}}")
+		for _, recorded := range policies {
+			for _, adopted := range []bool{false, true} {
+				before := record.Item{ID: object.ID{Kind: "PersistentVolumeClaim"}}
+				before.DeletePolicy, before.Adopted = recorded, adopted
+				after := before
+				ReadMark(session.New(session.Options{}), &after, claim, false)
+				for _, destroy := range []bool{false, true} {
+					want := record.RemovalOf(before, destroy).Orphan || live.Keeps(destroy)
+					if stays := record.RemovalOf(after, destroy).Orphan; stays != want {
+						t.Errorf("recorded %s, live %s, adopted %t, destroy %t: it stays: %t", recorded, live, adopted, destroy, stays)
+					}
+				}
+			}
+		}
+	}
+}
+
 func TestListsAreFew(t *testing.T) {
 	for name, c := range map[string]struct {
 		namespaces, want int

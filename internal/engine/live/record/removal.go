@@ -38,16 +38,26 @@ func RemovalOf(item Item, deletion bool) *Removal {
 		removal.Stays("it belongs to another owner")
 	case orphaned:
 		removal.Stays(KeptByPolicy(policy))
-	case item.Adopted && !item.DeleteExplicit && keptWhenAdopted(item):
+	case keptAsAdopted(item):
 		removal.Stays("it existed before the component")
 	}
 	return removal
 }
 
-// keptWhenAdopted reports whether an adopted object stays in the cluster unless its own annotation
-// says otherwise. This applies to kinds that hold data of others, and to objects of a controller.
-func keptWhenAdopted(item Item) bool {
-	return item.Controlled || loss.IsData(item.ID.GroupKind())
+// keptAsAdopted reports whether an object stays because it was adopted, and has no policy of its own. This applies
+// to kinds that hold data of others, and to objects of a controller.
+func keptAsAdopted(item Item) bool {
+	return item.Adopted && !item.DeleteExplicit && (item.Controlled || loss.IsData(item.ID.GroupKind()))
+}
+
+// Strictest combines the orphaning policy of a live object with its item. If somebody annotates an adopted PVC with
+// orphan-on-apply, a destroy must still keep it.
+func Strictest(item Item, live component.DeletePolicy) component.DeletePolicy {
+	eitherKeeps := func(deletion bool) bool { return item.DeletePolicy.Keeps(deletion) || live.Keeps(deletion) }
+	if keptAsAdopted(item) || eitherKeeps(true) && eitherKeeps(false) {
+		return component.DeleteOrphan
+	}
+	return live
 }
 
 // Stays marks the object as one that stays in the cluster.

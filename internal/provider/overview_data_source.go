@@ -118,7 +118,7 @@ func (m *overviewModel) enter(reports []*health.Report) {
 }
 
 // healthLink leads to the meaning of each word for the health.
-const healthLink = "[Health](https://github.com/kubewave/terraform-provider-component/blob/main/CONTRACT.md#health)"
+const healthLink = "[Health](../guides/rules-runs.md#health)"
 
 // healthWords lists the words for the health of a component.
 func healthWords() string {

@@ -39,7 +39,7 @@ func (d Deletion) named() loss.Named {
 }
 
 // spare decides which objects outlive the deletion because the approved plan has not named their data
-// (CONTRACT.md, "Objects with data"). It returns a line about each.
+// (rules-deletion.md, "Objects with data"). It returns a line about each.
 func (d *deletion) spare(ctx context.Context, live observe.LiveObjects) (lines []string, _ error) {
 	if d.Approved != nil {
 		record.KeepReleased(d.ledger.Record().Inventory, d.Approved.Released)

@@ -220,7 +220,7 @@ func (r *rollout) recreate(ctx context.Context, change *decide.Change) (*wait.Ta
 	return r.apply(ctx, change)
 }
 
-// purge deletes objects that have done their work (CONTRACT.md, "Purge").
+// purge deletes objects that have done their work (rules-waves.md, "Purge").
 func (r *rollout) purge(ctx context.Context, changes []*decide.Change) error {
 	removals := r.ledger.Purging(changes)
 	if len(removals) == 0 {

@@ -88,14 +88,14 @@ type Content struct {
 	Unresolved      []string
 	TargetNamespace string
 	TargetName      string
-	// Stopped means that the workloads run no pods (CONTRACT.md, "Stopped components").
+	// Stopped means that the workloads run no pods (rules-plans.md, "Stopped components").
 	// StopDaemonSets includes DaemonSets.
 	Stopped, StopDaemonSets bool
 	// Defaults are the policies of objects that have none of their own.
 	Defaults Defaults
 	// AdditionalManagedTypes are types that the objects of the component create at runtime, such as
 	// an operator that installs its own CRDs. They are written as "Kind.group", with wildcards
-	// (CONTRACT.md, "Terms").
+	// (rules-ownership.md, "Terms").
 	AdditionalManagedTypes []string
 	// Export are fields of live objects, by the name of their value. Exported are the values that are
 	// known. They replace "${NAME}" in objects of later waves.
@@ -121,30 +121,30 @@ type Handling struct {
 	// Zero means ReadyTimeout.
 	PodFailureTimeout time.Duration
 	// Reconcile is [ReconcileOnce] for a component that is left to others after its installation
-	// (CONTRACT.md, "Components that are installed once"). Otherwise it is empty.
+	// (rules-plans.md, "Components that are installed once"). Otherwise it is empty.
 	Reconcile ReconcilePolicy
 	// Wait defaults to WaitReady, OnNotReady to NotReadyIsError.
 	Wait       WaitPolicy
 	OnNotReady NotReadyPolicy
 	// Dependencies are components that must be Ready before this one is applied,
-	// and that are deleted after it (CONTRACT.md, "Dependencies").
+	// and that are deleted after it (rules-waves.md, "Dependencies").
 	Dependencies []Identity
 	// Prerequisites are components that must be Ready before this one is installed. Later they do not
 	// matter.
 	Prerequisites []Identity
-	// Suspend stops all changes: nothing is applied or pruned (CONTRACT.md, "Suspended
+	// Suspend stops all changes: nothing is applied or pruned (rules-plans.md, "Suspended
 	// components").
 	Suspend bool
-	// RenderAtApply leaves the objects of a create or an update to the apply (CONTRACT.md, "What other components install").
+	// RenderAtApply leaves the objects of a create or an update to the apply (rules-rendering.md, "What other components install").
 	RenderAtApply bool
 	// Sticky lets a component that is not ready yet keep the revision of its source for
-	// ReadyTimeout (CONTRACT.md, "References that move").
+	// ReadyTimeout (rules-sources.md, "References that move").
 	Sticky bool
 	// SkipSafeguards deletes types and namespaces together with the objects of others in them
-	// (CONTRACT.md, "Safeguards").
+	// (rules-deletion.md, "Safeguards").
 	SkipSafeguards bool
 	// SkipDeleteHooks deletes the component without running its pre-delete and
-	// post-delete hooks (CONTRACT.md, "Deletion of a component").
+	// post-delete hooks (rules-deletion.md, "Deletion of a component").
 	SkipDeleteHooks bool
 }
 

@@ -19,7 +19,7 @@ type Marks struct {
 	Prefix string
 }
 
-// Put returns an object in the form in which it is sent, with its marks (CONTRACT.md, "Identity and
+// Put returns an object in the form in which it is sent, with its marks (rules-ownership.md, "Identity and
 // ownership labels").
 func (m Marks) Put(want *Want, owner Owner) *unstructured.Unstructured {
 	obj := want.Object.DeepCopy()

@@ -40,7 +40,7 @@ type Defaults struct {
 }
 
 // AdoptionPolicy says what happens to an object that exists already
-// (CONTRACT.md, "Ownership").
+// (rules-ownership.md, "Ownership").
 type AdoptionPolicy string
 
 // ReconcilePolicy says when an existing object of the component is updated.

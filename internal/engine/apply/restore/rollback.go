@@ -23,7 +23,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Rollback restores the objects of an update that has failed (CONTRACT.md, "Rollback").
+// Rollback restores the objects of an update that has failed (rules-waves.md, "Rollback").
 type Rollback struct {
 	Access    *session.Access
 	Component component.Component

@@ -21,7 +21,7 @@ import (
 )
 
 // Safeguard refuses to delete a type or a Namespace if that would also delete objects of others, or
-// objects that the component keeps (CONTRACT.md, "Safeguards"). The context of a check says which objects
+// objects that the component keeps (rules-deletion.md, "Safeguards"). The context of a check says which objects
 // the plan has named.
 type Safeguard struct {
 	access *session.Access

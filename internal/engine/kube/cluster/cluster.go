@@ -102,7 +102,7 @@ func (c *Cluster) As(user string) (*Cluster, error) {
 	return actor, err
 }
 
-// ID returns the identity of the cluster, the UID of its namespace kube-system (CONTRACT.md,
+// ID returns the identity of the cluster, the UID of its namespace kube-system (rules-ownership.md,
 // "Identity and ownership labels"). It is read once.
 func (c *Cluster) ID(ctx context.Context) (string, error) {
 	c.mu.Lock()

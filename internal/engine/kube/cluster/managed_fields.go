@@ -154,7 +154,7 @@ func WithFields(entry metav1.ManagedFieldsEntry, fields *fieldpath.Set) metav1.M
 }
 
 // Takeable divides the fields of an entry into those that may be taken over and those that stay.
-// Fields stay if they serve others than their manager (CONTRACT.md, "How an object is updated"), or
+// Fields stay if they serve others than their manager (rules-updates.md, "How an object is updated"), or
 // if they are in keep, which may be nil.
 func Takeable(entry metav1.ManagedFieldsEntry, keep *fieldpath.Set) (taken, stays *fieldpath.Set, err error) {
 	all, err := FieldsOf(entry)

@@ -34,7 +34,7 @@ func retry[T any](ctx context.Context, request func() (T, error)) (T, error) {
 	}
 }
 
-// retryable reports whether repeating a request can help (CONTRACT.md, "Time limits and retries").
+// retryable reports whether repeating a request can help (rules-runs.md, "Time limits and retries").
 // An unreachable server gets only a few attempts, so that a wrong address is reported within
 // seconds, and one that swallows requests within minutes.
 func retryable(err error, attempt int) bool {

@@ -20,7 +20,7 @@ var serverFields = []string{"creationTimestamp", "managedFields", "uid", "resour
 // values of Secrets in clear text.
 const LastAppliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration"
 
-// Normalise brings a manifest into the form in which it is compared and applied (CONTRACT.md,
+// Normalise brings a manifest into the form in which it is compared and applied (rules-ownership.md,
 // "Placement"):
 //   - It drops the fields that belong to the server, and [LastAppliedAnnotation], which is a copy of
 //     another manifest.

@@ -15,7 +15,7 @@ import (
 
 // BindsLate reports whether an object is a PersistentVolumeClaim whose storage class has the
 // binding mode WaitForFirstConsumer. Waiting for such a claim before its pods exist would never end
-// (CONTRACT.md, "Readiness"). Without permission to read the storage class, the events of the claim tell.
+// (rules-waves.md, "Readiness"). Without permission to read the storage class, the events of the claim tell.
 func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstructured) (bool, error) {
 	name, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")
 	if live.GroupVersionKind().GroupKind() != claimKind || name == "" {

@@ -15,7 +15,7 @@ import (
 )
 
 // Blueprint is what the provider knows about a blueprint, except the files of its versions
-// (CONTRACT.md, "Blueprints").
+// (rules-sources.md, "Blueprints").
 type Blueprint struct {
 	Schema    int    `json:"schema"`
 	Namespace string `json:"namespace"`

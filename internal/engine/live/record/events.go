@@ -14,7 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Events writes events about the record of a component, as controllers do (CONTRACT.md, "States"),
+// Events writes events about the record of a component, as controllers do (rules-runs.md, "States"),
 // one after the other and beside other work. Events are optional: errors, such as a missing
 // permission, are ignored. Only one goroutine may emit events with a reason.
 type Events struct {

@@ -116,7 +116,7 @@ func expires(obj *unstructured.Unstructured) bool {
 	return has && obj.GroupVersionKind().GroupKind() == object.JobKind
 }
 
-// ItemPhase is the state of one object of the inventory (CONTRACT.md, "States").
+// ItemPhase is the state of one object of the inventory (rules-runs.md, "States").
 type ItemPhase string
 
 // The states of an object.

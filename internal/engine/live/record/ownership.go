@@ -18,7 +18,7 @@ import (
 )
 
 // Owns reports whether a live object belongs to an owner. Either it has the owner's label, or it is the object of an item
-// whose marks a controller has overwritten (CONTRACT.md, "Ownership"). item is nil if the inventory has none.
+// whose marks a controller has overwritten (rules-ownership.md, "Ownership"). item is nil if the inventory has none.
 func Owns(ctx context.Context, s *session.Access, owner component.Owner, item *Item, live metav1.Object) (bool, error) {
 	has := s.Marks().OwnerOf(live)
 	switch {

@@ -189,7 +189,7 @@ func NewKey() []byte {
 	return key
 }
 
-// Phase is the state of a component (CONTRACT.md, "States").
+// Phase is the state of a component (rules-runs.md, "States").
 type Phase string
 
 // The states of a component.

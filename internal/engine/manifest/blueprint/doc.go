@@ -1,4 +1,4 @@
-// Package blueprint keeps named and versioned sets of files in the cluster (CONTRACT.md,
+// Package blueprint keeps named and versioned sets of files in the cluster (rules-sources.md,
 // "Blueprints"). Components can use them as their source. They are stored in Secrets of this
 // provider, or in objects of component-operator.
 //

@@ -1,4 +1,4 @@
-// Package decrypt decrypts the files of a source that are encrypted with SOPS (CONTRACT.md,
+// Package decrypt decrypts the files of a source that are encrypted with SOPS (rules-rendering.md,
 // "Inputs"). This happens before anything else reads them, so manifests, values of charts, patches,
 // and files for ConfigMaps and Secrets can be encrypted.
 //

@@ -11,7 +11,7 @@ import (
 )
 
 // orderViolations returns the errors in the orders of objects that depend on a type or a Namespace
-// of the component (CONTRACT.md, "Refusals").
+// of the component (rules-plans.md, "Refusals").
 func orderViolations(wants []*component.Want, prefix string) []error {
 	var problems []error
 	hosts := map[string]*component.Want{}

@@ -57,7 +57,7 @@ type Set struct {
 }
 
 // Read reads what the component refers to, and merges the values: those of values_from in order,
-// then those of the configuration (CONTRACT.md, "Inputs").
+// then those of the configuration (rules-rendering.md, "Inputs").
 func (r *Reader) Read(ctx context.Context, c component.Component) (*Set, error) {
 	in := &Set{reads: map[string]string{}}
 	r.Access.Secrets.Add(object.CredentialsIn(c.Inputs[component.SourceInput]))

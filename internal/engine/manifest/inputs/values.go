@@ -42,7 +42,7 @@ func readValues(ctx context.Context, s *session.Access, c component.Component, i
 	return layers, errors.Join(problems...)
 }
 
-// valuesKeys are the keys of the values if a reference does not specify a key (CONTRACT.md,
+// valuesKeys are the keys of the values if a reference does not specify a key (rules-rendering.md,
 // "Inputs").
 var valuesKeys = []string{"values", "values.yaml", "values.yml"}
 

@@ -17,7 +17,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/memfs"
 )
 
-// unpack reads a gzipped tar archive into memory. Its entries cannot reach outside (CONTRACT.md,
+// unpack reads a gzipped tar archive into memory. Its entries cannot reach outside (rules-sources.md,
 // "Sources"). Absolute paths, ".." and exceeded limits are errors. Devices, and links that leave the
 // tree, are errors for whoever opens them.
 func unpack(ctx context.Context, archive io.Reader) (map[string]memfs.Node, error) {

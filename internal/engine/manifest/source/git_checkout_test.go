@@ -28,7 +28,7 @@ func TestModuleURL(t *testing.T) {
 	}
 }
 
-// CONTRACT.md, "Sources": what holds for archives holds for repositories.
+// rules-sources.md, "Sources": what holds for archives holds for repositories.
 func TestHostileRepositories(t *testing.T) {
 	many := map[string]string{}
 	for i := range maxFiles + 1 {

@@ -14,7 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// Existing decides about a create that finds a component under its name (CONTRACT.md, "Existing
+// Existing decides about a create that finds a component under its name (rules-ownership.md, "Existing
 // components").
 //
 // A plan only warns if it cannot tell who manages that component. With create_before_destroy, the plan

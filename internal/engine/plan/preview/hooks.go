@@ -13,7 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// Hooks says which Helm hooks an apply runs (CONTRACT.md, "Helm hooks").
+// Hooks says which Helm hooks an apply runs (rules-helm.md, "Helm hooks").
 type Hooks struct {
 	// Steps are the hooks of all unfinished events in their order, including those that have finished.
 	Steps []desired.EventHook

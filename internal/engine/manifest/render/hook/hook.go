@@ -1,4 +1,4 @@
-// Package hook turns the annotations of Helm hooks into orders and policies (CONTRACT.md, "Helm hooks").
+// Package hook turns the annotations of Helm hooks into orders and policies (rules-helm.md, "Helm hooks").
 // It renders nothing, so it also serves the code that runs hooks from a record.
 package hook
 

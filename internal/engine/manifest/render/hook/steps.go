@@ -44,7 +44,7 @@ func IsOrderOfCRDs(order string) bool {
 	return err == nil && n <= -2*usualSpan-2
 }
 
-// Place says when the objects of a chart are applied (CONTRACT.md, "Helm hooks"). Existing
+// Place says when the objects of a chart are applied (rules-helm.md, "Helm hooks"). Existing
 // annotations of the chart take precedence.
 func Place(options Options, crds []object.Manifest, objects []Object) Placement {
 	span := usualSpan

@@ -14,7 +14,7 @@ import (
 )
 
 // reserved are the labels and annotations that only the engine sets
-// (CONTRACT.md, "Identity and ownership labels").
+// (rules-ownership.md, "Identity and ownership labels").
 var reserved = []string{"owner-id", "digest", "adopted", "stopped"}
 
 // Finish applies the post-build, normalises the objects, and rejects duplicates. It returns the

@@ -171,7 +171,7 @@ func applyAdvice(tainted bool) []string {
 func hookAdvice(event string) string {
 	done := "The objects of the component were not deleted yet."
 	if event == hook.PostDelete {
-		done = "The objects of the component are already deleted."
+		done = "The objects of the component are already deleted, and an apply would create them again."
 	}
 	return fmt.Sprintf(" %s Correct the cause and run the same command again, which repeats the %s hooks. "+
 		"To delete the component without hooks, apply skip_delete_hooks = true first.", done, event)

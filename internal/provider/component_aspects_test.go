@@ -31,12 +31,12 @@ func TestEachArgumentSaysWhetherItRunsUpgradeHooks(t *testing.T) {
 	}
 }
 
-func TestTheContractNamesTheUncountedArguments(t *testing.T) {
-	contract, err := os.ReadFile("../../CONTRACT.md")
+func TestTheRulesNameTheUncountedArguments(t *testing.T) {
+	rules, err := os.ReadFile("../../templates/guides/rules-updates.md.tmpl")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, list, _ := strings.Cut(string(contract), "These arguments do not count:")
+	_, list, _ := strings.Cut(string(rules), "These arguments do not count:")
 	list, _, _ = strings.Cut(list, "\n- ")
 	var named []string
 	for _, match := range regexp.MustCompile("`(\\w+)`").FindAllStringSubmatch(list, -1) {

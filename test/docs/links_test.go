@@ -36,6 +36,21 @@ func TestLinks(t *testing.T) {
 	}
 }
 
+func TestIndexesListAllPagesOfRules(t *testing.T) {
+	pages, err := fs.Glob(os.DirFS(path.Join(root, "docs")), "guides/rules-*.md")
+	if err != nil || len(pages) == 0 {
+		t.Fatalf("found no pages of rules: %v", err)
+	}
+	for _, index := range []string{"CONTRACT.md", "docs/index.md"} {
+		text := readFile(t, index)
+		for _, page := range pages {
+			if !strings.Contains(text, page+")") {
+				t.Errorf("%s: add a link to %s", index, page)
+			}
+		}
+	}
+}
+
 // The registry serves the first page without a final slash, so a relative link would lead one level too high.
 func TestFirstPageHasNoRelativeLinks(t *testing.T) {
 	for _, match := range linkTarget.FindAllStringSubmatch(withoutCode(t, os.DirFS(root), "docs/index.md"), -1) {

@@ -211,7 +211,7 @@ var referenceCases = []argumentCase{
 	{`helm_release.web.metadata[0].namespace`, `value = component.web.namespace }`, ""},
 	{`helm_release.web.metadata.0.revision`, `value = component.web.revision }`, ""},
 	{`helm_release.web.metadata["version"]`, `value = component.web.artifact.revision }`, ""},
-	{`helm_release.web.metadata.app_version`, `value = component.web.app_version }`, ""},
+	{`helm_release.web.metadata.app_version`, `component.web.app_version == null ? "" : component.web.app_version`, ""},
 	{`helm_release.web.metadata.notes`, `value = nonsensitive(component.web.chart_notes) }`, ""},
 	{`helm_release.web.metadata.chart`,
 		`trimsuffix(basename(component.web.source.helm_chart.name), "-${component.web.artifact.revision}.tgz")`,

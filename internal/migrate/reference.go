@@ -66,7 +66,7 @@ var counterparts = map[string]counterpart{
 	"metadata.namespace":   {code: "@.namespace"},
 	"metadata.revision":    {code: "@.revision"},
 	"metadata.version":     {code: "@.artifact.revision"},
-	"metadata.app_version": {code: "@.app_version"},
+	"metadata.app_version": {code: `(@.app_version == null ? "" : @.app_version)`},
 	"metadata.chart": {
 		code:    `trimsuffix(basename(@.source.helm_chart.name), "-${@.artifact.revision}.tgz")`,
 		differs: "A component knows the name of the chart's folder or archive, not the one in Chart.yaml.",

@@ -79,7 +79,7 @@ func (r *release) addMetadata(s site, p path, attribute int) {
 	t.follow(s, placeOf(s.argument.Expr, p), around)
 	r.references = append(r.references, reference{file: s.file, path: p, attribute: attribute, end: len(p), code: code})
 	r.note(s.at(p), "In this output, metadata loses values, first_deployed and last_deployed, and its chart and notes can differ. "+
-		"An empty app_version becomes null. Check the code outside this directory that reads it.")
+		"Check the code outside this directory that reads it.")
 }
 
 // metadataObject returns the code of the counterpart, for a line with an indentation.

@@ -78,7 +78,7 @@ output "metadata" {
     namespace   = component.this[0].namespace
     chart       = trimsuffix(basename(component.this[0].source.helm_chart.name), "-${component.this[0].artifact.revision}.tgz")
     version     = component.this[0].artifact.revision
-    app_version = component.this[0].app_version
+    app_version = (component.this[0].app_version == null ? "" : component.this[0].app_version)
     revision    = component.this[0].revision
     notes       = nonsensitive(component.this[0].chart_notes)
   }]) : []

@@ -15,7 +15,7 @@ import (
 // to state. done says what was not done.
 func anotherCluster(s *session.Access, id component.Identity, known, now, done string) error {
 	advice := "Point the provider to the previous cluster. " +
-		"If that cluster no longer exists, or to move the component, set allow_cluster_change = true. " +
+		"If that cluster no longer exists, or to move the component, set allow_cluster_change = true for one apply only. " +
 		"The provider then creates all objects in the new cluster, and leaves those in the previous cluster."
 	if s.Options.AllowClusterChange {
 		advice = "The plan was made for the objects in the previous cluster. Run terraform plan again, without -refresh=false."

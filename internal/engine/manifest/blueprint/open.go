@@ -82,7 +82,7 @@ func (l *Library) Open(ctx context.Context, id component.Identity, storage Stora
 		return o, fault.ComponentErrorf("The provider points to a different cluster",
 			"Blueprint %s was applied to the cluster with ID %s, but the provider now points to the cluster with ID %s. Nothing was changed. "+
 				"Point the provider to the previous cluster. "+
-				"To create the blueprint in the new cluster, set allow_cluster_change = true.", id, prior.ClusterID, o.ClusterID)
+				"To create the blueprint in the new cluster, set allow_cluster_change = true for one apply only.", id, prior.ClusterID, o.ClusterID)
 	case o.Record == nil, prior != nil && o.Record.Instance == prior.Instance, prior == nil && l.Hints.WasKilled(o.Record.Instance):
 		return o, nil
 	case prior == nil:

@@ -95,7 +95,8 @@ func resumption(p preview.Preview) fault.Warning {
 // takeover returns the warning that the create takes over a complete component.
 func takeover(p preview.Preview) fault.Warning {
 	lines := []string{" " + describe(p.Component, p.Baseline.Record), ` adoption_policy = "Always" allows the takeover.`}
-	return fault.Warning{Title: fmt.Sprintf("The existing component %s will be taken over", p.Component), Lines: append(lines, prunedLines(p)...)}
+	lines = slices.Concat(lines, prunedLines(p), notice.Corrections(p))
+	return fault.Warning{Title: fmt.Sprintf("The existing component %s will be taken over", p.Component), Lines: lines}
 }
 
 // prunedLines names the objects that a create deletes. A killed apply has not recorded which of them it has written.

@@ -5,8 +5,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
-// Corrections returns lines about the fields that a resumed installation changes in the objects that it
-// has already applied. Terraform cannot show them, because it plans a create.
+// Corrections returns lines about the fields that a create changes in the objects of a component that it
+// resumes or takes over. Terraform cannot show them, because it plans a create.
 func Corrections(p preview.Preview) []string {
 	var blocks [][]string
 	for _, item := range p.Baseline.Record.Inventory {

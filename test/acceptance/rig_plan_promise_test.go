@@ -1,6 +1,7 @@
 package acceptance
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"fmt"
 	"maps"
@@ -42,6 +43,7 @@ func (p *planPromise) observer(path string) tfcli.Observer {
 				plan, _ := known.(savedPlan)
 				output = judge.Output{Plan: plan.printed, Apply: result.Stdout}
 			}
+			output.WithoutFields = bytes.Contains(contentOf(dir, "provider.tf"), []byte(`plan_details = "overview"`))
 			allVerdicts.add(args[0], p.judge(args[0], output, watches))
 		}
 	}

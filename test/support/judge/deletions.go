@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -115,6 +116,14 @@ func (c *component) deletes(e entry) bool {
 
 // whyUnnamed returns the exception for a deletion that the plan does not name.
 func (t *trial) whyUnnamed(id ID, object States) Exception {
+	if id.Kind == "Pod" && slices.ContainsFunc(t.applied.titled(titleStuckPod).allLines(), func(line string) bool { return hasName(line, id) }) {
+		return stuckPodIsDeleted
+	}
+	return cmp.Or(t.whyNoObject(id), t.whyMarked(object))
+}
+
+// whyNoObject returns the exception for what the provider writes although no manifest has it.
+func (t *trial) whyNoObject(id ID) Exception {
 	isSecret := id.Kind == "Secret" && id.Group == ""
 	endsRelease := len(t.warnings.titled(titleTakeover)) > 0 || slices.ContainsFunc(t.components, func(c *component) bool {
 		return c.isDeleted() || c.unknown
@@ -126,10 +135,8 @@ func (t *trial) whyUnnamed(id ID, object States) Exception {
 		return blueprintHasVersion
 	case isSecret && helmRecordName.MatchString(id.Name) && endsRelease:
 		return takeoverEndsRelease
-	case id.Kind == "Pod" && slices.ContainsFunc(t.applied.titled(titleStuckPod).allLines(), func(line string) bool { return hasName(line, id) }):
-		return stuckPodIsDeleted
 	}
-	return t.whyMarked(object)
+	return noException
 }
 
 // whyMarked returns the exception for a deletion that an annotation of the object asks for.

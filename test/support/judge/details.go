@@ -2,6 +2,7 @@ package judge
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 )
 
@@ -11,6 +12,10 @@ type details struct {
 	fields         []field
 	labels         []label
 	hooks, staying []ID
+	// permissions are the roles and bindings with a summary, and unknown the objects that only the apply knows.
+	permissions, unknown []ID
+	// unreadable are the lines that have no known form.
+	unreadable []string
 }
 
 // field is a change of one field. It has either two sides or lines.
@@ -36,83 +41,119 @@ type diffLine struct {
 	text string
 }
 
-// label is a change of a version label in some objects.
+// label is a change of a version label in some objects. A side is empty unless the plan prints a value.
 type label struct{ key, before, after string }
 
 func readDetails(lines []string) (d details) {
-	var id ID
-	inDiff := false
-	for _, line := range lines {
-		switch indent := indentOf(line); {
-		case strings.TrimSpace(line) == "": // An unchanged, empty line of a text does not end its difference.
-		case indent == 0:
-			id, inDiff = d.readTopLine(line), false
-		case indent == 2:
-			inDiff = d.readField(id, line[2:])
-		case inDiff:
-			d.fields[len(d.fields)-1].readLine(line[min(4, indent):])
-		}
+	for _, object := range outline(lines) {
+		d.readObject(object)
 	}
 	return d
 }
 
-// readTopLine returns the object that the next lines are about.
-func (d *details) readTopLine(line string) (id ID) {
-	if found := hookLine.FindStringSubmatch(line); found != nil {
-		if hook, ok := ParseID(found[1]); ok {
-			d.hooks = append(d.hooks, hook)
+// passage is a line, and those below it with two spaces less.
+type passage struct {
+	title string
+	lines []string
+}
+
+func outline(lines []string) (all []passage) {
+	for _, line := range lines {
+		switch last := len(all) - 1; {
+		case strings.TrimSpace(line) == "": // An unchanged, empty line of a text does not end its difference.
+		case indentOf(line) < 2 || last < 0:
+			all = append(all, passage{title: line})
+		default:
+			all[last].lines = append(all[last].lines, line[2:])
 		}
-	} else if found := labelsLine.FindStringSubmatch(line); found != nil {
+	}
+	return all
+}
+
+// readObject reads a line without indentation, and those below it.
+func (d *details) readObject(p passage) {
+	if found := hookLine.FindStringSubmatch(p.title); found != nil {
+		hook, _ := ParseID(found[1])
+		d.hooks = append(d.hooks, hook)
+		return
+	}
+	if found := labelsLine.FindStringSubmatch(p.title); found != nil {
 		for _, change := range labelChange.FindAllStringSubmatch(found[1], -1) {
 			d.labels = append(d.labels, label{key: change[1], before: change[2], after: change[3]})
 		}
-	} else if found := objectLine.FindStringSubmatch(line); found != nil {
-		id, _ = ParseID(found[1])
-		if found[2] == stayingRemark {
-			d.staying = append(d.staying, id)
-		}
-		d.readField(id, found[2])
+		return
 	}
-	return id
+	found := objectLine.FindStringSubmatch(p.title)
+	if found == nil {
+		d.unreadable = append(d.unreadable, p.title)
+		return
+	}
+	if slices.ContainsFunc(p.lines, manifestLine.MatchString) {
+		return
+	}
+	id, _ := ParseID(found[1])
+	for _, part := range outline(append([]string{found[2]}, p.lines...)) {
+		d.readPart(id, part)
+	}
 }
 
-// readField reports whether the lines of a difference follow.
-func (d *details) readField(id ID, text string) (linesFollow bool) {
+// readPart reads one statement about an object.
+func (d *details) readPart(id ID, p passage) {
+	switch f, isField := readField(p); {
+	case p.title == stayingRemark:
+		d.staying = append(d.staying, id)
+	case p.title == unknownValue:
+		d.unknown = append(d.unknown, id)
+	case permissionsLine.MatchString(p.title):
+		d.permissions = append(d.permissions, id)
+	case remarkLine.MatchString(p.title):
+	case isField:
+		f.id = id
+		d.fields = append(d.fields, f)
+	default:
+		d.unreadable = append(d.unreadable, id.String()+": "+p.title)
+	}
+}
+
+func readField(p passage) (f field, ok bool) {
+	text := p.title
 	if !strings.HasPrefix(text, ".") {
-		return false
+		return f, false
 	}
 	// A path and a value can contain the separator, too.
 	for i := range text {
 		if rest, ok := strings.CutPrefix(text[i:], ": "); ok {
 			if before, after, ok := readSides(rest); ok {
-				d.fields = append(d.fields, field{id: id, path: text[:i], before: before, after: after})
-				return false
+				return field{path: text[:i], before: before, after: after}, true
 			}
 		}
 	}
 	if found := verbOfField.FindStringSubmatch(text); found != nil {
 		hidden := side{value: "(sensitive)"}
-		f := field{id: id, path: found[1], before: hidden, after: hidden}
+		f = field{path: found[1], before: hidden, after: hidden}
 		if found[2] == removedVerb {
 			f.after = side{absent: true}
 		}
-		d.fields = append(d.fields, f)
-		return false
+		return f, true
 	}
-	path, linesFollow := strings.CutSuffix(text, ":")
-	if linesFollow {
-		d.fields = append(d.fields, field{id: id, path: path, lines: []diffLine{}})
+	f.lines = []diffLine{}
+	f.path, ok = strings.CutSuffix(text, ":")
+	for _, line := range p.lines {
+		ok = ok && f.readLine(line)
 	}
-	return linesFollow
+	return f, ok && len(p.lines) > 0
 }
 
-func (f *field) readLine(line string) {
+func (f *field) readLine(line string) (ok bool) {
 	switch line += "  "[min(len(line), 2):]; {
 	case omittedDiff.MatchString(line):
 		f.abridged = true
 	case strings.Contains("+- ", line[:1]) && line[1] == ' ':
 		f.lines = append(f.lines, diffLine{sign: line[0], text: line[2:]})
+	default:
+		return summaryOfField.MatchString(line)
 	}
+	return true
 }
 
 // readSides reads a text such as `"a" -> (removed)`.

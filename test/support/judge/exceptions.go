@@ -5,10 +5,10 @@ type Exception string
 
 const noException Exception = ""
 
-// These are sentences of CONTRACT.md. A test checks that it still has them.
+// These are sentences of the pages that CONTRACT.md lists. A test checks that they are still there.
 const (
 	recordIsNoObject       Exception = "The record is the Secret `component.NAME` in the component's namespace, split into several if it is large."
-	blueprintHasVersion    Exception = "Each content of a [blueprint](docs/guides/blueprints.md) is an immutable version"
+	blueprintHasVersion    Exception = "Each content of a [blueprint](blueprints.md) is an immutable version"
 	takeoverEndsRelease    Exception = "It deletes Helm's release Secrets."
 	purgeDeletes           Exception = "An object with a `terraform-provider-component/purge-order` is deleted when all objects up to this wave are ready."
 	hookIsDeleted          Exception = "`hook-succeeded` deletes the object after the last hook of its event"
@@ -16,17 +16,20 @@ const (
 	testHookIsReplaced     Exception = "It replaces finished test hooks of the same name"
 	keptForPods            Exception = "A prune keeps the ConfigMaps, Secrets, ServiceAccounts and PVCs that old pods may still need"
 	unnamedDataStays       Exception = "No request destroys such data unless the approved plan has named it in a warning."
-	lostOwnerStays         Exception = "Objects that have [lost their owner](#ownership) stay, too, with a warning."
+	lostOwnerStays         Exception = "Objects that have [lost their owner](rules-ownership.md#ownership) stay, too, with a warning."
 	unreachableIsForgotten Exception = "counts for `on_unreachable`."
 	adoptedJobStays        Exception = "follows `adoption_policy`, and does not rerun an adopted Job"
+	deleteHooksUnlisted    Exception = "The plan of a deletion does not list them"
+	noneIsNotSet           Exception = "`(none)` means that the provider has not set the field."
+	replacementIsNew       Exception = "In a replacement, it describes the new component as if none of the old one's objects existed."
+	helmHasUnknownField    Exception = "In a takeover, the old side includes fields of Helm's manifest that the API server has dropped as unknown."
+	formerVersion          Exception = "If `apiVersion` changes, the old side has the fields of the former version."
+	defaultsFollow         Exception = "The plan does not list defaults that come or go with another change"
 	hooksContinue          Exception = "The next apply waits for a running hook, or continues with the failed one."
 	unchangedNotWritten    Exception = "If a dry run shows that a server-side apply would change nothing, the object is not written"
 	editDuringApply        Exception = "An edit during an apply is drift, and the apply warns. What admission or a controller sets during the apply is accepted"
 	defaultsStay           Exception = "Defaults that are still valid stay as stored, as with kubectl."
 	startRestores          Exception = "Starting restores it if the manifest omits the field, or `ignore_fields` names it."
 	autoscalerDecides      Exception = "`replicas` counts as in `ignore_fields`, even after the field leaves the manifest."
+	leftToOthers           Exception = "The plan warns if a removed field stays, unless it is ignored, a default, or another manager's `replicas`."
 )
-
-// leftToOthers is the rule for the warning about values that stay. Dropping replicas for an autoscaler must not scale down.
-const leftToOthers Exception = "A field that is shown as removed, but stays, gets the existing warning, " +
-	"unless it is ignored or a replica count that another manager has."

@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"encoding/json"
 	"reflect"
 	"slices"
 	"strings"
@@ -11,17 +10,23 @@ import (
 
 // checkFields compares the fields of "details" with the live objects.
 func (t *trial) checkFields(c *component) {
+	for _, line := range c.details.unreadable {
+		t.report(noException, "this line of details cannot be read: %s", line)
+	}
 	for _, f := range c.details.fields {
 		if f.lines == nil && !f.after.absent && isMasked(f.after.value) || f.lines != nil && len(f.lines) == 0 {
 			continue
 		}
 		f.id = c.withWholeName(f.id)
 		if object, ok := t.read(f.id); ok {
+			t.checkOldValue(c, f, object)
 			t.checkField(c, f, object)
 		}
 	}
 	for _, l := range c.details.labels {
-		t.checkLabel(l)
+		if l.after != "" {
+			t.checkLabel(l)
+		}
 	}
 }
 
@@ -40,8 +45,8 @@ func (c *component) withWholeName(id ID) ID {
 
 func (t *trial) checkField(c *component, f field, object States) {
 	t.Fields++
-	isHook := object.After == nil || object.After.GetAnnotations()["helm.sh/hook"] != ""
-	if isHook && entryIdle.MatchString(c.entryOf(f.id)) || t.warningsAbout(c).titled(titleOtherValues).cover(f.id, f.path) {
+	mayBeHook := object.After == nil || isHook(object.After)
+	if mayBeHook && entryIdle.MatchString(c.entryOf(f.id)) || t.warningsAbout(c).titled(titleOtherValues).cover(f.id, f.path) {
 		return
 	}
 	if object.After == nil {
@@ -176,15 +181,8 @@ func isNewAutoscaler(e entry) bool {
 }
 
 func othersHaveReplicas(object *unstructured.Unstructured) bool {
-	for _, entry := range object.GetManagedFields() {
-		var fields struct {
-			Spec map[string]json.RawMessage `json:"f:spec"`
-		}
-		if entry.Manager != provider && entry.FieldsV1 != nil && json.Unmarshal(entry.FieldsV1.GetRawBytes(), &fields) == nil && fields.Spec["f:replicas"] != nil {
-			return true
-		}
-	}
-	return false
+	managers := managersOf(object, []step{{field: "spec"}, {field: "replicas"}})
+	return slices.ContainsFunc(managers, func(manager string) bool { return manager != provider })
 }
 
 // isDefault reports whether the API server sets a value by itself if an object lacks it.

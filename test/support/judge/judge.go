@@ -1,8 +1,11 @@
-// Package judge checks that a successful apply has done what its plan has said:
+// Package judge checks that a successful apply has done what its plan has said, and nothing else:
 //
 //   - Each object that the provider has deleted or recreated is named, and each one shown as deleted is gone.
-//   - Each changed pod template was announced as a restart, and each announced hook has run.
-//   - Each unmasked field of "details" has its new value, or a warning says otherwise.
+//   - Each changed pod template was announced as a restart, and each certain restart has happened to that many pods.
+//   - Each hook that has run was announced, and each announced hook has run.
+//   - Each unmasked field of "details" had its old value and has its new one, or a warning says otherwise.
+//   - Each field outside metadata and status that the provider has changed is in "details" or in a warning.
+//   - The counts, images and values of the overview are true, and it lacks no new image of a workload.
 //
 // It knows only what Terraform has printed, the audit log, and what the API server says about live objects. It
 // shares no code with the provider. All words that it expects are in wording.go, and all exceptions in exceptions.go.
@@ -14,7 +17,11 @@ import (
 )
 
 // Output is what Terraform has printed. With -auto-approve, Plan has everything, and Apply is empty.
-type Output struct{ Plan, Apply string }
+type Output struct {
+	Plan, Apply string
+	// WithoutFields means that the configuration has plan_details = "overview".
+	WithoutFields bool
+}
 
 // Verdict is the result for one or more applies.
 type Verdict struct {
@@ -46,6 +53,8 @@ func Judge(output Output, clusters ...Cluster) Verdict {
 		t := &trial{plan: p, cluster: cluster}
 		t.checkDeletionsAreNamed()
 		t.checkRestartsAreAnnounced()
+		t.checkHooksAreAnnounced()
+		t.checkChangesAreShown()
 		all.Add(t.Verdict)
 	}
 	for _, c := range p.components {
@@ -56,6 +65,10 @@ func Judge(output Output, clusters ...Cluster) Verdict {
 			t.checkDeletedAreGone(c)
 			t.checkHooksHaveRun(c)
 			t.checkFields(c)
+			t.checkRestartsHappen(c)
+			t.checkEntries(c)
+			t.checkCounts(c)
+			t.checkOverview(c)
 			verdicts = append(verdicts, t.Verdict)
 		}
 		all.Add(slices.MinFunc(verdicts, func(a, b Verdict) int { return len(a.Findings) - len(b.Findings) }))
@@ -97,4 +110,12 @@ func (t *trial) report(exception Exception, format string, args ...any) {
 		return
 	}
 	t.Findings = append(t.Findings, fmt.Sprintf(format, args...))
+}
+
+// whyEdited returns the exception for an object that somebody else has written during the apply.
+func (t *trial) whyEdited(id ID) Exception {
+	if t.cluster.Writes().editedByOthers(id) {
+		return editDuringApply
+	}
+	return noException
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -143,7 +144,7 @@ func TestDeletions(t *testing.T) {
 	const unnamed, stays, deleted = "but the plan does not say so", "still there", "Overview: 1 to delete\nDeleted: Secret a, Database b, main"
 	play(t, "Database.example.com/shop/main", map[string]story{
 		"a prune is named":                {changes: leaves, overview: deleted, before: exists, writes: "d"},
-		"a long overview counts the rest": {changes: leaves, overview: "Overview: 9 to delete\nDeleted: Secret a and 8 more", before: exists, writes: "d"},
+		"a long overview counts the rest": {changes: leaves, overview: "Overview: 1 to delete\nDeleted: Secret a and 1 more", before: exists, writes: "d"},
 		"the overview lacks a deletion":   {changes: leaves, overview: "Overview: 1 to forget", before: exists, writes: "d", finding: unnamed},
 		"a create prunes in silence":      {symbol: "+", warnings: "W: will be resumed\n Nothing is destroyed.", before: exists, writes: "d", finding: unnamed},
 		"a create names what it prunes":   {symbol: "+", warnings: "W: will be resumed\n It prunes:\n   KEY", before: exists, writes: "d"},
@@ -153,7 +154,7 @@ func TestDeletions(t *testing.T) {
 		"a warning names a recreation":    {changes: updated, warnings: "W: will be deleted and recreated\n KEY   it failed", before: exists, after: exists, writes: "dc"},
 		"what should stay is deleted":     {changes: leaves, details: "KEY: " + stayingRemark, before: exists, writes: "d", finding: unnamed},
 		"what should stay stays":          {changes: leaves, details: "KEY: " + stayingRemark, before: exists, after: exists, writes: "u"},
-		"a new object is deleted again":   {writes: "cd"},
+		"a new object is deleted again":   {details: "pre-install hook: KEY", writes: "cd"},
 		"it had a generated name":         {writes: "d"},
 		"the cluster is forgotten": {
 			symbol: "-", changes: `- "KEY" = "created (1)"`, applied: "W: was only removed from state", before: exists, after: exists, excused: unreachableIsForgotten,
@@ -167,7 +168,7 @@ func TestDeletions(t *testing.T) {
 		"a destroy leaves an object":      {symbol: "-", changes: `- "KEY" = "created (1)"`, before: exists, after: exists, finding: stays},
 		"a destroy says what it leaves":   {symbol: "-", changes: `- "KEY" = "created (1)"`, warnings: "W: will stay in the cluster\n KEY   orphan", before: exists, after: exists},
 		"a removed block deletes nothing": {symbol: ".", changes: `- "KEY" = "created (1)"`, before: exists, after: exists},
-		"a finalizer delays a deletion":   {changes: leaves, overview: deleted, before: exists, after: "metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}", writes: "d"},
+		"a finalizer delays a deletion":   {changes: leaves, overview: deleted, before: exists, after: "a: 1, metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}", writes: "d"},
 		"the apply keeps an object for pods": {
 			changes: leaves, overview: deleted, applied: "W: keeps 1 object for running pods\n KEY   needed", before: exists, after: exists, excused: keptForPods,
 		},
@@ -247,7 +248,7 @@ func TestRestarts(t *testing.T) {
 		},
 	}
 	for name, s := range stories {
-		s.before = old
+		s.before, s.details = old, "KEY: .spec: changed"
 		if s.after == "" {
 			s.after = changed
 		}
@@ -261,7 +262,10 @@ func TestRestarts(t *testing.T) {
 
 func TestWrappedSentences(t *testing.T) {
 	restart := func(text, finding string) story {
-		return story{warnings: "W: will be taken over\n" + text, before: "spec: {template: {a: 1}}", after: "spec: {template: {a: 2}}", writes: "u", finding: finding}
+		return story{
+			details: "KEY: .spec: changed", warnings: "W: will be taken over\n" + text,
+			before: "spec: {template: {a: 1}}", after: "spec: {template: {a: 2}}", writes: "u", finding: finding,
+		}
 	}
 	play(t, "Deployment.apps/shop/web", map[string]story{
 		"a restart is announced":  restart("This workload starts a\nrolling update:\nKEY.", ""),
@@ -373,14 +377,22 @@ func TestExceptionsQuoteTheContract(t *testing.T) {
 		}
 		return string(text)
 	}
-	contract := strings.Join(strings.Fields(read("../../../CONTRACT.md")), " ")
+	pages, err := filepath.Glob("../../../docs/guides/rules-*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var words []string
+	for _, page := range pages {
+		words = append(words, strings.Fields(read(page))...)
+	}
+	contract := strings.Join(words, " ")
 	quotes := regexp.MustCompile(`(?m)^\t\w+ +Exception = "(.*)"$`).FindAllStringSubmatch(read("exceptions.go"), -1)
 	if len(quotes) == 0 {
 		t.Fatal("exceptions.go has no exceptions")
 	}
 	for _, quote := range quotes {
 		if !strings.Contains(contract, quote[1]) {
-			t.Errorf("CONTRACT.md does not say %q", quote[1])
+			t.Errorf("no page of rules says %q", quote[1])
 		}
 	}
 }

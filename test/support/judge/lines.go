@@ -77,13 +77,10 @@ func keepsItem(before, after, removed, added []any) bool {
 	})
 }
 
-// textFollows reports whether a single value has changed as the lines say. A text on one line is printed as JSON.
+// textFollows reports whether a single value has changed as the lines say.
 func (f field) textFollows(was, is any) bool {
-	text, _ := is.(string)
-	for _, added := range f.texts("+") {
-		if !hasExcerpt(text, added) && !hasExcerpt(encoded(is), added) {
-			return false
-		}
+	if !hasLines(is, f.texts("+")) {
+		return false
 	}
 	count := func(value any, line string) int {
 		text, _ := value.(string)
@@ -94,6 +91,12 @@ func (f field) textFollows(was, is any) bool {
 		moves := slices.Contains(f.texts("+"), line)
 		return line != "" && !moves && count(is, line) > 0 && count(is, line) >= count(was, line)
 	})
+}
+
+// hasLines reports whether a single value contains lines of a difference. A text on one line is printed as JSON.
+func hasLines(value any, lines []string) bool {
+	text, _ := value.(string)
+	return !slices.ContainsFunc(lines, func(line string) bool { return !hasExcerpt(text, line) && !hasExcerpt(encoded(value), line) })
 }
 
 // hasExcerpt reports whether a text contains a line of a difference, as far as that can be read. White space does not

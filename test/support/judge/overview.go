@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -13,6 +14,7 @@ type overview struct {
 	// deleted and hooks have no groups. countsDeleted means that further objects are deleted.
 	deleted, hooks []ID
 	countsDeleted  bool
+	counts         map[outcome]int
 }
 
 // readOverview returns nil if the lines have no overview.
@@ -21,7 +23,7 @@ func readOverview(lines []string) *overview {
 	if start < 0 {
 		return nil
 	}
-	o, indent := &overview{}, indentOf(lines[start])
+	o, indent := &overview{counts: readCounts(lines[start])}, indentOf(lines[start])
 	for _, line := range joinWrapped(lines[start:]) {
 		if indentOf(line) < indent || strings.TrimSpace(line) == "" {
 			break
@@ -45,6 +47,34 @@ func readOverview(lines []string) *overview {
 	return o
 }
 
+// row is a line of a section, such as "Deployment api, web: TEXT".
+type row struct{ names, text string }
+
+// rows returns the lines of the sections with a title.
+func (o *overview) rows(title *regexp.Regexp) (all []row) {
+	for _, section := range o.sections {
+		if !title.MatchString(section[0]) {
+			continue
+		}
+		for _, line := range section {
+			if names, text, _ := strings.Cut(strings.TrimSpace(title.ReplaceAllString(line, "")), ": "); names != "" {
+				all = append(all, row{names: names, text: text})
+			}
+		}
+	}
+	return all
+}
+
+func (r row) objects() []ID { return readNames(restartedPods.ReplaceAllString(r.names, "")) }
+
+// includes reports whether the sections with a title have the name of an object, or count objects that they do not name.
+func (o *overview) includes(title *regexp.Regexp, id ID) bool {
+	return slices.ContainsFunc(o.rows(title), func(r row) bool {
+		line := r.names + ": " + r.text
+		return hasName(line, id) || countedRest.MatchString(line)
+	})
+}
+
 // readNames reads a list such as "ConfigMap a, other/b, Secret c and 2 more".
 func readNames(list string) (ids []ID) {
 	kind := ""
@@ -63,6 +93,18 @@ func readNames(list string) (ids []ID) {
 }
 
 func (o *overview) deletes(id ID) bool { return slices.ContainsFunc(o.deleted, id.isNamed) }
+
+// purges reports whether the order of the waves says that an object is deleted again.
+func (o *overview) purges(id ID) bool {
+	for _, r := range o.rows(orderSection) {
+		for _, found := range purgedInOrder.FindAllStringSubmatch(r.text, -1) {
+			if slices.ContainsFunc(readNames(found[1]), id.isNamed) {
+				return true
+			}
+		}
+	}
+	return false
+}
 
 // mentions reports whether a line has the name of an object, or counts objects that it does not name.
 func (o *overview) mentions(id ID) bool {

@@ -109,7 +109,10 @@ func without(value any, steps []step) any {
 	return fields
 }
 
-var partOfPath = regexp.MustCompile(`\[[^\]]*\]|\.[^.\[]*`)
+var (
+	partOfPath = regexp.MustCompile(`\[[^\]]*\]|\.[^.\[]*`)
+	itemOfPath = regexp.MustCompile(`\[[^\]]*\]`)
+)
 
 // overlap reports whether a path of "details" and one of a warning lead to the same value, or one of them into
 // the other. A warning names items as the API server does, such as [name="web"] or [port=80,protocol="TCP"].

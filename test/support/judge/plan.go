@@ -14,6 +14,8 @@ type plan struct {
 	warnings, applied warnings
 	// changesBlueprints, runsTests and restartsByAction say what else the plan has.
 	changesBlueprints, runsTests, restartsByAction bool
+	// withoutFields is [Output.WithoutFields].
+	withoutFields bool
 }
 
 // action is the symbol in front of a resource.
@@ -39,6 +41,8 @@ type component struct {
 	unfinished bool
 	entries    []entry
 	details    details
+	// detailsUnknown means that the plan prints "(known after apply)" for them.
+	detailsUnknown bool
 	// overview is that of the plan. If the objects are unknown, it is that of the apply. It can be nil.
 	overview *overview
 	// ignored are the names of the fields that the plan prints in ignore_fields.
@@ -73,10 +77,15 @@ func (c *component) isOwner(owner string) bool {
 	return slices.ContainsFunc(c.names, func(name string) bool { return strings.HasSuffix(owner, "/"+name) })
 }
 
+// owns reports whether an object belongs to the component before or after the apply.
+func (c *component) owns(object States) bool {
+	return c.isOwner(mark(object.Before, ownerMark)) || c.isOwner(mark(object.After, ownerMark))
+}
+
 // mayHave reports whether an object can be one of a component whose objects are unknown.
 func (c *component) mayHave(id ID, object States) bool {
-	before, after := mark(object.Before, ownerMark), mark(object.After, ownerMark)
-	return c.lists(id) || len(c.names) == 0 || c.isOwner(before) || c.isOwner(after) || before+after == ""
+	hasNoOwner := mark(object.Before, ownerMark)+mark(object.After, ownerMark) == ""
+	return c.lists(id) || len(c.names) == 0 || c.owns(object) || hasNoOwner
 }
 
 // recordOf returns the record of the component with a name.
@@ -88,7 +97,7 @@ func recordOf(name string) ID {
 func readPlan(output Output) *plan {
 	text := decoration.ReplaceAllString(output.Plan, "")
 	p := &plan{warnings: readWarnings(text), runsTests: testAction.MatchString(text), restartsByAction: restartAction.MatchString(text)}
-	p.applied = p.warnings
+	p.applied, p.withoutFields = p.warnings, output.WithoutFields
 	if output.Apply != "" {
 		p.applied = readWarnings(decoration.ReplaceAllString(output.Apply, ""))
 	}
@@ -185,11 +194,17 @@ func (r block) component() *component {
 	for _, id := range quotedTexts(r.attribute("id").head) {
 		c.names = append(c.names, id[strings.LastIndex(id, ":")+1:]) // The name of a cluster can come first.
 	}
+	c.detailsUnknown = r.attribute("details").isUnknown()
 	c.entries, c.unknown = r.attribute("changes").entries()
 	for _, found := range ignoredPointer.FindAllStringSubmatch(strings.Join(r.attribute("ignore_fields").lines, "\n"), -1) {
 		c.ignored = append(c.ignored, strings.NewReplacer("~1", "/", "~0", "~").Replace(found[1]))
 	}
 	return c
+}
+
+// isUnknown reports whether a text is known only after the apply.
+func (a attribute) isUnknown() bool {
+	return strings.HasSuffix(a.head, unknownValue) || slices.Contains(a.lines, "        EOT -> "+unknownValue)
 }
 
 // entries reads the attribute "changes".

@@ -3,6 +3,7 @@ package judge
 import (
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -19,10 +20,7 @@ func (t *trial) checkRestartsAreAnnounced() {
 			continue
 		}
 		t.Restarts++
-		exception := noException
-		if t.cluster.Writes().editedByOthers(id) {
-			exception = editDuringApply
-		}
+		exception := t.whyEdited(id)
 		announced := slices.ContainsFunc(t.components, func(c *component) bool { return t.announcesRestart(c, id, object) })
 		switch {
 		case slices.ContainsFunc(t.components, func(c *component) bool { return t.deniesRestart(c, id, object) }):
@@ -33,8 +31,10 @@ func (t *trial) checkRestartsAreAnnounced() {
 	}
 }
 
+const restartAnnotation = "kubectl.kubernetes.io/restartedAt"
+
 func restartedAt(workload *unstructured.Unstructured) string {
-	at, _, _ := unstructured.NestedString(workload.Object, "spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/restartedAt")
+	at, _, _ := unstructured.NestedString(workload.Object, "spec", "template", "metadata", "annotations", restartAnnotation)
 	return at
 }
 
@@ -75,11 +75,47 @@ func (p *plan) announcesRestart(c *component, id ID, object States) bool {
 	case c.unknown:
 		return c.overview.restarts(id)
 	}
-	return entry == unknownValue || entryRestarts.MatchString(entry)
+	if entry == unknownValue && (c.overview == nil || slices.ContainsFunc(c.details.unknown, id.is)) {
+		return true
+	}
+	return (entry == unknownValue || entryRestarts.MatchString(entry)) && (c.overview == nil || c.overview.restarts(id))
 }
 
 func (p *plan) deniesRestart(c *component, id ID, object States) bool {
 	warned := p.warnings.of(c)
 	named := slices.ContainsFunc(warned.titled(titleNoRestart).allLines(), func(line string) bool { return beginsWith(line, id) })
 	return named || warned.say(promisesNoRestart) && c.isOwner(mark(object.After, ownerMark))
+}
+
+// checkRestartsHappen checks the restarts that the entries and the warnings of a component call certain.
+func (t *trial) checkRestartsHappen(c *component) {
+	for _, e := range c.entries {
+		if found := sureRestart.FindStringSubmatch(e.after); found != nil {
+			t.checkRestart(c, e.id, found[1])
+		}
+	}
+	for _, line := range t.warnings.of(c).titled(titleRestarts).allLines() {
+		id, ok := subjectOf(line)
+		if found := sureRestart.FindStringSubmatch(line); ok && found != nil {
+			t.checkRestart(c, id, found[1])
+		}
+	}
+}
+
+// checkRestart checks that a workload replaces its pods. pods is their number, or a word.
+func (t *trial) checkRestart(c *component, id ID, pods string) {
+	object, ok := t.read(id)
+	if !ok || t.warningsAbout(c).titled(titleNoRestart).list(id) {
+		return
+	}
+	t.Restarts++
+	exception := t.whyEdited(id)
+	if object.Before == nil || object.After == nil || !replacesPods(object) {
+		t.report(exception, "the plan says that %s restarts its pods, but it has not", id)
+		return
+	}
+	replaced := min(podsOf(object.Before), podsOf(object.After))
+	if said, err := strconv.ParseInt(pods, 10, 64); err == nil && said != replaced {
+		t.report(exception, "the plan says that %s restarts %d pods, but they are %d", id, said, replaced)
+	}
 }

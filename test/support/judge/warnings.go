@@ -94,7 +94,7 @@ func subjectOf(line string) (ID, bool) {
 	if indentOf(line) == 0 {
 		return ID{}, false
 	}
-	first, _, _ := strings.Cut(strings.TrimLeft(line, " "), " ")
+	first, _, _ := strings.Cut(strings.TrimLeft(line, " ~"), " ")
 	return ParseID(strings.TrimSuffix(first, ":"))
 }
 

@@ -28,8 +28,12 @@ const (
 // Entries of the attribute "changes".
 var (
 	entryRecreates = regexp.MustCompile(`^(recreated|ran again|updated or recreated|kept absent)\b`)
+	entryCreates   = regexp.MustCompile(`^created\b`)
+	entryWrites    = regexp.MustCompile(`^(updated|recreated|ran again|applied again|patched)\b`)
 	entryAdopts    = regexp.MustCompile(`^adopted\b`)
 	entryRestarts  = regexp.MustCompile(`; (restarts|may restart) `)
+	// sureRestart is also in overviews and warnings. It has the number of pods, or "its".
+	sureRestart = regexp.MustCompile(`(?:; (?:each )?|   )restarts (\d+|its) pods?\b`)
 	// entryOfOthers is for an object that the component need not own, so that its deletion says nothing about it.
 	entryOfOthers = regexp.MustCompile(`^(waited for|kept absent|created if absent|patched)\b`)
 	// entryIdle is for a hook that the apply does not write, although "details" shows its next manifest.
@@ -42,11 +46,20 @@ var (
 var (
 	hookLine    = regexp.MustCompile(`^[a-z-]+ hook: (.+)$`)
 	labelsLine  = regexp.MustCompile(`^Version labels of \d+ objects?: (.*)$`)
-	labelChange = regexp.MustCompile(`(\S+) "([^"]*)" -> "([^"]*)"`)
+	labelChange = regexp.MustCompile(`(?:^|, )(\S+) (?:"([^"]*)" -> "([^"]*)")?`)
 	objectLine  = regexp.MustCompile(`^([A-Z][^ /]*/.*?)(?:: (.*))?$`)
-	verbOfField = regexp.MustCompile(`^(\..*): (added|changed|removed)$`)
-	placeholder = regexp.MustCompile(`^\([^()]*\)`)
-	omittedDiff = regexp.MustCompile(`^and \d+ more changed line`)
+	verbOfField = regexp.MustCompile(`^(\..*): (added|changed|removed|a sensitive value changes|only white space .*|no field is added, .*)$`)
+	// summaryOfField stands for the lines of a schema, or of a long text.
+	summaryOfField = regexp.MustCompile(`^(removed|stricter|new default|added): |^only white space differs$`)
+	manifestLine   = regexp.MustCompile(`^kind: `)
+	// remarkLine is not about a field.
+	remarkLine = regexp.MustCompile(`^(had|has|gets) a secret at /|^may be deleted with its data$`)
+	// permissionsLine stands for the fields that permissionField matches.
+	permissionsLine = regexp.MustCompile(`^permissions:`)
+	permissionField = regexp.MustCompile(`^\.(rules|subjects|roleRef)\b`)
+	versionLabel    = regexp.MustCompile(`\.metadata\.labels\.(helm\.sh/chart|app\.kubernetes\.io/version|chart)$`)
+	placeholder     = regexp.MustCompile(`^\([^()]*\)`)
+	omittedDiff     = regexp.MustCompile(`^and \d+ more changed line`)
 	// mask matches what stands for a value, or for a part of it.
 	mask = regexp.MustCompile(`\((sensitive|write-only|ignored once created|generated|known after apply|[\d.]+ KiB, sha256:)`)
 	// ignoredPointer finds the last name in each pointer of the attribute "ignore_fields".
@@ -67,6 +80,17 @@ const (
 // Lines of an overview.
 var (
 	startOfOverview = regexp.MustCompile(`^( *)Overview:`)
+	countOfHeading  = regexp.MustCompile(`(\d+) to ([a-z ]+)`)
+	imagesSection   = regexp.MustCompile(`^Images:`)
+	// imageChange has the repository if it stays, and both sides.
+	imageChange     = regexp.MustCompile(`^(?:([^ (]+) )?([^ (]+) -> ([^ ;(]+)(?:;|$)`)
+	newImage        = regexp.MustCompile(`^([^ (]+) \(new\)`)
+	restartsSection = regexp.MustCompile(`^Restarts:`)
+	restartedPods   = regexp.MustCompile(`, (possibly )?(\d+|its) pods?$`)
+	fieldsSection   = regexp.MustCompile(`^(Restarts|Changed|Other changes):`)
+	valuesOfField   = regexp.MustCompile(`([^ ]+) ([^ ]+ -> [^ ,;]+)`)
+	orderSection    = regexp.MustCompile(`^Order:`)
+	purgedInOrder   = regexp.MustCompile(`(\w+ \S+) \((?:then deleted|deleted after wave \d+)\)`)
 	deletedLine     = regexp.MustCompile(`^Deleted: (.*)$`)
 	hooksSection    = regexp.MustCompile(`^Hooks:`)
 	hooksOfEvent    = regexp.MustCompile(`\b(?:pre|post)-[a-z]+: ([^;\n]*?)(?:, with \d+ other objects?)?(?:;|\n|$)`)
@@ -75,6 +99,12 @@ var (
 	estimate        = regexp.MustCompile(`This is an estimate`)
 	rendersAtApply  = regexp.MustCompile(`With render_at_apply`)
 )
+
+// countedOutcomes has the meaning of the counts in the first line of an overview.
+var countedOutcomes = map[string]outcome{
+	"create": created, "adopt": adopted, "update": written, "run again": written, "apply again": written,
+	"delete": deleted, "leave in the cluster": left,
+}
 
 // shortKinds are the kinds that an overview abbreviates.
 var shortKinds = map[string]string{"CRD": "CustomResourceDefinition"}
@@ -100,6 +130,9 @@ var (
 	titleTakeover   = regexp.MustCompile(`^(The|A) Helm release .*will be taken over`)
 	titleUnchecked  = regexp.MustCompile(`(could not be|were not) checked$|without permission to write$|be used yet$|is not known yet$`)
 	countedWords    = regexp.MustCompile(`\b(\d+ (existing |generated )?\w+|has|have|is|are|was|were|its|their|manifests?)\b`)
+	// titleChanges is for the warnings about changes that only the cluster knows.
+	titleChanges = regexp.MustCompile(`adopted by|will lose fields|will get changes that are not in|will differ from|will be resumed$|` +
+		`^The existing component .* will be taken over$|will (patch|restore) \d+ |changes that the plan cannot show$`)
 	// titleOtherValues is for the warnings that say that a field does not get the value in "details".
 	titleOtherValues = regexp.MustCompile(`will keep (secret )?values|will differ from|will get changes that are not in|` +
 		`will not be updated to match|keys of others|will stay as in the cluster$|will not be downgraded$`)

@@ -1,0 +1,57 @@
+package judge
+
+import "testing"
+
+const providerHasA = "metadata: {managedFields: [{manager: terraform-provider-component, fieldsV1: {'f:a': {}}}]}, "
+
+func TestOmittedFields(t *testing.T) {
+	const omitted = ".a has changed, but the plan does not say so"
+	stories := map[string]story{
+		"details has it":             {details: "KEY: .a: 1 -> 2"},
+		"details has another field":  {details: "KEY: .b: changed", finding: omitted},
+		"only the entry has it":      {changes: updated, finding: omitted},
+		"the object is not known":    {details: "KEY: (known after apply)"},
+		"a dry run has found it":     {warnings: "W: will get changes that are not in its manifest\n KEY\n     .a: 1 -> 2"},
+		"a resumed create lists it":  {symbol: "-/+", warnings: "W: will be resumed\n ~ KEY\n     .a: 1 -> 2"},
+		"a resumed create omits it":  {symbol: "-/+", warnings: "W: will be resumed\n ~ KEY\n     .b: 1 -> 2", finding: omitted},
+		"a warning is about its pod": {warnings: "W: are not expected to start\n KEY", finding: omitted},
+		"a default arrives with it":  {details: "KEY: .a: 1 -> 2", after: providerHasA + "a: 2, b: 3", excused: defaultsFollow},
+	}
+	for name, s := range stories {
+		s.before, s.writes = providerHasA+"a: 1", "u"
+		if s.after == "" {
+			s.after = providerHasA + "a: 2"
+		}
+		stories[name] = s
+	}
+	play(t, "Widget.example.com/shop/w", stories)
+}
+
+func TestOldValues(t *testing.T) {
+	const wrong = "but details says that it was"
+	play(t, "Widget.example.com/shop/w", map[string]story{
+		"the provider had set it": {details: "KEY: .a: (none) -> 2", before: providerHasA + "a: 1", after: "a: 2", finding: wrong},
+		"it was a default":        {details: "KEY: .a: (none) -> 2", before: "a: 1", after: "a: 2", excused: noneIsNotSet},
+		"it was never there":      {details: "KEY: .b: 1 -> (removed)", before: exists, after: exists, finding: wrong},
+		"a text had another line": {details: "KEY\n  .a:\n    - x\n    + z", before: `a: "w\n"`, after: `a: "z\n"`, finding: wrong},
+		"a list had another item": {details: "KEY\n  .a:\n    - 1\n    + 3", before: "a: [2]", after: "a: [3]", finding: wrong},
+	})
+}
+
+func TestOmittedHooks(t *testing.T) {
+	const omitted, purged = "has run, but the plan does not say so", "Overview:\nOrder:\n  wave 1 of 2: Job migrate (then deleted)"
+	play(t, "Job.batch/shop/migrate", map[string]story{
+		"it stays":                   {after: "metadata: {annotations: {helm.sh/hook: pre-upgrade}}", writes: "c", finding: omitted},
+		"it is purged":               {overview: purged, writes: "cd", excused: purgeDeletes},
+		"a destroy runs it":          {symbol: "-", writes: "cd", excused: deleteHooksUnlisted},
+		"a destroy runs a migration": {symbol: "-", after: "metadata: {annotations: {helm.sh/hook: pre-upgrade}}", writes: "c", finding: omitted},
+	})
+}
+
+func TestCreatesAndAdoptions(t *testing.T) {
+	const unowned = "metadata: {annotations: {terraform-provider-component/owner-id: ''}}"
+	play(t, "ConfigMap/shop/settings", map[string]story{
+		"an adoption is called a create": {changes: `+ "KEY" = "created (1)"`, before: unowned, after: unowned, writes: "u", finding: "it has existed"},
+		"a create is called an adoption": {changes: `+ "KEY" = "adopted (1)"`, after: exists, writes: "c", finding: "it has not existed"},
+	})
+}

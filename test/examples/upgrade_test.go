@@ -25,7 +25,9 @@ var writers = map[int]string{
 }
 
 // releasedFormats are the formats whose writers count as releases.
-var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, 14}
+var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, lastReleasedFormat}
+
+const lastReleasedFormat = 14
 
 // formerPrefix is the prefix of the marks in format 1.
 const formerPrefix = "component-operator.cs.sap.com"
@@ -50,6 +52,9 @@ func TestUpgrades(t *testing.T) {
 					components := e.apply()
 					if format == 1 {
 						e.followUpgradeGuide()
+					}
+					if format == lastReleasedFormat {
+						e.expectEmptyPlanOf(u.provider)
 					}
 					e.continueWith(u.provider, components)
 				})
@@ -103,6 +108,13 @@ func (e *example) followUpgradeGuide() {
 	text = sensitiveValuesObject.ReplaceAll(text, []byte("${1}yamlencode($2)"))
 	text = objectsOfComponent.ReplaceAll(text, []byte("nonsensitive($0)"))
 	must(e.t, os.WriteFile(main, text, 0o600))
+}
+
+// expectEmptyPlanOf switches to another provider, which must have nothing to do.
+func (e *example) expectEmptyPlanOf(provider string) {
+	e.t.Helper()
+	must(e.t, e.dir.Override("kubewave/component", provider))
+	e.expectEmptyPlan()
 }
 
 // continueWith switches to another provider. Its first apply must write no object. Then it applies the

@@ -195,8 +195,7 @@ func (t *trial) isDefault(object *unstructured.Unstructured, p place) bool {
 	if stored == nil {
 		return false
 	}
-	value, _ := valueAt(stored.Object, p.steps)
-	return reflect.DeepEqual(value, p.value)
+	return reflect.DeepEqual(valueAt(stored.Object, p.steps), p.value)
 }
 
 // checkLabel checks a version label. The plan only counts its objects, and others can keep the former value.

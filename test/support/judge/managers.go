@@ -30,7 +30,7 @@ func (s fieldSet) has(value any, steps []step) bool {
 	if len(s) == 0 {
 		return !slices.ContainsFunc(steps, func(s step) bool { return s.isItem }) // A selector is one value.
 	}
-	next, _ := valueAt(value, steps[:1])
+	next := valueAt(value, steps[:1])
 	for name, below := range s {
 		keys, _, isItem := readSide(strings.TrimPrefix(name, "k:"))
 		matches := name == "f:"+steps[0].field || isItem && holds(next, keys.value)

@@ -72,8 +72,8 @@ func itemsAt(list []any, path string) map[int]string {
 	return found
 }
 
-// valueAt follows steps.
-func valueAt(value any, steps []step) (found any, exists bool) {
+// valueAt follows steps. It returns nil if they lead nowhere.
+func valueAt(value any, steps []step) any {
 	for _, s := range steps {
 		fields, _ := value.(map[string]any)
 		list, _ := value.([]any)
@@ -82,10 +82,10 @@ func valueAt(value any, steps []step) (found any, exists bool) {
 		} else if s.isItem && s.index < len(list) {
 			value = list[s.index]
 		} else {
-			return nil, false
+			return nil
 		}
 	}
-	return value, true
+	return value
 }
 
 // without returns a copy of a value that lacks what the steps lead to. They must exist.

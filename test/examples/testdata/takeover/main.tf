@@ -29,7 +29,9 @@ resource "component" "web" {
   # Earlier builds have counted these arguments, and the line ends of a patch, as inputs.
   adoption_policy = "Always"
   ready_when      = { "ConfigMap/*/*" = "true" }
-  post_build = {
-    patches = [{ patch = "apiVersion: apps/v1\r\nkind: Deployment\r\nmetadata: {name: web, labels: {team: shop}}\r\n" }]
+  post_build {
+    patch {
+      patch = "apiVersion: apps/v1\r\nkind: Deployment\r\nmetadata: {name: web, labels: {team: shop}}\r\n"
+    }
   }
 }

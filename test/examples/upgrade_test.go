@@ -149,6 +149,9 @@ func (e *example) continueWith(provider string, components []component) {
 	})
 	e.expectKept(before, e.written(components))
 
+	if e.name == "argo-cd" {
+		argoCDStory(e, change) // Only Argo CD removes the finalizer of an Application.
+	}
 	e.terraform(0, e.withVariables("destroy", "-auto-approve", change)...)
 	for id := range e.marked(components) {
 		e.t.Errorf("destroy left %s", id)

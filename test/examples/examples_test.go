@@ -228,49 +228,6 @@ func (e *example) expectEmptyPlan(args ...string) {
 	e.terraform(0, e.withVariables("plan", append(args, "-detailed-exitcode")...)...)
 }
 
-// refreshes is how many refreshes in a row may change the state. An example that runs at the same
-// time can add types to the cluster, and the state of a chart contains what it may ask for.
-const refreshes = 5
-
-// expectSameState refreshes: what a refresh stores, also besides the attributes, may not change, or
-// every run would write the state anew.
-func (e *example) expectSameState() {
-	e.t.Helper()
-	var before string
-	after := e.stateResources()
-	for range refreshes {
-		before = after
-		e.terraform(0, e.withVariables("apply", "-refresh-only", "-auto-approve")...)
-		after = e.stateResources()
-		if after == before {
-			return
-		}
-	}
-	e.t.Errorf("each refresh changes the state, the last one from\n%s\nto\n%s", before, after)
-}
-
-// stateResources returns the resources in state as text, with the paths of sensitive attributes in
-// order: Terraform 1.11 stores them in another order each time.
-func (e *example) stateResources() string {
-	e.t.Helper()
-	var state struct {
-		Resources []map[string]any `json:"resources"`
-	}
-	e.readState(&state)
-	for _, resource := range state.Resources {
-		for _, instance := range resource["instances"].([]any) {
-			if paths, ok := instance.(map[string]any)["sensitive_attributes"].([]any); ok {
-				slices.SortFunc(paths, func(a, b any) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
-			}
-		}
-	}
-	text, err := json.MarshalIndent(state.Resources, "", "  ")
-	if err != nil {
-		e.t.Fatal(err)
-	}
-	return string(text)
-}
-
 // expectPlan compares the changes of objects that a plan announces. It returns what the plan says.
 func (e *example) expectPlan(want map[string]string, args ...string) string {
 	e.t.Helper()

@@ -19,6 +19,7 @@ import (
 // Terraform does not tell a provider which values are sensitive, so their keys have to.
 func (c *providerData) hide(models ...*componentModel) component.Hidden {
 	secrets, variables := redact.New(), redact.New()
+	var versions [][]any
 	for _, m := range models {
 		if m == nil {
 			continue
@@ -37,12 +38,16 @@ func (c *providerData) hide(models ...*componentModel) component.Hidden {
 		}
 		guessed := slices.DeleteFunc(redact.Credentials(ordinary), func(text string) bool { return text == values.UnknownMarker })
 		variables.AddGuesses(redact.CredentialVariables(ordinary))
+		versions = append(versions, ordinary)
 		for _, r := range []*redact.Redactor{secrets, c.secrets} {
 			r.AddGuesses(guessed)
 			r.Allow(m.Namespace.ValueString(), m.Name.ValueString())
 		}
 		// These are masked where they are rendered, but they can have moved there from another field.
 		secrets.AddInputChoices(append(inputs.Assigned(setSensitive), sensitive))
+	}
+	if len(versions) == 2 {
+		secrets.AddGuesses(redact.UnmatchedVariables(versions[0], versions[1]))
 	}
 	option := c.settings.PlanDetails
 	return component.Hidden{Texts: secrets, Variables: variables, AllValues: option == config.DetailsOfFields || option == ""}

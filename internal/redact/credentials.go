@@ -16,6 +16,19 @@ func CredentialVariables(values any) []string {
 	return slices.DeleteFunc(credentials("", values), func(text string) bool { return !IsVariable(text) })
 }
 
+// UnmatchedVariables returns the [CredentialVariables] that two versions of some values do not share. In their
+// place, the other version has a password that the values may not tell, such as the default of a chart.
+func UnmatchedVariables(before, after any) []string {
+	was, is, surplus := CredentialVariables(before), CredentialVariables(after), map[string]int{}
+	for _, name := range was {
+		surplus[name]--
+	}
+	for _, name := range is {
+		surplus[name]++
+	}
+	return slices.DeleteFunc(append(was, is...), func(name string) bool { return surplus[name] == 0 })
+}
+
 func credentials(key string, value any) []string {
 	var found []string
 	switch v := value.(type) {

@@ -15,7 +15,12 @@ func HasPassword(text string) bool { return len(passwordSpans(text)) > 0 }
 // This is a guess, so it must only affect what is printed.
 func Passwords(text string) (found []string) {
 	for _, at := range passwordSpans(text) {
-		found = append(found, text[at.start:at.end])
+		password := text[at.start:at.end]
+		found = append(found, password)
+		if leadingCommand(password) != "" {
+			// A password in the command can also stand elsewhere in the file, without a key.
+			found = append(found, Passwords(password[1:])...)
+		}
 	}
 	return found
 }

@@ -53,6 +53,7 @@ var filesWithPasswords = []string{
 	"PASSWORD=«`echo aHVudGVyMg== | base64 -d`»\nrun", "PASSWORD=«$(echo -n 'a)b' | rev)»\nrun", `export TOKEN="«$(printf %s "mine")»"`,
 	"run --token «$(base64 -d <<< bWluZQ==)» --fast", "TOKEN=«$(\n  echo \\\n  mine\n)»\nrun", "TOKEN=«$(echo '$mine')»", "TOKEN=«$(echo ${A:-mine})»",
 	"TOKEN=«$(curl -u admin:mine \\\n  https://example.com)»\nrun", "TOKEN=«$(curl \\\n  --user=\"$A:mine\" a)»", "TOKEN=«$(curl -su mine: a)»",
+	"TOKEN=«$(curl -u app:mine -d password=Zq81xW7pLm4 https://example.com)»\nlogin «Zq81xW7pLm4»",
 	"TOKEN=«$(mysql -pmine -e a)»", "TOKEN=«$(redis-cli -a mine get a)»", "TOKEN=«$(echo never closed»\nrun",
 
 	"TOKEN=$(echo \"$A\" | base64 -d)\necho done", `TOKEN=$(printf '%s\n' ${A})`, `TOKEN=$(curl -u "admin:$A" https://example.com)`,

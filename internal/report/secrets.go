@@ -18,7 +18,11 @@ import (
 // secrets returns the inputs of a component that the report does not print, before and after the
 // apply: those that Terraform marks as sensitive, and those under keys such as "password".
 func (r resourceChange) secrets() []any {
-	return append(secretInputs(r.Change.Before, r.Change.BeforeSensitive), secretInputs(r.Change.After, r.Change.AfterSensitive)...)
+	found := append(secretInputs(r.Change.Before, r.Change.BeforeSensitive), secretInputs(r.Change.After, r.Change.AfterSensitive)...)
+	if before, after := inputsOf(r.Change.Before), inputsOf(r.Change.After); before != nil && after != nil {
+		found = append(found, redact.UnmatchedVariables(ordinaryValues(before), ordinaryValues(after)))
+	}
+	return found
 }
 
 func secretInputs(state json.RawMessage, marks any) []any {

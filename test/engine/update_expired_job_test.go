@@ -56,7 +56,7 @@ func TestExpiringJobWithAReconcilePolicy(t *testing.T) {
 	t.Parallel()
 	for policy, want := range map[string]struct{ existing, expired, created string }{
 		"on-object-change":              {"1 to update", "1 to update", ""},
-		"on-object-or-component-change": {"1 to update, 1 to apply again", "1 to update, 1 to run again", "migrate"},
+		"on-object-or-component-change": {"2 to update", "1 to update, 1 to run again", "migrate"},
 	} {
 		t.Run(policy, func(t *testing.T) {
 			t.Parallel()

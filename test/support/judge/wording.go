@@ -101,7 +101,7 @@ var (
 
 // countedOutcomes has the meaning of the counts in the first line of an overview.
 var countedOutcomes = map[string]outcome{
-	"create": created, "adopt": adopted, "update": written, "run again": written, "apply again": written,
+	"create": created, "adopt": adopted, "update": written, "run again": written,
 	"delete": deleted, "leave in the cluster": left,
 }
 

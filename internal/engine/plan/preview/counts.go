@@ -10,8 +10,8 @@ import (
 // counts are the numbers of objects for each thing that an apply does.
 type counts struct {
 	// undecided objects are created or adopted.
-	created, adopted, undecided                                                 int
-	updated, deleted, left, ranAgain, appliedAgain, forgotten, keptHooks, taken int
+	created, adopted, undecided                                   int
+	updated, deleted, left, ranAgain, forgotten, keptHooks, taken int
 }
 
 // add counts an object of the manifests. One that differs counts as updated, however the update is carried out.
@@ -24,7 +24,7 @@ func (c *counts) add(seen expectedChange, unknown bool) {
 	case seen.differs(), unknown:
 		c.updated++
 	case seen.due && !seen.recreates && slices.Contains(runningKinds, seen.kind):
-		c.appliedAgain++ // An update does not run a Job that still exists.
+		c.updated++ // An update does not run a Job that still exists.
 	case seen.due:
 		c.ranAgain++
 	}
@@ -38,8 +38,8 @@ func (c counts) String() string {
 		what string
 	}{
 		{c.created, "create"}, {c.adopted, "adopt"}, {c.undecided, "create or adopt"}, {c.updated, "update"}, {c.deleted, "delete"},
-		{c.left, "leave in the cluster"}, {c.ranAgain, "run again"}, {c.appliedAgain, "apply again"}, {c.forgotten, "forget"},
-		{c.keptHooks, "keep for the deletion"}, {c.taken, "take over"},
+		{c.left, "leave in the cluster"}, {c.ranAgain, "run again"}, {c.forgotten, "forget"}, {c.keptHooks, "keep for the deletion"},
+		{c.taken, "take over"},
 	} {
 		if part.n > 0 {
 			parts = append(parts, fmt.Sprintf("%d to %s", part.n, part.what))

@@ -8,6 +8,7 @@ import (
 // The classes of deleted objects, by how much a reviewer needs to see them.
 const (
 	deletesData = iota
+	deletesStatefulSet
 	deletesWorkload
 	deletesOther
 	// deletesAccessory is for what usually leaves together with a workload.
@@ -17,8 +18,10 @@ const (
 
 func classOfDeletion(key string) int {
 	switch group, kind := idOf(key).group, groupKindOf(key); {
-	case holdsData(key), kind == "StatefulSet.apps":
+	case holdsData(key):
 		return deletesData
+	case kind == "StatefulSet.apps":
+		return deletesStatefulSet
 	case group == "apps", group == "batch", kind == "Pod":
 		return deletesWorkload
 	case group == rbacGroup, kind == "ConfigMap", kind == "ServiceAccount":

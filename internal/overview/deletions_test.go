@@ -16,6 +16,10 @@ func TestDeletionsBeginWithDataAndWorkloads(t *testing.T) {
 			[]string{"ConfigMap/shop/a", web, "PersistentVolumeClaim/shop/a", "Service/shop/a", "StatefulSet.apps/shop/db"},
 			[]string{"Deleted: PersistentVolumeClaim a, StatefulSet db, Deployment web, Service a, ConfigMap a"},
 		},
+		"claims do not hide their StatefulSet": {
+			[]string{"PersistentVolumeClaim/shop/a" + long, "PersistentVolumeClaim/shop/b" + long, "StatefulSet.apps/shop/db"},
+			[]string{"Deleted: PersistentVolumeClaim a" + long + " and 1 more", "Deleted: StatefulSet db"},
+		},
 		"many of one class hide no other": {
 			[]string{"ConfigMap/shop/a" + long, "ConfigMap/shop/b" + long, web, "Namespace/a" + long, "Namespace/b" + long, "Queue.a.io/shop/a"},
 			[]string{"Deleted: Namespace a" + long + " and 1 more", "Deleted: Deployment web", "Deleted: Queue a", "Deleted: ConfigMap a" + long + " and 1 more"},

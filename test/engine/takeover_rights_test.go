@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -46,6 +47,37 @@ func TestAReaderPlansATakeoverLikeAWriter(t *testing.T) {
 			s.setByHand(`image: "web:7"`)
 			s.edit("Deployment.apps/web", `{"spec": {"template": {"spec": {"automountServiceAccountToken": null, "nodeSelector": {"disk": "ssd"}}}}}`)
 			s.wantSays(planAsBoth(), "web:7", "automountServiceAccountToken", "This workload starts a rolling update")
+		})
+	}
+}
+
+func TestAReaderOnlySuspectsARestartThatADryRunDecides(t *testing.T) {
+	t.Parallel()
+	const none, sure, possible = "No workload starts a rolling update", "This workload starts a rolling update", "may cause a rolling update"
+	annotated := func(name string) func(helmRelease) {
+		return func(s helmRelease) {
+			s.edit("Deployment.apps/web", `{"spec": {"template": {"metadata": {"annotations": {"`+name+`": "a"}}}}}`)
+		}
+	}
+	for name, test := range map[string]struct {
+		change         func(helmRelease)
+		writer, reader string
+	}{
+		"the pods have an annotation that was added by hand": {annotated("prometheus.io/scrape"), sure, possible},
+		"the pods were restarted by hand":                    {annotated("kubectl.kubernetes.io/restartedAt"), none, none},
+		"the chart spells out a default": {func(s helmRelease) {
+			s.template(strings.Replace(respelledWeb, "hostNetwork:", "dnsPolicy: ClusterFirst, hostNetwork:", 1))
+		}, none, possible},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newHelmRelease(t, "helm3", respelledWeb)
+			s.must(s.upgrade())
+			test.change(s)
+			s.importIt()
+			s.wantSays(s.planText(), test.writer)
+			s.engine = s.onlyReading()
+			s.importIt()
+			s.wantSays(s.planText(), test.reader)
 		})
 	}
 }

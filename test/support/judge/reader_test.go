@@ -18,7 +18,7 @@ func TestUnfounded(t *testing.T) {
 		"a reader may lack a warning":      {plan, oneLoses, 0},
 		"a reader may name fewer objects":  {oneLoses, twoLose, 0},
 		"a reader may say what is unknown": {plan + "Warning: Component a/b was planned without permission to write\n Unknown.", plan, 0},
-		"a reader may suspect a restart":   {takeover + "Edits by hand may cause a rolling update of x.", takeover, 0},
+		"a reader may suspect a restart":   {takeover + "The takeover may cause a rolling update of x.", takeover, 0},
 		"another value is false":           {start + "  replicas = 3" + end, plan, 2},
 		"a further warning is false":       {oneLoses, plan, 1},
 		"a further object is false":        {twoLose, oneLoses, 1},

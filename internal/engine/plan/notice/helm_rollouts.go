@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/display"
@@ -12,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -30,13 +32,16 @@ func rollouts(s *session.Access, p preview.Preview, changes []*decide.Change, fo
 	}
 	var possible []string
 	for _, change := range changes {
-		if !sure.Has(change.Key) && mayLoseEdits(s, change) {
+		// Only a dry run knows whether a field that comes or goes has its default value.
+		mayKeepPods := change.Unchecked != "" && overview.ParseEntry(p.Planned.Changes[change.Key]).Restart != overview.RestartSure
+		if mayKeepPods && (sure.Has(change.Key) || mayLoseEdits(s, change)) {
+			sure.Delete(change.Key)
 			possible = append(possible, change.Key)
 		}
 	}
 	slices.Sort(possible)
 	starts := phrase.Plural(len(sure), "This workload starts", "These workloads start") + " a rolling update: " + phrase.Listed(sets.List(sure)) + "."
-	mayStart := "Edits by hand may cause a rolling update of " + phrase.Listed(possible) + "."
+	mayStart := "The takeover may cause a rolling update of " + phrase.Listed(possible) + "."
 	switch {
 	case len(sure)+len(possible) == 0:
 		return noRollouts
@@ -67,12 +72,16 @@ func changedTemplates(p preview.Preview) sets.Set[string] {
 	return workloads
 }
 
-// mayLoseEdits reports whether people have edited the pod template of a workload that the API server could not try,
-// as in a plan with a user who may only read.
+// mayLoseEdits reports whether people have edited the pod template of a workload.
 func mayLoseEdits(s *session.Access, change *decide.Change) bool {
-	if change.Unchecked == "" || change.Live == nil || !preview.ReplacesPods(change.Object.Object, []string{".spec.template.spec"}) {
+	if change.Live == nil || !preview.ReplacesPods(change.Object.Object, []string{".spec.template.spec"}) {
 		return false
 	}
 	edited, _, err := send.TakenFields(change, s.Managers().EditsByHand)
-	return err == nil && fields.Reaches(edited.Leaves(), fields.PathOf("/spec/template/spec"))
+	if err != nil {
+		return false
+	}
+	// "kubectl rollout restart" can own the map of annotations itself, which stays with its entry.
+	taken := edited.Leaves().Difference(fieldpath.NewSet(fields.PathOf("/spec/template/metadata/annotations")))
+	return fields.Reaches(taken, fields.PathOf("/spec/template"))
 }

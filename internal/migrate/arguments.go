@@ -29,7 +29,7 @@ var arguments = map[string]rule{
 	"set_sensitive":        keep,
 	"dependency_update":    keep,
 	"pass_credentials":     keep,
-	"repository_username":  keep,
+	"repository_username":  (*conversion).username,
 	"repository_password":  keep,
 	"repository_ca_file":   keep,
 	"repository_cert_file": keep,
@@ -206,6 +206,15 @@ func (c *conversion) checkScheme(a *hclsyntax.Attribute) {
 	scheme = strings.ToLower(scheme)
 	if isURL && scheme != "http" && scheme != "https" && scheme != "oci" && scheme != "s3" && scheme != "gs" {
 		c.refuse(a.NameRange, "%s:// needs a Helm plugin, which a component cannot run. Serve the chart with HTTP or OCI.", scheme)
+	}
+}
+
+// username warns because helm-s3 and helm-gcs ignore the login of a release, which a shared module may pass anyway.
+func (c *conversion) username(a *hclsyntax.Attribute) {
+	address := strings.ToLower(knownPrefix(argument(c.Body, "repository")) + knownPrefix(argument(c.Body, "chart")))
+	if isBucket := strings.HasPrefix(address, "s3://") || strings.HasPrefix(address, "gs://"); isBucket && !isNull(a.Expr) {
+		c.note(a.NameRange, "Helm's plugin ignores repository_username and repository_password, but a component uses them as the keys "+
+			"of the bucket. To keep using your cloud login, remove both.")
 	}
 }
 

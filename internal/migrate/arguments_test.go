@@ -43,6 +43,8 @@ var argumentCases = []argumentCase{
 	{`repository = var.url; version = "1.2.3-x"`, `name = "app" repository = var.url version = "1.2.3-x" }`, ""},
 	{`repository = "OCI://example.com"`, `repository = "OCI://example.com"`, ""},
 	{`repository = "s3://${var.bucket}/charts"`, `repository = "s3://${var.bucket}/charts"`, ""},
+	{`repository = "s3://bucket"; repository_username = var.user`, `repository_username = var.user`, "To keep using your cloud login"},
+	{`repository = "s3://bucket"; repository_username = null`, `repository = "s3://bucket"`, ""},
 	{`chart = "gs://bucket/app.tgz"`, `name = "gs://bucket/app.tgz"`, ""},
 	{`repository = "cm://${var.host}/charts"`, "", "cm:// needs a Helm plugin"},
 	{`version = "~1.2"`, `version = "~1.2" }`, "version is a range"},

@@ -24,6 +24,8 @@ type module struct {
 	// declarations are the places at which other files, such as those of tests and Terragrunt, name the Helm provider.
 	declarations []hcl.Range
 	callers      []block
+	// jsonCalls are the places at which JSON files call the module.
+	jsonCalls []hcl.Range
 	// called has the module of each call whose source is in the directory.
 	called map[*hclsyntax.Block]*module
 }
@@ -131,21 +133,34 @@ func linkCalls(modules []*module) {
 	for _, m := range modules {
 		byFolder[absolute(m.folder)] = m
 	}
+	local := func(caller *module, source string) *module {
+		source = strings.ReplaceAll(source, `\`, "/")
+		if !strings.HasPrefix(source, "./") && !strings.HasPrefix(source, "../") {
+			return nil
+		}
+		return byFolder[absolute(filepath.Join(caller.folder, source))]
+	}
 	for _, m := range modules {
 		m.called = map[*hclsyntax.Block]*module{}
 		for _, call := range m.blocks("module") {
 			source, _ := constantText(argument(call.Body, "source"))
-			source = strings.ReplaceAll(source, `\`, "/")
-			if !strings.HasPrefix(source, "./") && !strings.HasPrefix(source, "../") {
-				continue
-			}
-			if called := byFolder[absolute(filepath.Join(m.folder, source))]; called != nil {
+			if called := local(m, source); called != nil {
 				called.callers = append(called.callers, call)
 				m.called[call.Block] = called
 			}
 		}
+		for _, u := range m.json {
+			for _, source := range sourceInJSON.FindAllStringSubmatch(u.text, -1) {
+				if called := local(m, source[1]); called != nil {
+					at, _ := u.find(source[0])
+					called.jsonCalls = append(called.jsonCalls, at)
+				}
+			}
+		}
 	}
 }
+
+var sourceInJSON = regexp.MustCompile(`"source"\s*:\s*"([^"]*)"`)
 
 // blocks returns the blocks of a type whose labels begin with the given ones.
 func (m *module) blocks(kind string, labels ...string) []block {

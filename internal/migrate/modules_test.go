@@ -153,6 +153,15 @@ func TestCalledModulesReadTheSameValues(t *testing.T) {
 	}
 }
 
+func TestACallerInJSONKeepsAReleaseThatIsAnOutput(t *testing.T) {
+	for output, reason := range map[string]string{"helm_release.web": "A JSON file calls its module", "helm_release.web.name": ""} {
+		expectVerdict(t, files{
+			"main.tf.json": `{"module": {"app": {"source": "./app"}}, "locals": {"a": "${try(module.app.out.metadata.version, 0)}"}}`,
+			"app/main.tf":  releaseWith("") + lines(`output "out" { value = `+output+` }`),
+		}, reason)
+	}
+}
+
 func TestMetadataKeepsItsForm(t *testing.T) {
 	const list, object, unclear, both = "value = tolist([{", "value = {", "No file shows the version", "This directory uses both"
 	requires := func(entry string) string { return `terraform {; required_providers { helm = ` + entry + ` }; }` }

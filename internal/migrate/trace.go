@@ -73,6 +73,9 @@ func (t trace) leave(s site, n nesting) {
 	case s.Type == "locals":
 		t.search(s.module, "local", name, n)
 	case s.Type == "output" && name == "value":
+		for _, at := range s.module.jsonCalls {
+			t.refuse(at, "A JSON file calls its module, and may read attributes that a component lacks. Output only the ones that it needs.")
+		}
 		for _, call := range s.module.callers {
 			t.search(call.module, "module", call.label(), slices.Concat(instancesOf(call), n.in(level{key: s.label()})))
 		}

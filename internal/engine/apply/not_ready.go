@@ -131,6 +131,7 @@ func (r *rollout) unstartedHooks(unready []*wait.Target) []string {
 	return []string{"",
 		fmt.Sprintf(" %s not started: %s.", phrase.Counted(len(names), "hook has", "hooks have"), phrase.Listed(names)),
 		` Such hooks wait until the objects above are ready. If the pods need a hook first, such as a migration, set wait = "Applied".`,
+		" With that setting, no apply of the component waits for its pods, or rolls back if they fail.",
 	}
 }
 
@@ -174,5 +175,6 @@ func hookAdvice(event string) string {
 		done = "The objects of the component are already deleted, and an apply would create them again."
 	}
 	return fmt.Sprintf(" %s Correct the cause and run the same command again, which repeats the %s hooks. "+
-		"To delete the component without hooks, apply skip_delete_hooks = true first.", done, event)
+		"To delete the component without hooks, apply skip_delete_hooks = true first. "+
+		"If the component stays, remove the setting afterwards.", done, event)
 }

@@ -21,7 +21,7 @@ import (
 var topicFieldsReset = &topic{
 	title: "{n} {object|objects} of component {component} will lose fields set by other tools",
 	closing: ` To keep these fields, add them to the manifests. Unless they come from Helm or adopted_field_managers, ` +
-		`you can also set update_policy = "SsaMerge" (or the annotation PREFIX/update-policy: ssa-merge).`,
+		`you can also give the manifest the annotation PREFIX/update-policy: ssa-merge.`,
 	sumUp: sumUpLostFields,
 }
 

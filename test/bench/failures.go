@@ -17,10 +17,10 @@ import (
 
 // The figures of lives with failing requests. They are counts.
 const (
-	allLives       = "lives"
-	rightLives     = "lives that go right"
-	failedLives    = "lives that end with a failed command"
-	wrongHooks     = "lives that skip or repeat a hook"
+	allLives       = "trials"
+	rightLives     = "trials that succeed"
+	failedLives    = "trials that end with a failed command"
+	wrongHooks     = "trials that skip or repeat a hook"
 	allRequests    = "requests"
 	failedRequests = "requests that fail"
 )
@@ -38,7 +38,7 @@ func (b *bench) measureFailures(ctx context.Context) (table, error) {
 	t := table{
 		title: "When requests fail", header: []string{"", component.name, helmRelease.name}, labels: 1,
 		text: fmt.Sprintf(`A chart with four hooks is created, planned, changed and destroyed, while %d%% of the requests fail.
-They get a 500 before or after their effect, a 429, a 503, no answer, or a part of it. A life goes right
+They get a 500 before or after their effect, a 429, a 503, no answer, or a part of it. A trial succeeds
 if each command succeeds at once, and each hook runs once. These figures are sums over all runs.`, flaky.Percent),
 	}
 	for _, figure := range []string{allLives, rightLives, failedLives, wrongHooks, allRequests, failedRequests} {
@@ -68,7 +68,7 @@ func (b *bench) failingLives(c contender) experiment {
 				return nil, err
 			}
 			if control[rightLives] == 0 {
-				return nil, errors.New("a life goes wrong although no request fails")
+				return nil, errors.New("a trial fails although no request fails")
 			}
 		}
 		lives, errs := make([]sample, livesPerRun), make([]error, livesPerRun)

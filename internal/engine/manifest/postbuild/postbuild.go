@@ -53,7 +53,7 @@ type Image = component.Image
 type Options struct {
 	// AnnotationPrefix is the prefix of the annotations with hashes, and of the annotation
 	// disableSubstitution. If its value is "true", the variables of the object are not replaced
-	// (rules-ownership.md, "Policies").
+	// (rules-rendering.md, "Variables").
 	AnnotationPrefix string
 }
 

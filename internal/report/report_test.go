@@ -16,7 +16,12 @@ var update = flag.Bool("update", false, "write the golden files instead of compa
 // The plan is a real one: TestAccReport in test/acceptance makes it.
 func stored(t *testing.T) *Report {
 	t.Helper()
-	plan, err := os.Open("testdata/plan.json")
+	return storedIn(t, "testdata")
+}
+
+func storedIn(t *testing.T, folder string) *Report {
+	t.Helper()
+	plan, err := os.Open(folder + "/plan.json")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,7 +30,7 @@ func stored(t *testing.T) *Report {
 	if err != nil {
 		t.Fatal(err)
 	}
-	log, err := os.Open("testdata/plan.log")
+	log, err := os.Open(folder + "/plan.log")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,6 +58,14 @@ func TestReport(t *testing.T) {
 		if diff := cmp.Diff(string(want), text); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", path, diff)
 		}
+	}
+}
+
+// A pipeline can have a newer report than provider. That release has indented the sentences of its warnings.
+func TestThePlanOfAnEarlierReleaseGetsTheSameReport(t *testing.T) {
+	words := func(r *Report) []string { return strings.Fields(r.Text() + r.Markdown(CommentLimit)) }
+	if diff := cmp.Diff(words(stored(t)), words(storedIn(t, "testdata/970db87"))); diff != "" {
+		t.Error(diff)
 	}
 }
 

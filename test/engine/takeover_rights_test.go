@@ -51,6 +51,22 @@ func TestAReaderPlansATakeoverLikeAWriter(t *testing.T) {
 	}
 }
 
+func TestAReaderSeesTheLabelThatHelmHasOverwritten(t *testing.T) {
+	t.Parallel()
+	for _, program := range []string{"helm3", "helm4"} {
+		t.Run(program, func(t *testing.T) {
+			s := newHelmRelease(t, program, "---\n{apiVersion: v1, kind: ServiceAccount, metadata: {name: web, labels: {app.kubernetes.io/managed-by: web}}}")
+			s.must(s.upgrade())
+			s.importIt()
+			planned := s.mustPlan().Preview.Planned
+			s.wantSays(planned.Summary, "1 to update")
+			s.engine = s.onlyReading()
+			s.importIt()
+			s.compare(planned.State, s.mustPlan().Preview.Planned.State)
+		})
+	}
+}
+
 func TestAReaderOnlySuspectsARestartThatADryRunDecides(t *testing.T) {
 	t.Parallel()
 	const none, sure, possible = "No workload starts a rolling update", "This workload starts a rolling update", "may cause a rolling update"

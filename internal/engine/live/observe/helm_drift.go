@@ -64,10 +64,21 @@ func fieldsOfHelm(s *session.Access, live *unstructured.Unstructured) (*fieldpat
 	if release.Of(live.GetAnnotations()) == "" {
 		return fieldpath.NewSet(), nil
 	}
-	return cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+	managed, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return !fieldmanager.HasPrefix(entry, fieldmanager.Helm) && !s.Managers().IsEmbeddedHelm(entry)
 	})...)
+	if err != nil {
+		return nil, err
+	}
+	return managed.Difference(overwrittenByHelm), nil
 }
+
+// overwrittenByHelm are the fields to which Helm gives its own values, whatever the manifest says.
+var overwrittenByHelm = fieldpath.NewSet(
+	fieldpath.MakePathOrDie("metadata", "labels", "app.kubernetes.io/managed-by"),
+	fieldpath.MakePathOrDie("metadata", "annotations", release.NameAnnotation),
+	fieldpath.MakePathOrDie("metadata", "annotations", release.NamespaceAnnotation),
+)
 
 // asStored returns a manifest of a built-in kind as the API server spells it, without defaults. It returns any
 // other manifest as it is, and also one that does not fit the type.

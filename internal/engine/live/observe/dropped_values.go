@@ -2,6 +2,9 @@ package observe
 
 import (
 	"context"
+	"reflect"
+	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -12,7 +15,8 @@ import (
 )
 
 // changedSinceApply is [Projection.unexpected] without the values that the API server drops, such as
-// "minReadySeconds: 0". They look removed if a restore from a backup has lost the managedFields.
+// "minReadySeconds: 0". They look removed if a restore from a backup has lost the managedFields. Then the defaults
+// within an atomic value also look like edits.
 func (p *Projection) changedSinceApply(
 	ctx context.Context, s *session.Access, item *record.Item, live *unstructured.Unstructured,
 ) (*fieldpath.Set, error) {
@@ -24,7 +28,11 @@ func (p *Projection) changedSinceApply(
 	if err != nil {
 		return nil, err
 	}
-	return withoutNeverStored(differing, applied, live.Object), nil
+	differing = withoutNeverStored(differing, applied, live.Object)
+	if len(live.GetManagedFields()) > 0 {
+		return differing, nil
+	}
+	return fields.Filter(differing, func(path fieldpath.Path) bool { return !mayOnlyHaveDefaults(path, applied, live.Object) }), nil
 }
 
 func withoutNeverStored(differing *fieldpath.Set, applied, live map[string]any) *fieldpath.Set {
@@ -35,4 +43,34 @@ func withoutNeverStored(differing *fieldpath.Set, applied, live map[string]any) 
 		_, isLive := fields.At(live, path)
 		return !isApplied || isStored || isLive
 	})
+}
+
+// mayOnlyHaveDefaults reports whether a live value is the applied one with further fields, such as the apiVersion
+// of a fieldRef.
+func mayOnlyHaveDefaults(path fieldpath.Path, applied, live map[string]any) bool {
+	was, _ := fields.At(applied, path)
+	is, _ := fields.At(live, path)
+	name := path[len(path)-1].FieldName
+	return name != nil && onlyGainedFields(*name, was, is)
+}
+
+func onlyGainedFields(name string, applied, live any) bool {
+	switch was := applied.(type) {
+	case map[string]any:
+		is, isMap := live.(map[string]any)
+		// The API server adds no label to a selector.
+		if !isMap || strings.HasSuffix(strings.ToLower(name), "selector") {
+			return reflect.DeepEqual(applied, live)
+		}
+		for key, field := range was {
+			if !onlyGainedFields(key, field, is[key]) {
+				return false
+			}
+		}
+		return true
+	case []any:
+		is, _ := live.([]any)
+		return slices.EqualFunc(was, is, func(a, b any) bool { return onlyGainedFields(name, a, b) })
+	}
+	return reflect.DeepEqual(applied, live)
 }

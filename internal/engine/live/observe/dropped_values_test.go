@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 func TestWithoutNeverStored(t *testing.T) {
@@ -23,6 +25,26 @@ func TestWithoutNeverStored(t *testing.T) {
 		applied := spec{"apiVersion": "apps/v1", "kind": "Deployment", "spec": spec{c.field: c.applied}}
 		if got := withoutNeverStored(fieldpath.NewSet(path), applied, spec{"spec": c.live}).Has(path); got != c.drifts {
 			t.Errorf("%s: drift is %t, want %t", name, got, c.drifts)
+		}
+	}
+}
+
+func TestOnlyGainedFields(t *testing.T) {
+	for name, c := range map[string]struct {
+		applied, live string
+		want          bool
+	}{
+		"a default in a fieldRef":   {`{"fieldPath": "a"}`, `{"apiVersion": "v1", "fieldPath": "a"}`, true},
+		"a default in a list":       {`{"ports": [{"port": 80}]}`, `{"ports": [{"port": 80, "protocol": "TCP"}]}`, true},
+		"an edit beside a default":  {`{"fieldPath": "a"}`, `{"apiVersion": "v1", "fieldPath": "b"}`, false},
+		"another number":            {`{"ports": [{"port": 80}]}`, `{"ports": [{"port": 81}]}`, false},
+		"a removed field":           {`{"key": "a", "optional": true}`, `{"key": "a"}`, false},
+		"a removed map":             {`{"fieldRef": {}}`, `{}`, false},
+		"another item":              {`{"verbs": ["get"]}`, `{"verbs": ["get", "delete"]}`, false},
+		"another label to look for": {`{"podSelector": {"matchLabels": {"a": "b"}}}`, `{"podSelector": {"matchLabels": {"a": "b", "c": "d"}}}`, false},
+	} {
+		if got := onlyGainedFields("spec", jsonvalue.Object(c.applied), jsonvalue.Object(c.live)); got != c.want {
+			t.Errorf("%s: got %t, want %t", name, got, c.want)
 		}
 	}
 }

@@ -45,8 +45,8 @@ func withoutNeverStored(differing *fieldpath.Set, applied, live map[string]any) 
 	})
 }
 
-// mayOnlyHaveDefaults reports whether a live value is the applied one with further fields, such as the apiVersion
-// of a fieldRef.
+// mayOnlyHaveDefaults reports whether a live value is the applied one with further single values, such as the
+// apiVersion of a fieldRef.
 func mayOnlyHaveDefaults(path fieldpath.Path, applied, live map[string]any) bool {
 	was, _ := fields.At(applied, path)
 	is, _ := fields.At(live, path)
@@ -67,10 +67,24 @@ func onlyGainedFields(name string, applied, live any) bool {
 				return false
 			}
 		}
-		return true
+		return !gainsCollection(was, is)
 	case []any:
 		is, _ := live.([]any)
 		return slices.EqualFunc(was, is, func(a, b any) bool { return onlyGainedFields(name, a, b) })
 	}
 	return reflect.DeepEqual(applied, live)
+}
+
+// gainsCollection reports whether a map has gained a map or a list, such as the namespaceSelector of a NetworkPolicy.
+// That counts as an edit.
+func gainsCollection(applied, live map[string]any) bool {
+	for key, field := range live {
+		switch field.(type) {
+		case map[string]any, []any:
+			if _, isApplied := applied[key]; !isApplied {
+				return true
+			}
+		}
+	}
+	return false
 }

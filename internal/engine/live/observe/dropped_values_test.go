@@ -40,6 +40,8 @@ func TestOnlyGainedFields(t *testing.T) {
 		"another number":            {`{"ports": [{"port": 80}]}`, `{"ports": [{"port": 81}]}`, false},
 		"a removed field":           {`{"key": "a", "optional": true}`, `{"key": "a"}`, false},
 		"a removed map":             {`{"fieldRef": {}}`, `{}`, false},
+		"a policy that is opened":   {`{"from": [{"podSelector": {}}]}`, `{"from": [{"podSelector": {}, "namespaceSelector": {}}]}`, false},
+		"a rule with another list":  {`{"verbs": ["get"]}`, `{"verbs": ["get"], "resourceNames": ["a"]}`, false},
 		"another item":              {`{"verbs": ["get"]}`, `{"verbs": ["get", "delete"]}`, false},
 		"another label to look for": {`{"podSelector": {"matchLabels": {"a": "b"}}}`, `{"podSelector": {"matchLabels": {"a": "b", "c": "d"}}}`, false},
 	} {

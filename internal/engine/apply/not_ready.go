@@ -131,7 +131,7 @@ func (r *rollout) unstartedHooks(unready []*wait.Target) []string {
 	return []string{"",
 		fmt.Sprintf(" %s not started: %s.", phrase.Counted(len(names), "hook has", "hooks have"), phrase.Listed(names)),
 		` Such hooks wait until the objects above are ready. If the pods need a hook first, such as a migration, set wait = "Applied".`,
-		" With that setting, no apply of the component waits for its pods, or rolls back if they fail.",
+		" The component then no longer waits for its pods, and does not roll back if they fail.",
 	}
 }
 

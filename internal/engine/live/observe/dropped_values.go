@@ -14,9 +14,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// changedSinceApply is [Projection.unexpected] without the values that the API server drops, such as
-// "minReadySeconds: 0". They look removed if a restore from a backup has lost the managedFields. Then the defaults
-// within an atomic value also look like edits.
+// changedSinceApply is [Projection.unexpected] without the values that the API server drops or spells anew, such as
+// "minReadySeconds: 0" and "cpu: 0.5". They look edited if a restore from a backup has lost the managedFields. So do
+// the defaults within an atomic value.
 func (p *Projection) changedSinceApply(
 	ctx context.Context, s *session.Access, item *record.Item, live *unstructured.Unstructured,
 ) (*fieldpath.Set, error) {
@@ -28,30 +28,37 @@ func (p *Projection) changedSinceApply(
 	if err != nil {
 		return nil, err
 	}
-	differing = withoutNeverStored(differing, applied, live.Object)
+	differing = withoutRespelled(differing, applied, live.Object)
 	if len(live.GetManagedFields()) > 0 {
 		return differing, nil
 	}
 	return fields.Filter(differing, func(path fieldpath.Path) bool { return !mayOnlyHaveDefaults(path, applied, live.Object) }), nil
 }
 
-func withoutNeverStored(differing *fieldpath.Set, applied, live map[string]any) *fieldpath.Set {
+func withoutRespelled(differing *fieldpath.Set, applied, live map[string]any) *fieldpath.Set {
 	stored := asStored(applied)
 	return fields.Filter(differing, func(path fieldpath.Path) bool {
 		_, isApplied := fields.At(applied, path)
-		_, isStored := fields.At(stored, path)
-		_, isLive := fields.At(live, path)
-		return !isApplied || isStored || isLive
+		was, _ := fields.At(stored, path)
+		is, _ := fields.At(live, path)
+		return !isApplied || !reflect.DeepEqual(was, is)
 	})
 }
 
 // mayOnlyHaveDefaults reports whether a live value is the applied one with further single values, such as the
 // apiVersion of a fieldRef.
 func mayOnlyHaveDefaults(path fieldpath.Path, applied, live map[string]any) bool {
+	name := path[len(path)-1].FieldName
+	if name == nil {
+		return false
+	}
+	if *name == "volumeClaimTemplates" {
+		// The API server also gives a claim template a status, and stores a size of 1024Mi as 1Gi.
+		applied = asStored(applied)
+	}
 	was, _ := fields.At(applied, path)
 	is, _ := fields.At(live, path)
-	name := path[len(path)-1].FieldName
-	return name != nil && onlyGainedFields(*name, was, is)
+	return onlyGainedFields(*name, was, is)
 }
 
 func onlyGainedFields(name string, applied, live any) bool {

@@ -8,7 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-func TestWithoutNeverStored(t *testing.T) {
+func TestWithoutRespelled(t *testing.T) {
 	type spec = map[string]any
 	for name, c := range map[string]struct {
 		field   string
@@ -23,8 +23,34 @@ func TestWithoutNeverStored(t *testing.T) {
 	} {
 		path := fieldpath.MakePathOrDie("spec", c.field)
 		applied := spec{"apiVersion": "apps/v1", "kind": "Deployment", "spec": spec{c.field: c.applied}}
-		if got := withoutNeverStored(fieldpath.NewSet(path), applied, spec{"spec": c.live}).Has(path); got != c.drifts {
+		if got := withoutRespelled(fieldpath.NewSet(path), applied, spec{"spec": c.live}).Has(path); got != c.drifts {
 			t.Errorf("%s: drift is %t, want %t", name, got, c.drifts)
+		}
+	}
+}
+
+func TestOnlyAnotherSpellingOfAQuantityIsNoDrift(t *testing.T) {
+	quota := func(cpu string) map[string]any {
+		return map[string]any{"apiVersion": "v1", "kind": "ResourceQuota", "spec": jsonvalue.Object(`{"hard": {"cpu": "` + cpu + `"}}`)}
+	}
+	path := fieldpath.MakePathOrDie("spec", "hard", "cpu")
+	for live, want := range map[string]bool{"500m": false, "600m": true} {
+		if got := withoutRespelled(fieldpath.NewSet(path), quota("0.5"), quota(live)).Has(path); got != want {
+			t.Errorf("%s: drift is %t, want %t", live, got, want)
+		}
+	}
+}
+
+func TestOnlyTheDefaultsOfAClaimTemplateAreNoDrift(t *testing.T) {
+	set := func(size, status string) map[string]any {
+		template := `{"metadata": {"name": "data"}, "spec": {"resources": {"requests": {"storage": "` + size + `"}}}` + status + `}`
+		spec := jsonvalue.Object(`{"volumeClaimTemplates": [` + template + `]}`)
+		return map[string]any{"apiVersion": "apps/v1", "kind": "StatefulSet", "spec": spec}
+	}
+	path := fieldpath.MakePathOrDie("spec", "volumeClaimTemplates")
+	for live, want := range map[string]bool{"1Gi": true, "2Gi": false} {
+		if got := mayOnlyHaveDefaults(path, set("1024Mi", ""), set(live, `, "status": {"phase": "Pending"}`)); got != want {
+			t.Errorf("%s: got %t, want %t", live, got, want)
 		}
 	}
 }

@@ -32,12 +32,14 @@ start_progress() {
   (
     set +e
     next=10 SECONDS=0
+    # The command can outlive stop_progress, and then misses its files.
+    describe() { "$@" 2>/dev/null; }
     while sleep 2 2>/dev/null && kill -0 $$ 2>/dev/null; do
       if [[ -t 2 ]]; then
-        printf '\r%s: %s (%ds)\033[K' "$1" "$("${@:2}")" "$SECONDS" >&2
+        printf '\r%s: %s (%ds)\033[K' "$1" "$(describe "${@:2}")" "$SECONDS" >&2
       elif ((SECONDS >= next)); then
         next=$((SECONDS + 30))
-        echo "$1: $("${@:2}") (${SECONDS}s)" >&2
+        echo "$1: $(describe "${@:2}") (${SECONDS}s)" >&2
       fi
     done
   ) >/dev/null &

@@ -122,6 +122,9 @@ func (c *Lease) take(ctx context.Context) error {
 		if err != nil || other == nil {
 			return err
 		}
+		if c.isOurs(other) {
+			return nil // The write has arrived, but its answer was lost.
+		}
 		renewed := other.Spec.RenewTime.String()
 		switch {
 		case seen == "":
@@ -162,6 +165,10 @@ func (c *Lease) createOrRead(ctx context.Context) (*coordinationv1.Lease, error)
 	}
 }
 
+func (c *Lease) isOurs(lease *coordinationv1.Lease) bool {
+	return ptr.Deref(lease.Spec.HolderIdentity, "") == c.holder
+}
+
 // isStale reports whether the holder has died. A holder on this host has died if its process has ended.
 // Any other holder has died if it has not renewed the Lease since we began to watch, or for longer than
 // a wrong clock could explain.
@@ -200,7 +207,7 @@ func (c *Lease) keep(ctx context.Context, lose context.CancelCauseFunc) {
 		if reason := cluster.ReasonOf(err); err == nil || ctx.Err() != nil || reason != cluster.Conflict && !cluster.IsGone(err) {
 			continue
 		}
-		if now, err := c.read(ctx); err != nil && !cluster.IsGone(err) || err == nil && ptr.Deref(now.Spec.HolderIdentity, "") == c.holder {
+		if now, err := c.read(ctx); err != nil && !cluster.IsGone(err) || err == nil && c.isOurs(now) {
 			// The answer to the renewal was lost, or the holder is unknown.
 			continue
 		}

@@ -131,7 +131,14 @@ func supersede(ctx context.Context, c *cluster.Cluster, revision *unstructured.U
 	if err := encode(revision, &found.Release); err != nil {
 		return err
 	}
-	_, err = c.Replace(ctx, secrets, revision, cluster.Persist)
+	if _, err = c.Replace(ctx, secrets, revision, cluster.Persist); cluster.ReasonOf(err) != cluster.Conflict {
+		return err
+	}
+	// After a lost answer, the repeated request conflicts with the first. Any other change may be a run of Helm.
+	now, unread := c.Get(ctx, secrets, revision.GetNamespace(), revision.GetName())
+	if unread == nil && now.GetLabels()["status"] == helm.StatusUninstalled.String() {
+		return nil
+	}
 	return err
 }
 

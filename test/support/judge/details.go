@@ -129,7 +129,7 @@ func readField(p passage) (f field, ok bool) {
 		}
 	}
 	if found := verbOfField.FindStringSubmatch(text); found != nil {
-		hidden := side{value: "(sensitive)"}
+		hidden := side{value: maskedWord}
 		f = field{path: found[1], before: hidden, after: hidden}
 		if found[2] == removedVerb {
 			f.after = side{absent: true}

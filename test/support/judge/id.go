@@ -1,6 +1,9 @@
 package judge
 
-import "strings"
+import (
+	"path"
+	"strings"
+)
 
 // ID identifies an object. Namespace is empty for a cluster-scoped object, and can be for a custom resource,
 // whose key in a plan follows its manifest.
@@ -30,5 +33,14 @@ func (id ID) is(other ID) bool { return id.Group == other.Group && id.isNamed(ot
 // isNamed is like is for the names of an overview, which have no group.
 func (id ID) isNamed(other ID) bool {
 	sameNamespace := id.Namespace == other.Namespace || id.Namespace == "" || other.Namespace == ""
-	return id.Kind == other.Kind && id.Name == other.Name && sameNamespace
+	return id.Kind == other.Kind && (mayBe(id.Name, other.Name) || mayBe(other.Name, id.Name)) && sameNamespace
+}
+
+// mayBe reports whether a printed name can stand for another. A warning masks a word of a name that is also a password.
+func mayBe(printed, name string) bool {
+	if !strings.Contains(printed, maskedWord) {
+		return printed == name
+	}
+	matches, _ := path.Match(strings.ReplaceAll(printed, maskedWord, "?*"), name)
+	return matches
 }

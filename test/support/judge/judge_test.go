@@ -231,6 +231,8 @@ func TestRestarts(t *testing.T) {
 		"the entry announces it":      {changes: restarts},
 		"a warning announces it":      {changes: updated, warnings: confirmed},
 		"nothing announces it":        {changes: updated, finding: silent},
+		"a password is in its name":   {changes: updated, warnings: "W: will restart its pods\n Deployment.apps/shop/w(sensitive)   restarts 2 pods"},
+		"another masked name has it":  {changes: updated, warnings: "W: x\n This workload starts a rolling update: Deployment.apps/shop/a(sensitive)b.", finding: silent},
 		"the apply is too late":       {changes: updated, applied: confirmed, finding: silent},
 		"the plan could not check":    {changes: updated, warnings: "W: could not be checked", applied: confirmed},
 		"an earlier apply had one":    {changes: `~ "KEY" = "updated (2): .a; restarts 2 pods" -> "updated (3): .b"`, finding: silent},

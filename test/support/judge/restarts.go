@@ -97,9 +97,18 @@ func (t *trial) checkRestartsHappen(c *component) {
 	for _, line := range t.warnings.of(c).titled(titleRestarts).allLines() {
 		id, ok := subjectOf(line)
 		if found := sureRestart.FindStringSubmatch(line); ok && found != nil {
-			t.checkRestart(c, id, found[1])
+			t.checkRestart(c, t.unmasked(id), found[1])
 		}
 	}
+}
+
+// unmasked returns the written object that a name in a warning stands for; the given ID if there is none.
+func (t *trial) unmasked(id ID) ID {
+	written := t.cluster.Writes().objects()
+	if i := slices.IndexFunc(written, id.is); i >= 0 && strings.Contains(id.Name, maskedWord) {
+		return written[i]
+	}
+	return id
 }
 
 // checkRestart checks that a workload replaces its pods. pods is their number, or a word.

@@ -20,6 +20,7 @@ var (
 
 const (
 	unknownValue   = "(known after apply)"
+	maskedWord     = "(sensitive)"
 	deposedObject  = "(deposed"
 	endOfResources = "\nPlan: "
 	warningPrefix  = "Warning: "

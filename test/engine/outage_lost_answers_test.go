@@ -1,15 +1,41 @@
 package engine_test
 
-import "testing"
+import (
+	"io"
+	"net/http"
+	"sync"
+	"syscall"
+	"testing"
+)
+
+// loseFirstAnswers drops the answer to each write after it took effect. A repetition of the write gets its answer.
+func (w *wire) loseFirstAnswers() {
+	var seen sync.Map
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
+		if req.Method == http.MethodGet {
+			return resp, nil
+		}
+		body, err := req.GetBody()
+		if err != nil {
+			return nil, err
+		}
+		sent, _ := io.ReadAll(body)
+		if _, isRepeated := seen.LoadOrStore(req.Method+req.URL.RequestURI()+string(sent), true); isRepeated {
+			return resp, nil
+		}
+		_ = resp.Body.Close()
+		return nil, syscall.ECONNRESET
+	}
+}
 
 // The client repeats a write whose answer is lost, and then meets the effect of its own first attempt.
 func TestTakeoverUpdateAndDestroyWithLostAnswers(t *testing.T) {
 	migrate := hookJob("migrate", "pre-upgrade", "")
 	s := newHelmRelease(t, "helm3", releasedMaps("stays", "leaves")+migrate)
 	s.must(s.upgrade())
-	gate := s.newGate()
-	gate.loseAnswers()
-	s.engine = gate.engine(s.rig)
+	s.wire.loseFirstAnswers()
 
 	s.importIt()
 	s.compare("", s.takeOver())

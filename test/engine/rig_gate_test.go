@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"bytes"
 	"context"
 	"crypto/tls"
 	"encoding/pem"
@@ -129,24 +128,6 @@ func (g *faultyGate) throttle(part string) {
 			return
 		}
 		behind.ServeHTTP(w, r)
-	})
-}
-
-// loseAnswers lets each write from now on take effect, and loses its answer. A repetition of the write gets one.
-func (g *faultyGate) loseAnswers() {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	var seen sync.Map
-	behind := g.behind
-	g.behind = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		body, _ := io.ReadAll(r.Body)
-		r.Body = io.NopCloser(bytes.NewReader(body))
-		if _, isRepeated := seen.LoadOrStore(r.Method+r.URL.RequestURI()+string(body), true); isRepeated || r.Method == http.MethodGet {
-			behind.ServeHTTP(w, r)
-			return
-		}
-		behind.ServeHTTP(httptest.NewRecorder(), r)
-		reset(w)
 	})
 }
 

@@ -1,11 +1,14 @@
 package engine_test
 
 import (
+	"fmt"
 	"io"
 	"net/http"
 	"sync"
 	"syscall"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 // loseFirstAnswers drops the answer to each write after it took effect. A repetition of the write gets its answer.
@@ -49,4 +52,31 @@ func TestTakeoverUpdateAndDestroyWithLostAnswers(t *testing.T) {
 			t.Errorf("the ConfigMap %s is left", name)
 		}
 	}
+}
+
+func TestRollbackWithLostAnswers(t *testing.T) {
+	t.Parallel()
+	const settings = "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {%s}}"
+	r := newRig(t)
+	s := r.story("c", fmt.Sprintf(settings, "a: old"))
+	s.component.OnNotReady = component.NotReadyRollsBack
+	s.mustApply()
+	before := s.contents()
+	r.wire.loseFirstAnswers()
+
+	s.write(fmt.Sprintf(settings, "a: new, b: added") + withFailingPods(hookJob("verify", "post-upgrade", "")))
+	_, err := s.apply()
+	r.wantError(err, "was rolled back", "ConfigMap/NAMESPACE/settings")
+	r.compare(before, s.contents())
+}
+
+func TestStartWithLostAnswers(t *testing.T) {
+	t.Parallel()
+	s := newSuccession(t)
+	s.write(scaledDatabase("1Gi"))
+	s.switchTo(component.StatusStopped)
+	s.wire.loseFirstAnswers()
+	s.component.Stopped = false
+	s.mustApply()
+	s.wantFields(map[string]any{scaledSet + " spec.replicas": int64(2)})
 }

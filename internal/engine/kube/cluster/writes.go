@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -161,9 +162,17 @@ type Operation struct {
 func (c *Cluster) PatchUnchanged(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, operations []Operation,
 ) (*unstructured.Unstructured, error) {
-	return c.patch(ctx, t, live, types.JSONPatchType, append(slices.Clone(operations), Operation{
+	patched, err := c.patch(ctx, t, live, types.JSONPatchType, append(slices.Clone(operations), Operation{
 		Op: "replace", Path: "/metadata/resourceVersion", Value: live.GetResourceVersion(),
 	}), Persist)
+	if !apierrors.IsInvalid(err) {
+		return patched, err
+	}
+	// The API server runs the operations before it compares versions. After a lost answer, a field to remove is already gone.
+	if now, unread := c.Get(ctx, t, live.GetNamespace(), live.GetName()); unread == nil && now.GetResourceVersion() != live.GetResourceVersion() {
+		return nil, apierrors.NewConflict(t.Resource.GroupResource(), live.GetName(), err)
+	}
+	return nil, err
 }
 
 func (c *Cluster) patch(

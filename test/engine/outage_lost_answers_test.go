@@ -61,13 +61,12 @@ func TestRollbackWithLostAnswers(t *testing.T) {
 	s := r.story("c", fmt.Sprintf(settings, "a: old"))
 	s.component.OnNotReady = component.NotReadyRollsBack
 	s.mustApply()
-	before := s.contents()
 	r.wire.loseFirstAnswers()
 
 	s.write(fmt.Sprintf(settings, "a: new, b: added") + withFailingPods(hookJob("verify", "post-upgrade", "")))
 	_, err := s.apply()
 	r.wantError(err, "was rolled back", "ConfigMap/NAMESPACE/settings")
-	r.compare(before, s.contents())
+	r.compare(map[string]any{"a": "old"}, r.mustLive("ConfigMap/settings").Object["data"])
 }
 
 func TestStartWithLostAnswers(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 
@@ -12,8 +13,15 @@ import (
 )
 
 // loseFirstAnswers drops the answer to each write after it took effect. A repetition of the write gets its answer.
-func (w *wire) loseFirstAnswers() {
+func (r *rig) loseFirstAnswers() {
 	var seen sync.Map
+	var hasLost atomic.Bool
+	r.Cleanup(func() {
+		if !hasLost.Load() {
+			r.Error("no answer was lost")
+		}
+	})
+	w := r.wire
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.after = func(req *http.Request, resp *http.Response) (*http.Response, error) {
@@ -28,6 +36,7 @@ func (w *wire) loseFirstAnswers() {
 		if _, isRepeated := seen.LoadOrStore(req.Method+req.URL.RequestURI()+string(sent), true); isRepeated {
 			return resp, nil
 		}
+		hasLost.Store(true)
 		_ = resp.Body.Close()
 		return nil, syscall.ECONNRESET
 	}
@@ -38,7 +47,7 @@ func TestTakeoverUpdateAndDestroyWithLostAnswers(t *testing.T) {
 	migrate := hookJob("migrate", "pre-upgrade", "")
 	s := newHelmRelease(t, "helm3", releasedMaps("stays", "leaves")+migrate)
 	s.must(s.upgrade())
-	s.wire.loseFirstAnswers()
+	s.loseFirstAnswers()
 
 	s.importIt()
 	s.compare("", s.takeOver())
@@ -61,7 +70,7 @@ func TestRollbackWithLostAnswers(t *testing.T) {
 	s := r.story("c", fmt.Sprintf(settings, "a: old"))
 	s.component.OnNotReady = component.NotReadyRollsBack
 	s.mustApply()
-	r.wire.loseFirstAnswers()
+	r.loseFirstAnswers()
 
 	s.write(fmt.Sprintf(settings, "a: new, b: added") + withFailingPods(hookJob("verify", "post-upgrade", "")))
 	_, err := s.apply()
@@ -74,7 +83,7 @@ func TestStartWithLostAnswers(t *testing.T) {
 	s := newSuccession(t)
 	s.write(scaledDatabase("1Gi"))
 	s.switchTo(component.StatusStopped)
-	s.wire.loseFirstAnswers()
+	s.loseFirstAnswers()
 	s.component.Stopped = false
 	s.mustApply()
 	s.wantFields(map[string]any{scaledSet + " spec.replicas": int64(2)})

@@ -29,9 +29,8 @@ const (
 	Managed
 )
 
-// grace is how long the plan of a create waits for the plan of the instance that owns one of its
-// objects. After that, it assumes that the instance is tainted, and replaced under another name. If
-// this is wrong, the plan fails ([Tracker.Planned]).
+// grace is how long the plan of a create waits for the plan of the instance that has its component or one of its
+// objects. After that, it assumes that the instance is tainted. If the instance stays, the plan fails ([Tracker.Planned]).
 const grace = time.Second
 
 // Tracker finds tainted instances, which are replaced in this run. Terraform reads a tainted
@@ -133,8 +132,13 @@ func (t *Tracker) WasPlanned(instance Instance) bool {
 }
 
 // Claim notes that a create has found a component under its name, and returns what is known about
-// that. It need not wait, because a later plan of the other instance fails if the answer was wrong.
-func (t *Tracker) Claim(owner string, consent bool) Disposition {
+// that. Without consent it need not wait, because a later plan of the other instance fails if the answer was wrong.
+// With consent, the instance that was read may be a deposed one. Then the create takes the component over, and its
+// plan has to show the fields that it overwrites.
+func (t *Tracker) Claim(ctx context.Context, owner string, consent bool) Disposition {
+	if consent {
+		t.awaitPlans(ctx, owner)
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.claimed[owner] = consent
@@ -154,20 +158,25 @@ func (t *Tracker) dispositionOf(owner string) Disposition {
 	return Unclaimed
 }
 
-// IsReplaced reports whether an owner's instance is replaced. Terraform plans instances in any order,
-// so IsReplaced waits for the plan of an instance that was read.
+// IsReplaced reports whether an owner's instance is replaced.
 func (t *Tracker) IsReplaced(ctx context.Context, owner string) bool {
+	return !t.awaitPlans(ctx, owner) && t.replace(owner)
+}
+
+// awaitPlans waits for the plans of an owner's instances that were read, because Terraform plans instances in any
+// order. It reports whether all have come.
+func (t *Tracker) awaitPlans(ctx context.Context, owner string) bool {
 	ctx, cancel := context.WithTimeout(ctx, grace)
 	defer cancel()
 	for {
 		found, decided := t.find(owner)
 		if !found {
-			return false
+			return true
 		}
 		select {
 		case <-decided:
 		case <-ctx.Done():
-			return t.replace(owner)
+			return false
 		}
 	}
 }

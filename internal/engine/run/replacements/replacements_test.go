@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"testing"
+	"testing/synctest"
 )
 
 func TestIsReplaced(t *testing.T) {
@@ -84,15 +85,43 @@ func TestAClaimIsRefusedInAnyOrder(t *testing.T) {
 		"consent takes it from an instance that is deleted": {deleted: true, consent: true},
 	} {
 		for position := range 3 {
-			l, refused := NewTracker(), false
-			steps := []func(){func() { l.Refreshed(web) }, func() { refused = l.Planned(web, c.deleted) || refused }}
-			for _, step := range slices.Insert(steps, position, func() { refused = l.Claim(web.Owner, c.consent) == Managed || refused }) {
-				step()
-			}
-			if refused != c.refused {
-				t.Errorf("%s, with the create at position %d: refused is %v", name, position, refused)
-			}
+			synctest.Test(t, func(t *testing.T) {
+				l, refused := NewTracker(), false
+				steps := []func(){func() { l.Refreshed(web) }, func() { refused = l.Planned(web, c.deleted) || refused }}
+				claim := func() { refused = l.Claim(t.Context(), web.Owner, c.consent) == Managed || refused }
+				for _, step := range slices.Insert(steps, position, claim) {
+					step()
+				}
+				if refused != c.refused {
+					t.Errorf("%s, with the create at position %d: refused is %v", name, position, refused)
+				}
+			})
 		}
+	}
+}
+
+// A create that counts as a replacement does not show the fields that it overwrites. So it must not depend on
+// whether it comes between the refresh and the plan of the other instance.
+func TestAClaimWithConsentWaitsForTheOtherInstance(t *testing.T) {
+	web := Instance{ID: "1", Owner: "shop/web"}
+	for name, c := range map[string]struct {
+		then func(l *Tracker)
+		want Disposition
+	}{
+		"deposed":          {func(l *Tracker) { l.Planned(web, true) }, Unclaimed},
+		"another resource": {func(l *Tracker) { l.Planned(web, false) }, Managed},
+		"tainted":          {func(*Tracker) {}, Replaced},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			l, answer := NewTracker(), make(chan Disposition)
+			l.Refreshed(web)
+			go func() { answer <- l.Claim(t.Context(), web.Owner, true) }()
+			synctest.Wait()
+			c.then(l)
+			if got := <-answer; got != c.want {
+				t.Errorf("%s: got %v, want %v", name, got, c.want)
+			}
+		})
 	}
 }
 

@@ -100,8 +100,8 @@ func TestAClaimIsRefusedInAnyOrder(t *testing.T) {
 	}
 }
 
-// A create that counts as a replacement does not show the fields that it overwrites. So it must not depend on
-// whether it comes between the refresh and the plan of the other instance.
+// Terraform can plan a create between the refresh and the plan of a deposed instance. If the create then counted
+// as a replacement, its plan would not show the fields that it overwrites.
 func TestAClaimWithConsentWaitsForTheOtherInstance(t *testing.T) {
 	web := Instance{ID: "1", Owner: "shop/web"}
 	for name, c := range map[string]struct {

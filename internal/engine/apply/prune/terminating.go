@@ -26,7 +26,7 @@ func (r *Remover) terminating(ctx context.Context, waiting map[object.ID]*termin
 		text := strings.Join(append([]string{diagnosis.WhyTerminating(id, last)}, diagnosis.TerminatingInside(ctx, r.Access, id, last)...), "\n")
 		problems = append(problems, &fault.ObjectError{
 			ID: id, Title: fmt.Sprintf("Object is still terminating after %s", phrase.ShortDuration(r.waited())), Err: errors.New(text),
-			Advice: fault.TerminatingAdvice(id),
+			Advice: fault.TerminatingAdvice(id, text),
 		})
 	}
 	return errors.Join(problems...)

@@ -43,7 +43,7 @@ func (t Terminating) Overdue(waited time.Duration) error {
 	return fault.ComponentErrorf(fmt.Sprintf("Custom resources are still terminating after %s", phrase.ShortDuration(waited)),
 		"An operator has not finished the deletion of %s. The provider removes no finalizer, because the operator may have to "+
 			"delete something outside the cluster. Check that the operator works. %s",
-		t, fault.TerminatingAdvice(slices.MinFunc(slices.Collect(maps.Keys(t)), object.ID.Compare)))
+		t, fault.TerminatingAdvice(slices.MinFunc(slices.Collect(maps.Keys(t)), object.ID.Compare), t.String()))
 }
 
 // refuseSettled is [Safeguard.refuse] for the results of a survey, which it repeats while custom resources are

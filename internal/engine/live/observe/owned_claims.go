@@ -27,10 +27,8 @@ func HasData(ctx context.Context, s *session.Access, claims *cluster.ClaimLists,
 	return dataOwner.HasData(), nil
 }
 
-// AddOwnedClaims gives the snapshots of custom resources their claims, and drops those that own none. It lists
-// the claims of each namespace once.
-func AddOwnedClaims(ctx context.Context, s *session.Access, dataOwners map[string]loss.Snapshot) error {
-	claims := cluster.ClaimLists{Patience: s.ReadTimeout}
+// AddOwnedClaims gives the snapshots of custom resources their claims, and drops those that own none.
+func AddOwnedClaims(ctx context.Context, s *session.Access, claims *cluster.ClaimLists, dataOwners map[string]loss.Snapshot) error {
 	for key, snapshot := range dataOwners {
 		if !loss.IsCustom(snapshot.ID.GroupKind()) {
 			continue
@@ -59,7 +57,7 @@ func ClaimOwners(ctx context.Context, s *session.Access, inventory []record.Item
 			owners[item.Key] = loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID}}
 		}
 	}
-	if AddOwnedClaims(ctx, s, owners) != nil || len(owners) == 0 {
+	if AddOwnedClaims(ctx, s, &cluster.ClaimLists{Patience: s.ReadTimeout}, owners) != nil || len(owners) == 0 {
 		return nil
 	}
 	return owners

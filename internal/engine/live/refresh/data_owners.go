@@ -6,7 +6,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -39,9 +38,9 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	switch {
 	case err != nil, live == nil:
 	case r.mayLoseClaims(snapshot.DataOwner):
-		snapshot.DataOwner, err = r.Access.Cluster.DataOwner(ctx, live)
+		snapshot.DataOwner, err = r.claims.DataOwner(ctx, r.Access.Cluster, live)
 	case len(item.Claims) > 0:
-		err = new(cluster.ClaimLists).FindApproved(ctx, r.Access.Cluster, &snapshot.DataOwner, item.Claims)
+		err = r.claims.FindApproved(ctx, r.Access.Cluster, &snapshot.DataOwner, item.Claims)
 	}
 	observe.ReadClaimPolicies(r.Access, snapshot.Claims)
 	r.mu.Lock()

@@ -9,6 +9,9 @@ func Refreshing() Event { return planning("refreshing") }
 // Drifted reports an object that differs from what was applied, and the comparison that has decided.
 func Drifted(key, comparison string) Event { return planning(key + " has drifted: " + comparison) }
 
+// Missing reports an object that the component has applied, and no longer finds.
+func Missing(key string) Event { return planning(key + " is missing") }
+
 // LoadingSource reports that a plan reads the source and the values.
 func LoadingSource() Event { return planning("loading the source") }
 

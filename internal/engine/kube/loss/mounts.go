@@ -1,0 +1,126 @@
+package loss
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// Mount is a claim that the pods of a workload mount, or the claims of one template of a StatefulSet.
+type Mount struct {
+	// Claim has a name such as "data-db-*" for a template.
+	Claim object.ID
+	// Volume is the name of the volume in the pod template. It is empty for a claim template.
+	Volume string
+	// Masked means that the text of a plan hides the name.
+	Masked bool
+	// Idle means that the workload has no replicas, or is suspended.
+	Idle bool
+	// field is the JSON pointer to the name, without indexes.
+	field string
+	rules Rules
+}
+
+// Mounts are those of one workload, or of several.
+type Mounts []Mount
+
+// MountsOf returns the claims that the pods of an object mount. Custom resources with a pod template count, such as
+// a Rollout. Jobs do not, because they end.
+func MountsOf(id object.ID, content map[string]any) (mounts Mounts) {
+	if id.GroupKind() == object.JobKind {
+		return nil
+	}
+	add := func(name, volume, field string) {
+		mounts = append(mounts, Mount{
+			Claim:  object.ID{Kind: object.ClaimKind.Kind, Namespace: id.Namespace, Name: name},
+			Volume: volume, Masked: diff.IsHidden(name), field: field, rules: RulesOf(content),
+			Idle: object.HasNoReplicas(content) || jsonvalue.At(content, "spec", "suspend") == true,
+		})
+	}
+	prefixes := ClaimPrefixes(id.Name, content)
+	for _, prefix := range prefixes {
+		add(prefix+"*", "", "/spec/volumeClaimTemplates/metadata/name")
+	}
+	template, _ := object.PodTemplateAt(id.GroupKind())
+	volumes, _ := jsonvalue.ValueAt(content, template+"/spec/volumes")
+	jsonvalue.EachMap(volumes, func(volume map[string]any) {
+		name, _ := volume["name"].(string)
+		claim, _ := jsonvalue.At(volume, "persistentVolumeClaim", "claimName").(string)
+		// A claim template replaces a volume of the same name.
+		if claim != "" && !slices.Contains(prefixes, name+"-"+id.Name+"-") {
+			add(claim, name, template+"/spec/volumes/persistentVolumeClaim/claimName")
+		}
+	})
+	return mounts
+}
+
+// MountsIn is [MountsOf] for an object as a plan shows it. The text is empty if the object was never applied.
+func MountsIn(id object.ID, shown string) Mounts {
+	if !strings.Contains(shown, "olumeClaim") {
+		return nil // Each refresh asks about all objects, and decoding them is slow.
+	}
+	content, _ := object.DecodeCanonical(shown) // The refresh reports an unreadable text.
+	return MountsOf(id, content)
+}
+
+// IsTemplate reports whether a mount stands for one claim of each replica.
+func (m Mount) IsTemplate() bool { return strings.HasSuffix(m.Claim.Name, "*") }
+
+// Covers reports whether a pod mounts a claim, given enough replicas.
+func (m Mount) Covers(claim object.ID) bool {
+	first, _ := m.rules.ordinals()
+	ordinal, ok := m.ordinalOf(claim)
+	return m.Claim == claim || ok && ordinal >= first
+}
+
+// Uses is like [Mount.Covers], without the claims of replicas that a StatefulSet no longer has.
+func (m Mount) Uses(claim object.ID) bool {
+	ordinal, ok := m.ordinalOf(claim)
+	return m.Claim == claim || ok && m.rules.hasReplica(ordinal)
+}
+
+func (m Mount) ordinalOf(claim object.ID) (int, bool) {
+	ordinal, ok := ordinalIn(claim.Name, strings.TrimSuffix(m.Claim.Name, "*"))
+	return ordinal, ok && m.IsTemplate() && claim.Namespace == m.Claim.Namespace
+}
+
+// Assumed returns the claims of a mount for a user who cannot list them.
+func (m Mount) Assumed() (claims []object.ID) {
+	if !m.IsTemplate() {
+		return []object.ID{m.Claim}
+	}
+	first, end := m.rules.ordinals()
+	for ordinal := first; ordinal < max(end, first+1); ordinal++ {
+		claim := m.Claim
+		claim.Name = strings.TrimSuffix(claim.Name, "*") + strconv.Itoa(ordinal)
+		claims = append(claims, claim)
+	}
+	return claims
+}
+
+var listIndex = regexp.MustCompile(`/\d+`)
+
+// Printed returns the key of one of the mount's claims for a message. It hides the name if that may come from a
+// secret, because the shown text of the workload has a mask in its place.
+func (m Mount) Printed(claim, workload object.ID, shown string) string {
+	if !m.Masked && MountsIn(workload, shown).Cover(claim) {
+		return claim.String()
+	}
+	content, _ := object.DecodeCanonical(shown) // An object that was never applied has no text.
+	for at, leaf := range jsonvalue.Leaves(content) {
+		if diff.IsHidden(leaf) && strings.HasPrefix(m.field, listIndex.ReplaceAllString(at.Pointer(), "")) {
+			claim.Name = "(sensitive)"
+		}
+	}
+	return claim.String()
+}
+
+// Cover reports whether any of the mounts covers a claim.
+func (all Mounts) Cover(claim object.ID) bool {
+	return slices.ContainsFunc(all, func(m Mount) bool { return m.Covers(claim) })
+}

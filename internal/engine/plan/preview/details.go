@@ -91,7 +91,7 @@ func (p Preview) Change() overview.Change {
 		maps.DeleteFunc(c.After, func(key, _ string) bool { return c.Unknown[key] && c.Before[key] == "" })
 	}
 	if c.Before != nil && !p.Component.Suspend {
-		d := describer{Component: p.Component, Baseline: p.Baseline, Rendered: p.Desired.Rendered, Planned: p.Planned}
+		d := describer{Component: p.Component, Baseline: p.Baseline, Rendered: p.Desired.Rendered, Planned: p.Planned, stillUsed: p.StillUsed()}
 		c.Deleted, c.Staying = d.leaving()
 		c.Schemas = p.schemaChanges()
 	}

@@ -1,0 +1,47 @@
+package check
+
+import (
+	"maps"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+)
+
+// prunedRequirementsOf returns the Secrets, ConfigMaps and accounts that the apply prunes, although the pods of a
+// workload require them, as after existingSecret. The running pods do not notice, so the apply succeeds.
+func (c *podChecker) prunedRequirementsOf(p preview.Preview, change *decide.Change) (ids []object.ID) {
+	if len(c.pruned) == 0 || change.IsTask() || change.IsOthers() {
+		return nil
+	}
+	pod := object.PodOf(change.Object)
+	if pod == nil {
+		return nil
+	}
+	pod.Namespace = change.ID.Namespace
+	for _, required := range requirementsOf(pod, c.changes, p.Inputs.Values) {
+		if c.pruned[required.ID] {
+			ids = append(ids, required.ID)
+		}
+	}
+	return ids
+}
+
+// prunedReasons names the pruned requirements of a trial that no other component provides.
+func (c *podChecker) prunedReasons(t *podTrial) (reasons []string) {
+	for _, id := range t.pruned {
+		if !c.othersProvide(id) {
+			reasons = append(reasons, "the apply deletes "+id.String()+". To keep it, first run:",
+				fault.OrphanCommand(id, c.owners.Access.Options.AnnotationPrefix))
+		}
+	}
+	return reasons
+}
+
+// prunedBy returns the existing objects that leave the manifests and are deleted. No annotation saves one that is terminating.
+func prunedBy(f *findings) map[object.ID]bool {
+	pruned := deletedBy(f.existing)
+	maps.DeleteFunc(pruned, func(id object.ID, _ bool) bool { return f.live[id] == nil || f.live[id].GetDeletionTimestamp() != nil })
+	return pruned
+}

@@ -4,19 +4,25 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // ownName matches the component in the title of a warning.
 var ownName = regexp.MustCompile(`^Component \S+/\S+ |^A component | (of|by|in) component \S+/\S+`)
 
-// titlesOf returns the titles of a component's warnings for its row, which names the component already.
-func titlesOf(warnings []Message) (titles []string) {
+// concernsOf returns the titles of a component's warnings for its row, which names the component already.
+func concernsOf(warnings []Message) (concerns []overview.Concern) {
 	for _, m := range warnings {
-		if title := onOneLine(ownName.ReplaceAllString(m.Summary, "")); !slices.Contains(titles, title) {
-			titles = append(titles, title)
+		concern := overview.Concern{Risk: overview.RiskWarning, Text: onOneLine(ownName.ReplaceAllString(m.Summary, ""))}
+		if overview.WarnsOfLostVolumes(m.Summary) {
+			concern.Risk = overview.RiskData
+		}
+		if !slices.Contains(concerns, concern) {
+			concerns = append(concerns, concern)
 		}
 	}
-	return titles
+	return concerns
 }
 
 // These match the provider's warnings about restarts.

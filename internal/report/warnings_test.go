@@ -20,6 +20,24 @@ func TestARowHasTheTitlesOfAllWarnings(t *testing.T) {
 		"web 2 existing objects will be adopted; 1 PVC will grow; will need a second apply; A value loses a backslash; redis 7 -> 8 Warning:")
 }
 
+func TestLostVolumesRankWithDeletedData(t *testing.T) {
+	for title, want := range map[string]overview.Risk{
+		"1 PVC of component a/b has been deleted":                  overview.RiskData,
+		"2 PVCs of component east:a/b have been deleted":           overview.RiskData,
+		"The pods of component a/b will no longer mount 1 PVC":     overview.RiskData,
+		"The pods of component a/b may no longer mount their PVCs": overview.RiskData,
+		"1 PVC of component a/b will grow":                         overview.RiskWarning,
+	} {
+		r := &Report{
+			Components: []Component{changed("web", "update", Object{ID: "A/a", Action: "update"})},
+			Messages:   []Message{{Severity: "warning", Summary: title, Address: "component.web"}},
+		}
+		if got := r.Sections()[0].Risk(); got != want {
+			t.Errorf("%s: got the risk %d, want %d", title, got, want)
+		}
+	}
+}
+
 func TestEachRowHasItsWarningOfAReader(t *testing.T) {
 	const title = "was planned without permission to write"
 	r := &Report{}

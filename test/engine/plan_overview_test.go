@@ -44,6 +44,7 @@ func TestOverviewOfPublicUpgrades(t *testing.T) {
 			own.T, own.namespace = t, name
 			s := own.beforeUpgrade(pair)
 			planned := s.mustPlan()
+			s.compare("", titled(append(s.warningsOfRefresh(), planned.Checked.Warnings...), claimDeleted, claimUnmounted))
 			opening, _ := planned.Preview.Overview()
 			fields, _ := planned.Preview.Details(false)
 			if n := strings.Count(opening, "\n"); !upgradeHeading.MatchString(opening) || n > 25 {

@@ -55,16 +55,16 @@ func staysExpired(job *decide.Change, prefix string) bool {
 	return job.Action == decide.Keep && own == ""
 }
 
-// changedConfigOf returns the keys of the ConfigMaps and Secrets whose manifests change data that a Job reads.
-func changedConfigOf(p preview.Preview, job *decide.Change, changes []*decide.Change) (keys []string) {
-	reads := object.ConfigReadByPods(job.Object)
+// changedConfigOf returns the keys of the ConfigMaps and Secrets whose manifests change data that a workload reads.
+func changedConfigOf(p preview.Preview, workload *decide.Change, changes []*decide.Change) (keys []string) {
+	reads := object.ConfigReadByPods(workload.Object)
 	for _, config := range changes {
 		var recorded string
 		if config.Recorded != nil {
 			recorded = config.Recorded.Planned
 		}
 		if slices.ContainsFunc(reads, func(read object.ConfigRead) bool {
-			if config.ID != (object.ID{Kind: read.Kind, Namespace: job.ID.Namespace, Name: read.Name}) {
+			if config.ID != (object.ID{Kind: read.Kind, Namespace: workload.ID.Namespace, Name: read.Name}) {
 				return false
 			}
 			// In a repair of drift, only the state differs. In an unchanged takeover, only the masks of the record do.

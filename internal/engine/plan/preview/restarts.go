@@ -116,6 +116,16 @@ func ReplacesPods(content map[string]any, names []string) bool {
 	return rollsOut(content) && slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, podTemplate) })
 }
 
+// KeepsRunningPods reports whether a workload has pods that another template would replace, and keeps its template.
+func (p Preview) KeepsRunningPods(want *component.Want) bool {
+	content, shown := want.Object.Object, p.Baseline.Shown()[want.Key]
+	if !rollsOut(content) || p.Planned.UnknownContent[want.Key] {
+		return false
+	}
+	before, err := object.DecodeCanonical(shown)
+	return err == nil && podsOf(before, content) != "" && !ReplacesPods(content, fields.Changed(shown, p.Planned.Objects[want.Key]))
+}
+
 // rollsOut reports whether a controller replaces the pods of an object when its pod template changes.
 func rollsOut(content map[string]any) bool {
 	kind := (&unstructured.Unstructured{Object: content}).GroupVersionKind().GroupKind()

@@ -1,0 +1,53 @@
+package generated
+
+import (
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+const podAnnotations = "/spec/template/metadata/annotations/"
+
+// checksum matches the key or the value of an annotation that only changes together with something else.
+var checksum = regexp.MustCompile(`(?i)checksum|hash|^[0-9a-f]{32,}$`)
+
+// HasRestartAnnotation reports whether the pods of a workload have an annotation with a random value or the time.
+// With Helm, that restarts them at each upgrade. The checksum of a generated password does not count.
+func HasRestartAnnotation(want *component.Want, values component.Generated, kept []component.KeptField) bool {
+	annotations, _ := jsonvalue.At(want.Object.Object, "spec", "template", "metadata", "annotations").(map[string]any)
+	literal := FieldsOf(values, want.Object)
+	for key, value := range annotations {
+		pointer, text := podAnnotations+jsonvalue.Escape(key), object.LeafText(value)
+		isKept := slices.ContainsFunc(kept, func(field component.KeptField) bool { return field.Object == want.Key && field.Pointer == pointer })
+		switch {
+		case slices.Contains(literal, pointer):
+			return true
+		case checksum.MatchString(text):
+		case hasTrace(text, values), isKept && !checksum.MatchString(key):
+			return true
+		}
+	}
+	return false
+}
+
+// hasTrace finds a random text in another case, and a time in the usual formats.
+func hasTrace(text string, values component.Generated) bool {
+	if slices.ContainsFunc(Texts(values), func(random string) bool { return random != "" && strings.EqualFold(random, text) }) {
+		return true
+	}
+	var traces []string
+	for _, value := range Times(values) {
+		var at time.Time
+		if json.Unmarshal(value.Value, &at) == nil {
+			traces = append(traces, at.Format("20060102"), at.Format(time.DateOnly), at.Format(":04:05"), strconv.FormatInt(at.Unix(), 10))
+		}
+	}
+	return slices.ContainsFunc(traces, func(trace string) bool { return strings.Contains(text, trace) })
+}

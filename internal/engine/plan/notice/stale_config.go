@@ -1,0 +1,31 @@
+package notice
+
+import (
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+var topicStaleConfig = &topic{
+	title: "The pods of {n} {object|objects} of component {component} will miss a new configuration",
+	closing: " With Helm, an annotation with a random value or the time restarts these pods at each upgrade. A component keeps that value. " +
+		"To restart pods when their configuration changes, set config_hash = true in the block post_build.",
+}
+
+// StaleConfig names the workloads that rely on a random or timed annotation to get a changed ConfigMap or Secret.
+func StaleConfig(p preview.Preview, changes []*decide.Change) (notices []Notice) {
+	if len(p.Desired.Rendered.Generated) == 0 || p.Baseline.IsCreate() {
+		return nil
+	}
+	for _, change := range changes {
+		if change.Live == nil || change.Hook != nil || change.Action == decide.Recreate || !p.KeepsRunningPods(change.Want) {
+			continue
+		}
+		changed := changedConfigOf(p, change, changes)
+		if len(changed) > 0 && generated.HasRestartAnnotation(change.Want, p.Desired.Rendered.Generated, p.Desired.KeptFields) {
+			notices = append(notices, noticeOf(topicStaleConfig, " "+change.Key+"   reads changed data of "+phrase.Listed(changed))...)
+		}
+	}
+	return notices
+}

@@ -34,5 +34,6 @@ func drawDatabaseSteps(seed uint64) []databaseStep {
 	}
 	// Dice of their own keep the rest of a history the same for each seed.
 	databaseDice{rand.New(rand.NewPCG(seed, 1))}.addCustom(steps)
+	databaseDice{rand.New(rand.NewPCG(seed, 2))}.addApp(steps)
 	return steps
 }

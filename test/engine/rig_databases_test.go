@@ -22,6 +22,7 @@ type databaseConfig struct {
 	stopped bool
 	// custom is the update policy of the custom resource; empty if the manifests have none.
 	custom string
+	app    appConfig
 }
 
 const historyClaim = "{accessModes: [ReadWriteOnce], resources: {requests: {storage: %dGi}}}"
@@ -63,7 +64,7 @@ func (c databaseConfig) template(fails bool) string {
 	if fails {
 		parts = append(parts, configMap("last, namespace: NAMESPACE-absent, annotations: {terraform-provider-component/apply-order: '1'}"))
 	}
-	return strings.Join(parts, "\n---\n")
+	return strings.Join(parts, "\n---\n") + c.app.manifests()
 }
 
 // databaseStep is one command of Terraform, and what happens around it.
@@ -76,7 +77,9 @@ type databaseStep struct {
 	late int
 	// lateClaim means that the operator gives the custom resource another claim between plan and apply.
 	lateClaim bool
-	config    databaseConfig
+	// deletesClaim means that somebody deletes a mounted claim before the plan.
+	deletesClaim bool
+	config       databaseConfig
 	// destroys makes the command a destroy. rollsBack makes it an apply that fails and rolls back.
 	destroys, rollsBack bool
 	mishap              mishap
@@ -94,6 +97,7 @@ func (s databaseStep) String() string {
 	}
 	add(s.policy != "", "%s sets {%s}", s.manager, s.policy)
 	add(s.scale > 0, "others scale to %d", s.scale)
+	add(s.deletesClaim, "somebody deletes a mounted claim")
 	add(s.destroys, "destroy")
 	add(!s.destroys, "apply %+v", s.config)
 	add(s.late > 0, "others add %d replicas after the plan", s.late)

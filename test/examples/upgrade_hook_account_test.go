@@ -11,7 +11,7 @@ import (
 func TestUpgradesKeepAnAccountThatIsAHook(t *testing.T) {
 	testneed.Long(t)
 	u := newUpgrade(t)
-	_, earlier := buildCommit(t, lastRelease)
+	_, earlier := buildCommit(t, recreatingRelease)
 	e := newExample(t, "testdata/hook-account", u.terraform, earlier, u.kubeconfig)
 	components := e.apply()
 	before := e.written(components)

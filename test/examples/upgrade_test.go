@@ -29,8 +29,11 @@ var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, lastReleasedFormat}
 
 const lastReleasedFormat = 14
 
-// lastRelease is a later commit with that format.
-const lastRelease = "cd6a7dd"
+// These are later commits with that format. The first one recreates a ServiceAccount that is a hook.
+const (
+	recreatingRelease = "cd6a7dd"
+	lastRelease       = "bb64767"
+)
 
 // formerPrefix is the prefix of the marks in format 1.
 const formerPrefix = "component-operator.cs.sap.com"
@@ -40,7 +43,7 @@ const formerPrefix = "component-operator.cs.sap.com"
 func TestUpgrades(t *testing.T) {
 	testneed.Long(t)
 	u := newUpgrade(t)
-	releases := map[string]int{lastRelease: lastReleasedFormat}
+	releases := map[string]int{recreatingRelease: lastReleasedFormat, lastRelease: lastReleasedFormat}
 	for _, format := range releasedFormats {
 		releases[writers[format]] = format
 	}

@@ -160,7 +160,7 @@ func TestTheManualSavesADeletedClaim(t *testing.T) {
 			follow := func(step int, volumes ...string) {
 				for _, volume := range volumes {
 					s.runAdvised(strings.NewReplacer("NAMESPACE", s.namespace, "WORKLOAD", test.workload, "REPLICAS", test.replicas,
-						"PVC", test.claim, "VOLUME", volume).Replace(steps[step-1]))
+						"PVC", test.claim, "POLICY", "Delete", "VOLUME", volume).Replace(steps[step-1]))
 				}
 			}
 			all, deleted := slices.Collect(maps.Values(before)), before[test.claim]

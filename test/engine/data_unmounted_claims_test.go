@@ -25,7 +25,7 @@ func (s *story) unmountedClaims() string {
 func TestAPlanNamesTheClaimsThatAStatefulSetLeavesBehind(t *testing.T) {
 	t.Parallel()
 	const both = "data-db-0 data-db-1"
-	sibling, set := workload("StatefulSet", "cache", ""), dbWith("replicas: 2,")
+	sibling, set := workload("StatefulSet", "cache", "")+nightlyDump("data-db-0"), dbWith("replicas: 2,")
 	recreated := strings.Replace(set, "name: db}", "name: db, annotations: {terraform-provider-component/update-policy: recreate}}", 1)
 	s := newRig(t).story("c", set+sibling)
 	s.mustApply()
@@ -77,9 +77,11 @@ func TestAPlanNamesOnlyUnmountedClaimsThatKeepData(t *testing.T) {
 	s.compare("", s.unmountedClaims())
 	s.wantSays(s.planWarnings(), "will be deleted with its data")
 
-	s.write(uploadsClaim + mounting("shop", `"${CLAIM}"`))
-	s.component.PostBuild, s.component.Unresolved = &component.PostBuild{}, []string{"CLAIM"}
+	s.write(uploadsClaim + mounting("shop", `"${LATER}"`))
+	s.component.PostBuild, s.component.Unresolved = &component.PostBuild{}, []string{"LATER"}
 	s.compare("", s.unmountedClaims())
+	s.write(uploadsClaim + strings.Replace(mounting("shop", "other"), "registry.example/app:1", `"${LATER}"`, 1))
+	s.compare("uploads", s.unmountedClaims())
 }
 
 // The manifest never has the volume. The warning must agree with what the update does to it.

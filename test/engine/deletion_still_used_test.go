@@ -11,15 +11,13 @@ import (
 func TestAPruneLeavesAMountedClaim(t *testing.T) {
 	t.Parallel()
 	const name, id = "data-db-0", "PersistentVolumeClaim/NAMESPACE/data-db-0"
-	nightly := `{apiVersion: batch/v1, kind: CronJob, metadata: {name: dump}, spec: {schedule: "0 0 30 2 *",
-  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: x, image: "dump:1"}], ` + claimVolume(name) + `}}}}}}`
 	for title, test := range map[string]struct {
 		after string
 		stays bool
 	}{
 		"the workload still names it":     {mounting("shop", name), true},
 		"it moves into a claim template":  {setWithClaims("db"), true},
-		"a CronJob names it":              {nightly, true},
+		"a CronJob names it":              {nightlyDump(name), true},
 		"the manifests stop the workload": {withPodSpec(workload("Deployment", "shop", "replicas: 0,"), claimVolume(name)), false},
 		"the workload leaves, too":        {configMap("x"), false},
 	} {
@@ -52,9 +50,22 @@ func TestAPlanNamesAMountedClaimThatMayBeDeleted(t *testing.T) {
 	s.wantSays(s.planWarnings(), "will be deleted with its data\n PersistentVolumeClaim/NAMESPACE/data", podsWontStart)
 
 	// The variable may turn out to be zero.
-	s.write(withPodSpec(workload("Deployment", "shop", `replicas: "${COUNT}",`), claimVolume("uploads")))
+	s.write(withPodSpec(workload("Deployment", "renamed", `replicas: "${COUNT}",`), claimVolume("uploads")))
 	s.component.PostBuild, s.component.Unresolved = &component.PostBuild{}, []string{"COUNT"}
 	s.wantSays(titled(s.mustPlan().Checked.Warnings, "deleted with their data"), uploadsID)
+	s.compare(true, s.mustPlan().Preview.Planned.UnknownChange[s.place("Deployment.apps/NAMESPACE/renamed")])
+}
+
+func TestAPruneLeavesTheStaticVolumeOfAMountedClaim(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", `{apiVersion: v1, kind: PersistentVolume, metadata: {name: NAMESPACE},
+  spec: {storageClassName: NAMESPACE, capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /none}}}`+
+		strings.Replace(uploadsClaim, "accessModes:", "storageClassName: NAMESPACE, accessModes:", 1)+mounting("shop", "uploads"))
+	s.mustApply()
+	s.write(mounting("shop", "uploads"))
+	s.wantSays(s.planWarnings(), "2 objects of component NAMESPACE/c will stay")
+	s.mustApply()
+	s.compare(true, s.mustLive("PersistentVolume/NAMESPACE").GetDeletionTimestamp() == nil)
 }
 
 func TestAPlanWarnsBeforeItPrunesWhatPodsRequire(t *testing.T) {
@@ -72,8 +83,8 @@ func TestAPlanWarnsBeforeItPrunesWhatPodsRequire(t *testing.T) {
 	s.mustApply()
 	required := []string{"Secret/NAMESPACE/login", "ConfigMap/NAMESPACE/options", "ServiceAccount/NAMESPACE/runner"}
 	var said string
-	for _, image := range []string{"app:2", "app:1"} {
-		s.write(strings.Replace(shop, "app:1", image, 1) + finished)
+	for _, manifest := range []string{strings.Replace(shop, "app:1", "app:2", 1), strings.Replace(shop, "selector:", "replicas: 0, selector:", 1), shop} {
+		s.write(manifest + finished)
 		said = titled(s.mustPlan().Checked.Warnings, podsWontStart)
 		s.wantSays(said, "The pods of 1 object", "Deployment.apps/NAMESPACE/shop")
 		s.wantSays(said, required...)

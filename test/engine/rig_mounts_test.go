@@ -32,6 +32,14 @@ func mounting(name, claim string) string {
 	return withPodSpec(workload("Deployment", name, ""), claimVolume(claim))
 }
 
+// nightlyDump returns a CronJob that mounts a claim.
+func nightlyDump(claim string) string {
+	return `
+---
+{apiVersion: batch/v1, kind: CronJob, metadata: {name: dump}, spec: {schedule: "0 0 29 2 *",
+  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: x, image: "dump:1"}], ` + claimVolume(claim) + `}}}}}}`
+}
+
 // setWithClaims returns a StatefulSet with the claim template "data".
 func setWithClaims(name string) string {
 	return workload("StatefulSet", name, "volumeClaimTemplates: ["+volumeClaim+"],")

@@ -24,7 +24,7 @@ type DataOwner struct {
 	// Gone means that the object does not exist, or is being deleted.
 	Gone  bool  `json:"gone,omitempty"`
 	Rules Rules `json:"rules,omitempty"`
-	// Released means that a volume has lost its claim, whose UID is Claim.
+	// Claim is the UID of the claim of a volume. Released means that the volume has lost it.
 	Released bool      `json:"released,omitempty"`
 	Claim    types.UID `json:"claim,omitempty"`
 	// Unbound means that a claim has never had a volume.
@@ -59,9 +59,9 @@ func DataOwnerOf(live *unstructured.Unstructured) DataOwner {
 	}
 	phase, _, _ := unstructured.NestedString(live.Object, "status", "phase")
 	hasLostClaim := phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)
-	if dataOwner.ID.GroupKind() == object.VolumeKind && hasLostClaim {
+	if dataOwner.ID.GroupKind() == object.VolumeKind {
 		claim, _, _ := unstructured.NestedString(live.Object, "spec", "claimRef", "uid")
-		dataOwner.Released, dataOwner.Claim = true, types.UID(claim)
+		dataOwner.Released, dataOwner.Claim = hasLostClaim, types.UID(claim)
 	}
 	return dataOwner
 }

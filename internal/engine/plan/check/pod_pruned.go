@@ -3,6 +3,8 @@ package check
 import (
 	"maps"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -12,16 +14,22 @@ import (
 // prunedRequirementsOf returns the Secrets, ConfigMaps and accounts that the apply prunes, although the pods of a
 // workload require them, as after existingSecret. The running pods do not notice, so the apply succeeds.
 func (c *podChecker) prunedRequirementsOf(p preview.Preview, change *decide.Change) (ids []object.ID) {
-	if len(c.pruned) == 0 || change.IsTask() || change.IsOthers() {
+	if _, isWorkload := object.PodTemplateAt(change.ID.GroupKind()); !isWorkload || len(c.pruned) == 0 || change.IsTask() || change.IsOthers() {
 		return nil
 	}
-	pod := object.PodOf(change.Object)
+	// A stopped or paused workload needs them later.
+	started := change.Object.DeepCopy()
+	for _, field := range []string{"replicas", "suspend", "paused"} {
+		unstructured.RemoveNestedField(started.Object, "spec", field)
+	}
+	pod := object.PodOf(started)
 	if pod == nil {
 		return nil
 	}
 	pod.Namespace = change.ID.Namespace
 	for _, required := range requirementsOf(pod, c.changes, p.Inputs.Values) {
-		if c.pruned[required.ID] {
+		isEmptiedOnPurpose := required.ID.GroupKind() == object.ClaimKind && object.PodOf(change.Object) == nil
+		if c.pruned[required.ID] && !isEmptiedOnPurpose {
 			ids = append(ids, required.ID)
 		}
 	}

@@ -47,7 +47,7 @@ func TestAPlanNamesTheClaimsThatAStatefulSetLeavesBehind(t *testing.T) {
 	s.component.Defaults.Delete = component.DeleteOrphan
 	s.compare(both, s.unmountedClaims())
 	s.component.Defaults.Delete = component.DeleteDelete
-	repair := s.failLists("persistentvolumeclaims", http.StatusForbidden, "forbidden")
+	repair := s.failLists("persistentvolumeclaims", http.StatusForbidden, "User tenant cannot list them")
 	s.compare(both, s.unmountedClaims())
 	repair()
 

@@ -9,6 +9,8 @@ const (
 	HelmProvider = "terraform-provider-helm"
 	// Terraform is the field manager of kubernetes_manifest, kubernetes_annotations and similar resources.
 	Terraform = "Terraform"
+	// HashiCorp is the field manager of kubectl_manifest, and of the typed resources of the Kubernetes provider.
+	HashiCorp = "HashiCorp"
 )
 
 // known has the beginnings of the names of field managers. Case does not matter, and the first match counts.
@@ -24,7 +26,7 @@ var known = []struct {
 	{Helm, Tool},
 	{"terraform", Tool},
 	{"opentofu", Tool},
-	{"HashiCorp", Tool}, // the typed resources of the Kubernetes provider
+	{HashiCorp, Tool},
 	{"kustomize-controller", Tool},
 	{argoCD, Tool},
 	{object.OperatorPrefix, Tool},

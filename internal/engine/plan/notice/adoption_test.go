@@ -2,6 +2,7 @@ package notice
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -47,5 +48,21 @@ func TestAFieldThatManyObjectsLoseIsPrintedOnce(t *testing.T) {
 	got := Warnings("c", notices)[0].Lines
 	if diff := cmp.Diff(want, got[:len(got)-1]); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestAdviceEndsAnAdoptionThatListsOnlySomeObjects(t *testing.T) {
+	var notices []Notice
+	for i := range 200 {
+		n := noticeAbout(topicAdopted, fmt.Sprint("A/", i), "no owner", "  .a")
+		if i > 190 {
+			n.advice = "Check."
+		}
+		notices = append(notices, n)
+	}
+	for name, given := range map[string][]Notice{"plan": notices, "apply": Adoptions(notices)} {
+		if lines := Warnings("c", given)[0].Lines; slices.Index(lines, "Check.") != len(lines)-1 {
+			t.Errorf("the %s does not give the advice once, at the end: %q", name, lines)
+		}
 	}
 }

@@ -24,6 +24,8 @@ type Notice struct {
 	object, remark string
 	// group is the API group that can stand for a kept CRD in a sum.
 	group string
+	// advice ends the warning, once for all notices that have it, even if the warning does not list their objects.
+	advice string
 }
 
 // fieldIndent begins the lines below the one that names an object.
@@ -106,6 +108,11 @@ func (t *topic) body(notices []Notice) []string {
 		single, common = t.sumUp(notices)
 	}
 	lines := append(t.linesOf(single), t.linesOf(common)...)
+	for _, n := range notices {
+		if n.advice != "" && !slices.Contains(lines, n.advice) {
+			lines = append(lines, n.advice)
+		}
+	}
 	if t.closing != "" {
 		lines = append(lines, strings.ReplaceAll(t.closing, "PREFIX", notices[0].prefix))
 	}

@@ -1,20 +1,25 @@
 package release
 
 import (
+	"cmp"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// FluxLabels returns the labels of the first recorded object that Flux has labelled; nil if there is none. The live
-// objects lose them in a takeover, even if that fails.
-func (r *Release) FluxLabels() map[string]string {
+// LabelledByFlux returns the recorded objects that Flux has labelled. The live objects lose these labels in a takeover,
+// even if that fails. An object without a namespace gets that of the release, whatever its scope.
+func (r *Release) LabelledByFlux() (objects []*unstructured.Unstructured) {
 	for document := range strings.SplitSeq(r.Manifest, "\n---") {
-		var recorded metav1.PartialObjectMetadata
-		if strings.Contains(document, FluxNameLabel) && yaml.Unmarshal([]byte(document), &recorded) == nil && recorded.Labels[FluxNameLabel] != "" {
-			return recorded.Labels
+		recorded := &unstructured.Unstructured{}
+		if !strings.Contains(document, FluxNameLabel) || yaml.Unmarshal([]byte(document), &recorded.Object) != nil {
+			continue
+		}
+		if recorded.GetLabels()[FluxNameLabel] != "" {
+			recorded.SetNamespace(cmp.Or(recorded.GetNamespace(), r.Namespace))
+			objects = append(objects, recorded)
 		}
 	}
-	return nil
+	return objects
 }

@@ -1,6 +1,7 @@
 package desired
 
 import (
+	"reflect"
 	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
@@ -34,6 +35,22 @@ func HasReleaseValues(c component.Component, in *inputs.Set, release *record.Rec
 	values := jsonvalue.Merge(in.Defaults, in.Values)
 	defaults := release.ReleaseDefaults
 	return ValuesDigest(jsonvalue.Merge(defaults, values)) == ValuesDigest(jsonvalue.Merge(defaults, release.ReleaseInput))
+}
+
+// ChangedTargets returns each target_path at which a component has another value than a Helm release.
+func ChangedTargets(c component.Component, in *inputs.Set, release *record.Record) []string {
+	var paths []string
+	for _, ref := range c.ValuesFrom {
+		if ref.TargetPath == "" {
+			continue
+		}
+		before, isReleased := inputs.AtTarget(release.ReleaseInput, ref.TargetPath)
+		after, isGiven := inputs.AtTarget(in.Values, ref.TargetPath)
+		if isReleased && isGiven && !reflect.DeepEqual(before, after) {
+			paths = append(paths, ref.TargetPath)
+		}
+	}
+	return jsonvalue.Union(paths)
 }
 
 // ValuesDigest identifies the values of a chart.

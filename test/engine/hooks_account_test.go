@@ -37,3 +37,58 @@ func TestAnUpgradeKeepsAnAccountThatIsAHook(t *testing.T) {
 	s.mustApply()
 	s.wantFields(map[string]any{"ServiceAccount/own metadata.labels.second": nil})
 }
+
+func TestAFieldLeavesAHookAfterATakeover(t *testing.T) {
+	t.Parallel()
+	const account, claim = "ServiceAccount/runtime", "PersistentVolumeClaim/data"
+	const hook = "helm.sh/hook: 'pre-install,pre-upgrade'"
+	chart := func(annotations, fields string) string {
+		return "{apiVersion: v1, kind: ServiceAccount, metadata: {name: runtime, annotations: {" + annotations + "}}, " + fields + "}\n---\n" +
+			"{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, annotations: {" + annotations + "}}, " +
+			"spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}" +
+			releasedMaps("app") + hookJob("migrate", "pre-upgrade", "")
+	}
+	for name, c := range map[string]struct {
+		program, annotations string
+		inTakeover           bool
+	}{
+		"from Helm 3":                {program: "helm3", annotations: hook},
+		"from Helm 4":                {program: "helm4", annotations: hook},
+		"in the takeover itself":     {program: "helm3", annotations: hook, inTakeover: true},
+		"the objects become regular": {program: "helm3", annotations: "team: shop"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newHelmRelease(t, c.program, chart(hook+", role: admin", "imagePullSecrets: [{name: pull}], automountServiceAccountToken: true"))
+			s.must(s.upgrade())
+			s.awaitBound(s.namespace + "/data")
+			uid := s.mustLive(account).GetUID()
+			others := map[string]string{
+				"kustomize-controller": "kustomize.toolkit.fluxcd.io/prune", "argocd-controller": "sync", "Terraform": "audit", "operator": "cache",
+			}
+			for manager, key := range others {
+				s.editAs(manager, account, s.asJSON("metadata: {annotations: {"+key+": disabled}}"))
+			}
+			s.importIt()
+			if !c.inTakeover {
+				s.compare("", s.takeOver())
+				s.wantNothingToDo()
+				s.wantNoWarning()
+			}
+
+			s.template(chart(c.annotations, ""))
+			s.wantOmits(s.planWarnings(), "ServiceAccount", "PersistentVolumeClaim")
+			s.mustApply()
+			s.compare(uid, s.mustLive(account).GetUID())
+			s.wantFields(map[string]any{
+				account + " metadata.annotations.role":    nil,
+				account + " imagePullSecrets":             nil,
+				account + " automountServiceAccountToken": nil,
+				claim + " metadata.annotations.role":      nil,
+			})
+			for _, key := range others {
+				s.compare("disabled", s.mustLive(account).GetAnnotations()[key])
+			}
+			s.wantNothingToDo()
+		})
+	}
+}

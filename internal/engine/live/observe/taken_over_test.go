@@ -46,3 +46,20 @@ func TestOnlyTerraformKeepsItsFieldsInARelease(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyHelmLosesItsFieldsInAHook(t *testing.T) {
+	others := []string{"Terraform", "kustomize-controller", "argocd-controller", "component-operator.cs.sap.com"}
+	withHelm := &session.Access{Options: session.Options{FieldManager: "own", AdoptedFieldManagers: append([]string{"helm"}, others...)}}
+	withoutHelm := &session.Access{Options: session.Options{FieldManager: "own", AdoptedFieldManagers: others}}
+	for _, manager := range others {
+		if IsTakenOver(withHelm, metav1.ManagedFieldsEntry{Manager: manager}, true, FromHook) {
+			t.Errorf("%s loses its fields", manager)
+		}
+	}
+	for _, manager := range []string{"helm", "helm-controller"} {
+		entry := metav1.ManagedFieldsEntry{Manager: manager}
+		if !IsTakenOver(withHelm, entry, false, FromHook) || IsTakenOver(withoutHelm, entry, true, FromHook) {
+			t.Errorf("adopted_field_managers does not decide whether %s loses its fields", manager)
+		}
+	}
+}

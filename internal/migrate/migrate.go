@@ -87,6 +87,7 @@ func Directory(root string, options Options) (*Result, error) {
 		}
 	}
 	result.Converted = len(converted)
+	result.Notes = append(result.Notes, loadBalancerNotes(modules, converted)...)
 
 	// References come first, because the other steps copy expressions that contain them.
 	repairReferences(converted)

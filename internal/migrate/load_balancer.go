@@ -1,0 +1,45 @@
+package migrate
+
+import (
+	"slices"
+	"strings"
+)
+
+// waitForAddress is the argument of the provider that waits for Services as Helm does.
+const waitForAddress = `ready_when = { Service = "object.spec.type != 'LoadBalancer' || ` +
+	`has(object.spec.externalIPs) || has(object.status.loadBalancer.ingress)" }`
+
+// loadBalancerNotes returns one note if code reads the address of a load balancer, for which a converted release may
+// have waited. The takeover cannot show the difference, because the address exists by then.
+func loadBalancerNotes(modules []*module, converted []*release) []Note {
+	if !slices.ContainsFunc(converted, func(r *release) bool { return r.waits() != never }) {
+		return nil
+	}
+	for _, m := range modules {
+		for _, s := range m.sites() {
+			for _, p := range pathsFrom(s.argument.Expr, "data") {
+				if !s.readsLoadBalancer(p) {
+					continue
+				}
+				r := report{subject: "data." + p.name(1) + "." + p.name(2)}
+				r.note(s.at(p), "Unlike helm_release, a component does not wait for the address of a load balancer, so a first installation can fail here. "+
+					"The following line makes all components wait, and time out if a load balancer gets no address. "+
+					`Add it to provider "component": %s`, waitForAddress)
+				return r.notes
+			}
+		}
+	}
+	return nil
+}
+
+// readsLoadBalancer reports whether a path leads to the load balancer of a Service's data source. If the path ends
+// earlier, as in a local value or a for expression, it is enough that the module names that attribute.
+func (s site) readsLoadBalancer(p path) bool {
+	if p.name(1) != "kubernetes_service" && p.name(1) != "kubernetes_service_v1" || s.argument.Name == "depends_on" {
+		return false
+	}
+	if attributes := strings.Split(p.names(), "."); len(attributes) > 3 {
+		return attributes[3] == "status" // The status has nothing else.
+	}
+	return slices.ContainsFunc(s.module.files, func(f *file) bool { return strings.Contains(f.source, ".load_balancer") })
+}

@@ -28,6 +28,7 @@ func TestAMoveNamesAMountedClaimOfTheParent(t *testing.T) {
 		s.create("{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: shop}}")
 		commitClaim(s, "data", "")
 		commitClaim(s, "unmounted", "")
+		s.anotherRun()
 		return s
 	}
 

@@ -49,13 +49,12 @@ func TestAFieldLeavesAHookAfterATakeover(t *testing.T) {
 			releasedMaps("app") + hookJob("migrate", "pre-upgrade", "")
 	}
 	for name, c := range map[string]struct {
-		program, annotations string
-		inTakeover           bool
+		program    string
+		inTakeover bool
 	}{
-		"from Helm 3":                {program: "helm3", annotations: hook},
-		"from Helm 4":                {program: "helm4", annotations: hook},
-		"in the takeover itself":     {program: "helm3", annotations: hook, inTakeover: true},
-		"the objects become regular": {program: "helm3", annotations: "team: shop"},
+		"from Helm 3":            {program: "helm3"},
+		"from Helm 4":            {program: "helm4"},
+		"in the takeover itself": {program: "helm3", inTakeover: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newHelmRelease(t, c.program, chart(hook+", role: admin", "imagePullSecrets: [{name: pull}], automountServiceAccountToken: true"))
@@ -75,7 +74,7 @@ func TestAFieldLeavesAHookAfterATakeover(t *testing.T) {
 				s.wantNoWarning()
 			}
 
-			s.template(chart(c.annotations, ""))
+			s.template(chart(hook, ""))
 			s.wantOmits(s.planWarnings(), "ServiceAccount", "PersistentVolumeClaim")
 			s.mustApply()
 			s.compare(uid, s.mustLive(account).GetUID())

@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
@@ -74,5 +75,16 @@ func TestAListItemLeavesWithItsLastField(t *testing.T) {
 		if got := withItems(fieldpath.NewSet(port("http", "port")), fieldpath.NewSet(c.kept)); got.Has(port("http")) != c.want {
 			t.Errorf("%s: these fields leave: %s", name, got)
 		}
+	}
+}
+
+func TestHelmLosesTheFieldsOfAHookThatBecomesARegularObject(t *testing.T) {
+	change := updateOf(t, aDeployment, "", "")
+	if got := AdoptionOf(change); got != observe.NoAdoption {
+		t.Errorf("a regular object has the adoption %d", got)
+	}
+	change.Live.SetAnnotations(map[string]string{"helm.sh/hook": "pre-install"})
+	if got := AdoptionOf(change); got != observe.FromHook {
+		t.Errorf("a former hook has the adoption %d", got)
 	}
 }

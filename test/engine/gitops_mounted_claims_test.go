@@ -43,6 +43,7 @@ func TestAMoveNamesAMountedClaimOfTheParent(t *testing.T) {
 		s.compare(0, len(s.wire.all(readsClaim)))
 
 		s.rig.apply("kustomize-controller", web("kustomize.toolkit.fluxcd.io/name: gone, kustomize.toolkit.fluxcd.io/namespace: NAMESPACE"))
+		s.anotherRun()
 		planned = s.mustPlan()
 		s.wantSays(warnings(), named)
 		repair := s.failing(http.StatusForbidden, readsClaim)

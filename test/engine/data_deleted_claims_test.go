@@ -60,6 +60,15 @@ func TestAPlanNamesTheComponentsOwnDeletedClaim(t *testing.T) {
 	s.compare("", text(s.warningsOfRefresh()))
 }
 
+func TestAPlanNamesADeletedClaimThatWasAHookOfHelm(t *testing.T) {
+	s := newHelmRelease(t, "helm3", claimWith("annotations: {helm.sh/hook: pre-install}")+mounting("shop", "data"))
+	s.must(s.upgrade())
+	s.importIt()
+	s.mustApply()
+	s.remove("PersistentVolumeClaim/data")
+	s.wantSays(text(s.warningsOfRefresh()), "PersistentVolumeClaim/NAMESPACE/data   is being deleted")
+}
+
 func TestOurOwnDeletionsOfClaimsGetNoWarning(t *testing.T) {
 	t.Parallel()
 	const surplus = "PersistentVolumeClaim/data-db-1"

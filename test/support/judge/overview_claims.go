@@ -74,11 +74,16 @@ func imageOf(repository, version string) string {
 }
 
 // checkValues checks a text such as "replicas 2 -> 3". It must agree with "details", which is compared with the cluster.
+// A size is compared with the cluster itself, because "details" can have it inside a whole map.
 func (t *trial) checkValues(c *component, id ID, text string) {
-	if t.withoutFields || c.detailsUnknown {
-		return
-	}
 	for _, found := range valuesOfField.FindAllStringSubmatch(text, -1) {
+		if nameOfSize.MatchString(found[1]) {
+			t.checkSize(c, id, found[1], found[2])
+			continue
+		}
+		if t.withoutFields || c.detailsUnknown {
+			continue
+		}
 		before, after, ok := readSides(found[2])
 		agrees := slices.ContainsFunc(c.details.fields, func(f field) bool {
 			isField := c.withWholeName(f.id).is(id) && strings.HasSuffix(itemOfPath.ReplaceAllString(f.path, ""), "."+found[1])

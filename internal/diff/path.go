@@ -48,3 +48,14 @@ func (p Path) Fields() []string {
 	}
 	return names
 }
+
+// ItemOf returns the name of the item that a path leads through in a list, such as "web" for "containers". It is
+// empty unless the field "name" identifies the items, which it never does if one of the names is secret.
+func (p Path) ItemOf(list string) string {
+	for i := 1; i < len(p); i++ {
+		if p[i-1] == (Step{name: list}) && p[i].key == "name" {
+			return strings.Trim(p[i].name, `"`)
+		}
+	}
+	return ""
+}

@@ -40,10 +40,11 @@ func TestManyObjectsNameTheirFields(t *testing.T) {
 	}.change(t)
 	const want = `Overview:
 Changed:
-  PersistentVolumeClaim data: resources, labels.team
+  PersistentVolumeClaim data: requests.storage 21Gi -> 20Gi, labels.team
   Deployment web, web2: replicas 1 -> 0
   Deployment web3: replicas 11 -> 10
-  StatefulSet db: replicas 1 -> 0, minReadySeconds 1 -> 0 and 1 more
+  StatefulSet db: replicas 1 -> 0, minReadySeconds 1 -> 0,
+      … labels.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
   CronJob report: labels.team
   ConfigMap vars: data.a
   PersistentVolumeClaim logs, Secret a, Service a: labels.team`

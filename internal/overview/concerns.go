@@ -117,9 +117,9 @@ func (c Change) harmless(all parts) []string {
 			others = append(others, change.image)
 		}
 	}
-	texts := slices.Concat(major, others, all.restarts)
+	texts := slices.Concat(major, others, singleLines(all.restarts))
 	for _, o := range all.changed {
-		texts = append(texts, alikeObjects{o}.line(c))
+		texts = append(texts, alikeObjects{o}.line(c).String())
 	}
 	return texts
 }

@@ -69,16 +69,21 @@ const LineLimit = 280
 // continuation begins the rest of a long line.
 const continuation = "…"
 
+// continuationOf returns how the next line begins if it has the rest of a line.
+func continuationOf(line string) string {
+	return strings.Repeat(" ", min(len(line)-len(strings.TrimLeft(line, " ")), LineLimit/4)+4) + continuation
+}
+
 // Wrap breaks a line that exceeds [LineLimit], before a space if there is one.
 func Wrap(line string) []string {
-	indent := strings.Repeat(" ", min(len(line)-len(strings.TrimLeft(line, " ")), LineLimit/4)+4)
+	lead := continuationOf(line)
 	var lines []string
 	for len(line) > LineLimit {
 		end := strings.LastIndex(line[:LineLimit], " ")
 		if end < LineLimit/2 {
 			end = len(strings.ToValidUTF8(line[:LineLimit], ""))
 		}
-		lines, line = append(lines, line[:end]), indent+continuation+line[end:]
+		lines, line = append(lines, line[:end]), lead+line[end:]
 	}
 	return append(lines, line)
 }

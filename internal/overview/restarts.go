@@ -7,11 +7,11 @@ import (
 )
 
 // restartOf describes a workload that replaces its pods although it keeps its images, such as "StatefulSet db, 1 pod:
-// resources". It is empty if no pod restarts.
-func (c Change) restartOf(s states) string {
+// args".
+func (c Change) restartOf(s states) (line fieldLine, restarts bool) {
 	entry := ParseEntry(c.Entries[s.key])
 	if entry.Restart == RestartNone || entry.Verb == RanAgain {
-		return ""
+		return fieldLine{}, false
 	}
 	pods := entry.Pods
 	if entry.Restart == RestartPossible {
@@ -23,7 +23,7 @@ func (c Change) restartOf(s states) string {
 	if len(others) == 0 && len(changes) > 0 {
 		causes = []string{versionLabels}
 	}
-	return withFields(c.name(s.key)+", "+pods, causes)
+	return fieldLine{objects: []string{c.name(s.key) + ", " + pods}, fields: causes}, true
 }
 
 func isVersionLabelChange(change diff.Change) bool { return IsVersionLabel(change.Path.String()) }

@@ -62,16 +62,16 @@ func TestReport(t *testing.T) {
 	}
 }
 
-// A pipeline can have a newer report than provider. The first release has indented the sentences of its warnings. Both
-// have another order in their overviews, which the report quotes.
+// A pipeline can have a newer report than provider. The first release has indented the sentences of its warnings. The
+// report quotes their overviews, which name no variables, and can have another order.
 func TestThePlanOfAnEarlierReleaseGetsTheSameReport(t *testing.T) {
 	words := func(r *Report) []string {
 		for _, c := range r.Components {
 			slices.Sort(c.Overview)
 		}
-		return strings.Fields(r.Text() + r.Markdown(CommentLimit))
+		return strings.Fields(strings.ReplaceAll(r.Text()+r.Markdown(CommentLimit), "env.MODE", "env"))
 	}
-	for _, release := range []string{"970db87", "cd6a7dd7"} {
+	for _, release := range []string{"970db87", "cd6a7dd7", "bb647675"} {
 		if diff := cmp.Diff(words(stored(t)), words(storedIn(t, "testdata/"+release))); diff != "" {
 			t.Errorf("%s: %s", release, diff)
 		}

@@ -135,6 +135,15 @@ resource "component" "app" {
 		t.Errorf("the host is %v", host)
 	}
 
+	// An edited export gets its new value in one apply.
+	s.replace("main.tf", "/status/address", "/metadata/name")
+	s.expectSays(s.apply(), `"address" = "10.0.0.2" -> (known after apply)`)
+	for _, name := range []string{"settings", "inside"} {
+		if host := s.field("ConfigMap/NAMESPACE/"+name, "data", "host"); host != "db" {
+			t.Errorf("the host of %s is %v", name, host)
+		}
+	}
+
 	// Each of the other features changes: a condition, an order, an object that stays as it is, and a
 	// prerequisite, which no longer counts.
 	s.replace("app/app.yaml", "availableReplicas == 1", "availableReplicas >= 1")

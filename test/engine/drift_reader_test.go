@@ -10,6 +10,9 @@ func TestAReaderSeesWhatALostRevisionOfHelmHasWritten(t *testing.T) {
 ---
 {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web}, spec: {policyTypes: []}}
 ---
+{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: other},
+  spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: other}, maxReplicas: 2, metrics: []}}
+---
 {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {clusterIPs: [], ipFamilies: [], ports: [{port: 80}]}}`)
 	s.must(s.upgrade())
 	s.must(s.upgrade("--set", "tag=2"))
@@ -18,7 +21,7 @@ func TestAReaderSeesWhatALostRevisionOfHelmHasWritten(t *testing.T) {
 	s.importIt()
 	details := s.plannedDetails()
 	s.wantSays(details, `"app:2" -> "app:1"`, `"2" -> ""`, "tolerations", "nodeSelector")
-	s.wantOmits(details, "policyTypes", "clusterIPs", "ipFamilies")
+	s.wantOmits(details, "policyTypes", "clusterIPs", "ipFamilies", "metrics")
 }
 
 func TestAReadersGuessEmptiesNoPlan(t *testing.T) {

@@ -42,6 +42,11 @@ func (s *BackupStore) LabelLike(record *Store) { s.foreign = record.foreign }
 // writeError returns the error of a failed write of one of the store's Secrets.
 func (s *secretStore) writeError(name string, err error) error {
 	secret := fmt.Sprintf("%s Secret/%s/%s", s.what, s.namespace, name)
+	if cluster.ReasonOf(err) == cluster.Webhook {
+		return fault.ComponentErrorf("A webhook for Secrets does not answer",
+			"The %s cannot be written: %v. Repair the webhook, or edit its objectSelector with kubectl to exempt Secrets with the label %s=%s.",
+			secret, err, managedByLabel, managedBy)
+	}
 	if cluster.ReasonOf(err) != cluster.Denied {
 		return fmt.Errorf("writing the %s: %w", secret, err)
 	}

@@ -56,7 +56,8 @@ type BackupStore struct{ secretStore }
 func OpenBackup(s *session.Access, namespace, name string) *BackupStore {
 	return &BackupStore{secretStore{
 		cluster: s.ProviderCluster(), namespace: namespace, name: BackupSecret(name), what: "backup",
-		repair: "Delete it, and run terraform apply again. If that update fails, it is rolled back to the current objects",
+		webhooks: webhookWaitOf(s, namespace, name),
+		repair:   "Delete it, and run terraform apply again. If that update fails, it is rolled back to the current objects",
 	}}
 }
 

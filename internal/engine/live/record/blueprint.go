@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
 // Blueprint is what the provider knows about a blueprint, except the files of its versions
@@ -56,10 +57,11 @@ type BlueprintStore struct {
 }
 
 // NewBlueprintStore returns the store of a blueprint. It sends no request.
-func NewBlueprintStore(c *cluster.Cluster, namespace, name string) *BlueprintStore {
+func NewBlueprintStore(s *session.Access, namespace, name string) *BlueprintStore {
 	return &BlueprintStore{blueprint: name, secretStore: secretStore{
-		cluster: c, namespace: namespace, name: BlueprintSecret(name), what: "record",
-		repair: "Restore it, or delete it and recreate the blueprint",
+		cluster: s.ProviderCluster(), namespace: namespace, name: BlueprintSecret(name), what: "record",
+		webhooks: webhookWait{grace: s.WebhookGrace},
+		repair:   "Restore it, or delete it and recreate the blueprint",
 	}}
 }
 
@@ -117,7 +119,7 @@ func (s *BlueprintStore) DeleteVersion(ctx context.Context, digest string) error
 func (s *BlueprintStore) version(digest string) *secretStore {
 	return &secretStore{
 		cluster: s.cluster, namespace: s.namespace, name: blueprintPrefix + VersionName(s.blueprint, digest), what: "blueprint version",
-		repair: "Delete it, and apply the blueprint again", immutable: true,
+		repair: "Delete it, and apply the blueprint again", immutable: true, webhooks: s.webhooks,
 	}
 }
 

@@ -14,6 +14,14 @@ import (
 
 // nodeRemark names the node to which a DaemonSet has tied a pod; empty for other pods.
 func nodeRemark(pod *corev1.Pod) string {
+	if node := tiedNode(pod); node != "" {
+		return " (node " + node + ")"
+	}
+	return ""
+}
+
+// tiedNode returns the only node on which a pod of a DaemonSet can run; empty for other pods.
+func tiedNode(pod *corev1.Pod) string {
 	affinity := pod.Spec.Affinity
 	if affinity == nil || affinity.NodeAffinity == nil || affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution == nil {
 		return ""
@@ -21,7 +29,7 @@ func nodeRemark(pod *corev1.Pod) string {
 	for _, term := range affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms {
 		for _, field := range term.MatchFields {
 			if field.Key == metav1.ObjectNameField && field.Operator == corev1.NodeSelectorOpIn && len(field.Values) == 1 {
-				return " (node " + field.Values[0] + ")"
+				return field.Values[0]
 			}
 		}
 	}

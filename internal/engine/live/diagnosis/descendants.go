@@ -27,6 +27,8 @@ type Descendants struct {
 	pods     []*corev1.Pod
 	parents  map[types.UID][]types.UID
 	warnings []corev1.Event
+	// owners are the UIDs of the objects that own others.
+	owners map[object.ID]types.UID
 	// Unreadable are the kinds that the user has no permission to list.
 	Unreadable []string
 }
@@ -69,7 +71,12 @@ func (f *Descendants) hide(kinds string, err error) {
 
 func (f *Descendants) enter(obj metav1.Object) []metav1.OwnerReference {
 	owners := obj.GetOwnerReferences()
+	if f.owners == nil {
+		f.owners = map[object.ID]types.UID{}
+	}
 	for _, owner := range owners {
+		group := schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).Group
+		f.owners[object.ID{Group: group, Kind: owner.Kind, Namespace: obj.GetNamespace(), Name: owner.Name}] = owner.UID
 		f.parents[obj.GetUID()] = append(f.parents[obj.GetUID()], owner.UID)
 	}
 	return owners

@@ -30,6 +30,8 @@ type Unready struct {
 	Failed bool
 	// LastPods describe pods that may be gone by now. More are lines that end the explanation.
 	LastPods, More []string
+	// Leaving are the objects that the apply deletes only after this one is ready.
+	Leaving []object.ID
 }
 
 // Explanation says why objects are not ready: at length for the user who waits, and in one word for the record.
@@ -49,18 +51,15 @@ func Explain(ctx context.Context, s *session.Access, unready []Unready) Explanat
 	ctx, cancel := context.WithTimeout(ctx, ExplainTime)
 	defer cancel()
 	var lines []string
-	families := map[string]*Descendants{}
+	families := familiesByNamespace{}
 	for i, u := range unready {
 		if i == fault.ExplainLimit {
 			lines = append(lines, fmt.Sprintf(" and %d more", len(unready)-fault.ExplainLimit))
 			break
 		}
 		own := append([]string{fmt.Sprintf(" %s   %s", cmp.Or(u.Key, u.ID.String()), u.Status)}, ConditionLines(u.Live)...)
-		if namespace := u.ID.Namespace; namespace != "" {
-			if families[namespace] == nil {
-				families[namespace] = ReadDescendants(ctx, s, namespace)
-			}
-			own = familyLines(ctx, s, families[namespace], u, own)
+		if u.ID.Namespace != "" {
+			own = familyLines(ctx, s, families, u, own)
 		}
 		lines = slices.Concat(lines, own, u.More)
 	}
@@ -73,15 +72,30 @@ func Explain(ctx context.Context, s *session.Access, unready []Unready) Explanat
 	return Explanation{Lines: lines, Culprit: culpritAmong(unready, families)}
 }
 
+// familiesByNamespace reads each namespace once.
+type familiesByNamespace map[string]*Descendants
+
+func (all familiesByNamespace) in(ctx context.Context, s *session.Access, namespace string) *Descendants {
+	if all[namespace] == nil {
+		all[namespace] = ReadDescendants(ctx, s, namespace)
+	}
+	return all[namespace]
+}
+
 // familyLines appends lines about the Pods of an object, about the events of both, and about what
 // keeps the Pods from their nodes.
-func familyLines(ctx context.Context, s *session.Access, f *Descendants, u Unready, lines []string) []string {
+func familyLines(ctx context.Context, s *session.Access, families familiesByNamespace, u Unready, lines []string) []string {
+	f := families.in(ctx, s, u.ID.Namespace)
 	pods, quoted := DescribePods(ctx, s, f.PodsOf(u.UID))
 	if !quoted && len(u.LastPods) > 0 {
 		pods = append([]string{"   Kubernetes has deleted the pods. This is how they were last seen:"}, u.LastPods...)
 	}
 	lines = append(lines, pods...)
 	waiting := unscheduledPods(f.PodsOf(u.UID))
-	return slices.Concat(lines, f.EventLines(u.UID, s.Now(), lines),
-		pendingClaimLines(ctx, s, f, u.Live, waiting), daemonSetAdvice(u, len(waiting)))
+	lines = slices.Concat(lines, f.EventLines(u.UID, s.Now(), lines), pendingClaimLines(ctx, s, f, u.Live, waiting))
+	former, inTheWay := formerWorkloadLines(ctx, s, families, u)
+	if inTheWay {
+		return append(lines, former...)
+	}
+	return slices.Concat(lines, former, daemonSetAdvice(u, len(waiting)))
 }

@@ -1,0 +1,93 @@
+package diagnosis
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// blockedPod is a pod that cannot be scheduled, or cannot get a volume.
+type blockedPod struct {
+	*corev1.Pod
+	// why has the words of Kubernetes.
+	why string
+}
+
+func (f *Descendants) blockedAmong(pods []*corev1.Pod) (blocked []blockedPod) {
+	for _, pod := range pods {
+		if why, refused := unscheduled(pod); refused {
+			blocked = append(blocked, blockedPod{pod, why})
+		}
+		for _, event := range f.warnings {
+			lacksVolume := event.Reason == "FailedAttachVolume" || event.Reason == "FailedMount"
+			// The event outlives its cause.
+			if lacksVolume && event.InvolvedObject.UID == pod.UID && awaitsFirstContainer(pod) {
+				blocked = append(blocked, blockedPod{pod, event.Message})
+			}
+		}
+	}
+	return blocked
+}
+
+// awaitsFirstContainer reports whether no container of a pod has started or failed yet.
+func awaitsFirstContainer(pod *corev1.Pod) bool {
+	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		waiting := container.State.Waiting
+		if waiting == nil || waiting.Reason != "ContainerCreating" && waiting.Reason != "PodInitializing" {
+			return false
+		}
+	}
+	return true
+}
+
+// portHeldBy returns a host port for which the pod waits, and which another pod has; 0 if there is none.
+func (p blockedPod) portHeldBy(holder *corev1.Pod) int32 {
+	node := tiedNode(p.Pod)
+	if !strings.Contains(p.why, "free ports") || node != "" && node != holder.Spec.NodeName {
+		return 0
+	}
+	for _, wanted := range portsOf(p.Pod) {
+		if slices.ContainsFunc(portsOf(holder), func(held corev1.ContainerPort) bool { return collide(wanted, held) }) {
+			return wanted.HostPort
+		}
+	}
+	return 0
+}
+
+func portsOf(pod *corev1.Pod) (ports []corev1.ContainerPort) {
+	for _, container := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+		ports = append(ports, container.Ports...)
+	}
+	return ports
+}
+
+func collide(a, b corev1.ContainerPort) bool {
+	isAny := func(address string) bool { return address == "" || address == "0.0.0.0" }
+	sameAddress := a.HostIP == b.HostIP || isAny(a.HostIP) || isAny(b.HostIP)
+	return a.HostPort != 0 && a.HostPort == b.HostPort && a.Protocol == b.Protocol && sameAddress
+}
+
+// claimHeldBy returns one of the claims for which the pod waits, and which another pod has; empty if there is none.
+func (p blockedPod) claimHeldBy(holder *corev1.Pod, claims []unstructured.Unstructured) string {
+	const onePod = string(corev1.ReadWriteOncePod)
+	for _, claim := range claims {
+		if !mountsClaim(p.Pod, &claim) || !mountsClaim(holder, &claim) {
+			continue
+		}
+		modes, _, _ := unstructured.NestedStringSlice(claim.Object, "spec", "accessModes")
+		volume, _, _ := unstructured.NestedString(claim.Object, "spec", "volumeName")
+		isOfOtherPod := slices.Contains(modes, onePod) && strings.Contains(p.why, onePod)
+		isOnOtherNode := p.Spec.NodeName != holder.Spec.NodeName && strings.Contains(p.why, `Multi-Attach error for volume "`+volume+`"`)
+		if isOfOtherPod || isOnOtherNode {
+			return claim.GetName()
+		}
+	}
+	return ""
+}
+
+func mountsClaim(pod *corev1.Pod, claim *unstructured.Unstructured) bool {
+	return pod.Namespace == claim.GetNamespace() &&
+		slices.ContainsFunc(pod.Spec.Volumes, func(volume corev1.Volume) bool { return claimName(pod, volume) == claim.GetName() })
+}

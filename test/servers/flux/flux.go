@@ -9,6 +9,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"maps"
 	"net"
@@ -125,23 +126,33 @@ func (c *Controller) Service(ctx context.Context, namespace string) (string, err
 		"apiVersion": "v1", "kind": "Service", "metadata": named,
 		"spec": map[string]any{"ports": []any{map[string]any{"name": "http", "port": int64(80), "targetPort": int64(c.port)}}},
 	}
+	ports := []any{map[string]any{"name": "http", "port": int64(c.port), "protocol": "TCP"}}
+	target := map[string]any{"kind": "Pod", "name": name, "namespace": namespace}
 	slice := map[string]any{
 		"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": "IPv4",
 		"metadata": map[string]any{"name": name, "labels": map[string]any{"kubernetes.io/service-name": name}},
-		"ports":    []any{map[string]any{"name": "http", "port": int64(c.port), "protocol": "TCP"}},
+		"ports":    ports,
 		"endpoints": []any{map[string]any{
 			"addresses": []any{thisMachine}, "conditions": map[string]any{"ready": true},
-			"targetRef": map[string]any{"kind": "Pod", "name": name, "namespace": namespace},
+			"targetRef": target,
 		}},
 	}
-	services, slices := schema.GroupVersionResource{Version: "v1", Resource: "services"}, schema.GroupVersionResource{
-		Group: "discovery.k8s.io", Version: "v1", Resource: "endpointslices",
+	// Older API servers, such as 1.34, find the pod only through Endpoints.
+	endpoints := map[string]any{
+		"apiVersion": "v1", "kind": "Endpoints",
+		"metadata": map[string]any{"name": name, "labels": map[string]any{"endpointslice.kubernetes.io/skip-mirror": "true"}},
+		"subsets": []any{map[string]any{
+			"ports":     ports,
+			"addresses": []any{map[string]any{"ip": thisMachine, "targetRef": target}},
+		}},
 	}
-	_, err = c.client.Resource(services).Namespace(namespace).Create(ctx, &unstructured.Unstructured{Object: service}, metav1.CreateOptions{})
-	if err != nil {
-		return "", err
+	create := func(resource string, content map[string]any) error {
+		object := &unstructured.Unstructured{Object: content}
+		objects := c.client.Resource(object.GroupVersionKind().GroupVersion().WithResource(resource))
+		_, err := objects.Namespace(namespace).Create(ctx, object, metav1.CreateOptions{})
+		return err
 	}
-	_, err = c.client.Resource(slices).Namespace(namespace).Create(ctx, &unstructured.Unstructured{Object: slice}, metav1.CreateOptions{})
+	err = errors.Join(create("services", service), create("endpointslices", slice), create("endpoints", endpoints))
 	return "http://" + name + "." + namespace + ".svc.cluster.local.", err
 }
 

@@ -76,7 +76,7 @@ func (o laggingOperator) story(r *rig) {
 	}
 	r.apply("kubectl", definition)
 	r.awaitSchema(manifest("a", "v1"))
-	s, access := r.story(slug(o.kind), manifest("a", "v1")), r.engine.Access()
+	s := r.story(slug(o.kind), manifest("a", "v1"))
 	s.mustApply()
 	o.report(r, true)
 	s.component.ReadyWhen = o.readyWhen
@@ -85,14 +85,14 @@ func (o laggingOperator) story(r *rig) {
 	}
 
 	// With the same spec, the apply does not wait at all.
-	access.OperatorGrace = patience
+	s.engine.Access().OperatorGrace = patience
 	s.write(manifest("b", "v1"))
 	r.wire.clear()
 	s.mustApply()
 	r.compare(0, len(r.wire.all(isWatch)))
 
 	// If the status stays healthy, the end of the grace is no failure.
-	access.OperatorGrace = 50 * time.Millisecond
+	s.engine.Access().OperatorGrace = 50 * time.Millisecond
 	s.write(manifest("b", "v2"))
 	if o.early {
 		r.wire.onceBefore(isWatch, func() { o.report(r, true) })
@@ -100,7 +100,7 @@ func (o laggingOperator) story(r *rig) {
 	s.mustApply()
 
 	// The operator reports the failure when the provider waits for it.
-	access.OperatorGrace, s.component.ReadyTimeout = patience, 8*time.Second
+	s.engine.Access().OperatorGrace, s.component.ReadyTimeout = patience, 8*time.Second
 	s.write(manifest("b", "mistyped"))
 	r.wire.onceBefore(isWatch, func() { o.report(r, o.early) })
 	if o.early {

@@ -9,7 +9,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
@@ -88,9 +87,9 @@ func TestLeftoverHookStaysWithoutConsent(t *testing.T) {
 	t.Parallel()
 	hook := hookJob("seed", "pre-install", "")
 	s := newRig(t).chartStory("c", hook)
-	approved := s.mustPlan().Preview.Planned.KnownChanges()
+	approved := s.mustPlan().Preview.Planned.Objects
 	s.finishedJob("seed", hook)
-	_, err := s.engine.Plan(s.Context(), s.component, s.prior, plan.Options{Apply: true, Approved: approved})
+	_, err := s.execute(s.Context(), approved)
 	s.wantError(err, "did not exist when the plan was created")
 
 	s.component.Defaults.Adoption = component.AdoptNever

@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
 // The plan announces whether an object is created or adopted, also if its content is known only at apply.
@@ -46,7 +45,7 @@ func TestOpenObjectsAreAnnounced(t *testing.T) {
 	// Nobody has approved the adoption of an object that the plan was to create.
 	r.create(configMap("ours"))
 	known()
-	_, err = s.engine.Plan(t.Context(), s.component, nil, plan.Options{Apply: true, Approved: approved.Preview.Planned.KnownChanges()})
+	_, err = s.execute(t.Context(), approved.Preview.Planned.Objects)
 	r.wantError(err, "Object was created after the plan", "ConfigMap/NAMESPACE/ours")
 	r.remove("ConfigMap/ours")
 	known()

@@ -1,5 +1,5 @@
 // Package examples_test runs every example of the folder examples/ with the real Terraform CLI.
-// An example is tested by existing: see CONTRIBUTING.md for what it consists of.
+// An example is tested by existing: see test/README.md for what it consists of.
 package examples_test
 
 import (

@@ -116,7 +116,7 @@ func (t *tally) add(command string, verdict judge.Verdict) {
 	t.sum.Add(verdict)
 }
 
-// summary returns the counts for the guide "measurements"; empty if nothing was checked.
+// summary returns the counts of the judge; empty if nothing was checked.
 func (t *tally) summary() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()

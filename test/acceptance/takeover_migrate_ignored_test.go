@@ -3,13 +3,10 @@ package acceptance
 import (
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
-	"github.com/kubewave/terraform-provider-component/test/support/tfcli"
 )
 
 // Argo CD has upgraded itself since helm_release installed it. The advice must not lead to a downgrade.
@@ -36,11 +33,7 @@ resource "helm_release" "web" {
 		m.patch(web, "argocd-controller", `{"spec": {"template": {"metadata": {"annotations": {"chart": "app-2.0.0"}}}}}`)
 		upgraded := m.field(web, "spec")
 
-		programs := m.TempDir()
-		if err := tfcli.Build(m.ctx, root+"/cmd/component-migrate", programs, "component-migrate"); err != nil {
-			m.Fatal(err)
-		}
-		cmd := exec.CommandContext(m.ctx, filepath.Join(programs, "component-migrate"), "-write", m.path)
+		cmd := exec.CommandContext(m.ctx, m.built("cmd/component-migrate"), "-write", m.path)
 		cmd.Env = append(os.Environ(), "HELM_NAMESPACE="+m.namespace)
 		notes, err := cmd.CombinedOutput()
 		advice := regexp.MustCompile("With (ignore_changes = all),.* Delete that line.* add `(.+)` to the component").FindSubmatch(notes)

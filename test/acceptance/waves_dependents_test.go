@@ -7,6 +7,7 @@ import (
 
 // Terraform destroys before it updates, so a dependent has to drop its dependency in an apply of its own.
 func TestAccDependentIsAppliedFirst(t *testing.T) {
+	acceptance(t)
 	block := func(address, name, more string) string {
 		return fmt.Sprintf(`
 resource "component" %q {

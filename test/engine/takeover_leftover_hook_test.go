@@ -15,6 +15,7 @@ import (
 const leftByHelm = "finished Helm hook without an owner"
 
 func TestUpgradeReplacesTheHookOfARolledBackRevision(t *testing.T) {
+	t.Parallel()
 	app, migrate := releasedMaps("app"), hookJob("migrate", "pre-upgrade", "")
 	for name, next := range map[string]string{"unchanged": migrate, "changed": strings.Replace(migrate, "hook:1", "hook:2", 1)} {
 		t.Run(name, func(t *testing.T) {
@@ -58,6 +59,7 @@ func (s *story) finishedJob(name, manifest string) {
 }
 
 func TestHookDeletesNothingButALeftoverHook(t *testing.T) {
+	t.Parallel()
 	hook := hookJob("seed", "pre-install", "")
 	finished := func(manifest string) func(*story) { return func(s *story) { s.finishedJob("seed", manifest) } }
 	for name, c := range map[string]struct {

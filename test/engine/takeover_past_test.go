@@ -10,6 +10,7 @@ import (
 const generatedLogin = "{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: '{{ randAlphaNum 16 }}'}}\n"
 
 func TestTakeoverThatWasUndoneBeginsAgain(t *testing.T) {
+	t.Parallel()
 	for name, forgotten := range map[string]bool{"with a new import": true, "with the former state": false} {
 		t.Run(name, func(t *testing.T) {
 			s := newHelmRelease(t, "helm3", generatedLogin)

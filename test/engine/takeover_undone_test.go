@@ -37,6 +37,7 @@ func TestUndoneTakeoverRemembersWhatItHasCreated(t *testing.T) {
 }
 
 func TestDeletionSparesWhatHelmHasAddedSinceItsPlan(t *testing.T) {
+	t.Parallel()
 	for name, begin := range map[string]func(*testing.T) helmRelease{
 		"after an undone takeover": func(t *testing.T) helmRelease { return undoneTakeover(t, releasedMaps("worker")) },
 		"after an import": func(t *testing.T) helmRelease {

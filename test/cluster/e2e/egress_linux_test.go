@@ -24,6 +24,7 @@ const isolatedEnv = "CLUSTER_TEST_ISOLATED"
 
 // TestCallsStayOnTheMachine runs the cluster in a network where every Service address has a server.
 func TestCallsStayOnTheMachine(t *testing.T) {
+	t.Parallel()
 	if os.Getenv(isolatedEnv) != "" {
 		callServers(t)
 		return

@@ -88,6 +88,7 @@ func initContainers(pod *corev1.Pod) []corev1.ContainerStatus {
 }
 
 func TestImagePullFails(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	namespace := c.namespace(t)
 	c.createPod(t, namespace, template("cluster.test/fail", "image-pull"))
@@ -99,6 +100,7 @@ func TestImagePullFails(t *testing.T) {
 }
 
 func TestContainerCrashes(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	namespace := c.namespace(t)
 	c.createPod(t, namespace, template("cluster.test/fail", "crash-loop", "cluster.test/log", "starting\nFATAL: DATABASE_URL is not set"))
@@ -122,6 +124,7 @@ func TestContainerCrashes(t *testing.T) {
 }
 
 func TestInitContainerFailsAndTheRestDoesNotStart(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	namespace := c.namespace(t)
 	pod := template("cluster.test/fail", "crash-loop", "cluster.test/container", "migrate")
@@ -132,6 +135,7 @@ func TestInitContainerFailsAndTheRestDoesNotStart(t *testing.T) {
 }
 
 func TestPodIsUnschedulable(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	namespace := c.namespace(t)
 	c.createPod(t, namespace, template("cluster.test/fail", "unschedulable"))
@@ -147,6 +151,7 @@ func TestPodIsUnschedulable(t *testing.T) {
 }
 
 func TestPodIsNotReadyUntilTheAnnotationGoes(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	namespace := c.namespace(t)
 	c.createPod(t, namespace, template("cluster.test/fail", "not-ready"))
@@ -170,6 +175,7 @@ func TestPodIsNotReadyUntilTheAnnotationGoes(t *testing.T) {
 }
 
 func TestJobFails(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	for _, policy := range []corev1.RestartPolicy{corev1.RestartPolicyNever, corev1.RestartPolicyOnFailure} {
 		jobs := c.BatchV1().Jobs(c.namespace(t))
@@ -181,6 +187,7 @@ func TestJobFails(t *testing.T) {
 }
 
 func TestFailedPodHasTheExitCode(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	namespace := c.namespace(t)
 	pod := template("cluster.test/fail", "exit")
@@ -198,11 +205,12 @@ func TestFailedPodHasTheExitCode(t *testing.T) {
 }
 
 func TestPodTakesItsTime(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	namespace := c.namespace(t)
 	const delay = 2 * time.Second
-	c.createPod(t, namespace, template("cluster.test/ready-after", delay.String(), "cluster.test/gone-after", delay.String()))
 	created := time.Now()
+	c.createPod(t, namespace, template("cluster.test/ready-after", delay.String(), "cluster.test/gone-after", delay.String()))
 	c.awaitPod(t, namespace, func(pod *corev1.Pod) error {
 		if !isReady(pod) {
 			return errNotYet

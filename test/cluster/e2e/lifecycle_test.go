@@ -30,6 +30,7 @@ func componentCount() int {
 }
 
 func TestVersionIsThatOfTheServer(t *testing.T) {
+	t.Parallel()
 	program, format := binary(), "cluster (Kubernetes %s, kwok v"
 	if readyMade != "" {
 		program, format = filepath.Join(readyMade, "kube-apiserver"), "Kubernetes %s\n"
@@ -51,6 +52,7 @@ func TestVersionIsThatOfTheServer(t *testing.T) {
 }
 
 func TestHelpNamesFlagsAndAnnotations(t *testing.T) {
+	t.Parallel()
 	for arg, words := range map[string][]string{
 		"--help": {"cluster start", "cluster.test/fail", "cluster.test/ready-after"},
 		"start":  {"-dir", "-kubeconfig", "-kubernetes", "-detached", "-timeout"},
@@ -68,6 +70,7 @@ func TestHelpNamesFlagsAndAnnotations(t *testing.T) {
 }
 
 func TestMistakesInTheCommandLineAreNamed(t *testing.T) {
+	t.Parallel()
 	for mistake, args := range map[string][]string{
 		"stop": {"stop"}, "-directory": {"start", "--directory", "x"}, `"x"`: {"start", "x"},
 	} {
@@ -83,6 +86,7 @@ func TestMistakesInTheCommandLineAreNamed(t *testing.T) {
 }
 
 func TestMissingProgramIsNamed(t *testing.T) {
+	t.Parallel()
 	output, err := exec.Command(binary(), "start", "--kubernetes", t.TempDir()).CombinedOutput()
 	if err == nil || !strings.Contains(string(output), "needs the program kube-apiserver") {
 		t.Errorf("got %v and %q, want an error that names kube-apiserver", err, output)
@@ -90,6 +94,7 @@ func TestMissingProgramIsNamed(t *testing.T) {
 }
 
 func TestTwoClustersAreApart(t *testing.T) {
+	t.Parallel()
 	one, other := sharedCluster(t), ownCluster(t)
 	name := one.namespace(t)
 	if _, err := other.CoreV1().Namespaces().Get(t.Context(), name, metav1.GetOptions{}); !apierrors.IsNotFound(err) {
@@ -108,6 +113,7 @@ func TestTwoClustersAreApart(t *testing.T) {
 }
 
 func TestNothingIsLeftAfterSIGTERM(t *testing.T) {
+	t.Parallel()
 	c := ownCluster(t)
 	components := descendants(t, c.cmd.Process.Pid)
 	if len(components) != componentCount() {
@@ -124,6 +130,7 @@ func TestNothingIsLeftAfterSIGTERM(t *testing.T) {
 }
 
 func TestDirectoryAndKubeconfigAreTheGivenOnes(t *testing.T) {
+	t.Parallel()
 	dir, kubeconfig := filepath.Join(t.TempDir(), "a", "b"), filepath.Join(t.TempDir(), "config")
 	for range 2 { // the second cluster finds what the first one left
 		c := ownCluster(t, "--dir", dir, "--kubeconfig", kubeconfig)
@@ -151,6 +158,7 @@ func TestDirectoryAndKubeconfigAreTheGivenOnes(t *testing.T) {
 }
 
 func TestComponentsEndWithTheProgram(t *testing.T) {
+	t.Parallel()
 	c := ownCluster(t, "--dir", t.TempDir()) // after SIGKILL nobody removes a temporary one
 	components := descendants(t, c.cmd.Process.Pid)
 	kill(t, c.cmd)
@@ -158,6 +166,7 @@ func TestComponentsEndWithTheProgram(t *testing.T) {
 }
 
 func TestEndOfAComponentIsReported(t *testing.T) {
+	t.Parallel()
 	c := ownCluster(t)
 	scheduler := 0
 	for _, pid := range descendants(t, c.cmd.Process.Pid) {
@@ -187,6 +196,7 @@ func TestEndOfAComponentIsReported(t *testing.T) {
 }
 
 func TestClusterEndsWithItsParent(t *testing.T) {
+	t.Parallel()
 	shell, cluster, dir := startInShell(t)
 	components := descendants(t, cluster)
 	kill(t, shell)
@@ -195,6 +205,7 @@ func TestClusterEndsWithItsParent(t *testing.T) {
 }
 
 func TestDetachedClusterGoesOn(t *testing.T) {
+	t.Parallel()
 	shell, cluster, dir := startInShell(t, "--detached")
 	kill(t, shell)
 	// As long as another one needs to start, it would have had time to end.

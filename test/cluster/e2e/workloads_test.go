@@ -36,6 +36,7 @@ func template(annotations ...string) corev1.PodTemplateSpec {
 func named(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Name: name} }
 
 func TestNodeIsReadyAndKeepsItsLease(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	node, err := c.CoreV1().Nodes().Get(t.Context(), "node-1", metav1.GetOptions{})
 	if err != nil {
@@ -61,6 +62,7 @@ func TestNodeIsReadyAndKeepsItsLease(t *testing.T) {
 }
 
 func TestDeploymentBecomesAvailable(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	deployments := c.AppsV1().Deployments(c.namespace(t))
 	replicas := int32(3)
@@ -80,6 +82,7 @@ func TestDeploymentBecomesAvailable(t *testing.T) {
 }
 
 func TestJobCompletes(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	jobs := c.BatchV1().Jobs(c.namespace(t))
 	if condition := runJob(t, jobs, template(), corev1.RestartPolicyNever); condition.Type != batchv1.JobComplete {
@@ -88,6 +91,7 @@ func TestJobCompletes(t *testing.T) {
 }
 
 func TestStatefulSetGetsItsVolumes(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	namespace := c.namespace(t)
 	replicas := int32(2)
@@ -130,6 +134,7 @@ func TestStatefulSetGetsItsVolumes(t *testing.T) {
 }
 
 func TestVolumeKeepsItsReclaimPolicy(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	claims, volumes := c.CoreV1().PersistentVolumeClaims(c.namespace(t)), c.CoreV1().PersistentVolumes()
 	held := claim("held")
@@ -178,6 +183,7 @@ func claim(name string) *corev1.PersistentVolumeClaim {
 }
 
 func TestDaemonSetRollsOut(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	sets := c.AppsV1().DaemonSets(c.namespace(t))
 	set := &appsv1.DaemonSet{ObjectMeta: named("agent"), Spec: appsv1.DaemonSetSpec{
@@ -196,6 +202,7 @@ func TestDaemonSetRollsOut(t *testing.T) {
 }
 
 func TestLoadBalancerGetsAnAddressUnlessItIsToStayPending(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	services := c.CoreV1().Services(c.namespace(t))
 	pending := map[string]string{"cluster.test/fail": "pending"}
@@ -222,6 +229,7 @@ func TestLoadBalancerGetsAnAddressUnlessItIsToStayPending(t *testing.T) {
 }
 
 func TestAdmissionPoliciesAreServed(t *testing.T) {
+	t.Parallel()
 	lists, err := sharedCluster(t).Discovery().ServerPreferredResources()
 	if err != nil {
 		t.Fatal(err)
@@ -240,6 +248,7 @@ func TestAdmissionPoliciesAreServed(t *testing.T) {
 }
 
 func TestServiceAccountsHaveTheRightsOfTheirRoles(t *testing.T) {
+	t.Parallel()
 	c := sharedCluster(t)
 	namespace := c.namespace(t)
 	binding := &rbacv1.RoleBinding{

@@ -8,31 +8,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
-// appConfig is a second workload of a history, which changes its name and its volume.
-type appConfig struct {
-	name   string
-	volume appVolume
-	image  int
-}
-
-type appVolume string
-
-const (
-	fromTemplate  appVolume = "template"
-	ownClaim      appVolume = "own claim"
-	existingClaim appVolume = "existing claim"
-	withoutClaim  appVolume = "none"
-)
-
-func (c appConfig) manifests() string {
-	return strings.Replace(map[appVolume]string{
-		fromTemplate:  setWithClaims(c.name),
-		ownClaim:      uploadsClaim + mounting(c.name, "uploads"),
-		existingClaim: mounting(c.name, "uploads"),
-		withoutClaim:  workload("Deployment", c.name, ""),
-	}[c.volume], "app:1", fmt.Sprint("app:", c.image), 1)
-}
-
 // addApp draws what happens to the second workload in each step.
 func (d databaseDice) addApp(steps []databaseStep) {
 	// A Deployment without a claim is no successor of a StatefulSet, so a history has only one of the two.

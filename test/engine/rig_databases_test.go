@@ -67,6 +67,31 @@ func (c databaseConfig) template(fails bool) string {
 	return strings.Join(parts, "\n---\n") + c.app.manifests()
 }
 
+// appConfig is a second workload of a history, which changes its name and its volume.
+type appConfig struct {
+	name   string
+	volume appVolume
+	image  int
+}
+
+type appVolume string
+
+const (
+	fromTemplate  appVolume = "template"
+	ownClaim      appVolume = "own claim"
+	existingClaim appVolume = "existing claim"
+	withoutClaim  appVolume = "none"
+)
+
+func (c appConfig) manifests() string {
+	return strings.Replace(map[appVolume]string{
+		fromTemplate:  setWithClaims(c.name),
+		ownClaim:      uploadsClaim + mounting(c.name, "uploads"),
+		existingClaim: mounting(c.name, "uploads"),
+		withoutClaim:  workload("Deployment", c.name, ""),
+	}[c.volume], "app:1", fmt.Sprint("app:", c.image), 1)
+}
+
 // databaseStep is one command of Terraform, and what happens around it.
 type databaseStep struct {
 	// policy is set on the live StatefulSet before the plan, by the field manager in manager.

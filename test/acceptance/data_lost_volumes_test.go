@@ -3,6 +3,8 @@ package acceptance
 import (
 	"regexp"
 	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // Terraform folds warnings with the same title, and a hurried user reads only the first ones.
@@ -20,7 +22,8 @@ resource "component" "db" {
 }`)
 	s.apply()
 	for _, name := range []string{"a", "b", "c"} {
-		s.delete("PersistentVolumeClaim/NAMESPACE/data-" + name + "-0")
+		claims, claim := s.resource("PersistentVolumeClaim/NAMESPACE/data-" + name + "-0")
+		s.succeeds(claims.Delete(s.ctx, claim, metav1.DeleteOptions{}))
 	}
 	s.expectSays(s.terraform(0, "plan", "-no-color", "-detailed-exitcode"), "data-a-0", "data-b-0", "data-c-0")
 

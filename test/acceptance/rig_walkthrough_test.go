@@ -42,7 +42,7 @@ func (w walkthrough) localised(text string) string {
 }
 
 // fencedCode matches a code block of a template. Its group is the code, without the quotes that protect braces.
-var fencedCode = regexp.MustCompile("(?s)```\\w+\n(?:{{`)?(.*?)(?:`}})?\n```")
+var fencedCode = regexp.MustCompile("(?s)```\\w+\n(?:{{`)?(.*?)(?:`}})?\n *```")
 
 // code returns the first code block of the guide that contains a text.
 func (w walkthrough) code(containing string) string {

@@ -91,3 +91,29 @@ func TestAFieldLeavesAHookAfterATakeover(t *testing.T) {
 		})
 	}
 }
+
+// A new version of a chart turns its hooks into regular objects. Helm has deleted one of them after it ran.
+func TestAHookOfAReleaseBecomesARegularObject(t *testing.T) {
+	t.Parallel()
+	account := func(name, annotations string) string {
+		return "\n---\n{apiVersion: v1, kind: ServiceAccount, metadata: {name: " + name + ", annotations: {" + annotations + "}}}"
+	}
+	for name, inTakeover := range map[string]bool{"after the takeover": false, "in the takeover itself": true} {
+		t.Run(name, func(t *testing.T) {
+			s := newHelmRelease(t, "helm3", releasedMaps("app")+account("kept", "helm.sh/hook: pre-install")+
+				account("temporary", "helm.sh/hook: pre-install, helm.sh/hook-delete-policy: hook-succeeded"))
+			s.must(s.upgrade())
+			uid := s.mustLive("ServiceAccount/kept").GetUID()
+			s.importIt()
+			if !inTakeover {
+				s.takeOver()
+			}
+			s.template(releasedMaps("app") + account("kept", "") + account("temporary", ""))
+			changes := s.mustApply().Changes
+			s.wantSays(changes[s.place("ServiceAccount/NAMESPACE/kept")], "updated")
+			s.wantSays(changes[s.place("ServiceAccount/NAMESPACE/temporary")], "created")
+			s.compare(uid, s.mustLive("ServiceAccount/kept").GetUID())
+			s.mustLive("ServiceAccount/temporary")
+		})
+	}
+}

@@ -74,8 +74,11 @@ func TestAnAutoscaledWorkloadReturnsFromZero(t *testing.T) {
 func TestAWorkloadThatNothingStartsGetsAWarning(t *testing.T) {
 	t.Parallel()
 	s := autoscaled{newRig(t).story("c", "")}
+	// Terraform folds warnings with the same title, such as those of one component in two clusters.
+	named := s.identity()
+	named.Cluster = "east"
 	warnings := func() []fault.Warning {
-		found, err := s.engine.Refresh(t.Context(), s.identity(), *s.prior)
+		found, err := s.engine.Refresh(t.Context(), named, *s.prior)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -94,7 +97,7 @@ func TestAWorkloadThatNothingStartsGetsAWarning(t *testing.T) {
 	s.write(strings.Replace(workload("Deployment", "web", ""), "app:1", "app:2", 1) + webAutoscaler)
 	s.compare("", s.planWarnings())
 	s.mustApply()
-	s.wantSays(text(warnings()), "1 workload at zero replicas")
+	s.wantSays(text(warnings()), "Component east:NAMESPACE/c has 1 workload at zero replicas")
 	s.runAdvised(text(warnings()))
 	s.wantReplicas(1)
 	s.compare("", text(warnings()))

@@ -34,5 +34,5 @@ func (r *refresher) formerToolWarnings(ctx context.Context, live observe.LiveObj
 			deletable.Add(gitops.Object{Live: found})
 		}
 	}
-	return deletable.Warnings(ctx, r.Access, "existing objects of component "+r.Record.Identity().String())
+	return deletable.Warnings(ctx, r.Access, "existing objects of component "+r.Component.String())
 }

@@ -40,18 +40,14 @@ func (s Sink) With(subscriber Subscriber) Sink {
 	return s
 }
 
-// WithTerminal returns a sink to which a terminal subscribes, unless that is nil. cluster is the name
-// of the component's cluster; empty for the main cluster.
-func (s Sink) WithTerminal(terminal *Terminal, cluster string) Sink {
+// WithTerminal returns a sink to which a terminal subscribes, unless that is nil.
+func (s Sink) WithTerminal(terminal *Terminal) Sink {
 	if terminal == nil {
 		return s
 	}
 	name := "component " + s.component
-	if cluster != "" {
-		name += " in cluster " + cluster
-	}
 	s.hasTerminal = true
-	return s.With(terminal.subscriber(componentKey{cluster, s.component}, func() string { return s.mask(name) }))
+	return s.With(terminal.subscriber(componentKey(s.component), func() string { return s.mask(name) }))
 }
 
 // HasTerminal reports whether the status of a wait has a reader, and thus is worth a request.

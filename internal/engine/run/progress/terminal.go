@@ -24,7 +24,7 @@ type Terminal struct {
 }
 
 // componentKey identifies a component in a run. Masked names would not.
-type componentKey struct{ cluster, component string }
+type componentKey string
 
 // shownWait is the current wait of a component.
 type shownWait struct {

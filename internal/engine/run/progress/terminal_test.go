@@ -39,14 +39,14 @@ func (s *scene) writeLine(line string) error {
 	return nil
 }
 
-func (s *scene) sink(cluster, component string) Sink {
-	return NewSink(component, s.secrets.Clean).WithTerminal(s.terminal, cluster)
+func (s *scene) sink(component string) Sink {
+	return NewSink(component, s.secrets.Clean).WithTerminal(s.terminal)
 }
 
 // at emits an event of the component "web" at a second of the run.
 func (s *scene) at(second time.Duration, e Event) {
 	time.Sleep(second*time.Second - time.Since(s.began))
-	s.sink("", "web").Emit(s.Context(), e)
+	s.sink("web").Emit(s.Context(), e)
 	if now := time.Since(s.began); now != second*time.Second {
 		s.Errorf("the terminal has delayed the run until %s", now)
 	}
@@ -91,13 +91,13 @@ var terminalCases = map[string]struct {
 	"a wait ends with its context": {func(s *scene) {
 		ctx, cancel := context.WithTimeout(s.Context(), 14*time.Second)
 		defer cancel()
-		s.sink("", "web").Emit(ctx, Waiting("for a"))
+		s.sink("web").Emit(ctx, Waiting("for a"))
 		s.at(20, Waiting("for b"))
 	}, []string{"35s component web: waiting for b"}},
 	"each component has its own pace": {func(s *scene) {
-		s.sink("edge", "web").Emit(s.Context(), Pending("a"))
+		s.sink("edge:web").Emit(s.Context(), Pending("a"))
 		s.at(1, Pending("b"))
-	}, []string{"15s component web in cluster edge: a", "16s component web: b"}},
+	}, []string{"15s component edge:web: a", "16s component web: b"}},
 	"a terminal that blocks delays nothing, and gets no backlog": {func(s *scene) {
 		s.blocked = time.Minute
 		s.at(0, Pending("a"))

@@ -7,7 +7,8 @@ import (
 
 // Sink returns where a component reports its progress. The provider's log and terminal subscribe to it.
 func (s *Access) Sink(id component.Identity) progress.Sink {
-	sink := progress.NewSink(id.String(), s.Secrets.Clean).WithTerminal(s.Options.Terminal, s.Options.ClusterName)
+	id.Cluster = s.Options.ClusterName // A record does not know the name of its cluster.
+	sink := progress.NewSink(id.String(), s.Secrets.Clean).WithTerminal(s.Options.Terminal)
 	if s.Options.Progress == nil {
 		return sink
 	}

@@ -121,3 +121,38 @@ func TestAnAdoptionNamesTheClaimThatItLeavesBehind(t *testing.T) {
 	s.write(mounting("shop", "data") + "\n---\n" + volumeClaim)
 	s.compare("uploads", s.unmountedClaims())
 }
+
+func TestTheAdvisedExistingClaimKeepsTheVolumeOfARenamedStatefulSet(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", setWithClaims("db"))
+	s.mustApply()
+	volume := s.volumeOfClaim("data-db-0")
+	s.write(setWithClaims("primary"))
+	s.wantSays(s.planWarnings(), "existingClaim")
+
+	s.write(withPodSpec(workload("StatefulSet", "primary", ""), claimVolume(s.unmountedClaims())))
+	s.compare("", s.unmountedClaims())
+	s.mustApply()
+	s.eventually("the former pod is gone", func() bool { return len(s.pods("db")) == 0 })
+	s.compare(map[string]string{"data-db-0": volume}, s.volumesByClaim())
+}
+
+// The component that gives its StatefulSet away gets another one, which could be taken for a successor.
+func TestAWorkloadThatMovesLeavesNoClaimBehind(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	from := r.story("from", setWithClaims("db"))
+	from.mustApply()
+	volume := r.volumeOfClaim("data-db-0")
+	from.write(setWithClaims("cache"))
+	r.compare("data-db-0", from.unmountedClaims())
+
+	to := r.story("to", setWithClaims("db"))
+	to.component.Defaults.Adoption = component.AdoptAlways
+	run(t, from, to)
+	r.compare("", to.unmountedClaims())
+	r.compare("", from.unmountedClaims())
+	to.mustApply()
+	from.mustApply()
+	r.compare(volume, r.volumesByClaim()["data-db-0"])
+}

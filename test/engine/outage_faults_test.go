@@ -84,13 +84,13 @@ func TestOneFault(t *testing.T) {
 	for kind, f := range faults {
 		for at := 1; at <= len(requests); at++ {
 			// The sample takes another request for each kind, and few of the slow ones.
-			step := 24
+			step := 48
 			if f.name == slowAnswer.name {
 				step = 60
 			}
 			// The last ones come when all objects are ready, and the record is to say so.
 			isLast := at > len(requests)-3 && f.name != slowAnswer.name
-			if testneed.IsLong() || at%step == kind*3 || isLast {
+			if testneed.IsLong() || at%step == kind*7+1 || isLast {
 				runs = append(runs, run{at, f})
 			}
 		}

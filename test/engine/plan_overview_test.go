@@ -37,8 +37,12 @@ func TestOverviewOfPublicUpgrades(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The webhook of the last chart refuses all new Services, because nothing serves it.
-	for _, name := range []string{"cert-manager", "external-secrets", "ingress-nginx", "redis", "traefik", "aws-load-balancer-controller"} {
+	charts := []string{"cert-manager", "ingress-nginx", "redis"}
+	if testneed.IsLong() {
+		// The webhook of the last chart refuses all new Services, because nothing serves it.
+		charts = append(charts, "external-secrets", "traefik", "aws-load-balancer-controller")
+	}
+	for _, name := range charts {
 		t.Run(name, func(t *testing.T) {
 			own, pair := *r, filepath.Join(folder, name)
 			own.T, own.namespace = t, name

@@ -3,6 +3,8 @@ package engine_test
 import (
 	"strings"
 	"testing"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
 )
 
 // The tokens of running pods are bound to the UID of their account.
@@ -106,12 +108,18 @@ func TestAHookOfAReleaseBecomesARegularObject(t *testing.T) {
 			uid := s.mustLive("ServiceAccount/kept").GetUID()
 			s.importIt()
 			if !inTakeover {
-				s.takeOver()
+				_, err := s.apply()
+				s.must(err)
 			}
 			s.template(releasedMaps("app") + account("kept", "") + account("temporary", ""))
+			if !inTakeover {
+				unrefreshed, err := s.engine.Plan(t.Context(), s.component, s.prior, plan.Options{})
+				s.must(err)
+				s.wantSays(unrefreshed.Preview.Planned.Changes[s.place("ServiceAccount/NAMESPACE/temporary")], "recreated")
+			}
 			changes := s.mustApply().Changes
 			s.wantSays(changes[s.place("ServiceAccount/NAMESPACE/kept")], "updated")
-			s.wantSays(changes[s.place("ServiceAccount/NAMESPACE/temporary")], "created")
+			s.wantSays(changes[s.place("ServiceAccount/NAMESPACE/temporary")], "recreated")
 			s.compare(uid, s.mustLive("ServiceAccount/kept").GetUID())
 			s.mustLive("ServiceAccount/temporary")
 		})

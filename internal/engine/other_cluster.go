@@ -21,8 +21,8 @@ func anotherCluster(s *session.Access, id component.Identity, known, now, done s
 		advice = "The plan was made for the objects in the previous cluster. Run terraform plan again, without -refresh=false."
 	}
 	return fault.ComponentErrorf("The provider points to a different cluster",
-		"Component %s/%s was applied to the cluster with ID %s. The provider now points to the cluster with ID %s. %s %s",
-		id.Namespace, id.Name, known, now, done, advice)
+		"Component %s was applied to the cluster with ID %s. The provider now points to the cluster with ID %s. %s %s",
+		id, known, now, done, advice)
 }
 
 // inThisCluster returns the prior state of a component for the cluster that an operation has found. If the run has
@@ -68,7 +68,7 @@ func refreshElsewhere(s *session.Access, id component.Identity, prior record.Pri
 		return &Refreshed{
 			State: prior.State, Private: prior.Private,
 			Warnings: []fault.Warning{{
-				Title: fmt.Sprintf("Component %s/%s was not refreshed", id.Namespace, id.Name),
+				Title: fmt.Sprintf("Component %s was not refreshed", id),
 				Lines: []string{fmt.Sprintf(" It is in the cluster with ID %s, but the provider points to the cluster with ID %s. "+
 					"The state was not changed.", former, clusterID)},
 			}},
@@ -84,7 +84,7 @@ func refreshElsewhere(s *session.Access, id component.Identity, prior record.Pri
 		},
 		Private: record.Private{Instance: prior.Private.Instance, ClusterID: clusterID, Install: true},
 		Warnings: []fault.Warning{{
-			Title: fmt.Sprintf("Component %s/%s will move to a different cluster", id.Namespace, id.Name),
+			Title: fmt.Sprintf("Component %s will move to a different cluster", id),
 			Lines: []string{fmt.Sprintf(" It was in the cluster with ID %s, but the provider now points to the cluster with ID %s "+
 				"(allow_cluster_change).", former, clusterID),
 				fmt.Sprintf(" Its %s in the previous cluster will remain there unmanaged.", phrase.Counted(len(prior.Objects), "object", "objects"))},

@@ -200,7 +200,7 @@ func lostHooks(d Deletion) []fault.Warning {
 		lines = append(lines, " "+key)
 	}
 	return []fault.Warning{{
-		Title: fmt.Sprintf("%s of component %s/%s did not run", phrase.Counted(len(hooks), "hook", "hooks"), d.Identity.Namespace, d.Identity.Name),
+		Title: fmt.Sprintf("%s of component %s did not run", phrase.Counted(len(hooks), "hook", "hooks"), d.Identity),
 		Lines: append(lines, " They were stored in the record of the component, which no longer exists."),
 	}}
 }

@@ -297,7 +297,7 @@ func (h *removalHistory) savePrune() (said string, run func(context.Context) err
 		return "", nil, err
 	}
 	return asPrinted(approved.Checked.Warnings), func(ctx context.Context) error {
-		again, err := h.engine.Plan(ctx, h.component, h.prior, plan.Options{Apply: true})
+		again, err := h.engine.Plan(ctx, h.component, h.prior, plan.Options{Apply: true, Approved: approved.Preview.Planned.KnownChanges()})
 		if err != nil {
 			return err
 		}

@@ -395,6 +395,7 @@ func (h *history) runOnce(orderly bool, intents []*intent) (died bool) {
 			return false
 		}
 		approved[i], i.approved = plan.Preview.Planned.Objects, i.approve(plan.Checked.Warnings)
+		i.approvedChanges = plan.Preview.Planned.KnownChanges()
 	}
 	h.process()
 	for _, at := range h.random.Perm(len(intents)) {
@@ -477,10 +478,11 @@ func (h *history) apply(i *intent, approved map[string]string, run []*intent) bo
 	// A process that was killed may go on for a moment: nobody looks at its result, nor
 	// may it see what becomes of the component.
 	e, before, component := i.engine, i.prior, i.component
+	options := plan.Options{Apply: true, Approved: i.approvedChanges}
 	var result *apply.Result
 	data := i.watchData(approved)
 	died := h.dies(func(ctx context.Context) error {
-		plan, err := e.Plan(ctx, component, before, plan.Options{Apply: true})
+		plan, err := e.Plan(ctx, component, before, options)
 		if err != nil {
 			return err
 		}

@@ -29,7 +29,7 @@ func (s *story) applyAsDetailed(planned *plan.Plan) {
 			before[change.Key] = s.live(change.ID.String())
 		}
 	}
-	if _, err := s.execute(s.Context(), nil); err != nil {
+	if _, err := s.execute(s.Context(), planned.Preview.Planned.Objects); err != nil {
 		s.Fatal(err)
 	}
 	found := map[string]int{}

@@ -116,7 +116,7 @@ func Schema() schema.Schema {
 				Optional: true,
 				MarkdownDescription: "Prefix of the policy annotations, and of the ownership labels and annotations. " +
 					"It must be a DNS name. If you change it, the provider no longer recognises objects with the old prefix. Policies " +
-					"under `component-operator.cs.sap.com/` always work. Default: " + wording.Code(defaultAnnotationPrefix) + ".",
+					"under `component-operator.cs.sap.com/` are read with any prefix. Default: " + wording.Code(defaultAnnotationPrefix) + ".",
 				Validators: []validator.String{validate.DNSSubdomain(253)},
 			},
 			"field_manager": schema.StringAttribute{

@@ -25,10 +25,6 @@ var platformCharts = map[string]string{
 
 var detailsOfPlan = regexp.MustCompile(`(?s) +\+ details += <<-EOT\n.*?\n +EOT\n`)
 
-// continuedLine matches where the overview breaks a list of fields. Such a line counts once, like the much longer
-// lines of both plans that the terminal breaks.
-var continuedLine = regexp.MustCompile(`\n +…`)
-
 // One plan upgrades a whole platform. Its report fits on a screen. Apart from the lines of details that the report
 // reads, which are mostly about schemas, the plan is about as long as with helm_release.
 func TestAccPlatformUpgradeOfTheCorpus(t *testing.T) {
@@ -69,8 +65,7 @@ func TestAccPlatformUpgradeOfTheCorpus(t *testing.T) {
 	for name := range platformCharts {
 		s.expectSays(screen, "component."+name)
 	}
-	withoutDetails := continuedLine.ReplaceAllString(detailsOfPlan.ReplaceAllString(ours, ""), "")
-	if 5*strings.Count(withoutDetails, "\n") > 6*strings.Count(ofHelm, "\n") {
+	if 5*strings.Count(detailsOfPlan.ReplaceAllString(ours, ""), "\n") > 6*strings.Count(ofHelm, "\n") {
 		t.Error("even without details, the plan is more than a fifth longer than that of helm_release")
 	}
 }

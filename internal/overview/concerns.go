@@ -111,9 +111,12 @@ func (c Change) newRights(all []Permissions) []string {
 func (c Change) harmless(all parts) []string {
 	var major, others []string
 	for _, change := range all.images.changes.keys {
-		if change.isMajor() {
+		switch {
+		case slices.Contains(major, change.image), slices.Contains(others, change.image):
+			// Workloads with different numbers of pods get the same image.
+		case change.isMajor():
 			major = append(major, change.image)
-		} else {
+		default:
 			others = append(others, change.image)
 		}
 	}

@@ -11,7 +11,6 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
-	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // images collects the images that change.
@@ -54,35 +53,6 @@ func (i *images) add(c Change, s states) bool {
 		i.changes.add(imageChange{change, pods}, s.key)
 	}
 	return true
-}
-
-// lines names every image, those in ConfigMaps last. Objects with the same change share a line, and only
-// their first line says what happens to their pods.
-func (i *images) lines(c Change) []string {
-	var lines []string
-	var previous []string
-	var running, configured []imageChange
-	for _, change := range i.changes.keys {
-		if isConfigMap(i.changes.values[change][0]) {
-			configured = append(configured, change)
-		} else {
-			running = append(running, change)
-		}
-	}
-	for _, change := range slices.Concat(running, configured) {
-		keys := i.changes.values[change]
-		line := fitting(c.names(keys), width) + ": " + change.image
-		switch {
-		case change.pods == "", slices.Equal(keys, previous):
-		case len(keys) > 1 && !strings.HasPrefix(change.pods, "pods "):
-			line += "; each " + change.pods
-		default:
-			line += "; " + change.pods
-		}
-		previous = keys
-		lines = append(lines, line)
-	}
-	return phrase.Titled("Images:", lines)
 }
 
 // podsOf returns what an entry of the attribute "changes" says about pods, such as "restarts 3 pods".

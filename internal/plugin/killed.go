@@ -12,7 +12,7 @@ func (p *Plugin) noteKilled(ctx context.Context, rec *record.Record) {
 	if rec.Phase == record.Ready || rec.Phase == record.Error || rec.Reason == record.StatusSuspended {
 		return
 	}
-	if _, stale, err := record.NewLease(p.Access, rec.Identity()).Peek(ctx); err == nil && stale {
+	if _, stale, err := record.NewLease(p.Access, rec.Identity(p.Access)).Peek(ctx); err == nil && stale {
 		rec.Reason = record.ReasonInterrupted
 	}
 }

@@ -45,7 +45,7 @@ func (p *Plugin) Values(ctx context.Context, name string) error {
 func (p *Plugin) formerValues(ctx context.Context, rec *record.Record) (map[string]any, error) {
 	values, isObject := rec.Inputs["values"].(map[string]any)
 	if !isObject && rec.Inputs["values"] != nil || rec.Inputs["set"] != nil || rec.Inputs["values_from"] != nil {
-		return nil, follow.NotRecorded(rec, "values")
+		return nil, follow.NotRecorded(rec.Identity(p.Access), "values")
 	}
 	live, err := health.ReadLive(ctx, p.Access, rec, rec.Owner())
 	if err != nil {

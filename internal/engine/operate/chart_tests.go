@@ -39,10 +39,10 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 		return warnings, nil
 	}
 	if !rec.KeepsTestsAndValues() {
-		return nil, follow.NotRecorded(rec, "tests")
+		return nil, follow.NotRecorded(rec.Identity(o.Access), "tests")
 	}
 	if len(rec.Tests) == 0 {
-		return []fault.Warning{{Title: fmt.Sprintf("Component %s has no tests", rec.Identity()),
+		return []fault.Warning{{Title: fmt.Sprintf("Component %s has no tests", rec.Identity(o.Access)),
 			Lines: []string{" Its source has no Helm test hook."}}}, nil
 	}
 	live, err := health.ReadLive(ctx, o.Access.AsProvider(), rec, rec.Owner())
@@ -180,7 +180,7 @@ func (r *testRun) refused(id object.ID, err error) error {
 func (r *testRun) await(ctx context.Context, test *component.Want) error {
 	started := r.Access.Now()
 	test.Policies.StatusHints = status.Hints{RunsOnce: true}
-	waiter := &wait.Waiter{Access: r.Access, Component: r.Record.Identity(), Owner: r.Record.Owner(), Budget: r.budget}
+	waiter := &wait.Waiter{Access: r.Access, Component: r.Record.Identity(r.Access), Owner: r.Record.Owner(), Budget: r.budget}
 	// The object has no marks, so it is awaited like one of somebody else.
 	target, _ := waiter.Target(ctx, &decide.Change{Want: test, Action: decide.Await}, test.Object)
 	err := waiter.Await(ctx, []*wait.Target{target}, wait.Options{})
@@ -196,7 +196,7 @@ func (r *testRun) await(ctx context.Context, test *component.Want) error {
 		return err
 	}
 	return withLogAdvice(&fault.NotReadyError{
-		Component: r.Record.Identity().String(), Waited: r.budget.Elapsed(), Failed: target.HasFailed(), Hooks: hook.Test,
+		Component: r.Record.Identity(r.Access).String(), Waited: r.budget.Elapsed(), Failed: target.HasFailed(), Hooks: hook.Test,
 		Lines: r.parts.RedactLines(wait.Explain(ctx, r.Access, []*wait.Target{target}).Lines),
 	}, r.Access.HidesLogs())
 }
@@ -236,5 +236,6 @@ func (r *testRun) cleanUp(ctx context.Context) []fault.Warning {
 	if len(left) == 0 {
 		return nil
 	}
-	return []fault.Warning{{Title: "Objects of the tests could not be deleted", Lines: left}}
+	title := fmt.Sprintf("Objects of the tests of component %s could not be deleted", r.Record.Identity(r.Access))
+	return []fault.Warning{{Title: title, Lines: left}}
 }

@@ -6,9 +6,12 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
+
+var shop = component.Identity{Namespace: "a", Name: "shop"}
 
 func recordOf(t *testing.T, keys ...string) *record.Record {
 	t.Helper()
@@ -30,7 +33,7 @@ func TestWorkloadsToRestart(t *testing.T) {
 		"StatefulSet.apps/*/*": "db",
 		"*/*/web */*/job":      `No workload of component a/shop matches "*/*/job". It has these: Deployment.apps/a/web, StatefulSet.apps/a/db.`,
 	} {
-		items, err := workloadsOf(rec, strings.Fields(patterns))
+		items, err := workloadsOf(shop, rec, strings.Fields(patterns))
 		var got []string
 		for _, item := range items {
 			got = append(got, item.ID.Name)
@@ -70,7 +73,7 @@ func TestFindingASecret(t *testing.T) {
 		"tls":          "Set secret to one of these: Secret/a/tls, Secret/b/tls.",
 		"settings":     `Component a/shop has no Secret "settings". It has these: Secret/a/login, Secret/a/tls, Secret/b/tls.`,
 	} {
-		item, err := secretOf(rec, name)
+		item, err := secretOf(shop, rec, name)
 		if err != nil && err.Error() != want || err == nil && item.Key != want {
 			t.Errorf("%s: got %v, %v; want %s", name, item, err, want)
 		}

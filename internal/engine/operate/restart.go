@@ -37,11 +37,12 @@ func (o Operator) Restart(ctx context.Context, patterns []string) ([]fault.Warni
 // restartAll checks all workloads before it changes one.
 func (o Operator) restartAll(ctx context.Context, patterns []string) error {
 	rec := o.Record
-	items, err := workloadsOf(rec, patterns)
+	id := rec.Identity(o.Access)
+	items, err := workloadsOf(id, rec, patterns)
 	if err != nil {
 		return err
 	}
-	ctx, lease, err := record.NewLease(o.Access, rec.Identity()).Hold(ctx)
+	ctx, lease, err := record.NewLease(o.Access, id).Hold(ctx)
 	if err != nil {
 		return err
 	}
@@ -67,12 +68,12 @@ func (o Operator) restartAll(ctx context.Context, patterns []string) error {
 }
 
 // workloadsOf returns the workloads that some patterns select. It fails if a pattern selects none.
-func workloadsOf(rec *record.Record, patterns []string) ([]record.Item, error) {
+func workloadsOf(id component.Identity, rec *record.Record, patterns []string) ([]record.Item, error) {
 	all := slices.DeleteFunc(record.Applied(rec.Inventory), func(item record.Item) bool {
 		return item.ID.Group != "apps" || !slices.Contains([]string{"Deployment", "StatefulSet", "DaemonSet"}, item.ID.Kind) || item.Shared || item.Hook || item.Done()
 	})
 	if len(all) == 0 {
-		return nil, fault.ComponentErrorf("There is nothing to restart", "Component %s has no Deployment, StatefulSet or DaemonSet.", rec.Identity())
+		return nil, fault.ComponentErrorf("There is nothing to restart", "Component %s has no Deployment, StatefulSet or DaemonSet.", id)
 	}
 	keys := make([]string, len(all))
 	for i, item := range all {
@@ -80,7 +81,7 @@ func workloadsOf(rec *record.Record, patterns []string) ([]record.Item, error) {
 	}
 	for _, pattern := range patterns {
 		if !slices.ContainsFunc(keys, func(key string) bool { return component.MatchesID(pattern, key) }) {
-			return nil, fault.ComponentErrorf("There is nothing to restart", "No workload of component %s matches %q. It has these: %s.", rec.Identity(), pattern, phrase.Listed(keys))
+			return nil, fault.ComponentErrorf("There is nothing to restart", "No workload of component %s matches %q. It has these: %s.", id, pattern, phrase.Listed(keys))
 		}
 	}
 	return slices.DeleteFunc(all, func(item record.Item) bool {

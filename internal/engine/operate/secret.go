@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/follow"
@@ -18,7 +19,8 @@ import (
 // Secret returns one value of a Secret of the component. name is the name of the Secret, or its key
 // if several namespaces have one of that name.
 func (o Operator) Secret(ctx context.Context, name, key string) (string, error) {
-	item, err := secretOf(o.Record, name)
+	id := o.Record.Identity(o.Access)
+	item, err := secretOf(id, o.Record, name)
 	if err != nil {
 		return "", err
 	}
@@ -27,7 +29,7 @@ func (o Operator) Secret(ctx context.Context, name, key string) (string, error) 
 		return "", fault.OrUnstarted(ctx, err)
 	}
 	if live == nil {
-		return "", follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "%s is missing in the cluster. Apply component %s to create it.", item.ID, o.Record.Identity())}
+		return "", follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "%s is missing in the cluster. Apply component %s to create it.", item.ID, id)}
 	}
 	data := object.DataOf(live)
 	value, found := data[key]
@@ -42,7 +44,7 @@ func (o Operator) Secret(ctx context.Context, name, key string) (string, error) 
 	return string(value), nil
 }
 
-func secretOf(rec *record.Record, name string) (*record.Item, error) {
+func secretOf(id component.Identity, rec *record.Record, name string) (*record.Item, error) {
 	var all, matching []string
 	for _, item := range rec.Inventory {
 		if item.ID.GroupKind() != object.SecretKind {
@@ -59,7 +61,7 @@ func secretOf(rec *record.Record, name string) (*record.Item, error) {
 	case len(matching) > 1:
 		return nil, fault.ComponentErrorf("The name of the Secret is ambiguous", "Set secret to one of these: %s.", strings.Join(matching, ", "))
 	case len(all) == 0:
-		return nil, follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "Component %s has no Secrets.", rec.Identity())}
+		return nil, follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "Component %s has no Secrets.", id)}
 	}
-	return nil, follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "Component %s has no Secret %q. It has these: %s.", rec.Identity(), name, phrase.Listed(all))}
+	return nil, follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "Component %s has no Secret %q. It has these: %s.", id, name, phrase.Listed(all))}
 }

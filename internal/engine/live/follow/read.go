@@ -32,10 +32,10 @@ func Load(ctx context.Context, s *session.Access, id component.Identity) (*recor
 }
 
 // NotRecorded returns the error about "tests" or "values" that the format of a record does not have.
-func NotRecorded(rec *record.Record, what string) error {
+func NotRecorded(id component.Identity, what string) error {
 	return fault.ComponentErrorf("The "+what+" are not recorded yet",
 		"Component %s was last applied by an earlier version of the provider. "+
-			"Apply any change to it first, for example to ready_timeout.", rec.Identity())
+			"Apply any change to it first, for example to ready_timeout.", id)
 }
 
 // AbsentError means that a component or a part of it does not exist, at least not yet.
@@ -79,7 +79,7 @@ func read(ctx context.Context, s *session.Access, rec, first *record.Record, hel
 }
 
 func readLease(ctx context.Context, s *session.Access, rec *record.Record) lease {
-	exists, stale, err := record.NewLease(s, rec.Identity()).Peek(ctx)
+	exists, stale, err := record.NewLease(s, rec.Identity(s)).Peek(ctx)
 	switch {
 	case err != nil:
 		return leaseUnknown
@@ -113,7 +113,7 @@ func (s *Snapshot) Err(ctx context.Context, waited time.Duration) error {
 	case Ready:
 		return nil
 	case Deleted:
-		return fault.ComponentErrorf("The component does not exist", "Component %s was deleted during the wait.", s.Report.Component)
+		return fault.ComponentErrorf("The component does not exist", "Component %s was deleted during the wait.", s.Record.Identity(s.access))
 	}
 	var lines []string
 	if s.Cause != "" {
@@ -129,5 +129,5 @@ func (s *Snapshot) Err(ctx context.Context, waited time.Duration) error {
 		}
 	}
 	lines = slices.Concat(lines, s.RejectionLines(), []string{""}, s.Diagnosis(ctx))
-	return &fault.NotReadyError{Component: s.Report.Component, Waited: waited, Failed: s.Result == Failed, Lines: lines}
+	return &fault.NotReadyError{Component: s.Record.Identity(s.access).String(), Waited: waited, Failed: s.Result == Failed, Lines: lines}
 }

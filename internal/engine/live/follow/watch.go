@@ -84,7 +84,7 @@ type watcher struct {
 
 // look reports the current state. It returns a snapshot if that is final.
 func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
-	s, id := w.access, w.record.Identity()
+	s, id := w.access, w.record.Identity(w.access)
 	version, err := w.mirrors.version(ctx, record.SecretType, id.Namespace, record.SecretName(id.Name))
 	if err != nil {
 		return nil, s.ConnectionError(fmt.Errorf("watching the record of component %s: %w", id, err))
@@ -184,7 +184,7 @@ func (w *watcher) confirmed(ctx context.Context) (*Snapshot, error) {
 		return nil, err
 	}
 	if !exists {
-		report := &health.Report{Component: w.record.Identity().String()}
+		report := &health.Report{Component: w.record.Identity(w.access).Key()}
 		return &Snapshot{access: w.access, Record: w.record, Report: report, Result: Deleted}, nil
 	}
 	return read(ctx, w.access, w.record, w.first, held)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
@@ -162,9 +163,9 @@ func (r *Record) Keys() map[string]*Item {
 	return keys
 }
 
-// Identity returns the namespace and the name of the component.
-func (r *Record) Identity() component.Identity {
-	return component.Identity{Namespace: r.Namespace, Name: r.Name}
+// Identity returns the identity of the component. Only the access knows the name of its cluster.
+func (r *Record) Identity(s *session.Access) component.Identity {
+	return s.Identity(r.Namespace, r.Name)
 }
 
 // Owner returns the owner with which the objects were applied.

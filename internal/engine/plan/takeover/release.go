@@ -92,7 +92,7 @@ func AddRelease(s *session.Access, rec *record.Record, found *release.History) e
 	if found == nil {
 		return nil
 	}
-	history, err := readHistory(s, rec.Identity(), found)
+	history, err := readHistory(s, rec.Identity(s), found)
 	if err == nil {
 		rec.ReleaseSecrets, rec.ReleaseCRDs, rec.ReleaseInstalled = history.noteSecrets(s), history.crds(), !found.Uninstalled()
 	}

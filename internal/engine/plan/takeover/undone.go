@@ -61,7 +61,7 @@ func AsPlanned(ctx context.Context, s *session.Access, here record.Found, privat
 	here.Record = &shown
 	if !hasReadRelease(private) {
 		// Only the record of the undone takeover has the policies and the hooks of that state.
-		undone, err := record.Find(ctx, s, current.Identity())
+		undone, err := record.Find(ctx, s, current.Identity(s))
 		if err != nil {
 			return here, nil, err
 		}
@@ -79,7 +79,7 @@ func AsPlanned(ctx context.Context, s *session.Access, here record.Found, privat
 		return here, nil, nil
 	}
 	return here, []fault.Warning{{
-		Title: fmt.Sprintf("Some objects of the Helm release %s were not deleted", current.Identity()),
+		Title: fmt.Sprintf("Some objects of the Helm release %s were not deleted", current.Identity(s)),
 		Lines: append(lines, " The plan has not named them, because Helm has added them since the last refresh. If you do not need them, delete them with kubectl."),
 	}}, nil
 }

@@ -121,6 +121,12 @@ func (s *Access) AsProvider() *Access {
 // ProviderCluster returns the connection with the provider's own identity.
 func (s *Access) ProviderCluster() *cluster.Cluster { return s.AsProvider().Cluster }
 
+// Identity returns the identity of a component in this cluster. Without the cluster's name, Terraform would show
+// the equal warnings of a fleet only once.
+func (s *Access) Identity(namespace, name string) component.Identity {
+	return component.Identity{Cluster: s.Options.ClusterName, Namespace: namespace, Name: name}
+}
+
 // Marks returns the labels and annotations that mark the objects of components.
 func (s *Access) Marks() component.Marks {
 	return component.Marks{Prefix: s.Options.AnnotationPrefix}

@@ -7,8 +7,7 @@ import (
 
 // Sink returns where a component reports its progress. The provider's log and terminal subscribe to it.
 func (s *Access) Sink(id component.Identity) progress.Sink {
-	id.Cluster = s.Options.ClusterName // A record does not know the name of its cluster.
-	sink := progress.NewSink(id.String(), s.Secrets.Clean).WithTerminal(s.Options.Terminal)
+	sink := progress.NewSink(s.Identity(id.Namespace, id.Name).String(), s.Secrets.Clean).WithTerminal(s.Options.Terminal)
 	if s.Options.Progress == nil {
 		return sink
 	}

@@ -39,6 +39,19 @@ func Fold(text string) string {
 	return fmt.Sprintf("(%.1f"+diff.FoldMark+"%s)", float64(len(text))/1024, hex.EncodeToString(sum[:8]))
 }
 
+// DriftedFold returns what stands for a live value in the place of a fold. If the shown object has masks, a short
+// string there can be a password that has shifted in its list, and a digest would let readers guess it.
+func DriftedFold(shown map[string]any, live any) string {
+	if _, isText := live.(string); isText && !isFoldable(live) {
+		for _, text := range jsonvalue.Texts(shown) {
+			if diff.IsHidden(text) {
+				return DriftedMask
+			}
+		}
+	}
+	return Fold(object.LeafText(live))
+}
+
 // Show returns the canonical JSON of an object as the state keeps it. mask returns the text for each
 // secret value; see [PointersToMask]. Fields that match a pattern in ignored have no value, and large
 // values are folded.

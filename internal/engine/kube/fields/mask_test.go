@@ -42,3 +42,16 @@ func TestShow(t *testing.T) {
 		}
 	}
 }
+
+func TestDriftedFold(t *testing.T) {
+	script := strings.Repeat("x", foldLimit+1)
+	for name, c := range map[string]struct{ neighbour, live, want string }{
+		"a password that has shifted": {Mask(1), "tiger", DriftedMask},
+		"a long text beside a mask":   {Mask(1), script + "y", Fold(script + "y")},
+		"an object without masks":     {"-c", "edited", Fold("edited")},
+	} {
+		if got := DriftedFold(map[string]any{"args": []any{c.neighbour, Fold(script)}}, c.live); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}

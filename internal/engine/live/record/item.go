@@ -43,7 +43,7 @@ type Item struct {
 	// taken when the component was Ready.
 	Live string `json:"live,omitempty"`
 	// Folded are keyed hashes of the live values that Planned folds, by JSON pointer, taken
-	// together with Live.
+	// together with Live. For a Helm release, they come from its manifest.
 	Folded map[string]string `json:"folded,omitempty"`
 	// Undo has the former values of a patched object; nil until the component patches it.
 	Undo *patch.Undo `json:"undo,omitempty"`

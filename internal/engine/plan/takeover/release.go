@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/drift"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/release"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
@@ -75,6 +76,7 @@ func RecordOfRelease(
 // enterReleased adds an object to the record of a release.
 func enterReleased(rec *record.Record, m *releasedManifest) {
 	item := itemOfRelease(m.Want, record.Stamper{Key: rec.Key, Generation: rec.Generation}, m.shown.Objects[m.Key])
+	item.Folded = drift.FoldsOfManifest(rec.Key, item, m.Object)
 	if m.Hook != nil && !rec.Installed {
 		item.Digest = "" // The hook has failed, and runs again.
 	} else {

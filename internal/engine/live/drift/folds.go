@@ -1,0 +1,64 @@
+package drift
+
+import (
+	"context"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/diff"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// FoldsOfManifest returns [record.Item.Folded] for an object that Helm has written, so that no answer of the API
+// server is known.
+func FoldsOfManifest(key []byte, item record.Item, manifest *unstructured.Unstructured) map[string]string {
+	if !strings.Contains(item.Planned, diff.FoldMark) {
+		return nil
+	}
+	shown, _ := item.Sent() // The refresh reports an unreadable text.
+	// The API server has dropped the unknown fields that Helm 3 has sent.
+	return fields.FoldedHashes(key, shown, throughType(manifest.Object, dropUnknown))
+}
+
+// driftedFolds returns the texts to show for folded values that have drifted, by JSON pointer.
+func (d Detector) driftedFolds(
+	ctx context.Context, item *record.Item, sent map[string]any, live *unstructured.Unstructured,
+) (map[string]string, error) {
+	if item.Folded == nil {
+		return d.editedTexts(ctx, sent, live)
+	}
+	drifted := map[string]string{}
+	for pointer, hash := range item.Folded {
+		if d.changed(sent, live, pointer, hash) {
+			value, _ := fields.LiveValue(sent, live.Object, pointer)
+			drifted[pointer] = fields.DriftedFold(sent, value)
+		}
+	}
+	return drifted, nil
+}
+
+// editedTexts compares the folds of strings themselves, as when the record is lost. A string that the provider still
+// manages is no edit: a webhook has rewritten it, or the API server spells its base64 differently.
+func (d Detector) editedTexts(ctx context.Context, sent map[string]any, live *unstructured.Unstructured) (map[string]string, error) {
+	edited := map[string]string{}
+	for at, shown := range jsonvalue.Texts(sent) {
+		if !diff.IsFold(shown) {
+			continue
+		}
+		value, _ := fields.LiveValue(sent, live.Object, at.Pointer())
+		if text, isText := value.(string); !isText || fields.Fold(text) == shown {
+			continue
+		}
+		managed, err := AppliedBy(ctx, d.Access, live)
+		if err != nil {
+			return nil, err
+		}
+		if own, _ := fields.LiveValue(sent, managed.Object, at.Pointer()); own != value {
+			edited[at.Pointer()] = fields.DriftedFold(sent, value)
+		}
+	}
+	return edited, nil
+}

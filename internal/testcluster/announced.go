@@ -39,7 +39,6 @@ var written = map[string][]string{
 	"waited for":            {"updated", ""}, // it loses the marks of the component
 	"taken over":            {"updated", ""}, // a hook that has run can already be deleted
 	"kept for running pods": {""},
-	"kept in a takeover":    {"updated", ""},            // it gets the marks of the component
 	"kept absent":           {"deleted", "updated", ""}, // it can also be released, or not exist
 	"not run":               {""},
 	"used again":            {"updated", ""},
@@ -71,19 +70,12 @@ func (a *Audit) ExpectAnnounced(tb testing.TB, before, after map[string]string, 
 		ids[resourceOf(id)] = id
 	}
 	writes := map[string][]Write{}
-	takeovers := map[string]bool{} // by namespace
 	a.Writes(tb, func(w Write) bool {
-		if w.UserAgent != provider || w.DryRun || w.Code >= 300 {
-			return false
-		}
-		if w.Resource == "secrets" && strings.HasPrefix(w.Name, "sh.helm.release.") {
-			takeovers[w.Namespace] = true
-		}
 		id, ok := ids[w.Resource+" "+w.Namespace+"/"+w.Name]
 		if !ok {
 			id, ok = ids[w.Resource+" /"+w.Name]
 		}
-		if ok {
+		if ok && w.UserAgent == provider && !w.DryRun && w.Code < 300 {
 			writes[id] = append(writes[id], w)
 		}
 		return false
@@ -92,9 +84,6 @@ func (a *Audit) ExpectAnnounced(tb testing.TB, before, after map[string]string, 
 		announced := announcedFor(before, after, id)
 		if announced == "created" && len(before) == 0 {
 			announced = "created first"
-		}
-		if announced == "kept for running pods" && takeovers[strings.Split(id, "/")[1]] {
-			announced = "kept in a takeover"
 		}
 		if did := effectOf(writes[id]); !slices.Contains(written[announced], did) && !slices.Contains(except, id) {
 			tb.Errorf("%s: the attribute changes was %q and is %q, but the effect of the apply is %q: %v", id, before[id], after[id], did, writes[id])

@@ -109,6 +109,7 @@ func TestATakeoverKeepsWhatPodsReadAsItIs(t *testing.T) {
 	s.importIt()
 	s.component.Wait = component.WaitApplied
 	s.template(reading("b"))
+	s.unannounced = []string{s.place("ConfigMap/NAMESPACE/a")} // Its entry does not mention the marks.
 	_, err := s.apply()
 	s.must(err)
 	s.compare(map[string]string{"a": "kept for running pods (1)", "b": "created (1)"}, s.configs("a", "b"))

@@ -84,7 +84,7 @@ func TestHelmLosesTheFieldsOfAHookThatBecomesARegularObject(t *testing.T) {
 		t.Errorf("a regular object has the adoption %d", got)
 	}
 	change.Live.SetAnnotations(map[string]string{"helm.sh/hook": "pre-install"})
-	if got := AdoptionOf(change); got != observe.FromHook {
+	if got := AdoptionOf(change); got != observe.AfterTakeover {
 		t.Errorf("a former hook has the adoption %d", got)
 	}
 }

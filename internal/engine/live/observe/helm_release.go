@@ -52,11 +52,6 @@ func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *r
 	return of == "" || rec.TakesOver(of)
 }
 
-// IsHelmHook reports whether a live object exists and is a hook.
-func IsHelmHook(live *unstructured.Unstructured) bool {
-	return live != nil && release.IsHook(live)
-}
-
 // IsFailedHelmHook reports whether a live object is a hook that has failed.
 func IsFailedHelmHook(live *unstructured.Unstructured) bool {
 	return release.IsHook(live) && diagnosis.HasFailed(live)

@@ -52,13 +52,13 @@ func TestOnlyHelmLosesItsFieldsInAHook(t *testing.T) {
 	withHelm := &session.Access{Options: session.Options{FieldManager: "own", AdoptedFieldManagers: append([]string{"helm"}, others...)}}
 	withoutHelm := &session.Access{Options: session.Options{FieldManager: "own", AdoptedFieldManagers: others}}
 	for _, manager := range others {
-		if IsTakenOver(withHelm, metav1.ManagedFieldsEntry{Manager: manager}, true, FromHook) {
+		if IsTakenOver(withHelm, metav1.ManagedFieldsEntry{Manager: manager}, true, AfterTakeover) {
 			t.Errorf("%s loses its fields", manager)
 		}
 	}
 	for _, manager := range []string{"helm", "helm-controller"} {
 		entry := metav1.ManagedFieldsEntry{Manager: manager}
-		if !IsTakenOver(withHelm, entry, false, FromHook) || IsTakenOver(withoutHelm, entry, true, FromHook) {
+		if !IsTakenOver(withHelm, entry, false, AfterTakeover) || IsTakenOver(withoutHelm, entry, true, AfterTakeover) {
 			t.Errorf("adopted_field_managers does not decide whether %s loses its fields", manager)
 		}
 	}

@@ -50,10 +50,12 @@ func (i *Item) WasApplied() bool {
 	if i == nil || i.Shared {
 		return false
 	}
-	// Hooks that have never run, and the objects of a Helm release, also have a planned text.
-	unwritten := i.Phase != "" && i.LastApplied.IsZero()
-	return i.UID != "" || i.Planned != "" && !unwritten
+	return i.UID != "" || i.Planned != "" && !i.IsUnwritten()
 }
+
+// IsUnwritten reports whether the record has a planned text that no apply has written. That holds for hooks that have
+// never run, and for the objects of a Helm release.
+func (i *Item) IsUnwritten() bool { return i.Planned != "" && i.Phase != "" && i.LastApplied.IsZero() }
 
 // WasAppliedTo reports whether a live object is that of an item, and no replacement with the same name. Without a
 // UID, the provider must still manage one of its fields. The item may be nil.

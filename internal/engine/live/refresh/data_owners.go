@@ -33,7 +33,7 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	case record.TakingOver(r.Record):
 		snapshot = observe.SnapshotOf(r.Access, live, observe.FromRelease)
 	default:
-		snapshot = observe.SnapshotOf(r.Access, live, observe.NoAdoption)
+		snapshot = observe.SnapshotOf(r.Access, live, observe.AdoptionByUpdate(item, live))
 	}
 	switch {
 	case err != nil, live == nil:

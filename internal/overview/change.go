@@ -58,7 +58,7 @@ func (c Change) Keys() []string {
 
 // Postponed returns the sorted keys of the objects that leave the component now, but stay while pods may read them.
 func (c Change) Postponed() []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(c.Entries)), func(key string) bool { return ParseEntry(c.Entries[key]).Verb != KeptForPods })
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(c.Entries)), func(key string) bool { return !ParseEntry(c.Entries[key]).Verb.Postpones() })
 }
 
 // states is one object before and after the apply, with its secrets covered. A side is nil if the object

@@ -40,7 +40,9 @@ const (
 	CreatedIfAbsent Verb = "created if absent"
 	// KeptForPods is for an object that has left the component, and that a later apply deletes.
 	KeptForPods Verb = "kept for running pods"
-	// UsedAgain is for such an object if it returns to the component.
+	// KeptAndTakenOver is for an object that the plan of a takeover keeps. It gets the marks that its deletion needs.
+	KeptAndTakenOver Verb = "kept for running pods and taken over"
+	// UsedAgain is for a kept object that returns to the component.
 	UsedAgain Verb = "used again"
 	// NotRun is for a hook that waits until its component starts again.
 	NotRun Verb = "not run"
@@ -64,11 +66,15 @@ const (
 var actions = map[Verb]string{
 	Created: "create", Adopted: "adopt", Updated: "update", Recreated: "recreate", RanAgain: "run again", AppliedAgain: "apply again",
 	Patched: "patch", TakenOver: "take over", UpdatedOrRecreated: "update or recreate", CreatedIfAbsent: "create if absent",
-	KeptForPods: "keep for now", UsedAgain: "use again", NotRun: "skip", WaitedFor: "wait for", KeptAbsent: "keep absent", Imported: "import",
+	KeptForPods: "keep for now", KeptAndTakenOver: "keep for now", UsedAgain: "use again",
+	NotRun: "skip", WaitedFor: "wait for", KeptAbsent: "keep absent", Imported: "import",
 }
 
 // Action returns the words that follow "1 to", such as "update". It is empty for what a refresh finds.
 func (v Verb) Action() string { return actions[v] }
+
+// Postpones reports whether the object has left its component, and waits for a later apply to delete it.
+func (v Verb) Postpones() bool { return v == KeptForPods || v == KeptAndTakenOver }
 
 // String returns the entry that consists of the verb only.
 func (v Verb) String() string { return string(v) }

@@ -99,7 +99,7 @@ func hasLeft(after string, stays bool) bool {
 // was kept for pods, waited for, or kept absent.
 func removal(before, after string, existed bool) string {
 	switch {
-	case existed, overview.ParseEntry(before).Verb == overview.KeptForPods, before == overview.Present.String() && after == overview.KeptAbsent.String():
+	case existed, overview.ParseEntry(before).Verb.Postpones(), before == overview.Present.String() && after == overview.KeptAbsent.String():
 		return "delete"
 	case after == overview.KeptAbsent.String() && before != after:
 		return "delete if present"

@@ -44,6 +44,8 @@ var written = map[string][]string{
 	"used again":            {"updated", ""},
 	removed:                 {"deleted", "updated", ""}, // it stays without marks, or no longer existed
 	relabelled:              {"updated", ""},            // the text can also change because of the live object
+
+	"kept for running pods and taken over": {"updated"},
 }
 
 // Announced returns the attribute changes after an apply. It adds an entry for each object of which

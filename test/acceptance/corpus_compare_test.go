@@ -96,6 +96,35 @@ func (l *life) resultOfApply() stepResult {
 	return r
 }
 
+// configObjects returns the live ConfigMaps and Secrets of the chart.
+func (l *life) configObjects() map[string]leaves {
+	objects := map[string]leaves{}
+	for id, o := range l.tracked {
+		if o.kind != "ConfigMap" && o.kind != "Secret" || !l.isCompared(id) {
+			continue
+		}
+		if found := l.read(o); found != nil {
+			objects[id] = leavesOfObject(found)
+		}
+	}
+	return objects
+}
+
+// expectKeptUnchanged checks that old pods still find what they had before an apply. The audit log has no contents.
+func (l *life) expectKeptUnchanged(step string, before map[string]leaves, after shownObjects) {
+	l.Helper()
+	now := l.configObjects()
+	for id, entry := range after.Changes {
+		if !strings.HasPrefix(entry, "kept for running pods") {
+			continue
+		}
+		l.Logf("after %s, %s has %d fields and is %s", step, id, len(now[id]), entry)
+		if diff := cmp.Diff(before[id], now[id]); diff != "" {
+			l.Errorf("%s has changed %s, which is %s (-before +after):\n%s", step, id, entry, diff)
+		}
+	}
+}
+
 // changedInEmptyFields returns the objects whose manifests only gain or lose empty fields, such as "annotations: {}".
 // Difference: the plan shows such an update, but an object is not written if that would change nothing.
 func changedInEmptyFields(before, after shownObjects) (ids []string) {

@@ -277,6 +277,7 @@ func (l *life) configure(chart string) {
 func (l *life) applyStep(step string) {
 	l.Helper()
 	audit, before := testcluster.OpenAudit(l.T, l.kubeconfig), l.changes()["component.web"]
+	config := l.configObjects()
 	said := l.terraform(0, approved...)
 	l.Cleanup(func() {
 		if l.Failed() {
@@ -287,6 +288,7 @@ func (l *life) applyStep(step string) {
 	after := l.changes()["component.web"]
 	announced := testcluster.Announced(before.Changes, after.Changes, before.Objects, after.Objects)
 	audit.ExpectAnnounced(l.T, before.Changes, announced, changedInEmptyFields(before, after)...)
+	l.expectKeptUnchanged(step, config, after)
 	next := l.runAsSet("plan", "-no-color", "-input=false", "-detailed-exitcode")
 	if next.ExitCode != nothingToDo {
 		l.Errorf("the plan after %s is not empty:\n%s%s", step, next.Stdout, next.Stderr)

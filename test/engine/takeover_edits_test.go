@@ -96,25 +96,3 @@ func TestATakeoverWithAnUpgradeBlamesNobody(t *testing.T) {
 	s.compare(1, len(s.mustPlan().Checked.Warnings))
 	s.wantSays(s.planWarnings(), "will be taken over", "This workload starts a rolling update")
 }
-
-// The takeover marks such an object as its own, so that it can delete it later.
-func TestATakeoverKeepsWhatPodsReadAsItIs(t *testing.T) {
-	reading := func(settings string) string {
-		return strings.NewReplacer("WORKLOAD", "Deployment", "SETTINGS", settings, "FAIL", "", "REST", "").Replace(readsConfig)
-	}
-	s := newHelmRelease(t, "helm3", strings.Replace(reading("a"), "{name: a}}", "{name: a}, data: {mode: released}}", 1))
-	s.must(s.upgrade())
-	s.eventually("the pods run", func() bool { return s.rolledOut(releasedWebID) })
-	s.editAs("kubectl-edit", "ConfigMap/a", `{"data": {"mode": "edited"}}`)
-	s.importIt()
-	s.component.Wait = component.WaitApplied
-	s.template(reading("b"))
-	s.unannounced = []string{s.place("ConfigMap/NAMESPACE/a")} // Its entry does not mention the marks.
-	_, err := s.apply()
-	s.must(err)
-	s.compare(map[string]string{"a": "kept for running pods (1)", "b": "created (1)"}, s.configs("a", "b"))
-	s.compare("edited", s.field("ConfigMap/a", "data.mode"))
-	s.wantNothingToDo()
-	s.mustDestroy()
-	s.compare(map[string]string{}, s.configs("a", "b"))
-}

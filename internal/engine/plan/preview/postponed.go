@@ -8,6 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
 // postpone finds out which objects leave the component, or have left it, but stay for running pods. It
@@ -37,6 +38,15 @@ func (d *describer) postpone() {
 			d.Planned.Postponed = append(d.Planned.Postponed, item)
 		}
 	}
+}
+
+// postponedEntry returns the entry of an object whose deletion this apply postpones.
+func (d *describer) postponedEntry(item *record.Item) overview.Entry {
+	entry := overview.Entry{Verb: overview.KeptForPods, Apply: d.Planned.Apply}
+	if awaitsTakeover(d.Baseline, item) {
+		entry.Verb = overview.KeptAndTakenOver
+	}
+	return entry
 }
 
 // deletePostponed leaves the objects that no pod reads any more to this apply. It reports whether there

@@ -60,27 +60,30 @@ func TestATakeoverKeepsWhatPodsReadAsItIs(t *testing.T) {
 	}
 }
 
-// The failed takeover has only marked the ConfigMap, because it was going to prune it.
-func TestFieldsOfHelmLeaveAfterAFailedTakeoverWasReverted(t *testing.T) {
+// revertedTakeover goes back to the chart of the release after a failed takeover. That has only marked the
+// ConfigMap a, because it was going to prune it.
+func revertedTakeover(t *testing.T, helm string) helmRelease {
+	t.Helper()
+	released := readingConfig("a", "{mode: released, former: key}")
+	s := newHelmRelease(t, helm, released)
+	s.must(s.upgrade())
+	s.importIt()
+	s.template(readingConfig("b", "{mode: new}") + withFailingPods(hookJob("migrate", "pre-upgrade", "")))
+	_, err := s.apply()
+	s.wantError(err, "pre-upgrade hook")
+	s.template(released)
+	s.mustApply()
+	return s
+}
+
+func TestFieldsOfHelmLeaveAfterARevertedTakeover(t *testing.T) {
 	t.Parallel()
 	for _, helm := range []string{"helm3", "helm4"} {
 		t.Run(helm, func(t *testing.T) {
-			released := readingConfig("a", "{mode: released, former: key}")
-			s := newHelmRelease(t, helm, released)
-			s.must(s.upgrade())
+			s := revertedTakeover(t, helm)
 			s.editAs("Terraform", "ConfigMap/a", `{"data": {"theirs": "1"}}`)
-			s.importIt()
-			s.template(readingConfig("b", "{mode: new}") + withFailingPods(hookJob("migrate", "pre-upgrade", "")))
-			_, err := s.apply()
-			s.wantError(err, "pre-upgrade hook")
-			s.template(released)
-			s.mustApply()
-
 			s.template(readingConfig("a", "{mode: newer}"))
-			// No manifest has the marks of Helm, so only a warning can show their removal.
-			s.compare(1, len(s.mustPlan().Checked.Warnings))
-			s.wantSays(s.planWarnings(), "will lose fields", `meta.helm.sh/release-name: "c" -> (removed)`)
-			s.wantOmits(s.planWarnings(), ".data")
+			s.compare("", s.planWarnings())
 			s.mustApply()
 			s.compare(`{"mode":"newer","theirs":"1"}`, canonical(s.field("ConfigMap/a", "data")))
 
@@ -91,4 +94,26 @@ func TestFieldsOfHelmLeaveAfterAFailedTakeoverWasReverted(t *testing.T) {
 			s.compare("1", s.field("ConfigMap/a", "data.later"))
 		})
 	}
+}
+
+func TestWarningsAfterARevertedTakeover(t *testing.T) {
+	s := revertedTakeover(t, "helm3")
+	s.editAs("helm", "ConfigMap/a", `{"data": {"unrecorded": "value-of-the-release"}}`)
+	s.editAs("kubectl-edit", "ConfigMap/a", `{"data": {"debug": "1"}}`)
+	s.wantSays(s.planWarnings(), "set by kubectl-edit:", ".data.debug")
+	s.wantOmits(s.planWarnings(), ".metadata")
+
+	s.template(readingConfig("a", "{mode: newer}"))
+	s.wantSays(s.planWarnings(), "will lose fields", ".data.debug", ".data.unrecorded")
+	s.wantOmits(s.planWarnings(), ".metadata", "value-of-the-release")
+	s.mustApply()
+	s.compare(`{"mode":"newer"}`, canonical(s.field("ConfigMap/a", "data")))
+}
+
+func TestAnotherReleaseKeepsItsFieldsAfterARevertedTakeover(t *testing.T) {
+	s := revertedTakeover(t, "helm3")
+	s.editAs("helm", "ConfigMap/a", `{"metadata": {"annotations": {"meta.helm.sh/release-name": "other"}}, "data": {"theirs": "1"}}`)
+	s.template(readingConfig("a", "{mode: newer, former: key}"))
+	s.mustApply()
+	s.compare("1", s.field("ConfigMap/a", "data.theirs"))
 }

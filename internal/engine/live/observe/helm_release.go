@@ -52,6 +52,22 @@ func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *r
 	return of == "" || rec.TakesOver(of)
 }
 
+// WasOnlyMarked reports whether a takeover has marked an object of its release, and no apply has written it since. That
+// happens to the objects that leave the chart, and they return if the user goes back to the former chart.
+// live and rec may be nil.
+func WasOnlyMarked(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {
+	if live == nil || rec == nil || live.GetAnnotations()[release.NameAnnotation] != rec.Name || s.Marks().OwnerOf(live).ID != rec.OwnerID {
+		return false
+	}
+	item := rec.Find(object.IDOf(live))
+	return item != nil && item.IsUnwritten()
+}
+
+// IsHelmHook reports whether a live object exists and is a hook.
+func IsHelmHook(live *unstructured.Unstructured) bool {
+	return live != nil && release.IsHook(live)
+}
+
 // IsFailedHelmHook reports whether a live object is a hook that has failed.
 func IsFailedHelmHook(live *unstructured.Unstructured) bool {
 	return release.IsHook(live) && diagnosis.HasFailed(live)

@@ -30,10 +30,12 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	case live == nil:
 	case item.Patch:
 		snapshot, err = observe.PatchedSnapshotOf(live, r.Owner, item.Undo)
+	case observe.WasOnlyMarked(r.Access, live, r.Record):
+		snapshot = observe.SnapshotOf(r.Access, live, observe.AfterTakeover)
 	case record.TakingOver(r.Record):
 		snapshot = observe.SnapshotOf(r.Access, live, observe.FromRelease)
 	default:
-		snapshot = observe.SnapshotOf(r.Access, live, observe.AdoptionByUpdate(item, live))
+		snapshot = observe.SnapshotOf(r.Access, live, observe.NoAdoption)
 	}
 	switch {
 	case err != nil, live == nil:

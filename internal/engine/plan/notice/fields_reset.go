@@ -29,10 +29,15 @@ var topicFieldsReset = &topic{
 // FieldsReset lists the fields of a live object that change because the component takes over the fields of
 // other managers. left is the object without the leaving fields.
 func FieldsReset(s *session.Access, rec *record.Record, change *decide.Change, leaving *fieldpath.Set, left *typed.TypedValue) []Notice {
+	shown := *change
+	if change.OnlyMarked {
+		// The values of the release are gone with its records, so nothing says which of Helm's fields are secret.
+		shown.Privacy.NoValues = true
+	}
 	linesOf := func(lost *fieldpath.Set) []string {
-		differences := display.ViewOf(s.Marks(), change).FieldDifferences(lost, change.Live, display.ObjectOf(left))
+		differences := display.ViewOf(s.Marks(), &shown).FieldDifferences(lost, change.Live, display.ObjectOf(left))
 		lines := blockOf(change.ID.String(), slices.DeleteFunc(differences, isAboutDeployer))
-		if observe.BelongsToRelease(s, change.Live, rec) {
+		if change.OnlyMarked || observe.BelongsToRelease(s, change.Live, rec) {
 			return withoutMarks(lines)
 		}
 		return lines

@@ -119,6 +119,10 @@ func (l *life) expectKeptUnchanged(step string, before map[string]leaves, after 
 			continue
 		}
 		l.Logf("after %s, %s has %d fields and is %s", step, id, len(now[id]), entry)
+		isConfig := strings.HasPrefix(id, "ConfigMap/") || strings.HasPrefix(id, "Secret/")
+		if isConfig && len(before[id]) == 0 {
+			l.Errorf("%s is %s, but was not found before %s", id, entry, step)
+		}
 		if diff := cmp.Diff(before[id], now[id]); diff != "" {
 			l.Errorf("%s has changed %s, which is %s (-before +after):\n%s", step, id, entry, diff)
 		}

@@ -29,11 +29,11 @@ var releasedFormats = []int{1, 4, 8, 9, 10, 12, 13, lastReleasedFormat}
 
 const lastReleasedFormat = 14
 
-// These are later commits with that format. The first one recreates a ServiceAccount that is a hook.
-const (
-	recreatingRelease = "cd6a7dd"
-	lastRelease       = "bb64767"
-)
+// laterReleases are further commits with that format.
+var laterReleases = []string{recreatingRelease, "bb64767", "17e15aa2"}
+
+// recreatingRelease recreates a ServiceAccount that is a hook.
+const recreatingRelease = "cd6a7dd"
 
 // formerPrefix is the prefix of the marks in format 1.
 const formerPrefix = "component-operator.cs.sap.com"
@@ -43,7 +43,10 @@ const formerPrefix = "component-operator.cs.sap.com"
 func TestUpgrades(t *testing.T) {
 	testneed.Long(t)
 	u := newUpgrade(t)
-	releases := map[string]int{recreatingRelease: lastReleasedFormat, lastRelease: lastReleasedFormat}
+	releases := map[string]int{}
+	for _, commit := range laterReleases {
+		releases[commit] = lastReleasedFormat
+	}
 	for _, format := range releasedFormats {
 		releases[writers[format]] = format
 	}

@@ -4,14 +4,12 @@ import (
 	"context"
 	"slices"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
@@ -31,7 +29,7 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 		w.Sink.Emit(ctx, progress.Waiting("only for the status of %s: no permission to list its pods", id))
 		return nil, nil
 	}
-	left := remainingPods(id, pods)
+	left := diagnosis.RemainingPods(id, pods)
 	if err != nil || len(left) == 0 {
 		return nil, w.Access.ConnectionError(err)
 	}
@@ -58,24 +56,4 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 		State: status.InProgress, Message: phrase.Counted(len(names), "pod is", "pods are") + " still terminating: " + phrase.Listed(names),
 	}
 	return t, ErrNotReady
-}
-
-// remainingPods returns the pods of a workload that Kubernetes has yet to remove. Pods of others can
-// have the same labels, and pods that have ended, such as evicted ones, can stay for a long time.
-func remainingPods(workload object.ID, pods []*corev1.Pod) []*corev1.Pod {
-	return slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
-		ended := pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
-		return ended && pod.DeletionTimestamp == nil || !controls(workload, pod)
-	})
-}
-
-// controls reports whether a pod belongs to a workload. A Deployment names its ReplicaSets after the
-// hash of their pods.
-func controls(workload object.ID, pod *corev1.Pod) bool {
-	kind, name := workload.Kind, workload.Name
-	if kind == "Deployment" {
-		kind, name = "ReplicaSet", name+"-"+pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey]
-	}
-	owner := metav1.GetControllerOf(pod)
-	return owner != nil && owner.Kind == kind && owner.Name == name
 }

@@ -1,4 +1,4 @@
-package wait
+package diagnosis
 
 import (
 	"testing"
@@ -27,7 +27,7 @@ func TestRemainingPods(t *testing.T) {
 		if c.deleted {
 			pod.DeletionTimestamp = new(metav1.Now())
 		}
-		if got := len(remainingPods(object.ID{Kind: c.workload, Name: "web"}, []*corev1.Pod{pod})) == 1; got != c.remains {
+		if got := len(RemainingPods(object.ID{Kind: c.workload, Name: "web"}, []*corev1.Pod{pod})) == 1; got != c.remains {
 			t.Errorf("%s: got %v", name, got)
 		}
 	}

@@ -1,11 +1,10 @@
 package send
 
 import (
-	"maps"
-
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
@@ -13,9 +12,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
-
-// inheritable are the immutable fields of a StatefulSet that do not concern its existing pods.
-var inheritable = []string{claimTemplates, "/spec/podManagementPolicy", "/spec/revisionHistoryLimit"}
 
 const claimTemplates = "/spec/volumeClaimTemplates"
 
@@ -28,16 +24,7 @@ func KeepsPods(change *decide.Change) bool {
 	if change.ID.GroupKind() != object.StatefulSetKind || change.Policies.Update == component.UpdateRecreate {
 		return false
 	}
-	selector := func(obj *unstructured.Unstructured) string {
-		value, _ := jsonvalue.ValueAt(obj.Object, "/spec/selector")
-		return object.LeafText(value)
-	}
-	service := func(obj *unstructured.Unstructured) string {
-		name, _, _ := unstructured.NestedString(obj.Object, "spec", "serviceName")
-		return name
-	}
-	return selector(change.Object) == selector(change.Live) && service(change.Object) == service(change.Live) &&
-		maps.EqualFunc(templatesOf(change.Object), templatesOf(change.Live), func(_, _ map[string]any) bool { return true })
+	return diff.PodIdentityOf(change.Object.Object).Equal(diff.PodIdentityOf(change.Live.Object))
 }
 
 // templatesOf returns the claim templates of a StatefulSet by name.
@@ -120,7 +107,7 @@ func Predecessor(wanted, live *unstructured.Unstructured) *unstructured.Unstruct
 // withInheritable returns a copy of a StatefulSet with the inheritable fields of another one.
 func withInheritable(set, from *unstructured.Unstructured) *unstructured.Unstructured {
 	to := set.DeepCopy()
-	for _, pointer := range inheritable {
+	for _, pointer := range diff.InheritableFields {
 		if value, has := jsonvalue.ValueAt(from.Object, pointer); has {
 			jsonvalue.PutValueAt(to.Object, pointer, runtime.DeepCopyJSONValue(value))
 		} else {

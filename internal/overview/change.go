@@ -28,6 +28,11 @@ type Change struct {
 	Entries map[string]string
 	// Deleted and Staying are the sorted keys of the objects that leave the component.
 	Deleted, Staying []string
+	// WithoutPods holds the keys of the workloads that are purged or stopped, although their replicas do not say so.
+	WithoutPods map[string]bool
+	// Planned is the overview of a saved plan, if it has one. Its lines about downtime are quoted, because the
+	// plan lacks WithoutPods and the objects with generated values.
+	Planned string
 	// Hooks are the hooks that run, in their order.
 	Hooks []Hook
 	// Schemas says how the schemas of CRDs change, by key and API version. The objects only have their digests.

@@ -18,6 +18,7 @@ const (
 	RiskComponent
 	RiskDeletion
 	RiskUnserved
+	RiskDowntime
 	RiskRights
 	RiskExposure
 	RiskWarning
@@ -67,6 +68,9 @@ func (c Change) Concerns(generated Generated) []Concern {
 	if len(concerns) == 0 {
 		add(RiskNone, "", c.harmless(all))
 	}
+	// Downtime is added last, so that the row of a database still has its new image.
+	concerns = append(concerns, c.downtimeConcerns()...)
+	slices.SortStableFunc(concerns, func(a, b Concern) int { return cmp.Compare(a.Risk, b.Risk) })
 	return concerns
 }
 

@@ -52,7 +52,7 @@ func TestConcerns(t *testing.T) {
 		},
 		"a workload is recreated although it is a hook": {
 			change: Change{Before: texts{web: "{}"}, After: texts{web: "{}"}, Entries: texts{web: "recreated (2)"}, Hooks: []Hook{{"pre-upgrade", web}}},
-			want:   "recreates Deployment web",
+			want:   "recreates Deployment web; downtime: Deployment web",
 		},
 		"the riskiest comes first": {
 			change: Change{

@@ -17,17 +17,14 @@ import (
 // actionLeave is the action of an object that leaves its component without a deletion.
 const actionLeave = "leave in the cluster"
 
-// overview returns the lines of the plan's overview. The provider does not know which values Terraform has marked
+// overviewOf returns the lines of the plan's overview. The provider does not know which values Terraform has marked
 // as sensitive. So the report builds the lines again if it has something to hide, or if the plan lacks them.
 // Quoting is better, because only the provider knows the content of objects with generated values.
-func (r resourceChange) overview(c overview.Change, planned string, secrets []any) []string {
-	if r.isSensitive("what_changes") {
-		planned = ""
+func overviewOf(c overview.Change, secrets []any) []string {
+	if c.Planned == "" || hidesAnything(c) || hasSecretPart(c.Planned, secrets) {
+		return overview.Of(c, overview.ReadOrder(c.Planned))
 	}
-	if planned == "" || hidesAnything(c) || hasSecretPart(planned, secrets) {
-		return overview.Of(c, overview.ReadOrder(planned))
-	}
-	return textLines(planned)
+	return textLines(c.Planned)
 }
 
 // hidesAnything reports whether the objects of a change have a value that must not be printed.
@@ -89,6 +86,9 @@ func (r resourceChange) change(before, after attributes, privacy diff.Privacy) o
 		after.Details = ""
 	}
 	c.ReadDetails(after.Details)
+	if !r.isSensitive("what_changes") {
+		c.Planned = after.WhatChanges
+	}
 	return c
 }
 

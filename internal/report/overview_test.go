@@ -176,3 +176,25 @@ func TestARowQuotesTheOverviewAboutGeneratedValues(t *testing.T) {
 		}
 	}
 }
+
+// The workload has a generated value, so only the planned overview knows its strategy.
+func TestTheReportQuotesDowntime(t *testing.T) {
+	const db = "StatefulSet.apps/default/db"
+	for secret, name := range map[string]string{"hunter2": "orders", "example/db:7": "orders", "orders": "(sensitive)"} {
+		unknown := map[string]any{db: true}
+		r := planOf(t, []string{"update"}, map[string]any{
+			"before": state(texts{db: "created (1)", "A/a": "created (1)"}, texts{db: "{}", "A/a": "{}"}),
+			"after": map[string]any{
+				"namespace": "default", "objects": texts{}, "values": secret,
+				"what_changes": "Overview:\nDowntime: StatefulSet orders, db and 2 more\nImages: StatefulSet db: example/db:7 (new)\n",
+			},
+			"after_unknown":   map[string]any{"objects": unknown, "changes": unknown},
+			"after_sensitive": map[string]any{"values": true},
+		})
+		text := r.Markdown(CommentLimit)
+		expectInOrder(t, text, "deletes A a", "**`downtime: StatefulSet "+name+" and 3 more`**", "Downtime: StatefulSet "+name+", db and 2 more")
+		if strings.Contains(text, secret) {
+			t.Errorf("the report has %q:\n%s", secret, text)
+		}
+	}
+}

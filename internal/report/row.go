@@ -57,4 +57,4 @@ const (
 )
 
 // isGrave reports whether a concern is about something that the apply takes away. No row leaves that out.
-func isGrave(concern overview.Concern) bool { return concern.Risk <= overview.RiskUnserved }
+func isGrave(concern overview.Concern) bool { return concern.Risk <= overview.RiskDowntime }

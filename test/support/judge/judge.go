@@ -8,6 +8,7 @@
 //   - Each unmasked field of "details" had its old value and has its new one, or a warning says otherwise.
 //   - Each field outside metadata and status that the provider has changed is in "details" or in a warning.
 //   - The counts, images and values of the overview are true, and it lacks no new image of a workload.
+//   - Each certain downtime fits the live workload, and no restart of a known number of pods omits its downtime.
 //
 // It knows only what Terraform has printed, the audit log, and what the API server says about live objects. It
 // shares no code with the provider. All words that it expects are in wording.go, and all exceptions in exceptions.go.

@@ -11,6 +11,8 @@ import (
 type overview struct {
 	// sections each have a line, and those that are indented below it.
 	sections [][]string
+	// downtime has the lines about downtime. They are no sections, so that their names and counts excuse no omission.
+	downtime []string
 	// deleted and hooks have no groups. countsDeleted means that further objects are deleted.
 	deleted, hooks []ID
 	countsDeleted  bool
@@ -32,6 +34,10 @@ func readOverview(lines []string) *overview {
 	}
 	o.height = len(lines)
 	for _, line := range joinWrapped(lines) {
+		if downtimeLine.MatchString(line[indent:]) {
+			o.downtime = append(o.downtime, line[indent:])
+			continue
+		}
 		if indentOf(line) == indent {
 			o.sections = append(o.sections, nil)
 		}

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// checkOverview checks the height of a component's overview, and its images, restarts and values.
+// checkOverview checks the height of a component's overview, and its images, restarts, downtime and values.
 func (t *trial) checkOverview(c *component) {
 	const maxLines = 25
 	if c.overview != nil && c.overview.height > maxLines {
@@ -33,6 +33,8 @@ func (t *trial) checkOverview(c *component) {
 		}
 	}
 	t.checkImagesAreNamed(c)
+	t.checkDowntimeHappens(c)
+	t.checkDowntimeIsNamed(c)
 }
 
 // objectsIn returns the full IDs of the objects of a row. An overview omits the namespace of its component.

@@ -34,6 +34,7 @@ var (
 	entryWrites    = regexp.MustCompile(`^(updated|recreated|ran again|applied again|patched)\b`)
 	entryAdopts    = regexp.MustCompile(`^adopted\b`)
 	entryRestarts  = regexp.MustCompile(`; (restarts|may restart) `)
+	countedRestart = regexp.MustCompile(`; (restarts|may restart) \d+ pods?$`)
 	// sureRestart is also in overviews and warnings. It has the number of pods, or "its".
 	sureRestart = regexp.MustCompile(`(?:; (?:each )?|   )restarts (\d+|its) pods?\b`)
 	// entryOfOthers is for an object that the component need not own, so that its deletion says nothing about it.
@@ -94,6 +95,7 @@ var (
 	orderSection   = regexp.MustCompile(`^Order:`)
 	purgedInOrder  = regexp.MustCompile(`(\w+ \S+) \((?:then deleted|deleted after wave \d+)\)`)
 	deletedLine    = regexp.MustCompile(`^Deleted: (.*)$`)
+	downtimeLine   = regexp.MustCompile(`^Downtime: (possibly )?(.*)$`)
 	hooksSection   = regexp.MustCompile(`^Hooks:`)
 	hooksOfEvent   = regexp.MustCompile(`\b(?:pre|post)-[a-z]+: ([^;\n]*?)(?:, with \d+ other objects?)?(?:;|\n|$)`)
 	aboutRestart   = regexp.MustCompile(`(?i)\brestart`)

@@ -93,6 +93,7 @@ func (p Preview) Change() overview.Change {
 	if c.Before != nil && !p.Component.Suspend {
 		d := describer{Component: p.Component, Baseline: p.Baseline, Rendered: p.Desired.Rendered, Planned: p.Planned, stillUsed: p.StillUsed()}
 		c.Deleted, c.Staying = d.leaving()
+		c.WithoutPods = d.withoutPods()
 		c.Schemas = p.schemaChanges()
 	}
 	return c

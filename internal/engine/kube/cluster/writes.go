@@ -53,7 +53,8 @@ func (c *Cluster) apply(ctx context.Context, t object.Type, obj *unstructured.Un
 			return nil, err
 		}
 		options := metav1.PatchOptions{FieldManager: c.fieldManager, Force: new(true), DryRun: mode.dryRun()}
-		return c.resource(t, obj.GetNamespace()).Patch(writing(ctx, obj), obj.GetName(), types.ApplyPatchType, body, options)
+		applied, err := c.resource(t, obj.GetNamespace()).Patch(writing(ctx, obj), obj.GetName(), types.ApplyPatchType, body, options)
+		return applied, noteHeadless(obj, err)
 	})
 }
 
@@ -73,7 +74,8 @@ func (c *Cluster) Create(ctx context.Context, t object.Type, obj *unstructured.U
 func (c *Cluster) Replace(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
 	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
 		options := metav1.UpdateOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-		return c.resource(t, obj.GetNamespace()).Update(writing(ctx, obj), obj, options)
+		replaced, err := c.resource(t, obj.GetNamespace()).Update(writing(ctx, obj), obj, options)
+		return replaced, noteHeadless(obj, err)
 	})
 }
 

@@ -197,7 +197,7 @@ func (r *testRun) await(ctx context.Context, test *component.Want) error {
 	}
 	return withLogAdvice(&fault.NotReadyError{
 		Component: r.Record.Identity(r.Access).String(), Waited: r.budget.Elapsed(), Failed: target.HasFailed(), Hooks: hook.Test,
-		Lines: r.parts.RedactLines(wait.Explain(ctx, r.Access, []*wait.Target{target}).Lines),
+		Lines: r.parts.RedactLines(wait.Explain(ctx, r.Access, []*wait.Target{target}, diagnosis.Surroundings{}).Lines),
 	}, r.Access.HidesLogs())
 }
 

@@ -5,19 +5,18 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// Explain calls [diagnosis.Explain] for objects that are not ready. leaving are the objects that wait for the prune.
-func Explain(ctx context.Context, s *session.Access, unready []*Target, leaving ...object.ID) diagnosis.Explanation {
+// Explain calls [diagnosis.Explain] for objects that are not ready.
+func Explain(ctx context.Context, s *session.Access, unready []*Target, around diagnosis.Surroundings) diagnosis.Explanation {
 	subjects := make([]diagnosis.Unready, len(unready))
 	for i, t := range unready {
 		subjects[i] = diagnosis.Unready{
 			ID: t.Change.ID, UID: t.UID, Live: t.last, Status: fmt.Sprintf("%s: %s%s", t.Result.State, t.Result.Message, ownTime(s, t)),
-			Failed: t.HasFailed(), LastPods: t.lastPods, More: slices.Concat(ruleLines(t), t.StuckLines()), Leaving: leaving,
+			Failed: t.HasFailed(), LastPods: t.lastPods, More: slices.Concat(ruleLines(t), t.StuckLines()), Surroundings: around,
 		}
 	}
 	return diagnosis.Explain(ctx, s, subjects)

@@ -29,6 +29,8 @@ type Descendants struct {
 	warnings []corev1.Event
 	// owners are the UIDs of the objects that own others.
 	owners map[object.ID]types.UID
+	// knowsPods means that pods has all those of the namespace.
+	knowsPods bool
 	// Unreadable are the kinds that the user has no permission to list.
 	Unreadable []string
 }
@@ -39,6 +41,7 @@ func ReadDescendants(ctx context.Context, s *session.Access, namespace string) *
 	f := &Descendants{parents: map[types.UID][]types.UID{}}
 	var err error
 	f.pods, err = ListPods(ctx, s, namespace, "")
+	f.knowsPods = err == nil
 	f.hide("pods", err)
 	var owners []metav1.OwnerReference
 	for _, pod := range f.pods {

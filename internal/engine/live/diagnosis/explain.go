@@ -30,8 +30,15 @@ type Unready struct {
 	Failed bool
 	// LastPods describe pods that may be gone by now. More are lines that end the explanation.
 	LastPods, More []string
+	Surroundings
+}
+
+// Surroundings are the other objects of an apply that matter for one that is not ready.
+type Surroundings struct {
 	// Leaving are the objects that the apply deletes only after this one is ready.
 	Leaving []object.ID
+	// Services are the live Services whose users may be affected.
+	Services []*unstructured.Unstructured
 }
 
 // Explanation says why objects are not ready: at length for the user who waits, and in one word for the record.
@@ -90,7 +97,7 @@ func familyLines(ctx context.Context, s *session.Access, families familiesByName
 	if !quoted && len(u.LastPods) > 0 {
 		pods = append([]string{"   Kubernetes has deleted the pods. This is how they were last seen:"}, u.LastPods...)
 	}
-	lines = append(lines, pods...)
+	lines = slices.Concat(lines, f.serviceLines(u), pods)
 	waiting := unscheduledPods(f.PodsOf(u.UID))
 	lines = slices.Concat(lines, f.EventLines(u.UID, s.Now(), lines), pendingClaimLines(ctx, s, f, u.Live, waiting))
 	former, inTheWay := formerWorkloadLines(ctx, s, families, u)

@@ -1,0 +1,42 @@
+package diagnosis
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
+)
+
+// serviceLines names the Services that select an unready workload, and have no ready pod on any port. The lines are in
+// the past tense, because a rollback may follow.
+func (f *Descendants) serviceLines(u Unready) (lines []string) {
+	if !f.knowsPods || u.Live == nil {
+		return nil
+	}
+	var own, ready []traffic.Pod
+	if traffic.IsWorkload(u.ID) {
+		own = append(own, traffic.TemplateOf(u.ID, u.Live.Object))
+	}
+	for _, pod := range f.PodsOf(u.UID) {
+		own = append(own, traffic.PodOf(pod))
+	}
+	for _, pod := range f.pods {
+		if traffic.IsReady(pod) {
+			ready = append(ready, traffic.PodOf(pod))
+		}
+	}
+	for _, service := range u.Services {
+		if service.GetNamespace() != u.ID.Namespace || traffic.IsHeadless(service.Object) {
+			continue
+		}
+		routes := traffic.RoutesOf(service.Object)
+		selects := slices.ContainsFunc(routes, func(route traffic.Route) bool { return route.AnyPort().Reaches(own...) })
+		serves := slices.ContainsFunc(routes, func(route traffic.Route) bool { return route.Reaches(ready...) })
+		if selects && !serves {
+			lines = append(lines, fmt.Sprintf("   %s was down when the wait ended: it had no ready pod.", object.IDOf(service)))
+		}
+	}
+	slices.Sort(lines)
+	return lines
+}

@@ -59,7 +59,7 @@ func (r *rig) upAndDown(folder string) {
 		if reason := s.loosen(r); reason != "" {
 			r.Fatalf("%s: %s", archive, reason)
 		}
-		s.wantOmits(s.planWarnings(), "would be lost", "not all checked")
+		s.wantOmits(s.planWarnings(), "would be lost", "not all checked", podsDropped, balancerLost)
 		s.mustApply()
 	}
 	install("old.tgz")

@@ -1,0 +1,49 @@
+package send
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// ContentAfter returns the fields that the component gives an object, with the live values of those that it leaves to
+// others. It needs no dry run, so it also serves a user who can only read.
+func ContentAfter(change *decide.Change) map[string]any {
+	switch {
+	case change.Live == nil, change.Action == decide.Recreate:
+		return change.Object.Object
+	case change.Action == decide.Patch:
+		return jsonvalue.Merge(change.Live.DeepCopy().Object, change.Object.Object)
+	case change.Action == decide.Keep, change.KeepsContent(), change.IsOthers():
+		return change.Live.Object
+	}
+	content := change.Object.DeepCopy().Object
+	fields.PutAdditions(content, change.Additions)
+	live := jsonvalue.ExpandAll(change.Live.Object, change.Ignored)
+	for _, pointer := range live {
+		value, _ := jsonvalue.ValueAt(change.Live.Object, pointer)
+		jsonvalue.PutValueAt(content, pointer, runtime.DeepCopyJSONValue(value))
+	}
+	unsent := slices.DeleteFunc(jsonvalue.ExpandAll(content, change.Ignored), func(pointer string) bool { return slices.Contains(live, pointer) })
+	content, _ = jsonvalue.Without(content, unsent).(map[string]any)
+	return content
+}
+
+// KeepsField reports whether an update leaves a field of the live object that its manifest does not have.
+func KeepsField(s *session.Access, change *decide.Change, path fieldpath.Path) bool {
+	if !change.Policies.Update.IsServerSide() {
+		return false
+	}
+	takesOver := TakesOver(s, change)
+	ours, others, err := TakenFields(change, func(entry metav1.ManagedFieldsEntry) bool {
+		return entry.Manager == s.Options.FieldManager || takesOver(entry)
+	})
+	return err == nil && (fields.Overlaps(others, path) || !fields.Overlaps(ours, path))
+}

@@ -1,0 +1,67 @@
+package check
+
+import (
+	"context"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+)
+
+// lostLoadBalancers names the Services whose load balancers the apply ends. A cloud releases the address with its
+// load balancer, and a revert does not bring it back.
+func lostLoadBalancers(_ context.Context, f *findings) (notices []notice.Notice) {
+	base := f.Preview.Baseline
+	switch {
+	case f.Replaced:
+		return f.deletedLoadBalancers(base.Record.Removals(), notice.ServiceReplaced)
+	case base.CreateFindsRecord() && !record.IsComplete(base.Record):
+		return nil // Nobody uses the address of a failed first installation yet.
+	}
+	for _, change := range f.Changes {
+		switch {
+		case !traffic.HasLoadBalancer(change.Live):
+		case change.Action == decide.Recreate:
+			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceRecreated))
+		case f.getsAnotherType(change):
+			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceRetyped))
+		}
+	}
+	for _, unwanted := range f.unwanted.deleted {
+		if traffic.HasLoadBalancer(unwanted.Live) {
+			notices = append(notices, notice.LoadBalancerEnds(unwanted.Removal.Item.ID, notice.ServiceDeleted))
+		}
+	}
+	if f.Preview.Planned.UnknownNames {
+		return notices
+	}
+	return append(notices, f.deletedLoadBalancers(f.Removals, notice.ServiceDeleted)...)
+}
+
+func (f *findings) deletedLoadBalancers(removals []*record.Removal, why notice.BalancerEnd) (notices []notice.Notice) {
+	for _, removal := range removals {
+		if !removal.Orphan && traffic.HasLoadBalancer(f.live[removal.Item.ID]) {
+			notices = append(notices, notice.LoadBalancerEnds(removal.Item.ID, why))
+		}
+	}
+	return notices
+}
+
+// getsAnotherType reports whether the update of a load balancer is known to change its type. The placeholder of an
+// unknown variable is not a type.
+func (f *findings) getsAnotherType(change *decide.Change) bool {
+	switch traffic.TypeOf(send.ContentAfter(change)) {
+	case corev1.ServiceTypeClusterIP, corev1.ServiceTypeNodePort, corev1.ServiceTypeExternalName:
+		return true
+	case "":
+		// Somebody may have exposed the Service with kubectl patch, which the update undoes.
+		return !send.KeepsField(f.Access, change, fields.PathOf("/spec/type"))
+	default:
+		return false
+	}
+}

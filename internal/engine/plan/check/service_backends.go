@@ -1,0 +1,182 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+)
+
+// backend is a workload of the component, as Services see it.
+type backend struct {
+	// change is nil if the prune deletes the workload, and live is nil if it is new.
+	change *decide.Change
+	live   *unstructured.Unstructured
+	// before and after are its pod templates.
+	before, after traffic.Pod
+	// stops means that it has no replicas after the apply.
+	stops bool
+	// rollsOut means that all its pods have the new template once it is ready.
+	rollsOut bool
+	// ready are its ready pods.
+	ready []traffic.Pod
+}
+
+// backends is all that the Services of one namespace can select, before and after the apply.
+type backends struct {
+	workloads []*backend
+	// opaque are the changes that may start pods of any shape, such as that of an operator's custom resource.
+	opaque []*decide.Change
+	// unknown means that a label or a port is known only at apply.
+	unknown bool
+	// others are the ready pods that belong to none of the workloads, and unready are the rest of those.
+	others, unready []traffic.Pod
+}
+
+// backendsIn sends no request, so the result has no pods yet.
+func (f *findings) backendsIn(namespace string) *backends {
+	all := &backends{}
+	for _, change := range f.Changes {
+		isWorkload := traffic.IsWorkload(change.ID)
+		switch {
+		case change.ID.Namespace != namespace, change.Hook != nil && change.IsTask(), change.IsIdle():
+		case isWorkload && !change.IsOthers():
+			b := f.backendOf(change)
+			all.workloads = append(all.workloads, b)
+			// An unknown image leaves the labels as they are, but the placeholder of an unknown label differs.
+			all.unknown = all.unknown || f.Preview.Desired.UsesUnknown[change.Key] && !b.before.Equal(b.after)
+		case change.Action != decide.Keep && (isWorkload || !object.IsBuiltin(change.ID.Group)):
+			all.opaque = append(all.opaque, change)
+		}
+	}
+	for _, removal := range f.Removals {
+		id := removal.Item.ID
+		if live := f.live[id]; live != nil && !removal.Orphan && id.Namespace == namespace && traffic.IsWorkload(id) {
+			all.workloads = append(all.workloads, &backend{live: live, before: traffic.TemplateOf(id, live.Object)})
+		}
+	}
+	return all
+}
+
+func (f *findings) backendOf(change *decide.Change) *backend {
+	content := send.ContentAfter(change)
+	b := &backend{change: change, live: change.Live, after: traffic.TemplateOf(change.ID, content), stops: traffic.IsScaledToZero(content)}
+	if change.Live == nil {
+		b.rollsOut = true
+		return b
+	}
+	b.before = traffic.TemplateOf(change.ID, change.Live.Object)
+	if shown, err := object.DecodeCanonical(f.Preview.Baseline.Shown()[change.Key]); err == nil {
+		// What a webhook has added to the template is in no manifest, and stays.
+		b.after = b.before.Without(traffic.TemplateOf(change.ID, shown)).With(b.after)
+	}
+	partition, _, _ := unstructured.NestedInt64(content, "spec", "updateStrategy", "rollingUpdate", "partition")
+	rolls := partition == 0 && preview.ReplacesPods(content, []string{".spec.template.metadata"})
+	b.rollsOut = rolls || change.ID.GroupKind() == object.PodKind || change.Action == decide.Recreate && !send.KeepsPods(change)
+	return b
+}
+
+// add gives each live pod to its workload.
+func (all *backends) add(pods []*corev1.Pod) {
+	for _, pod := range pods {
+		i := slices.IndexFunc(all.workloads, func(b *backend) bool { return b.owns(pod) })
+		switch ready := traffic.IsReady(pod); {
+		case ready && i >= 0:
+			all.workloads[i].ready = append(all.workloads[i].ready, traffic.PodOf(pod))
+		case ready:
+			all.others = append(all.others, traffic.PodOf(pod))
+		case i < 0 && pod.DeletionTimestamp == nil:
+			all.unready = append(all.unready, traffic.PodOf(pod))
+		}
+	}
+}
+
+// owns recognises the ReplicaSets of a Deployment by their names, which saves a request and a permission.
+func (b *backend) owns(pod *corev1.Pod) bool {
+	owner := metav1.GetControllerOf(pod)
+	switch {
+	case b.live == nil:
+		return false
+	case owner == nil:
+		return pod.UID == b.live.GetUID()
+	case owner.Kind == "ReplicaSet" && b.live.GetKind() == "Deployment":
+		return owner.Name == b.live.GetName()+"-"+pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey]
+	}
+	return owner.UID == b.live.GetUID()
+}
+
+// mayLeave reports whether the manifests take a label or a port from pods that a route may reach. A workload that is
+// only removed does not count, but one that may be renamed does.
+func (all *backends) mayLeave(route traffic.Route) bool {
+	hasNew := slices.ContainsFunc(all.workloads, func(b *backend) bool { return b.live == nil })
+	return slices.ContainsFunc(all.workloads, func(b *backend) bool {
+		switch pod := route.Minimum().With(b.before); {
+		case b.live == nil, !route.Reaches(pod):
+			return false
+		case b.change == nil:
+			return hasNew
+		default:
+			return !route.Reaches(pod.Without(b.before).With(b.after))
+		}
+	})
+}
+
+// successors returns the pods that the new template of a workload can give a route. They keep what no template sets.
+// A new workload may be a renamed one, so it inherits that from those that leave.
+func (all *backends) successors(b *backend, route traffic.Route) []traffic.Pod {
+	if b.change == nil || b.stops {
+		return nil
+	}
+	template := b.after.With(b.replicaFor(route))
+	pods := []traffic.Pod{template}
+	for _, former := range all.workloads {
+		if former != b && (b.live != nil || former.change != nil) {
+			continue
+		}
+		for _, pod := range former.ready {
+			pods = append(pods, pod.Without(former.before).With(template))
+		}
+	}
+	return pods
+}
+
+// replicaFor returns the labels that a StatefulSet gives the one replica that a route may select.
+func (b *backend) replicaFor(route traffic.Route) traffic.Pod {
+	if b.change.ID.GroupKind() != object.StatefulSetKind {
+		return traffic.Pod{}
+	}
+	prefix := b.change.ID.Name + "-"
+	index := cmp.Or(route.Selector[appsv1.PodIndexLabel], strings.TrimPrefix(route.Selector[appsv1.StatefulSetPodNameLabel], prefix))
+	return traffic.Pod{Labels: map[string]string{appsv1.StatefulSetPodNameLabel: prefix + index, appsv1.PodIndexLabel: index}}
+}
+
+// A moment of an apply says which workloads are rolled out or pruned by then.
+type moment func(*backend) bool
+
+func beforeApply(*backend) bool { return false }
+func afterApply(*backend) bool  { return true }
+
+// serves reports whether a route has a ready pod at a moment.
+func (all *backends) serves(route traffic.Route, isDone moment) bool {
+	return route.Reaches(all.others...) || slices.ContainsFunc(all.workloads, func(b *backend) bool {
+		if isDone(b) && (b.rollsOut || b.stops || b.change == nil) {
+			return all.starts(b, route)
+		}
+		return route.Reaches(b.ready...)
+	})
+}
+
+// starts reports whether a route reaches the new pods of a workload.
+func (all *backends) starts(b *backend, route traffic.Route) bool {
+	return route.Reaches(all.successors(b, route)...)
+}

@@ -1,0 +1,169 @@
+package check
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
+	"github.com/kubewave/terraform-provider-component/internal/overview"
+)
+
+// droppedPods names the Services that have ready pods now, and will have none because a selector, a label or the name
+// of a port changes. Only such a change makes it list the pods. If that fails, it says nothing.
+func droppedPods(ctx context.Context, f *findings) (notices []notice.Notice) {
+	if f.Preview.Component.Stopped || f.Preview.Planned.UnknownNames || f.Replaced {
+		return nil
+	}
+	services := map[string][]*decide.Change{}
+	for _, change := range f.Changes {
+		if traffic.IsService(change.ID) && change.Live != nil && !f.Preview.Desired.UsesUnknown[change.Key] {
+			services[change.ID.Namespace] = append(services[change.ID.Namespace], change)
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, f.Access.ReadTimeout)
+	defer cancel()
+	for _, namespace := range slices.Sorted(maps.Keys(services)) {
+		notices = append(notices, f.droppedPodsIn(ctx, namespace, services[namespace])...)
+	}
+	return notices
+}
+
+func (f *findings) droppedPodsIn(ctx context.Context, namespace string, services []*decide.Change) (notices []notice.Notice) {
+	all := f.backendsIn(namespace)
+	var atRisk []serviceUpdate
+	for _, change := range services {
+		switches := slices.DeleteFunc(traffic.SwitchesOf(change.Live.Object, send.ContentAfter(change)), func(s traffic.Switch) bool {
+			return !s.DemandsMore() && !all.mayLeave(s.From)
+		})
+		if len(switches) > 0 {
+			atRisk = append(atRisk, serviceUpdate{backends: all, plan: f, service: change, switches: switches})
+		}
+	}
+	if len(atRisk) == 0 || all.unknown {
+		return nil
+	}
+	pods, err := diagnosis.ListPods(ctx, f.Access, namespace, "")
+	if err != nil {
+		return nil
+	}
+	all.add(pods)
+	for _, u := range atRisk {
+		notices = append(notices, notice.DroppedPods(u.service.ID, u.gap(), f.Access.Options.AnnotationPrefix)...)
+	}
+	return notices
+}
+
+// serviceUpdate follows the ports of one Service through an apply.
+type serviceUpdate struct {
+	*backends
+	plan     *findings
+	service  *decide.Change
+	switches []traffic.Switch
+}
+
+// gap returns the worst gap among the ports.
+func (u serviceUpdate) gap() (worst notice.Gap) {
+	used := slices.DeleteFunc(slices.Clone(u.switches), func(s traffic.Switch) bool { return !u.isInUse(s.From) })
+	for _, s := range used {
+		if end := u.endOfGap(s); end > worst.End {
+			ofSelector := u.endOfGap(traffic.Switch{From: s.From.AnyPort(), To: s.To.AnyPort()})
+			worst = notice.Gap{End: end, OfPort: ofSelector != end}
+		}
+	}
+	if worst.End == notice.WithRollout {
+		worst.AvoidedBy = u.orderWithoutGap(used)
+	}
+	return worst
+}
+
+// isInUse reports whether a route has a ready pod that the user does not stop on purpose.
+func (u serviceUpdate) isInUse(route traffic.Route) bool {
+	return route.Reaches(u.others...) || slices.ContainsFunc(u.workloads, func(b *backend) bool { return !b.stops && route.Reaches(b.ready...) })
+}
+
+func (u serviceUpdate) endOfGap(s traffic.Switch) notice.GapEnd {
+	atSwitch := func(b *backend) bool { return b.change != nil && u.waitsFor(b.change) }
+	switch {
+	case !u.serves(s.To, afterApply):
+		return u.endWithoutRollout(s)
+	case s.DemandsMore() && !u.serves(s.To, atSwitch):
+		return notice.WithRollout
+	case s.DemandsLess() && !u.serves(s.From, atSwitch):
+		return notice.WithService
+	}
+	return notice.NoGap
+}
+
+// endWithoutRollout is for a route that no workload serves after the apply. An operator may still start its pods, or a
+// user may delete those of a StatefulSet with OnDelete.
+func (u serviceUpdate) endWithoutRollout(s traffic.Switch) notice.GapEnd {
+	// Most custom resources start no pods. They are no excuse if the pods belong to a workload that stays.
+	hasWorkload := slices.ContainsFunc(u.workloads, func(b *backend) bool { return b.change != nil && s.From.Reaches(b.ready...) })
+	byOperator := len(u.opaque) > 0 && !hasWorkload
+	servesNow := u.serves(s.To, beforeApply)
+	startsLater := s.To.Reaches(u.unready...) || slices.ContainsFunc(u.workloads, func(b *backend) bool { return u.starts(b, s.To) })
+	switch {
+	case byOperator && (servesNow || slices.ContainsFunc(u.opaque, u.waitsFor)):
+		return notice.NoGap
+	case byOperator, startsLater && !servesNow:
+		return notice.WithOtherPods
+	}
+	return notice.Never
+}
+
+// waitsFor reports whether the apply writes the Service only when another object is ready.
+func (u serviceUpdate) waitsFor(other *decide.Change) bool {
+	isLater := u.service.Policies.ApplyOrder > other.Policies.ApplyOrder || slices.Contains(u.service.Policies.DependsOn, other.ID)
+	return isLater && decide.NeedsWait(u.plan.Preview.Component, other)
+}
+
+// orderWithoutGap returns the apply-order after the rollouts that the ports need. It is nil unless the apply waits for
+// them, and today's selector and ports keep a pod until then.
+func (u serviceUpdate) orderWithoutGap(switches []traffic.Switch) *int {
+	order := u.service.Policies.ApplyOrder
+	for _, b := range u.workloads {
+		if !slices.ContainsFunc(switches, func(s traffic.Switch) bool { return u.starts(b, s.To) }) {
+			continue
+		}
+		if b.change.Hook != nil || !decide.NeedsWait(u.plan.Preview.Component, b.change) {
+			return nil
+		}
+		order = max(order, b.change.Policies.ApplyOrder+1)
+	}
+	isNeededEarlier := slices.ContainsFunc(u.plan.Changes, func(other *decide.Change) bool {
+		return other.Policies.ApplyOrder < order && slices.Contains(other.Policies.DependsOn, u.service.ID)
+	})
+	dropsEarlier := slices.ContainsFunc(switches, func(s traffic.Switch) bool { return !u.lastsUntilPrune(s.From) })
+	if isNeededEarlier || dropsEarlier || u.service.Action == decide.Recreate || u.service.Hook != nil {
+		return nil
+	}
+	return &order
+}
+
+// lastsUntilPrune reports whether a route has a ready pod throughout all rollouts.
+func (u serviceUpdate) lastsUntilPrune(route traffic.Route) bool {
+	return route.Reaches(u.others...) || slices.ContainsFunc(u.workloads, func(b *backend) bool {
+		return route.Reaches(b.ready...) && (b.change == nil || u.starts(b, route) && !u.mayInterrupt(b, route))
+	})
+}
+
+// mayInterrupt reports whether the rollout of a workload can itself leave a route without a pod.
+func (u serviceUpdate) mayInterrupt(b *backend, route traffic.Route) bool {
+	p := u.plan.Preview
+	key := b.change.Key
+	if b.change.Action == decide.Keep {
+		return false
+	}
+	down := overview.Change{Before: p.Baseline.Shown(), After: p.Planned.Objects, Entries: map[string]string{key: p.Planned.Changes[key]}}.Downtime()
+	if len(down.Sure)+len(down.Possible) > 0 || b.change.Action == decide.Adopt || p.Planned.UnknownContent[key] {
+		return true
+	}
+	// The overview does not know that a route has only one pod, as with an autoscaler or the leader of a database.
+	reached := slices.DeleteFunc(slices.Clone(b.ready), func(pod traffic.Pod) bool { return !route.Reaches(pod) })
+	return len(reached) == 1 && !needsRoom(b.change)
+}

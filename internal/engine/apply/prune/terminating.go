@@ -3,13 +3,10 @@ package prune
 import (
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
@@ -23,11 +20,12 @@ func (r *Remover) terminating(ctx context.Context, waiting map[object.ID]*termin
 	var problems []error
 	for _, id := range slices.SortedFunc(maps.Keys(waiting), object.ID.Compare) {
 		last := waiting[id].last
-		text := strings.Join(append([]string{diagnosis.WhyTerminating(id, last)}, diagnosis.TerminatingInside(ctx, r.Access, id, last)...), "\n")
-		problems = append(problems, &fault.ObjectError{
-			ID: id, Title: fmt.Sprintf("Object is still terminating after %s", phrase.ShortDuration(r.waited())), Err: errors.New(text),
-			Advice: fault.TerminatingAdvice(id, text),
-		})
+		problem := diagnosis.StillTerminating(ctx, r.Access, id, last)
+		problem.Title += " after " + phrase.ShortDuration(r.waited())
+		if r.Occasion == InReplacement && diagnosis.EndsItsPods(id, last) {
+			problem.Advice = "The workload is down until the next apply. " + problem.Advice
+		}
+		problems = append(problems, problem)
 	}
 	return errors.Join(problems...)
 }

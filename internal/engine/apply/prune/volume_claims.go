@@ -23,11 +23,18 @@ import (
 func (r *Remover) DeleteSparing(
 	ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time, send func() error,
 ) error {
-	id := object.IDOf(live)
 	refusal := send()
-	if !cluster.IsUnnamed(refusal) || id.GroupKind() != object.StatefulSetKind {
+	if !cluster.IsUnnamed(refusal) || object.IDOf(live).GroupKind() != object.StatefulSetKind {
 		return refusal
 	}
+	return r.deleteDetached(ctx, served, live, deadline, send)
+}
+
+// deleteDetached sends the deletion of a StatefulSet without its claims, and then deletes those that the plan has named.
+func (r *Remover) deleteDetached(
+	ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time, send func() error,
+) error {
+	id := object.IDOf(live)
 	claims, err := detachClaims(ctx, r.Access, served, live, deadline)
 	if err != nil {
 		return err
@@ -41,7 +48,7 @@ func (r *Remover) DeleteSparing(
 			kept = append(kept, claim.ID.String()+"   of "+id.String())
 		}
 	}
-	if len(kept) == len(claims) {
+	if len(kept) > 0 && len(kept) == len(claims) {
 		kept = []string{"the PVCs of " + id.String()}
 	}
 	r.Spared.Add(kept...)

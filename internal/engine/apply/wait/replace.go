@@ -61,6 +61,20 @@ func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
 	}
 }
 
+// Unblock is for the seconds that a rollback has after Ctrl-C. Other objects recover by themselves, but a StatefulSet
+// stays down until its stuck pod is deleted. If the time does not suffice, [Target.StuckLines] has the command.
+func (w *Waiter) Unblock(ctx context.Context, targets []*Target) {
+	sets := slices.DeleteFunc(slices.Clone(targets), func(t *Target) bool { return t.IsReady() || t.Change.ID.GroupKind() != object.StatefulSetKind })
+	_ = w.Await(ctx, sets, Options{Patient: true}) // The targets have the result.
+	for _, t := range sets {
+		set := statefulSetOf(t.last)
+		isOpen := set.mayBeStuck() || set.Status.ObservedGeneration < set.Generation
+		if r := &t.replacement; isOpen && len(r.deleted) == 0 && len(r.advice) == 0 {
+			r.advise("If a pod of the failed update is not ready, Kubernetes does not replace it. Delete that pod:", t.Change.ID.Namespace, "NAME")
+		}
+	}
+}
+
 // readStuck returns the stuck pods of a StatefulSet.
 func (w *Waiter) readStuck(ctx context.Context, t *Target) ([]*corev1.Pod, error) {
 	pods, err := diagnosis.ListPods(ctx, w.Access, t.Change.ID.Namespace, diagnosis.SelectorOf(t.last))

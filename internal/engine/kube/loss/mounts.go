@@ -21,6 +21,8 @@ type Mount struct {
 	Masked bool
 	// Idle means that the workload has no replicas, or is suspended.
 	Idle bool
+	// ReadOnly means that no container can write to the volume.
+	ReadOnly bool
 	// field is the JSON pointer to the name, without indexes.
 	field string
 	rules Rules
@@ -35,28 +37,44 @@ func MountsOf(id object.ID, content map[string]any) (mounts Mounts) {
 	if id.GroupKind() == object.JobKind {
 		return nil
 	}
-	add := func(name, volume, field string) {
+	template, _ := object.PodTemplateAt(id.GroupKind())
+	pod, _ := jsonvalue.ValueAt(content, template+"/spec")
+	add := func(name, volume, field string, readOnly bool) {
 		mounts = append(mounts, Mount{
 			Claim:  object.ID{Kind: object.ClaimKind.Kind, Namespace: id.Namespace, Name: name},
-			Volume: volume, Masked: diff.IsHidden(name), field: field, rules: RulesOf(content),
+			Volume: volume, Masked: diff.IsHidden(name), ReadOnly: readOnly, field: field, rules: RulesOf(content),
 			Idle: object.HasNoReplicas(content) || jsonvalue.At(content, "spec", "suspend") == true,
 		})
 	}
 	prefixes := ClaimPrefixes(id.Name, content)
 	for _, prefix := range prefixes {
-		add(prefix+"*", "", "/spec/volumeClaimTemplates/metadata/name")
+		add(prefix+"*", "", "/spec/volumeClaimTemplates/metadata/name", isOnlyRead(pod, strings.TrimSuffix(prefix, "-"+id.Name+"-")))
 	}
-	template, _ := object.PodTemplateAt(id.GroupKind())
-	volumes, _ := jsonvalue.ValueAt(content, template+"/spec/volumes")
-	jsonvalue.EachMap(volumes, func(volume map[string]any) {
+	jsonvalue.EachMap(jsonvalue.At(pod, "volumes"), func(volume map[string]any) {
 		name, _ := volume["name"].(string)
 		claim, _ := jsonvalue.At(volume, "persistentVolumeClaim", "claimName").(string)
 		// A claim template replaces a volume of the same name.
 		if claim != "" && !slices.Contains(prefixes, name+"-"+id.Name+"-") {
-			add(claim, name, template+"/spec/volumes/persistentVolumeClaim/claimName")
+			readOnly := jsonvalue.At(volume, "persistentVolumeClaim", "readOnly") == true || isOnlyRead(pod, name)
+			add(claim, name, template+"/spec/volumes/persistentVolumeClaim/claimName", readOnly)
 		}
 	})
 	return mounts
+}
+
+// isOnlyRead reports whether the containers in the spec of a pod mount a volume, and all with readOnly.
+func isOnlyRead(pod any, volume string) bool {
+	var readOnly []bool
+	for _, list := range []string{"initContainers", "containers"} {
+		jsonvalue.EachMap(jsonvalue.At(pod, list), func(container map[string]any) {
+			jsonvalue.EachMap(container["volumeMounts"], func(mount map[string]any) {
+				if mount["name"] == volume {
+					readOnly = append(readOnly, mount["readOnly"] == true)
+				}
+			})
+		})
+	}
+	return len(readOnly) > 0 && !slices.Contains(readOnly, false)
 }
 
 // MountsIn is [MountsOf] for an object as a plan shows it. The text is empty if the object was never applied.

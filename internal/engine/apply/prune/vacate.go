@@ -1,0 +1,35 @@
+package prune
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// vacate requests the deletion of an object. A database must have left its volume before a new pod gets it, so a
+// workload with exclusive mounts is deleted in the foreground. It then exists as long as its pods, which also
+// makes the run after an interruption wait. All other objects get the usual propagation.
+func (r *Remover) vacate(ctx context.Context, served object.Type, live *unstructured.Unstructured, usual cluster.Propagation) error {
+	asUsual := func() error { return r.delete(ctx, served, live, usual) }
+	afterPods := func() error { return r.delete(ctx, served, live, cluster.Foreground) }
+	mounts := loss.ExclusiveMounts(object.IDOf(live), live.Object)
+	if len(mounts) == 0 || r.Occasion == InDestroy {
+		return r.DeleteSparing(ctx, served, live, r.deadline, asUsual)
+	}
+	if !loss.RulesOf(live.Object).DeletesClaims() {
+		return r.DeleteSparing(ctx, served, live, r.deadline, afterPods)
+	}
+	if !slices.ContainsFunc(mounts, func(mount loss.Mount) bool { return !mount.IsTemplate() }) {
+		// If the plan has named all claims, no volume is left for a new pod.
+		if err := asUsual(); !cluster.IsUnnamed(err) {
+			return err
+		}
+	}
+	// In the foreground, a StatefulSet would also wait for its claims, which the pod of a finished Job can hold forever.
+	return r.deleteDetached(ctx, served, live, r.deadline, afterPods)
+}

@@ -10,8 +10,7 @@ import (
 
 // addApp draws what happens to the second workload in each step.
 func (d databaseDice) addApp(steps []databaseStep) {
-	// A Deployment without a claim is no successor of a StatefulSet, so a history has only one of the two.
-	volumes := []appVolume{anyOf(d, fromTemplate, fromTemplate, withoutClaim), ownClaim, existingClaim}
+	volumes := []appVolume{anyOf(d, fromTemplate, fromTemplate, withoutClaim), ownClaim, existingClaim, withoutClaim}
 	app := appConfig{name: "app-0", volume: volumes[0]}
 	for i := range steps {
 		switch n := d.IntN(4); {

@@ -30,14 +30,14 @@ func TestAPlanNamesTheClaimsThatAStatefulSetLeavesBehind(t *testing.T) {
 	s := newRig(t).story("c", set+sibling)
 	s.mustApply()
 	for name, test := range map[string]struct{ manifests, want string }{
-		"it gets another name":            {setWithClaims("primary"), both},
-		"its successor has no claim":      {workload("StatefulSet", "primary", ""), both},
-		"its template gets another name":  {strings.Replace(recreated, "name: data", "name: storage", 1), both},
-		"a Deployment mounts one of them": {mounting("db", "data-db-0"), "data-db-1"},
-		"it gets fewer replicas":          {dbWith("replicas: 1,"), ""},
-		"it stops":                        {dbWith("replicas: 0,"), ""},
-		"it simply leaves":                {"", ""},
-		"an unrelated workload comes":     {workload("Deployment", "web", ""), ""},
+		"it gets another name":           {setWithClaims("primary"), both},
+		"its successor has no claim":     {workload("StatefulSet", "primary", ""), both},
+		"its template gets another name": {strings.Replace(recreated, "name: data", "name: storage", 1), both},
+		"a Deployment reads one of them": {mounting("db", "data-db-0, readOnly: true"), "data-db-1"},
+		"it gets fewer replicas":         {dbWith("replicas: 1,"), ""},
+		"it stops":                       {dbWith("replicas: 0,"), ""},
+		"it simply leaves":               {"", both},
+		"it becomes a Deployment":        {workload("Deployment", "db", ""), both},
 	} {
 		s.write(test.manifests + sibling)
 		s.compare(name+": "+test.want, name+": "+s.unmountedClaims())
@@ -55,7 +55,7 @@ func TestAPlanNamesTheClaimsThatAStatefulSetLeavesBehind(t *testing.T) {
 	_, err := s.apply()
 	s.wantError(err, "check")
 	s.write(sibling)
-	s.compare("", s.unmountedClaims())
+	s.compare(both+" data-primary-0", s.unmountedClaims())
 	s.write(setWithClaims("primary") + sibling)
 	s.compare(both, s.unmountedClaims())
 	s.mustApply()
@@ -122,22 +122,6 @@ func TestAnAdoptionNamesTheClaimThatItLeavesBehind(t *testing.T) {
 	s.compare("uploads", s.unmountedClaims())
 }
 
-func TestTheAdvisedExistingClaimKeepsTheVolumeOfARenamedStatefulSet(t *testing.T) {
-	t.Parallel()
-	s := newRig(t).story("c", setWithClaims("db"))
-	s.mustApply()
-	volume := s.volumeOfClaim("data-db-0")
-	s.write(setWithClaims("primary"))
-	s.wantSays(s.planWarnings(), "existingClaim")
-
-	s.write(withPodSpec(workload("StatefulSet", "primary", ""), claimVolume(s.unmountedClaims())))
-	s.compare("", s.unmountedClaims())
-	s.mustApply()
-	s.eventually("the former pod is gone", func() bool { return len(s.pods("db")) == 0 })
-	s.compare(map[string]string{"data-db-0": volume}, s.volumesByClaim())
-}
-
-// The component that gives its StatefulSet away gets another one, which could be taken for a successor.
 func TestAWorkloadThatMovesLeavesNoClaimBehind(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
@@ -155,4 +139,30 @@ func TestAWorkloadThatMovesLeavesNoClaimBehind(t *testing.T) {
 	to.mustApply()
 	from.mustApply()
 	r.compare(volume, r.volumesByClaim()["data-db-0"])
+}
+
+func TestAPlanNamesAnUnmountedClaimOnce(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", dbWith("replicas: 2,"))
+	s.mustApply()
+	s.write(settings)
+	s.compare("data-db-0 data-db-1", s.unmountedClaims())
+	s.wantOmits(s.planWarnings(), "will stay")
+
+	// No pod loses the claim of a former replica, so only the other warning covers it.
+	s.write(dbWith("replicas: 1,"))
+	s.mustApply()
+	s.write(settings)
+	s.compare("data-db-0", s.unmountedClaims())
+	s.wantSays(s.planWarnings(), "will stay", "data-db-*")
+}
+
+func TestDeletedDataComesBeforeHarmlessWarnings(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", dbWith(deletesWithSet)+workload("Deployment", "web", "strategy: {rollingUpdate: {maxSurge: 50%}},"))
+	s.mustApply()
+	s.write(workload("Deployment", "web", ""))
+	warnings := s.mustPlan().Checked.Warnings
+	s.wantSays(text(warnings[:1]), "will be deleted with its data", "data-db-0")
+	s.wantSays(text(warnings[1:]), "maxSurge")
 }

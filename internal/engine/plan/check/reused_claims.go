@@ -1,0 +1,154 @@
+package check
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+)
+
+// refuseSecondWriters keeps a workload from starting on the exclusive claim of one that leaves, as after a rename
+// with existingClaim. The former one runs until the prune, and a warning would not stop -auto-approve.
+func (f *findings) refuseSecondWriters(ctx context.Context) (problems []error) {
+	for _, removal := range f.Removals {
+		isDeletedFirst := f.Replaced && !removal.Orphan
+		if removal.Item.Shared || isDeletedFirst || !object.ControlsPods(removal.Item.ID.GroupKind()) {
+			continue
+		}
+		former := f.leavingWorkloadOf(removal)
+		if len(former.exclusive) == 0 {
+			continue
+		}
+		for _, change := range f.Changes {
+			problems = append(problems, f.refuseSecondWriter(ctx, change, former))
+		}
+	}
+	return problems
+}
+
+// leavingWorkload is a workload that is no longer in the manifests.
+type leavingWorkload struct {
+	*record.Removal
+	// last is the live object. If somebody has just deleted that, its pods can still be ending, and last is its manifest.
+	last      *unstructured.Unstructured
+	deleted   bool
+	exclusive loss.Mounts
+}
+
+func (f *findings) leavingWorkloadOf(removal *record.Removal) leavingWorkload {
+	w := leavingWorkload{Removal: removal, last: f.live[removal.Item.ID]}
+	w.deleted = w.last == nil || w.last.GetDeletionTimestamp() != nil
+	if w.last == nil {
+		content, _ := object.DecodeCanonical(removal.Item.Planned) // An object that was never applied has no text.
+		w.last = &unstructured.Unstructured{Object: content}
+	}
+	w.exclusive = loss.ExclusiveMounts(removal.Item.ID, w.last.Object)
+	return w
+}
+
+// runsOn reports whether the workload has a pod on a claim, or can get one at any time.
+func (w leavingWorkload) runsOn(claim object.ID) bool {
+	return !w.deleted && slices.ContainsFunc(w.exclusive, func(mount loss.Mount) bool { return !mount.Idle && mount.Uses(claim) })
+}
+
+func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change, former leavingWorkload) error {
+	if change.IsTask() || change.ID.Kind == "CronJob" || change.IsIdle() || change.IsOthers() {
+		return nil
+	}
+	for _, mount := range mountsAfter(f.Access, change) {
+		// The prune ends the former pods before a later start. But nothing stops an orphan, and no later plan knows it.
+		if mount.ReadOnly || mount.Idle && !former.Orphan {
+			continue
+		}
+		for _, claim := range mount.Assumed() {
+			if !former.exclusive.Cover(claim) || writesAlready(change, claim) {
+				continue
+			}
+			if advice := f.howToVacate(ctx, former, claim); advice != "" {
+				printed := mount.Printed(claim, change.ID, f.Preview.Planned.Objects[change.Key])
+				return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Two workloads would run on one volume",
+					Err:    fmt.Errorf("it mounts %s, which %s still uses. Two servers on one volume can corrupt its data", printed, former.Item.ID),
+					Advice: advice}
+			}
+		}
+	}
+	return nil
+}
+
+// writesAlready reports whether a workload has a claim before its change, so that the apply makes nothing worse.
+func writesAlready(change *decide.Change, claim object.ID) bool {
+	return change.Live != nil && slices.ContainsFunc(loss.MountsOf(change.ID, change.Live.Object), func(mount loss.Mount) bool {
+		return !mount.Idle && !mount.ReadOnly && mount.Uses(claim)
+	})
+}
+
+// howToVacate returns the advice that gets a workload off a claim; empty if it has left the claim.
+func (f *findings) howToVacate(ctx context.Context, former leavingWorkload, claim object.ID) string {
+	switch {
+	case former.runsOn(claim):
+		return "First apply stopped = true without this change. Then apply the change, and set stopped = false."
+	case f.hasEndingPod(ctx, former, claim):
+		return "The former pods are terminating. Wait until they are gone, and run the same command again."
+	}
+	return ""
+}
+
+// hasEndingPod asks the pods, because the status of a Deployment leaves out terminating ones. The status only counts
+// if they cannot be listed.
+func (f *findings) hasEndingPod(ctx context.Context, former leavingWorkload, claim object.ID) bool {
+	pods, err := diagnosis.ListPods(ctx, f.Access, claim.Namespace, diagnosis.SelectorOf(former.last))
+	if err != nil {
+		replicas, _, _ := unstructured.NestedInt64(former.last.Object, "status", "replicas")
+		terminating, _, _ := unstructured.NestedInt64(former.last.Object, "status", "terminatingReplicas")
+		wanted, _, _ := unstructured.NestedInt64(former.last.Object, "spec", "replicas")
+		return replicas+terminating > wanted || former.last.GetDeletionTimestamp() != nil
+	}
+	return slices.ContainsFunc(diagnosis.RemainingPods(former.Item.ID, pods), func(pod *corev1.Pod) bool {
+		return slices.ContainsFunc(pod.Spec.Volumes, func(volume corev1.Volume) bool {
+			return volume.PersistentVolumeClaim != nil && volume.PersistentVolumeClaim.ClaimName == claim.Name
+		})
+	})
+}
+
+// refuseTakenClaims keeps a leaving StatefulSet with whenDeleted: Delete from taking along a claim that the manifests
+// still mount. It drops the losses of that StatefulSet, because their warning advises Orphan. An orphan would keep
+// running, and would still own the claim.
+func (f *findings) refuseTakenClaims() (problems []error) {
+	refused := map[object.ID]bool{}
+	for _, lost := range f.losses {
+		if lost.Cause != preview.Deletion || lost.DataOwner.GroupKind() != object.StatefulSetKind || refused[lost.DataOwner] {
+			continue
+		}
+		if problem := f.refuseTakenClaim(lost); problem != nil {
+			problems = append(problems, problem)
+			refused[lost.DataOwner] = true
+		}
+	}
+	f.losses = slices.DeleteFunc(f.losses, func(lost preview.Loss) bool { return refused[lost.DataOwner] })
+	return problems
+}
+
+func (f *findings) refuseTakenClaim(lost preview.Loss) error {
+	for _, change := range f.Changes {
+		for _, mount := range mountsAfter(f.Access, change) {
+			if mount.Covers(lost.ID) {
+				return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "A PVC that is still mounted would be deleted",
+					Err: fmt.Errorf("it mounts %s, which Kubernetes deletes together with %s",
+						mount.Printed(lost.ID, change.ID, f.Preview.Planned.Objects[change.Key]), lost.DataOwner),
+					Advice: "To keep the data, first apply whenDeleted: Retain in the persistentVolumeClaimRetentionPolicy of that StatefulSet, " +
+						"without this change. To delete the data, remove the mount."}
+			}
+		}
+	}
+	return nil
+}

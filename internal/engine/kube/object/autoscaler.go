@@ -2,6 +2,7 @@ package object
 
 import (
 	"cmp"
+	"strconv"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -39,6 +40,13 @@ func ScaleTarget(id ID, content map[string]any) ID {
 	usual := autoscalers[id.GroupKind()]
 	kind := schema.FromAPIVersionAndKind(cmp.Or(text("apiVersion"), usual.apiVersion), cmp.Or(text("kind"), usual.kind))
 	return ID{Group: kind.Group, Kind: kind.Kind, Namespace: id.Namespace, Name: text("name")}
+}
+
+// ReplicasOf returns the replicas of a workload, also if a variable has given them as a text.
+func ReplicasOf(content map[string]any) (replicas int64, set bool) {
+	value, _ := jsonvalue.ValueAt(content, Replicas)
+	replicas, err := strconv.ParseInt(LeafText(value), 10, 64)
+	return replicas, err == nil
 }
 
 // HasNoReplicas reports whether a workload says replicas: 0.

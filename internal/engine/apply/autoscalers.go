@@ -1,0 +1,101 @@
+package apply
+
+import (
+	"context"
+	"errors"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// findScaleTargets notes the workloads whose autoscalers this apply deletes. It asks the live autoscalers, because the
+// record may mask the name of a target.
+func (r *runner) findScaleTargets(ctx context.Context) error {
+	for _, unwanted := range r.plan.Checked.Unwanted {
+		if r.deletesAutoscaler(unwanted.Removal) {
+			r.scaleTargets.Insert(object.ScaleTarget(unwanted.Removal.Item.ID, unwanted.Live.Object))
+		}
+	}
+	leaving, _ := split(r.plan.Checked.Removals, r.deletesAutoscaler)
+	if len(leaving) == 0 {
+		return nil
+	}
+	return r.budget.RetryOutage(ctx, func() error {
+		live, err := observe.ListLeaving(ctx, r.access, r.plan.Preview.Baseline.Owner, leaving)
+		for _, removal := range leaving {
+			if autoscaler := live[removal.Item.ID]; autoscaler != nil {
+				r.scaleTargets.Insert(object.ScaleTarget(removal.Item.ID, autoscaler.Object))
+			}
+		}
+		return err
+	})
+}
+
+func (r *runner) deletesAutoscaler(removal *record.Removal) bool {
+	return object.IsAutoscaler(removal.Item.ID.GroupKind()) && !r.rollout.remover.Guard.Keeps(removal)
+}
+
+// scalesAfterPrune reports whether the write of a StatefulSet leaves its replicas to an autoscaler that is about to go.
+//
+// With whenScaled: Delete, the two must not take turns. Each turn would create or delete claims that no plan
+// has named, and a pod that returns while its claim is being deleted may never start.
+func (r *rollout) scalesAfterPrune(change *decide.Change) bool {
+	if !r.scaleTargets.Has(change.ID) || change.ID.GroupKind() != object.StatefulSetKind || change.Live == nil {
+		return false
+	}
+	wanted, fixed := change.FixedReplicas()
+	running, _ := object.ReplicasOf(change.Live.Object)
+	// Kubernetes turns an autoscaler off at zero replicas.
+	if !fixed || wanted == running || wanted == 0 || running == 0 {
+		return false
+	}
+	live := observe.SnapshotOf(r.access, change.Live, send.AdoptionOf(change))
+	return decide.RulesAfter(live, change.Want).DeletesSurplusClaims()
+}
+
+// restoreReplicas gives workloads the replicas of their manifests, and waits for them. Their autoscalers could undo
+// that until the prune, which comes last so that a rollback still has them.
+func (r *rollout) restoreReplicas(ctx context.Context, changes []*decide.Change) error {
+	if len(r.scaleTargets) == 0 {
+		return nil
+	}
+	r.budget.Renew() // The waves may have used up the timeout.
+	var failures []error
+	for _, change := range changes {
+		if replicas, fixed := change.FixedReplicas(); fixed && r.scaleTargets.Has(change.ID) {
+			failures = append(failures, r.scale(ctx, *change, replicas))
+		}
+	}
+	if err := errors.Join(failures...); err != nil {
+		return err
+	}
+	return r.await(ctx, schedule.Step{Kind: schedule.Await})
+}
+
+// scale sets the replicas of an applied workload, and adds it to the pending objects if that has changed it.
+func (r *rollout) scale(ctx context.Context, change decide.Change, replicas int64) error {
+	change.Action = decide.Update
+	change.Live = r.ledger.Live()[change.ID]
+	if change.Live == nil {
+		return nil // It was purged.
+	}
+	scaled, err := r.writer.Scale(ctx, &change, replicas)
+	if err != nil || scaled == nil {
+		return err
+	}
+	r.ledger.Scaled(change.ID)
+	target, err := r.waiter.Target(ctx, &change, scaled)
+	if err != nil {
+		return err
+	}
+	if target.IsReady() || !decide.NeedsWait(r.component, &change) {
+		r.ledger.Ready(&change)
+		return nil
+	}
+	r.pending = append(r.pending, target)
+	return nil
+}

@@ -1,0 +1,55 @@
+package write
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// ApplyExceptReplicas is [Writer.Apply] for a workload that keeps its live replicas until [Writer.Scale]. The change
+// does not go on ignoring them, so a refresh finds the difference if the apply ends in between.
+func (w *Writer) ApplyExceptReplicas(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
+	want := *change.Want
+	want.Ignored = append(slices.Clip(want.Ignored), object.Replicas)
+	partial := *change
+	partial.Want = &want
+	if err := send.FindIgnored(ctx, w.Access, &partial); err != nil {
+		return nil, err
+	}
+	written, err := w.Apply(ctx, &partial)
+	change.Action = partial.Action
+	change.Live = partial.Live
+	return written, err
+}
+
+// Scale sets only the replicas of a workload, so it resets no edit that a hook has made since the update.
+// It returns nil if the workload has these replicas already, or if others have deleted or replaced it.
+func (w *Writer) Scale(ctx context.Context, change *decide.Change, replicas int64) (*unstructured.Unstructured, error) {
+	sent := false // A request can succeed although its answer is lost.
+	live, err := w.Budget.Repeat(ctx, w.retryPolicy(change), func() (*unstructured.Unstructured, error) {
+		live, err := w.Access.Get(ctx, change.Type, change.ID)
+		if err != nil || live == nil || live.GetUID() != change.Live.GetUID() {
+			return nil, err
+		}
+		if running, set := object.ReplicasOf(live.Object); !set || running == replicas {
+			return live, nil
+		}
+		sent = true
+		if err := w.Access.Cluster.SetField(ctx, change.Type, live, replicas, "spec", "replicas"); err != nil {
+			return nil, err
+		}
+		return w.Access.Get(ctx, change.Type, change.ID)
+	})
+	if err != nil {
+		return nil, w.writeError(change, err)
+	}
+	if !sent {
+		return nil, nil
+	}
+	return live, nil
+}

@@ -1,0 +1,14 @@
+package decide
+
+import (
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+)
+
+// FixedReplicas returns the replicas of a manifest. fixed is false unless the component keeps its own workload at that number.
+func (c *Change) FixedReplicas() (replicas int64, fixed bool) {
+	if c.IsOthers() || c.Hook != nil || c.UnlessExists || c.Policies.Reconcile.WritesOnce() || Ignores(c.Want, loss.Replicas) {
+		return 0, false
+	}
+	return object.ReplicasOf(c.Object.Object)
+}

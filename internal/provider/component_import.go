@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
@@ -82,18 +83,31 @@ func warnOfHelmRelease(ctx context.Context, state componentModel, private privat
 		diags.Append(private.SetKey(ctx, byTerraformKey, nil)...)
 		return
 	}
+	advice := "Use a moved block from the helm_release to the component instead of the import. " +
+		"If you have already imported the release, forget the helm_release with a removed block that sets destroy = false."
+	if state.Cluster.ValueString() != "" { // A moved block works only in the main cluster.
+		advice = "Make sure that a removed block with destroy = false forgets the helm_release."
+	}
 	diags.AddWarning("A helm_release can uninstall the imported release "+state.ID.ValueString(),
 		"Terraform has installed this release. If a state still has its helm_release, destroying that resource would uninstall the release "+
-			"and delete its objects. Do not apply a plan that destroys it.\n\n"+
-			"Use a moved block from the helm_release to the component instead of the import. "+
-			"If you have already imported the release, forget the helm_release with a removed block that sets destroy = false.")
+			"and delete its objects. Do not apply a plan that destroys it.\n\n"+advice)
 }
 
-// refuseRenamedRelease explains that a component has another namespace or name than the release in its state.
+// refuseRenamedRelease explains that a component has another cluster, namespace or name than the release in its state.
 func refuseRenamedRelease(state, proposed componentModel, diags *diag.Diagnostics) {
 	id := state.identity()
+	untouched := state.Status.ValueString() == record.StatusHelmRelease
+	if named := proposed.Cluster.ValueString(); id.Cluster == "" && named != "" && (untouched || state.Status.IsNull()) {
+		id.Cluster = named
+		diags.AddAttributeError(path.Root("cluster"), "The Helm release was looked up in the main cluster", fmt.Sprintf(
+			"The component sets cluster = %q, but the move or import names the release %s of the main cluster. %s\n"+
+				"If the component is already in the state, first remove it with terraform state rm. "+
+				"To take over the release of the main cluster, remove the cluster argument instead.",
+			named, state.identity(), fault.NamedClusterAdvice(id.String())))
+		return
+	}
 	id.Namespace = state.TargetNamespace.ValueString()
-	if untouched := state.Status.ValueString() == record.StatusHelmRelease; untouched && id == proposed.identity() {
+	if untouched && id == proposed.identity() {
 		diags.AddAttributeError(path.Root("namespace"), "The import ID must have the component's namespace", fmt.Sprintf(
 			"The Helm release is stored in namespace %s, but its objects are in namespace %s. "+
 				"If the resource is already in the state, remove it with terraform state rm. Then import the release with this ID:\n  %s",

@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
 // connected is the common part of resources that use a cluster of the provider.
@@ -26,7 +27,13 @@ func (r *connected) engine(ctx context.Context, cluster string, diags *diag.Diag
 		return nil
 	}
 	e, err := r.data.engineOf(ctx, cluster)
-	addConfigErrors(diags, err)
+	var otherWays []string
+	if cluster == "" && len(r.data.settings.Clusters) > 0 {
+		// A moved helm_release is refreshed before any plan sees that its component sets cluster.
+		otherWays = []string{"To use a cluster block instead, name it in the cluster argument or the import ID.",
+			fault.NamedClusterAdvice("CLUSTER:NAMESPACE/RELEASE")}
+	}
+	addConfigErrors(diags, err, otherWays...)
 	return e
 }
 

@@ -211,8 +211,8 @@ func (c *providerData) options(cluster string) engine.Options {
 	return options
 }
 
-// addConfigErrors reports why a cluster cannot be used.
-func addConfigErrors(diags *diag.Diagnostics, err error) {
+// addConfigErrors reports why a cluster cannot be used. otherWays are further paragraphs for one that is not configured.
+func addConfigErrors(diags *diag.Diagnostics, err error, otherWays ...string) {
 	for _, problem := range object.Problems(err) {
 		var ofCluster *fault.ComponentError
 		var missing *fault.MissingInputError
@@ -220,10 +220,10 @@ func addConfigErrors(diags *diag.Diagnostics, err error) {
 		case errors.As(problem, &ofCluster), errors.As(problem, &missing):
 			addProblem(diags, problem)
 		case errors.Is(problem, cluster.ErrNotConfigured):
-			diags.AddError("No cluster is configured",
-				"Set config_path, config_paths, config_raw, in_cluster or host in the provider's kubernetes block, "+
-					"or set one of the environment variables KUBE_CONFIG_PATH, KUBE_CONFIG_PATHS and KUBE_HOST. "+
-					"The provider does not use KUBECONFIG, ~/.kube/config or the service account of a pod unless you name them.")
+			const advice = "Set config_path, config_paths, config_raw, in_cluster or host in the provider's kubernetes block, " +
+				"or set one of the environment variables KUBE_CONFIG_PATH, KUBE_CONFIG_PATHS and KUBE_HOST. " +
+				"The provider does not use KUBECONFIG, ~/.kube/config or the service account of a pod unless you name them."
+			diags.AddError("No cluster is configured", strings.Join(append([]string{advice}, otherWays...), "\n\n"))
 		default:
 			diags.AddError(config.InvalidConnection, wording.Sentence(problem.Error()))
 		}

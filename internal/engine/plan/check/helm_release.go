@@ -107,6 +107,9 @@ func releaseProblem(c component.Component, of string, objects []string, byTerraf
 	if ofFlux != "" {
 		return fault.ComponentErrorf(title, "%s %s", problem, fault.FluxAdvice(ofFlux))
 	}
+	if c.Cluster != "" {
+		return fault.ComponentErrorf(title, "%s %s", problem, adviceInNamedCluster(c, id, byTerraform))
+	}
 	advice := "To take over the release,"
 	if id != c.Identity() {
 		advice += " give the component the same namespace and name, and"
@@ -123,6 +126,20 @@ func releaseProblem(c component.Component, of string, objects []string, byTerraf
 			"  terraform import component.NAME helm:%s\n"+
 			"To take over only these objects, set adoption_policy = \"Always\" for one apply only.",
 		problem, advice, id)
+}
+
+// adviceInNamedCluster is the advice of [releaseProblem] where no moved block works.
+func adviceInNamedCluster(c component.Component, id component.Identity, byTerraform bool) string {
+	advice := "Uninstalling the release, or destroying its helm_release, would delete them. "
+	if id != c.Identity() {
+		advice += "To take over the release, give the component the same namespace and name. "
+	}
+	advice += fault.NamedClusterAdvice(id.String())
+	if byTerraform {
+		return advice + "\nIf the helm_release is in another state, or in none, follow the guide \"Migrate from helm_release\"."
+	}
+	return advice + "\nIf no helm_release manages the release, you need only the import block. " +
+		"To take over only these objects, set adoption_policy = \"Always\" for one apply only."
 }
 
 // requireReleaseCRDs fails if the takeover needs an object of the release's folder crds/ that the user may not read.

@@ -29,7 +29,7 @@ func TestOnlyWorkloadsWithPodsHaveDowntime(t *testing.T) {
 	s.write(manifests)
 	s.component.Stopped = true
 	wantDown()
-	s.mustApply()
+	s.switchTo(component.StatusStopped)
 	s.component.Stopped = false
 	wantDown()
 }

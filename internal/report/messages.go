@@ -35,6 +35,8 @@ type Place struct {
 // IsError reports whether the message has failed the plan.
 func (m Message) IsError() bool { return m.Severity == "error" }
 
+func (m Message) isWarning() bool { return m.Severity == "warning" }
+
 // SetMessages adds the messages of the log. After some errors, Terraform saves no plan and leaves an older file in
 // place. The report then drops its changes, but still hides its secrets.
 func (r *Report) SetMessages(messages []Message) {
@@ -121,15 +123,15 @@ func (m Message) Text() string {
 }
 
 // Errors returns the errors among the messages.
-func (r *Report) Errors() []Message { return r.messages("error") }
+func (r *Report) Errors() []Message { return r.messages(Message.IsError) }
 
 // Warnings returns the warnings among the messages.
-func (r *Report) Warnings() []Message { return r.messages("warning") }
+func (r *Report) Warnings() []Message { return r.messages(Message.isWarning) }
 
-func (r *Report) messages(severity string) []Message {
+func (r *Report) messages(choose func(Message) bool) []Message {
 	var found []Message
 	for _, m := range r.Messages {
-		if m.Severity == severity {
+		if choose(m) {
 			m.Summary, m.Detail = r.secrets.Redact(m.Summary), redactDetail(m.Detail, &r.secrets)
 			found = append(found, m)
 		}

@@ -4,9 +4,19 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
+
+// warningsAbout returns the warnings of a component. Terraform gives no address to those of an import's refresh, so
+// their titles decide. These are compared before they are masked, because a name can also be a password.
+func (r *Report) warningsAbout(c Component) []Message {
+	return r.messages(func(m Message) bool {
+		isAbout := m.Address == c.Address || m.Address == "" && slices.Contains(strings.Fields(m.Summary), c.id)
+		return m.isWarning() && isAbout
+	})
+}
 
 // ownName matches the component in the title of a warning.
 var ownName = regexp.MustCompile(`^Component \S+/\S+ |^A component | (of|by|in) component \S+/\S+`)
@@ -15,7 +25,7 @@ var ownName = regexp.MustCompile(`^Component \S+/\S+ |^A component | (of|by|in) 
 func concernsOf(warnings []Message) (concerns []overview.Concern) {
 	for _, m := range warnings {
 		concern := overview.Concern{Risk: overview.RiskWarning, Text: onOneLine(ownName.ReplaceAllString(m.Summary, ""))}
-		if overview.WarnsOfLostVolumes(m.Summary) {
+		if threat := overview.ThreatOf(m.Summary); threat == overview.ThreatLostVolume || threat == overview.ThreatFormerTool {
 			concern.Risk = overview.RiskData
 		}
 		if !slices.Contains(concerns, concern) {

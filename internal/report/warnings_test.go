@@ -79,3 +79,22 @@ func TestAPlanWithoutChangesKeepsItsWarnings(t *testing.T) {
 	expectInOrder(t, r.Text(), title)
 	expectInOrder(t, r.Markdown(CommentLimit), title)
 }
+
+func TestAFormerToolPutsItsComponentFirst(t *testing.T) {
+	for title, isOwn := range map[string]bool{
+		"A helm_release can uninstall the imported release shop/orders":        true,
+		"Flux can still delete objects of component shop/orders":               true,
+		"Argo CD can still delete existing objects of component shop/orders":   true,
+		"A helm_release can uninstall the imported release shop/orders-backup": false,
+		"A helm_release can uninstall the imported release east:shop/orders":   false,
+	} {
+		imported := map[string]any{"id": "shop/orders", "values": "orders"}
+		r := planOf(t, []string{"update"}, map[string]any{"before": imported, "after": imported, "after_sensitive": map[string]any{"values": true}})
+		r.Components = append(r.Components, concerning(changed("pruned", "update", Object{}), overview.RiskDeletion, "deletes c"))
+		r.Messages = []Message{{Severity: "warning", Summary: title}}
+		first := r.Sections()[0]
+		if (first.Address != "component.pruned") != isOwn || len(first.Concerns) != 1 {
+			t.Errorf("%s: the first row is %s, with %v", title, first.Address, first.Concerns)
+		}
+	}
+}

@@ -132,3 +132,27 @@ func TestChecksumsComeLast(t *testing.T) {
 		}
 	}
 }
+
+func TestTheVersionOfACustomResource(t *testing.T) {
+	for name, test := range map[string]struct {
+		manifest string
+		privacy  diff.Privacy
+		want     string
+	}{
+		"it comes first":            {manifest: "spec: {agent: $, version: $}", want: "version 4.4.1 -> 7.0.28, agent"},
+		"a nested one has its path": {manifest: "spec: {kafka: {version: v$}}", want: "kafka.version v4.4.1 -> v7.0.28"},
+		"another text":              {manifest: "spec: {version: hunter$}", want: "version"},
+		"a label":                   {manifest: "spec: {podLabels: {version: $}}", want: "podLabels"},
+		"a selector":                {manifest: "spec: {selector: {version: $}}", want: "selector"},
+		"an entry of data":          {manifest: "data: {version: $}", want: "data.version"},
+		"a mask":                    {manifest: "spec: {version: '(sensitive, v$)'}", want: "version"},
+		"a sensitive field":         {manifest: "spec: {version: $}", privacy: diff.Privacy{Pointers: []string{"/spec"}}, want: "version"},
+		"a plan without values":     {manifest: "spec: {version: $}", privacy: diff.Privacy{NoValues: true}, want: "version"},
+	} {
+		at := func(version string) string { return strings.ReplaceAll(test.manifest, "$", version) }
+		c := complete(t, update("Database.example.com/shop/main", at("4.4.1"), at("7.0.28")), test.privacy)
+		if diff := cmp.Diff([]string{Title, "Changed: Database main: " + test.want}, Of(c, nil)); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}

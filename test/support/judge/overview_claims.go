@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -86,12 +87,12 @@ func (t *trial) checkValues(c *component, id ID, text string) {
 		if t.withoutFields || c.detailsUnknown {
 			continue
 		}
-		before, after, ok := readSides(found[2])
 		agrees := slices.ContainsFunc(c.details.fields, func(f field) bool {
 			isField := c.withWholeName(f.id).is(id) && strings.HasSuffix(itemOfPath.ReplaceAllString(f.path, ""), "."+found[1])
-			return isField && encoded(f.before.value) == encoded(before.value) && encoded(f.after.value) == encoded(after.value)
+			// The overview prints a version without quotes.
+			return isField && fmt.Sprintf("%v -> %v", f.before.value, f.after.value) == found[2]
 		})
-		if !ok || !agrees {
+		if !agrees {
 			t.report(noException, "the overview says %q about %s, but details does not", found[0], id)
 		}
 	}

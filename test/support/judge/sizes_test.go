@@ -35,3 +35,17 @@ func TestSizesOfAnOverview(t *testing.T) {
 		}
 	}
 }
+
+func TestVersionsOfAnOverview(t *testing.T) {
+	claiming := func(values, finding string) story {
+		return story{
+			changes: updated, details: `KEY: .spec.version: "4.4" -> "7.0.28"`, writes: "u", finding: finding,
+			overview: "Overview: 1 to update\nChanged: Database main: version " + values,
+			before:   "spec: {version: '4.4'}", after: "spec: {version: 7.0.28}",
+		}
+	}
+	play(t, "Database.example.com/shop/main", map[string]story{
+		"it is true":  claiming("4.4 -> 7.0.28", ""),
+		"it is false": claiming("4.4 -> 7.0.2", "but details does not"),
+	})
+}

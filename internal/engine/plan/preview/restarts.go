@@ -74,7 +74,7 @@ func mayRepeat(change diff.Change) bool { return change.Before != nil && change.
 func RestartedPods(live, predicted map[string]any) string {
 	was, _ := jsonvalue.ValueAt(live, "/spec/template")
 	is, _ := jsonvalue.ValueAt(predicted, "/spec/template")
-	resumes := !rollsOut(live) && hasOutdatedPods(live)
+	resumes := !rollsOut(live) && HasOutdatedPods(live)
 	keepsPods := !resumes && reflect.DeepEqual(was, is)
 	if !rollsOut(predicted) || keepsPods {
 		return ""
@@ -82,8 +82,8 @@ func RestartedPods(live, predicted map[string]any) string {
 	return podsOf(live, predicted)
 }
 
-// hasOutdatedPods reports whether a live workload has pods of a former template.
-func hasOutdatedPods(live map[string]any) bool {
+// HasOutdatedPods reports whether a live workload has pods of a former template.
+func HasOutdatedPods(live map[string]any) bool {
 	count := func(field string) int64 {
 		n, _, _ := unstructured.NestedInt64(live, "status", field)
 		return n

@@ -1,0 +1,56 @@
+package check
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// sharesPodSpec reports whether the real pods can have other fields than the manifest, such as an image or a
+// limit that another tool sets. The tried Pod can then be invalid or too large, although they are not.
+func sharesPodSpec(s *session.Access, change *decide.Change) bool {
+	if change.Live == nil {
+		return false
+	}
+	template, _ := object.PodTemplateAt(change.ID.GroupKind())
+	spec := template + "/spec"
+	ignored := jsonvalue.ExpandAll(change.Object.Object, change.Ignored)
+	isInSpec := func(pointer string) bool { return strings.HasPrefix(pointer, spec+"/") }
+	if fields.IsWithin(spec, ignored) || slices.ContainsFunc(ignored, isInSpec) {
+		return true
+	}
+	return slices.ContainsFunc(change.Live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		if entry.FieldsV1 == nil || entry.Manager == s.Options.FieldManager || send.TakesOver(s, change)(entry) {
+			return false
+		}
+		_, manages := jsonvalue.ValueAt(jsonvalue.Object(entry.FieldsV1.GetRawString()), strings.ReplaceAll(spec, "/", "/f:"))
+		return manages
+	})
+}
+
+// quotedValue matches the value in a cause such as `Invalid value: "1Gi"`.
+var quotedValue = regexp.MustCompile(`(value|Not found): ("(?:[^"\\]|\\.)*"|-?\d+)`)
+
+// withoutHiddenValues masks the invalid values that a planned object with masks does not show. The API server
+// respells quantities, so a search for the secrets themselves would miss these.
+func withoutHiddenValues(message, shown string) string {
+	if len(fields.MaskedPointers(jsonvalue.Object(shown))) == 0 {
+		return message
+	}
+	return quotedValue.ReplaceAllStringFunc(message, func(cause string) string {
+		kind, value, _ := strings.Cut(cause, ": ")
+		if strings.HasPrefix(value, `"`) && strings.Contains(shown, value) {
+			return cause
+		}
+		return kind + ": (sensitive)"
+	})
+}

@@ -18,7 +18,7 @@ func TestPlatformTable(t *testing.T) {
 	got := platformContest().table([]pair{empty, full})
 	rows := [][]string{
 		{"create", "7.00 s", "10.00 s", "0.70", "0.55: OVER", "8.00 s", "10.00 s", "0.80", "0.8: within"},
-		{"plan without changes", "2.00 s", "2.00 s", "1.00", "1.2: within", "3.00 s", "2.00 s", "1.50", "1.1: OVER"},
+		{"plan without changes", "2.00 s", "2.00 s", "1.00", "1: within", "3.00 s", "2.00 s", "1.50", "1.1: OVER"},
 		{"change of all charts", "1.00 s", "4.00 s", "0.25", "0.4: within", "", "", "", ""},
 		{"CPU time, create", "1.00 s", "2.00 s", "0.50", "", "1.00 s", "4.00 s", "0.25", ""},
 		{"peak memory, create", "120 MB", "80 MB", "1.50", "1.6: within", "80 MB", "80 MB", "1.00", "1.6: within"},

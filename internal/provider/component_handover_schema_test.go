@@ -1,0 +1,76 @@
+package provider
+
+import (
+	"reflect"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/hashicorp/terraform-plugin-framework-timeouts/resource/timeouts"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema/booldefault"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema/boolplanmodifier"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema/planmodifier"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+)
+
+func TestTheSchemaAllowsAHandover(t *testing.T) {
+	for _, found := range ignoredByHandover("component", reflect.ValueOf(componentSchema()), false) {
+		t.Errorf("%s, which a plan with unchanged arguments would ignore: see component_handover.go", found)
+	}
+}
+
+func TestWhatAHandoverWouldIgnoreIsFound(t *testing.T) {
+	with := func(attribute schema.Attribute) schema.Block {
+		return schema.SingleNestedBlock{Attributes: map[string]schema.Attribute{"a": attribute}}
+	}
+	for want, block := range map[string]schema.Block{
+		"list.b.a has a default":                    with(schema.BoolAttribute{Default: booldefault.StaticBool(true)}),
+		"list.b.a has a custom type":                with(schema.BoolAttribute{CustomType: types.BoolType}),
+		"list.b.a has a plan modifier":              with(schema.BoolAttribute{PlanModifiers: []planmodifier.Bool{boolplanmodifier.RequiresReplace()}}),
+		"list.b is a list of blocks inside another": schema.ListNestedBlock{},
+	} {
+		list := schema.ListNestedBlock{NestedObject: schema.NestedBlockObject{Blocks: map[string]schema.Block{"b": block}}}
+		if diff := cmp.Diff([]string{want}, ignoredByHandover("list", reflect.ValueOf(list), false)); diff != "" {
+			t.Error(diff)
+		}
+	}
+}
+
+// ignoredByHandover lists the parts of a schema that give the framework something to do with an unchanged state.
+func ignoredByHandover(at string, node reflect.Value, inList bool) (found []string) {
+	switch node.Interface().(type) {
+	case schema.ListNestedBlock, schema.SetNestedBlock:
+		if inList {
+			found = append(found, at+" is a list of blocks inside another")
+		}
+	}
+	for field, value := range node.Fields() {
+		switch field.Name {
+		case "Default":
+			if !value.IsNil() {
+				found = append(found, at+" has a default")
+			}
+		case "CustomType":
+			switch value.Interface().(type) {
+			case nil, timeouts.Type: // It only adds methods that read the durations.
+			default:
+				found = append(found, at+" has a custom type")
+			}
+		case "PlanModifiers":
+			for _, modifier := range value.Seq2() {
+				switch modifier.Interface().(type) {
+				case misplacedKey, mayHaveMisplaced: // They only act on values that no state has.
+				default:
+					found = append(found, at+" has a plan modifier")
+				}
+			}
+		case "NestedObject":
+			found = append(found, ignoredByHandover(at, value, true)...)
+		case "Attributes", "Blocks":
+			for name, child := range value.Seq2() {
+				found = append(found, ignoredByHandover(at+"."+name.String(), child.Elem(), inList)...)
+			}
+		}
+	}
+	return found
+}

@@ -225,3 +225,12 @@ func TestALeavingAutoscalerAddsAClaimThatNoPlanHasNamed(t *testing.T) {
 	s.mustApply()
 	s.compare("data-db-0", s.lastingClaims())
 }
+
+func TestALeavingAutoscalerThatIsGoneDelaysNothing(t *testing.T) {
+	s := newAutoscaledDatabase(t, autoscalerAt("StatefulSet", "db", "2"))
+	s.remove(leavingScaler)
+	s.write(dbWith("replicas: 1,"+deletesScaled) + failingLater)
+	_, err := s.apply()
+	s.wantError(err, "check")
+	s.wantFields(map[string]any{dbSet + " spec.replicas": int64(1)})
+}

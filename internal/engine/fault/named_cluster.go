@@ -4,7 +4,7 @@ package fault
 // the configuration, so a moved block always leads to the main cluster. id has the form CLUSTER:NAMESPACE/RELEASE.
 func NamedClusterAdvice(id string) string {
 	return "A moved block from a helm_release works only in the provider's main cluster. " +
-		"For a component that sets cluster, apply these two blocks together instead:\n" +
+		"A component that sets cluster needs two other blocks. Apply them together:\n" +
 		"  removed {\n    from = helm_release.NAME\n    lifecycle {\n      destroy = false\n    }\n  }\n" +
 		"  import {\n    to = component.NAME\n    id = \"helm:" + id + "\"\n  }"
 }

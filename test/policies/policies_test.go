@@ -25,6 +25,8 @@ type workspace struct {
 	*testing.T
 	path string
 	dir  *tfcli.Dir
+	// data has the paths that opa eval would get with --data.
+	data []string
 }
 
 func newWorkspace(t *testing.T, example string) *workspace {
@@ -44,7 +46,7 @@ func newWorkspace(t *testing.T, example string) *workspace {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &workspace{t, path, dir}
+	return &workspace{T: t, path: path, dir: dir, data: []string{filepath.Join(path, "policy")}}
 }
 
 func (w *workspace) terraform(args ...string) string {
@@ -80,7 +82,7 @@ func (w *workspace) verdicts(rule string, variables ...string) []string {
 	if err := json.Unmarshal([]byte(w.terraform("show", "-json", "saved.tfplan")), &plan); err != nil {
 		w.Fatal(err)
 	}
-	query := rego.New(rego.Query("data.component."+rule), rego.Load([]string{filepath.Join(w.path, "policy")}, nil), rego.Input(plan))
+	query := rego.New(rego.Query("data.component."+rule), rego.Load(w.data, nil), rego.Input(plan))
 	results, err := query.Eval(w.Context())
 	if err != nil || len(results) != 1 {
 		w.Fatalf("the policies cannot be evaluated: %v, %d results", err, len(results))
@@ -117,6 +119,15 @@ func TestPolicies(t *testing.T) {
 	})
 	w.expect("deny", nil, variables...)
 
+	upgrade := slices.Concat(variables, []string{"-var=release=1.5.0"})
+	const recreate = "  strategy: {type: Recreate}\n"
+	w.replace("manifests/app.yaml", "  selector:\n", recreate+"  selector:\n")
+	w.expect("deny", nil, upgrade...)
+	w.data = append(w.data, filepath.Join(w.path, "no-downtime.json"))
+	w.expect("deny", []string{"component.web: Downtime: Deployment web"}, upgrade...)
+	// The rule stays on, and lets the rolling updates below pass.
+	w.replace("manifests/app.yaml", recreate, "")
+
 	web := "component.web: Deployment.apps/" + namespace + "/web: container web "
 	w.expect("deny", []string{web + `has the image "registry.example/web:latest" without a version`}, append(variables, "-var=release=latest")...)
 	w.replace("manifests/app.yaml", "        resources:\n          limits:\n            memory: 64Mi\n", "")
@@ -129,7 +140,9 @@ func TestPolicies(t *testing.T) {
 	w.expect("warn", nil, variables...)
 	w.replace("main.tf", "version = var.release", "(terraform_data.name.output) = var.release")
 	w.replace("main.tf", "resource \"component\"", "resource \"terraform_data\" \"name\" {\n  input = \"version\"\n}\n\nresource \"component\"")
-	w.expect("warn", []string{"component.web: the objects are known only after the apply"}, variables...)
+	w.expect("warn", []string{
+		"component.web: downtime is known only after the apply", "component.web: the objects are known only after the apply",
+	}, variables...)
 }
 
 // The tests of the example pass, and fail if the module passes no log level on.

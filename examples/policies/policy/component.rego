@@ -52,6 +52,22 @@ deny contains sprintf("%s: %s: container %s has no limit for memory", [c.compone
 	not c.container.resources.limits.memory
 }
 
+# This rule is off by default. To turn it on, add --data no-downtime.json.
+deny contains sprintf("%s: %s", [change.address, line]) if {
+	data.refuse_downtime == true
+	some change in components
+	"update" in change.change.actions
+	some line in split(change.change.after.what_changes, "\n")
+	startswith(line, "Downtime:")
+}
+
+warn contains sprintf("%s: downtime is known only after the apply", [change.address]) if {
+	data.refuse_downtime == true
+	some change in components
+	"update" in change.change.actions
+	change.change.after_unknown.what_changes == true
+}
+
 # If the objects are unknown, no policy can check them. Let a person decide.
 warn contains sprintf("%s: the objects are known only after the apply", [change.address]) if {
 	some change in components

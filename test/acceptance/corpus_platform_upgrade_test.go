@@ -65,7 +65,9 @@ func TestAccPlatformUpgradeOfTheCorpus(t *testing.T) {
 	for name := range platformCharts {
 		s.expectSays(screen, "component."+name)
 	}
-	if 5*strings.Count(detailsOfPlan.ReplaceAllString(ours, ""), "\n") > 6*strings.Count(ofHelm, "\n") {
-		t.Error("even without details, the plan is more than a fifth longer than that of helm_release")
+	s.expectSays(screen, "downtime: StatefulSet redis-master")
+	height := strings.Count(detailsOfPlan.ReplaceAllString(ours, ""), "\n") - strings.Count(ours, " Downtime: ")
+	if 5*height > 6*strings.Count(ofHelm, "\n") {
+		t.Error("even without details and downtime, the plan is more than a fifth longer than that of helm_release")
 	}
 }

@@ -3,7 +3,6 @@ package send
 import (
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
@@ -25,18 +24,13 @@ func KeepsMount(s *session.Access, change *decide.Change, mount loss.Mount) bool
 	if change.IgnoredFields != nil && fields.Overlaps(change.IgnoredFields, path) {
 		return true
 	}
-	merges := change.Action != decide.Recreate && change.Policies.Update.IsServerSide()
 	wasInManifest := change.Recorded != nil && loss.MountsIn(change.ID, change.Recorded.Planned).Cover(mount.Claim)
 	isOverwritten := slices.ContainsFunc(jsonvalue.Expand(change.Object.Object, volumes+"/*/name"), func(pointer string) bool {
 		name, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
 		return name == mount.Volume
 	})
-	if !merges || mount.IsTemplate() || wasInManifest || isOverwritten {
+	if change.Action == decide.Recreate || mount.IsTemplate() || wasInManifest || isOverwritten {
 		return false
 	}
-	takesOver := TakesOver(s, change)
-	ours, others, err := TakenFields(change, func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Manager == s.Options.FieldManager || takesOver(entry)
-	})
-	return err == nil && (fields.Overlaps(others, path) || !fields.Overlaps(ours, path))
+	return KeepsField(s, change, path)
 }

@@ -109,6 +109,7 @@ func TestANewPodStartsAfterTheFormerOneHasLeftItsVolume(t *testing.T) {
 		}},
 		"a replacement": {2, func(s *story) {
 			s.deleteUnplanned()
+			s.compare(0, len(s.pods("db"))) // On a busy machine, the create would be too slow to meet the pod.
 			s.mustApply()
 		}},
 	} {
@@ -216,6 +217,24 @@ func TestTheAdvisedStopKeepsTheVolumeOfARenamedWorkload(t *testing.T) {
 			s.compare(claim, s.lastingClaims())
 		})
 	}
+}
+
+func TestAnAbsentWorkloadLeavesItsVolumeFirst(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", settings)
+	s.create(slowToEnd(dbWith("")))
+	s.mustApply()
+	s.eventually("the pod runs", func() bool { return len(s.volumesByClaim()) == 1 })
+	before := s.volumesByClaim()
+	await := s.watchHolders("data-db-0")
+	s.write("{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, annotations: {terraform-provider-component/reconcile-policy: absent}}}" +
+		serverOn("primary", "data-db-0"))
+	s.wantRefused(twoWorkloads, "apply this change with stopped = true")
+	s.switchTo(component.StatusStopped)
+	s.eventually("the former pod is gone", func() bool { return len(s.pods("db")) == 0 })
+	s.switchTo(component.StatusReady)
+	await(2)
+	s.compare(before, s.volumesByClaim())
 }
 
 func TestAPlanRefusesOnlyASecondWriter(t *testing.T) {

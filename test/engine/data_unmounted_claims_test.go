@@ -46,6 +46,9 @@ func TestAPlanNamesTheClaimsThatAStatefulSetLeavesBehind(t *testing.T) {
 	s.write(setWithClaims("primary") + sibling)
 	s.component.Defaults.Delete = component.DeleteOrphan
 	s.compare(both, s.unmountedClaims())
+	s.write(sibling) // The first of two runs that move it to another component.
+	s.compare("", s.unmountedClaims())
+	s.write(setWithClaims("primary") + sibling)
 	s.component.Defaults.Delete = component.DeleteDelete
 	repair := s.failLists("persistentvolumeclaims", http.StatusForbidden, "User tenant cannot list them")
 	s.compare(both, s.unmountedClaims())

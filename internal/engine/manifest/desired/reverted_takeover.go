@@ -34,6 +34,8 @@ func (req Request) drawnForAnotherName(rendered *Rendered, stored component.Gene
 		}
 	}
 	return slices.DeleteFunc(ids, func(id string) bool {
-		return slices.ContainsFunc(applied, func(want *component.Want) bool { return slices.Contains(generated.ContainedIn(stored, want.Object), id) })
+		return slices.ContainsFunc(applied, func(want *component.Want) bool {
+			return slices.Contains(generated.ContainedIn(stored, want.Object), id)
+		})
 	})
 }

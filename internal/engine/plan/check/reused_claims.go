@@ -20,13 +20,13 @@ import (
 // refuseSecondWriters keeps a workload from starting on the exclusive claim of one that leaves, as after a rename
 // with existingClaim. The former one runs until the prune, and a warning would not stop -auto-approve.
 func (f *findings) refuseSecondWriters(ctx context.Context) (problems []error) {
-	for _, removal := range f.Removals {
-		isDeletedFirst := f.Replaced && !removal.Orphan
-		if removal.Item.Shared || isDeletedFirst || !object.ControlsPods(removal.Item.ID.GroupKind()) {
+	for _, removal := range f.leaving {
+		if removal.Item.Shared || !object.ControlsPods(removal.Item.ID.GroupKind()) {
 			continue
 		}
 		former := f.leavingWorkloadOf(removal)
-		if len(former.exclusive) == 0 {
+		isDeletedFirst := f.Replaced && !former.Orphan && !former.unwanted
+		if len(former.exclusive) == 0 || isDeletedFirst {
 			continue
 		}
 		for _, change := range f.Changes {
@@ -43,10 +43,18 @@ type leavingWorkload struct {
 	last      *unstructured.Unstructured
 	deleted   bool
 	exclusive loss.Mounts
+	// unwanted means that its reconcile policy is absent, so that a stop does not reach it.
+	unwanted bool
 }
 
 func (f *findings) leavingWorkloadOf(removal *record.Removal) leavingWorkload {
 	w := leavingWorkload{Removal: removal, last: f.live[removal.Item.ID]}
+	for _, unwanted := range f.unwanted.deleted {
+		if unwanted.Removal == removal {
+			w.last = unwanted.Live
+			w.unwanted = true
+		}
+	}
 	w.deleted = w.last == nil || w.last.GetDeletionTimestamp() != nil
 	if w.last == nil {
 		content, _ := object.DecodeCanonical(removal.Item.Planned) // An object that was never applied has no text.
@@ -95,8 +103,11 @@ func writesAlready(change *decide.Change, claim object.ID) bool {
 // howToVacate returns the advice that gets a workload off a claim; empty if it has left the claim.
 func (f *findings) howToVacate(ctx context.Context, former leavingWorkload, claim object.ID) string {
 	switch {
+	case former.runsOn(claim) && former.unwanted:
+		return "First apply this change with stopped = true. Set stopped = false only when the former pods are gone."
 	case former.runsOn(claim):
-		return "First apply stopped = true without this change. Then apply the change, and set stopped = false."
+		return "First apply stopped = true without this change. Then apply the change, and set stopped = false. " +
+			`For hooks and the reconcile policy once, see "Rename a workload and keep its volume" in the guide "Delete safely".`
 	case f.hasEndingPod(ctx, former, claim):
 		return "The former pods are terminating. Wait until they are gone, and run the same command again."
 	}

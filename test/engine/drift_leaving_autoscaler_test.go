@@ -234,3 +234,29 @@ func TestALeavingAutoscalerThatIsGoneDelaysNothing(t *testing.T) {
 	s.wantError(err, "check")
 	s.wantFields(map[string]any{dbSet + " spec.replicas": int64(1)})
 }
+
+func TestALeavingAutoscalerAndARecreatedStatefulSet(t *testing.T) {
+	s := newAutoscaledDatabase(t, autoscalerAt("StatefulSet", "db", "2"))
+	s.component.Defaults.Update = component.UpdateRecreateIfImmutable
+	s.write(strings.Replace(dbWith("replicas: 3,"+deletesScaled), "serviceName: db", "serviceName: peers", 1))
+	s.wire.onceBefore(deletesAutoscaler, func() { s.compare("data-db-0 data-db-1", s.lastingClaims()) })
+	s.mustApply()
+	s.compare("data-db-0 data-db-1 data-db-2", s.lastingClaims())
+}
+
+func TestALeavingAutoscalerAndARunThatIsKilledInThePrune(t *testing.T) {
+	s := newAutoscaledDatabase(t, autoscalerAt("StatefulSet", "db", "2"))
+	s.write(dbWith("replicas: 1," + deletesScaled))
+	saved := *s.prior
+	s.component.ReadyTimeout = promptly
+	s.wire.refuseAfter(deletesAutoscaler)
+	if _, err := s.apply(); err == nil {
+		t.Fatal("the run was not killed")
+	}
+	s.wire.refuseAfter(nil)
+	s.component.ReadyTimeout = patience
+	s.prior = &saved
+	s.wantSays(s.planWarnings(), "deleted with its data", "data-db-1")
+	s.mustApply()
+	s.compare(int64(1), s.field(dbSet, "spec.replicas"))
+}

@@ -57,6 +57,15 @@ func (r *rollout) scalesAfterPrune(change *decide.Change) bool {
 	return decide.RulesAfter(live, change.Want).DeletesSurplusClaims()
 }
 
+// doubtReplicas precedes the prune, which saves the record before it deletes an autoscaler.
+func (r *rollout) doubtReplicas(changes []*decide.Change) {
+	for _, change := range changes {
+		if _, fixed := change.FixedReplicas(); fixed && r.scaleTargets.Has(change.ID) {
+			r.ledger.Unscaled(change)
+		}
+	}
+}
+
 // restoreReplicas gives workloads the replicas of their manifests, and waits for them. Their autoscalers could undo
 // that until the prune, which comes last so that a rollback still has them.
 func (r *rollout) restoreReplicas(ctx context.Context, changes []*decide.Change) error {
@@ -67,7 +76,11 @@ func (r *rollout) restoreReplicas(ctx context.Context, changes []*decide.Change)
 	var failures []error
 	for _, change := range changes {
 		if replicas, fixed := change.FixedReplicas(); fixed && r.scaleTargets.Has(change.ID) {
-			failures = append(failures, r.scale(ctx, *change, replicas))
+			err := r.scale(ctx, *change, replicas)
+			if err == nil {
+				r.ledger.Settled(change)
+			}
+			failures = append(failures, err)
 		}
 	}
 	if err := errors.Join(failures...); err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // ApplyExceptReplicas is [Writer.Apply] for a workload that keeps its live replicas until [Writer.Scale]. The change
@@ -16,6 +17,10 @@ import (
 func (w *Writer) ApplyExceptReplicas(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, error) {
 	want := *change.Want
 	want.Ignored = append(slices.Clip(want.Ignored), object.Replicas)
+	// A recreation also sends ignored fields.
+	running, _ := object.ReplicasOf(change.Live.Object)
+	want.Object = want.Object.DeepCopy()
+	jsonvalue.PutValueAt(want.Object.Object, object.Replicas, running)
 	partial := *change
 	partial.Want = &want
 	if err := send.FindIgnored(ctx, w.Access, &partial); err != nil {

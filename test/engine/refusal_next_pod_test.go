@@ -71,10 +71,14 @@ func TestAPlanWarnsOfAPodThatOutgrowsItsQuota(t *testing.T) {
 	}
 	for _, tooLarge := range []string{
 		quota + cache("100Mi") + storeWithMemory("2Gi"),
+		quota + strings.Replace(cache("256Mi"), "app:1", "app:2", 1) + storeWithMemory("900Mi"),
 		quota + cache("256Mi") + storeWithMemory("900Mi"),
 	} {
 		s.write(tooLarge)
 		r.wantSays(s.plannedPodReasons(), refusal)
 	}
+	s.component.SensitiveFields = component.FieldPaths{"StatefulSet.apps/*/store": {"/spec/template/spec/containers/0/resources"}}
+	r.wantSays(s.plannedPodReasons(), "requested: (sensitive), used: (sensitive)")
+	s.component.SensitiveFields = nil
 	s.timesOut(refusal)
 }

@@ -40,11 +40,21 @@ func sharesPodSpec(s *session.Access, change *decide.Change) bool {
 // quotedValue matches the value in a cause such as `Invalid value: "1Gi"`.
 var quotedValue = regexp.MustCompile(`(value|Not found): ("(?:[^"\\]|\\.)*"|-?\d+)`)
 
+// quotedAmount matches what a quota says about the pods, and coversAmounts the pointers that can hide their resources.
+var (
+	quotedAmount  = regexp.MustCompile(`(requested|used): \S+,`)
+	coversAmounts = regexp.MustCompile(`/resources(/|$)|(/spec|/template|[cC]ontainers(/\d+)?)$`)
+)
+
 // withoutHiddenValues masks the invalid values that a planned object with masks does not show. The API server
 // respells quantities, so a search for the secrets themselves would miss these.
 func withoutHiddenValues(message, shown string) string {
-	if len(fields.MaskedPointers(jsonvalue.Object(shown))) == 0 {
+	masked := fields.MaskedPointers(jsonvalue.Object(shown))
+	if len(masked) == 0 {
 		return message
+	}
+	if slices.ContainsFunc(masked, coversAmounts.MatchString) {
+		message = quotedAmount.ReplaceAllString(message, "$1: (sensitive),")
 	}
 	return quotedValue.ReplaceAllStringFunc(message, func(cause string) string {
 		kind, value, _ := strings.Cut(cause, ": ")

@@ -28,6 +28,7 @@ type DataWarning struct {
 var DataWarnings = []DataWarning{
 	{"has been deleted", ThreatLostVolume, regexp.MustCompile(`^\d+ PVCs? of component .* been deleted$`)},
 	{"no longer mount", ThreatLostVolume, regexp.MustCompile(`no longer mount (\d+|their) PVCs?$`)},
+	{"does not adopt the moved object", ThreatLostVolume, regexp.MustCompile(`does not adopt the moved object$`)},
 	{"will be deleted with their data", ThreatDeletion, regexp.MustCompile(`will be deleted with (its|their) data$`)},
 	{"may be deleted with their data", ThreatPossibleDeletion, regexp.MustCompile(`may be deleted with (its|their) data$`)},
 	{"may lose data", ThreatPossibleDeletion, regexp.MustCompile(`may lose data$`)},

@@ -26,6 +26,9 @@ func TestLostVolumesRankWithDeletedData(t *testing.T) {
 		"2 PVCs of component east:a/b have been deleted":           overview.RiskData,
 		"The pods of component a/b will no longer mount 1 PVC":     overview.RiskData,
 		"The pods of component a/b may no longer mount their PVCs": overview.RiskData,
+		"Component a/b does not adopt the moved object":            overview.RiskData,
+		"1 Service of component a/b will drop its pods":            overview.RiskDowntime,
+		"1 Service of component a/b will lose its load balancer":   overview.RiskDowntime,
 		"1 PVC of component a/b will grow":                         overview.RiskWarning,
 	} {
 		r := &Report{

@@ -135,6 +135,7 @@ func TestAPlanDoesNotKnowThePodsOfAnOperator(t *testing.T) {
 	s.compare("cannot tell", s.gapOf(next.service()+widget))
 	s.compare("", s.gapOf(next.with((*servedApp).comeLater).service()+widget))
 	s.compare("stays down", s.gapOf(next.manifests()+widget))
+	s.compare("cannot tell", s.gapOf(shop.service()+shop.with((*servedApp).renameWorkload).pods()+widget))
 }
 
 func TestAFailedUpdateNamesTheServicesThatAreDown(t *testing.T) {
@@ -144,6 +145,7 @@ func TestAFailedUpdateNamesTheServicesThatAreDown(t *testing.T) {
 		newServedApp("later").with((*servedApp).endPodsFirst).with((*servedApp).comeLater),
 		newServedApp("headless").with((*servedApp).endPodsFirst).with(func(a *servedApp) { a.serviceSpec = "clusterIP: None" }),
 		newServedApp("labelled"),
+		newServedApp("unready").with((*servedApp).endPodsFirst).with(func(a *servedApp) { a.serviceSpec = "publishNotReadyAddresses: true" }),
 	}
 	broken := slices.Clone(apps)
 	for i := range broken {

@@ -37,11 +37,6 @@ func IsWorkload(id object.ID) bool {
 	return hasTemplate && id.Group != object.JobKind.Group
 }
 
-// IsScaledToZero reports whether a workload has replicas: 0.
-func IsScaledToZero(workload map[string]any) bool {
-	return object.LeafText(jsonvalue.At(workload, "spec", "replicas")) == "0"
-}
-
 // PodOf returns the labels and ports of a live pod. Sidecars are among its init containers.
 func PodOf(live *corev1.Pod) Pod {
 	pod := Pod{Labels: live.Labels}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // serviceLines names the Services that select an unready workload, and have no ready pod on any port. The lines are in
@@ -27,7 +28,8 @@ func (f *Descendants) serviceLines(u Unready) (lines []string) {
 		}
 	}
 	for _, service := range u.Services {
-		if service.GetNamespace() != u.ID.Namespace || traffic.IsHeadless(service.Object) {
+		servesUnready := jsonvalue.At(service.Object, "spec", "publishNotReadyAddresses") == true
+		if service.GetNamespace() != u.ID.Namespace || traffic.IsHeadless(service.Object) || servesUnready {
 			continue
 		}
 		routes := traffic.RoutesOf(service.Object)

@@ -55,7 +55,7 @@ func (f *findings) backendsIn(namespace string) *backends {
 			all.workloads = append(all.workloads, b)
 			// An unknown image leaves the labels as they are, but the placeholder of an unknown label differs.
 			all.unknown = all.unknown || f.Preview.Desired.UsesUnknown[change.Key] && !b.before.Equal(b.after)
-		case change.Action != decide.Keep && (isWorkload || !object.IsBuiltin(change.ID.Group)):
+		case change.Action != decide.Keep && (isWorkload || mayCreateObjects(change.ID.GroupKind())):
 			all.opaque = append(all.opaque, change)
 		}
 	}
@@ -70,7 +70,7 @@ func (f *findings) backendsIn(namespace string) *backends {
 
 func (f *findings) backendOf(change *decide.Change) *backend {
 	content := send.ContentAfter(change)
-	b := &backend{change: change, live: change.Live, after: traffic.TemplateOf(change.ID, content), stops: traffic.IsScaledToZero(content)}
+	b := &backend{change: change, live: change.Live, after: traffic.TemplateOf(change.ID, content), stops: object.HasNoReplicas(content)}
 	if change.Live == nil {
 		b.rollsOut = true
 		return b
@@ -118,17 +118,20 @@ func (b *backend) owns(pod *corev1.Pod) bool {
 // mayLeave reports whether the manifests take a label or a port from pods that a route may reach. A workload that is
 // only removed does not count, but one that may be renamed does.
 func (all *backends) mayLeave(route traffic.Route) bool {
-	hasNew := slices.ContainsFunc(all.workloads, func(b *backend) bool { return b.live == nil })
 	return slices.ContainsFunc(all.workloads, func(b *backend) bool {
 		switch pod := route.Minimum().With(b.before); {
 		case b.live == nil, !route.Reaches(pod):
 			return false
 		case b.change == nil:
-			return hasNew
+			return all.hasNew()
 		default:
 			return !route.Reaches(pod.Without(b.before).With(b.after))
 		}
 	})
+}
+
+func (all *backends) hasNew() bool {
+	return slices.ContainsFunc(all.workloads, func(b *backend) bool { return b.live == nil })
 }
 
 // successors returns the pods that the new template of a workload can give a route. They keep what no template sets.

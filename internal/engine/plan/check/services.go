@@ -108,6 +108,8 @@ func (u serviceUpdate) endWithoutRollout(s traffic.Switch) notice.GapEnd {
 	servesNow := u.serves(s.To, beforeApply)
 	startsLater := s.To.Reaches(u.unready...) || slices.ContainsFunc(u.workloads, func(b *backend) bool { return u.starts(b, s.To) })
 	switch {
+	case byOperator && servesNow && u.hasNew():
+		return notice.WithOtherPods // A renamed workload beside a Certificate looks like one that an operator replaces.
 	case byOperator && (servesNow || slices.ContainsFunc(u.opaque, u.waitsFor)):
 		return notice.NoGap
 	case byOperator, startsLater && !servesNow:

@@ -15,7 +15,7 @@ func (s *story) gapOf(manifests string) string {
 	s.Helper()
 	s.write(manifests)
 	said := titled(s.mustPlan().Checked.Warnings, podsDropped)
-	words := regexp.MustCompile(`targetPort|stays down|until a new pod|until that change|cannot tell|apply-order|hunter2`)
+	words := regexp.MustCompile(`named targetPort|stays down|until a new pod|until that change|cannot tell|apply-order|hunter2`)
 	return strings.Join(words.FindAllString(said, -1), ", ")
 }
 
@@ -42,9 +42,9 @@ func TestAPlanWarnsIfAServiceDropsItsPods(t *testing.T) {
 		"both gain a label":                {labelled, "until a new pod, apply-order"},
 		"no order helps against Recreate":  {labelled.with((*servedApp).endPodsFirst), "until a new pod"},
 		"the rollout is paused":            {labelled.with(func(a *servedApp) { a.spec = "paused: true" }), "cannot tell"},
-		"both rename the port":             {renamedPort, "targetPort, until a new pod"},
-		"a later Service renames the port": {renamedPort.with((*servedApp).comeLater), "targetPort, until that change"},
-		"only the pods rename the port":    {shop.with(func(a *servedApp) { a.port = "hunter2" }), "targetPort, stays down"},
+		"both rename the port":             {renamedPort, "named targetPort, until a new pod"},
+		"a later Service renames the port": {renamedPort.with((*servedApp).comeLater), "named targetPort, until that change"},
+		"only the pods rename the port":    {shop.with(func(a *servedApp) { a.port = "hunter2" }), "named targetPort, stays down"},
 		"the Service depends on the rollout": {labelled.with(func(a *servedApp) {
 			a.serviceAnnotations = "config.kubernetes.io/depends-on: apps/namespaces/" + s.namespace + "/Deployment/shop"
 		}), ""},

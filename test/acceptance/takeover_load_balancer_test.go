@@ -54,7 +54,7 @@ func TestAccTheConvertersLineWaitsForALoadBalancer(t *testing.T) {
 	s.succeeds(converted.Write())
 	line := s.advised(strings.Join(converted.NoteLines(), "\n"), "ready_when")
 	s.expectSays(s.fileOfRepository("templates/guides/waves-and-readiness.md.tmpl"), line)
-	s.expectSays(s.fileOfRepository("templates/guides/from-helm-release.md.tmpl"), line)
+	s.expectSays(s.fileOfRepository("templates/guides/from-helm-release.md.tmpl"), "waves-and-readiness.md#wait-for-load-balancers")
 	s.option(line)
 
 	said, _, wait := s.background()

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -26,9 +27,7 @@ type Port struct {
 
 // IsReady reports whether a live pod can get new connections.
 func IsReady(pod *corev1.Pod) bool {
-	return pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Status.Conditions, func(condition corev1.PodCondition) bool {
-		return condition.Type == corev1.PodReady && condition.Status == corev1.ConditionTrue
-	})
+	return pod.DeletionTimestamp == nil && status.IsPodReady(pod)
 }
 
 // IsWorkload reports whether an object is a Pod, or keeps pods running. Jobs and CronJobs do not.

@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
@@ -25,14 +25,14 @@ type backend struct {
 	// groups are the API groups for which it is called. "*" stands for all.
 	groups    []string
 	namespace string
-	pods      labels.Selector
+	route     traffic.Route
 }
 
 // backendsOf returns the Services of a component that stand behind its webhooks and aggregated APIs.
 func backendsOf(changes []*decide.Change) backends {
 	selectors := map[object.ID]map[string]string{}
 	for _, change := range changes {
-		if change.ID.Group == "" && change.ID.Kind == "Service" {
+		if traffic.IsService(change.ID) {
 			selectors[change.ID], _, _ = unstructured.NestedStringMap(contentOf(change), "spec", "selector")
 		}
 	}
@@ -43,7 +43,7 @@ func backendsOf(changes []*decide.Change) backends {
 		namespace, _ := named["namespace"].(string)
 		name, _ := named["name"].(string)
 		if selector := selectors[object.ID{Kind: "Service", Namespace: namespace, Name: name}]; len(selector) > 0 {
-			found = append(found, backend{groups, namespace, labels.SelectorFromSet(selector)})
+			found = append(found, backend{groups, namespace, traffic.Route{Selector: selector}})
 		}
 	}
 	for _, change := range changes {
@@ -92,17 +92,8 @@ func (b backend) isCalledFor(groups map[string]bool) bool {
 
 // runsIn reports whether an object is a workload whose pods are behind the Service.
 func (b backend) runsIn(change *decide.Change) bool {
-	path := []string{"spec", "template", "metadata", "labels"}
-	switch {
-	case change.ID.Namespace != b.namespace:
-		return false
-	case change.ID.GroupKind() == object.PodKind:
-		path = path[2:]
-	case !object.ControlsPods(change.ID.GroupKind()), change.ID.GroupKind() == object.JobKind:
-		return false
-	}
-	has, _, _ := unstructured.NestedStringMap(contentOf(change), path...)
-	return b.pods.Matches(labels.Set(has))
+	return change.ID.Namespace == b.namespace && traffic.IsWorkload(change.ID) &&
+		b.route.Reaches(traffic.TemplateOf(change.ID, contentOf(change)))
 }
 
 // groupsOf returns the API groups for which an admission webhook is called.

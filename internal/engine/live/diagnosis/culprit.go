@@ -61,10 +61,7 @@ func reasonsOf(u Unready, f *Descendants) []string {
 // unreadyPods returns the newest pod first, because older ones may have the problem that the update was to correct.
 func unreadyPods(pods []*corev1.Pod) []*corev1.Pod {
 	pods = slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
-		return pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded ||
-			slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-				return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-			})
+		return pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded || status.IsPodReady(pod)
 	})
 	slices.SortStableFunc(pods, func(a, b *corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
 	return pods

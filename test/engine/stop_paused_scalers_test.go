@@ -96,6 +96,18 @@ func TestAStopPausesKEDA(t *testing.T) {
 		r.compare(map[string]string{"web": "paused-replicas=0"}, r.pauses("web"))
 		r.compare(true, written("ScaledObject.keda.sh/web") < written("ConfigMap/between"))
 	})
+	t.Run("a start without the ScaledObject gives the replicas of the manifest", func(t *testing.T) {
+		s := autoscaled{newRig(t).story("c", workload("Deployment", "web", "")+scaledObject("web", "name: web", ""))}
+		s.component.ReadyWhen = component.Conditions{"ScaledObject.keda.sh/*/*": "true"}
+		s.mustApply()
+		s.switchTo(component.StatusStopped)
+		s.write(workload("Deployment", "web", "replicas: 3,"))
+		s.component.ReadyWhen = nil
+		// Until the prune, KEDA holds the workload at its paused replicas.
+		s.wire.onceBefore(writesTo("scaledobjects/web"), func() { s.scale(scaledWeb, "0") })
+		s.switchTo(component.StatusReady)
+		s.wantReplicas(3)
+	})
 	t.Run("a ScaledObject that is never changed is named", func(t *testing.T) {
 		t.Parallel()
 		s := newRig(t).story("c", workload("Deployment", "web", "")+

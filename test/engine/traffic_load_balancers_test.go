@@ -70,6 +70,28 @@ func TestAPlanWarnsBeforeALoadBalancerEnds(t *testing.T) {
 	s.compare("", balancerEnd(s.engine.ReplacedLoadBalancers(t.Context(), s.identity(), *s.prior)))
 }
 
+func TestALoadBalancerMovesQuietlyToAnotherComponent(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	front := frontService(loadBalancerType, "")
+	a := r.story("a", mapOfA+front)
+	a.mustApply()
+	r.awaitAddress()
+	before := r.mustLive("Service/front").GetUID()
+
+	b := r.story("b", mapOfB+front)
+	b.component.Defaults.Adoption = component.AdoptAlways
+	a.write(mapOfA)
+	run(t, a, b)
+	b.mustPlan()
+	leaving := a.mustPlan()
+	r.compare("", balancerEnd(leaving.Checked.Warnings))
+	_, err := a.execute(t.Context(), leaving.Preview.Planned.Objects)
+	r.must(err)
+	b.mustApply()
+	r.compare(before, r.mustLive("Service/front").GetUID())
+}
+
 func TestALoadBalancerWithoutAnAddressEndsQuietly(t *testing.T) {
 	t.Parallel()
 	s := newRig(t).story("c", frontService(loadBalancerType, "cluster.test/fail: pending"))

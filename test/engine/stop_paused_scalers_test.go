@@ -97,16 +97,16 @@ func TestAStopPausesKEDA(t *testing.T) {
 		r.compare(true, written("ScaledObject.keda.sh/web") < written("ConfigMap/between"))
 	})
 	t.Run("a start without the ScaledObject gives the replicas of the manifest", func(t *testing.T) {
-		s := autoscaled{newRig(t).story("c", workload("Deployment", "web", "")+scaledObject("web", "name: web", ""))}
+		s := newRig(t).story("c", workload("Deployment", "web", "")+scaledObject("web", "name: web", ""))
 		s.component.ReadyWhen = component.Conditions{"ScaledObject.keda.sh/*/*": "true"}
 		s.mustApply()
 		s.switchTo(component.StatusStopped)
 		s.write(workload("Deployment", "web", "replicas: 3,"))
 		s.component.ReadyWhen = nil
 		// Until the prune, KEDA holds the workload at its paused replicas.
-		s.wire.onceBefore(writesTo("scaledobjects/web"), func() { s.scale(scaledWeb, "0") })
+		s.wire.onceBefore(writesTo("scaledobjects/web"), func() { s.scale("Deployment.apps/web", "0") })
 		s.switchTo(component.StatusReady)
-		s.wantReplicas(3)
+		s.compare(int64(3), s.field("Deployment.apps/web", "spec.replicas"))
 	})
 	t.Run("a ScaledObject that is never changed is named", func(t *testing.T) {
 		t.Parallel()

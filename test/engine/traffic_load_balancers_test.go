@@ -74,14 +74,14 @@ func TestALoadBalancerMovesQuietlyToAnotherComponent(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
 	front := frontService(loadBalancerType, "")
-	a := r.story("a", mapOfA+front)
+	a := r.story("a", settings+"\n---\n"+front)
 	a.mustApply()
 	r.awaitAddress()
 	before := r.mustLive("Service/front").GetUID()
 
-	b := r.story("b", mapOfB+front)
+	b := r.story("b", front)
 	b.component.Defaults.Adoption = component.AdoptAlways
-	a.write(mapOfA)
+	a.write(settings)
 	run(t, a, b)
 	b.mustPlan()
 	leaving := a.mustPlan()

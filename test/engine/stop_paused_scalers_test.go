@@ -104,8 +104,13 @@ func TestAStopPausesKEDA(t *testing.T) {
 		s.write(workload("Deployment", "web", "replicas: 3,"))
 		s.component.ReadyWhen = nil
 		// Until the prune, KEDA holds the workload at its paused replicas.
-		s.wire.onceBefore(writesTo("scaledobjects/web"), func() { s.scale("Deployment.apps/web", "0") })
+		var beforePrune int64
+		s.wire.onceBefore(writesTo("scaledobjects/web"), func() {
+			beforePrune, _ = s.field("Deployment.apps/web", "spec.replicas").(int64)
+			s.scale("Deployment.apps/web", "0")
+		})
 		s.switchTo(component.StatusReady)
+		s.compare(int64(3), beforePrune)
 		s.compare(int64(3), s.field("Deployment.apps/web", "spec.replicas"))
 	})
 	t.Run("a ScaledObject that is never changed is named", func(t *testing.T) {

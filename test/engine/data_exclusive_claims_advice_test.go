@@ -1,9 +1,12 @@
 package engine_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
 // The guide "Delete safely" names the workloads that users must scale to zero themselves before a rename.
@@ -74,4 +77,89 @@ func TestANamespaceAdminKeepsOneServerOnAVolume(t *testing.T) {
 	s.switchTo(component.StatusReady)
 	await(3)
 	s.compare(before, s.volumesByClaim())
+}
+
+func loginOf(name string) string {
+	return "\n---\n{apiVersion: v1, kind: Secret, metadata: {name: " + name + "}, stringData: {password: plum-Otter}}\n---\n"
+}
+
+// A hurried user keeps the data as advised, upgrades, and only then notices that the new database is empty.
+func TestTheAdviceOfARenameLeavesNoSecondServer(t *testing.T) {
+	t.Parallel()
+	const claim = "data-db-0"
+	deleting := slowToEnd(dbWith(deletesWithSet))
+	for name, test := range map[string]struct {
+		former string
+		follow func(s *story, said string)
+	}{
+		"the chart's own claim": {claimNamed(claim) + serverOn("db", claim), func(s *story, said string) {
+			s.annotateAsAdvised("PersistentVolumeClaim/"+claim, s.advised(said, `of a PVC(.*)kubectl annotate is enough`))
+		}},
+		"whenDeleted: Delete": {deleting, func(s *story, said string) {
+			s.awaitOwner(claim)
+			s.write(loginOf("db") + strings.Replace(deleting, "whenDeleted: Delete", s.advised(said, `first apply (whenDeleted: \w+)`), 1))
+			s.mustApply()
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			renamed := loginOf("primary") + claimNamed("empty") + serverOn("primary", "empty")
+			s := newRig(t).story("c", loginOf("db")+test.former)
+			s.mustApply()
+			volume := s.volumeOfClaim(claim)
+			await := s.watchHolders(claim)
+
+			s.write(renamed)
+			said := s.planWarnings()
+			ofUnknownValues, _ := notice.DataWarning(s.prior, s.component, object.AnnotationPrefix)
+			s.wantSays(strings.Join(ofUnknownValues.Lines, "\n"), s.advised(said, `(To keep the .*)`))
+			s.wantOmits(said, "delete_policy")
+			test.follow(s, said)
+			s.annotateAsAdvised(s.advised(said, `password from (\S+),`), said)
+			s.write(renamed)
+			s.wantSays(s.planWarnings(), stopFirst, "existingClaim")
+			s.mustApply()
+
+			s.switchTo(component.StatusStopped)
+			s.write(loginOf("primary") + serverOn("primary", claim))
+			s.switchTo(component.StatusReady)
+			await(2)
+			s.compare(volume, s.volumeOfClaim(claim))
+			s.mustLive("Secret/db")
+		})
+	}
+}
+
+// Airflow's workers share the volume for their logs with its scheduler.
+func TestAWorkloadLeavesASharedVolumeWithoutAStop(t *testing.T) {
+	t.Parallel()
+	shared := uploadsClaim + mounting("scheduler", "uploads")
+	former := func(replicas string) string {
+		return withPodSpec(workload("StatefulSet", "db", "replicas: "+replicas+","), claimVolume("uploads"))
+	}
+	s := newRig(t).story("c", shared+former("1"))
+	s.mustApply()
+	running := s.pods("scheduler")
+	s.write(shared + mounting("worker", "uploads"))
+	s.wantRefused(twoWorkloads)
+
+	s.write(shared + former("0"))
+	s.mustApply()
+	s.awaitReplicas(0)
+	s.write(shared + mounting("worker", "uploads"))
+	s.mustApply()
+	s.compare(running, s.pods("scheduler"))
+}
+
+func TestThePlanAfterAnUnfinishedPruneNamesTheWorkload(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", settings+dbWith(""))
+	s.mustApply()
+	_, release := s.holdPod()
+	s.write(settings)
+	s.timesOut("still terminating")
+	s.wantSays(s.planWarnings(), "StatefulSet.apps/NAMESPACE/db", "has left these objects", `"to forget"`)
+	s.compare("1 to forget", s.mustPlan().Preview.Planned.Summary)
+	release()
+	s.mustApply()
 }

@@ -22,7 +22,7 @@ import (
 
 const (
 	twoWorkloads = "Two workloads would run on one volume"
-	stopFirst    = "apply stopped = true without this change"
+	stopFirst    = "apply stopped = true with the former names and version"
 )
 
 // slowToEnd gives the pods of a [workload] the time that a database needs for its last writes.

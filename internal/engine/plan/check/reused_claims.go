@@ -106,7 +106,7 @@ func (f *findings) howToVacate(ctx context.Context, former leavingWorkload, clai
 	case former.runsOn(claim) && former.unwanted:
 		return "First apply this change with stopped = true. Set stopped = false only when the former pods are gone."
 	case former.runsOn(claim):
-		return "First apply stopped = true without this change. Then apply the change, and set stopped = false. " +
+		return "First apply stopped = true with the former names and version. Then apply the change, and set stopped = false. " +
 			`For hooks and the reconcile policy once, see "Rename a workload and keep its volume" in the guide "Delete safely".`
 	case f.hasEndingPod(ctx, former, claim):
 		return "The former pods are terminating. Wait until they are gone, and run the same command again."
@@ -132,8 +132,7 @@ func (f *findings) hasEndingPod(ctx context.Context, former leavingWorkload, cla
 }
 
 // refuseTakenClaims keeps a leaving StatefulSet with whenDeleted: Delete from taking along a claim that the manifests
-// still mount. It drops the losses of that StatefulSet, because their warning advises Orphan. An orphan would keep
-// running, and would still own the claim.
+// still mount. It drops the losses of that StatefulSet, because their warning would only repeat the error.
 func (f *findings) refuseTakenClaims() (problems []error) {
 	refused := map[object.ID]bool{}
 	for _, lost := range f.losses {
@@ -157,7 +156,7 @@ func (f *findings) refuseTakenClaim(lost preview.Loss) error {
 					Err: fmt.Errorf("it mounts %s, which Kubernetes deletes together with %s",
 						mount.Printed(lost.ID, change.ID, f.Preview.Planned.Objects[change.Key]), lost.DataOwner),
 					Advice: "To keep the data, first apply whenDeleted: Retain in the persistentVolumeClaimRetentionPolicy of that StatefulSet, " +
-						"without this change. To delete the data, remove the mount."}
+						"with the former names and version. To delete the data, remove the mount."}
 			}
 		}
 	}

@@ -20,8 +20,6 @@ import (
 const reclaimed = " With whenScaled: Delete, Kubernetes deletes the PVCs of the replicas that a StatefulSet loses. " +
 	"With the reclaim policy Delete, it deletes a volume that is not bound to a PVC. To keep the data, first apply the policy Retain."
 
-const orphanAdvice = ` To keep the data, first apply delete_policy = "Orphan", or the annotation PREFIX/delete-policy: orphan.`
-
 // deletedWithData is the title of every warning that announces a loss of data.
 const deletedWithData = "{n} {object|objects} of component {component} will be deleted with {its|their} data"
 
@@ -38,13 +36,8 @@ var (
 			"To keep the data, give the custom resource the annotation PREFIX/update-policy: ssa-override.",
 		complete: true,
 	}
-	topicDataDeleted = &topic{
-		title:    deletedWithData,
-		closing:  ` Kubernetes also deletes the volumes, unless their reclaim policy is Retain.` + orphanAdvice,
-		complete: true,
-	}
-	topicOnlyCRDsDeleted = &topic{title: deletedWithData, closing: orphanAdvice, complete: true}
-	topicDataPurged      = &topic{
+	topicDataDeleted = &topic{title: deletedWithData, complete: true}
+	topicDataPurged  = &topic{
 		title: deletedWithData,
 		closing: " The apply deletes each object when the waves up to its purge-order are ready. " +
 			"To keep the data, remove the annotation PREFIX/purge-order.",
@@ -67,13 +60,17 @@ var lossTopics = map[preview.Cause]*topic{
 	preview.PurgeOfNew: topicDataPurged, preview.Update: topicDataReclaimed, preview.MayUpdate: topicDataAtRisk,
 }
 
-// Losses names the data that an apply or a deletion destroys. others are the objects of others in
-// each Namespace and CRD.
-func Losses(losses preview.Losses, others map[object.ID]safeguard.Content, prefix string) []Notice {
+// Losses names the data that an apply destroys. others are the objects of others in each Namespace and CRD.
+func Losses(losses preview.Losses, others map[object.ID]safeguard.Content, removals []*record.Removal, prefix string) []Notice {
+	return lossNotices(losses, others, keepInUpdate(losses, prefix)+keepPasswords(losses, removals, prefix), prefix)
+}
+
+// lossNotices names lost data. advice says how to keep the data of deleted objects.
+func lossNotices(losses preview.Losses, others map[object.ID]safeguard.Content, advice, prefix string) []Notice {
 	var notices []Notice
-	deletesVolumes := slices.ContainsFunc(losses, func(lost preview.Loss) bool {
-		return lost.Cause == preview.Deletion && lost.ID.GroupKind() != crd.Kind
-	})
+	if deletesVolumes(losses) {
+		advice = " Kubernetes also deletes the volumes, unless their reclaim policy is Retain." + advice
+	}
 	for _, lost := range distinct(losses) {
 		line := " " + lost.ID.String()
 		switch kind := lost.ID.GroupKind(); {
@@ -90,12 +87,19 @@ func Losses(losses preview.Losses, others map[object.ID]safeguard.Content, prefi
 		if lost.Cause == preview.Recreation && lost.ID != lost.DataOwner {
 			about = topicOwnerRecreated
 		}
-		if lost.Cause == preview.Deletion && !deletesVolumes {
-			about = topicOnlyCRDsDeleted
+		notice := Notice{topic: about, lines: append([]string{line}, contentLines(others[lost.ID])...)}
+		if lost.Cause == preview.Deletion {
+			notice.advice = advice
 		}
-		notices = append(notices, noticeOf(about, append([]string{line}, contentLines(others[lost.ID])...)...)...)
+		notices = append(notices, notice)
 	}
 	return withPrefix(prefix, notices)
+}
+
+func deletesVolumes(losses preview.Losses) bool {
+	return slices.ContainsFunc(losses, func(lost preview.Loss) bool {
+		return lost.Cause == preview.Deletion && lost.ID.GroupKind() != crd.Kind
+	})
 }
 
 // distinct sorts losses, and keeps the first one of each object.
@@ -109,7 +113,8 @@ func distinct(losses preview.Losses) preview.Losses {
 // known yet.
 func DataWarning(p *record.Prior, c component.Component, prefix string) (fault.Warning, bool) {
 	var pruned, written []string
-	for _, lost := range distinct(preview.PossibleLosses(p, c.Defaults.Delete)) {
+	losses := preview.PossibleLosses(p, c.Defaults.Delete)
+	for _, lost := range distinct(losses) {
 		switch line, ofSet := " "+lost.ID.String(), lost.ID != lost.DataOwner; {
 		case lost.Cause == preview.Recreation:
 			written = append(written, line+"   if the annotation "+prefix+"/update-policy: recreate or "+prefix+"/purge-order takes effect")
@@ -129,12 +134,20 @@ func DataWarning(p *record.Prior, c component.Component, prefix string) (fault.W
 	if len(pruned) > 0 {
 		objects := phrase.Plural(len(pruned), "this object, it is deleted with its", "these objects, they are deleted with their")
 		pruned = append(pruned, unknown+"Even if an estimate shows no deletion, the real values can cause one. "+
-			"If the manifests no longer contain "+objects+" data. "+
-			"To prevent that, first apply delete_policy = \"Orphan\", or the annotation "+prefix+"/delete-policy: orphan.")
+			"If the manifests no longer contain "+objects+" data."+
+			keepInUpdate(losses, prefix)+keepPasswords(losses, possibleRemovals(p), prefix))
 	}
 	if len(written) > 0 {
 		written = append(written, unknown+"A delete policy does not protect this data. To keep it, first apply manifests without these settings.")
 	}
 	lines := slices.Concat(pruned, written)
 	return fault.Warning{Title: fmt.Sprintf("Component %s may lose data", c), Lines: lines}, len(lines) > 0
+}
+
+// possibleRemovals returns what happens if unknown manifests turn out to contain none of the objects.
+func possibleRemovals(p *record.Prior) (removals []*record.Removal) {
+	for _, item := range p.Items() {
+		removals = append(removals, record.RemovalOf(item, false))
+	}
+	return removals
 }

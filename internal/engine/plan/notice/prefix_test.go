@@ -10,7 +10,9 @@ import (
 
 // An annotation without its prefix has no effect, so users must be able to copy it as it is printed.
 func TestWarningsNameAnnotationsWithTheirPrefix(t *testing.T) {
-	lost := func(cause preview.Cause) []Notice { return Losses(preview.Losses{{Cause: cause}}, nil, "example.com") }
+	lost := func(cause preview.Cause) []Notice {
+		return Losses(preview.Losses{{Cause: cause}}, nil, nil, "example.com")
+	}
 	for want, notices := range map[string][]Notice{
 		"example.com/delete-policy: orphan":    lost(preview.Deletion),
 		"example.com/update-policy: recreate":  lost(preview.Recreation),

@@ -8,8 +8,9 @@ import (
 )
 
 var topicUnshown = &topic{
-	title:    "Component {component} will delete {n} {object|objects} of an unfinished run",
-	closing:  " An apply or a deletion that did not finish has created these objects. They are neither in the state nor in the manifests.",
+	title: "Component {component} will delete {n} {object|objects} of an unfinished run",
+	closing: " An apply or a deletion that did not finish has left these objects. " +
+		`They are neither in the state nor in the manifests, so the overview counts them as "to forget".`,
 	complete: true,
 }
 

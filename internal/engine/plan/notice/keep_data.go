@@ -1,0 +1,61 @@
+package notice
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// keepInDestroy says how data survives a destroy. The policy of the component also keeps the passwords.
+func keepInDestroy(prefix string) string {
+	return ` To keep the data, first apply delete_policy = "Orphan", or the annotation ` + orphanAnnotation(prefix) + "."
+}
+
+// keepInUpdate says how data survives a prune. It never advises the policy of the component: after a rename, the former
+// database would keep running on its volume, where no later stop or plan sees it.
+func keepInUpdate(losses preview.Losses, prefix string) string {
+	var sentences []string
+	for _, lost := range losses {
+		if lost.Cause == preview.Deletion {
+			sentences = append(sentences, howToKeep(lost, prefix))
+		}
+	}
+	slices.Sort(sentences)
+	return strings.Join(slices.Compact(sentences), "")
+}
+
+func howToKeep(lost preview.Loss, prefix string) string {
+	annotation := orphanAnnotation(prefix) + " (kubectl annotate is enough)."
+	switch kind := lost.DataOwner.GroupKind(); {
+	case kind == object.StatefulSetKind:
+		return " To keep the PVCs of a StatefulSet, first apply whenDeleted: Retain in its persistentVolumeClaimRetentionPolicy, " +
+			"with the former names and version."
+	case !object.IsBuiltin(kind.Group):
+		return " To keep the PVCs of a custom resource, first give that resource the annotation " + annotation + " It then keeps running."
+	case kind == object.ClaimKind, kind == object.VolumeKind:
+		return " To keep the data of a PVC or PV, first give it the annotation " + annotation
+	}
+	return " To keep the data in a Namespace or CRD, first give it the annotation " + annotation +
+		" Its objects need their own annotation if they leave the manifests."
+}
+
+// keepPasswords names the Secrets that are pruned together with volumes.
+func keepPasswords(losses preview.Losses, removals []*record.Removal, prefix string) string {
+	var secrets []string
+	for _, removal := range removals {
+		if removal.Item.ID.GroupKind() == object.SecretKind && !removal.Orphan {
+			secrets = append(secrets, removal.Item.Key)
+		}
+	}
+	if len(secrets) == 0 || !deletesVolumes(losses) {
+		return ""
+	}
+	slices.Sort(secrets)
+	return " If the data needs a password from " + phrase.Listed(secrets) + ", also annotate that Secret with " + orphanAnnotation(prefix) + "."
+}
+
+func orphanAnnotation(prefix string) string { return prefix + "/delete-policy: orphan" }

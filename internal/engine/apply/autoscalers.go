@@ -3,8 +3,10 @@ package apply
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/apply/schedule"
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply/wait"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -101,6 +103,7 @@ func (r *rollout) scale(ctx context.Context, change decide.Change, replicas int6
 		return err
 	}
 	r.ledger.Scaled(change.ID)
+	r.pending = slices.DeleteFunc(r.pending, func(earlier *wait.Target) bool { return earlier.Change.ID == change.ID })
 	target, err := r.waiter.Target(ctx, &change, scaled)
 	if err != nil {
 		return err

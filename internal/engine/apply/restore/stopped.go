@@ -1,0 +1,48 @@
+package restore
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+)
+
+// startStopped gives back the replicas that a hook has taken for its migration. The backup lacks an unchanged workload,
+// and for a changed one, the hook's edit would stay like that of any other tool.
+func (r *Rollback) startStopped(ctx context.Context) error {
+	stopped, err := r.StoppedByHooks(ctx)
+	if err != nil {
+		return err
+	}
+	for _, before := range stopped {
+		if _, fixed := before.FixedReplicas(); !fixed {
+			continue
+		}
+		o, err := r.formerOf(ctx, before)
+		if err != nil {
+			return err
+		}
+		if o.settled && !o.recreated {
+			replicas, _ := object.ReplicasOf(before.Live.Object)
+			o.live, o.err = r.Writer.Scale(ctx, before, replicas)
+			o.settled = o.err == nil
+		}
+	}
+	return nil
+}
+
+// formerOf returns the entry of a workload in the outcome. It adds one if the update has not changed the workload.
+func (r *Rollback) formerOf(ctx context.Context, before *decide.Change) (*formerObject, error) {
+	if at := slices.IndexFunc(r.outcome.former, func(o *formerObject) bool { return o.change.ID == before.ID }); at >= 0 {
+		return r.outcome.former[at], nil
+	}
+	o, err := r.formerObject(ctx, record.Original{Key: before.Key, Object: before.Live})
+	if err != nil {
+		return nil, err
+	}
+	o.settled = true
+	r.outcome.former = append(r.outcome.former, o)
+	return o, nil
+}

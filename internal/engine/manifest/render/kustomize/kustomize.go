@@ -25,8 +25,12 @@ import (
 // Remote files are either rejected or downloaded before.
 func Render(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree) (*spec.Output, error) {
 	seen, out, err := kustomizationPass(ctx, cache, in, src, time.Time{})
-	if err != nil || in.ForComparison || seen.charts.Repeatable {
+	if err != nil {
 		return out, err
+	}
+	out.Encrypted = seen.encryptedFiles
+	if in.ForComparison || seen.charts.Repeatable {
+		return out, nil
 	}
 	in.Unlike = seen.charts.Generated
 	_, again, err := kustomizationPass(ctx, cache, in, src, spec.OtherTime(time.Now()))
@@ -69,6 +73,7 @@ func buildObjects(ctx context.Context, seen *survey) ([]object.Manifest, error) 
 	}
 	manifests, problems := resourcesOf(seen, result)
 	problems = append(problems, alteredValues(src.FS, seen.remotes.files, manifests)...)
+	problems = append(problems, seen.refuseCiphertext(manifests)...)
 	return manifests, errors.Join(problems...)
 }
 

@@ -37,6 +37,8 @@ type survey struct {
 	problems []error
 	notes    []string
 	charts   charts
+	// encryptedEnvs and encryptedFiles are those in the fields envs and files of secret generators.
+	encryptedEnvs, encryptedFiles object.EncryptedFiles
 	// namespace is that of the current kustomization, or of the nearest one that leads to it.
 	namespace string
 	// plugging is the folder of the kustomization whose plugins are being read; empty outside of them.
@@ -59,6 +61,8 @@ func newSurvey(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.T
 	s.remotes = remotes{ctx: ctx, files: map[string][]byte{}, addresses: map[string]string{}}
 	s.charts = charts{namespaces: map[string]string{}, definitions: map[object.ID]bool{}, clock: clock}
 	s.charts.Repeatable, s.charts.Generated = true, rescoped(in.Generated, "", "")
+	s.encryptedEnvs = object.EncryptedFiles{}
+	s.encryptedFiles = object.EncryptedFiles{}
 	s.folder(src.Root())
 	return s
 }
@@ -114,6 +118,7 @@ func (s *survey) folder(folder string) {
 	}
 	s.generated(file, &k)
 	s.envFiles(folder, &k)
+	s.findEncrypted(folder, &k)
 	s.notes = append(s.notes, plain.Unlisted(s.in, s.src, file)...)
 	if len(k.HelmCharts) > 0 {
 		if err := s.inflate(folder, file); err != nil {

@@ -27,6 +27,8 @@ type Output struct {
 	LookedUp map[object.ID][]string
 	// Decrypted are the JSON pointers to fields with texts of encrypted files.
 	Decrypted map[object.ID][]string
+	// Encrypted are the files that secret generators have read without decrypting them.
+	Encrypted object.EncryptedFiles
 	// Generated are the values of [Input.Generated], used or not, and those that are new
 	// in this rendering. It is nil if the source generates none.
 	Generated component.Generated

@@ -1,0 +1,37 @@
+package kustomize
+
+import (
+	"path"
+
+	"sigs.k8s.io/kustomize/api/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
+)
+
+// findEncrypted notes the sources of secret generators that nothing has decrypted.
+func (s *survey) findEncrypted(folder string, k *types.Kustomization) {
+	add := func(to object.EncryptedFiles, entry string) {
+		file := path.Join(folder, entry)
+		text, _ := s.readFile(file) // The survey reports a missing file with its entry.
+		to.Add(s.src.Origin(file).File, text)
+	}
+	for _, args := range k.SecretGenerator {
+		for _, entry := range args.EnvSources {
+			add(s.encryptedEnvs, entry)
+		}
+		for _, entry := range args.FileSources {
+			add(s.encryptedFiles, withoutKey(entry))
+		}
+	}
+}
+
+// refuseCiphertext keeps ciphertext from replacing a password. A whole file passes, because an application may decrypt it.
+func (s *survey) refuseCiphertext(manifests []object.Manifest) (problems []error) {
+	for _, manifest := range manifests {
+		for _, file := range s.encryptedEnvs.In(manifest.Object) {
+			problems = append(problems, &object.Error{ID: manifest.ID(), Origin: manifest.Origin, Err: spec.EncryptedError("the file " + file)})
+		}
+	}
+	return problems
+}

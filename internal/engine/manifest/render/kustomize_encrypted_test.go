@@ -1,0 +1,59 @@
+package render
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+const (
+	sopsMAC      = "ENC[AES256_GCM,data:bWFj,iv:aXY=,tag:dGFn,type:str]"
+	encryptedEnv = "password=ENC[AES256_GCM,data:cHc=,iv:aXY=,tag:dGFn,type:str]\nsops_mac=" + sopsMAC + "\n"
+)
+
+func TestASecretGeneratorRefusesEncryptedVariables(t *testing.T) {
+	for name, text := range map[string]string{
+		"as SOPS writes it": encryptedEnv, "with CRLF and a BOM": "\ufeff" + strings.ReplaceAll(encryptedEnv, "\n", "\r\n"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := new(Renderer).Render(t.Context(), files(t, map[string]string{
+				"kustomization.yaml":      "{namePrefix: shop-, resources: [base]}",
+				"base/kustomization.yaml": "secretGenerator: [{name: login, envs: [login.env]}]", "base/login.env": text,
+			}))
+			wantProblems(t, err, "the file base/login.env is encrypted with SOPS. To decrypt it, add a decryption block")
+			if strings.Contains(err.Error(), "ENC[") {
+				t.Errorf("the error has a value: %v", err)
+			}
+		})
+	}
+}
+
+func TestCiphertextThatPasses(t *testing.T) {
+	const generator = "secretGenerator: [{name: login, files: [key=login]}]"
+	for name, test := range map[string]struct {
+		kustomization, login string
+		warnsOf              []string
+	}{
+		"a whole dotenv file":     {generator, encryptedEnv, []string{"login"}},
+		"a whole YAML file":       {generator, "sops:\n    mac: " + sopsMAC, []string{"login"}},
+		"a whole JSON file":       {generator, `{"sops": {"mac": "` + sopsMAC + `"}}`, []string{"login"}},
+		"a whole INI file":        {generator, "[sops]\nmac      = " + sopsMAC, []string{"login"}},
+		"a file about a network":  {generator, "sops:\n  mac: 00:11:22:33:44:55", nil},
+		"a ConfigMap":             {"configMapGenerator: [{name: login, envs: [login], files: [login]}]", encryptedEnv, nil},
+		"a base that is replaced": {"{resources: [base], secretGenerator: [{name: login, behavior: replace, envs: [login]}]}", "a=b", nil},
+		"the manifest of a Secret": {
+			"resources: [login]", `{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {sops_mac: "` + sopsMAC + `"}}`, nil,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			out := mustRender(t, files(t, map[string]string{
+				"kustomization.yaml": test.kustomization, "login": test.login,
+				"base/kustomization.yaml": "secretGenerator: [{name: login, envs: [login.env]}]", "base/login.env": encryptedEnv,
+			}))
+			if diff := cmp.Diff(test.warnsOf, out.Encrypted.In(out.Manifests[0].Object)); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}

@@ -58,9 +58,8 @@ type Want struct {
 	// manifest says instead, as JSON; empty if it says nothing. See [Want.Stop].
 	Stopped bool
 	Before  string
-	// Secrets are the JSON pointers to values that derive from secret inputs. The value says
-	// whether a write-only input is among these.
-	Secrets map[string]bool
+	// Secrets are the values that derive from secret inputs.
+	Secrets SecretFields
 	// Unstable says what changes when the same input is rendered again; empty if nothing does.
 	// UnstableFields are the JSON pointers to these values.
 	Unstable       Instability

@@ -275,7 +275,7 @@ func TestTheNumberOfAMaskFollowsItsItem(t *testing.T) {
 		want := &component.Want{Object: parsed(t, "{apiVersion: v1, kind: Pod, list: ["+items+"]}"), Secrets: map[string]bool{}}
 		for at, text := range jsonvalue.Texts(want.Object.Object) {
 			if strings.HasPrefix(text, "s") {
-				want.Secrets[at.Pointer()] = false
+				want.Secrets.Add(at.Pointer())
 			}
 		}
 		return want

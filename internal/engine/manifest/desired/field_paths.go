@@ -20,10 +20,7 @@ func chooseFields(s *session.Access, c component.Component, want *component.Want
 	ignoreNewly(want, c.IgnoreFields.Of(want.Aliases...)...)
 	for _, pattern := range append(c.SensitiveFields.Of(want.Spellings()...), postbuild.SecretHashPointer(s.Options.AnnotationPrefix)) {
 		for _, pointer := range jsonvalue.Expand(want.Object.Object, pattern) {
-			if want.Secrets == nil {
-				want.Secrets = map[string]bool{}
-			}
-			want.Secrets[pointer] = false
+			want.Secrets.Add(pointer)
 			value, _ := jsonvalue.ValueAt(want.Object.Object, pointer)
 			s.Secrets.Add(value)
 		}

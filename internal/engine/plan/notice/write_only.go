@@ -27,7 +27,7 @@ func WriteOnly(p preview.Preview) []Notice {
 		applied := masks.Former(want.Key, want)
 		planned := p.Planned.MaskedValues[want.Key]
 		changed := slices.DeleteFunc(slices.Sorted(maps.Keys(planned)), func(pointer string) bool {
-			return !want.Secrets[pointer] || !planned[pointer].ChangedUnseen(applied[pointer])
+			return !want.Secrets.IsWriteOnly(pointer) || !planned[pointer].ChangedUnseen(applied[pointer])
 		})
 		if len(changed) > 0 && !p.Planned.UnknownContent[want.Key] {
 			lines = append(lines, fmt.Sprintf(" %s   %s", want.ID, display.FieldNames(changed)))

@@ -30,13 +30,12 @@ func respellings(wants []*component.Want, prior *record.Prior, masks display.Mas
 		sent, ignored := items[want.Key].Converted, jsonvalue.ExpandAll(want.Object.Object, want.Ignored)
 		r := &Respelling{from: maps.Clone(sent), to: sent.Respelled(want)}
 		maps.DeleteFunc(r.to, func(pointer, _ string) bool {
-			_, secret := want.Secrets[pointer]
-			return secret || fields.IsWithin(pointer, ignored)
+			return want.Secrets.Has(pointer) || fields.IsWithin(pointer, ignored)
 		})
 		maps.DeleteFunc(r.from, func(pointer, _ string) bool { return r.to[pointer] == "" })
 		changes := len(r.to) > 0
 		for pointer, leaf := range masks.Former(want.Key, want) {
-			writeOnly := want.Secrets[pointer] // Only its revision announces a change.
+			writeOnly := want.Secrets.IsWriteOnly(pointer) // Only its revision announces a change.
 			if !writeOnly && leaf.IsRespelled(masks.Key, want, pointer) {
 				changes = true
 			}

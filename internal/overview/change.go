@@ -30,8 +30,10 @@ type Change struct {
 	Deleted, Staying []string
 	// WithoutPods holds the keys of the workloads that are purged or stopped, although their replicas do not say so.
 	WithoutPods map[string]bool
+	// Unmasked holds the workloads whose replicas or strategies are masked, with these values. Only [Change.Downtime] may read them.
+	Unmasked map[string]Workload
 	// Planned is the overview of a saved plan, if it has one. Its lines about downtime are quoted, because the
-	// plan lacks WithoutPods and the objects with generated values.
+	// plan lacks WithoutPods, Unmasked and the objects with generated values.
 	Planned string
 	// Hooks are the hooks that run, in their order.
 	Hooks []Hook
@@ -44,6 +46,9 @@ type Change struct {
 	// Privacy says what is not printed of the object with a key.
 	Privacy func(key string) diff.Privacy
 }
+
+// Workload is the content of a workload before and after an apply.
+type Workload struct{ Before, After map[string]any }
 
 // Version is the revision of a source, and the appVersion of a chart. Either can be empty.
 type Version struct{ Source, App string }

@@ -94,6 +94,7 @@ func (p Preview) Change() overview.Change {
 		d := describer{Component: p.Component, Baseline: p.Baseline, Rendered: p.Desired.Rendered, Planned: p.Planned, stillUsed: p.StillUsed()}
 		c.Deleted, c.Staying = d.leaving()
 		c.WithoutPods = d.withoutPods()
+		c.Unmasked = unmaskedWorkloads(p.Desired.Rendered.Wants, c)
 		c.Schemas = p.schemaChanges()
 	}
 	return c

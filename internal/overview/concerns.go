@@ -19,6 +19,8 @@ const (
 	RiskDeletion
 	RiskUnserved
 	RiskDowntime
+	// RiskRecreation is a recreation that only a policy makes possible.
+	RiskRecreation
 	RiskRights
 	RiskExposure
 	RiskWarning
@@ -47,7 +49,6 @@ func (c Change) Concerns(generated Generated) []Concern {
 	add(RiskData, "deletes the data of ", c.names(data))
 	add(RiskDeletion, "deletes ", c.names(slices.DeleteFunc(slices.Concat(c.deletedByClass()...), holdsData)))
 	add(RiskDeletion, "recreates ", c.names(c.recreated(Recreated)))
-	add(RiskDeletion, "may recreate ", c.names(c.recreated(UpdatedOrRecreated)))
 	if versions := all.types.unserved.keys; len(versions) > 0 {
 		text := strings.Join(versions, ", ") + phrase.Plural(len(versions), " is", " are") + " no longer served"
 		concerns = append(concerns, Concern{RiskUnserved, text})
@@ -68,8 +69,9 @@ func (c Change) Concerns(generated Generated) []Concern {
 	if len(concerns) == 0 {
 		add(RiskNone, "", c.harmless(all))
 	}
-	// Downtime is added last, so that the row of a database still has its new image.
+	// These are added last, so that the row of a database still has its new image.
 	concerns = append(concerns, c.downtimeConcerns()...)
+	add(RiskRecreation, "may recreate ", c.names(c.riskyToRecreate()))
 	slices.SortStableFunc(concerns, func(a, b Concern) int { return cmp.Compare(a.Risk, b.Risk) })
 	return concerns
 }
@@ -89,6 +91,14 @@ func (c Change) recreated(verb Verb) []string {
 	}
 	slices.Sort(keys)
 	return keys
+}
+
+// riskyToRecreate returns the objects with the policy recreate-if-immutable whose recreation would matter. A Service can
+// lose its address, and a Job runs again. For workloads, the line about downtime tells.
+func (c Change) riskyToRecreate() []string {
+	return slices.DeleteFunc(c.recreated(UpdatedOrRecreated), func(key string) bool {
+		return !slices.Contains([]string{"Service", "Job.batch"}, groupKindOf(key))
+	})
 }
 
 // OnlyRunsAgain reports whether an object is a hook that is recreated for each run, without any harm. Some charts

@@ -17,6 +17,13 @@ func TestConcerns(t *testing.T) {
 	recreated := func(hooks ...Hook) Change {
 		return Change{Before: texts{account: "{}"}, After: texts{account: "{}"}, Entries: texts{account: "recreated (2)"}, Hooks: hooks}
 	}
+	mayRecreate := func(c Change, keys ...string) Change {
+		c.Entries = texts{}
+		for _, key := range keys {
+			c.Entries[key] = Entry{Verb: UpdatedOrRecreated, Apply: 2}.String()
+		}
+		return c
+	}
 	for name, test := range map[string]struct {
 		change  Change
 		privacy diff.Privacy
@@ -53,6 +60,13 @@ func TestConcerns(t *testing.T) {
 		"a workload is recreated although it is a hook": {
 			change: Change{Before: texts{web: "{}"}, After: texts{web: "{}"}, Entries: texts{web: "recreated (2)"}, Hooks: []Hook{{"pre-upgrade", web}}},
 			want:   "recreates Deployment web; downtime: Deployment web",
+		},
+		"a policy to recreate does not replace the image": {
+			change: mayRecreate(update(web, workload("web:1", ""), workload("web:2", "")), web, "ConfigMap/shop/web"), want: "web 1 -> 2",
+		},
+		"it counts for Jobs and Services, below downtime": {
+			change: mayRecreate(update(web, "{spec: {selector: {a: b}}}", "{spec: {selector: {a: c}}}"), web, service, "Job.batch/shop/seed"),
+			want:   "downtime: Deployment web; may recreate Job seed and 1 more; Deployment web: selector.a b -> c",
 		},
 		"the riskiest comes first": {
 			change: Change{

@@ -128,8 +128,7 @@ metadata: {name: deleted, annotations: {terraform-provider-component/delete-poli
 
 	s.expectSays(s.plan("-destroy"),
 		"1 object of component NAMESPACE/web will be deleted with its data", "PersistentVolumeClaim/NAMESPACE/data",
-		"2 objects of component NAMESPACE/web will stay in the cluster",
-		"Namespace/NAMESPACE created by the provider because it did not exist",
+		"1 object of component NAMESPACE/web will stay in the cluster",
 		"ConfigMap/NAMESPACE/orphaned-on-delete its delete policy is OrphanOnDelete")
 	s.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
 	s.expectExists("ConfigMap/NAMESPACE/orphaned-on-delete")

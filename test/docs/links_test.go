@@ -41,7 +41,7 @@ func TestIndexesListAllPagesOfRules(t *testing.T) {
 	if err != nil || len(pages) == 0 {
 		t.Fatalf("found no pages of rules: %v", err)
 	}
-	for _, index := range []string{"CONTRACT.md", "docs/index.md"} {
+	for _, index := range []string{"README.md", "docs/index.md"} {
 		text := readFile(t, index)
 		for _, page := range pages {
 			if !strings.Contains(text, page+")") {

@@ -47,6 +47,7 @@ func asWarnings(policy component.NotReadyPolicy, err error) []fault.Warning {
 func (r *runner) result() *Result {
 	p, reached := r.plan, r.ledger.Reached()
 	private := r.ledger.Private(p.Preview.Baseline.ClusterID, p.Preview.Capabilities)
+	private.KeepKubeVersion(r.formerKubeVersion())
 	if r.rolledBack != nil {
 		state := r.rolledBack.State(r.ledger.Record())
 		state.Exports = p.Preview.Baseline.Prior.Exports
@@ -85,4 +86,16 @@ func (r *runner) result() *Result {
 	}
 	private.LongTexts = p.Preview.LongTexts(objects)
 	return &Result{Started: true, State: state, Private: private, Record: r.ledger.Record(), Warnings: r.warnings}
+}
+
+// formerKubeVersion returns the version of Kubernetes for which the record's revision was rendered. It may be empty
+// if that is the version of the cluster.
+func (r *runner) formerKubeVersion() string {
+	v := r.plan.Preview
+	entered := maps.Equal(r.ledger.Record().Intended, v.Planned.AppliedDigests())
+	keepsPriorRevision := r.rolledBack != nil || r.plan.Suspended || !entered
+	if keepsPriorRevision && !v.Baseline.IsCreate() {
+		return v.Baseline.Prior.Private.RenderedKubeVersion()
+	}
+	return v.FormerKubeVersion
 }

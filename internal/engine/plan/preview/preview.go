@@ -24,6 +24,8 @@ type Preview struct {
 	Planned Planned
 	// Capabilities are what the cluster offers to charts.
 	Capabilities component.Capabilities
+	// FormerKubeVersion is the version that a chart has seen instead, so that its hooks do not run; empty for none.
+	FormerKubeVersion string
 	// OpenSettings says that policies or timeouts are known only at apply.
 	OpenSettings bool
 }

@@ -1,0 +1,71 @@
+package revision
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
+)
+
+// forFormerKubernetes returns the recorded revision as it was rendered before an upgrade of Kubernetes, if the new
+// version changes only its hooks. Charts put that version into the tag of a kubectl image, and a patch of the
+// cluster must not run their migrations. current is the recorded revision for the new version.
+func (pv Previewer) forFormerKubernetes(ctx context.Context, current preview.Preview) (_ preview.Preview, ok bool, _ error) {
+	if !seesNewKubernetes(current) || !hasRecordedInputs(current) {
+		return current, false, nil
+	}
+	former := current
+	former.FormerKubeVersion = current.Baseline.Prior.Private.RenderedKubeVersion()
+	former.Release.Capabilities.KubeVersion = former.FormerKubeVersion
+	former, err := pv.withExports(ctx, former)
+	if IsOfTemplates(err) {
+		return current, false, nil // After a killed apply, the record can have a chart that refuses that version.
+	}
+	if err != nil {
+		return current, false, err
+	}
+	former.Planned = former.Planned.WithLeftOut(former.Baseline)
+	if !former.IsRecordedRevision() || !maps.Equal(regularObjects(former), regularObjects(current)) {
+		return current, false, nil
+	}
+	// The plan stays empty only while both renderings get the same answers.
+	rendered := *former.Desired.Rendered
+	rendered.Trace = current.Desired.Rendered.WithQuestionsOf(rendered.Trace)
+	former.Desired.Rendered = &rendered
+	return former, true, nil
+}
+
+// seesNewKubernetes reports whether a chart sees another version of its cluster than at its recorded revision.
+func seesNewKubernetes(v preview.Preview) bool {
+	followsCluster := v.Desired.Rendered.Chart && v.Component.KubernetesVersion == ""
+	if !followsCluster || v.Baseline.IsTakingOver() || v.Baseline.Moved() {
+		return false
+	}
+	rendered := v.Baseline.Prior.Private.RenderedKubeVersion()
+	return rendered != "" && rendered != v.Capabilities.KubeVersion
+}
+
+// hasRecordedInputs reports whether the source and the inputs are those of the state's revision. Without a record,
+// only the objects show a changed input.
+func hasRecordedInputs(v preview.Preview) bool {
+	rec, prior := v.Baseline.Record, v.Baseline.Prior
+	if rec == nil {
+		return v.Planned.Artifact.Digest == prior.Artifact.Digest
+	}
+	// An apply that plans again for exported values has already entered its revision in the record.
+	return rec.Revision == prior.Revision && v.Generation() == rec.HookRun.Generation
+}
+
+// regularObjects returns the digests of all objects but hooks, by key. Awaited and unwanted objects have an empty one.
+func regularObjects(v preview.Preview) map[string]string {
+	rendered := cmp.Or(v.Desired.Running, v.Desired.Rendered)
+	digests := map[string]string{}
+	for _, want := range slices.Concat(rendered.Wants, rendered.Awaited, rendered.Unwanted) {
+		if want.Hook == nil {
+			digests[want.Key] = v.Planned.Intended[want.Key]
+		}
+	}
+	return digests
+}

@@ -13,9 +13,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
-	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
@@ -121,12 +121,11 @@ func obstacle(item record.Item, live *unstructured.Unstructured) string {
 	if live == nil {
 		return "it does not exist"
 	}
-	paused, _ := jsonvalue.ValueAt(live.Object, "/spec/paused")
-	strategy, _ := jsonvalue.ValueAt(live.Object, "/spec/updateStrategy/type")
+	strategy := object.StrategyOf(live.Object)
 	switch {
-	case paused == true:
+	case strategy.Paused:
 		return "it is paused"
-	case strategy == "OnDelete":
+	case strategy.OnDelete:
 		return "its update strategy is OnDelete, so you have to delete its pods yourself"
 	case strings.Contains(item.Planned, `"`+restartedAt+`":`):
 		return "its manifest sets the annotation " + restartedAt + ", so change it there"

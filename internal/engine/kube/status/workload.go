@@ -22,16 +22,14 @@ func ofWorkload(obj *unstructured.Unstructured, hints Hints) (result Result, ok 
 	}
 	switch obj.GroupVersionKind().GroupKind() {
 	case deploymentKind:
-		paused, _, _ := unstructured.NestedBool(obj.Object, "spec", "paused")
-		return Result{Ready, "the Deployment is paused"}, paused && observed(obj)
+		return Result{Ready, "the Deployment is paused"}, object.StrategyOf(obj.Object).Paused && observed(obj)
 	case object.JobKind:
 		return Result{Ready, "the Job is suspended"}, hints.Suspended
 	case object.HPAKind:
 		// The controller of Kubernetes 1.37 observes no generation while the target is missing, as it is before a later wave.
 		return Result{Ready, "an autoscaler has no rollout"}, true
 	case object.DaemonSetKind:
-		strategy, _, _ := unstructured.NestedString(obj.Object, "spec", "updateStrategy", "type")
-		if strategy != "OnDelete" || !observed(obj) {
+		if !object.StrategyOf(obj.Object).OnDelete || !observed(obj) {
 			return Result{}, false
 		}
 		wanted, _, _ := unstructured.NestedInt64(obj.Object, "status", "desiredNumberScheduled")
@@ -58,11 +56,7 @@ func HasFormerPods(workload *unstructured.Unstructured) bool {
 		return false // it has not changed, or cannot change
 	}
 	workload = withNumericGeneration(workload)
-	count := func(field string) int64 {
-		pods, _, _ := unstructured.NestedInt64(workload.Object, "status", field)
-		return pods
-	}
-	return !observed(workload) || count("replicas") > count("updatedReplicas") || count("currentNumberScheduled") > count("updatedNumberScheduled")
+	return !observed(workload) || object.HasOutdatedPods(workload.Object)
 }
 
 // mayRecover reports whether an object that has failed according to kstatus can still become ready

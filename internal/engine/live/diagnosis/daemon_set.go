@@ -3,7 +3,6 @@ package diagnosis
 import (
 	"fmt"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -43,8 +42,7 @@ func daemonSetAdvice(u Unready, nodes int) []string {
 		return nil
 	}
 	condition := fmt.Sprintf("ready || object.status.numberUnavailable <= %d && object.status.observedGeneration == object.metadata.generation", nodes)
-	strategy, _, _ := unstructured.NestedString(u.Live.Object, "spec", "updateStrategy", "type")
-	rolls := strategy != string(appsv1.OnDeleteDaemonSetStrategyType)
+	rolls := !object.StrategyOf(u.Live.Object).OnDelete
 	if rolls {
 		condition += " && object.status.updatedNumberScheduled == object.status.desiredNumberScheduled"
 	}

@@ -121,7 +121,7 @@ func (f *findings) hasEndingPod(ctx context.Context, former leavingWorkload, cla
 	if err != nil {
 		replicas, _, _ := unstructured.NestedInt64(former.last.Object, "status", "replicas")
 		terminating, _, _ := unstructured.NestedInt64(former.last.Object, "status", "terminatingReplicas")
-		wanted, _, _ := unstructured.NestedInt64(former.last.Object, "spec", "replicas")
+		wanted, _ := object.ReplicasOf(former.last.Object)
 		return replicas+terminating > wanted || former.last.GetDeletionTimestamp() != nil
 	}
 	return slices.ContainsFunc(diagnosis.RemainingPods(former.Item.ID, pods), func(pod *corev1.Pod) bool {

@@ -28,7 +28,7 @@ func keySecretHashes(p preview.Preview, changes []*decide.Change, pointer string
 		case former == nil:
 		case sameSecrets(p, changes, change, pointer):
 			next = former
-		case p.Baseline.Record == nil && preview.ReplacesPods(change.Object.Object, []string{".spec.template.metadata"}):
+		case p.Baseline.Record == nil && object.RollsOut(change.Object.Object):
 			restarting = append(restarting, notice.Restarts(change.ID)...)
 		}
 		keyed := *change.Want

@@ -7,14 +7,12 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/send"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/traffic"
-	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
 // backend is a workload of the component, as Services see it.
@@ -80,8 +78,7 @@ func (f *findings) backendOf(change *decide.Change) *backend {
 		// What a webhook has added to the template is in no manifest, and stays.
 		b.after = b.before.Without(traffic.TemplateOf(change.ID, shown)).With(b.after)
 	}
-	partition, _, _ := unstructured.NestedInt64(content, "spec", "updateStrategy", "rollingUpdate", "partition")
-	rolls := partition == 0 && preview.ReplacesPods(content, []string{".spec.template.metadata"})
+	rolls := object.RollsOut(content) && object.StrategyOf(content).Partition == 0
 	b.rollsOut = rolls || change.ID.GroupKind() == object.PodKind || change.Action == decide.Recreate && !send.KeepsPods(change)
 	return b
 }
@@ -101,18 +98,8 @@ func (all *backends) add(pods []*corev1.Pod) {
 	}
 }
 
-// owns recognises the ReplicaSets of a Deployment by their names, which saves a request and a permission.
 func (b *backend) owns(pod *corev1.Pod) bool {
-	owner := metav1.GetControllerOf(pod)
-	switch {
-	case b.live == nil:
-		return false
-	case owner == nil:
-		return pod.UID == b.live.GetUID()
-	case owner.Kind == "ReplicaSet" && b.live.GetKind() == "Deployment":
-		return owner.Name == b.live.GetName()+"-"+pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey]
-	}
-	return owner.UID == b.live.GetUID()
+	return b.live != nil && object.OwnsPod(object.IDOf(b.live), b.live.GetUID(), pod)
 }
 
 // mayLeave reports whether the manifests take a label or a port from pods that a route may reach. A workload that is

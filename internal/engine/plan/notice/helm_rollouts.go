@@ -74,7 +74,7 @@ func changedTemplates(p preview.Preview) sets.Set[string] {
 
 // mayLoseEdits reports whether people have edited the pod template of a workload.
 func mayLoseEdits(s *session.Access, change *decide.Change) bool {
-	if change.Live == nil || !preview.ReplacesPods(change.Object.Object, []string{".spec.template.spec"}) {
+	if change.Live == nil || !object.RollsOut(change.Object.Object) {
 		return false
 	}
 	edited, _, err := send.TakenFields(change, s.Managers().EditsByHand)

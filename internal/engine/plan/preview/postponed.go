@@ -79,8 +79,6 @@ func updatesLater(want *component.Want) bool {
 	if _, isWorkload, _ := unstructured.NestedFieldNoCopy(spec, "template", "spec"); !isWorkload {
 		return false
 	}
-	paused, _, _ := unstructured.NestedBool(spec, "paused")
-	strategy, _, _ := unstructured.NestedString(spec, "updateStrategy", "type")
-	partition, _, _ := unstructured.NestedInt64(spec, "updateStrategy", "rollingUpdate", "partition")
-	return paused || strategy == "OnDelete" || partition > 0 || want.Policies.StatusHints.HasReadyWhen()
+	strategy := object.StrategyOf(want.Object.Object)
+	return strategy.Paused || strategy.OnDelete || strategy.Partition > 0 || want.Policies.StatusHints.HasReadyWhen()
 }

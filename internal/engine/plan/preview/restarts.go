@@ -24,7 +24,7 @@ func (o expectedChange) restart() (overview.Restart, string) {
 	}
 	before, errBefore := object.DecodeCanonical(o.before)
 	after, errAfter := object.DecodeCanonical(o.after)
-	if errBefore != nil || errAfter != nil || !rollsOut(after) {
+	if errBefore != nil || errAfter != nil || !object.RollsOut(after) {
 		return overview.RestartNone, ""
 	}
 	restart, rewritten := overview.RestartNone, display.RewrittenResources(o.before, o.after)
@@ -74,21 +74,12 @@ func mayRepeat(change diff.Change) bool { return change.Before != nil && change.
 func RestartedPods(live, predicted map[string]any) string {
 	was, _ := jsonvalue.ValueAt(live, "/spec/template")
 	is, _ := jsonvalue.ValueAt(predicted, "/spec/template")
-	resumes := !rollsOut(live) && HasOutdatedPods(live)
+	resumes := !object.RollsOut(live) && object.HasOutdatedPods(live)
 	keepsPods := !resumes && reflect.DeepEqual(was, is)
-	if !rollsOut(predicted) || keepsPods {
+	if !object.RollsOut(predicted) || keepsPods {
 		return ""
 	}
 	return podsOf(live, predicted)
-}
-
-// HasOutdatedPods reports whether a live workload has pods of a former template.
-func HasOutdatedPods(live map[string]any) bool {
-	count := func(field string) int64 {
-		n, _, _ := unstructured.NestedInt64(live, "status", field)
-		return n
-	}
-	return count("updatedReplicas") < count("replicas") || count("updatedNumberScheduled") < count("currentNumberScheduled")
 }
 
 // podsOf says which pods a workload has both before and after an update. It is empty if there are none.
@@ -113,33 +104,24 @@ func selectsNoNode(content map[string]any) bool {
 // ReplacesPods reports whether a controller replaces the pods of an object when the given fields of
 // it change.
 func ReplacesPods(content map[string]any, names []string) bool {
-	return rollsOut(content) && slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, podTemplate) })
+	return object.RollsOut(content) && slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, podTemplate) })
 }
 
 // KeepsRunningPods reports whether a workload has pods that another template would replace, and keeps its template.
 func (p Preview) KeepsRunningPods(want *component.Want) bool {
 	content, shown := want.Object.Object, p.Baseline.Shown()[want.Key]
-	if !rollsOut(content) || p.Planned.UnknownContent[want.Key] {
+	if !object.RollsOut(content) || p.Planned.UnknownContent[want.Key] {
 		return false
 	}
 	before, err := object.DecodeCanonical(shown)
 	return err == nil && podsOf(before, content) != "" && !ReplacesPods(content, fields.Changed(shown, p.Planned.Objects[want.Key]))
 }
 
-// rollsOut reports whether a controller replaces the pods of an object when its pod template changes.
-func rollsOut(content map[string]any) bool {
-	kind := (&unstructured.Unstructured{Object: content}).GroupVersionKind().GroupKind()
-	strategy, _, _ := unstructured.NestedString(content, "spec", "updateStrategy", "type")
-	paused, _, _ := unstructured.NestedBool(content, "spec", "paused")
-	return kind.Group == "apps" && slices.Contains([]string{"Deployment", "StatefulSet", "DaemonSet"}, kind.Kind) &&
-		strategy != "OnDelete" && !paused
-}
-
 // replicasIn returns the number of pods that an update can replace. known is false if others decide about
 // it, or if an update may replace only some of the pods.
 func replicasIn(content map[string]any) (replicas int64, known bool) {
 	replicas, known, _ = unstructured.NestedInt64(content, "spec", "replicas")
-	partition, _, _ := unstructured.NestedInt64(content, "spec", "updateStrategy", "rollingUpdate", "partition")
+	partition := object.StrategyOf(content).Partition
 	if known && partition >= replicas {
 		return 0, true
 	}

@@ -58,7 +58,7 @@ func latestRevision(ctx context.Context, s *session.Access, live *unstructured.U
 	if updated, _, _ := unstructured.NestedInt64(live.Object, "status", "updatedReplicas"); updated == 0 {
 		return nil, ""
 	}
-	const revision = "deployment.kubernetes.io/revision"
+	const revision = diagnosis.RevisionAnnotation
 	sets, _ := s.ProviderCluster().ListMetadata(ctx, replicaSetType, live.GetNamespace(), selector)
 	for i := range sets {
 		if metav1.IsControlledBy(&sets[i], live) && sets[i].Annotations[revision] == live.GetAnnotations()[revision] {

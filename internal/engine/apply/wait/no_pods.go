@@ -13,7 +13,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/status"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/diagnosis"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
-	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
 // AwaitNoPods waits until the pods of a stopped workload are gone. If some are left at the deadline,
@@ -48,12 +47,6 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 	if err == nil || cluster.IsLoggedOut(err) {
 		return nil, w.Access.ConnectionError(err)
 	}
-	names := make([]string, len(left))
-	for i, pod := range left {
-		names[i] = pod.Name
-	}
-	t.Result = status.Result{
-		State: status.InProgress, Message: phrase.Counted(len(names), "pod is", "pods are") + " still terminating: " + phrase.Listed(names),
-	}
+	t.Result = status.Result{State: status.InProgress, Message: diagnosis.TerminatingPods(left)}
 	return t, ErrNotReady
 }

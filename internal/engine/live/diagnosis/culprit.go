@@ -72,6 +72,9 @@ func podTrouble(pod *corev1.Pod) string {
 	if _, refused := unscheduled(pod); refused {
 		return corev1.PodReasonUnschedulable
 	}
+	if hasEnded(pod) && pod.Status.Reason != "" {
+		return pod.Status.Reason // The containers of an evicted pod look as if they had crashed.
+	}
 	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		waiting := cmp.Or(container.State.Waiting, &corev1.ContainerStateWaiting{}).Reason
 		ended := cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{})

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -29,6 +30,8 @@ type Descendants struct {
 	warnings []corev1.Event
 	// owners are the UIDs of the objects that own others.
 	owners map[object.ID]types.UID
+	// revisions are those of the ReplicaSets that belong to Deployments.
+	revisions map[types.UID]int
 	// knowsPods means that pods has all those of the namespace.
 	knowsPods bool
 	// Unreadable are the kinds that the user has no permission to list.
@@ -76,6 +79,10 @@ func (f *Descendants) enter(obj metav1.Object) []metav1.OwnerReference {
 	owners := obj.GetOwnerReferences()
 	if f.owners == nil {
 		f.owners = map[object.ID]types.UID{}
+		f.revisions = map[types.UID]int{}
+	}
+	if revision, err := strconv.Atoi(obj.GetAnnotations()[RevisionAnnotation]); err == nil && len(owners) > 0 {
+		f.revisions[obj.GetUID()] = revision
 	}
 	for _, owner := range owners {
 		group := schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).Group
@@ -125,9 +132,10 @@ func (f *Descendants) readWarnings(ctx context.Context, s *session.Access, names
 	slices.SortStableFunc(f.warnings, func(a, b corev1.Event) int { return lastSeen(b).Compare(lastSeen(a)) })
 }
 
-// PodsOf returns the pods that belong to an object.
+// PodsOf returns the pods that belong to an object, except ended ones that a ReplicaSet has replaced.
 func (f *Descendants) PodsOf(uid types.UID) []*corev1.Pod {
-	return slices.DeleteFunc(slices.Clone(f.pods), func(pod *corev1.Pod) bool { return !f.isBelow(pod.UID, uid) })
+	pods := slices.DeleteFunc(slices.Clone(f.pods), func(pod *corev1.Pod) bool { return !f.isBelow(pod.UID, uid) })
+	return withoutReplaced(pods, f.isNewest)
 }
 
 // UnreadySince returns since when one of the pods that belong to an object has not been ready; zero if

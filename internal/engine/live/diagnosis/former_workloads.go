@@ -61,7 +61,7 @@ func formerWorkloads(ctx context.Context, s *session.Access, families familiesBy
 		}
 		f := families.in(ctx, s, id.Namespace)
 		pods := slices.DeleteFunc(f.PodsOf(f.owners[id]), func(pod *corev1.Pod) bool {
-			return pod.Spec.NodeName == "" || pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
+			return pod.Spec.NodeName == "" || hasEnded(pod)
 		})
 		if len(pods) > 0 {
 			claims, err := s.ProviderCluster().List(ctx, cluster.ClaimType, id.Namespace, "")

@@ -7,12 +7,14 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // PodCause names the first pod that is held up, and the reason; empty if there is none. It quotes
-// nothing that a container has written, and counts no restarts, so it rarely changes.
+// nothing that a container has written, and counts no restarts, so it rarely changes. The pods must be
+// those of the latest revision.
 func PodCause(pods []*corev1.Pod) string {
-	for _, pod := range pods {
+	for _, pod := range withoutReplaced(pods, func(types.UID) bool { return true }) {
 		if cause := causeOfPod(pod); cause != "" && pod.DeletionTimestamp == nil {
 			return fmt.Sprintf("pod %s: %s", podName(pod), cause)
 		}
@@ -23,6 +25,9 @@ func PodCause(pods []*corev1.Pod) string {
 func causeOfPod(pod *corev1.Pod) string {
 	if why, refused := unscheduled(pod); refused {
 		return "not scheduled" + detail(why)
+	}
+	if hasEnded(pod) && pod.Status.Reason != "" {
+		return pod.Status.Reason
 	}
 	starting := ""
 	for _, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {

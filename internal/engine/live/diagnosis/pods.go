@@ -77,7 +77,7 @@ func DescribePods(ctx context.Context, s *session.Access, pods []*corev1.Pod) (l
 // describePods does the work of [DescribePods]. clean masks the secrets in a text.
 func describePods(pods []*corev1.Pod, clean func(string) string, logOf func(*corev1.Pod, podLine) string) (lines []string, quoted bool) {
 	troubled, logs := 0, 0
-	for _, pod := range pods {
+	for _, pod := range heldUpFirst(pods) {
 		about := podLines(pod, clean)
 		if len(about) == 0 {
 			continue
@@ -104,9 +104,12 @@ func describePods(pods []*corev1.Pod, clean func(string) string, logOf func(*cor
 	return lines, logs > 0
 }
 
-// podLines describes the containers that hold a pod up, and why the pod is not scheduled.
+// podLines describes the state of a pod, the containers that hold it up, and why the pod is not scheduled.
 func podLines(pod *corev1.Pod, clean func(string) string) []podLine {
 	var lines []podLine
+	if text := ownStateText(pod, clean); text != "" {
+		lines = append(lines, podLine{Text: fmt.Sprintf("   Pod %s   %s", podOnNode(pod), text)})
+	}
 	for i, container := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		text := containerText(container, roleOf(pod, i < len(pod.Status.InitContainerStatuses)), clean)
 		if text == "" {

@@ -154,7 +154,7 @@ func TestAWarningNamesTheWorkloadThatStaysStopped(t *testing.T) {
 	}{
 		"replicas are absent":     {manifests: workload("Deployment", "worker", "")},
 		"also in a rollback":      {manifests: workload("Deployment", "worker", ""), fails: true},
-		"replicas are ignored":    {manifests: twoWorkers, ignored: component.FieldPaths{"*/worker": {"/spec/replicas"}}},
+		"replicas are ignored":    {manifests: twoWorkers, ignored: component.FieldPaths{"Deployment.apps/*/worker": {"/spec/replicas"}}},
 		"replicas are autoscaled": {manifests: twoWorkers + autoscaler},
 		"it is written once":      {manifests: withReconcilePolicy("once", twoWorkers)},
 	} {

@@ -20,7 +20,7 @@ func TestAPlanWarnsWhenASecretGetsAnEncryptedFile(t *testing.T) {
 	wantWarning := func() {
 		t.Helper()
 		said := s.planWarnings()
-		s.wantSays(said, title, "Secret/NAMESPACE/login from app.env", "add a decryption block")
+		s.wantSays(said, title, `Secret/NAMESPACE/login from files["app.env"]`, "add a decryption block")
 		s.wantOmits(said, "ENC[")
 	}
 	generate("b25l", "a")

@@ -16,12 +16,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// elsewhere is the story as it goes on in what counts as another cluster.
-func (s *story) elsewhere(options engine.Options) {
-	s.engine = s.newEngine(options, nil)
-	s.engine.Access().Cluster.UseID("another-cluster")
-}
-
 func TestAnotherClusterUnderTheSameName(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)

@@ -9,13 +9,6 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-const dataClaim = "PersistentVolumeClaim/data"
-
-func claimOfClass(class, size string) string {
-	return "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: " + class +
-		", accessModes: [ReadWriteOnce], resources: {requests: {storage: " + size + "}}}}"
-}
-
 // unboundStory applies a claim whose storage class does not exist.
 func unboundStory(t *testing.T) *story {
 	t.Helper()

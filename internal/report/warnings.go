@@ -21,17 +21,14 @@ func (r *Report) warningsAbout(c Component) []Message {
 // ownName matches the component in the title of a warning.
 var ownName = regexp.MustCompile(`^Component \S+/\S+ |^A component | (of|by|in) component \S+/\S+`)
 
-// outageTitle matches the warnings about Services. A typo in a selector must not rank below a short restart.
-var outageTitle = regexp.MustCompile(`will drop (its|their) pods$|will lose (its|their) load balancers?$`)
-
 // concernsOf returns the titles of a component's warnings for its row, which names the component already.
 func concernsOf(warnings []Message) (concerns []overview.Concern) {
 	for _, m := range warnings {
 		concern := overview.Concern{Risk: overview.RiskWarning, Text: onOneLine(ownName.ReplaceAllString(m.Summary, ""))}
-		if threat := overview.ThreatOf(m.Summary); threat == overview.ThreatLostVolume || threat == overview.ThreatFormerTool {
+		switch overview.ThreatOf(m.Summary) {
+		case overview.ThreatLostVolume, overview.ThreatFormerTool:
 			concern.Risk = overview.RiskData
-		}
-		if outageTitle.MatchString(m.Summary) {
+		case overview.ThreatOutage:
 			concern.Risk = overview.RiskDowntime
 		}
 		if !slices.Contains(concerns, concern) {

@@ -22,14 +22,16 @@ func TestARowHasTheTitlesOfAllWarnings(t *testing.T) {
 
 func TestLostVolumesRankWithDeletedData(t *testing.T) {
 	for title, want := range map[string]overview.Risk{
-		"1 PVC of component a/b has been deleted":                  overview.RiskData,
-		"2 PVCs of component east:a/b have been deleted":           overview.RiskData,
-		"The pods of component a/b will no longer mount 1 PVC":     overview.RiskData,
-		"The pods of component a/b may no longer mount their PVCs": overview.RiskData,
-		"Component a/b does not adopt the moved object":            overview.RiskData,
-		"1 Service of component a/b will drop its pods":            overview.RiskDowntime,
-		"1 Service of component a/b will lose its load balancer":   overview.RiskDowntime,
-		"1 PVC of component a/b will grow":                         overview.RiskWarning,
+		"1 PVC of component a/b has been deleted":                         overview.RiskData,
+		"2 PVCs of component east:a/b have been deleted":                  overview.RiskData,
+		"The pods of component a/b will no longer mount 1 PVC":            overview.RiskData,
+		"The pods of component a/b may no longer mount their PVCs":        overview.RiskData,
+		"Component a/b does not adopt the moved object":                   overview.RiskData,
+		"The pods of 1 object of component a/b are not expected to start": overview.RiskDowntime,
+		"Component a/b is lost: restore its backup first":                 overview.RiskData,
+		"1 Service of component a/b will drop its pods":                   overview.RiskDowntime,
+		"1 Service of component a/b will lose its load balancer":          overview.RiskDowntime,
+		"1 PVC of component a/b will grow":                                overview.RiskWarning,
 	} {
 		r := &Report{
 			Components: []Component{changed("web", "update", Object{ID: "A/a", Action: "update"})},

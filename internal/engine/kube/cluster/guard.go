@@ -137,7 +137,7 @@ func (c *Cluster) delete(
 			if err := checkDeletion(ctx, c, live); err != nil {
 				return err
 			}
-			if loss.IsUnbound(live) && conditions.ResourceVersion == nil {
+			if loss.IsUnbound(live, c.fieldManager) && conditions.ResourceVersion == nil {
 				// The claim can get a volume at any moment.
 				conditions.ResourceVersion = new(live.GetResourceVersion())
 			}

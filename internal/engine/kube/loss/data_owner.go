@@ -27,7 +27,7 @@ type DataOwner struct {
 	// Claim is the UID of the claim of a volume. Released means that the volume has lost it.
 	Released bool      `json:"released,omitempty"`
 	Claim    types.UID `json:"claim,omitempty"`
-	// Unbound means that a claim has never had a volume.
+	// Unbound means that a claim holds no data; see [IsUnbound].
 	Unbound bool `json:"unbound,omitempty"`
 	// Claims are those of a StatefulSet or a custom resource. For a Namespace, they are those that an unfinished
 	// deletion was allowed to take along.
@@ -51,8 +51,9 @@ type Claim struct {
 }
 
 // DataOwnerOf reads what decides whether a request for a live object destroys data. It leaves out the claims.
-func DataOwnerOf(live *unstructured.Unstructured) DataOwner {
-	dataOwner := DataOwner{ID: object.IDOf(live), UID: live.GetUID(), Gone: live.GetDeletionTimestamp() != nil, Unbound: IsUnbound(live)}
+// manager is the field manager of the provider.
+func DataOwnerOf(live *unstructured.Unstructured, manager string) DataOwner {
+	dataOwner := DataOwner{ID: object.IDOf(live), UID: live.GetUID(), Gone: live.GetDeletionTimestamp() != nil, Unbound: IsUnbound(live, manager)}
 	if !IsCustom(dataOwner.ID.GroupKind()) {
 		// Only its operator knows what the fields of a custom resource mean.
 		dataOwner.Rules = RulesOf(live.Object)
@@ -64,16 +65,6 @@ func DataOwnerOf(live *unstructured.Unstructured) DataOwner {
 		dataOwner.Released, dataOwner.Claim = hasLostClaim, types.UID(claim)
 	}
 	return dataOwner
-}
-
-// IsUnbound reports whether an object, which may be nil, is a claim that has never had a volume. A claim keeps
-// the name of its volume even if that is lost.
-func IsUnbound(live *unstructured.Unstructured) bool {
-	if live == nil || live.GroupVersionKind().GroupKind() != object.ClaimKind {
-		return false
-	}
-	volume, _, _ := unstructured.NestedString(live.Object, "spec", "volumeName")
-	return volume == ""
 }
 
 // HasData reports whether the object has to stay for its data to stay. A StatefulSet does not, because its

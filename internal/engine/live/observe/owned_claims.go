@@ -18,7 +18,7 @@ func HasData(ctx context.Context, s *session.Access, claims *cluster.ClaimLists,
 	if live == nil {
 		return false, nil
 	}
-	dataOwner := loss.DataOwnerOf(live)
+	dataOwner := loss.DataOwnerOf(live, s.Options.FieldManager)
 	if loss.IsCustom(dataOwner.ID.GroupKind()) {
 		if err := claims.FindOwned(ctx, s.Cluster, &dataOwner); err != nil {
 			return false, s.ConnectionError(err)

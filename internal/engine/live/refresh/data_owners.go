@@ -29,7 +29,7 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	switch {
 	case live == nil:
 	case item.Patch:
-		snapshot, err = observe.PatchedSnapshotOf(live, r.Owner, item.Undo)
+		snapshot, err = observe.PatchedSnapshotOf(r.Access, live, r.Owner, item.Undo)
 	case observe.WasOnlyMarked(r.Access, live, r.Record):
 		snapshot = observe.SnapshotOf(r.Access, live, observe.AfterTakeover)
 	case record.TakingOver(r.Record):

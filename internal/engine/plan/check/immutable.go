@@ -16,12 +16,12 @@ func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refu
 	var first *decide.Change
 	switch {
 	case !send.KeepsPods(change):
-	case change.MayBeRecreated():
+	case change.MayBeRecreated(t.access.Options.FieldManager):
 		first = send.MutablePart(t.access, change)
 	default:
 		first = send.WithoutGrowth(t.access, change)
 	}
-	if first == nil && !change.MayBeRecreated() {
+	if first == nil && !change.MayBeRecreated(t.access.Options.FieldManager) {
 		return send.Prediction{}, refusal
 	}
 	var updated send.Prediction

@@ -105,7 +105,7 @@ func refuseWrite(ctx context.Context, s *session.Access, req Request, change *de
 		if change.Recorded != nil {
 			undo = change.Recorded.Undo
 		}
-		if live, err = observe.PatchedSnapshotOf(change.Live, req.Preview.Baseline.Owner, undo); err != nil {
+		if live, err = observe.PatchedSnapshotOf(s, change.Live, req.Preview.Baseline.Owner, undo); err != nil {
 			return nil //nolint:nilerr // The check of the patch has reported it.
 		}
 	case decide.Update, decide.Adopt:

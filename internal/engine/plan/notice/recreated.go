@@ -47,7 +47,7 @@ func Recreated(change *decide.Change, s decide.Situation) []Notice {
 		return nil
 	case change.Immutable && send.KeepsPods(change):
 		why = "an immutable field changes; its pods and PVCs stay"
-	case change.Immutable && loss.IsUnbound(change.Live):
+	case change.Immutable && hasData: // Of these kinds, only an unbound claim is recreated for that reason.
 		why = "an immutable field changes; it has never been bound, and holds no data"
 	case change.Immutable:
 		why = "an immutable field changes"

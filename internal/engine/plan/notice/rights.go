@@ -161,5 +161,5 @@ func mayBeRecreated(s *session.Access, change *decide.Change) bool {
 		return false
 	}
 	grows := send.KeepsPods(change) && send.WithoutGrowth(s, change) != nil
-	return grows || change.MayBeRecreated()
+	return grows || change.MayBeRecreated(s.Options.FieldManager)
 }

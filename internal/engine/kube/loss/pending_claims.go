@@ -1,0 +1,66 @@
+package loss
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// veleroRestoreLabel is on each object that Velero has restored.
+const veleroRestoreLabel = "velero.io/restore-name"
+
+// sourceFields are the fields of a claim's spec that lead to existing data. The API server copies those of one group
+// to each other.
+var sourceFields = [][]string{{"dataSource", "dataSourceRef"}, {"selector"}}
+
+// IsUnbound reports whether an object, which may be nil, is a claim that has never had a volume, and waits for no
+// restored one. manager is the field manager of the provider.
+func IsUnbound(live *unstructured.Unstructured, manager string) bool {
+	return isPending(live) && !AwaitsRestore(live, manager)
+}
+
+// AwaitsRestore reports whether a pending claim leads to data through a field that the provider has not applied. A claim
+// from a snapshot stays pending until its first pod starts, and a new one from the manifest would be empty.
+func AwaitsRestore(live *unstructured.Unstructured, manager string) bool {
+	if !isPending(live) {
+		return false
+	}
+	// Velero replaces the source of the manifest with its own, and then restores the former field managers.
+	managersAreTrue := live.GetLabels()[veleroRestoreLabel] == ""
+	isSet := func(field string) bool { return jsonvalue.At(live.Object, "spec", field) != nil }
+	isApplied := func(field string) bool { return managersAreTrue && managesSpecField(live, manager, field) }
+	return slices.ContainsFunc(sourceFields, func(group []string) bool {
+		return slices.ContainsFunc(group, isSet) && !slices.ContainsFunc(group, isApplied)
+	})
+}
+
+// isPending reports whether an object is a claim that has never had a volume. A claim keeps the name of its volume
+// even if that is lost.
+func isPending(live *unstructured.Unstructured) bool {
+	if live == nil || live.GroupVersionKind().GroupKind() != object.ClaimKind {
+		return false
+	}
+	volume, _, _ := unstructured.NestedString(live.Object, "spec", "volumeName")
+	return volume == ""
+}
+
+// managesSpecField reports whether a manager has written a field of the spec, or a part of it.
+func managesSpecField(live *unstructured.Unstructured, manager, field string) bool {
+	return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		if entry.Manager != manager || entry.FieldsV1 == nil {
+			return false
+		}
+		managed := fieldpath.NewSet()
+		if managed.FromJSON(entry.FieldsV1.GetRawReader()) != nil {
+			return false
+		}
+		spec := managed.WithPrefix(fieldpath.FieldNameElement("spec"))
+		name := fieldpath.FieldNameElement(field)
+		return spec.Members.Has(name) || !spec.WithPrefix(name).Empty()
+	})
+}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
@@ -14,29 +16,56 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// Relabelled returns a warning about objects that leave the component, but no longer have the label
+// Relabelled returns warnings about objects that leave the component, but do not have the label
 // of their owner. The provider does not delete them. live are the objects that have the label.
 func Relabelled(
-	ctx context.Context, s *session.Access, owner component.Owner, component string, removals []*record.Removal, live observe.LiveObjects,
-) ([]fault.Warning, error) {
-	found, err := parallel.Map(ctx, s.Options.Workers, removals, func(ctx context.Context, removal *record.Removal) ([]string, error) {
+	ctx context.Context, s *session.Access, owner component.Owner, name string, removals []*record.Removal, live observe.LiveObjects,
+) (warnings []fault.Warning, _ error) {
+	found, err := parallel.Map(ctx, s.Options.Workers, removals, func(ctx context.Context, removal *record.Removal) (*unstructured.Unstructured, error) {
 		if removal.Orphan || removal.Item.Done() || live[removal.Item.ID] != nil {
 			return nil, nil
 		}
-		found, err := observe.GetItem(ctx, s, &removal.Item)
-		if err != nil || found == nil || s.Marks().OwnerOf(found).Hash == owner.Hash {
-			return nil, err
-		}
-		return []string{fmt.Sprintf(" %s   %s", removal.Item.ID, s.Marks().OwnerOf(found).Describe())}, nil
+		return observe.GetItem(ctx, s, &removal.Item)
 	})
-	lines := slices.Concat(found...)
-	if err != nil || len(lines) == 0 {
+	if err != nil {
 		return nil, err
 	}
-	slices.Sort(lines)
-	return []fault.Warning{{
-		Title: fmt.Sprintf("%s to component %s", phrase.Counted(len(lines), "object no longer belongs", "objects no longer belong"), component),
-		Lines: append(lines, " These objects have lost the component's ownership label. The provider does not delete them, and no "+
-			"longer manages them."),
-	}}, nil
+	var relabelled, restored []string
+	for i, obj := range found {
+		if obj == nil {
+			continue
+		}
+		switch has := s.Marks().OwnerOf(obj); {
+		case has.Hash == owner.Hash:
+		case isInOtherCluster(has, owner):
+			restored = append(restored, " "+removals[i].Item.ID.String())
+		default:
+			relabelled = append(relabelled, fmt.Sprintf(" %s   %s", removals[i].Item.ID, has.Describe()))
+		}
+	}
+	if len(relabelled) > 0 {
+		slices.Sort(relabelled)
+		warnings = append(warnings, fault.Warning{
+			Title: fmt.Sprintf("%s to component %s", phrase.Counted(len(relabelled), "object no longer belongs", "objects no longer belong"), name),
+			Lines: append(relabelled, " These objects have lost the component's ownership label. The provider does not delete them, and no "+
+				"longer manages them."),
+		})
+	}
+	if count := len(restored); count > 0 {
+		slices.Sort(restored)
+		warnings = append(warnings, fault.Warning{
+			Title: fmt.Sprintf("%s of component %s %s from another cluster",
+				phrase.Counted(count, "object", "objects"), name, phrase.Plural(count, "comes", "come")),
+			Lines: append(restored, " These objects leave the component, but have the ownership label of another cluster, as after a restore. "+
+				"So they stay, and their pods keep running. Delete them yourself if you no longer need them."),
+		})
+	}
+	return warnings, nil
+}
+
+// isInOtherCluster reports whether the marks of an object name the same component with another cluster ID.
+func isInOtherCluster(has component.LiveOwner, owner component.Owner) bool {
+	clusterID, _, _, _ := has.Ours()
+	_, namespace, name, _ := component.LiveOwner{ID: owner.ID}.Ours()
+	return has.Hash != owner.Hash && has.Hash == component.NewOwner(clusterID, namespace, name).Hash
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/refresh"
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
@@ -58,6 +59,18 @@ func (e *Engine) MovesFrom(ctx context.Context, clusterID string) bool {
 	return err == nil && now != clusterID
 }
 
+// possibleMove warns of the data in a plan without a connection. If the run replaces the cluster, the refresh
+// takes place only after the approval.
+func (e *Engine) possibleMove(ctx context.Context, id component.Identity, prior *record.Prior) []fault.Warning {
+	if prior == nil || !e.MovesFrom(ctx, prior.Private.ClusterID) || !refresh.HasClaims(prior.Items()) {
+		return nil
+	}
+	return []fault.Warning{refresh.RestoreFirst(fault.Warning{
+		Title: fmt.Sprintf("Component %s may move to a different cluster", id),
+		Lines: []string{" The cluster is not known yet (allow_cluster_change). If this run replaces it, create only the cluster first, with -target."},
+	})}
+}
+
 // refreshElsewhere refreshes a component that was applied to another cluster, according to state.
 // By default, it does not change state. If allow_cluster_change is set, the new state has no
 // objects. It returns nil if the record was copied from the previous cluster, because this cluster
@@ -77,17 +90,21 @@ func refreshElsewhere(s *session.Access, id component.Identity, prior record.Pri
 	if rec != nil && rec.Instance == prior.Private.Instance {
 		return nil
 	}
+	move := fault.Warning{
+		Title: fmt.Sprintf("Component %s will move to a different cluster", id),
+		Lines: []string{fmt.Sprintf(" It was in the cluster with ID %s, but the provider now points to the cluster with ID %s "+
+			"(allow_cluster_change).", former, clusterID),
+			fmt.Sprintf(" Its %s in the previous cluster will remain there unmanaged.", phrase.Counted(len(prior.Objects), "object", "objects"))},
+	}
+	if refresh.HasClaims(prior.Items()) {
+		move = refresh.RestoreFirst(move)
+	}
 	return &Refreshed{
 		State: record.State{
 			Objects: map[string]string{}, Changes: map[string]string{}, Status: record.StatusClusterChanged, Artifact: prior.Artifact,
 			ChartInfo: prior.ChartInfo,
 		},
-		Private: record.Private{Instance: prior.Private.Instance, ClusterID: clusterID, Install: true},
-		Warnings: []fault.Warning{{
-			Title: fmt.Sprintf("Component %s will move to a different cluster", id),
-			Lines: []string{fmt.Sprintf(" It was in the cluster with ID %s, but the provider now points to the cluster with ID %s "+
-				"(allow_cluster_change).", former, clusterID),
-				fmt.Sprintf(" Its %s in the previous cluster will remain there unmanaged.", phrase.Counted(len(prior.Objects), "object", "objects"))},
-		}},
+		Private:  record.Private{Instance: prior.Private.Instance, ClusterID: clusterID, Install: true},
+		Warnings: []fault.Warning{move},
 	}
 }

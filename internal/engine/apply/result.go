@@ -12,12 +12,12 @@ import (
 // Result is the state after an apply. It is correct even if the apply returns an error: objects
 // that the apply did not reach keep their prior value.
 type Result struct {
-	// Started reports whether the record was written. If not, nothing was changed, and state stays
-	// the same.
+	// Started reports whether the apply has begun, usually by writing the record. If not, nothing was
+	// changed, and state stays the same.
 	Started bool
 	record.State
 	Private record.Private
-	// Record is the record as it was written last; nil after a rollback.
+	// Record is the record as it was written last; nil after a rollback, and if a suspended component has lost it.
 	Record *record.Record
 	// RolledBack reports whether the apply was rolled back. The attributes in the configuration then
 	// belong to the failed update, and state keeps the previous ones.

@@ -15,9 +15,11 @@ import (
 
 // lostLoadBalancers names the Services whose load balancers the apply ends. A cloud releases the address with its
 // load balancer, and a revert does not bring it back.
-func lostLoadBalancers(_ context.Context, f *findings) (notices []notice.Notice) {
+func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notice) {
 	base := f.Preview.Baseline
 	switch {
+	case f.Replaced && base.Record == nil:
+		return f.unrecordedLoadBalancers(ctx)
 	case f.Replaced:
 		return f.deletedLoadBalancers(base.Record.Removals(), notice.ServiceReplaced)
 	case base.CreateFindsRecord() && !record.IsComplete(base.Record):
@@ -64,4 +66,20 @@ func (f *findings) getsAnotherType(change *decide.Change) bool {
 	default:
 		return false
 	}
+}
+
+// unrecordedLoadBalancers names those of a replaced component whose record is lost. The manifests stand for the
+// inventory, and no list has returned the objects.
+func (f *findings) unrecordedLoadBalancers(ctx context.Context) (notices []notice.Notice) {
+	for _, change := range f.Changes {
+		isReplacedService := traffic.IsService(change.ID) && change.Action == decide.Create
+		if !isReplacedService || change.Policies.Delete.Keeps(true) {
+			continue
+		}
+		live, _ := f.Access.Get(ctx, change.Type, change.ID) // The dry run reports an object that cannot be read.
+		if traffic.HasLoadBalancer(live) {
+			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceReplaced))
+		}
+	}
+	return notices
 }

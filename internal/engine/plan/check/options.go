@@ -39,7 +39,7 @@ type Options struct {
 	ApprovedLosses []string
 }
 
-// replaces reports whether the component of another owner is deleted before this create.
+// replaces reports whether the component of an owner is deleted before this create.
 func (o Options) replaces(owner string) bool {
 	if o.Replaces != nil && o.Replaces.Owner == owner {
 		return true
@@ -58,6 +58,8 @@ func (o Options) mayReplaceLeftover(key string) bool {
 // component that was never ready is not replaced: the create resumes it.
 func (o Options) DispositionOf(base record.Baseline) replacements.Disposition {
 	switch {
+	case base.IsCreate() && base.Record == nil && o.replaces(base.Owner.ID):
+		return replacements.Replaced // Its record is lost.
 	case !base.CreateFindsRecord():
 		return replacements.Unclaimed
 	case o.Replaces != nil && o.Replaces.Instance == base.Record.Instance:

@@ -1,0 +1,133 @@
+package refresh
+
+import (
+	"context"
+	"regexp"
+	"strings"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
+)
+
+// remains says what exists of a component whose record is lost. Labels do not matter, because a restore can drop them.
+type remains struct {
+	workload       bool
+	customResource bool
+	// claim includes those from the templates of a StatefulSet.
+	claim bool
+	// otherData is a PersistentVolume, a claim that the pods only mount, or one that the user may not list.
+	otherData bool
+}
+
+// showInstallation reports whether the work of the install hooks may still exist.
+func (left remains) showInstallation() bool {
+	return left.workload || left.claim || left.customResource
+}
+
+// findRemains stops at the first workload, because the rest then changes neither the hooks nor the warnings.
+func (r *refresher) findRemains(ctx context.Context, live observe.LiveObjects) error {
+	for _, item := range r.Record.Inventory {
+		found := r.remains.fieldFor(item)
+		if found == nil || *found {
+			continue
+		}
+		exists, err := r.exists(ctx, item, live)
+		if err != nil {
+			return err
+		}
+		*found = exists
+		if r.remains.workload {
+			return nil
+		}
+		if isWorkload(item) {
+			if err := r.findClaimsOf(ctx, item); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// fieldFor returns the field that an existing object sets; nil if the object says nothing about data.
+func (left *remains) fieldFor(item record.Item) *bool {
+	switch kind := item.ID.GroupKind(); {
+	case item.Shared:
+		return nil
+	case isWorkload(item):
+		return &left.workload
+	case kind == object.ClaimKind:
+		return &left.claim
+	case kind == object.VolumeKind:
+		return &left.otherData
+	case loss.IsCustom(kind) && isNamespacedPart(item):
+		return &left.customResource
+	}
+	return nil
+}
+
+// exists also finds an object without the component's label. One of an unreadable kind may exist, so it counts.
+func (r *refresher) exists(ctx context.Context, item record.Item, listed observe.LiveObjects) (bool, error) {
+	isUnreadable := r.Unreadable[item.ID.GroupKind()] != nil
+	if listed[item.ID] != nil || isUnreadable {
+		return true, nil
+	}
+	live, err := observe.GetItem(ctx, r.Access, &item)
+	if item.Planned == "" && cluster.ReasonOf(err) == cluster.Forbidden {
+		return false, nil // That may be why the object was never applied.
+	}
+	return live != nil, err
+}
+
+// findClaimsOf looks for the claims of a workload that no longer exists.
+func (r *refresher) findClaimsOf(ctx context.Context, workload record.Item) error {
+	mounts := loss.MountsIn(workload.ID, workload.Planned)
+	// After a stored refresh, the state no longer has the templates of a missing StatefulSet.
+	templatesUnknown := workload.ID.GroupKind() == object.StatefulSetKind && workload.Planned == ""
+	if len(mounts) == 0 && !templatesUnknown {
+		return nil
+	}
+	claims, allowed, err := r.claims.In(ctx, r.Access.Cluster, workload.ID.Namespace)
+	// An access proxy refuses in other words than RBAC.
+	if err != nil && cluster.ReasonOf(err) != cluster.Denied {
+		return r.Access.ConnectionError(err)
+	}
+	if err != nil || !allowed {
+		r.remains.otherData = true
+	}
+	ofReplica := regexp.MustCompile("-" + regexp.QuoteMeta(workload.ID.Name) + `-\d+$`)
+	for _, claim := range claims {
+		isMounted := mounts.Cover(object.ID{Kind: object.ClaimKind.Kind, Namespace: claim.Namespace, Name: claim.Name})
+		mayBeMounted := isMounted || templatesUnknown
+		switch {
+		case mayBeMounted && ofReplica.MatchString(claim.Name):
+			r.remains.claim = true
+		case isMounted:
+			r.remains.otherData = true
+		}
+	}
+	return nil
+}
+
+// isNamespacedPart reports whether an object is a regular one of the component that is lost with its namespace.
+func isNamespacedPart(item record.Item) bool { return item.Namespaced && !item.Hook && !item.Shared }
+
+// isWorkload leaves out Jobs, because they end.
+func isWorkload(item record.Item) bool {
+	kind := item.ID.GroupKind()
+	return isNamespacedPart(item) && object.ControlsPods(kind) && kind != object.JobKind
+}
+
+// isInstallTask reports whether a hook is a Job or a Pod without an upgrade event.
+func isInstallTask(hook *record.Item) bool {
+	if kind := hook.ID.GroupKind(); kind != object.JobKind && kind != object.PodKind {
+		return false
+	}
+	content, _ := object.DecodeCanonical(hook.Planned) // An unreadable text has no events.
+	events, _ := jsonvalue.At(content, "metadata", "annotations", "helm.sh/hook").(string)
+	events = strings.ToLower(events)
+	return strings.Contains(events, "-install") && !strings.Contains(events, "-upgrade")
+}

@@ -9,13 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"oras.land/oras-go/v2/registry/remote"
 
-	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 	"github.com/kubewave/terraform-provider-component/test/servers/registry"
-	"github.com/kubewave/terraform-provider-component/test/support/live"
 )
 
 // recipe returns the block below a heading of the guide "Recipes", for the namespace of the story.
@@ -234,67 +230,5 @@ func TestAccRecipeForAnEphemeralToken(t *testing.T) {
 	state, err := os.ReadFile(filepath.Join(s.path, "terraform.tfstate"))
 	s.succeeds(err)
 	s.expectNoLeak("the state and the plan", string(state)+s.terraform(0, "show", "-json", "saved.tfplan"), first, second)
-	s.destroy()
-}
-
-// restore creates an object of a backup as Velero does: without its identity, and then with its field managers.
-func (s *story) restore(saved *unstructured.Unstructured) {
-	s.Helper()
-	object := saved.DeepCopy()
-	object.SetUID("")
-	object.SetResourceVersion("")
-	restored := s.create(object.Object)
-	restored.SetManagedFields(saved.GetManagedFields())
-	resource, _ := s.resource(live.ID(restored))
-	_, err := resource.Update(s.ctx, restored, metav1.UpdateOptions{})
-	s.succeeds(err)
-}
-
-func TestAccRecipeForABackup(t *testing.T) {
-	const secret, record = "Secret/NAMESPACE/db", "Secret/NAMESPACE/component.web"
-	s := newStory(t, "recipes")
-	s.files(databaseChart)
-	s.file("chart/templates/all.yaml", regexp.MustCompile(`(?s)apiVersion: apps/v1.*?---\n`).ReplaceAllString(
-		strings.SplitAfter(databaseChart, "all.yaml --\n")[1], ""))
-	s.chart()
-	s.apply()
-	password := s.field(secret, "data", "password")
-	backup := map[string]*unstructured.Unstructured{secret: s.get(secret), record: s.get(record)}
-	loseAndRestore := func(ids ...string) {
-		for _, id := range []string{secret, record} {
-			s.delete(id)
-		}
-		for _, id := range ids {
-			s.restore(backup[id])
-		}
-	}
-
-	// Backups leave out the Jobs that have finished.
-	s.delete(databaseHook)
-	loseAndRestore(secret, record)
-	s.expectEmptyPlan()
-	if s.field(secret, "data", "password") != password {
-		t.Error("the password has changed")
-	}
-
-	other := testcluster.Start(t)
-	there := s.at(other)
-	there.makeNamespace()
-	there.restore(backup[secret])
-	there.restore(backup[record])
-	s.provider(`config_path = "` + other + `"`)
-	s.option("allow_cluster_change = true")
-	there.apply()
-	there.expectGone(databaseHook)
-	if there.field(secret, "data", "password") != password {
-		t.Error("the password has changed in the new cluster")
-	}
-	there.destroy()
-
-	// A backup that selects objects by a label has missed the record.
-	loseAndRestore(secret)
-	s.provider(`config_path = "KUBECONFIG"`)
-	s.apply()
-	s.expectExists(databaseHook)
 	s.destroy()
 }

@@ -21,8 +21,11 @@
 //
 // # Requests and waits
 //
-// An object that somebody recreates counts as gone. If other objects follow, workloads are deleted with
-// foreground propagation, so that their pods are gone first. All other requests use background propagation.
+// An object that somebody recreates counts as gone. Workloads are deleted with foreground propagation if their
+// pods must be gone first: before later stages other than the classes of their wave, or to leave a volume.
+// All other requests use background propagation, including that of [FinishForeground].
 //
 // After a timeout, the next run waits again for the objects that a deleted custom resource owned directly.
 package prune
+
+import ()

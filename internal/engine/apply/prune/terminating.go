@@ -13,6 +13,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
+// replacementAdvice is for a pod that outlasts the deletion of a replacement. The same command would create nothing
+// until that pod is gone.
+const replacementAdvice = "The whole component is down until the next apply. To bring its other objects back now, " +
+	"apply without -replace, and with the component's former name. That apply still waits for this workload. "
+
 // terminating returns an error for each object that still exists at the deadline, with the reason.
 func (r *Remover) terminating(ctx context.Context, waiting map[object.ID]*terminatingObject) error {
 	ctx, cancel := context.WithTimeout(ctx, diagnosis.ExplainTime)
@@ -23,7 +28,7 @@ func (r *Remover) terminating(ctx context.Context, waiting map[object.ID]*termin
 		problem := diagnosis.StillTerminating(ctx, r.Access, id, last)
 		problem.Title += " after " + phrase.ShortDuration(r.waited())
 		if r.Occasion == InReplacement && diagnosis.EndsItsPods(id, last) {
-			problem.Advice = "The workload is down until the next apply. " + problem.Advice
+			problem.Advice = replacementAdvice + problem.Advice
 		}
 		problems = append(problems, problem)
 	}

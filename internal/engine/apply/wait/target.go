@@ -80,7 +80,10 @@ var absent = status.Result{State: status.InProgress, Message: "it does not exist
 // RequiredOfHook reports whether the next hook waits until this one is ready. Helm waits only for Jobs
 // and Pods, so other objects may need later hooks. Types and conditions of the user count as well.
 func RequiredOfHook(hook *decide.Change) bool {
-	hints := hook.Policies.StatusHints
-	return hook.IsTask() || object.BringsTypes(hook.ID) || hints.HasReadyWhen() || hints.HasReadyCondition || hints.HasObservedGeneration ||
-		len(hints.Conditions) > 0
+	return hook.IsTask() || object.BringsTypes(hook.ID) || hasReadinessRule(hook.Policies.StatusHints)
+}
+
+// hasReadinessRule reports whether the user has said when an object is ready.
+func hasReadinessRule(hints status.Hints) bool {
+	return hints.HasReadyWhen() || hints.HasReadyCondition || hints.HasObservedGeneration || len(hints.Conditions) > 0
 }

@@ -1,0 +1,89 @@
+package apply
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/apply/wait"
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
+	"github.com/kubewave/terraform-provider-component/internal/engine/plan"
+	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
+)
+
+// degradedDaemonSets decides which unready DaemonSets an apply does not wait for (rules-waves.md, "A degraded
+// DaemonSet"). Kubernetes cannot move their pods, so one dead node would fail every apply of the component.
+type degradedDaemonSets struct {
+	// proven are the DaemonSets that an earlier apply has seen ready.
+	proven sets.Set[object.ID]
+	// changedConfig are the ConfigMaps and Secrets that the apply writes.
+	changedConfig []object.ID
+
+	mu sync.Mutex
+	// lines has one line of the warning for each tolerated DaemonSet.
+	lines []string
+}
+
+// follow enters a plan. An apply with exports has several.
+func (d *degradedDaemonSets) follow(s *session.Access, p *plan.Plan) {
+	rec := p.Preview.Baseline.Record
+	hasWaited := rec != nil && !record.TakingOver(rec) && record.StatusOf(rec) != component.StatusApplied
+	d.proven = sets.New[object.ID]()
+	for _, change := range p.Checked.Changes {
+		isWritten := change.Rerun || change.Action != decide.Keep && change.Action != decide.Await
+		switch {
+		case object.IsConfig(change.ID) && isWritten:
+			d.changedConfig = append(d.changedConfig, change.ID)
+		case change.ID.GroupKind() == object.DaemonSetKind && hasWaited && wasReady(s, change):
+			d.proven.Insert(change.ID)
+		}
+	}
+}
+
+// wasReady reports whether an object of the component has been ready since its last write.
+func wasReady(s *session.Access, change *decide.Change) bool {
+	item := change.Recorded
+	if item == nil || change.Live == nil || change.Hook != nil {
+		return false
+	}
+	// An apply has failed before it reached the object, for example in a hook.
+	unreached := item.Phase == record.Scheduled && item.Live != "" && item.Digest == s.Marks().DigestOf(change.Live)
+	return item.Phase == record.ItemReady || unreached
+}
+
+// tolerate reports whether the apply continues without an unready target, and notes it for the warning. d is nil
+// in a deletion.
+func (d *degradedDaemonSets) tolerate(t *wait.Target) bool {
+	change := t.Change
+	stays := change.Action == decide.Keep || change.Action == decide.Update
+	if d == nil || !stays || !d.proven.Has(change.ID) {
+		return false
+	}
+	counts, ok := t.LacksOnlySomeNodes()
+	if !ok || sets.New(object.NeededByPods(change.Live)...).HasAny(d.changedConfig...) {
+		return false
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.lines = append(d.lines, fmt.Sprintf(" %s   %s", change.ID, counts))
+	return true
+}
+
+// warnings returns one warning about all tolerated DaemonSets; nil if there are none.
+func (d *degradedDaemonSets) warnings(id component.Identity) []fault.Warning {
+	if len(d.lines) == 0 {
+		return nil
+	}
+	return []fault.Warning{{
+		Title: fmt.Sprintf("Component %s is degraded", id),
+		Lines: append(slices.Sorted(slices.Values(d.lines)),
+			" The apply did not change these pods, so it did not wait for them. To find the unready pods and their nodes, run:",
+			fmt.Sprintf("   kubectl component status -n %s %s", id.Namespace, id.Name)),
+	}}
+}

@@ -11,6 +11,8 @@ const (
 	Terraform = "Terraform"
 	// HashiCorp is the field manager of kubectl_manifest, and of the typed resources of the Kubernetes provider.
 	HashiCorp = "HashiCorp"
+	// BeforeFirstApply gets the fields whose authors the API server does not know.
+	BeforeFirstApply = "before-first-apply"
 )
 
 // known has the beginnings of the names of field managers. Case does not matter, and the first match counts.
@@ -34,6 +36,6 @@ var known = []struct {
 	{"kubectl", Client},
 	{"Mozilla", Client}, // consoles in a browser
 	{"GoogleCloudConsole", Client},
-	{"node-fetch", Client},         // desktop clients, such as Lens
-	{"before-first-apply", Client}, // fields whose authors the API server does not know
+	{"node-fetch", Client}, // desktop clients, such as Lens
+	{BeforeFirstApply, Client},
 }

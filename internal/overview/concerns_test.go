@@ -66,7 +66,7 @@ func TestConcerns(t *testing.T) {
 		},
 		"it counts for Jobs and Services, below downtime": {
 			change: mayRecreate(update(web, "{spec: {selector: {a: b}}}", "{spec: {selector: {a: c}}}"), web, service, "Job.batch/shop/seed"),
-			want:   "downtime: Deployment web; may recreate Job seed and 1 more; Deployment web: selector.a b -> c",
+			want:   "downtime: Deployment web; may recreate Job seed and 1 more; Deployment web: selector",
 		},
 		"the riskiest comes first": {
 			change: Change{

@@ -25,7 +25,7 @@ func olderThanItsPolicy(t *testing.T) *story {
 	return s
 }
 
-// denyUpdatesOf installs a policy against all workloads and ReplicaSets with the selector app: db.
+// denyUpdatesOf installs a policy against all workloads and ReplicaSets with the selector app: db, and without a team.
 func (r *rig) denyUpdatesOf(id string) {
 	r.Helper()
 	r.create(`apiVersion: admissionregistration.k8s.io/v1
@@ -35,7 +35,7 @@ spec:
   matchConstraints:
     namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: NAMESPACE}}
     resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: [deployments, replicasets, statefulsets]}]
-  validations: [{expression: "object.spec.selector.matchLabels.app != 'db'"}]
+  validations: [{expression: "object.spec.selector.matchLabels.app != 'db' || 'team' in object.metadata.labels"}]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -102,6 +102,24 @@ func TestAPolicyRefusesTheReplacementOfASetThatOwnsItsClaims(t *testing.T) {
 	s.denyUpdatesOf(dbSet)
 	_, err := s.runDeletion(s.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: patience})
 	s.wantError(err, "denied")
+
+	s.write(strings.Replace(dbWith(deletesWithSet), "name: db", "name: db, labels: {team: shop}", 1))
+	s.mustApply()
+	s.deleteUnplanned()
+	s.mustApply()
+	s.compare(before, s.volumesByClaim())
+}
+
+// The guard for data checks each deletion of a StatefulSet, and this plan names no claim.
+func TestTheRepeatedDeletionOfAStatefulSetKeepsItsClaims(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).story("c", dbWith(""))
+	s.component.Defaults.Update = component.UpdateRecreateIfImmutable
+	s.mustApply()
+	before := s.volumesByClaim()
+	s.denyUpdatesOf(dbSet)
+	s.write(withOtherSelector(dbWith("")))
+	s.mustApply()
 	s.compare(before, s.volumesByClaim())
 }
 

@@ -46,7 +46,7 @@ func TestLossesOfDataShareOneWarning(t *testing.T) {
 	got := Warnings("shop/web", withPrefix("PREFIX", slices.Concat(noticeOf(topicDataReclaimed, " scaled"), noticeOf(topicDataDeleted, " pruned"))))
 	want := []fault.Warning{{
 		Title: "2 objects of component shop/web will be deleted with their data",
-		Lines: []string{" pruned", topicDataDeleted.closing, " scaled", topicDataReclaimed.closing},
+		Lines: []string{" pruned", " scaled", topicDataReclaimed.closing},
 	}}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

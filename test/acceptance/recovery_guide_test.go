@@ -80,7 +80,9 @@ func (r *recovery) installAndBackUp() {
 	r.saved = backup.Take(r.T, r.cluster.Dynamic, r.namespace)
 }
 
-func (r *recovery) livePassword() string { return fmt.Sprint(r.field(restoredLogin, "data", "password")) }
+func (r *recovery) livePassword() string {
+	return fmt.Sprint(r.field(restoredLogin, "data", "password"))
+}
 
 // loseObjects deletes the chart's objects, and further ones.
 func (r *recovery) loseObjects(more ...string) {

@@ -27,8 +27,8 @@ func TestHistoriesOfRecovery(t *testing.T) {
 				temporarySeed: oneOf(random, true, false),
 			}}
 			h.story = newRig(t).serverStory(h.chart)
-			// If the record is new, or older than the objects, a plan can announce writes that turn out to be needless.
-			h.unannounced = h.serverObjects()
+			// If the record is new, or older than the objects, a plan can list existing objects as created or updated.
+			h.unannounced = append(h.serverObjects(), h.place("Job.batch/NAMESPACE/migrate"))
 			h.applyAndCheck()
 			h.takeBackup()
 			for range 2 {

@@ -42,7 +42,7 @@ func TestAChartOfCRDsMustTakeOverItsRelease(t *testing.T) {
 	s.must(s.upgrade())
 	uid := s.mustLive(queuesCRD).GetUID()
 	s.component.Defaults.Adoption = component.AdoptNever
-	s.wantRefused("queues.GROUP")
+	s.wantRefused("queues.GROUP", "moved block")
 	s.component.Defaults = componentDefaults()
 	s.wantRefused("Objects belong to a Helm release", "queues.GROUP", "moved block")
 

@@ -2,8 +2,10 @@ package engine_test
 
 import (
 	"fmt"
+	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
@@ -135,4 +137,22 @@ func TestAnImmutableKeyStaysAfterManagersWereErased(t *testing.T) {
 	s.wantSays(s.planWarnings(), valuesStay, ".data.b")
 	s.mustApply()
 	r.compare("x", r.field("ConfigMap/x", "data.b"))
+}
+
+func TestAFailedDryRunDoesNotKeepAnUntrackedField(t *testing.T) {
+	t.Parallel()
+	const manifest = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: x, %s}}"
+	s := newRig(t).story("c", fmt.Sprintf(manifest, "public: x"))
+	s.mustApply()
+	s.editAs("operator", "ConfigMap/x", eraseManagers)
+	s.write(fmt.Sprintf(manifest, ""))
+	s.component.ReadyTimeout = time.Second
+	planned := s.mustPlan()
+	repair := s.failing(http.StatusInternalServerError, func(q request) bool { return q.dryRun() && q.method == http.MethodPut })
+	_, err := s.run(t.Context(), planned, planned.Preview.Planned.Objects)
+	s.wantError(err, "database is locked")
+	repair()
+	s.component.ReadyTimeout = patience
+	s.mustApply()
+	s.compare(nil, s.field("ConfigMap/x", "data.public"))
 }

@@ -47,6 +47,13 @@ func TestWhenAnApplyWaitsForADegradedDaemonSet(t *testing.T) {
 			s.timesOut("Deployment.apps/NAMESPACE/web")
 			passes(s, relabelled)
 		},
+		"a rollback restores its labels": func(s *story) {
+			s.component.OnNotReady = component.NotReadyRollsBack
+			s.write(relabelled + failingLater)
+			result, err := s.apply()
+			s.wantError(err, "was rolled back")
+			s.compare(component.StatusReady, result.Status)
+		},
 		"its ConfigMap changes": func(s *story) {
 			waits(s, "{apiVersion: v1, kind: ConfigMap, metadata: {name: used}, data: {a: b}}"+agent)
 		},

@@ -2,6 +2,7 @@ package apply
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 
@@ -27,7 +28,7 @@ type degradedDaemonSets struct {
 
 	mu sync.Mutex
 	// lines has one line of the warning for each tolerated DaemonSet.
-	lines []string
+	lines map[object.ID]string
 }
 
 // follow enters a plan. An apply with exports has several.
@@ -71,9 +72,15 @@ func (d *degradedDaemonSets) tolerate(t *wait.Target) bool {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.lines = append(d.lines, fmt.Sprintf(" %s   %s", change.ID, counts))
+	if d.lines == nil {
+		d.lines = map[object.ID]string{}
+	}
+	d.lines[change.ID] = fmt.Sprintf(" %s   %s", change.ID, counts)
 	return true
 }
+
+// tolerated returns the DaemonSets that the apply has not waited for.
+func (d *degradedDaemonSets) tolerated() sets.Set[object.ID] { return sets.KeySet(d.lines) }
 
 // warnings returns one warning about all tolerated DaemonSets; nil if there are none.
 func (d *degradedDaemonSets) warnings(id component.Identity) []fault.Warning {
@@ -82,7 +89,7 @@ func (d *degradedDaemonSets) warnings(id component.Identity) []fault.Warning {
 	}
 	return []fault.Warning{{
 		Title: fmt.Sprintf("Component %s is degraded", id),
-		Lines: append(slices.Sorted(slices.Values(d.lines)),
+		Lines: append(slices.Sorted(maps.Values(d.lines)),
 			" The apply did not change these pods, so it did not wait for them. To find the unready pods and their nodes, run:",
 			fmt.Sprintf("   kubectl component status -n %s %s", id.Namespace, id.Name)),
 	}}

@@ -151,9 +151,11 @@ func TestAWarningNamesTheWorkloadThatStaysStopped(t *testing.T) {
 		manifests string
 		ignored   component.FieldPaths
 		fails     bool
+		rollsBack bool
 	}{
 		"replicas are absent":     {manifests: workload("Deployment", "worker", "")},
-		"also in a rollback":      {manifests: workload("Deployment", "worker", ""), fails: true},
+		"also in a rollback":      {manifests: workload("Deployment", "worker", ""), fails: true, rollsBack: true},
+		"also after a failure":    {manifests: workload("Deployment", "worker", ""), fails: true},
 		"replicas are ignored":    {manifests: twoWorkers, ignored: component.FieldPaths{"Deployment.apps/*/worker": {"/spec/replicas"}}},
 		"replicas are autoscaled": {manifests: twoWorkers + autoscaler},
 		"it is written once":      {manifests: withReconcilePolicy("once", twoWorkers)},
@@ -165,14 +167,34 @@ func TestAWarningNamesTheWorkloadThatStaysStopped(t *testing.T) {
 			}
 			s := upgradeWithHook(t, test.manifests, hook, func(s *story) { s.edit(stoppedWorker, toZero) })
 			s.component.IgnoreFields = test.ignored
-			s.component.OnNotReady = component.NotReadyRollsBack
+			if test.rollsBack {
+				s.component.OnNotReady = component.NotReadyRollsBack
+			}
 			result, err := s.apply()
 			s.compare(test.fails, err != nil)
 			s.compare(int64(0), s.field(stoppedWorker, "spec.replicas"))
-			s.runAdvised(strings.Replace(titled(result.Warnings, "at zero replicas after its hooks"), "NUMBER", "2", 1))
+			s.runAdvised(strings.Replace(titled(result.Warnings, "down after its hooks"), "NUMBER", "2", 1))
 			s.compare(int64(2), s.field(stoppedWorker, "spec.replicas"))
 		})
 	}
+}
+
+func TestARollbackStartsTheWorkloadsThatItsUpgradeWouldHaveEnded(t *testing.T) {
+	stop := func(s *story) {
+		s.edit(stoppedWorker, toZero)
+		s.edit(stoppedWeb, toZero)
+	}
+	s := upgradeWithHook(t, twoWorkers+workload("Deployment", "web", "replicas: 1,"), "", stop)
+	s.component.OnNotReady = component.NotReadyRollsBack
+	next := workload("Deployment", "renamed", "") + workload("Deployment", "web", "replicas: 0,")
+	s.template(next + withFailingPods(migrationHook))
+	_, err := s.apply()
+	s.wantError(err, "was rolled back")
+	s.wantFields(map[string]any{stoppedWorker + " status.readyReplicas": int64(2), stoppedWeb + " status.readyReplicas": int64(1)})
+
+	s.template(next + migrationHook)
+	s.wire.onceBefore(writesTo("jobs/migrate"), func() { stop(s) })
+	s.compare("", text(s.mustApply().Warnings))
 }
 
 func TestAStopWinsOverAHook(t *testing.T) {
@@ -207,8 +229,9 @@ func TestObjectsThatDoNotReturnAfterAHook(t *testing.T) {
 		s.create(annotatedMap("settings", "", "rotated"))
 	})
 	// The story itself deletes data that no plan has named.
-	_, err := s.engine.Apply(t.Context(), s.mustPlan(), nil)
+	result, err := s.engine.Apply(t.Context(), s.mustPlan(), nil)
 	s.must(err)
+	s.wantSays(text(result.Warnings), "StatefulSet.apps/NAMESPACE/db no longer exists")
 	for _, id := range gone {
 		if s.live(id) != nil {
 			t.Errorf("%s is back", id)

@@ -26,7 +26,7 @@ func (r *Rollback) startStopped(ctx context.Context) error {
 		}
 		if o.settled && !o.recreated {
 			replicas, _ := object.ReplicasOf(before.Live.Object)
-			o.live, o.err = r.Writer.Scale(ctx, before, replicas)
+			o.live, o.err = r.Writer.Scale(ctx, &decide.Change{Want: o.change.Want, Live: before.Live}, replicas)
 			o.settled = o.err == nil
 		}
 	}

@@ -1,0 +1,44 @@
+package apply
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/phrase"
+)
+
+// warnOfDownWorkloads names the workloads that stay down after the hooks, for example because their manifests have no
+// replicas. A failed apply warns, too, because the next one no longer knows that they had pods.
+func (r *runner) warnOfDownWorkloads(ctx context.Context, failure error) {
+	if cluster.IsUnreachable(failure) {
+		return
+	}
+	stopped, deleted, err := r.stillDown(ctx)
+	if err != nil { // After Ctrl-C, there is no time for another look.
+		stopped = r.hookEffects.stopped
+	}
+	isOver := err == nil && (failure == nil || r.rolledBack != nil)
+	var lines []string
+	for _, change := range stopped {
+		// The rest of an unfinished update sets fixed replicas.
+		if replicas, fixed := change.FixedReplicas(); !fixed || isOver && replicas > 0 {
+			lines = append(lines, fmt.Sprintf(" %s   %s", change.ID, fault.ScaleCommand(change.ID, "NUMBER")))
+		}
+	}
+	for _, change := range deleted {
+		if isOver && change.Action == decide.Keep {
+			lines = append(lines, fmt.Sprintf(" %s   no longer exists. Check its data before the next apply creates it.", change.ID))
+		}
+	}
+	if len(lines) == 0 {
+		return
+	}
+	r.warnings = append(r.warnings, fault.Warning{
+		Title: fmt.Sprintf("Component %s has %s down after its hooks", r.plan.Preview.Component, phrase.Counted(len(lines), "workload", "workloads")),
+		Lines: append(lines, " These workloads had pods before the hooks. The provider starts a workload again only if it manages its replicas, "+
+			"and its wave follows the hooks. To start a stopped workload when the migration is over, run its command with the number of pods."),
+	})
+}

@@ -27,5 +27,3 @@
 //
 // After a timeout, the next run waits again for the objects that a deleted custom resource owned directly.
 package prune
-
-import ()

@@ -29,7 +29,9 @@ var migrations = [SchemaVersion + 1]func(*Record){
 	// Format 13 adds the waves, and for objects their UIDs, ignored patterns and replicas, converted variables, approved
 	// PVCs and superseded CRDs. It packs private state, and adds its long texts.
 	13: nil,
-	14: nil, // adds the causes of failed applies to the history, and the list items that were not sent
+	// Format 14 adds the causes of failed applies to the history, and the list items that were not sent. Its private
+	// state may lack Survived and FormerKubeVersion, which a refresh derives.
+	14: nil,
 }
 
 // toFormat2 keys the digests, and notes that objects and manifests have the former prefix.

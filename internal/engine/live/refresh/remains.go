@@ -71,7 +71,7 @@ func (left *remains) fieldFor(item record.Item) *bool {
 
 // exists also finds an object without the component's label. One of an unreadable kind may exist, so it counts.
 func (r *refresher) exists(ctx context.Context, item record.Item, listed observe.LiveObjects) (bool, error) {
-	isUnreadable := r.Unreadable[item.ID.GroupKind()] != nil
+	_, isUnreadable := r.Unreadable[item.ID.GroupKind()]
 	if listed[item.ID] != nil || isUnreadable {
 		return true, nil
 	}

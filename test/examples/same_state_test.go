@@ -4,8 +4,11 @@ import (
 	"bytes"
 	"encoding/json"
 	"slices"
+	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
 // refreshes is how many refreshes in a row may change the state. Controllers can still be writing after an apply.
@@ -55,8 +58,12 @@ func (p *privateState) UnmarshalJSON(text []byte) error {
 	}
 	*p = privateState{}
 	for key, encoded := range keys {
+		plain, err := unpacked(encoded)
+		if err != nil {
+			return err
+		}
 		var content any
-		if err := json.Unmarshal(encoded, &content); err != nil {
+		if err := json.Unmarshal(plain, &content); err != nil {
 			return err
 		}
 		fields, _ := content.(map[string]any)
@@ -65,6 +72,41 @@ func (p *privateState) UnmarshalJSON(text []byte) error {
 		(*p)[key] = content
 	}
 	return nil
+}
+
+// unpacked returns the JSON of a key of private state without its compression. Only that of a component has one.
+func unpacked(encoded []byte) ([]byte, error) {
+	if !bytes.Contains(encoded, []byte(`"packed":`)) {
+		return encoded, nil
+	}
+	var private record.Private
+	if err := json.Unmarshal(encoded, &private); err != nil {
+		return nil, err
+	}
+	return json.Marshal(private)
+}
+
+func TestOnlyTheAPIVersionsOfAStateMayDiffer(t *testing.T) {
+	stored := func(kubeVersion, apiVersion string) (read privateState) {
+		var private record.PackedPrivate
+		private.Capabilities.KubeVersion = kubeVersion
+		private.Capabilities.APIVersions = []string{apiVersion}
+		memory, err := json.Marshal(private)
+		must(t, err)
+		keys, err := json.Marshal(map[string][]byte{"memory": memory, "refreshed": []byte("true")})
+		must(t, err)
+		text, err := json.Marshal(keys)
+		must(t, err)
+		must(t, json.Unmarshal(text, &read))
+		return read
+	}
+	before := stored("v1.34.0", "one.example/v1")
+	if diff := cmp.Diff(before, stored("v1.34.0", "two.example/v1")); diff != "" {
+		t.Errorf("the type of another test counts as a change:\n%s", diff)
+	}
+	if cmp.Equal(before, stored("v1.35.0", "one.example/v1")) {
+		t.Error("another version of Kubernetes does not count as a change")
+	}
 }
 
 // storedResources returns the resources in state, with the paths of sensitive attributes in order:

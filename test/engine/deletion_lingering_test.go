@@ -1,10 +1,13 @@
 package engine_test
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
 // createGadget creates a gadget of somebody else, with finalizers and owners in YAML.
@@ -52,6 +55,34 @@ func TestADeletionWaitsForWhatACustomResourceOwned(t *testing.T) {
 	s.component.ReadyTimeout = patience
 	s.mustDestroy()
 	r.mustLive("Gadget.GROUP/shared")
+}
+
+// A pipeline sends its second signal long before the machine has shut down.
+func TestACancelledRollbackDoesNotAwaitWhatACustomResourceOwned(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	r.create(gadgetType)
+	r.createGadget("other", "")
+	s := r.story("c", annotatedMap("settings", "", "one"))
+	s.component.OnNotReady = component.NotReadyRollsBack
+	s.mustApply()
+
+	s.write(annotatedMap("settings", "", "two") + "\n---\n{apiVersion: GROUP/v1, kind: Gadget, metadata: {name: pool}}" + failingJob)
+	approved := s.mustPlan().Preview.Planned.Objects
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	s.wire.onceBefore(writesTo("jobs/fails"), func() {
+		r.createGadget("machine", "example.com/shutdown", "pool")
+		cancel()
+	})
+	_, err := s.execute(ctx, approved)
+	s.wantError(err, "was rolled back", "the cancelled run has not waited for its deletion")
+	s.compare("one", s.field("ConfigMap/settings", "data.k"))
+
+	// The next run still waits. The garbage collector may not know the new type yet, so the story does its work.
+	r.remove("Gadget.GROUP/machine")
+	s.component.ReadyTimeout = time.Second
+	s.runAdvised(full(s.destroyUntil("deletion of Gadget.GROUP/NAMESPACE/machine")))
 }
 
 func TestADeletionWaitsForTerminatingInstancesOfManagedTypes(t *testing.T) {

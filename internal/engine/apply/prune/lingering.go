@@ -43,10 +43,20 @@ func (r *Remover) awaitLingering(ctx context.Context, read func() (lingering, er
 			told = true
 			r.Sink.Emit(ctx, progress.Waiting("for the deletion of %s", left))
 		}
-		select {
-		case <-ctx.Done():
-			return fault.InterruptedAt(ctx, left.Overdue(r.waited()))
-		case <-time.After(min(pause, remaining)):
+		if err := r.pauseFor(ctx, left, min(pause, remaining)); err != nil {
+			return err
 		}
+	}
+}
+
+// pauseFor waits between two reads of objects. It names them if the run or its patience ends meanwhile.
+func (r *Remover) pauseFor(ctx context.Context, left lingering, pause time.Duration) error {
+	patient, stop := r.Patience.Limit(ctx)
+	defer stop()
+	select {
+	case <-patient.Done():
+		return fault.InterruptedAt(patient, left.Overdue(r.waited()))
+	case <-time.After(pause):
+		return nil
 	}
 }

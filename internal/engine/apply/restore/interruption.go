@@ -31,8 +31,8 @@ func outlive(ctx context.Context) (context.Context, context.CancelFunc) {
 	}
 }
 
-// cancelledWait is how long a rollback waits for pods after Ctrl-C: once for those that end, and once for those that are
-// stuck. GitHub Actions sends its second signal after 7.5 seconds, and Terraform then prints no error.
+// cancelledWait is how long a rollback waits after Ctrl-C: once for deletions, and once for pods that are stuck.
+// GitHub Actions sends its second signal after 7.5 seconds, and Terraform then prints no error.
 const cancelledWait = 2500 * time.Millisecond
 
 // isCancelled reports whether somebody has stopped the run. No second signal follows the limit of a timeouts block.

@@ -65,4 +65,12 @@ func TestAccGuideUpgradeKubernetes(t *testing.T) {
 	listed, err := list.CombinedOutput()
 	s.succeeds(err)
 	s.expectSays(string(listed), "v1 ConfigMap component.web")
+
+	s.chart()
+	s.plan("-replace=component.web", "-out=saved.tfplan")
+	upgrade()
+	s.expectSays(s.applySaved(1), "inconsistent final plan")
+	s.expectGone("ConfigMap/NAMESPACE/a")
+	s.apply()
+	s.expectPrinted("v1.34.3", "ConfigMap/NAMESPACE/a", "data", "version")
 }

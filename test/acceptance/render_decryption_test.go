@@ -45,7 +45,7 @@ data: {a: b}
 
 	// Without the block it is refused; the environment alone is not looked at.
 	s.component()
-	s.expectSays(s.refused(), "encrypted with SOPS")
+	s.expectSays(s.refused(), "secret.env is encrypted with SOPS", "add a decryption block")
 	s.component("decryption {}")
 	refused := s.refused()
 	s.expectSays(refused, "secret.yaml: the file is encrypted", "secret.env: the file is encrypted", identity.Recipient().String())

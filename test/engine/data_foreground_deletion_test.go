@@ -93,6 +93,19 @@ func TestAPolicyBlocksNoDeletionInTheForeground(t *testing.T) {
 	}
 }
 
+// The timeout ends before the provider repeats the deletion.
+func TestAdviceForAWorkloadThatOutlastsItsPods(t *testing.T) {
+	t.Parallel()
+	const id = "Deployment.apps/NAMESPACE/db"
+	s := olderThanItsPolicy(t)
+	inForeground := metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationForeground)}
+	s.must(s.client(s.mustLive(id)).Delete(s.Context(), "db", inForeground))
+	s.eventually("the pod is gone", func() bool { return len(s.pods("db")) == 0 })
+	s.runAdvised(s.timesOut("its pods are gone, but it still has the finalizer foregroundDeletion"))
+	s.compare(true, s.live(id) == nil)
+	s.mustApply()
+}
+
 func TestAPolicyRefusesTheReplacementOfASetThatOwnsItsClaims(t *testing.T) {
 	t.Parallel()
 	s := newRig(t).story("c", dbWith(deletesWithSet))

@@ -151,6 +151,25 @@ func TestARollbackKeepsTheFormerKubernetes(t *testing.T) {
 	s.wantNothingToDo()
 }
 
+func TestUnfinishedHooksAndDeleteHooksKeepTheFormerKubernetes(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).chartStory("c", valueOf("a"))
+	s.runOnKubernetes("v1.33.4")
+	s.mustApply()
+	s.template(valueOf("a") + withFailingPods(kubectlHook("migrate", "post-upgrade")+kubectlHook("cleanup", "pre-delete")))
+	_, err := s.apply()
+	s.wantError(err, "migrate")
+	first := s.mustLive("Job.batch/migrate").GetUID()
+
+	s.runOnKubernetes("v1.34.0")
+	_, err = s.apply()
+	s.wantError(err, "migrate")
+	s.compare(false, first == s.mustLive("Job.batch/migrate").GetUID())
+	s.wantImageTag("Job.batch/migrate", "v1.33.4")
+	s.wantError(s.destroy(), "cleanup")
+	s.wantImageTag("Job.batch/cleanup", "v1.33.4")
+}
+
 func TestTheShortcutOutlastsANewKubernetes(t *testing.T) {
 	t.Parallel()
 	s := upgradedUnder(t, chartWithKubectl+`# {{ lookup "v1" "ConfigMap" "NAMESPACE" "absent" }}`)

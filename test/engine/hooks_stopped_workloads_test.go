@@ -197,6 +197,24 @@ func TestARollbackStartsTheWorkloadsThatItsUpgradeWouldHaveEnded(t *testing.T) {
 	s.compare("", text(s.mustApply().Warnings))
 }
 
+func TestANamespaceAdminStartsTheWorkloadThatAHookHasStopped(t *testing.T) {
+	t.Parallel()
+	s := newRig(t).chartStory("c", twoWorkers)
+	s.engine = s.asNamespaceAdmin("blue")
+	s.component.OnNotReady = component.NotReadyRollsBack
+	s.mustApply()
+	s.unannounced = []string{s.place(stoppedWorker)}
+	for _, hook := range []string{withFailingPods(migrationHook), migrationHook} {
+		generation := s.mustLive(stoppedWorker).GetGeneration()
+		s.template(twoWorkers + hook)
+		s.wire.onceBefore(writesTo("jobs/migrate"), func() { s.edit(stoppedWorker, toZero) })
+		_, err := s.apply()
+		s.compare(hook == migrationHook, err == nil)
+		s.compare(true, s.mustLive(stoppedWorker).GetGeneration() > generation)
+		s.wantFields(map[string]any{stoppedWorker + " spec.replicas": int64(2), stoppedWorker + " status.readyReplicas": int64(2)})
+	}
+}
+
 func TestAStopWinsOverAHook(t *testing.T) {
 	s := upgradeWithHook(t, twoWorkers, migrationHook, stopWorker)
 	s.switchTo(component.StatusStopped)

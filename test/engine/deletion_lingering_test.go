@@ -76,7 +76,7 @@ func TestACancelledRollbackDoesNotAwaitWhatACustomResourceOwned(t *testing.T) {
 		cancel()
 	})
 	_, err := s.execute(ctx, approved)
-	s.wantError(err, "was rolled back", "the cancelled run has not waited for its deletion")
+	s.wantError(err, "was rolled back", "the cancelled run has not finished its deletion")
 	s.compare("one", s.field("ConfigMap/settings", "data.k"))
 
 	// The next run still waits. The garbage collector may not know the new type yet, so the story does its work.

@@ -51,7 +51,7 @@ func TestACancelledRollbackDoesNotAwaitAnEndingPod(t *testing.T) {
 	lingering := strings.Replace(dbWith(""), "{labels:", "{annotations: {cluster.test/fail: not-ready, cluster.test/gone-after: 1h}, labels:", 1)
 	lingering = withPodSpec(lingering, "terminationGracePeriodSeconds: 3600")
 	for name, test := range map[string]struct{ former, title, says string }{
-		"of an added workload":    {"", "was rolled back", "the cancelled run has not waited for its deletion"},
+		"of an added workload":    {"", "was rolled back", "the cancelled run has not finished its deletion"},
 		"of a recreated workload": {strings.ReplaceAll(dbWith(""), "app: db", "app: former"), "is not finished", "down until the next apply"},
 	} {
 		t.Run(name, func(t *testing.T) {

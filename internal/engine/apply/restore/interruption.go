@@ -31,7 +31,7 @@ func outlive(ctx context.Context) (context.Context, context.CancelFunc) {
 	}
 }
 
-// cancelledWait is how long a rollback waits after Ctrl-C: once for deletions, and once for pods that are stuck.
+// cancelledWait is how long a rollback waits after Ctrl-C: once for pods and added objects to go, and once for stuck pods.
 // GitHub Actions sends its second signal after 7.5 seconds, and Terraform then prints no error.
 const cancelledWait = 2500 * time.Millisecond
 

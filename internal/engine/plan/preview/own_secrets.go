@@ -26,7 +26,7 @@ func (p Preview) OwnSecrets() *component.OwnSecrets {
 		data := object.DataOf(want.Object)
 		// A write-only value can differ when Terraform plans again. What derives from it has a mask anyway.
 		maps.DeleteFunc(data, func(key string, _ []byte) bool {
-			return want.Secrets["/data"] || want.Secrets["/data/"+jsonvalue.Escape(key)]
+			return want.Secrets.IsWriteOnly("/data") || want.Secrets.IsWriteOnly("/data/"+jsonvalue.Escape(key))
 		})
 		own.Texts.AddGuesses(redact.InSecret(data, names))
 		for _, value := range data {

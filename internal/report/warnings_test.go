@@ -40,6 +40,9 @@ func TestLostVolumesRankWithDeletedData(t *testing.T) {
 		if got := r.Sections()[0].Risk(); got != want {
 			t.Errorf("%s: got the risk %d, want %d", title, got, want)
 		}
+		if want != overview.RiskData && overview.WarnsOfLostVolumes(title) {
+			t.Errorf("%s: a plan would put it among the warnings about lost volumes", title)
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package acceptance
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -75,11 +76,19 @@ func TestAccADeadNodeBlocksOnlyWhatDependsOnIt(t *testing.T) {
 	withClass.terraform(0, "destroy", "-no-color", "-input=false", "-auto-approve")
 	s.expectGone("IngressClass.networking.k8s.io/NAMESPACE-class")
 
+	// On a busy machine, the timeout can end before a controller has created or deleted the pod.
+	failsAt := func(state string) (said string) {
+		s.eventually("the error names a pod that is "+state, func() bool {
+			said = strings.Join(strings.Fields(problems(s.applyFails())), " ")
+			return strings.Contains(said, onDeadNode+" "+state)
+		})
+		return said
+	}
 	s.chart(impatient, `values = { order = 1, hook = true }`)
-	s.expectSays(problems(s.applyFails()), "Pod migrate-", onDeadNode+" Pending, its node has not started it")
+	s.expectSays(failsAt("Pending"), "Pod migrate-", "its node has not started it")
 
 	s.chart(impatient, `values = { order = 1, agent = 2 }`)
-	s.expectSays(problems(s.applyFails()), "Pod agent-", onDeadNode+" terminating")
+	s.expectSays(failsAt("terminating"), "Pod agent-")
 
 	s.chart(impatient, `values = { order = 1, agent = 2 }`, "stopped = true", "stop_daemon_sets = true")
 	s.expectSays(problems(s.applyFails()), "terminating", onDeadNode)

@@ -215,6 +215,8 @@ func TestAccRecoveryAfterAnEarlyApply(t *testing.T) {
 // "Only a Released volume is left", and "The plan lists an install hook, but the data exists."
 func TestAccRecoveryOfAReleasedVolume(t *testing.T) {
 	r := newRecovery(t)
+	// For the default class, the simulated provisioner does not wait until Kubernetes has looked for a volume.
+	r.replace("chart/templates/all.yaml", "standard", "late")
 	r.installAndBackUp()
 	name := fmt.Sprint(r.field(restoredClaim, "spec", "volumeName"))
 	volume := "PersistentVolume/" + name

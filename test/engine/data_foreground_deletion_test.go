@@ -143,7 +143,11 @@ func TestAPlainApplyEndsTheOutageOfAStuckReplacement(t *testing.T) {
 	pod, release := s.holdPod()
 	s.write(setWithClaims("db") + workload("Deployment", "web", ""))
 	s.mustApply()
-	_, err := s.runDeletion(s.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: 3 * time.Second})
+	var err error
+	s.eventually("the timeout ends the wait for the pod", func() bool {
+		_, err = s.runDeletion(s.Context(), engine.Deletion{Identity: s.identity(), Prior: *s.prior, Timeout: 3 * time.Second})
+		return strings.Contains(full(err), "still terminating: "+pod)
+	})
 	s.wantError(err, "The whole component is down", "apply without -replace")
 	s.compare(true, s.live("Deployment.apps/web") == nil)
 

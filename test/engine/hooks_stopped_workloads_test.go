@@ -22,6 +22,15 @@ var (
 	migrationHook = hookJob("migrate", "pre-upgrade", "")
 )
 
+// endPodsOf scales workloads to zero, and waits until their status says so, as a hook does before its migration.
+func (r *rig) endPodsOf(ids ...string) {
+	r.Helper()
+	for _, id := range ids {
+		r.edit(id, toZero)
+		r.eventually("the pods are gone", func() bool { return r.field(id, "status.replicas") == nil })
+	}
+}
+
 // asMigration does the work of the hook while an upgrade waits for its pod, and then lets that pod succeed or fail.
 func (r *rig) asMigration(upgrade func() error, work func(), fails bool) error {
 	r.Helper()
@@ -69,10 +78,7 @@ func TestAWorkloadThatAHookHasStoppedRunsAgainAsWithHelm(t *testing.T) {
 			s.unannounced = []string{s.place(stoppedWorker), s.place("ConfigMap/NAMESPACE/settings")}
 			s.must(upgrade(s))
 			stop := func() {
-				for _, id := range []string{stoppedWorker, stoppedWeb} {
-					s.edit(id, toZero)
-					s.eventually("the pods are gone", func() bool { return s.field(id, "status.replicas") == nil })
-				}
+				s.endPodsOf(stoppedWorker, stoppedWeb)
 				s.edit(stoppedWorker, `{"spec": {"revisionHistoryLimit": 7}}`)
 			}
 			wantRunning := func() {
@@ -180,10 +186,7 @@ func TestAWarningNamesTheWorkloadThatStaysStopped(t *testing.T) {
 }
 
 func TestARollbackStartsTheWorkloadsThatItsUpgradeWouldHaveEnded(t *testing.T) {
-	stop := func(s *story) {
-		s.edit(stoppedWorker, toZero)
-		s.edit(stoppedWeb, toZero)
-	}
+	stop := func(s *story) { s.endPodsOf(stoppedWorker, stoppedWeb) }
 	s := upgradeWithHook(t, twoWorkers+workload("Deployment", "web", "replicas: 1,"), "", stop)
 	s.component.OnNotReady = component.NotReadyRollsBack
 	next := workload("Deployment", "renamed", "") + workload("Deployment", "web", "replicas: 0,")
@@ -207,7 +210,7 @@ func TestANamespaceAdminStartsTheWorkloadThatAHookHasStopped(t *testing.T) {
 	for _, hook := range []string{withFailingPods(migrationHook), migrationHook} {
 		generation := s.mustLive(stoppedWorker).GetGeneration()
 		s.template(twoWorkers + hook)
-		s.wire.onceBefore(writesTo("jobs/migrate"), func() { s.edit(stoppedWorker, toZero) })
+		s.wire.onceBefore(writesTo("jobs/migrate"), func() { s.endPodsOf(stoppedWorker) })
 		_, err := s.apply()
 		s.compare(hook == migrationHook, err == nil)
 		s.compare(true, s.mustLive(stoppedWorker).GetGeneration() > generation)
@@ -260,7 +263,7 @@ func TestObjectsThatDoNotReturnAfterAHook(t *testing.T) {
 
 func TestTheApplyAfterAKillStartsTheStoppedWorkload(t *testing.T) {
 	s := upgradeWithHook(t, twoWorkers, migrationHook, func(s *story) {
-		stopWorker(s)
+		s.endPodsOf(stoppedWorker)
 		s.wire.refuseAfter(listOf("deployments"))
 	})
 	before := s.prior

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
@@ -71,4 +72,49 @@ func TestExpiringJobWithAReconcilePolicy(t *testing.T) {
 			s.compare(want.created, s.createdDuring(func() { s.mustApply() }))
 		})
 	}
+}
+
+func TestAdmissionGivesAJobATimeToLive(t *testing.T) {
+	t.Parallel()
+	chart := strings.Replace(migrationChart, "ttlSecondsAfterFinished: 3600, ", "", 1)
+	s := newRig(t).chartStory("c", chart)
+	s.mustApply()
+	s.remove("Job.batch/migrate")
+	s.eventually("the Job is gone", func() bool { return s.live("Job.batch/migrate") == nil })
+
+	// The deleted Job had no time to live, so it returns.
+	s.mutate("CREATE", "jobs", "/spec/ttlSecondsAfterFinished", "3600")
+	s.compare("migrate", s.createdDuring(func() { s.mustApply() }))
+
+	// It expires during a hook.
+	s.template(chart + hookJob("hook", "pre-upgrade", ""))
+	s.wire.onceBefore(writesTo("jobs/hook"), s.expireMigration)
+	s.compare("hook", s.createdDuring(func() { s.mustApply() }))
+
+	// The record remembers that after another apply.
+	s.template(chart)
+	s.compare("", s.createdDuring(func() { s.mustApply() }))
+	s.template(strings.Replace(chart, "create", "alter", 1))
+	s.wantSays(s.planWarnings(), "1 expired Job of component NAMESPACE/c will not run again")
+
+	// A new manifest runs. It fails, so it is still due after its expiry.
+	s.template(withFailingPods(strings.Replace(chart, "spec: {template", "spec: {backoffLimit: 0, template", 1)))
+	_, err := s.apply()
+	s.wantError(err, "Job.batch/NAMESPACE/migrate")
+	s.expireMigration()
+	s.compare(decide.Create, actions(s.mustPlan())[s.place("Job.batch/NAMESPACE/migrate")])
+
+	// Without a wait, it counts as done at once.
+	s.component.Wait = component.WaitApplied
+	_, err = s.apply()
+	s.must(err)
+	s.expireMigration()
+	s.wantNothingToDo()
+
+	// A deletion by hand looks like an expiry.
+	s.component.Wait = component.WaitReady
+	s.template(chart)
+	s.compare("migrate", s.createdDuring(func() { s.mustApply() }))
+	s.remove("Job.batch/migrate")
+	s.wantNothingToDo()
 }

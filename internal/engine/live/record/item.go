@@ -28,7 +28,7 @@ type Item struct {
 	// FailedWhen is the condition in CEL that says when the object has failed; empty for none.
 	FailedWhen string `json:"failedWhen,omitempty"`
 	// Expires means that the object is a Job which Kubernetes deletes some time after it has
-	// finished (ttlSecondsAfterFinished).
+	// finished (ttlSecondsAfterFinished). Once the Job is applied, the live object decides this.
 	Expires bool `json:"expires,omitempty"`
 	// IgnoresReplicas means that ignore_fields leaves the replicas of an autoscaled workload to others.
 	IgnoresReplicas bool `json:"ignoresReplicas,omitempty"`
@@ -104,14 +104,14 @@ func ItemOf(want *component.Want) Item {
 			DeleteOrder: want.Policies.DeleteOrder, DependsOn: want.Policies.DependsOn, DeletePolicy: want.Policies.Delete,
 			DeleteExplicit: want.Policies.DeleteExplicit,
 		},
-		ApplyOrder: want.Policies.ApplyOrder, PurgeOrder: want.Policies.PurgeOrder, Expires: expires(want.Object), Digest: want.Digest,
+		ApplyOrder: want.Policies.ApplyOrder, PurgeOrder: want.Policies.PurgeOrder, Expires: Expires(want.Object), Digest: want.Digest,
 		ReadyWhen: want.Policies.StatusHints.ReadyWhen, FailedWhen: want.Policies.StatusHints.FailedWhen,
 		IgnoresReplicas: want.Autoscaled && want.IgnoresReplicas(),
 	}
 }
 
-// expires reports whether Kubernetes deletes an object some time after it has finished.
-func expires(obj *unstructured.Unstructured) bool {
+// Expires reports whether Kubernetes deletes an object some time after it has finished.
+func Expires(obj *unstructured.Unstructured) bool {
 	_, has, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "ttlSecondsAfterFinished")
 	return has && obj.GroupVersionKind().GroupKind() == object.JobKind
 }

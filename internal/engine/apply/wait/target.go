@@ -34,7 +34,8 @@ type Target struct {
 	// seen reports whether the watch has found the object. vanished counts how often others deleted it.
 	seen     bool
 	vanished int
-	// overwritten means that a controller has replaced the owner's label, so that only a watch by name finds the object.
+	// overwritten means that admission or a controller has replaced the owner's label, so that only a watch by name
+	// finds the object.
 	overwritten bool
 	// lastPods describes the pods of a Job as they were last seen with a log.
 	lastPods []string
@@ -56,6 +57,7 @@ func (w *Waiter) Target(ctx context.Context, change *decide.Change, live *unstru
 	}
 	if !t.isOthers() {
 		t.hints.BindsLate, err = diagnosis.BindsLate(ctx, w.Access, live)
+		t.overwritten = w.Access.Marks().OwnerOf(live).Hash != w.Owner.Hash
 	}
 	t.UID, t.fresh = live.GetUID(), w.expectsConditions(ctx, t, live)
 	t.written = change.Action != decide.Keep && change.Action != decide.Await

@@ -41,6 +41,9 @@ func (c Circumstances) Situation(access *session.Access, change *decide.Change, 
 		if ownership == component.Ours && observe.BelongsToRelease(access, change.Live, c.Record) {
 			s.LiveDigest = change.Recorded.Digest
 		}
+		if isStaleHook(change) {
+			s.LiveDigest = "" // Whatever its digest says, the object is not from this upgrade.
+		}
 		s.Released = access.Marks().IsReleased(change.Live)
 		s.Terminating = change.Live.GetDeletionTimestamp() != nil
 	}

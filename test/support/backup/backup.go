@@ -65,6 +65,19 @@ func (b Backup) Restore(tb testing.TB, client dynamic.Interface, selector labels
 	}
 }
 
+// MappedTo returns the backup for a restore into another namespace. Like Velero, it changes no object's content.
+func (b Backup) MappedTo(namespace string) Backup {
+	mapped := Backup{namespace: namespace, objects: map[schema.GroupVersionResource][]unstructured.Unstructured{}}
+	for resource, objects := range b.objects {
+		for _, saved := range objects {
+			obj := saved.DeepCopy()
+			obj.SetNamespace(namespace)
+			mapped.objects[resource] = append(mapped.objects[resource], *obj)
+		}
+	}
+	return mapped
+}
+
 // RestoreObject creates an object unless it exists, and then gives it its former field managers.
 func RestoreObject(tb testing.TB, client dynamic.ResourceInterface, saved *unstructured.Unstructured) {
 	tb.Helper()

@@ -64,11 +64,19 @@ func OpenBackup(s *session.Access, namespace, name string) *BackupStore {
 // BackupSecret returns the name of the Secret with the backup of a component.
 func BackupSecret(component string) string { return "backup." + component }
 
-// Load reads the backup. It returns nil if there is none.
+// Load reads the backup. It returns nil if there is none, or if it was copied from another namespace.
 func (s *BackupStore) Load(ctx context.Context) (*Backup, error) {
 	var backup Backup
 	if found, err := s.load(ctx, &backup); err != nil || !found {
 		return nil, err
+	}
+
+	if backup.Record != nil {
+		if backup.Record.isCopyIn(s.namespace) {
+			// The namespace was copied during an update. A rollback would restore the original's objects.
+			return nil, nil
+		}
+		backup.Record.moveTo(s.namespace)
 	}
 	return &backup, nil
 }

@@ -33,6 +33,7 @@ func List(ctx context.Context, c *cluster.Cluster, namespace string) ([]*Record,
 		if err := NewStore(c, secrets[i].GetNamespace(), name).parse(ctx, &secrets[i], known, rec); err != nil {
 			return nil, err
 		}
+		rec.moveTo(secrets[i].GetNamespace())
 		records = append(records, rec)
 	}
 	slices.SortFunc(records, func(a, b *Record) int {

@@ -33,6 +33,7 @@ func (s *Store) Load(ctx context.Context) (*Record, error) {
 	if found, err := s.load(ctx, &rec); err != nil || !found {
 		return nil, err
 	}
+	rec.moveTo(s.namespace)
 	return &rec, nil
 }
 

@@ -1,0 +1,40 @@
+package record
+
+import "github.com/kubewave/terraform-provider-component/internal/engine/component"
+
+// moveTo corrects a record that was read in a namespace. A backup tool can restore a namespace under another name,
+// and the copy of the record then still describes the original.
+//
+// Such a record loses everything that names the original's objects. It keeps its generated values and stays
+// installed, so the next apply adopts the copied objects, and runs no install hook over their data.
+func (r *Record) moveTo(namespace string) {
+	r.Namespace = namespace
+	if !r.isCopyIn(namespace) {
+		return
+	}
+
+	clusterID, _, _, _ := component.LiveOwner{ID: r.OwnerID}.Ours()
+	r.OwnerID = component.NewOwner(clusterID, namespace, r.Name).ID
+
+	// An apply, a destroy or a test would write or delete these.
+	r.Inventory = nil
+	r.Hooks = nil
+	r.HooksDone = nil
+	r.Tests = nil
+	r.HasBackup = false
+	r.Release = nil
+	r.Successors = nil
+	r.Unwanted = nil
+
+	// The state, the plan and the status would show these as the copy's.
+	r.Exports = nil
+	r.Awaited = nil
+	r.Needed = nil
+	r.Namespaces = nil
+}
+
+// isCopyIn reports whether the owner ID names another namespace, so that no apply has written the record in this one.
+func (r *Record) isCopyIn(namespace string) bool {
+	_, ownerNamespace, _, ok := component.LiveOwner{ID: r.OwnerID}.Ours()
+	return ok && ownerNamespace != namespace
+}

@@ -55,7 +55,12 @@ func TestWhenAnApplyWaitsForADegradedDaemonSet(t *testing.T) {
 			s.compare(component.StatusReady, result.Status)
 		},
 		"its ConfigMap changes": func(s *story) {
-			waits(s, "{apiVersion: v1, kind: ConfigMap, metadata: {name: used}, data: {a: b}}"+agent)
+			changed := "{apiVersion: v1, kind: ConfigMap, metadata: {name: used}, data: {a: b}}" + agent
+			waits(s, changed)
+
+			// The repeated apply no longer changes the ConfigMap.
+			s.component.ReadyTimeout = patience
+			passes(s, changed)
 		},
 		"it has never been ready with its new spec": func(s *story) {
 			changed := strings.Replace(manifests, "selector:", "revisionHistoryLimit: 3, selector:", 1)

@@ -83,6 +83,9 @@ func (d *details) readObject(p passage) {
 		}
 		return
 	}
+	if omittedSpecs.MatchString(p.title) {
+		return
+	}
 	found := objectLine.FindStringSubmatch(p.title)
 	if found == nil {
 		d.unreadable = append(d.unreadable, p.title)

@@ -18,7 +18,9 @@ func (t *trial) checkFields(c *component) {
 			continue
 		}
 		f.id = c.withWholeName(f.id)
-		if object, ok := t.read(f.id); ok {
+		object, ok := t.read(f.id)
+		// If an object is new to its component but exists already, its spec is only a manifest.
+		if ok && (object.Before == nil || !c.isSpecOfNewObject(f)) {
 			t.checkOldValue(c, f, object)
 			t.checkField(c, f, object)
 		}
@@ -28,6 +30,11 @@ func (t *trial) checkFields(c *component) {
 			t.checkLabel(l)
 		}
 	}
+}
+
+// isSpecOfNewObject reports whether a field is the spec that an update prints for an object that joins the component.
+func (c *component) isSpecOfNewObject(f field) bool {
+	return f.path == ".spec" && f.isNew() && !entryKnowsFormer.MatchString(c.entryOf(f.id))
 }
 
 // withWholeName finds the new object whose name begins like one that ends in a star.

@@ -91,7 +91,11 @@ func (p *plan) showsChange(c *component, id ID, object States, path string) bool
 	case p.withoutFields:
 		return c.lists(id) || versionLabel.MatchString(path)
 	}
-	return c.details.shows(id, path)
+
+	// The manifest of an adopted object does not say what changes.
+	changes := c.details
+	changes.fields = slices.DeleteFunc(slices.Clone(changes.fields), c.isSpecOfNewObject)
+	return changes.shows(id, path)
 }
 
 // shows reports whether a line is about a field, a part of it, or what contains it.

@@ -38,6 +38,41 @@ func TestOldValues(t *testing.T) {
 	})
 }
 
+func TestSpecsOfNewObjects(t *testing.T) {
+	const (
+		created = `+ "KEY" = "created (2)"`
+		adopted = `+ "KEY" = "adopted (2)"`
+		spec    = `KEY: .spec: (none) -> {"a":1}`
+		owned   = "metadata: {managedFields: [{manager: terraform-provider-component, fieldsV1: {'f:spec': {'f:a': {}}}}]}, "
+	)
+	play(t, "Service/shop/web", map[string]story{
+		"it has its spec": {changes: created, details: spec, after: "spec: {a: 1, b: 2}", writes: "c"},
+		"it has another spec": {
+			changes: created,
+			details: spec,
+			after:   "spec: {a: 2}",
+			writes:  "c",
+			finding: "but details says",
+		},
+		"its spec is counted": {changes: created, details: "Not shown: 1 spec of a new object", after: exists, writes: "c"},
+		"it moves from another component": {
+			changes: adopted,
+			details: spec,
+			before:  owned + "spec: {a: 1}",
+			after:   owned + "spec: {a: 1}",
+			writes:  "u",
+		},
+		"its manifest excuses no silent change": {
+			changes: adopted,
+			details: spec,
+			before:  owned + "spec: {a: 2}",
+			after:   owned + "spec: {a: 1}",
+			writes:  "u",
+			finding: ".spec.a has changed, but the plan does not say so",
+		},
+	})
+}
+
 func TestOmittedHooks(t *testing.T) {
 	const omitted, purged = "has run, but the plan does not say so", "Overview:\nOrder:\n  wave 1 of 2: Job migrate (then deleted)"
 	play(t, "Job.batch/shop/migrate", map[string]story{

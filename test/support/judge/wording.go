@@ -35,6 +35,8 @@ var (
 	entryAdopts    = regexp.MustCompile(`^adopted\b`)
 	entryRestarts  = regexp.MustCompile(`; (restarts|may restart) `)
 	countedRestart = regexp.MustCompile(`; (restarts|may restart) \d+ pods?$`)
+	// entryKnowsFormer is for an object whose former manifest the plan has.
+	entryKnowsFormer = regexp.MustCompile(`^(updated|recreated|ran again|applied again|patched \(\d+\):)`)
 	// sureRestart is also in overviews and warnings. It has the number of pods, or "its".
 	sureRestart = regexp.MustCompile(`(?:; (?:each )?|   )restarts (\d+|its) pods?\b`)
 	// entryOfOthers is for an object that the component need not own, so that its deletion says nothing about it.
@@ -55,6 +57,8 @@ var (
 	// summaryOfField stands for the lines of a schema, or of a long text.
 	summaryOfField = regexp.MustCompile(`^(removed|stricter|new default|added): |^only white space differs$`)
 	manifestLine   = regexp.MustCompile(`^kind: `)
+	// omittedSpecs counts the new objects for whose specs an update has no room.
+	omittedSpecs = regexp.MustCompile(`^Not shown: \d+ specs? of `)
 	// remarkLine is not about a field.
 	remarkLine = regexp.MustCompile(`^(had|has|gets) a secret at /|^may be deleted with its data$`)
 	// permissionsLine stands for the fields that permissionField matches.

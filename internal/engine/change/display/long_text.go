@@ -29,18 +29,29 @@ func longTextLines(c diff.Change, texts fields.LongTexts, whole bool) []string {
 	if !ok {
 		return nil
 	}
-	title, omitted := c.Path.String()+":", 0
+	title := c.Path.String() + ":"
 	if len(changed) == 0 {
 		return phrase.Titled(title, []string{"only white space differs"})
 	}
-	if !whole {
-		changed, omitted = diff.Abridge(changed)
+	if whole {
+		return phrase.Titled(title, signed(changed))
 	}
-	lines := signed(changed)
+	return phrase.Titled(title, abridged(changed))
+}
+
+// abridged prints the beginning of a diff, within the limits for long texts.
+func abridged(lines []diff.Line) []string { return signedWithCount(diff.Abridge(lines)) }
+
+// showAllHint ends a line that counts what the details leave out.
+const showAllHint = ` (plan_details = "manifests" shows all)`
+
+// signedWithCount prints a part of a diff, and says how many changed lines are omitted.
+func signedWithCount(shown []diff.Line, omitted int) []string {
+	lines := signed(shown)
 	if omitted > 0 {
-		lines = append(lines, "and "+phrase.Counted(omitted, "more changed line", "more changed lines")+` (plan_details = "manifests" shows all)`)
+		lines = append(lines, "and "+phrase.Counted(omitted, "more changed line", "more changed lines")+showAllHint)
 	}
-	return phrase.Titled(title, lines)
+	return lines
 }
 
 // withheldLines says why the changed lines of a long text are not shown, if that is because of a password.

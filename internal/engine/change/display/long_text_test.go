@@ -50,3 +50,17 @@ func TestDetailsOfLongTexts(t *testing.T) {
 		}
 	}
 }
+
+func TestARemovedEntryOfAConfigMapIsAbridged(t *testing.T) {
+	const key = "ConfigMap/shop/settings"
+	c := changeOf(t, key, `{data: {file: "`+strings.Repeat(`x\n`, 117)+`"}}`, "{data: {}}")
+	removed := func(lines int) string { return key + "\n  .data.file:\n" + strings.Repeat("    - x\n", lines) }
+
+	want := removed(40) + `    and 77 more changed lines (plan_details = "manifests" shows all)` + "\n"
+	if diff := cmp.Diff(want, Details(c, false)); diff != "" {
+		t.Error(diff)
+	}
+	if diff := cmp.Diff(removed(117), Details(c, true)); diff != "" {
+		t.Errorf("with manifests: %s", diff)
+	}
+}

@@ -31,8 +31,8 @@ func installation() Change {
 
 func TestACreate(t *testing.T) {
 	const want = `Overview: 8 to create, 1 to adopt; version 1.0, app version 7
-Adopted: Service old
-Namespace shop, Namespace typo: created if missing
+Adopted: Service old; only the plan's warnings show what the adoption overwrites
+Namespace typo: created if missing
 Images:
   Deployment web: web:1 (new)
 Permissions:

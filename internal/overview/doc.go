@@ -8,7 +8,7 @@
 //
 // The overview depends on configuration, state and private state, and on which new objects are adopted. So it
 // says "created if missing" for a namespace that the component begins to use, but does not contain. It leaves
-// out "default" and the other namespaces of every cluster.
+// out "default" and the other namespaces of every cluster, and those in which it adopts a built-in object.
 //
 // It describes a new object with generated values by its other fields. "component-report" cannot, because
 // "objects" does not contain such an object yet.

@@ -103,9 +103,15 @@ func mentionChanges(s states, containersBefore, containersAfter map[string]any) 
 	}
 	before, after := mentionedImages(s.key, s.before), mentionedImages(s.key, s.after)
 	removed := only(before, after)
-	for _, image := range only(after, before) {
+	added := only(after, before)
+	removedCounts := countByShortName(removed)
+	addedCounts := countByShortName(added)
+
+	for _, image := range added {
 		pair := [2]any{nil, image}
-		if i := slices.IndexFunc(removed, func(former string) bool { return shortName(former) == shortName(image) }); i >= 0 {
+		// If a chart replaces server:1 by server:2 and server:2-gpu, nothing says which of them is the successor.
+		if name := shortName(image); addedCounts[name] == removedCounts[name] {
+			i := slices.IndexFunc(removed, func(former string) bool { return shortName(former) == name })
 			pair[0] = removed[i]
 			removed = slices.Delete(removed, i, i+1)
 		}
@@ -118,3 +124,11 @@ func mentionChanges(s states, containersBefore, containersAfter map[string]any) 
 }
 
 func shortName(image string) string { return path.Base(referenceOf(image).repository) }
+
+func countByShortName(images []string) map[string]int {
+	counts := map[string]int{}
+	for _, image := range images {
+		counts[shortName(image)]++
+	}
+	return counts
+}

@@ -48,6 +48,24 @@ func TestImagesOfOperators(t *testing.T) {
 			change: update(settings, `{data: {f: "a: a.io/a:1\nb: a.io/b:1\nc: a.io/c:1"}}`, `{data: {f: "a: a.io/a:1\nb: a.io/b:2\nd: a.io/d:1"}}`),
 			want:   "a.io/b 1 -> 2; a.io/d:1 (new); a.io/c:1 (removed)",
 		},
+		"an image gets a variant": {
+			change: update(settings, "{data: {b: 'a.io/a:1'}}", "{data: {a: 'a.io/a:2-gpu', b: 'a.io/a:2'}}"),
+			want:   "a.io/a:2-gpu (new); a.io/a:2 (new); a.io/a:1 (removed)",
+		},
+		"an image loses its variant": {
+			change: update(settings, "{data: {a: 'a.io/a:1-gpu', b: 'a.io/a:1'}}", "{data: {b: 'a.io/a:2'}}"),
+			want:   "a.io/a:2 (new); a.io/a:1-gpu (removed); a.io/a:1 (removed)",
+		},
+		"variants change together": {
+			change: update(settings, "{data: {a: 'a.io/a:1-gpu', b: 'a.io/a:1'}}",
+				"{data: {a: 'a.io/a:2-gpu', b: 'a.io/a:2'}}"),
+			want: "a.io/a 1-gpu -> 2-gpu; a.io/a 1 -> 2",
+		},
+		"a container keeps its arrow beside a variant": {
+			change: update(web, pod(""),
+				"{spec: {containers: [{name: main, image: 'a.io/main:2'}, {name: x, image: 'a.io/main:2-gpu'}]}}"),
+			want: "a.io/main 1 -> 2; a.io/main:2-gpu (new)",
+		},
 		"a Secret":        {change: update("Secret/shop/a", "{data: {a: 'a.io/a:1'}}", "{data: {a: 'a.io/a:2'}}")},
 		"both are masked": {change: update(web, variable("(sensitive, v1)"), variable("(sensitive, v2)"))},
 		"a mask hides the former image": {

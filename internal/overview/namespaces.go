@@ -3,6 +3,7 @@ package overview
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
@@ -24,6 +25,11 @@ func (c Change) namespaceLines() []string {
 	}
 	// The namespace of the component holds its record, so a create needs it under any policy.
 	used[c.Namespace] = c.Before == nil
+	for _, key := range c.adoptedKeys() {
+		if hasReliableNamespace(key) {
+			delete(used, idOf(key).namespace) // An object exists in it already.
+		}
+	}
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(used)), func(name string) bool {
 		_, contained := c.After["Namespace/"+name]
 		return !used[name] || name == "" || contained || slices.Contains(builtInNamespaces, name)
@@ -32,4 +38,11 @@ func (c Change) namespaceLines() []string {
 		return nil
 	}
 	return []string{fitting(phrase.Indented("Namespace ", names), width) + ": created if missing"}
+}
+
+// hasReliableNamespace reports whether an object is certainly in the namespace that its key names. The key of a
+// custom resource follows its manifest, and charts also give namespaces to cluster-scoped objects.
+func hasReliableNamespace(key string) bool {
+	group := idOf(key).group
+	return !strings.Contains(group, ".") || group == rbacGroup || group == "networking.k8s.io"
 }

@@ -269,6 +269,28 @@ Only new version labels: 1 object`
 	}
 }
 
+func TestANewWebhookIsNamedFirst(t *testing.T) {
+	const webhook = "ValidatingWebhookConfiguration.admissionregistration.k8s.io/routes"
+	c := Change{Before: texts{}, After: texts{webhook: "{x: 1}", "ConfigMap/shop/a": "{x: 1}"}}
+	for i := range 50 {
+		c.After[fmt.Sprint("Secret/shop/s", i)] = "{x: 1}"
+	}
+
+	got := Of(complete(t, c, diff.Privacy{}), nil)
+	const want = "New: ValidatingWebhookConfiguration routes, ConfigMap a, Secret s0, s1, s10, "
+	if len(got) != 2 || !strings.HasPrefix(got[1], want) {
+		t.Errorf("got:\n%s", strings.Join(got, "\n"))
+	}
+}
+
+func TestTheHeadingShortensOnlyTheVersionsOfBlueprints(t *testing.T) {
+	hash := strings.Repeat("0123abcd", 4)
+	c := Change{From: Version{Source: "main@sha1:" + hash}, To: Version{Source: "web--" + hash}}
+	if diff := cmp.Diff("Overview: version main@sha1:"+hash+" -> web--0123abcd", c.heading()); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func TestWrapLosesNothing(t *testing.T) {
 	for _, line := range []string{"short", "  " + strings.Repeat("word ", 300) + "end", "x" + strings.Repeat("ä", 999),
 		strings.Repeat(" ", 999) + "x"} {

@@ -1,16 +1,18 @@
 package overview
 
 import (
+	"slices"
 	"strings"
 
+	"github.com/kubewave/terraform-provider-component/internal/diff"
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
 // newVolumes describes the storage that a new object asks for or provides, and the paths of nodes that its
-// pods mount. For an existing object, the changed fields tell.
+// pods mount. For an existing object, it only names new host paths, and the changed fields tell the rest.
 func newVolumes(s states) []string {
 	if s.before != nil {
-		return nil
+		return s.newHostPaths()
 	}
 	spec := jsonvalue.At(s.after, "spec")
 	var volumes []string
@@ -23,15 +25,49 @@ func newVolumes(s states) []string {
 	for _, claim := range jsonvalue.Items(jsonvalue.At(spec, "volumeClaimTemplates")) {
 		volumes = append(volumes, s.storage(jsonvalue.At(claim, "spec"), "resources", "requests", "storage")+" for each pod")
 	}
-	pods := []any{spec, jsonvalue.At(spec, "template", "spec"), jsonvalue.At(spec, "jobTemplate", "spec", "template", "spec")}
-	for _, pod := range pods {
-		for _, volume := range jsonvalue.Items(jsonvalue.At(pod, "volumes")) {
-			if host := jsonvalue.At(volume, "hostPath"); host != nil {
-				volumes = append(volumes, strings.TrimSpace("host path "+s.shown(jsonvalue.At(host, "path"))))
+	return append(volumes, s.newHostPaths()...)
+}
+
+// volumeLists are the paths to the volumes of a pod, a workload and a CronJob.
+var volumeLists = [][]string{
+	{"spec", "volumes"},
+	{"spec", "template", "spec", "volumes"},
+	{"spec", "jobTemplate", "spec", "template", "spec", "volumes"},
+}
+
+// newHostPaths describes the volumes that become host paths.
+func (s states) newHostPaths() []string {
+	var paths []string
+	for _, list := range volumeLists {
+		formerVolumes := jsonvalue.Items(diff.Reveal(listAt(s.before, list...)))
+
+		for _, volume := range listAt(s.after, list...) {
+			host := jsonvalue.At(volume, "hostPath")
+			if host != nil && !mayHaveBeenHostPath(diff.Reveal(volume), formerVolumes) {
+				paths = append(paths, strings.TrimSpace("host path "+s.shown(jsonvalue.At(host, "path"))))
 			}
 		}
 	}
-	return volumes
+	return paths
+}
+
+// mayHaveBeenHostPath reports whether one of the former volumes can be a host path with the same name or path.
+// A volume whose path changes does not count as new: the former path may be masked, and the new one can reveal it.
+func mayHaveBeenHostPath(volume any, formerVolumes []any) bool {
+	name := plain(jsonvalue.At(volume, "name"))
+	path := plain(maskedAt(volume, "hostPath", "path"))
+
+	return slices.ContainsFunc(formerVolumes, func(former any) bool {
+		if maskedAt(former, "hostPath") == nil {
+			return false
+		}
+		formerName := plain(maskedAt(former, "name"))
+		formerPath := plain(maskedAt(former, "hostPath", "path"))
+
+		// Equal masks can stand for different paths.
+		isOnlyRenamed := formerPath == path && !isMask(path)
+		return formerName == name || isMask(formerName) || isMask(name) || isOnlyRenamed
+	})
 }
 
 // storage describes a claim or a volume by its spec, such as "8Gi of class fast". size leads to the quantity.

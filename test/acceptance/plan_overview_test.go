@@ -1,6 +1,9 @@
 package acceptance
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 // Terraform plans again before the apply, and then finds what the first plan could not see.
 func TestAccComponentOverviewOfAdoptions(t *testing.T) {
@@ -12,8 +15,7 @@ func TestAccComponentOverviewOfAdoptions(t *testing.T) {
 	s.create(s.manifests(one)[0])
 	s.expectSays(s.plan(), `summary = "1 to create, 1 to adopt"`, `what_changes = <<-EOT
 		Overview: 1 to create, 1 to adopt
-		Adopted: ConfigMap one
-		Namespace NAMESPACE: created if missing
+		Adopted: ConfigMap one; only the plan's warnings show what the adoption overwrites
 		New: ConfigMap two
 		EOT
 		} Plan:`)
@@ -22,4 +24,10 @@ func TestAccComponentOverviewOfAdoptions(t *testing.T) {
 	s.provider("config_path = terraform_data.cluster.output.config_path")
 	s.expectSays(s.apply(), "summary = (known after apply)", "what_changes = (known after apply)", "Overview: 2 to create or adopt",
 		"1 existing object will be adopted")
+
+	const policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: NAME}, spec: {podSelector: {}}}"
+	existing := strings.Replace(policy, "NAME", "existing", 1)
+	s.create(s.manifests(existing)[0])
+	s.file("manifests/policies.yaml", existing+"\n---\n"+strings.Replace(policy, "NAME", "deny", 1))
+	s.expectSays(s.apply(), `NAMESPACE/deny: .spec: (none) -> {"podSelector":{}}`, "Adopted: NetworkPolicy existing;")
 }

@@ -25,7 +25,10 @@ func TestTheOverviewIsKnownOnlyIfAdoptionsAre(t *testing.T) {
 		known         bool
 	}{
 		"created": {decide.Change{Action: decide.Create}, "1 to create", "Overview: 1 to create\nNew: A a\n", true},
-		"adopted": {decide.Change{Action: decide.Adopt}, "1 to adopt", "Overview: 1 to adopt\nAdopted: A a\n", true},
+		"adopted": {
+			decide.Change{Action: decide.Adopt}, "1 to adopt",
+			"Overview: 1 to adopt\nAdopted: A a; only the plan's warnings show what the adoption overwrites\n", true,
+		},
 		"the plan cannot tell": {
 			decide.Change{Action: decide.Adopt, CreateOrAdopt: true}, "1 to adopt", "Overview: 1 to create or adopt\nNew: A a\n", false,
 		},

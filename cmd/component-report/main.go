@@ -97,7 +97,9 @@ func read(plan, log string, stdin io.Reader) (r *report.Report, err error) {
 			return nil, err
 		}
 	}
-	r.SetMessages(messages)
+	if log != "" {
+		r.SetMessages(messages)
+	}
 	return r, nil
 }
 

@@ -63,6 +63,15 @@ func inOneList(fields []Field) []Field {
 	return long
 }
 
+// removeSigns turns the lines of fields into context, for a manifest that is compared with nothing.
+func removeSigns(fields []Field) {
+	for _, field := range fields {
+		for i := range field.Lines {
+			field.Lines[i].Sign = " "
+		}
+	}
+}
+
 // lineDiff prints both sides of a change. Texts of several lines are compared line by line, and lists item by item.
 func lineDiff(c diff.Change) []diff.Line {
 	var lines []diff.Line

@@ -232,7 +232,8 @@ func row(action, name string, cells ...string) string {
 		inline(name), strings.Join(cells, " | "))
 }
 
-// blocks returns the overview of a component, the table of its objects, and their changed fields.
+// blocks returns the overview of a component, the table of its objects, their changed fields, and the manifests of
+// adopted objects.
 func (s Section) blocks() []*block {
 	heading := fmt.Sprintf("### %s %s\n\n", prose(capitalised(s.Action)), inline(s.Address))
 	if lead := s.Lead(); lead != "" {
@@ -243,11 +244,16 @@ func (s Section) blocks() []*block {
 		table.open, table.end = "<details><summary>Objects</summary>\n\n"+table.open, "\n</details>\n\n"
 	}
 	folded := &block{open: "<details><summary>Changed fields</summary>\n\n", end: "</details>\n\n"}
+	manifests := &block{open: "<details><summary>Manifests of adopted objects</summary>\n\n", end: "</details>\n\n"}
 	for _, o := range s.Rows() {
 		table.parts = append(table.parts, &part{text: row(o.Action, o.ID, o.remarks()), kind: kindObject})
 		if len(o.Fields) > 0 {
 			text := inline(o.ID) + "\n" + fenced("diff", o.diff()) + "\n"
-			folded.parts = append(folded.parts, &part{text: text, kind: kindFields})
+			list := folded
+			if o.IsAdopted() {
+				list = manifests
+			}
+			list.parts = append(list.parts, &part{text: text, kind: kindFields})
 		}
 	}
 	if s.Labels != "" {
@@ -258,7 +264,7 @@ func (s Section) blocks() []*block {
 		text := fenced("text", wrapped(strings.Join(s.Overview, "\n"), "    ")) + "\n"
 		opening.parts = append(opening.parts, &part{text: text, kind: kindOverview})
 	}
-	return []*block{opening, table, folded}
+	return []*block{opening, table, folded, manifests}
 }
 
 // signs mark the actions with colours.

@@ -41,6 +41,7 @@ func (m Message) isWarning() bool { return m.Severity == "warning" }
 // place. The report then drops its changes, but still hides its secrets.
 func (r *Report) SetMessages(messages []Message) {
 	r.Messages = messages
+	r.hasLog = true
 	if !slices.ContainsFunc(messages, Message.IsError) {
 		return
 	}
@@ -49,6 +50,11 @@ func (r *Report) SetMessages(messages []Message) {
 	if !r.Incomplete || isOlder {
 		r.Components, r.Others, r.Outputs, r.Incomplete = nil, nil, 0, true
 	}
+}
+
+// lacksWarnings reports whether the plan may have warnings that the report does not know.
+func (r *Report) lacksWarnings() bool {
+	return !r.hasLog || slices.Contains(r.Messages, missingMessages)
 }
 
 // missingMessages takes the place of the messages of a log that has none in JSON. With a cloud block,

@@ -63,6 +63,9 @@ func (r *comparison) object(id string) Object {
 		o.Action, o.Summary, o.Restarts = cmp.Or(entry.Verb.Action(), entry.Verb.String()), entry.Fields, restartedPods(entry)
 	}
 	o.Fields = r.fields(id)
+	if o.IsAdopted() {
+		removeSigns(o.Fields)
+	}
 	return o
 }
 

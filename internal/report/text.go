@@ -87,7 +87,7 @@ func textTable(sections []Section, columns int) []string {
 }
 
 // lookAt returns the grave concerns, and as many others as fit on the line. It counts the rest. A row with warnings
-// leaves nothing out, because their titles would displace the change itself.
+// leaves nothing out, because their titles would displace the change itself. So does a row with a note in their place.
 func (s Section) lookAt(room int) string {
 	if len(s.Concerns) == 0 {
 		return strings.TrimSuffix(s.Totals(), ".")
@@ -99,7 +99,7 @@ func (s Section) lookAt(room int) string {
 		if left > 1 {
 			needed += countColumns
 		}
-		if !isGrave(concern) && s.Warnings == 0 && needed > room {
+		if !isGrave(concern) && s.Warnings == 0 && s.adoptionNote == "" && needed > room {
 			return fmt.Sprintf("%s; %d more", text, left)
 		}
 		text += "; " + concern.Text

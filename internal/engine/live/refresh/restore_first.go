@@ -12,7 +12,7 @@ import (
 
 // warnOfLostRecord says what to do without the record. It never decides that the apply is an installation, because
 // only the user knows whether data will return.
-func (r *refresher) warnOfLostRecord() {
+func (r *refresher) warnOfLostRecord(lostSecrets []string) {
 	secret := fmt.Sprintf("Secret/%s/%s", r.Component.Namespace, record.SecretName(r.Component.Name))
 	if r.Gone {
 		r.Warnings = nil // They are about a component that leaves the state.
@@ -25,6 +25,8 @@ func (r *refresher) warnOfLostRecord() {
 		})
 		warning.Lines = append(warning.Lines, r.adviceWithoutBackup()...)
 		r.Warnings = slices.Insert(r.Warnings, 0, warning)
+	case len(lostSecrets) > 0:
+		r.Warnings = slices.Insert(r.Warnings, 0, lostSecretsWarning(r.Component, secret, lostSecrets))
 	case !r.Gone:
 		apply := "The next apply"
 		if r.Prior.Status == record.StatusSuspended {

@@ -40,6 +40,7 @@ var RankedWarnings = []RankedWarning{
 	{"will drop their pods", ThreatOutage, regexp.MustCompile(`will drop (its|their) pods$`)},
 	{"will lose their load balancers", ThreatOutage, regexp.MustCompile(`will lose (its|their) load balancers?$`)},
 	{"are not expected to start", ThreatOutage, regexp.MustCompile(`are not expected to start$`)},
+	{"will have no caBundle", ThreatOutage, regexp.MustCompile(`will have no caBundle$`)},
 }
 
 // ThreatOf returns what the warning with a title says about data or an outage.

@@ -32,6 +32,8 @@ var varyingParts = []struct {
 	{regexp.MustCompile(`(ReplicaSet "\w+)-[0-9a-z]{8,10}\b`), "$1-HASH"},
 	{regexp.MustCompile(`after \d+(m\d+)?s\b`), "after SECONDS"},
 	{regexp.MustCompile(`\b\d+ restarts`), "N restarts"},
+	// The reason depends on which events have arrived before the timeout.
+	{regexp.MustCompile(`(?m)^(Cause: Deployment web:) \w+$`), "$1 REASON"},
 	{regexp.MustCompile(`by\s\S+,\sprocess\s\d+\b`), "by HOST, process N"},
 	{regexp.MustCompile(`\((\d+m)?\d+s ago(, \d+ times)?\)`), "(SECONDS ago)"},
 	{regexp.MustCompile(`\bpod (\w+)-[0-9a-z]{8,10}-[0-9a-z]{5}_`), "pod $1-HASH_"},

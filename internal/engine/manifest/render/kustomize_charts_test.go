@@ -3,6 +3,7 @@ package render
 import (
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -67,6 +68,27 @@ func TestHelmChartsKeepTheirOwnPasswords(t *testing.T) {
 func TestHelmChartsRunHooksAtTheirTime(t *testing.T) {
 	out := mustRender(t, withCharts(t, "{name: app, releaseName: a}, {name: app, skipHooks: true}", "  annotations: {helm.sh/hook: pre-delete}"))
 	if len(out.Manifests) != 0 || len(out.Hooks) != 1 || out.Hooks[0].ID().Name != "prod-a" {
+		t.Errorf("got %+v", out)
+	}
+}
+
+func TestAdviceForAHelmChartInflationGenerator(t *testing.T) {
+	const generator = "{apiVersion: builtin, kind: HelmChartInflationGenerator, metadata: {name: a}, name: app}"
+	contents := map[string]string{
+		"kustomization.yaml":          "generators: [generator.yaml]",
+		"generator.yaml":              generator,
+		"charts/app/Chart.yaml":       "{apiVersion: v2, name: app, version: 1.0.0}",
+		"charts/app/values.yaml":      "{}",
+		"charts/app/templates/a.yaml": configMap("a"),
+	}
+	_, err := new(Renderer).Render(t.Context(), files(t, contents))
+	wantProblems(t, err, "List the chart under helmCharts instead")
+	if strings.Contains(err.Error(), "--enable-helm") {
+		t.Errorf("the error names a flag of kustomize: %v", err)
+	}
+
+	contents["kustomization.yaml"] = "helmCharts: [{name: app}]"
+	if out := mustRender(t, files(t, contents)); len(out.Manifests) != 1 {
 		t.Errorf("got %+v", out)
 	}
 }

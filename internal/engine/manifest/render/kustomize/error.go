@@ -32,6 +32,8 @@ var kustomizeNoise = []struct {
 	// Types and addresses of Go.
 	{regexp.MustCompile(`generator &\{.*?\}: `), "a generator: "},
 	{regexp.MustCompile(`resid\.ResId\{Gvk:resid\.Gvk\{.*?Kind:"([^"]*)".*?\}, Name:"([^"]*)", Namespace:"[^"]*"\}`), "$1 $2"},
+	// The provider has no such flag, and only renders the entries of helmCharts.
+	{regexp.MustCompile(`must specify --enable-helm`), "this generator is not supported. List the chart under helmCharts instead"},
 	// The path to an error in another folder, with the remark that the folder is not a file.
 	{regexp.MustCompile(`(?:accumulating resources: )?accumulation err='accumulating resources from '[^']*': '[^']*' must resolve to a file': ` +
 		`recursed (?:accumulation of|merging from) path '([^']*)': `), "in $1: "},

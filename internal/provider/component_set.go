@@ -35,7 +35,9 @@ func setAttributes() map[string]schema.Attribute {
 	}
 	entries := func(description string, attributes map[string]schema.Attribute, checks ...validator.Object) schema.Attribute {
 		attributes["name"] = schema.StringAttribute{
-			Required: true, MarkdownDescription: "Path of the value, such as `image.tag` or `hosts[0].name`.",
+			Required: true,
+			MarkdownDescription: "Path of the value, such as `image.tag` or `hosts[0].name`. Escape each dot inside a key: " +
+				"`\"nodeSelector.kubernetes\\\\.io/os\"`.",
 		}
 		return schema.ListNestedAttribute{
 			Optional: true, MarkdownDescription: description,

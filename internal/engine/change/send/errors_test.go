@@ -16,6 +16,8 @@ func TestAdviceAfterARejection(t *testing.T) {
 	const (
 		immutable  = "spec.selector: field is immutable"
 		duplicates = ".spec.ports: duplicate entries for key [port=80]"
+		noString   = ".spec.a: expected string, got "
+		inGo       = noString + "&value.valueUnstructured{Value:"
 	)
 	for name, c := range map[string]struct {
 		kind, live, manifest, refusal string
@@ -38,6 +40,11 @@ func TestAdviceAfterARejection(t *testing.T) {
 		"a merge with others":     {kind: aDeployment, refusal: "spec.a: Forbidden", policy: component.UpdateSSAMerge, says: "ssa-override"},
 		"the value of a variable": {kind: aDeployment, refusal: "spec.replicas: Invalid value", says: "Check the variable COUNT."},
 		"anything else":           {kind: aDeployment, refusal: "spec.a: Forbidden"},
+		"a partial manifest":      {kind: aDeployment, refusal: immutable, adopts: true, says: "update-policy: patch."},
+		"a number for a string":   {kind: aDeployment, refusal: inGo + "4711}", says: `type = "string"`, omits: "4711"},
+		"a map for a string":      {kind: aDeployment, refusal: inGo + `map[string]interface {}{"b":4711}}`, says: "each dot", omits: "4711"},
+		"a list for a string":     {kind: aDeployment, refusal: inGo + "[]interface {}{4711}}", says: "each brace", omits: "4711"},
+		"a map in the short form": {kind: aDeployment, refusal: noString + "&{map[b:4711]}", says: "each dot", omits: "type ="},
 		"a PVC that shrinks": {
 			kind: aClaim, live: "volumeName: a, resources: {requests: {storage: 2Gi}}", manifest: "resources: {requests: {storage: 1Gi}}",
 			refusal: "field can not be less than status.capacity", says: "The PVC has 2Gi, and cannot shrink",

@@ -130,7 +130,7 @@ func malformedMetadata(metadata map[string]any) error {
 		}
 		for name, value := range entries {
 			if _, ok := value.(string); !ok && value != nil {
-				return fmt.Errorf("metadata.%s: the value of %q must be a string: quote it", key, name)
+				return notAStringError("metadata."+key, name, value)
 			}
 		}
 	}

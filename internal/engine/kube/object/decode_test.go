@@ -120,7 +120,7 @@ func TestDecodeRefusals(t *testing.T) {
 			[]string{"a.yaml, document 1, line 1: metadata.generateName is not supported: server-side apply requires metadata.name"}},
 		"labels that are no strings": {
 			"apiVersion: v1\nkind: Pod\nmetadata: {name: a, labels: {ver: 2.4}}\n",
-			[]string{`Pod/a, from a.yaml, document 1, line 1: metadata.labels: the value of "ver" must be a string: quote it`},
+			[]string{`Pod/a, from a.yaml, document 1, line 1: metadata.labels: the value of "ver" must be a string. ` + ScalarForStringAdvice},
 		},
 		"annotations that are no map": {"apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: [x]}\n",
 			[]string{"Pod/a, from a.yaml, document 1, line 1: metadata.annotations must be a map of strings"}},

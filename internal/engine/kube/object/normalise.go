@@ -175,7 +175,7 @@ func stringMap(value any, field string) (map[string]any, error) {
 	}
 	for key, entry := range entries {
 		if _, ok := entry.(string); !ok && entry != nil {
-			return nil, fmt.Errorf("%s: the value of %q must be a string: quote it", field, key)
+			return nil, notAStringError(field, key, entry)
 		}
 	}
 	return entries, nil

@@ -80,7 +80,7 @@ spec:
 			obj := mustRead(t, test.text)
 			err := Normalise(obj)
 			if test.want == "" {
-				if err == nil || err.Error() != `stringData: the value of "b" must be a string: quote it` {
+				if err == nil || err.Error() != `stringData: the value of "b" must be a string. `+ScalarForStringAdvice {
 					t.Errorf("got error %v", err)
 				}
 				return
@@ -126,8 +126,11 @@ func TestID(t *testing.T) {
 
 func TestConfigMapOfNumbers(t *testing.T) {
 	for text, want := range map[string]string{
-		"data: {k: 2.4}":  `data: the value of "k" must be a string: quote it`,
-		"data: {k: true}": `data: the value of "k" must be a string: quote it`, "data: [k]": "data must be a map of strings",
+		"data: {k: 2.4}":    `data: the value of "k" must be a string. ` + ScalarForStringAdvice,
+		"data: {k: true}":   `data: the value of "k" must be a string. ` + ScalarForStringAdvice,
+		"data: {k: {a: b}}": `data: the value of "k" must be a string. ` + MapForStringAdvice,
+		"data: {k: [a]}":    `data: the value of "k" must be a string. ` + ListForStringAdvice,
+		"data: [k]":         "data must be a map of strings",
 	} {
 		err := Normalise(mustRead(t, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"+text+"\n"))
 		if err == nil || err.Error() != want {

@@ -206,10 +206,10 @@ func TestTemplateProblems(t *testing.T) {
 			},
 			values: map[string]any{"account": "0999991", "flag": "yes", "ver": "2.4"},
 			want: []string{
-				`Secret/e, from e.yaml, document 1, line 1: metadata.labels: the value of "a" must be a string: quote it`,
-				`ConfigMap/a, from a.yaml, document 1, line 1: data: the value of "a" must be a string: quote it`,
-				`ConfigMap/c, from c.yaml, document 1, line 1: data: the value of "a" must be a string: quote it`,
-				`Secret/d, from d.yaml, document 1, line 1: stringData: the value of "a" must be a string: quote it`,
+				`Secret/e, from e.yaml, document 1, line 1: metadata.labels: the value of "a" must be a string. Quote it.`,
+				`ConfigMap/a, from a.yaml, document 1, line 1: data: the value of "a" must be a string. Quote it.`,
+				`ConfigMap/c, from c.yaml, document 1, line 1: data: the value of "a" must be a string. Quote it.`,
+				`Secret/d, from d.yaml, document 1, line 1: stringData: the value of "a" must be a string. Quote it.`,
 			},
 		},
 	}

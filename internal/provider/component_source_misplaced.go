@@ -3,6 +3,7 @@ package provider
 import (
 	"context"
 	"fmt"
+	"reflect"
 	"slices"
 	"sync/atomic"
 
@@ -12,6 +13,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema/planmodifier"
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/kubewave/terraform-provider-component/internal/provider/values"
 )
 
 // misplacedKey is a key that has no effect in source.
@@ -32,6 +35,9 @@ func misplacedKeys(kind string) map[string]misplacedKey {
 	case "helm_chart":
 		delete(keys, "path")
 		keys["chart"] = misplacedKey{advice: "Set `name` for a chart in a repository, or `path` for a local chart."}
+		// Add no key that can hold secrets, such as set: Terraform logs dynamic attributes even if they are sensitive.
+		keys["skip_hooks"] = misplacedKey{"Set `skip_hooks` beside `source`, not inside it.", true}
+		keys["values_files"] = misplacedKey{"Set `values_files` beside `source`, not inside it.", true}
 	case "git":
 		keys["ref"] = misplacedKey{advice: "Set `branch`, `tag`, `commit` or `version` instead."}
 	case "oci":
@@ -88,7 +94,9 @@ func (k misplacedKey) ValidateDynamic(ctx context.Context, req validator.Dynamic
 		if resp.Diagnostics.HasError() || mayRepeat(right, given) {
 			return
 		}
-		advice += fmt.Sprintf("\n\n  source = { ... }\n  %-6s = ...\n\nThat can change what the component deploys, so check the next plan.", name)
+		width := max(len("source"), len(name))
+		advice += fmt.Sprintf("\n\n  %-*s = { ... }\n  %-*s = ...\n\n", width, "source", width, name) +
+			"That can change what the component deploys, so check the next plan."
 	}
 	resp.Diagnostics.AddWarning(req.Path.String()+" has no effect", advice)
 }
@@ -96,7 +104,14 @@ func (k misplacedKey) ValidateDynamic(ctx context.Context, req validator.Dynamic
 // mayRepeat reports whether an attribute has the value of a misplaced key, or may get it. That happens if
 // one object of the configuration provides both source and the attribute.
 func mayRepeat(right attr.Value, given types.Dynamic) bool {
-	return right.IsUnknown() || right.Equal(given) || right.Equal(given.UnderlyingValue())
+	if right.IsUnknown() {
+		return true
+	}
+
+	// The types can differ: values_files is a list, but the same expression is a tuple inside source.
+	rightContent, _ := values.Plain(right)
+	givenContent, _ := values.Plain(given)
+	return reflect.DeepEqual(rightContent, givenContent)
 }
 
 // PlanModifyDynamic drops the value of a key.

@@ -12,7 +12,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-var _ datasource.DataSourceWithConfigure = (*renderDataSource)(nil)
+var (
+	_ datasource.DataSourceWithConfigure      = (*renderDataSource)(nil)
+	_ datasource.DataSourceWithValidateConfig = (*renderDataSource)(nil)
+)
 
 // renderDataSource is the data source component_render.
 //
@@ -48,6 +51,13 @@ func (d *renderDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 // Configure stores the data of the provider.
 func (d *renderDataSource) Configure(_ context.Context, req datasource.ConfigureRequest, resp *datasource.ConfigureResponse) {
 	d.data = providerDataOf(req.ProviderData, &resp.Diagnostics)
+}
+
+// ValidateConfig warns if values_files seems to mean a local file.
+func (d *renderDataSource) ValidateConfig(
+	ctx context.Context, req datasource.ValidateConfigRequest, resp *datasource.ValidateConfigResponse,
+) {
+	warnOfIgnoredLocalValues(ctx, req.Config, &resp.Diagnostics)
 }
 
 // Read renders the objects.

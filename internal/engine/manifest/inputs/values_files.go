@@ -34,6 +34,27 @@ func CheckValuesFile(name string) error {
 	return nil
 }
 
+// IgnoredLocalValues returns a warning if values_files seems to mean the values.yaml of the working directory,
+// although it names that of the chart. Otherwise the text is empty.
+func IgnoredLocalValues(valuesFiles []string, workingDir fs.FS) string {
+	// Lists from Flux and Argo CD often begin with the chart's own file. Alone, that file changes nothing.
+	if len(valuesFiles) != 1 || path.Clean(valuesFiles[0]) != "values.yaml" {
+		return ""
+	}
+
+	hasFile := func(name string) bool {
+		info, err := fs.Stat(workingDir, name)
+		return err == nil && !info.IsDir()
+	}
+	// Beside a Chart.yaml, the file has the defaults of that chart.
+	if !hasFile("values.yaml") || hasFile("Chart.yaml") {
+		return ""
+	}
+
+	return "Paths in values_files are relative to the chart, so values.yaml names the chart's own defaults. " +
+		"It does not name the file in the working directory. " + localFileAdvice + " instead."
+}
+
 // valuesFilesOf returns the paths of the values files from the root of the source.
 func valuesFilesOf(c component.Component) []string {
 	var names []string

@@ -1,0 +1,78 @@
+package acceptance
+
+import (
+	"strings"
+	"testing"
+)
+
+const chartWithAHook = minimalChart + `
+-- chart/templates/app.yaml --
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: app, annotations: {{ toJson .Values.podAnnotations }} }
+data: {tag: "{{ .Values.tag }}"}
+-- chart/templates/hook.yaml --
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: hook, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}
+-- chart/production.yaml --
+tag: production
+`
+
+func TestAccAdviceForFirstGuesses(t *testing.T) {
+	s := newStory(t, "first-guesses")
+	s.files(chartWithAHook + "-- values.yaml --\ntag: mine\n")
+	const (
+		keys    = `skip_hooks = true, values_files = ["production.yaml"]`
+		source  = `source = { helm_chart = { path = "./chart", ` + keys + ` } }`
+		ownFile = `values_files = ["${path.module}/values.yaml"]`
+		ignored = "values_files does not read your values.yaml"
+	)
+	expectTag := func(want string) {
+		t.Helper()
+		if got := s.field("ConfigMap/NAMESPACE/app", "data", "tag"); got != want {
+			t.Errorf("the tag is %v, want %s", got, want)
+		}
+	}
+
+	// Each guess gets a warning, and has no effect.
+	s.file("main.tf", webComponent(source, ownFile))
+	said := s.apply()
+	s.expectSays(said, ignored, "source.helm_chart.skip_hooks has no effect", "Set `skip_hooks` beside `source`",
+		"source.helm_chart.values_files has no effect", "Set `values_files` beside `source`")
+	expectTag("1.0")
+	s.expectExists("ConfigMap/NAMESPACE/hook")
+
+	s.chart(strings.Replace(s.advised(said, "values"), "…", "values.yaml", 1))
+	s.expectOmits(s.apply(), ignored)
+	expectTag("mine")
+
+	// The keys work beside source. One object may provide them in both places.
+	s.delete("ConfigMap/NAMESPACE/hook")
+	s.file("main.tf", webComponent(source, strings.Split(keys, ", ")...))
+	s.expectOmits(s.apply(), "has no effect")
+	expectTag("production")
+	s.expectGone("ConfigMap/NAMESPACE/hook")
+
+	s.file("main.tf", `data "component_render" "web" {
+  name      = "web"
+  namespace = "NAMESPACE"
+  source    = { helm_chart = { path = "./chart" } }
+  `+ownFile+"\n}\n")
+	s.expectSays(s.terraform(0, "validate", "-no-color"), ignored)
+}
+
+// The kubeconfig comes from a resource, as "Connect to clusters" advises for k3s and Talos.
+func TestAccGuideSetAndRawKubeconfig(t *testing.T) {
+	s := newStory(t, "guide-set")
+	s.files(chartWithAHook)
+	s.provider(`config_raw = terraform_data.kubeconfig.output`)
+	s.file("cluster.tf", `resource "terraform_data" "kubeconfig" { input = sensitive(file("KUBECONFIG")) }`)
+	guide := walkthrough{story: s, page: s.fileOfRepository("templates/guides/helm-charts.md.tmpl"), name: "podinfo"}
+	s.file("main.tf", strings.Replace(guide.code("set = ["), "/"+s.namespace, "/chart", 1))
+
+	s.apply()
+	if got := s.field("ConfigMap/NAMESPACE/app", "metadata", "annotations", "prometheus.io/scrape"); got != "true" {
+		t.Errorf("the annotation is %#v", got)
+	}
+}

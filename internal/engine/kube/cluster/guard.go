@@ -147,7 +147,7 @@ func (c *Cluster) delete(
 	_, err := retry(ctx, func() (struct{}, error) {
 		return struct{}{}, c.resource(t, namespace).Delete(ctx, name, options)
 	})
-	return err
+	return c.notePolicy(ctx, t, namespace, name, nil, err)
 }
 
 type sharedClaimsKey struct{}

@@ -54,6 +54,7 @@ func (c *Cluster) apply(ctx context.Context, t object.Type, obj *unstructured.Un
 		}
 		options := metav1.PatchOptions{FieldManager: c.fieldManager, Force: new(true), DryRun: mode.dryRun()}
 		applied, err := c.resource(t, obj.GetNamespace()).Patch(writing(ctx, obj), obj.GetName(), types.ApplyPatchType, body, options)
+		err = c.notePolicy(ctx, t, obj.GetNamespace(), obj.GetName(), valuesOfSecret(obj), err)
 		return applied, noteHeadless(obj, err)
 	})
 }
@@ -66,7 +67,8 @@ const CreateOnly = "1"
 func (c *Cluster) Create(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
 	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
 		options := metav1.CreateOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-		return c.resource(t, obj.GetNamespace()).Create(writing(ctx, obj), obj, options)
+		created, err := c.resource(t, obj.GetNamespace()).Create(writing(ctx, obj), obj, options)
+		return created, c.notePolicy(ctx, t, obj.GetNamespace(), obj.GetName(), valuesOfSecret(obj), err)
 	})
 }
 
@@ -75,6 +77,7 @@ func (c *Cluster) Replace(ctx context.Context, t object.Type, obj *unstructured.
 	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
 		options := metav1.UpdateOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
 		replaced, err := c.resource(t, obj.GetNamespace()).Update(writing(ctx, obj), obj, options)
+		err = c.notePolicy(ctx, t, obj.GetNamespace(), obj.GetName(), valuesOfSecret(obj), err)
 		return replaced, noteHeadless(obj, err)
 	})
 }
@@ -186,6 +189,12 @@ func (c *Cluster) patch(
 	}
 	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
 		options := metav1.PatchOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-		return c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), format, patch, options)
+		patched, err := c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), format, patch, options)
+		if err != nil {
+			var sent any
+			_ = json.Unmarshal(patch, &sent) // It was encoded above.
+			return nil, c.notePolicy(ctx, t, live.GetNamespace(), live.GetName(), sent, err)
+		}
+		return patched, nil
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/order"
 )
@@ -98,7 +99,12 @@ func nodesOf(changes []*decide.Change) []order.Node {
 		case change.IsAwaited():
 			rank = stageManaged*ranksOfStage + order.RankLast
 		}
-		nodes[i] = order.Node{ID: change.ID, Rank: rank, DependsOn: change.Policies.DependsOn}
+		nodes[i] = order.Node{
+			ID:        change.ID,
+			Rank:      rank,
+			DependsOn: change.Policies.DependsOn,
+			Defines:   crd.KindInManifest(change.Object, change.Live),
+		}
 	}
 	return nodes
 }

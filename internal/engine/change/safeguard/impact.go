@@ -8,7 +8,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/change/decide"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -68,8 +67,9 @@ func (g Safeguard) Preview(ctx context.Context, removals []*record.Removal, chan
 		return Impact{}, err
 	}
 	own := keptBy(removals)
+	crds := record.CRDsAmong(removals)
 	for _, change := range changes {
-		for _, in := range crd.HostsOf(change.ID) {
+		for _, in := range crds.HostsOf(change.ID) {
 			if !change.IsOthers() {
 				own[in] = append(own[in], change.Key)
 			}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
-	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/observe"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -46,9 +45,10 @@ func keptWithin(removals []*record.Removal) []string {
 // keptBy returns the keys of the component's own objects that stay, by their Namespace and CRD.
 func keptBy(removals []*record.Removal) map[object.ID][]string {
 	kept := map[object.ID][]string{}
+	crds := record.CRDsAmong(removals)
 	for _, removal := range removals {
 		if removal.Orphan && !removal.Item.Shared && !removal.Item.Done() {
-			for _, host := range crd.HostsOf(removal.Item.ID) {
+			for _, host := range crds.HostsOf(removal.Item.ID) {
 				kept[host] = append(kept[host], removal.Item.Key)
 			}
 		}

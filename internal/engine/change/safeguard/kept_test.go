@@ -5,6 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
@@ -28,5 +29,23 @@ func TestKeptObjectsProtectTheirHosts(t *testing.T) {
 				t.Error(diff)
 			}
 		})
+	}
+}
+
+func TestTheStateAloneSaysWhichCRDAnOrphanNeeds(t *testing.T) {
+	const orphan = "Gateway.example.org/n/main"
+	for plural, kind := range map[string]string{"gateways": "Gateway", "widgets": "Widget"} {
+		definition := crd.Kind.String() + "/" + plural + ".example.org"
+		var prior record.Prior
+		prior.Objects = map[string]string{definition: `{"spec": {"names": {"kind": "` + kind + `"}}}`}
+		prior.Private.Inventory = []record.PrivateItem{
+			{Key: definition, ID: definition},
+			{Key: orphan, ID: orphan, Traits: record.Traits{DeletePolicy: component.DeleteOrphan}},
+		}
+		removals := record.FromPrivate(component.Identity{}, component.Owner{}, prior).Removals()
+
+		if _, blocked := KeptWithinWarning("n/a", "example.com", removals); blocked != (kind == "Gateway") {
+			t.Errorf("the CRD of %s is blocked: %t", kind, blocked)
+		}
 	}
 }

@@ -1,16 +1,69 @@
 package crd
 
 import (
-	"k8s.io/apimachinery/pkg/api/meta"
+	"regexp"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
+	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// HostsOf returns the Namespace and the CRD whose deletion also deletes an object, if it has them. It guesses
-// the name of the CRD from the kind.
-func HostsOf(id object.ID) []object.ID {
-	resource, _ := meta.UnsafeGuessKindToResource(id.GroupKind().WithVersion(""))
-	return []object.ID{
-		{Kind: object.NamespaceKind.Kind, Name: id.Namespace}, {Group: Kind.Group, Kind: Kind.Kind, Name: resource.GroupResource().String()},
+// KindInManifest returns the kind that an object defines, or the zero value if it is no CRD. A patch names no kind,
+// so the live object answers for it. Both objects may be nil.
+func KindInManifest(manifest, live *unstructured.Unstructured) schema.GroupKind {
+	for _, obj := range []*unstructured.Unstructured{manifest, live} {
+		if obj == nil || obj.GroupVersionKind().GroupKind() != Kind {
+			continue
+		}
+		if defined := DefinedKind(obj); defined.Group != "" && defined.Kind != "" {
+			return defined
+		}
 	}
+	return schema.GroupKind{}
+}
+
+// kindName matches the name of a kind, and no mask.
+var kindName = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9-]*$`)
+
+// KindInState returns the kind that an object defines according to its JSON in the state or the record. It returns
+// the zero value if the object is no CRD. A result with only a group means that the CRD may define any kind of that
+// group.
+func KindInState(id object.ID, stateJSON string) schema.GroupKind {
+	if id.GroupKind() != Kind {
+		return schema.GroupKind{}
+	}
+
+	// The API server requires the name PLURAL.GROUP. The plural can be any word, so it says nothing about the kind.
+	_, group, _ := strings.Cut(id.Name, ".")
+
+	kind, _ := jsonvalue.At(jsonvalue.Object(stateJSON), "spec", "names", "kind").(string)
+	if !kindName.MatchString(kind) {
+		// A killed apply has recorded no JSON, or the kind is masked, as with /spec in ignore_fields.
+		return schema.GroupKind{Group: group}
+	}
+	return schema.GroupKind{Group: group, Kind: kind}
+}
+
+// Index has CRDs under the results of [KindInState].
+type Index map[schema.GroupKind][]object.ID
+
+// Add adds an object to the index if it is a CRD.
+func (x Index) Add(id object.ID, stateJSON string) {
+	if defined := KindInState(id, stateJSON); defined.Group != "" {
+		x[defined] = append(x[defined], id)
+	}
+}
+
+// HostsOf returns the Namespace of an object, and the indexed CRDs whose deletion may also delete the object.
+func (x Index) HostsOf(id object.ID) []object.ID {
+	var hosts []object.ID
+	if id.Namespace != "" {
+		hosts = append(hosts, object.ID{Kind: object.NamespaceKind.Kind, Name: id.Namespace})
+	}
+
+	hosts = append(hosts, x[id.GroupKind()]...)
+	return append(hosts, x[schema.GroupKind{Group: id.Group}]...)
 }

@@ -7,7 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
@@ -20,6 +21,8 @@ type Node struct {
 	Rank int
 	// DependsOn are the objects that this one needs. Those without a node do not count.
 	DependsOn []object.ID
+	// Defines is the kind that a CRD defines. With only a group, the CRD may define any kind of that group.
+	Defines schema.GroupKind
 }
 
 // Turn is a place in the order. Objects with the same turn can be handled in parallel.
@@ -40,19 +43,20 @@ func Turns(nodes []Node) map[object.ID]Turn {
 			earliest[node.ID] = Turn{node.Rank, 1}
 		}
 	}
-	return turnsOf(earliest, predecessors(nodes))
+	return turnsOf(nodes, earliest, predecessors(nodes))
 }
 
 // DeletionTurns returns the turn of each object if the objects are deleted. An object has its turn
 // after everything that depends on it.
 func DeletionTurns(nodes []Node) map[object.ID]Turn {
 	after := map[object.ID][]object.ID{}
-	for id, needed := range predecessors(nodes) {
-		for _, other := range needed {
-			after[other] = append(after[other], id)
+	needs := predecessors(nodes)
+	for _, node := range nodes {
+		for _, other := range needs[node.ID] {
+			after[other] = append(after[other], node.ID)
 		}
 	}
-	return turnsOf(earliestTurns(nodes), after)
+	return turnsOf(nodes, earliestTurns(nodes), after)
 }
 
 // earliestTurns returns the turns that objects have because of their kinds.
@@ -65,7 +69,7 @@ func earliestTurns(nodes []Node) map[object.ID]Turn {
 }
 
 // turnsOf returns the turns of objects that have their turn after others.
-func turnsOf(earliest map[object.ID]Turn, after map[object.ID][]object.ID) map[object.ID]Turn {
+func turnsOf(nodes []Node, earliest map[object.ID]Turn, after map[object.ID][]object.ID) map[object.ID]Turn {
 	turns := make(map[object.ID]Turn, len(earliest))
 	open := map[object.ID]bool{}
 	var turnOf func(id object.ID) Turn
@@ -88,8 +92,8 @@ func turnsOf(earliest map[object.ID]Turn, after map[object.ID][]object.ID) map[o
 		turns[id] = turn
 		return turn
 	}
-	for id := range earliest {
-		turnOf(id)
+	for _, node := range nodes {
+		turnOf(node.ID)
 	}
 	return turns
 }
@@ -132,10 +136,10 @@ func predecessors(nodes []Node) map[object.ID][]object.ID {
 	if !slices.ContainsFunc(nodes, func(node Node) bool { return len(node.DependsOn) > 0 }) {
 		return nil
 	}
-	var hosts []object.ID
+	var hosts []Node
 	for _, node := range nodes {
 		if kind := node.ID.GroupKind(); kind == object.NamespaceKind || kind == crd.Kind || kind == object.APIServiceKind {
-			hosts = append(hosts, node.ID)
+			hosts = append(hosts, node)
 		}
 	}
 	needs := make(map[object.ID][]object.ID, len(nodes))
@@ -143,23 +147,47 @@ func predecessors(nodes []Node) map[object.ID][]object.ID {
 		needs[node.ID] = slices.Clone(node.DependsOn)
 		for _, host := range hosts {
 			if livesIn(node.ID, host) {
-				needs[node.ID] = append(needs[node.ID], host)
+				needs[node.ID] = append(needs[node.ID], host.ID)
 			}
+		}
+	}
+	for _, host := range hosts {
+		if host.Defines.Group != "" && host.Defines.Kind == "" {
+			addPossibleInstances(needs, nodes, host)
 		}
 	}
 	return needs
 }
 
+// addPossibleInstances lets the objects of a group need a CRD whose kind is unknown. It leaves out the objects that
+// the CRD itself needs: these cannot be its instances, and would close a cycle.
+func addPossibleInstances(needs map[object.ID][]object.ID, nodes []Node, host Node) {
+	neededByCRD := sets.New(host.ID)
+	for queue := []object.ID{host.ID}; len(queue) > 0; queue = queue[1:] {
+		for _, id := range needs[queue[0]] {
+			if !neededByCRD.Has(id) {
+				neededByCRD.Insert(id)
+				queue = append(queue, id)
+			}
+		}
+	}
+
+	for _, node := range nodes {
+		if node.ID.Group == host.Defines.Group && !neededByCRD.Has(node.ID) {
+			needs[node.ID] = append(needs[node.ID], host.ID)
+		}
+	}
+}
+
 // livesIn reports whether an object cannot exist without another one: its Namespace, the definition
 // of its type, or the APIService of its group.
-func livesIn(id, host object.ID) bool {
-	switch host.GroupKind() {
+func livesIn(id object.ID, host Node) bool {
+	switch host.ID.GroupKind() {
 	case object.NamespaceKind:
-		return id.Namespace == host.Name
+		return id.Namespace == host.ID.Name
 	case object.APIServiceKind:
-		_, group, _ := strings.Cut(host.Name, ".")
+		_, group, _ := strings.Cut(host.ID.Name, ".")
 		return id.Group == group
 	}
-	resource, _ := meta.UnsafeGuessKindToResource(id.GroupKind().WithVersion(""))
-	return resource.GroupResource().String() == host.Name
+	return id.GroupKind() == host.Defines
 }

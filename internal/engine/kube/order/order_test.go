@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
@@ -24,6 +25,9 @@ func nodes(t *testing.T, text string) []Node {
 	for line := range strings.Lines(strings.TrimSpace(text)) {
 		own, needed, _ := strings.Cut(strings.TrimSpace(line), ":")
 		node := Node{Rank: int(own[0] - '0'), ID: id(own[2:])}
+		if node.ID.Name == "brokers.example.org" {
+			node.Defines = schema.GroupKind{Group: "example.org", Kind: "Broker"}
+		}
 		for name := range strings.FieldsSeq(needed) {
 			node.DependsOn = append(node.DependsOn, id(name))
 		}

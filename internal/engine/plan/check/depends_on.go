@@ -13,6 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/cluster"
+	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/order"
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/desired"
@@ -28,7 +29,11 @@ func checkDependsOn(ctx context.Context, s *session.Access, rendered *desired.Re
 	nodes := make([]order.Node, len(set.Changes))
 	for i, change := range set.Changes {
 		own[change.ID] = change
-		nodes[i] = order.Node{ID: change.ID, DependsOn: change.Policies.DependsOn}
+		nodes[i] = order.Node{
+			ID:        change.ID,
+			DependsOn: change.Policies.DependsOn,
+			Defines:   crd.KindInManifest(change.Object, change.Live),
+		}
 	}
 	if cycle := order.Cycle(nodes); cycle != nil {
 		return []error{cycleError(own[cycle[0]], cycle)}, nil

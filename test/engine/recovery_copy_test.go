@@ -61,6 +61,29 @@ func TestACopyOfANamespaceLeavesTheOriginalAlone(t *testing.T) {
 	original.wantNothingToDo()
 }
 
+func TestACopyDoesNotTakeTheClusterWideObjects(t *testing.T) {
+	t.Parallel()
+	roleAndMap := func(name string) string {
+		return "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: " + name + "}}\n---\n" +
+			configMap("app")
+	}
+	r := newRig(t)
+	original := r.story("c", roleAndMap(r.namespace))
+	original.mustApply()
+
+	copied := original.importCopy()
+	_, err := copied.plan()
+	copied.wantError(err, "Object belongs to another component")
+
+	renamed := copied.story("c", roleAndMap(copied.namespace))
+	renamed.prior = copied.prior
+	renamed.mustApply()
+	renamed.mustDestroy()
+
+	original.wantNothingToDo()
+	original.mustDestroy()
+}
+
 func TestACopyDuringATakeoverLeavesTheReleaseAlone(t *testing.T) {
 	original := newHelmRelease(t, "helm3", releasedMaps("app"))
 	original.must(original.upgrade())

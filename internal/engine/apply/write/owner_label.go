@@ -96,7 +96,7 @@ func (m *Mislabelled) Warnings(id component.Identity) []fault.Warning {
 	lines := slices.Sorted(maps.Values(m.lines))
 	return []fault.Warning{{
 		Title: fmt.Sprintf("Admission changes the ownership label of %s of component %s", count, id),
-		Lines: append(lines, " Without its label, the component neither recognises nor deletes an object. "+
+		Lines: append(lines, " The component does not recognise or delete an object that lacks this label. "+
 			"Exempt the label from the admission policy or webhook that changes it. Then run terraform apply again."),
 	}}
 }

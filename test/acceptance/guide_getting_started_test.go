@@ -60,6 +60,7 @@ func TestAccGettingStarted(t *testing.T) {
 	s.guide("getting-started-error", said[strings.Index(said, "Error: "):])
 	s.replace("main.tf", wrong, "replicaCount = 3")
 	s.replace("main.tf", `"5s"`, `"5m"`)
-	s.completes(s.apply())
+	s.expectSays(s.apply(),
+		"The previous apply of component NAMESPACE/shop has failed", "Cause: Deployment shop:", "Apply complete!")
 	s.destroy("shop")
 }

@@ -56,10 +56,13 @@ func TestAccComponentRollback(t *testing.T) {
 	s.expectSame(uids)
 	s.expectState(before)
 	s.expectGone("Service/NAMESPACE/web", "Secret/NAMESPACE/backup.web")
-	// Only the number of the apply differs.
-	if again := strings.ReplaceAll(s.plan(), "(3)", "(2)"); withoutExplanations(again) != withoutExplanations(planned) {
+	// Only the number of the apply differs, and a warning says why the previous one has failed.
+	again, warning, _ := strings.Cut(strings.ReplaceAll(s.plan(), "(3)", "(2)"), "Warning: ")
+	if strings.TrimSpace(withoutExplanations(again)) != strings.TrimSpace(withoutExplanations(planned)) {
 		t.Errorf("the plan was\n%s\nand is\n%s", planned, again)
 	}
+	s.expectSays(warning,
+		"The previous apply of component NAMESPACE/web has failed", "The provider has rolled back its changes.")
 
 	// Reverting the configuration is all there is to do.
 	s.files(rollbackManifests)

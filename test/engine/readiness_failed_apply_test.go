@@ -8,7 +8,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/component"
 )
 
-const lastApplyFailed = "The last apply of component NAMESPACE/c has failed"
+const lastApplyFailed = "The previous apply of component NAMESPACE/c has failed"
 
 func TestThePlanAfterAFailedApply(t *testing.T) {
 	t.Parallel()
@@ -69,7 +69,7 @@ func TestThePlanAfterAKilledApply(t *testing.T) {
 	s.wantError(s.dies())
 
 	said := s.planWarnings()
-	s.wantSays(said, "The last apply of component NAMESPACE/c has not finished")
+	s.wantSays(said, "The previous apply of component NAMESPACE/c has not finished")
 	s.wantOmits(said, "Cause")
 }
 

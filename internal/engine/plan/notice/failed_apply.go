@@ -16,7 +16,8 @@ var topicFailedApply = &topic{}
 // like good news. It is for an update with changes, and sends no request.
 func FailedApply(p preview.Preview) []Notice {
 	rec := p.Baseline.Record
-	title := fmt.Sprintf("The last apply of component %s has failed", p.Component)
+	// Terraform also prints the warnings of a plan after its apply, where "the last apply" would seem to mean that one.
+	title := fmt.Sprintf("The previous apply of component %s has failed", p.Component)
 
 	lines := CauseOfFailure(rec)
 	switch {
@@ -25,7 +26,7 @@ func FailedApply(p preview.Preview) []Notice {
 	case rec.Phase == record.Error, rec.LastCause() != "":
 	case isUnfinished(rec):
 		// Only the Lease could tell a killed apply from that of a colleague, and reading it would cost a request.
-		title = fmt.Sprintf("The last apply of component %s has not finished", p.Component)
+		title = fmt.Sprintf("The previous apply of component %s has not finished", p.Component)
 		lines = append(lines, " It was killed, or it is still running.")
 	default:
 		return nil

@@ -12,8 +12,8 @@ import (
 
 func TestFailedApply(t *testing.T) {
 	const (
-		failed     = "The last apply of component shop/web has failed"
-		unfinished = "The last apply of component shop/web has not finished"
+		failed     = "The previous apply of component shop/web has failed"
+		unfinished = "The previous apply of component shop/web has not finished"
 		crash      = "Deployment web: CrashLoopBackOff"
 		cause      = " Cause: " + crash
 		killed     = " It was killed, or it is still running."

@@ -17,7 +17,12 @@ import (
 // not converted. It also returns their number. The notes omit the source, which can contain a token.
 func (m *module) remoteNotes() (notes []Note, count int) {
 	// Key has the names of the calls that lead to a module, separated by dots.
-	var installed struct{ Modules []struct{ Key, Dir string } }
+	var installed struct {
+		Modules []struct {
+			Key string `json:"Key"`
+			Dir string `json:"Dir"`
+		} `json:"Modules"`
+	}
 	list := filepath.Join(m.folder, ".terraform", "modules", "modules.json")
 	content, err := os.ReadFile(list)
 	if err == nil {

@@ -6,18 +6,20 @@ import "encoding/json"
 type Generated map[string]GeneratedValue
 
 // GeneratedValue is the result of one call of a function that is random or reads the clock.
+//
+// Records store it under the names of the tags. With other tags, components would lose their passwords.
 type GeneratedValue struct {
 	// Function is the name of the function, such as "randAlphaNum" or "genCA".
-	Function string
+	Function string `json:"Function"`
 	// Place describes the call for users: "templates/secret.yaml: randAlphaNum 10".
-	Place string
+	Place string `json:"Place"`
 	// Value is the result as JSON. A certificate has the fields Cert and Key. For a function that
 	// reads the clock, it is the time.
-	Value json.RawMessage
+	Value json.RawMessage `json:"Value"`
 	// SignedBy is the identity of the generated value from which this one derives: the CA that
 	// signed a certificate, or the password of a hash. It is empty if there is none. To generate a
 	// value again, also remove the values that derive from it.
-	SignedBy string
+	SignedBy string `json:"SignedBy"`
 }
 
 // Instability describes how an object changes when the same input is rendered again.

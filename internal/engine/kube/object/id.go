@@ -10,11 +10,13 @@ import (
 
 // ID names one Kubernetes object. The version is left out: an object stays
 // the same object when it is written in another version of its group.
+//
+// Records and private state store it under the names of the tags.
 type ID struct {
-	Group     string
-	Kind      string
-	Namespace string
-	Name      string
+	Group     string `json:"Group"`
+	Kind      string `json:"Kind"`
+	Namespace string `json:"Namespace"`
+	Name      string `json:"Name"`
 }
 
 // IDOf returns the identity of an object. The namespace is the one in its metadata, which may be

@@ -20,7 +20,10 @@ func partsOf(value component.GeneratedValue) map[string]string {
 	if json.Unmarshal(value.Value, &text) == nil {
 		return map[string]string{"": text}
 	}
-	var pair struct{ Cert, Key string }
+	var pair struct {
+		Cert string `json:"Cert"`
+		Key  string `json:"Key"`
+	}
 	if json.Unmarshal(value.Value, &pair) == nil && pair.Cert != "" {
 		return map[string]string{certPart: pair.Cert, keyPart: pair.Key}
 	}

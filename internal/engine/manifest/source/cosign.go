@@ -60,12 +60,14 @@ func (a Downloader) cosigned(ctx context.Context, address, digest, keyText strin
 }
 
 // claim is a signed statement about artifacts.
+//
+// The cache of downloads stores it under the names of the tags.
 type claim struct {
 	// Type is the type of the payload in an envelope (DSSE). It is empty if the payload is signed
 	// directly.
-	Type      string
-	Payload   []byte
-	Signature []byte
+	Type      string `json:"Type"`
+	Payload   []byte `json:"Payload"`
+	Signature []byte `json:"Signature"`
 }
 
 // signed returns the text that the signature is for.

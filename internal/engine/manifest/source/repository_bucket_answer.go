@@ -31,7 +31,10 @@ func readBucketAnswer(resp *http.Response) bucketAnswer {
 		return answer
 	}
 	defer resp.Body.Close()
-	var reason struct{ Code, Region string }
+	var reason struct {
+		Code   string `xml:"Code"`
+		Region string `xml:"Region"`
+	}
 	// A proxy may answer with something else, and the status is enough then.
 	_ = xml.NewDecoder(io.LimitReader(resp.Body, maxPage)).Decode(&reason)
 	answer.code = errorCode.FindString(reason.Code)

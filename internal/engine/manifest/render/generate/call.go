@@ -97,8 +97,11 @@ func sortedRunes(text string) string {
 	return string(runes)
 }
 
-// certificate is the result of sprig for certificates.
-type certificate struct{ Cert, Key string }
+// certificate is the result of sprig for certificates. The tags are the names of sprig's fields, which records store.
+type certificate struct {
+	Cert string `json:"Cert"`
+	Key  string `json:"Key"`
+}
 
 // certificateOf returns a certificate of sprig. It is empty if the value is not a certificate.
 func certificateOf(value any) (found certificate) {

@@ -22,7 +22,9 @@ func Assign(values map[string]any, a component.Assignment) (map[string]any, erro
 	case component.AssignString:
 		parse = strvals.ParseIntoString
 	case component.AssignLiteral:
-		var entry struct{ Value any }
+		var entry struct {
+			Value any `json:"Value"`
+		}
 		if object.UnmarshalYAML([]byte("value: "+a.Value), &entry) != nil {
 			return nil, fmt.Errorf("%s: the type literal requires a value in YAML. For any other string, use the type string", a)
 		}

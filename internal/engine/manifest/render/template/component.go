@@ -4,6 +4,9 @@ import "strings"
 
 // componentView is the result of the function component. Its fields have the same names and
 // meanings as in component-operator, as far as they exist here.
+//
+// Rename nothing in this type or in the types of its fields. Templates read the fields by their Go names,
+// as in {{ component.Spec.Values }}. They also see the tags with toJson, and the names of the types with typeOf.
 type componentView struct {
 	Name      string          `json:"name"`
 	Namespace string          `json:"namespace"`

@@ -8,6 +8,8 @@ import (
 )
 
 // Capabilities tell a probe how templates use the API versions.
+//
+// Templates call its methods by name, and typeOf prints the name of the type. So rename neither.
 type Capabilities struct {
 	helm.Capabilities
 	probe.Probe

@@ -3,4 +3,6 @@
 //
 // Values are what encoding/json decodes. [Privacy.Cover] marks the secret ones. [Compare] hides both
 // sides of a field if one of them is secret. A secret that is only guessed can hide just its line of a text.
+//
+// compare.go decides which fields differ, and privacy.go which of their values are printed.
 package diff

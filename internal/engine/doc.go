@@ -1,8 +1,8 @@
 // Package engine applies components to a cluster. It knows nothing about Terraform.
 //
 // [Engine] has one method for each operation, each in its own file: plan.go, apply.go, refresh.go,
-// delete.go, import.go, and so on. They call the packages below this one, which DESIGN.md lists in
-// the order in which data flows ("How data flows").
+// delete.go, import.go, and so on. They call the packages below this one, which are
+// the stages of an operation (DESIGN.md, "Packages").
 //
 // The engine makes four promises:
 //
@@ -25,6 +25,8 @@
 //   - (d) With any other planned create, the component is deleted.
 //   - (e) Private state has neither, but the state has objects or a record exists. Nothing is deleted, and
 //     the request fails.
+//
+// delete.go applies these rules.
 //
 // # Imports
 //

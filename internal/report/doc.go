@@ -17,4 +17,11 @@
 //
 // The report prints no values of fields during the takeover of a Helm release. Neither does it if a provider
 // block sets "plan_details" to anything but a literal.
+//
+// # What the report quotes
+//
+// The report quotes the overview only if it has nothing to hide. Only the plan's JSON says which values
+// Terraform treats as sensitive, so the report can also build the overview itself (overview.go). From
+// "details", it reads what stays, the hooks, the changes of schemas and long texts, and which fields repeat a
+// secret. It always quotes the order and the downtime.
 package report

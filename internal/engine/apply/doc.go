@@ -11,4 +11,26 @@
 //
 // The record always matches the cluster. So an operation that fails or is interrupted can be repeated,
 // and continues where it stopped.
+//
+// Waves, Helm hooks, exports and the prune are all steps. Progress leaves the engine as the events of package
+// progress.
+//
+// # Exported values
+//
+// Like all live values, exported values reach a plan through the refresh. An apply that creates their objects
+// plans twice (exports.go). It first plans the waves before the first object that uses a value, and later the
+// rest with the values that it has read. So a killed apply continues like any other, and no object is written
+// with a placeholder.
+//
+// # Map
+//
+// Begin with apply.go for an apply, and with deletion.go for a deletion.
+//
+//   - Who carries out the steps of a wave? rollout.go, hooks.go, namespaces.go, discovery.go.
+//   - May the takeover of a Helm release begin, and how does it end? try_takeover.go, helm_release.go.
+//   - What returns after a hook has stopped or deleted it? after_hooks.go, restore/stopped.go.
+//   - When does a workload get its replicas if its autoscaler is removed? autoscalers.go.
+//   - What does the prune postpone, or delete in addition? needed.go, unwanted.go.
+//   - How does an apply end? finish.go, result.go, not_ready.go, grant.go.
+//   - What else does a deletion do? delete_hooks.go, deletion_data.go.
 package apply

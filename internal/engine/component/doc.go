@@ -4,4 +4,19 @@
 // cluster.
 //
 // The package only defines and reads these things. It neither renders nor applies anything.
+//
+// # Map
+//
+// Begin with component.go, then want.go.
+//
+//   - Where do files and values come from? source.go, inputs.go, assignment.go, patches.go.
+//   - What are the names and defaults of policies? policies.go, annotations.go.
+//   - How does an object name its owner? marks.go has the ownership labels, and owner.go the owner ID.
+//     marks_former.go reads those of format 1.
+//   - In which order are objects applied? waves.go numbers the waves, and hooks.go sorts the hooks.
+//   - When is an object ready? conditions.go, readiness.go.
+//   - Which fields are ignored, exported or patched? field_paths.go, exports.go, patch.go.
+//   - What does a stop change? stop.go.
+//   - What must a plan not print? privacy.go, own_secrets.go, secret_fields.go.
+//   - What does a rendering leave for later runs? generated.go, asked_apis.go, chart_info.go.
 package component

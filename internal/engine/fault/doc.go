@@ -4,4 +4,10 @@
 //
 // Begin with [ObjectError] and [ComponentError]. Package cluster interprets the errors of API
 // servers.
+//
+// # Where to look
+//
+//   - Which line explains a failed apply later? cause.go, live/diagnosis/culprit.go.
+//   - Which objects share an error, and what is an administrator asked to grant? together.go,
+//     run/session/report.go, apply/grant.go.
 package fault

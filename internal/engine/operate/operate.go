@@ -1,5 +1,7 @@
 // Package operate works on a component between its applies: it waits for it, tests it, restarts it and
 // reads its Secrets. It needs only the record, so the component can belong to another Terraform state.
+//
+// An action has no source to render, so the record keeps the test hooks.
 package operate
 
 import (

@@ -26,4 +26,10 @@
 // All other requests use background propagation, including that of [FinishForeground].
 //
 // After a timeout, the next run waits again for the objects that a deleted custom resource owned directly.
+//
+// # Where to look
+//
+//   - Which objects are orphaned because no plan has announced the loss of their data? spared.go reports them.
+//   - Does Helm get the fields of objects that stay? hand_back.go.
+//   - Which objects wait for finalizers? finalizers.go.
 package prune

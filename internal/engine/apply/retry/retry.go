@@ -1,4 +1,6 @@
 // Package retry keeps the deadline of an apply or a deletion, and retries requests until then.
+//
+// It never retries after an error that a retry cannot solve, such as an invalid object or a missing permission.
 package retry
 
 import (

@@ -12,6 +12,11 @@
 //
 // The wait for the first condition of a custom resource takes at most three quarters of the remaining time,
 // and never fails an apply.
+//
+// # Where to look
+//
+//   - When is a rollout hopeless? pod_failures.go, kube/status/recoverable.go.
+//   - What does the terminal say about a wait? status_line.go.
 package wait
 
 import (

@@ -15,4 +15,21 @@
 //
 // If a removed field is shared with a former deployment tool, that tool's other fields stay, unless their
 // list item leaves or their map becomes invalid.
+//
+// # Map
+//
+// Begin with outgoing.go, which builds the object, and merge.go, which sends it.
+//
+//   - Which other requests exist? create.go, dry_run.go, patch.go.
+//   - Which fields of other managers are taken over? takeover.go, former_tools.go, leaving.go, foreign_keys.go.
+//   - Which fields does a merge leave behind? leftovers.go, alternatives.go, staying.go. live/drift/filled.go
+//     knows those that the cluster fills in.
+//   - Which fields leave an object that has lost its field managers? untracked.go.
+//   - Which entries of controllers does an update keep? additions.go.
+//   - Which list items are sent once, and where does a planned pointer then lead? repeats.go,
+//     jsonvalue/repeats.go.
+//   - Which type does the value of a variable get? variables.go.
+//   - How are ownership labels and stopped workloads written? marks.go, stopped.go.
+//   - How is a StatefulSet recreated, and how do its PVCs grow? stateful_set.go, successor.go, claims.go.
+//   - What does a refusal mean? errors.go, immutable.go, mistakes.go, advice.go.
 package send

@@ -17,4 +17,25 @@
 // With an "eks" block, all requests to a cluster share one token. It lasts 15 minutes, or until its keys
 // expire. The provider replaces it after half of that time, and after a 401. If that fails, a token that is
 // still valid stays in use.
+//
+// # Requests that destroy data
+//
+// The connection itself refuses to destroy data (guard.go). An apply passes the announced losses in its
+// context, and without them, nothing is approved. So a new feature cannot forget the check. For a StatefulSet
+// or a PV, the connection sends a dry run first, and ties the write to the version that it has checked.
+//
+// # Map
+//
+//   - How is a connection configured? config*.go, cluster.go.
+//   - How does it log in? login*.go.
+//   - Which kinds does the server have? catalog.go, types.go, discovery.go, prefetch.go, deletable.go.
+//   - What are their schemas? schema.go. Clusters with equal schemas of built-in kinds share the parsed result.
+//   - How are objects read? objects.go, visit.go, reads.go, logs.go.
+//   - How are they written? writes.go, managed_fields.go, removed_versions.go, nulls.go.
+//   - Which data depends on an object? data_owners.go, claim_lists.go.
+//   - How does a wait work? await.go, mirror.go, watch.go. informer.go decides when it reads again instead of
+//     trusting its watch.
+//   - What does an error mean? errors.go, refused_fields.go, unreadable.go.
+//   - Is a request repeated, and how long may it take? retry.go, timeout.go, throttle.go.
+//   - What may the user do, and what has the server warned of? access.go, warnings.go.
 package cluster

@@ -11,6 +11,13 @@
 // A failed list stops the deletion of custom resources, but "skip_safeguards" ignores custom owners that
 // cannot be read. A broken conversion webhook or API group only stops custom resources of the same domain,
 // such as "kubevirt.io".
+//
+// # Where to look
+//
+//   - Which data does a request destroy? loss.go.
+//   - Does a pending PVC hold data? pending_claims.go.
+//   - Which PVCs does a workload mount? mounts.go.
+//   - May two pods have one volume? exclusive.go, plan/check/reused_claims.go, apply/prune/vacate.go.
 package loss
 
 import (

@@ -4,4 +4,6 @@
 //
 // Begin with [ReadDescendants], which finds the pods behind an object of any kind, and
 // [WhyTerminating]. [AskPods] finds out which objects such pods still need.
+//
+// former_workloads.go and blocked_pods.go find out whether a former workload blocks new pods.
 package diagnosis

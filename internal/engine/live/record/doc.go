@@ -32,4 +32,34 @@
 //
 // The record is written before the first object, after each wave, and at the end. So the next run can
 // continue a killed one.
+//
+// # What the live object says
+//
+// The object itself says who owns it. The write that adopts an object also annotates it as adopted. So that
+// fact survives a lost record, a lost state and a killed process. A deletion orphans an adopted object with
+// data of others if the annotation or the record says that it was adopted. An orphaned object loses its owner.
+// Controllers copy and overwrite ownership labels, and then the UID in the record decides.
+//
+// The digest on the live object says what was applied. If the record lacks that digest, a run was killed, and a
+// finished Job does not run again because of it. Where the annotation is overwritten or must not change, the
+// record has the digest instead. Then a killed run causes another write.
+//
+// # Helm releases
+//
+// A Helm release takes the place of the record from its import to the first apply. So plan, refresh, prune and
+// deletion need no special case.
+//
+// # Map
+//
+//   - What does an operation start from? find.go, baseline.go. The methods of [Baseline] say which case a plan
+//     is in.
+//   - What does a record contain? record.go, item.go, status.go, history.go, hooks.go.
+//   - What does private state contain? private.go, packed.go, fingerprint.go, last_seen.go.
+//   - How are documents stored? store.go, secret_store.go, header.go, list.go, backup.go, blueprint.go.
+//   - Who may write? lease.go, process.go.
+//   - Who owns a live object, and which digest counts? ownership.go, applied_digest.go, stamp.go.
+//   - Is an object deleted or orphaned when it leaves? removal.go.
+//   - How does data of earlier versions open? format.go. See also component/marks_former.go,
+//     manifest/desired/upgraded.go, live/refresh/autoscalers.go, plan/preview/upgraded.go and
+//     provider/component_upgrade.go.
 package record

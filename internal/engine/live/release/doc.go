@@ -3,4 +3,9 @@
 // the libraries of SQL databases.
 //
 // Begin with [Find].
+//
+// # Where to look
+//
+//   - Where does Flux store a release, and does a takeover continue? flux.go, engine/find.go.
+//   - Which revisions and objects of a release count? history.go, plan/takeover/inventory.go.
 package release

@@ -7,6 +7,9 @@
 //
 // Objects keep their order and their origin, numbers stay exact, and the input is not modified. No
 // error contains the value of a variable or the text of a patch.
+//
+// field_value.go decides which type the value of a variable gets. change/send/variables.go corrects it if a
+// schema demands another.
 package postbuild
 
 import (

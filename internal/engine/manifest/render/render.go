@@ -24,6 +24,20 @@
 // Templates are evaluated twice, with different generated values and at different times. Objects that differ
 // depend on such values. Kustomize runs a second time only if its files differ. During one evaluation the time
 // stands still, and it is in UTC. So a laptop and a pipeline get the same plan.
+//
+// # Packages
+//
+// Package desired sends a [spec.Input] to package sandbox. In that process, package sensitive calls this one.
+// The packages of the formats import only those in earlier rows:
+//
+//	hook         turns Helm hooks into orders and policies
+//	spec         defines input and output, and normalises objects
+//	tree         finds and parses files, and names them in errors
+//	helm, plain  render a chart, or a folder of manifests
+//	kustomize    builds a kustomization, with its bases and charts
+//
+// Package revision lists why a plan renders a source several times. helmlib/probe/probe.go finds out which API
+// versions a chart has asked for.
 package render
 
 import (

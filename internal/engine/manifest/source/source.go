@@ -1,13 +1,3 @@
-// Package source presents any kind of source as a file system. [Select] copies the files that a
-// rendering needs into memory. So the rendering, the digest and the record are based on the same
-// content, even if the files change in the meantime.
-//
-// # Requests
-//
-// Components with the same credentials share one request for the index of a Helm repository, in each plan and
-// each apply. The provider only asks again if the index lacks a wanted chart or version.
-//
-// As in kustomize, the HTTP URL of a base without "//", ".git" or "_git" is first tried as a single file.
 package source
 
 import (

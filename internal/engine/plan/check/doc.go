@@ -6,6 +6,9 @@
 //   - lets the API server try that (dry_run.go),
 //   - and collects what the difference of the manifests does not show (package notice).
 //
+// Reading and deciding are not separate stages, because the dry run of a create is what finds an existing
+// object.
+//
 // # Problems that the run may solve
 //
 // The plan does not warn if it knows that the run solves the problem:
@@ -52,4 +55,22 @@
 //
 // Differing "bundle-version" annotations, with any prefix, say whether the live CRD is newer than its
 // manifest. Otherwise, it must have more fields or versions, lack none, and accept the component's objects.
+//
+// # Map
+//
+// Begin with check.go. checks.go lists the checks that only warn, and says when each runs.
+//
+//   - What happens to one object? live.go, object.go, situation.go, patch.go, unchanged.go.
+//   - May the component have it? owners.go, shared.go, helm_release.go, moves.go.
+//   - What does a create do with an existing component? existing.go, and package replacements.
+//   - Does the API server accept the change? dry_run*.go, immutable.go, trial_namespace.go, types.go.
+//   - Where does the dry run differ from what the plan shows? compare.go, change/send/staying.go,
+//     plan/notice/edits_reset.go.
+//   - May the run resolve a refusal? explain.go, recheck.go, written_order.go, provider/unusable_cluster.go.
+//   - What does a new CRD do to stored objects, and is it held back? definitions.go, downgrade.go, and package
+//     stored.
+//   - Is data lost? losses.go, spare.go, and for PVCs reused_claims.go and unmounted_claims.go.
+//   - Will pods start? pods.go, pod_*.go.
+//   - Does a Service lose its pods or its load balancer? services.go, service_backends.go, load_balancers.go.
+//   - Can the dependencies be met? depends_on.go, dependencies.go.
 package check

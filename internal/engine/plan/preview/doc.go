@@ -15,4 +15,45 @@
 //     record keeps their UIDs, so the plan after an interruption names them again.
 //   - An apply may purge what it has created itself. A plan that knows the manifests names that, too, except
 //     for the future PVCs of a custom resource.
+//
+// The plan lists the data to delete, not the data to keep. Terraform plans no deletion for a replacement, so a
+// missing list must be safe. With "create_before_destroy", it plans one during the apply, which nobody
+// approves. So the provider writes no list after it has started a create.
+//
+// That list is computed like a planned value. Terraform does not compare warnings, so its second plan could
+// otherwise add data that nobody has seen. The refresh stores UIDs, policies and PVCs in private state. The
+// plan predicts replicas from them, instead of asking a dry run.
+//
+// With "render_at_apply", "details" lists the data to destroy. So the second plan cannot name more, and the
+// apply takes its list.
+//
+// # The attributes "changes" and "details"
+//
+// "changes" says what last happened to each object, not what this plan does. The next plan would show a list of
+// actions as removed. The apply number makes each text differ from the previous one. The tests compare the
+// texts with the audit log after each apply.
+//
+// "changes" cannot announce what only the clock or the cluster knows. Examples are objects whose
+// "reapply_interval" has passed, and updates that the API server has already made. An apply may also keep an
+// object for a pod, although its plan shows the deletion.
+//
+// "details" compares long texts and the schemas of CRDs with those last seen. The state elides them, so private
+// state keeps them, compressed. It omits texts with secrets, and the descriptions in schemas.
+//
+// # Map
+//
+// Begin with preview.go, then values.go and changes.go.
+//
+//   - Which texts does the plan print? details.go, overview.go, counts.go, long_texts.go, schemas.go.
+//   - Which hooks run, and in which waves are objects written? hooks.go, order.go.
+//   - Which data is lost? losses.go, approved_losses.go.
+//   - What stays although it is no longer rendered? still_used.go if the manifests use it, postponed.go if pods
+//     do, and left_out.go for hooks.
+//   - Which workloads restart? restarts.go, disruptions.go, unmasked.go.
+//   - What is not known yet? generated.go, exports.go, estimate.go, adoptions.go.
+//   - What does a Helm takeover change, and which CRDs does it skip? helm_takeover.go, skipped_crds.go.
+//   - Does another key mean the same object? keys.go, report/takeover.go.
+//   - What is hidden? own_secrets.go. Whether a guessed secret hides only its line is in guessed_lines.go,
+//     redact/lines.go and diff/guessed_lines.go.
+//   - What does the record get? generation.go, delete_hooks.go, tests.go.
 package preview

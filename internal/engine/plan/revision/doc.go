@@ -11,4 +11,18 @@
 //     Kubernetes, and once for the next revision.
 //   - withExports: once for each exported value that turns out to be unknown.
 //   - [Previewer.Build]: once, if templates omit one of their own CRDs because its kind exists.
+//
+// kube_version.go decides whether a new version of Kubernetes begins a revision.
+//
+// # Other loops
+//
+// A plan may render a source several times. Each of these packages varies one thing, and calls the next one.
+// Its comment lists its loops and their limits.
+//
+//	plan                  inputs that an apply has waited for
+//	plan/trial            kinds, objects or values that do not exist yet
+//	plan/revision         the next revision, the former version of Kubernetes, or corrected kinds, keys and exports
+//	manifest/desired      the generated values and the own objects that the apply will leave
+//	manifest/sensitive    placeholders for secrets
+//	manifest/render/helm  another time, other random values, and the chart's own kinds
 package revision

@@ -11,4 +11,10 @@
 //   - [Runner.ExplainFailure] makes up to 27 to find what a failing source lacks.
 //   - [Runner.AnnounceGuess] makes up to two, to tell the others what a component with unknown objects may install.
 //   - [Runner.Estimate] previews unknown values twice with placeholders, and once with their former values.
+//
+// # What other components install
+//
+// Without "depends_on", the two plans see different components. So a trial with their kinds and objects only
+// decides whether the first plan leaves the objects unknown. The second plan asks only the cluster, and its
+// apply keeps those answers.
 package trial

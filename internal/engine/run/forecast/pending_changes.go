@@ -1,5 +1,7 @@
 // Package forecast tells the components of a run what the others will do to their cluster. Templates ask the
 // cluster at plan, but Terraform applies them after other components have changed the answers.
+//
+// Package trial, plan/peers.go and plan/revision/discovery.go decide what templates see of these changes.
 package forecast
 
 import (

@@ -11,6 +11,9 @@
 //   - A line appears only if it has changed, and at most once in ten seconds for each component.
 //   - Lines are masked, contain no control characters or logs, and end after 300 characters.
 //   - A terminal that blocks does not delay the provider. Lines that are out of date by then are dropped.
+//
+// terminal.go applies these rules, apply/wait/status_line.go words the line of a wait, and package console
+// prints it.
 package progress
 
 import (

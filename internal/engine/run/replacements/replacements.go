@@ -1,4 +1,8 @@
 // Package replacements finds the resource instances that a run replaces, or has yet to apply. Begin with [Tracker].
+//
+// Terraform does not say that a create replaces a tainted instance. The provider assumes it if an instance was
+// refreshed, and no plan for it follows within a second. The plan of a deposed instance can come later than
+// that. Then a takeover is planned as a replacement, and does not list the fields that it overwrites.
 package replacements
 
 import (

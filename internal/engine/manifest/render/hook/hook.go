@@ -1,5 +1,7 @@
 // Package hook turns the annotations of Helm hooks into orders and policies (rules-helm.md, "Helm hooks").
 // It renders nothing, so it also serves the code that runs hooks from a record.
+//
+// steps.go and plan/preview/hooks.go decide which hooks run.
 package hook
 
 import (

@@ -21,7 +21,7 @@ func (e *Engine) Apply(ctx context.Context, p *plan.Plan, approved map[string]st
 	result, err := apply.Run(ctx, e.planner(), p, approved)
 	result.Warnings = append(result.Warnings, notice.Warnings(p.Preview.Component.String(), notice.Server(e.access, p.Checked.Changes, heard))...)
 	if err == nil && result.Record != nil {
-		result.Private.DataOwners = observe.ClaimOwners(ctx, e.access, result.Record.Inventory)
+		result.Private.DataOwners = observe.PVCOwners(ctx, e.access, result.Record.Inventory)
 		result.Private.Fingerprint = e.fingerprintAfter(ctx, p, result)
 	}
 	return result, err

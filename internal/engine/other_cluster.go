@@ -62,7 +62,7 @@ func (e *Engine) MovesFrom(ctx context.Context, clusterID string) bool {
 // possibleMove warns of the data in a plan without a connection. If the run replaces the cluster, the refresh
 // takes place only after the approval.
 func (e *Engine) possibleMove(ctx context.Context, id component.Identity, prior *record.Prior) []fault.Warning {
-	if prior == nil || !e.MovesFrom(ctx, prior.Private.ClusterID) || !refresh.HasClaims(prior.Items()) {
+	if prior == nil || !e.MovesFrom(ctx, prior.Private.ClusterID) || !refresh.HasPVCs(prior.Items()) {
 		return nil
 	}
 	return []fault.Warning{refresh.RestoreFirst(fault.Warning{
@@ -96,7 +96,7 @@ func refreshElsewhere(s *session.Access, id component.Identity, prior record.Pri
 			"(allow_cluster_change).", former, clusterID),
 			fmt.Sprintf(" Its %s in the previous cluster will remain there unmanaged.", phrase.Counted(len(prior.Objects), "object", "objects"))},
 	}
-	if refresh.HasClaims(prior.Items()) {
+	if refresh.HasPVCs(prior.Items()) {
 		move = refresh.RestoreFirst(move)
 	}
 	return &Refreshed{

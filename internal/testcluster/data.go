@@ -17,8 +17,8 @@ type Scope struct {
 	// Mentions is a text with the keys of objects, such as a state. The scope includes the volumes in it,
 	// and the namespaces whose names begin with Namespace and a dash.
 	Mentions string
-	// Claims are the names of the test's claims if it shares its namespace; nil for all claims.
-	Claims []string
+	// PVCs are the names of the test's claims if it shares its namespace; nil for all claims.
+	PVCs []string
 }
 
 var (
@@ -64,7 +64,7 @@ func (w *DataWatch) look(tb testing.TB) map[string]datum {
 	tb.Helper()
 	found := map[string]datum{}
 	for namespace := range w.namespaces {
-		some, err := w.reader.claimsIn(namespace, w.scope.Claims)
+		some, err := w.reader.claimsIn(namespace, w.scope.PVCs)
 		if err != nil {
 			tb.Errorf("read the claims of %s: %v", namespace, err)
 		}
@@ -164,7 +164,7 @@ func (log requests) whyLost(key string, old, now datum) (why string, uid types.U
 func (w *DataWatch) requests(tb testing.TB) requests {
 	tb.Helper()
 	return w.audit.Writes(tb, func(write Write) bool {
-		foreign := write.Resource == claims.Resource && w.scope.Claims != nil && !slices.Contains(w.scope.Claims, write.Name)
+		foreign := write.Resource == claims.Resource && w.scope.PVCs != nil && !slices.Contains(w.scope.PVCs, write.Name)
 		return !write.DryRun && write.Code < 300 && w.scope.hasNamespace(write.Namespace) && !foreign
 	})
 }

@@ -57,7 +57,7 @@ func TestAPlanWarnsBeforeALoadBalancerEnds(t *testing.T) {
 	const replaced = "the replacement of the component deletes it"
 	s.anotherRun()
 	tainted, err := s.engine.Plan(t.Context(), s.component, nil, plan.Options{
-		Claim: func(string) replacements.Disposition { return replacements.Replaced },
+		DispositionOfExisting: func(string) replacements.Disposition { return replacements.Replaced },
 	})
 	s.must(err)
 	s.compare(replaced, balancerEnd(tainted.Checked.Warnings))

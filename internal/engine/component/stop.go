@@ -83,7 +83,7 @@ func (w *Want) Stop(daemonSets bool) *Want {
 		stopped.Object.SetAnnotations(map[string]string{})
 	}
 	jsonvalue.PutValueAt(stopped.Object.Object, field.Pointer, runtime.DeepCopyJSONValue(field.Off))
-	if loss.RulesOf(w.Object.Object).DeletesSurplusClaims() {
+	if loss.RulesOf(w.Object.Object).DeletesSurplusPVCs() {
 		loss.WhenScaled.Set(stopped.Object.Object, loss.Retain)
 	}
 	stopped.Ignored = without(stopped.Object.Object, w.Ignored, field.Pointer)

@@ -23,7 +23,7 @@ func TestAdviceEndsWithACommand(t *testing.T) {
 func TestANamespaceWithAMountedClaimGetsNoAdviceToRemoveFinalizers(t *testing.T) {
 	advice := TerminatingAdvice(object.ID{Kind: "Namespace", Name: "shop"},
 		"PersistentVolumeClaim/shop/data still has the finalizer kubernetes.io/pvc-protection")
-	if strings.Contains(advice, "finalizers") || !strings.Contains(advice, SaveClaimGuide) {
+	if strings.Contains(advice, "finalizers") || !strings.Contains(advice, SavePVCGuide) {
 		t.Errorf("got %q", advice)
 	}
 }

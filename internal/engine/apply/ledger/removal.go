@@ -14,8 +14,8 @@ import (
 func (l *Ledger) BeginRemoval(named loss.Named) (announce func(context.Context, []*record.Removal) error) {
 	for _, claim := range named {
 		namespace := l.item(object.ID{Kind: object.NamespaceKind.Kind, Name: claim.ID.Namespace})
-		if claim.ID.GroupKind() == object.ClaimKind && namespace != nil && named.Has(loss.Data{ID: namespace.ID}) && !namespace.Claims.Has(claim) {
-			namespace.Claims = append(slices.Clip(namespace.Claims), claim)
+		if claim.ID.GroupKind() == object.PVCKind && namespace != nil && named.Has(loss.Data{ID: namespace.ID}) && !namespace.NamedPVCs.Has(claim) {
+			namespace.NamedPVCs = append(slices.Clip(namespace.NamedPVCs), claim)
 		}
 	}
 	return func(ctx context.Context, stage []*record.Removal) error {

@@ -21,7 +21,7 @@ func (r *Remover) vacate(ctx context.Context, served object.Type, live *unstruct
 	if len(mounts) == 0 || r.Occasion == InDestroy {
 		return r.DeleteSparing(ctx, served, live, r.deadline, asUsual)
 	}
-	if !loss.RulesOf(live.Object).DeletesClaims() {
+	if !loss.RulesOf(live.Object).DeletesPVCs() {
 		return r.DeleteSparing(ctx, served, live, r.deadline, afterPods)
 	}
 	if !slices.ContainsFunc(mounts, func(mount loss.Mount) bool { return !mount.IsTemplate() }) {

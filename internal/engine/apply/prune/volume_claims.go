@@ -44,7 +44,7 @@ func (r *Remover) deleteDetached(
 	}
 	var kept []string
 	for _, claim := range claims {
-		if err := r.Access.Cluster.Delete(ctx, cluster.ClaimType, id.Namespace, claim.ID.Name, claim.UID); err != nil && !cluster.IsGone(err) {
+		if err := r.Access.Cluster.Delete(ctx, cluster.PVCType, id.Namespace, claim.ID.Name, claim.UID); err != nil && !cluster.IsGone(err) {
 			kept = append(kept, claim.ID.String()+"   of "+id.String())
 		}
 	}
@@ -55,9 +55,9 @@ func (r *Remover) deleteDetached(
 	return nil
 }
 
-// KeepClaims detaches the volume claims of a StatefulSet, so that Kubernetes does not delete them with it.
+// DetachPVCs detaches the volume claims of a StatefulSet, so that Kubernetes does not delete them with it.
 // It ignores all other objects.
-func KeepClaims(ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, deadline time.Time) error {
+func DetachPVCs(ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, deadline time.Time) error {
 	if object.IDOf(live).GroupKind() != object.StatefulSetKind {
 		return nil
 	}
@@ -79,7 +79,7 @@ func detachClaims(
 	if err != nil || len(claims) == 0 {
 		return nil, err
 	}
-	if dataOwner.Rules.DeletesClaims() {
+	if dataOwner.Rules.DeletesPVCs() {
 		if err := s.Cluster.SetField(ctx, served, live, loss.Retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"); err != nil {
 			return nil, err
 		}
@@ -92,14 +92,14 @@ func detachClaims(
 
 // removeOwner removes the owner references to a StatefulSet from its claims.
 func removeOwner(ctx context.Context, s *session.Access, live *unstructured.Unstructured) error {
-	found, err := s.Cluster.List(ctx, cluster.ClaimType, live.GetNamespace(), "")
+	found, err := s.Cluster.List(ctx, cluster.PVCType, live.GetNamespace(), "")
 	if err != nil {
 		return err
 	}
 	for i := range found {
 		// The controller releases only the claims of running Pods.
 		if left := withoutOwner(found[i].GetOwnerReferences(), live.GetUID()); len(left) < len(found[i].GetOwnerReferences()) {
-			if err := s.Cluster.SetField(ctx, cluster.ClaimType, &found[i], left, "metadata", "ownerReferences"); err != nil && !cluster.IsGone(err) {
+			if err := s.Cluster.SetField(ctx, cluster.PVCType, &found[i], left, "metadata", "ownerReferences"); err != nil && !cluster.IsGone(err) {
 				return err
 			}
 		}

@@ -82,15 +82,15 @@ func Object(
 // keepSize leaves a volume claim the size that it has now, because volumes cannot shrink. It reports
 // whether the claim has grown.
 func keepSize(before, live *unstructured.Unstructured) bool {
-	if live.GroupVersionKind().GroupKind() != object.ClaimKind {
+	if live.GroupVersionKind().GroupKind() != object.PVCKind {
 		return false
 	}
-	was, _ := jsonvalue.ValueAt(before.Object, object.ClaimSize)
-	is, _ := jsonvalue.ValueAt(live.Object, object.ClaimSize)
+	was, _ := jsonvalue.ValueAt(before.Object, object.PVCSize)
+	is, _ := jsonvalue.ValueAt(live.Object, object.PVCSize)
 	if object.CompareSizes(was, is) == 0 {
 		return false
 	}
-	jsonvalue.SetValueAt(before.Object, object.ClaimSize, is)
+	jsonvalue.SetValueAt(before.Object, object.PVCSize, is)
 	return true
 }
 

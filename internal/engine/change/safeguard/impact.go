@@ -113,7 +113,7 @@ func (g Safeguard) PreviewDeletion(ctx context.Context, removals []*record.Remov
 func likeliestFirst(kinds []schema.GroupKind) []string {
 	var likely, others []string
 	for _, kind := range kinds {
-		if slices.Contains(platformKinds, kind) || kind == object.ClaimKind {
+		if slices.Contains(platformKinds, kind) || kind == object.PVCKind {
 			likely = append(likely, object.ShortKind(kind))
 		} else {
 			others = append(others, object.ShortKind(kind))
@@ -130,7 +130,7 @@ func contentOf(results []scanResult) map[object.ID]Content {
 		content := Content{Obstacles: scan.names(scan.with[blocks]), Deferred: scan.names(scan.with[deferred])}
 		for _, o := range scan.with[named] {
 			taken := Taken{Data: loss.Data{ID: o.id}, Name: scan.nameOf(o), Writers: o.writers}
-			if o.id.GroupKind() == object.ClaimKind {
+			if o.id.GroupKind() == object.PVCKind {
 				taken.UID = o.UID
 			}
 			if ref := metav1.GetControllerOfNoCopy(o); ref != nil {

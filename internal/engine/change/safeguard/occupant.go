@@ -74,7 +74,7 @@ func (g Safeguard) isDeployed(ctx context.Context, o *occupant) (bool, error) {
 		return true, nil
 	case g.access.Marks().OwnerOf(o).Hash == "":
 		return false, nil
-	case len(o.OwnerReferences) > 0 && o.id.GroupKind() != object.ClaimKind:
+	case len(o.OwnerReferences) > 0 && o.id.GroupKind() != object.PVCKind:
 		// Many operators copy marks to all children. Their owners protect them, so they are not worth a request each.
 		return !record.HasLabelOfController(g.access, o), nil
 	}

@@ -58,7 +58,7 @@ func (r rule) judge(in host, o *occupant) outcome {
 	switch fate := r.fateOf(o); {
 	case o.own:
 		return derived
-	case o.id.GroupKind() == object.ClaimKind:
+	case o.id.GroupKind() == object.PVCKind:
 		return r.judgeClaim(o, fate)
 	case o.ownsUnnamedClaim:
 		return blocks

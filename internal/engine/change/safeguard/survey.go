@@ -177,7 +177,7 @@ func (g Safeguard) list(ctx context.Context, served object.Type, namespace strin
 
 // findClaims notes which of the instances that would be deleted with their type own a PVC that the plan has not named.
 func (g Safeguard) findClaims(ctx context.Context, r rule, occupants map[host][]*occupant) error {
-	var claims cluster.ClaimLists
+	var claims cluster.PVCLists
 	for h, all := range occupants {
 		if h.isNamespace() || h.stays {
 			continue
@@ -195,7 +195,7 @@ func (g Safeguard) findClaims(ctx context.Context, r rule, occupants map[host][]
 			if err != nil {
 				return g.unchecked(o.id.String()+" owns PVCs", err)
 			}
-			o.ownsUnnamedClaim = slices.ContainsFunc(owner.AllClaims(), func(claim loss.Data) bool { return !cluster.IsNamed(ctx, claim.ID, claim.UID) })
+			o.ownsUnnamedClaim = slices.ContainsFunc(owner.AllPVCs(), func(claim loss.Data) bool { return !cluster.IsNamed(ctx, claim.ID, claim.UID) })
 		}
 	}
 	return nil

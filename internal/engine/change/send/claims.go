@@ -17,8 +17,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Claim is an existing volume claim of a StatefulSet whose template gets another size.
-type Claim struct {
+// ResizedPVC is an existing volume claim of a StatefulSet whose template gets another size.
+type ResizedPVC struct {
 	ID object.ID
 	// Size is the current size, and Asked that of the new template. Class is the storage class.
 	Size, Asked, Class string
@@ -29,9 +29,9 @@ type Claim struct {
 	served object.Type
 }
 
-// ResizedClaims returns the claims of a StatefulSet that differ in size from their changed templates.
+// ResizedPVCs returns the claims of a StatefulSet that differ in size from their changed templates.
 // With the update policy recreate, none of them grows.
-func ResizedClaims(ctx context.Context, s *session.Access, change *decide.Change) ([]Claim, error) {
+func ResizedPVCs(ctx context.Context, s *session.Access, change *decide.Change) ([]ResizedPVC, error) {
 	if change.ID.GroupKind() != object.StatefulSetKind {
 		return nil, nil
 	}
@@ -42,18 +42,18 @@ func ResizedClaims(ctx context.Context, s *session.Access, change *decide.Change
 	if len(resized) == 0 {
 		return nil, nil
 	}
-	served, err := s.Cluster.Catalog.AnyTypeFor(ctx, object.ClaimKind.WithVersion("v1"))
+	served, err := s.Cluster.Catalog.AnyTypeFor(ctx, object.PVCKind.WithVersion("v1"))
 	if err != nil {
 		return nil, err
 	}
 	all, err := s.Cluster.List(ctx, served, change.ID.Namespace, "")
-	var claims []Claim
+	var claims []ResizedPVC
 	for i := range all {
 		live := &all[i]
 		size, asked := sizeOf(live.Object), sizeOf(resized[templateName(live.GetName(), change.ID.Name)])
 		if order := object.CompareSizes(asked, size); order != 0 && live.GetDeletionTimestamp() == nil {
 			class, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")
-			claims = append(claims, Claim{
+			claims = append(claims, ResizedPVC{
 				ID: object.IDOf(live), Size: object.LeafText(size), Asked: object.LeafText(asked), Class: class,
 				Grows: order > 0 && change.Policies.Update != component.UpdateRecreate, live: live, served: served,
 			})
@@ -74,7 +74,7 @@ func templateName(claim, set string) string {
 
 // Enlarge asks for the new size of a claim that grows. It writes as another manager, because the claim
 // may also be an object of a component, whose manifest keeps the initial size.
-func (c Claim) Enlarge(ctx context.Context, s *session.Access, mode cluster.Mode) error {
+func (c ResizedPVC) Enlarge(ctx context.Context, s *session.Access, mode cluster.Mode) error {
 	if !c.Grows {
 		return nil
 	}

@@ -32,7 +32,7 @@ func immutableChanges(s *session.Access, change *decide.Change, err *fault.Serve
 	case object.StatefulSetKind:
 		before = immutableSpec(change.Live.Object)
 		after = immutableSpec(sent)
-	case object.ClaimKind:
+	case object.PVCKind:
 		before, after = immutableClaimSpecs(change.Live.Object, sent)
 	}
 	if before == nil || after == nil {

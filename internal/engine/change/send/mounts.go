@@ -24,7 +24,7 @@ func KeepsMount(s *session.Access, change *decide.Change, mount loss.Mount) bool
 	if change.IgnoredFields != nil && fields.Overlaps(change.IgnoredFields, path) {
 		return true
 	}
-	wasInManifest := change.Recorded != nil && loss.MountsIn(change.ID, change.Recorded.Planned).Cover(mount.Claim)
+	wasInManifest := change.Recorded != nil && loss.MountsIn(change.ID, change.Recorded.Planned).Cover(mount.PVC)
 	isOverwritten := slices.ContainsFunc(jsonvalue.Expand(change.Object.Object, volumes+"/*/name"), func(pointer string) bool {
 		name, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
 		return name == mount.Volume

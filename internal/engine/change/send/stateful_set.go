@@ -41,7 +41,7 @@ func templatesOf(set *unstructured.Unstructured) map[string]map[string]any {
 }
 
 func sizeOf(claim map[string]any) any {
-	size, _ := jsonvalue.ValueAt(claim, object.ClaimSize)
+	size, _ := jsonvalue.ValueAt(claim, object.PVCSize)
 	return size
 }
 
@@ -83,7 +83,7 @@ func WithoutGrowth(s *session.Access, change *decide.Change) *decide.Change {
 	update, live, grows := asUpdate(s, change), templatesOf(change.Live), false
 	for name, template := range templatesOf(update.Object) {
 		if was := sizeOf(live[name]); object.CompareSizes(sizeOf(template), was) > 0 {
-			jsonvalue.SetValueAt(template, object.ClaimSize, was)
+			jsonvalue.SetValueAt(template, object.PVCSize, was)
 			grows = true
 		}
 	}
@@ -98,7 +98,7 @@ func WithoutGrowth(s *session.Access, change *decide.Change) *decide.Change {
 // has removed them, and Kubernetes would delete those claims.
 func Predecessor(wanted, live *unstructured.Unstructured) *unstructured.Unstructured {
 	obj := withInheritable(wanted, live)
-	if loss.RulesOf(obj.Object).DeletesClaims() && !loss.RulesOf(live.Object).DeletesClaims() {
+	if loss.RulesOf(obj.Object).DeletesPVCs() && !loss.RulesOf(live.Object).DeletesPVCs() {
 		loss.WhenDeleted.Set(obj.Object, loss.Retain)
 	}
 	return obj

@@ -52,12 +52,12 @@ func isScaledToZero(change *decide.Change) bool {
 // the policy, a mark keeps it for the start.
 func retainClaims(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
 	live := observe.SnapshotOf(s, change.Live, AdoptionOf(change))
-	if !live.Rules.DeletesSurplusClaims() && s.Marks().RetentionBefore(change.Live) == "" {
+	if !live.Rules.DeletesSurplusPVCs() && s.Marks().RetentionBefore(change.Live) == "" {
 		return
 	}
 	running := *change.Want
 	running.Stopped = false
-	if decide.RulesAfter(live, &running).DeletesSurplusClaims() {
+	if decide.RulesAfter(live, &running).DeletesSurplusPVCs() {
 		s.Marks().SuspendRetention(obj, loss.Delete)
 	}
 	loss.WhenScaled.Set(obj.Object, loss.Retain)

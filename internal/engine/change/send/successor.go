@@ -24,7 +24,7 @@ const successorManager = object.AnnotationPrefix + "/successor"
 // UID and the field managers of the updated one.
 func Successor(s *session.Access, change *decide.Change, updated *unstructured.Unstructured) *unstructured.Unstructured {
 	next := withInheritable(updated, change.Object)
-	if loss.RulesOf(change.WithoutIgnored(change.Object.Object)).DeletesClaims() {
+	if loss.RulesOf(change.WithoutIgnored(change.Object.Object)).DeletesPVCs() {
 		loss.WhenDeleted.Set(next.Object, loss.Delete) // [Predecessor] has held it back.
 	}
 	if wanted := wantedReplicas(change); wanted > replicasOf(next.Object) {

@@ -101,7 +101,7 @@ func checkWrite(ctx context.Context, c *Cluster, t object.Type, send sender) (ve
 		return "", err
 	}
 	after := loss.RulesOf(written.Object)
-	if !after.DeletesSurplusClaims() && !after.Reclaims() {
+	if !after.DeletesSurplusPVCs() && !after.Reclaims() {
 		return "", nil
 	}
 	live, err := readAgain(ctx, c, t, written.GetNamespace(), written.GetName())
@@ -152,13 +152,13 @@ func (c *Cluster) delete(
 
 type sharedClaimsKey struct{}
 
-// ShareClaims returns a context in which the deletions of custom resources share their [ClaimLists].
-func ShareClaims(ctx context.Context) context.Context {
-	return context.WithValue(ctx, sharedClaimsKey{}, new(ClaimLists))
+// SharePVCLists returns a context in which the deletions of custom resources share their [PVCLists].
+func SharePVCLists(ctx context.Context) context.Context {
+	return context.WithValue(ctx, sharedClaimsKey{}, new(PVCLists))
 }
 
 func checkDeletion(ctx context.Context, c *Cluster, live *unstructured.Unstructured) error {
-	if shared, ok := ctx.Value(sharedClaimsKey{}).(*ClaimLists); ok && loss.IsCustom(live.GroupVersionKind().GroupKind()) {
+	if shared, ok := ctx.Value(sharedClaimsKey{}).(*PVCLists); ok && loss.IsCustom(live.GroupVersionKind().GroupKind()) {
 		// The lists remember an error, so only a new read can get past it.
 		if dataOwner, err := shared.DataOwner(ctx, c, live); err == nil {
 			return Refusal(dataOwner, nil, approved(ctx))

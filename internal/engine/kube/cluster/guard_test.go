@@ -18,7 +18,7 @@ func TestRefusal(t *testing.T) {
 	}
 	database := loss.DataOwner{
 		ID: object.ID{Group: "apps", Kind: "StatefulSet", Namespace: "shop", Name: "db"}, Rules: scaled("2"),
-		Claims: []loss.Claim{{Name: "data-db-0", UID: "0"}, {Name: "data-db-1", UID: "1", Ordinal: 1}},
+		PVCs: []loss.PVC{{Name: "data-db-0", UID: "0"}, {Name: "data-db-1", UID: "1", Ordinal: 1}},
 	}
 	approval := loss.Named{{ID: claim.ID, UID: "1"}}
 	for name, c := range map[string]struct {

@@ -10,7 +10,7 @@ import (
 
 // Types that the provider uses for itself. They need no discovery.
 var (
-	ClaimType          = namespaced(corev1.SchemeGroupVersion, "PersistentVolumeClaim", "persistentvolumeclaims")
+	PVCType            = namespaced(corev1.SchemeGroupVersion, "PersistentVolumeClaim", "persistentvolumeclaims")
 	EventType          = namespaced(corev1.SchemeGroupVersion, "Event", "events")
 	LeaseType          = namespaced(coordinationv1.SchemeGroupVersion, "Lease", "leases")
 	PodType            = namespaced(corev1.SchemeGroupVersion, "Pod", "pods")

@@ -26,16 +26,16 @@ type DataOwner struct {
 	Rules Rules `json:"rules,omitempty"`
 	// Claim is the UID of the claim of a volume. Released means that the volume has lost it.
 	Released bool      `json:"released,omitempty"`
-	Claim    types.UID `json:"claim,omitempty"`
+	PVCUID   types.UID `json:"claim,omitempty"`
 	// Unbound means that a claim holds no data; see [IsUnbound].
 	Unbound bool `json:"unbound,omitempty"`
-	// Claims are those of a StatefulSet or a custom resource. For a Namespace, they are those that an unfinished
+	// PVCs are those of a StatefulSet or a custom resource. For a Namespace, they are those that an unfinished
 	// deletion was allowed to take along.
-	Claims []Claim `json:"claims,omitempty"`
+	PVCs []PVC `json:"claims,omitempty"`
 }
 
-// Claim is a claim that a StatefulSet has created from one of its templates, or that a custom resource owns.
-type Claim struct {
+// PVC is a claim that a StatefulSet has created from one of its templates, or that a custom resource owns.
+type PVC struct {
 	// Namespace is empty if it is that of the data owner.
 	Namespace string    `json:"namespace,omitempty"`
 	Name      string    `json:"name"`
@@ -62,7 +62,7 @@ func DataOwnerOf(live *unstructured.Unstructured, manager string) DataOwner {
 	hasLostClaim := phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)
 	if dataOwner.ID.GroupKind() == object.VolumeKind {
 		claim, _, _ := unstructured.NestedString(live.Object, "spec", "claimRef", "uid")
-		dataOwner.Released, dataOwner.Claim = hasLostClaim, types.UID(claim)
+		dataOwner.Released, dataOwner.PVCUID = hasLostClaim, types.UID(claim)
 	}
 	return dataOwner
 }
@@ -71,24 +71,24 @@ func DataOwnerOf(live *unstructured.Unstructured, manager string) DataOwner {
 // claims can be detached.
 func (h *DataOwner) HasData() bool {
 	isDataItself := IsData(h.ID.GroupKind()) && !h.Unbound
-	return isDataItself || h.OwnsClaims()
+	return isDataItself || h.OwnsPVCs()
 }
 
-// OwnsClaims reports whether the object is a custom resource with claims.
-func (h *DataOwner) OwnsClaims() bool { return IsCustom(h.ID.GroupKind()) && len(h.Claims) > 0 }
+// OwnsPVCs reports whether the object is a custom resource with claims.
+func (h *DataOwner) OwnsPVCs() bool { return IsCustom(h.ID.GroupKind()) && len(h.PVCs) > 0 }
 
 // FindApproved gives a Namespace those of the approved claims that still exist.
 func (h *DataOwner) FindApproved(approved Named, claims []metav1.PartialObjectMetadata) {
 	for _, claim := range claims {
-		id := object.ID{Kind: object.ClaimKind.Kind, Namespace: claim.Namespace, Name: claim.Name}
+		id := object.ID{Kind: object.PVCKind.Kind, Namespace: claim.Namespace, Name: claim.Name}
 		if claim.DeletionTimestamp == nil && approved.Has(Data{ID: id, UID: claim.UID}) {
-			h.Claims = append(h.Claims, Claim{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Annotations: claim.Annotations})
+			h.PVCs = append(h.PVCs, PVC{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Annotations: claim.Annotations})
 		}
 	}
 }
 
-// ClaimPrefixes returns how the names of the claims of a StatefulSet begin, such as "data-db-".
-func ClaimPrefixes(set string, content map[string]any) []string {
+// PVCPrefixes returns how the names of the claims of a StatefulSet begin, such as "data-db-".
+func PVCPrefixes(set string, content map[string]any) []string {
 	var prefixes []string
 	for _, pointer := range jsonvalue.Expand(content, "/spec/volumeClaimTemplates/*/metadata/name") {
 		name, _ := jsonvalue.ValueAt(content, pointer)
@@ -97,33 +97,33 @@ func ClaimPrefixes(set string, content map[string]any) []string {
 	return prefixes
 }
 
-// FindClaims picks the claims of a StatefulSet from those of its namespace. It leaves out the claims
+// FindPVCs picks the claims of a StatefulSet from those of its namespace. It leaves out the claims
 // that Kubernetes deletes anyway.
-func (h *DataOwner) FindClaims(prefixes []string, claims []metav1.PartialObjectMetadata) {
+func (h *DataOwner) FindPVCs(prefixes []string, claims []metav1.PartialObjectMetadata) {
 	for i := range claims {
 		claim := &claims[i]
 		ownedByPod := slices.ContainsFunc(claim.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == object.PodKind.Kind })
 		for _, prefix := range prefixes {
 			if ordinal, ok := ordinalIn(claim.Name, prefix); ok && claim.DeletionTimestamp == nil && !ownedByPod {
-				h.Claims = append(h.Claims, Claim{Name: claim.Name, UID: claim.UID, Ordinal: ordinal, Owned: h.owns(claim), Annotations: claim.Annotations})
+				h.PVCs = append(h.PVCs, PVC{Name: claim.Name, UID: claim.UID, Ordinal: ordinal, Owned: h.owns(claim), Annotations: claim.Annotations})
 			}
 		}
 	}
 }
 
-// AssumeClaims gives a StatefulSet the claims of its replicas, if the real ones cannot be read.
-func (h *DataOwner) AssumeClaims(prefixes []string) {
+// AssumePVCs gives a StatefulSet the claims of its replicas, if the real ones cannot be read.
+func (h *DataOwner) AssumePVCs(prefixes []string) {
 	first, end := h.Rules.ordinals()
 	for _, prefix := range prefixes {
 		for ordinal := first; ordinal < end; ordinal++ {
-			h.Claims = append(h.Claims, Claim{Name: prefix + strconv.Itoa(ordinal), Ordinal: ordinal})
+			h.PVCs = append(h.PVCs, PVC{Name: prefix + strconv.Itoa(ordinal), Ordinal: ordinal})
 		}
 	}
 }
 
 // HasFormerReplicas reports whether a StatefulSet has claims of replicas that it no longer has.
 func (h *DataOwner) HasFormerReplicas() bool {
-	return slices.ContainsFunc(h.Claims, func(claim Claim) bool { return !h.Rules.hasReplica(claim.Ordinal) })
+	return slices.ContainsFunc(h.PVCs, func(claim PVC) bool { return !h.Rules.hasReplica(claim.Ordinal) })
 }
 
 // FindPods notes the former replicas that still have a pod which the StatefulSet controls or would adopt.
@@ -137,8 +137,8 @@ func (h *DataOwner) FindPods(pods []metav1.PartialObjectMetadata) {
 			ordinals = append(ordinals, ordinal)
 		}
 	}
-	for i, claim := range h.Claims {
-		h.Claims[i].Surplus = !h.Rules.hasReplica(claim.Ordinal) && slices.Contains(ordinals, claim.Ordinal)
+	for i, claim := range h.PVCs {
+		h.PVCs[i].Surplus = !h.Rules.hasReplica(claim.Ordinal) && slices.Contains(ordinals, claim.Ordinal)
 	}
 }
 
@@ -146,8 +146,8 @@ func (h *DataOwner) FindPods(pods []metav1.PartialObjectMetadata) {
 func (h *DataOwner) AssumePods(live *unstructured.Unstructured) {
 	first, end := h.Rules.ordinals()
 	pods, _, _ := unstructured.NestedInt64(live.Object, "status", "replicas")
-	for i, claim := range h.Claims {
-		h.Claims[i].Surplus = !h.Rules.hasReplica(claim.Ordinal) && pods > int64(end-first)
+	for i, claim := range h.PVCs {
+		h.PVCs[i].Surplus = !h.Rules.hasReplica(claim.Ordinal) && pods > int64(end-first)
 	}
 }
 
@@ -163,20 +163,20 @@ func (h *DataOwner) owns(dependent metav1.Object) bool {
 
 // runs reports whether a claim has a pod, or can get one at any time. The controller of a StatefulSet
 // applies the retention policy only to such claims.
-func (h *DataOwner) runs(claim Claim) bool { return claim.Surplus || h.Rules.hasReplica(claim.Ordinal) }
+func (h *DataOwner) runs(claim PVC) bool { return claim.Surplus || h.Rules.hasReplica(claim.Ordinal) }
 
-// AllClaims returns the claims of the data owner, whether or not Kubernetes deletes them with it.
-func (h *DataOwner) AllClaims() []Data { return h.claims(func(Claim) bool { return true }) }
+// AllPVCs returns the claims of the data owner, whether or not Kubernetes deletes them with it.
+func (h *DataOwner) AllPVCs() []Data { return h.claims(func(PVC) bool { return true }) }
 
-func (h *DataOwner) claims(chosen func(Claim) bool) []Data {
+func (h *DataOwner) claims(chosen func(PVC) bool) []Data {
 	var all []Data
-	for _, claim := range h.Claims {
+	for _, claim := range h.PVCs {
 		if !chosen(claim) {
 			continue
 		}
-		data := Data{ID: object.ID{Kind: object.ClaimKind.Kind, Namespace: cmp.Or(claim.Namespace, h.ID.Namespace), Name: claim.Name}, UID: claim.UID}
+		data := Data{ID: object.ID{Kind: object.PVCKind.Kind, Namespace: cmp.Or(claim.Namespace, h.ID.Namespace), Name: claim.Name}, UID: claim.UID}
 		data.Policy = claim.Policy
-		if h.OwnsClaims() {
+		if h.OwnsPVCs() {
 			data.Owner = h.ID
 		}
 		all = append(all, data)

@@ -33,7 +33,7 @@ func TestExclusiveMounts(t *testing.T) {
 		}
 		var names []string
 		for _, mount := range ExclusiveMounts(object.ID{Group: "apps", Kind: test.kind, Name: "db"}, content) {
-			names = append(names, mount.Claim.Name)
+			names = append(names, mount.PVC.Name)
 		}
 		if got := strings.Join(names, " "); got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)

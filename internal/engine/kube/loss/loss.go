@@ -35,18 +35,18 @@ type Data struct {
 	ID object.ID `json:"id"`
 	// UID is empty if only the name is known.
 	UID types.UID `json:"uid,omitempty"`
-	// Claim is the claim that a released volume was bound to, if a write destroys the volume.
-	Claim types.UID `json:"claim,omitempty"`
+	// FormerPVC is the claim that a released volume was bound to, if a write destroys the volume.
+	FormerPVC types.UID `json:"claim,omitempty"`
 	// Owner is the custom resource with which a claim is deleted.
 	Owner object.ID `json:"-"`
-	// Policy is [Claim.Policy].
+	// Policy is [PVC.Policy].
 	Policy string `json:"-"`
 }
 
 // IsData reports whether the objects of a kind are data themselves, or contain objects of others. For a live
 // object, ask [DataOwner.HasData].
 func IsData(kind schema.GroupKind) bool {
-	return kind == object.ClaimKind || kind == object.VolumeKind || kind == object.NamespaceKind || kind == crd.Kind
+	return kind == object.PVCKind || kind == object.VolumeKind || kind == object.NamespaceKind || kind == crd.Kind
 }
 
 // IsDataOwner reports whether a request for an object of a kind can destroy data.
@@ -66,21 +66,21 @@ func Of(live DataOwner, after Rules) []Data {
 		return nil
 	case kind == object.StatefulSetKind && deletes:
 		// A claim without a pod keeps its owner reference when the policy changes to Retain.
-		return live.claims(func(claim Claim) bool {
-			deletedByPolicy := live.Rules.DeletesClaims() && live.runs(claim)
+		return live.claims(func(claim PVC) bool {
+			deletedByPolicy := live.Rules.DeletesPVCs() && live.runs(claim)
 			return claim.Owned || deletedByPolicy
 		})
-	case kind == object.StatefulSetKind && after.DeletesSurplusClaims():
-		return live.claims(func(claim Claim) bool {
-			doomed := live.Rules.DeletesSurplusClaims() && !live.Rules.hasReplica(claim.Ordinal)
+	case kind == object.StatefulSetKind && after.DeletesSurplusPVCs():
+		return live.claims(func(claim PVC) bool {
+			doomed := live.Rules.DeletesSurplusPVCs() && !live.Rules.hasReplica(claim.Ordinal)
 			return live.runs(claim) && !doomed && !after.hasReplica(claim.Ordinal)
 		})
 	case IsCustom(kind) && deletes:
-		return live.AllClaims()
+		return live.AllPVCs()
 	case IsData(kind) && deletes:
 		return []Data{{ID: live.ID, UID: live.UID}}
 	case live.Released && after.Reclaims() && !live.Rules.Reclaims():
-		return []Data{{ID: live.ID, UID: live.UID, Claim: live.Claim}}
+		return []Data{{ID: live.ID, UID: live.UID, FormerPVC: live.PVCUID}}
 	}
 	return nil
 }
@@ -102,7 +102,7 @@ func (n Named) Covers(data Data) bool {
 	return n.Has(data) || slices.ContainsFunc(n, func(named Data) bool {
 		inside := named.ID.GroupKind() == object.NamespaceKind && named.ID.Name == data.ID.Namespace
 		isItsOwner := named.ID == data.Owner
-		isItsClaim := data.Claim != "" && data.Claim == named.UID
+		isItsClaim := data.FormerPVC != "" && data.FormerPVC == named.UID
 		return inside || isItsOwner || isItsClaim
 	})
 }

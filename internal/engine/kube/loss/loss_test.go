@@ -22,13 +22,13 @@ var (
 )
 
 // set returns a StatefulSet with four claims. change may describe the last one.
-func set(rules Rules, change func(*Claim)) DataOwner {
+func set(rules Rules, change func(*PVC)) DataOwner {
 	dataOwner := DataOwner{ID: setID, UID: "set", Rules: rules}
 	for ordinal := range 4 {
-		dataOwner.Claims = append(dataOwner.Claims, Claim{Name: strconv.Itoa(ordinal), Ordinal: ordinal})
+		dataOwner.PVCs = append(dataOwner.PVCs, PVC{Name: strconv.Itoa(ordinal), Ordinal: ordinal})
 	}
 	if change != nil {
-		change(&dataOwner.Claims[3])
+		change(&dataOwner.PVCs[3])
 	}
 	return dataOwner
 }
@@ -43,7 +43,7 @@ func names(lost []Data) string {
 
 func TestOf(t *testing.T) {
 	three, scaling := Rules{Replicas: "3"}, Rules{Replicas: "3", WhenScaled: Delete}
-	owned, surplus := func(c *Claim) { c.Owned = true }, func(c *Claim) { c.Surplus = true }
+	owned, surplus := func(c *PVC) { c.Owned = true }, func(c *PVC) { c.Surplus = true }
 	for name, test := range map[string]struct {
 		live  DataOwner
 		after Rules
@@ -53,8 +53,8 @@ func TestOf(t *testing.T) {
 		"a claim is written":                      {DataOwner{ID: claimID}, Rules{}, ""},
 		"a claim is being deleted already":        {DataOwner{ID: claimID, Gone: true}, nil, ""},
 		"a claim was never bound":                 {DataOwner{ID: claimID, Unbound: true}, nil, ""},
-		"a custom resource is deleted":            {DataOwner{ID: ownerID, Claims: []Claim{{Name: "a"}, {Name: "b"}}}, nil, "a b"},
-		"a custom resource is written":            {DataOwner{ID: ownerID, Claims: []Claim{{Name: "a"}}}, Rules{Replicas: "0", WhenScaled: Delete}, ""},
+		"a custom resource is deleted":            {DataOwner{ID: ownerID, PVCs: []PVC{{Name: "a"}, {Name: "b"}}}, nil, "a b"},
+		"a custom resource is written":            {DataOwner{ID: ownerID, PVCs: []PVC{{Name: "a"}}}, Rules{Replicas: "0", WhenScaled: Delete}, ""},
 		"a custom resource owns no claim":         {DataOwner{ID: ownerID}, nil, ""},
 		"a ConfigMap is deleted":                  {DataOwner{ID: object.ID{Kind: "ConfigMap", Name: "x"}}, nil, ""},
 		"a StatefulSet retains its claims":        {set(scaling, nil), nil, ""},
@@ -87,7 +87,7 @@ func TestAWriteThatKeepsDestroysNothing(t *testing.T) {
 			return content
 		}
 		for range 100 {
-			live, after := set(RulesOf(draw()), func(c *Claim) { c.Surplus = random.IntN(2) == 0 }), draw()
+			live, after := set(RulesOf(draw()), func(c *PVC) { c.Surplus = random.IntN(2) == 0 }), draw()
 			if lost := Of(live, live.Rules); len(lost) > 0 {
 				t.Errorf("seed %d: writing %v again destroys %s", seed, live.Rules, names(lost))
 			}
@@ -110,7 +110,7 @@ func TestCovers(t *testing.T) {
 		"a claim that only has a name":   {Data{ID: claimID}, claim, true},
 		"a claim in the Namespace":       {Data{ID: object.ID{Kind: "Namespace", Name: "shop"}}, claim, true},
 		"a claim in another Namespace":   {Data{ID: object.ID{Kind: "Namespace", Name: "bank"}}, claim, false},
-		"the volume of the claim":        {claim, Data{ID: volumeID, Claim: "first"}, true},
+		"the volume of the claim":        {claim, Data{ID: volumeID, FormerPVC: "first"}, true},
 		"the claim of a custom resource": {Data{ID: ownerID}, Data{ID: claimID, Owner: ownerID}, true},
 		"a claim without that owner":     {Data{ID: ownerID}, claim, false},
 		"another volume":                 {Data{ID: claimID}, Data{ID: volumeID}, false},
@@ -127,16 +127,16 @@ func TestFindClaimsAndPods(t *testing.T) {
 	}
 	own, former := metav1.OwnerReference{UID: "set", Controller: new(true)}, metav1.OwnerReference{UID: "former", Controller: new(true)}
 	dataOwner := DataOwner{ID: setID, UID: "set", Rules: Rules{}}
-	dataOwner.FindClaims([]string{"data-db-"}, slices.Concat(
+	dataOwner.FindPVCs([]string{"data-db-"}, slices.Concat(
 		[]metav1.PartialObjectMetadata{named("data-db-0", own), named("data-db-1"), named("data-db-2"), named("data-db-3")},
 		[]metav1.PartialObjectMetadata{named("data-db-4", metav1.OwnerReference{Kind: "Pod"}), named("data-db-01"), named("data-db-copy-0")},
 	))
 	dataOwner.FindPods([]metav1.PartialObjectMetadata{named("db-0", own), named("db-1", own), named("db-2"), named("db-3", former)})
-	want := []Claim{
+	want := []PVC{
 		{Name: "data-db-0", Owned: true}, {Name: "data-db-1", Ordinal: 1, Surplus: true},
 		{Name: "data-db-2", Ordinal: 2, Surplus: true}, {Name: "data-db-3", Ordinal: 3},
 	}
-	if diff := cmp.Diff(want, dataOwner.Claims); diff != "" {
+	if diff := cmp.Diff(want, dataOwner.PVCs); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -13,8 +13,8 @@ import (
 
 // Mount is a claim that the pods of a workload mount, or the claims of one template of a StatefulSet.
 type Mount struct {
-	// Claim has a name such as "data-db-*" for a template.
-	Claim object.ID
+	// PVC has a name such as "data-db-*" for a template.
+	PVC object.ID
 	// Volume is the name of the volume in the pod template. It is empty for a claim template.
 	Volume string
 	// Masked means that the text of a plan hides the name.
@@ -41,12 +41,12 @@ func MountsOf(id object.ID, content map[string]any) (mounts Mounts) {
 	pod, _ := jsonvalue.ValueAt(content, template+"/spec")
 	add := func(name, volume, field string, readOnly bool) {
 		mounts = append(mounts, Mount{
-			Claim:  object.ID{Kind: object.ClaimKind.Kind, Namespace: id.Namespace, Name: name},
+			PVC:    object.ID{Kind: object.PVCKind.Kind, Namespace: id.Namespace, Name: name},
 			Volume: volume, Masked: diff.IsHidden(name), ReadOnly: readOnly, field: field, rules: RulesOf(content),
 			Idle: object.HasNoReplicas(content) || jsonvalue.At(content, "spec", "suspend") == true,
 		})
 	}
-	prefixes := ClaimPrefixes(id.Name, content)
+	prefixes := PVCPrefixes(id.Name, content)
 	for _, prefix := range prefixes {
 		add(prefix+"*", "", "/spec/volumeClaimTemplates/metadata/name", isOnlyRead(pod, strings.TrimSuffix(prefix, "-"+id.Name+"-")))
 	}
@@ -87,34 +87,34 @@ func MountsIn(id object.ID, shown string) Mounts {
 }
 
 // IsTemplate reports whether a mount stands for one claim of each replica.
-func (m Mount) IsTemplate() bool { return strings.HasSuffix(m.Claim.Name, "*") }
+func (m Mount) IsTemplate() bool { return strings.HasSuffix(m.PVC.Name, "*") }
 
 // Covers reports whether a pod mounts a claim, given enough replicas.
 func (m Mount) Covers(claim object.ID) bool {
 	first, _ := m.rules.ordinals()
 	ordinal, ok := m.ordinalOf(claim)
-	return m.Claim == claim || ok && ordinal >= first
+	return m.PVC == claim || ok && ordinal >= first
 }
 
 // Uses is like [Mount.Covers], without the claims of replicas that a StatefulSet no longer has.
 func (m Mount) Uses(claim object.ID) bool {
 	ordinal, ok := m.ordinalOf(claim)
-	return m.Claim == claim || ok && m.rules.hasReplica(ordinal)
+	return m.PVC == claim || ok && m.rules.hasReplica(ordinal)
 }
 
 func (m Mount) ordinalOf(claim object.ID) (int, bool) {
-	ordinal, ok := ordinalIn(claim.Name, strings.TrimSuffix(m.Claim.Name, "*"))
-	return ordinal, ok && m.IsTemplate() && claim.Namespace == m.Claim.Namespace
+	ordinal, ok := ordinalIn(claim.Name, strings.TrimSuffix(m.PVC.Name, "*"))
+	return ordinal, ok && m.IsTemplate() && claim.Namespace == m.PVC.Namespace
 }
 
 // Assumed returns the claims of a mount for a user who cannot list them.
 func (m Mount) Assumed() (claims []object.ID) {
 	if !m.IsTemplate() {
-		return []object.ID{m.Claim}
+		return []object.ID{m.PVC}
 	}
 	first, end := m.rules.ordinals()
 	for ordinal := first; ordinal < max(end, first+1); ordinal++ {
-		claim := m.Claim
+		claim := m.PVC
 		claim.Name = strings.TrimSuffix(claim.Name, "*") + strconv.Itoa(ordinal)
 		claims = append(claims, claim)
 	}

@@ -30,7 +30,7 @@ func TestWhichClaimsAWorkloadMounts(t *testing.T) {
 		mounts := MountsIn(id, `{"spec":{`+test.spec+`}}`)
 		var uses, covers []string
 		for _, key := range []string{"shop/files", "shop/data-db-0", "shop/data-db-1", "shop/data-db-primary-0", "other/files", "other/data-db-0"} {
-			claim := object.ID{Kind: object.ClaimKind.Kind}
+			claim := object.ID{Kind: object.PVCKind.Kind}
 			claim.Namespace, claim.Name, _ = strings.Cut(key, "/")
 			if slices.ContainsFunc(mounts, func(m Mount) bool { return m.Uses(claim) }) {
 				uses = append(uses, claim.Name)

@@ -24,7 +24,7 @@ func (h *DataOwner) FindOwned(claims []metav1.PartialObjectMetadata, read OwnerR
 		owned, err := h.isAncestorOf(claim, read, map[types.UID]bool{})
 		failure = cmp.Or(failure, err)
 		if owned {
-			h.Claims = append(h.Claims, Claim{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Owned: true, Annotations: claim.Annotations})
+			h.PVCs = append(h.PVCs, PVC{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Owned: true, Annotations: claim.Annotations})
 		}
 	}
 	return failure

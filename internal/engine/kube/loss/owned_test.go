@@ -40,8 +40,8 @@ func TestFindOwnedFollowsOwners(t *testing.T) {
 	} {
 		dataOwner := DataOwner{ID: ownerID, UID: "Ours"}
 		err := dataOwner.FindOwned([]metav1.PartialObjectMetadata{*test.owners.object("Claim")}, test.owners.read)
-		if dataOwner.OwnsClaims() != test.owned || (err != nil) != test.fails {
-			t.Errorf("%s: got the claims %v and the error %v", name, dataOwner.Claims, err)
+		if dataOwner.OwnsPVCs() != test.owned || (err != nil) != test.fails {
+			t.Errorf("%s: got the claims %v and the error %v", name, dataOwner.PVCs, err)
 		}
 	}
 }

@@ -42,7 +42,7 @@ func AwaitsRestore(live *unstructured.Unstructured, manager string) bool {
 // isPending reports whether an object is a claim that has never had a volume. A claim keeps the name of its volume
 // even if that is lost.
 func isPending(live *unstructured.Unstructured) bool {
-	if live == nil || live.GroupVersionKind().GroupKind() != object.ClaimKind {
+	if live == nil || live.GroupVersionKind().GroupKind() != object.PVCKind {
 		return false
 	}
 	volume, _, _ := unstructured.NestedString(live.Object, "spec", "volumeName")

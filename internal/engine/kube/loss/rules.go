@@ -48,11 +48,11 @@ func RulesOf(content map[string]any) Rules {
 	return rules
 }
 
-// DeletesClaims reports whether Kubernetes deletes the claims of a StatefulSet together with it.
-func (r Rules) DeletesClaims() bool { return r[WhenDeleted] == Delete }
+// DeletesPVCs reports whether Kubernetes deletes the claims of a StatefulSet together with it.
+func (r Rules) DeletesPVCs() bool { return r[WhenDeleted] == Delete }
 
-// DeletesSurplusClaims reports whether Kubernetes deletes the claims of the replicas that a StatefulSet loses.
-func (r Rules) DeletesSurplusClaims() bool { return r[WhenScaled] == Delete }
+// DeletesSurplusPVCs reports whether Kubernetes deletes the claims of the replicas that a StatefulSet loses.
+func (r Rules) DeletesSurplusPVCs() bool { return r[WhenScaled] == Delete }
 
 // Reclaims reports whether Kubernetes deletes or empties a volume that has lost its claim.
 func (r Rules) Reclaims() bool { return r[ReclaimPolicy] == Delete || r[ReclaimPolicy] == "Recycle" }

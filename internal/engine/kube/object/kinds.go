@@ -14,7 +14,7 @@ var (
 	DaemonSetKind   = schema.GroupKind{Group: "apps", Kind: "DaemonSet"}
 	StatefulSetKind = schema.GroupKind{Group: "apps", Kind: "StatefulSet"}
 	VolumeKind      = schema.GroupKind{Kind: "PersistentVolume"}
-	ClaimKind       = schema.GroupKind{Kind: "PersistentVolumeClaim"}
+	PVCKind         = schema.GroupKind{Kind: "PersistentVolumeClaim"}
 )
 
 // ClassKinds are the kinds that others refer to by name, such as storage classes.

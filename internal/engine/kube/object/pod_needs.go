@@ -14,7 +14,7 @@ var (
 
 // PodsMayNeed reports whether [NeededByPods] can return an object of this kind.
 func PodsMayNeed(id ID) bool {
-	return IsConfig(id) || id.GroupKind() == accountKind || id.GroupKind() == ClaimKind
+	return IsConfig(id) || id.GroupKind() == accountKind || id.GroupKind() == PVCKind
 }
 
 // NeededByPods returns the objects that a Pod names, or the pod template of a workload. These are
@@ -33,7 +33,7 @@ func NeededByPods(obj *unstructured.Unstructured) []ID {
 	add(accountKind.Kind, pod, "serviceAccountName")
 	jsonvalue.EachMap(pod["imagePullSecrets"], func(secret map[string]any) { add(SecretKind.Kind, secret, "name") })
 	jsonvalue.EachMap(pod["volumes"], func(volume map[string]any) {
-		add(ClaimKind.Kind, volume, "persistentVolumeClaim", "claimName")
+		add(PVCKind.Kind, volume, "persistentVolumeClaim", "claimName")
 		add(SecretKind.Kind, volume, "csi", "nodePublishSecretRef", "name")
 		add(SecretKind.Kind, volume, "azureFile", "secretName")
 		for driver := range volume {

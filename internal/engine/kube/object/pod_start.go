@@ -118,7 +118,7 @@ func RequiredBy(pod *corev1.Pod) []Requirement {
 	}
 	for _, volume := range pod.Spec.Volumes {
 		if claim := volume.PersistentVolumeClaim; claim != nil && claim.ClaimName != claimOf(pod, volume.Name) {
-			r.add(ID{Kind: ClaimKind.Kind, Namespace: pod.Namespace, Name: claim.ClaimName})
+			r.add(ID{Kind: PVCKind.Kind, Namespace: pod.Namespace, Name: claim.ClaimName})
 		} else if mounted[volume.Name] {
 			addReads(volume.Name)
 		}

@@ -7,7 +7,7 @@ import (
 
 // HasVolumes reports whether objects of a kind are persistent volumes, or can claim some.
 func HasVolumes(kind schema.GroupKind) bool {
-	return kind == ClaimKind || kind == VolumeKind || kind == StatefulSetKind
+	return kind == PVCKind || kind == VolumeKind || kind == StatefulSetKind
 }
 
 // CompareSizes compares two quantities of an object. It returns 0 if one of them is invalid or missing.
@@ -20,5 +20,5 @@ func CompareSizes(a, b any) int {
 	return first.Cmp(second)
 }
 
-// ClaimSize is the pointer to the size in a volume claim, or in a template for claims.
-const ClaimSize = "/spec/resources/requests/storage"
+// PVCSize is the pointer to the size in a volume claim, or in a template for claims.
+const PVCSize = "/spec/resources/requests/storage"

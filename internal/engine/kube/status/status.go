@@ -64,7 +64,7 @@ func ofKind(obj *unstructured.Unstructured, hints Hints) Result {
 		if hints.RunsOnce {
 			return ofOneRun(obj)
 		}
-	case object.ClaimKind:
+	case object.PVCKind:
 		if hints.BindsLate && unused(obj) {
 			return Result{Ready, "it is bound when a pod uses it"}
 		}

@@ -64,7 +64,7 @@ func formerWorkloads(ctx context.Context, s *session.Access, families familiesBy
 			return pod.Spec.NodeName == "" || hasEnded(pod)
 		})
 		if len(pods) > 0 {
-			claims, err := s.ProviderCluster().List(ctx, cluster.ClaimType, id.Namespace, "")
+			claims, err := s.ProviderCluster().List(ctx, cluster.PVCType, id.Namespace, "")
 			all = append(all, formerWorkload{id: id, uid: f.owners[id], pods: pods, claims: claims, knowsClaims: err == nil})
 		}
 	}

@@ -25,7 +25,7 @@ func pendingClaimLines(ctx context.Context, s *session.Access, f *Descendants, w
 				continue
 			}
 			seen[name] = true
-			claim, err := s.ProviderCluster().Get(ctx, cluster.ClaimType, pod.Namespace, name)
+			claim, err := s.ProviderCluster().Get(ctx, cluster.PVCType, pod.Namespace, name)
 			if err != nil || jsonvalue.MapIn(claim.Object, "status")["phase"] != string(corev1.ClaimPending) {
 				continue
 			}

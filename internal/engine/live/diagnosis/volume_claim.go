@@ -69,7 +69,7 @@ func awaitsConsumer(ctx context.Context, s *session.Access, claim *unstructured.
 		case <-time.After(eventPause):
 		}
 		// A claim gets an existing volume without an event.
-		if now, err := s.Cluster.Get(ctx, cluster.ClaimType, claim.GetNamespace(), claim.GetName()); err == nil {
+		if now, err := s.Cluster.Get(ctx, cluster.PVCType, claim.GetNamespace(), claim.GetName()); err == nil {
 			claim = now
 		}
 	}

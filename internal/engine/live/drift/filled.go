@@ -41,7 +41,7 @@ var filledFields = map[string][]filledField{
 	"PersistentVolumeClaim": {
 		{"/spec/volumeName", isPlaceholder},
 		{"/spec/storageClassName", isUnset},
-		{object.ClaimSize, isLarger},
+		{object.PVCSize, isLarger},
 		{"/metadata/annotations/pv.kubernetes.io~1bind-completed", isUnset},
 		{"/metadata/annotations/pv.kubernetes.io~1bound-by-controller", isUnset},
 		{"/metadata/annotations/volume.kubernetes.io~1selected-node", isUnset},

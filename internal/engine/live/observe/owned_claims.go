@@ -14,7 +14,7 @@ import (
 )
 
 // HasData is [loss.DataOwner.HasData] for a live object, which may be nil. It reads claims only for a custom resource.
-func HasData(ctx context.Context, s *session.Access, claims *cluster.ClaimLists, live *unstructured.Unstructured) (bool, error) {
+func HasData(ctx context.Context, s *session.Access, claims *cluster.PVCLists, live *unstructured.Unstructured) (bool, error) {
 	if live == nil {
 		return false, nil
 	}
@@ -27,8 +27,8 @@ func HasData(ctx context.Context, s *session.Access, claims *cluster.ClaimLists,
 	return dataOwner.HasData(), nil
 }
 
-// AddOwnedClaims gives the snapshots of custom resources their claims, and drops those that own none.
-func AddOwnedClaims(ctx context.Context, s *session.Access, claims *cluster.ClaimLists, dataOwners map[string]loss.Snapshot) error {
+// AddOwnedPVCs gives the snapshots of custom resources their claims, and drops those that own none.
+func AddOwnedPVCs(ctx context.Context, s *session.Access, claims *cluster.PVCLists, dataOwners map[string]loss.Snapshot) error {
 	for key, snapshot := range dataOwners {
 		if !loss.IsCustom(snapshot.ID.GroupKind()) {
 			continue
@@ -38,33 +38,33 @@ func AddOwnedClaims(ctx context.Context, s *session.Access, claims *cluster.Clai
 		if _, unreadable := errors.AsType[*cluster.UnreadableOwnersError](err); err != nil && !unreadable {
 			return s.ConnectionError(err)
 		}
-		ReadClaimPolicies(s, snapshot.Claims)
+		ReadPVCPolicies(s, snapshot.PVCs)
 		dataOwners[key] = snapshot
-		if !snapshot.OwnsClaims() {
+		if !snapshot.OwnsPVCs() {
 			delete(dataOwners, key)
 		}
 	}
 	return nil
 }
 
-// ClaimOwners returns the snapshots of the custom resources that own claims after an apply, by key. The state
+// PVCOwners returns the snapshots of the custom resources that own claims after an apply, by key. The state
 // does not show these claims, so a plan without a refresh could not name them otherwise. After an error, it
 // returns none, so that their data stays.
-func ClaimOwners(ctx context.Context, s *session.Access, inventory []record.Item) map[string]loss.Snapshot {
+func PVCOwners(ctx context.Context, s *session.Access, inventory []record.Item) map[string]loss.Snapshot {
 	owners := map[string]loss.Snapshot{}
 	for _, item := range inventory {
 		if loss.IsCustom(item.ID.GroupKind()) && !item.Shared && !item.Purged() {
 			owners[item.Key] = loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID}}
 		}
 	}
-	if AddOwnedClaims(ctx, s, &cluster.ClaimLists{Patience: s.ReadTimeout}, owners) != nil || len(owners) == 0 {
+	if AddOwnedPVCs(ctx, s, &cluster.PVCLists{Patience: s.ReadTimeout}, owners) != nil || len(owners) == 0 {
 		return nil
 	}
 	return owners
 }
 
-// ReadClaimPolicies replaces the annotations of claims with the delete policies in them.
-func ReadClaimPolicies(s *session.Access, claims []loss.Claim) {
+// ReadPVCPolicies replaces the annotations of claims with the delete policies in them.
+func ReadPVCPolicies(s *session.Access, claims []loss.PVC) {
 	for i, claim := range claims {
 		claims[i].Policy, claims[i].Annotations = string(component.PolicyOn(claim.Annotations, s.Options.AnnotationPrefix)), nil
 	}

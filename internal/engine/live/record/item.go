@@ -47,9 +47,9 @@ type Item struct {
 	Folded map[string]string `json:"folded,omitempty"`
 	// Undo has the former values of a patched object; nil until the component patches it.
 	Undo *patch.Undo `json:"undo,omitempty"`
-	// Claims are those that a plan has named together with this Namespace. If the deletion is interrupted, the
+	// NamedPVCs are those that a plan has named together with this Namespace. If the deletion is interrupted, the
 	// next plan names them again, although their StatefulSets are gone.
-	Claims loss.Named `json:"claims,omitempty"`
+	NamedPVCs loss.Named `json:"claims,omitempty"`
 }
 
 // Traits are what both the record and Terraform's private state keep of an object. They are enough to

@@ -13,7 +13,7 @@ import (
 )
 
 // noteDataOwner stores the snapshot of an object that can hold data. live is nil if it does not exist. A custom
-// resource gets its claims from [observe.AddOwnedClaims].
+// resource gets its claims from [observe.AddOwnedPVCs].
 func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *unstructured.Unstructured) (err error) {
 	kind, absentOrShared := item.ID.GroupKind(), live == nil || item.Shared
 	customWithoutOwnClaims := loss.IsCustom(kind) && absentOrShared
@@ -41,10 +41,10 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	case err != nil, live == nil:
 	case r.mayLoseClaims(snapshot.DataOwner):
 		snapshot.DataOwner, err = r.claims.DataOwner(ctx, r.Access.Cluster, live)
-	case len(item.Claims) > 0:
-		err = r.claims.FindApproved(ctx, r.Access.Cluster, &snapshot.DataOwner, item.Claims)
+	case len(item.NamedPVCs) > 0:
+		err = r.claims.FindApproved(ctx, r.Access.Cluster, &snapshot.DataOwner, item.NamedPVCs)
 	}
-	observe.ReadClaimPolicies(r.Access, snapshot.Claims)
+	observe.ReadPVCPolicies(r.Access, snapshot.PVCs)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.DataOwners[item.Key] = snapshot
@@ -78,5 +78,5 @@ func (r *refresher) mayLoseClaims(dataOwner loss.DataOwner) bool {
 		return false
 	}
 	namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: dataOwner.ID.Namespace}
-	return dataOwner.Rules.DeletesClaims() || dataOwner.Rules.DeletesSurplusClaims() || r.Record.Find(namespace) != nil
+	return dataOwner.Rules.DeletesPVCs() || dataOwner.Rules.DeletesSurplusPVCs() || r.Record.Find(namespace) != nil
 }

@@ -17,7 +17,7 @@ import (
 // findLostSecrets returns the keys of the missing Secrets whose passwords the data in the component's PVCs may need.
 // It is only for a component whose record is lost, because the record has the generated passwords, too.
 func (r *refresher) findLostSecrets(ctx context.Context) ([]string, error) {
-	if !HasClaims(r.Record.Inventory) {
+	if !HasPVCs(r.Record.Inventory) {
 		return nil, nil
 	}
 

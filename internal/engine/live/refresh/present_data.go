@@ -65,5 +65,5 @@ func (r *refresher) readData(ctx context.Context) error {
 	if err := group.Wait(); err != nil {
 		return err
 	}
-	return observe.AddOwnedClaims(ctx, r.Access, &r.claims, r.DataOwners)
+	return observe.AddOwnedPVCs(ctx, r.Access, &r.claims, r.DataOwners)
 }

@@ -59,7 +59,7 @@ func (left *remains) fieldFor(item record.Item) *bool {
 		return nil
 	case isWorkload(item):
 		return &left.workload
-	case kind == object.ClaimKind:
+	case kind == object.PVCKind:
 		return &left.claim
 	case kind == object.VolumeKind:
 		return &left.otherData
@@ -100,7 +100,7 @@ func (r *refresher) findClaimsOf(ctx context.Context, workload record.Item) erro
 	}
 	ofReplica := regexp.MustCompile("-" + regexp.QuoteMeta(workload.ID.Name) + `-\d+$`)
 	for _, claim := range claims {
-		isMounted := mounts.Cover(object.ID{Kind: object.ClaimKind.Kind, Namespace: claim.Namespace, Name: claim.Name})
+		isMounted := mounts.Cover(object.ID{Kind: object.PVCKind.Kind, Namespace: claim.Namespace, Name: claim.Name})
 		mayBeMounted := isMounted || templatesUnknown
 		switch {
 		case mayBeMounted && ofReplica.MatchString(claim.Name):

@@ -49,11 +49,11 @@ func RestoreFirst(warning fault.Warning) fault.Warning {
 	return warning
 }
 
-// HasClaims reports whether a component has PVCs of its own, or templates for them.
-func HasClaims(inventory []record.Item) bool {
+// HasPVCs reports whether a component has PVCs of its own, or templates for them.
+func HasPVCs(inventory []record.Item) bool {
 	return slices.ContainsFunc(inventory, func(item record.Item) bool {
 		hasTemplate := slices.ContainsFunc(loss.MountsIn(item.ID, item.Planned), loss.Mount.IsTemplate)
-		return !item.Shared && (item.ID.GroupKind() == object.ClaimKind || hasTemplate)
+		return !item.Shared && (item.ID.GroupKind() == object.PVCKind || hasTemplate)
 	})
 }
 
@@ -65,7 +65,7 @@ func (r *refresher) needsRestore() bool {
 	hasHooks := slices.ContainsFunc(r.Record.Inventory, func(item record.Item) bool { return item.Hook })
 	// If a ClusterRole is left, the empty namespace can get the hooks of an upgrade.
 	mayRunWrongHooks := hasHooks && !r.Gone
-	return HasClaims(r.Record.Inventory) || r.remains.claim || mayRunWrongHooks
+	return HasPVCs(r.Record.Inventory) || r.remains.claim || mayRunWrongHooks
 }
 
 // hasLostApplication reports whether all workloads are gone. A component without any must have lost all of its
@@ -97,7 +97,7 @@ func (r *refresher) adviceWithoutBackup() []string {
 
 func (r *refresher) mayHaveData() bool {
 	for _, snapshot := range r.DataOwners {
-		if snapshot.OwnsClaims() {
+		if snapshot.OwnsPVCs() {
 			return true
 		}
 	}

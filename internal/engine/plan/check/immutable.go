@@ -41,12 +41,12 @@ func (t dryRunner) tryClaims(ctx context.Context, change *decide.Change) ([]noti
 	if change.Action != decide.Recreate {
 		return nil, nil
 	}
-	claims, err := send.ResizedClaims(ctx, t.access, change)
+	claims, err := send.ResizedPVCs(ctx, t.access, change)
 	for i := 0; i < len(claims) && err == nil; i++ {
 		err = claims[i].Enlarge(ctx, t.access, cluster.DryRun)
 	}
 	if err != nil {
 		err = t.judgeRefusal(change, err)
 	}
-	return notice.Claims(claims), err
+	return notice.ResizedPVCs(claims), err
 }

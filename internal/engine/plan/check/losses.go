@@ -36,7 +36,7 @@ func purgedNew(req Request, changes []*decide.Change) (own loss.Named) {
 // refuseLosses returns an error for each write that would destroy data which the plan does not name. The
 // apply would refuse these writes, too, but only after it has changed other objects.
 func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, named, purged loss.Named) (problems []error) {
-	var claims cluster.ClaimLists
+	var claims cluster.PVCLists
 	for _, change := range changes {
 		if req.Replaced || change.Live == nil || !loss.IsDataOwner(change.ID.GroupKind()) {
 			continue // A replacement first releases the data, and then plans again.
@@ -63,7 +63,7 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 
 // refuseDeletion returns an error if an object is recreated or purged with data that the plan does not name,
 // or that is marked to be kept.
-func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.ClaimLists, change *decide.Change, consent Consent) error {
+func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.PVCLists, change *decide.Change, consent Consent) error {
 	purged := change.Policies.PurgeOrder != nil && !change.IsOthers()
 	deleted := change.Action == decide.Recreate || purged
 	if !deleted || change.ID.GroupKind() == object.StatefulSetKind {
@@ -78,7 +78,7 @@ func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.Clai
 	if len(lost) == 0 {
 		return consent.refuseKept(s, dataOwner, "remove the update policy recreate or the annotation "+prefix+"/purge-order")
 	}
-	if dataOwner.OwnsClaims() {
+	if dataOwner.OwnsPVCs() {
 		what = "the data of " + phrase.Listed(loss.Keys(lost))
 	}
 	if change.Immutable {
@@ -113,7 +113,7 @@ func refuseWrite(ctx context.Context, s *session.Access, req Request, change *de
 		return nil
 	}
 	after := decide.RulesAfter(live, change.Want)
-	if after.DeletesSurplusClaims() {
+	if after.DeletesSurplusPVCs() {
 		live.DataOwner, err = s.Cluster.DataOwner(ctx, change.Live)
 		if err != nil {
 			return s.ConnectionError(err)

@@ -16,9 +16,9 @@ type Options struct {
 	// tainted instances, because Terraform does not tell that a create replaces one. It may be
 	// nil.
 	IsReplaced func(owner string) bool
-	// Claim says what the run does with an existing component that a create finds under its own
+	// DispositionOfExisting says what the run does with an existing component that a create finds under its own
 	// name. It may be nil.
-	Claim func(owner string) replacements.Disposition
+	DispositionOfExisting func(owner string) replacements.Disposition
 	// Unchecked says that the handling of objects is not known yet, so that the plan consists of
 	// the planned values only.
 	Unchecked bool
@@ -64,8 +64,8 @@ func (o Options) DispositionOf(base record.Baseline) replacements.Disposition {
 		return replacements.Unclaimed
 	case o.Replaces != nil && o.Replaces.Instance == base.Record.Instance:
 		return replacements.Replaced
-	case o.Claim != nil && record.IsComplete(base.Record):
-		return o.Claim(base.Record.OwnerID)
+	case o.DispositionOfExisting != nil && record.IsComplete(base.Record):
+		return o.DispositionOfExisting(base.Record.OwnerID)
 	}
 	return replacements.Unclaimed
 }

@@ -121,7 +121,7 @@ func letsCreate(obj *unstructured.Unstructured, resource string) (lets bool) {
 // setsUp reports whether the command of a Job names an object, or a StatefulSet creates it as a claim.
 func setsUp(workload *unstructured.Unstructured, id object.ID) bool {
 	if workload.GetKind() != object.JobKind.Kind {
-		return workload.GetKind() == object.StatefulSetKind.Kind && id.GroupKind() == object.ClaimKind &&
+		return workload.GetKind() == object.StatefulSetKind.Kind && id.GroupKind() == object.PVCKind &&
 			strings.Contains(id.Name, "-"+workload.GetName()+"-")
 	}
 	pod := object.PodOf(workload)

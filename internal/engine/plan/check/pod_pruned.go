@@ -28,7 +28,7 @@ func (c *podChecker) prunedRequirementsOf(p preview.Preview, change *decide.Chan
 	}
 	pod.Namespace = change.ID.Namespace
 	for _, required := range requirementsOf(pod, c.changes, p.Inputs.Values) {
-		isEmptiedOnPurpose := required.ID.GroupKind() == object.ClaimKind && object.PodOf(change.Object) == nil
+		isEmptiedOnPurpose := required.ID.GroupKind() == object.PVCKind && object.PodOf(change.Object) == nil
 		if c.pruned[required.ID] && !isEmptiedOnPurpose {
 			ids = append(ids, required.ID)
 		}

@@ -36,7 +36,7 @@ func (r Request) consent(named loss.Named) Consent {
 func SpareUnnamed(
 	ctx context.Context, s *session.Access, removals []*record.Removal, live observe.LiveObjects, consent Consent,
 ) (spared []*record.Removal, _ error) {
-	var claims cluster.ClaimLists
+	var claims cluster.PVCLists
 	keep := "annotate the custom resource with " + s.Options.AnnotationPrefix + "/delete-policy: orphan"
 	for _, removal := range removals {
 		obj := live[removal.Item.ID]
@@ -60,7 +60,7 @@ func SpareUnnamed(
 // refuseKept returns an error if the deletion of an object would take along claims that are marked to be kept.
 // keep says how to prevent the deletion.
 func (c Consent) refuseKept(s *session.Access, dataOwner loss.DataOwner, keep string) error {
-	observe.ReadClaimPolicies(s, dataOwner.Claims)
+	observe.ReadPVCPolicies(s, dataOwner.PVCs)
 	kept := slices.DeleteFunc(loss.Of(dataOwner, nil), func(claim loss.Data) bool { return !component.DeletePolicy(claim.Policy).Keeps(c.Deletion) })
 	if len(kept) == 0 || c.SkipSafeguards {
 		return nil

@@ -36,7 +36,7 @@ func howToKeep(lost preview.Loss, prefix string) string {
 			"with the former names and version."
 	case !object.IsBuiltin(kind.Group):
 		return " To keep the PVCs of a custom resource, first give that resource the annotation " + annotation + " It then keeps running."
-	case kind == object.ClaimKind, kind == object.VolumeKind:
+	case kind == object.PVCKind, kind == object.VolumeKind:
 		return " To keep the data of a PVC or PV, first give it the annotation " + annotation
 	}
 	return " To keep the data in a Namespace or CRD, first give it the annotation " + annotation +

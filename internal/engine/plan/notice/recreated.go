@@ -63,8 +63,8 @@ func Recreated(change *decide.Change, s decide.Situation) []Notice {
 	return noticeOf(topicRecreated, fmt.Sprintf(" %s   %s", change.ID, why))
 }
 
-// Claims says what happens to the claims of a StatefulSet whose templates get other sizes.
-func Claims(claims []send.Claim) []Notice {
+// ResizedPVCs says what happens to the claims of a StatefulSet whose templates get other sizes.
+func ResizedPVCs(claims []send.ResizedPVC) []Notice {
 	var notices []Notice
 	for _, claim := range claims {
 		if claim.Grows {

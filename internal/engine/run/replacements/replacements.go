@@ -135,11 +135,11 @@ func (t *Tracker) WasPlanned(instance Instance) bool {
 	return t.stays[instance.ID]
 }
 
-// Claim notes that a create has found a component under its name, and returns what is known about
+// NoteExisting notes that a create has found a component under its name, and returns what is known about
 // that. Without consent it need not wait, because a later plan of the other instance fails if the answer was wrong.
 // With consent, the instance that was read may be a deposed one. Then the create takes the component over, and its
 // plan has to show the fields that it overwrites.
-func (t *Tracker) Claim(ctx context.Context, owner string, consent bool) Disposition {
+func (t *Tracker) NoteExisting(ctx context.Context, owner string, consent bool) Disposition {
 	if consent {
 		t.awaitPlans(ctx, owner)
 	}

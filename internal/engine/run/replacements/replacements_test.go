@@ -88,7 +88,7 @@ func TestAClaimIsRefusedInAnyOrder(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				l, refused := NewTracker(), false
 				steps := []func(){func() { l.Refreshed(web) }, func() { refused = l.Planned(web, c.deleted) || refused }}
-				claim := func() { refused = l.Claim(t.Context(), web.Owner, c.consent) == Managed || refused }
+				claim := func() { refused = l.NoteExisting(t.Context(), web.Owner, c.consent) == Managed || refused }
 				for _, step := range slices.Insert(steps, position, claim) {
 					step()
 				}
@@ -115,7 +115,7 @@ func TestAClaimWithConsentWaitsForTheOtherInstance(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			l, answer := NewTracker(), make(chan Disposition)
 			l.Refreshed(web)
-			go func() { answer <- l.Claim(t.Context(), web.Owner, true) }()
+			go func() { answer <- l.NoteExisting(t.Context(), web.Owner, true) }()
 			synctest.Wait()
 			c.then(l)
 			if got := <-answer; got != c.want {

@@ -88,7 +88,7 @@ func run(args []string, stdout, stderr io.Writer) error {
 }
 
 func summary(result *migrate.Result, written bool) string {
-	total := result.Converted + result.Kept
+	total := result.Converted + result.Unconverted
 	switch {
 	case total == 0:
 		return "Found no helm_release block. No file was changed.\n" +

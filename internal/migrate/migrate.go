@@ -24,8 +24,8 @@ type Options struct {
 type Result struct {
 	Changes []Change
 	Notes   []Note
-	// Converted and Kept count the helm_release blocks.
-	Converted, Kept int
+	// Converted and Unconverted count the helm_release blocks.
+	Converted, Unconverted int
 	// Remote counts the installed modules with further releases, whose sources are not in the directory.
 	Remote int
 }
@@ -79,7 +79,7 @@ func Directory(root string, options Options) (*Result, error) {
 			r.examine()
 			if len(r.obstacles) > 0 {
 				result.Notes = append(result.Notes, r.obstacles...)
-				result.Kept++
+				result.Unconverted++
 				continue
 			}
 			result.Notes = append(result.Notes, r.notes...)

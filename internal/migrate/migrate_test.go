@@ -87,7 +87,7 @@ func convert(t testing.TB, before files) (after files, notes string) {
 		}
 	}
 	again, err := migrate.Directory(root, migrate.Options{})
-	if err != nil || len(again.Changes) > 0 || again.Kept != result.Kept {
+	if err != nil || len(again.Changes) > 0 || again.Unconverted != result.Unconverted {
 		t.Errorf("the second run: %+v, %v", again, err)
 	}
 	for _, note := range result.Notes {

@@ -42,8 +42,8 @@ func (d Deletion) named() loss.Named {
 // (rules-deletion.md, "Objects with data"). It returns a line about each.
 func (d *deletion) spare(ctx context.Context, live observe.LiveObjects) (lines []string, _ error) {
 	if d.Approved != nil {
-		record.KeepReleased(d.ledger.Record().Inventory, d.Approved.Released)
-		record.KeepUnder(d.ledger.Record().Inventory, d.Approved.Policy)
+		record.OrphanMoved(d.ledger.Record().Inventory, d.Approved.Released)
+		record.InheritOrphanPolicy(d.ledger.Record().Inventory, d.Approved.Policy)
 	}
 	removals := d.ledger.Record().Removals()
 	spared, err := check.SpareUnnamed(ctx, d.access, removals, live, check.Consent{Named: d.named(), Deletion: true, SkipSafeguards: d.SkipSafeguards})

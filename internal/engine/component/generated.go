@@ -33,9 +33,9 @@ const (
 	UnstableIdentity Instability = "identity"
 )
 
-// KeptField is a field of an object that keeps the text which it had at a takeover. It derives from a
+// HelmGeneratedField is a field of an object that keeps the text which it had at a takeover. It derives from a
 // generated value that cannot be read back, such as the password behind a checksum.
-type KeptField struct {
+type HelmGeneratedField struct {
 	// Object is the key of the object, and Pointer the JSON pointer to the field.
 	Object  string `json:"object"`
 	Pointer string `json:"pointer"`

@@ -43,7 +43,7 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	rec := *r.backup.Record
 	rec.Applies, rec.Holder, rec.ProviderVersion, rec.HasBackup = failed.Applies, failed.Holder, failed.ProviderVersion, true
 	rec.Namespaces, rec.Generated = failed.Namespaces, generated.Restored(rec.Generated, failed.Generated)
-	rec.KeptFields = generated.RestoredFields(rec.KeptFields, failed.KeptFields)
+	rec.HelmGeneratedFields = generated.RestoredFields(rec.HelmGeneratedFields, failed.HelmGeneratedFields)
 	rec.Inventory, rec.MaskedValues = slices.Clone(rec.Inventory), cloned(rec.MaskedValues)
 	for _, o := range r.former {
 		switch item := rec.Find(o.change.ID); {

@@ -56,9 +56,9 @@ func keptBy(removals []*record.Removal) map[object.ID][]string {
 	return kept
 }
 
-// KeptWithinWarning returns a warning if the provider will refuse to destroy a component, because of
+// OrphansBlockDestroyWarning returns a warning if the provider will refuse to destroy a component, because of
 // objects that it has to keep.
-func KeptWithinWarning(component, prefix string, removals []*record.Removal) (fault.Warning, bool) {
+func OrphansBlockDestroyWarning(component, prefix string, removals []*record.Removal) (fault.Warning, bool) {
 	lines := keptWithin(removals)
 	return fault.Warning{
 		Title: fmt.Sprintf("Component %s cannot be destroyed yet", component),

@@ -23,7 +23,7 @@ func TestKeptObjectsProtectTheirHosts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			kept := record.Item{Key: "w", ID: object.ID{Group: "example.org", Kind: "Widget", Namespace: "n", Name: "w"}}
-			_, got := KeptWithinWarning("n/a", "example.com",
+			_, got := OrphansBlockDestroyWarning("n/a", "example.com",
 				[]*record.Removal{{Item: kept, Orphan: true}, {Item: record.Item{ID: c.host}, Orphan: c.stays}})
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Error(diff)
@@ -44,7 +44,7 @@ func TestTheStateAloneSaysWhichCRDAnOrphanNeeds(t *testing.T) {
 		}
 		removals := record.FromPrivate(component.Identity{}, component.Owner{}, prior).Removals()
 
-		if _, blocked := KeptWithinWarning("n/a", "example.com", removals); blocked != (kind == "Gateway") {
+		if _, blocked := OrphansBlockDestroyWarning("n/a", "example.com", removals); blocked != (kind == "Gateway") {
 			t.Errorf("the CRD of %s is blocked: %t", kind, blocked)
 		}
 	}

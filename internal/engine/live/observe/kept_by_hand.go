@@ -17,9 +17,9 @@ import (
 // written comes from a manifest, and leaves with it.
 var annotators = []string{"kubectl-annotate", "kubectl-edit", "kubectl-patch"}
 
-// KeptByHand returns the annotations with which somebody protects a live object from deletion. No update removes
+// ManualDeletePolicies returns the annotations with which somebody protects a live object from deletion. No update removes
 // them, unless the annotations of the manifest set the same policy themselves.
-func KeptByHand(s *session.Access, live *unstructured.Unstructured, manifest map[string]string) *fieldpath.Set {
+func ManualDeletePolicies(s *session.Access, live *unstructured.Unstructured, manifest map[string]string) *fieldpath.Set {
 	prefix, protecting := s.Options.AnnotationPrefix, fieldpath.NewSet()
 	explicit, _ := object.Annotation(manifest, prefix, "delete-policy")
 	for key, value := range live.GetAnnotations() {
@@ -43,10 +43,10 @@ func KeptByHand(s *session.Access, live *unstructured.Unstructured, manifest map
 	return protecting.Intersection(byHand)
 }
 
-// withoutProtectors returns an object with the managers of a live one, except those that have only set [KeptByHand].
+// withoutProtectors returns an object with the managers of a live one, except those that have only set [ManualDeletePolicies].
 // Such a manager stays permanently, and must not cost each plan a rendering.
 func withoutProtectors(s *session.Access, live *unstructured.Unstructured) *unstructured.Unstructured {
-	kept := KeptByHand(s, live, nil)
+	kept := ManualDeletePolicies(s, live, nil)
 	if kept.Empty() {
 		return live
 	}

@@ -36,7 +36,7 @@ func TestWhichAnnotationsAreKeptByHand(t *testing.T) {
 		live.SetAnnotations(map[string]string{c.key: c.value})
 		written := fieldpath.NewSet(fieldpath.MakePathOrDie("metadata", "annotations", c.key))
 		live.SetManagedFields([]metav1.ManagedFieldsEntry{cluster.WithFields(metav1.ManagedFieldsEntry{Manager: c.manager}, written)})
-		if got := KeptByHand(s, live, map[string]string{c.inManifest: "delete"}).Equals(written); got != c.want {
+		if got := ManualDeletePolicies(s, live, map[string]string{c.inManifest: "delete"}).Equals(written); got != c.want {
 			t.Errorf("%s: it stays: %t, want %t", name, got, c.want)
 		}
 		if c.want && IsEdited(s, withoutProtectors(s, live)) {

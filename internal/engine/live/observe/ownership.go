@@ -64,7 +64,7 @@ func ReadMark(s *session.Access, item *record.Item, live *unstructured.Unstructu
 	}
 	// Helm does not prune an object whose live annotation keeps it, whatever the manifest says.
 	annotations := live.GetAnnotations()
-	followsHelm := ofChart || release.Of(annotations) != "" || !KeptByHand(s, live, nil).Empty()
+	followsHelm := ofChart || release.Of(annotations) != "" || !ManualDeletePolicies(s, live, nil).Empty()
 	if followsHelm && component.PolicyOn(annotations, s.Options.AnnotationPrefix) == component.DeleteOrphan {
 		item.DeletePolicy, item.DeleteExplicit = component.DeleteOrphan, true
 	}

@@ -58,15 +58,15 @@ func priorWithKeys(prior Prior, keys map[string]object.ID) Prior {
 
 func recordWithKeys(rec Record, keys map[string]object.ID) *Record {
 	rec.Intended, rec.MaskedValues = renamed(rec.Intended, keys), renamed(rec.MaskedValues, keys)
-	rec.Inventory, rec.KeptFields = slices.Clone(rec.Inventory), slices.Clone(rec.KeptFields)
+	rec.Inventory, rec.HelmGeneratedFields = slices.Clone(rec.Inventory), slices.Clone(rec.HelmGeneratedFields)
 	for i, item := range rec.Inventory {
 		if id, has := keys[item.Key]; has {
 			rec.Inventory[i].Key, rec.Inventory[i].Planned = id.String(), inNamespace(item.Planned, id.Namespace)
 		}
 	}
-	for i, field := range rec.KeptFields {
+	for i, field := range rec.HelmGeneratedFields {
 		if id, has := keys[field.Object]; has {
-			rec.KeptFields[i].Object = id.String()
+			rec.HelmGeneratedFields[i].Object = id.String()
 		}
 	}
 	return &rec

@@ -81,8 +81,8 @@ type Record struct {
 	// Generated are the values that templates have generated, such as passwords and certificates.
 	// None is deleted because no template asks for it at the moment.
 	Generated component.Generated `json:"generated,omitempty"`
-	// KeptFields are the fields that keep their texts from a takeover.
-	KeptFields []component.KeptField `json:"keptFields,omitempty"`
+	// HelmGeneratedFields are the fields that keep their texts from a takeover.
+	HelmGeneratedFields []component.HelmGeneratedField `json:"keptFields,omitempty"`
 	// ReleaseValues identifies the values of the Helm release that this record stands for.
 	ReleaseValues string `json:"-"`
 	// ReleaseInput holds those values themselves, which may be secret.

@@ -30,10 +30,10 @@ type Set struct {
 	UsesUnknown map[string]bool
 	// Renewed are the stored values that the apply replaces by new ones; nil if it replaces none.
 	Renewed component.Generated
-	// KeptFields are the fields that keep their texts from a takeover. Doubtful are the new ones among
+	// HelmGeneratedFields are the fields that keep their texts from a takeover. Doubtful are the new ones among
 	// them that may hide a change of the source.
-	KeptFields []component.KeptField
-	Doubtful   []Field
+	HelmGeneratedFields []component.HelmGeneratedField
+	Doubtful            []Field
 	// Replaced are the fields whose existing values give way to generated ones.
 	Replaced []Field
 }
@@ -54,7 +54,7 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 		return set, err
 	}
 	set.Rendered = set.Rendered.WithAutoscalers(c.ObjectNamespace()).withRecordedDigests(req.Record)
-	if len(set.KeptFields) > 0 {
+	if len(set.HelmGeneratedFields) > 0 {
 		noteSecrets(r.Inputs.Access, set.Rendered)
 	}
 	set.Rendered = set.Rendered.WithHooksFor(req).withRepeatedJobs(req, r.Inputs.Access.Options.AnnotationPrefix)

@@ -71,7 +71,7 @@ func TestKeepRepeated(t *testing.T) {
 }
 
 func TestLocate(t *testing.T) {
-	field := component.KeptField{Pointer: "/env/0/value", Rendered: object.ShortDigest("a")}
+	field := component.HelmGeneratedField{Pointer: "/env/0/value", Rendered: object.ShortDigest("a")}
 	for manifest, want := range map[string]string{
 		"env: [{value: a}, {value: a}]": "/env/0/value",
 		"env: [{value: b}, {value: a}]": "/env/1/value",
@@ -96,7 +96,7 @@ func TestCertificatesOfATakeover(t *testing.T) {
 	fresh, old := certificates(t, "365"), certificates(t, "9")
 	t.Run("a kept certificate expires, however it is written", func(t *testing.T) {
 		for _, form := range []string{"indent 4 .", "indent 2 . | b64enc", "toJson ."} {
-			kept := []component.KeptField{{Text: evaluate(t, "{{"+form+"}}", pemOf(t, old["ca"]))}}
+			kept := []component.HelmGeneratedField{{Text: evaluate(t, "{{"+form+"}}", pemOf(t, old["ca"]))}}
 			got := [][]string{generated.Due(fresh, kept, time.Now()), generated.Due(fresh, kept, time.Now().AddDate(0, 0, 7))}
 			if diff := cmp.Diff([][]string{nil, {"ca", "other", "web"}}, got); diff != "" {
 				t.Errorf("%s: %s", form, diff)

@@ -12,7 +12,7 @@ import (
 type Difference struct{ rendered, live string }
 
 // Differences returns those of the fields that [Pair.Keep] has kept.
-func (p Pair) Differences(kept []component.KeptField) (all []Difference) {
+func (p Pair) Differences(kept []component.HelmGeneratedField) (all []Difference) {
 	for _, field := range kept {
 		all = append(all, p.differenceAt(field.Pointer))
 	}
@@ -28,7 +28,7 @@ func (p Pair) differenceAt(pointer string) Difference {
 // KeepRepeated returns those of the lost fields that only repeat what other fields keep, and the rest. A Secret that
 // keeps its password is of no use if a variable with the same password gets a new one. A checksum is no repetition,
 // and neither is a field with a further change.
-func (p Pair) KeepRepeated(pointers []string, others []Difference) (kept []component.KeptField, lost []string) {
+func (p Pair) KeepRepeated(pointers []string, others []Difference) (kept []component.HelmGeneratedField, lost []string) {
 	for _, pointer := range pointers {
 		if slices.Contains(p.Unmatched, pointer) || !p.differenceAt(pointer).repeats(others) {
 			lost = append(lost, pointer)
@@ -36,7 +36,7 @@ func (p Pair) KeepRepeated(pointers []string, others []Difference) (kept []compo
 		}
 		rendered, _ := stringAt(p.Rendered, pointer)
 		live, _ := p.liveText(pointer)
-		kept = append(kept, component.KeptField{Object: p.Key, Pointer: pointer, Text: live, Rendered: object.ShortDigest(rendered)})
+		kept = append(kept, component.HelmGeneratedField{Object: p.Key, Pointer: pointer, Text: live, Rendered: object.ShortDigest(rendered)})
 	}
 	return kept, lost
 }

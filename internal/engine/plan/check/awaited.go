@@ -41,7 +41,7 @@ func ReadAwaited(
 			missing = cmp.Or(missing, "it does not exist")
 		}
 		if change.Live != nil {
-			found.Notices = append(found.Notices, notice.Kept(ctx, s, change)...)
+			found.Notices = append(found.Notices, notice.Unwritten(ctx, s, change)...)
 			result := s.Readiness(change.Live, want.Policies.StatusHints)
 			missing = s.Clean(result.Message)
 			if result.State == status.Ready {

@@ -157,7 +157,7 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 	}
 	var notices []notice.Notice
 	if x.planned.KeepsUnseen(change) {
-		notices = notice.Kept(ctx, x.access, change)
+		notices = notice.Unwritten(ctx, x.access, change)
 	}
 	switch {
 	case err != nil, change.HelmRelease != "", change.Action == decide.Create, change.Action == decide.Keep, change.Action == decide.Await:

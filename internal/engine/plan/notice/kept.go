@@ -32,27 +32,27 @@ var (
 	}
 )
 
-// Kept lists the fields in which an object that stays as it is differs from its
+// Unwritten lists the fields in which an object that stays as it is differs from its
 // manifest. State does not show the object yet.
-func Kept(ctx context.Context, s *session.Access, change *decide.Change) []Notice {
+func Unwritten(ctx context.Context, s *session.Access, change *decide.Change) []Notice {
 	live := change.Live.DeepCopy()
 	observe.KeepPolicies(s, live.Object, change.Object.Object)
 	differing, asked := unlike(ctx, s, change, live)
 	return noticeOf(topicKept, blockOf(change.ID.String(), display.ViewOf(s.Marks(), change).FieldDifferences(differing, live, asked))...)
 }
 
-// keptFieldsIn returns the lines of [Kept] for an object that state shows. It leaves out
+// keptFieldsIn returns the lines of [Unwritten] for an object that state shows. It leaves out
 // values that do not exist yet.
 func keptFieldsIn(c component.Component, planned preview.Planned, want *component.Want) []string {
 	whollyUnstable := want.Unstable != "" && len(want.UnstableFields) == 0
-	if planned.Kept[want.Key] == planned.Objects[want.Key] || whollyUnstable {
+	if planned.CreateOnceManifests[want.Key] == planned.Objects[want.Key] || whollyUnstable {
 		return nil
 	}
 	has, err := object.DecodeCanonical(planned.Objects[want.Key])
 	if err != nil {
 		return nil
 	}
-	asked, err := object.DecodeCanonical(planned.Kept[want.Key])
+	asked, err := object.DecodeCanonical(planned.CreateOnceManifests[want.Key])
 	if err != nil {
 		return nil
 	}
@@ -69,15 +69,15 @@ func blockOf(id string, lines []string) []string {
 	return append([]string{" " + id}, lines...)
 }
 
-// KeptInState names the objects that state shows, and that stay as they are although their
+// UnwrittenInState names the objects that state shows, and that stay as they are although their
 // manifests differ.
-func KeptInState(p preview.Preview) []Notice {
+func UnwrittenInState(p preview.Preview) []Notice {
 	wants := map[string]*component.Want{}
 	for _, want := range p.Desired.Rendered.Wants {
 		wants[want.Key] = want
 	}
 	var notices []Notice
-	for _, key := range slices.Sorted(maps.Keys(p.Planned.Kept)) {
+	for _, key := range slices.Sorted(maps.Keys(p.Planned.CreateOnceManifests)) {
 		notices = append(notices, noticeOf(topicKept, keptFieldsIn(p.Component, p.Planned, wants[key])...)...)
 	}
 	return notices

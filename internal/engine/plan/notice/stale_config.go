@@ -23,7 +23,7 @@ func StaleConfig(p preview.Preview, changes []*decide.Change) (notices []Notice)
 			continue
 		}
 		changed := changedConfigOf(p, change, changes)
-		if len(changed) > 0 && generated.HasRestartAnnotation(change.Want, p.Desired.Rendered.Generated, p.Desired.KeptFields) {
+		if len(changed) > 0 && generated.HasRestartAnnotation(change.Want, p.Desired.Rendered.Generated, p.Desired.HelmGeneratedFields) {
 			notices = append(notices, noticeOf(topicStaleConfig, " "+change.Key+"   reads changed data of "+phrase.Listed(changed))...)
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// KeptTests returns the test hooks that the record keeps, because an action has no source to render.
-func (p Preview) KeptTests() []record.Hook {
+// TestHooks returns the test hooks that the record keeps, because an action has no source to render.
+func (p Preview) TestHooks() []record.Hook {
 	var kept []record.Hook
 	for _, test := range p.Desired.Rendered.Tests {
 		kept = append(kept, record.Hook{Event: "test", Key: test.ID().String(), Object: test.Object.Object, Substituted: test.Substituted})

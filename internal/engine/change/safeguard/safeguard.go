@@ -167,10 +167,10 @@ func hostsAmong(changes []*decide.Change, holds func(*decide.Change) bool) []hos
 	return deletedHosts(removals)
 }
 
-// Leaving returns the foreign instances that are being deleted, of the types that the removals delete and of the
+// TerminatingInstances returns the foreign instances that are being deleted, of the types that the removals delete and of the
 // additional managed types. They cause no refusal, but they need their operator until they are gone.
 // Then it refuses instances that block by now, such as the children that a finalizer has released.
-func (g Safeguard) Leaving(ctx context.Context, removals []*record.Removal) (Terminating, error) {
+func (g Safeguard) TerminatingInstances(ctx context.Context, removals []*record.Removal) (Terminating, error) {
 	if g.off {
 		return nil, nil
 	}

@@ -35,8 +35,8 @@ type Unready struct {
 
 // Surroundings are the other objects of an apply that matter for one that is not ready.
 type Surroundings struct {
-	// Leaving are the objects that the apply deletes only after this one is ready.
-	Leaving []object.ID
+	// ToRemove are the objects that the apply deletes only after this one is ready.
+	ToRemove []object.ID
 	// Services are the live Services whose users may be affected.
 	Services []*unstructured.Unstructured
 }

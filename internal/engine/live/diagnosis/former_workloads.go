@@ -38,7 +38,7 @@ func formerWorkloadLines(ctx context.Context, s *session.Access, families famili
 		return nil, false
 	}
 	var names []string
-	for _, former := range formerWorkloads(ctx, s, families, u.Leaving) {
+	for _, former := range formerWorkloads(ctx, s, families, u.ToRemove) {
 		names = append(names, former.id.String())
 		if held := former.holds(blocked); held != "" {
 			inTheWay = true

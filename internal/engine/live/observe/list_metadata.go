@@ -12,9 +12,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// ListLeaving is [ListOwned] for removals. If all their CRDs stay in the cluster, like those of a chart's crds/
+// ListForRemoval is [ListOwned] for removals. If all their CRDs stay in the cluster, like those of a chart's crds/
 // folder, it reads only the metadata of these. That is enough to remove their marks.
-func ListLeaving(ctx context.Context, s *session.Access, owner component.Owner, removals []*record.Removal) (LiveObjects, error) {
+func ListForRemoval(ctx context.Context, s *session.Access, owner component.Owner, removals []*record.Removal) (LiveObjects, error) {
 	items := make([]record.Item, len(removals))
 	keepsCRDs := true
 	for i, removal := range removals {

@@ -78,7 +78,7 @@ spec: {replicas: %d, selector: {matchLabels: {app: %[2]s}},
 	served, err := s.Cluster.Catalog.TypeFor(t.Context(), want.Object.GroupVersionKind())
 	if err == nil && variant != failed {
 		rec.Phase, rec.Inventory[0].Phase, rec.Inventory[0].Planned = record.Ready, record.ItemReady, `{"spec":{"replicas":0}}`
-		_, err = s.Cluster.Create(t.Context(), served, s.Marks().Put(want, owner), cluster.Persist)
+		_, err = s.Cluster.Create(t.Context(), served, s.OwnerLabels().Put(want, owner), cluster.Persist)
 	}
 	return errors.Join(err, record.NewStore(s.Cluster, namespace, name).Save(t.Context(), rec))
 }

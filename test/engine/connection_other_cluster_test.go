@@ -57,7 +57,7 @@ func TestTheChangeOfTheClusterIsAllowed(t *testing.T) {
 		t.Errorf("the plan is %s, %v", plan.Preview.Planned.Summary, actions(plan))
 	}
 	s.mustApply()
-	if owner := r.mustLive("ConfigMap/one").GetAnnotations()[s.engine.Access().Marks().Owner()]; !strings.Contains(owner, "/another-cluster/") {
+	if owner := r.mustLive("ConfigMap/one").GetAnnotations()[s.engine.Access().OwnerLabels().Owner()]; !strings.Contains(owner, "/another-cluster/") {
 		t.Errorf("the owner is %s", owner)
 	}
 	s.mustDestroy()

@@ -72,7 +72,7 @@ func TestACRDThatMovesToAnotherComponent(t *testing.T) {
 			live := r.mustLive(evolvingID)
 			r.compare(uid, live.GetUID())
 			r.wantSays(fmt.Sprint(crd.SchemasOf(live)), "priority")
-			r.wantSays(r.engine.Access().Marks().OwnerOf(live).String(), "NAMESPACE/crds")
+			r.wantSays(r.engine.Access().OwnerLabels().OwnerOf(live).String(), "NAMESPACE/crds")
 		})
 	}
 }

@@ -607,7 +607,7 @@ func (h *history) check(goes map[string]bool) {
 		}
 		old, uid, owner := h.things[id], string(live.GetUID()), h.labelOn(live)
 		before := old.uid == uid && (old.before || owner != old.owner && !(old.released && old.owner == ""))
-		released := old.released && h.engine.Access().Marks().IsReleased(live)
+		released := old.released && h.engine.Access().OwnerLabels().IsReleased(live)
 		h.things[id] = thing{uid: uid, owner: owner, before: before && owner != "", released: released}
 		if owner == "" && !released && len(h.ourMarks(live)) > 0 {
 			h.Errorf("%s has no owner, and marks of ours: %v", id, h.ourMarks(live))
@@ -632,7 +632,7 @@ func (h *history) labelOn(live metav1.Object) string {
 		if err != nil {
 			h.Fatal(err)
 		}
-		if live.GetLabels()[h.engine.Access().Marks().Owner()] == owner.Hash {
+		if live.GetLabels()[h.engine.Access().OwnerLabels().Owner()] == owner.Hash {
 			return m.component.Name
 		}
 	}

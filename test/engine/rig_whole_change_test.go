@@ -84,7 +84,7 @@ func (s *story) changedFields(before, after *unstructured.Unstructured) []change
 	}
 	var changed []changedField
 	for _, field := range all {
-		if !reflect.DeepEqual(field.before, field.after) && field.path != ".metadata.annotations."+s.engine.Access().Marks().Digest() {
+		if !reflect.DeepEqual(field.before, field.after) && field.path != ".metadata.annotations."+s.engine.Access().OwnerLabels().Digest() {
 			changed = append(changed, field)
 		}
 	}

@@ -10,18 +10,18 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Marks are the labels and annotations that say which component an object belongs to. The write
+// OwnerLabels are the labels and annotations that say which component an object belongs to. The write
 // that adopts an object also marks it as adopted, so that the mark survives a lost record, a lost
 // state and a killed process. An object that stays in the cluster when its component releases it
 // loses all marks, so that nobody takes it for one that a component has created.
-type Marks struct {
+type OwnerLabels struct {
 	// Prefix is the prefix of all keys.
 	Prefix string
 }
 
 // Put returns an object in the form in which it is sent, with its marks (rules-ownership.md, "Identity and
 // ownership labels").
-func (m Marks) Put(want *Want, owner Owner) *unstructured.Unstructured {
+func (m OwnerLabels) Put(want *Want, owner Owner) *unstructured.Unstructured {
 	obj := want.Object.DeepCopy()
 	labels, annotations := obj.GetLabels(), obj.GetAnnotations()
 	if labels == nil {
@@ -42,7 +42,7 @@ func (m Marks) Put(want *Want, owner Owner) *unstructured.Unstructured {
 }
 
 // Remove removes the marks from an object in memory.
-func (m Marks) Remove(obj *unstructured.Unstructured) {
+func (m OwnerLabels) Remove(obj *unstructured.Unstructured) {
 	labels, annotations := m.KeysOn(obj)
 	for field, keys := range map[string][]string{"labels": labels, "annotations": annotations} {
 		for _, key := range keys {
@@ -55,7 +55,7 @@ func (m Marks) Remove(obj *unstructured.Unstructured) {
 }
 
 // Adopt marks an object as adopted.
-func (m Marks) Adopt(obj *unstructured.Unstructured) {
+func (m OwnerLabels) Adopt(obj *unstructured.Unstructured) {
 	annotations := obj.GetAnnotations()
 	if annotations == nil {
 		annotations = map[string]string{}
@@ -65,17 +65,19 @@ func (m Marks) Adopt(obj *unstructured.Unstructured) {
 }
 
 // SetDigest replaces the digest of an object that has its marks.
-func (m Marks) SetDigest(obj *unstructured.Unstructured, digest string) {
+func (m OwnerLabels) SetDigest(obj *unstructured.Unstructured, digest string) {
 	annotations := obj.GetAnnotations()
 	annotations[m.Digest()] = digest
 	obj.SetAnnotations(annotations)
 }
 
 // IsAdopted reports whether an object is marked as adopted.
-func (m Marks) IsAdopted(obj metav1.Object) bool { return obj.GetAnnotations()[m.adopted()] != "" }
+func (m OwnerLabels) IsAdopted(obj metav1.Object) bool {
+	return obj.GetAnnotations()[m.adopted()] != ""
+}
 
 // Stop marks an object of a stopped component with the value that its [Switch] had before.
-func (m Marks) Stop(obj *unstructured.Unstructured, before string) {
+func (m OwnerLabels) Stop(obj *unstructured.Unstructured, before string) {
 	annotations := obj.GetAnnotations()
 	annotations[m.stopped()] = before
 	obj.SetAnnotations(annotations)
@@ -83,28 +85,28 @@ func (m Marks) Stop(obj *unstructured.Unstructured, before string) {
 
 // StoppedAt returns the value that the [Switch] of an object had before its component was stopped.
 // ok is false if the component runs.
-func (m Marks) StoppedAt(live metav1.Object) (before string, ok bool) {
+func (m OwnerLabels) StoppedAt(live metav1.Object) (before string, ok bool) {
 	before, ok = live.GetAnnotations()[m.stopped()]
 	return before, ok
 }
 
 // SuspendRetention marks a stopped StatefulSet with the policy whenScaled that others have given it.
-func (m Marks) SuspendRetention(obj *unstructured.Unstructured, policy string) {
+func (m OwnerLabels) SuspendRetention(obj *unstructured.Unstructured, policy string) {
 	annotations := obj.GetAnnotations()
 	annotations[m.retention()] = policy
 	obj.SetAnnotations(annotations)
 }
 
-// RetentionBefore returns the policy of [Marks.SuspendRetention]; empty if there is none.
-func (m Marks) RetentionBefore(live metav1.Object) string {
+// RetentionBefore returns the policy of [OwnerLabels.SuspendRetention]; empty if there is none.
+func (m OwnerLabels) RetentionBefore(live metav1.Object) string {
 	return live.GetAnnotations()[m.retention()]
 }
 
 // OfStop returns the keys of the annotations that a stop adds.
-func (m Marks) OfStop() []string { return []string{m.stopped(), m.retention()} }
+func (m OwnerLabels) OfStop() []string { return []string{m.stopped(), m.retention()} }
 
 // CopyStop gives an object the marks that a stop has added to another one.
-func (m Marks) CopyStop(from, to *unstructured.Unstructured) {
+func (m OwnerLabels) CopyStop(from, to *unstructured.Unstructured) {
 	for _, key := range m.OfStop() {
 		if value, has := from.GetAnnotations()[key]; has {
 			annotations := map[string]string{key: value}
@@ -116,7 +118,7 @@ func (m Marks) CopyStop(from, to *unstructured.Unstructured) {
 
 // OwnerOf returns the owner of an object. This may also be a component of component-operator, from
 // which objects are not taken away.
-func (m Marks) OwnerOf(live metav1.Object) LiveOwner {
+func (m OwnerLabels) OwnerOf(live metav1.Object) LiveOwner {
 	controller := controllerOf(live)
 	if hash := live.GetLabels()[m.Owner()]; hash != "" {
 		return LiveOwner{Hash: hash, ID: live.GetAnnotations()[m.Owner()], Controller: controller}
@@ -139,21 +141,21 @@ func controllerOf(live metav1.Object) string {
 }
 
 // Keys returns the keys of all marks.
-func (m Marks) Keys() (labels, annotations []string) {
+func (m OwnerLabels) Keys() (labels, annotations []string) {
 	return []string{m.Owner()}, []string{m.Owner(), m.Digest(), m.adopted(), m.stopped(), m.retention()}
 }
 
 // Owner returns the key of the label and of the annotation that name the owner.
-func (m Marks) Owner() string { return m.Prefix + "/owner-id" }
+func (m OwnerLabels) Owner() string { return m.Prefix + "/owner-id" }
 
 // Digest returns the key of the annotation with the digest of the manifest.
-func (m Marks) Digest() string { return m.Prefix + "/digest" }
+func (m OwnerLabels) Digest() string { return m.Prefix + "/digest" }
 
 // adopted returns the key of the annotation that marks adopted objects.
-func (m Marks) adopted() string { return m.Prefix + "/adopted" }
+func (m OwnerLabels) adopted() string { return m.Prefix + "/adopted" }
 
 // stopped returns the key of the annotation on objects of stopped components.
-func (m Marks) stopped() string { return m.Prefix + "/stopped" }
+func (m OwnerLabels) stopped() string { return m.Prefix + "/stopped" }
 
 // retention returns the key of the annotation that keeps the policy whenScaled during a stop.
-func (m Marks) retention() string { return m.Prefix + "/stopped-when-scaled" }
+func (m OwnerLabels) retention() string { return m.Prefix + "/stopped-when-scaled" }

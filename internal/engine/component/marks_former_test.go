@@ -11,8 +11,8 @@ import (
 )
 
 func TestFormerMarks(t *testing.T) {
-	marks, web, other := Marks{Prefix: object.AnnotationPrefix}, NewOwner("c", "shop", "web"), NewOwner("c", "shop", "other")
-	web.FormerMarks = true
+	marks, web, other := OwnerLabels{Prefix: object.AnnotationPrefix}, NewOwner("c", "shop", "web"), NewOwner("c", "shop", "other")
+	web.HasFormerLabels = true
 	type seen struct {
 		Owner, Digest string
 		// Found counts the selectors of web that match. Left counts the marks after a release.
@@ -20,13 +20,13 @@ func TestFormerMarks(t *testing.T) {
 	}
 	const ofWeb = "component shop/web (terraform-provider-component)"
 	for name, c := range map[string]struct {
-		owners map[Marks]Owner
+		owners map[OwnerLabels]Owner
 		want   seen
 	}{
-		"former marks are ours":          {map[Marks]Owner{formerMarks: web}, seen{ofWeb, formerMarks.Prefix, 1, 0}},
-		"current marks take precedence":  {map[Marks]Owner{formerMarks: web, marks: web}, seen{ofWeb, marks.Prefix, 1, 0}},
-		"an adopted object is not ours":  {map[Marks]Owner{formerMarks: web, marks: other}, seen{"component shop/other (terraform-provider-component)", marks.Prefix, 0, 0}},
-		"the marks of the operator stay": {map[Marks]Owner{formerMarks: {ID: "shop/web", Hash: "x"}}, seen{"component-operator (shop/web)", "", 0, 3}},
+		"former marks are ours":          {map[OwnerLabels]Owner{formerMarks: web}, seen{ofWeb, formerMarks.Prefix, 1, 0}},
+		"current marks take precedence":  {map[OwnerLabels]Owner{formerMarks: web, marks: web}, seen{ofWeb, marks.Prefix, 1, 0}},
+		"an adopted object is not ours":  {map[OwnerLabels]Owner{formerMarks: web, marks: other}, seen{"component shop/other (terraform-provider-component)", marks.Prefix, 0, 0}},
+		"the marks of the operator stay": {map[OwnerLabels]Owner{formerMarks: {ID: "shop/web", Hash: "x"}}, seen{"component-operator (shop/web)", "", 0, 3}},
 	} {
 		live := &unstructured.Unstructured{Object: map[string]any{}}
 		for m, owner := range c.owners {

@@ -10,8 +10,8 @@ import (
 type Owner struct {
 	// ID is the value of the annotation, Hash that of the label.
 	ID, Hash string
-	// FormerMarks means that some of its objects may still have the marks of record format 1.
-	FormerMarks bool
+	// HasFormerLabels means that some of its objects may still have the marks of record format 1.
+	HasFormerLabels bool
 }
 
 // NewOwner returns the owner for a component.

@@ -11,9 +11,11 @@ const releasedBy = "released by "
 
 // Release returns the annotation for an object that a component has created, and leaves to its
 // successor. It takes the place of the owner, so every adoption overwrites it.
-func (m Marks) Release(owner Owner) (key, value string) { return m.Owner(), releasedBy + owner.ID }
+func (m OwnerLabels) Release(owner Owner) (key, value string) {
+	return m.Owner(), releasedBy + owner.ID
+}
 
-// IsReleased reports whether an object has the annotation of [Marks.Release].
-func (m Marks) IsReleased(live metav1.Object) bool {
+// IsReleased reports whether an object has the annotation of [OwnerLabels.Release].
+func (m OwnerLabels) IsReleased(live metav1.Object) bool {
 	return strings.HasPrefix(live.GetAnnotations()[m.Owner()], releasedBy)
 }

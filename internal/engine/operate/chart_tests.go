@@ -107,7 +107,7 @@ func (r *testRun) makeRoom(ctx context.Context, want *component.Want) (bool, err
 	if err != nil || live == nil {
 		return err == nil, err
 	}
-	owner := s.Marks().OwnerOf(live)
+	owner := s.OwnerLabels().OwnerOf(live)
 	ours := owner.Hash == r.Record.Owner().Hash
 	if ours && !want.IsTask() {
 		return false, nil

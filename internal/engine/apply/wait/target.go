@@ -57,7 +57,7 @@ func (w *Waiter) Target(ctx context.Context, change *decide.Change, live *unstru
 	}
 	if !t.isOthers() {
 		t.hints.BindsLate, err = diagnosis.BindsLate(ctx, w.Access, live)
-		t.overwritten = w.Access.Marks().OwnerOf(live).Hash != w.Owner.Hash
+		t.overwritten = w.Access.OwnerLabels().OwnerOf(live).Hash != w.Owner.Hash
 	}
 	t.UID, t.fresh = live.GetUID(), w.expectsConditions(ctx, t, live)
 	t.written = change.Action != decide.Keep && change.Action != decide.Await

@@ -28,7 +28,7 @@ func (w *Writer) ensureOwnerLabel(
 		return written
 	}
 
-	key := w.Access.Marks().Owner()
+	key := w.Access.OwnerLabels().Owner()
 	problem := fmt.Sprintf(" Admission changes the label %s of %s.", key, change.ID)
 	if written.GetAnnotations()[key] != w.Author.Owner.ID {
 		// A policy has changed the annotation, too. With our label, the object would name two owners.

@@ -24,13 +24,13 @@ import (
 // View compares states of one object that are not masked, such as the live object and the answer of a
 // dry run.
 type View struct {
-	marks   component.Marks
+	marks   component.OwnerLabels
 	privacy diff.Privacy
 }
 
 // ViewOf returns the view of the object that a change is about. Besides what the change's privacy
 // hides, it hides the fields that the manifest masks, and those that the record has masked.
-func ViewOf(marks component.Marks, change *decide.Change) View {
+func ViewOf(marks component.OwnerLabels, change *decide.Change) View {
 	privacy := change.Privacy
 	pointers := slices.AppendSeq(slices.Clone(privacy.Pointers), maps.Keys(change.Secrets))
 	if change.Recorded != nil {

@@ -32,7 +32,7 @@ func TestViewHidesLiveValues(t *testing.T) {
 		"no values are printed":        {privacy: diff.Privacy{NoValues: true}, want: "     .data.login: removed"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			view := ViewOf(component.Marks{}, &decide.Change{Want: &test.object, Recorded: &record.Item{Planned: test.recorded}, Privacy: test.privacy})
+			view := ViewOf(component.OwnerLabels{}, &decide.Change{Want: &test.object, Recorded: &record.Item{Planned: test.recorded}, Privacy: test.privacy})
 			got := append(view.Differences(live, predicted), view.FieldDifferences(fieldpath.NewSet(fieldpath.MakePathOrDie("data", "login")), live,
 				predicted)...)
 			if diff := cmp.Diff([]string{test.want, test.want}, got); diff != "" {
@@ -43,7 +43,7 @@ func TestViewHidesLiveValues(t *testing.T) {
 }
 
 func TestViewHidesTheKeyOfAnItemAtAnyIndex(t *testing.T) {
-	view := ViewOf(component.Marks{}, &decide.Change{Want: &component.Want{}, Privacy: diff.Privacy{Pointers: []string{"/users/0/name"}}})
+	view := ViewOf(component.OwnerLabels{}, &decide.Change{Want: &component.Want{}, Privacy: diff.Privacy{Pointers: []string{"/users/0/name"}}})
 	set := fieldpath.NewSet(fieldpath.MakePathOrDie("users", fieldpath.KeyByFields("name", "hunter2"), "name"))
 	got := view.FieldDifferences(set, parsed(t, "users: [{name: a}, {name: hunter2}]"), parsed(t, "users: [{name: a}]"))
 	if diff := cmp.Diff([]string{`     .users[(sensitive)]: {"name":"(sensitive)"} -> (removed)`}, got); diff != "" {

@@ -72,13 +72,13 @@ func (g Safeguard) isDeployed(ctx context.Context, o *occupant) (bool, error) {
 	switch {
 	case record.HasLabels(o.Labels), o.Labels["owner"] == "helm":
 		return true, nil
-	case g.access.Marks().OwnerOf(o).Hash == "":
+	case g.access.OwnerLabels().OwnerOf(o).Hash == "":
 		return false, nil
 	case len(o.OwnerReferences) > 0 && o.id.GroupKind() != object.PVCKind:
 		// Many operators copy marks to all children. Their owners protect them, so they are not worth a request each.
 		return !record.HasLabelOfController(g.access, o), nil
 	}
-	copied, err := record.HasCopiedMarks(ctx, g.access, o.id, o)
+	copied, err := record.HasCopiedOwnerLabels(ctx, g.access, o.id, o)
 	return !copied, err
 }
 

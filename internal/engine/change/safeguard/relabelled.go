@@ -35,7 +35,7 @@ func Relabelled(
 		if obj == nil {
 			continue
 		}
-		switch has := s.Marks().OwnerOf(obj); {
+		switch has := s.OwnerLabels().OwnerOf(obj); {
 		case has.Hash == owner.Hash:
 		case isInOtherCluster(has, owner):
 			restored = append(restored, " "+removals[i].Item.ID.String())

@@ -132,7 +132,7 @@ func judgeScene(t *testing.T, in host, scene string) outcome {
 		ctx := t.Context()
 		id, meta := parseObject(t, strings.Fields(text))
 		if strings.Contains(text+" ", " own ") {
-			g.deleted[id], meta.Labels[s.Marks().Owner()] = &record.Item{ID: id}, owner.Hash
+			g.deleted[id], meta.Labels[s.OwnerLabels().Owner()] = &record.Item{ID: id}, owner.Hash
 		}
 		if strings.Contains(text, " approved") {
 			ctx = cluster.Approve(ctx, loss.Named{{ID: id}})

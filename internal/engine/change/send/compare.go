@@ -9,7 +9,7 @@ import (
 // Substance returns the content of an object without the fields that every write changes.
 func Substance(s *session.Access, obj *unstructured.Unstructured) map[string]any {
 	copied := obj.DeepCopy()
-	unstructured.RemoveNestedField(copied.Object, "metadata", "annotations", s.Marks().Digest())
+	unstructured.RemoveNestedField(copied.Object, "metadata", "annotations", s.OwnerLabels().Digest())
 	for _, field := range []string{"generation", "managedFields", "resourceVersion"} {
 		unstructured.RemoveNestedField(copied.Object, "metadata", field)
 	}

@@ -39,7 +39,7 @@ func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []stri
 		_, counts := fields.At(compared, path)
 		return counts || !exists // Others may have moved the item.
 	})
-	view := display.ViewOf(s.Marks(), change)
+	view := display.ViewOf(s.OwnerLabels(), change)
 	return view.Names(keys.Kept, change.Live), view.Names(keys.Removed, change.Live)
 }
 

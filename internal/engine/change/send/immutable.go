@@ -53,7 +53,7 @@ func immutableChanges(s *session.Access, change *decide.Change, err *fault.Serve
 	}
 	private := *change
 	private.Privacy.NoValues = true
-	lines := display.ViewOf(s.Marks(), &private).Differences(
+	lines := display.ViewOf(s.OwnerLabels(), &private).Differences(
 		&unstructured.Unstructured{Object: map[string]any{"spec": before}}, &unstructured.Unstructured{Object: map[string]any{"spec": after}})
 	if len(lines) == 0 {
 		return ""

@@ -32,31 +32,31 @@ func ExistedBefore(s *session.Access, by Author, change *decide.Change) bool {
 	if change.Live == nil || change.Action == decide.Create || change.Action == decide.Recreate {
 		return false
 	}
-	return s.Marks().IsAdopted(change.Live) || change.Recorded != nil && change.Recorded.Adopted ||
+	return s.OwnerLabels().IsAdopted(change.Live) || change.Recorded != nil && change.Recorded.Adopted ||
 		change.Action == decide.Adopt && !IsHandedOver(s, change) && !observe.BelongsToRelease(s, change.Live, by.Record)
 }
 
 // IsHandedOver reports whether a live object comes from a component that was replaced. If that
 // component has created the object, its successor treats the object as its own.
 func IsHandedOver(s *session.Access, change *decide.Change) bool {
-	return change.Inherited || s.Marks().IsReleased(change.Live)
+	return change.Inherited || s.OwnerLabels().IsReleased(change.Live)
 }
 
 // keepDigest gives an outgoing object the digest of the live one, if another value would restart pods. The record
 // has the true digest; see [record.AppliedDigest].
 func keepDigest(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
-	if digest := s.Marks().DigestOf(change.Live); digest != "" && operators.CopiesAnnotationsToPods(change.ID.GroupKind()) {
-		s.Marks().SetDigest(obj, digest)
+	if digest := s.OwnerLabels().DigestOf(change.Live); digest != "" && operators.CopiesAnnotationsToPods(change.ID.GroupKind()) {
+		s.OwnerLabels().SetDigest(obj, digest)
 	}
 }
 
-// MarkOnly makes an existing object the component's own and changes nothing else of it. It does
+// SetOnlyOwnerLabels makes an existing object the component's own and changes nothing else of it. It does
 // not use server-side apply: all components share one field manager, so an apply of the marks
 // alone would remove the fields that another component has applied.
-func MarkOnly(ctx context.Context, s *session.Access, by Author, change *decide.Change, mode cluster.Mode) (*unstructured.Unstructured, error) {
-	marked := s.Marks().Put(&component.Want{Object: &unstructured.Unstructured{Object: map[string]any{}}, Digest: change.Digest}, by.Owner)
+func SetOnlyOwnerLabels(ctx context.Context, s *session.Access, by Author, change *decide.Change, mode cluster.Mode) (*unstructured.Unstructured, error) {
+	marked := s.OwnerLabels().Put(&component.Want{Object: &unstructured.Unstructured{Object: map[string]any{}}, Digest: change.Digest}, by.Owner)
 	if ExistedBefore(s, by, change) {
-		s.Marks().Adopt(marked)
+		s.OwnerLabels().Adopt(marked)
 	}
 	return s.Cluster.SetMetadata(ctx, change.Type, change.Live, display.AnyMap(marked.GetLabels()), display.AnyMap(marked.GetAnnotations()), mode)
 }

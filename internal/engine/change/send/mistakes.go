@@ -95,7 +95,7 @@ func invalidQuantities(s *session.Access, change *decide.Change, refusal error, 
 		Err:    &fault.ServerError{Text: "the API server cannot read " + phrase.Plural(len(invalid), "this quantity", "these quantities"), Cause: refusal},
 		Advice: "Write a number with an optional suffix, such as 2, 500m, 512Mi or 1Gi.",
 	}
-	view := display.ViewOf(s.Marks(), change)
+	view := display.ViewOf(s.OwnerLabels(), change)
 	for _, field := range invalid {
 		line := field.Path
 		if value := view.Scalar(manifest, field.Pointer); value != "" {

@@ -18,12 +18,12 @@ func TestWhichDigestIsSent(t *testing.T) {
 		"such an object still gets a first one": {aGateway, "", "new"},
 	} {
 		change := updateOf(t, c.kind, "", "")
-		s.Marks().SetDigest(change.Live, c.live)
+		s.OwnerLabels().SetDigest(change.Live, c.live)
 		sent, err := Outgoing(t.Context(), s, Author{}, change)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := s.Marks().DigestOf(sent); got != c.want {
+		if got := s.OwnerLabels().DigestOf(sent); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}

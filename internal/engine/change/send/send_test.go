@@ -60,7 +60,7 @@ func TestExistedBefore(t *testing.T) {
 			change := &decide.Change{Want: &component.Want{}, Action: c.action, Live: &unstructured.Unstructured{}, Recorded: &record.Item{}}
 			change.Recorded.Adopted = c.recorded
 			if c.marked {
-				s.Marks().Adopt(change.Live)
+				s.OwnerLabels().Adopt(change.Live)
 			}
 			if diff := cmp.Diff(c.want, ExistedBefore(s, Author{}, change)); diff != "" {
 				t.Error(diff)

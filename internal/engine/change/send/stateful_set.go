@@ -49,7 +49,7 @@ func sizeOf(claim map[string]any) any {
 // is, because it is only the first step of a change.
 func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
 	update, want := *change, *change.Want
-	want.Object, want.Digest = want.Object.DeepCopy(), s.Marks().DigestOf(change.Live)
+	want.Object, want.Digest = want.Object.DeepCopy(), s.OwnerLabels().DigestOf(change.Live)
 	update.Want, update.Action = &want, decide.Update
 	return &update
 }

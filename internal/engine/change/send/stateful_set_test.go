@@ -61,12 +61,12 @@ func TestTheTwoStepsOfReplacingAStatefulSet(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			change := updateOf(t, aStatefulSet, c.live, c.manifest)
 			change.Live.Object["status"] = map[string]any{"replicas": c.pods}
-			s.Marks().SetDigest(change.Live, "old")
+			s.OwnerLabels().SetDigest(change.Live, "old")
 			first := MutablePart(s, change)
 			wantSpec(t, first.Object, c.first)
 			successor := Successor(s, change, first.Object)
 			wantSpec(t, successor, c.manifest)
-			if diff := cmp.Diff([]string{"old", "new"}, []string{first.Digest, s.Marks().DigestOf(successor)}); diff != "" {
+			if diff := cmp.Diff([]string{"old", "new"}, []string{first.Digest, s.OwnerLabels().DigestOf(successor)}); diff != "" {
 				t.Error(diff)
 			}
 		})

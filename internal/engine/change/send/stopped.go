@@ -18,7 +18,7 @@ import (
 // applyStopOrStart completes an object that is stopped or started. A stop records how many replicas it
 // had, because others may have set them. A start restores them, unless the manifest sets them.
 func applyStopOrStart(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
-	before, stopped := s.Marks().StoppedAt(change.Live)
+	before, stopped := s.OwnerLabels().StoppedAt(change.Live)
 	switch {
 	case change.Stopped:
 		if !stopped && !isScaledToZero(change) {
@@ -26,7 +26,7 @@ func applyStopOrStart(s *session.Access, change *decide.Change, obj *unstructure
 			value, _ := jsonvalue.ValueAt(change.Live.Object, field.Pointer)
 			before = object.LeafText(value)
 		}
-		s.Marks().Stop(obj, before)
+		s.OwnerLabels().Stop(obj, before)
 		retainClaims(s, change, obj)
 	case stopped:
 		start(s, change, obj, before)
@@ -52,13 +52,13 @@ func isScaledToZero(change *decide.Change) bool {
 // the policy, a mark keeps it for the start.
 func retainClaims(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
 	live := observe.SnapshotOf(s, change.Live, AdoptionOf(change))
-	if !live.Rules.DeletesSurplusPVCs() && s.Marks().RetentionBefore(change.Live) == "" {
+	if !live.Rules.DeletesSurplusPVCs() && s.OwnerLabels().RetentionBefore(change.Live) == "" {
 		return
 	}
 	running := *change.Want
 	running.Stopped = false
 	if decide.RulesAfter(live, &running).DeletesSurplusPVCs() {
-		s.Marks().SuspendRetention(obj, loss.Delete)
+		s.OwnerLabels().SuspendRetention(obj, loss.Delete)
 	}
 	loss.WhenScaled.Set(obj.Object, loss.Retain)
 }
@@ -77,9 +77,9 @@ func start(s *session.Access, change *decide.Change, obj *unstructured.Unstructu
 		loss.WhenScaled.Set(obj.Object, policy)
 	}
 	if change.Policies.Update.IsServerSide() && len(resumedFields(s, change)) > 0 {
-		s.Marks().Stop(obj, before)
+		s.OwnerLabels().Stop(obj, before)
 		if policy != "" {
-			s.Marks().SuspendRetention(obj, policy)
+			s.OwnerLabels().SuspendRetention(obj, policy)
 		}
 	}
 }
@@ -90,7 +90,7 @@ func resumedRetention(s *session.Access, change *decide.Change) string {
 	if change.Stopped || decided {
 		return ""
 	}
-	return s.Marks().RetentionBefore(change.Live)
+	return s.OwnerLabels().RetentionBefore(change.Live)
 }
 
 // resumedFields returns the pointers to the fields that a start restores.
@@ -113,13 +113,13 @@ func GiveBack(
 	if len(pointers) == 0 {
 		return written, nil
 	}
-	return s.Cluster.Disown(ctx, change.Type, written, pointers, s.Marks().OfStop())
+	return s.Cluster.Disown(ctx, change.Type, written, pointers, s.OwnerLabels().OfStop())
 }
 
 // resumed returns the field of a stopped object that an update sets as it was before, and leaves to
 // others again. The value is nil if there is no such field.
 func resumed(s *session.Access, change *decide.Change) (pointer string, value any) {
-	before, stopped := s.Marks().StoppedAt(change.Live)
+	before, stopped := s.OwnerLabels().StoppedAt(change.Live)
 	if !stopped || change.Stopped {
 		return "", nil
 	}

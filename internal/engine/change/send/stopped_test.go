@@ -59,16 +59,16 @@ func TestStopAndStart(t *testing.T) {
 				change.Recorded.Planned = `{"spec":{"replicas":0}}`
 			}
 			if c.marked.Replicas != "" {
-				s.Marks().Stop(change.Live, c.marked.Replicas)
-				s.Marks().SuspendRetention(change.Live, c.marked.Retention)
+				s.OwnerLabels().Stop(change.Live, c.marked.Replicas)
+				s.OwnerLabels().SuspendRetention(change.Live, c.marked.Retention)
 			}
 			sent, err := Outgoing(t.Context(), s, Author{}, change)
 			if err != nil {
 				t.Fatal(err)
 			}
 			wantSpec(t, sent, c.want)
-			replicas, _ := s.Marks().StoppedAt(sent)
-			if diff := cmp.Diff(c.wantMarked, marks{replicas, s.Marks().RetentionBefore(sent)}); diff != "" {
+			replicas, _ := s.OwnerLabels().StoppedAt(sent)
+			if diff := cmp.Diff(c.wantMarked, marks{replicas, s.OwnerLabels().RetentionBefore(sent)}); diff != "" {
 				t.Error(diff)
 			}
 		})

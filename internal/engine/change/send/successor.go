@@ -31,7 +31,7 @@ func Successor(s *session.Access, change *decide.Change, updated *unstructured.U
 		jsonvalue.PutValueAt(next.Object, object.Replicas, wanted) // [MutablePart] has held them back.
 	}
 	object.DropServerFields(next)
-	s.Marks().SetDigest(next, change.Digest)
+	s.OwnerLabels().SetDigest(next, change.Digest)
 	next.SetUID(updated.GetUID())
 	next.SetManagedFields(slices.DeleteFunc(updated.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Subresource == "status"

@@ -43,7 +43,7 @@ func TestWhoKeepsWhichFields(t *testing.T) {
 				managing("operator", "injected"), managing("helm", "installed"),
 			})
 			if c.adopted {
-				s.Marks().Adopt(change.Live)
+				s.OwnerLabels().Adopt(change.Live)
 			}
 			own, err := ownershipOf(s, change)
 			if err != nil {

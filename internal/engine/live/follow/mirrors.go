@@ -126,7 +126,7 @@ func (m *mirrors) selections(served object.Type, item record.Item, rec *record.R
 		return []cluster.Selection{byName}
 	}
 	var all []cluster.Selection
-	for _, labels := range m.access.Marks().Selectors(rec.Owner()) {
+	for _, labels := range m.access.OwnerLabels().Selectors(rec.Owner()) {
 		all = append(all, cluster.Selection{Type: served, Namespace: namespace, Labels: labels})
 	}
 	if observe.MayBeOverwritten(&item) && rec.Phase != record.Deleting && item.Phase != record.ItemDeleting {

@@ -73,7 +73,7 @@ func read(ctx context.Context, s *session.Access, rec, first *record.Record, hel
 	if err != nil {
 		return nil, err
 	}
-	snapshot := &Snapshot{access: s, Record: rec, Report: about, Groups: groupsOf(rec, about, s.Marks(), nil)}
+	snapshot := &Snapshot{access: s, Record: rec, Report: about, Groups: groupsOf(rec, about, s.OwnerLabels(), nil)}
 	snapshot.judge(first, held)
 	return snapshot, nil
 }

@@ -120,7 +120,7 @@ const (
 )
 
 // groupsOf sorts the objects of a report by the time at which an apply handles them.
-func groupsOf(rec *record.Record, about *health.Report, marks component.Marks, family *diagnosis.Descendants) []Group {
+func groupsOf(rec *record.Record, about *health.Report, marks component.OwnerLabels, family *diagnosis.Descendants) []Group {
 	objects := make([]Object, len(about.Objects))
 	for i, reported := range about.Objects {
 		objects[i] = objectOf(rec, reported, marks, family)
@@ -172,7 +172,7 @@ func isLeaving(rec *record.Record, item *record.Item) bool {
 	return rec.Phase == record.Deleting || item.Phase == record.DeletionScheduled || item.Phase == record.ItemDeleting
 }
 
-func objectOf(rec *record.Record, reported health.ObjectReport, marks component.Marks, family *diagnosis.Descendants) Object {
+func objectOf(rec *record.Record, reported health.ObjectReport, marks component.OwnerLabels, family *diagnosis.Descendants) Object {
 	o, item := Object{ObjectReport: reported}, reported.Item
 	switch {
 	case reported.Phase != health.PhaseAwaited && isLeaving(rec, item):
@@ -197,7 +197,7 @@ func objectOf(rec *record.Record, reported health.ObjectReport, marks component.
 
 // isUnwritten reports whether an object is still that of the former revision. An apply only saves the
 // record after each wave, so the digest on the object has to tell.
-func isUnwritten(item *record.Item, reported health.ObjectReport, marks component.Marks) bool {
+func isUnwritten(item *record.Item, reported health.ObjectReport, marks component.OwnerLabels) bool {
 	if item.Phase != record.Scheduled {
 		return false
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-var marks = component.Marks{Prefix: "test"}
+var marks = component.OwnerLabels{Prefix: "test"}
 
 // reported returns an object whose recorded digest is "old". digest is that of the live object; empty
 // if there is none.

@@ -110,7 +110,7 @@ func (w *watcher) look(ctx context.Context) (*Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	now := &Snapshot{access: s, Record: w.record, Report: about, Groups: groupsOf(w.record, about, s.Marks(), family)}
+	now := &Snapshot{access: s, Record: w.record, Report: about, Groups: groupsOf(w.record, about, s.OwnerLabels(), family)}
 	now.judge(w.first, w.lease(ctx))
 	w.noteTroubled(now)
 	if w.observer.Logged != nil && !s.HidesLogs() {

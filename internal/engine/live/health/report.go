@@ -117,7 +117,7 @@ func OfRecords(ctx context.Context, s *session.Access, records []*record.Record,
 	var items []record.Item
 	namespaces := map[string]bool{}
 	for _, rec := range records {
-		all.FormerMarks, items, namespaces[rec.Namespace] = all.FormerMarks || rec.FormerMarks, append(items, rec.Inventory...), true
+		all.HasFormerLabels, items, namespaces[rec.Namespace] = all.HasFormerLabels || rec.HasFormerLabels, append(items, rec.Inventory...), true
 	}
 	if err := readUnrecorded(ctx, s, live, items, all); err != nil {
 		return nil, err

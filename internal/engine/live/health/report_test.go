@@ -22,7 +22,7 @@ func TestReportOfAComponent(t *testing.T) {
 		id := object.ID{Kind: kind, Name: name}
 		if hash != "" {
 			live[id] = &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": kind}}
-			live[id].SetLabels(map[string]string{access.Marks().Owner(): hash})
+			live[id].SetLabels(map[string]string{access.OwnerLabels().Owner(): hash})
 		}
 		return record.Item{Key: name, ID: id, Phase: phase, Planned: "{}"}
 	}

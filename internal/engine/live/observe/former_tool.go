@@ -12,5 +12,5 @@ import (
 // Such a tool keeps its own fields, because removing them may restart pods. But it does not keep alive a field that the
 // component has applied, too.
 func IsFormerTool(s *session.Access, live *unstructured.Unstructured, entry metav1.ManagedFieldsEntry) bool {
-	return entry.Subresource == "" && s.Managers().Of(entry) == fieldmanager.Tool && s.Marks().IsAdopted(live)
+	return entry.Subresource == "" && s.Managers().Of(entry) == fieldmanager.Tool && s.OwnerLabels().IsAdopted(live)
 }

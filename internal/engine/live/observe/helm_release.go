@@ -45,18 +45,18 @@ func AddReleased(ctx context.Context, s *session.Access, rec *record.Record, liv
 // over, and to nobody else. Helm does not mark hooks and the objects of crds/; for these the
 // inventory decides.
 func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {
-	if live == nil || !record.TakingOver(rec) || s.Marks().OwnerOf(live).Hash != "" || rec.Find(object.IDOf(live)) == nil {
+	if live == nil || !record.TakingOver(rec) || s.OwnerLabels().OwnerOf(live).Hash != "" || rec.Find(object.IDOf(live)) == nil {
 		return false
 	}
 	of := release.Of(live.GetAnnotations())
 	return of == "" || rec.TakesOver(of)
 }
 
-// WasOnlyMarked reports whether a takeover has marked an object of its release, and no apply has written it since. That
+// WasOnlyLabelled reports whether a takeover has marked an object of its release, and no apply has written it since. That
 // happens to the objects that leave the chart, and they return if the user goes back to the former chart.
 // live and rec may be nil.
-func WasOnlyMarked(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {
-	if live == nil || rec == nil || live.GetAnnotations()[release.NameAnnotation] != rec.Name || s.Marks().OwnerOf(live).ID != rec.OwnerID {
+func WasOnlyLabelled(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {
+	if live == nil || rec == nil || live.GetAnnotations()[release.NameAnnotation] != rec.Name || s.OwnerLabels().OwnerOf(live).ID != rec.OwnerID {
 		return false
 	}
 	item := rec.Find(object.IDOf(live))

@@ -32,9 +32,9 @@ func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner)
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(s.Options.Workers)
 	// Without a record, nothing says which marks the objects have.
-	owner.FormerMarks = true
+	owner.HasFormerLabels = true
 	for _, served := range types {
-		for _, selector := range s.Marks().Selectors(owner) {
+		for _, selector := range s.OwnerLabels().Selectors(owner) {
 			group.Go(func() error {
 				list, err := s.ProviderCluster().ListStored(ctx, served, "", selector)
 				refused := isRefused(err)
@@ -80,7 +80,7 @@ func unsearched(s *session.Access, err error) error {
 // owners to the objects that they create, and over the marks of other components. These copies do not count.
 func isOwned(s *session.Access, found metav1.PartialObjectMetadata, owner component.Owner) bool {
 	overwritten := record.HasLabelOfController(s, &found) && !record.LastWrite(s, &found).IsZero()
-	return !overwritten && s.Marks().OwnerOf(&found).ID == owner.ID && metav1.GetControllerOf(&found) == nil
+	return !overwritten && s.OwnerLabels().OwnerOf(&found).ID == owner.ID && metav1.GetControllerOf(&found) == nil
 }
 
 // itemOfLive restores the inventory entry of an object from its annotations.
@@ -95,9 +95,9 @@ func itemOfLive(s *session.Access, served object.Type, found metav1.PartialObjec
 		Traits: record.Traits{
 			APIVersion: served.GVK.GroupVersion().String(), Namespaced: served.Namespaced,
 			DeleteOrder: policies.DeleteOrder, DeletePolicy: policies.Delete, DeleteExplicit: policies.DeleteExplicit,
-			Adopted: s.Marks().IsAdopted(&found),
+			Adopted: s.OwnerLabels().IsAdopted(&found),
 		},
-		ApplyOrder: policies.ApplyOrder, Digest: s.Marks().DigestOf(&found), Phase: record.ItemReady,
+		ApplyOrder: policies.ApplyOrder, Digest: s.OwnerLabels().DigestOf(&found), Phase: record.ItemReady,
 	}
 	if policies.Reconcile.WritesOnce() {
 		item.Digest = record.OnceDigest

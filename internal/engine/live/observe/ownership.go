@@ -23,7 +23,7 @@ func OwnershipOf(
 	if live == nil {
 		return component.Absent, nil
 	}
-	has := s.Marks().OwnerOf(live)
+	has := s.OwnerLabels().OwnerOf(live)
 	_, namespace, name, ok := has.Ours()
 	sameComponent := ok && namespace == c.Namespace && name == c.Name
 	// Most controllers copy labels to the objects that they create, so the label alone is not enough there.
@@ -44,19 +44,19 @@ func OwnershipOf(
 	return component.Unowned, nil
 }
 
-// ReadMarks adds to the inventory of a record what the live objects say themselves; see [ReadMark].
-func ReadMarks(s *session.Access, rec *record.Record, live LiveObjects) {
+// ReadOwnerships adds to the inventory of a record what the live objects say themselves; see [ReadOwnership].
+func ReadOwnerships(s *session.Access, rec *record.Record, live LiveObjects) {
 	for i := range rec.Inventory {
 		if found := live[rec.Inventory[i].ID]; found != nil {
-			ReadMark(s, &rec.Inventory[i], found, rec.Chart)
+			ReadOwnership(s, &rec.Inventory[i], found, rec.Chart)
 		}
 	}
 }
 
-// ReadMark adds to an item what its live object says: whether it was adopted, whether a controller
+// ReadOwnership adds to an item what its live object says: whether it was adopted, whether a controller
 // owns it, and whether an annotation keeps it in the cluster. ofChart says that a chart has rendered it.
-func ReadMark(s *session.Access, item *record.Item, live *unstructured.Unstructured, ofChart bool) {
-	item.Adopted = item.Adopted || s.Marks().IsAdopted(live)
+func ReadOwnership(s *session.Access, item *record.Item, live *unstructured.Unstructured, ofChart bool) {
+	item.Adopted = item.Adopted || s.OwnerLabels().IsAdopted(live)
 	item.Controlled = metav1.GetControllerOf(live) != nil
 	policies, problems := component.PoliciesOf(live, s.Options.AnnotationPrefix, component.Defaults{Delete: item.DeletePolicy})
 	if len(problems) == 0 && policies.DeleteExplicit && policies.Delete != component.DeleteDelete {

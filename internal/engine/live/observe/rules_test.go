@@ -47,7 +47,7 @@ func TestOwnershipByMarks(t *testing.T) {
 			if c.controlled {
 				live = parse(t, "metadata: {ownerReferences: [{kind: Job, name: j, controller: true}]}")
 			}
-			got, err := OwnershipOf(t.Context(), s, s.Marks().Put(&component.Want{Object: live}, c.marks), nil, us, component.Component{
+			got, err := OwnershipOf(t.Context(), s, s.OwnerLabels().Put(&component.Want{Object: live}, c.marks), nil, us, component.Component{
 				Namespace: "shop", Name: "web",
 			})
 			if err != nil {
@@ -72,7 +72,7 @@ func TestTheStrictestDeletePolicyWins(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			item := record.Item{Traits: record.Traits{DeletePolicy: c.recorded}}
-			ReadMark(session.New(session.Options{}), &item,
+			ReadOwnership(session.New(session.Options{}), &item,
 				parse(t, "metadata: {annotations: {terraform-provider-component/delete-policy: "+c.annotation+"}}"), false)
 			if diff := cmp.Diff(c.want, item.DeletePolicy); diff != "" {
 				t.Error(diff)
@@ -93,7 +93,7 @@ func TestALiveAnnotationOnlyPreventsDeletions(t *testing.T) {
 				before := record.Item{ID: object.ID{Kind: "PersistentVolumeClaim"}}
 				before.DeletePolicy, before.Adopted = recorded, adopted
 				after := before
-				ReadMark(session.New(session.Options{}), &after, claim, false)
+				ReadOwnership(session.New(session.Options{}), &after, claim, false)
 				for _, destroy := range []bool{false, true} {
 					want := record.RemovalOf(before, destroy).Orphan || live.Keeps(destroy)
 					if stays := record.RemovalOf(after, destroy).Orphan; stays != want {

@@ -30,7 +30,7 @@ func Watch(ctx context.Context, s *session.Access, owner component.Owner, object
 			selections = append(selections, selected)
 			continue
 		}
-		for _, selected.Labels = range s.Marks().Selectors(owner) {
+		for _, selected.Labels = range s.OwnerLabels().Selectors(owner) {
 			if !slices.ContainsFunc(selections, func(other cluster.Selection) bool { return sameObjects(selected, other) }) {
 				selections = append(selections, selected)
 			}

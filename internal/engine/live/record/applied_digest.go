@@ -16,7 +16,7 @@ const unknownDigest = "unknown"
 func AppliedDigest(s *session.Access, item *Item, live *unstructured.Unstructured) string {
 	switch {
 	case !KeepsDigest(s, item, live):
-		return s.Marks().DigestOf(live)
+		return s.OwnerLabels().DigestOf(live)
 	case item.Phase == Scheduled:
 		// A killed run may have written the object without recording that.
 		return unknownDigest
@@ -26,7 +26,7 @@ func AppliedDigest(s *session.Access, item *Item, live *unstructured.Unstructure
 
 // KeepsDigest reports whether only the item, and not the live object, says which manifest was applied.
 func KeepsDigest(s *session.Access, item *Item, live *unstructured.Unstructured) bool {
-	switch digest := s.Marks().DigestOf(live); {
+	switch digest := s.OwnerLabels().DigestOf(live); {
 	case item == nil:
 		return false
 	case operators.CopiesAnnotationsToPods(item.ID.GroupKind()):
@@ -36,5 +36,5 @@ func KeepsDigest(s *session.Access, item *Item, live *unstructured.Unstructured)
 	case digest == "":
 		return wasClaimedByController(s, live)
 	}
-	return isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "annotations", s.Marks().Digest()))
+	return isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "annotations", s.OwnerLabels().Digest()))
 }

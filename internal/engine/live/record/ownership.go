@@ -20,7 +20,7 @@ import (
 // Owns reports whether a live object belongs to an owner. Either it has the owner's label, or it is the object of an item
 // whose marks a controller has overwritten (rules-ownership.md, "Ownership"). item is nil if the inventory has none.
 func Owns(ctx context.Context, s *session.Access, owner component.Owner, item *Item, live metav1.Object) (bool, error) {
-	has := s.Marks().OwnerOf(live)
+	has := s.OwnerLabels().OwnerOf(live)
 	switch {
 	case has.Hash == owner.Hash:
 		return true, nil
@@ -28,11 +28,11 @@ func Owns(ctx context.Context, s *session.Access, owner component.Owner, item *I
 		return false, nil
 	case has.Hash == "":
 		// A removal leaves no trace of its author. But a controller that replaces the metadata also drops the annotation.
-		return live.GetAnnotations()[s.Marks().Owner()] == "" && wasClaimedByController(s, live), nil
+		return live.GetAnnotations()[s.OwnerLabels().Owner()] == "" && wasClaimedByController(s, live), nil
 	case has.ID == owner.ID:
 		return HasLabelOfController(s, live), nil
 	}
-	return HasCopiedMarks(ctx, s, item.ID, live)
+	return HasCopiedOwnerLabels(ctx, s, item.ID, live)
 }
 
 // StillOwns is like [Owns] for a later version of an object that has belonged to the owner.
@@ -63,13 +63,13 @@ func (i *Item) WasAppliedTo(s *session.Access, live metav1.Object) bool {
 	return i.WasApplied() && (i.UID == live.GetUID() || i.UID == "" && !LastWrite(s, live).IsZero())
 }
 
-// HasCopiedMarks reports whether the marks of an object are only a controller's copy, and so name no owner. A backup tool,
+// HasCopiedOwnerLabels reports whether the marks of an object are only a controller's copy, and so name no owner. A backup tool,
 // or a provider with another field_manager, also looks like a controller. So the record of the named owner must agree.
-func HasCopiedMarks(ctx context.Context, s *session.Access, id object.ID, live metav1.Object) (bool, error) {
+func HasCopiedOwnerLabels(ctx context.Context, s *session.Access, id object.ID, live metav1.Object) (bool, error) {
 	if !HasLabelOfController(s, live) {
 		return false, nil
 	}
-	has := s.Marks().OwnerOf(live)
+	has := s.OwnerLabels().OwnerOf(live)
 	if has.ID == "" {
 		return true, nil
 	}
@@ -118,7 +118,7 @@ func isClosed(err error) bool {
 
 // HasLabelOfController reports whether only controllers have written the ownership label of an object.
 func HasLabelOfController(s *session.Access, live metav1.Object) bool {
-	labels, _ := s.Marks().KeysOn(live)
+	labels, _ := s.OwnerLabels().KeysOn(live)
 	at := slices.IndexFunc(labels, func(key string) bool { return live.GetLabels()[key] != "" })
 	return at >= 0 && isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "labels", labels[at]))
 }

@@ -136,8 +136,8 @@ type Record struct {
 
 	// MigratedFrom is the format in which the objects were last applied; zero for the current one.
 	MigratedFrom int `json:"migratedFrom,omitempty"`
-	// FormerMarks means that some objects may still have the marks of format 1.
-	FormerMarks bool `json:"formerMarks,omitempty"`
+	// HasFormerLabels means that some objects may still have the marks of format 1.
+	HasFormerLabels bool `json:"formerMarks,omitempty"`
 	// FormerPolicies means that the policies which derive from a chart have the prefix of format 1.
 	FormerPolicies bool `json:"formerPolicies,omitempty"`
 
@@ -171,7 +171,7 @@ func (r *Record) Identity(s *session.Access) component.Identity {
 // Owner returns the owner with which the objects were applied.
 func (r *Record) Owner() component.Owner {
 	owner := component.OwnerWithID(r.OwnerID)
-	owner.FormerMarks = r.FormerMarks
+	owner.HasFormerLabels = r.HasFormerLabels
 	return owner
 }
 

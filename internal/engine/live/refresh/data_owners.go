@@ -30,7 +30,7 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	case live == nil:
 	case item.Patch:
 		snapshot, err = observe.PatchedSnapshotOf(r.Access, live, r.Owner, item.Undo)
-	case observe.WasOnlyMarked(r.Access, live, r.Record):
+	case observe.WasOnlyLabelled(r.Access, live, r.Record):
 		snapshot = observe.SnapshotOf(r.Access, live, observe.AfterTakeover)
 	case record.TakingOver(r.Record):
 		snapshot = observe.SnapshotOf(r.Access, live, observe.FromRelease)
@@ -64,7 +64,7 @@ func (r *refresher) unrecordedData(ctx context.Context) observe.LiveObjects {
 		})
 	found := observe.LiveObjects{}
 	for _, item := range items {
-		if live := listed[item.ID]; live != nil && r.Access.Marks().OwnerOf(live).Hash == r.Owner.Hash {
+		if live := listed[item.ID]; live != nil && r.Access.OwnerLabels().OwnerOf(live).Hash == r.Owner.Hash {
 			found[item.ID] = live
 		}
 	}

@@ -183,7 +183,7 @@ data: {k: v}
 		t.Fatal(problems)
 	}
 	owner := component.NewOwner("cluster", "app", "web")
-	sent := offline().Inputs.Access.Marks().Put(wants[0], owner)
+	sent := offline().Inputs.Access.OwnerLabels().Put(wants[0], owner)
 	wantLabels := map[string]string{"app": "web", "terraform-provider-component/owner-id": owner.Hash}
 	if diff := cmp.Diff(wantLabels, sent.GetLabels()); diff != "" {
 		t.Error(diff)

@@ -248,7 +248,7 @@ func ownerOf(ctx context.Context, s *session.Access, c component.Component, rele
 		if s.Cluster == nil {
 			return false
 		}
-		if s.Marks().IsReleased(live) || slices.Contains(release.Held, object.IDOf(live)) || release.Creates && isLeftOver(s, c, live) {
+		if s.OwnerLabels().IsReleased(live) || slices.Contains(release.Held, object.IDOf(live)) || release.Creates && isLeftOver(s, c, live) {
 			return true
 		}
 		id, err := s.ProviderCluster().ID(ctx)
@@ -272,7 +272,7 @@ func isLeftOver(s *session.Access, c component.Component, live *unstructured.Uns
 	annotations := live.GetAnnotations()
 	release := annotations["meta.helm.sh/release-name"]
 	return annotations["helm.sh/resource-policy"] == "keep" && (release == "" || release == c.ReleaseName()) &&
-		s.Marks().OwnerOf(live).Hash == "" && c.Defaults.Adoption != component.AdoptNever
+		s.OwnerLabels().OwnerOf(live).Hash == "" && c.Defaults.Adoption != component.AdoptNever
 }
 
 // UnstableSince returns the rendering with marks on the objects that differ from those of an

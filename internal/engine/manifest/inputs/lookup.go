@@ -94,7 +94,7 @@ func lookupList(ctx context.Context, s *session.Access, served object.Type, name
 // noteLookedUp keeps the data of a Secret out of all messages. Charts look up their own Secrets to keep a
 // password, and that does not turn the words beside it into secret inputs.
 func noteLookedUp(s *session.Access, live *unstructured.Unstructured) {
-	if s.Marks().OwnerOf(live).Hash == "" {
+	if s.OwnerLabels().OwnerOf(live).Hash == "" {
 		s.Secrets.AddChoices(object.SecretData(live))
 	} else {
 		s.Secrets.AddChoices(object.SecretsIn(live, []string{live.GetNamespace(), live.GetName()}))

@@ -157,7 +157,7 @@ func (t dryRunner) tryCreate(ctx context.Context, change *decide.Change) (*unstr
 			return live, nil, err
 		}
 	}
-	predicted, err := send.Create(ctx, t.access, change, t.access.Marks().Put(change.Want, t.base.Owner), cluster.DryRun)
+	predicted, err := send.Create(ctx, t.access, change, t.access.OwnerLabels().Put(change.Want, t.base.Owner), cluster.DryRun)
 	if cluster.ReasonOf(err) == cluster.Conflict {
 		live, err := t.access.Get(ctx, change.Type, change.ID)
 		return live, nil, err

@@ -46,11 +46,11 @@ func (o *owners) adoptsApplication(ctx context.Context) (bool, error) {
 
 // isAdopted reports whether somebody else has created a live object, and no replacement deletes it first.
 func (o *owners) isAdopted(live *unstructured.Unstructured) bool {
-	switch owner := o.Access.Marks().OwnerOf(live); owner.Hash {
+	switch owner := o.Access.OwnerLabels().OwnerOf(live); owner.Hash {
 	case "":
 		return true
 	case o.Owner.Hash:
-		return o.Access.Marks().IsAdopted(live) && !o.replaced
+		return o.Access.OwnerLabels().IsAdopted(live) && !o.replaced
 	default:
 		return !o.options.replaces(owner.ID)
 	}

@@ -53,7 +53,7 @@ func checkLosses(tracker *moves.Tracker, owner component.Owner, removals []*reco
 // one is to adopt.
 func (o *owners) checkGain(change *decide.Change) error {
 	by, found := o.Peers.Moves.Loser(moves.ObjectOf(o.Owner, change.ID))
-	if !found || o.options.Apply || by.Owner == o.Owner.ID || by.Owner != o.Access.Marks().OwnerOf(change.Live).ID {
+	if !found || o.options.Apply || by.Owner == o.Owner.ID || by.Owner != o.Access.OwnerLabels().OwnerOf(change.Live).ID {
 		return nil
 	}
 	return moveError(change.ID, by, o.Owner.ID, o.Access.Options.AnnotationPrefix)

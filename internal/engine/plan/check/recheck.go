@@ -180,7 +180,7 @@ func (x objectChecker) checkAfterOthers(ctx, grace context.Context, change *deci
 // resolvedBy returns the change of another component that a refusal is about.
 func (o *owners) resolvedBy(change *decide.Change, refusal *fault.ServerError, portOwners observe.LiveObjects) (otherChange, bool) {
 	for id, service := range portOwners {
-		if owner := o.Access.Marks().OwnerOf(service).ID; owner != "" && o.options.replaces(owner) {
+		if owner := o.Access.OwnerLabels().OwnerOf(service).ID; owner != "" && o.options.replaces(owner) {
 			return otherChange{id, owner, true}, true
 		}
 	}

@@ -29,7 +29,7 @@ func (c Circumstances) Situation(access *session.Access, change *decide.Change, 
 	// If nothing else changes, no plan has announced that the Job runs again.
 	s.FailedJob = s.Failed && change.ID.GroupKind() == object.JobKind && !c.NothingToDo
 	if change.Live != nil {
-		s.LiveDigest = record.Restamp(c.HashKey(), access.Marks().DigestOf(change.Live))
+		s.LiveDigest = record.Restamp(c.HashKey(), access.OwnerLabels().DigestOf(change.Live))
 		if s.LiveDigest != "" && !record.IsStampedWith(c.HashKey(), s.LiveDigest) && change.Recorded != nil {
 			// The digest was made with the key of a lost record. The object was compared with its
 			// manifest when the new record was written.
@@ -44,7 +44,7 @@ func (c Circumstances) Situation(access *session.Access, change *decide.Change, 
 		if isStaleHook(change) {
 			s.LiveDigest = "" // Whatever its digest says, the object is not from this upgrade.
 		}
-		s.Released = access.Marks().IsReleased(change.Live)
+		s.Released = access.OwnerLabels().IsReleased(change.Live)
 		s.Terminating = change.Live.GetDeletionTimestamp() != nil
 	}
 	return s

@@ -19,7 +19,7 @@ type upgrade struct {
 //
 // The mark is an inventory entry with the object's UID and without a digest. The first write of the record stores
 // it, so it also holds after an apply that ends before the hook. It never matches the Job that the hook creates.
-func markStaleHooks(marks component.Marks, base record.Baseline, next upgrade, changes []*decide.Change) {
+func markStaleHooks(marks component.OwnerLabels, base record.Baseline, next upgrade, changes []*decide.Change) {
 	if !base.HasOwnRecord() {
 		return
 	}

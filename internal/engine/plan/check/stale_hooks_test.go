@@ -17,7 +17,7 @@ func TestWhichHookObjectsAreStale(t *testing.T) {
 		next upgrade
 		hook *decide.Change
 	}
-	marks := component.Marks{Prefix: "example.org"}
+	marks := component.OwnerLabels{Prefix: "example.org"}
 	owner := component.NewOwner("uid", "shop", "web")
 	newRevision := upgrade{revision: 2, generation: 2}
 	newInputs := upgrade{revision: 1, generation: 2}

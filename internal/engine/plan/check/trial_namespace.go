@@ -54,7 +54,7 @@ func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Chang
 	if t.passed.Knows(key) || t.awaitsOwnType(ctx, change) {
 		return nil
 	}
-	obj := t.access.Marks().Put(change.Want, t.base.Owner)
+	obj := t.access.OwnerLabels().Put(change.Want, t.base.Owner)
 	obj.SetNamespace(trialNamespace)
 	_, err := send.Create(ctx, t.access, change, obj, cluster.DryRun)
 	switch reason := cluster.ReasonOf(err); {

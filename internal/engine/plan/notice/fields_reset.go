@@ -30,14 +30,14 @@ var topicFieldsReset = &topic{
 // other managers. left is the object without the leaving fields.
 func FieldsReset(s *session.Access, rec *record.Record, change *decide.Change, leaving *fieldpath.Set, left *typed.TypedValue) []Notice {
 	shown := *change
-	if change.OnlyMarked {
+	if change.OnlyLabelled {
 		// The values of the release are gone with its records, so nothing says which of Helm's fields are secret.
 		shown.Privacy.NoValues = true
 	}
 	linesOf := func(lost *fieldpath.Set) []string {
-		differences := display.ViewOf(s.Marks(), &shown).FieldDifferences(lost, change.Live, display.ObjectOf(left))
+		differences := display.ViewOf(s.OwnerLabels(), &shown).FieldDifferences(lost, change.Live, display.ObjectOf(left))
 		lines := blockOf(change.ID.String(), slices.DeleteFunc(differences, isAboutDeployer))
-		if change.OnlyMarked || observe.BelongsToRelease(s, change.Live, rec) {
+		if change.OnlyLabelled || observe.BelongsToRelease(s, change.Live, rec) {
 			return withoutMarks(lines)
 		}
 		return lines

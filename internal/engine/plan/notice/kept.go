@@ -38,7 +38,7 @@ func Unwritten(ctx context.Context, s *session.Access, change *decide.Change) []
 	live := change.Live.DeepCopy()
 	observe.KeepPolicies(s, live.Object, change.Object.Object)
 	differing, asked := unlike(ctx, s, change, live)
-	return noticeOf(topicKept, blockOf(change.ID.String(), display.ViewOf(s.Marks(), change).FieldDifferences(differing, live, asked))...)
+	return noticeOf(topicKept, blockOf(change.ID.String(), display.ViewOf(s.OwnerLabels(), change).FieldDifferences(differing, live, asked))...)
 }
 
 // keptFieldsIn returns the lines of [Unwritten] for an object that state shows. It leaves out

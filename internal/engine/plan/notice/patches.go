@@ -36,6 +36,6 @@ func Restored(s *session.Access, change *decide.Change, predicted *unstructured.
 }
 
 func differencesOf(about *topic, s *session.Access, change *decide.Change, predicted *unstructured.Unstructured) []Notice {
-	lines := display.ViewOf(s.Marks(), change).Differences(change.Live, predicted)
+	lines := display.ViewOf(s.OwnerLabels(), change).Differences(change.Live, predicted)
 	return append(noticeOf(about, blockOf(change.ID.String(), lines)...), Restart(change, overview.RestartNone, predicted)...)
 }

@@ -38,5 +38,5 @@ func Staying(s *session.Access, change *decide.Change, found send.Prediction) []
 		}
 	}
 	return noticeOf(topicValuesStay, blockOf(change.ID.String(),
-		display.ViewOf(s.Marks(), change).FieldDifferences(staying, cmp.Or(found.Written, change.Live), change.Object))...)
+		display.ViewOf(s.OwnerLabels(), change).FieldDifferences(staying, cmp.Or(found.Written, change.Live), change.Object))...)
 }

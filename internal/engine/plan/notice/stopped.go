@@ -41,7 +41,7 @@ func KeepsRunning(p preview.Preview) []Notice {
 // these fields before gets them back.
 func withoutSwitch(s *session.Access, change *decide.Change, set *fieldpath.Set) *fieldpath.Set {
 	field, has := change.Switch()
-	_, wasStopped := s.Marks().StoppedAt(change.Live)
+	_, wasStopped := s.OwnerLabels().StoppedAt(change.Live)
 	usesSwitch := wasStopped || change.Stopped
 	if !has || !usesSwitch {
 		return set

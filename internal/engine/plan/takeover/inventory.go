@@ -101,7 +101,7 @@ func (h *helmHistory) mayNotHaveRun(want *component.Want) bool {
 
 // owns reports whether a live object, which may be nil, shows that it belongs to the release. Helm does not mark hooks.
 func (h *helmHistory) owns(s *session.Access, want *component.Want, live *unstructured.Unstructured) bool {
-	if live == nil || s.Marks().OwnerOf(live).Hash != "" {
+	if live == nil || s.OwnerLabels().OwnerOf(live).Hash != "" {
 		return false
 	}
 	if h.mayNotHaveRun(want) {

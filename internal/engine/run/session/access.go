@@ -127,9 +127,9 @@ func (s *Access) Identity(namespace, name string) component.Identity {
 	return component.Identity{Cluster: s.Options.ClusterName, Namespace: namespace, Name: name}
 }
 
-// Marks returns the labels and annotations that mark the objects of components.
-func (s *Access) Marks() component.Marks {
-	return component.Marks{Prefix: s.Options.AnnotationPrefix}
+// OwnerLabels returns the labels and annotations that mark the objects of components.
+func (s *Access) OwnerLabels() component.OwnerLabels {
+	return component.OwnerLabels{Prefix: s.Options.AnnotationPrefix}
 }
 
 // Get reads one object. It returns nil if the object, its namespace or its type does not exist.

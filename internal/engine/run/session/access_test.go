@@ -41,7 +41,7 @@ func TestConnectionError(t *testing.T) {
 func TestOwnMarksAreNeverIgnored(t *testing.T) {
 	s := New(Options{IgnoreAnnotations: []*regexp.Regexp{regexp.MustCompile(".")}, IgnoreLabels: []*regexp.Regexp{regexp.MustCompile("^team$")}})
 	obj := &unstructured.Unstructured{}
-	obj.SetAnnotations(map[string]string{"example.org/a": "", s.Marks().Digest(): ""})
+	obj.SetAnnotations(map[string]string{"example.org/a": "", s.OwnerLabels().Digest(): ""})
 	obj.SetLabels(map[string]string{"team": "", "app": ""})
 	if diff := cmp.Diff([]string{"/metadata/annotations/example.org~1a", "/metadata/labels/team"}, s.IgnoredMetadata(obj)); diff != "" {
 		t.Error(diff)

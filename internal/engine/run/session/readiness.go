@@ -9,7 +9,7 @@ import (
 // Hints returns the hints of a live object together with the provider's rules for its kind. A stopped
 // workload gets none, because they are about running pods.
 func (s *Access) Hints(live *unstructured.Unstructured, own status.Hints) status.Hints {
-	if _, stopped := s.Marks().StoppedAt(live); !stopped {
+	if _, stopped := s.OwnerLabels().StoppedAt(live); !stopped {
 		own.Provider = s.Options.Readiness.For(live.GroupVersionKind().GroupKind())
 	}
 	return own

@@ -31,7 +31,7 @@ var (
 // unknownWarnings says that the objects of a component are not known. If only single values are unknown,
 // the warning contains an estimate. named is the result of [namedValues], and state is nil for a create.
 func (r *componentResource) unknownWarnings(
-	ctx context.Context, c component.Component, unknown []string, named plan.NamedValues, prior *record.Prior,
+	ctx context.Context, c component.Component, unknown []string, named plan.ReportedUnusedValues, prior *record.Prior,
 	m componentModel, state *componentModel,
 ) []fault.Warning {
 	warning := unknownWarning(c, unknown)

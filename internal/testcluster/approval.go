@@ -16,8 +16,8 @@ type Approval struct {
 	named map[string]types.UID
 }
 
-// Named reads the warnings of a plan, as Terraform prints them.
-func Named(printed string) Approval {
+// NamedLosses reads the warnings of a plan, as Terraform prints them.
+func NamedLosses(printed string) Approval {
 	a := Approval{named: map[string]types.UID{}}
 	loses := false
 	for line := range strings.Lines(decoration.ReplaceAllString(printed, "")) {
@@ -37,11 +37,11 @@ var (
 	dataLine   = regexp.MustCompile(`^ ((?:PersistentVolumeClaim|PersistentVolume|Namespace)/\S+)`)
 )
 
-// Approve is like [Named] for a plan that was just made. The approval holds for the claims and volumes
+// Approve is like [NamedLosses] for a plan that was just made. The approval holds for the claims and volumes
 // that exist now, and not for later ones with the same names.
 func Approve(tb testing.TB, kubeconfig, printed string) Approval {
 	tb.Helper()
-	a := Named(printed)
+	a := NamedLosses(printed)
 	for key := range a.named {
 		var err error
 		switch parts := strings.Split(key, "/"); {

@@ -93,9 +93,9 @@ type Loss struct {
 	Named bool
 }
 
-// ExpectNamed fails the test for each loss that the plan has not named. It returns all losses. Call it
+// ExpectNamedLosses fails the test for each loss that the plan has not named. It returns all losses. Call it
 // when the apply has ended, even if it has failed.
-func (w *DataWatch) ExpectNamed(tb testing.TB, approved Approval) []Loss {
+func (w *DataWatch) ExpectNamedLosses(tb testing.TB, approved Approval) []Loss {
 	tb.Helper()
 	losses := w.losses(tb, approved)
 	for _, loss := range losses {

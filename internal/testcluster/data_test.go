@@ -48,7 +48,7 @@ func TestNamed(t *testing.T) {
 		"the changes are no warning":   {"  - \"" + claim + "\" = \"deleted\"\n " + claim + "\n", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(test.want, slices.Sorted(maps.Keys(Named(test.printed).named))); diff != "" {
+			if diff := cmp.Diff(test.want, slices.Sorted(maps.Keys(NamedLosses(test.printed).named))); diff != "" {
 				t.Error(diff)
 			}
 		})
@@ -307,7 +307,7 @@ func TestDataWatch(t *testing.T) {
 			s.others.create("{apiVersion: v1, kind: Namespace, metadata: {name: " + namespace + "}}")
 			t.Cleanup(func() { Vacate(t, s.others.client, namespace) })
 			test.before(s)
-			approved := Named(lossWarning + " " + strings.NewReplacer("NS", namespace, "VOLUME", s.volume).Replace(test.named))
+			approved := NamedLosses(lossWarning + " " + strings.NewReplacer("NS", namespace, "VOLUME", s.volume).Replace(test.named))
 			if s.approved != nil {
 				approved = *s.approved
 			}

@@ -54,7 +54,7 @@ func (p *dataPromise) watch(mentions string) func(approved func(string) testclus
 	}
 	return func(approved func(string) testcluster.Approval) {
 		for kubeconfig, watch := range watches {
-			watch.ExpectNamed(p.T, approved(kubeconfig))
+			watch.ExpectNamedLosses(p.T, approved(kubeconfig))
 		}
 	}
 }
@@ -111,6 +111,6 @@ func (p *dataPromise) beforeApply(dir, lastArgument string) func(tfcli.Result) {
 	// With -auto-approve, Terraform prints the warnings of the plan at the end, among those of the apply.
 	// So only a saved plan can show that the second plan names no further data.
 	return func(result tfcli.Result) {
-		check(func(string) testcluster.Approval { return testcluster.Named(result.Stdout) })
+		check(func(string) testcluster.Approval { return testcluster.NamedLosses(result.Stdout) })
 	}
 }

@@ -489,7 +489,7 @@ func (h *history) apply(i *intent, approved map[string]string, run []*intent) bo
 		result, err = e.Apply(ctx, plan, approved)
 		return err
 	})
-	data.ExpectNamed(h.T, i.approved)
+	data.ExpectNamedLosses(h.T, i.approved)
 	if !died && !h.Failed() {
 		i.prior = &record.Prior{State: result.State, Private: stored(h.T, result.Private)}
 	}
@@ -656,7 +656,7 @@ func (h *history) destroy(m *member) {
 		_, _, err := e.Delete(ctx, deletion)
 		return err
 	})
-	data.ExpectNamed(h.T, m.approvedDeletion)
+	data.ExpectNamedLosses(h.T, m.approvedDeletion)
 	h.check(goes)
 	if died {
 		if h.random.IntN(2) == 0 && !h.Failed() {

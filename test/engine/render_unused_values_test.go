@@ -32,7 +32,7 @@ func TestWhichKeysAChangeTries(t *testing.T) {
 			s := newRig(t).chartStory("c", valueOf("first"))
 			s.component.Values = map[string]any{"color": "blue"}
 			s.mustApply()
-			named := plan.NamedValues{Keys: test.before, Applied: s.component.Content}
+			named := plan.ReportedUnusedValues{Keys: test.before, Applied: s.component.Content}
 			if test.edited {
 				s.component.Values = map[string]any{"color": "green"}
 			}

@@ -19,23 +19,23 @@ type DeletionPlan struct {
 	// Released are the objects that other components of the run take over: the new component, by the
 	// key of the object.
 	Released map[string]string `json:"released,omitempty"`
-	// Named is the data that the plan names. The deletion keeps all other data.
-	Named loss.Named `json:"named,omitempty"`
+	// NamedLosses is the data that the plan names. The deletion keeps all other data.
+	NamedLosses loss.NamedLosses `json:"named,omitempty"`
 	// Late is the part of Named that is newer than the last refresh.
-	Late loss.Named `json:"late,omitempty"`
+	Late loss.NamedLosses `json:"late,omitempty"`
 	// Policy is [record.Prior.DeletePolicy].
 	Policy component.DeletePolicy `json:"policy,omitempty"`
 }
 
 // named returns the data that the deletion may destroy.
-func (d Deletion) named() loss.Named {
+func (d Deletion) named() loss.NamedLosses {
 	if d.Approved == nil {
 		return nil
 	}
 	if d.Replanned {
-		return slices.DeleteFunc(slices.Clone(d.Approved.Named), d.Approved.Late.Has)
+		return slices.DeleteFunc(slices.Clone(d.Approved.NamedLosses), d.Approved.Late.Has)
 	}
-	return d.Approved.Named
+	return d.Approved.NamedLosses
 }
 
 // spare decides which objects outlive the deletion because the approved plan has not named their data
@@ -46,7 +46,7 @@ func (d *deletion) spare(ctx context.Context, live observe.LiveObjects) (lines [
 		record.InheritOrphanPolicy(d.ledger.Record().Inventory, d.Approved.Policy)
 	}
 	removals := d.ledger.Record().Removals()
-	spared, err := check.SpareUnnamed(ctx, d.access, removals, live, check.Consent{Named: d.named(), Deletion: true, SkipSafeguards: d.SkipSafeguards})
+	spared, err := check.SpareUnnamed(ctx, d.access, removals, live, check.Consent{NamedLosses: d.named(), Deletion: true, SkipSafeguards: d.SkipSafeguards})
 	if err != nil {
 		return nil, err
 	}

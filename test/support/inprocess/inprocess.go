@@ -52,7 +52,7 @@ func (p *dataPromise) watch() (check func()) {
 	scope.Mentions, p.warnings = p.warnings, ""
 	p.mu.Unlock()
 	watch := testcluster.WatchData(p.tb, scope)
-	return func() { watch.ExpectNamed(p.tb, testcluster.Named(scope.Mentions)) }
+	return func() { watch.ExpectNamedLosses(p.tb, testcluster.NamedLosses(scope.Mentions)) }
 }
 
 type observedServer struct {

@@ -11,7 +11,7 @@ import (
 
 // BeginRemoval enters the claims that a plan has named together with their Namespaces. announce marks the objects
 // of a stage as being deleted, and writes the record.
-func (l *Ledger) BeginRemoval(named loss.Named) (announce func(context.Context, []*record.Removal) error) {
+func (l *Ledger) BeginRemoval(named loss.NamedLosses) (announce func(context.Context, []*record.Removal) error) {
 	for _, claim := range named {
 		namespace := l.item(object.ID{Kind: object.NamespaceKind.Kind, Name: claim.ID.Namespace})
 		if claim.ID.GroupKind() == object.PVCKind && namespace != nil && named.Has(loss.Data{ID: namespace.ID}) && !namespace.NamedPVCs.Has(claim) {

@@ -27,8 +27,8 @@ type Content struct {
 	Obstacles []string
 	// Deferred block it, unless a finalizer removes them.
 	Deferred []string
-	// Named are deleted with the Namespace or the CRD, so the plan has to list them.
-	Named []Taken
+	// NamedLosses are deleted with the Namespace or the CRD, so the plan has to list them.
+	NamedLosses []Taken
 	// Unlisted are the kinds that the plan of a destroy could not list, so that their objects may stop its apply.
 	Unlisted []string
 }
@@ -45,10 +45,10 @@ type Taken struct {
 	Owner string
 }
 
-// Named returns the objects that the plan approves by naming them.
-func (i Impact) Named() (all loss.Named) {
+// NamedLosses returns the objects that the plan approves by naming them.
+func (i Impact) NamedLosses() (all loss.NamedLosses) {
 	for _, content := range i.Content {
-		for _, taken := range content.Named {
+		for _, taken := range content.NamedLosses {
 			all = append(all, taken.Data)
 		}
 	}
@@ -136,9 +136,9 @@ func contentOf(results []scanResult) map[object.ID]Content {
 			if ref := metav1.GetControllerOfNoCopy(o); ref != nil {
 				taken.Owner = ref.Kind + "/" + ref.Name
 			}
-			content.Named = append(content.Named, taken)
+			content.NamedLosses = append(content.NamedLosses, taken)
 		}
-		slices.SortFunc(content.Named, func(a, b Taken) int { return a.ID.Compare(b.ID) })
+		slices.SortFunc(content.NamedLosses, func(a, b Taken) int { return a.ID.Compare(b.ID) })
 		all[scan.id] = content
 	}
 	return all

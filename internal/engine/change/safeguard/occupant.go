@@ -38,7 +38,7 @@ type occupant struct {
 // occupantOf collects the facts about an object. It sends a request only for marks that may be a controller's copy.
 func (g Safeguard) occupantOf(ctx context.Context, kind schema.GroupKind, meta metav1.ObjectMeta) (o *occupant, err error) {
 	o = &occupant{ObjectMeta: meta, id: object.ID{Group: kind.Group, Kind: kind.Kind, Namespace: meta.Namespace, Name: meta.Name}}
-	o.approved, o.own = cluster.IsNamed(ctx, o.id, o.UID), g.ofRun.Has(o.id)
+	o.approved, o.own = cluster.IsNamedLoss(ctx, o.id, o.UID), g.ofRun.Has(o.id)
 	if item := g.deleted[o.id]; item != nil {
 		o.own, err = record.Owns(ctx, g.access, g.owner, item, o)
 		if o.own || err != nil {

@@ -35,7 +35,7 @@ func (g Safeguard) refuse(ctx context.Context, results []scanResult) error {
 // only to the deletion of a whole component. A controller may restore an object whose deletion the plan shows.
 // A Namespace or a CRD that the plan has not named stays, so it takes nothing along.
 func (g Safeguard) unapproved(ctx context.Context, scan scanResult) []*occupant {
-	if !g.whole || scan.stays || !cluster.IsNamed(ctx, scan.id, "") {
+	if !g.whole || scan.stays || !cluster.IsNamedLoss(ctx, scan.id, "") {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(scan.with[named]), func(o *occupant) bool { return o.approved || g.deleted[o.id] != nil })

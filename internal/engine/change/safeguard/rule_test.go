@@ -135,7 +135,7 @@ func judgeScene(t *testing.T, in host, scene string) outcome {
 			g.deleted[id], meta.Labels[s.OwnerLabels().Owner()] = &record.Item{ID: id}, owner.Hash
 		}
 		if strings.Contains(text, " approved") {
-			ctx = cluster.Approve(ctx, loss.Named{{ID: id}})
+			ctx = cluster.Approve(ctx, loss.NamedLosses{{ID: id}})
 		}
 		o, err := g.occupantOf(ctx, id.GroupKind(), meta)
 		if err != nil {

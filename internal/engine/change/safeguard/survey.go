@@ -195,7 +195,7 @@ func (g Safeguard) findClaims(ctx context.Context, r rule, occupants map[host][]
 			if err != nil {
 				return g.unchecked(o.id.String()+" owns PVCs", err)
 			}
-			o.ownsUnnamedClaim = slices.ContainsFunc(owner.AllPVCs(), func(claim loss.Data) bool { return !cluster.IsNamed(ctx, claim.ID, claim.UID) })
+			o.ownsUnnamedClaim = slices.ContainsFunc(owner.AllPVCs(), func(claim loss.Data) bool { return !cluster.IsNamedLoss(ctx, claim.ID, claim.UID) })
 		}
 	}
 	return nil

@@ -22,7 +22,7 @@ func TestUnapproved(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			ctx, g := t.Context(), Safeguard{whole: !c.prune}
 			if !c.unnamedHost {
-				ctx = cluster.Approve(ctx, loss.Named{{ID: namespace}})
+				ctx = cluster.Approve(ctx, loss.NamedLosses{{ID: namespace}})
 			}
 			if c.restored {
 				g.deleted = map[object.ID]*record.Item{secret: {}}

@@ -20,17 +20,17 @@ type namedKey struct{}
 
 // Approve returns a context whose requests may destroy the given data. All other requests that would
 // destroy data are not sent, and fail with the error of [Refusal].
-func Approve(ctx context.Context, named loss.Named) context.Context {
+func Approve(ctx context.Context, named loss.NamedLosses) context.Context {
 	return context.WithValue(ctx, namedKey{}, slices.Concat(approved(ctx), named))
 }
 
-func approved(ctx context.Context) loss.Named {
-	named, _ := ctx.Value(namedKey{}).(loss.Named)
+func approved(ctx context.Context) loss.NamedLosses {
+	named, _ := ctx.Value(namedKey{}).(loss.NamedLosses)
 	return named
 }
 
-// IsNamed reports whether a context approves the deletion of an object itself, and not only of its Namespace.
-func IsNamed(ctx context.Context, id object.ID, uid types.UID) bool {
+// IsNamedLoss reports whether a context approves the deletion of an object itself, and not only of its Namespace.
+func IsNamedLoss(ctx context.Context, id object.ID, uid types.UID) bool {
 	return approved(ctx).Has(loss.Data{ID: id, UID: uid})
 }
 
@@ -45,7 +45,7 @@ func IsUnnamed(err error) bool { return errors.Is(err, errUnnamed) }
 
 // Refusal returns the error about a request for an object that would destroy data which the plan has not
 // named; nil if there is no such data. after is nil for a deletion.
-func Refusal(live loss.DataOwner, after loss.Rules, named loss.Named) error {
+func Refusal(live loss.DataOwner, after loss.Rules, named loss.NamedLosses) error {
 	lost := named.Lacks(loss.Of(live, after))
 	if len(lost) == 0 {
 		return nil

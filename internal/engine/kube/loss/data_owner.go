@@ -78,7 +78,7 @@ func (h *DataOwner) HasData() bool {
 func (h *DataOwner) OwnsPVCs() bool { return IsCustom(h.ID.GroupKind()) && len(h.PVCs) > 0 }
 
 // FindApproved gives a Namespace those of the approved claims that still exist.
-func (h *DataOwner) FindApproved(approved Named, claims []metav1.PartialObjectMetadata) {
+func (h *DataOwner) FindApproved(approved NamedLosses, claims []metav1.PartialObjectMetadata) {
 	for _, claim := range claims {
 		id := object.ID{Kind: object.PVCKind.Kind, Namespace: claim.Namespace, Name: claim.Name}
 		if claim.DeletionTimestamp == nil && approved.Has(Data{ID: id, UID: claim.UID}) {

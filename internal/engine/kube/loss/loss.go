@@ -85,11 +85,11 @@ func Of(live DataOwner, after Rules) []Data {
 	return nil
 }
 
-// Named is the data that a plan names.
-type Named []Data
+// NamedLosses is the data that a plan names.
+type NamedLosses []Data
 
 // Has reports whether data is named itself. A newer object with the same name is other data.
-func (n Named) Has(data Data) bool {
+func (n NamedLosses) Has(data Data) bool {
 	return slices.ContainsFunc(n, func(named Data) bool {
 		mayBeSame := named.UID == data.UID || named.UID == "" || data.UID == ""
 		return named.ID == data.ID && mayBeSame
@@ -98,7 +98,7 @@ func (n Named) Has(data Data) bool {
 
 // Covers reports whether data is named, or is part of named data. A Namespace and a custom resource cover
 // their claims, and a claim covers its volume.
-func (n Named) Covers(data Data) bool {
+func (n NamedLosses) Covers(data Data) bool {
 	return n.Has(data) || slices.ContainsFunc(n, func(named Data) bool {
 		inside := named.ID.GroupKind() == object.NamespaceKind && named.ID.Name == data.ID.Namespace
 		isItsOwner := named.ID == data.Owner
@@ -108,7 +108,9 @@ func (n Named) Covers(data Data) bool {
 }
 
 // Lacks returns the data that is not named.
-func (n Named) Lacks(lost []Data) []Data { return slices.DeleteFunc(slices.Clone(lost), n.Covers) }
+func (n NamedLosses) Lacks(lost []Data) []Data {
+	return slices.DeleteFunc(slices.Clone(lost), n.Covers)
+}
 
 // Keys returns the IDs of data as a plan prints them.
 func Keys(all []Data) []string {

@@ -115,7 +115,7 @@ func TestCovers(t *testing.T) {
 		"a claim without that owner":     {Data{ID: ownerID}, claim, false},
 		"another volume":                 {Data{ID: claimID}, Data{ID: volumeID}, false},
 	} {
-		if got := (Named{test.named}).Covers(test.lost); got != test.want {
+		if got := (NamedLosses{test.named}).Covers(test.lost); got != test.want {
 			t.Errorf("%s: covered is %t", name, got)
 		}
 	}

@@ -49,7 +49,7 @@ type Item struct {
 	Undo *patch.Undo `json:"undo,omitempty"`
 	// NamedPVCs are those that a plan has named together with this Namespace. If the deletion is interrupted, the
 	// next plan names them again, although their StatefulSets are gone.
-	NamedPVCs loss.Named `json:"claims,omitempty"`
+	NamedPVCs loss.NamedLosses `json:"claims,omitempty"`
 }
 
 // Traits are what both the record and Terraform's private state keep of an object. They are enough to

@@ -18,7 +18,7 @@ import (
 
 // purgedNew returns the objects with data that the apply purges after it has created them, or that a failed
 // create has left to be purged. No plan can name the claims that such a custom resource will own.
-func purgedNew(req Request, changes []*decide.Change) (own loss.Named) {
+func purgedNew(req Request, changes []*decide.Change) (own loss.NamedLosses) {
 	for _, change := range changes {
 		left := req.Preview.Baseline.IsCreate() && change.Recorded != nil && change.Recorded.PurgeOrder != nil
 		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
@@ -35,7 +35,7 @@ func purgedNew(req Request, changes []*decide.Change) (own loss.Named) {
 
 // refuseLosses returns an error for each write that would destroy data which the plan does not name. The
 // apply would refuse these writes, too, but only after it has changed other objects.
-func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, named, purged loss.Named) (problems []error) {
+func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, named, purged loss.NamedLosses) (problems []error) {
 	var claims cluster.PVCLists
 	for _, change := range changes {
 		if req.Replaced || change.Live == nil || !loss.IsDataOwner(change.ID.GroupKind()) {
@@ -74,7 +74,7 @@ func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.PVCL
 		return s.ConnectionError(err)
 	}
 	prefix, what := s.Options.AnnotationPrefix, "its data"
-	lost := consent.Named.Lacks(loss.Of(dataOwner, nil))
+	lost := consent.NamedLosses.Lacks(loss.Of(dataOwner, nil))
 	if len(lost) == 0 {
 		return consent.refuseKept(s, dataOwner, "remove the update policy recreate or the annotation "+prefix+"/purge-order")
 	}
@@ -97,7 +97,7 @@ func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.PVCL
 }
 
 // refuseWrite returns an error if a write of a StatefulSet or a volume destroys data that the plan does not name.
-func refuseWrite(ctx context.Context, s *session.Access, req Request, change *decide.Change, named loss.Named) (err error) {
+func refuseWrite(ctx context.Context, s *session.Access, req Request, change *decide.Change, named loss.NamedLosses) (err error) {
 	live := observe.SnapshotOf(s, change.Live, send.AdoptionOf(change))
 	switch change.Action {
 	case decide.Patch:

@@ -18,7 +18,7 @@ import (
 
 // Consent says which data the removal of objects may destroy.
 type Consent struct {
-	Named loss.Named
+	NamedLosses loss.NamedLosses
 	// Deletion means that the whole component is deleted.
 	Deletion bool
 	// SkipSafeguards includes the named claims that are marked to be kept.
@@ -26,8 +26,8 @@ type Consent struct {
 }
 
 // consent returns what the apply may delete.
-func (r Request) consent(named loss.Named) Consent {
-	return Consent{Named: named, SkipSafeguards: r.Preview.Component.SkipSafeguards}
+func (r Request) consent(named loss.NamedLosses) Consent {
+	return Consent{NamedLosses: named, SkipSafeguards: r.Preview.Component.SkipSafeguards}
 }
 
 // SpareUnnamed keeps the existing objects with data that a plan has not named, and returns their removals.
@@ -47,7 +47,7 @@ func SpareUnnamed(
 		if err != nil {
 			return nil, s.ConnectionError(err)
 		}
-		if cluster.Refusal(dataOwner, nil, consent.Named) != nil {
+		if cluster.Refusal(dataOwner, nil, consent.NamedLosses) != nil {
 			removal.Spare()
 			spared = append(spared, removal)
 		} else if err := consent.refuseKept(s, dataOwner, keep); err != nil {

@@ -25,7 +25,7 @@ func contentLines(content safeguard.Content) (lines []string) {
 				strings.Join(content.Deferred, ", ")),
 			" Otherwise, the apply deletes the component's other objects, keeps the namespace, and fails.")
 	}
-	for _, taken := range content.Named {
+	for _, taken := range content.NamedLosses {
 		line := fmt.Sprintf("   including %s   written by %s", taken.Name, strings.Join(taken.Writers, ", "))
 		if taken.Owner != "" {
 			line += "; owned by " + taken.Owner

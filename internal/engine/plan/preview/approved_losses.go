@@ -8,7 +8,7 @@ import (
 
 // Keys returns the sorted keys of the existing data that the apply may destroy.
 func (l Losses) Keys() []string {
-	return slices.Compact(slices.Sorted(slices.Values(loss.Keys(l.Named()))))
+	return slices.Compact(slices.Sorted(slices.Values(loss.Keys(l.NamedLosses()))))
 }
 
 // Among returns the losses with one of the keys.

@@ -11,8 +11,8 @@ type Verdict struct {
 	Drifted bool
 	// Basis is empty if the hash was enough to accept the object.
 	Basis Basis
-	// Shown is the planned object, with the live values of the fields that have drifted.
-	Shown string
+	// StateJSON is the planned object, with the live values of the fields that have drifted.
+	StateJSON string
 	// Hash is that of the live fields.
 	Hash string
 }

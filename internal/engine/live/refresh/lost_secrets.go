@@ -23,7 +23,7 @@ func (r *refresher) findLostSecrets(ctx context.Context) ([]string, error) {
 
 	var lost []string
 	for _, item := range r.Record.Inventory {
-		if r.Shown[item.Key] != "" || !mayHavePassword(item, r.Access.Options.AnnotationPrefix) {
+		if r.StateJSON[item.Key] != "" || !mayHavePassword(item, r.Access.Options.AnnotationPrefix) {
 			continue
 		}
 

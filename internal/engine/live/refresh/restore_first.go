@@ -75,7 +75,7 @@ func (r *refresher) hasLostApplication() bool {
 	if slices.ContainsFunc(inventory, isWorkload) {
 		return !r.remains.workload
 	}
-	isLeft := func(item record.Item) bool { return isNamespacedPart(item) && r.Shown[item.Key] != "" }
+	isLeft := func(item record.Item) bool { return isNamespacedPart(item) && r.StateJSON[item.Key] != "" }
 	return slices.ContainsFunc(inventory, isNamespacedPart) && !slices.ContainsFunc(inventory, isLeft)
 }
 

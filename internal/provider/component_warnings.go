@@ -53,7 +53,7 @@ func variableNames(names []string) []string {
 func detailsWarning(p preview.Preview, known string) []fault.Warning {
 	warning := fault.Warning{Title: fmt.Sprintf("Some changes of component %s are known only at apply", p.Component)}
 	if open := p.Desired.Unresolved(); len(open) > 0 {
-		warning = unresolvedWarning(p.Component, p.Planned.OpenExports, open)
+		warning = unresolvedWarning(p.Component, p.Planned.UnknownExports, open)
 	}
 	if known != "" {
 		warning.Lines = append(warning.Lines, " These changes are known already:")

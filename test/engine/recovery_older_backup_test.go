@@ -103,7 +103,7 @@ func TestAMigrationRunsAfterAnOlderBackupAndAnExport(t *testing.T) {
 		"ip": {Object: s.place("Service/NAMESPACE/web"), Field: "/spec/clusterIP"},
 	}
 	upgrade := func() {
-		s.compare([]string{"ip"}, s.mustPlan().Preview.Planned.OpenExports)
+		s.compare([]string{"ip"}, s.mustPlan().Preview.Planned.UnknownExports)
 		s.compare("prepare migrate", s.createdDuring(func() {
 			_, err := s.execute(t.Context(), nil)
 			s.must(err)

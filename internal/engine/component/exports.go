@@ -49,8 +49,8 @@ func CheckExport(name string, export Export) error {
 	return jsonvalue.CheckPointer(export.Field)
 }
 
-// OpenExports returns the sorted names of the exported values that are not known yet.
-func (c Component) OpenExports() []string {
+// UnknownExports returns the sorted names of the exported values that are not known yet.
+func (c Component) UnknownExports() []string {
 	var open []string
 	for _, name := range slices.Sorted(maps.Keys(c.Export)) {
 		if _, known := c.Exported[name]; !known {

@@ -8,7 +8,7 @@ import (
 
 // FindsNoObject reports whether a plan knows that none of the component's objects exists yet. Shared CRDs do not count.
 func (p *Plan) FindsNoObject() bool {
-	if p.Suspended || p.Preview.OpenSettings || p.Preview.Baseline.IsOffline() || p.Preview.Planned.UnknownNames {
+	if p.Suspended || p.Preview.UnknownSettings || p.Preview.Baseline.IsOffline() || p.Preview.Planned.UnknownNames {
 		return false
 	}
 	return !slices.ContainsFunc(p.Checked.Changes, func(change *decide.Change) bool {

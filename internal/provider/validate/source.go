@@ -50,9 +50,9 @@ func SignedChart() validator.Object {
 	})
 }
 
-// OpenHeaders accepts headers whose names do not indicate a secret.
+// NonSecretHeaders accepts headers whose names do not indicate a secret.
 // It reports each header that probably contains a secret.
-func OpenHeaders() validator.Map {
+func NonSecretHeaders() validator.Map {
 	const description = "No header contains a secret."
 	return Map(description, func(at path.Path, value types.Map, diags *diag.Diagnostics) {
 		for _, name := range slices.Sorted(maps.Keys(value.Elements())) {

@@ -14,8 +14,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// HasOpenTypes reports whether a variable has given an object a value whose type only a schema can tell.
-func HasOpenTypes(change *decide.Change) bool {
+// HasUnknownTypes reports whether a variable has given an object a value whose type only a schema can tell.
+func HasUnknownTypes(change *decide.Change) bool {
 	return slices.ContainsFunc(change.Substituted, func(field object.Substituted) bool { return field.Text != "" })
 }
 
@@ -55,7 +55,7 @@ func scalarOf(value any) cluster.Scalar {
 
 // ConvertBySchema calls [Convert] and [dropRepeats] with what the published schema refuses. It needs no permission to write.
 func ConvertBySchema(ctx context.Context, s *session.Access, change *decide.Change) {
-	if !HasOpenTypes(change) && !mayRepeat(change) {
+	if !HasUnknownTypes(change) && !mayRepeat(change) {
 		return
 	}
 	converter, known, err := s.Cluster.Catalog.TypeConverter(ctx, change.Object.GroupVersionKind().GroupVersion())

@@ -72,7 +72,7 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 		set.UsesUnknown = map[string]bool{}
 	}
 	set.noteUnknownTargets(c.ObjectNamespace())
-	for _, name := range c.OpenExports() {
+	for _, name := range c.UnknownExports() {
 		for _, want := range set.Rendered.Wants {
 			if slices.Contains(want.Reads, name) && !want.IsDormant() {
 				set.UsesUnknown[want.Key] = true

@@ -14,7 +14,7 @@ func (x objectChecker) convertVariables(ctx context.Context) {
 	for _, change := range x.changes {
 		kind := change.ID.GroupKind()
 		switch definition, comes := x.owners.Peers.ChangingTypes.Load(kind); {
-		case comes && !send.HasOpenTypes(change):
+		case comes && !send.HasUnknownTypes(change):
 		case comes:
 			if refusal := stored.Refusal(definition, change.Object); refusal != nil {
 				send.Convert(x.access, change, refusal.Error())

@@ -17,12 +17,12 @@ func (p Preview) Overview() (text string, known bool) {
 	}
 	c := p.withoutGenerated(p.withKnownFields().Change())
 	order := p.orderOf(c)
-	sure := !p.OpenSettings && !p.dependsOnVariables(c)
+	sure := !p.UnknownSettings && !p.dependsOnVariables(c)
 	if sure {
 		c.Counts = p.Planned.countsWith(p.Planned.CreateOrAdopt).String()
 	}
 	maps.DeleteFunc(c.Entries, func(key, _ string) bool { return p.Planned.CreateOrAdopt[key] })
-	if p.OpenSettings {
+	if p.UnknownSettings {
 		// Settings decide which objects stay, and what happens to pods.
 		c.Deleted, c.Staying, c.Entries = nil, nil, nil
 	}

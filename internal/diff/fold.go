@@ -6,20 +6,20 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// FoldMark is a part of each fold: the size and digest that the attribute "objects" has instead of a large value.
-const FoldMark = " KiB, sha256:"
+// ElisionMarker is a part of each fold: the size and digest that the attribute "objects" has instead of a large value.
+const ElisionMarker = " KiB, sha256:"
 
-// IsFold reports whether a text stands for a large value.
-func IsFold(text string) bool {
-	return strings.HasPrefix(text, "(") && strings.Contains(text, FoldMark)
+// IsElided reports whether a text stands for a large value.
+func IsElided(text string) bool {
+	return strings.HasPrefix(text, "(") && strings.Contains(text, ElisionMarker)
 }
 
-// Folds returns the stand-ins for large values that only one side of a change has.
-func (c Change) Folds() map[string]bool {
+// Elisions returns the stand-ins for large values that only one side of a change has.
+func (c Change) Elisions() map[string]bool {
 	folds := map[string]bool{}
 	for _, sides := range [][2]any{{c.Before, c.After}, {c.After, c.Before}} {
 		for _, text := range jsonvalue.Texts(sides[0]) {
-			if IsFold(text) && !jsonvalue.ContainsText(sides[1], func(other string) bool { return other == text }) {
+			if IsElided(text) && !jsonvalue.ContainsText(sides[1], func(other string) bool { return other == text }) {
 				folds[text] = true
 			}
 		}

@@ -12,9 +12,9 @@ import (
 // a comparison grows faster than the square of that number.
 const mostCompared = 5000
 
-// Unfolded returns the change with the texts behind its [Change.Folds], which are masked like short ones.
-func (c Change) Unfolded(texts map[string]string) Change {
-	folds := c.Folds()
+// WithElidedTexts returns the change with the texts behind its [Change.Elisions], which are masked like short ones.
+func (c Change) WithElidedTexts(texts map[string]string) Change {
+	folds := c.Elisions()
 	unfold := func(leaf any) any {
 		if fold, _ := leaf.(string); folds[fold] {
 			return texts[fold]

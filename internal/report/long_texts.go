@@ -17,7 +17,7 @@ func (r *comparison) quoteLongTexts(id string, changes []diff.Change, fields []F
 	privacy := r.change.Privacy(id)
 	for _, c := range changes {
 		i := slices.IndexFunc(fields, func(f Field) bool { return f.Path == c.Path.String() })
-		isLong := len(c.Folds()) > 0
+		isLong := len(c.Elisions()) > 0
 		if i < 0 || !isLong && !c.HidesLines() || privacy.NoValues || !r.mayQuoteDetails() {
 			continue
 		}

@@ -20,7 +20,7 @@ func BriefDetails(c overview.Change) string {
 			privacy := c.Privacy(key)
 			folded := slices.DeleteFunc(fields.Compare(c.Before[key], c.After[key], privacy, diff.Whole), func(change diff.Change) bool {
 				_, isSchema := c.SchemaAt(key, change.Path.String())
-				return !isSchema && (len(change.Folds()) == 0 || privacy.NoValues)
+				return !isSchema && (len(change.Elisions()) == 0 || privacy.NoValues)
 			})
 			lines = append(lines, objectLines(key, changeLines(c, key, folded, false))...)
 		}

@@ -15,7 +15,7 @@ import (
 // longTextLines returns the lines about a field whose folds differ, or only the first of them unless whole is set.
 // There are none if a text of either side is missing or withheld, or if the texts are too long to compare.
 func longTextLines(c diff.Change, texts fields.LongTexts, whole bool) []string {
-	folds := c.Folds()
+	folds := c.Elisions()
 	if len(folds) == 0 {
 		return nil
 	}
@@ -24,7 +24,7 @@ func longTextLines(c diff.Change, texts fields.LongTexts, whole bool) []string {
 			return nil
 		}
 	}
-	c = c.Unfolded(texts)
+	c = c.WithElidedTexts(texts)
 	changed, ok := c.BoundedLines(longValueLines(c.Before), longValueLines(c.After))
 	if !ok {
 		return nil
@@ -59,7 +59,7 @@ func withheldLines(c diff.Change, places map[string]string, privacy diff.Privacy
 	if privacy.NoValues {
 		return nil
 	}
-	for _, fold := range slices.Sorted(maps.Keys(c.Folds())) {
+	for _, fold := range slices.Sorted(maps.Keys(c.Elisions())) {
 		if place := places[fold]; place != "" {
 			lines = append(lines, "  the changed lines are hidden, because "+place+" looks like a password")
 		}

@@ -14,10 +14,10 @@ import (
 func TestDetailsOfLongTexts(t *testing.T) {
 	texts := fields.LongTexts{}
 	fold := func(text string) string {
-		texts[fields.Fold(text)] = text
-		return fields.Fold(text)
+		texts[fields.Elide(text)] = text
+		return fields.Elide(text)
 	}
-	old, changed, withheld, many := fold("a\nb\n"), fold("a\nc\n"), fields.Fold("secret"), fold(strings.Repeat("x\n", 45))
+	old, changed, withheld, many := fold("a\nb\n"), fold("a\nc\n"), fields.Elide("secret"), fold(strings.Repeat("x\n", 45))
 	block := func(lines string) string { return "A/a\n  .x:\n    " + strings.ReplaceAll(lines, "|", "\n    ") + "\n" }
 	for name, test := range map[string]struct {
 		before, after any

@@ -47,9 +47,9 @@ func TestALongTextHidesItsRandomWords(t *testing.T) {
 		return strings.Repeat("a harmless line\n", lines) + "community: hunter\nurl: hunter7Qx9Zk2Lm4Vb8Rt" + version + "\n"
 	}
 	after := file(1000, "2")
-	texts := fields.LongTexts{fields.Fold(after): after, fields.Fold(file(1000, "1")): file(1000, "1")}
-	for name, before := range map[string]string{"it was long": fields.Fold(file(1000, "1")), "it was short": file(1, "1")} {
-		c, _ := diff.Between(before, fields.Fold(after))
+	texts := fields.LongTexts{fields.Elide(after): after, fields.Elide(file(1000, "1")): file(1000, "1")}
+	for name, before := range map[string]string{"it was long": fields.Elide(file(1000, "1")), "it was short": file(1, "1")} {
+		c, _ := diff.Between(before, fields.Elide(after))
 		got := Text(longTextLines(c, texts, true))
 		if strings.Contains(got, "hunter") || !strings.Contains(got, "+ url: (sensitive #2)") {
 			t.Errorf("%s:\n%s", name, got)

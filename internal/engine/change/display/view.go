@@ -159,7 +159,7 @@ func (v View) comparable(obj *unstructured.Unstructured) map[string]any {
 		copied.Object["metadata"] = metadata
 	}
 	covered, _ := v.privacy.Cover(copied.Object).(map[string]any)
-	fields.FoldLarge(covered)
+	fields.ElideLarge(covered)
 	return covered
 }
 

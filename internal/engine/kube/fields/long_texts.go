@@ -96,7 +96,7 @@ func (t LongTexts) Cover(shown string) bool {
 // textFolds returns the folds of a shown object by JSON pointer. Those of a CRD are schemas, and nothing of a
 // Secret is kept.
 func textFolds(shown string) map[string]string {
-	if !strings.Contains(shown, diff.FoldMark) {
+	if !strings.Contains(shown, diff.ElisionMarker) {
 		return nil
 	}
 	content, _ := object.DecodeCanonical(shown) // The provider has encoded the text itself.
@@ -105,7 +105,7 @@ func textFolds(shown string) map[string]string {
 	}
 	folds := map[string]string{}
 	for at, text := range jsonvalue.Texts(content) {
-		if diff.IsFold(text) {
+		if diff.IsElided(text) {
 			folds[at.Pointer()] = text
 		}
 	}
@@ -116,7 +116,7 @@ func textFolds(shown string) map[string]string {
 func textAt(whole *unstructured.Unstructured, pointer, fold string) string {
 	value, _ := jsonvalue.ValueAt(whole.Object, pointer)
 	text, _ := value.(string)
-	if len(text) > longestText || Fold(text) != fold || IsMasked(text) || strings.HasPrefix(pointer, "/binaryData/") || isBinary(text) {
+	if len(text) > longestText || Elide(text) != fold || IsMasked(text) || strings.HasPrefix(pointer, "/binaryData/") || isBinary(text) {
 		return ""
 	}
 	return text

@@ -37,8 +37,8 @@ func TestWhichLongTextsAreKept(t *testing.T) {
 		"a file from Windows":           {text: "\ufeff" + strings.ReplaceAll(long, "\n", "\r\n"), kept: true},
 		"a short text":                  {text: "word"},
 		"a text with a secret":          {text: long + "hunter2"},
-		"a stored text with a secret":   {text: long + "hunter2", former: LongTexts{Fold(long + "hunter2"): long + "hunter2"}},
-		"a text with a former secret":   {text: long, former: LongTexts{Fold(long): ""}},
+		"a stored text with a secret":   {text: long + "hunter2", former: LongTexts{Elide(long + "hunter2"): long + "hunter2"}},
+		"a text with a former secret":   {text: long, former: LongTexts{Elide(long): ""}},
 		"a masked text":                 {text: long, field: "masked"},
 		"any field of a Secret":         {text: long, kind: "Secret"},
 		"base64":                        {text: base64.StdEncoding.EncodeToString([]byte(long))},
@@ -47,7 +47,7 @@ func TestWhichLongTextsAreKept(t *testing.T) {
 		"a text above the limit":        {text: strings.Repeat(long, 105)},
 	} {
 		texts := keptTexts(t, test.kind, map[string]any{test.field: test.text}, test.former)
-		if got := texts[Fold(test.text)]; (got != "") != test.kept || test.kept && got != test.text {
+		if got := texts[Elide(test.text)]; (got != "") != test.kept || test.kept && got != test.text {
 			t.Errorf("%s: %d of %d bytes are kept", name, len(got), len(test.text))
 		}
 	}
@@ -59,7 +59,7 @@ func TestLongTextsOfAComponentHaveALimit(t *testing.T) {
 		spec[name] = strings.Repeat(name+"\n", longestText/2)
 	}
 	size := 0
-	for _, text := range keptTexts(t, "Widget", spec, LongTexts{Fold("unused"): "unused"}) {
+	for _, text := range keptTexts(t, "Widget", spec, LongTexts{Elide("unused"): "unused"}) {
 		size += len(text)
 	}
 	if size != allTexts {

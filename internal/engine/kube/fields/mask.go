@@ -33,15 +33,15 @@ func Mask(version int) string { return fmt.Sprintf("(sensitive, v%d)", version) 
 // WriteOnlyMask returns the text that replaces a value derived from write-only ones.
 func WriteOnlyMask(revision int64) string { return fmt.Sprintf("(write-only, revision %d)", revision) }
 
-// Fold returns size and digest of a text, to be shown instead of it.
-func Fold(text string) string {
+// Elide returns size and digest of a text, to be shown instead of it.
+func Elide(text string) string {
 	sum := sha256.Sum256([]byte(text))
-	return fmt.Sprintf("(%.1f"+diff.FoldMark+"%s)", float64(len(text))/1024, hex.EncodeToString(sum[:8]))
+	return fmt.Sprintf("(%.1f"+diff.ElisionMarker+"%s)", float64(len(text))/1024, hex.EncodeToString(sum[:8]))
 }
 
-// DriftedFold returns what stands for a live value in the place of a fold. If the shown object has masks, a short
+// ElideDrifted returns what stands for a live value in the place of a fold. If the shown object has masks, a short
 // string there can be a password that has shifted in its list, and a digest would let readers guess it.
-func DriftedFold(shown map[string]any, live any) string {
+func ElideDrifted(shown map[string]any, live any) string {
 	if _, isText := live.(string); isText && !isFoldable(live) {
 		for _, text := range jsonvalue.Texts(shown) {
 			if diff.IsHidden(text) {
@@ -49,7 +49,7 @@ func DriftedFold(shown map[string]any, live any) string {
 			}
 		}
 	}
-	return Fold(object.LeafText(live))
+	return Elide(object.LeafText(live))
 }
 
 // Show returns the canonical JSON of an object as the state keeps it. mask returns the text for each
@@ -67,20 +67,20 @@ func Show(obj *unstructured.Unstructured, secrets map[string]bool, ignored []str
 			jsonvalue.SetValueAt(content, pointer, mask(pointer))
 		}
 	}
-	FoldLarge(content)
+	ElideLarge(content)
 	return object.EncodeForState(content)
 }
 
-// Folded returns a copy of an object with the folds of [Show], but without its masks.
-func Folded(content map[string]any) map[string]any {
+// Elided returns a copy of an object with the folds of [Show], but without its masks.
+func Elided(content map[string]any) map[string]any {
 	folded := runtime.DeepCopyJSON(content)
 	foldStrings(folded, IsMasked)
-	FoldLarge(folded)
+	ElideLarge(folded)
 	return folded
 }
 
-// FoldLarge folds the values of an object that are too long to read, in place.
-func FoldLarge(content map[string]any) {
+// ElideLarge folds the values of an object that are too long to read, in place.
+func ElideLarge(content map[string]any) {
 	foldSchemas(content)
 	foldStrings(content, isFoldable)
 }
@@ -117,7 +117,7 @@ func foldSchemas(content map[string]any) {
 			continue
 		}
 		if text, err := object.EncodeCanonical(version["schema"]); err == nil {
-			version["schema"] = Fold(text)
+			version["schema"] = Elide(text)
 		}
 	}
 }
@@ -136,7 +136,7 @@ func foldStrings(content any, choose func(any) bool) {
 		if !ok || !choose(leaf) {
 			return nil, false
 		}
-		return Fold(text), true
+		return Elide(text), true
 	})
 }
 
@@ -149,12 +149,12 @@ func IsMasked(value any) bool {
 // isFolded reports whether a shown value stands for one that is too large.
 func isFolded(value any) bool {
 	text, ok := value.(string)
-	return ok && diff.IsFold(text)
+	return ok && diff.IsElided(text)
 }
 
-// FoldedHashes returns the keyed hashes of the live values that a shown object folds, by JSON
+// ElidedHashes returns the keyed hashes of the live values that a shown object folds, by JSON
 // pointer.
-func FoldedHashes(key []byte, shown, live map[string]any) map[string]string {
+func ElidedHashes(key []byte, shown, live map[string]any) map[string]string {
 	var hashes map[string]string
 	for _, pointer := range MaskedPointers(shown) {
 		value, _ := jsonvalue.ValueAt(shown, pointer)

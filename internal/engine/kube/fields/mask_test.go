@@ -28,8 +28,8 @@ func TestShow(t *testing.T) {
 		"the data of a Secret is always masked":   {`{apiVersion: v1, kind: Secret, data: {a: b}}`, "/none", nil, `{apiVersion: v1, kind: Secret, data: {a: "(sensitive, v1)"}}`},
 		"a secret map is masked as a whole":       {`{spec: {a: {b: c}, d: e}}`, "/spec/a", nil, `{spec: {a: "(sensitive, v1)", d: e}}`},
 		"a long secret leaves no digest":          {`{a: ` + long + `}`, "/a", nil, `{a: "(sensitive, v1)"}`},
-		"a long text is folded":                   {`{a: ` + long + `}`, "/none", nil, `{a: "` + Fold(long) + `"}`},
-		"a text that looks like a mask is folded": {`{a: "(sensitive, v1)"}`, "/none", nil, `{a: "` + Fold(Mask(1)) + `"}`},
+		"a long text is folded":                   {`{a: ` + long + `}`, "/none", nil, `{a: "` + Elide(long) + `"}`},
+		"a text that looks like a mask is folded": {`{a: "(sensitive, v1)"}`, "/none", nil, `{a: "` + Elide(Mask(1)) + `"}`},
 		"an ignored secret shows no version":      {`{spec: {a: b}}`, "/spec/a", []string{"/spec"}, `{spec: "` + IgnoredMask + `"}`},
 	} {
 		obj := &unstructured.Unstructured{Object: parsed(t, c.manifest)}
@@ -47,10 +47,10 @@ func TestDriftedFold(t *testing.T) {
 	script := strings.Repeat("x", foldLimit+1)
 	for name, c := range map[string]struct{ neighbour, live, want string }{
 		"a password that has shifted": {Mask(1), "tiger", DriftedMask},
-		"a long text beside a mask":   {Mask(1), script + "y", Fold(script + "y")},
-		"an object without masks":     {"-c", "edited", Fold("edited")},
+		"a long text beside a mask":   {Mask(1), script + "y", Elide(script + "y")},
+		"an object without masks":     {"-c", "edited", Elide("edited")},
 	} {
-		if got := DriftedFold(map[string]any{"args": []any{c.neighbour, Fold(script)}}, c.live); got != c.want {
+		if got := ElideDrifted(map[string]any{"args": []any{c.neighbour, Elide(script)}}, c.live); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
 	}

@@ -12,29 +12,29 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// FoldsOfManifest returns [record.Item.Folded] for an object that Helm has written, so that no answer of the API
+// ElidedHashesOfManifest returns [record.Item.ElidedHashes] for an object that Helm has written, so that no answer of the API
 // server is known.
-func FoldsOfManifest(key []byte, item record.Item, manifest *unstructured.Unstructured) map[string]string {
-	if !strings.Contains(item.Planned, diff.FoldMark) {
+func ElidedHashesOfManifest(key []byte, item record.Item, manifest *unstructured.Unstructured) map[string]string {
+	if !strings.Contains(item.Planned, diff.ElisionMarker) {
 		return nil
 	}
 	shown, _ := item.Sent() // The refresh reports an unreadable text.
 	// The API server has dropped the unknown fields that Helm 3 has sent.
-	return fields.FoldedHashes(key, shown, throughType(manifest.Object, dropUnknown))
+	return fields.ElidedHashes(key, shown, throughType(manifest.Object, dropUnknown))
 }
 
 // driftedFolds returns the texts to show for folded values that have drifted, by JSON pointer.
 func (d Detector) driftedFolds(
 	ctx context.Context, item *record.Item, sent map[string]any, live *unstructured.Unstructured,
 ) (map[string]string, error) {
-	if item.Folded == nil {
+	if item.ElidedHashes == nil {
 		return d.editedTexts(ctx, sent, live)
 	}
 	drifted := map[string]string{}
-	for pointer, hash := range item.Folded {
+	for pointer, hash := range item.ElidedHashes {
 		if d.changed(sent, live, pointer, hash) {
 			value, _ := fields.LiveValue(sent, live.Object, pointer)
-			drifted[pointer] = fields.DriftedFold(sent, value)
+			drifted[pointer] = fields.ElideDrifted(sent, value)
 		}
 	}
 	return drifted, nil
@@ -45,11 +45,11 @@ func (d Detector) driftedFolds(
 func (d Detector) editedTexts(ctx context.Context, sent map[string]any, live *unstructured.Unstructured) (map[string]string, error) {
 	edited := map[string]string{}
 	for at, shown := range jsonvalue.Texts(sent) {
-		if !diff.IsFold(shown) {
+		if !diff.IsElided(shown) {
 			continue
 		}
 		value, _ := fields.LiveValue(sent, live.Object, at.Pointer())
-		if text, isText := value.(string); !isText || fields.Fold(text) == shown {
+		if text, isText := value.(string); !isText || fields.Elide(text) == shown {
 			continue
 		}
 		managed, err := AppliedBy(ctx, d.Access, live)
@@ -57,7 +57,7 @@ func (d Detector) editedTexts(ctx context.Context, sent map[string]any, live *un
 			return nil, err
 		}
 		if own, _ := fields.LiveValue(sent, managed.Object, at.Pointer()); own != value {
-			edited[at.Pointer()] = fields.DriftedFold(sent, value)
+			edited[at.Pointer()] = fields.ElideDrifted(sent, value)
 		}
 	}
 	return edited, nil

@@ -24,7 +24,7 @@ func TestFoldsOfAManifestWithAnUnknownField(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := map[string]string{"/spec/versions/0/schema": object.KeyedHash(key, `{"openAPIV3Schema":{"type":"object"}}`)}
-	if difference := cmp.Diff(want, FoldsOfManifest(key, record.Item{Planned: planned}, manifest)); difference != "" {
+	if difference := cmp.Diff(want, ElidedHashesOfManifest(key, record.Item{Planned: planned}, manifest)); difference != "" {
 		t.Error(difference)
 	}
 }

@@ -42,9 +42,9 @@ type Item struct {
 	// Live is a keyed hash of the fields of the live object that the component applies. It was
 	// taken when the component was Ready.
 	Live string `json:"live,omitempty"`
-	// Folded are keyed hashes of the live values that Planned folds, by JSON pointer, taken
+	// ElidedHashes are keyed hashes of the live values that Planned folds, by JSON pointer, taken
 	// together with Live. For a Helm release, they come from its manifest.
-	Folded map[string]string `json:"folded,omitempty"`
+	ElidedHashes map[string]string `json:"folded,omitempty"`
 	// Undo has the former values of a patched object; nil until the component patches it.
 	Undo *patch.Undo `json:"undo,omitempty"`
 	// NamedPVCs are those that a plan has named together with this Namespace. If the deletion is interrupted, the

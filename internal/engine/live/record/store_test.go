@@ -113,7 +113,7 @@ func full(ns string) *Record {
 				APIVersion: "v1", Namespaced: true, DeleteOrder: 1, DeletePolicy: "Orphan", DeleteExplicit: true, Managed: true, Adopted: true,
 			},
 			ApplyOrder: -1, PurgeOrder: &purge,
-			Digest: "__once__", Phase: ItemReady, LastApplied: at, Planned: `{"kind":"Secret"}`, Live: "hash", Folded: map[string]string{
+			Digest: "__once__", Phase: ItemReady, LastApplied: at, Planned: `{"kind":"Secret"}`, Live: "hash", ElidedHashes: map[string]string{
 				"/data/long": "h",
 			},
 		}, {

@@ -76,7 +76,7 @@ func RecordOfRelease(
 // enterReleased adds an object to the record of a release.
 func enterReleased(rec *record.Record, m *releasedManifest) {
 	item := itemOfRelease(m.Want, record.Stamper{Key: rec.Key, Generation: rec.Generation}, m.shown.Objects[m.Key])
-	item.Folded = drift.FoldsOfManifest(rec.Key, item, m.Object)
+	item.ElidedHashes = drift.ElidedHashesOfManifest(rec.Key, item, m.Object)
 	if m.Hook != nil && !rec.Installed {
 		item.Digest = "" // The hook has failed, and runs again.
 	} else {

@@ -35,7 +35,7 @@ func (x objectChecker) checkDefinition(ctx context.Context, change *decide.Chang
 		return notice.Superseded(change), nil
 	}
 	notices, err := x.checkStored(ctx, change)
-	return append(notices, notice.DefinitionShrinks(change)...), err
+	return append(notices, notice.CRDShrinks(change)...), err
 }
 
 // checkStored compares the manifest of a definition with the stored objects.
@@ -61,7 +61,7 @@ func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) (
 		return nil, err
 	case protects && report.TakesAway():
 		change.Held = true
-		return notice.DefinitionHeld(change, report), refuseHeld(change, x.changes, report)
+		return notice.CRDHeldBack(change, report), refuseHeld(change, x.changes, report)
 	case question == stored.AllEffects:
 		return notice.StoredObjects(change, report), nil
 	}

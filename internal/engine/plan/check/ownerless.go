@@ -10,9 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
 
-// ReleaseDefinitions tells the run which CRDs leave their owner. It names those that another component only begins to
+// DisownCRDs tells the run which CRDs leave their owner. It names those that another component only begins to
 // share, as when an operator moves its CRDs into a chart of their own, and corrects the reason why they stay.
-func ReleaseDefinitions(tracker *moves.Tracker, owner component.Owner, removals []*record.Removal) (notices []notice.Notice) {
+func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals []*record.Removal) (notices []notice.Notice) {
 	for _, removal := range removals {
 		item := removal.Item
 		if item.ID.GroupKind() != crd.Kind || item.Shared || item.Patch || !removal.Orphan {
@@ -32,7 +32,7 @@ func ReleaseDefinitions(tracker *moves.Tracker, owner component.Owner, removals 
 // any order, so the later plan warns.
 func ownerlessDefinitions(_ context.Context, f *findings) []notice.Notice {
 	owner := f.Preview.Baseline.Owner
-	notices := ReleaseDefinitions(f.Peers.Moves, owner, f.existing)
+	notices := DisownCRDs(f.Peers.Moves, owner, f.existing)
 	for _, change := range f.Changes {
 		if change.SharedWith == "" || change.Recorded != nil {
 			continue

@@ -28,8 +28,8 @@ var (
 	}
 )
 
-// DefinitionHeld says why a definition keeps its live content.
-func DefinitionHeld(change *decide.Change, report stored.Report) []Notice {
+// CRDHeldBack says why a definition keeps its live content.
+func CRDHeldBack(change *decide.Change, report stored.Report) []Notice {
 	return aboutInstances(topicDefinitionHeld, change, report.Obstacles())
 }
 

@@ -57,7 +57,7 @@ func TestADeniedSecretNamesItsPolicy(t *testing.T) {
 			return c.Create(t.Context(), secrets, sent, Persist)
 		},
 		"replace": func(c *Cluster) (*unstructured.Unstructured, error) {
-			return c.Replace(t.Context(), secrets, sent, Persist)
+			return c.Put(t.Context(), secrets, sent, Persist)
 		},
 		"merge": func(c *Cluster) (*unstructured.Unstructured, error) {
 			return c.Merge(t.Context(), secrets, secretWith(""), map[string]any{"data": sent.Object["data"]}, Persist)

@@ -171,7 +171,7 @@ func TestReasonOfServerErrors(t *testing.T) {
 				obj := p.create(configMap)
 				served, _ := p.object(configMap)
 				p.patch(obj, `{"data": {"a": "c"}}`)
-				_, err := p.Replace(p.Context(), served, obj, Persist)
+				_, err := p.Put(p.Context(), served, obj, Persist)
 				return err
 			}, Conflict, "has been modified",
 		},

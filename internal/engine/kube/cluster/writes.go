@@ -72,8 +72,8 @@ func (c *Cluster) Create(ctx context.Context, t object.Type, obj *unstructured.U
 	})
 }
 
-// Replace replaces the live object. The resourceVersion of obj is a precondition.
-func (c *Cluster) Replace(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
+// Put replaces the live object. The resourceVersion of obj is a precondition.
+func (c *Cluster) Put(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
 	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
 		options := metav1.UpdateOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
 		replaced, err := c.resource(t, obj.GetNamespace()).Update(writing(ctx, obj), obj, options)
@@ -82,9 +82,9 @@ func (c *Cluster) Replace(ctx context.Context, t object.Type, obj *unstructured.
 	})
 }
 
-// Replacement returns an object as [Cluster.Replace] takes it: with the resourceVersion and the UID
+// ForPut returns an object as [Cluster.Put] takes it: with the resourceVersion and the UID
 // of the live object as preconditions, and with its finalizers.
-func Replacement(obj, live *unstructured.Unstructured) *unstructured.Unstructured {
+func ForPut(obj, live *unstructured.Unstructured) *unstructured.Unstructured {
 	put := obj.DeepCopy()
 	put.SetResourceVersion(live.GetResourceVersion())
 	put.SetUID(live.GetUID())

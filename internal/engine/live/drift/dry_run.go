@@ -46,7 +46,7 @@ func dryRunMerged(
 	if err != nil {
 		return nil, err
 	}
-	return DryRunReplace(ctx, s, served, cluster.Replacement(&unstructured.Unstructured{Object: content}, live))
+	return DryRunReplace(ctx, s, served, cluster.ForPut(&unstructured.Unstructured{Object: content}, live))
 }
 
 // DryRunReplace returns what the API server would make of an object that replaces the live one. It
@@ -56,7 +56,7 @@ func DryRunReplace(
 	ctx context.Context, s *session.Access, served object.Type, put *unstructured.Unstructured,
 ) (*unstructured.Unstructured, error) {
 	for attempt := 1; ; attempt++ {
-		predicted, err := s.Cluster.Replace(ctx, served, put, cluster.DryRun)
+		predicted, err := s.Cluster.Put(ctx, served, put, cluster.DryRun)
 		if cluster.ReasonOf(err) != cluster.Conflict || attempt == cluster.ConflictAttempts {
 			return predicted, err
 		}
@@ -77,7 +77,7 @@ func RetryAsReplace(
 	if cluster.ReasonOf(refused) != cluster.Invalid {
 		return nil, refused
 	}
-	predicted, err := DryRunReplace(ctx, s, served, cluster.Replacement(obj, live))
+	predicted, err := DryRunReplace(ctx, s, served, cluster.ForPut(obj, live))
 	if err != nil {
 		return nil, refused
 	}

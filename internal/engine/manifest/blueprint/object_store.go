@@ -92,7 +92,7 @@ func (s *objectStore) Save(ctx context.Context, blueprint *record.Blueprint) err
 	}
 	write := s.access.Cluster.Create
 	if s.live != nil {
-		write = s.access.Cluster.Replace
+		write = s.access.Cluster.Put
 	}
 	written, err := write(ctx, served, obj, cluster.Persist)
 	if err != nil {

@@ -31,7 +31,7 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 				continue
 			}
 			step, want := *planned, *planned.Want
-			if hook.IsTwin() {
+			if hook.IsHookWithSharedID() {
 				// The apply looks up its type, whose version may differ.
 				want = *hook.Want
 				want.Type = object.Type{}
@@ -43,7 +43,7 @@ func withHookSteps(p *plan.Plan) []*decide.Change {
 			if step.Rerun && action == decide.Adopt {
 				action = decide.Update // Only the first write adopts the object.
 			}
-			changes, own = append(changes, &step), own || !hook.IsTwin()
+			changes, own = append(changes, &step), own || !hook.IsHookWithSharedID()
 		}
 		if !own {
 			rest := *planned
@@ -102,7 +102,7 @@ func (r *rollout) deleteHooks(ctx context.Context, hooks []*decide.Change) error
 	items := r.ledger.Record().Keys()
 	for _, hook := range hooks {
 		item, gone := cmp.Or(items[hook.Key], new(record.ItemOf(hook.Want))), r.ledger.Purged
-		if hook.IsTwin() {
+		if hook.IsHookWithSharedID() {
 			gone = func(*record.Removal) {} // The entry belongs to the other object.
 		}
 		if err := r.remover.Run(ctx, []*record.Removal{{Item: *item}}, r.budget.Deadline(), gone); err != nil {

@@ -20,11 +20,11 @@ func (w *Want) IsTask() bool {
 	return w.ID.GroupKind() == object.JobKind || w.ID.GroupKind() == object.PodKind
 }
 
-// IsTwin reports whether an object is a hook that shares its ID with another object.
-func (w *Want) IsTwin() bool { return w.Hook != nil && w.Hook.Twin }
+// IsHookWithSharedID reports whether an object is a hook that shares its ID with another object.
+func (w *Want) IsHookWithSharedID() bool { return w.Hook != nil && w.Hook.SharesID }
 
-// IsDormant reports whether an object is a hook that does not run in this revision.
-func (w *Want) IsDormant() bool { return w.Hook != nil && w.Hook.Dormant }
+// IsInactiveHook reports whether an object is a hook that does not run in this revision.
+func (w *Want) IsInactiveHook() bool { return w.Hook != nil && w.Hook.Inactive }
 
 // IsTemporary reports whether an object is a hook that is deleted at the end of its event.
 func (w *Want) IsTemporary() bool { return w.Hook != nil && w.Hook.Temporary }

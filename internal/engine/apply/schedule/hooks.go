@@ -22,7 +22,7 @@ func eventsOf(changes []*decide.Change) (events []event, together []*decide.Chan
 	needed := neededBy(changes)
 	for _, change := range changes {
 		inWave := change.JoinsWave(needed[change.ID])
-		if inWave && !change.IsIdle() {
+		if inWave && !change.IsSkippedHook() {
 			together = append(together, change)
 		}
 		if change.Event == "" {
@@ -33,7 +33,7 @@ func eventsOf(changes []*decide.Change) (events []event, together []*decide.Chan
 			at, events = len(events), append(events, event{name: change.Event, alone: map[*decide.Change]bool{}})
 		}
 		events[at].hooks = append(events[at].hooks, change)
-		events[at].alone[change] = !inWave && !change.IsIdle()
+		events[at].alone[change] = !inWave && !change.IsSkippedHook()
 	}
 	for _, e := range events {
 		slices.SortStableFunc(e.hooks, func(a, b *decide.Change) int { return component.CompareHooks(a.Want, b.Want) })

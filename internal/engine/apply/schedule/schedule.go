@@ -141,9 +141,9 @@ func Rollout(work Work) []Step {
 			b.addFor(AwaitStopped, objects, func(c *decide.Change) bool { return c.Stopped })
 		}
 		applied = b.addFor(Purge, append(applied, changes...), func(c *decide.Change) bool {
-			return c.Policies.PurgeOrder != nil && !c.IsTemporary() && !c.IsTwin() && (last || *c.Policies.PurgeOrder < orders[i+1])
+			return c.Policies.PurgeOrder != nil && !c.IsTemporary() && !c.IsHookWithSharedID() && (last || *c.Policies.PurgeOrder < orders[i+1])
 		})
-		b.addFor(ReadExports, changes, func(c *decide.Change) bool { return work.Exporting[c.Key] && !c.IsTwin() })
+		b.addFor(ReadExports, changes, func(c *decide.Change) bool { return work.Exporting[c.Key] && !c.IsHookWithSharedID() })
 		if hasWave {
 			b.add(Finish)
 		}

@@ -19,8 +19,8 @@ type Mount struct {
 	Volume string
 	// Masked means that the text of a plan hides the name.
 	Masked bool
-	// Idle means that the workload has no replicas, or is suspended.
-	Idle bool
+	// HasNoPods means that the workload has no replicas, or is suspended.
+	HasNoPods bool
 	// ReadOnly means that no container can write to the volume.
 	ReadOnly bool
 	// field is the JSON pointer to the name, without indexes.
@@ -43,7 +43,7 @@ func MountsOf(id object.ID, content map[string]any) (mounts Mounts) {
 		mounts = append(mounts, Mount{
 			PVC:    object.ID{Kind: object.PVCKind.Kind, Namespace: id.Namespace, Name: name},
 			Volume: volume, Masked: diff.IsHidden(name), ReadOnly: readOnly, field: field, rules: RulesOf(content),
-			Idle: object.HasNoReplicas(content) || jsonvalue.At(content, "spec", "suspend") == true,
+			HasNoPods: object.HasNoReplicas(content) || jsonvalue.At(content, "spec", "suspend") == true,
 		})
 	}
 	prefixes := PVCPrefixes(id.Name, content)

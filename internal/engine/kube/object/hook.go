@@ -15,14 +15,14 @@ type Hook struct {
 	// InPlace means that the object is updated, although it has got the annotation for a recreation. Stored digests
 	// contain that annotation.
 	InPlace bool
-	// Twin means that another object of the chart has the same ID, and the entry in the inventory.
-	Twin bool
-	// Dormant means that the hook does not run in this revision. Its object stays as it is.
-	Dormant bool
+	// SharesID means that another object of the chart has the same ID, and the entry in the inventory.
+	SharesID bool
+	// Inactive means that the hook does not run in this revision. Its object stays as it is.
+	Inactive bool
 }
 
 // Resting returns a dormant copy of the hook.
 func (h Hook) Resting() *Hook {
-	h.Dormant = true
+	h.Inactive = true
 	return &h
 }

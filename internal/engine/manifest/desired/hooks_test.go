@@ -29,9 +29,9 @@ func TestInstallHooks(t *testing.T) {
 		hook := &component.Want{Key: "init", Hook: &object.Hook{}, Policies: component.Policies{Reconcile: component.ReconcileOnce}}
 		got := "omitted"
 		for _, want := range (Rendered{Wants: []*component.Want{hook}}).WithHooksFor(req).Wants {
-			got = map[bool]string{true: "dormant", false: "active"}[want.IsDormant()]
+			got = map[bool]string{true: "dormant", false: "active"}[want.IsInactiveHook()]
 		}
-		if got != c.want || hook.IsDormant() {
+		if got != c.want || hook.IsInactiveHook() {
 			t.Errorf("%s: the hook is %s, want %s and an unchanged original", name, got, c.want)
 		}
 	}

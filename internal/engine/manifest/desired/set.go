@@ -61,7 +61,7 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 	if len(set.UsesUnknown) > 0 {
 		open := map[string]bool{}
 		for _, want := range set.Rendered.Wants {
-			open[want.Key] = set.UsesUnknown[want.Key] && !want.IsDormant()
+			open[want.Key] = set.UsesUnknown[want.Key] && !want.IsInactiveHook()
 		}
 		set.UsesUnknown = open
 	}
@@ -74,7 +74,7 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 	set.noteUnknownTargets(c.ObjectNamespace())
 	for _, name := range c.UnknownExports() {
 		for _, want := range set.Rendered.Wants {
-			if slices.Contains(want.Reads, name) && !want.IsDormant() {
+			if slices.Contains(want.Reads, name) && !want.IsInactiveHook() {
 				set.UsesUnknown[want.Key] = true
 			}
 		}

@@ -48,7 +48,7 @@ func (x objectChecker) checkAll(
 		group, groupCtx := errgroup.WithContext(ctx)
 		group.SetLimit(x.access.Options.Workers)
 		for i, change := range changes {
-			if (change.ID.GroupKind() == crd.Kind) != types || done[change.ID] || change.IsIdle() {
+			if (change.ID.GroupKind() == crd.Kind) != types || done[change.ID] || change.IsSkippedHook() {
 				continue
 			}
 			group.Go(func() error {

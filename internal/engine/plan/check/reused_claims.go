@@ -66,16 +66,16 @@ func (f *findings) leavingWorkloadOf(removal *record.Removal) leavingWorkload {
 
 // runsOn reports whether the workload has a pod on a claim, or can get one at any time.
 func (w leavingWorkload) runsOn(claim object.ID) bool {
-	return !w.deleted && slices.ContainsFunc(w.exclusive, func(mount loss.Mount) bool { return !mount.Idle && mount.Uses(claim) })
+	return !w.deleted && slices.ContainsFunc(w.exclusive, func(mount loss.Mount) bool { return !mount.HasNoPods && mount.Uses(claim) })
 }
 
 func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change, former leavingWorkload) error {
-	if change.IsTask() || change.ID.Kind == "CronJob" || change.IsIdle() || change.IsOthers() {
+	if change.IsTask() || change.ID.Kind == "CronJob" || change.IsSkippedHook() || change.IsOthers() {
 		return nil
 	}
 	for _, mount := range mountsAfter(f.Access, change) {
 		// The prune ends the former pods before a later start. But nothing stops an orphan, and no later plan knows it.
-		if mount.ReadOnly || mount.Idle && !former.Orphan {
+		if mount.ReadOnly || mount.HasNoPods && !former.Orphan {
 			continue
 		}
 		for _, claim := range mount.Assumed() {
@@ -96,7 +96,7 @@ func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change
 // writesAlready reports whether a workload has a claim before its change, so that the apply makes nothing worse.
 func writesAlready(change *decide.Change, claim object.ID) bool {
 	return change.Live != nil && slices.ContainsFunc(loss.MountsOf(change.ID, change.Live.Object), func(mount loss.Mount) bool {
-		return !mount.Idle && !mount.ReadOnly && mount.Uses(claim)
+		return !mount.HasNoPods && !mount.ReadOnly && mount.Uses(claim)
 	})
 }
 

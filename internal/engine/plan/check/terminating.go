@@ -48,7 +48,7 @@ func (x objectChecker) recheckVanished(ctx context.Context, changes []*decide.Ch
 		}
 	}
 	for i, change := range changes {
-		kept := change.Action == decide.Keep && change.Live != nil && !change.IsIdle()
+		kept := change.Action == decide.Keep && change.Live != nil && !change.IsSkippedHook()
 		losesHost := types[change.ID.GroupKind()] || namespaces[change.ID.Namespace]
 		if !kept || !losesHost {
 			continue

@@ -22,7 +22,7 @@ func inWaves(rendered *desired.Rendered) []*component.Want {
 		}
 	}
 	return slices.DeleteFunc(wants, func(want *component.Want) bool {
-		return want.IsDormant() || !want.JoinsWave(slices.ContainsFunc(want.Spellings(), func(key string) bool { return needed[key] }))
+		return want.IsInactiveHook() || !want.JoinsWave(slices.ContainsFunc(want.Spellings(), func(key string) bool { return needed[key] }))
 	})
 }
 
@@ -46,7 +46,7 @@ func (p Preview) orderOf(c overview.Change) overview.Order {
 		}
 		policies := want.Policies
 		write := overview.Write{Key: want.Key, Wave: waves.Number(policies.ApplyOrder)}
-		if policies.PurgeOrder != nil && !want.IsTemporary() && !want.IsTwin() {
+		if policies.PurgeOrder != nil && !want.IsTemporary() && !want.IsHookWithSharedID() {
 			write.PurgedAfter, purges = max(write.Wave, waves.Number(*policies.PurgeOrder)), true
 		}
 		// The provider itself gives the folder crds/ a wave.

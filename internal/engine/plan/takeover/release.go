@@ -56,7 +56,7 @@ func RecordOfRelease(
 	}
 	for _, hook := range newest.rendered.Hooks {
 		rec.Intended[hook.InventoryKey()] = newest.shown.Intended[hook.InventoryKey()]
-		if !hook.IsTwin() {
+		if !hook.IsHookWithSharedID() {
 			rec.Hooks = append(rec.Hooks, record.Hook{Event: hook.Event, Key: hook.Key, Object: hook.Object.Object})
 		}
 	}

@@ -111,7 +111,7 @@ func stepsOf(options Options, o Object, span int) *object.Hook {
 			break
 		}
 	}
-	steps.Dormant = len(steps.Orders) == 0
+	steps.Inactive = len(steps.Orders) == 0
 	return steps
 }
 
@@ -165,7 +165,7 @@ func (p *Placement) add(objects []Object, install bool) {
 		switch id, own := o.ID(), turnOf(o, install); {
 		case own == notInThisRevision && (own < highest[id] || added[id]):
 		case own == onlyBeforeWaves && own < highest[id]:
-			o.Hook.Twin = true
+			o.Hook.SharesID = true
 			for event := range o.Hook.Orders {
 				p.Hooks = append(p.Hooks, ForEvent{Manifest: o.Manifest, Event: event})
 			}

@@ -26,11 +26,11 @@ type GeneratedValue struct {
 type Instability string
 
 const (
-	// UnstableContent means that the object always exists, but its content changes.
-	UnstableContent Instability = "content"
-	// UnstableIdentity means that the next rendering has another object instead, usually with
+	// NondeterministicContent means that the object always exists, but its content changes.
+	NondeterministicContent Instability = "content"
+	// NondeterministicIdentity means that the next rendering has another object instead, usually with
 	// another name. Such an object is recreated each time.
-	UnstableIdentity Instability = "identity"
+	NondeterministicIdentity Instability = "identity"
 )
 
 // HelmGeneratedField is a field of an object that keeps the text which it had at a takeover. It derives from a

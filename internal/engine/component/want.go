@@ -60,10 +60,10 @@ type Want struct {
 	Before  string
 	// Secrets are the values that derive from secret inputs.
 	Secrets SecretFields
-	// Unstable says what changes when the same input is rendered again; empty if nothing does.
-	// UnstableFields are the JSON pointers to these values.
-	Unstable       Instability
-	UnstableFields []string
+	// Nondeterministic says what changes when the same input is rendered again; empty if nothing does.
+	// NondeterministicFields are the JSON pointers to these values.
+	Nondeterministic       Instability
+	NondeterministicFields []string
 }
 
 // AsPlanned returns the object with its repeated list items.

@@ -69,7 +69,7 @@ func (r *Rendered) Differences(other *Rendered) (added, changed []string) {
 	for _, key := range slices.Sorted(maps.Keys(before)) {
 		was, is := before[key], after[key]
 		counts := func(pointer string) bool {
-			return !slices.Contains(was.UnstableFields, pointer) || !slices.Contains(is.UnstableFields, pointer)
+			return !slices.Contains(was.NondeterministicFields, pointer) || !slices.Contains(is.NondeterministicFields, pointer)
 		}
 		if is == nil || slices.ContainsFunc(jsonvalue.Differences(was.Object.Object, is.Object.Object), counts) {
 			changed = append(changed, key)

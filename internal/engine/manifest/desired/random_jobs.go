@@ -33,7 +33,9 @@ func (s *selfLookups) randomJobs(ctx context.Context, out *spec.Output) []object
 		return nil
 	}
 	known := again.IDs()
-	return slices.DeleteFunc(jobs, func(id object.ID) bool { return known[id] && again.Unstable[id] != component.UnstableIdentity })
+	return slices.DeleteFunc(jobs, func(id object.ID) bool {
+		return known[id] && again.Nondeterministic[id] != component.NondeterministicIdentity
+	})
 }
 
 // withRepeatedJobs gives Jobs with random names the policies of an upgrade hook, unless annotations

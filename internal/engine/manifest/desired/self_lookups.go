@@ -228,16 +228,16 @@ func withPointers(all map[object.ID][]string, id object.ID, pointers []string) m
 // markUnstable marks the objects that depend on new values: those of the first rendering, and those
 // that differ between both.
 func markUnstable(out, first *spec.Output) {
-	if out.Unstable == nil {
-		out.Unstable = map[object.ID]component.Instability{}
+	if out.Nondeterministic == nil {
+		out.Nondeterministic = map[object.ID]component.Instability{}
 	}
-	if out.UnstableFields == nil {
-		out.UnstableFields = map[object.ID][]string{}
+	if out.NondeterministicFields == nil {
+		out.NondeterministicFields = map[object.ID][]string{}
 	}
-	maps.Copy(out.Unstable, first.Unstable)
-	maps.Copy(out.UnstableFields, first.UnstableFields)
+	maps.Copy(out.Nondeterministic, first.Nondeterministic)
+	maps.Copy(out.NondeterministicFields, first.NondeterministicFields)
 	for id, pointers := range spec.Differences(out, first) {
-		out.Unstable[id], out.UnstableFields[id] = cmp.Or(out.Unstable[id], component.UnstableContent), jsonvalue.Union(out.UnstableFields[id], pointers)
+		out.Nondeterministic[id], out.NondeterministicFields[id] = cmp.Or(out.Nondeterministic[id], component.NondeterministicContent), jsonvalue.Union(out.NondeterministicFields[id], pointers)
 	}
 }
 
@@ -275,9 +275,9 @@ func isLeftOver(s *session.Access, c component.Component, live *unstructured.Uns
 		s.OwnerLabels().OwnerOf(live).Hash == "" && c.Defaults.Adoption != component.AdoptNever
 }
 
-// UnstableSince returns the rendering with marks on the objects that differ from those of an
+// NondeterministicSince returns the rendering with marks on the objects that differ from those of an
 // earlier one, because they depend on values that are new since then.
-func (r Rendered) UnstableSince(before *Rendered) *Rendered {
+func (r Rendered) NondeterministicSince(before *Rendered) *Rendered {
 	known := map[string]*component.Want{}
 	for _, want := range before.Wants {
 		known[want.Key] = want
@@ -285,12 +285,12 @@ func (r Rendered) UnstableSince(before *Rendered) *Rendered {
 	r.Wants = slices.Clone(r.Wants)
 	for i, want := range r.Wants {
 		marked := *want
-		if was := known[want.Key]; was == nil || was.Unstable == component.UnstableIdentity {
-			marked.Unstable, marked.UnstableFields = component.UnstableIdentity, []string{"/metadata/name"}
+		if was := known[want.Key]; was == nil || was.Nondeterministic == component.NondeterministicIdentity {
+			marked.Nondeterministic, marked.NondeterministicFields = component.NondeterministicIdentity, []string{"/metadata/name"}
 		} else {
 			changed := jsonvalue.Differences(want.Object.Object, was.Object.Object)
-			if fields := jsonvalue.Union(want.UnstableFields, was.UnstableFields, changed); len(fields) > 0 {
-				marked.Unstable, marked.UnstableFields = cmp.Or(want.Unstable, component.UnstableContent), fields
+			if fields := jsonvalue.Union(want.NondeterministicFields, was.NondeterministicFields, changed); len(fields) > 0 {
+				marked.Nondeterministic, marked.NondeterministicFields = cmp.Or(want.Nondeterministic, component.NondeterministicContent), fields
 			}
 		}
 		r.Wants[i] = &marked

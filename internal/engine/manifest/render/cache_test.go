@@ -92,7 +92,7 @@ func TestOnlyPassesThatCannotDifferAreLeftOut(t *testing.T) {
 		`tpl (b64dec .Values.call) .`: true,
 	} {
 		out := mustRender(t, printing(t, expression, "call: e3sgdXVpZHY0IH19")) // {{ uuidv4 }}
-		if unstable := len(out.Unstable) > 0; unstable != random || out.Independent == random {
+		if unstable := len(out.Nondeterministic) > 0; unstable != random || out.Independent == random {
 			t.Errorf("%s: unstable %v, independent %v", expression, unstable, out.Independent)
 		}
 	}

@@ -125,8 +125,8 @@ func (b corpusBuild) checkChart(t *testing.T, in spec.Input) error {
 	if !b.Deterministic {
 		return b.sameInstability(pass, want, got, out)
 	}
-	if len(out.Unstable) > 0 {
-		return fmt.Errorf("taken for unstable: %v", out.Unstable)
+	if len(out.Nondeterministic) > 0 {
+		return fmt.Errorf("taken for unstable: %v", out.Nondeterministic)
 	}
 	return difference(want, got)
 }
@@ -138,8 +138,8 @@ func settles(t *testing.T, in spec.Input, first *spec.Output) error {
 	if err != nil {
 		return err
 	}
-	if len(again.Unstable) > 0 {
-		return fmt.Errorf("unstable with stored values: %v", again.UnstableFields)
+	if len(again.Nondeterministic) > 0 {
+		return fmt.Errorf("unstable with stored values: %v", again.NondeterministicFields)
 	}
 	if diff := cmp.Diff(first.Generated, again.Generated); diff != "" {
 		return fmt.Errorf("generated values (-first +again):\n%s", diff)
@@ -159,7 +159,7 @@ func (b corpusBuild) sameInstability(pass *helm.Pass, want, got objects, out *sp
 		names[withoutRandom(name)], fields[withoutRandom(name)+" "+field] = true, true
 	}
 	found := map[string]bool{}
-	for id, pointers := range out.UnstableFields {
+	for id, pointers := range out.NondeterministicFields {
 		for _, pointer := range pointers {
 			found[withoutRandom(id.Kind+"/"+id.Name)+" "+dotted(pointer)] = true
 		}

@@ -95,7 +95,7 @@ func TestGeneratedCalls(t *testing.T) {
 	first := mustRender(t, in)
 	values := dataOf(first)
 	var unstable []string
-	for _, pointers := range first.UnstableFields {
+	for _, pointers := range first.NondeterministicFields {
 		for _, pointer := range pointers {
 			unstable = append(unstable, strings.TrimPrefix(pointer, "/data/"))
 		}
@@ -114,8 +114,8 @@ func TestGeneratedCalls(t *testing.T) {
 	if diff := cmp.Diff(values, dataOf(again)); diff != "" {
 		t.Errorf("values (-first +again):\n%s", diff)
 	}
-	if len(again.Unstable) > 0 {
-		t.Errorf("unstable with stored values: %v", again.UnstableFields)
+	if len(again.Nondeterministic) > 0 {
+		t.Errorf("unstable with stored values: %v", again.NondeterministicFields)
 	}
 	if diff := cmp.Diff(first.Generated, again.Generated); diff != "" {
 		t.Errorf("generated values (-first +again):\n%s", diff)
@@ -443,8 +443,8 @@ func TestGeneratedInFolders(t *testing.T) {
 			in := files(t, contents)
 			in.Values = users("jane")
 			first := mustRender(t, in)
-			if len(first.Unstable) != 1 || len(first.Generated) != 5 {
-				t.Errorf("%d objects are unstable, and there are %d values", len(first.Unstable), len(first.Generated))
+			if len(first.Nondeterministic) != 1 || len(first.Generated) != 5 {
+				t.Errorf("%d objects are unstable, and there are %d values", len(first.Nondeterministic), len(first.Generated))
 			}
 			contents["a.yaml"] = text("# moved\n\n")
 			in = files(t, contents)
@@ -490,7 +490,7 @@ func TestCorpusUpgrades(t *testing.T) {
 			for _, manifest := range before.Manifests {
 				had[manifest.ID()] = manifest
 			}
-			for id, pointers := range before.UnstableFields {
+			for id, pointers := range before.NondeterministicFields {
 				for _, pointer := range pointers {
 					was, _ := jsonvalue.ValueAt(had[id].Object.Object, pointer)
 					is, exists := jsonvalue.ValueAt(manifest(t, after, id.String()).Object.Object, pointer)
@@ -522,7 +522,7 @@ func TestAShortRandomValueIsNeverTakenForAConstant(t *testing.T) {
 		"kustomization": withCharts(t, "{name: app}", text),
 	} {
 		out := mustRender(t, in)
-		if fields := slices.Concat(slices.Collect(maps.Values(out.UnstableFields))...); len(fields) != coins {
+		if fields := slices.Concat(slices.Collect(maps.Values(out.NondeterministicFields))...); len(fields) != coins {
 			t.Errorf("%s: the unstable fields are %v, want all %d coins", name, fields, coins)
 		}
 	}

@@ -60,7 +60,7 @@ func TestHelmChartsKeepTheirOwnPasswords(t *testing.T) {
 	first := mustRender(t, in)
 	in.Generated = first.Generated
 	second := mustRender(t, in)
-	if len(first.Generated) != 2 || len(first.Unstable) != 2 || len(second.Unstable) != 0 || !cmp.Equal(objectsOf(first), objectsOf(second)) {
+	if len(first.Generated) != 2 || len(first.Nondeterministic) != 2 || len(second.Nondeterministic) != 0 || !cmp.Equal(objectsOf(first), objectsOf(second)) {
 		t.Errorf("first %+v, then %+v", first, second)
 	}
 }

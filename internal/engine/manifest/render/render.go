@@ -11,7 +11,7 @@
 //   - [spec.Output.Generated] contains all generated values: those of [spec.Input.Generated], used or not, and
 //     those that are new in this rendering. To get the same objects again, pass them to the next
 //     rendering.
-//   - [spec.Output.Unstable] contains the objects that depend on new values. They change in the next
+//   - [spec.Output.Nondeterministic] contains the objects that depend on new values. They change in the next
 //     rendering, unless it gets these values.
 //   - To generate a value again, remove it from [spec.Input.Generated], together with all values whose
 //     SignedBy refers to it.

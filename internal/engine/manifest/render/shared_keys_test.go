@@ -19,7 +19,7 @@ metadata: {name: a}
 data: {{ dict "ca" $ca.Key "signed" $signed.Key "self" $self.Key "certificate" $signed.Cert | toJson }}
 `})
 	first := mustRender(t, in)
-	if fields := first.UnstableFields[first.Manifests[0].ID()]; len(fields) != 4 {
+	if fields := first.NondeterministicFields[first.Manifests[0].ID()]; len(fields) != 4 {
 		t.Errorf("unstable fields: %v, want all four", fields)
 	}
 	comparison := in

@@ -82,7 +82,7 @@ func (r *Renderer) renderTemplates(ctx context.Context, in spec.Input, src tree.
 	if err != nil {
 		return nil, err
 	}
-	out.MarkUnstable(other)
+	out.MarkNondeterministic(other)
 	return out, nil
 }
 

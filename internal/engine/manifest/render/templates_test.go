@@ -102,8 +102,8 @@ func TestTemplatesOf(t *testing.T) {
 			if diff := cmp.Diff(test.want, ids(out.Manifests)); diff != "" {
 				t.Errorf("manifests (-want +got):\n%s", diff)
 			}
-			if len(out.Unstable) > 0 {
-				t.Errorf("unstable: %v", out.Unstable)
+			if len(out.Nondeterministic) > 0 {
+				t.Errorf("unstable: %v", out.Nondeterministic)
 			}
 			if test.data == "" {
 				return
@@ -291,8 +291,8 @@ func TestUnstableTemplates(t *testing.T) {
 				"g.yaml": configMapOf("age", "  a: {{ ago 0 }}\n"),
 			},
 			want: map[string]component.Instability{
-				"ConfigMap/random": component.UnstableContent, "ConfigMap/clock": component.UnstableContent, "ConfigMap/x": component.UnstableIdentity,
-				"ConfigMap/ca": component.UnstableContent, "ConfigMap/uuid": component.UnstableContent, "ConfigMap/age": component.UnstableContent,
+				"ConfigMap/random": component.NondeterministicContent, "ConfigMap/clock": component.NondeterministicContent, "ConfigMap/x": component.NondeterministicIdentity,
+				"ConfigMap/ca": component.NondeterministicContent, "ConfigMap/uuid": component.NondeterministicContent, "ConfigMap/age": component.NondeterministicContent,
 			},
 		},
 		"in a kustomization": {
@@ -300,14 +300,14 @@ func TestUnstableTemplates(t *testing.T) {
 				"kustomization.yaml": "resources: [a.yaml, b.yaml]\nconfigMapGenerator: [{name: generated, literals: [a={{ uuidv4 }}]}]\n",
 				"a.yaml":             configMapOf("random", "  a: {{ randAlphaNum 20 }}\n"), "b.yaml": configMapOf("stable", "  a: {{ name }}\n"),
 			},
-			want: map[string]component.Instability{"ConfigMap/random": component.UnstableContent, "ConfigMap/generated": component.UnstableIdentity},
+			want: map[string]component.Instability{"ConfigMap/random": component.NondeterministicContent, "ConfigMap/generated": component.NondeterministicIdentity},
 		},
 		"what fails at another time": {
 			files: map[string]string{
 				"a.yaml": configMapOf("a", "  a: {{ if gt (now.Unix) (add (ago (toDate \"2006\" \"1970\") | len) 0 | int64) }}x{{ end }}{{ if ne "+
 					"(now | date \"2006\") .year }}{{ fail \"it is over\" }}{{ end }}{{ uuidv4 }}\n"),
 			},
-			want: map[string]component.Instability{"ConfigMap/a": component.UnstableContent},
+			want: map[string]component.Instability{"ConfigMap/a": component.NondeterministicContent},
 		},
 	}
 	for name, test := range tests {
@@ -315,7 +315,7 @@ func TestUnstableTemplates(t *testing.T) {
 			in := files(t, test.files)
 			in.Values = map[string]any{"year": thisYear()}
 			got := map[string]component.Instability{}
-			for id, instability := range mustRender(t, in).Unstable {
+			for id, instability := range mustRender(t, in).Nondeterministic {
 				name, _, _ := strings.Cut(id.Name, "-")
 				if strings.HasPrefix(id.Name, "x") {
 					name = "x"

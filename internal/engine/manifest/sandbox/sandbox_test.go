@@ -99,7 +99,7 @@ func TestSameObjects(t *testing.T) {
 			if (err == nil) != (wantErr == nil) || err != nil && err.Error() != wantErr.Error() {
 				t.Fatalf("the error is %v, want %v", err, wantErr)
 			}
-			if want == nil || len(want.Unstable) > 0 {
+			if want == nil || len(want.Nondeterministic) > 0 {
 				return
 			}
 			want.Notes, got.Notes = nil, nil // they may name an object that is called otherwise each time

@@ -155,8 +155,8 @@ func TestLookupsAreRemembered(t *testing.T) {
 			return map[string]any{"n": asked}, nil
 		}
 		out := mustRender(t, in)
-		if diff := cmp.Diff(map[string]any{"a": want}, out.Manifests[0].Object.Object["data"]); diff != "" || len(out.Unstable) > 0 {
-			t.Errorf("unstable: %v, data (-want +got):\n%s", out.Unstable, diff)
+		if diff := cmp.Diff(map[string]any{"a": want}, out.Manifests[0].Object.Object["data"]); diff != "" || len(out.Nondeterministic) > 0 {
+			t.Errorf("unstable: %v, data (-want +got):\n%s", out.Nondeterministic, diff)
 		}
 	}
 }

@@ -44,7 +44,7 @@ func Unwritten(ctx context.Context, s *session.Access, change *decide.Change) []
 // keptFieldsIn returns the lines of [Unwritten] for an object that state shows. It leaves out
 // values that do not exist yet.
 func keptFieldsIn(c component.Component, planned preview.Planned, want *component.Want) []string {
-	whollyUnstable := want.Unstable != "" && len(want.UnstableFields) == 0
+	whollyUnstable := want.Nondeterministic != "" && len(want.NondeterministicFields) == 0
 	if planned.CreateOnceManifests[want.Key] == planned.Objects[want.Key] || whollyUnstable {
 		return nil
 	}
@@ -56,7 +56,7 @@ func keptFieldsIn(c component.Component, planned preview.Planned, want *componen
 	if err != nil {
 		return nil
 	}
-	return blockOf(want.ID.String(), display.Differences(jsonvalue.Without(has, want.UnstableFields), jsonvalue.Without(asked, want.UnstableFields),
+	return blockOf(want.ID.String(), display.Differences(jsonvalue.Without(has, want.NondeterministicFields), jsonvalue.Without(asked, want.NondeterministicFields),
 		c.Privacy(want.Key)))
 }
 

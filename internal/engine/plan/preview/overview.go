@@ -52,7 +52,7 @@ func (p Preview) withoutGenerated(c overview.Change) overview.Change {
 	unresolved := p.Desired.Unresolved()
 	c.Unknown = maps.Clone(c.Unknown)
 	for _, want := range p.Desired.Rendered.Wants {
-		if key := want.Key; c.Unknown[key] && c.Before[key] == "" && len(want.UnstableFields) > 0 && !slices.Contains(unresolved, key) {
+		if key := want.Key; c.Unknown[key] && c.Before[key] == "" && len(want.NondeterministicFields) > 0 && !slices.Contains(unresolved, key) {
 			delete(c.Unknown, key)
 		}
 	}

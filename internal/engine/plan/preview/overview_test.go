@@ -13,7 +13,7 @@ import (
 func firstPlan(want *component.Want, text string) Preview {
 	p := Preview{Desired: desired.Set{Rendered: &desired.Rendered{Wants: []*component.Want{want}}}}
 	p.Baseline, p.Component.Namespace = record.NewBaseline(record.Found{}, nil), "default"
-	p.Planned.Objects, p.Planned.UnknownContent = map[string]string{want.Key: text}, map[string]bool{want.Key: want.Unstable != ""}
+	p.Planned.Objects, p.Planned.UnknownContent = map[string]string{want.Key: text}, map[string]bool{want.Key: want.Nondeterministic != ""}
 	p.Planned.Apply, p.Planned.Changes, p.Planned.counts = 1, map[string]string{want.Key: "created (1)"}, counts{created: 1}
 	return p
 }
@@ -48,18 +48,18 @@ func TestTheOverviewDoesNotDependOnGeneratedValues(t *testing.T) {
 		text, line string
 	}{
 		"a checksum": {
-			component.Want{Unstable: component.UnstableContent, UnstableFields: []string{"/sum"}},
+			component.Want{Nondeterministic: component.NondeterministicContent, NondeterministicFields: []string{"/sum"}},
 			`{"sum":"x7","spec":{"image":"web:1"}}`, "Images: A x7: web:1 (new)\n",
 		},
 		"an image": {
-			component.Want{Unstable: component.UnstableContent, UnstableFields: []string{"/spec/image"}},
+			component.Want{Nondeterministic: component.NondeterministicContent, NondeterministicFields: []string{"/spec/image"}},
 			`{"spec":{"image":"web:x7"}}`, "Images: A x7: (sensitive) (new)\n",
 		},
-		"a name": {component.Want{Unstable: component.UnstableIdentity, UnstableFields: []string{"/metadata/name"}}, `{"x":1}`, ""},
+		"a name": {component.Want{Nondeterministic: component.NondeterministicIdentity, NondeterministicFields: []string{"/metadata/name"}}, `{"x":1}`, ""},
 	} {
 		test.want.Key = "A/x7"
 		p := firstPlan(&test.want, test.text)
-		p.Planned.UnknownNames = test.want.Unstable == component.UnstableIdentity
+		p.Planned.UnknownNames = test.want.Nondeterministic == component.NondeterministicIdentity
 		if got, known := p.Overview(); got != "Overview: 1 to create\n"+test.line || !known {
 			t.Errorf("%s: got %q, known %v", name, got, known)
 		}

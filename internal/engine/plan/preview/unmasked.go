@@ -51,7 +51,7 @@ func stableRolloutSecrets(want *component.Want) []string {
 	if len(want.Secrets) == 0 || !want.IsApplication() {
 		return nil
 	}
-	unknown := slices.Concat(want.UnstableFields, jsonvalue.ExpandAll(want.Object.Object, want.Ignored))
+	unknown := slices.Concat(want.NondeterministicFields, jsonvalue.ExpandAll(want.Object.Object, want.Ignored))
 	for pointer := range want.Secrets {
 		if want.Secrets.IsWriteOnly(pointer) {
 			unknown = append(unknown, pointer)

@@ -17,7 +17,7 @@ func TestOnlyStableFieldsOfARolloutAreUnmasked(t *testing.T) {
 	}
 	want := &component.Want{
 		ID: object.ID{Group: "apps", Kind: "Deployment"}, Object: &unstructured.Unstructured{Object: content},
-		UnstableFields: []string{"/spec/strategy/type"},
+		NondeterministicFields: []string{"/spec/strategy/type"},
 	}
 	for _, pointer := range []string{object.Replicas, "/spec/minReadySeconds", "/spec/strategy"} {
 		want.Secrets.Add(pointer)

@@ -34,7 +34,7 @@ func (p Preview) IntendedBefore() map[string]string {
 	intended := maps.Clone(p.Baseline.Prior.Private.Intended)
 	for key := range p.UnchangedSinceUpgrade() {
 		// Any other digest is that of a failed apply, which has not reached the object.
-		if intended[key] == object.ShortDigest(p.Baseline.Prior.Objects[key]) || intended[key] == string(component.UnstableContent) {
+		if intended[key] == object.ShortDigest(p.Baseline.Prior.Objects[key]) || intended[key] == string(component.NondeterministicContent) {
 			intended[key] = p.Planned.Intended[key]
 		}
 	}

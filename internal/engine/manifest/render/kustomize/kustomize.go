@@ -37,7 +37,7 @@ func Render(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.Tree
 	if err != nil {
 		return nil, err
 	}
-	out.MarkUnstable(again)
+	out.MarkNondeterministic(again)
 	return out, nil
 }
 

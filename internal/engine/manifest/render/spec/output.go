@@ -15,10 +15,10 @@ type Output struct {
 	Hooks []hook.ForEvent
 	// Tests are the test hooks of a chart, in the order in which they run.
 	Tests []object.Manifest
-	// Unstable are the objects in Manifests that change when the same input is rendered again.
-	// UnstableFields are the JSON pointers to their changing fields.
-	Unstable       map[object.ID]component.Instability
-	UnstableFields map[object.ID][]string
+	// Nondeterministic are the objects in Manifests that change when the same input is rendered again.
+	// NondeterministicFields are the JSON pointers to their changing fields.
+	Nondeterministic       map[object.ID]component.Instability
+	NondeterministicFields map[object.ID][]string
 	// Secrets are the JSON pointers to fields that derive from secret values, for each alternative
 	// of the input. Package sensitive sets them, like LookedUp and Decrypted.
 	Secrets []map[object.ID][]string

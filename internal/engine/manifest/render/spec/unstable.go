@@ -9,10 +9,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// MarkUnstable notes the objects and fields that differ in a second rendering of the same input.
-func (out *Output) MarkUnstable(again *Output) {
-	out.Unstable = unstable(out.Manifests, again.Manifests)
-	out.UnstableFields = unstableFields(out.Manifests, again.Manifests)
+// MarkNondeterministic notes the objects and fields that differ in a second rendering of the same input.
+func (out *Output) MarkNondeterministic(again *Output) {
+	out.Nondeterministic = unstable(out.Manifests, again.Manifests)
+	out.NondeterministicFields = unstableFields(out.Manifests, again.Manifests)
 }
 
 // unstableFields returns the JSON pointers at which the objects of two renderings of the same input
@@ -20,7 +20,7 @@ func (out *Output) MarkUnstable(again *Output) {
 func unstableFields(first, second []object.Manifest) map[object.ID][]string {
 	fields := map[object.ID][]string{}
 	for id, instability := range unstable(first, second) {
-		if instability == component.UnstableIdentity {
+		if instability == component.NondeterministicIdentity {
 			fields[id] = []string{"/metadata/name"}
 		}
 	}
@@ -39,9 +39,9 @@ func unstable(first, second []object.Manifest) map[object.ID]component.Instabili
 		other, ok := again[manifest.ID()]
 		switch {
 		case !ok:
-			found[manifest.ID()] = component.UnstableIdentity
+			found[manifest.ID()] = component.NondeterministicIdentity
 		case !reflect.DeepEqual(manifest.Object.Object, other.Object.Object):
-			found[manifest.ID()] = component.UnstableContent
+			found[manifest.ID()] = component.NondeterministicContent
 		}
 	}
 	return found

@@ -607,7 +607,7 @@ func (h *history) check(goes map[string]bool) {
 		}
 		old, uid, owner := h.things[id], string(live.GetUID()), h.labelOn(live)
 		before := old.uid == uid && (old.before || owner != old.owner && !(old.released && old.owner == ""))
-		released := old.released && h.engine.Access().OwnerLabels().IsReleased(live)
+		released := old.released && h.engine.Access().OwnerLabels().IsDisowned(live)
 		h.things[id] = thing{uid: uid, owner: owner, before: before && owner != "", released: released}
 		if owner == "" && !released && len(h.ourMarks(live)) > 0 {
 			h.Errorf("%s has no owner, and marks of ours: %v", id, h.ourMarks(live))

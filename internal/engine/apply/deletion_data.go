@@ -16,9 +16,9 @@ import (
 
 // DeletionPlan is what the plan of a deletion passes on to its apply.
 type DeletionPlan struct {
-	// Released are the objects that other components of the run take over: the new component, by the
+	// MovesTo are the objects that other components of the run take over: the new component, by the
 	// key of the object.
-	Released map[string]string `json:"released,omitempty"`
+	MovesTo map[string]string `json:"released,omitempty"`
 	// NamedLosses is the data that the plan names. The deletion keeps all other data.
 	NamedLosses loss.NamedLosses `json:"named,omitempty"`
 	// Late is the part of Named that is newer than the last refresh.
@@ -42,7 +42,7 @@ func (d Deletion) named() loss.NamedLosses {
 // (rules-deletion.md, "Objects with data"). It returns a line about each.
 func (d *deletion) spare(ctx context.Context, live observe.LiveObjects) (lines []string, _ error) {
 	if d.Approved != nil {
-		record.OrphanMoved(d.ledger.Record().Inventory, d.Approved.Released)
+		record.OrphanMoved(d.ledger.Record().Inventory, d.Approved.MovesTo)
 		record.InheritOrphanPolicy(d.ledger.Record().Inventory, d.Approved.Policy)
 	}
 	removals := d.ledger.Record().Removals()

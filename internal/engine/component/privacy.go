@@ -14,8 +14,8 @@ type Hidden struct {
 	// Variables finds the variables that the inputs have instead of a password; nil for none. They hide a text
 	// that is compared with the cluster, where somebody may have typed the password in their place.
 	Variables *redact.Redactor
-	// Released finds the values of the Helm release that the plan takes over; nil for none.
-	Released *redact.Redactor
+	// HelmValues finds the values of the Helm release that the plan takes over; nil for none.
+	HelmValues *redact.Redactor
 	// Own finds the secrets of the component's own Secrets; nil for none.
 	Own *OwnSecrets
 	// AllValues means that plans name fields without their values.
@@ -25,7 +25,7 @@ type Hidden struct {
 // Privacy returns what plans do not print of the object with a key.
 func (c Component) Privacy(key string) diff.Privacy {
 	privacy := diff.Privacy{Pointers: c.SensitiveFields.Of(c.Spellings(key)...), NoValues: c.Hidden.AllValues}
-	if c.Hidden.Texts != nil || c.Hidden.Released != nil || c.Hidden.Own != nil || c.Hidden.Variables != nil {
+	if c.Hidden.Texts != nil || c.Hidden.HelmValues != nil || c.Hidden.Own != nil || c.Hidden.Variables != nil {
 		privacy.IsSecret = func(text string) bool { return c.Hidden.Finds(text) || c.Hidden.FindsVariable(text) }
 	}
 	return privacy
@@ -33,7 +33,7 @@ func (c Component) Privacy(key string) diff.Privacy {
 
 // Finds reports whether a text contains a secret.
 func (h Hidden) Finds(text string) bool {
-	return h.Texts != nil && h.Texts.Finds(text) || h.Released != nil && h.Released.Finds(text) || h.Own.Finds(text)
+	return h.Texts != nil && h.Texts.Finds(text) || h.HelmValues != nil && h.HelmValues.Finds(text) || h.Own.Finds(text)
 }
 
 // FindsVariable reports whether a text contains one of [Hidden.Variables].
@@ -51,7 +51,7 @@ func (h Hidden) hidesWhole(text string) bool {
 	if !h.Finds(text) {
 		return false
 	}
-	isReleased := h.Released != nil && h.Released.Finds(text)
+	isReleased := h.HelmValues != nil && h.HelmValues.Finds(text)
 	return isReleased || !h.Texts.FindsOnlyGuessedLines(text) || h.Own.hidesWhole(text)
 }
 

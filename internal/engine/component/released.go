@@ -9,13 +9,13 @@ import (
 // releasedBy begins the owner annotation of an object that waits for the successor of its component.
 const releasedBy = "released by "
 
-// Release returns the annotation for an object that a component has created, and leaves to its
+// DisownedAnnotation returns the annotation for an object that a component has created, and leaves to its
 // successor. It takes the place of the owner, so every adoption overwrites it.
-func (m OwnerLabels) Release(owner Owner) (key, value string) {
+func (m OwnerLabels) DisownedAnnotation(owner Owner) (key, value string) {
 	return m.Owner(), releasedBy + owner.ID
 }
 
-// IsReleased reports whether an object has the annotation of [OwnerLabels.Release].
-func (m OwnerLabels) IsReleased(live metav1.Object) bool {
+// IsDisowned reports whether an object has the annotation of [OwnerLabels.DisownedAnnotation].
+func (m OwnerLabels) IsDisowned(live metav1.Object) bool {
 	return strings.HasPrefix(live.GetAnnotations()[m.Owner()], releasedBy)
 }

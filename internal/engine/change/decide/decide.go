@@ -45,8 +45,8 @@ type Situation struct {
 	Respelled bool
 	// Failed says that the live object has failed, FailedJob that it is also a Job.
 	Failed, FailedJob bool
-	// Released says that a replaced component has left the object to its successor.
-	Released bool
+	// DisownedForSuccessor says that a replaced component has left the object to its successor.
+	DisownedForSuccessor bool
 	// Rerun says that a Helm hook writes the object, whatever the inventory says about it.
 	Rerun bool
 	// Leftover is [Change.Leftover].
@@ -68,7 +68,7 @@ func On(s Situation) Action {
 		return onPatch(s)
 	case Completed(s):
 		return Keep
-	case s.Released && s.Ownership == component.Unowned:
+	case s.DisownedForSuccessor && s.Ownership == component.Unowned:
 		return Adopt
 	}
 	switch s.Ownership {

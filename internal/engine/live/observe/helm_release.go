@@ -16,9 +16,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
-// AddReleased adds the objects of the Helm release that do not have the component's marks yet. It
+// AddHelmObjects adds the objects of the Helm release that do not have the component's marks yet. It
 // reads them one by one, because there are few and only once.
-func AddReleased(ctx context.Context, s *session.Access, rec *record.Record, live LiveObjects) error {
+func AddHelmObjects(ctx context.Context, s *session.Access, rec *record.Record, live LiveObjects) error {
 	if !record.TakingOver(rec) {
 		return nil
 	}

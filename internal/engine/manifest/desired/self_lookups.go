@@ -248,7 +248,7 @@ func ownerOf(ctx context.Context, s *session.Access, c component.Component, rele
 		if s.Cluster == nil {
 			return false
 		}
-		if s.OwnerLabels().IsReleased(live) || slices.Contains(release.Held, object.IDOf(live)) || release.Creates && isLeftOver(s, c, live) {
+		if s.OwnerLabels().IsDisowned(live) || slices.Contains(release.Held, object.IDOf(live)) || release.Creates && isLeftOver(s, c, live) {
 			return true
 		}
 		id, err := s.ProviderCluster().ID(ctx)

@@ -44,7 +44,7 @@ func (c Circumstances) Situation(access *session.Access, change *decide.Change, 
 		if isStaleHook(change) {
 			s.LiveDigest = "" // Whatever its digest says, the object is not from this upgrade.
 		}
-		s.Released = access.OwnerLabels().IsReleased(change.Live)
+		s.DisownedForSuccessor = access.OwnerLabels().IsDisowned(change.Live)
 		s.Terminating = change.Live.GetDeletionTimestamp() != nil
 	}
 	return s

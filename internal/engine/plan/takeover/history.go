@@ -53,7 +53,7 @@ func (h *helmHistory) isInstall() bool { return !h.WasDeployed || h.Revision == 
 // read returns the objects of one revision. It ignores violations of the rules for components, which
 // the plan reports for the chart.
 func (h *helmHistory) read(s *session.Access, r *release.Release) (*helmRevision, error) {
-	output, err := helm.Released{
+	output, err := helm.StoredRelease{
 		Chart: r.Chart, Version: r.ChartVersion, Manifest: r.Manifest, Hooks: r.Hooks, CRDs: r.CRDs,
 	}.Render(spec.Input{
 		Release:          spec.Release{Name: h.Name, Namespace: h.Namespace, Revision: r.Revision, IsInstall: h.isInstall()},

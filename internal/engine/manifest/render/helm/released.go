@@ -8,8 +8,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/render/spec"
 )
 
-// Released is the content of a release that Helm has recorded.
-type Released struct {
+// StoredRelease is the content of a release that Helm has recorded.
+type StoredRelease struct {
 	// Chart and Version name the chart.
 	Chart, Version string
 	// Manifest contains the objects, Hooks the manifests of the hooks, and CRDs the files of the
@@ -20,7 +20,7 @@ type Released struct {
 
 // Render turns the recorded manifests into objects, with the same orders and policies as a
 // rendering of the chart. It takes only the release from in, not its files and values.
-func (d Released) Render(in spec.Input) (*spec.Output, error) {
+func (d StoredRelease) Render(in spec.Input) (*spec.Output, error) {
 	if in.AnnotationPrefix == "" {
 		in.AnnotationPrefix = object.AnnotationPrefix
 	}

@@ -38,7 +38,7 @@ func TestChangesDoNotDependOnTheClock(t *testing.T) {
 	created := plan(nil)
 	prior := &record.Prior{
 		State:   record.State{Objects: created.Objects, Changes: created.Changes, Revision: 1, Status: component.StatusReady},
-		Private: record.Private{Intended: created.Intended},
+		Private: record.Private{ManifestDigests: created.ManifestDigests},
 	}
 	first := plan(prior)
 	second := plan(prior)

@@ -23,7 +23,7 @@ func TestNewlyHiddenFieldsBeginNoRevision(t *testing.T) {
 		"ScaledObject.keda.sh/k": `{"apiVersion":"keda.sh/v1alpha1","kind":"ScaledObject","metadata":{"name":"k"},` +
 			`"spec":{"a":"b","c":"d","scaleTargetRef":{"name":"d"}}}`,
 	}
-	prior := &record.Prior{State: record.State{Objects: map[string]string{}, Revision: 1}, Private: record.Private{Intended: map[string]string{}}}
+	prior := &record.Prior{State: record.State{Objects: map[string]string{}, Revision: 1}, Private: record.Private{ManifestDigests: map[string]string{}}}
 	for key, text := range former {
 		content, err := object.DecodeCanonical(text)
 		if err == nil {
@@ -32,7 +32,7 @@ func TestNewlyHiddenFieldsBeginNoRevision(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		prior.Objects[key], prior.Private.Intended[key] = text, object.ShortDigest(text)
+		prior.Objects[key], prior.Private.ManifestDigests[key] = text, object.ShortDigest(text)
 	}
 	changed := maps.Clone(files)
 	changed["d.yaml"] = strings.Replace(files["d.yaml"], "Seconds: 1", "Seconds: 2", 1)

@@ -27,9 +27,9 @@ func (b Baseline) WithKeys(keys map[string]object.ID) Baseline {
 	for former, id := range keys {
 		b.Rekeyed[id.String()] = true
 		if item := applied[former]; item != nil {
-			respell(prior.Private.Intended, id, item.Planned)
+			respell(prior.Private.ManifestDigests, id, item.Planned)
 			if b.Record != nil {
-				respell(b.Record.Intended, id, item.Planned)
+				respell(b.Record.ManifestDigests, id, item.Planned)
 			}
 		}
 	}
@@ -39,7 +39,7 @@ func (b Baseline) WithKeys(keys map[string]object.ID) Baseline {
 func priorWithKeys(prior Prior, keys map[string]object.ID) Prior {
 	private := &prior.Private
 	prior.Objects, prior.Changes = renamed(prior.Objects, keys), renamed(prior.Changes, keys)
-	private.Intended, private.MaskedValues = renamed(private.Intended, keys), renamed(private.MaskedValues, keys)
+	private.ManifestDigests, private.MaskedValues = renamed(private.ManifestDigests, keys), renamed(private.MaskedValues, keys)
 	private.Live, private.MovesTo = renamed(private.Live, keys), renamed(private.MovesTo, keys)
 	private.DataOwners, private.SecretFields = renamed(private.DataOwners, keys), renamed(private.SecretFields, keys)
 	private.Inventory = slices.Clone(private.Inventory)
@@ -57,7 +57,7 @@ func priorWithKeys(prior Prior, keys map[string]object.ID) Prior {
 }
 
 func recordWithKeys(rec Record, keys map[string]object.ID) *Record {
-	rec.Intended, rec.MaskedValues = renamed(rec.Intended, keys), renamed(rec.MaskedValues, keys)
+	rec.ManifestDigests, rec.MaskedValues = renamed(rec.ManifestDigests, keys), renamed(rec.MaskedValues, keys)
 	rec.Inventory, rec.HelmGeneratedFields = slices.Clone(rec.Inventory), slices.Clone(rec.HelmGeneratedFields)
 	for i, item := range rec.Inventory {
 		if id, has := keys[item.Key]; has {

@@ -106,8 +106,8 @@ type Record struct {
 	Key []byte `json:"key"`
 	// MaskedValues identify the values that plans hide, by object and JSON pointer.
 	MaskedValues map[string]map[string]MaskedValue `json:"leaves,omitempty"`
-	// Intended are digests of the planned objects of this revision.
-	Intended map[string]string `json:"intended,omitempty"`
+	// ManifestDigests are digests of the planned objects of this revision.
+	ManifestDigests map[string]string `json:"intended,omitempty"`
 
 	Inventory []Item `json:"inventory"`
 	// Successors are the StatefulSets whose recreation has begun and not ended.

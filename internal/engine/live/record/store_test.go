@@ -102,11 +102,11 @@ func full(ns string) *Record {
 	return &Record{
 		Schema: SchemaVersion, Namespace: ns, Name: "web", OwnerID: "terraform-provider-component/uid/" + ns + "/web",
 		Instance: "3f1c", Holder: "host, process 1", Phase: Processing, Reason: "Applying", Revision: 7, Installed: true, Install: true, Updated: at,
-		Artifact:     Artifact{URL: "files", Digest: "sha256:00", Revision: "1.2.3"},
-		Inputs:       map[string]any{"update_policy": "SsaOverride", "values": map[string]any{"replicas": json.Number("2")}},
-		Key:          []byte{0, 1, 2, 255},
-		MaskedValues: map[string]map[string]MaskedValue{"Secret/" + ns + "/s": {"/data/a~1b": {Version: 2, Hash: "h"}}},
-		Intended:     map[string]string{"Secret/" + ns + "/s": "d"},
+		Artifact:        Artifact{URL: "files", Digest: "sha256:00", Revision: "1.2.3"},
+		Inputs:          map[string]any{"update_policy": "SsaOverride", "values": map[string]any{"replicas": json.Number("2")}},
+		Key:             []byte{0, 1, 2, 255},
+		MaskedValues:    map[string]map[string]MaskedValue{"Secret/" + ns + "/s": {"/data/a~1b": {Version: 2, Hash: "h"}}},
+		ManifestDigests: map[string]string{"Secret/" + ns + "/s": "d"},
 		Inventory: []Item{{
 			Key: "Secret/" + ns + "/s", ID: object.ID{Kind: "Secret", Namespace: ns, Name: "s"},
 			Traits: Traits{

@@ -30,11 +30,11 @@ func isSkipped(c component.Component, rec *record.Record, planned Planned, item 
 // It shows them as Helm has recorded them, because planned values must not depend on whether the user may read them.
 func (p Preview) SkipCRDs() *record.Prior {
 	prior := *p.Baseline.Prior
-	prior.Objects, prior.Private.Intended = map[string]string{}, maps.Clone(prior.Private.Intended)
+	prior.Objects, prior.Private.ManifestDigests = map[string]string{}, maps.Clone(prior.Private.ManifestDigests)
 	maps.Copy(prior.Objects, p.Baseline.Prior.Objects)
 	for key, item := range p.SkippedCRDs() {
 		prior.Objects[key] = item.Planned
-		delete(prior.Private.Intended, key)
+		delete(prior.Private.ManifestDigests, key)
 	}
 	return &prior
 }

@@ -24,7 +24,7 @@ func (p Planned) Suspend(c component.Component, prior *record.Prior) (_ Planned,
 		warnings = append(warnings, fault.Warning{Title: fmt.Sprintf("Component %s is suspended: %s", c, p.Summary), Lines: pending})
 	}
 	p = Planned{State: before.State, UnknownContent: map[string]bool{}, MaskedValues: before.Private.MaskedValues,
-		Intended: before.Private.Intended, Summary: summary}
+		ManifestDigests: before.Private.ManifestDigests, Summary: summary}
 	p.Objects, p.Changes = maps.Clone(before.Objects), maps.Clone(before.Changes)
 	p.Revision, p.Status = max(before.Revision, 1), record.StatusSuspended
 	return p, warnings

@@ -28,14 +28,14 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 	return unchanged
 }
 
-// IntendedBefore returns the digests of the recorded revision, as this version of the provider
+// PriorManifestDigests returns the digests of the recorded revision, as this version of the provider
 // would have computed them.
-func (p Preview) IntendedBefore() map[string]string {
-	intended := maps.Clone(p.Baseline.Prior.Private.Intended)
+func (p Preview) PriorManifestDigests() map[string]string {
+	intended := maps.Clone(p.Baseline.Prior.Private.ManifestDigests)
 	for key := range p.UnchangedSinceUpgrade() {
 		// Any other digest is that of a failed apply, which has not reached the object.
 		if intended[key] == object.ShortDigest(p.Baseline.Prior.Objects[key]) || intended[key] == string(component.NondeterministicContent) {
-			intended[key] = p.Planned.Intended[key]
+			intended[key] = p.Planned.ManifestDigests[key]
 		}
 	}
 	if p.Baseline.Record != nil && p.Generation() != p.Baseline.Record.HookRun.Generation {
@@ -44,8 +44,8 @@ func (p Preview) IntendedBefore() map[string]string {
 	// With the same source and inputs, only the provider can have changed which fields are shown.
 	rendered := cmp.Or(p.Desired.Running, p.Desired.Rendered)
 	enter := func(key string, want *component.Want) {
-		if before := intended[key]; before != "" && before != p.Planned.Intended[key] && before == p.formerDigest(key, want) {
-			intended[key] = p.Planned.Intended[key]
+		if before := intended[key]; before != "" && before != p.Planned.ManifestDigests[key] && before == p.formerDigest(key, want) {
+			intended[key] = p.Planned.ManifestDigests[key]
 		}
 	}
 	for _, want := range rendered.Wants {

@@ -138,7 +138,7 @@ func (o releasedObject) asRefreshed(items map[string]record.PrivateItem, private
 		if _, has := items[m.Key]; !has {
 			continue
 		}
-		if m.shown.Intended[m.Key] == private.Intended[m.Key] && maps.Equal(m.shown.MaskedValues[m.Key], private.MaskedValues[m.Key]) {
+		if m.shown.ManifestDigests[m.Key] == private.ManifestDigests[m.Key] && maps.Equal(m.shown.MaskedValues[m.Key], private.MaskedValues[m.Key]) {
 			return m
 		}
 		listed = m

@@ -42,7 +42,7 @@ func RecordOfRelease(
 		Phase: record.Pending, Reason: record.StatusHelmRelease, Revision: int64(found.Revision), Generation: 1,
 		Installed: found.WasDeployed, Install: history.isInstall(), Chart: true, ChartName: found.Chart,
 		Artifact: record.Artifact{Revision: found.ChartVersion}, Inputs: inputsOfRelease(found.Release, history.wants()),
-		MaskedValues: maps.Clone(newest.shown.MaskedValues), Intended: map[string]string{},
+		MaskedValues: maps.Clone(newest.shown.MaskedValues), ManifestDigests: map[string]string{},
 		Release: ref, ReleaseValues: desired.ValuesDigest(found.Values), ReleaseDefaults: found.Defaults,
 		ReleaseInput: found.Values, ReleaseSecrets: history.noteSecrets(s), ReleaseByHelm4: found.ByHelm4,
 		ReleaseInstalled: true, ReleaseCRDs: history.crds(),
@@ -55,7 +55,7 @@ func RecordOfRelease(
 		rec.HookRun.Generation = rec.Generation
 	}
 	for _, hook := range newest.rendered.Hooks {
-		rec.Intended[hook.InventoryKey()] = newest.shown.Intended[hook.InventoryKey()]
+		rec.ManifestDigests[hook.InventoryKey()] = newest.shown.ManifestDigests[hook.InventoryKey()]
 		if !hook.IsHookWithSharedID() {
 			rec.Hooks = append(rec.Hooks, record.Hook{Event: hook.Event, Key: hook.Key, Object: hook.Object.Object})
 		}
@@ -80,7 +80,7 @@ func enterReleased(rec *record.Record, m *releasedManifest) {
 	if m.Hook != nil && !rec.Installed {
 		item.Digest = "" // The hook has failed, and runs again.
 	} else {
-		rec.Intended[m.Key] = m.shown.Intended[m.Key]
+		rec.ManifestDigests[m.Key] = m.shown.ManifestDigests[m.Key]
 	}
 	delete(rec.MaskedValues, m.Key)
 	if masked := m.shown.MaskedValues[m.Key]; masked != nil {

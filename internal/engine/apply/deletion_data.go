@@ -46,7 +46,7 @@ func (d *deletion) spare(ctx context.Context, live observe.LiveObjects) (lines [
 		record.InheritOrphanPolicy(d.ledger.Record().Inventory, d.Approved.Policy)
 	}
 	removals := d.ledger.Record().Removals()
-	spared, err := check.SpareUnnamed(ctx, d.access, removals, live, check.Consent{NamedLosses: d.named(), Deletion: true, SkipSafeguards: d.SkipSafeguards})
+	spared, err := check.KeepUnnamedData(ctx, d.access, removals, live, check.Consent{NamedLosses: d.named(), Deletion: true, SkipSafeguards: d.SkipSafeguards})
 	if err != nil {
 		return nil, err
 	}

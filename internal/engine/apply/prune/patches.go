@@ -24,7 +24,7 @@ func (r *Remover) takeBack(ctx context.Context, removal *record.Removal) error {
 	}, cluster.Conflict, cluster.Webhook, cluster.Transient)
 	switch id, reason := removal.Item.ID, cluster.ReasonOf(err); {
 	case cluster.IsUnnamed(err) && removal.Restores:
-		r.Spared.Add(removal.Item.Key + "   keeps the patched values, because restoring the previous ones would delete data")
+		r.KeptData.Add(removal.Item.Key + "   keeps the patched values, because restoring the previous ones would delete data")
 		removal.Restores = false
 		return r.takeBack(ctx, removal)
 	case err == nil, reason == cluster.NotFound, reason == cluster.NamespaceMissing, reason == cluster.NotServed:

@@ -9,15 +9,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/fault"
 )
 
-// Spared lists the data that stays in the cluster because the plan has not named it. It is safe for
+// KeptData lists the data that stays in the cluster because the plan has not named it. It is safe for
 // concurrent use.
-type Spared struct {
+type KeptData struct {
 	mu    sync.Mutex
 	lines []string
 }
 
 // Add adds a line for each piece of data.
-func (s *Spared) Add(data ...string) {
+func (s *KeptData) Add(data ...string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, line := range data {
@@ -26,7 +26,7 @@ func (s *Spared) Add(data ...string) {
 }
 
 // Warnings returns a warning with the list, unless that is empty.
-func (s *Spared) Warnings(id component.Identity) []fault.Warning {
+func (s *KeptData) Warnings(id component.Identity) []fault.Warning {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.lines) == 0 {

@@ -51,7 +51,7 @@ func (r *Remover) deleteDetached(
 	if len(kept) > 0 && len(kept) == len(claims) {
 		kept = []string{"the PVCs of " + id.String()}
 	}
-	r.Spared.Add(kept...)
+	r.KeptData.Add(kept...)
 	return nil
 }
 

@@ -123,7 +123,7 @@ func (g Safeguard) CheckAll(ctx context.Context, removals []*record.Removal) err
 	handing := g
 	handing.deleted, handing.following = maps.Clone(g.deleted), &session.Map[types.UID, bool]{}
 	for _, removal := range removals {
-		if removal.Spared {
+		if removal.KeepsData {
 			handing.deleted[removal.Item.ID] = &removal.Item
 		}
 	}

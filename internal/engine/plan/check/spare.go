@@ -30,10 +30,10 @@ func (r Request) consent(named loss.NamedLosses) Consent {
 	return Consent{NamedLosses: named, SkipSafeguards: r.Preview.Component.SkipSafeguards}
 }
 
-// SpareUnnamed keeps the existing objects with data that a plan has not named, and returns their removals.
+// KeepUnnamedData keeps the existing objects with data that a plan has not named, and returns their removals.
 // The safeguards need to know that before the first deletion. It fails if one of the other objects owns a claim
 // that is marked to be kept.
-func SpareUnnamed(
+func KeepUnnamedData(
 	ctx context.Context, s *session.Access, removals []*record.Removal, live observe.LiveObjects, consent Consent,
 ) (spared []*record.Removal, _ error) {
 	var claims cluster.PVCLists
@@ -48,7 +48,7 @@ func SpareUnnamed(
 			return nil, s.ConnectionError(err)
 		}
 		if cluster.Refusal(dataOwner, nil, consent.NamedLosses) != nil {
-			removal.Spare()
+			removal.KeepData()
 			spared = append(spared, removal)
 		} else if err := consent.refuseKept(s, dataOwner, keep); err != nil {
 			return nil, err

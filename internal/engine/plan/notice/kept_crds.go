@@ -24,7 +24,7 @@ func keptObjects(removals []*record.Removal, reasons map[string]string) (notices
 	for _, removal := range removals {
 		if reason, stays := reasons[removal.Item.Key]; stays {
 			n := noticeAbout(topicStays, removal.Item.Key, reason)
-			if group := definedGroup(removal.Item.ID); !mixed[group] && !removal.Spared {
+			if group := definedGroup(removal.Item.ID); !mixed[group] && !removal.KeepsData {
 				n.group = group
 			}
 			notices = append(notices, n)

@@ -51,7 +51,7 @@ func (r *Remover) awaitLingering(ctx context.Context, read func() (lingering, er
 
 // pauseFor waits between two reads of objects. It names them if the run or its patience ends meanwhile.
 func (r *Remover) pauseFor(ctx context.Context, left lingering, pause time.Duration) error {
-	patient, stop := r.Patience.Limit(ctx)
+	patient, stop := r.WaitLimit.Limit(ctx)
 	defer stop()
 	select {
 	case <-patient.Done():

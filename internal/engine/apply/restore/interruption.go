@@ -39,7 +39,7 @@ const cancelledWait = 2500 * time.Millisecond
 func isCancelled(run context.Context) bool { return run.Err() != nil && !fault.IsOutOfTime(run) }
 
 // patienceAfter lets some waits share [cancelledWait] once a run is cancelled. isOver reports whether they have used it up.
-func patienceAfter(run context.Context) (_ prune.Patience, isOver func() bool) {
+func patienceAfter(run context.Context) (_ prune.WaitLimit, isOver func() bool) {
 	over, end := context.WithCancel(context.WithoutCancel(run))
 	countDown := sync.OnceFunc(func() {
 		if isCancelled(run) {

@@ -65,7 +65,7 @@ func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
 // stays down until its stuck pod is deleted. If the time does not suffice, [Target.StuckLines] has the command.
 func (w *Waiter) Unblock(ctx context.Context, targets []*Target) {
 	sets := slices.DeleteFunc(slices.Clone(targets), func(t *Target) bool { return t.IsReady() || t.Change.ID.GroupKind() != object.StatefulSetKind })
-	_ = w.Await(ctx, sets, Options{Patient: true}) // The targets have the result.
+	_ = w.Await(ctx, sets, Options{OutwaitFailures: true}) // The targets have the result.
 	for _, t := range sets {
 		set := statefulSetOf(t.last)
 		isOpen := set.mayBeStuck() || set.Status.ObservedGeneration < set.Generation

@@ -62,7 +62,7 @@ func position(options Options, targets, unready int) string {
 	total := max(wave.Objects, targets+options.Later)
 	text := fmt.Sprintf("%d of %s ready", total-options.Later-unready, phrase.Counted(total, "object", "objects"))
 	switch {
-	case options.Patient:
+	case options.OutwaitFailures:
 		return "rollback: " + text
 	case wave.Total > 1:
 		return wave.String() + ": " + text

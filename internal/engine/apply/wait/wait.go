@@ -58,8 +58,8 @@ type Options struct {
 	Wave progress.Wave
 	// Later counts the objects of the wave that later steps apply or wait for.
 	Later int
-	// Patient continues to wait for objects that have failed. It is for rollbacks.
-	Patient bool
+	// OutwaitFailures continues to wait for objects that have failed. It is for rollbacks.
+	OutwaitFailures bool
 	// Vanished recreates an object that others have deleted. It returns the new target, or nil if there
 	// is no need to wait. Without this function, the wait continues until the deadline.
 	Vanished func(context.Context, *decide.Change) (*Target, error)
@@ -74,7 +74,7 @@ var ErrNotReady = errors.New("objects are not ready")
 func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) error {
 	pending := make(map[object.ID]*Target, len(targets))
 	for _, t := range targets {
-		if t.HasFailed() && !options.Patient {
+		if t.HasFailed() && !options.OutwaitFailures {
 			return ErrNotReady
 		}
 		pending[t.Change.ID] = t
@@ -168,7 +168,7 @@ func (w *Waiter) follow(
 func (w *Waiter) lookAtPods(ctx context.Context, pending map[object.ID]*Target, options Options) error {
 	for _, t := range pending {
 		w.replaceStuck(ctx, t)
-		if options.Patient {
+		if options.OutwaitFailures {
 			continue
 		}
 		w.failHopeless(ctx, t)
@@ -201,7 +201,7 @@ func (w *Waiter) handle(ctx context.Context, e cluster.Event, pending map[object
 	default:
 		return w.findLost(ctx, t, pending, options)
 	}
-	if t.HasFailed() && !options.Patient {
+	if t.HasFailed() && !options.OutwaitFailures {
 		return ErrNotReady
 	}
 	if t.IsReady() {

@@ -53,7 +53,7 @@ func TestFollow(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			target := &Target{Change: &decide.Change{Want: &component.Want{ID: job}, Action: c.action}, Deadline: time.Now().Add(time.Hour)}
 			recreated := 0
-			options := Options{Patient: c.patient, Vanished: func(context.Context, *decide.Change) (*Target, error) {
+			options := Options{OutwaitFailures: c.patient, Vanished: func(context.Context, *decide.Change) (*Target, error) {
 				recreated++
 				return target, nil
 			}}
@@ -94,7 +94,7 @@ func TestASlowLookLeavesTimeForTheWatch(t *testing.T) {
 				events <- event
 			}
 		}
-		err := new(Waiter).follow(t.Context(), events, nil, map[object.ID]*Target{job: target}, Options{Patient: true, tell: slowLook})
+		err := new(Waiter).follow(t.Context(), events, nil, map[object.ID]*Target{job: target}, Options{OutwaitFailures: true, tell: slowLook})
 		if err != nil || !target.IsReady() || looks != 1 {
 			t.Errorf("got error %v and status %v after %d looks, want readiness after one", err, target.Result, looks)
 		}

@@ -57,7 +57,7 @@ func PVCOwners(ctx context.Context, s *session.Access, inventory []record.Item) 
 			owners[item.Key] = loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID}}
 		}
 	}
-	if AddOwnedPVCs(ctx, s, &cluster.PVCLists{Patience: s.ReadTimeout}, owners) != nil || len(owners) == 0 {
+	if AddOwnedPVCs(ctx, s, &cluster.PVCLists{OwnerTimeout: s.ReadTimeout}, owners) != nil || len(owners) == 0 {
 		return nil
 	}
 	return owners

@@ -34,7 +34,7 @@ func PresentData(ctx context.Context, s *session.Access, id component.Identity, 
 		rec = here.Record
 	}
 	r := &refresher{Input: Input{Access: s, Owner: here.Owner, Record: rec}, Result: Result{DataOwners: map[string]loss.Snapshot{}}}
-	r.claims.Patience = s.ReadTimeout
+	r.claims.OwnerTimeout = s.ReadTimeout
 	maps.Copy(r.DataOwners, known)
 	maps.DeleteFunc(r.DataOwners, func(_ string, snapshot loss.Snapshot) bool { return snapshot.ID.GroupKind() != crd.Kind })
 	if r.readData(ctx) != nil {

@@ -47,9 +47,9 @@ func (p *Projection) removedFalses(remaining map[string]any, live *unstructured.
 	return all
 }
 
-// DoubtfulFalses returns the sorted pointers to each missing false that a person or a controller may have removed.
+// PossiblyRemovedFalses returns the sorted pointers to each missing false that a person or a controller may have removed.
 // Some CRDs have no schema, although their controller decodes them into types.
-func (c Comparison) DoubtfulFalses(ctx context.Context, s *session.Access) ([]string, error) {
+func (c Comparison) PossiblyRemovedFalses(ctx context.Context, s *session.Access) ([]string, error) {
 	projected, err := c.Project(ctx, s)
 	if err != nil {
 		return nil, err

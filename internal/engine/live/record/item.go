@@ -72,8 +72,8 @@ type Traits struct {
 	Hook bool `json:"hook,omitempty"`
 	// Adopted means that the object existed before the component owned it.
 	Adopted bool `json:"adopted,omitempty"`
-	// Superseded means that a CRD has kept the newer content that somebody else has installed.
-	Superseded bool `json:"superseded,omitempty"`
+	// LiveIsNewer means that a CRD has kept the newer content that somebody else has installed.
+	LiveIsNewer bool `json:"superseded,omitempty"`
 	// Controlled means that a controller owns the object through an owner reference.
 	Controlled bool `json:"controlled,omitempty"`
 	// Shared means that the component only uses the object, which belongs to another owner.

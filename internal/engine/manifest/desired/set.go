@@ -33,7 +33,7 @@ type Set struct {
 	// HelmGeneratedFields are the fields that keep their texts from a takeover. Doubtful are the new ones among
 	// them that may hide a change of the source.
 	HelmGeneratedFields []component.HelmGeneratedField
-	Doubtful            []Field
+	MayHideChanges      []Field
 	// Replaced are the fields whose existing values give way to generated ones.
 	Replaced []Field
 }

@@ -21,7 +21,7 @@ import (
 // provider updates them, but holds one back if it would take away a stored version or a value. A held
 // definition gets the digest of its manifest. So later applies leave it alone until the manifest changes.
 func (x objectChecker) checkDefinition(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
-	change.Held, change.Superseded = false, false
+	change.CRDHeldBack, change.LiveIsNewer = false, false
 	if !replacesDefinition(change) {
 		return nil, nil
 	}
@@ -31,8 +31,8 @@ func (x objectChecker) checkDefinition(ctx context.Context, change *decide.Chang
 	if err := x.holdNewer(ctx, change); err != nil {
 		return nil, err
 	}
-	if change.Held {
-		return notice.Superseded(change), nil
+	if change.CRDHeldBack {
+		return notice.LiveCRDIsNewer(change), nil
 	}
 	notices, err := x.checkStored(ctx, change)
 	return append(notices, notice.CRDShrinks(change)...), err
@@ -60,7 +60,7 @@ func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) (
 	case err != nil:
 		return nil, err
 	case protects && report.TakesAway():
-		change.Held = true
+		change.CRDHeldBack = true
 		return notice.CRDHeldBack(change, report), refuseHeld(change, x.changes, report)
 	case question == stored.AllEffects:
 		return notice.StoredObjects(change, report), nil

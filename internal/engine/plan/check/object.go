@@ -167,7 +167,7 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 		return notices, err
 	}
 	instances, err := x.checkDefinition(ctx, change)
-	if err != nil || change.Held {
+	if err != nil || change.CRDHeldBack {
 		return slices.Concat(notices, instances, notice.Adoption(ctx, x.access, x.owners.Record, change, nil, situation.Ownership, false)), err
 	}
 	more, err := x.dryRunner.tryChange(ctx, change, situation)

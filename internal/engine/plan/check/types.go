@@ -114,5 +114,5 @@ func MergeNotServed(problems []error) []error {
 func keepsType(change *decide.Change) bool {
 	adopted := change.Action == decide.Adopt && replacesDefinition(change)
 	adoptedAsItIs := adopted && reflect.DeepEqual(crd.Versions(change.Live), crd.Versions(change.Object))
-	return change.Held || adoptedAsItIs
+	return change.CRDHeldBack || adoptedAsItIs
 }

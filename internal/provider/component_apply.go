@@ -61,7 +61,7 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 		err = refuseOtherSource(component, req.planned.artifact(), plan)
 	}
 	if err != nil {
-		addError(diags, fault.OrUnstarted(ctx, err))
+		addError(diags, fault.OrInterruptedBeforeChanges(ctx, err))
 		return req.state
 	}
 	state, objectsUnknown := req.state, req.planned.Objects.IsUnknown()
@@ -84,7 +84,7 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 		r.data.unused.store(ctx, req.planned.identity(), req.private, diags)
 	}
 	addWarnings(diags, result.Warnings)
-	addError(diags, fault.OrUnstarted(ctx, err))
+	addError(diags, fault.OrInterruptedBeforeChanges(ctx, err))
 	if result.Started && !plan.NothingToDo {
 		r.data.notify(ctx, component.Identity(), outcome{applying, plan.Preview.Planned.Summary, result.Artifact.Revision, err})
 	}

@@ -77,7 +77,7 @@ func (s succession) wantSurvived(size string) {
 	if templates := fmt.Sprint(s.field(scaledSet, "spec.volumeClaimTemplates")); !strings.Contains(templates, "storage:"+size) {
 		s.Errorf("the claim template does not have %s: %s", size, templates)
 	}
-	if left := s.record().Successors; len(left) > 0 {
+	if left := s.record().PendingRecreations; len(left) > 0 {
 		s.Errorf("the record still has %d successors", len(left))
 	}
 }
@@ -132,7 +132,7 @@ func (s succession) storeReplicas(replicas int64) {
 	store := record.NewStore(s.others, s.namespace, "c")
 	rec, err := store.Load(s.Context())
 	if err == nil {
-		jsonvalue.SetValueAt(rec.Successors[0].Object.Object, "/spec/replicas", replicas)
+		jsonvalue.SetValueAt(rec.PendingRecreations[0].Object.Object, "/spec/replicas", replicas)
 		err = store.Save(s.Context(), rec)
 	}
 	if err != nil {

@@ -81,7 +81,7 @@ func (r *rollout) runHook(ctx context.Context, step schedule.Step) error {
 		return err
 	}
 	r.ledger.RepeatHooks(step.Earlier)
-	if unsaved := r.ledger.Persist(ctx, r.budget); unsaved != nil {
+	if unsaved := r.ledger.SaveWithRetries(ctx, r.budget); unsaved != nil {
 		return errors.Join(err, unsaved)
 	}
 	return errors.Join(err, r.deleteHooks(ctx, step.Earlier))
@@ -94,7 +94,7 @@ func (r *rollout) endEvent(ctx context.Context, step schedule.Step) error {
 		return err
 	}
 	r.ledger.EndEvent(step.Event)
-	return r.ledger.Persist(ctx, r.budget)
+	return r.ledger.SaveWithRetries(ctx, r.budget)
 }
 
 // deleteHooks deletes the objects of hooks one at a time.

@@ -66,9 +66,9 @@ func (o LiveOwner) Describe() string {
 	return "it is owned by " + o.String()
 }
 
-// Ours returns the cluster ID, the namespace and the name of the owner. ok is false if the owner is
+// ParseID returns the cluster ID, the namespace and the name of the owner. ok is false if the owner is
 // not a component of this provider.
-func (o LiveOwner) Ours() (clusterID, namespace, name string, ok bool) {
+func (o LiveOwner) ParseID() (clusterID, namespace, name string, ok bool) {
 	rest, found := strings.CutPrefix(o.ID, ownerPrefix)
 	parts := strings.Split(rest, "/")
 	if !found || len(parts) != 3 {

@@ -31,8 +31,8 @@ func OrInterrupted(ctx context.Context, err error) error {
 	return err
 }
 
-// OrUnstarted is like [OrInterrupted], for an operation that has not changed an object yet.
-func OrUnstarted(ctx context.Context, err error) error {
+// OrInterruptedBeforeChanges is like [OrInterrupted], for an operation that has not changed an object yet.
+func OrInterruptedBeforeChanges(ctx context.Context, err error) error {
 	if endedBy(ctx, err) {
 		return interrupted(ctx, "No object was changed.")
 	}

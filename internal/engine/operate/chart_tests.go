@@ -47,7 +47,7 @@ func (o Operator) Test(ctx context.Context) (warnings []fault.Warning, err error
 	}
 	live, err := health.ReadLive(ctx, o.Access.AsProvider(), rec, rec.Owner())
 	if err != nil {
-		return nil, fault.OrUnstarted(ctx, err)
+		return nil, fault.OrInterruptedBeforeChanges(ctx, err)
 	}
 	follow.NoteSecrets(o.Access, rec, live)
 	run := &testRun{Operator: o, budget: retry.Start(o.Access, progress.Sink{}, o.Timeout), parts: health.SecretParts(rec, live)}

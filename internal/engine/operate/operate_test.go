@@ -21,7 +21,7 @@ func recordOf(t *testing.T, keys ...string) *record.Record {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rec.Inventory = append(rec.Inventory, record.Item{Key: key, ID: id, Planned: "{}", Traits: record.Traits{Shared: id.Name == "patched", Hook: id.Name == "hook"}})
+		rec.Inventory = append(rec.Inventory, record.Item{Key: key, ID: id, Planned: "{}", Traits: record.Traits{OwnedByOthers: id.Name == "patched", Hook: id.Name == "hook"}})
 	}
 	return rec
 }

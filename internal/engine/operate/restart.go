@@ -70,7 +70,7 @@ func (o Operator) restartAll(ctx context.Context, patterns []string) error {
 // workloadsOf returns the workloads that some patterns select. It fails if a pattern selects none.
 func workloadsOf(id component.Identity, rec *record.Record, patterns []string) ([]record.Item, error) {
 	all := slices.DeleteFunc(record.Applied(rec.Inventory), func(item record.Item) bool {
-		return item.ID.Group != "apps" || !slices.Contains([]string{"Deployment", "StatefulSet", "DaemonSet"}, item.ID.Kind) || item.Shared || item.Hook || item.Done()
+		return item.ID.Group != "apps" || !slices.Contains([]string{"Deployment", "StatefulSet", "DaemonSet"}, item.ID.Kind) || item.OwnedByOthers || item.Hook || item.MayBeAbsent()
 	})
 	if len(all) == 0 {
 		return nil, fault.ComponentErrorf("There is nothing to restart", "Component %s has no Deployment, StatefulSet or DaemonSet.", id)

@@ -26,7 +26,7 @@ func (o Operator) Secret(ctx context.Context, name, key string) (string, error) 
 	}
 	live, err := observe.GetItem(ctx, o.Access, item)
 	if err != nil {
-		return "", fault.OrUnstarted(ctx, err)
+		return "", fault.OrInterruptedBeforeChanges(ctx, err)
 	}
 	if live == nil {
 		return "", follow.AbsentError{Err: fault.ComponentErrorf("The Secret does not exist", "%s is missing in the cluster. Apply component %s to create it.", item.ID, id)}

@@ -10,13 +10,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Successors returns copies of the StatefulSets that are being recreated. It masks their secret values in
+// PendingRecreations returns copies of the StatefulSets that are being recreated. It masks their secret values in
 // all messages, because the configuration may no longer contain them.
-func (l *Ledger) Successors() map[object.ID]*unstructured.Unstructured {
+func (l *Ledger) PendingRecreations() map[object.ID]*unstructured.Unstructured {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	all := map[object.ID]*unstructured.Unstructured{}
-	for _, successor := range l.record.Successors {
+	for _, successor := range l.record.PendingRecreations {
 		all[object.IDOf(successor.Object)] = successor.Object.DeepCopy()
 		for _, pointer := range successor.Masked {
 			if value, has := jsonvalue.ValueAt(successor.Object.Object, pointer); has {
@@ -31,7 +31,7 @@ func (l *Ledger) Successors() map[object.ID]*unstructured.Unstructured {
 func (l *Ledger) SetSuccessor(id object.ID, obj *unstructured.Unstructured) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.record.Successors = slices.DeleteFunc(slices.Clone(l.record.Successors), func(old record.Successor) bool {
+	l.record.PendingRecreations = slices.DeleteFunc(slices.Clone(l.record.PendingRecreations), func(old record.Successor) bool {
 		return object.IDOf(old.Object) == id
 	})
 	if obj == nil {
@@ -41,5 +41,5 @@ func (l *Ledger) SetSuccessor(id object.ID, obj *unstructured.Unstructured) {
 	if item := l.item(id); item != nil {
 		successor.Masked = l.record.LiveMasks(item.Key, obj.Object)
 	}
-	l.record.Successors = append(l.record.Successors, successor)
+	l.record.PendingRecreations = append(l.record.PendingRecreations, successor)
 }

@@ -16,7 +16,7 @@ func TestASuccessorMasksASecretBehindAnInjectedVariable(t *testing.T) {
 	l.record.MaskedValues["settings"]["/env/0/value"] = record.MaskedValue{}
 	live, _ := jsonvalue.Object(`{"env": [{"name": "AGENT"}, {"name": "DB", "value": "heron"}]}`).(map[string]any)
 	l.SetSuccessor(settings, &unstructured.Unstructured{Object: live})
-	if masked := l.record.Successors[0].Masked; !slices.Contains(masked, "/env/1/value") {
+	if masked := l.record.PendingRecreations[0].Masked; !slices.Contains(masked, "/env/1/value") {
 		t.Errorf("masked are %v", masked)
 	}
 }

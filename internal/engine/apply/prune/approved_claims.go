@@ -13,7 +13,7 @@ import (
 // DeleteApprovedPVCs deletes the claims that the plan has named together with a Namespace, ahead of it. The
 // Namespace of the record outlives the record. After an interruption in between, nothing would remember these claims.
 func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *record.Removal) error {
-	if len(namespace.Item.NamedPVCs) == 0 || r.Guard.Keeps(namespace) {
+	if len(namespace.Item.NamedPVCs) == 0 || r.Guard.StaysInCluster(namespace) {
 		return nil
 	}
 	left := loss.DataOwner{ID: namespace.Item.ID}
@@ -24,7 +24,7 @@ func (r *Remover) DeleteApprovedPVCs(ctx context.Context, namespace *record.Remo
 	if err != nil || live[namespace.Item.ID] == nil {
 		return err
 	}
-	if err := r.Guard.UnderWay().Check(ctx, []*record.Removal{namespace}); err != nil {
+	if err := r.Guard.ForLastCheck().Check(ctx, []*record.Removal{namespace}); err != nil {
 		return err
 	}
 	for _, claim := range left.AllPVCs() {

@@ -16,7 +16,7 @@ type lingering = safeguard.Terminating
 
 // awaitInstances waits for the terminating instances of others whose operator the removals may delete.
 func (r *Remover) awaitInstances(ctx context.Context, removals []*record.Removal) error {
-	return r.awaitLingering(ctx, func() (lingering, error) { return r.Guard.UnderWay().TerminatingInstances(ctx, removals) })
+	return r.awaitLingering(ctx, func() (lingering, error) { return r.Guard.ForLastCheck().TerminatingInstances(ctx, removals) })
 }
 
 // awaitAftermath waits for the instances that the finalizers of a stage have deleted without waiting for them.

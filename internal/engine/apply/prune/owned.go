@@ -44,7 +44,7 @@ func (r *Remover) readDependents(ctx context.Context, stage []*record.Removal) *
 	deps := &dependents{owners: map[object.ID]bool{}, members: map[scope][]metav1.PartialObjectMetadata{}, gone: map[types.UID]bool{}}
 	namespaces := map[string][]string{}
 	for _, removal := range stage {
-		if id := removal.Item.ID; !object.IsBuiltin(id.Group) && !removal.Item.Patch && !r.Guard.Keeps(removal) {
+		if id := removal.Item.ID; !object.IsBuiltin(id.Group) && !removal.Item.IsPatch && !r.Guard.StaysInCluster(removal) {
 			deps.owners[id], namespaces[id.Group] = true, append(namespaces[id.Group], id.Namespace)
 		}
 	}

@@ -60,7 +60,7 @@ func (r *Outcome) restoredRecord(failed *record.Record) *record.Record {
 	}
 	for _, item := range failed.Inventory {
 		// Others may have changed the values that a patch has to restore.
-		if item.Patch && rec.Find(item.ID) != nil {
+		if item.IsPatch && rec.Find(item.ID) != nil {
 			rec.Find(item.ID).Undo = item.Undo
 		}
 	}

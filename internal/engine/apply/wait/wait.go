@@ -248,7 +248,7 @@ func (w *Waiter) findLost(ctx context.Context, t *Target, pending map[object.ID]
 
 // stillOwns reports whether a live object is known to be the target, and to belong to the component.
 func (w *Waiter) stillOwns(ctx context.Context, t *Target, live *unstructured.Unstructured) bool {
-	if t.last == nil || t.Change.IsOthers() {
+	if t.last == nil || t.Change.IsOwnedByOthers() {
 		return false
 	}
 	ours, _ := record.StillOwns(ctx, w.Access, w.Owner, t.last, live)

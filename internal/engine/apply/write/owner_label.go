@@ -24,7 +24,7 @@ import (
 func (w *Writer) ensureOwnerLabel(
 	ctx context.Context, change *decide.Change, written *unstructured.Unstructured,
 ) *unstructured.Unstructured {
-	if change.IsOthers() || w.owns(written) {
+	if change.IsOwnedByOthers() || w.owns(written) {
 		return written
 	}
 

@@ -20,7 +20,7 @@ type PatchLog interface {
 	// UndoOf returns nil for an object that is not patched.
 	UndoOf(object.ID) *patch.Undo
 	SetUndo(object.ID, *patch.Undo)
-	Persist(context.Context, *retry.Budget) error
+	SaveWithRetries(context.Context, *retry.Budget) error
 }
 
 // Patch waits until an object of somebody else exists, and sets its fields. It stores their former values
@@ -42,7 +42,7 @@ func (w *Writer) Patch(ctx context.Context, change *decide.Change, content map[s
 		}
 		change.Live = live
 		log.SetUndo(change.ID, prepared.Pending)
-		if err := log.Persist(ctx, w.Budget); err != nil {
+		if err := log.SaveWithRetries(ctx, w.Budget); err != nil {
 			// A conflict of the record is not one of the object, and must not be repeated.
 			return nil, &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Previous values cannot be stored",
 				Err:    errors.New(err.Error()),

@@ -123,10 +123,10 @@ func adoptUnless(refused bool) Action {
 // reconcile policies once and if-absent.
 func Completed(s Situation) bool {
 	goes := s.Ownership == component.Absent || s.Ownership == component.Ours && s.Terminating
-	if s.Rerun || s.Respelled || s.Recorded == nil || !goes || !s.Recorded.Done() {
+	if s.Rerun || s.Respelled || s.Recorded == nil || !goes || !s.Recorded.MayBeAbsent() {
 		return false
 	}
-	return s.Recorded.Digest == s.Digest || s.Policies.Reconcile.WritesOnce() && s.Recorded.Digest == record.OnceDigest
+	return s.Recorded.Digest == s.Digest || s.Policies.Reconcile.WritesOnce() && s.Recorded.Digest == record.CreateOnceDigest
 }
 
 // due reports whether an existing object of ours has to be written.
@@ -143,9 +143,9 @@ func due(s Situation) bool {
 		recorded = s.Recorded.Digest
 	}
 	if s.Policies.Reconcile.WritesOnce() {
-		return s.Recorded != nil && recorded != record.OnceDigest && (s.LiveDigest != s.Digest || s.Failed || !runsAgain(s))
+		return s.Recorded != nil && recorded != record.CreateOnceDigest && (s.LiveDigest != s.Digest || s.Failed || !runsAgain(s))
 	}
-	if s.LiveDigest != s.Digest || recorded == record.OnceDigest || s.FailedJob && runsAgain(s) || outdated(s) {
+	if s.LiveDigest != s.Digest || recorded == record.CreateOnceDigest || s.FailedJob && runsAgain(s) || outdated(s) {
 		return true
 	}
 	if recorded != s.Digest {

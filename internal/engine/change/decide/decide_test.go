@@ -121,13 +121,13 @@ func TestReconcilePolicyMeetsOccasion(t *testing.T) {
 		{"once, and it was ready", func(s *Situation) {
 			s.Policies.Reconcile = component.ReconcileOnce
 			if s.Recorded != nil {
-				s.Recorded.Digest = record.OnceDigest
+				s.Recorded.Digest = record.CreateOnceDigest
 			}
 		}},
 		{"once, and it was never ready", func(s *Situation) { s.Policies.Reconcile = component.ReconcileOnce }},
 		{"was once, and is no longer", func(s *Situation) {
 			if s.Recorded != nil {
-				s.Recorded.Digest = record.OnceDigest
+				s.Recorded.Digest = record.CreateOnceDigest
 			}
 		}},
 	}
@@ -245,7 +245,7 @@ func TestDecideAboutSpecialObjects(t *testing.T) {
 		"a completed once object is not applied again when its manifest changes": {
 			func(s *Situation) {
 				s.Ownership, s.Policies.Reconcile, s.Digest = component.Absent, component.ReconcileOnce, "d2"
-				s.Recorded = &record.Item{Digest: record.OnceDigest, Phase: record.Completed}
+				s.Recorded = &record.Item{Digest: record.CreateOnceDigest, Phase: record.Completed}
 			}, Keep,
 		},
 		"an object that went while it was purged is not applied again": {
@@ -267,7 +267,7 @@ func TestDecideAboutSpecialObjects(t *testing.T) {
 		},
 		"a once object that is gone is created": {
 			func(s *Situation) {
-				s.Ownership, s.Policies.Reconcile, s.Recorded.Digest = component.Absent, component.ReconcileOnce, record.OnceDigest
+				s.Ownership, s.Policies.Reconcile, s.Recorded.Digest = component.Absent, component.ReconcileOnce, record.CreateOnceDigest
 			}, Create,
 		},
 		"no reapply interval never makes an object old": {
@@ -292,7 +292,7 @@ func TestDecideAboutSpecialObjects(t *testing.T) {
 		},
 		"a once object that is being deleted is applied again": {
 			func(s *Situation) {
-				s.Terminating, s.Policies.Reconcile, s.Recorded.Digest = true, component.ReconcileOnce, record.OnceDigest
+				s.Terminating, s.Policies.Reconcile, s.Recorded.Digest = true, component.ReconcileOnce, record.CreateOnceDigest
 			}, Update,
 		},
 	} {

@@ -7,7 +7,7 @@ import (
 
 // FixedReplicas returns the replicas of a manifest. fixed is false unless the component keeps its own workload at that number.
 func (c *Change) FixedReplicas() (replicas int64, fixed bool) {
-	if c.IsOthers() || c.Hook != nil || c.UnlessExists || c.Policies.Reconcile.WritesOnce() || Ignores(c.Want, loss.Replicas) {
+	if c.IsOwnedByOthers() || c.Hook != nil || c.UnlessExists || c.Policies.Reconcile.WritesOnce() || Ignores(c.Want, loss.Replicas) {
 		return 0, false
 	}
 	return object.ReplicasOf(c.Object.Object)

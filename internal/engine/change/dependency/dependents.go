@@ -133,7 +133,7 @@ func awaitDeletions(
 		return left, s.ConnectionError(err)
 	}
 	if ctx.Err() != nil && !fault.IsOutOfTime(ctx) {
-		return left, fault.OrUnstarted(ctx, ctx.Err())
+		return left, fault.OrInterruptedBeforeChanges(ctx, ctx.Err())
 	}
 	return left, nil
 }

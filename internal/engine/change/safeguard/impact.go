@@ -28,13 +28,13 @@ type Content struct {
 	// Deferred block it, unless a finalizer removes them.
 	Deferred []string
 	// NamedLosses are deleted with the Namespace or the CRD, so the plan has to list them.
-	NamedLosses []Taken
+	NamedLosses []CascadedObject
 	// Unlisted are the kinds that the plan of a destroy could not list, so that their objects may stop its apply.
 	Unlisted []string
 }
 
-// Taken is an object of others that a deletion takes along.
-type Taken struct {
+// CascadedObject is an object of others that a deletion takes along.
+type CascadedObject struct {
 	// Data has a UID only for a PVC, because controllers recreate their other objects at any time.
 	loss.Data
 	// Name is the name within the Namespace or the CRD.
@@ -70,7 +70,7 @@ func (g Safeguard) Preview(ctx context.Context, removals []*record.Removal, chan
 	crds := record.CRDsAmong(removals)
 	for _, change := range changes {
 		for _, in := range crds.HostsOf(change.ID) {
-			if !change.IsOthers() {
+			if !change.IsOwnedByOthers() {
 				own[in] = append(own[in], change.Key)
 			}
 		}
@@ -91,14 +91,14 @@ func (g Safeguard) Preview(ctx context.Context, removals []*record.Removal, chan
 	return Impact{Content: contentOf(append(results, emptied...)), WithoutOperator: g.withoutOperator(ctx, removals, changes)}, nil
 }
 
-// PreviewDeletion is [Safeguard.CheckAll] for a plan, as far as the cluster answers. It never fails: the deletion
+// PreviewDeletion is [Safeguard.CheckDestroy] for a plan, as far as the cluster answers. It never fails: the deletion
 // checks again, reports the errors, and refuses what the plan could not name.
 func (g Safeguard) PreviewDeletion(ctx context.Context, removals []*record.Removal) Impact {
 	if g.off || g.access.Cluster == nil {
 		return Impact{}
 	}
 	g.bestEffort = true
-	g.Expect(removals)
+	g.AddRemovals(removals)
 	results, _ := g.survey(ctx, slices.DeleteFunc(deletedHosts(removals), host.isAPIService), nil)
 	all := contentOf(results)
 	for _, scan := range results {
@@ -129,7 +129,7 @@ func contentOf(results []scanResult) map[object.ID]Content {
 	for _, scan := range results {
 		content := Content{Obstacles: scan.names(scan.with[blocks]), Deferred: scan.names(scan.with[deferred])}
 		for _, o := range scan.with[named] {
-			taken := Taken{Data: loss.Data{ID: o.id}, Name: scan.nameOf(o), Writers: o.writers}
+			taken := CascadedObject{Data: loss.Data{ID: o.id}, Name: scan.nameOf(o), Writers: o.writers}
 			if o.id.GroupKind() == object.PVCKind {
 				taken.UID = o.UID
 			}
@@ -138,7 +138,7 @@ func contentOf(results []scanResult) map[object.ID]Content {
 			}
 			content.NamedLosses = append(content.NamedLosses, taken)
 		}
-		slices.SortFunc(content.NamedLosses, func(a, b Taken) int { return a.ID.Compare(b.ID) })
+		slices.SortFunc(content.NamedLosses, func(a, b CascadedObject) int { return a.ID.Compare(b.ID) })
 		all[scan.id] = content
 	}
 	return all

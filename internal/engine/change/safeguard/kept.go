@@ -47,7 +47,7 @@ func keptBy(removals []*record.Removal) map[object.ID][]string {
 	kept := map[object.ID][]string{}
 	crds := record.CRDsAmong(removals)
 	for _, removal := range removals {
-		if removal.Orphan && !removal.Item.Shared && !removal.Item.Done() {
+		if removal.Orphan && !removal.Item.OwnedByOthers && !removal.Item.MayBeAbsent() {
 			for _, host := range crds.HostsOf(removal.Item.ID) {
 				kept[host] = append(kept[host], removal.Item.Key)
 			}

@@ -76,7 +76,7 @@ func (g Safeguard) isDeployed(ctx context.Context, o *occupant) (bool, error) {
 		return false, nil
 	case len(o.OwnerReferences) > 0 && o.id.GroupKind() != object.PVCKind:
 		// Many operators copy marks to all children. Their owners protect them, so they are not worth a request each.
-		return !record.HasLabelOfController(g.access, o), nil
+		return !record.IsOwnerLabelSetByController(g.access, o), nil
 	}
 	copied, err := record.HasCopiedOwnerLabels(ctx, g.access, o.id, o)
 	return !copied, err

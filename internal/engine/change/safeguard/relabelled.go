@@ -22,7 +22,7 @@ func Relabelled(
 	ctx context.Context, s *session.Access, owner component.Owner, name string, removals []*record.Removal, live observe.LiveObjects,
 ) (warnings []fault.Warning, _ error) {
 	found, err := parallel.Map(ctx, s.Options.Workers, removals, func(ctx context.Context, removal *record.Removal) (*unstructured.Unstructured, error) {
-		if removal.Orphan || removal.Item.Done() || live[removal.Item.ID] != nil {
+		if removal.Orphan || removal.Item.MayBeAbsent() || live[removal.Item.ID] != nil {
 			return nil, nil
 		}
 		return observe.GetItem(ctx, s, &removal.Item)
@@ -65,7 +65,7 @@ func Relabelled(
 
 // isInOtherCluster reports whether the marks of an object name the same component with another cluster ID.
 func isInOtherCluster(has component.LiveOwner, owner component.Owner) bool {
-	clusterID, _, _, _ := has.Ours()
-	_, namespace, name, _ := component.LiveOwner{ID: owner.ID}.Ours()
+	clusterID, _, _, _ := has.ParseID()
+	_, namespace, name, _ := component.LiveOwner{ID: owner.ID}.ParseID()
 	return has.Hash != owner.Hash && has.Hash == component.NewOwner(clusterID, namespace, name).Hash
 }

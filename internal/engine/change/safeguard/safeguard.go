@@ -65,7 +65,7 @@ func NewSafeguard(s *session.Access, peers *session.Peers, owner component.Owner
 		deleted: map[object.ID]*record.Item{}, following: &session.Map[types.UID, bool]{}, requests: make(chan struct{}, s.Options.Workers),
 		sink: s.Sink(c.Identity()), timeout: c.ReadyTimeout,
 	}
-	g.Expect(removals)
+	g.AddRemovals(removals)
 	return g
 }
 
@@ -77,8 +77,8 @@ func NewDeletionSafeguard(s *session.Access, peers *session.Peers, owner compone
 	return g
 }
 
-// UnderWay returns the safeguard for the check right before the deletion of a type or Namespace.
-func (g Safeguard) UnderWay() Safeguard {
+// ForLastCheck returns the safeguard for the check right before the deletion of a type or Namespace.
+func (g Safeguard) ForLastCheck() Safeguard {
 	g.begun, g.last = true, true
 	return g
 }
@@ -89,17 +89,17 @@ func (g Safeguard) Until(deadline time.Time) Safeguard {
 	return g
 }
 
-// Expect adds objects that the component deletes.
-func (g Safeguard) Expect(removals []*record.Removal) {
+// AddRemovals adds objects that the component deletes.
+func (g Safeguard) AddRemovals(removals []*record.Removal) {
 	for _, removal := range removals {
-		if !g.Keeps(removal) {
+		if !g.StaysInCluster(removal) {
 			g.deleted[removal.Item.ID] = &removal.Item
 		}
 	}
 }
 
-// Keeps reports whether an object that leaves its component stays in the cluster.
-func (g Safeguard) Keeps(removal *record.Removal) bool {
+// StaysInCluster reports whether an object that leaves its component stays in the cluster.
+func (g Safeguard) StaysInCluster(removal *record.Removal) bool {
 	return removal.Orphan || g.peers.Moves.Gainer(moves.ObjectOf(g.owner, removal.Item.ID), g.owner.ID) != ""
 }
 
@@ -113,9 +113,9 @@ func (g Safeguard) Check(ctx context.Context, removals []*record.Removal) error 
 	return g.refuseSettled(ctx, func() ([]scanResult, error) { return g.survey(ctx, deletedHosts(removals), nil) })
 }
 
-// CheckAll is [Safeguard.Check] for the deletion of a whole component, which also deletes the
+// CheckDestroy is [Safeguard.Check] for the deletion of a whole component, which also deletes the
 // instances of its additional managed types.
-func (g Safeguard) CheckAll(ctx context.Context, removals []*record.Removal) error {
+func (g Safeguard) CheckDestroy(ctx context.Context, removals []*record.Removal) error {
 	if g.off {
 		return g.checkKept(ctx, removals)
 	}

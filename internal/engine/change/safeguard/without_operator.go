@@ -52,11 +52,11 @@ func (g Safeguard) withoutOperator(ctx context.Context, removals []*record.Remov
 // in the component count only if it keeps no workload.
 func (g Safeguard) abandoned(removals []*record.Removal, changes []*decide.Change) (hosts []host) {
 	isWorkload := func(id object.ID) bool { return id.Group == object.StatefulSetKind.Group }
-	if !slices.ContainsFunc(removals, func(r *record.Removal) bool { return isWorkload(r.Item.ID) && !g.Keeps(r) }) {
+	if !slices.ContainsFunc(removals, func(r *record.Removal) bool { return isWorkload(r.Item.ID) && !g.StaysInCluster(r) }) {
 		return nil
 	}
 	for _, removal := range removals {
-		if removal.Orphan && !removal.Item.Patch {
+		if removal.Orphan && !removal.Item.IsPatch {
 			hosts = append(hosts, host{id: removal.Item.ID, stays: true})
 		}
 	}

@@ -21,7 +21,7 @@ func ContentAfter(change *decide.Change) map[string]any {
 		return change.Object.Object
 	case change.Action == decide.Patch:
 		return jsonvalue.Merge(change.Live.DeepCopy().Object, change.Object.Object)
-	case change.Action == decide.Keep, change.KeepsContent(), change.IsOthers():
+	case change.Action == decide.Keep, change.KeepsContent(), change.IsOwnedByOthers():
 		return change.Live.Object
 	}
 	content := change.Object.DeepCopy().Object

@@ -42,7 +42,7 @@ func Successor(s *session.Access, change *decide.Change, updated *unstructured.U
 // RevisedSuccessor returns a stored successor with the inheritable fields that a change asks for now, if its
 // pods can stay. So a change that the API server has refused can be reverted.
 func RevisedSuccessor(change *decide.Change, successor *unstructured.Unstructured) *unstructured.Unstructured {
-	if change.IsOthers() || !KeepsPods(&decide.Change{Want: change.Want, Live: successor}) {
+	if change.IsOwnedByOthers() || !KeepsPods(&decide.Change{Want: change.Want, Live: successor}) {
 		return successor
 	}
 	return withInheritable(successor, change.Object)

@@ -13,7 +13,7 @@ import (
 // a repair keeps, such as the token of a role in Argo CD. Otherwise, the plan would show them as removed.
 func (p *Projection) drifted(s *session.Access, item *record.Item, live *unstructured.Unstructured, set *fieldpath.Set) (map[string]any, error) {
 	content, err := p.withLive(set)
-	if err != nil || item.Digest == record.OnceDigest {
+	if err != nil || item.Digest == record.CreateOnceDigest {
 		return content, err
 	}
 	if digest := record.AppliedDigest(s, item, live); digest != "" && digest != item.Digest {

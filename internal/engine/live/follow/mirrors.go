@@ -89,7 +89,7 @@ func (m *mirrors) served(ctx context.Context, rec *record.Record) (live observe.
 	items := slices.Clone(rec.Inventory)
 	for _, needed := range rec.Needed {
 		items = append(items, *needed.Item())
-		items[len(items)-1].Shared = true
+		items[len(items)-1].OwnedByOthers = true
 	}
 	live, read := observe.LiveObjects{}, map[cluster.Selection]bool{}
 	for _, item := range items {
@@ -104,7 +104,7 @@ func (m *mirrors) served(ctx context.Context, rec *record.Record) (live observe.
 			}
 			read[selected] = true
 			found, err := m.objects(ctx, selected)
-			if err != nil && !item.Shared && cluster.ReasonOf(err) != cluster.NotServed {
+			if err != nil && !item.OwnedByOthers && cluster.ReasonOf(err) != cluster.NotServed {
 				return nil, false, fmt.Errorf("watching %s: %w", item.ID, err)
 			}
 			for _, obj := range found {
@@ -122,7 +122,7 @@ func (m *mirrors) selections(served object.Type, item record.Item, rec *record.R
 		namespace = ""
 	}
 	byName := cluster.Selection{Type: served, Namespace: namespace, Name: item.ID.Name}
-	if item.Shared {
+	if item.OwnedByOthers {
 		return []cluster.Selection{byName}
 	}
 	var all []cluster.Selection

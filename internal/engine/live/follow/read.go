@@ -19,7 +19,7 @@ import (
 func Load(ctx context.Context, s *session.Access, id component.Identity) (*record.Record, error) {
 	rec, err := record.OpenStore(s, id.Namespace, id.Name).Load(ctx)
 	if err != nil {
-		return nil, fault.OrUnstarted(ctx, s.ConnectionError(err))
+		return nil, fault.OrInterruptedBeforeChanges(ctx, s.ConnectionError(err))
 	}
 	if rec != nil {
 		return rec, nil

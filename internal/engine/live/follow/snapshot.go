@@ -176,7 +176,7 @@ func objectOf(rec *record.Record, reported health.ObjectReport, marks component.
 	o, item := Object{ObjectReport: reported}, reported.Item
 	switch {
 	case reported.Phase != health.PhaseAwaited && isLeaving(rec, item):
-		o.Done = o.Live == nil || item.Shared
+		o.Done = o.Live == nil || item.OwnedByOthers
 		if o.Done {
 			o.State, o.Message = "Removed", ""
 		} else if o.Live.GetDeletionTimestamp() == nil {
@@ -201,7 +201,7 @@ func isUnwritten(item *record.Item, reported health.ObjectReport, marks componen
 	if item.Phase != record.Scheduled {
 		return false
 	}
-	if reported.Live == nil || item.Shared {
+	if reported.Live == nil || item.OwnedByOthers {
 		return reported.Live == nil
 	}
 	if operators.CopiesAnnotationsToPods(item.ID.GroupKind()) && item.Digest != "" {

@@ -234,7 +234,7 @@ func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *recor
 	switch {
 	case err != nil:
 		return about, err
-	case live == nil && (item.Done() || leftover):
+	case live == nil && (item.MayBeAbsent() || leftover):
 		about.State, about.Message, about.Health = stateCompleted, "it has completed and no longer exists", Completed
 		return about, nil
 	case live == nil:
@@ -264,11 +264,11 @@ func (r *reporter) reportOn(ctx context.Context, rec *record.Record, item *recor
 // find returns the live object of an item; nil if it does not exist, or belongs to others by now.
 func (r *reporter) find(ctx context.Context, item *record.Item, owner component.Owner) (*unstructured.Unstructured, error) {
 	live := r.live[item.ID]
-	if item.Shared && live == nil && item.Planned != "" {
+	if item.OwnedByOthers && live == nil && item.Planned != "" {
 		// The object has the label of another owner, or none.
 		return r.get(ctx, item)
 	}
-	if live == nil || item.Shared || item.Adopted && item.Planned == "" {
+	if live == nil || item.OwnedByOthers || item.Adopted && item.Planned == "" {
 		return live, nil
 	}
 	if ours, err := record.Owns(ctx, r.access, owner, item, live); !ours {

@@ -29,7 +29,7 @@ func TestReportOfAComponent(t *testing.T) {
 	ready, taken := item("ConfigMap", "a", "ours", record.ItemReady), item("ConfigMap", "b", "theirs", record.ItemReady)
 	lost, purged := item("Pod", "c", "", record.ItemReady), item("Pod", "d", "", record.Completed)
 	shared, left := taken, lost
-	shared.Shared, left.Postponed = true, true
+	shared.OwnedByOthers, left.Postponed = true, true
 	for name, test := range map[string]struct {
 		phase record.Phase
 		items []record.Item

@@ -22,7 +22,7 @@ func readUnrecorded(ctx context.Context, s *session.Access, all observe.LiveObje
 	}
 	maps.Copy(all, found)
 	for i, item := range items {
-		if all[item.ID] != nil || !item.Adopted && !item.Shared {
+		if all[item.ID] != nil || !item.Adopted && !item.OwnedByOthers {
 			continue
 		}
 		// It existed before the apply, and may not have the label of the component.

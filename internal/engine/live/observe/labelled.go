@@ -23,7 +23,7 @@ import (
 // list. Without permission for all namespaces, it searches that of the owner, and partial is true. It fails if
 // another type cannot be read, because the component would forget its objects.
 func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner) (items []record.Item, partial bool, _ error) {
-	_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.Ours()
+	_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.ParseID()
 	types, err := s.ProviderCluster().Catalog.DeletableTypes(ctx, cluster.AllGroups)
 	if err != nil {
 		return nil, false, unsearched(s, err)
@@ -79,7 +79,7 @@ func unsearched(s *session.Access, err error) error {
 // isOwned reports whether an object belongs to a component. Controllers copy the labels of their
 // owners to the objects that they create, and over the marks of other components. These copies do not count.
 func isOwned(s *session.Access, found metav1.PartialObjectMetadata, owner component.Owner) bool {
-	overwritten := record.HasLabelOfController(s, &found) && !record.LastWrite(s, &found).IsZero()
+	overwritten := record.IsOwnerLabelSetByController(s, &found) && !record.LastWrite(s, &found).IsZero()
 	return !overwritten && s.OwnerLabels().OwnerOf(&found).ID == owner.ID && metav1.GetControllerOf(&found) == nil
 }
 
@@ -100,7 +100,7 @@ func itemOfLive(s *session.Access, served object.Type, found metav1.PartialObjec
 		ApplyOrder: policies.ApplyOrder, Digest: s.OwnerLabels().DigestOf(&found), Phase: record.ItemReady,
 	}
 	if policies.Reconcile.WritesOnce() {
-		item.Digest = record.OnceDigest
+		item.Digest = record.CreateOnceDigest
 	}
 	return item
 }

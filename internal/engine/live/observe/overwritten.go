@@ -32,7 +32,7 @@ func addOverwritten(ctx context.Context, s *session.Access, owner component.Owne
 
 // MayBeOverwritten reports whether to look for the object of an item by name if its label does not find it.
 func MayBeOverwritten(item *record.Item) bool {
-	mayExist := !item.Done() || item.Phase == record.Completing
+	mayExist := !item.MayBeAbsent() || item.Phase == record.Completing
 	return item.WasApplied() && mayExist
 }
 

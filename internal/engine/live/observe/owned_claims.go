@@ -53,7 +53,7 @@ func AddOwnedPVCs(ctx context.Context, s *session.Access, claims *cluster.PVCLis
 func PVCOwners(ctx context.Context, s *session.Access, inventory []record.Item) map[string]loss.Snapshot {
 	owners := map[string]loss.Snapshot{}
 	for _, item := range inventory {
-		if loss.IsCustom(item.ID.GroupKind()) && !item.Shared && !item.Purged() {
+		if loss.IsCustom(item.ID.GroupKind()) && !item.OwnedByOthers && !item.Purged() {
 			owners[item.Key] = loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID}}
 		}
 	}

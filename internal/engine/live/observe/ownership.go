@@ -24,7 +24,7 @@ func OwnershipOf(
 		return component.Absent, nil
 	}
 	has := s.OwnerLabels().OwnerOf(live)
-	_, namespace, name, ok := has.Ours()
+	_, namespace, name, ok := has.ParseID()
 	sameComponent := ok && namespace == c.Namespace && name == c.Name
 	// Most controllers copy labels to the objects that they create, so the label alone is not enough there.
 	mayBeCopy := has.Controller != "" && has.ID != owner.ID

@@ -13,7 +13,7 @@ func (r *Record) moveTo(namespace string) {
 		return
 	}
 
-	clusterID, _, _, _ := component.LiveOwner{ID: r.OwnerID}.Ours()
+	clusterID, _, _, _ := component.LiveOwner{ID: r.OwnerID}.ParseID()
 	r.OwnerID = component.NewOwner(clusterID, namespace, r.Name).ID
 
 	// An apply, a destroy or a test would write or delete these.
@@ -23,7 +23,7 @@ func (r *Record) moveTo(namespace string) {
 	r.Tests = nil
 	r.HasBackup = false
 	r.Release = nil
-	r.Successors = nil
+	r.PendingRecreations = nil
 	r.Unwanted = nil
 
 	// The state, the plan and the status would show these as the copy's.
@@ -35,6 +35,6 @@ func (r *Record) moveTo(namespace string) {
 
 // isCopyIn reports whether the owner ID names another namespace, so that no apply has written the record in this one.
 func (r *Record) isCopyIn(namespace string) bool {
-	_, ownerNamespace, _, ok := component.LiveOwner{ID: r.OwnerID}.Ours()
+	_, ownerNamespace, _, ok := component.LiveOwner{ID: r.OwnerID}.ParseID()
 	return ok && ownerNamespace != namespace
 }

@@ -31,7 +31,7 @@ func recordWithObjects(namespace, ownerNamespace string) *Record {
 	rec.Tests = []Hook{{Event: "test", Key: "probe"}}
 	rec.HasBackup = true
 	rec.Release = &Release{Namespace: ownerNamespace, Name: "web"}
-	rec.Successors = []Successor{{}}
+	rec.PendingRecreations = []Successor{{}}
 	rec.Unwanted = []Unmanaged{{Key: "former"}}
 	rec.Exports = map[string]Export{"address": {Field: "/spec/clusterIP"}}
 	rec.Awaited = []string{"database"}

@@ -75,7 +75,7 @@ func TestEveryFormatOpensWhole(t *testing.T) {
 			}
 			want["/schema"] = float64(SchemaVersion)
 			for path, value := range want {
-				if format == 1 && strings.HasPrefix(path, "/inventory/") && strings.HasSuffix(path, "/digest") && value != OnceDigest {
+				if format == 1 && strings.HasPrefix(path, "/inventory/") && strings.HasSuffix(path, "/digest") && value != CreateOnceDigest {
 					value = StampWith(document.(*Record).Key, value.(string))
 				}
 				if got[path] != value {

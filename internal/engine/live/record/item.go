@@ -76,10 +76,10 @@ type Traits struct {
 	LiveIsNewer bool `json:"superseded,omitempty"`
 	// Controlled means that a controller owns the object through an owner reference.
 	Controlled bool `json:"controlled,omitempty"`
-	// Shared means that the component only uses the object, which belongs to another owner.
-	Shared bool `json:"shared,omitempty"`
-	// Patch means that the component only sets some fields of the object, which is also Shared.
-	Patch bool `json:"patch,omitempty"`
+	// OwnedByOthers means that the component only uses the object, which belongs to another owner.
+	OwnedByOthers bool `json:"shared,omitempty"`
+	// IsPatch means that the component only sets some fields of the object, which is also Shared.
+	IsPatch bool `json:"patch,omitempty"`
 	// Postponed means that the object has left the component, and that a later apply deletes it.
 	Postponed bool `json:"postponed,omitempty"`
 	// Ignored are the JSON pointers to the planned fields that are left to others.
@@ -100,7 +100,7 @@ func ItemOf(want *component.Want) Item {
 		Key: want.Key, ID: want.ID,
 		Traits: Traits{
 			APIVersion: want.Object.GetAPIVersion(), Namespaced: want.Type.Namespaced, Managed: want.Managed, Hook: want.Hook != nil,
-			Patch: want.IsPatch(), IgnoredPatterns: want.Ignored,
+			IsPatch: want.IsPatch(), IgnoredPatterns: want.Ignored,
 			DeleteOrder: want.Policies.DeleteOrder, DependsOn: want.Policies.DependsOn, DeletePolicy: want.Policies.Delete,
 			DeleteExplicit: want.Policies.DeleteExplicit,
 		},
@@ -135,9 +135,9 @@ const (
 // absence is expected then.
 func (i *Item) Purged() bool { return i.Phase == Completed || i.Phase == Completing }
 
-// Done reports whether the object may be absent: because it was purged, or because it is a finished
+// MayBeAbsent reports whether the object may be absent: because it was purged, or because it is a finished
 // Job that expires.
-func (i *Item) Done() bool { return i.Purged() || i.Expires && i.Phase == ItemReady }
+func (i *Item) MayBeAbsent() bool { return i.Purged() || i.Expires && i.Phase == ItemReady }
 
-// OnceDigest replaces the digest of an object that is created once and never updated.
-const OnceDigest = "__once__"
+// CreateOnceDigest replaces the digest of an object that is created once and never updated.
+const CreateOnceDigest = "__once__"

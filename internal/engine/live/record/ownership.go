@@ -30,7 +30,7 @@ func Owns(ctx context.Context, s *session.Access, owner component.Owner, item *I
 		// A removal leaves no trace of its author. But a controller that replaces the metadata also drops the annotation.
 		return live.GetAnnotations()[s.OwnerLabels().Owner()] == "" && wasClaimedByController(s, live), nil
 	case has.ID == owner.ID:
-		return HasLabelOfController(s, live), nil
+		return IsOwnerLabelSetByController(s, live), nil
 	}
 	return HasCopiedOwnerLabels(ctx, s, item.ID, live)
 }
@@ -47,7 +47,7 @@ func StillOwns(
 
 // WasApplied reports whether the component has had the object of an item as its own. The item may be nil.
 func (i *Item) WasApplied() bool {
-	if i == nil || i.Shared {
+	if i == nil || i.OwnedByOthers {
 		return false
 	}
 	return i.UID != "" || i.Planned != "" && !i.IsUnwritten()
@@ -66,7 +66,7 @@ func (i *Item) WasAppliedTo(s *session.Access, live metav1.Object) bool {
 // HasCopiedOwnerLabels reports whether the marks of an object are only a controller's copy, and so name no owner. A backup tool,
 // or a provider with another field_manager, also looks like a controller. So the record of the named owner must agree.
 func HasCopiedOwnerLabels(ctx context.Context, s *session.Access, id object.ID, live metav1.Object) (bool, error) {
-	if !HasLabelOfController(s, live) {
+	if !IsOwnerLabelSetByController(s, live) {
 		return false, nil
 	}
 	has := s.OwnerLabels().OwnerOf(live)
@@ -79,7 +79,7 @@ func HasCopiedOwnerLabels(ctx context.Context, s *session.Access, id object.ID, 
 
 // MayList reports whether an owner may have an object in its inventory. Only a missing or a readable record can deny that.
 func MayList(ctx context.Context, s *session.Access, owner component.LiveOwner, id object.ID) (bool, error) {
-	_, namespace, name, ok := owner.Ours()
+	_, namespace, name, ok := owner.ParseID()
 	if !ok {
 		return true, nil
 	}
@@ -95,7 +95,7 @@ func MayList(ctx context.Context, s *session.Access, owner component.LiveOwner, 
 func WasTakenOver(ctx context.Context, s *session.Access, owner component.Owner, live *unstructured.Unstructured) (bool, error) {
 	records, err := List(ctx, s.ProviderCluster(), "")
 	if isClosed(err) {
-		_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.Ours()
+		_, namespace, _, _ := component.LiveOwner{ID: owner.ID}.ParseID()
 		records, err = List(ctx, s.ProviderCluster(), namespace)
 	}
 	if err != nil && !isClosed(err) {
@@ -116,8 +116,8 @@ func isClosed(err error) bool {
 	return unreadable || cluster.ReasonOf(err) == cluster.Forbidden
 }
 
-// HasLabelOfController reports whether only controllers have written the ownership label of an object.
-func HasLabelOfController(s *session.Access, live metav1.Object) bool {
+// IsOwnerLabelSetByController reports whether only controllers have written the ownership label of an object.
+func IsOwnerLabelSetByController(s *session.Access, live metav1.Object) bool {
 	labels, _ := s.OwnerLabels().KeysOn(live)
 	at := slices.IndexFunc(labels, func(key string) bool { return live.GetLabels()[key] != "" })
 	return at >= 0 && isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "labels", labels[at]))

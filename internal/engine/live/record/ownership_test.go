@@ -7,7 +7,7 @@ import (
 
 func TestWasApplied(t *testing.T) {
 	shared := Item{UID: "1"}
-	shared.Shared = true
+	shared.OwnedByOthers = true
 	for name, c := range map[string]struct {
 		item *Item
 		want bool

@@ -110,8 +110,8 @@ type Record struct {
 	ManifestDigests map[string]string `json:"intended,omitempty"`
 
 	Inventory []Item `json:"inventory"`
-	// Successors are the StatefulSets whose recreation has begun and not ended.
-	Successors []Successor `json:"successors,omitempty"`
+	// PendingRecreations are the StatefulSets whose recreation has begun and not ended.
+	PendingRecreations []Successor `json:"successors,omitempty"`
 	// Namespaces are those that the provider has created without a manifest. They are never deleted.
 	Namespaces []string `json:"namespaces,omitempty"`
 	// Exports are the exported fields of live objects, by name.

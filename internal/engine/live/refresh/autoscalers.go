@@ -16,7 +16,7 @@ func IgnoreAutoscaled(items []record.Item) {
 	for _, item := range items {
 		// The text of an object that is leaving, shared or written once may differ from its manifest.
 		stays := item.Phase == record.ItemReady && item.PurgeOrder == nil && !item.Hook
-		followsManifest := !item.Shared && item.Digest != record.OnceDigest
+		followsManifest := !item.OwnedByOthers && item.Digest != record.CreateOnceDigest
 		if object.IsAutoscaler(item.ID.GroupKind()) && stays && followsManifest {
 			content, _ := object.DecodeCanonical(item.Planned) // The comparison reports an unreadable text.
 			targets[object.ScaleTarget(item.ID, content)] = true
@@ -24,7 +24,7 @@ func IgnoreAutoscaled(items []record.Item) {
 	}
 	for i := range items {
 		item := &items[i]
-		if !targets[item.ID] || item.Hook || item.Shared {
+		if !targets[item.ID] || item.Hook || item.OwnedByOthers {
 			continue
 		}
 		content, _ := object.DecodeCanonical(item.Planned)

@@ -15,12 +15,12 @@ import (
 // noteDataOwner stores the snapshot of an object that can hold data. live is nil if it does not exist. A custom
 // resource gets its claims from [observe.AddOwnedPVCs].
 func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *unstructured.Unstructured) (err error) {
-	kind, absentOrShared := item.ID.GroupKind(), live == nil || item.Shared
+	kind, absentOrShared := item.ID.GroupKind(), live == nil || item.OwnedByOthers
 	customWithoutOwnClaims := loss.IsCustom(kind) && absentOrShared
 	if !loss.IsDataOwner(kind) || customWithoutOwnClaims {
 		return nil
 	}
-	if live == nil && item.Patch {
+	if live == nil && item.IsPatch {
 		if live, err = observe.GetItem(ctx, r.Access, item); err != nil {
 			return err
 		}
@@ -28,7 +28,7 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	snapshot := loss.Snapshot{DataOwner: loss.DataOwner{ID: item.ID, Gone: true}}
 	switch {
 	case live == nil:
-	case item.Patch:
+	case item.IsPatch:
 		snapshot, err = observe.PatchedSnapshotOf(r.Access, live, r.Owner, item.Undo)
 	case observe.WasOnlyLabelled(r.Access, live, r.Record):
 		snapshot = observe.SnapshotOf(r.Access, live, observe.AfterTakeover)

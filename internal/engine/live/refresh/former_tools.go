@@ -26,8 +26,8 @@ func (r *refresher) formerToolWarnings(ctx context.Context, live observe.LiveObj
 	for _, item := range r.Record.Inventory {
 		found := live[item.ID]
 		switch {
-		case found == nil, item.Hook, item.Shared, item.Patch, len(gitops.DeployersOf(found)) == 0:
-		case item.Digest != record.OnceDigest:
+		case found == nil, item.Hook, item.OwnedByOthers, item.IsPatch, len(gitops.DeployersOf(found)) == 0:
+		case item.Digest != record.CreateOnceDigest:
 			manifest, _ := object.DecodeCanonical(item.Planned) // The comparison reports an unreadable object.
 			deletable.Add(gitops.Object{Live: found, Manifest: manifest, TakesOver: takesOver})
 		case gitops.HoldsData(item.ID):

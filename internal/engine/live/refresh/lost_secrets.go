@@ -43,7 +43,7 @@ func (r *refresher) findLostSecrets(ctx context.Context) ([]string, error) {
 
 // mayHavePassword reports whether an object is a lasting Secret of the component, with data in its manifest.
 func mayHavePassword(item record.Item, annotationPrefix string) bool {
-	if item.ID.GroupKind() != object.SecretKind || item.Shared || item.Postponed {
+	if item.ID.GroupKind() != object.SecretKind || item.OwnedByOthers || item.Postponed {
 		return false
 	}
 	if item.Planned == "" {

@@ -23,7 +23,7 @@ func TestWhichSecretsMayHaveAPassword(t *testing.T) {
 		"not a hook that it has forgotten":      {"Secret", "", record.Traits{Hook: true}, false},
 		"not a hook with hook-succeeded":        {"Secret", purged, record.Traits{Hook: true}, false},
 		"not a Secret that others fill":         {"Secret", `{"type":"Opaque"}`, record.Traits{}, false},
-		"not a Secret of others":                {"Secret", withData, record.Traits{Shared: true}, false},
+		"not a Secret of others":                {"Secret", withData, record.Traits{OwnedByOthers: true}, false},
 		"not a Secret that has left":            {"Secret", withData, record.Traits{Postponed: true}, false},
 		"not a ConfigMap":                       {"ConfigMap", withData, record.Traits{}, false},
 	} {

@@ -55,7 +55,7 @@ func (r *refresher) findRemains(ctx context.Context, live observe.LiveObjects) e
 // fieldFor returns the field that an existing object sets; nil if the object says nothing about data.
 func (left *remains) fieldFor(item record.Item) *bool {
 	switch kind := item.ID.GroupKind(); {
-	case item.Shared:
+	case item.OwnedByOthers:
 		return nil
 	case isWorkload(item):
 		return &left.workload
@@ -113,7 +113,9 @@ func (r *refresher) findClaimsOf(ctx context.Context, workload record.Item) erro
 }
 
 // isNamespacedPart reports whether an object is a regular one of the component that is lost with its namespace.
-func isNamespacedPart(item record.Item) bool { return item.Namespaced && !item.Hook && !item.Shared }
+func isNamespacedPart(item record.Item) bool {
+	return item.Namespaced && !item.Hook && !item.OwnedByOthers
+}
 
 // isWorkload leaves out Jobs, because they end.
 func isWorkload(item record.Item) bool {

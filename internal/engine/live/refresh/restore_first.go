@@ -53,7 +53,7 @@ func RestoreFirst(warning fault.Warning) fault.Warning {
 func HasPVCs(inventory []record.Item) bool {
 	return slices.ContainsFunc(inventory, func(item record.Item) bool {
 		hasTemplate := slices.ContainsFunc(loss.MountsIn(item.ID, item.Planned), loss.Mount.IsTemplate)
-		return !item.Shared && (item.ID.GroupKind() == object.PVCKind || hasTemplate)
+		return !item.OwnedByOthers && (item.ID.GroupKind() == object.PVCKind || hasTemplate)
 	})
 }
 

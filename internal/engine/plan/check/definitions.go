@@ -80,7 +80,7 @@ func rewritten(changes []*decide.Change) map[object.ID]string {
 	former := map[object.ID]string{}
 	for _, change := range changes {
 		was := change.Recorded
-		if !object.IsBuiltin(change.ID.Group) && was != nil && was.Digest != change.Digest && !was.Shared && change.Hook == nil &&
+		if !object.IsBuiltin(change.ID.Group) && was != nil && was.Digest != change.Digest && !was.OwnedByOthers && change.Hook == nil &&
 			!change.Policies.Reconcile.WritesOnce() && len(change.Ignored) == 0 {
 			former[change.ID] = was.Planned
 		}

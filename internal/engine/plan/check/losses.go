@@ -64,7 +64,7 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 // refuseDeletion returns an error if an object is recreated or purged with data that the plan does not name,
 // or that is marked to be kept.
 func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.PVCLists, change *decide.Change, consent Consent) error {
-	purged := change.Policies.PurgeOrder != nil && !change.IsOthers()
+	purged := change.Policies.PurgeOrder != nil && !change.IsOwnedByOthers()
 	deleted := change.Action == decide.Recreate || purged
 	if !deleted || change.ID.GroupKind() == object.StatefulSetKind {
 		return nil

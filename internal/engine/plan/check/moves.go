@@ -20,7 +20,7 @@ func noteGains(tracker *moves.Tracker, here record.Found, wants []*component.Wan
 		if here.Record != nil {
 			item = here.Record.Find(want.ID)
 		}
-		shared := item != nil && item.Shared
+		shared := item != nil && item.OwnedByOthers
 		onlyIfAbsent := item == nil && want.Policies.Reconcile == component.ReconcileIfAbsent
 		if want.IsPatch() || shared || onlyIfAbsent {
 			continue

@@ -15,7 +15,7 @@ import (
 func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals []*record.Removal) (notices []notice.Notice) {
 	for _, removal := range removals {
 		item := removal.Item
-		if item.ID.GroupKind() != crd.Kind || item.Shared || item.Patch || !removal.Orphan {
+		if item.ID.GroupKind() != crd.Kind || item.OwnedByOthers || item.IsPatch || !removal.Orphan {
 			continue
 		}
 		at := moves.ObjectOf(owner, item.ID)

@@ -56,7 +56,7 @@ func turnOf(p preview.Preview, change *decide.Change, all []*decide.Change) (_ t
 			return first, true
 		}
 	}
-	return own, change.Hook == nil && change.Action != decide.Keep && !change.IsOthers()
+	return own, change.Hook == nil && change.Action != decide.Keep && !change.IsOwnedByOthers()
 }
 
 // lateRequirement is an object of the component that the apply writes only when the pods that require it are ready.

@@ -21,7 +21,7 @@ import (
 // with existingClaim. The former one runs until the prune, and a warning would not stop -auto-approve.
 func (f *findings) refuseSecondWriters(ctx context.Context) (problems []error) {
 	for _, removal := range f.leaving {
-		if removal.Item.Shared || !object.ControlsPods(removal.Item.ID.GroupKind()) {
+		if removal.Item.OwnedByOthers || !object.ControlsPods(removal.Item.ID.GroupKind()) {
 			continue
 		}
 		former := f.leavingWorkloadOf(removal)
@@ -70,7 +70,7 @@ func (w leavingWorkload) runsOn(claim object.ID) bool {
 }
 
 func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change, former leavingWorkload) error {
-	if change.IsTask() || change.ID.Kind == "CronJob" || change.IsSkippedHook() || change.IsOthers() {
+	if change.IsTask() || change.ID.Kind == "CronJob" || change.IsSkippedHook() || change.IsOwnedByOthers() {
 		return nil
 	}
 	for _, mount := range mountsAfter(f.Access, change) {

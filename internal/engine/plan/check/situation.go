@@ -10,8 +10,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Circumstances are what the decision about an object has to know about its component.
-type Circumstances struct {
+// ComponentFacts are what the decision about an object has to know about its component.
+type ComponentFacts struct {
 	record.Baseline
 	Stopped bool
 	// NothingToDo says that objects and state are already as they should be.
@@ -19,7 +19,7 @@ type Circumstances struct {
 }
 
 // Situation gathers everything that the decision about an object depends on.
-func (c Circumstances) Situation(access *session.Access, change *decide.Change, ownership component.Ownership) decide.Situation {
+func (c ComponentFacts) Situation(access *session.Access, change *decide.Change, ownership component.Ownership) decide.Situation {
 	s := decide.Situation{
 		Ownership: ownership, Policies: change.Policies, Digest: change.Digest, Rerun: change.Rerun, UnlessExists: change.UnlessExists,
 		Recorded: change.Recorded, Drifted: change.Drifted && change.Live != nil, Respelled: change.Respelled, Leftover: change.Leftover,

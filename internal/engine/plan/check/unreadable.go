@@ -51,10 +51,10 @@ func presumed(change *decide.Change) decide.Action {
 		})
 	case item == nil || item.Planned == "":
 		return decide.Create
-	case item.Shared:
+	case item.OwnedByOthers:
 		return decide.Await
 	}
-	applied := item.Digest == change.Digest || item.Digest == record.OnceDigest
+	applied := item.Digest == change.Digest || item.Digest == record.CreateOnceDigest
 	if applied && !change.Drifted && !change.Rerun {
 		return decide.Keep
 	}

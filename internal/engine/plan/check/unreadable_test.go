@@ -17,7 +17,7 @@ func TestPresumedAction(t *testing.T) {
 		"a new object":             {want: decide.Create},
 		"one that was never sent":  {item: &record.Item{}, want: decide.Create},
 		"an unchanged one":         {item: &record.Item{Planned: "{}", Digest: "new"}, want: decide.Keep},
-		"one that is written once": {item: &record.Item{Planned: "{}", Digest: record.OnceDigest}, want: decide.Keep},
+		"one that is written once": {item: &record.Item{Planned: "{}", Digest: record.CreateOnceDigest}, want: decide.Keep},
 		"a changed one":            {item: &record.Item{Planned: "{}", Digest: "old"}, want: decide.Update},
 		"a drifted one":            {item: &record.Item{Planned: "{}", Digest: "new"}, drifted: true, want: decide.Update},
 	} {

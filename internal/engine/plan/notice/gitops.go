@@ -212,7 +212,7 @@ func deletedBy(how handling, removals []*record.Removal, read func(record.Item) 
 // writeOf says whether an apply creates an object or changes its content. differs holds the adoptions that do.
 func writeOf(change *decide.Change, differs map[string]bool) handling {
 	switch {
-	case change.Action == decide.Keep, change.IsOthers(), change.KeepsContent():
+	case change.Action == decide.Keep, change.IsOwnedByOthers(), change.KeepsContent():
 		return 0
 	case change.Live == nil:
 		return created

@@ -41,7 +41,7 @@ func (pv Previewer) Build(ctx context.Context, req desired.Request) (desired.Set
 func omittedCRDs(prior *record.Prior, set desired.Set) (omitted []object.Manifest) {
 	for _, item := range prior.Items() {
 		isItem := func(want *component.Want) bool { return want.ID == item.ID }
-		if item.ID.GroupKind() == crd.Kind && !item.Shared && !slices.ContainsFunc(set.Rendered.Wants, isItem) {
+		if item.ID.GroupKind() == crd.Kind && !item.OwnedByOthers && !slices.ContainsFunc(set.Rendered.Wants, isItem) {
 			omitted = append(omitted, record.AppliedCRD(&item)...)
 		}
 	}

@@ -108,7 +108,7 @@ func itemOfRelease(want *component.Want, stamps record.Stamper, shown string) re
 	item.Planned, item.Phase, item.Digest = shown, record.ItemReady, stamps.Stamp(want)
 	switch want.Policies.Reconcile {
 	case component.ReconcileOnce:
-		item.Digest, item.Phase = record.OnceDigest, record.Completed
+		item.Digest, item.Phase = record.CreateOnceDigest, record.Completed
 	case component.ReconcileOnObjectOrComponentChange:
 		item.Phase = record.Completed
 	}

@@ -26,7 +26,7 @@ func (t trial) isForeign(q lookup.Query) bool {
 func (t trial) mayLackObject(ctx context.Context, files fs.FS, missed []lookup.Query, failure error) bool {
 	foreign := slices.DeleteFunc(slices.Clone(missed), func(q lookup.Query) bool {
 		own := t.of.Baseline.Item(forecast.IDOf(q))
-		return !t.isForeign(q) || own != nil && !own.Shared
+		return !t.isForeign(q) || own != nil && !own.OwnedByOthers
 	})
 	if len(foreign) == 0 || !requiresValue(failingLine(files, failure)) {
 		return len(foreign) > 0

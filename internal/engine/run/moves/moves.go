@@ -202,13 +202,13 @@ type Object struct {
 
 // ObjectOf returns the object with an id in the cluster of an owner.
 func ObjectOf(owner component.Owner, id object.ID) Object {
-	cluster, _, _, _ := component.LiveOwner{ID: owner.ID}.Ours()
+	cluster, _, _, _ := component.LiveOwner{ID: owner.ID}.ParseID()
 	return Object{cluster, id}
 }
 
 // ComponentOf returns "namespace/name" of the component with an owner id.
 func ComponentOf(owner string) string {
-	_, namespace, name, _ := component.LiveOwner{ID: owner}.Ours()
+	_, namespace, name, _ := component.LiveOwner{ID: owner}.ParseID()
 	return namespace + "/" + name
 }
 

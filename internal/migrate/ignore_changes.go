@@ -21,23 +21,23 @@ func (c *conversion) ignoreChanges(lifecycle *hclsyntax.Block) {
 			"Delete that line, and convert again. Before the first plan, add `reconcile_policy = \"Once\"` to the component.")
 		return
 	}
-	var kept []string
+	var remaining []string
 	var edits []edit
 	for _, entry := range list.Exprs {
 		if code := c.ignored(entry); code != "" {
-			kept, edits = append(kept, code), append(edits, edit{spanOf(entry.Range()), code})
+			remaining, edits = append(remaining, code), append(edits, edit{spanOf(entry.Range()), code})
 		}
 	}
 	switch {
-	case len(kept) == 0 && len(lifecycle.Body.Attributes)+len(lifecycle.Body.Blocks)+len(c.preconditions) == 1:
+	case len(remaining) == 0 && len(lifecycle.Body.Attributes)+len(lifecycle.Body.Blocks)+len(c.preconditions) == 1:
 		c.remove(lifecycle.Range())
-	case len(kept) == 0:
+	case len(remaining) == 0:
 		c.remove(a.SrcRange)
-	case len(kept) == len(list.Exprs):
+	case len(remaining) == len(list.Exprs):
 		c.edits = append(c.edits, edits...)
 	default:
 		comments := strings.ReplaceAll(c.file.commentsIn(spanOf(a.SrcRange)), "\n", "\n"+c.file.indentation(a.SrcRange.Start.Byte))
-		c.edits = append(c.edits, edit{spanOf(a.SrcRange), comments + "ignore_changes = [" + strings.Join(kept, ", ") + "]"})
+		c.edits = append(c.edits, edit{spanOf(a.SrcRange), comments + "ignore_changes = [" + strings.Join(remaining, ", ") + "]"})
 	}
 }
 

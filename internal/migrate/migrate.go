@@ -73,7 +73,7 @@ func Directory(root string, options Options) (*Result, error) {
 	var converted []*release
 	for _, m := range modules {
 		remote, count := m.remoteNotes()
-		result.Notes = slices.Concat(result.Notes, m.unreadNotes(), remote)
+		result.Notes = slices.Concat(result.Notes, m.rawFileNotes(), remote)
 		result.Remote += count
 		for _, r := range m.releases(options) {
 			r.examine()

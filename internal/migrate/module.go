@@ -20,7 +20,7 @@ type module struct {
 	folder string
 	files  []*file
 	// json and tests are files that can mention releases, and that are never changed.
-	json, tests []unread
+	json, tests []rawFile
 	// declarations are the places at which other files, such as those of tests and Terragrunt, name the Helm provider.
 	declarations []hcl.Range
 	callers      []block
@@ -30,11 +30,11 @@ type module struct {
 	called map[*hclsyntax.Block]*module
 }
 
-// An unread file is only searched for words.
-type unread struct{ path, text string }
+// A rawFile is not parsed, but only searched for words.
+type rawFile struct{ path, text string }
 
 // find returns the first line that contains a text.
-func (u unread) find(text string) (hcl.Range, bool) {
+func (u rawFile) find(text string) (hcl.Range, bool) {
 	before, _, found := strings.Cut(u.text, text)
 	return hcl.Range{Filename: u.path, Start: hcl.Pos{Line: 1 + strings.Count(before, "\n")}}, found
 }
@@ -103,14 +103,14 @@ func (m *module) read(path string) error {
 		return err
 	}
 	if canDeclare && helmDeclaration.Match(content) {
-		at, _ := unread{path, string(content)}.find(string(helmDeclaration.Find(content)))
+		at, _ := rawFile{path, string(content)}.find(string(helmDeclaration.Find(content)))
 		m.declarations = append(m.declarations, at)
 	}
 	switch {
 	case isJSON:
-		m.json = append(m.json, unread{path, string(content)})
+		m.json = append(m.json, rawFile{path, string(content)})
 	case isTest:
-		m.tests = append(m.tests, unread{path, string(content)})
+		m.tests = append(m.tests, rawFile{path, string(content)})
 	case isCode:
 		f, err := parse(path, string(content))
 		if err != nil {
@@ -180,8 +180,8 @@ func (m *module) deploys() bool {
 	return len(m.blocks("resource"))+len(m.blocks("module"))+len(m.json) > 0
 }
 
-// unreadNotes names the files that mention releases or their provider, but are not rewritten.
-func (m *module) unreadNotes() []Note {
+// rawFileNotes names the files that mention releases or their provider, but are not rewritten.
+func (m *module) rawFileNotes() []Note {
 	r := report{subject: releaseType}
 	for _, u := range m.json {
 		if at, found := u.find(releaseType); found {

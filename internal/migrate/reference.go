@@ -21,19 +21,19 @@ type counterpart struct {
 }
 
 func (c counterpart) suits(reader site) bool {
-	return c.differs == "" || reader.isOnlyShown(nil) || c.sameIfHealthy && reader.Type == "output"
+	return c.differs == "" || reader.isOnlyPrinted(nil) || c.sameIfHealthy && reader.Type == "output"
 }
 
-// isOnlyShown reports whether a site is an output that callers at most repeat in such outputs. Otherwise, other
+// isOnlyPrinted reports whether a site is an output that callers at most repeat in such outputs. Otherwise, other
 // notes of a wrapped release could replace a resource of the caller. passed ends a circle of calls.
-func (s site) isOnlyShown(passed []*module) bool {
+func (s site) isOnlyPrinted(passed []*module) bool {
 	if s.Type != "output" || slices.Contains(passed, s.module) {
 		return false
 	}
 	for _, call := range s.module.callers {
 		output := slices.Concat(instancesOf(call), nesting{{key: s.label()}}).in(level{key: call.label()})
 		for _, reader := range call.module.sites() {
-			if reader.readsOutput(output) && !reader.isOnlyShown(append(passed, s.module)) {
+			if reader.readsOutput(output) && !reader.isOnlyPrinted(append(passed, s.module)) {
 				return false
 			}
 		}

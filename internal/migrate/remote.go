@@ -84,6 +84,6 @@ func hasRelease(folder string) (bool, error) {
 			return false, err
 		}
 	}
-	inJSON := slices.ContainsFunc(m.json, func(u unread) bool { return strings.Contains(u.text, strconv.Quote(releaseType)) })
+	inJSON := slices.ContainsFunc(m.json, func(u rawFile) bool { return strings.Contains(u.text, strconv.Quote(releaseType)) })
 	return inJSON || len(m.blocks("resource", releaseType)) > 0, nil
 }

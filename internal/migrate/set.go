@@ -14,10 +14,10 @@ func (c *conversion) listOfBlocks(kind string) {
 	var blocks []*hclsyntax.Block
 	var spans []span
 	var lists []string // the arguments of concat
-	var open string    // entries that no list contains yet
+	var pending string // entries that no list contains yet
 	closeList := func() {
-		if open != "" {
-			lists, open = append(lists, "[\n"+open+"]"), ""
+		if pending != "" {
+			lists, pending = append(lists, "[\n"+pending+"]"), ""
 		}
 	}
 	for _, b := range c.Body.Blocks {
@@ -32,7 +32,7 @@ func (c *conversion) listOfBlocks(kind string) {
 			continue
 		}
 		object := c.objectOf(b)
-		open += c.file.commentsIn(span{s.from, object.from}) + c.file.text(object) + "," + c.file.source[object.to:s.to] + "\n"
+		pending += c.file.commentsIn(span{s.from, object.from}) + c.file.text(object) + "," + c.file.source[object.to:s.to] + "\n"
 	}
 	closeList()
 	switch {

@@ -54,8 +54,8 @@ func (r *blueprintResource) planContent(
 	ctx context.Context, plan *blueprintModel, state blueprintModel, prior *blueprint.Private, diags *diag.Diagnostics,
 ) bool {
 	cluster, creates := plan.Cluster.ValueString(), prior == nil
-	e, unconnected := r.data.engineOf(ctx, cluster)
-	if unconnected == nil && prior != nil && (state.identity() != plan.identity() || state.storage() != plan.storage()) {
+	e, connectErr := r.data.engineOf(ctx, cluster)
+	if connectErr == nil && prior != nil && (state.identity() != plan.identity() || state.storage() != plan.storage()) {
 		prior = nil
 		addWarnings(diags, e.BlueprintReplaced(ctx, state.identity()))
 	}
@@ -64,7 +64,7 @@ func (r *blueprintResource) planContent(
 	}}
 	var digest string
 	var warnings []fault.Warning
-	err := unconnected
+	err := connectErr
 	if err == nil {
 		digest, warnings, err = e.CheckBlueprint(ctx, plan.blueprint(), options)
 	}
@@ -76,8 +76,8 @@ func (r *blueprintResource) planContent(
 	if offline != nil {
 		addWarnings(diags, unusable)
 		digest, warnings, err = offline.CheckBlueprint(ctx, plan.blueprint(), options)
-	} else if unconnected != nil {
-		addConfigErrors(diags, unconnected)
+	} else if connectErr != nil {
+		addConfigErrors(diags, connectErr)
 		return false
 	}
 	addWarnings(diags, warnings)

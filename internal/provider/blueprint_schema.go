@@ -129,8 +129,8 @@ func otherStorage(_ context.Context, req planmodifier.StringRequest, resp *strin
 	resp.RequiresReplace = blueprintModel{Storage: req.StateValue}.storage() != blueprintModel{Storage: req.PlanValue}.storage()
 }
 
-// named reports whether the identity of the blueprint is known.
-func (m blueprintModel) named() bool {
+// isIdentityKnown reports whether the identity of the blueprint is known.
+func (m blueprintModel) isIdentityKnown() bool {
 	return !m.Name.IsUnknown() && !m.Namespace.IsUnknown() && !m.Cluster.IsUnknown()
 }
 
@@ -149,7 +149,7 @@ func (m blueprintModel) blueprint() blueprint.Blueprint {
 // setID sets the ID, which is unknown until the identity is known.
 func (m *blueprintModel) setID() {
 	m.ID = types.StringUnknown()
-	if m.named() {
+	if m.isIdentityKnown() {
 		m.ID = types.StringValue(m.identity().String())
 	}
 }
@@ -157,7 +157,7 @@ func (m *blueprintModel) setID() {
 // setContent sets the files, and the attributes that depend on them.
 func (m *blueprintModel) setContent(files map[string]string, digest string) {
 	m.Files, m.Digest, m.Version = textsValue(files), types.StringValue(digest), types.StringUnknown()
-	if m.named() {
+	if m.isIdentityKnown() {
 		m.Version = types.StringValue(blueprint.VersionName(m.Name.ValueString(), digest))
 	}
 }

@@ -43,14 +43,14 @@ func forgetDetails(req *tfprotov6.UpgradeResourceStateRequest) {
 // setDetails sets the details and the overview of a plan. If they are known only at apply, it returns the
 // changes that are known already, for a warning.
 func (m *componentModel) setDetails(p preview.Preview, option string) string {
-	var shown []string
+	var knownTexts []string
 	planned := func(text string, known bool) types.String {
 		if known && option != "" {
 			return textOrNull(text)
 		}
 		// An overview has neither counts nor a version while variables are unknown.
 		if text = strings.TrimPrefix(text, overview.Title+"\n"); text != "" {
-			shown = append(shown, text)
+			knownTexts = append(knownTexts, text)
 		}
 		return types.StringUnknown()
 	}
@@ -64,5 +64,5 @@ func (m *componentModel) setDetails(p preview.Preview, option string) string {
 	if !p.AwaitsCluster() {
 		m.WhatChanges = planned(p.Overview())
 	}
-	return strings.Join(shown, "\n")
+	return strings.Join(knownTexts, "\n")
 }

@@ -29,9 +29,9 @@ var (
 )
 
 // unknownWarnings says that the objects of a component are not known. If only single values are unknown,
-// the warning contains an estimate. named is the result of [namedValues], and state is nil for a create.
+// the warning contains an estimate. reported is the result of [reportedUnusedValues], and state is nil for a create.
 func (r *componentResource) unknownWarnings(
-	ctx context.Context, c component.Component, unknown []string, named plan.ReportedUnusedValues, prior *record.Prior,
+	ctx context.Context, c component.Component, unknown []string, reported plan.ReportedUnusedValues, prior *record.Prior,
 	m componentModel, state *componentModel,
 ) []fault.Warning {
 	warning := unknownWarning(c, unknown)
@@ -63,7 +63,7 @@ func (r *componentResource) unknownWarnings(
 			// The guess has the former keys of that map, which the configuration may no longer have.
 			break
 		}
-		unused, _ := e.UnusedValues(ctx, &plan.Plan{Preview: estimate.Placeholders[0]}, true, named)
+		unused, _ := e.UnusedValues(ctx, &plan.Plan{Preview: estimate.Placeholders[0]}, true, reported)
 		return append([]fault.Warning{warning}, unused...)
 	}
 	return []fault.Warning{warning}

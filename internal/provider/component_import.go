@@ -29,11 +29,11 @@ type importID struct {
 // importIDOf reads [helm:][CLUSTER:]NAMESPACE/NAME.
 func importIDOf(text string) (importID, bool) {
 	rest, helm := strings.CutPrefix(text, fromHelm)
-	inCluster, named, hasCluster := strings.Cut(rest, ":")
+	inCluster, qualifiedName, hasCluster := strings.Cut(rest, ":")
 	if !hasCluster {
-		inCluster, named = "", rest
+		inCluster, qualifiedName = "", rest
 	}
-	namespace, name, ok := strings.Cut(named, "/")
+	namespace, name, ok := strings.Cut(qualifiedName, "/")
 	id := importID{Identity: component.Identity{Cluster: inCluster, Namespace: namespace, Name: name}, helm: helm}
 	return id, ok && namespace != "" && name != "" && !strings.ContainsAny(namespace+name, "/:") && (inCluster != "") == hasCluster
 }
@@ -97,13 +97,13 @@ func warnOfHelmRelease(ctx context.Context, state componentModel, private privat
 func refuseRenamedRelease(state, proposed componentModel, diags *diag.Diagnostics) {
 	id := state.identity()
 	untouched := state.Status.ValueString() == record.StatusHelmRelease
-	if named := proposed.Cluster.ValueString(); id.Cluster == "" && named != "" && (untouched || state.Status.IsNull()) {
-		id.Cluster = named
+	if clusterName := proposed.Cluster.ValueString(); id.Cluster == "" && clusterName != "" && (untouched || state.Status.IsNull()) {
+		id.Cluster = clusterName
 		diags.AddAttributeError(path.Root("cluster"), "The Helm release was looked up in the main cluster", fmt.Sprintf(
 			"The component sets cluster = %q, but the move or import names the release %s of the main cluster. %s\n"+
 				"If the component is already in the state, first remove it with terraform state rm. "+
 				"To take over the release of the main cluster, remove the cluster argument instead.",
-			named, state.identity(), fault.NamedClusterAdvice(id.String())))
+			clusterName, state.identity(), fault.NamedClusterAdvice(id.String())))
 		return
 	}
 	id.Namespace = state.TargetNamespace.ValueString()

@@ -37,16 +37,16 @@ func writeReplacement(ctx context.Context, private privateWriter, planned tfsdk.
 	kind, _ := planned.Schema.Type().TerraformType(ctx).(tftypes.Object)
 	var all map[string]tftypes.Value
 	err := planned.Raw.As(&all)
-	kept := make(map[string]tftypes.Value, len(all))
+	selected := make(map[string]tftypes.Value, len(all))
 	for name, value := range all {
 		if !slices.Contains(replacementAttributes, name) {
 			value = tftypes.NewValue(kind.AttributeTypes[name], nil)
 		}
-		kept[name] = value
+		selected[name] = value
 	}
 	var encoded tfprotov6.DynamicValue
 	if err == nil {
-		encoded, err = tfprotov6.NewDynamicValue(kind, tftypes.NewValue(kind, kept))
+		encoded, err = tfprotov6.NewDynamicValue(kind, tftypes.NewValue(kind, selected))
 	}
 	if err != nil {
 		diags.AddError("Private state cannot be written", err.Error())

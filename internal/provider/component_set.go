@@ -48,17 +48,17 @@ func setAttributes() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
 		component.SetInput: entries("Single values, as in `helm_release`. They override `values`.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Optional: true, MarkdownDescription: syntax + " Default: an empty string."}, "type": kind,
-		}, keptBackslashes()),
+		}, warnOfDroppedBackslashes()),
 		component.SetListInput: entries("Lists of values, as in `helm_release`. They override `set`.", map[string]schema.Attribute{
 			"value": schema.ListAttribute{
 				Required: true, ElementType: types.StringType, MarkdownDescription: "Items of the list. Each is read like a value of `set`.",
 			},
-		}, keptBackslashes()),
+		}, warnOfDroppedBackslashes()),
 		component.SetSensitiveInput: entries("Single secret values, as in `helm_release`. They override all values except `values_wo`. "+
 			"`objects` [masks](../guides/values-and-secrets.md#pass-a-secret) what derives from them. Terraform keeps them in its "+
 			"state.", map[string]schema.Attribute{
 			"value": schema.StringAttribute{Required: true, Sensitive: true, MarkdownDescription: syntax}, "type": kind,
-		}, wholeSecret(), keptBackslashes()),
+		}, wholeSecret(), warnOfDroppedBackslashes()),
 	}
 }
 
@@ -76,8 +76,8 @@ func wholeSecret() validator.Object {
 	})
 }
 
-// keptBackslashes warns about an entry from whose value Helm drops a backslash. It does not quote the value.
-func keptBackslashes() validator.Object {
+// warnOfDroppedBackslashes warns about an entry from whose value Helm drops a backslash. It does not quote the value.
+func warnOfDroppedBackslashes() validator.Object {
 	const description = "Backslashes in the value are escaped."
 	return validate.Object(description, func(at path.Path, value types.Object, diags *diag.Diagnostics) {
 		if a := assignmentOf(value); a.DropsBackslash() {

@@ -148,13 +148,13 @@ func withoutMisplacedKeys(attribute schema.Attribute) schema.Attribute {
 	if !ok {
 		return attribute
 	}
-	kept := map[string]schema.Attribute{}
+	remaining := map[string]schema.Attribute{}
 	for name, child := range nested.Attributes {
 		if !isMisplaced(child) {
-			kept[name] = withoutMisplacedKeys(child)
+			remaining[name] = withoutMisplacedKeys(child)
 		}
 	}
-	nested.Attributes = kept
+	nested.Attributes = remaining
 	return nested
 }
 

@@ -43,12 +43,12 @@ func attributesOfVersion1(stored []byte) ([]byte, error) {
 			Value json.RawMessage `json:"value"`
 		} `json:"sensitive_values"`
 	}
-	var kept map[string]json.RawMessage
-	if err := errors.Join(json.Unmarshal(stored, &old), json.Unmarshal(stored, &kept)); err != nil {
+	var rawAttributes map[string]json.RawMessage
+	if err := errors.Join(json.Unmarshal(stored, &old), json.Unmarshal(stored, &rawAttributes)); err != nil {
 		return nil, err
 	}
 	attributes := map[string]any{}
-	for name, value := range kept {
+	for name, value := range rawAttributes {
 		attributes[name] = value
 	}
 	attributes["sensitive_values"] = nil

@@ -52,8 +52,8 @@ func variableNames(names []string) []string {
 // unknown variables, and shows the changes that are known already.
 func detailsWarning(p preview.Preview, known string) []fault.Warning {
 	warning := fault.Warning{Title: fmt.Sprintf("Some changes of component %s are known only at apply", p.Component)}
-	if open := p.Desired.Unresolved(); len(open) > 0 {
-		warning = unresolvedWarning(p.Component, p.Planned.UnknownExports, open)
+	if unresolved := p.Desired.Unresolved(); len(unresolved) > 0 {
+		warning = unresolvedWarning(p.Component, p.Planned.UnknownExports, unresolved)
 	}
 	if known != "" {
 		warning.Lines = append(warning.Lines, " These changes are known already:")

@@ -68,7 +68,7 @@
 //   - Which plans skip the framework's walk through the state? component_handover.go.
 //   - How is it applied? component_apply.go, notify.go.
 //   - How does it enter a state? component_import.go, component_move*.go, component_release_values.go.
-//     component_upgrade.go opens earlier states.
+//     component_upgrade.go reads earlier states.
 //   - What is stored besides attributes? private.go, component_inputs.go.
 //   - Which engine serves a request? provider.go, provider_data.go, unusable_cluster.go. Package config has the
 //     options and their defaults.

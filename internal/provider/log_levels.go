@@ -17,15 +17,15 @@ func LimitLogs() {
 // logLevels returns the variables for the log levels of the libraries. It leaves out those that
 // the user has set.
 func logLevels(env func(string) string) map[string]string {
-	kept := strings.ToUpper(cmp.Or(env("TF_LOG_PROVIDER"), env("TF_LOG"), "OFF"))
-	if kept == "JSON" {
-		kept = "TRACE"
+	level := strings.ToUpper(cmp.Or(env("TF_LOG_PROVIDER"), env("TF_LOG"), "OFF"))
+	if level == "JSON" {
+		level = "TRACE"
 	}
 	levels := map[string]string{}
 	for _, name := range []string{"TF_LOG_SDK", "TF_LOG_SDK_PROTO", "TF_LOG_SDK_FRAMEWORK", "TF_LOG_PROVIDER_COMPONENT"} {
 		// TF_LOG_SDK also sets the two that begin with it.
 		if env(name) == "" && (env("TF_LOG_SDK") == "" || !strings.HasPrefix(name, "TF_LOG_SDK")) {
-			levels[name] = kept
+			levels[name] = level
 		}
 	}
 	return levels

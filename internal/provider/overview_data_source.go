@@ -95,13 +95,13 @@ func (d *overviewDataSource) Read(ctx context.Context, req datasource.ReadReques
 		addError(&resp.Diagnostics, err)
 		return
 	}
-	model.enter(reports)
+	model.setReports(reports)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
 
-// enter sets the attributes from reports. The most urgent report decides the health of all
+// setReports sets the attributes from reports. The most urgent report decides the health of all
 // components.
-func (m *overviewModel) enter(reports []*health.Report) {
+func (m *overviewModel) setReports(reports []*health.Report) {
 	m.Components = map[string]string{}
 	for _, one := range reports {
 		m.Components[one.Component] = string(one.Health)

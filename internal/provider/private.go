@@ -27,7 +27,7 @@ const (
 	deletionKey = "deletion"
 	// refreshedKey says that the last refresh has read the component, and that no apply has followed.
 	refreshedKey = "refreshed"
-	// unusedValuesKey contains the keys of the values without effect that an apply has named; see [unusedValues].
+	// unusedValuesKey contains the keys of the values without effect that an apply has reported; see [unusedValues].
 	unusedValuesKey = "unused"
 )
 

@@ -72,10 +72,10 @@ func (c *providerData) unknown(cluster string) []string {
 	if cluster == "" {
 		return c.settings.Unknown
 	}
-	named := c.settings.Clusters[cluster]
-	unknown := slices.Clone(named.Unknown)
+	block := c.settings.Clusters[cluster]
+	unknown := slices.Clone(block.Unknown)
 	for _, option := range c.settings.Unknown {
-		if named.Secret != nil || !strings.HasPrefix(option, config.MainOptions) {
+		if block.Secret != nil || !strings.HasPrefix(option, config.MainOptions) {
 			unknown = append(unknown, option)
 		}
 	}
@@ -142,18 +142,18 @@ func (c *providerData) newEngine(ctx context.Context, cluster string) (*engine.E
 		}
 		return engine.New(c.settings.Cluster, nil, options)
 	}
-	named := c.settings.Clusters[cluster]
-	if named.ConfigError != nil {
-		return nil, named.ConfigError
+	block := c.settings.Clusters[cluster]
+	if block.ConfigError != nil {
+		return nil, block.ConfigError
 	}
 	main, err := c.engineOf(ctx, "")
-	if named.Secret == nil {
-		return engine.New(named.Config, main, options)
+	if block.Secret == nil {
+		return engine.New(block.Config, main, options)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return engine.FromSecret(ctx, main, *named.Secret, options)
+	return engine.FromSecret(ctx, main, *block.Secret, options)
 }
 
 // serviceAccount returns the service account that applies a component. It is empty for the

@@ -123,12 +123,12 @@ func (d *statusDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		return
 	}
 	model.ID = types.StringValue(id.String())
-	model.enter(report)
+	model.setReport(report)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
 
-// enter sets the attributes from a report.
-func (m *statusModel) enter(report *health.Report) {
+// setReport sets the attributes from a report.
+func (m *statusModel) setReport(report *health.Report) {
 	element := types.ObjectType{AttrTypes: objectStatusTypes()}
 	m.Exists, m.Ready = types.BoolValue(report.Exists), types.BoolValue(false)
 	m.Objects, m.Unready = types.MapNull(element), types.MapNull(types.StringType)

@@ -29,10 +29,10 @@ func (c *providerData) engineForCreate(ctx context.Context, name, what string, e
 	if err == nil || hint.IsApplyingSavedPlan() || c.hasPlannedCreate(name, what) {
 		return nil, nil
 	}
-	_, unconnected := c.engineOf(ctx, name)
+	_, connectErr := c.engineOf(ctx, name)
 	var lines []string
 	for _, problem := range object.Problems(err) {
-		if !session.IsUnusable(problem) && (unconnected == nil || !c.isOfKubeconfig(name, problem)) {
+		if !session.IsUnusable(problem) && (connectErr == nil || !c.isOfKubeconfig(name, problem)) {
 			return nil, nil
 		}
 		for line := range strings.SplitSeq(wording.Sentence(problem.Error()), "\n") {
@@ -53,9 +53,9 @@ func (c *providerData) hasPlannedCreate(name, what string) bool {
 
 // addressOf tells a cluster from those of other provider configurations, which can have components of the same name.
 func (c *providerData) addressOf(name string) string {
-	named := c.settings.Clusters[name]
-	parts := []any{name, named.Secret}
-	for _, to := range []cluster.Config{c.settings.Cluster, named.Config} {
+	block := c.settings.Clusters[name]
+	parts := []any{name, block.Secret}
+	for _, to := range []cluster.Config{c.settings.Cluster, block.Config} {
 		parts = append(parts, to.Host, to.ConfigPaths, to.ConfigRaw, to.Context, to.ContextCluster)
 	}
 	address, _ := json.Marshal(parts) // These are plain values.

@@ -62,14 +62,14 @@ func (r *Report) Markdown(limit int) string {
 		blocks = append(blocks, &block{parts: []*part{{text: deletionNote + "\n\n", kind: kindHeading}}})
 	}
 	blocks = append(blocks, r.otherBlock())
-	left := fit(blocks, limit-len(head)-noteLength)
+	omitted := fit(blocks, limit-len(head)-noteLength)
 	var b strings.Builder
 	b.WriteString(head)
 	for _, block := range blocks {
 		b.WriteString(block.String())
 	}
-	if left != "" {
-		fmt.Fprintf(&b, "**This report is limited to %d characters. It leaves out %s.** The output of the plan has everything.\n", limit, left)
+	if omitted != "" {
+		fmt.Fprintf(&b, "**This report is limited to %d characters. It leaves out %s.** The output of the plan has everything.\n", limit, omitted)
 	}
 	return b.String()
 }
@@ -89,7 +89,7 @@ func (b *block) String() string {
 }
 
 // fit selects the parts that are printed in the available room, and describes what is left out.
-func fit(blocks []*block, room int) (left string) {
+func fit(blocks []*block, room int) (omitted string) {
 	type placed struct {
 		*part
 		*block

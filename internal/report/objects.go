@@ -46,7 +46,7 @@ func (r *comparison) object(id string) Object {
 	case slices.Contains(r.change.Staying, id):
 		o.Action = actionLeave
 		return o
-	case hasLeft(is, stays):
+	case isRemoved(is, stays):
 		o.Action = removal(was, is, existed)
 	case existed && stays && replaced:
 		o.Action = "recreate"
@@ -93,8 +93,8 @@ func (r *comparison) fields(id string) []Field {
 	return append(permissionFields(permissions, same), fields...)
 }
 
-// hasLeft reports whether an object is not part of its component after the apply, by its entry in "changes".
-func hasLeft(after string, stays bool) bool {
+// isRemoved reports whether an object is not part of its component after the apply, by its entry in "changes".
+func isRemoved(after string, stays bool) bool {
 	return after == "" && !stays || after == overview.KeptAbsent.String()
 }
 

@@ -69,7 +69,7 @@ func (r resourceChange) change(before, after attributes, privacy diff.Privacy) o
 		switch {
 		case c.Unknown[id] && c.After != nil:
 			c.After[id] = ""
-		case !c.Unknown[id] && hasLeft(after.Changes[id], stays) && removal(before.Changes[id], after.Changes[id], existed) == "delete":
+		case !c.Unknown[id] && isRemoved(after.Changes[id], stays) && removal(before.Changes[id], after.Changes[id], existed) == "delete":
 			c.Deleted = append(c.Deleted, id)
 		}
 	}

@@ -95,12 +95,12 @@ func (s Section) lookAt(room int) string {
 	const countColumns = len("; 9 more")
 	text := s.Concerns[0].Text
 	for i, concern := range s.Concerns[1:] {
-		left, needed := len(s.Concerns)-1-i, columnsOf(text+"; "+concern.Text)
-		if left > 1 {
+		remaining, needed := len(s.Concerns)-1-i, columnsOf(text+"; "+concern.Text)
+		if remaining > 1 {
 			needed += countColumns
 		}
 		if !isGrave(concern) && s.Warnings == 0 && s.adoptionNote == "" && needed > room {
-			return fmt.Sprintf("%s; %d more", text, left)
+			return fmt.Sprintf("%s; %d more", text, remaining)
 		}
 		text += "; " + concern.Text
 	}

@@ -112,7 +112,7 @@ func (b clusterBlock) name() string {
 
 // settings reads the block.
 func (b clusterBlock) settings(ctx context.Context) Cluster {
-	have := Cluster{Unknown: values.UnknownNames(ctx, b.named())}
+	have := Cluster{Unknown: values.UnknownNames(ctx, b.optionsByName())}
 	if len(have.Unknown) > 0 {
 		return have
 	}
@@ -137,8 +137,8 @@ func (b clusterBlock) settings(ctx context.Context) Cluster {
 	return have
 }
 
-// named returns the options by their names in messages.
-func (b clusterBlock) named() map[string]attr.Value {
+// optionsByName returns the options by their names in messages.
+func (b clusterBlock) optionsByName() map[string]attr.Value {
 	options := map[string]attr.Value{}
 	for option, value := range b.Attributes() {
 		options[fmt.Sprintf("cluster[%q].%s", b.name(), option)] = value

@@ -75,29 +75,29 @@ type Cluster struct {
 // Secrets returns the credentials in the configuration.
 func (s *Settings) Secrets() []any {
 	var all []any
-	enter := func(texts []string) {
+	add := func(texts []string) {
 		for _, text := range texts {
 			all = append(all, text)
 		}
 	}
-	enter(s.Cluster.Secrets())
-	for _, named := range s.Clusters {
-		enter(named.Config.Secrets())
+	add(s.Cluster.Secrets())
+	for _, block := range s.Clusters {
+		add(block.Config.Secrets())
 	}
 	if s.EventsAddress != "" {
 		// The path of a webhook often contains a password.
-		enter([]string{s.EventsAddress})
+		add([]string{s.EventsAddress})
 	}
-	enter(s.Registries.Secrets())
-	enter(s.AgeKeys)
-	enter(s.PGPKeys)
+	add(s.Registries.Secrets())
+	add(s.AgeKeys)
+	add(s.PGPKeys)
 	return all
 }
 
 // IsKnown reports whether all options are known, also those of the blocks cluster.
 func (s *Settings) IsKnown() bool {
-	for _, named := range s.Clusters {
-		if len(named.Unknown) > 0 {
+	for _, block := range s.Clusters {
+		if len(block.Unknown) > 0 {
 			return false
 		}
 	}

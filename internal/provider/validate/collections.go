@@ -28,7 +28,7 @@ func OneChild(what string, among ...string) validator.Object {
 	}
 	return Object(description, func(at path.Path, value types.Object, diags *diag.Diagnostics) {
 		var choices, set []string
-		open := false
+		hasUnknown := false
 		for name, child := range value.Attributes() {
 			if len(among) > 0 && !slices.Contains(among, name) {
 				continue
@@ -36,7 +36,7 @@ func OneChild(what string, among ...string) validator.Object {
 			choices = append(choices, name)
 			switch {
 			case child.IsUnknown():
-				open = true
+				hasUnknown = true
 			case !child.IsNull():
 				set = append(set, name)
 			}
@@ -51,7 +51,7 @@ func OneChild(what string, among ...string) validator.Object {
 		switch {
 		case len(set) > 1:
 			diags.AddAttributeError(at, "More than one "+subject, rule+strings.Join(set, ", ")+".")
-		case len(set) == 0 && !open:
+		case len(set) == 0 && !hasUnknown:
 			diags.AddAttributeError(at, "No "+subject,
 				rule+"none. Terraform ignores unknown keys, so check the spelling.")
 		}

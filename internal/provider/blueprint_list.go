@@ -54,5 +54,5 @@ func (l *blueprintList) fill(ctx context.Context, e *engine.Engine, id component
 	} {
 		result.Diagnostics.Append(result.Resource.SetAttribute(ctx, path.Root(attribute), value)...)
 	}
-	restore(ctx, blueprintSchema(), result.Resource, found.Inputs, &result.Diagnostics)
+	restoreInputs(ctx, blueprintSchema(), result.Resource, found.Inputs, &result.Diagnostics)
 }

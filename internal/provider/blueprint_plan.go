@@ -81,7 +81,7 @@ func (r *blueprintResource) planContent(
 		return false
 	}
 	addWarnings(diags, warnings)
-	if prior != nil && r.data.skips(err) {
+	if prior != nil && r.data.skipsUnreachable(err) {
 		diags.AddWarning("Blueprint "+plan.ID.ValueString()+" was not planned", notPlanned)
 		return false
 	}

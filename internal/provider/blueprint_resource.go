@@ -115,11 +115,11 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 	setIdentity(ctx, resp.Identity, state.identity(), &resp.Diagnostics)
 	stored := readBlueprintPrivate(ctx, req.Private, state, &resp.Diagnostics)
 	e := r.engine(ctx, state.Cluster.ValueString(), &resp.Diagnostics)
-	if resp.Diagnostics.HasError() || !r.data.known(state.Cluster.ValueString()) {
+	if resp.Diagnostics.HasError() || !r.data.isClusterKnown(state.Cluster.ValueString()) {
 		return
 	}
 	found, err := e.ReadBlueprint(ctx, state.identity(), stored)
-	if r.data.skips(err) {
+	if r.data.skipsUnreachable(err) {
 		resp.Diagnostics.AddWarning("Blueprint "+state.ID.ValueString()+" was not refreshed", notRefreshed(err))
 		return
 	}
@@ -137,7 +137,7 @@ func (r *blueprintResource) Read(ctx context.Context, req resource.ReadRequest, 
 	r.data.replacements.Refreshed(blueprintInstance(state, found.Private))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 	if imported {
-		restore(ctx, blueprintSchema(), &resp.State, found.Inputs, &resp.Diagnostics)
+		restoreInputs(ctx, blueprintSchema(), &resp.State, found.Inputs, &resp.Diagnostics)
 	}
 }
 
@@ -152,7 +152,7 @@ func (r *blueprintResource) Delete(ctx context.Context, req resource.DeleteReque
 	}
 	warnings, err := e.DeleteBlueprint(ctx, state.identity(), blueprint.State{Digest: state.Digest.ValueString(), Private: stored})
 	addWarnings(&resp.Diagnostics, warnings)
-	if r.data.forgets(err) {
+	if r.data.forgetsUnreachable(err) {
 		resp.Diagnostics.AddWarning("Blueprint "+state.ID.ValueString()+" was only removed from state", onlyForgotten(err))
 		return
 	}

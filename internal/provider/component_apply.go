@@ -16,12 +16,6 @@ import (
 )
 
 // applyRequest is a request to create or update a component.
-//
-// on_not_ready = "warn" returns the planned values, because Terraform accepts others only together
-// with an error. The next refresh finds the real ones.
-//
-// After a complete rollback, the state stays as it was, with the former attributes. So the next
-// plan is the one that failed. If you revert the configuration, the plan is empty.
 type applyRequest struct {
 	// state is nil for a create.
 	state, planned *componentModel
@@ -31,74 +25,99 @@ type applyRequest struct {
 	private privateStore
 }
 
-// apply creates or updates a component. It returns its new state, even if there is an error. Then,
-// Terraform marks a created resource as tainted. If nothing was changed, the result is the former
-// state, which is nil for a create.
+// apply creates or updates a component. It returns the state that Terraform must store, even if there is
+// an error. Terraform then marks a created resource as tainted. If nothing was changed, the result is the
+// former state, which is nil for a create.
+//
+// With on_not_ready = "warn", it returns the planned values, because Terraform accepts others only
+// together with an error. The next refresh finds the real ones.
 func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *diag.Diagnostics) *componentModel {
 	if req.state == nil {
+		// From now on, a deletion that Terraform plans may be that of a deposed instance, which nobody approves.
 		r.data.replacements.Creating()
 	}
+	// From now on, component_secret no longer expects an apply to create a missing value.
 	r.data.replacements.Applies(req.planned.identity().String())
-	prior, limit := r.applyOptions(ctx, req, diags)
+
+	prior, timeout := r.priorAndTimeout(ctx, req, diags)
 	e := r.engineFor(ctx, *req.planned, diags)
 	if e == nil {
 		return req.state
 	}
-	component, unknown := r.component(ctx, *req.planned, req.writeOnly, diags)
-	component.Hidden = r.data.hide(req.planned, req.state)
-	if len(unknown) > 0 || !r.data.known(req.planned.Cluster.ValueString()) {
-		diags.AddError("Inputs are still unknown", "Terraform has started to apply the component before all its inputs were known.")
+	comp, unknownInputs := r.toComponent(ctx, *req.planned, req.writeOnly, diags)
+	comp.Hidden = r.data.hideSecrets(req.planned, req.state)
+	if len(unknownInputs) > 0 || !r.data.isClusterKnown(req.planned.Cluster.ValueString()) {
+		diags.AddError("Inputs are still unknown",
+			"Terraform has started to apply the component before all its inputs were known.")
 	}
 	if diags.HasError() {
 		return req.state
 	}
-	ctx, cancel := withLimit(ctx, limit)
+
+	ctx, cancel := withTimeout(ctx, timeout)
 	defer cancel()
-	plan, err := e.Plan(ctx, component, prior, plan.Options{
-		Apply: true, Approved: values.KnownEntries(req.planned.Changes), Refreshed: wasRefreshed(ctx, req.private, diags),
+
+	// Terraform passes the planned attributes, but no manifests, so the engine plans once more.
+	plan, err := e.Plan(ctx, comp, prior, plan.Options{
+		Apply:     true,
+		Approved:  values.KnownEntries(req.planned.Changes),
+		Refreshed: wasRefreshed(ctx, req.private, diags),
 	})
 	if err == nil {
-		err = refuseOtherSource(component, req.planned.artifact(), plan)
+		err = refuseOtherSource(comp, req.planned.artifact(), plan)
 	}
 	if err != nil {
 		addError(diags, fault.OrInterruptedBeforeChanges(ctx, err))
 		return req.state
 	}
+
 	state, objectsUnknown := req.state, req.planned.Objects.IsUnknown()
 	result, err := e.Apply(ctx, plan, values.TextsIfAllKnown(req.planned.Objects))
 	if result.Started {
+		// After a rollback, the state keeps the former arguments. So the next plan shows the failed change
+		// again, or is empty if the user reverts the configuration.
 		if !result.RolledBack || state == nil {
 			state = req.planned
 		}
 		state.setUnknownTexts(plan, req.state)
-		state.ID = types.StringValue(component.String())
+		state.ID = types.StringValue(comp.String())
 		state.setState(result.State)
 		writePrivate(context.WithoutCancel(ctx), req.private, privateKey, record.PackedPrivate(result.Private), diags)
-		if component.RenderAtApply && !plan.Suspended && objectsUnknown {
+
+		if comp.RenderAtApply && !plan.Suspended && objectsUnknown {
+			// The user has only approved an estimate, and now gets to see the real changes.
 			addWarnings(diags, []fault.Warning{renderedWarning(plan)})
 		}
 		// The approved plan may not have known the objects, and thus not have announced adoptions.
 		addWarnings(diags, plan.Checked.AdoptionWarnings)
 	}
+
 	if err == nil {
+		// The plan has warned of values without effect. Later plans do not repeat that for the same keys.
 		r.data.unused.store(ctx, req.planned.identity(), req.private, diags)
 	}
 	addWarnings(diags, result.Warnings)
 	addError(diags, fault.OrInterruptedBeforeChanges(ctx, err))
+
+	// events_address only hears of applies that had work to do, and have begun it.
 	if result.Started && !plan.NothingToDo {
-		r.data.notify(ctx, component.Identity(), outcome{applying, plan.Preview.Planned.Summary, result.Artifact.Revision, err})
+		r.data.notify(ctx, comp.Identity(), outcome{applying, plan.Preview.Planned.Summary, result.Artifact.Revision, err})
 	}
 	return state
 }
 
-// setUnknownTexts sets the texts about a change that the approved plan could not know.
+// setUnknownTexts sets the texts about a change that the approved plan could not know, because Terraform
+// accepts no unknown value after an apply. former is nil for a create.
 func (m *componentModel) setUnknownTexts(applied *plan.Plan, former *componentModel) {
+	// These two only describe a plan, and are dropped whenever Terraform reads the state.
 	if m.Details.IsUnknown() {
 		m.Details = types.StringNull()
 	}
 	if m.WhatChanges.IsUnknown() {
 		m.WhatChanges = types.StringNull()
 	}
+
+	// The summary describes the last change, so an apply that turns out to be empty keeps it.
 	if m.Summary.IsUnknown() && applied.NothingToDo && former != nil {
 		m.Summary = former.Summary
 	}
@@ -107,36 +126,40 @@ func (m *componentModel) setUnknownTexts(applied *plan.Plan, former *componentMo
 	}
 }
 
-// refuseOtherSource returns an error if a reference or a base in git has moved since Terraform repeated the plan.
+// refuseOtherSource returns an error if the source is no longer the approved one. For example, somebody
+// has pushed to its branch, or to that of a remote kustomize base, since Terraform repeated the plan.
 func refuseOtherSource(c component.Component, approved component.Artifact, now *plan.Plan) error {
+	// There is nothing to refuse if nothing is deployed, if the source cannot move, or if the approved
+	// plan did not know the source. Only a reference that can move has a pin.
 	if now.NothingToDo || now.Preview.Component.Pin == nil && !c.AllowRemoteBases || approved.Digest == "" {
 		return nil
 	}
 	return engine.RefuseMoved(c, approved, now.Preview.Planned.Artifact)
 }
 
-// applyOptions returns what is known about the component before an apply, and how long the apply may
-// take. prior is nil for a create, and for a resource that was moved from another provider.
-func (r *componentResource) applyOptions(
+// priorAndTimeout returns what is known about the component before an apply, and the limit from the block
+// "timeouts", or zero. prior is nil for a create, and after a move from a single object of another provider.
+func (r *componentResource) priorAndTimeout(
 	ctx context.Context, req applyRequest, diags *diag.Diagnostics,
-) (prior *record.Prior, limit time.Duration) {
-	limitOf := req.planned.Timeouts.Create
+) (prior *record.Prior, timeout time.Duration) {
+	timeoutOf := req.planned.Timeouts.Create
 	if req.state != nil {
-		limitOf = req.planned.Timeouts.Update
+		timeoutOf = req.planned.Timeouts.Update
 	}
-	limit, problems := limitOf(ctx, 0)
+	timeout, problems := timeoutOf(ctx, 0)
 	diags.Append(problems...)
-	if req.state != nil && !req.state.isNameless() {
+
+	if req.state != nil && !req.state.isMovedObject() {
 		known := req.state.prior(readComponentPrivate(ctx, req.private, diags))
 		prior = &known
 	}
-	return prior, limit
+	return prior, timeout
 }
 
-// withLimit limits the time of an operation, unless the limit is zero.
-func withLimit(ctx context.Context, limit time.Duration) (context.Context, context.CancelFunc) {
-	if limit <= 0 {
+// withTimeout limits the time of an operation, unless the timeout is zero.
+func withTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
+	if timeout <= 0 {
 		return ctx, func() {}
 	}
-	return context.WithTimeout(ctx, limit)
+	return context.WithTimeout(ctx, timeout)
 }

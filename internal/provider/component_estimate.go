@@ -45,7 +45,7 @@ func (r *componentResource) unknownWarnings(
 			`   values = [file("values.yaml"), { roleArn = aws_iam_role.app.arn }]`)
 		return []fault.Warning{warning}
 	}
-	e := r.estimator(ctx, m)
+	e := r.engineOrOffline(ctx, m)
 	ctx, cancel := context.WithTimeout(ctx, estimateTimeout)
 	defer cancel()
 	if prior == nil {
@@ -74,8 +74,8 @@ func isMap(value any) bool {
 	return is
 }
 
-// estimator returns the engine of a component, or one without a cluster if that cannot be used yet.
-func (r *componentResource) estimator(ctx context.Context, m componentModel) *engine.Engine {
+// engineOrOffline returns the engine of a component, or one without a cluster if that cannot be used yet.
+func (r *componentResource) engineOrOffline(ctx context.Context, m componentModel) *engine.Engine {
 	var problems diag.Diagnostics
 	if e := r.engineFor(ctx, m, &problems); !problems.HasError() {
 		return e

@@ -16,9 +16,9 @@ func (r *componentResource) renewFingerprint(ctx context.Context, e *engine.Engi
 		return
 	}
 	var problems diag.Diagnostics
-	c, unknown := r.component(ctx, state, types.DynamicNull(), &problems)
+	c, unknown := r.toComponent(ctx, state, types.DynamicNull(), &problems)
 	if len(unknown) == 0 && !problems.HasError() {
-		c.Hidden = r.data.hide(&state)
+		c.Hidden = r.data.hideSecrets(&state)
 		e.RenewFingerprint(ctx, c, refreshed)
 	}
 }

@@ -13,11 +13,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// hide returns what plans do not print of a component, and keeps the same texts out of all messages.
+// hideSecrets returns what plans do not print of a component, and keeps the same texts out of all messages.
 // The models are its configuration and its state. Either can be nil.
 //
 // Terraform does not tell a provider which values are sensitive, so their keys have to.
-func (c *providerData) hide(models ...*componentModel) component.Hidden {
+func (c *providerData) hideSecrets(models ...*componentModel) component.Hidden {
 	secrets, variables := redact.New(), redact.New()
 	var versions [][]any
 	for _, m := range models {

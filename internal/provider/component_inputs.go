@@ -100,8 +100,8 @@ type attributeSetter interface {
 	SetAttribute(ctx context.Context, path path.Path, value any) diag.Diagnostics
 }
 
-// restore sets the inputs from a record in a state without inputs.
-func restore(ctx context.Context, s schema.Schema, state attributeSetter, inputs map[string]any, diags *diag.Diagnostics) {
+// restoreInputs sets the inputs from a record in a state without inputs.
+func restoreInputs(ctx context.Context, s schema.Schema, state attributeSetter, inputs map[string]any, diags *diag.Diagnostics) {
 	for _, name := range slices.Sorted(maps.Keys(inputs)) {
 		if !isInput(name, s) {
 			continue

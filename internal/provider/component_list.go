@@ -50,5 +50,5 @@ func (l *componentList) fill(ctx context.Context, e *engine.Engine, id component
 	for attribute, value := range names {
 		result.Diagnostics.Append(result.Resource.SetAttribute(ctx, path.Root(attribute), value)...)
 	}
-	restore(ctx, componentSchema(), result.Resource, refreshed.Inputs, &result.Diagnostics)
+	restoreInputs(ctx, componentSchema(), result.Resource, refreshed.Inputs, &result.Diagnostics)
 }

@@ -26,60 +26,74 @@ func reconcilePolicyAttribute() schema.Attribute {
 	}
 }
 
-// isOnce reports whether a model, which may be nil, has the policy.
-func isOnce(m *componentModel) bool {
+// hasOncePolicy reports whether a model, which may be nil, has reconcile_policy = "Once".
+func hasOncePolicy(m *componentModel) bool {
 	return m != nil && canonicalPolicy("reconcile_policy", m.ReconcilePolicy).ValueString() == string(component.ReconcileOnce)
 }
 
-// isLeftAlone reports whether the step from a state to a planned model leaves the cluster as it is.
-func (r *componentResource) isLeftAlone(
+// isInstalledOnce reports whether a component has reconcile_policy = "Once", and its installation is
+// over because it has been ready. Plan and apply then leave the cluster as it is.
+func (r *componentResource) isInstalledOnce(
 	ctx context.Context, state, planned *componentModel, private privateReader, diags *diag.Diagnostics,
 ) bool {
-	if !isOnce(planned) || state == nil || state.isNameless() || len(planned.renamed(*state)) > 0 {
+	// A create is an installation. So are the first apply after a move from a single object of another
+	// provider, and the replacement that follows from a new name.
+	if !hasOncePolicy(planned) || state == nil || state.isMovedObject() || len(planned.changedIdentityAttributes(*state)) > 0 {
 		return false
 	}
+
 	prior := state.prior(readComponentPrivate(ctx, private, diags))
-	// A plan reports a connection that cannot be used.
+	// With allow_cluster_change, the provider may now point to a new cluster, which needs an installation.
+	// Without a connection, the state decides. The plan reports that error later.
 	e, err := r.data.engineOf(ctx, state.Cluster.ValueString())
 	return prior.Private.Installed && (err != nil || !e.MayReinstall(ctx, state.identity(), prior))
 }
 
-// planByPolicy plans a component as usual, unless it is left alone.
-//
-// With reconcile_policy = "Once", the engine neither plans nor applies a component that was ready
-// once. Its computed attributes stay as they are, and an update only stores the configuration.
+// planByPolicy plans a component as usual, unless it has reconcile_policy = "Once" and is installed.
+// Then its computed attributes stay as they are, and the plan only warns about changed inputs.
 func (r *componentResource) planByPolicy(ctx context.Context, req planRequest, diags *diag.Diagnostics) planResponse {
-	if r.data.destroying || !r.isLeftAlone(ctx, req.state, req.proposed, req.private, diags) {
+	// Terraform does not use the plan before a destroy. The usual plan skips all work then, and this one does not.
+	if r.data.destroying || !r.isInstalledOnce(ctx, req.state, req.proposed, req.private, diags) {
 		revealDrift(ctx, req.state, req.private, diags)
 		return r.plan(ctx, req, diags)
 	}
+
+	// The plan of another resource may have found this component, and assumed that it replaces this
+	// instance. A plan for this instance proves that wrong: both resources want the same component.
 	stored := readComponentPrivate(ctx, req.private, diags)
 	if r.data.replacements.Planned(instanceOf(stored), false) {
 		diags.AddError("The component already exists", managedTwice("component "+req.state.ID.ValueString()))
 		return planResponse{}
 	}
-	plan := *req.proposed
-	plan.ID, plan.ValuesWO = req.state.ID, types.DynamicNull()
-	plan.keepEquivalent(*req.state)
-	plan.keepComputed(req.state)
-	c, unknown := r.component(ctx, plan, req.writeOnly, diags)
-	c.Hidden = r.data.hide(&plan, req.state)
-	if e := r.engineFor(ctx, plan, diags); !diags.HasError() {
-		warnings, err := e.Unapplied(ctx, c, req.state.prior(stored), append(unknown, plan.unknownSettings(ctx)...))
+
+	model := *req.proposed
+	model.ID, model.ValuesWO = req.state.ID, types.DynamicNull()
+	model.keepEquivalent(*req.state)
+	model.keepComputed(req.state)
+
+	// The user may expect a changed source or value to take effect, so a warning says that it will not.
+	comp, unknownInputs := r.toComponent(ctx, model, req.writeOnly, diags)
+	comp.Hidden = r.data.hideSecrets(&model, req.state)
+	if e := r.engineFor(ctx, model, diags); !diags.HasError() {
+		warnings, err := e.Unapplied(ctx, comp, req.state.prior(stored), append(unknownInputs, model.unknownSettings(ctx)...))
 		addWarnings(diags, warnings)
-		if !r.data.skips(err) {
+		// on_unreachable can allow a plan without an answer from the cluster.
+		if !r.data.skipsUnreachable(err) {
 			addError(diags, err)
 		}
 	}
-	return planResponse{planned: &plan}
+	return planResponse{planned: &model}
 }
 
-// updateByPolicy applies a component as usual, unless it is left alone.
+// updateByPolicy applies a component as usual, unless it has reconcile_policy = "Once" and is installed.
+// Then the update only stores the configuration in the state.
 func (r *componentResource) updateByPolicy(ctx context.Context, req applyRequest, diags *diag.Diagnostics) *componentModel {
-	if r.isLeftAlone(ctx, req.state, req.planned, req.private, diags) {
+	if r.isInstalledOnce(ctx, req.state, req.planned, req.private, diags) {
+		// From now on, component_secret no longer expects an apply to create a missing value.
 		r.data.replacements.Applies(req.planned.identity().String())
 		return req.planned
 	}
+
 	revealDrift(ctx, req.state, req.private, diags)
 	return r.apply(ctx, req, diags)
 }
@@ -94,22 +108,28 @@ type hiddenDrift struct {
 	Changes textEdits `json:"changes,omitempty"`
 }
 
-// hideDrift moves the drift of a component that is left alone from a refresh to private state, and drops
-// the warnings.
-func hideDrift(ctx context.Context, state *componentModel, refreshed *engine.Refreshed, private privateWriter, diags *diag.Diagnostics) {
-	if !isOnce(state) || !refreshed.Private.Installed {
+// hideDrift moves the drift that a refresh has found into private state, and drops the refresh's warnings,
+// if the component has reconcile_policy = "Once" and is installed. Others may change its objects then.
+func hideDrift(
+	ctx context.Context, state *componentModel, refreshed *engine.Refreshed, private privateWriter,
+	diags *diag.Diagnostics,
+) {
+	if !hasOncePolicy(state) || !refreshed.Private.Installed {
+		// The state gets the drift as usual, so what an earlier refresh has hidden is obsolete.
 		diags.Append(private.SetKey(ctx, driftKey, nil)...)
 		return
 	}
+
 	objects, changes := values.TextsIfAllKnown(state.Objects), values.TextsIfAllKnown(state.Changes)
 	writePrivate(ctx, private, driftKey, hiddenDrift{editsOf(objects, refreshed.Objects), editsOf(changes, refreshed.Changes)}, diags)
 	refreshed.Objects, refreshed.Changes, refreshed.Warnings = objects, changes, nil
 }
 
-// revealDrift makes a state, which may be nil, what a refresh without the policy would have made it.
+// revealDrift puts the drift that [hideDrift] has stored into a state, which may be nil. So the first
+// plan after the user has removed reconcile_policy = "Once" shows that drift.
 func revealDrift(ctx context.Context, state *componentModel, private privateReader, diags *diag.Diagnostics) {
 	var drift hiddenDrift
-	if isOnce(state) && readPrivate(ctx, private, driftKey, &drift, diags) {
+	if hasOncePolicy(state) && readPrivate(ctx, private, driftKey, &drift, diags) {
 		state.Objects, state.Changes = drift.Objects.applyTo(state.Objects), drift.Changes.applyTo(state.Changes)
 	}
 }
@@ -117,10 +137,11 @@ func revealDrift(ctx context.Context, state *componentModel, private privateRead
 // textEdits are the new texts of a map, by key. nil removes a key.
 type textEdits map[string]*string
 
+// editsOf returns the edits that turn before into after.
 func editsOf(before, after map[string]string) textEdits {
 	edits := textEdits{}
 	for key := range before {
-		edits[key] = nil
+		edits[key] = nil // It counts as removed, unless the next loop finds it.
 	}
 	for key, text := range after {
 		edits[key] = &text
@@ -131,9 +152,11 @@ func editsOf(before, after map[string]string) textEdits {
 	return edits
 }
 
+// applyTo returns an edited copy of an attribute such as "objects".
 func (e textEdits) applyTo(attribute types.Map) types.Map {
 	texts := map[string]string{}
 	maps.Copy(texts, values.TextsIfAllKnown(attribute))
+
 	for key, text := range e {
 		delete(texts, key)
 		if text != nil {

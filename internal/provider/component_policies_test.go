@@ -64,7 +64,7 @@ func TestTheEngineGetsOneSpellingOfAPolicy(t *testing.T) {
 		if diags.HasError() {
 			t.Fatal(diags)
 		}
-		return []any{c.Defaults, c.Handling, c.Inputs, isOnce(&m)}
+		return []any{c.Defaults, c.Handling, c.Inputs, hasOncePolicy(&m)}
 	}
 	eachSpelling(t, func(t *testing.T, name, canonical, written string) {
 		if diff := cmp.Diff(seen(t, modelWith(t, name, canonical)), seen(t, modelWith(t, name, written))); diff != "" {

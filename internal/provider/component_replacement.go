@@ -76,11 +76,11 @@ func (r *componentResource) replacementCheck(
 	if diags.HasError() {
 		return nil
 	}
-	if _, err := r.data.engineOf(ctx, m.Cluster.ValueString()); len(missingInputs(err)) > 0 || !r.data.known(m.Cluster.ValueString()) {
+	if _, err := r.data.engineOf(ctx, m.Cluster.ValueString()); len(missingInputs(err)) > 0 || !r.data.isClusterKnown(m.Cluster.ValueString()) {
 		return nil
 	}
 	e := r.engineFor(ctx, m, diags)
-	c, _ := r.component(ctx, m, types.DynamicNull(), diags)
+	c, _ := r.toComponent(ctx, m, types.DynamicNull(), diags)
 	if stored.Templates {
 		c.Values = map[string]any{}
 	}

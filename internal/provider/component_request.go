@@ -26,10 +26,10 @@ type planRequest struct {
 type planResponse struct {
 	// planned is nil for a deletion.
 	planned *componentModel
-	// replaced are the attributes whose change replaces the component.
-	replaced []string
-	// templates means that the component has values, so that its files are templates.
-	templates bool
+	// requiresReplace are the attributes whose change replaces the component.
+	requiresReplace []string
+	// hasValues means that the component has values, so that its files are templates.
+	hasValues bool
 }
 
 // writeOnlyValues returns values_wo, which is only in the configuration. A deletion has none.

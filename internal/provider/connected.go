@@ -41,7 +41,7 @@ func (r *connected) engine(ctx context.Context, cluster string, diags *diag.Diag
 // nothing can be "imported" or "deleted", for example.
 func (r *connected) engineOfKnown(ctx context.Context, cluster, doing string, diags *diag.Diagnostics) *engine.Engine {
 	e := r.engine(ctx, cluster, diags)
-	if e != nil && !r.data.known(cluster) {
+	if e != nil && !r.data.isClusterKnown(cluster) {
 		r.data.addUnknown(diags, cluster, "Nothing can be "+doing)
 	}
 	if diags.HasError() {

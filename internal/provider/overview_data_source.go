@@ -146,7 +146,7 @@ func graceOf(attribute types.String) time.Duration {
 // engineOfData returns the engine with which a data source reads a cluster. After an error, it
 // returns nil.
 func engineOfData(ctx context.Context, data *providerData, cluster string, diags *diag.Diagnostics) *engine.Engine {
-	if !data.known(cluster) {
+	if !data.isClusterKnown(cluster) {
 		data.addUnknown(diags, cluster, "The data source cannot be read")
 		return nil
 	}

@@ -17,10 +17,10 @@ import (
 const (
 	// privateKey contains a [record.Private] or a [blueprint.Private].
 	privateKey = "memory"
-	// plannedKey contains the identity of a component whose creation is planned. When Terraform
+	// plannedCreateKey contains the identity of a component whose creation is planned. When Terraform
 	// replaces a tainted component, the deletion gets nothing else (see "Delete requests" in
 	// package engine).
-	plannedKey = "planned"
+	plannedCreateKey = "planned"
 	// replacementKey contains the [replacement] of a replaced component.
 	replacementKey = "successor"
 	// deletionKey contains the [engine.DeletionPlan] of a destroyed component.
@@ -53,9 +53,9 @@ func readComponentPrivate(ctx context.Context, private privateReader, diags *dia
 	return stored
 }
 
-func readPlanned(ctx context.Context, private privateReader, diags *diag.Diagnostics) *component.Identity {
+func readPlannedCreate(ctx context.Context, private privateReader, diags *diag.Diagnostics) *component.Identity {
 	var planned component.Identity
-	if !readPrivate(ctx, private, plannedKey, &planned, diags) {
+	if !readPrivate(ctx, private, plannedCreateKey, &planned, diags) {
 		return nil
 	}
 	return &planned
@@ -95,7 +95,7 @@ func writePrivate(ctx context.Context, private privateWriter, key string, value 
 
 // forgetPlan removes what a plan has stored for its apply. A later deletion would believe it.
 func forgetPlan(ctx context.Context, private privateWriter, diags *diag.Diagnostics) {
-	for _, key := range []string{plannedKey, replacementKey, deletionKey, refreshedKey} {
+	for _, key := range []string{plannedCreateKey, replacementKey, deletionKey, refreshedKey} {
 		diags.Append(private.SetKey(ctx, key, nil)...)
 	}
 }

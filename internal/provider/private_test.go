@@ -60,7 +60,7 @@ func TestCompressedPrivateStateOpens(t *testing.T) {
 		if err := json.Unmarshal(private, &entries); err != nil || string(entries[privateKey]) != memory {
 			t.Errorf("after the %s, private state is %q: %v", request, private, err)
 		}
-		if _, kept := entries[plannedKey]; kept == (request == "deletion") {
+		if _, kept := entries[plannedCreateKey]; kept == (request == "deletion") {
 			t.Errorf("only an apply forgets what the plan has stored, but the %s leaves %q", request, entries)
 		}
 	}

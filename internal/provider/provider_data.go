@@ -67,8 +67,8 @@ func providerDataOf(data any, diags *diag.Diagnostics) *providerData {
 	return shared
 }
 
-// unknown returns the names of the options of a cluster that are not known yet.
-func (c *providerData) unknown(cluster string) []string {
+// unknownOptions returns the names of the options of a cluster that are not known yet.
+func (c *providerData) unknownOptions(cluster string) []string {
 	if cluster == "" {
 		return c.settings.Unknown
 	}
@@ -82,21 +82,23 @@ func (c *providerData) unknown(cluster string) []string {
 	return unknown
 }
 
-// known reports whether the configuration of a cluster is known yet.
-func (c *providerData) known(cluster string) bool { return len(c.unknown(cluster)) == 0 }
+// isClusterKnown reports whether the configuration of a cluster is known yet.
+func (c *providerData) isClusterKnown(cluster string) bool {
+	return len(c.unknownOptions(cluster)) == 0
+}
 
-// skips reports whether an error means that a cluster does not answer, and on_unreachable allows to
+// skipsUnreachable reports whether an error means that a cluster does not answer, and on_unreachable allows to
 // keep its components as they are in state. The server of a source can fail with the same network
 // error, but only the cluster aborts an operation.
-func (c *providerData) skips(err error) bool {
+func (c *providerData) skipsUnreachable(err error) bool {
 	aborted, ok := errors.AsType[*fault.AbortedError](err)
 	return ok && c.settings.OnUnreachable != config.UnreachableIsError && cluster.IsUnreachable(aborted)
 }
 
-// forgets reports whether, in addition, on_unreachable allows to remove components from state
+// forgetsUnreachable reports whether, in addition, on_unreachable allows to remove components from state
 // without their cluster.
-func (c *providerData) forgets(err error) bool {
-	return c.skips(err) && c.settings.OnUnreachable == config.UnreachableForgets
+func (c *providerData) forgetsUnreachable(err error) bool {
+	return c.skipsUnreachable(err) && c.settings.OnUnreachable == config.UnreachableForgets
 }
 
 // engineOf returns the engine of a cluster. An empty name means the main cluster. While the options
@@ -133,7 +135,7 @@ func (c *providerData) made(cluster string) *engine.Engine {
 
 func (c *providerData) newEngine(ctx context.Context, cluster string) (*engine.Engine, error) {
 	options := c.options(cluster)
-	if !c.known(cluster) {
+	if !c.isClusterKnown(cluster) {
 		return engine.Offline(options), nil
 	}
 	if cluster == "" {
@@ -178,7 +180,7 @@ func (c *providerData) addUnknown(diags *diag.Diagnostics, cluster, impossible s
 	diags.AddError("The cluster is not known yet",
 		fmt.Sprintf("%s before these options of the provider are known: %s. "+
 			"First apply the resources that they depend on, with terraform apply -target=ADDRESS.",
-			impossible, strings.Join(c.unknown(cluster), ", ")))
+			impossible, strings.Join(c.unknownOptions(cluster), ", ")))
 }
 
 // options returns the options for the engine of a cluster.

@@ -24,7 +24,7 @@ func TestOnlyASilentClusterIsForgotten(t *testing.T) {
 		"nothing fails":                          {nil, false},
 	} {
 		forgetful := &providerData{settings: &config.Settings{OnUnreachable: config.UnreachableForgets}}
-		if got := forgetful.forgets(c.err); got != c.want {
+		if got := forgetful.forgetsUnreachable(c.err); got != c.want {
 			t.Errorf("%s: got %v", name, got)
 		}
 	}

@@ -40,7 +40,7 @@ func TestWhatIsUnknownAboutACluster(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := &providerData{settings: settingsFrom(t, test.config)}
 			for cluster, want := range test.want {
-				if have := strings.Join(c.unknown(cluster), " "); have != want {
+				if have := strings.Join(c.unknownOptions(cluster), " "); have != want {
 					t.Errorf("of %q unknown is %q, want %q", cluster, have, want)
 				}
 			}

@@ -71,7 +71,7 @@ func (r *secretResource) Open(ctx context.Context, req ephemeral.OpenRequest, re
 	id := component.Identity{Cluster: m.Cluster.ValueString(), Namespace: m.Namespace.ValueString(), Name: m.Name.ValueString()}
 	m.Value = types.StringUnknown()
 	e := (&connected{r.data}).engine(ctx, id.Cluster, &resp.Diagnostics)
-	if e != nil && r.data.known(id.Cluster) {
+	if e != nil && r.data.isClusterKnown(id.Cluster) {
 		value, err := r.read(ctx, e, id, m)
 		_, absent := errors.AsType[follow.AbsentError](err)
 		if err == nil {

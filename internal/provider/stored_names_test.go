@@ -15,7 +15,7 @@ import (
 func TestStoredNames(t *testing.T) {
 	storednames.Check(t, storednames.Roots{
 		"blueprint-" + privateKey: blueprint.Private{},
-		plannedKey:                component.Identity{},
+		plannedCreateKey:          component.Identity{},
 		replacementKey:            replacement{},
 		deletionKey:               engine.DeletionPlan{},
 		driftKey:                  hiddenDrift{},

@@ -22,7 +22,7 @@ import (
 // A create has nothing to lose. If it cannot use its cluster, the run may still create the cluster, write its
 // kubeconfig or grant the access. So the create is planned without the cluster, and its apply fails if the reason remains.
 func (c *providerData) engineForCreate(ctx context.Context, name, what string, err error) (*engine.Engine, []fault.Warning) {
-	if err == nil && c.known(name) {
+	if err == nil && c.isClusterKnown(name) {
 		c.hints.Reach(c.addressOf(name) + what)
 	}
 	// A plan that Terraform repeats must not have fewer known values, and its apply would fail anyway.

@@ -71,7 +71,8 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 		return req.state
 	}
 
-	state, objectsUnknown := req.state, req.planned.Objects.IsUnknown()
+	state := req.state
+	objectsUnknown := req.planned.Objects.IsUnknown()
 	result, err := e.Apply(ctx, plan, values.TextsIfAllKnown(req.planned.Objects))
 	if result.Started {
 		// After a rollback, the state keeps the former arguments. So the next plan shows the failed change
@@ -101,7 +102,12 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 
 	// events_address only hears of applies that had work to do, and have begun it.
 	if result.Started && !plan.NothingToDo {
-		r.data.notify(ctx, comp.Identity(), outcome{applying, plan.Preview.Planned.Summary, result.Artifact.Revision, err})
+		r.data.notify(ctx, comp.Identity(), outcome{
+			operation: applying,
+			summary:   plan.Preview.Planned.Summary,
+			revision:  result.Artifact.Revision,
+			err:       err,
+		})
 	}
 	return state
 }
@@ -129,9 +135,10 @@ func (m *componentModel) setUnknownTexts(applied *plan.Plan, former *componentMo
 // refuseOtherSource returns an error if the source is no longer the approved one. For example, somebody
 // has pushed to its branch, or to that of a remote kustomize base, since Terraform repeated the plan.
 func refuseOtherSource(c component.Component, approved component.Artifact, now *plan.Plan) error {
-	// There is nothing to refuse if nothing is deployed, if the source cannot move, or if the approved
-	// plan did not know the source. Only a reference that can move has a pin.
-	if now.NothingToDo || now.Preview.Component.Pin == nil && !c.AllowRemoteBases || approved.Digest == "" {
+	// Only a reference that can move, such as a branch or a tag, has a pin.
+	sourceCanMove := now.Preview.Component.Pin != nil || c.AllowRemoteBases
+	sourceWasPlanned := approved.Digest != ""
+	if now.NothingToDo || !sourceCanMove || !sourceWasPlanned {
 		return nil
 	}
 	return engine.RefuseMoved(c, approved, now.Preview.Planned.Artifact)

@@ -18,9 +18,12 @@ import (
 func reconcilePolicyAttribute() schema.Attribute {
 	return schema.StringAttribute{
 		Optional: true,
-		MarkdownDescription: "With `Once`, the provider installs the component, and stops updating its objects once the component " +
-			"has been ready. It then ignores drift, and only warns about changed inputs. You can still destroy the component. " +
-			"See [Install once](../guides/shared-objects.md#install-once-then-let-go). Accepted value, in any letter case: `Once`. " +
+		MarkdownDescription: "With `Once`, the provider installs the component, " +
+			"and stops updating its objects once the component " +
+			"has been ready. It then ignores drift, and only warns about changed inputs. " +
+			"You can still destroy the component. " +
+			"See [Install once](../guides/shared-objects.md#install-once-then-let-go). " +
+			"Accepted value, in any letter case: `Once`. " +
 			"Default: every apply reconciles the objects.",
 		Validators: []validator.String{validate.OneOfInAnyCase(nil, policyValues("reconcile_policy")...)},
 	}
@@ -28,7 +31,8 @@ func reconcilePolicyAttribute() schema.Attribute {
 
 // hasOncePolicy reports whether a model, which may be nil, has reconcile_policy = "Once".
 func hasOncePolicy(m *componentModel) bool {
-	return m != nil && canonicalPolicy("reconcile_policy", m.ReconcilePolicy).ValueString() == string(component.ReconcileOnce)
+	return m != nil &&
+		canonicalPolicy("reconcile_policy", m.ReconcilePolicy).ValueString() == string(component.ReconcileOnce)
 }
 
 // isInstalledOnce reports whether a component has reconcile_policy = "Once", and its installation is
@@ -36,9 +40,12 @@ func hasOncePolicy(m *componentModel) bool {
 func (r *componentResource) isInstalledOnce(
 	ctx context.Context, state, planned *componentModel, private privateReader, diags *diag.Diagnostics,
 ) bool {
-	// A create is an installation. So are the first apply after a move from a single object of another
-	// provider, and the replacement that follows from a new name.
-	if !hasOncePolicy(planned) || state == nil || state.isMovedObject() || len(planned.changedIdentityAttributes(*state)) > 0 {
+	if !hasOncePolicy(planned) {
+		return false
+	}
+	if state == nil || state.isMovedObject() || len(planned.changedIdentityAttributes(*state)) > 0 {
+		// A create is an installation. So are the first apply after a move from a single object of another
+		// provider, and the replacement that follows from a new name.
 		return false
 	}
 
@@ -61,21 +68,25 @@ func (r *componentResource) planByPolicy(ctx context.Context, req planRequest, d
 	// The plan of another resource may have found this component, and assumed that it replaces this
 	// instance. A plan for this instance proves that wrong: both resources want the same component.
 	stored := readComponentPrivate(ctx, req.private, diags)
-	if r.data.replacements.Planned(instanceOf(stored), false) {
+	wantedByOther := r.data.replacements.Planned(instanceOf(stored), false)
+	if wantedByOther {
 		diags.AddError("The component already exists", managedTwice("component "+req.state.ID.ValueString()))
 		return planResponse{}
 	}
 
 	model := *req.proposed
-	model.ID, model.ValuesWO = req.state.ID, types.DynamicNull()
+	model.ID = req.state.ID
+	model.ValuesWO = types.DynamicNull() // A plan must not contain write-only values.
 	model.keepEquivalent(*req.state)
 	model.keepComputed(req.state)
 
 	// The user may expect a changed source or value to take effect, so a warning says that it will not.
 	comp, unknownInputs := r.toComponent(ctx, model, req.writeOnly, diags)
 	comp.Hidden = r.data.hideSecrets(&model, req.state)
-	if e := r.engineFor(ctx, model, diags); !diags.HasError() {
-		warnings, err := e.Unapplied(ctx, comp, req.state.prior(stored), append(unknownInputs, model.unknownSettings(ctx)...))
+	e := r.engineFor(ctx, model, diags)
+	if !diags.HasError() {
+		unknownInputs = append(unknownInputs, model.unknownSettings(ctx)...)
+		warnings, err := e.Unapplied(ctx, comp, req.state.prior(stored), unknownInputs)
 		addWarnings(diags, warnings)
 		// on_unreachable can allow a plan without an answer from the cluster.
 		if !r.data.skipsUnreachable(err) {
@@ -87,7 +98,9 @@ func (r *componentResource) planByPolicy(ctx context.Context, req planRequest, d
 
 // updateByPolicy applies a component as usual, unless it has reconcile_policy = "Once" and is installed.
 // Then the update only stores the configuration in the state.
-func (r *componentResource) updateByPolicy(ctx context.Context, req applyRequest, diags *diag.Diagnostics) *componentModel {
+func (r *componentResource) updateByPolicy(
+	ctx context.Context, req applyRequest, diags *diag.Diagnostics,
+) *componentModel {
 	if r.isInstalledOnce(ctx, req.state, req.planned, req.private, diags) {
 		// From now on, component_secret no longer expects an apply to create a missing value.
 		r.data.replacements.Applies(req.planned.identity().String())
@@ -120,9 +133,17 @@ func hideDrift(
 		return
 	}
 
-	objects, changes := values.TextsIfAllKnown(state.Objects), values.TextsIfAllKnown(state.Changes)
-	writePrivate(ctx, private, driftKey, hiddenDrift{editsOf(objects, refreshed.Objects), editsOf(changes, refreshed.Changes)}, diags)
-	refreshed.Objects, refreshed.Changes, refreshed.Warnings = objects, changes, nil
+	objects := values.TextsIfAllKnown(state.Objects)
+	changes := values.TextsIfAllKnown(state.Changes)
+	drift := hiddenDrift{
+		Objects: editsOf(objects, refreshed.Objects),
+		Changes: editsOf(changes, refreshed.Changes),
+	}
+	writePrivate(ctx, private, driftKey, drift, diags)
+
+	refreshed.Objects = objects
+	refreshed.Changes = changes
+	refreshed.Warnings = nil
 }
 
 // revealDrift puts the drift that [hideDrift] has stored into a state, which may be nil. So the first
@@ -130,7 +151,8 @@ func hideDrift(
 func revealDrift(ctx context.Context, state *componentModel, private privateReader, diags *diag.Diagnostics) {
 	var drift hiddenDrift
 	if hasOncePolicy(state) && readPrivate(ctx, private, driftKey, &drift, diags) {
-		state.Objects, state.Changes = drift.Objects.applyTo(state.Objects), drift.Changes.applyTo(state.Changes)
+		state.Objects = drift.Objects.applyTo(state.Objects)
+		state.Changes = drift.Changes.applyTo(state.Changes)
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// ElisionMarker is a part of each fold: the size and digest that the attribute "objects" has instead of a large value.
+// ElisionMarker is a part of each elision: the size and digest that the attribute "objects" has instead of a large value.
 const ElisionMarker = " KiB, sha256:"
 
 // IsElided reports whether a text stands for a large value.
@@ -16,13 +16,13 @@ func IsElided(text string) bool {
 
 // Elisions returns the stand-ins for large values that only one side of a change has.
 func (c Change) Elisions() map[string]bool {
-	folds := map[string]bool{}
+	elisions := map[string]bool{}
 	for _, sides := range [][2]any{{c.Before, c.After}, {c.After, c.Before}} {
 		for _, text := range jsonvalue.Texts(sides[0]) {
 			if IsElided(text) && !jsonvalue.ContainsText(sides[1], func(other string) bool { return other == text }) {
-				folds[text] = true
+				elisions[text] = true
 			}
 		}
 	}
-	return folds
+	return elisions
 }

@@ -14,16 +14,16 @@ const mostCompared = 5000
 
 // WithElidedTexts returns the change with the texts behind its [Change.Elisions], which are masked like short ones.
 func (c Change) WithElidedTexts(texts map[string]string) Change {
-	folds := c.Elisions()
-	unfold := func(leaf any) any {
-		if fold, _ := leaf.(string); folds[fold] {
-			return texts[fold]
+	elisions := c.Elisions()
+	expand := func(leaf any) any {
+		if text, _ := leaf.(string); elisions[text] {
+			return texts[text]
 		}
 		return leaf
 	}
-	unfolded, _ := Between(jsonvalue.Map(c.from, unfold), jsonvalue.Map(c.to, unfold))
-	unfolded.Path = c.Path
-	return unfolded
+	expanded, _ := Between(jsonvalue.Map(c.from, expand), jsonvalue.Map(c.to, expand))
+	expanded.Path = c.Path
+	return expanded
 }
 
 // BoundedLines is [Change.Lines] for texts of any length. ok is false if they are too long to compare.

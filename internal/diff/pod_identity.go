@@ -11,7 +11,7 @@ import (
 var InheritableFields = []string{"/spec/volumeClaimTemplates", "/spec/podManagementPolicy", "/spec/revisionHistoryLimit"}
 
 // PodIdentity has the immutable values that tie pods to their workload: its selector, and the names of a
-// StatefulSet's Service and claim templates. A workload with another identity cannot adopt these pods.
+// StatefulSet's Service and PVC templates. A workload with another identity cannot adopt these pods.
 type PodIdentity map[string]string
 
 // PodIdentityOf returns the identity of a workload. Empty lists and maps do not count, because the API server drops them.

@@ -18,11 +18,11 @@ func BriefDetails(c overview.Change) string {
 			lines = append(lines, overview.StayingLine(key))
 		case c.Before[key] != "" && c.After[key] != "" && !c.Unknown[key]:
 			privacy := c.Privacy(key)
-			folded := slices.DeleteFunc(fields.Compare(c.Before[key], c.After[key], privacy, diff.Whole), func(change diff.Change) bool {
+			elided := slices.DeleteFunc(fields.Compare(c.Before[key], c.After[key], privacy, diff.Whole), func(change diff.Change) bool {
 				_, isSchema := c.SchemaAt(key, change.Path.String())
 				return !isSchema && (len(change.Elisions()) == 0 || privacy.NoValues)
 			})
-			lines = append(lines, objectLines(key, changeLines(c, key, folded, false))...)
+			lines = append(lines, objectLines(key, changeLines(c, key, elided, false))...)
 		}
 	}
 	for _, hook := range c.Hooks {

@@ -1,3 +1,3 @@
 // Package display turns objects into what people may see in plans and warnings. It masks secrets,
-// folds large values and lists differences.
+// elides large values and lists differences.
 package display

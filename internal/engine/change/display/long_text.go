@@ -12,15 +12,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// longTextLines returns the lines about a field whose folds differ, or only the first of them unless whole is set.
+// longTextLines returns the lines about a field whose elisions differ, or only the first of them unless whole is set.
 // There are none if a text of either side is missing or withheld, or if the texts are too long to compare.
 func longTextLines(c diff.Change, texts fields.LongTexts, whole bool) []string {
-	folds := c.Elisions()
-	if len(folds) == 0 {
+	elisions := c.Elisions()
+	if len(elisions) == 0 {
 		return nil
 	}
-	for fold := range folds {
-		if texts[fold] == "" {
+	for elision := range elisions {
+		if texts[elision] == "" {
 			return nil
 		}
 	}
@@ -59,8 +59,8 @@ func withheldLines(c diff.Change, places map[string]string, privacy diff.Privacy
 	if privacy.NoValues {
 		return nil
 	}
-	for _, fold := range slices.Sorted(maps.Keys(c.Elisions())) {
-		if place := places[fold]; place != "" {
+	for _, elision := range slices.Sorted(maps.Keys(c.Elisions())) {
+		if place := places[elision]; place != "" {
 			lines = append(lines, "  the changed lines are hidden, because "+place+" looks like a password")
 		}
 	}

@@ -13,11 +13,11 @@ import (
 
 func TestDetailsOfLongTexts(t *testing.T) {
 	texts := fields.LongTexts{}
-	fold := func(text string) string {
+	elide := func(text string) string {
 		texts[fields.Elide(text)] = text
 		return fields.Elide(text)
 	}
-	old, changed, withheld, many := fold("a\nb\n"), fold("a\nc\n"), fields.Elide("secret"), fold(strings.Repeat("x\n", 45))
+	old, changed, withheld, many := elide("a\nb\n"), elide("a\nc\n"), fields.Elide("secret"), elide(strings.Repeat("x\n", 45))
 	block := func(lines string) string { return "A/a\n  .x:\n    " + strings.ReplaceAll(lines, "|", "\n    ") + "\n" }
 	for name, test := range map[string]struct {
 		before, after any
@@ -27,10 +27,10 @@ func TestDetailsOfLongTexts(t *testing.T) {
 	}{
 		"a line changes":     {before: old, after: changed, want: block("  a|- b|+ c")},
 		"a short text grows": {before: "a\nb\n", after: changed, want: block("  a|- b|+ c")},
-		"JSON on one line": {before: fold(`{"a":1,"b":"<"}`), after: fold(`{"a":2,"b":"<"}` + "\n"),
+		"JSON on one line": {before: elide(`{"a":1,"b":"<"}`), after: elide(`{"a":2,"b":"<"}` + "\n"),
 			want: block(`  {|- "a": 1,|+ "a": 2,|  "b": "<"|  }`)},
 		"a script among arguments": {before: []any{"-c", old}, after: []any{"-c", changed}, want: block(`  "-c"|  "a\n|- b\n|+ c\n|  "`)},
-		"other line breaks":        {before: old, after: fold("a\r\nb\r\n"), want: block("only white space differs")},
+		"other line breaks":        {before: old, after: elide("a\r\nb\r\n"), want: block("only white space differs")},
 		"many lines are counted": {before: old, after: many,
 			want: block("- a|- b|" + strings.Repeat("+ x|", 38) + `and 7 more changed lines (plan_details = "manifests" shows all)`)},
 		"or shown":                 {before: old, after: many, manifests: true, want: block("- a|- b" + strings.Repeat("|+ x", 45))},

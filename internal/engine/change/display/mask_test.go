@@ -126,7 +126,7 @@ func TestMasksWithoutAKey(t *testing.T) {
 	}
 }
 
-func TestShownObjects(t *testing.T) {
+func TestStateJSON(t *testing.T) {
 	long := strings.Repeat("0123456789abcdef", 512)
 	for name, c := range map[string]struct {
 		manifest string
@@ -145,21 +145,21 @@ func TestShownObjects(t *testing.T) {
 			manifest: "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: " + long + "}}",
 			want:     `{"apiVersion":"v1","data":{"a":"` + long + `"},"kind":"ConfigMap","metadata":{"name":"x"}}`,
 		},
-		"a longer string is folded": {
+		"a longer string is elided": {
 			manifest: "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: " + long + "!}}",
 			want:     `{"apiVersion":"v1","data":{"a":"(8.0 KiB, sha256:9129558cdb25c464)"},"kind":"ConfigMap","metadata":{"name":"x"}}`,
 		},
-		"a longer string in a list is folded": {
+		"a longer string in a list is elided": {
 			manifest: "{apiVersion: example.org/v1, kind: Widget, metadata: {name: x}, spec: {list: [{args: [a, " + long + "!]}]}}",
 			want: `{"apiVersion":"example.org/v1","kind":"Widget","metadata":{"name":"x"},` +
 				`"spec":{"list":[{"args":["a","(8.0 KiB, sha256:9129558cdb25c464)"]}]}}`,
 		},
-		"lines that would steer the terminal are folded": {
+		"lines that would steer the terminal are elided": {
 			manifest: `{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: "x\n\e[2Jy", b: "x\r\ny\r\n"}}`,
 			want: `{"apiVersion":"v1","data":{"a":"(0.0 KiB, sha256:c56389045140a53a)","b":"x\r\ny\r\n"},"kind":"ConfigMap",` +
 				`"metadata":{"name":"x"}}`,
 		},
-		"the schemas of a CRD are folded, whatever their size": {
+		"the schemas of a CRD are elided, whatever their size": {
 			manifest: `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: x}, ` +
 				`spec: {group: g, versions: [{name: v1, schema: {openAPIV3Schema: {type: object}}}, {name: v2}]}}`,
 			want: `{"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"x"},` +

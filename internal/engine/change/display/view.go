@@ -24,13 +24,13 @@ import (
 // View compares states of one object that are not masked, such as the live object and the answer of a
 // dry run.
 type View struct {
-	marks   component.OwnerLabels
-	privacy diff.Privacy
+	ownerLabels component.OwnerLabels
+	privacy     diff.Privacy
 }
 
 // ViewOf returns the view of the object that a change is about. Besides what the change's privacy
 // hides, it hides the fields that the manifest masks, and those that the record has masked.
-func ViewOf(marks component.OwnerLabels, change *decide.Change) View {
+func ViewOf(ownerLabels component.OwnerLabels, change *decide.Change) View {
 	privacy := change.Privacy
 	pointers := slices.AppendSeq(slices.Clone(privacy.Pointers), maps.Keys(change.Secrets))
 	if change.Recorded != nil {
@@ -51,7 +51,7 @@ func ViewOf(marks component.OwnerLabels, change *decide.Change) View {
 		pointers[i] = indexes.ReplaceAllString(indexes.ReplaceAllString(pointer, "/*$1"), "/*$1")
 	}
 	privacy.Pointers = pointers
-	return View{marks, privacy}
+	return View{ownerLabels, privacy}
 }
 
 var indexes = regexp.MustCompile(`/\d+(/|$)`)
@@ -139,10 +139,10 @@ func outermost(path fieldpath.Path, before, after any) fieldpath.Path {
 }
 
 // comparable returns an object without the fields that only the API server or this provider sets.
-// Secret values are covered, and large ones are folded.
+// Secret values are covered, and large ones are elided.
 func (v View) comparable(obj *unstructured.Unstructured) map[string]any {
 	copied := obj.DeepCopy()
-	v.marks.Remove(copied)
+	v.ownerLabels.Remove(copied)
 	delete(copied.Object, "status")
 	metadata := map[string]any{}
 	labels, annotations := copied.GetLabels(), copied.GetAnnotations()

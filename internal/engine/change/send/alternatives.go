@@ -49,7 +49,7 @@ func outermost(path fieldpath.Path, condition func(fieldpath.Path) bool) fieldpa
 	return path[:end].Copy()
 }
 
-// withoutAlternatives looks for a valid replacement that also lacks some suspects. It keeps each suspect
+// withoutAlternatives looks for a valid PUT that also lacks some suspects. It keeps each suspect
 // that the API server accepts. It returns the result and all that is removed; nil if it finds none.
 //
 // When a manifest chooses another alternative, defaults and injected fields of the former one stay, and the
@@ -61,13 +61,13 @@ func (m merge) withoutAlternatives(ctx context.Context) (*unstructured.Unstructu
 		return nil, nil
 	}
 	removed := known.Union(suspects)
-	result, err := m.tryReplacement(ctx, removed)
+	result, err := m.dryRunPut(ctx, removed)
 	if err != nil {
 		return nil, nil
 	}
 	for path := range suspects.All() {
 		fewer := removed.Difference(fieldpath.NewSet(path.Copy()))
-		switch other, err := m.tryReplacement(ctx, fewer); {
+		switch other, err := m.dryRunPut(ctx, fewer); {
 		case err == nil:
 			result, removed = other, fewer
 		case cluster.ReasonOf(err) != cluster.Invalid && !cluster.IsImmutable(err):

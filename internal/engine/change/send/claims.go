@@ -17,19 +17,19 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// ResizedPVC is an existing volume claim of a StatefulSet whose template gets another size.
+// ResizedPVC is an existing PVC of a StatefulSet whose template gets another size.
 type ResizedPVC struct {
 	ID object.ID
 	// Size is the current size, and Asked that of the new template. Class is the storage class.
 	Size, Asked, Class string
-	// Grows says that the update enlarges the claim.
+	// Grows says that the update enlarges the PVC.
 	Grows bool
 
 	live   *unstructured.Unstructured
 	served object.Type
 }
 
-// ResizedPVCs returns the claims of a StatefulSet that differ in size from their changed templates.
+// ResizedPVCs returns the PVCs of a StatefulSet that differ in size from their changed templates.
 // With the update policy recreate, none of them grows.
 func ResizedPVCs(ctx context.Context, s *session.Access, change *decide.Change) ([]ResizedPVC, error) {
 	if change.ID.GroupKind() != object.StatefulSetKind {
@@ -47,32 +47,32 @@ func ResizedPVCs(ctx context.Context, s *session.Access, change *decide.Change) 
 		return nil, err
 	}
 	all, err := s.Cluster.List(ctx, served, change.ID.Namespace, "")
-	var claims []ResizedPVC
+	var pvcs []ResizedPVC
 	for i := range all {
 		live := &all[i]
 		size, asked := sizeOf(live.Object), sizeOf(resized[templateName(live.GetName(), change.ID.Name)])
 		if order := object.CompareSizes(asked, size); order != 0 && live.GetDeletionTimestamp() == nil {
 			class, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")
-			claims = append(claims, ResizedPVC{
+			pvcs = append(pvcs, ResizedPVC{
 				ID: object.IDOf(live), Size: object.LeafText(size), Asked: object.LeafText(asked), Class: class,
 				Grows: order > 0 && change.Policies.Update != component.UpdateRecreate, live: live, served: served,
 			})
 		}
 	}
-	return claims, err
+	return pvcs, err
 }
 
-// templateName returns the template from which a StatefulSet creates a claim of the given name, such as
+// templateName returns the template from which a StatefulSet creates a PVC of the given name, such as
 // "data" for "data-db-0". It is empty for other names.
-func templateName(claim, set string) string {
-	stem := strings.TrimRight(claim, "0123456789")
-	if template, found := strings.CutSuffix(stem, "-"+set+"-"); found && stem != claim {
+func templateName(pvc, set string) string {
+	stem := strings.TrimRight(pvc, "0123456789")
+	if template, found := strings.CutSuffix(stem, "-"+set+"-"); found && stem != pvc {
 		return template
 	}
 	return ""
 }
 
-// Enlarge asks for the new size of a claim that grows. It writes as another manager, because the claim
+// Enlarge asks for the new size of a PVC that grows. It writes as another manager, because the PVC
 // may also be an object of a component, whose manifest keeps the initial size.
 func (c ResizedPVC) Enlarge(ctx context.Context, s *session.Access, mode cluster.Mode) error {
 	if !c.Grows {

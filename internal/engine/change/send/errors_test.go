@@ -31,8 +31,8 @@ func TestAdviceAfterARejection(t *testing.T) {
 		"one in a merge":          {kind: aDeployment, refusal: immutable, policy: component.UpdateSSAMerge, says: "recreate-if-immutable", omits: "update_policy"},
 		"one in a patch":          {kind: aDeployment, refusal: immutable, policy: component.UpdatePatch, says: "Remove the field from the patch"},
 		"one in an adoption":      {kind: aDeployment, refusal: immutable, adopts: true, says: "an adoption never recreates"},
-		"one in a bound PVC":      {kind: aClaim, live: "volumeName: a", refusal: immutable, says: "would delete its data", omits: "update-policy"},
-		"one in an unbound PVC":   {kind: aClaim, refusal: immutable, says: "recreate-if-immutable"},
+		"one in a bound PVC":      {kind: aPVC, live: "volumeName: a", refusal: immutable, says: "would delete its data", omits: "update-policy"},
+		"one in an unbound PVC":   {kind: aPVC, refusal: immutable, says: "recreate-if-immutable"},
 		"duplicates":              {kind: aDeployment, refusal: duplicates, says: "update-policy: replace."},
 		"duplicates in a Job":     {kind: aJob, refusal: duplicates, says: "update-policy: recreate."},
 		"duplicates in a patch":   {kind: aDeployment, refusal: duplicates, policy: component.UpdatePatch, says: "unique keys", omits: "update-policy"},
@@ -46,7 +46,7 @@ func TestAdviceAfterARejection(t *testing.T) {
 		"a list for a string":     {kind: aDeployment, refusal: inGo + "[]interface {}{4711}}", says: "each brace", omits: "4711"},
 		"a map in the short form": {kind: aDeployment, refusal: noString + "&{map[b:4711]}", says: "each dot", omits: "type ="},
 		"a PVC that shrinks": {
-			kind: aClaim, live: "volumeName: a, resources: {requests: {storage: 2Gi}}", manifest: "resources: {requests: {storage: 1Gi}}",
+			kind: aPVC, live: "volumeName: a, resources: {requests: {storage: 2Gi}}", manifest: "resources: {requests: {storage: 1Gi}}",
 			refusal: "field can not be less than status.capacity", says: "The PVC has 2Gi, and cannot shrink",
 		},
 	} {

@@ -23,7 +23,7 @@ import (
 const (
 	aDeployment  = "apiVersion: apps/v1, kind: Deployment"
 	aStatefulSet = "apiVersion: apps/v1, kind: StatefulSet"
-	aClaim       = "apiVersion: v1, kind: PersistentVolumeClaim"
+	aPVC         = "apiVersion: v1, kind: PersistentVolumeClaim"
 	aJob         = "apiVersion: batch/v1, kind: Job"
 )
 

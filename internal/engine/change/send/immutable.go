@@ -33,7 +33,7 @@ func immutableChanges(s *session.Access, change *decide.Change, err *fault.Serve
 		before = immutableSpec(change.Live.Object)
 		after = immutableSpec(sent)
 	case object.PVCKind:
-		before, after = immutableClaimSpecs(change.Live.Object, sent)
+		before, after = immutablePVCSpecs(change.Live.Object, sent)
 	}
 	if before == nil || after == nil {
 		return ""
@@ -86,17 +86,17 @@ func immutableSpec(content map[string]any) map[string]any {
 		PodManagementPolicy:  cmp.Or(set.Spec.PodManagementPolicy, appsv1.OrderedReadyPodManagement),
 		RevisionHistoryLimit: cmp.Or(set.Spec.RevisionHistoryLimit, new(int32(10))),
 	}
-	for _, claim := range set.Spec.VolumeClaimTemplates {
-		claim.Spec.VolumeMode = cmp.Or(claim.Spec.VolumeMode, new(corev1.PersistentVolumeFilesystem))
-		spec.VolumeClaimTemplates = append(spec.VolumeClaimTemplates, corev1.PersistentVolumeClaim{ObjectMeta: claim.ObjectMeta, Spec: claim.Spec})
+	for _, template := range set.Spec.VolumeClaimTemplates {
+		template.Spec.VolumeMode = cmp.Or(template.Spec.VolumeMode, new(corev1.PersistentVolumeFilesystem))
+		spec.VolumeClaimTemplates = append(spec.VolumeClaimTemplates, corev1.PersistentVolumeClaim{ObjectMeta: template.ObjectMeta, Spec: template.Spec})
 	}
 	converted, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec) // It was just decoded.
 	return converted
 }
 
-// immutableClaimSpecs returns the live and the sent spec of a PVC, without the differences that the API server
+// immutablePVCSpecs returns the live and the sent spec of a PVC, without the differences that the API server
 // accepts or fills in. Both are nil if an object is malformed.
-func immutableClaimSpecs(live, sent map[string]any) (before, after map[string]any) {
+func immutablePVCSpecs(live, sent map[string]any) (before, after map[string]any) {
 	var was, is corev1.PersistentVolumeClaim
 	converter := runtime.DefaultUnstructuredConverter
 	if converter.FromUnstructured(live, &was) != nil || converter.FromUnstructured(sent, &is) != nil {

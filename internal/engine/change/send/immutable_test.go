@@ -35,7 +35,7 @@ func TestWhichImmutableFieldsAreNamed(t *testing.T) {
 	}
 }
 
-func TestWhichImmutableFieldsOfAClaimAreNamed(t *testing.T) {
+func TestWhichImmutableFieldsOfAPVCAreNamed(t *testing.T) {
 	const small = "resources: {requests: {storage: 1Gi}}"
 	const large = "resources: {requests: {storage: 2Gi}}"
 	for name, c := range map[string]struct{ live, manifest, phase, want string }{
@@ -47,7 +47,7 @@ func TestWhichImmutableFieldsOfAClaimAreNamed(t *testing.T) {
 		"a bound PVC grows":          {live: small, manifest: large, phase: "Bound"},
 		"a pending PVC grows":        {live: small, manifest: large, phase: "Pending", want: ".spec.resources.requests.storage: changed"},
 	} {
-		change := updateOf(t, aClaim, c.live, c.manifest)
+		change := updateOf(t, aPVC, c.live, c.manifest)
 		change.Live.Object["status"] = map[string]any{"phase": c.phase}
 		refusal := &fault.ServerError{Cause: invalid("spec: Forbidden: spec is immutable after creation")}
 		_, got, _ := strings.Cut(strings.TrimSuffix(immutableChanges(session.New(session.Options{}), change, refusal), "). "), "(")

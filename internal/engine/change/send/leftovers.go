@@ -152,8 +152,8 @@ func (l leftovers) formerMember(path fieldpath.Path) fieldpath.Path {
 	return member
 }
 
-// doubtful returns the fields that may survive a server-side apply.
-func (l leftovers) doubtful() *fieldpath.Set { return l.dropped.Union(l.stale) }
+// mayOutliveApply returns the fields that may survive a server-side apply.
+func (l leftovers) mayOutliveApply() *fieldpath.Set { return l.dropped.Union(l.stale) }
 
 // remaining returns those of some fields that have the same value in a result as in the live object.
 func (l leftovers) remaining(set *fieldpath.Set, result *unstructured.Unstructured) *fieldpath.Set {
@@ -167,14 +167,14 @@ func (l leftovers) remaining(set *fieldpath.Set, result *unstructured.Unstructur
 // missed returns the fields that a result of the update gets wrong: leftovers that have stayed, and emptied
 // maps and lists that have not.
 func (l leftovers) missed(result *unstructured.Unstructured) *fieldpath.Set {
-	return l.remaining(l.doubtful().Difference(l.held), result).Union(l.vanished(result))
+	return l.remaining(l.mayOutliveApply().Difference(l.held), result).Union(l.vanished(result))
 }
 
 // vanished returns the emptied maps and lists of the manifest that a result of the update lacks.
 func (l leftovers) vanished(result *unstructured.Unstructured) *fieldpath.Set {
-	doubtful := l.doubtful()
+	mayOutliveApply := l.mayOutliveApply()
 	return fields.Filter(l.asked, func(path fieldpath.Path) bool {
-		if !fields.Reaches(doubtful, path) {
+		if !fields.Reaches(mayOutliveApply, path) {
 			return false
 		}
 		asked, _ := fields.At(l.manifest, path)
@@ -200,7 +200,7 @@ func emptyLists(content map[string]any, at fieldpath.Path) *fieldpath.Set {
 	return found
 }
 
-// removed returns what a replacement leaves out. A map or an item goes as a whole if neither the
+// removed returns what a PUT leaves out. A map or an item goes as a whole if neither the
 // manifest nor another manager has a field in it.
 func (l leftovers) removed() *fieldpath.Set {
 	gone := fieldpath.NewSet()

@@ -15,8 +15,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// Author is the component that writes an object. The object gets the marks of Owner. Record tells
-// which objects the component had before.
+// Author is the component that writes an object. The object gets the ownership labels of Owner.
+// Record tells which objects the component had before.
 type Author struct {
 	Owner  component.Owner
 	Record *record.Record
@@ -51,12 +51,12 @@ func keepDigest(s *session.Access, change *decide.Change, obj *unstructured.Unst
 }
 
 // SetOnlyOwnerLabels makes an existing object the component's own and changes nothing else of it. It does
-// not use server-side apply: all components share one field manager, so an apply of the marks
-// alone would remove the fields that another component has applied.
+// not use server-side apply: all components share one field manager, so an apply of the ownership
+// labels alone would remove the fields that another component has applied.
 func SetOnlyOwnerLabels(ctx context.Context, s *session.Access, by Author, change *decide.Change, mode cluster.Mode) (*unstructured.Unstructured, error) {
-	marked := s.OwnerLabels().Put(&component.Want{Object: &unstructured.Unstructured{Object: map[string]any{}}, Digest: change.Digest}, by.Owner)
+	labelled := s.OwnerLabels().Put(&component.Want{Object: &unstructured.Unstructured{Object: map[string]any{}}, Digest: change.Digest}, by.Owner)
 	if ExistedBefore(s, by, change) {
-		s.OwnerLabels().Adopt(marked)
+		s.OwnerLabels().Adopt(labelled)
 	}
-	return s.Cluster.SetMetadata(ctx, change.Type, change.Live, display.AnyMap(marked.GetLabels()), display.AnyMap(marked.GetAnnotations()), mode)
+	return s.Cluster.SetMetadata(ctx, change.Type, change.Live, display.AnyMap(labelled.GetLabels()), display.AnyMap(labelled.GetAnnotations()), mode)
 }

@@ -34,7 +34,7 @@ func TestWhichIgnoredFieldsAreSent(t *testing.T) {
 		change := updateOf(t, aDeployment, "", "")
 		change.Policies.Update, change.IgnoredFields = policy, specFields("ours theirs")
 		change.Live.SetManagedFields([]metav1.ManagedFieldsEntry{managing(session.DefaultFieldManager, "ours compared"), managing("operator", "theirs")})
-		kept, err := keptFields(session.New(session.Options{}), change)
+		kept, err := ignoredFieldsToSend(session.New(session.Options{}), change)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,11 +13,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-const claimTemplates = "/spec/volumeClaimTemplates"
+const pvcTemplates = "/spec/volumeClaimTemplates"
 
 // KeepsPods reports whether the object is a StatefulSet whose pods stay when it is recreated.
 //
-// The claim templates of a StatefulSet are immutable, but its pods can outlive it. An update first
+// The PVC templates of a StatefulSet are immutable, but its pods can outlive it. An update first
 // changes all other fields. Then it deletes the StatefulSet without its pods, and creates a successor
 // that adopts them.
 func KeepsPods(change *decide.Change) bool {
@@ -27,10 +27,10 @@ func KeepsPods(change *decide.Change) bool {
 	return diff.PodIdentityOf(change.Object.Object).Equal(diff.PodIdentityOf(change.Live.Object))
 }
 
-// templatesOf returns the claim templates of a StatefulSet by name.
+// templatesOf returns the PVC templates of a StatefulSet by name.
 func templatesOf(set *unstructured.Unstructured) map[string]map[string]any {
 	templates := map[string]map[string]any{}
-	for _, pointer := range jsonvalue.Expand(set.Object, claimTemplates+"/*") {
+	for _, pointer := range jsonvalue.Expand(set.Object, pvcTemplates+"/*") {
 		value, _ := jsonvalue.ValueAt(set.Object, pointer)
 		if template, ok := value.(map[string]any); ok {
 			name, _, _ := unstructured.NestedString(template, "metadata", "name")
@@ -40,8 +40,8 @@ func templatesOf(set *unstructured.Unstructured) map[string]map[string]any {
 	return templates
 }
 
-func sizeOf(claim map[string]any) any {
-	size, _ := jsonvalue.ValueAt(claim, object.PVCSize)
+func sizeOf(pvc map[string]any) any {
+	size, _ := jsonvalue.ValueAt(pvc, object.PVCSize)
 	return size
 }
 
@@ -55,12 +55,12 @@ func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
 }
 
 // MutablePart returns the update of a StatefulSet that leaves its inheritable fields as they are. It holds
-// back the replicas that the manifest adds. Their claims would come from the former templates, and with
+// back the replicas that the manifest adds. Their PVCs would come from the former templates, and with
 // whenDeleted: Delete, Kubernetes would delete those that it creates during the deletion.
 func MutablePart(s *session.Access, change *decide.Change) *decide.Change {
 	update := asUpdate(s, change)
 	update.Object = Predecessor(update.Object, change.Live)
-	// Pods that are still terminating count, or whenScaled: Delete would take their claims.
+	// Pods that are still terminating count, or whenScaled: Delete would take their PVCs.
 	pods, _, _ := unstructured.NestedInt64(change.Live.Object, "status", "replicas")
 	if live := max(replicasOf(change.Live.Object), pods); wantedReplicas(change) > live {
 		jsonvalue.PutValueAt(update.Object.Object, object.Replicas, live)
@@ -78,7 +78,7 @@ func replicasOf(set map[string]any) int64 {
 	return replicas
 }
 
-// WithoutGrowth returns the update of a StatefulSet in which no claim template grows; nil if none does.
+// WithoutGrowth returns the update of a StatefulSet in which no PVC template grows; nil if none does.
 func WithoutGrowth(s *session.Access, change *decide.Change) *decide.Change {
 	update, live, grows := asUpdate(s, change), templatesOf(change.Live), false
 	for name, template := range templatesOf(update.Object) {
@@ -94,8 +94,8 @@ func WithoutGrowth(s *session.Access, change *decide.Change) *decide.Change {
 }
 
 // Predecessor returns what a live StatefulSet gets of a wanted one before it is replaced. That excludes a new
-// whenDeleted: Delete. Its controller would still be adding owner references to the claims when the deletion
-// has removed them, and Kubernetes would delete those claims.
+// whenDeleted: Delete. Its controller would still be adding owner references to the PVCs when the deletion
+// has removed them, and Kubernetes would delete those PVCs.
 func Predecessor(wanted, live *unstructured.Unstructured) *unstructured.Unstructured {
 	obj := withInheritable(wanted, live)
 	if loss.RulesOf(obj.Object).DeletesPVCs() && !loss.RulesOf(live.Object).DeletesPVCs() {

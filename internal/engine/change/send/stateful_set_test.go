@@ -9,7 +9,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-func claimTemplate(name, size string) string {
+func pvcTemplate(name, size string) string {
 	return "volumeClaimTemplates: [{metadata: {name: " + name + "}, spec: {resources: {requests: {storage: " + size + "}}}}]"
 }
 
@@ -18,7 +18,7 @@ func retention(policies string) string {
 }
 
 func TestKeepsPods(t *testing.T) {
-	small, large := claimTemplate("data", "1Gi"), claimTemplate("data", "2Gi")
+	small, large := pvcTemplate("data", "1Gi"), pvcTemplate("data", "2Gi")
 	for name, c := range map[string]struct {
 		kind, live, manifest string
 		policy               component.UpdatePolicy
@@ -26,7 +26,7 @@ func TestKeepsPods(t *testing.T) {
 	}{
 		"a template grows":       {kind: aStatefulSet, live: small, manifest: large, want: true},
 		"pods start in parallel": {kind: aStatefulSet, manifest: "podManagementPolicy: Parallel", want: true},
-		"a template is renamed":  {kind: aStatefulSet, live: small, manifest: claimTemplate("other", "1Gi")},
+		"a template is renamed":  {kind: aStatefulSet, live: small, manifest: pvcTemplate("other", "1Gi")},
 		"a template is added":    {kind: aStatefulSet, manifest: small},
 		"the service changes":    {kind: aStatefulSet, live: "serviceName: a", manifest: "serviceName: b"},
 		"the selector changes":   {kind: aStatefulSet, live: "selector: {matchLabels: {app: a}}", manifest: "selector: {matchLabels: {app: b}}"},
@@ -49,14 +49,14 @@ func TestTheTwoStepsOfReplacingAStatefulSet(t *testing.T) {
 		live, manifest, first string
 		pods                  int64
 	}{
-		"a mutable field changes at once":  {live: "minReadySeconds: 1", manifest: "minReadySeconds: 2", first: "minReadySeconds: 2"},
-		"a larger template waits":          {live: claimTemplate("a", "1Gi"), manifest: claimTemplate("a", "2Gi"), first: claimTemplate("a", "1Gi")},
-		"a new immutable field waits":      {live: "replicas: 1", manifest: "replicas: 1, revisionHistoryLimit: 3", first: "replicas: 1"},
-		"more replicas wait":               {live: "replicas: 2", manifest: "replicas: 5", first: "replicas: 2"},
-		"fewer replicas do not wait":       {live: "replicas: 2", manifest: "replicas: 1", first: "replicas: 1"},
-		"terminating pods count":           {live: "replicas: 2", pods: 3, manifest: "replicas: 5", first: "replicas: 3"},
-		"a new deletion of claims waits":   {live: retains, manifest: deletes, first: retains},
-		"the retention of claims does not": {live: deletes, manifest: retains, first: retains},
+		"a mutable field changes at once": {live: "minReadySeconds: 1", manifest: "minReadySeconds: 2", first: "minReadySeconds: 2"},
+		"a larger template waits":         {live: pvcTemplate("a", "1Gi"), manifest: pvcTemplate("a", "2Gi"), first: pvcTemplate("a", "1Gi")},
+		"a new immutable field waits":     {live: "replicas: 1", manifest: "replicas: 1, revisionHistoryLimit: 3", first: "replicas: 1"},
+		"more replicas wait":              {live: "replicas: 2", manifest: "replicas: 5", first: "replicas: 2"},
+		"fewer replicas do not wait":      {live: "replicas: 2", manifest: "replicas: 1", first: "replicas: 1"},
+		"terminating pods count":          {live: "replicas: 2", pods: 3, manifest: "replicas: 5", first: "replicas: 3"},
+		"a new deletion of PVCs waits":    {live: retains, manifest: deletes, first: retains},
+		"the retention of PVCs does not":  {live: deletes, manifest: retains, first: retains},
 	} {
 		t.Run(name, func(t *testing.T) {
 			change := updateOf(t, aStatefulSet, c.live, c.manifest)
@@ -76,15 +76,15 @@ func TestTheTwoStepsOfReplacingAStatefulSet(t *testing.T) {
 func TestWithoutGrowth(t *testing.T) {
 	for size, grows := range map[string]bool{"3Gi": true, "2Gi": false, "2048Mi": false, "1Gi": false} {
 		t.Run(size, func(t *testing.T) {
-			change := updateOf(t, aStatefulSet, claimTemplate("data", "2Gi"), claimTemplate("data", size))
+			change := updateOf(t, aStatefulSet, pvcTemplate("data", "2Gi"), pvcTemplate("data", size))
 			update := WithoutGrowth(session.New(session.Options{}), change)
 			if grows != (update != nil) {
 				t.Fatalf("the update is %v", update)
 			}
 			if grows {
-				wantSpec(t, update.Object, claimTemplate("data", "2Gi"))
+				wantSpec(t, update.Object, pvcTemplate("data", "2Gi"))
 			}
-			wantSpec(t, change.Object, claimTemplate("data", size))
+			wantSpec(t, change.Object, pvcTemplate("data", size))
 		})
 	}
 }

@@ -27,7 +27,7 @@ func applyStopOrStart(s *session.Access, change *decide.Change, obj *unstructure
 			before = object.LeafText(value)
 		}
 		s.OwnerLabels().Stop(obj, before)
-		retainClaims(s, change, obj)
+		retainPVCs(s, change, obj)
 	case stopped:
 		start(s, change, obj, before)
 	case change.Autoscaled && isScaledToZero(change):
@@ -48,9 +48,9 @@ func isScaledToZero(change *decide.Change) bool {
 	return secret || object.HasNoReplicas(applied)
 }
 
-// retainClaims keeps Kubernetes from deleting the claims of a StatefulSet that is stopped. If others have set
-// the policy, a mark keeps it for the start.
-func retainClaims(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
+// retainPVCs keeps Kubernetes from deleting the PVCs of a StatefulSet that is stopped. If others have set
+// the policy, an annotation keeps it for the start.
+func retainPVCs(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
 	live := observe.SnapshotOf(s, change.Live, AdoptionOf(change))
 	if !live.Rules.DeletesSurplusPVCs() && s.OwnerLabels().RetentionBefore(change.Live) == "" {
 		return
@@ -63,7 +63,7 @@ func retainClaims(s *session.Access, change *decide.Change, obj *unstructured.Un
 	loss.WhenScaled.Set(obj.Object, loss.Retain)
 }
 
-// start gives an object the values from before the stop. It keeps the marks of the stop until [GiveBack],
+// start gives an object the values from before the stop. It keeps the annotations of the stop until [GiveBack],
 // so that a later update does not reset these values if the apply is interrupted in between.
 func start(s *session.Access, change *decide.Change, obj *unstructured.Unstructured, before string) {
 	if field, value, decided := change.Resumes(before); !decided {

@@ -59,7 +59,7 @@ func CreateSuccessor(
 	if !cluster.IsUnnamed(err) {
 		return created, err
 	}
-	// It would adopt surplus pods and delete their claims. No plan can name those while it is missing.
+	// It would adopt surplus pods and delete their PVCs. No plan can name those while it is missing.
 	loss.Keep(object.StatefulSetKind, obj.Object)
 	return creator.Create(ctx, served, obj, cluster.Persist)
 }

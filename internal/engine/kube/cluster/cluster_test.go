@@ -22,8 +22,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/testcluster"
 )
 
-// patience is how long a test waits for what a cluster does by itself.
-const patience = time.Minute
+// waitTimeout is how long a test waits for what a cluster does by itself.
+const waitTimeout = time.Minute
 
 // restConfig is how the administrator of the test cluster connects.
 func restConfig(t *testing.T) *rest.Config {
@@ -126,7 +126,7 @@ func (p *place) patch(of *unstructured.Unstructured, patch string) {
 // eventually waits until an attempt gives an error of the reason.
 func (p *place) eventually(reason Reason, attempt func() error) error {
 	p.Helper()
-	ctx, cancel := context.WithTimeout(p.Context(), patience)
+	ctx, cancel := context.WithTimeout(p.Context(), waitTimeout)
 	defer cancel()
 	for {
 		err := attempt()
@@ -225,7 +225,7 @@ spec:
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object,
     properties: {spec: {type: object, properties: {size: {type: integer}}}}}}}]
 `)
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
 	served, err := Eventually(ctx, func() (object.Type, error) {
 		p.Catalog.ForgetTypes(ctx)
@@ -338,7 +338,7 @@ func TestAwaitGone(t *testing.T) {
 				t.Error("it is gone, although a finalizer holds it")
 			}
 			done := make(chan error)
-			ctx, cancel := context.WithTimeout(t.Context(), patience)
+			ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 			defer cancel()
 			go func() { done <- p.AwaitGone(ctx, served, p.namespace, "x", live.GetUID()) }()
 			leave(p, served, live)
@@ -383,7 +383,7 @@ metadata: {name: v1.broken.example}
 spec: {group: broken.example, version: v1, groupPriorityMinimum: 1000, versionPriority: 10, insecureSkipTLSVerify: true,
   service: {namespace: default, name: nowhere}}
 `)
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
 	broken := schema.GroupVersionKind{Group: "broken.example", Version: "v1", Kind: "Thing"}
 	for {

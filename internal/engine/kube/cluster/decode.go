@@ -14,7 +14,7 @@ import (
 )
 
 // newDynamic returns a dynamic client that parses each answer once. That of client-go parses an
-// object three times and a list five times, which dominates the refresh of large definitions.
+// object three times and a list five times, which dominates the refresh of large CRDs.
 func newDynamic(config *rest.Config, client *http.Client) (dynamic.Interface, error) {
 	config = dynamic.ConfigFor(config)
 	config.GroupVersion, config.NegotiatedSerializer = nil, onceNegotiator{config.NegotiatedSerializer}

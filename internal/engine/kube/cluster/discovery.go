@@ -13,12 +13,12 @@ import (
 // newDiscovery returns the client for discovery and schemas. The libraries that use it give up at
 // the first error, so it repeats requests beneath them.
 func newDiscovery(config *rest.Config, client *http.Client) (*discovery.DiscoveryClient, error) {
-	patient, next := *client, client.Transport
+	retrying, next := *client, client.Transport
 	if next == nil {
 		next = http.DefaultTransport
 	}
-	patient.Transport = &paired{next: repeated{next}}
-	return discovery.NewDiscoveryClientForConfigAndClient(config, &patient)
+	retrying.Transport = &paired{next: repeated{next}}
+	return discovery.NewDiscoveryClientForConfigAndClient(config, &retrying)
 }
 
 // repeated is a transport that repeats reading requests, as [retry] does. It makes only a few

@@ -16,17 +16,17 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-type namedKey struct{}
+type namedLossesKey struct{}
 
 // Approve returns a context whose requests may destroy the given data. All other requests that would
 // destroy data are not sent, and fail with the error of [Refusal].
-func Approve(ctx context.Context, named loss.NamedLosses) context.Context {
-	return context.WithValue(ctx, namedKey{}, slices.Concat(approved(ctx), named))
+func Approve(ctx context.Context, namedLosses loss.NamedLosses) context.Context {
+	return context.WithValue(ctx, namedLossesKey{}, slices.Concat(approved(ctx), namedLosses))
 }
 
 func approved(ctx context.Context) loss.NamedLosses {
-	named, _ := ctx.Value(namedKey{}).(loss.NamedLosses)
-	return named
+	namedLosses, _ := ctx.Value(namedLossesKey{}).(loss.NamedLosses)
+	return namedLosses
 }
 
 // IsNamedLoss reports whether a context approves the deletion of an object itself, and not only of its Namespace.
@@ -45,8 +45,8 @@ func IsUnnamed(err error) bool { return errors.Is(err, errUnnamed) }
 
 // Refusal returns the error about a request for an object that would destroy data which the plan has not
 // named; nil if there is no such data. after is nil for a deletion.
-func Refusal(live loss.DataOwner, after loss.Rules, named loss.NamedLosses) error {
-	lost := named.Lacks(loss.Of(live, after))
+func Refusal(live loss.DataOwner, after loss.Rules, namedLosses loss.NamedLosses) error {
+	lost := namedLosses.Lacks(loss.Of(live, after))
 	if len(lost) == 0 {
 		return nil
 	}
@@ -138,7 +138,7 @@ func (c *Cluster) delete(
 				return err
 			}
 			if loss.IsUnbound(live, c.fieldManager) && conditions.ResourceVersion == nil {
-				// The claim can get a volume at any moment.
+				// The PVC can get a volume at any moment.
 				conditions.ResourceVersion = new(live.GetResourceVersion())
 			}
 		}
@@ -150,15 +150,15 @@ func (c *Cluster) delete(
 	return c.notePolicy(ctx, t, namespace, name, nil, err)
 }
 
-type sharedClaimsKey struct{}
+type sharedPVCListsKey struct{}
 
 // SharePVCLists returns a context in which the deletions of custom resources share their [PVCLists].
 func SharePVCLists(ctx context.Context) context.Context {
-	return context.WithValue(ctx, sharedClaimsKey{}, new(PVCLists))
+	return context.WithValue(ctx, sharedPVCListsKey{}, new(PVCLists))
 }
 
 func checkDeletion(ctx context.Context, c *Cluster, live *unstructured.Unstructured) error {
-	if shared, ok := ctx.Value(sharedClaimsKey{}).(*PVCLists); ok && loss.IsCustom(live.GroupVersionKind().GroupKind()) {
+	if shared, ok := ctx.Value(sharedPVCListsKey{}).(*PVCLists); ok && loss.IsCustom(live.GroupVersionKind().GroupKind()) {
 		// The lists remember an error, so only a new read can get past it.
 		if dataOwner, err := shared.DataOwner(ctx, c, live); err == nil {
 			return Refusal(dataOwner, nil, approved(ctx))

@@ -11,7 +11,7 @@ import (
 )
 
 func TestRefusal(t *testing.T) {
-	claim := loss.DataOwner{ID: object.ID{Kind: "PersistentVolumeClaim", Namespace: "shop", Name: "data-db-1"}, UID: "1"}
+	pvc := loss.DataOwner{ID: object.ID{Kind: "PersistentVolumeClaim", Namespace: "shop", Name: "data-db-1"}, UID: "1"}
 	volume := loss.DataOwner{ID: object.ID{Kind: "PersistentVolume", Name: "disk"}, Released: true}
 	scaled := func(replicas string) loss.Rules {
 		return loss.Rules{loss.Replicas: replicas, loss.WhenScaled: loss.Delete}
@@ -20,7 +20,7 @@ func TestRefusal(t *testing.T) {
 		ID: object.ID{Group: "apps", Kind: "StatefulSet", Namespace: "shop", Name: "db"}, Rules: scaled("2"),
 		PVCs: []loss.PVC{{Name: "data-db-0", UID: "0"}, {Name: "data-db-1", UID: "1", Ordinal: 1}},
 	}
-	approval := loss.NamedLosses{{ID: claim.ID, UID: "1"}}
+	approval := loss.NamedLosses{{ID: pvc.ID, UID: "1"}}
 	for name, c := range map[string]struct {
 		live  loss.DataOwner
 		after loss.Rules
@@ -28,11 +28,11 @@ func TestRefusal(t *testing.T) {
 		// lost is empty if the request may be sent.
 		lost, advice string
 	}{
-		"an unnamed PVC is not deleted":      {live: claim, lost: "data-db-1", advice: "Run terraform plan again"},
-		"a named PVC is deleted":             {live: claim, named: approval},
-		"a newer PVC is not the named one":   {live: claim, named: loss.NamedLosses{{ID: claim.ID, UID: "old"}}, lost: "data-db-1"},
-		"a named Namespace covers its PVC":   {live: claim, named: loss.NamedLosses{{ID: object.ID{Kind: "Namespace", Name: "shop"}}}},
-		"a write to a PVC destroys nothing":  {live: claim, after: loss.Rules{}},
+		"an unnamed PVC is not deleted":      {live: pvc, lost: "data-db-1", advice: "Run terraform plan again"},
+		"a named PVC is deleted":             {live: pvc, named: approval},
+		"a newer PVC is not the named one":   {live: pvc, named: loss.NamedLosses{{ID: pvc.ID, UID: "old"}}, lost: "data-db-1"},
+		"a named Namespace covers its PVC":   {live: pvc, named: loss.NamedLosses{{ID: object.ID{Kind: "Namespace", Name: "shop"}}}},
+		"a write to a PVC destroys nothing":  {live: pvc, after: loss.Rules{}},
 		"fewer replicas need approval":       {live: database, after: scaled("1"), lost: "data-db-1", advice: "whenScaled to Retain"},
 		"approval covers only the named PVC": {live: database, after: scaled("0"), named: approval, lost: "data-db-0", advice: "since the plan"},
 		"a released volume is not reclaimed": {live: volume, after: loss.Rules{loss.ReclaimPolicy: loss.Delete}, lost: "disk", advice: "keep the volume"},

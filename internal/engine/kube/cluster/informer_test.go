@@ -81,7 +81,7 @@ func wantEvents(t *testing.T, events <-chan Event, want ...string) {
 			default:
 				got = append(got, map[Report]string{Deleted: "-" + e.ID.Name, Synced: "synced", Refused: "refused"}[e.Type])
 			}
-		case <-time.After(patience):
+		case <-time.After(waitTimeout):
 		}
 	}
 	if !slices.Equal(got, want) {
@@ -247,7 +247,7 @@ spec: {group: NAMESPACE.example, scope: Namespaced, names: {kind: Gate, plural: 
 versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}`
 		definitions, _ := p.object(manifest)
 		definition := p.create(manifest)
-		ctx, cancel := context.WithTimeout(t.Context(), patience)
+		ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 		defer cancel()
 		gate := versioned("x")
 		gate.SetGroupVersionKind(selected.Type.GVK)

@@ -51,9 +51,9 @@ func (c *Cluster) Disown(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, pointers, annotations []string,
 ) (*unstructured.Unstructured, error) {
 	for attempt := 1; ; attempt++ {
-		released, err := disown(ctx, c, t, live, pointers, annotations)
+		disowned, err := disown(ctx, c, t, live, pointers, annotations)
 		if err == nil || ReasonOf(err) != Conflict || attempt == pinAttempts {
-			return released, err
+			return disowned, err
 		}
 		current, readErr := readAgain(ctx, c, t, live.GetNamespace(), live.GetName())
 		if readErr != nil || current.GetUID() != live.GetUID() {
@@ -66,13 +66,13 @@ func (c *Cluster) Disown(
 func disown(
 	ctx context.Context, c *Cluster, t object.Type, live *unstructured.Unstructured, pointers, annotations []string,
 ) (*unstructured.Unstructured, error) {
-	released := fieldpath.NewSet()
+	disowned := fieldpath.NewSet()
 	for _, pointer := range pointers {
 		var path fieldpath.Path
 		for _, name := range strings.Split(pointer, "/")[1:] {
 			path = append(path, fieldpath.FieldNameElement(jsonvalue.Unescape(name)))
 		}
-		released.Insert(path)
+		disowned.Insert(path)
 	}
 	entries := live.GetManagedFields()
 	for i, entry := range entries {
@@ -81,7 +81,7 @@ func disown(
 			if err != nil {
 				return nil, err
 			}
-			entries[i] = WithFields(entry, own.Difference(released))
+			entries[i] = WithFields(entry, own.Difference(disowned))
 		}
 	}
 	operations := []Operation{{Op: "add", Path: "/metadata/managedFields", Value: entries}}

@@ -30,7 +30,7 @@ func (c *Cluster) Mirror(ctx context.Context, selected Selection, changed func()
 	isSynced := false
 	i := &informer{feed: feedOf(c.resource(selected.Type, selected.Namespace), selected)}
 	i.changed = func(obj metav1.Object, deleted bool) {
-		m.enter(obj, deleted)
+		m.update(obj, deleted)
 		changed()
 	}
 	i.listed = func(err error) {
@@ -56,7 +56,7 @@ func (c *Cluster) Mirror(ctx context.Context, selected Selection, changed func()
 	}
 }
 
-func (m *Mirror) enter(obj metav1.Object, deleted bool) {
+func (m *Mirror) update(obj metav1.Object, deleted bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if whole, ok := obj.(*unstructured.Unstructured); ok && !deleted {

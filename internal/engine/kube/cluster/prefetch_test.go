@@ -18,7 +18,7 @@ func (f roundTripper) RoundTrip(request *http.Request) (*http.Response, error) {
 // for one before it sends the other gets no answer.
 func TestTypesAreReadInOneRoundTrip(t *testing.T) {
 	t.Parallel()
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
 	second := make(chan struct{})
 	var requests atomic.Int32

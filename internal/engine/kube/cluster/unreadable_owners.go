@@ -10,7 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// UnreadableOwnersError says that a custom type which owns claims cannot be read now.
+// UnreadableOwnersError says that a custom type which owns PVCs cannot be read now.
 type UnreadableOwnersError struct {
 	kind  schema.GroupKind
 	cause error
@@ -24,7 +24,7 @@ func (e *UnreadableOwnersError) Unwrap() error { return e.cause }
 
 type skipOwnersKey struct{}
 
-// SkipUnreadableOwners returns a context that says whether the claims of unreadable owners are ignored.
+// SkipUnreadableOwners returns a context that says whether the PVCs of unreadable owners are ignored.
 func SkipUnreadableOwners(ctx context.Context, skip bool) context.Context {
 	return context.WithValue(ctx, skipOwnersKey{}, skip)
 }

@@ -20,11 +20,11 @@ const (
 // It stops after the page that reaches the limit, and reports whether it has seen all objects. Each page
 // must arrive within the given time.
 func Visit(
-	ctx context.Context, c *Cluster, t object.Type, limit int, patience time.Duration, visit func(*unstructured.Unstructured),
+	ctx context.Context, c *Cluster, t object.Type, limit int, timeout time.Duration, visit func(*unstructured.Unstructured),
 ) (complete bool, _ error) {
 	options := metav1.ListOptions{Limit: int64(min(fewestVisited, limit))}
 	for seen := 0; seen < limit; {
-		limited, cancel := context.WithTimeout(ctx, patience)
+		limited, cancel := context.WithTimeout(ctx, timeout)
 		page, err := retry(limited, func() (*unstructured.UnstructuredList, error) { return c.resource(t, "").List(limited, options) })
 		cancel()
 		if err != nil {

@@ -174,7 +174,7 @@ func (c *Cluster) PatchUnchanged(
 		return patched, err
 	}
 	// The API server runs the operations before it compares versions. After a lost answer, a field to remove is already gone.
-	if now, unread := c.Get(ctx, t, live.GetNamespace(), live.GetName()); unread == nil && now.GetResourceVersion() != live.GetResourceVersion() {
+	if now, readErr := c.Get(ctx, t, live.GetNamespace(), live.GetName()); readErr == nil && now.GetResourceVersion() != live.GetResourceVersion() {
 		return nil, apierrors.NewConflict(t.Resource.GroupResource(), live.GetName(), err)
 	}
 	return nil, err

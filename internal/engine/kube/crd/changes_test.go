@@ -80,7 +80,7 @@ func TestAGenerationIsPackedOnce(t *testing.T) {
 	}
 }
 
-func TestAFoldedSchemaIsUnknown(t *testing.T) {
+func TestAnElidedSchemaIsUnknown(t *testing.T) {
 	t.Parallel()
 	if got := SchemasOf(crdWith(t, `[{name: v1, schema: "(1.0 KiB, sha256:00)"}]`)); len(got) > 0 {
 		t.Errorf("got %v", got)

@@ -65,10 +65,10 @@ func TestWhatASchemaLacks(t *testing.T) {
 	}
 }
 
-func TestWhatADefinitionLacks(t *testing.T) {
+func TestWhatACRDLacks(t *testing.T) {
 	t.Parallel()
 	const v1, v2 = "{name: v1, served: true, schema: {openAPIV3Schema: {properties: {a: {type: string}}}}}", "{name: v2, served: true}"
-	definition := func(scope string, versions ...string) *unstructured.Unstructured {
+	crdOf := func(scope string, versions ...string) *unstructured.Unstructured {
 		crd := &unstructured.Unstructured{}
 		if err := yaml.Unmarshal([]byte("spec: {scope: "+scope+", names: {kind: Tool}, versions: ["+strings.Join(versions, ", ")+"]}"),
 			&crd.Object); err != nil {
@@ -80,17 +80,17 @@ func TestWhatADefinitionLacks(t *testing.T) {
 		live, manifest *unstructured.Unstructured
 		want           []string
 	}{
-		"the same":               {definition("Cluster", v1), definition("Cluster", v1), nil},
-		"a newer one":            {definition("Cluster", strings.Replace(v1, "{a:", "{b: {}, a:", 1), v2), definition("Cluster", v1), nil},
-		"a missing version":      {definition("Cluster", v1), definition("Cluster", v1, v2), []string{"version v2 is not served"}},
-		"a version that is over": {definition("Cluster", v1), definition("Cluster", v1, strings.Replace(v2, "true", "false", 1)), nil},
-		"a version that is off": {definition("Cluster", strings.Replace(v1, "true", "false", 1)), definition("Cluster", v1),
+		"the same":               {crdOf("Cluster", v1), crdOf("Cluster", v1), nil},
+		"a newer one":            {crdOf("Cluster", strings.Replace(v1, "{a:", "{b: {}, a:", 1), v2), crdOf("Cluster", v1), nil},
+		"a missing version":      {crdOf("Cluster", v1), crdOf("Cluster", v1, v2), []string{"version v2 is not served"}},
+		"a version that is over": {crdOf("Cluster", v1), crdOf("Cluster", v1, strings.Replace(v2, "true", "false", 1)), nil},
+		"a version that is off": {crdOf("Cluster", strings.Replace(v1, "true", "false", 1)), crdOf("Cluster", v1),
 			[]string{"version v1 is not served"}},
-		"a missing field": {definition("Cluster", strings.Replace(v1, "{a:", "{b:", 1)), definition("Cluster", v1),
+		"a missing field": {crdOf("Cluster", strings.Replace(v1, "{a:", "{b:", 1)), crdOf("Cluster", v1),
 			[]string{"version v1: .a is missing"}},
-		"a field of another type": {definition("Cluster", strings.Replace(v1, "string", "integer", 1)), definition("Cluster", v1),
+		"a field of another type": {crdOf("Cluster", strings.Replace(v1, "string", "integer", 1)), crdOf("Cluster", v1),
 			[]string{"version v1: .a is of type integer, expected string"}},
-		"another scope": {definition("Cluster", v1), definition("Namespaced", v1), []string{".spec.scope is Cluster, expected Namespaced"}},
+		"another scope": {crdOf("Cluster", v1), crdOf("Namespaced", v1), []string{".spec.scope is Cluster, expected Namespaced"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -59,11 +59,11 @@ func (x Index) Add(id object.ID, stateJSON string) {
 
 // HostsOf returns the Namespace of an object, and the indexed CRDs whose deletion may also delete the object.
 func (x Index) HostsOf(id object.ID) []object.ID {
-	var hosts []object.ID
+	var roots []object.ID
 	if id.Namespace != "" {
-		hosts = append(hosts, object.ID{Kind: object.NamespaceKind.Kind, Name: id.Namespace})
+		roots = append(roots, object.ID{Kind: object.NamespaceKind.Kind, Name: id.Namespace})
 	}
 
-	hosts = append(hosts, x[id.GroupKind()]...)
-	return append(hosts, x[schema.GroupKind{Group: id.Group}]...)
+	roots = append(roots, x[id.GroupKind()]...)
+	return append(roots, x[schema.GroupKind{Group: id.Group}]...)
 }

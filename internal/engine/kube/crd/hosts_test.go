@@ -10,7 +10,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-func TestHostsOf(t *testing.T) {
+func TestCascadeRootsOf(t *testing.T) {
 	const group = "example.org"
 	naming := func(kind string) string { return `{"spec": {"names": {"kind": "` + kind + `"}}}` }
 

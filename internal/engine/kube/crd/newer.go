@@ -11,7 +11,7 @@ import (
 	kubeversion "k8s.io/apimachinery/pkg/version"
 )
 
-// Bundles returns the releases that two definitions declare in an annotation such as
+// Bundles returns the releases that two CRDs declare in an annotation such as
 // gateway.networking.k8s.io/bundle-version. ok is false unless both declare one, and these differ.
 func Bundles(live, manifest *unstructured.Unstructured) (has, brings *semver.Version, ok bool) {
 	annotations := manifest.GetAnnotations()
@@ -28,7 +28,7 @@ func Bundles(live, manifest *unstructured.Unstructured) (has, brings *semver.Ver
 	return nil, nil, false
 }
 
-// IsNewer reports whether a manifest would downgrade the live definition. Their [Bundles] decide, because a newer
+// IsNewer reports whether a manifest would downgrade the live CRD. Their [Bundles] decide, because a newer
 // release can also drop a field. Without them, the live one must have all fields and versions of the manifest, and more.
 // A version that precedes one of the manifest is not more, because newer releases drop such versions.
 func IsNewer(live, manifest *unstructured.Unstructured) bool {
@@ -38,7 +38,7 @@ func IsNewer(live, manifest *unstructured.Unstructured) bool {
 	return len(Missing(live, manifest)) == 0 && len(missingIn(manifest, live, currentVersions(live, manifest))) > 0
 }
 
-// currentVersions returns the served versions of a live definition, except the earlier ones that a manifest has dropped.
+// currentVersions returns the served versions of a live CRD, except the earlier ones that a manifest has dropped.
 func currentVersions(live, manifest *unstructured.Unstructured) []string {
 	brought := servedVersions(manifest)
 	return slices.DeleteFunc(servedVersions(live), func(name string) bool {

@@ -14,10 +14,10 @@ import (
 // Schemas are the schemas of a CustomResourceDefinition by version, without their documentation.
 type Schemas map[string]map[string]any
 
-// SchemasOf returns the schemas of a definition. It leaves out versions whose schema is absent or folded.
-func SchemasOf(definition *unstructured.Unstructured) Schemas {
+// SchemasOf returns the schemas of a CRD. It leaves out versions whose schema is absent or elided.
+func SchemasOf(crd *unstructured.Unstructured) Schemas {
 	schemas := Schemas{}
-	for name, version := range Versions(definition) {
+	for name, version := range Versions(crd) {
 		found, _, _ := unstructured.NestedFieldNoCopy(version, "schema", "openAPIV3Schema")
 		if schema, ok := found.(map[string]any); ok {
 			schemas[name] = undocumented(schema)
@@ -50,8 +50,8 @@ func undocumented(schema map[string]any) map[string]any {
 	return kept
 }
 
-// Pack compresses the schemas of a live definition, so that they can be stored until the next plan. It
-// returns a former result if that is of the same generation of the definition.
+// Pack compresses the schemas of a live CRD, so that they can be stored until the next plan. It
+// returns a former result if that is of the same generation of the CRD.
 func Pack(live *unstructured.Unstructured, former []byte) ([]byte, error) {
 	if IsPackOf(former, live) {
 		return former, nil
@@ -66,7 +66,7 @@ func Pack(live *unstructured.Unstructured, former []byte) ([]byte, error) {
 	return packed.Bytes(), err
 }
 
-// IsPackOf reports whether a result of [Pack] is of the present generation of a definition.
+// IsPackOf reports whether a result of [Pack] is of the present generation of a CRD.
 func IsPackOf(packed []byte, live *unstructured.Unstructured) bool {
 	reader, err := gzip.NewReader(bytes.NewReader(packed))
 	return err == nil && reader.Name == packName(live)

@@ -8,13 +8,13 @@ import (
 )
 
 // Serves reports whether a CustomResourceDefinition serves a version.
-func Serves(definition *unstructured.Unstructured, version string) bool {
-	return slices.Contains(servedVersions(definition), version)
+func Serves(crd *unstructured.Unstructured, version string) bool {
+	return slices.Contains(servedVersions(crd), version)
 }
 
-// StorageVersion returns the version in which the API server writes the instances of a definition.
-func StorageVersion(definition *unstructured.Unstructured) string {
-	for name, version := range Versions(definition) {
+// StorageVersion returns the version in which the API server writes the instances of a CRD.
+func StorageVersion(crd *unstructured.Unstructured) string {
+	for name, version := range Versions(crd) {
 		if version["storage"] == true {
 			return name
 		}
@@ -23,8 +23,8 @@ func StorageVersion(definition *unstructured.Unstructured) string {
 }
 
 // ReadVersion returns the served version that is closest to the stored objects; empty if none is served.
-func ReadVersion(definition *unstructured.Unstructured) string {
-	served, storage := servedVersions(definition), StorageVersion(definition)
+func ReadVersion(crd *unstructured.Unstructured) string {
+	served, storage := servedVersions(crd), StorageVersion(crd)
 	switch {
 	case slices.Contains(served, storage):
 		return storage
@@ -34,7 +34,7 @@ func ReadVersion(definition *unstructured.Unstructured) string {
 	return ""
 }
 
-// DroppedVersions returns the versions in status.storedVersions of a live definition that a manifest lacks.
+// DroppedVersions returns the versions in status.storedVersions of a live CRD that a manifest lacks.
 // The API server refuses such a manifest.
 func DroppedVersions(live, manifest *unstructured.Unstructured) []string {
 	stored, _, _ := unstructured.NestedStringSlice(live.Object, "status", "storedVersions")
@@ -42,7 +42,7 @@ func DroppedVersions(live, manifest *unstructured.Unstructured) []string {
 	return slices.DeleteFunc(stored, func(version string) bool { return kept[version] != nil })
 }
 
-// MigrationCommands returns the commands that move all instances of a live definition to a version that
+// MigrationCommands returns the commands that move all instances of a live CRD to a version that
 // the manifest has, too. It returns nil if there is no such version.
 func MigrationCommands(live, manifest *unstructured.Unstructured) []string {
 	has, kept, storage := Versions(live), Versions(manifest), StorageVersion(live)

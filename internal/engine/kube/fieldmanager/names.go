@@ -23,7 +23,7 @@ var known = []struct {
 	prefix string
 	role   Role
 }{
-	{object.AnnotationPrefix + "/", Provider}, // patches, successors and enlarged claims
+	{object.AnnotationPrefix + "/", Provider}, // patches, successors and enlarged PVCs
 
 	{Helm, Tool},
 	{"terraform", Tool},

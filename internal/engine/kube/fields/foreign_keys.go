@@ -26,7 +26,7 @@ func ForeignKeysOf(manifest map[string]any, all []Addition) ForeignKeys {
 	return found
 }
 
-// collect enters the keys below a path. applied is nil inside a changed item, where all keys count.
+// collect adds the keys below a path. applied is nil inside a changed item, where all keys count.
 func (f ForeignKeys) collect(at fieldpath.Path, k AddedKeys, applied, manifest any) {
 	if items, isList := manifest.([]any); isList {
 		f.collectItems(at, k, applied, items)

@@ -69,13 +69,13 @@ func (m matching) candidates(i int, fits func(i, j int) bool) (found []int) {
 func (m matching) pairUnique(fits func(i, j int) bool) {
 	for before := -1; before < len(m.pairs); {
 		before = len(m.pairs)
-		claims := map[int][]int{}
+		wantedBy := map[int][]int{}
 		for i := range m.items {
 			if found := m.candidates(i, fits); len(found) == 1 {
-				claims[found[0]] = append(claims[found[0]], i)
+				wantedBy[found[0]] = append(wantedBy[found[0]], i)
 			}
 		}
-		for j, by := range claims {
+		for j, by := range wantedBy {
 			if len(by) == 1 {
 				m.pairs[by[0]], m.taken[j] = j, true
 			}

@@ -17,8 +17,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// LongTexts are the texts that shown objects fold, by their folds. An empty text is withheld, because it is
-// binary, too large, or contains a secret. It stays so even when nobody knows that secret any more.
+// LongTexts are the texts that state JSON elides, by their elisions: the size and digest from [Elide].
+// An empty text is withheld, because it is binary, too large, or contains a secret. It stays so even
+// when nobody knows that secret any more.
 type LongTexts map[string]string
 
 // Limits of [LongTexts], in bytes.
@@ -27,7 +28,7 @@ const (
 	allTexts    = 2 << 20
 )
 
-// TextSources are where the texts behind folds can be found.
+// TextSources are where the texts behind elisions can be found.
 type TextSources struct {
 	// Former is an earlier result of [TextSources.TextsOf].
 	Former LongTexts
@@ -37,15 +38,15 @@ type TextSources struct {
 	IsSecret func(text string) bool
 }
 
-// TextsOf returns the texts behind the folds of shown objects. It is nil if there are none.
-func (s TextSources) TextsOf(shown map[string]string) LongTexts {
+// TextsOf returns the texts behind the elisions in the state JSON of objects. It is nil if there are none.
+func (s TextSources) TextsOf(stateJSON map[string]string) LongTexts {
 	texts := LongTexts{}
-	for key, text := range shown {
-		for pointer, fold := range textFolds(text) {
-			if former, known := s.Former[fold]; known {
-				texts[fold] = former
-			} else if whole := s.Objects[key]; whole != nil && texts[fold] == "" {
-				texts[fold] = textAt(whole, pointer, fold)
+	for key, text := range stateJSON {
+		for pointer, elision := range elidedTexts(text) {
+			if former, known := s.Former[elision]; known {
+				texts[elision] = former
+			} else if whole := s.Objects[key]; whole != nil && texts[elision] == "" {
+				texts[elision] = textAt(whole, pointer, elision)
 			}
 		}
 	}
@@ -53,70 +54,70 @@ func (s TextSources) TextsOf(shown map[string]string) LongTexts {
 		return nil
 	}
 	room := allTexts
-	for _, fold := range slices.Sorted(maps.Keys(texts)) {
+	for _, elision := range slices.Sorted(maps.Keys(texts)) {
 		// A secret text takes its room, too. Otherwise, a better search for secrets would let other texts in.
-		room -= len(texts[fold])
-		if room < 0 || s.IsSecret(texts[fold]) || redact.HasPassword(texts[fold]) {
-			texts[fold] = ""
+		room -= len(texts[elision])
+		if room < 0 || s.IsSecret(texts[elision]) || redact.HasPassword(texts[elision]) {
+			texts[elision] = ""
 		}
 	}
 	return texts
 }
 
-// PasswordsIn returns the place of the first password in each long text of some objects, by the fold of the text.
+// PasswordsIn returns the place of the first password in each long text of some objects, by the text's elision.
 // A plan hides such a text, and names the place. If the password is only a sample, the user can then remove it.
-func (s TextSources) PasswordsIn(shown map[string]string) map[string]string {
+func (s TextSources) PasswordsIn(stateJSON map[string]string) map[string]string {
 	places := map[string]string{}
 	for id, whole := range s.Objects {
-		for pointer, fold := range textFolds(shown[id]) {
-			text := textAt(whole, pointer, fold)
+		for pointer, elision := range elidedTexts(stateJSON[id]) {
+			text := textAt(whole, pointer, elision)
 			switch key, line := redact.FirstPassword(text); {
 			case line == 0: // The text has no password.
 			case key == "", // The password has no key, as in a URL.
 				s.IsSecret(text): // The text has a known secret, and what looks like a key can be a part of it.
-				places[fold] = fmt.Sprintf("a value in line %d", line)
+				places[elision] = fmt.Sprintf("a value in line %d", line)
 			default:
-				places[fold] = fmt.Sprintf("%s in line %d", Short(key), line)
+				places[elision] = fmt.Sprintf("%s in line %d", Short(key), line)
 			}
 		}
 	}
 	return places
 }
 
-// Cover reports whether each text of a shown object is present or withheld.
-func (t LongTexts) Cover(shown string) bool {
-	for _, fold := range textFolds(shown) {
-		if _, known := t[fold]; !known {
+// Cover reports whether each elided text in an object's state JSON is present or withheld.
+func (t LongTexts) Cover(stateJSON string) bool {
+	for _, elision := range elidedTexts(stateJSON) {
+		if _, known := t[elision]; !known {
 			return false
 		}
 	}
 	return true
 }
 
-// textFolds returns the folds of a shown object by JSON pointer. Those of a CRD are schemas, and nothing of a
-// Secret is kept.
-func textFolds(shown string) map[string]string {
-	if !strings.Contains(shown, diff.ElisionMarker) {
+// elidedTexts returns the elisions in an object's state JSON, by JSON pointer. Those of a CRD are schemas,
+// and no text of a Secret is stored.
+func elidedTexts(stateJSON string) map[string]string {
+	if !strings.Contains(stateJSON, diff.ElisionMarker) {
 		return nil
 	}
-	content, _ := object.DecodeCanonical(shown) // The provider has encoded the text itself.
+	content, _ := object.DecodeCanonical(stateJSON) // The provider has encoded the text itself.
 	if kind := (&unstructured.Unstructured{Object: content}).GroupVersionKind().GroupKind(); kind == crd.Kind || kind == object.SecretKind {
 		return nil
 	}
-	folds := map[string]string{}
+	elisions := map[string]string{}
 	for at, text := range jsonvalue.Texts(content) {
 		if diff.IsElided(text) {
-			folds[at.Pointer()] = text
+			elisions[at.Pointer()] = text
 		}
 	}
-	return folds
+	return elisions
 }
 
-// textAt returns the text of a field if it is the one behind a fold, and people can read it.
-func textAt(whole *unstructured.Unstructured, pointer, fold string) string {
+// textAt returns the text of a field if it is the one behind an elision, and people can read it.
+func textAt(whole *unstructured.Unstructured, pointer, elision string) string {
 	value, _ := jsonvalue.ValueAt(whole.Object, pointer)
 	text, _ := value.(string)
-	if len(text) > longestText || Elide(text) != fold || IsMasked(text) || strings.HasPrefix(pointer, "/binaryData/") || isBinary(text) {
+	if len(text) > longestText || Elide(text) != elision || IsMasked(text) || strings.HasPrefix(pointer, "/binaryData/") || isBinary(text) {
 		return ""
 	}
 	return text

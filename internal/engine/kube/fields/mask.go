@@ -23,8 +23,8 @@ const DriftedMask = "(sensitive, drifted)"
 // IgnoredMask replaces a field that ignore_fields leaves to others once the object exists.
 const IgnoredMask = "(ignored once created)"
 
-// foldLimit is the length above which the plan shows only size and digest of a text.
-const foldLimit = 8 << 10
+// elisionLimit is the length above which the plan shows only size and digest of a text.
+const elisionLimit = 8 << 10
 
 // Mask returns the text that replaces a secret value in the plan. The version grows when the value
 // changes.
@@ -33,17 +33,17 @@ func Mask(version int) string { return fmt.Sprintf("(sensitive, v%d)", version) 
 // WriteOnlyMask returns the text that replaces a value derived from write-only ones.
 func WriteOnlyMask(revision int64) string { return fmt.Sprintf("(write-only, revision %d)", revision) }
 
-// Elide returns size and digest of a text, to be shown instead of it.
+// Elide returns size and digest of a text, to be shown instead of it. The result is called an elision.
 func Elide(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return fmt.Sprintf("(%.1f"+diff.ElisionMarker+"%s)", float64(len(text))/1024, hex.EncodeToString(sum[:8]))
 }
 
-// ElideDrifted returns what stands for a live value in the place of a fold. If the shown object has masks, a short
-// string there can be a password that has shifted in its list, and a digest would let readers guess it.
-func ElideDrifted(shown map[string]any, live any) string {
-	if _, isText := live.(string); isText && !isFoldable(live) {
-		for _, text := range jsonvalue.Texts(shown) {
+// ElideDrifted returns what stands for a live value in the place of an elision. If the object in the state has
+// masks, a short string there can be a password that has shifted in its list. A digest would let readers guess it.
+func ElideDrifted(inState map[string]any, live any) string {
+	if _, isText := live.(string); isText && !needsElision(live) {
+		for _, text := range jsonvalue.Texts(inState) {
 			if diff.IsHidden(text) {
 				return DriftedMask
 			}
@@ -54,10 +54,10 @@ func ElideDrifted(shown map[string]any, live any) string {
 
 // Show returns the canonical JSON of an object as the state keeps it. mask returns the text for each
 // secret value; see [PointersToMask]. Fields that match a pattern in ignored have no value, and large
-// values are folded.
+// values are elided.
 func Show(obj *unstructured.Unstructured, secrets map[string]bool, ignored []string, mask func(pointer string) string) (string, error) {
 	content := runtime.DeepCopyJSON(obj.Object)
-	foldStrings(content, IsMasked)
+	elideStrings(content, IsMasked)
 	ignored = jsonvalue.ExpandAll(content, ignored)
 	for _, pointer := range ignored {
 		jsonvalue.SetValueAt(content, pointer, IgnoredMask)
@@ -71,18 +71,18 @@ func Show(obj *unstructured.Unstructured, secrets map[string]bool, ignored []str
 	return object.EncodeForState(content)
 }
 
-// Elided returns a copy of an object with the folds of [Show], but without its masks.
+// Elided returns a copy of an object with the elisions of [Show], but without its masks.
 func Elided(content map[string]any) map[string]any {
-	folded := runtime.DeepCopyJSON(content)
-	foldStrings(folded, IsMasked)
-	ElideLarge(folded)
-	return folded
+	elided := runtime.DeepCopyJSON(content)
+	elideStrings(elided, IsMasked)
+	ElideLarge(elided)
+	return elided
 }
 
-// ElideLarge folds the values of an object that are too long to read, in place.
+// ElideLarge elides the values of an object that are too long to read, in place.
 func ElideLarge(content map[string]any) {
-	foldSchemas(content)
-	foldStrings(content, isFoldable)
+	elideSchemas(content)
+	elideStrings(content, needsElision)
 }
 
 // PointersToMask returns the pointers to the data of a Secret and to the other secret values that
@@ -102,11 +102,11 @@ func IsWithin(pointer string, outer []string) bool {
 	return slices.ContainsFunc(outer, func(other string) bool { return pointer == other || strings.HasPrefix(pointer, other+"/") })
 }
 
-// foldSchemas folds the schemas of a CustomResourceDefinition, which are too long to read in a
+// elideSchemas elides the schemas of a CustomResourceDefinition, which are too long to read in a
 // plan.
-func foldSchemas(content map[string]any) {
-	definition := &unstructured.Unstructured{Object: content}
-	if definition.GroupVersionKind().GroupKind() != crd.Kind {
+func elideSchemas(content map[string]any) {
+	obj := &unstructured.Unstructured{Object: content}
+	if obj.GroupVersionKind().GroupKind() != crd.Kind {
 		return
 	}
 	versions, _, _ := unstructured.NestedFieldNoCopy(content, "spec", "versions")
@@ -122,15 +122,15 @@ func foldSchemas(content map[string]any) {
 	}
 }
 
-// isFoldable reports whether the plan shows no more than size and digest of a text: it is
+// needsElision reports whether the plan shows no more than size and digest of a text: it is
 // long, or would steer the terminal. Terraform prints texts of several lines as they are.
-func isFoldable(value any) bool {
+func needsElision(value any) bool {
 	text, _ := value.(string)
-	return len(text) > foldLimit || strings.Contains(text, "\n") && object.Deceives(text)
+	return len(text) > elisionLimit || strings.Contains(text, "\n") && object.Deceives(text)
 }
 
-// foldStrings folds the texts that a function chooses.
-func foldStrings(content any, choose func(any) bool) {
+// elideStrings elides the texts that a function chooses.
+func elideStrings(content any, choose func(any) bool) {
 	ReplaceLeaves(content, func(leaf any) (any, bool) {
 		text, ok := leaf.(string)
 		if !ok || !choose(leaf) {
@@ -140,26 +140,26 @@ func foldStrings(content any, choose func(any) bool) {
 	})
 }
 
-// IsMasked reports whether a shown value stands for another one. The text says so: where a
-// manifest itself has such a text, [Show] folds it.
+// IsMasked reports whether a value in the state stands for another one. The text says so: where a
+// manifest itself has such a text, [Show] elides it.
 func IsMasked(value any) bool {
-	return value == IgnoredMask || diff.IsHidden(value) || isFolded(value)
+	return value == IgnoredMask || diff.IsHidden(value) || isElided(value)
 }
 
-// isFolded reports whether a shown value stands for one that is too large.
-func isFolded(value any) bool {
+// isElided reports whether a value in the state stands for one that is too large.
+func isElided(value any) bool {
 	text, ok := value.(string)
 	return ok && diff.IsElided(text)
 }
 
-// ElidedHashes returns the keyed hashes of the live values that a shown object folds, by JSON
-// pointer.
-func ElidedHashes(key []byte, shown, live map[string]any) map[string]string {
+// ElidedHashes returns the keyed hashes of the live values that an object in the state elides, by
+// JSON pointer.
+func ElidedHashes(key []byte, inState, live map[string]any) map[string]string {
 	var hashes map[string]string
-	for _, pointer := range MaskedPointers(shown) {
-		value, _ := jsonvalue.ValueAt(shown, pointer)
-		found, ok := LiveValue(shown, live, pointer)
-		if !ok || !isFolded(value) {
+	for _, pointer := range MaskedPointers(inState) {
+		value, _ := jsonvalue.ValueAt(inState, pointer)
+		found, ok := LiveValue(inState, live, pointer)
+		if !ok || !isElided(value) {
 			continue
 		}
 		if hashes == nil {
@@ -170,7 +170,7 @@ func ElidedHashes(key []byte, shown, live map[string]any) map[string]string {
 	return hashes
 }
 
-// MaskedPointers returns the pointers to the masked and folded values of a shown object.
+// MaskedPointers returns the pointers to the masked and elided values of an object in the state.
 func MaskedPointers(value any) []string {
 	var pointers []string
 	for at, leaf := range jsonvalue.Leaves(value) {
@@ -181,13 +181,13 @@ func MaskedPointers(value any) []string {
 	return pointers
 }
 
-// Fill replaces the masked and folded values of a shown object by those of the live one. So the
-// applied object can be compared and tried again although it was not stored. Ignored fields get
+// Fill replaces the masked and elided values of an object in the state by those of the live one.
+// So the applied object can be compared and tried again although it was not stored. Ignored fields get
 // their live value, too, or are removed if there is none, so that they never differ.
-func Fill(shown map[string]any, live map[string]any, ignored []string) map[string]any {
-	filled := runtime.DeepCopyJSON(shown)
-	for _, pointer := range MaskedPointers(shown) {
-		if value, ok := LiveValue(shown, live, pointer); ok {
+func Fill(inState map[string]any, live map[string]any, ignored []string) map[string]any {
+	filled := runtime.DeepCopyJSON(inState)
+	for _, pointer := range MaskedPointers(inState) {
+		if value, ok := LiveValue(inState, live, pointer); ok {
 			jsonvalue.SetValueAt(filled, pointer, runtime.DeepCopyJSONValue(value))
 		}
 	}
@@ -204,16 +204,16 @@ func Fill(shown map[string]any, live map[string]any, ignored []string) map[strin
 	return kept
 }
 
-// LiveValue returns what the live object has in the place of a mask or a fold.
-func LiveValue(shown, live map[string]any, pointer string) (value any, exists bool) {
-	return jsonvalue.ValueAt(live, PlaceIn(live, shown, pointer))
+// LiveValue returns what the live object has in the place of a mask or an elision.
+func LiveValue(inState, live map[string]any, pointer string) (value any, exists bool) {
+	return jsonvalue.ValueAt(live, PlaceIn(live, inState, pointer))
 }
 
-// PlaceIn returns where another state of an object has the value behind a mask or a fold. A person or a webhook
+// PlaceIn returns where another state of an object has the value behind a mask or an elision. A person or a webhook
 // can have put a variable before the one with a secret. Only ignore_fields means the very index.
-func PlaceIn(other, shown map[string]any, pointer string) string {
-	mask, _ := jsonvalue.ValueAt(shown, pointer)
-	if moved, ok := diff.Counterpart(pointer, shown, other); ok && mask != IgnoredMask {
+func PlaceIn(other, inState map[string]any, pointer string) string {
+	mask, _ := jsonvalue.ValueAt(inState, pointer)
+	if moved, ok := diff.Counterpart(pointer, inState, other); ok && mask != IgnoredMask {
 		return moved
 	}
 	return pointer

@@ -19,7 +19,7 @@ func parsed(t *testing.T, text string) map[string]any {
 }
 
 func TestShow(t *testing.T) {
-	long := strings.Repeat("x", foldLimit+1)
+	long := strings.Repeat("x", elisionLimit+1)
 	for name, c := range map[string]struct {
 		manifest, secret string
 		ignored          []string
@@ -28,8 +28,8 @@ func TestShow(t *testing.T) {
 		"the data of a Secret is always masked":   {`{apiVersion: v1, kind: Secret, data: {a: b}}`, "/none", nil, `{apiVersion: v1, kind: Secret, data: {a: "(sensitive, v1)"}}`},
 		"a secret map is masked as a whole":       {`{spec: {a: {b: c}, d: e}}`, "/spec/a", nil, `{spec: {a: "(sensitive, v1)", d: e}}`},
 		"a long secret leaves no digest":          {`{a: ` + long + `}`, "/a", nil, `{a: "(sensitive, v1)"}`},
-		"a long text is folded":                   {`{a: ` + long + `}`, "/none", nil, `{a: "` + Elide(long) + `"}`},
-		"a text that looks like a mask is folded": {`{a: "(sensitive, v1)"}`, "/none", nil, `{a: "` + Elide(Mask(1)) + `"}`},
+		"a long text is elided":                   {`{a: ` + long + `}`, "/none", nil, `{a: "` + Elide(long) + `"}`},
+		"a text that looks like a mask is elided": {`{a: "(sensitive, v1)"}`, "/none", nil, `{a: "` + Elide(Mask(1)) + `"}`},
 		"an ignored secret shows no version":      {`{spec: {a: b}}`, "/spec/a", []string{"/spec"}, `{spec: "` + IgnoredMask + `"}`},
 	} {
 		obj := &unstructured.Unstructured{Object: parsed(t, c.manifest)}
@@ -43,8 +43,8 @@ func TestShow(t *testing.T) {
 	}
 }
 
-func TestDriftedFold(t *testing.T) {
-	script := strings.Repeat("x", foldLimit+1)
+func TestElideDrifted(t *testing.T) {
+	script := strings.Repeat("x", elisionLimit+1)
 	for name, c := range map[string]struct{ neighbour, live, want string }{
 		"a password that has shifted": {Mask(1), "tiger", DriftedMask},
 		"a long text beside a mask":   {Mask(1), script + "y", Elide(script + "y")},

@@ -24,33 +24,33 @@ type DataOwner struct {
 	// Gone means that the object does not exist, or is being deleted.
 	Gone  bool  `json:"gone,omitempty"`
 	Rules Rules `json:"rules,omitempty"`
-	// Claim is the UID of the claim of a volume. Released means that the volume has lost it.
+	// PVCUID is the UID of the PVC of a volume. Released means that the volume has lost that PVC.
 	Released bool      `json:"released,omitempty"`
 	PVCUID   types.UID `json:"claim,omitempty"`
-	// Unbound means that a claim holds no data; see [IsUnbound].
+	// Unbound means that a PVC holds no data; see [IsUnbound].
 	Unbound bool `json:"unbound,omitempty"`
 	// PVCs are those of a StatefulSet or a custom resource. For a Namespace, they are those that an unfinished
 	// deletion was allowed to take along.
 	PVCs []PVC `json:"claims,omitempty"`
 }
 
-// PVC is a claim that a StatefulSet has created from one of its templates, or that a custom resource owns.
+// PVC is a PersistentVolumeClaim that a StatefulSet has created from a template, or that a custom resource owns.
 type PVC struct {
 	// Namespace is empty if it is that of the data owner.
 	Namespace string    `json:"namespace,omitempty"`
 	Name      string    `json:"name"`
 	UID       types.UID `json:"uid,omitempty"`
 	Ordinal   int       `json:"ordinal"`
-	// Owned means that the claim is a dependent of the data owner.
+	// Owned means that the PVC is a dependent of the data owner.
 	Owned bool `json:"owned,omitempty"`
-	// Surplus means that the claim still has a pod, although the StatefulSet no longer has that replica.
+	// Surplus means that the PVC still has a pod, although the StatefulSet no longer has that replica.
 	Surplus bool `json:"surplus,omitempty"`
 	// Policy is the delete policy in the Annotations, which are not stored.
 	Policy      string            `json:"policy,omitempty"`
 	Annotations map[string]string `json:"-"`
 }
 
-// DataOwnerOf reads what decides whether a request for a live object destroys data. It leaves out the claims.
+// DataOwnerOf reads what decides whether a request for a live object destroys data. It leaves out the PVCs.
 // manager is the field manager of the provider.
 func DataOwnerOf(live *unstructured.Unstructured, manager string) DataOwner {
 	dataOwner := DataOwner{ID: object.IDOf(live), UID: live.GetUID(), Gone: live.GetDeletionTimestamp() != nil, Unbound: IsUnbound(live, manager)}
@@ -59,35 +59,35 @@ func DataOwnerOf(live *unstructured.Unstructured, manager string) DataOwner {
 		dataOwner.Rules = RulesOf(live.Object)
 	}
 	phase, _, _ := unstructured.NestedString(live.Object, "status", "phase")
-	hasLostClaim := phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)
+	hasLostPVC := phase == string(corev1.VolumeReleased) || phase == string(corev1.VolumeFailed)
 	if dataOwner.ID.GroupKind() == object.VolumeKind {
-		claim, _, _ := unstructured.NestedString(live.Object, "spec", "claimRef", "uid")
-		dataOwner.Released, dataOwner.PVCUID = hasLostClaim, types.UID(claim)
+		pvc, _, _ := unstructured.NestedString(live.Object, "spec", "claimRef", "uid")
+		dataOwner.Released, dataOwner.PVCUID = hasLostPVC, types.UID(pvc)
 	}
 	return dataOwner
 }
 
 // HasData reports whether the object has to stay for its data to stay. A StatefulSet does not, because its
-// claims can be detached.
+// PVCs can be detached.
 func (h *DataOwner) HasData() bool {
 	isDataItself := IsData(h.ID.GroupKind()) && !h.Unbound
 	return isDataItself || h.OwnsPVCs()
 }
 
-// OwnsPVCs reports whether the object is a custom resource with claims.
+// OwnsPVCs reports whether the object is a custom resource with PVCs.
 func (h *DataOwner) OwnsPVCs() bool { return IsCustom(h.ID.GroupKind()) && len(h.PVCs) > 0 }
 
-// FindApproved gives a Namespace those of the approved claims that still exist.
-func (h *DataOwner) FindApproved(approved NamedLosses, claims []metav1.PartialObjectMetadata) {
-	for _, claim := range claims {
-		id := object.ID{Kind: object.PVCKind.Kind, Namespace: claim.Namespace, Name: claim.Name}
-		if claim.DeletionTimestamp == nil && approved.Has(Data{ID: id, UID: claim.UID}) {
-			h.PVCs = append(h.PVCs, PVC{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Annotations: claim.Annotations})
+// FindApproved gives a Namespace those of the approved PVCs that still exist.
+func (h *DataOwner) FindApproved(approved NamedLosses, pvcs []metav1.PartialObjectMetadata) {
+	for _, pvc := range pvcs {
+		id := object.ID{Kind: object.PVCKind.Kind, Namespace: pvc.Namespace, Name: pvc.Name}
+		if pvc.DeletionTimestamp == nil && approved.Has(Data{ID: id, UID: pvc.UID}) {
+			h.PVCs = append(h.PVCs, PVC{Namespace: pvc.Namespace, Name: pvc.Name, UID: pvc.UID, Annotations: pvc.Annotations})
 		}
 	}
 }
 
-// PVCPrefixes returns how the names of the claims of a StatefulSet begin, such as "data-db-".
+// PVCPrefixes returns how the names of the PVCs of a StatefulSet begin, such as "data-db-".
 func PVCPrefixes(set string, content map[string]any) []string {
 	var prefixes []string
 	for _, pointer := range jsonvalue.Expand(content, "/spec/volumeClaimTemplates/*/metadata/name") {
@@ -97,21 +97,21 @@ func PVCPrefixes(set string, content map[string]any) []string {
 	return prefixes
 }
 
-// FindPVCs picks the claims of a StatefulSet from those of its namespace. It leaves out the claims
+// FindPVCs picks the PVCs of a StatefulSet from those of its namespace. It leaves out the PVCs
 // that Kubernetes deletes anyway.
-func (h *DataOwner) FindPVCs(prefixes []string, claims []metav1.PartialObjectMetadata) {
-	for i := range claims {
-		claim := &claims[i]
-		ownedByPod := slices.ContainsFunc(claim.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == object.PodKind.Kind })
+func (h *DataOwner) FindPVCs(prefixes []string, pvcs []metav1.PartialObjectMetadata) {
+	for i := range pvcs {
+		pvc := &pvcs[i]
+		ownedByPod := slices.ContainsFunc(pvc.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == object.PodKind.Kind })
 		for _, prefix := range prefixes {
-			if ordinal, ok := ordinalIn(claim.Name, prefix); ok && claim.DeletionTimestamp == nil && !ownedByPod {
-				h.PVCs = append(h.PVCs, PVC{Name: claim.Name, UID: claim.UID, Ordinal: ordinal, Owned: h.owns(claim), Annotations: claim.Annotations})
+			if ordinal, ok := ordinalIn(pvc.Name, prefix); ok && pvc.DeletionTimestamp == nil && !ownedByPod {
+				h.PVCs = append(h.PVCs, PVC{Name: pvc.Name, UID: pvc.UID, Ordinal: ordinal, Owned: h.owns(pvc), Annotations: pvc.Annotations})
 			}
 		}
 	}
 }
 
-// AssumePVCs gives a StatefulSet the claims of its replicas, if the real ones cannot be read.
+// AssumePVCs gives a StatefulSet the PVCs of its replicas, if the real ones cannot be read.
 func (h *DataOwner) AssumePVCs(prefixes []string) {
 	first, end := h.Rules.ordinals()
 	for _, prefix := range prefixes {
@@ -121,9 +121,9 @@ func (h *DataOwner) AssumePVCs(prefixes []string) {
 	}
 }
 
-// HasFormerReplicas reports whether a StatefulSet has claims of replicas that it no longer has.
+// HasFormerReplicas reports whether a StatefulSet has PVCs of replicas that it no longer has.
 func (h *DataOwner) HasFormerReplicas() bool {
-	return slices.ContainsFunc(h.PVCs, func(claim PVC) bool { return !h.Rules.hasReplica(claim.Ordinal) })
+	return slices.ContainsFunc(h.PVCs, func(pvc PVC) bool { return !h.Rules.hasReplica(pvc.Ordinal) })
 }
 
 // FindPods notes the former replicas that still have a pod which the StatefulSet controls or would adopt.
@@ -137,8 +137,8 @@ func (h *DataOwner) FindPods(pods []metav1.PartialObjectMetadata) {
 			ordinals = append(ordinals, ordinal)
 		}
 	}
-	for i, claim := range h.PVCs {
-		h.PVCs[i].Surplus = !h.Rules.hasReplica(claim.Ordinal) && slices.Contains(ordinals, claim.Ordinal)
+	for i, pvc := range h.PVCs {
+		h.PVCs[i].Surplus = !h.Rules.hasReplica(pvc.Ordinal) && slices.Contains(ordinals, pvc.Ordinal)
 	}
 }
 
@@ -146,8 +146,8 @@ func (h *DataOwner) FindPods(pods []metav1.PartialObjectMetadata) {
 func (h *DataOwner) AssumePods(live *unstructured.Unstructured) {
 	first, end := h.Rules.ordinals()
 	pods, _, _ := unstructured.NestedInt64(live.Object, "status", "replicas")
-	for i, claim := range h.PVCs {
-		h.PVCs[i].Surplus = !h.Rules.hasReplica(claim.Ordinal) && pods > int64(end-first)
+	for i, pvc := range h.PVCs {
+		h.PVCs[i].Surplus = !h.Rules.hasReplica(pvc.Ordinal) && pods > int64(end-first)
 	}
 }
 
@@ -161,21 +161,21 @@ func (h *DataOwner) owns(dependent metav1.Object) bool {
 	})
 }
 
-// runs reports whether a claim has a pod, or can get one at any time. The controller of a StatefulSet
-// applies the retention policy only to such claims.
-func (h *DataOwner) runs(claim PVC) bool { return claim.Surplus || h.Rules.hasReplica(claim.Ordinal) }
+// runs reports whether a PVC has a pod, or can get one at any time. The controller of a StatefulSet
+// applies the retention policy only to such PVCs.
+func (h *DataOwner) runs(pvc PVC) bool { return pvc.Surplus || h.Rules.hasReplica(pvc.Ordinal) }
 
-// AllPVCs returns the claims of the data owner, whether or not Kubernetes deletes them with it.
-func (h *DataOwner) AllPVCs() []Data { return h.claims(func(PVC) bool { return true }) }
+// AllPVCs returns the PVCs of the data owner, whether or not Kubernetes deletes them with it.
+func (h *DataOwner) AllPVCs() []Data { return h.selectPVCs(func(PVC) bool { return true }) }
 
-func (h *DataOwner) claims(chosen func(PVC) bool) []Data {
+func (h *DataOwner) selectPVCs(chosen func(PVC) bool) []Data {
 	var all []Data
-	for _, claim := range h.PVCs {
-		if !chosen(claim) {
+	for _, pvc := range h.PVCs {
+		if !chosen(pvc) {
 			continue
 		}
-		data := Data{ID: object.ID{Kind: object.PVCKind.Kind, Namespace: cmp.Or(claim.Namespace, h.ID.Namespace), Name: claim.Name}, UID: claim.UID}
-		data.Policy = claim.Policy
+		data := Data{ID: object.ID{Kind: object.PVCKind.Kind, Namespace: cmp.Or(pvc.Namespace, h.ID.Namespace), Name: pvc.Name}, UID: pvc.UID}
+		data.Policy = pvc.Policy
 		if h.OwnsPVCs() {
 			data.Owner = h.ID
 		}

@@ -1,4 +1,4 @@
-// Package loss says which data a request destroys, and which data a plan has named. It sends no
+// Package loss says which data a request destroys, and which losses a plan has announced. It sends no
 // request, so plans and applies use the same rules.
 //
 // # The PVCs of custom resources
@@ -30,14 +30,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// Data is an object whose deletion destroys data: a claim, a volume, a Namespace or a CRD.
+// Data is an object whose deletion destroys data: a PVC, a volume, a Namespace or a CRD.
 type Data struct {
 	ID object.ID `json:"id"`
 	// UID is empty if only the name is known.
 	UID types.UID `json:"uid,omitempty"`
-	// FormerPVC is the claim that a released volume was bound to, if a write destroys the volume.
+	// FormerPVC is the PVC that a released volume was bound to, if a write destroys the volume.
 	FormerPVC types.UID `json:"claim,omitempty"`
-	// Owner is the custom resource with which a claim is deleted.
+	// Owner is the custom resource with which a PVC is deleted.
 	Owner object.ID `json:"-"`
 	// Policy is [PVC.Policy].
 	Policy string `json:"-"`
@@ -54,7 +54,7 @@ func IsDataOwner(kind schema.GroupKind) bool {
 	return IsData(kind) || kind == object.StatefulSetKind || IsCustom(kind)
 }
 
-// IsCustom reports whether the objects of a kind are custom resources, which hold the claims that they own.
+// IsCustom reports whether the objects of a kind are custom resources, which hold the PVCs that they own.
 func IsCustom(kind schema.GroupKind) bool { return !object.IsBuiltin(kind.Group) }
 
 // Of returns the data that a request destroys. after are the rules of the object after the request;
@@ -65,15 +65,15 @@ func Of(live DataOwner, after Rules) []Data {
 	case live.Unbound, live.Gone && deletes:
 		return nil
 	case kind == object.StatefulSetKind && deletes:
-		// A claim without a pod keeps its owner reference when the policy changes to Retain.
-		return live.claims(func(claim PVC) bool {
-			deletedByPolicy := live.Rules.DeletesPVCs() && live.runs(claim)
-			return claim.Owned || deletedByPolicy
+		// A PVC without a pod keeps its owner reference when the policy changes to Retain.
+		return live.selectPVCs(func(pvc PVC) bool {
+			deletedByPolicy := live.Rules.DeletesPVCs() && live.runs(pvc)
+			return pvc.Owned || deletedByPolicy
 		})
 	case kind == object.StatefulSetKind && after.DeletesSurplusPVCs():
-		return live.claims(func(claim PVC) bool {
-			doomed := live.Rules.DeletesSurplusPVCs() && !live.Rules.hasReplica(claim.Ordinal)
-			return live.runs(claim) && !doomed && !after.hasReplica(claim.Ordinal)
+		return live.selectPVCs(func(pvc PVC) bool {
+			doomed := live.Rules.DeletesSurplusPVCs() && !live.Rules.hasReplica(pvc.Ordinal)
+			return live.runs(pvc) && !doomed && !after.hasReplica(pvc.Ordinal)
 		})
 	case IsCustom(kind) && deletes:
 		return live.AllPVCs()
@@ -85,29 +85,29 @@ func Of(live DataOwner, after Rules) []Data {
 	return nil
 }
 
-// NamedLosses is the data that a plan names.
+// NamedLosses is the data whose loss a plan announces to the user. An apply may destroy only this data.
 type NamedLosses []Data
 
-// Has reports whether data is named itself. A newer object with the same name is other data.
+// Has reports whether data is itself a named loss. A newer object with the same name is other data.
 func (n NamedLosses) Has(data Data) bool {
-	return slices.ContainsFunc(n, func(named Data) bool {
-		mayBeSame := named.UID == data.UID || named.UID == "" || data.UID == ""
-		return named.ID == data.ID && mayBeSame
+	return slices.ContainsFunc(n, func(namedLoss Data) bool {
+		mayBeSame := namedLoss.UID == data.UID || namedLoss.UID == "" || data.UID == ""
+		return namedLoss.ID == data.ID && mayBeSame
 	})
 }
 
-// Covers reports whether data is named, or is part of named data. A Namespace and a custom resource cover
-// their claims, and a claim covers its volume.
+// Covers reports whether data is a named loss, or is part of one. A Namespace and a custom resource cover
+// their PVCs, and a PVC covers its volume.
 func (n NamedLosses) Covers(data Data) bool {
-	return n.Has(data) || slices.ContainsFunc(n, func(named Data) bool {
-		inside := named.ID.GroupKind() == object.NamespaceKind && named.ID.Name == data.ID.Namespace
-		isItsOwner := named.ID == data.Owner
-		isItsClaim := data.FormerPVC != "" && data.FormerPVC == named.UID
-		return inside || isItsOwner || isItsClaim
+	return n.Has(data) || slices.ContainsFunc(n, func(namedLoss Data) bool {
+		inside := namedLoss.ID.GroupKind() == object.NamespaceKind && namedLoss.ID.Name == data.ID.Namespace
+		isItsOwner := namedLoss.ID == data.Owner
+		isItsPVC := data.FormerPVC != "" && data.FormerPVC == namedLoss.UID
+		return inside || isItsOwner || isItsPVC
 	})
 }
 
-// Lacks returns the data that is not named.
+// Lacks returns the data that no named loss covers.
 func (n NamedLosses) Lacks(lost []Data) []Data {
 	return slices.DeleteFunc(slices.Clone(lost), n.Covers)
 }

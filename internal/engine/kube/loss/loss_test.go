@@ -16,12 +16,12 @@ import (
 
 var (
 	setID    = object.ID{Group: "apps", Kind: "StatefulSet", Namespace: "shop", Name: "db"}
-	claimID  = object.ID{Kind: "PersistentVolumeClaim", Namespace: "shop", Name: "data"}
+	pvcID    = object.ID{Kind: "PersistentVolumeClaim", Namespace: "shop", Name: "data"}
 	ownerID  = object.ID{Group: "example.org", Kind: "Database", Namespace: "shop", Name: "orders"}
 	volumeID = object.ID{Kind: "PersistentVolume", Name: "disk"}
 )
 
-// set returns a StatefulSet with four claims. change may describe the last one.
+// set returns a StatefulSet with four PVCs. change may describe the last one.
 func set(rules Rules, change func(*PVC)) DataOwner {
 	dataOwner := DataOwner{ID: setID, UID: "set", Rules: rules}
 	for ordinal := range 4 {
@@ -49,25 +49,25 @@ func TestOf(t *testing.T) {
 		after Rules
 		want  string
 	}{
-		"a claim is deleted":                      {DataOwner{ID: claimID}, nil, "data"},
-		"a claim is written":                      {DataOwner{ID: claimID}, Rules{}, ""},
-		"a claim is being deleted already":        {DataOwner{ID: claimID, Gone: true}, nil, ""},
-		"a claim was never bound":                 {DataOwner{ID: claimID, Unbound: true}, nil, ""},
+		"a PVC is deleted":                        {DataOwner{ID: pvcID}, nil, "data"},
+		"a PVC is written":                        {DataOwner{ID: pvcID}, Rules{}, ""},
+		"a PVC is being deleted already":          {DataOwner{ID: pvcID, Gone: true}, nil, ""},
+		"a PVC was never bound":                   {DataOwner{ID: pvcID, Unbound: true}, nil, ""},
 		"a custom resource is deleted":            {DataOwner{ID: ownerID, PVCs: []PVC{{Name: "a"}, {Name: "b"}}}, nil, "a b"},
 		"a custom resource is written":            {DataOwner{ID: ownerID, PVCs: []PVC{{Name: "a"}}}, Rules{Replicas: "0", WhenScaled: Delete}, ""},
-		"a custom resource owns no claim":         {DataOwner{ID: ownerID}, nil, ""},
+		"a custom resource owns no PVC":           {DataOwner{ID: ownerID}, nil, ""},
 		"a ConfigMap is deleted":                  {DataOwner{ID: object.ID{Kind: "ConfigMap", Name: "x"}}, nil, ""},
-		"a StatefulSet retains its claims":        {set(scaling, nil), nil, ""},
-		"a StatefulSet takes its claims with it":  {set(Rules{Replicas: "3", WhenDeleted: Delete}, nil), nil, "0 1 2"},
+		"a StatefulSet retains its PVCs":          {set(scaling, nil), nil, ""},
+		"a StatefulSet takes its PVCs with it":    {set(Rules{Replicas: "3", WhenDeleted: Delete}, nil), nil, "0 1 2"},
 		"an owner reference outlives the policy":  {set(three, owned), nil, "3"},
-		"fewer replicas retain their claims":      {set(scaling, nil), Rules{Replicas: "0"}, ""},
-		"fewer replicas lose their claims":        {set(scaling, nil), Rules{Replicas: "2", WhenScaled: Delete}, "2"},
+		"fewer replicas retain their PVCs":        {set(scaling, nil), Rules{Replicas: "0"}, ""},
+		"fewer replicas lose their PVCs":          {set(scaling, nil), Rules{Replicas: "2", WhenScaled: Delete}, "2"},
 		"replicas fall back to one":               {set(scaling, nil), Rules{WhenScaled: Delete}, "1 2"},
 		"the first ordinal moves":                 {set(scaling, nil), Rules{Replicas: "3", FirstOrdinal: "1", WhenScaled: Delete}, "0"},
 		"the policy comes with fewer replicas":    {set(three, nil), Rules{Replicas: "2", WhenScaled: Delete}, "2"},
 		"the policy comes after the pods":         {set(three, nil), scaling, ""},
 		"the policy comes while a pod terminates": {set(three, surplus), scaling, "3"},
-		"others have doomed the claim":            {set(scaling, surplus), scaling, ""},
+		"others have doomed the PVC":              {set(scaling, surplus), scaling, ""},
 		"a released volume is reclaimed":          {DataOwner{ID: volumeID, Released: true}, Rules{ReclaimPolicy: Delete}, "disk"},
 		"a released volume is recycled":           {DataOwner{ID: volumeID, Released: true}, Rules{ReclaimPolicy: "Recycle"}, "disk"},
 		"a bound volume gets the policy":          {DataOwner{ID: volumeID}, Rules{ReclaimPolicy: Delete}, ""},
@@ -100,20 +100,20 @@ func TestAWriteThatKeepsDestroysNothing(t *testing.T) {
 }
 
 func TestCovers(t *testing.T) {
-	claim := Data{ID: claimID, UID: "first"}
+	pvc := Data{ID: pvcID, UID: "first"}
 	for name, test := range map[string]struct {
 		named, lost Data
 		want        bool
 	}{
-		"the same claim":                 {claim, claim, true},
-		"a newer claim of the same name": {claim, Data{ID: claimID, UID: "second"}, false},
-		"a claim that only has a name":   {Data{ID: claimID}, claim, true},
-		"a claim in the Namespace":       {Data{ID: object.ID{Kind: "Namespace", Name: "shop"}}, claim, true},
-		"a claim in another Namespace":   {Data{ID: object.ID{Kind: "Namespace", Name: "bank"}}, claim, false},
-		"the volume of the claim":        {claim, Data{ID: volumeID, FormerPVC: "first"}, true},
-		"the claim of a custom resource": {Data{ID: ownerID}, Data{ID: claimID, Owner: ownerID}, true},
-		"a claim without that owner":     {Data{ID: ownerID}, claim, false},
-		"another volume":                 {Data{ID: claimID}, Data{ID: volumeID}, false},
+		"the same PVC":                 {pvc, pvc, true},
+		"a newer PVC of the same name": {pvc, Data{ID: pvcID, UID: "second"}, false},
+		"a PVC that only has a name":   {Data{ID: pvcID}, pvc, true},
+		"a PVC in the Namespace":       {Data{ID: object.ID{Kind: "Namespace", Name: "shop"}}, pvc, true},
+		"a PVC in another Namespace":   {Data{ID: object.ID{Kind: "Namespace", Name: "bank"}}, pvc, false},
+		"the volume of the PVC":        {pvc, Data{ID: volumeID, FormerPVC: "first"}, true},
+		"the PVC of a custom resource": {Data{ID: ownerID}, Data{ID: pvcID, Owner: ownerID}, true},
+		"a PVC without that owner":     {Data{ID: ownerID}, pvc, false},
+		"another volume":               {Data{ID: pvcID}, Data{ID: volumeID}, false},
 	} {
 		if got := (NamedLosses{test.named}).Covers(test.lost); got != test.want {
 			t.Errorf("%s: covered is %t", name, got)
@@ -121,7 +121,7 @@ func TestCovers(t *testing.T) {
 	}
 }
 
-func TestFindClaimsAndPods(t *testing.T) {
+func TestFindPVCsAndPods(t *testing.T) {
 	named := func(name string, owners ...metav1.OwnerReference) metav1.PartialObjectMetadata {
 		return metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: name, OwnerReferences: owners}}
 	}
@@ -142,14 +142,14 @@ func TestFindClaimsAndPods(t *testing.T) {
 }
 
 func TestFindOwned(t *testing.T) {
-	claim := func(name string, ref metav1.OwnerReference) metav1.PartialObjectMetadata {
+	pvc := func(name string, ref metav1.OwnerReference) metav1.PartialObjectMetadata {
 		return metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: "bank", Name: name, OwnerReferences: []metav1.OwnerReference{ref}}}
 	}
 	own := metav1.OwnerReference{APIVersion: "example.org/v2", Kind: "Database", Name: "orders", UID: "own"}
 	former, other := own, own
 	former.UID, other.UID, other.APIVersion = "former", "other", "example.com/v2"
-	claims := []metav1.PartialObjectMetadata{claim("own", own), claim("former", former), claim("other", other), claim("leaving", own)}
-	claims[3].DeletionTimestamp = &metav1.Time{}
+	pvcs := []metav1.PartialObjectMetadata{pvc("own", own), pvc("former", former), pvc("other", other), pvc("leaving", own)}
+	pvcs[3].DeletionTimestamp = &metav1.Time{}
 	global := object.ID{Group: ownerID.Group, Kind: ownerID.Kind, Name: ownerID.Name}
 	for name, test := range map[string]struct {
 		dataOwner DataOwner
@@ -158,7 +158,7 @@ func TestFindOwned(t *testing.T) {
 		"by UID":           {DataOwner{ID: global, UID: "own"}, []string{"PersistentVolumeClaim/bank/own"}},
 		"by kind and name": {DataOwner{ID: global}, []string{"PersistentVolumeClaim/bank/own", "PersistentVolumeClaim/bank/former"}},
 	} {
-		if err := test.dataOwner.FindOwned(claims, owners{}.read); err != nil {
+		if err := test.dataOwner.FindOwned(pvcs, owners{}.read); err != nil {
 			t.Fatal(err)
 		}
 		if diff := cmp.Diff(test.want, Keys(Of(test.dataOwner, nil))); diff != "" {

@@ -11,11 +11,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// Mount is a claim that the pods of a workload mount, or the claims of one template of a StatefulSet.
+// Mount is a PVC that the pods of a workload mount, or the PVCs of one template of a StatefulSet.
 type Mount struct {
 	// PVC has a name such as "data-db-*" for a template.
 	PVC object.ID
-	// Volume is the name of the volume in the pod template. It is empty for a claim template.
+	// Volume is the name of the volume in the pod template. It is empty for a PVC template.
 	Volume string
 	// Masked means that the text of a plan hides the name.
 	Masked bool
@@ -31,7 +31,7 @@ type Mount struct {
 // Mounts are those of one workload, or of several.
 type Mounts []Mount
 
-// MountsOf returns the claims that the pods of an object mount. Custom resources with a pod template count, such as
+// MountsOf returns the PVCs that the pods of an object mount. Custom resources with a pod template count, such as
 // a Rollout. Jobs do not, because they end.
 func MountsOf(id object.ID, content map[string]any) (mounts Mounts) {
 	if id.GroupKind() == object.JobKind {
@@ -52,11 +52,11 @@ func MountsOf(id object.ID, content map[string]any) (mounts Mounts) {
 	}
 	jsonvalue.EachMap(jsonvalue.At(pod, "volumes"), func(volume map[string]any) {
 		name, _ := volume["name"].(string)
-		claim, _ := jsonvalue.At(volume, "persistentVolumeClaim", "claimName").(string)
-		// A claim template replaces a volume of the same name.
-		if claim != "" && !slices.Contains(prefixes, name+"-"+id.Name+"-") {
+		pvc, _ := jsonvalue.At(volume, "persistentVolumeClaim", "claimName").(string)
+		// A PVC template replaces a volume of the same name.
+		if pvc != "" && !slices.Contains(prefixes, name+"-"+id.Name+"-") {
 			readOnly := jsonvalue.At(volume, "persistentVolumeClaim", "readOnly") == true || isOnlyRead(pod, name)
-			add(claim, name, template+"/spec/volumes/persistentVolumeClaim/claimName", readOnly)
+			add(pvc, name, template+"/spec/volumes/persistentVolumeClaim/claimName", readOnly)
 		}
 	})
 	return mounts
@@ -77,68 +77,68 @@ func isOnlyRead(pod any, volume string) bool {
 	return len(readOnly) > 0 && !slices.Contains(readOnly, false)
 }
 
-// MountsIn is [MountsOf] for an object as a plan shows it. The text is empty if the object was never applied.
-func MountsIn(id object.ID, shown string) Mounts {
-	if !strings.Contains(shown, "olumeClaim") {
+// MountsIn is [MountsOf] for the state JSON of an object. The text is empty if the object was never applied.
+func MountsIn(id object.ID, stateJSON string) Mounts {
+	if !strings.Contains(stateJSON, "olumeClaim") {
 		return nil // Each refresh asks about all objects, and decoding them is slow.
 	}
-	content, _ := object.DecodeCanonical(shown) // The refresh reports an unreadable text.
+	content, _ := object.DecodeCanonical(stateJSON) // The refresh reports an unreadable text.
 	return MountsOf(id, content)
 }
 
-// IsTemplate reports whether a mount stands for one claim of each replica.
+// IsTemplate reports whether a mount stands for one PVC of each replica.
 func (m Mount) IsTemplate() bool { return strings.HasSuffix(m.PVC.Name, "*") }
 
-// Covers reports whether a pod mounts a claim, given enough replicas.
-func (m Mount) Covers(claim object.ID) bool {
+// Covers reports whether a pod mounts a PVC, given enough replicas.
+func (m Mount) Covers(pvc object.ID) bool {
 	first, _ := m.rules.ordinals()
-	ordinal, ok := m.ordinalOf(claim)
-	return m.PVC == claim || ok && ordinal >= first
+	ordinal, ok := m.ordinalOf(pvc)
+	return m.PVC == pvc || ok && ordinal >= first
 }
 
-// Uses is like [Mount.Covers], without the claims of replicas that a StatefulSet no longer has.
-func (m Mount) Uses(claim object.ID) bool {
-	ordinal, ok := m.ordinalOf(claim)
-	return m.PVC == claim || ok && m.rules.hasReplica(ordinal)
+// Uses is like [Mount.Covers], without the PVCs of replicas that a StatefulSet no longer has.
+func (m Mount) Uses(pvc object.ID) bool {
+	ordinal, ok := m.ordinalOf(pvc)
+	return m.PVC == pvc || ok && m.rules.hasReplica(ordinal)
 }
 
-func (m Mount) ordinalOf(claim object.ID) (int, bool) {
-	ordinal, ok := ordinalIn(claim.Name, strings.TrimSuffix(m.PVC.Name, "*"))
-	return ordinal, ok && m.IsTemplate() && claim.Namespace == m.PVC.Namespace
+func (m Mount) ordinalOf(pvc object.ID) (int, bool) {
+	ordinal, ok := ordinalIn(pvc.Name, strings.TrimSuffix(m.PVC.Name, "*"))
+	return ordinal, ok && m.IsTemplate() && pvc.Namespace == m.PVC.Namespace
 }
 
-// Assumed returns the claims of a mount for a user who cannot list them.
-func (m Mount) Assumed() (claims []object.ID) {
+// Assumed returns the PVCs of a mount for a user who cannot list them.
+func (m Mount) Assumed() (pvcs []object.ID) {
 	if !m.IsTemplate() {
 		return []object.ID{m.PVC}
 	}
 	first, end := m.rules.ordinals()
 	for ordinal := first; ordinal < max(end, first+1); ordinal++ {
-		claim := m.PVC
-		claim.Name = strings.TrimSuffix(claim.Name, "*") + strconv.Itoa(ordinal)
-		claims = append(claims, claim)
+		pvc := m.PVC
+		pvc.Name = strings.TrimSuffix(pvc.Name, "*") + strconv.Itoa(ordinal)
+		pvcs = append(pvcs, pvc)
 	}
-	return claims
+	return pvcs
 }
 
 var listIndex = regexp.MustCompile(`/\d+`)
 
-// Printed returns the key of one of the mount's claims for a message. It hides the name if that may come from a
-// secret, because the shown text of the workload has a mask in its place.
-func (m Mount) Printed(claim, workload object.ID, shown string) string {
-	if !m.Masked && MountsIn(workload, shown).Cover(claim) {
-		return claim.String()
+// Printed returns the key of one of the mount's PVCs for a message. It hides the name if that may come from a
+// secret, because the state JSON of the workload has a mask in its place.
+func (m Mount) Printed(pvc, workload object.ID, stateJSON string) string {
+	if !m.Masked && MountsIn(workload, stateJSON).Cover(pvc) {
+		return pvc.String()
 	}
-	content, _ := object.DecodeCanonical(shown) // An object that was never applied has no text.
+	content, _ := object.DecodeCanonical(stateJSON) // An object that was never applied has no text.
 	for at, leaf := range jsonvalue.Leaves(content) {
 		if diff.IsHidden(leaf) && strings.HasPrefix(m.field, listIndex.ReplaceAllString(at.Pointer(), "")) {
-			claim.Name = "(sensitive)"
+			pvc.Name = "(sensitive)"
 		}
 	}
-	return claim.String()
+	return pvc.String()
 }
 
-// Cover reports whether any of the mounts covers a claim.
-func (all Mounts) Cover(claim object.ID) bool {
-	return slices.ContainsFunc(all, func(m Mount) bool { return m.Covers(claim) })
+// Cover reports whether any of the mounts covers a PVC.
+func (all Mounts) Cover(pvc object.ID) bool {
+	return slices.ContainsFunc(all, func(m Mount) bool { return m.Covers(pvc) })
 }

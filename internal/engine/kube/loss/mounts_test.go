@@ -8,13 +8,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-func TestWhichClaimsAWorkloadMounts(t *testing.T) {
+func TestWhichPVCsAWorkloadMounts(t *testing.T) {
 	const (
 		pod       = `"template":{"spec":{"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"files"}}]}}`
 		templates = `"volumeClaimTemplates":[{"metadata":{"name":"data"}}]`
 	)
 	for name, test := range map[string]struct{ kind, spec, uses, covers string }{
-		"a Deployment names its claim":    {"Deployment.apps", pod, "files", "files"},
+		"a Deployment names its PVC":      {"Deployment.apps", pod, "files", "files"},
 		"so does a custom workload":       {"Rollout.argoproj.io", pod, "files", "files"},
 		"a CronJob has a deeper template": {"CronJob.batch", `"jobTemplate":{"spec":{` + pod + `}}`, "files", "files"},
 		"a Job ends":                      {"Job.batch", pod, "", ""},
@@ -30,13 +30,13 @@ func TestWhichClaimsAWorkloadMounts(t *testing.T) {
 		mounts := MountsIn(id, `{"spec":{`+test.spec+`}}`)
 		var uses, covers []string
 		for _, key := range []string{"shop/files", "shop/data-db-0", "shop/data-db-1", "shop/data-db-primary-0", "other/files", "other/data-db-0"} {
-			claim := object.ID{Kind: object.PVCKind.Kind}
-			claim.Namespace, claim.Name, _ = strings.Cut(key, "/")
-			if slices.ContainsFunc(mounts, func(m Mount) bool { return m.Uses(claim) }) {
-				uses = append(uses, claim.Name)
+			pvc := object.ID{Kind: object.PVCKind.Kind}
+			pvc.Namespace, pvc.Name, _ = strings.Cut(key, "/")
+			if slices.ContainsFunc(mounts, func(m Mount) bool { return m.Uses(pvc) }) {
+				uses = append(uses, pvc.Name)
 			}
-			if mounts.Cover(claim) {
-				covers = append(covers, claim.Name)
+			if mounts.Cover(pvc) {
+				covers = append(covers, pvc.Name)
 			}
 		}
 		if strings.Join(uses, " ") != test.uses || strings.Join(covers, " ") != test.covers {

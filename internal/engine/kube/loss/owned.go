@@ -13,24 +13,24 @@ import (
 // An OwnerReader returns the object that an owner reference names; nil if it is not known to exist.
 type OwnerReader func(metav1.OwnerReference) (*metav1.PartialObjectMetadata, error)
 
-// FindOwned picks the claims that descend from a custom resource, unless they are being deleted. After an
-// error, it continues with the other claims.
-func (h *DataOwner) FindOwned(claims []metav1.PartialObjectMetadata, read OwnerReader) (failure error) {
-	for i := range claims {
-		claim := &claims[i]
-		if claim.DeletionTimestamp != nil {
+// FindOwned picks the PVCs that descend from a custom resource, unless they are being deleted. After an
+// error, it continues with the other PVCs.
+func (h *DataOwner) FindOwned(pvcs []metav1.PartialObjectMetadata, read OwnerReader) (failure error) {
+	for i := range pvcs {
+		pvc := &pvcs[i]
+		if pvc.DeletionTimestamp != nil {
 			continue
 		}
-		owned, err := h.isAncestorOf(claim, read, map[types.UID]bool{})
+		owned, err := h.isAncestorOf(pvc, read, map[types.UID]bool{})
 		failure = cmp.Or(failure, err)
 		if owned {
-			h.PVCs = append(h.PVCs, PVC{Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID, Owned: true, Annotations: claim.Annotations})
+			h.PVCs = append(h.PVCs, PVC{Namespace: pvc.Namespace, Name: pvc.Name, UID: pvc.UID, Owned: true, Annotations: pvc.Annotations})
 		}
 	}
 	return failure
 }
 
-// isAncestorOf follows the owner references of an object upwards. It stops at pods, whose claims are temporary.
+// isAncestorOf follows the owner references of an object upwards. It stops at pods, whose PVCs are temporary.
 func (h *DataOwner) isAncestorOf(dependent *metav1.PartialObjectMetadata, read OwnerReader, seen map[types.UID]bool) (_ bool, failure error) {
 	if h.owns(dependent) {
 		return true, nil

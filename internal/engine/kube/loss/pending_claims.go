@@ -14,17 +14,17 @@ import (
 // veleroRestoreLabel is on each object that Velero has restored.
 const veleroRestoreLabel = "velero.io/restore-name"
 
-// sourceFields are the fields of a claim's spec that lead to existing data. The API server copies those of one group
+// sourceFields are the fields of a PVC's spec that lead to existing data. The API server copies those of one group
 // to each other.
 var sourceFields = [][]string{{"dataSource", "dataSourceRef"}, {"selector"}}
 
-// IsUnbound reports whether an object, which may be nil, is a claim that has never had a volume, and waits for no
+// IsUnbound reports whether an object, which may be nil, is a PVC that has never had a volume, and waits for no
 // restored one. manager is the field manager of the provider.
 func IsUnbound(live *unstructured.Unstructured, manager string) bool {
 	return isPending(live) && !AwaitsRestore(live, manager)
 }
 
-// AwaitsRestore reports whether a pending claim leads to data through a field that the provider has not applied. A claim
+// AwaitsRestore reports whether a pending PVC leads to data through a field that the provider has not applied. A PVC
 // from a snapshot stays pending until its first pod starts, and a new one from the manifest would be empty.
 func AwaitsRestore(live *unstructured.Unstructured, manager string) bool {
 	if !isPending(live) {
@@ -39,7 +39,7 @@ func AwaitsRestore(live *unstructured.Unstructured, manager string) bool {
 	})
 }
 
-// isPending reports whether an object is a claim that has never had a volume. A claim keeps the name of its volume
+// isPending reports whether an object is a PVC that has never had a volume. A PVC keeps the name of its volume
 // even if that is lost.
 func isPending(live *unstructured.Unstructured) bool {
 	if live == nil || live.GroupVersionKind().GroupKind() != object.PVCKind {

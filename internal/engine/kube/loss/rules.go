@@ -48,13 +48,13 @@ func RulesOf(content map[string]any) Rules {
 	return rules
 }
 
-// DeletesPVCs reports whether Kubernetes deletes the claims of a StatefulSet together with it.
+// DeletesPVCs reports whether Kubernetes deletes the PVCs of a StatefulSet together with it.
 func (r Rules) DeletesPVCs() bool { return r[WhenDeleted] == Delete }
 
-// DeletesSurplusPVCs reports whether Kubernetes deletes the claims of the replicas that a StatefulSet loses.
+// DeletesSurplusPVCs reports whether Kubernetes deletes the PVCs of the replicas that a StatefulSet loses.
 func (r Rules) DeletesSurplusPVCs() bool { return r[WhenScaled] == Delete }
 
-// Reclaims reports whether Kubernetes deletes or empties a volume that has lost its claim.
+// Reclaims reports whether Kubernetes deletes or empties a volume that has lost its PVC.
 func (r Rules) Reclaims() bool { return r[ReclaimPolicy] == Delete || r[ReclaimPolicy] == "Recycle" }
 
 // ordinals returns the first ordinal of the replicas, and the one after the last.

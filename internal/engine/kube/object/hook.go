@@ -21,7 +21,7 @@ type Hook struct {
 	Inactive bool
 }
 
-// Resting returns a dormant copy of the hook.
+// Resting returns an inactive copy of the hook.
 func (h Hook) Resting() *Hook {
 	h.Inactive = true
 	return &h

@@ -110,7 +110,7 @@ func emptyForNull(value any) {
 }
 
 // dropNullTimestamps removes the `creationTimestamp: null` that code generators leave in pod and
-// volume claim templates. Server-side apply would make this provider the owner of that field.
+// PVC templates. Server-side apply would make this provider the owner of that field.
 func dropNullTimestamps(value any) {
 	switch v := value.(type) {
 	case map[string]any:

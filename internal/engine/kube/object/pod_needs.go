@@ -18,7 +18,7 @@ func PodsMayNeed(id ID) bool {
 }
 
 // NeededByPods returns the objects that a Pod names, or the pod template of a workload. These are
-// ConfigMaps, Secrets, volume claims and the service account.
+// ConfigMaps, Secrets, PVCs and the service account.
 func NeededByPods(obj *unstructured.Unstructured) []ID {
 	var ids []ID
 	add := func(kind string, parent map[string]any, path ...string) {

@@ -15,7 +15,7 @@ func TestNeededByPods(t *testing.T) {
 		"a variable":           {pod + "{initContainers: [{envFrom: [{configMapRef: {name: x}}]}]}", "ConfigMap/a/x"},
 		"an account":           {pod + "{serviceAccountName: x}", "ServiceAccount/a/x"},
 		"a login for images":   {pod + "{imagePullSecrets: [{name: x}]}", "Secret/a/x"},
-		"a claim":              {pod + "{volumes: [{name: v, persistentVolumeClaim: {claimName: x}}]}", "PersistentVolumeClaim/a/x"},
+		"a PVC":                {pod + "{volumes: [{name: v, persistentVolumeClaim: {claimName: x}}]}", "PersistentVolumeClaim/a/x"},
 		"logins for volumes":   {pod + "{volumes: [{csi: {nodePublishSecretRef: {name: x}}}, {iscsi: {secretRef: {name: z}}}]}", "Secret/a/x Secret/a/z"},
 		"a Deployment":         {"apiVersion: apps/v1, kind: Deployment, spec: {template: {spec: {serviceAccountName: x}}}", "ServiceAccount/a/x"},
 		"a CronJob":            {"apiVersion: batch/v1, kind: CronJob, spec: {jobTemplate: {spec: {template: {spec: {serviceAccountName: x}}}}}", "ServiceAccount/a/x"},

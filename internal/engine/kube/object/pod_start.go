@@ -54,21 +54,21 @@ func PodOf(obj *unstructured.Unstructured) *corev1.Pod {
 		APIVersion: obj.GetAPIVersion(), Kind: controller, Name: obj.GetName(),
 		UID: "00000000-0000-0000-0000-000000000000", Controller: new(true),
 	}}
-	claims, _ := jsonvalue.ValueAt(obj.Object, "/spec/volumeClaimTemplates")
-	jsonvalue.EachMap(claims, func(claim map[string]any) {
-		name, _, _ := unstructured.NestedString(claim, "metadata", "name")
+	pvcTemplates, _ := jsonvalue.ValueAt(obj.Object, "/spec/volumeClaimTemplates")
+	jsonvalue.EachMap(pvcTemplates, func(pvc map[string]any) {
+		name, _, _ := unstructured.NestedString(pvc, "metadata", "name")
 		pod.Spec.Volumes = append(slices.DeleteFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == name }), corev1.Volume{
 			Name: name, VolumeSource: corev1.VolumeSource{
-				PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claimOf(pod, name)},
+				PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: pvcNameOf(pod, name)},
 			},
 		})
 	})
 	return pod
 }
 
-// claimOf returns the name of the claim that a StatefulSet creates from a template for a Pod of [PodOf]. It is empty
+// pvcNameOf returns the name of the PVC that a StatefulSet creates from a template for a Pod of [PodOf]. It is empty
 // for the pods of other workloads.
-func claimOf(pod *corev1.Pod, template string) string {
+func pvcNameOf(pod *corev1.Pod, template string) string {
 	if owner := metav1.GetControllerOf(pod); owner == nil || owner.Kind != StatefulSetKind.Kind {
 		return ""
 	}
@@ -92,7 +92,7 @@ type Requirement struct {
 }
 
 // RequiredBy returns what a Pod of [PodOf] requires, each object once. Unlike [NeededByPods], it leaves out optional
-// references, secrets for pulling images, volumes that no container mounts, and the claims that a StatefulSet creates.
+// references, secrets for pulling images, volumes that no container mounts, and the PVCs that a StatefulSet creates.
 func RequiredBy(pod *corev1.Pod) []Requirement {
 	var r requirements
 	spec, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&pod.Spec) // A typed value always converts.
@@ -117,8 +117,8 @@ func RequiredBy(pod *corev1.Pod) []Requirement {
 		}
 	}
 	for _, volume := range pod.Spec.Volumes {
-		if claim := volume.PersistentVolumeClaim; claim != nil && claim.ClaimName != claimOf(pod, volume.Name) {
-			r.add(ID{Kind: PVCKind.Kind, Namespace: pod.Namespace, Name: claim.ClaimName})
+		if pvc := volume.PersistentVolumeClaim; pvc != nil && pvc.ClaimName != pvcNameOf(pod, volume.Name) {
+			r.add(ID{Kind: PVCKind.Kind, Namespace: pod.Namespace, Name: pvc.ClaimName})
 		} else if mounted[volume.Name] {
 			addReads(volume.Name)
 		}

@@ -8,16 +8,16 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-func TestTheNameAndTheClaimsOfATrialPod(t *testing.T) {
+func TestTheNameAndThePVCsOfATrialPod(t *testing.T) {
 	for name, c := range map[string]struct {
 		manifest string
 		want     []string
 	}{
-		"a StatefulSet creates its claims": {
+		"a StatefulSet creates its PVCs": {
 			`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: web},
 			  spec: {template: {spec: {}}, volumeClaimTemplates: [{metadata: {name: data}}]}}`, []string{"web-0"},
 		},
-		"a Deployment requires a claim with such a name": {
+		"a Deployment requires a PVC with such a name": {
 			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
 			  spec: {template: {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-web-0}}]}}}}`, []string{"web-0", "data-web-0"},
 		},

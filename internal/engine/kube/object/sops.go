@@ -16,7 +16,7 @@ type EncryptedFiles map[string]string
 // sopsChecksum matches the field "mac" of the metadata in YAML, JSON, dotenv and INI.
 var sopsChecksum = regexp.MustCompile(`\b(?:sops_)?mac["']?\s*[:=]\s*["']?(ENC\[AES256_GCM,[^\]]+\])`)
 
-// Add enters a file if it is encrypted.
+// Add adds a file if it is encrypted.
 func (e EncryptedFiles) Add(name string, text []byte) {
 	if match := sopsChecksum.FindSubmatch(text); match != nil {
 		e[name] = string(match[1])

@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// HasVolumes reports whether objects of a kind are persistent volumes, or can claim some.
+// HasVolumes reports whether objects of a kind are persistent volumes, or can request some.
 func HasVolumes(kind schema.GroupKind) bool {
 	return kind == PVCKind || kind == VolumeKind || kind == StatefulSetKind
 }
@@ -20,5 +20,5 @@ func CompareSizes(a, b any) int {
 	return first.Cmp(second)
 }
 
-// PVCSize is the pointer to the size in a volume claim, or in a template for claims.
+// PVCSize is the pointer to the size in a PVC, or in a PVC template.
 const PVCSize = "/spec/resources/requests/storage"

@@ -71,24 +71,24 @@ func earliestTurns(nodes []Node) map[object.ID]Turn {
 // turnsOf returns the turns of objects that have their turn after others.
 func turnsOf(nodes []Node, earliest map[object.ID]Turn, after map[object.ID][]object.ID) map[object.ID]Turn {
 	turns := make(map[object.ID]Turn, len(earliest))
-	open := map[object.ID]bool{}
+	visiting := map[object.ID]bool{}
 	var turnOf func(id object.ID) Turn
 	turnOf = func(id object.ID) Turn {
 		if turn, known := turns[id]; known {
 			return turn
 		}
-		open[id] = true
+		visiting[id] = true
 		turn := earliest[id]
 		for _, earlier := range after[id] {
 			// The plan has refused cycles. Without this check a damaged record would end the process.
-			if _, exists := earliest[earlier]; !exists || open[earlier] {
+			if _, exists := earliest[earlier]; !exists || visiting[earlier] {
 				continue
 			}
 			if first := turnOf(earlier); first.Compare(turn) >= 0 {
 				turn = Turn{first.Rank, first.Step + 1}
 			}
 		}
-		delete(open, id)
+		delete(visiting, id)
 		turns[id] = turn
 		return turn
 	}
@@ -136,24 +136,26 @@ func predecessors(nodes []Node) map[object.ID][]object.ID {
 	if !slices.ContainsFunc(nodes, func(node Node) bool { return len(node.DependsOn) > 0 }) {
 		return nil
 	}
-	var hosts []Node
+
+	// A cascade root is a Namespace, CRD or APIService. Other objects disappear when it is deleted.
+	var cascadeRoots []Node
 	for _, node := range nodes {
 		if kind := node.ID.GroupKind(); kind == object.NamespaceKind || kind == crd.Kind || kind == object.APIServiceKind {
-			hosts = append(hosts, node)
+			cascadeRoots = append(cascadeRoots, node)
 		}
 	}
 	needs := make(map[object.ID][]object.ID, len(nodes))
 	for _, node := range nodes {
 		needs[node.ID] = slices.Clone(node.DependsOn)
-		for _, host := range hosts {
-			if livesIn(node.ID, host) {
-				needs[node.ID] = append(needs[node.ID], host.ID)
+		for _, cascadeRoot := range cascadeRoots {
+			if livesIn(node.ID, cascadeRoot) {
+				needs[node.ID] = append(needs[node.ID], cascadeRoot.ID)
 			}
 		}
 	}
-	for _, host := range hosts {
-		if host.Defines.Group != "" && host.Defines.Kind == "" {
-			addPossibleInstances(needs, nodes, host)
+	for _, cascadeRoot := range cascadeRoots {
+		if cascadeRoot.Defines.Group != "" && cascadeRoot.Defines.Kind == "" {
+			addPossibleInstances(needs, nodes, cascadeRoot)
 		}
 	}
 	return needs
@@ -161,9 +163,9 @@ func predecessors(nodes []Node) map[object.ID][]object.ID {
 
 // addPossibleInstances lets the objects of a group need a CRD whose kind is unknown. It leaves out the objects that
 // the CRD itself needs: these cannot be its instances, and would close a cycle.
-func addPossibleInstances(needs map[object.ID][]object.ID, nodes []Node, host Node) {
-	neededByCRD := sets.New(host.ID)
-	for queue := []object.ID{host.ID}; len(queue) > 0; queue = queue[1:] {
+func addPossibleInstances(needs map[object.ID][]object.ID, nodes []Node, cascadeRoot Node) {
+	neededByCRD := sets.New(cascadeRoot.ID)
+	for queue := []object.ID{cascadeRoot.ID}; len(queue) > 0; queue = queue[1:] {
 		for _, id := range needs[queue[0]] {
 			if !neededByCRD.Has(id) {
 				neededByCRD.Insert(id)
@@ -173,21 +175,21 @@ func addPossibleInstances(needs map[object.ID][]object.ID, nodes []Node, host No
 	}
 
 	for _, node := range nodes {
-		if node.ID.Group == host.Defines.Group && !neededByCRD.Has(node.ID) {
-			needs[node.ID] = append(needs[node.ID], host.ID)
+		if node.ID.Group == cascadeRoot.Defines.Group && !neededByCRD.Has(node.ID) {
+			needs[node.ID] = append(needs[node.ID], cascadeRoot.ID)
 		}
 	}
 }
 
-// livesIn reports whether an object cannot exist without another one: its Namespace, the definition
+// livesIn reports whether an object cannot exist without a cascade root: its Namespace, the CRD
 // of its type, or the APIService of its group.
-func livesIn(id object.ID, host Node) bool {
-	switch host.ID.GroupKind() {
+func livesIn(id object.ID, cascadeRoot Node) bool {
+	switch cascadeRoot.ID.GroupKind() {
 	case object.NamespaceKind:
-		return id.Namespace == host.ID.Name
+		return id.Namespace == cascadeRoot.ID.Name
 	case object.APIServiceKind:
-		_, group, _ := strings.Cut(host.ID.Name, ".")
+		_, group, _ := strings.Cut(cascadeRoot.ID.Name, ".")
 		return id.Group == group
 	}
-	return id.GroupKind() == host.Defines
+	return id.GroupKind() == cascadeRoot.Defines
 }

@@ -60,8 +60,8 @@ type Result struct {
 	// and after the write.
 	Undo, Pending *Undo
 
-	manager string
-	claimed *fieldpath.Set
+	manager       string
+	patchedFields *fieldpath.Set
 	// returned are the fields that go back to their former managers.
 	returned []Field
 }
@@ -72,12 +72,12 @@ var errAmbiguous = errors.New("a patched list item, such as an environment varia
 
 // Change takes back the previous patch of a manager, and applies the next one. previous may be nil.
 func Change(live *unstructured.Unstructured, manager string, previous *Undo, next Patch) (Result, error) {
-	r := Result{manager: manager, claimed: cmp.Or(next.Fields, fieldpath.NewSet()), Undo: &Undo{UID: live.GetUID()}}
+	r := Result{manager: manager, patchedFields: cmp.Or(next.Fields, fieldpath.NewSet()), Undo: &Undo{UID: live.GetUID()}}
 	base, restored, err := restore(live, manager, previous)
 	if err != nil {
 		return r, err
 	}
-	for path := range r.claimed.All() {
+	for path := range r.patchedFields.All() {
 		if fields.IsAmbiguous(base.Object, path) {
 			return r, errAmbiguous
 		}
@@ -158,13 +158,13 @@ func keepOrder(merged, before map[string]any, path fieldpath.Path) {
 // patch manages all of its fields, even unchanged and removed ones, so that other components notice them.
 func (r Result) Managers(written *unstructured.Unstructured) ([]metav1.ManagedFieldsEntry, error) {
 	entries, err := giveBack(without(written.GetManagedFields(), r.manager), r.returned)
-	if err != nil || r.claimed.Empty() {
+	if err != nil || r.patchedFields.Empty() {
 		return entries, err
 	}
 	own := metav1.ManagedFieldsEntry{
 		Manager: r.manager, Operation: metav1.ManagedFieldsOperationApply, APIVersion: written.GetAPIVersion(), FieldsType: "FieldsV1",
 	}
-	return append(entries, cluster.WithFields(own, r.claimed)), nil
+	return append(entries, cluster.WithFields(own, r.patchedFields)), nil
 }
 
 // FieldsOf returns those of the leaves of a patch that it sets or removes. The keys of a list item only lead

@@ -144,11 +144,11 @@ func ofOneRun(pod *unstructured.Unstructured) Result {
 	return Result{InProgress, "the Pod has not completed yet"}
 }
 
-// unused reports whether no pod that uses the claim has been assigned to a node yet. The scheduler
-// then writes the node onto the claim.
-func unused(claim *unstructured.Unstructured) bool {
-	phase, _, _ := unstructured.NestedString(claim.Object, "status", "phase")
-	_, used := claim.GetAnnotations()["volume.kubernetes.io/selected-node"]
+// unused reports whether no pod that uses the PVC has been assigned to a node yet. The scheduler
+// then writes the node onto the PVC.
+func unused(pvc *unstructured.Unstructured) bool {
+	phase, _, _ := unstructured.NestedString(pvc.Object, "status", "phase")
+	_, used := pvc.GetAnnotations()["volume.kubernetes.io/selected-node"]
 	return (phase == "" || phase == "Pending") && !used
 }
 

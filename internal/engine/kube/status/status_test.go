@@ -60,7 +60,7 @@ func TestReadinessByKind(t *testing.T) {
 			`{apiVersion: batch.example.org/v1, kind: Job, metadata: {name: j}}`,
 			Result{Ready, "Resource is current"},
 		},
-		"a pending claim is waited for": {
+		"a pending PVC is waited for": {
 			`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, status: {phase: Pending}}`,
 			Result{InProgress, "PVC is not Bound. phase: Pending"},
 		},
@@ -285,8 +285,8 @@ func TestHints(t *testing.T) {
 	}
 }
 
-// A claim whose class waits for the first consumer is ready until it has one.
-func TestClaimsThatBindLate(t *testing.T) {
+// A PVC whose class waits for the first consumer is ready until it has one.
+func TestPVCsThatBindLate(t *testing.T) {
 	const used = `annotations: {volume.kubernetes.io/selected-node: node-1}`
 	for name, c := range map[string]struct {
 		metadata, status string
@@ -299,8 +299,8 @@ func TestClaimsThatBindLate(t *testing.T) {
 		"its volume is lost":         {"", "{phase: Lost}", InProgress},
 	} {
 		t.Run(name, func(t *testing.T) {
-			claim := parsed(t, "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c, "+c.metadata+"}, status: "+c.status+"}")
-			if got := Of(claim, Hints{BindsLate: true}); got.State != c.want {
+			pvc := parsed(t, "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c, "+c.metadata+"}, status: "+c.status+"}")
+			if got := Of(pvc, Hints{BindsLate: true}); got.State != c.want {
 				t.Errorf("%v, want %s", got, c.want)
 			}
 		})

@@ -21,7 +21,8 @@
 // Begin with outgoing.go, which builds the object, and merge.go, which sends it.
 //
 //   - Which other requests exist? create.go, dry_run.go, patch.go.
-//   - Which fields of other managers are taken over? takeover.go, former_tools.go, leaving.go, foreign_keys.go.
+//   - Which fields of other managers are taken over? takeover.go, former_tools.go, fields_to_remove.go,
+//     foreign_keys.go.
 //   - Which fields does a merge leave behind? leftovers.go, alternatives.go, staying.go. live/drift/filled.go
 //     knows those that the cluster fills in.
 //   - Which fields leave an object that has lost its field managers? untracked.go.
@@ -29,7 +30,7 @@
 //   - Which list items are sent once, and where does a planned pointer then lead? repeats.go,
 //     jsonvalue/repeats.go.
 //   - Which type does the value of a variable get? variables.go.
-//   - How are ownership labels and stopped workloads written? marks.go, stopped.go.
-//   - How is a StatefulSet recreated, and how do its PVCs grow? stateful_set.go, successor.go, claims.go.
+//   - How are ownership labels and stopped workloads written? owner_labels.go, stopped.go.
+//   - How is a StatefulSet recreated, and how do its PVCs grow? stateful_set.go, successor.go, resized_pvcs.go.
 //   - What does a refusal mean? errors.go, immutable.go, mistakes.go, advice.go.
 package send

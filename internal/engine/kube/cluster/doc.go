@@ -32,7 +32,7 @@
 //   - What are their schemas? schema.go. Clusters with equal schemas of built-in kinds share the parsed result.
 //   - How are objects read? objects.go, visit.go, reads.go, logs.go.
 //   - How are they written? writes.go, managed_fields.go, removed_versions.go, nulls.go.
-//   - Which data depends on an object? data_owners.go, claim_lists.go.
+//   - Which data depends on an object? data_owners.go, pvc_lists.go.
 //   - How does a wait work? await.go, mirror.go, watch.go. informer.go decides when it reads again instead of
 //     trusting its watch.
 //   - What does an error mean? errors.go, refused_fields.go, unreadable.go.

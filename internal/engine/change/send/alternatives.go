@@ -15,7 +15,7 @@ import (
 // has dropped, and the defaults and CA bundles beside a field that it changes.
 func (l leftovers) suspects() *fieldpath.Set {
 	found, changed := fieldpath.NewSet(), fieldpath.NewSet()
-	for path := range l.dropped.Union(l.taken).All() {
+	for path := range l.dropped.Union(l.takenOver).All() {
 		top := outermost(path, func(outer fieldpath.Path) bool { return !fields.Reaches(l.asked, outer) })
 		changed.Insert(top)
 		if len(top) < len(path) && len(top) > 1 {
@@ -49,13 +49,13 @@ func outermost(path fieldpath.Path, condition func(fieldpath.Path) bool) fieldpa
 	return path[:end].Copy()
 }
 
-// withoutAlternatives looks for a valid PUT that also lacks some suspects. It keeps each suspect
+// dryRunWithoutAlternatives looks for a valid PUT that also lacks some suspects. It keeps each suspect
 // that the API server accepts. It returns the result and all that is removed; nil if it finds none.
 //
 // When a manifest chooses another alternative, defaults and injected fields of the former one stay, and the
 // API server refuses the merge. No schema says which fields exclude each other. So dry runs find out.
-func (m merge) withoutAlternatives(ctx context.Context) (*unstructured.Unstructured, *fieldpath.Set) {
-	known := m.removed()
+func (m merge) dryRunWithoutAlternatives(ctx context.Context) (*unstructured.Unstructured, *fieldpath.Set) {
+	known := m.fieldsToOmit()
 	suspects := m.suspects().Difference(known)
 	if suspects.Empty() {
 		return nil, nil

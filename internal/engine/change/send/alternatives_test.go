@@ -38,6 +38,6 @@ func TestWhatAMergeHasMissed(t *testing.T) {
 		"another manager keeps it":   {"kept: 1, dropped: 2", "dropped", ""},
 	} {
 		l := leftoversAfter(t, "kept: 1, dropped: 2", "kept: 1", "kept dropped", c.held)
-		wantFields(t, name, l.missed(objectOf(t, aDeployment, c.result)), c.want)
+		wantFields(t, name, l.wrongFields(objectOf(t, aDeployment, c.result)), c.want)
 	}
 }

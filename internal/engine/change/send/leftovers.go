@@ -22,9 +22,9 @@ type leftovers struct {
 	manifest, live map[string]any
 	// asked are the leaves of the manifest. held are the fields that other managers keep.
 	asked, held *fieldpath.Set
-	// dropped are the fields that the component has set before, and taken those that it takes over from
+	// dropped are the fields that the component has set before, and takenOver those that it takes over from
 	// others. The manifest has neither.
-	dropped, taken *fieldpath.Set
+	dropped, takenOver *fieldpath.Set
 	// stale are the fields that a server-side apply is known to get wrong.
 	stale *fieldpath.Set
 }
@@ -71,11 +71,11 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 func leftoversOf(manifest, live *unstructured.Unstructured, asked, existing *fieldpath.Set, own ownership) leftovers {
 	l := leftovers{manifest: manifest.Object, live: live.Object, asked: asked, held: own.held}
 	l.dropped = fields.Filter(own.ours.Intersection(existing), l.isUnwanted)
-	l.taken = fields.Filter(own.taken.Difference(own.ours).Difference(own.held).Intersection(existing), l.isUnwanted)
+	l.takenOver = fields.Filter(own.taken.Difference(own.ours).Difference(own.held).Intersection(existing), l.isUnwanted)
 	l.held = l.held.Difference(l.yielded(own.former))
-	l.stale = fields.Filter(l.taken, l.isInEmptiedMap)
+	l.stale = fields.Filter(l.takenOver, l.isInEmptiedMap)
 	managed := own.ours.Union(own.taken).Union(own.held)
-	for path := range l.dropped.Union(l.taken).Difference(l.held).All() {
+	for path := range l.dropped.Union(l.takenOver).Difference(l.held).All() {
 		for _, alias := range l.aliasesOf(path) {
 			// A former tool also manages the alias that the API server has filled in for it.
 			if !managed.Has(alias) || own.former.Has(alias) && isAccountAlias(alias) {
@@ -164,14 +164,14 @@ func (l leftovers) remaining(set *fieldpath.Set, result *unstructured.Unstructur
 	})
 }
 
-// missed returns the fields that a result of the update gets wrong: leftovers that have stayed, and emptied
+// wrongFields returns the fields that a result of the update gets wrong: leftovers that have stayed, and emptied
 // maps and lists that have not.
-func (l leftovers) missed(result *unstructured.Unstructured) *fieldpath.Set {
-	return l.remaining(l.mayOutliveApply().Difference(l.held), result).Union(l.vanished(result))
+func (l leftovers) wrongFields(result *unstructured.Unstructured) *fieldpath.Set {
+	return l.remaining(l.mayOutliveApply().Difference(l.held), result).Union(l.lostEmptyValues(result))
 }
 
-// vanished returns the emptied maps and lists of the manifest that a result of the update lacks.
-func (l leftovers) vanished(result *unstructured.Unstructured) *fieldpath.Set {
+// lostEmptyValues returns the emptied maps and lists of the manifest that a result of the update lacks.
+func (l leftovers) lostEmptyValues(result *unstructured.Unstructured) *fieldpath.Set {
 	mayOutliveApply := l.mayOutliveApply()
 	return fields.Filter(l.asked, func(path fieldpath.Path) bool {
 		if !fields.Reaches(mayOutliveApply, path) {
@@ -200,11 +200,11 @@ func emptyLists(content map[string]any, at fieldpath.Path) *fieldpath.Set {
 	return found
 }
 
-// removed returns what a PUT leaves out. A map or an item goes as a whole if neither the
+// fieldsToOmit returns what a PUT leaves out. A map or an item goes as a whole if neither the
 // manifest nor another manager has a field in it.
-func (l leftovers) removed() *fieldpath.Set {
+func (l leftovers) fieldsToOmit() *fieldpath.Set {
 	gone := fieldpath.NewSet()
-	for path := range l.dropped.Union(l.taken).Difference(l.held).Union(l.stale).All() {
+	for path := range l.dropped.Union(l.takenOver).Difference(l.held).Union(l.stale).All() {
 		gone.Insert(outermost(path, func(outer fieldpath.Path) bool {
 			return !fields.Reaches(l.asked, outer) && !fields.Reaches(l.held, outer)
 		}))

@@ -42,8 +42,8 @@ func WasWarned(ctx context.Context, id object.ID) bool {
 	return collects && len(w.About(id)) > 0
 }
 
-// writing returns the context for a request that writes an object.
-func writing(ctx context.Context, obj *unstructured.Unstructured) context.Context {
+// withWarningSubject returns the context for a request that writes an object.
+func withWarningSubject(ctx context.Context, obj *unstructured.Unstructured) context.Context {
 	return context.WithValue(ctx, subjectKey{}, object.IDOf(obj))
 }
 

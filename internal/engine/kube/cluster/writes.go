@@ -15,15 +15,16 @@ import (
 )
 
 const (
-	// Persist keeps the written object.
+	// Persist makes the API server store the written object.
 	Persist Mode = iota
-	// DryRun makes the API server do everything except keeping the object.
+	// DryRun makes the API server do everything except storing the object.
 	DryRun
 )
 
-// Mode says whether the API server keeps what is written.
+// Mode says whether the API server stores what is written.
 type Mode int
 
+// dryRun returns the value for the field DryRun in the options of a request.
 func (m Mode) dryRun() []string {
 	if m == DryRun {
 		return []string{metav1.DryRunAll}
@@ -33,27 +34,42 @@ func (m Mode) dryRun() []string {
 
 // Apply writes an object with server-side apply. It takes over fields that other managers hold. A
 // UID or resourceVersion in the object's metadata is a precondition.
-func (c *Cluster) Apply(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
+//
+// Like all writes and deletions, it is not sent if it would destroy data without approval; see [Approve].
+func (c *Cluster) Apply(
+	ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode,
+) (*unstructured.Unstructured, error) {
 	applied, err := c.apply(ctx, t, obj, mode)
-	if without := withoutRefusedNulls(obj, err); without != nil {
-		return c.apply(ctx, t, without, mode)
+	if withoutNulls := withoutRefusedNulls(obj, err); withoutNulls != nil {
+		// A template has rendered a key without a value. In a create or a PUT, the API server drops
+		// such a null if the field is not nullable. In an apply, it refuses the object instead.
+		return c.apply(ctx, t, withoutNulls, mode)
 	}
 	return applied, err
 }
 
-func (c *Cluster) apply(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
-	return c.write(ctx, t, mode, func(mode Mode, version string) (*unstructured.Unstructured, error) {
+// apply is [Cluster.Apply] without the second attempt.
+func (c *Cluster) apply(
+	ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode,
+) (*unstructured.Unstructured, error) {
+	return c.guardedWrite(ctx, t, mode, func(mode Mode, checkedVersion string) (*unstructured.Unstructured, error) {
 		sent := obj
-		if version != "" && obj.GetResourceVersion() == "" {
+		if checkedVersion != "" && obj.GetResourceVersion() == "" {
+			// The write is known to destroy no unapproved data only for this version of the live object.
+			// A resourceVersion of the caller, such as CreateOnly, is a precondition already.
 			sent = obj.DeepCopy()
-			sent.SetResourceVersion(version)
+			sent.SetResourceVersion(checkedVersion)
 		}
 		body, err := json.Marshal(sent.Object)
 		if err != nil {
 			return nil, err
 		}
+
 		options := metav1.PatchOptions{FieldManager: c.fieldManager, Force: new(true), DryRun: mode.dryRun()}
-		applied, err := c.resource(t, obj.GetNamespace()).Patch(writing(ctx, obj), obj.GetName(), types.ApplyPatchType, body, options)
+		applied, err := c.resource(t, obj.GetNamespace()).Patch(withWarningSubject(ctx, obj), obj.GetName(), types.ApplyPatchType, body, options)
+
+		// Two refusals get a note: which admission policy has denied a Secret, and that a headless
+		// Service can only change its type by a recreation. Other errors, and nil, stay as they are.
 		err = c.notePolicy(ctx, t, obj.GetNamespace(), obj.GetName(), valuesOfSecret(obj), err)
 		return applied, noteHeadless(obj, err)
 	})
@@ -64,36 +80,45 @@ func (c *Cluster) apply(ctx context.Context, t object.Type, obj *unstructured.Un
 const CreateOnly = "1"
 
 // Create creates an object. It fails if the object exists.
-func (c *Cluster) Create(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
-	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
+func (c *Cluster) Create(
+	ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode,
+) (*unstructured.Unstructured, error) {
+	return c.guardedWrite(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
 		options := metav1.CreateOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-		created, err := c.resource(t, obj.GetNamespace()).Create(writing(ctx, obj), obj, options)
+		created, err := c.resource(t, obj.GetNamespace()).Create(withWarningSubject(ctx, obj), obj, options)
+
+		// If an admission policy has denied a Secret, the error gets the name of that policy.
 		return created, c.notePolicy(ctx, t, obj.GetNamespace(), obj.GetName(), valuesOfSecret(obj), err)
 	})
 }
 
-// Put replaces the live object. The resourceVersion of obj is a precondition.
-func (c *Cluster) Put(ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode) (*unstructured.Unstructured, error) {
-	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
+// Put replaces the whole live object with an HTTP PUT. The resourceVersion of obj is a precondition.
+func (c *Cluster) Put(
+	ctx context.Context, t object.Type, obj *unstructured.Unstructured, mode Mode,
+) (*unstructured.Unstructured, error) {
+	return c.guardedWrite(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
 		options := metav1.UpdateOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-		replaced, err := c.resource(t, obj.GetNamespace()).Update(writing(ctx, obj), obj, options)
+		written, err := c.resource(t, obj.GetNamespace()).Update(withWarningSubject(ctx, obj), obj, options)
+
+		// A refusal gets the same notes as in apply.
 		err = c.notePolicy(ctx, t, obj.GetNamespace(), obj.GetName(), valuesOfSecret(obj), err)
-		return replaced, noteHeadless(obj, err)
+		return written, noteHeadless(obj, err)
 	})
 }
 
 // ForPut returns an object as [Cluster.Put] takes it: with the resourceVersion and the UID
-// of the live object as preconditions, and with its finalizers.
+// of the live object as preconditions. It also gets the live finalizers. The PUT would remove them
+// otherwise, and their controllers would miss the deletion of the object.
 func ForPut(obj, live *unstructured.Unstructured) *unstructured.Unstructured {
 	put := obj.DeepCopy()
 	put.SetResourceVersion(live.GetResourceVersion())
 	put.SetUID(live.GetUID())
-	put.SetFinalizers(union(put.GetFinalizers(), live.GetFinalizers()))
+	put.SetFinalizers(appendMissing(put.GetFinalizers(), live.GetFinalizers()))
 	return put
 }
 
-// union returns the first list, followed by what only the second one has.
-func union(first, second []string) []string {
+// appendMissing returns the first list, followed by what only the second one has.
+func appendMissing(first, second []string) []string {
 	for _, text := range second {
 		if !slices.Contains(first, text) {
 			first = append(first, text)
@@ -109,24 +134,27 @@ func (c *Cluster) Delete(ctx context.Context, t object.Type, namespace, name str
 	if uid != "" {
 		conditions = &metav1.Preconditions{UID: &uid}
 	}
-	return c.delete(ctx, t, namespace, name, Background, conditions)
+	return c.guardedDelete(ctx, t, namespace, name, Background, conditions)
 }
 
 // Propagation says what happens to the dependents of an object that is deleted.
 type Propagation = metav1.DeletionPropagation
 
-// Background deletes the dependents after the object. Foreground deletes them first, so that the pods
-// of a workload are gone when the workload is. Orphan keeps them.
 const (
+	// Background deletes the dependents after the object.
 	Background = metav1.DeletePropagationBackground
+	// Foreground deletes them first, so that the pods of a workload are gone when the workload is.
 	Foreground = metav1.DeletePropagationForeground
-	Orphan     = metav1.DeletePropagationOrphan
+	// Orphan leaves them in the cluster.
+	Orphan = metav1.DeletePropagationOrphan
 )
 
 // DeleteUnchanged deletes an object, but fails if it has changed since it was read.
-func (c *Cluster) DeleteUnchanged(ctx context.Context, t object.Type, live *unstructured.Unstructured, dependents Propagation) error {
+func (c *Cluster) DeleteUnchanged(
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, dependents Propagation,
+) error {
 	uid, version := live.GetUID(), live.GetResourceVersion()
-	return c.delete(ctx, t, live.GetNamespace(), live.GetName(), dependents, &metav1.Preconditions{UID: &uid, ResourceVersion: &version})
+	return c.guardedDelete(ctx, t, live.GetNamespace(), live.GetName(), dependents, &metav1.Preconditions{UID: &uid, ResourceVersion: &version})
 }
 
 // SetMetadata sets labels and annotations of an object, and removes those whose value is nil. It
@@ -139,7 +167,8 @@ func (c *Cluster) SetMetadata(
 	}}, mode)
 }
 
-// Merge applies a JSON merge patch to an object.
+// Merge applies a JSON merge patch to an object. live only gives the namespace and the name, so any
+// precondition has to be in the content.
 func (c *Cluster) Merge(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, content map[string]any, mode Mode,
 ) (*unstructured.Unstructured, error) {
@@ -147,10 +176,14 @@ func (c *Cluster) Merge(
 }
 
 // SetField replaces an existing field of an object. It fails if another object has taken its name,
-// but accepts other changes, because [Cluster.TakeOver] may have made some.
-func (c *Cluster) SetField(ctx context.Context, t object.Type, live *unstructured.Unstructured, value any, path ...string) error {
+// but accepts other changes since live was read, because [Cluster.TakeOver] may have made some.
+// The keys in path are not escaped, so they must contain no "/" or "~".
+func (c *Cluster) SetField(
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, value any, path ...string,
+) error {
 	_, err := c.patch(ctx, t, live, types.JSONPatchType, []Operation{
-		{Op: "test", Path: "/metadata/uid", Value: live.GetUID()}, {Op: "replace", Path: "/" + strings.Join(path, "/"), Value: value},
+		{Op: "test", Path: "/metadata/uid", Value: live.GetUID()},
+		{Op: "replace", Path: "/" + strings.Join(path, "/"), Value: value},
 	}, Persist)
 	return err
 }
@@ -173,13 +206,17 @@ func (c *Cluster) PatchUnchanged(
 	if !apierrors.IsInvalid(err) {
 		return patched, err
 	}
-	// The API server runs the operations before it compares versions. After a lost answer, a field to remove is already gone.
-	if now, readErr := c.Get(ctx, t, live.GetNamespace(), live.GetName()); readErr == nil && now.GetResourceVersion() != live.GetResourceVersion() {
+
+	// The API server runs the operations before it compares versions, so a conflict can look like an
+	// invalid patch. For example, the request is repeated after a lost answer, and a field to remove
+	// is already gone.
+	if current, readErr := c.Get(ctx, t, live.GetNamespace(), live.GetName()); readErr == nil && current.GetResourceVersion() != live.GetResourceVersion() {
 		return nil, apierrors.NewConflict(t.Resource.GroupResource(), live.GetName(), err)
 	}
 	return nil, err
 }
 
+// patch sends content as a patch of the given format. It adds no precondition.
 func (c *Cluster) patch(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, format types.PatchType, content any, mode Mode,
 ) (*unstructured.Unstructured, error) {
@@ -187,10 +224,13 @@ func (c *Cluster) patch(
 	if err != nil {
 		return nil, err
 	}
-	return c.write(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
+
+	return c.guardedWrite(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
 		options := metav1.PatchOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
 		patched, err := c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), format, patch, options)
 		if err != nil {
+			// If an admission policy has denied a Secret, the error gets the name of that policy.
+			// notePolicy takes the sent values as decoded JSON, to keep them out of the message.
 			var sent any
 			_ = json.Unmarshal(patch, &sent) // It was encoded above.
 			return nil, c.notePolicy(ctx, t, live.GetNamespace(), live.GetName(), sent, err)

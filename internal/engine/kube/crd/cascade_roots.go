@@ -57,7 +57,8 @@ func (x Index) Add(id object.ID, stateJSON string) {
 	}
 }
 
-// HostsOf returns the Namespace of an object, and the indexed CRDs whose deletion may also delete the object.
+// HostsOf returns the cascade roots of an object, whose deletion may also delete it. These are its
+// Namespace, and the indexed CRDs that may define its kind.
 func (x Index) HostsOf(id object.ID) []object.ID {
 	var roots []object.ID
 	if id.Namespace != "" {

@@ -57,25 +57,33 @@ func Refusal(live loss.DataOwner, after loss.Rules, namedLosses loss.NamedLosses
 		return nil
 	}
 
-	cause, advice := "deleting it", "Run terraform plan again, with a refresh. It names the data that the apply deletes."
+	cause := "deleting it"
+	advice := "Run terraform plan again, with a refresh. It names the data that the apply deletes."
 	switch kind := live.ID.GroupKind(); {
 	case after == nil:
 		// A deletion keeps the words above, whatever the kind. The other cases are about writes.
 	case kind == object.StatefulSetKind:
 		cause = "with whenScaled: Delete, the new number of replicas"
 		advice = "To keep the PVCs, set persistentVolumeClaimRetentionPolicy.whenScaled to Retain. " +
-			"To delete them, first apply whenScaled: Delete with the current number of replicas. Then plan the smaller number."
+			"To delete them, first apply whenScaled: Delete with the current number of replicas. " +
+			"Then plan the smaller number."
 	case kind == object.VolumeKind:
 		cause = "the volume is not bound to a PVC, so the new persistentVolumeReclaimPolicy"
-		advice = "To keep the volume, set persistentVolumeReclaimPolicy to Retain. To delete it, first apply Retain, and then plan the change."
+		advice = "To keep the volume, set persistentVolumeReclaimPolicy to Retain. " +
+			"To delete it, first apply Retain, and then plan the change."
 	}
 	if after != nil {
 		// The manifest may not be the cause: an autoscaler can have added a replica since the plan.
 		advice = "If the object has changed since the plan, run terraform plan again. " + advice
 	}
 
-	return &fault.ObjectError{ID: live.ID, Title: UnnamedTitle,
-		Err: fmt.Errorf("%s would destroy the data of %s, %w", cause, phrase.Listed(loss.Keys(unapproved)), errUnnamed), Advice: advice}
+	lost := phrase.Listed(loss.Keys(unapproved))
+	return &fault.ObjectError{
+		ID:     live.ID,
+		Title:  UnnamedTitle,
+		Err:    fmt.Errorf("%s would destroy the data of %s, %w", cause, lost, errUnnamed),
+		Advice: advice,
+	}
 }
 
 // A sender sends one write. checkedVersion is the resourceVersion of the live object for which the write
@@ -96,7 +104,8 @@ func (c *Cluster) guardedWrite(
 		var checkedVersion string
 		if mode == Persist && loss.HasRules(t.GVK.GroupKind()) {
 			var err error
-			if checkedVersion, err = checkWrite(ctx, c, t, send); err != nil {
+			checkedVersion, err = checkWrite(ctx, c, t, send)
+			if err != nil {
 				return nil, err
 			}
 		}
@@ -104,7 +113,8 @@ func (c *Cluster) guardedWrite(
 		written, err := retry(ctx, func() (*unstructured.Unstructured, error) { return send(mode, checkedVersion) })
 
 		// A conflict after a check can mean that the object has changed in between. Then check it again.
-		if err == nil || checkedVersion == "" || ReasonOf(err) != Conflict || attempt == pinAttempts {
+		checkMayBeOutdated := err != nil && checkedVersion != "" && ReasonOf(err) == Conflict
+		if !checkMayBeOutdated || attempt == pinAttempts {
 			return written, err
 		}
 	}
@@ -129,7 +139,8 @@ func checkWrite(ctx context.Context, c *Cluster, t object.Type, send sender) (ch
 		// Even a create can destroy data. A new StatefulSet adopts the pods that a former one has left,
 		// and deletes the PVCs of those beyond its replicas. So compare it with a copy of itself, which
 		// loss.Keep gives the policy Retain.
-		live, err = predicted.DeepCopy(), nil
+		live = predicted.DeepCopy()
+		err = nil
 		loss.Keep(t.GVK.GroupKind(), live.Object)
 	}
 	if err != nil {
@@ -146,11 +157,14 @@ func checkWrite(ctx context.Context, c *Cluster, t object.Type, send sender) (ch
 
 // guardedDelete sends a deletion, unless it would destroy data that is not approved. Every deletion passes here.
 func (c *Cluster) guardedDelete(
-	ctx context.Context, t object.Type, namespace, name string, dependents Propagation, conditions *metav1.Preconditions,
+	ctx context.Context, t object.Type, namespace, name string,
+	dependents Propagation, conditions *metav1.Preconditions,
 ) error {
 	// PVCs, volumes, Namespaces and CRDs are data themselves. StatefulSets and custom resources only own
 	// PVCs, which are safe if the deletion orphans the dependents.
-	if kind := t.GVK.GroupKind(); loss.IsData(kind) || loss.IsDataOwner(kind) && dependents != Orphan {
+	kind := t.GVK.GroupKind()
+	mayDeleteOwnedPVCs := loss.IsDataOwner(kind) && dependents != Orphan
+	if loss.IsData(kind) || mayDeleteOwnedPVCs {
 		live, err := readAgain(ctx, c, t, namespace, name)
 		if err != nil {
 			return err
@@ -192,7 +206,8 @@ func SharePVCLists(ctx context.Context) context.Context {
 
 // checkDeletion returns an error if deleting an object would destroy data without approval.
 func checkDeletion(ctx context.Context, c *Cluster, live *unstructured.Unstructured) error {
-	if shared, ok := ctx.Value(sharedPVCListsKey{}).(*PVCLists); ok && loss.IsCustom(live.GroupVersionKind().GroupKind()) {
+	shared, hasSharedLists := ctx.Value(sharedPVCListsKey{}).(*PVCLists)
+	if hasSharedLists && loss.IsCustom(live.GroupVersionKind().GroupKind()) {
 		// The shared lists remember an error, even a temporary one. So an error leads to a new read below.
 		if dataOwner, err := shared.DataOwner(ctx, c, live); err == nil {
 			return Refusal(dataOwner, nil, approvedLosses(ctx))

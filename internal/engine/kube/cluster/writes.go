@@ -66,7 +66,8 @@ func (c *Cluster) apply(
 		}
 
 		options := metav1.PatchOptions{FieldManager: c.fieldManager, Force: new(true), DryRun: mode.dryRun()}
-		applied, err := c.resource(t, obj.GetNamespace()).Patch(withWarningSubject(ctx, obj), obj.GetName(), types.ApplyPatchType, body, options)
+		resource := c.resource(t, obj.GetNamespace())
+		applied, err := resource.Patch(withWarningSubject(ctx, obj), obj.GetName(), types.ApplyPatchType, body, options)
 
 		// Two refusals get a note: which admission policy has denied a Secret, and that a headless
 		// Service can only change its type by a recreation. Other errors, and nil, stay as they are.
@@ -153,8 +154,11 @@ const (
 func (c *Cluster) DeleteUnchanged(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, dependents Propagation,
 ) error {
-	uid, version := live.GetUID(), live.GetResourceVersion()
-	return c.guardedDelete(ctx, t, live.GetNamespace(), live.GetName(), dependents, &metav1.Preconditions{UID: &uid, ResourceVersion: &version})
+	conditions := &metav1.Preconditions{
+		UID:             new(live.GetUID()),
+		ResourceVersion: new(live.GetResourceVersion()),
+	}
+	return c.guardedDelete(ctx, t, live.GetNamespace(), live.GetName(), dependents, conditions)
 }
 
 // SetMetadata sets labels and annotations of an object, and removes those whose value is nil. It
@@ -162,9 +166,14 @@ func (c *Cluster) DeleteUnchanged(
 func (c *Cluster) SetMetadata(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, labels, annotations map[string]any, mode Mode,
 ) (*unstructured.Unstructured, error) {
-	return c.Merge(ctx, t, live, map[string]any{"metadata": map[string]any{
-		"uid": live.GetUID(), "resourceVersion": live.GetResourceVersion(), "labels": labels, "annotations": annotations,
-	}}, mode)
+	// In a merge patch, the UID and the resourceVersion act as preconditions.
+	metadata := map[string]any{
+		"uid":             live.GetUID(),
+		"resourceVersion": live.GetResourceVersion(),
+		"labels":          labels,
+		"annotations":     annotations,
+	}
+	return c.Merge(ctx, t, live, map[string]any{"metadata": metadata}, mode)
 }
 
 // Merge applies a JSON merge patch to an object. live only gives the namespace and the name, so any
@@ -181,10 +190,11 @@ func (c *Cluster) Merge(
 func (c *Cluster) SetField(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, value any, path ...string,
 ) error {
-	_, err := c.patch(ctx, t, live, types.JSONPatchType, []Operation{
+	operations := []Operation{
 		{Op: "test", Path: "/metadata/uid", Value: live.GetUID()},
 		{Op: "replace", Path: "/" + strings.Join(path, "/"), Value: value},
-	}, Persist)
+	}
+	_, err := c.patch(ctx, t, live, types.JSONPatchType, operations, Persist)
 	return err
 }
 
@@ -200,9 +210,9 @@ type Operation struct {
 func (c *Cluster) PatchUnchanged(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, operations []Operation,
 ) (*unstructured.Unstructured, error) {
-	patched, err := c.patch(ctx, t, live, types.JSONPatchType, append(slices.Clone(operations), Operation{
-		Op: "replace", Path: "/metadata/resourceVersion", Value: live.GetResourceVersion(),
-	}), Persist)
+	// The API server answers with a conflict if the patched object has an outdated resourceVersion.
+	precondition := Operation{Op: "replace", Path: "/metadata/resourceVersion", Value: live.GetResourceVersion()}
+	patched, err := c.patch(ctx, t, live, types.JSONPatchType, append(slices.Clone(operations), precondition), Persist)
 	if !apierrors.IsInvalid(err) {
 		return patched, err
 	}
@@ -210,7 +220,8 @@ func (c *Cluster) PatchUnchanged(
 	// The API server runs the operations before it compares versions, so a conflict can look like an
 	// invalid patch. For example, the request is repeated after a lost answer, and a field to remove
 	// is already gone.
-	if current, readErr := c.Get(ctx, t, live.GetNamespace(), live.GetName()); readErr == nil && current.GetResourceVersion() != live.GetResourceVersion() {
+	current, readErr := c.Get(ctx, t, live.GetNamespace(), live.GetName())
+	if readErr == nil && current.GetResourceVersion() != live.GetResourceVersion() {
 		return nil, apierrors.NewConflict(t.Resource.GroupResource(), live.GetName(), err)
 	}
 	return nil, err

@@ -91,7 +91,8 @@ type Content struct {
 	TargetNamespace string
 	TargetName      string
 	// Stopped means that the workloads run no pods (rules-runs.md, "Stopped components").
-	// StopDaemonSets includes DaemonSets.
+	// That is a change of the objects, which an apply writes. With Suspend, an apply writes no object, and pods
+	// keep running. StopDaemonSets includes DaemonSets.
 	Stopped, StopDaemonSets bool
 	// Defaults are the policies of objects that have none of their own.
 	Defaults Defaults

@@ -51,11 +51,11 @@ func CheckExport(name string, export Export) error {
 
 // UnknownExports returns the sorted names of the exported values that are not known yet.
 func (c Component) UnknownExports() []string {
-	var open []string
+	var unknown []string
 	for _, name := range slices.Sorted(maps.Keys(c.Export)) {
 		if _, known := c.Exported[name]; !known {
-			open = append(open, name)
+			unknown = append(unknown, name)
 		}
 	}
-	return open
+	return unknown
 }

@@ -11,15 +11,15 @@ import (
 )
 
 // OwnerLabels are the labels and annotations that say which component an object belongs to. The write
-// that adopts an object also marks it as adopted, so that the mark survives a lost record, a lost
-// state and a killed process. An object that stays in the cluster when its component releases it
-// loses all marks, so that nobody takes it for one that a component has created.
+// that adopts an object also marks it as adopted, so that this fact survives a lost record, a lost
+// state and a killed process. An orphaned object loses these labels and annotations, so that nobody
+// takes it for one that a component has created.
 type OwnerLabels struct {
 	// Prefix is the prefix of all keys.
 	Prefix string
 }
 
-// Put returns an object in the form in which it is sent, with its marks (rules-ownership.md, "Identity and
+// Put returns an object in the form in which it is sent, with its ownership labels (rules-ownership.md, "Identity and
 // ownership labels").
 func (m OwnerLabels) Put(want *Want, owner Owner) *unstructured.Unstructured {
 	obj := want.Object.DeepCopy()
@@ -41,14 +41,14 @@ func (m OwnerLabels) Put(want *Want, owner Owner) *unstructured.Unstructured {
 	return obj
 }
 
-// Remove removes the marks from an object in memory.
+// Remove removes the ownership labels and annotations from an object in memory.
 func (m OwnerLabels) Remove(obj *unstructured.Unstructured) {
 	labels, annotations := m.KeysOn(obj)
 	for field, keys := range map[string][]string{"labels": labels, "annotations": annotations} {
 		for _, key := range keys {
 			unstructured.RemoveNestedField(obj.Object, "metadata", field, key)
 		}
-		if left, _, _ := unstructured.NestedMap(obj.Object, "metadata", field); len(left) == 0 {
+		if remaining, _, _ := unstructured.NestedMap(obj.Object, "metadata", field); len(remaining) == 0 {
 			unstructured.RemoveNestedField(obj.Object, "metadata", field)
 		}
 	}
@@ -64,7 +64,7 @@ func (m OwnerLabels) Adopt(obj *unstructured.Unstructured) {
 	obj.SetAnnotations(annotations)
 }
 
-// SetDigest replaces the digest of an object that has its marks.
+// SetDigest replaces the digest of an object that has its ownership labels.
 func (m OwnerLabels) SetDigest(obj *unstructured.Unstructured, digest string) {
 	annotations := obj.GetAnnotations()
 	annotations[m.Digest()] = digest
@@ -105,7 +105,7 @@ func (m OwnerLabels) RetentionBefore(live metav1.Object) string {
 // OfStop returns the keys of the annotations that a stop adds.
 func (m OwnerLabels) OfStop() []string { return []string{m.stopped(), m.retention()} }
 
-// CopyStop gives an object the marks that a stop has added to another one.
+// CopyStop gives an object the annotations that a stop has added to another one.
 func (m OwnerLabels) CopyStop(from, to *unstructured.Unstructured) {
 	for _, key := range m.OfStop() {
 		if value, has := from.GetAnnotations()[key]; has {
@@ -123,7 +123,7 @@ func (m OwnerLabels) OwnerOf(live metav1.Object) LiveOwner {
 	if hash := live.GetLabels()[m.Owner()]; hash != "" {
 		return LiveOwner{Hash: hash, ID: live.GetAnnotations()[m.Owner()], Controller: controller}
 	}
-	owner := LiveOwner{Hash: live.GetLabels()[formerMarks.Owner()], ID: live.GetAnnotations()[formerMarks.Owner()], Controller: controller}
+	owner := LiveOwner{Hash: live.GetLabels()[formerOwnerLabels.Owner()], ID: live.GetAnnotations()[formerOwnerLabels.Owner()], Controller: controller}
 	if owner.ID != "" && !m.HasFormer(live) {
 		owner.ID = "component-operator (" + owner.ID + ")"
 	}
@@ -140,7 +140,7 @@ func controllerOf(live metav1.Object) string {
 	return object.ShortKind(schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind()) + " " + ref.Name
 }
 
-// Keys returns the keys of all marks.
+// Keys returns the keys of all ownership labels and annotations.
 func (m OwnerLabels) Keys() (labels, annotations []string) {
 	return []string{m.Owner()}, []string{m.Owner(), m.Digest(), m.adopted(), m.stopped(), m.retention()}
 }

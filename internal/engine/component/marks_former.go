@@ -8,14 +8,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/object"
 )
 
-// formerMarks are the marks that objects got with record format 1. Their keys are those of
+// formerOwnerLabels are the ownership labels that objects got with record format 1. Their keys are those of
 // component-operator, and only the owner ID tells the two apart. An object keeps them until it is
 // written for another reason, so an upgrade of the provider changes nothing in the cluster.
-var formerMarks = OwnerLabels{Prefix: object.OperatorPrefix}
+var formerOwnerLabels = OwnerLabels{Prefix: object.OperatorPrefix}
 
 // HasFormer reports whether this provider has marked an object under its former prefix.
 func (m OwnerLabels) HasFormer(live metav1.Object) bool {
-	return m != formerMarks && strings.HasPrefix(live.GetAnnotations()[formerMarks.Owner()], ownerPrefix)
+	return m != formerOwnerLabels && strings.HasPrefix(live.GetAnnotations()[formerOwnerLabels.Owner()], ownerPrefix)
 }
 
 // Selectors returns label selectors that together find all objects of an owner, each object once.
@@ -26,17 +26,17 @@ func (m OwnerLabels) Selectors(owner Owner) []string {
 		value = "=" + owner.Hash
 	}
 	selectors := []string{m.Owner() + value}
-	if owner.HasFormerLabels && m != formerMarks {
-		selectors = append(selectors, formerMarks.Owner()+value+",!"+m.Owner())
+	if owner.HasFormerLabels && m != formerOwnerLabels {
+		selectors = append(selectors, formerOwnerLabels.Owner()+value+",!"+m.Owner())
 	}
 	return selectors
 }
 
-// KeysOn is like [OwnerLabels.Keys], and includes the former marks if the object has them.
+// KeysOn is like [OwnerLabels.Keys], and includes the former keys if the object has them.
 func (m OwnerLabels) KeysOn(live metav1.Object) (labels, annotations []string) {
 	labels, annotations = m.Keys()
 	if m.HasFormer(live) {
-		return append(labels, formerMarks.Owner()), append(annotations, formerMarks.Owner(), formerMarks.Digest())
+		return append(labels, formerOwnerLabels.Owner()), append(annotations, formerOwnerLabels.Owner(), formerOwnerLabels.Digest())
 	}
 	return labels, annotations
 }
@@ -45,7 +45,7 @@ func (m OwnerLabels) KeysOn(live metav1.Object) (labels, annotations []string) {
 func (m OwnerLabels) DigestOf(live metav1.Object) string {
 	digest, marked := live.GetAnnotations()[m.Digest()]
 	if !marked && m.HasFormer(live) {
-		return live.GetAnnotations()[formerMarks.Digest()]
+		return live.GetAnnotations()[formerOwnerLabels.Digest()]
 	}
 	return digest
 }

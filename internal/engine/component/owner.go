@@ -10,7 +10,7 @@ import (
 type Owner struct {
 	// ID is the value of the annotation, Hash that of the label.
 	ID, Hash string
-	// HasFormerLabels means that some of its objects may still have the marks of record format 1.
+	// HasFormerLabels means that some of its objects may still have the ownership labels of record format 1.
 	HasFormerLabels bool
 }
 
@@ -30,7 +30,7 @@ func ownerHash(id string) string {
 	return strings.ToLower(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(sum[:]))
 }
 
-// LiveOwner is what the marks of a live object say about its owner.
+// LiveOwner is what the ownership labels of a live object say about its owner.
 type LiveOwner struct {
 	// Hash is the value of the label; empty if the object has no owner.
 	Hash string

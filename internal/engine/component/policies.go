@@ -18,7 +18,9 @@ type Policies struct {
 	DeleteExplicit bool
 	ApplyOrder     int
 	DeleteOrder    int
-	PurgeOrder     *int
+	// PurgeOrder is the wave after which the apply deletes the object again, such as a Job that is only needed
+	// during the rollout (rules-waves.md, "Purge"). It is nil for an object that stays.
+	PurgeOrder *int
 	// DependsOn are the objects that must be ready before this one is applied, and that are deleted
 	// after it.
 	DependsOn       []object.ID

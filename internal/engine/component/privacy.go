@@ -51,8 +51,8 @@ func (h Hidden) hidesWhole(text string) bool {
 	if !h.Finds(text) {
 		return false
 	}
-	isReleased := h.HelmValues != nil && h.HelmValues.Finds(text)
-	return isReleased || !h.Texts.FindsOnlyGuessedLines(text) || h.Own.hidesWhole(text)
+	isHelmValue := h.HelmValues != nil && h.HelmValues.Finds(text)
+	return isHelmValue || !h.Texts.FindsOnlyGuessedLines(text) || h.Own.hidesWhole(text)
 }
 
 func (h Hidden) withoutGuesses(text string) string {

@@ -6,16 +6,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// releasedBy begins the owner annotation of an object that waits for the successor of its component.
-const releasedBy = "released by "
+// disownedPrefix begins the owner annotation of an object that waits for the successor of its component.
+const disownedPrefix = "released by "
 
 // DisownedAnnotation returns the annotation for an object that a component has created, and leaves to its
 // successor. It takes the place of the owner, so every adoption overwrites it.
 func (m OwnerLabels) DisownedAnnotation(owner Owner) (key, value string) {
-	return m.Owner(), releasedBy + owner.ID
+	return m.Owner(), disownedPrefix + owner.ID
 }
 
 // IsDisowned reports whether an object has the annotation of [OwnerLabels.DisownedAnnotation].
 func (m OwnerLabels) IsDisowned(live metav1.Object) bool {
-	return strings.HasPrefix(live.GetAnnotations()[m.Owner()], releasedBy)
+	return strings.HasPrefix(live.GetAnnotations()[m.Owner()], disownedPrefix)
 }

@@ -34,7 +34,7 @@ func KeepsDigest(s *session.Access, item *Item, live *unstructured.Unstructured)
 	case digest == item.Digest, !item.WasAppliedTo(s, live):
 		return false
 	case digest == "":
-		return wasClaimedByController(s, live)
+		return wasTakenOverByController(s, live)
 	}
 	return isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "annotations", s.OwnerLabels().Digest()))
 }

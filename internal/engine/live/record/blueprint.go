@@ -112,7 +112,7 @@ func (s *BlueprintStore) SaveVersion(ctx context.Context, blueprint *Blueprint, 
 
 // DeleteVersion deletes a version. It is not an error if the version is gone.
 func (s *BlueprintStore) DeleteVersion(ctx context.Context, digest string) error {
-	return s.version(digest).removeUnread(ctx)
+	return s.version(digest).removeWithoutLoading(ctx)
 }
 
 // version returns the store of one version.

@@ -17,7 +17,7 @@
 // A user without access to "kube-system" must set "cluster_id". An identity from the user's namespace would differ
 // between the components of one cluster. They could no longer see that an object moves.
 //
-// # Overwritten marks
+// # Overwritten ownership labels
 //
 // An object of the inventory with the same UID stays in its component if only controllers have overwritten
 // its ownership label. The owner that the label names must not list the object.
@@ -59,7 +59,7 @@
 //   - Who may write? lease.go, process.go.
 //   - Who owns a live object, and which digest counts? ownership.go, applied_digest.go, stamp.go.
 //   - Is an object deleted or orphaned when it leaves? removal.go.
-//   - How does data of earlier versions open? format.go. See also component/marks_former.go,
+//   - How is data of earlier versions read? format.go. See also component/marks_former.go,
 //     manifest/desired/upgraded.go, live/refresh/autoscalers.go, plan/preview/upgraded.go and
 //     provider/component_upgrade.go.
 package record

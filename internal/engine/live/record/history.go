@@ -34,8 +34,8 @@ func (r *Record) HistoryWithCause(result, cause string, at time.Time) []Entry {
 	if last := r.lastEntry(); last.Revision == r.Revision && last.Result == result && last.Cause == cause {
 		return r.History
 	}
-	kept := r.History[max(0, len(r.History)+1-historyLength):]
-	return append(slices.Clone(kept), Entry{
+	recent := r.History[max(0, len(r.History)+1-historyLength):]
+	return append(slices.Clone(recent), Entry{
 		Revision: r.Revision, Time: at.UTC(), Artifact: r.Artifact, ChartName: r.ChartName, AppVersion: r.ChartInfo.AppVersion, Result: result, Summary: r.Summary,
 		Cause: cause,
 	})

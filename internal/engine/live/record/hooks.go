@@ -25,12 +25,12 @@ func (h HookRun) AwaitsHook(key string) bool {
 	return slices.ContainsFunc(h.Pending, func(step string) bool { return strings.HasSuffix(step, HookStep("", key)) })
 }
 
-// Finish enters that a step or an event has finished.
+// Finish notes that a step or an event has finished.
 func (h *HookRun) Finish(step string) {
 	h.Pending = slices.DeleteFunc(h.Pending, func(pending string) bool { return pending == step })
 }
 
-// AdvanceHook enters the progress of a hook of the deletion. It ignores all other objects.
+// AdvanceHook notes the progress of a hook of the deletion. It ignores all other objects.
 func (r *Record) AdvanceHook(event, key string, progress HookProgress) {
 	for i := range r.Hooks {
 		if hook := &r.Hooks[i]; hook.Event == event && hook.Key == key {

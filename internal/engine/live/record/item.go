@@ -36,13 +36,13 @@ type Item struct {
 	Digest      string    `json:"digest"`
 	Phase       ItemPhase `json:"phase"`
 	LastApplied time.Time `json:"lastApplied,omitzero"`
-	// Planned is the object as the plan shows it: canonical JSON, masked and folded. It is empty
+	// Planned is the object as the plan shows it: canonical JSON, masked and with large values elided. It is empty
 	// until the object is applied for the first time.
 	Planned string `json:"planned,omitempty"`
 	// Live is a keyed hash of the fields of the live object that the component applies. It was
 	// taken when the component was Ready.
 	Live string `json:"live,omitempty"`
-	// ElidedHashes are keyed hashes of the live values that Planned folds, by JSON pointer, taken
+	// ElidedHashes are keyed hashes of the live values that Planned elides, by JSON pointer, taken
 	// together with Live. For a Helm release, they come from its manifest.
 	ElidedHashes map[string]string `json:"folded,omitempty"`
 	// Undo has the former values of a patched object; nil until the component patches it.
@@ -78,7 +78,7 @@ type Traits struct {
 	Controlled bool `json:"controlled,omitempty"`
 	// OwnedByOthers means that the component only uses the object, which belongs to another owner.
 	OwnedByOthers bool `json:"shared,omitempty"`
-	// IsPatch means that the component only sets some fields of the object, which is also Shared.
+	// IsPatch means that the component only sets some fields of the object, which is also OwnedByOthers.
 	IsPatch bool `json:"patch,omitempty"`
 	// Postponed means that the object has left the component, and that a later apply deletes it.
 	Postponed bool `json:"postponed,omitempty"`

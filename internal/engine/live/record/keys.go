@@ -14,9 +14,9 @@ import (
 func (b Baseline) WithKeys(keys map[string]object.ID) Baseline {
 	prior := priorWithKeys(*b.Prior, keys)
 	// Another spelling of the namespace begins no revision.
-	respell := func(intended map[string]string, id object.ID, text string) {
-		if intended[id.String()] == object.ShortDigest(text) {
-			intended[id.String()] = object.ShortDigest(inNamespace(text, id.Namespace))
+	respell := func(digests map[string]string, id object.ID, text string) {
+		if digests[id.String()] == object.ShortDigest(text) {
+			digests[id.String()] = object.ShortDigest(inNamespace(text, id.Namespace))
 		}
 	}
 	applied := (&Record{Inventory: b.Inventory()}).Keys()
@@ -49,8 +49,8 @@ func priorWithKeys(prior Prior, keys map[string]object.ID) Prior {
 		}
 	}
 	for _, id := range keys {
-		if shown := prior.Objects[id.String()]; shown != "" {
-			prior.Objects[id.String()] = inNamespace(shown, id.Namespace)
+		if stateJSON := prior.Objects[id.String()]; stateJSON != "" {
+			prior.Objects[id.String()] = inNamespace(stateJSON, id.Namespace)
 		}
 	}
 	return prior

@@ -18,7 +18,8 @@ import (
 )
 
 // Owns reports whether a live object belongs to an owner. Either it has the owner's label, or it is the object of an item
-// whose marks a controller has overwritten (rules-ownership.md, "Ownership"). item is nil if the inventory has none.
+// whose ownership labels a controller has overwritten (rules-ownership.md, "Ownership"). item is nil if the
+// inventory has none.
 func Owns(ctx context.Context, s *session.Access, owner component.Owner, item *Item, live metav1.Object) (bool, error) {
 	has := s.OwnerLabels().OwnerOf(live)
 	switch {
@@ -28,7 +29,7 @@ func Owns(ctx context.Context, s *session.Access, owner component.Owner, item *I
 		return false, nil
 	case has.Hash == "":
 		// A removal leaves no trace of its author. But a controller that replaces the metadata also drops the annotation.
-		return live.GetAnnotations()[s.OwnerLabels().Owner()] == "" && wasClaimedByController(s, live), nil
+		return live.GetAnnotations()[s.OwnerLabels().Owner()] == "" && wasTakenOverByController(s, live), nil
 	case has.ID == owner.ID:
 		return IsOwnerLabelSetByController(s, live), nil
 	}
@@ -57,14 +58,15 @@ func (i *Item) WasApplied() bool {
 // never run, and for the objects of a Helm release.
 func (i *Item) IsUnwritten() bool { return i.Planned != "" && i.Phase != "" && i.LastApplied.IsZero() }
 
-// WasAppliedTo reports whether a live object is that of an item, and no replacement with the same name. Without a
+// WasAppliedTo reports whether a live object is that of an item, and no other object with the same name. Without a
 // UID, the provider must still manage one of its fields. The item may be nil.
 func (i *Item) WasAppliedTo(s *session.Access, live metav1.Object) bool {
 	return i.WasApplied() && (i.UID == live.GetUID() || i.UID == "" && !LastWrite(s, live).IsZero())
 }
 
-// HasCopiedOwnerLabels reports whether the marks of an object are only a controller's copy, and so name no owner. A backup tool,
-// or a provider with another field_manager, also looks like a controller. So the record of the named owner must agree.
+// HasCopiedOwnerLabels reports whether the ownership labels of an object are only a controller's copy, and so name
+// no owner. A backup tool, or a provider with another field_manager, also looks like a controller. So the record of
+// the named owner must agree.
 func HasCopiedOwnerLabels(ctx context.Context, s *session.Access, id object.ID, live metav1.Object) (bool, error) {
 	if !IsOwnerLabelSetByController(s, live) {
 		return false, nil
@@ -91,7 +93,8 @@ func MayList(ctx context.Context, s *session.Access, owner component.LiveOwner, 
 }
 
 // WasTakenOver reports whether another component has applied an object later than an owner. Once a controller has
-// overwritten the marks, only the records tell. If it cannot read all of them, it reads those of the owner's namespace.
+// overwritten the ownership labels, only the records tell. If it cannot read all of them, it reads those of the
+// owner's namespace.
 func WasTakenOver(ctx context.Context, s *session.Access, owner component.Owner, live *unstructured.Unstructured) (bool, error) {
 	records, err := List(ctx, s.ProviderCluster(), "")
 	if isClosed(err) {
@@ -123,9 +126,9 @@ func IsOwnerLabelSetByController(s *session.Access, live metav1.Object) bool {
 	return at >= 0 && isOfControllers(s, live, fieldpath.MakePathOrDie("metadata", "labels", labels[at]))
 }
 
-// wasClaimedByController reports whether a controller has become the owner of an object, and no tool has deployed
+// wasTakenOverByController reports whether a controller has become the owner of an object, and no tool has deployed
 // the object after the provider.
-func wasClaimedByController(s *session.Access, live metav1.Object) bool {
+func wasTakenOverByController(s *session.Access, live metav1.Object) bool {
 	ref := metav1.GetControllerOf(live)
 	if ref == nil {
 		return false

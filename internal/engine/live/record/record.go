@@ -11,7 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/redact"
 )
 
-// Record is what the provider knows about one component. Only Hooks, Tests, Generated, Successors and
+// Record is what the provider knows about one component. Only Hooks, Tests, Generated, PendingRecreations and
 // [Item.Undo] may contain secret values: Planned is masked, and hashes are keyed with Key.
 type Record struct {
 	Schema    int    `json:"schema"`
@@ -136,7 +136,7 @@ type Record struct {
 
 	// MigratedFrom is the format in which the objects were last applied; zero for the current one.
 	MigratedFrom int `json:"migratedFrom,omitempty"`
-	// HasFormerLabels means that some objects may still have the marks of format 1.
+	// HasFormerLabels means that some objects may still have the ownership labels of format 1.
 	HasFormerLabels bool `json:"formerMarks,omitempty"`
 	// FormerPolicies means that the policies which derive from a chart have the prefix of format 1.
 	FormerPolicies bool `json:"formerPolicies,omitempty"`
@@ -247,14 +247,14 @@ type Reference struct {
 // ReferencesOf returns the Secrets and ConfigMaps that a refresh of the component reads again.
 func ReferencesOf(c component.Component) []Reference {
 	var all []Reference
-	enter := func(field string, references []component.Reference) {
+	add := func(field string, references []component.Reference) {
 		for _, ref := range references {
 			all = append(all, Reference{Field: field, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Key: ref.Key})
 		}
 	}
-	enter(component.ValuesFromInput, c.ValuesFrom)
+	add(component.ValuesFromInput, c.ValuesFrom)
 	if c.PostBuild != nil {
-		enter(component.SubstituteFromInput, c.PostBuild.SubstituteFrom)
+		add(component.SubstituteFromInput, c.PostBuild.SubstituteFrom)
 	}
 	return all
 }

@@ -44,8 +44,8 @@ type Opened struct {
 func (l *Library) Find(ctx context.Context, id component.Identity, storage Storage) (Opened, error) {
 	o, err := l.find(ctx, id, storage)
 	if errors.Is(err, session.ErrUnidentified) {
-		if _, unread := l.storesOf(id, storage)[0].Load(ctx); cluster.ReasonOf(unread) == cluster.Forbidden {
-			return o, l.Access.ConnectionError(unread)
+		if _, readErr := l.storesOf(id, storage)[0].Load(ctx); cluster.ReasonOf(readErr) == cluster.Forbidden {
+			return o, l.Access.ConnectionError(readErr)
 		}
 	}
 	return o, err

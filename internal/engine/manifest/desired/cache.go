@@ -24,9 +24,9 @@ type renderEntry struct {
 	rendered *Rendered
 }
 
-// kept is the number of renderings per component: one for the recorded revision and one for the
+// renderingsPerComponent is the number of renderings per component: one for the recorded revision and one for the
 // next.
-const kept = 2
+const renderingsPerComponent = 2
 
 // get returns the rendering of a component for a key and the API versions of a cluster; nil if there is none.
 func (m *renderCache) get(component, key string, apis []string) *Rendered {
@@ -48,7 +48,7 @@ func (m *renderCache) put(component, key string, rendered *Rendered) {
 		m.entries = map[string][]renderEntry{}
 	}
 	entries := append([]renderEntry{{key, rendered}}, m.entries[component]...)
-	m.entries[component] = entries[:min(kept, len(entries))]
+	m.entries[component] = entries[:min(renderingsPerComponent, len(entries))]
 }
 
 // renderKey identifies what the objects and their policies depend on, except for the API versions of a cluster.
@@ -69,7 +69,7 @@ func renderKey(files component.Artifact, in sandbox.Input, c component.Component
 	return hex.EncodeToString(sum[:])
 }
 
-// isCurrent reports whether a remembered rendering can stand for a new one with the same key. What lookups
+// isCurrent reports whether a cached rendering can stand for a new one with the same key. What lookups
 // find depends on whether the component is created, and on what an apply has written.
 func (r *Rendered) isCurrent(ctx context.Context, in sandbox.Input, release ReleaseState) bool {
 	if r.forCreate != release.Creates && (r.LookedUp || len(r.Calls) > 0) {

@@ -14,10 +14,10 @@ import (
 // of the component (rules-plans.md, "Refusals").
 func orderViolations(wants []*component.Want, prefix string) []error {
 	var problems []error
-	hosts := map[string]*component.Want{}
+	cascadeRoots := map[string]*component.Want{}
 	for _, want := range wants {
-		if host := hostKey(want); host != "" {
-			hosts[host] = want
+		if root := cascadeRootKey(want); root != "" {
+			cascadeRoots[root] = want
 			if want.Policies.PurgeOrder != nil {
 				problems = append(problems, orderError(want, "a Namespace, CustomResourceDefinition or APIService cannot have a purge-order",
 					"Remove the annotation "+prefix+"/purge-order."))
@@ -28,28 +28,28 @@ func orderViolations(wants []*component.Want, prefix string) []error {
 		for _, key := range []string{
 			"ns/" + want.ID.Namespace, "type/" + want.ID.GroupKind().String(), "types/" + want.Object.GroupVersionKind().GroupVersion().String(),
 		} {
-			host := hosts[key]
-			if host == nil || host == want {
+			root := cascadeRoots[key]
+			if root == nil || root == want {
 				continue
 			}
-			if want.Policies.ApplyOrder < host.Policies.ApplyOrder {
+			if want.Policies.ApplyOrder < root.Policies.ApplyOrder {
 				problems = append(problems, orderError(want, fmt.Sprintf("its apply-order %d is lower than that of %s (%d), which must exist first",
-					want.Policies.ApplyOrder, host.ID, host.Policies.ApplyOrder), annotate(prefix+"/apply-order", host.Policies.ApplyOrder)))
+					want.Policies.ApplyOrder, root.ID, root.Policies.ApplyOrder), annotate(prefix+"/apply-order", root.Policies.ApplyOrder)))
 			}
-			if want.Policies.DeleteOrder > host.Policies.DeleteOrder {
+			if want.Policies.DeleteOrder > root.Policies.DeleteOrder {
 				problems = append(problems,
 					orderError(want, fmt.Sprintf("its delete-order %d is higher than that of %s (%d), whose deletion would also delete it",
-						want.Policies.DeleteOrder, host.ID, host.Policies.DeleteOrder),
-						annotate(prefix+"/delete-order", host.Policies.DeleteOrder)))
+						want.Policies.DeleteOrder, root.ID, root.Policies.DeleteOrder),
+						annotate(prefix+"/delete-order", root.Policies.DeleteOrder)))
 			}
 		}
 	}
 	return problems
 }
 
-// hostKey identifies what other objects need in order to exist: a Namespace, the type of a CRD, or
-// the types of an APIService. It is empty for other objects.
-func hostKey(want *component.Want) string {
+// cascadeRootKey identifies a cascade root, which other objects need in order to exist: a Namespace, the type of a
+// CRD, or the types of an APIService. It is empty for other objects.
+func cascadeRootKey(want *component.Want) string {
 	switch want.ID.GroupKind() {
 	case object.NamespaceKind:
 		return "ns/" + want.ID.Name

@@ -61,7 +61,7 @@ func (r *Renderer) renderUnresolved(ctx context.Context, req Request) (Set, erro
 	if err != nil {
 		return Set{}, err
 	}
-	open := map[string]bool{}
+	usesUnknown := map[string]bool{}
 	other := map[string]string{}
 	for _, want := range second.Wants {
 		other[want.Key] = want.Digest
@@ -73,7 +73,7 @@ func (r *Renderer) renderUnresolved(ctx context.Context, req Request) (Set, erro
 				Err: fmt.Errorf("the names or the number of the objects of kind %s depend on the variables", want.ID.Kind),
 			}
 		}
-		open[want.Key] = digest != want.Digest
+		usesUnknown[want.Key] = digest != want.Digest
 	}
-	return Set{Rendered: first, UsesUnknown: open}, nil
+	return Set{Rendered: first, UsesUnknown: usesUnknown}, nil
 }

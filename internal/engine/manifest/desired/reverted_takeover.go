@@ -8,9 +8,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/manifest/generated"
 )
 
-// isOnlyMarked reports whether a takeover has marked an object without writing it. If the user then goes back to
-// the release's values, only the live Secret has the password.
-func isOnlyMarked(rec *record.Record, want *component.Want) bool {
+// isOnlyLabelled reports whether a takeover has put the ownership labels on an object without writing its content.
+// If the user then goes back to the release's values, only the live Secret has the password.
+func isOnlyLabelled(rec *record.Record, want *component.Want) bool {
 	item := rec.Keys()[want.Key]
 	return item != nil && item.IsUnwritten()
 }

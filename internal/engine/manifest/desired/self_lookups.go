@@ -75,7 +75,7 @@ func (s *selfLookups) render(ctx context.Context, renewal *Renewal) (*spec.Outpu
 			second.Manifests[i].UnlessExists = s.view.expects(placedIn(second.Manifests[i].ID(), s.in.Release.Namespace))
 		}
 		if len(generated.Without(first.Generated, s.in.Generated)) > 0 {
-			markUnstable(second, first)
+			markNondeterministic(second, first)
 		}
 		settled = second
 	}
@@ -225,9 +225,9 @@ func withPointers(all map[object.ID][]string, id object.ID, pointers []string) m
 	return all
 }
 
-// markUnstable marks the objects that depend on new values: those of the first rendering, and those
+// markNondeterministic marks the objects that depend on new values: those of the first rendering, and those
 // that differ between both.
-func markUnstable(out, first *spec.Output) {
+func markNondeterministic(out, first *spec.Output) {
 	if out.Nondeterministic == nil {
 		out.Nondeterministic = map[object.ID]component.Instability{}
 	}
@@ -275,7 +275,7 @@ func isLeftOver(s *session.Access, c component.Component, live *unstructured.Uns
 		s.OwnerLabels().OwnerOf(live).Hash == "" && c.Defaults.Adoption != component.AdoptNever
 }
 
-// NondeterministicSince returns the rendering with marks on the objects that differ from those of an
+// NondeterministicSince returns the rendering with Nondeterministic set on the objects that differ from those of an
 // earlier one, because they depend on values that are new since then.
 func (r Rendered) NondeterministicSince(before *Rendered) *Rendered {
 	known := map[string]*component.Want{}

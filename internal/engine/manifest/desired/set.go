@@ -30,7 +30,7 @@ type Set struct {
 	UsesUnknown map[string]bool
 	// Renewed are the stored values that the apply replaces by new ones; nil if it replaces none.
 	Renewed component.Generated
-	// HelmGeneratedFields are the fields that keep their texts from a takeover. Doubtful are the new ones among
+	// HelmGeneratedFields are the fields that keep their texts from a takeover. MayHideChanges are the new ones among
 	// them that may hide a change of the source.
 	HelmGeneratedFields []component.HelmGeneratedField
 	MayHideChanges      []Field
@@ -59,11 +59,11 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 	}
 	set.Rendered = set.Rendered.WithHooksFor(req).withRepeatedJobs(req, r.Inputs.Access.Options.AnnotationPrefix)
 	if len(set.UsesUnknown) > 0 {
-		open := map[string]bool{}
+		usesUnknown := map[string]bool{}
 		for _, want := range set.Rendered.Wants {
-			open[want.Key] = set.UsesUnknown[want.Key] && !want.IsInactiveHook()
+			usesUnknown[want.Key] = set.UsesUnknown[want.Key] && !want.IsInactiveHook()
 		}
-		set.UsesUnknown = open
+		set.UsesUnknown = usesUnknown
 	}
 	if c.Stopped {
 		set.Running, set.Rendered = set.Rendered, set.Rendered.Stopped(c.ObjectNamespace(), c.StopDaemonSets)

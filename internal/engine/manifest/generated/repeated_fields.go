@@ -11,9 +11,9 @@ import (
 // Difference has the rendered and the live text of a field. Those of a Secret are decoded.
 type Difference struct{ rendered, live string }
 
-// Differences returns those of the fields that [Pair.Keep] has kept.
-func (p Pair) Differences(kept []component.HelmGeneratedField) (all []Difference) {
-	for _, field := range kept {
+// Differences returns those of the fields that [Pair.Keep] has returned with their live texts.
+func (p Pair) Differences(helmGenerated []component.HelmGeneratedField) (all []Difference) {
+	for _, field := range helmGenerated {
 		all = append(all, p.differenceAt(field.Pointer))
 	}
 	return all
@@ -28,7 +28,7 @@ func (p Pair) differenceAt(pointer string) Difference {
 // KeepRepeated returns those of the lost fields that only repeat what other fields keep, and the rest. A Secret that
 // keeps its password is of no use if a variable with the same password gets a new one. A checksum is no repetition,
 // and neither is a field with a further change.
-func (p Pair) KeepRepeated(pointers []string, others []Difference) (kept []component.HelmGeneratedField, lost []string) {
+func (p Pair) KeepRepeated(pointers []string, others []Difference) (helmGenerated []component.HelmGeneratedField, lost []string) {
 	for _, pointer := range pointers {
 		if slices.Contains(p.Unmatched, pointer) || !p.differenceAt(pointer).repeats(others) {
 			lost = append(lost, pointer)
@@ -36,9 +36,9 @@ func (p Pair) KeepRepeated(pointers []string, others []Difference) (kept []compo
 		}
 		rendered, _ := stringAt(p.Rendered, pointer)
 		live, _ := p.liveText(pointer)
-		kept = append(kept, component.HelmGeneratedField{Object: p.Key, Pointer: pointer, Text: live, Rendered: object.ShortDigest(rendered)})
+		helmGenerated = append(helmGenerated, component.HelmGeneratedField{Object: p.Key, Pointer: pointer, Text: live, Rendered: object.ShortDigest(rendered)})
 	}
-	return kept, lost
+	return helmGenerated, lost
 }
 
 // repeats reports whether the texts differ just as those of another field do, or only in whole texts of others.

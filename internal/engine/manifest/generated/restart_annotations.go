@@ -20,19 +20,19 @@ var checksum = regexp.MustCompile(`(?i)checksum|hash|^[0-9a-f]{32,}$`)
 
 // HasRestartAnnotation reports whether the pods of a workload have an annotation with a random value or the time.
 // With Helm, that restarts them at each upgrade. The checksum of a generated password does not count.
-func HasRestartAnnotation(want *component.Want, values component.Generated, kept []component.HelmGeneratedField) bool {
+func HasRestartAnnotation(want *component.Want, values component.Generated, helmGenerated []component.HelmGeneratedField) bool {
 	annotations, _ := jsonvalue.At(want.Object.Object, "spec", "template", "metadata", "annotations").(map[string]any)
 	literal := FieldsOf(values, want.Object)
 	for key, value := range annotations {
 		pointer, text := podAnnotations+jsonvalue.Escape(key), object.LeafText(value)
-		isKept := slices.ContainsFunc(kept, func(field component.HelmGeneratedField) bool {
+		isHelmGenerated := slices.ContainsFunc(helmGenerated, func(field component.HelmGeneratedField) bool {
 			return field.Object == want.Key && field.Pointer == pointer
 		})
 		switch {
 		case slices.Contains(literal, pointer):
 			return true
 		case checksum.MatchString(text):
-		case hasTrace(text, values), isKept && !checksum.MatchString(key):
+		case hasTrace(text, values), isHelmGenerated && !checksum.MatchString(key):
 			return true
 		}
 	}

@@ -13,7 +13,7 @@ func isEncrypted(values map[string]any) bool {
 // The first layer has what anybody may see. The second repeats that among the secrets, because a list can mix both.
 func decryptedLayers(values, stored map[string]any) []layer {
 	encrypted := jsonvalue.MapAt(values, func(at jsonvalue.Path, leaf any) any {
-		if shown, _ := jsonvalue.ValueAt(stored, at.Pointer()); shown == leaf {
+		if storedLeaf, _ := jsonvalue.ValueAt(stored, at.Pointer()); storedLeaf == leaf {
 			return nil
 		}
 		return leaf

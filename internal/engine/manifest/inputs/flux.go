@@ -28,9 +28,9 @@ type FluxSource struct {
 	access    *session.Access
 	cache     *source.Cache
 	component component.Identity
-	// patience is how long the object may take to become ready.
-	patience time.Duration
-	pin      source.Pin
+	// readyTimeout is how long the object may take to become ready.
+	readyTimeout time.Duration
+	pin          source.Pin
 }
 
 // FluxKinds are the kinds of Flux sources that have files.
@@ -45,7 +45,7 @@ func (f FluxSource) Reference() source.Reference {
 // the object does not exist or is not ready.
 func (f FluxSource) Resolve(ctx context.Context) (source.Pin, error) {
 	live, served, err := f.read(ctx)
-	if err == nil && f.patience > 0 {
+	if err == nil && f.readyTimeout > 0 {
 		live, err = f.await(ctx, live, served)
 	}
 	if err != nil {
@@ -80,9 +80,9 @@ func (f FluxSource) Load(ctx context.Context) (*source.Artifact, error) {
 }
 
 // connected returns the source with the access that it needs if it is in the cluster.
-func (r *Reader) connected(from source.Source, component component.Identity, patience time.Duration) source.Source {
+func (r *Reader) connected(from source.Source, component component.Identity, readyTimeout time.Duration) source.Source {
 	if flux, ok := from.(FluxSource); ok {
-		flux.access, flux.cache, flux.component, flux.patience = r.Access.AsProvider(), r.Cache, component, patience
+		flux.access, flux.cache, flux.component, flux.readyTimeout = r.Access.AsProvider(), r.Cache, component, readyTimeout
 		return flux
 	}
 	return from
@@ -140,7 +140,7 @@ func (f FluxSource) read(ctx context.Context) (*unstructured.Unstructured, objec
 func (f FluxSource) served(ctx context.Context) (object.Type, error) {
 	kind := schema.GroupVersionKind{Group: fluxGroup, Version: "v1", Kind: f.Kind}
 	served, err := f.access.Cluster.Catalog.AnyTypeFor(ctx, kind)
-	if err != nil && cluster.ReasonOf(err) == cluster.NotServed && f.patience > 0 {
+	if err != nil && cluster.ReasonOf(err) == cluster.NotServed && f.readyTimeout > 0 {
 		f.access.Cluster.Catalog.ForgetTypes(ctx)
 		return f.access.Cluster.Catalog.AnyTypeFor(ctx, kind)
 	}
@@ -152,7 +152,7 @@ func (f FluxSource) await(ctx context.Context, live *unstructured.Unstructured, 
 	if fluxStatus(live).State != status.InProgress {
 		return live, nil
 	}
-	waitCtx, cancel := context.WithTimeout(ctx, f.patience)
+	waitCtx, cancel := context.WithTimeout(ctx, f.readyTimeout)
 	defer cancel()
 	f.access.Sink(f.component).Emit(waitCtx, progress.Waiting("for its source %s", f.id()))
 	var problem error

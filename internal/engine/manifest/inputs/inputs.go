@@ -66,10 +66,10 @@ type Set struct {
 func (r *Reader) Read(ctx context.Context, c component.Component) (*Set, error) {
 	in := &Set{reads: map[string]string{}}
 	r.Access.Secrets.Add(object.CredentialsIn(c.Inputs[component.SourceInput]))
-	var unread error
-	in.Source, unread = r.sourceOf(ctx, c)
+	var sourceErr error
+	in.Source, sourceErr = r.sourceOf(ctx, c)
 	layers, err := readValues(ctx, r.Access, c, in)
-	err = errors.Join(unread, err)
+	err = errors.Join(sourceErr, err)
 	if err != nil {
 		return nil, err
 	}

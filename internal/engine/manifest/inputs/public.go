@@ -13,14 +13,14 @@ func (in *Set) PublicValues(secrets *redact.Redactor) map[string]any {
 	if in == nil || len(in.public) == 0 {
 		return nil
 	}
-	shown := secrets.Values(in.public)
+	redacted := secrets.Values(in.public)
 	for at, leaf := range jsonvalue.Leaves(in.public) {
 		pointer := at.Pointer()
 		if used, _ := jsonvalue.ValueAt(in.Values, pointer); leaf != nil && !reflect.DeepEqual(used, leaf) {
-			jsonvalue.SetValueAt(shown, pointer, redact.Redacted)
+			jsonvalue.SetValueAt(redacted, pointer, redact.Redacted)
 		}
 	}
-	return shown
+	return redacted
 }
 
 // HasSecrets reports whether an input is secret, or has the key of a credential.

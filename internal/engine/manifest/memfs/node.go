@@ -61,7 +61,7 @@ func Tree(files map[string]Node, folders ...string) Node {
 	folder := func(name string) Node {
 		return Node{name: name, list: func() ([]Node, error) { return entries[name], nil }}
 	}
-	enter := func(name string, entry Node) {
+	add := func(name string, entry Node) {
 		for known := false; !known; entry = folder(name) {
 			entry.name, name = path.Base(name), path.Dir(name)
 			_, known = entries[name]
@@ -69,12 +69,12 @@ func Tree(files map[string]Node, folders ...string) Node {
 		}
 	}
 	for name, file := range files {
-		enter(name, file)
+		add(name, file)
 	}
 	for _, name := range folders {
 		if _, known := entries[name]; !known {
 			entries[name] = nil
-			enter(name, folder(name))
+			add(name, folder(name))
 		}
 	}
 	for _, list := range entries {

@@ -20,7 +20,8 @@ type filled struct {
 	text string
 }
 
-// fields returns the field of a replacement with its value. In a custom resource, it adds the scalars of open type.
+// fields returns the field of a replacement with its value. In a custom resource, it adds the scalars whose type is
+// unknown.
 func (r replacement) fields(value any, custom bool) []filled {
 	if len(r.values) == 0 {
 		return nil

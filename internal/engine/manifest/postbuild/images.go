@@ -40,7 +40,7 @@ func withImages(items []*item, specs []Image) []error {
 		return problems
 	}
 	for _, item := range items {
-		// A definition of a type only describes containers.
+		// A CRD only describes containers.
 		if item.failed || item.gone || item.Object.GetKind() == "CustomResourceDefinition" || !setter.changes(item.Object.Object) {
 			continue
 		}

@@ -92,8 +92,8 @@ func TestOnlyPassesThatCannotDifferAreLeftOut(t *testing.T) {
 		`tpl (b64dec .Values.call) .`: true,
 	} {
 		out := mustRender(t, printing(t, expression, "call: e3sgdXVpZHY0IH19")) // {{ uuidv4 }}
-		if unstable := len(out.Nondeterministic) > 0; unstable != random || out.Independent == random {
-			t.Errorf("%s: unstable %v, independent %v", expression, unstable, out.Independent)
+		if nondeterministic := len(out.Nondeterministic) > 0; nondeterministic != random || out.Independent == random {
+			t.Errorf("%s: unstable %v, independent %v", expression, nondeterministic, out.Independent)
 		}
 	}
 }

@@ -149,7 +149,7 @@ func settles(t *testing.T, in spec.Input, first *spec.Output) error {
 	return difference(before, after)
 }
 
-// sameInstability compares what we found to be unstable with the paths of the
+// sameInstability compares what we found to be nondeterministic with the paths of the
 // index, and the stable objects with the reference. Test hooks are in the
 // reference, but not among the manifests.
 func (b corpusBuild) sameInstability(pass *helm.Pass, want, got objects, out *spec.Output) error {
@@ -173,12 +173,12 @@ func (b corpusBuild) sameInstability(pass *helm.Pass, want, got objects, out *sp
 	if diff := cmp.Diff(fields, found); diff != "" {
 		return fmt.Errorf("unstable fields (-want +got):\n%s", diff)
 	}
-	isUnstable := func(id string, _ any) bool {
+	isNondeterministic := func(id string, _ any) bool {
 		parsed, _ := object.ParseID(id)
 		return names[withoutRandom(parsed.Kind+"/"+parsed.Name)]
 	}
-	maps.DeleteFunc(want, isUnstable)
-	maps.DeleteFunc(got, isUnstable)
+	maps.DeleteFunc(want, isNondeterministic)
+	maps.DeleteFunc(got, isNondeterministic)
 	return difference(want, got)
 }
 

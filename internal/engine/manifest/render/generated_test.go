@@ -94,14 +94,14 @@ func TestGeneratedCalls(t *testing.T) {
 	in := generating(t)
 	first := mustRender(t, in)
 	values := dataOf(first)
-	var unstable []string
+	var nondeterministic []string
 	for _, pointers := range first.NondeterministicFields {
 		for _, pointer := range pointers {
-			unstable = append(unstable, strings.TrimPrefix(pointer, "/data/"))
+			nondeterministic = append(nondeterministic, strings.TrimPrefix(pointer, "/data/"))
 		}
 	}
 	for key := range values {
-		if _, name, _ := strings.Cut(key, "/"); !slices.Contains(unstable, name) {
+		if _, name, _ := strings.Cut(key, "/"); !slices.Contains(nondeterministic, name) {
 			t.Errorf("%s is %q, and not taken for a new value", name, values[key])
 		}
 	}

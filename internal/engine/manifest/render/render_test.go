@@ -226,7 +226,7 @@ func objectsOf(out *spec.Output) map[string]any {
 }
 
 // Test checks what is taken out of a manifest: leftovers of generators, and
-// marks of ownership.
+// ownership labels.
 func TestLeftovers(t *testing.T) {
 	in := files(t, map[string]string{"a.yaml": `
 apiVersion: apps/v1

@@ -277,7 +277,7 @@ func TestQuotedValues(t *testing.T) {
 	})
 }
 
-func TestUnstableTemplates(t *testing.T) {
+func TestNondeterministicTemplates(t *testing.T) {
 	tests := map[string]struct {
 		files map[string]string
 		want  map[string]component.Instability

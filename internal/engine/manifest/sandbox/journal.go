@@ -27,7 +27,7 @@ type Journal struct {
 	calls []Call
 }
 
-// Watch returns an input whose functions enter their calls in the journal. It finds them by their type, so
+// Watch returns an input whose functions log their calls in the journal. It finds them by their type, so
 // that a new function needs no code here.
 func (j *Journal) Watch(in Input) Input {
 	fields := reflect.ValueOf(&in).Elem()
@@ -39,14 +39,14 @@ func (j *Journal) Watch(in Input) Input {
 		function := reflect.ValueOf(place.Interface())
 		place.Set(reflect.MakeFunc(field.Type, func(arguments []reflect.Value) []reflect.Value {
 			results := function.Call(arguments)
-			j.enter(field.Name, arguments, results)
+			j.add(field.Name, arguments, results)
 			return results
 		}))
 	}
 	return in
 }
 
-func (j *Journal) enter(function string, arguments, results []reflect.Value) {
+func (j *Journal) add(function string, arguments, results []reflect.Value) {
 	call, question := Call{Function: function}, &encoder{sorted: true}
 	if question.encode(arguments...) == nil {
 		call.Arguments = question.text

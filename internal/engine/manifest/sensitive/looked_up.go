@@ -42,7 +42,7 @@ var errTooManyLookups = fmt.Errorf("the templates of this source look up more th
 // secretKind is the type of Secrets.
 var secretKind = schema.GroupVersionKind{Version: "v1", Kind: "Secret"}
 
-// canonical returns the form of a query under which its answer is remembered. There are several ways to write
+// canonical returns the form of a query under which its answer is cached. There are several ways to write
 // a version: "v1", "/v1", or an empty text for the preferred version of the API server.
 func canonical(q lookup.Query) lookup.Query {
 	gvk := schema.FromAPIVersionAndKind(q.APIVersion, q.Kind)
@@ -64,14 +64,14 @@ func asksForSecrets(q lookup.Query) bool {
 	return schema.FromAPIVersionAndKind(q.APIVersion, q.Kind).GroupKind() == secretKind.GroupKind()
 }
 
-// watchLookups makes the lookups of an input use the remembered answers.
+// watchLookups makes the lookups of an input use the cached answers.
 func watchLookups(in *spec.Input) *lookedUp {
 	seen := &lookedUp{answers: map[lookup.Query]answer{}}
-	in.Lookup = seen.remembered(in.Lookup)
+	in.Lookup = seen.cached(in.Lookup)
 	return seen
 }
 
-func (l *lookedUp) remembered(cluster lookup.Func) lookup.Func {
+func (l *lookedUp) cached(cluster lookup.Func) lookup.Func {
 	return func(q lookup.Query) (map[string]any, error) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
@@ -119,10 +119,10 @@ func pointerTo(secret map[string]any, key string) string {
 	return "/Secret/" + obj.GetNamespace() + "/" + obj.GetName() + "/" + jsonvalue.Escape(key)
 }
 
-// enterOwn adds the Secrets of a rendering that its templates have looked up, but not found. The
+// addOwn adds the Secrets of a rendering that its templates have looked up, but not found. The
 // next rendering will find them. Values that derive from them must be masked now, too. Otherwise,
 // the plan after the apply would not be empty.
-func (l *lookedUp) enterOwn(in spec.Input, out *spec.Output) {
+func (l *lookedUp) addOwn(in spec.Input, out *spec.Output) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, manifest := range out.Manifests {
@@ -137,7 +137,7 @@ func (l *lookedUp) enterOwn(in spec.Input, out *spec.Output) {
 	}
 }
 
-// hasOwn reports whether [lookedUp.enterOwn] has added a Secret.
+// hasOwn reports whether [lookedUp.addOwn] has added a Secret.
 func (l *lookedUp) hasOwn() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -149,9 +149,9 @@ func (l *lookedUp) hasOwn() bool {
 	return false
 }
 
-// hidden returns a lookup that only has the remembered answers. It returns placeholders for the data of
-// Secrets, except for the values in shown.
-func (l *lookedUp) hidden(shown map[string]bool) lookup.Func {
+// hidden returns a lookup that only has the cached answers. It returns placeholders for the data of
+// Secrets, except for the values in staysReal.
+func (l *lookedUp) hidden(staysReal map[string]bool) lookup.Func {
 	return func(q lookup.Query) (map[string]any, error) {
 		if q.Cluster == lookup.Other {
 			q.Kubeconfig = l.kubeconfigBehind(q.Kubeconfig)
@@ -162,7 +162,7 @@ func (l *lookedUp) hidden(shown map[string]bool) lookup.Func {
 		content := runtime.DeepCopyJSON(known.content)
 		if asksForSecrets(q) {
 			for _, secret := range secretsIn(content) {
-				hideSecret(secret, shown)
+				hideSecret(secret, staysReal)
 			}
 		}
 		return content, known.err
@@ -213,10 +213,10 @@ func contentOf(secret map[string]any) map[string]string {
 }
 
 // hideSecret replaces the data of a Secret by placeholders.
-func hideSecret(secret map[string]any, shown map[string]bool) {
+func hideSecret(secret map[string]any, staysReal map[string]bool) {
 	data, _ := secret["data"].(map[string]any)
 	for key, value := range data {
-		if text, ok := value.(string); ok && !shown[pointerTo(secret, key)] {
+		if text, ok := value.(string); ok && !staysReal[pointerTo(secret, key)] {
 			data[key] = placeholderBase64(text)
 		}
 	}
@@ -227,7 +227,7 @@ func hideSecret(secret map[string]any, shown map[string]bool) {
 // lookedUpLeaves returns the fields of objects that derive from Secrets that templates have looked
 // up.
 func (r *Renderer) lookedUpLeaves(ctx context.Context, in spec.Input, out *spec.Output, seen *lookedUp) map[object.ID][]string {
-	seen.enterOwn(in, out)
+	seen.addOwn(in, out)
 	if in.Secrets.OnlyNamesShown || len(seen.secrets()) == 0 {
 		return nil
 	}

@@ -135,9 +135,9 @@ func TestMasksUseTheSameGeneratedValues(t *testing.T) {
 	}
 }
 
-// TestLookupsAreRemembered: a cluster that changes between two passes does not make a template unstable,
+// TestLookupsAreCached: a cluster that changes between two passes does not make a template nondeterministic,
 // and neither does a template that changes its answer.
-func TestLookupsAreRemembered(t *testing.T) {
+func TestLookupsAreCached(t *testing.T) {
 	t.Parallel()
 	const (
 		head   = "# {{ uuidv4 }}\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  a: answers"

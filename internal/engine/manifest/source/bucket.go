@@ -89,7 +89,7 @@ func (b Bucket) Load(ctx context.Context) (*Artifact, error) {
 	}
 	key := b.String() + "@" + b.pin.Digest
 	return loadOnce(ctx, key, func() (*Artifact, error) {
-		files, err := b.Access.keptFiles(key, func() (map[string][]byte, error) { return b.fetch(ctx) })
+		files, err := b.Access.cachedFiles(key, func() (map[string][]byte, error) { return b.fetch(ctx) })
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", b, err)
 		}

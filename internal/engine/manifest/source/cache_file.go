@@ -17,9 +17,9 @@ type sealedFile struct {
 	file *os.File
 }
 
-// keptFile returns content that is too large for the memory. If the cache does not have it, write
+// cachedFile returns content that is too large for the memory. If the cache does not have it, write
 // puts it into a file. The file stays open as long as the result is used.
-func (c *Cache) keptFile(key string, write func(*os.File) error) (*io.SectionReader, error) {
+func (c *Cache) cachedFile(key string, write func(*os.File) error) (*io.SectionReader, error) {
 	stored, err := c.open(key)
 	if err == nil {
 		return stored.SectionReader, nil
@@ -56,9 +56,9 @@ func (c *Cache) sealed(write func(*os.File) error) (string, error) {
 	err = write(file)
 	if err == nil {
 		size, unknown := file.Seek(0, io.SeekEnd)
-		sum, unread := checksum(file, size)
+		sum, readErr := checksum(file, size)
 		_, err = file.Write(sum)
-		err = errors.Join(unknown, unread, err)
+		err = errors.Join(unknown, readErr, err)
 	}
 	return file.Name(), errors.Join(err, file.Close())
 }
@@ -81,9 +81,9 @@ func openSealed(name string) (sealedFile, error) {
 		return sealedFile{}, err
 	}
 	end, unknown := file.Seek(-sha256.Size, io.SeekEnd)
-	want, unread := io.ReadAll(file)
+	want, readErr := io.ReadAll(file)
 	sum, err := checksum(file, end)
-	err = errors.Join(unknown, unread, err)
+	err = errors.Join(unknown, readErr, err)
 	if err != nil || !bytes.Equal(sum, want) {
 		return sealedFile{}, errors.Join(fmt.Errorf("the file %s is damaged", name), err, file.Close())
 	}

@@ -47,9 +47,9 @@ func (a Downloader) cosigned(ctx context.Context, address, digest, keyText strin
 	if err != nil {
 		return err
 	}
-	claims, unread := claimsAbout(ctx, repository, digest)
-	if refused := judge(claims, keys, digest); refused != nil && unread != nil {
-		return fmt.Errorf("the signatures cannot be read: %w", unread)
+	claims, readErr := claimsAbout(ctx, repository, digest)
+	if refused := judge(claims, keys, digest); refused != nil && readErr != nil {
+		return fmt.Errorf("the signatures cannot be read: %w", readErr)
 	} else if refused != nil {
 		return refused
 	}
@@ -135,8 +135,8 @@ func judge(claims []claim, keys []crypto.PublicKey, digest string) error {
 // returns the others with an error.
 func claimsAbout(ctx context.Context, repository *remote.Repository, of string) ([]claim, error) {
 	simple, err := simpleClaims(ctx, repository, of)
-	bundled, unread := bundledClaims(ctx, repository, of)
-	return append(simple, bundled...), errors.Join(err, unread)
+	bundled, bundleErr := bundledClaims(ctx, repository, of)
+	return append(simple, bundled...), errors.Join(err, bundleErr)
 }
 
 // simpleClaims returns the signatures at the tag that derives from the digest.

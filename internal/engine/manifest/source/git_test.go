@@ -256,11 +256,11 @@ func TestGitFailures(t *testing.T) {
 // expectGit loads a source, or gets an error that names it and the cause. A failure leaves nothing.
 func expectGit(t *testing.T, source Git, registries Registries, want string) {
 	t.Helper()
-	patience := time.Minute
+	timeout := time.Minute
 	if strings.Contains(want, "deadline") {
-		patience = 200 * time.Millisecond
+		timeout = 200 * time.Millisecond
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	defer cancel()
 	cache := folderForPacks(t)
 	source.Access = Downloader{Registries: registries, Cache: NewCache(cache)}

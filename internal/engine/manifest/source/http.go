@@ -42,7 +42,7 @@ func (h HTTP) Load(ctx context.Context) (*Artifact, error) {
 		return h.loadChart(ctx)
 	}
 	return loadOnce(ctx, h.URL+"@"+meant.Digest+" "+meant.Revision, func() (*Artifact, error) {
-		content, err := h.Access.kept(h.contentKey(meant.Digest), func() ([]byte, error) { return h.fetch(ctx) })
+		content, err := h.Access.cached(h.contentKey(meant.Digest), func() ([]byte, error) { return h.fetch(ctx) })
 		var files map[string]memfs.Node
 		if err == nil {
 			files, err = h.files(ctx, content)
@@ -61,7 +61,7 @@ func (h HTTP) loadChart(ctx context.Context) (*Artifact, error) {
 	}
 	key := h.contentKey(h.meant().Digest)
 	return loadOnce(ctx, "chart "+key, func() (*Artifact, error) {
-		archive, err := h.Access.kept(key, func() ([]byte, error) { return h.fetch(ctx) })
+		archive, err := h.Access.cached(key, func() ([]byte, error) { return h.fetch(ctx) })
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", h.URL, err)
 		}

@@ -40,20 +40,20 @@ type linked struct {
 func (l linked) follow(at, link string, through []string) error {
 	target, ok := l.target(link)
 	if !ok || slices.Contains(through, target) || isBelow(link, target) {
-		return l.enter(at, l.refusal(link, "is a link that points back to itself"))
+		return l.addFile(at, l.refusal(link, "is a link that points back to itself"))
 	}
 	if len(through) == maxLinks {
-		return l.enter(at, l.refusal(link, fmt.Sprintf("is a link that is reached through more than %d others", maxLinks)))
+		return l.addFile(at, l.refusal(link, fmt.Sprintf("is a link that is reached through more than %d others", maxLinks)))
 	}
 	if content, isFile := l.own[target]; isFile {
-		return l.enter(at, content)
+		return l.addFile(at, content)
 	}
 	files, links := below(l.files, target), below(l.links, target)
 	if len(files)+len(links) == 0 {
-		return l.enter(at, memfs.File([]byte(l.unpacker.links[link])))
+		return l.addFile(at, memfs.File([]byte(l.unpacker.links[link])))
 	}
 	for _, name := range files {
-		if err := l.enter(at+name[len(target):], l.own[name]); err != nil {
+		if err := l.addFile(at+name[len(target):], l.own[name]); err != nil {
 			return err
 		}
 	}
@@ -72,8 +72,8 @@ func below(names []string, folder string) []string {
 	return names[first:after]
 }
 
-// enter adds a file, if the archive stays within the limits.
-func (l linked) enter(name string, file memfs.Node) error {
+// addFile adds a file, if the archive stays within the limits.
+func (l linked) addFile(name string, file memfs.Node) error {
 	l.unpacker.files[name] = file
 	return l.countEntry()
 }

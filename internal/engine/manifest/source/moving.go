@@ -92,9 +92,9 @@ func (a Downloader) current(ctx context.Context, address, origin string, limit i
 	return content, err
 }
 
-// kept returns the content for a key, from the cache or from fetch. The content of a key never
+// cached returns the content for a key, from the cache or from fetch. The content of a key never
 // changes.
-func (a Downloader) kept(key string, fetch func() ([]byte, error)) ([]byte, error) {
+func (a Downloader) cached(key string, fetch func() ([]byte, error)) ([]byte, error) {
 	if content, ok := a.Cache.Get(key); ok {
 		return content, nil
 	}
@@ -105,10 +105,10 @@ func (a Downloader) kept(key string, fetch func() ([]byte, error)) ([]byte, erro
 	return content, err
 }
 
-// keptFiles is like [Downloader.kept], but for sources without an archive. The cache stores all files
+// cachedFiles is like [Downloader.cached], but for sources without an archive. The cache stores all files
 // together.
-func (a Downloader) keptFiles(key string, fetch func() (map[string][]byte, error)) (map[string][]byte, error) {
-	packed, err := a.kept(key, func() ([]byte, error) {
+func (a Downloader) cachedFiles(key string, fetch func() (map[string][]byte, error)) (map[string][]byte, error) {
+	packed, err := a.cached(key, func() ([]byte, error) {
 		files, err := fetch()
 		if err != nil {
 			return nil, err

@@ -117,7 +117,7 @@ func (o OCI) download(ctx context.Context, meant Pin) (*Artifact, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := o.Access.kept("manifest "+o.URL+"@"+digest, func() ([]byte, error) { return manifestText(ctx, repository, digest) })
+	text, err := o.Access.cached("manifest "+o.URL+"@"+digest, func() ([]byte, error) { return manifestText(ctx, repository, digest) })
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +126,7 @@ func (o OCI) download(ctx context.Context, meant Pin) (*Artifact, error) {
 		return nil, err
 	}
 	artifact, err := joinLayers(ctx, manifest.Layers, o.MediaType, func(of ocispec.Descriptor) ([]byte, error) {
-		return o.Access.kept("layer "+o.URL+"@"+of.Digest.String(), func() ([]byte, error) { return layer(ctx, repository, of) })
+		return o.Access.cached("layer "+o.URL+"@"+of.Digest.String(), func() ([]byte, error) { return layer(ctx, repository, of) })
 	})
 	if err != nil {
 		return nil, err

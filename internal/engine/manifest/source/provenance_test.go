@@ -91,7 +91,7 @@ func TestProvenance(t *testing.T) {
 			t.Cleanup(server.Close)
 			chart := RepositoryChart{Repository: server.URL, Name: "page", Version: "1.0.0", Access: Downloader{Cache: NewCache(t.TempDir())}}
 			expectChart(t.Context(), t, chart, "")
-			// The archive is kept now, and its signature is looked at all the same.
+			// The archive is cached now, and its signature is looked at all the same.
 			chart.Verify.Keyring = test.keyring
 			expectChart(t.Context(), t, chart, test.want)
 		})

@@ -116,7 +116,7 @@ func (c RepositoryChart) verified(ctx context.Context) ([]byte, error) {
 			return nil, err
 		}
 	}
-	archive, err := c.Access.kept(c.Access.accepting(c.key()), func() ([]byte, error) {
+	archive, err := c.Access.cached(c.Access.accepting(c.key()), func() ([]byte, error) {
 		if c.isOCI() {
 			return c.fromRegistry(ctx)
 		}

@@ -97,7 +97,7 @@ func (a Downloader) index(ctx context.Context, repository string) (*index, error
 		return nil, fmt.Errorf("reading index.yaml: %w", err)
 	}
 	parsed := &index{}
-	reduced, err := a.kept("versions, URLs and digests of "+digestOf(content), func() ([]byte, error) { return reduceIndex(content) })
+	reduced, err := a.cached("versions, URLs and digests of "+digestOf(content), func() ([]byte, error) { return reduceIndex(content) })
 	if err == nil {
 		err = json.Unmarshal(reduced, parsed)
 	}

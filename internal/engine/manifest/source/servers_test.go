@@ -67,7 +67,7 @@ func TestClosedConnectionsAreRetried(t *testing.T) {
 	expectGit(t, Git{URL: url, Branch: "main"}, nil, "")
 }
 
-func TestTokensAreKept(t *testing.T) {
+func TestTokensAreCached(t *testing.T) {
 	var logins atomic.Int32
 	_, address, known := openRegistry(t, func(next http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

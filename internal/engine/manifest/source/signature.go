@@ -18,7 +18,7 @@ import (
 //
 // Signatures are checked only with keys, by the standard library and go-crypto. The libraries of
 // sigstore add transparency logs and hundreds of modules. The provider also checks files that it
-// has kept on disk.
+// has cached on disk.
 type Verify struct {
 	// CosignKey contains public keys of cosign in PEM format. One of them must have signed the
 	// artifact.

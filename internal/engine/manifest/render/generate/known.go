@@ -15,21 +15,21 @@ const shortestSecret = 6
 // certificates.
 type texts map[string]string
 
-// enter adds a value. If several values have the same text, the first identity in alphabetical
+// add adds a value. If several values have the same text, the first identity in alphabetical
 // order is used, so that the result is always the same.
-func (t texts) enter(identity string, value component.GeneratedValue) {
+func (t texts) add(identity string, value component.GeneratedValue) {
 	var text string
 	if json.Unmarshal(value.Value, &text) != nil {
 		found := certificateOf(value.Value)
-		t.enterText(found.Cert, identity)
+		t.addText(found.Cert, identity)
 		if !strings.HasSuffix(value.Function, "WithKey") { // otherwise the key is that of another value
 			text = found.Key
 		}
 	}
-	t.enterText(text, identity)
+	t.addText(text, identity)
 }
 
-func (t texts) enterText(text, identity string) {
+func (t texts) addText(text, identity string) {
 	text = strings.TrimSpace(text)
 	if known, ok := t[text]; len(text) >= shortestSecret && (!ok || identity < known) {
 		t[text] = identity
@@ -45,7 +45,7 @@ func (s *Session) recognise(c *call) {
 	if s.texts == nil {
 		s.texts = texts{}
 		for identity, value := range s.Values() {
-			s.texts.enter(identity, value)
+			s.texts.add(identity, value)
 		}
 	}
 	c.made = map[int]string{}

@@ -208,7 +208,7 @@ func (s *Session) draw(c call, function reflect.Type, original func() []reflect.
 	}
 	s.drawn[c.identity] = component.GeneratedValue{Function: c.function, Place: c.place, Value: text, SignedBy: c.madeOf()}
 	if s.texts != nil {
-		s.texts.enter(c.identity, s.drawn[c.identity])
+		s.texts.add(c.identity, s.drawn[c.identity])
 	}
 	// Later renderings also see the decoded value.
 	if read, ok := decoded(text, function); ok {

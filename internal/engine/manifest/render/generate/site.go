@@ -227,7 +227,7 @@ var fieldAt = regexp.MustCompile(`^[.$\w]+`)
 func (s *sites) call(pos parse.Pos) string {
 	const most = 100
 	text := s.text[min(int(pos), len(s.text)):]
-	open, quote := 0, rune(0)
+	depth, quote := 0, rune(0)
 	for at, char := range text {
 		switch {
 		case char == '\n' || at > most:
@@ -239,10 +239,10 @@ func (s *sites) call(pos parse.Pos) string {
 		case char == '"' || char == '`':
 			quote = char
 		case char == '(':
-			open++
-		case char == ')' && open > 0:
-			open--
-		case char == ')' || char == '|' && open == 0 || strings.HasPrefix(text[at:], "}}") || strings.HasPrefix(text[at:], " -}}"):
+			depth++
+		case char == ')' && depth > 0:
+			depth--
+		case char == ')' || char == '|' && depth == 0 || strings.HasPrefix(text[at:], "}}") || strings.HasPrefix(text[at:], " -}}"):
 			return strings.TrimSpace(text[:at])
 		}
 	}

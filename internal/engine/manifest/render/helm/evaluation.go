@@ -61,21 +61,21 @@ func (r *release) execute(now time.Time) (*evaluation, error) {
 	}
 }
 
-// keptEvaluations is enough for two revisions, each with real Secrets and with placeholders.
-const keptEvaluations = 4
+// cachedEvaluations is enough for two revisions, each with real Secrets and with placeholders.
+const cachedEvaluations = 4
 
 // reuseOrEvaluate is like [release.evaluate], but returns an earlier evaluation if the templates would observe the same.
 // One that has failed or generated a value is never reused.
 func (r *release) reuseOrEvaluate(now time.Time) (*evaluation, error) {
-	kept := r.chart.evaluations
-	for _, e := range kept {
+	cached := r.chart.evaluations
+	for _, e := range cached {
 		if e.observed.holdFor(r) {
 			return e, nil
 		}
 	}
 	e, err := r.evaluate(now)
 	if err == nil && e.drew == nil {
-		r.chart.evaluations = slices.Insert(kept[:min(len(kept), keptEvaluations-1)], 0, e)
+		r.chart.evaluations = slices.Insert(cached[:min(len(cached), cachedEvaluations-1)], 0, e)
 	}
 	return e, err
 }

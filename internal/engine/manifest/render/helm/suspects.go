@@ -22,17 +22,17 @@ type chartKeys struct {
 
 func keysOf(chart helmlib.Part) chartKeys {
 	k := chartKeys{subcharts: map[string]bool{"": true}, switches: map[string]bool{}}
-	k.defaults = k.enter(chart, nil)
+	k.defaults = k.add(chart, nil)
 	return k
 }
 
-// enter notes the subcharts of a chart whose values are at a path. It returns the defaults of all.
-func (k chartKeys) enter(chart helmlib.Part, at jsonvalue.Path) map[string]any {
+// add notes the subcharts of a chart whose values are at a path. It returns the defaults of all.
+func (k chartKeys) add(chart helmlib.Part, at jsonvalue.Path) map[string]any {
 	defaults := map[string]any{}
 	for _, subchart := range chart.Subcharts {
 		for _, key := range chart.KeysOf(subchart.Name) {
 			inner := append(slices.Clip(at), key)
-			k.subcharts[inner.Pointer()], defaults[key] = true, k.enter(subchart, inner)
+			k.subcharts[inner.Pointer()], defaults[key] = true, k.add(subchart, inner)
 		}
 	}
 	for _, path := range chart.Switches() {
@@ -148,8 +148,8 @@ func usageOf(chart helmlib.Part, values map[string]any) *usage.Usage {
 		}
 	}
 	addTexts(values)
-	for open := []helmlib.Part{chart}; len(open) > 0; open = append(open[1:], open[0].Subcharts...) {
-		part := open[0]
+	for pending := []helmlib.Part{chart}; len(pending) > 0; pending = append(pending[1:], pending[0].Subcharts...) {
+		part := pending[0]
 		addTexts(part.Defaults)
 		for _, file := range slices.Concat(part.Templates, part.Files) {
 			u.Add(part.Folder+file.Name, string(file.Data))

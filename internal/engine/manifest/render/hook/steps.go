@@ -124,7 +124,7 @@ func (s *Settings) describe(obj *unstructured.Unstructured, ownPurge bool) *obje
 	}
 }
 
-// OfDeletion returns how a hook runs that a record has kept for the deletion.
+// OfDeletion returns how a hook runs that a record has stored for the deletion.
 func OfDeletion(obj *unstructured.Unstructured, policies component.Policies) *object.Hook {
 	// The items of a List have no annotations of Helm.
 	found := cmp.Or(SettingsOf(obj.Object), &Settings{})

@@ -35,8 +35,8 @@ type charts struct {
 	inheriting int
 	// namespaces contains this namespace for each folder that leads to such a chart.
 	namespaces map[string]string
-	// definitions are the objects of crds/ folders.
-	definitions map[object.ID]bool
+	// crds are the objects of crds/ folders.
+	crds map[object.ID]bool
 	// clock is the time of a second pass; zero in the first one.
 	clock time.Time
 }
@@ -144,7 +144,7 @@ func (s *survey) chart(folder string, k *types.Kustomization, entry types.HelmCh
 	s.charts.Repeatable = s.charts.Repeatable && pass.Repeatable
 	manifests := pass.CRDs
 	for _, crd := range pass.CRDs {
-		s.charts.definitions[crd.ID()] = true
+		s.charts.crds[crd.ID()] = true
 	}
 	for _, t := range pass.Objects {
 		if t.Settings == nil || !entry.SkipHooks && (!entry.SkipTests || !t.Settings.On(hook.Test)) {
@@ -193,7 +193,7 @@ func (s *survey) asResource(manifests []object.Manifest) ([]byte, error) {
 func (c *charts) finish(ctx context.Context, in spec.Input, built []object.Manifest, incomplete bool) (*spec.Output, error) {
 	var others []object.Manifest
 	for _, manifest := range built {
-		if c.definitions[manifest.ID()] {
+		if c.crds[manifest.ID()] {
 			c.CRDs = append(c.CRDs, manifest)
 		} else {
 			others = append(others, manifest)

@@ -59,7 +59,7 @@ func newSurvey(ctx context.Context, cache *helm.Cache, in spec.Input, src tree.T
 	s := &survey{cache: cache, in: in, src: src, bases: gitBases{}, visited: map[string]bool{}}
 	s.src.URLOf = s.bases.nameOf
 	s.remotes = remotes{ctx: ctx, files: map[string][]byte{}, addresses: map[string]string{}}
-	s.charts = charts{namespaces: map[string]string{}, definitions: map[object.ID]bool{}, clock: clock}
+	s.charts = charts{namespaces: map[string]string{}, crds: map[object.ID]bool{}, clock: clock}
 	s.charts.Repeatable, s.charts.Generated = true, rescoped(in.Generated, "", "")
 	s.encryptedEnvs = object.EncryptedFiles{}
 	s.encryptedFiles = object.EncryptedFiles{}

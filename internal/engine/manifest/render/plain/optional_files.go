@@ -35,7 +35,7 @@ func addOptional(in spec.Input, src tree.Tree, manifests []object.Manifest, file
 	for _, file := range files {
 		found, err := decodeOptional(in, src, file)
 		if err == nil {
-			err = enterNew(in, known, found)
+			err = addIfAllNew(in, known, found)
 		}
 		if err != nil {
 			notes = append(notes, fmt.Sprintf("%s is not deployed: %s", src.Origin(file).File, err))
@@ -53,8 +53,8 @@ func placedID(in spec.Input, manifest object.Manifest) object.ID {
 	return id
 }
 
-// enterNew adds objects to known, if all of them are new.
-func enterNew(in spec.Input, known map[object.ID]object.Origin, found []object.Manifest) error {
+// addIfAllNew adds objects to known, if all of them are new.
+func addIfAllNew(in spec.Input, known map[object.ID]object.Origin, found []object.Manifest) error {
 	own := map[object.ID]object.Origin{}
 	for _, manifest := range found {
 		id := placedID(in, manifest)

@@ -11,15 +11,15 @@ import (
 
 // MarkNondeterministic notes the objects and fields that differ in a second rendering of the same input.
 func (out *Output) MarkNondeterministic(again *Output) {
-	out.Nondeterministic = unstable(out.Manifests, again.Manifests)
-	out.NondeterministicFields = unstableFields(out.Manifests, again.Manifests)
+	out.Nondeterministic = nondeterministicObjects(out.Manifests, again.Manifests)
+	out.NondeterministicFields = nondeterministicFields(out.Manifests, again.Manifests)
 }
 
-// unstableFields returns the JSON pointers at which the objects of two renderings of the same input
+// nondeterministicFields returns the JSON pointers at which the objects of two renderings of the same input
 // differ. If the second rendering does not have an object, this is its name.
-func unstableFields(first, second []object.Manifest) map[object.ID][]string {
+func nondeterministicFields(first, second []object.Manifest) map[object.ID][]string {
 	fields := map[object.ID][]string{}
-	for id, instability := range unstable(first, second) {
+	for id, instability := range nondeterministicObjects(first, second) {
 		if instability == component.NondeterministicIdentity {
 			fields[id] = []string{"/metadata/name"}
 		}
@@ -28,8 +28,8 @@ func unstableFields(first, second []object.Manifest) map[object.ID][]string {
 	return fields
 }
 
-// unstable compares two renderings of the same input, object by object.
-func unstable(first, second []object.Manifest) map[object.ID]component.Instability {
+// nondeterministicObjects compares two renderings of the same input, object by object.
+func nondeterministicObjects(first, second []object.Manifest) map[object.ID]component.Instability {
 	again := make(map[object.ID]object.Manifest, len(second))
 	for _, manifest := range second {
 		again[manifest.ID()] = manifest

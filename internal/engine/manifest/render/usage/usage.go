@@ -153,12 +153,12 @@ func (u *Usage) fieldsAt(path []string) []variable {
 }
 
 // variablesOf returns some variables, and all those that their values can reach.
-func (u *Usage) variablesOf(open ...variable) map[variable]bool {
+func (u *Usage) variablesOf(pending ...variable) map[variable]bool {
 	reached := map[variable]bool{}
-	for ; len(open) > 0; open = open[1:] {
-		if h := open[0]; !reached[h] {
+	for ; len(pending) > 0; pending = pending[1:] {
+		if h := pending[0]; !reached[h] {
 			reached[h] = true
-			open = append(open, u.flows[h]...)
+			pending = append(pending, u.flows[h]...)
 		}
 	}
 	return reached

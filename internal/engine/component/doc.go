@@ -11,8 +11,8 @@
 //
 //   - Where do files and values come from? source.go, inputs.go, assignment.go, patches.go.
 //   - What are the names and defaults of policies? policies.go, annotations.go.
-//   - How does an object name its owner? marks.go has the ownership labels, and owner.go the owner ID.
-//     marks_former.go reads those of format 1.
+//   - How does an object name its owner? owner_labels.go has the ownership labels, and owner.go the owner ID.
+//     owner_labels_former.go reads those of format 1.
 //   - In which order are objects applied? waves.go numbers the waves, and hooks.go sorts the hooks.
 //   - When is an object ready? conditions.go, readiness.go.
 //   - Which fields are ignored, exported or patched? field_paths.go, exports.go, patch.go.

@@ -12,50 +12,55 @@ import (
 
 // Want is an object that the component should have, as rendered from its source.
 type Want struct {
-	// Key is the id in the plan. It does not depend on the cluster.
+	// Key names the object in plans and in the state. It does not depend on the cluster, so it lacks the
+	// namespace of a custom resource whose scope only the cluster knows.
 	Key string
-	// Aliases are the other [Component.Spellings] of the key.
+	// Aliases are the other ways in which a user may write the key, with or without the namespace; see
+	// [Component.Spellings].
 	Aliases []string
 	// ID has the namespace that the object gets in the cluster. It equals Key until the cluster was
 	// asked.
 	ID     object.ID
 	Type   object.Type
 	Object *unstructured.Unstructured
+	// Origin is the place of the manifest in the source, for messages.
 	Origin object.Origin
 	// Rendered is the identity in the source, before a namespace was added.
 	Rendered object.ID
 	Policies Policies
 	// Hook is nil unless the object runs as a Helm hook.
 	Hook *object.Hook
-	// UnlessExists means that templates omit the object once it exists. It is then never written,
-	// whatever the inventory says.
+	// UnlessExists means that templates look the object up, and omit it once it exists. It is then never
+	// written, whatever the inventory says.
 	UnlessExists bool
 	// Digest identifies the content of the manifest. Before an object is compared with the cluster
 	// or sent there, package plan replaces it with a keyed digest.
 	Digest string
 	// Content is the text that the keyed digest was made of.
 	Content string
-	// Reads are the names of the exported values that the object uses.
+	// Reads are the names of the exported values that the object uses. An apply reads those from the live
+	// objects of earlier waves.
 	Reads []string
-	// Substituted are the fields that variables have filled.
+	// Substituted are the fields that the variables of post_build have filled.
 	Substituted []object.Substituted
-	// Repeated are the list items of the manifest that Object lacks, because they are sent once. Substituted, Secrets
-	// and the plan still count them; see [Want.AsPlanned].
+	// Repeated are the list items that the manifest has twice. Object lacks the repetitions, because each item is
+	// sent once. The indexes in Substituted, Secrets and the plan still count them; see [Want.AsPlanned].
 	Repeated jsonvalue.Repeats
-	// Managed means that the component itself provides the type of the object.
+	// Managed means that the component itself provides the type of the object, for example with a CRD.
 	Managed bool
 	// Ignored are patterns for the fields that are left to others once the object exists; see
 	// [jsonvalue.Expand].
 	Ignored []string
-	// NewlyIgnored are those of Ignored that earlier versions of the provider did not ignore. Stored
-	// digests may still include their fields.
+	// NewlyIgnored are those of Ignored that earlier versions of the provider did not ignore, such as the
+	// replicas of an autoscaled workload. Stored digests may still include their fields.
 	NewlyIgnored []string
 	// Autoscaled means that an autoscaler of the component sets the replicas, so that they are ignored.
 	Autoscaled bool
-	// Created identifies the initial values of the ignored fields; empty if there are none.
+	// Created is the digest of the whole manifest, as a create sends it. Unlike Digest, it includes the ignored
+	// fields. It is empty if there are none.
 	Created string
-	// Stopped means that the object runs no pods, because the component is stopped. Before is what the
-	// manifest says instead, as JSON; empty if it says nothing. See [Want.Stop].
+	// Stopped means that the object runs no pods, because the component is stopped. Before is the value that
+	// the stop has overwritten, such as the manifest's replicas, as JSON; empty for none. See [Want.Stop].
 	Stopped bool
 	Before  string
 	// Secrets are the values that derive from secret inputs.
@@ -66,27 +71,34 @@ type Want struct {
 	NondeterministicFields []string
 }
 
-// AsPlanned returns the object with its repeated list items.
+// AsPlanned returns a copy of the object as the plan shows it. That form still has the repeated list items of
+// the manifest, which are not sent to the cluster.
 func (w *Want) AsPlanned() *Want {
-	whole := *w
-	whole.Object, whole.Repeated = &unstructured.Unstructured{Object: w.Repeated.Restore(w.Object.Object)}, nil
-	return &whole
+	planned := *w
+	planned.Object, planned.Repeated = &unstructured.Unstructured{Object: w.Repeated.Restore(w.Object.Object)}, nil
+	return &planned
 }
 
-// Spellings returns the ids by which patterns and exports can name the object.
+// Spellings returns all keys by which the user can name the object, for example in ignore_fields or export.
 func (w *Want) Spellings() []string { return append([]string{w.Key}, w.Aliases...) }
 
-// FormerlyIgnored returns the patterns that earlier versions of the provider have ignored, too.
+// FormerlyIgnored returns Ignored without NewlyIgnored. With these patterns, a caller can reproduce the digest
+// that an earlier version of the provider has stored, and need not write an unchanged object.
 func (w *Want) FormerlyIgnored() []string {
-	return slices.DeleteFunc(slices.Clone(w.Ignored), func(pattern string) bool { return slices.Contains(w.NewlyIgnored, pattern) })
+	return slices.DeleteFunc(slices.Clone(w.Ignored), func(pattern string) bool {
+		return slices.Contains(w.NewlyIgnored, pattern)
+	})
 }
 
-// MayBeRecreated reports whether the object is recreated if an immutable field changes.
+// MayBeRecreated reports whether the object is deleted and created again if an immutable field changes. The
+// update policy must ask for that. It does not cover PVCs, PVs, Namespaces and CRDs, whose deletion loses data.
 func (w *Want) MayBeRecreated() bool {
 	return w.Policies.Update == UpdateRecreateIfImmutable && !loss.IsData(w.ID.GroupKind())
 }
 
 // IgnoresReplicas reports whether the user's ignore_fields covers the replicas, even if the manifest has none.
 func (w *Want) IgnoresReplicas() bool {
+	// Patterns can have wildcards, so they are tried on an object that has only this field. Ignored would not do,
+	// because the provider adds the replicas to it for each workload that the component's own autoscaler scales.
 	return len(jsonvalue.ExpandAll(map[string]any{"spec": map[string]any{"replicas": 0}}, w.FormerlyIgnored())) > 0
 }

@@ -12,16 +12,20 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/patch"
 )
 
-// Item is one object of the inventory.
+// Item is one object of the inventory, which is the record's list of the component's objects.
 type Item struct {
-	// Key is the id in the plan. It differs from ID if only the cluster knows the namespace.
+	// Key names the object in plans and in the state. Unlike ID, it lacks a namespace that only the cluster knows.
 	Key string    `json:"key"`
 	ID  object.ID `json:"id"`
 	Traits
-	// UID is that of the applied object. It is empty before format 13, and in place of a lost record.
+	// UID is that of the applied object. It is empty in records before format 13, and in an item that
+	// comes from private state because the record is lost.
 	UID types.UID `json:"uid,omitempty"`
 
-	ApplyOrder int  `json:"applyOrder,omitempty"`
+	// ApplyOrder is the wave of the object. Lower ones are applied first.
+	ApplyOrder int `json:"applyOrder,omitempty"`
+	// PurgeOrder is the wave after which the apply deletes the object again, such as a Job that is only needed
+	// during the rollout. It is nil for an object that stays.
 	PurgeOrder *int `json:"purgeOrder,omitempty"`
 	// ReadyWhen is the condition in CEL that says when the object is ready; empty for none.
 	ReadyWhen string `json:"readyWhen,omitempty"`
@@ -33,6 +37,7 @@ type Item struct {
 	// IgnoresReplicas means that ignore_fields leaves the replicas of an autoscaled workload to others.
 	IgnoresReplicas bool `json:"ignoresReplicas,omitempty"`
 
+	// Digest is the keyed hash of the manifest, or [CreateOnceDigest].
 	Digest      string    `json:"digest"`
 	Phase       ItemPhase `json:"phase"`
 	LastApplied time.Time `json:"lastApplied,omitzero"`
@@ -47,8 +52,8 @@ type Item struct {
 	ElidedHashes map[string]string `json:"folded,omitempty"`
 	// Undo has the former values of a patched object; nil until the component patches it.
 	Undo *patch.Undo `json:"undo,omitempty"`
-	// NamedPVCs are those that a plan has named together with this Namespace. If the deletion is interrupted, the
-	// next plan names them again, although their StatefulSets are gone.
+	// NamedPVCs are the PVCs whose loss a plan has announced together with this Namespace. If the deletion
+	// is interrupted, the next plan announces them again, although their StatefulSets are gone.
 	NamedPVCs loss.NamedLosses `json:"claims,omitempty"`
 }
 
@@ -66,7 +71,7 @@ type Traits struct {
 	DeletePolicy component.DeletePolicy `json:"deletePolicy,omitempty"`
 	// DeleteExplicit means that an annotation of the object sets the policy.
 	DeleteExplicit bool `json:"deleteExplicit,omitempty"`
-	// Managed means that the component itself provides the type of the object.
+	// Managed means that the component itself provides the type of the object, for example with a CRD.
 	Managed bool `json:"managed,omitempty"`
 	// Hook means that the object runs as a Helm hook. It is neither compared nor pruned.
 	Hook bool `json:"hook,omitempty"`
@@ -80,7 +85,8 @@ type Traits struct {
 	OwnedByOthers bool `json:"shared,omitempty"`
 	// IsPatch means that the component only sets some fields of the object, which is also OwnedByOthers.
 	IsPatch bool `json:"patch,omitempty"`
-	// Postponed means that the object has left the component, and that a later apply deletes it.
+	// Postponed means that the object is no longer rendered, but that only a later apply deletes it. An example
+	// is a ConfigMap that old pods still mount.
 	Postponed bool `json:"postponed,omitempty"`
 	// Ignored are the JSON pointers to the planned fields that are left to others.
 	Ignored []string `json:"ignored,omitempty"`
@@ -94,32 +100,47 @@ type Traits struct {
 	Changed string `json:"changed,omitempty"`
 }
 
-// ItemOf returns the inventory entry for an object, with the policies in force.
+// ItemOf returns the inventory entry for a rendered object. It copies the policies, because a refresh or a
+// destroy has no manifests. What only an apply can know, such as UID and Phase, stays empty.
 func ItemOf(want *component.Want) Item {
 	return Item{
-		Key: want.Key, ID: want.ID,
+		Key: want.Key,
+		ID:  want.ID,
 		Traits: Traits{
-			APIVersion: want.Object.GetAPIVersion(), Namespaced: want.Type.Namespaced, Managed: want.Managed, Hook: want.Hook != nil,
-			IsPatch: want.IsPatch(), IgnoredPatterns: want.Ignored,
-			DeleteOrder: want.Policies.DeleteOrder, DependsOn: want.Policies.DependsOn, DeletePolicy: want.Policies.Delete,
-			DeleteExplicit: want.Policies.DeleteExplicit,
+			APIVersion:      want.Object.GetAPIVersion(),
+			Namespaced:      want.Type.Namespaced,
+			Managed:         want.Managed,
+			Hook:            want.Hook != nil,
+			IsPatch:         want.IsPatch(),
+			IgnoredPatterns: want.Ignored,
+			DeleteOrder:     want.Policies.DeleteOrder,
+			DependsOn:       want.Policies.DependsOn,
+			DeletePolicy:    want.Policies.Delete,
+			DeleteExplicit:  want.Policies.DeleteExplicit,
 		},
-		ApplyOrder: want.Policies.ApplyOrder, PurgeOrder: want.Policies.PurgeOrder, Expires: Expires(want.Object), Digest: want.Digest,
-		ReadyWhen: want.Policies.StatusHints.ReadyWhen, FailedWhen: want.Policies.StatusHints.FailedWhen,
+		ApplyOrder: want.Policies.ApplyOrder,
+		PurgeOrder: want.Policies.PurgeOrder,
+		Expires:    Expires(want.Object),
+		Digest:     want.Digest,
+		ReadyWhen:  want.Policies.StatusHints.ReadyWhen,
+		FailedWhen: want.Policies.StatusHints.FailedWhen,
+		// The replicas of every autoscaled workload are among the IgnoredPatterns. A refresh must know whether
+		// the user ignores them, too, because a workload that somebody has scaled to zero is then no surprise.
 		IgnoresReplicas: want.Autoscaled && want.IgnoresReplicas(),
 	}
 }
 
-// Expires reports whether Kubernetes deletes an object some time after it has finished.
+// Expires reports whether an object is a Job that Kubernetes deletes some time after it has finished.
 func Expires(obj *unstructured.Unstructured) bool {
-	_, has, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "ttlSecondsAfterFinished")
-	return has && obj.GroupVersionKind().GroupKind() == object.JobKind
+	_, hasTTL, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "ttlSecondsAfterFinished")
+	return hasTTL && obj.GroupVersionKind().GroupKind() == object.JobKind
 }
 
 // ItemPhase is the state of one object of the inventory (rules-runs.md, "States").
 type ItemPhase string
 
-// The states of an object.
+// The states of an object. Completing and Completed are those of an object with a PurgeOrder, during and
+// after its deletion.
 const (
 	Scheduled         ItemPhase = "ScheduledForApplication"
 	Creating          ItemPhase = "Creating"
@@ -131,12 +152,12 @@ const (
 	ItemDeleting      ItemPhase = "Deleting"
 )
 
-// Purged reports whether the object was deleted at the end of its wave, or is about to be. Its
-// absence is expected then.
+// Purged reports whether an apply has deleted the object because of its PurgeOrder, or is about to. The
+// item stays in the inventory, so that the object is only applied again if its manifest changes.
 func (i *Item) Purged() bool { return i.Phase == Completed || i.Phase == Completing }
 
-// MayBeAbsent reports whether the object may be absent: because it was purged, or because it is a finished
-// Job that expires.
+// MayBeAbsent reports whether it is no drift if the cluster lacks the object. Either it was purged, or it is
+// a Job that has finished, and that Kubernetes deletes after ttlSecondsAfterFinished.
 func (i *Item) MayBeAbsent() bool { return i.Purged() || i.Expires && i.Phase == ItemReady }
 
 // CreateOnceDigest replaces the digest of an object that is created once and never updated.

@@ -13,9 +13,9 @@ type LastSeen struct {
 }
 
 // LastSeen returns [PrivateItem.LastSeen] for each object, by key.
-func (m Private) LastSeen() map[string]LastSeen {
-	all := make(map[string]LastSeen, len(m.Inventory))
-	for _, item := range m.Inventory {
+func (p Private) LastSeen() map[string]LastSeen {
+	all := make(map[string]LastSeen, len(p.Inventory))
+	for _, item := range p.Inventory {
 		all[item.Key] = item.LastSeen
 	}
 	return all

@@ -17,23 +17,28 @@ type Request struct {
 	record.Baseline
 	Inputs  *inputs.Set
 	Release ReleaseState
-	// Continued says that an apply is under way, and plans its remaining waves again.
+	// Continued says that an apply is under way, and plans its remaining waves again with the values that
+	// earlier waves have exported.
 	Continued bool
 }
 
 // Set holds the objects that one revision of a component should have.
 type Set struct {
 	Rendered *Rendered
-	// Running are the objects of a stopped component as its manifests have them; nil for others.
+	// Running is nil unless the component is stopped, which scales the workloads in Rendered to zero. It then has
+	// the objects as the manifests have them.
 	Running *Rendered
 	// UsesUnknown tells, for each object by key, whether it depends on unknown variables or exports.
 	UsesUnknown map[string]bool
-	// Renewed are the stored values that the apply replaces by new ones; nil if it replaces none.
+	// Renewed are the stored generated values, such as certificates that expire, which the apply replaces by new
+	// ones; nil if it replaces none.
 	Renewed component.Generated
-	// HelmGeneratedFields are the fields that keep their texts from a takeover. MayHideChanges are the new ones among
-	// them that may hide a change of the source.
+	// HelmGeneratedFields keep the live texts that they had when a Helm release was taken over. They derive from
+	// random values that cannot be read back, such as the password behind a checksum.
 	HelmGeneratedFields []component.HelmGeneratedField
-	MayHideChanges      []Field
+	// MayHideChanges are the new ones among them unless chart and values are exactly those of the release.
+	// The live text may then hide a change that the user wants.
+	MayHideChanges []Field
 	// Replaced are the fields whose existing values give way to generated ones.
 	Replaced []Field
 }
@@ -41,60 +46,76 @@ type Set struct {
 // Build returns the objects of a revision. If some manifests are invalid, it returns the other
 // objects together with the error.
 func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
-	c, build := req.Component, r.renderGenerated
-	if len(c.Unresolved) > 0 {
-		build = r.renderUnresolved
+	comp, render := req.Component, r.renderGenerated
+	if len(comp.Unresolved) > 0 {
+		// Terraform does not know some variables of post_build yet. Placeholders show which objects use them.
+		render = r.renderUnresolved
 	}
-	set, err := build(ctx, req)
+	set, err := render(ctx, req)
 	if err != nil {
 		return set, err
 	}
+
+	// Some charts look up their own PVC, and copy the volume that the cluster has bound it to. That is no change.
 	set.Rendered, err = set.Rendered.withoutRepeatedBindings(req)
 	if err != nil {
 		return set, err
 	}
-	set.Rendered = set.Rendered.WithAutoscalers(c.ObjectNamespace()).withRecordedDigests(req.Record)
+
+	// The replicas of autoscaled workloads are ignored. Earlier versions of the provider did not do that, so the
+	// digests that they have recorded are restored afterwards.
+	set.Rendered = set.Rendered.WithAutoscalers(comp.ObjectNamespace()).withRecordedDigests(req.Record)
 	if len(set.HelmGeneratedFields) > 0 {
+		// These fields got their live texts after the rendering, so messages would not redact them yet.
 		noteSecrets(r.Inputs.Access, set.Rendered)
 	}
+
+	// Hooks that must not run become inactive or are omitted. Jobs with random names run again in each upgrade.
 	set.Rendered = set.Rendered.WithHooksFor(req).withRepeatedJobs(req, r.Inputs.Access.Options.AnnotationPrefix)
 	if len(set.UsesUnknown) > 0 {
+		// An omitted or inactive hook does not run, so its unknown variables no longer matter.
 		usesUnknown := map[string]bool{}
 		for _, want := range set.Rendered.Wants {
 			usesUnknown[want.Key] = set.UsesUnknown[want.Key] && !want.IsInactiveHook()
 		}
 		set.UsesUnknown = usesUnknown
 	}
-	if c.Stopped {
-		set.Running, set.Rendered = set.Rendered, set.Rendered.Stopped(c.ObjectNamespace(), c.StopDaemonSets)
+
+	// Stopping is the last change of the objects, so that Running differs from Rendered in nothing else.
+	if comp.Stopped {
+		set.Running, set.Rendered = set.Rendered, set.Rendered.Stopped(comp.ObjectNamespace(), comp.StopDaemonSets)
 	}
+
 	if set.UsesUnknown == nil {
 		set.UsesUnknown = map[string]bool{}
 	}
-	set.noteUnknownTargets(c.ObjectNamespace())
-	for _, name := range c.UnknownExports() {
+	// If the target of an autoscaler is unknown, so is whether the replicas of a workload are ignored.
+	set.noteUnknownTargets(comp.ObjectNamespace())
+	// An export is a live value, such as the address of a Service, that the objects of later waves can use.
+	for _, name := range comp.UnknownExports() {
 		for _, want := range set.Rendered.Wants {
 			if slices.Contains(want.Reads, name) && !want.IsInactiveHook() {
 				set.UsesUnknown[want.Key] = true
 			}
 		}
 	}
-	// An export may name a hook that is now omitted.
+
+	// The rendering has checked the exports already, but one may name a hook that is now omitted.
 	wants := slices.Concat(set.Rendered.Wants, set.Rendered.Awaited)
-	return set, errors.Join(exportProblems(c, wants, r.Inputs.Access.Options.AnnotationPrefix)...)
+	return set, errors.Join(exportProblems(comp, wants, r.Inputs.Access.Options.AnnotationPrefix)...)
 }
 
-// GeneratedValues returns the values that the record keeps after an apply. A value that was to be
-// replaced stays if no template asked for a new one.
+// GeneratedValues returns the generated passwords and certificates that the record keeps after an apply.
 func (s Set) GeneratedValues() component.Generated {
 	if s.Renewed == nil {
 		return s.Rendered.Generated
 	}
+	// New values win. A value that was to be renewed stays if no template has asked for a new one.
 	return merged(s.Renewed, s.Rendered.Generated)
 }
 
-// Unresolved returns the sorted keys of the objects that depend on variables whose values are not
-// known yet.
+// Unresolved returns the sorted keys of the objects that depend on variables or exports whose values
+// are not known yet.
 func (s Set) Unresolved() []string {
 	var keys []string
 	for _, key := range slices.Sorted(maps.Keys(s.UsesUnknown)) {
@@ -108,7 +129,8 @@ func (s Set) Unresolved() []string {
 // IsUnresolved reports whether the content of an object depends on values that are not known yet.
 func (s Set) IsUnresolved(key string) bool { return s.UsesUnknown[key] }
 
-// Awaits reports whether the component only waits for an object.
+// Awaits reports whether the component only waits for an object and never writes it, as the reconcile policy
+// "never" asks.
 func (r *Rendered) Awaits(key string) bool {
 	return slices.ContainsFunc(r.Awaited, func(want *component.Want) bool { return want.Key == key })
 }

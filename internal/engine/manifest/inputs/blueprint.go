@@ -28,7 +28,7 @@ func (r *Reader) pinBlueprint(
 			return c, nil
 		}
 	}
-	if c.Sticky && rec != nil && keepsRevision(r.Access, c.ReadyTimeout, rec) && rec.Blueprint != nil &&
+	if c.Sticky && rec != nil && isStillSticky(r.Access, c.ReadyTimeout, rec) && rec.Blueprint != nil &&
 		rec.Blueprint.Namespace == pinned.Namespace && rec.Blueprint.Name == pinned.Name {
 		pinned.Digest = rec.Blueprint.Digest
 		return c, nil
@@ -100,7 +100,7 @@ func (r *Reader) RefreshBlueprint(ctx context.Context, prior record.Prior, rec *
 		return nil, nil
 	}
 	ref := component.BlueprintRef{Namespace: use.Namespace, Name: use.Name, Digest: use.Digest}
-	if keepsRevision(r.Access, prior.Sticky, rec) {
+	if isStillSticky(r.Access, prior.Sticky, rec) {
 		return &ref, nil
 	}
 	current, err := r.Blueprints.CurrentVersion(ctx, ref)

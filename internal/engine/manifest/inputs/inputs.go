@@ -20,7 +20,8 @@ import (
 type Reader struct {
 	Access *session.Access
 	// Main is where the template function localLookup searches; nil for the cluster of Access.
-	Main       *session.Access
+	Main *session.Access
+	// Blueprints reads blueprints: sets of files that are stored in the cluster, and that replace a source.
 	Blueprints *blueprint.Library
 	// Cache keeps downloaded sources and resolved references; nil for no cache.
 	Cache *source.Cache
@@ -52,8 +53,8 @@ type Set struct {
 	keys decrypt.Keys
 	// Source is where the files come from.
 	Source source.Source
-	// opened is the source from which values files were read; nil without any. [Files] selects from it, so that the digest
-	// describes these values even if somebody saves a file in between.
+	// opened is the source from which values files were read; nil without any. [Files] selects from it, so that
+	// the digest describes these values even if somebody saves a file in between.
 	opened *source.Artifact
 	// files is the last result of [Files], by the applied digest.
 	files map[string]*source.Artifact
@@ -63,43 +64,58 @@ type Set struct {
 
 // Read reads what the component refers to, and merges the values: those of values_files and values_from
 // in order, then those of the configuration (rules-rendering.md, "Inputs").
-func (r *Reader) Read(ctx context.Context, c component.Component) (*Set, error) {
+//
+// It also passes the secrets among them to Access.Secrets, which redacts them in all later messages.
+func (r *Reader) Read(ctx context.Context, comp component.Component) (*Set, error) {
 	in := &Set{reads: map[string]string{}}
-	r.Access.Secrets.Add(object.CredentialsIn(c.Inputs[component.SourceInput]))
+
+	// A password in the URL of the source comes first, because the errors below may quote that URL.
+	r.Access.Secrets.Add(object.CredentialsIn(comp.Inputs[component.SourceInput]))
+
+	// The user learns of a missing blueprint and of problems with values_from in one run.
 	var sourceErr error
-	in.Source, sourceErr = r.sourceOf(ctx, c)
-	layers, err := readValues(ctx, r.Access, c, in)
+	in.Source, sourceErr = r.sourceOf(ctx, comp)
+	clusterLayers, err := readValues(ctx, r.Access, comp, in)
 	err = errors.Join(sourceErr, err)
 	if err != nil {
 		return nil, err
 	}
-	// Keys that the run has yet to create must not hide a mistake in the values, unless the values need them.
-	noKeys := readKeys(ctx, r.Access, c, in)
-	if noKeys != nil && len(c.ValuesFiles) > 0 {
-		return nil, noKeys
+
+	// The same run may still create the Secret with the decryption keys. Its absence must not hide a mistake in
+	// the values, so that error is returned last. Only values files need the keys now, as they may be encrypted.
+	keysErr := readKeys(ctx, r.Access, comp, in)
+	if keysErr != nil && len(comp.ValuesFiles) > 0 {
+		return nil, keysErr
 	}
-	files, err := readValuesFiles(ctx, c, in)
+
+	fileLayers, err := readValuesFiles(ctx, comp, in)
 	if err != nil {
 		return nil, err
 	}
-	if err := in.merge(layersOf(c.Content, append(files, layers...)...)); err != nil {
+	if err := in.merge(layersOf(comp.Content, append(fileLayers, clusterLayers...)...)); err != nil {
 		return nil, err
 	}
-	if !c.HasValues() {
+	if !comp.HasValues() {
+		// Plain manifests count as templates as soon as there are values, even empty ones.
 		in.Values = nil
 	}
-	if err := errors.Join(readVariables(ctx, r.Access, c, in), noKeys); err != nil {
+
+	if err := errors.Join(readVariables(ctx, r.Access, comp, in), keysErr); err != nil {
 		return nil, err
 	}
+
 	r.Access.Secrets.AddInputs(in.Sensitive)
-	for _, a := range c.SetSensitive {
-		r.Access.Secrets.AddChoices(StrayKeys(a))
+	for _, assignment := range comp.SetSensitive {
+		// Helm reads the value "a,b=c" as two assignments, so a part of the secret becomes the key b.
+		r.Access.Secrets.AddChoices(StrayKeys(assignment))
 	}
+	// A value under a key such as "password" is redacted even if the user has not declared it sensitive.
 	r.Access.Secrets.AddGuesses(redact.Credentials(in.Values))
 	return in, nil
 }
 
-// Hashes returns keyed hashes of what was read from the cluster.
+// Hashes returns keyed hashes of the inputs that were read from Secrets and ConfigMaps, by reference. They show
+// later whether an input has changed, without revealing it. The result is nil if nothing was read, or if in is nil.
 func (in *Set) Hashes(key []byte) map[string]string {
 	if in == nil || len(in.reads) == 0 {
 		return nil
@@ -111,27 +127,38 @@ func (in *Set) Hashes(key []byte) map[string]string {
 	return hashes
 }
 
-// RefreshHashes reads again what the component referred to at its last apply, and returns the keyed
-// hashes. Invalid contents are no error, because the plan reports them.
-func RefreshHashes(ctx context.Context, s *session.Access, rec *record.Record) (map[string]string, error) {
-	c := component.Component{Namespace: rec.Namespace, Name: rec.Name}
-	c.PostBuild = &component.PostBuild{}
+// RefreshHashes reads the Secrets and ConfigMaps again that were inputs of the last apply, and returns their
+// [Set.Hashes]. An apply refuses inputs that differ from these. Missing objects and invalid contents are no error,
+// because the plan reports them, and the user may just have removed the reference.
+func RefreshHashes(ctx context.Context, access *session.Access, rec *record.Record) (map[string]string, error) {
+	// A refresh has no configuration, so the references of the record are put into an otherwise empty component.
+	comp := component.Component{Namespace: rec.Namespace, Name: rec.Name}
+	comp.PostBuild = &component.PostBuild{}
 	for _, ref := range rec.References {
-		reference := component.Reference{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Key: ref.Key, Optional: true}
+		reference := component.Reference{
+			Kind:      ref.Kind,
+			Namespace: ref.Namespace,
+			Name:      ref.Name,
+			Key:       ref.Key,
+			Optional:  true,
+		}
 		if ref.Field == component.SubstituteFromInput {
-			c.PostBuild.SubstituteFrom = append(c.PostBuild.SubstituteFrom, reference)
+			comp.PostBuild.SubstituteFrom = append(comp.PostBuild.SubstituteFrom, reference)
 			continue
 		}
-		c.ValuesFrom = append(c.ValuesFrom, reference)
+		comp.ValuesFrom = append(comp.ValuesFrom, reference)
 	}
+
+	// Both functions store what they read in in.reads.
 	in := &Set{reads: map[string]string{}}
-	_, err := readValues(ctx, s, c, in)
-	err = errors.Join(err, readVariables(ctx, s, c, in))
+	_, err := readValues(ctx, access, comp, in)
+	err = errors.Join(err, readVariables(ctx, access, comp, in))
+
 	for _, problem := range object.Problems(err) {
+		// An InputError is about invalid contents. Any other error means that an object could not be read.
 		if _, ok := errors.AsType[*fault.InputError](problem); !ok {
 			return nil, problem
 		}
-		// The plan reports invalid contents.
 	}
 	return in.Hashes(rec.Key), nil
 }

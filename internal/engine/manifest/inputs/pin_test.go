@@ -24,7 +24,7 @@ func TestInstalledVersion(t *testing.T) {
 		"another chart":            {"shop", applied, rec, ""},
 		"a create":                 {"web", nil, rec, ""},
 	} {
-		got, _ := withInstalled(source.RepositoryChart{Name: test.chart}, test.prior, test.rec).(source.RepositoryChart)
+		got, _ := withInstalledVersion(source.RepositoryChart{Name: test.chart}, test.prior, test.rec).(source.RepositoryChart)
 		if got.Installed != test.want {
 			t.Errorf("%s: got %q, want %q", name, got.Installed, test.want)
 		}

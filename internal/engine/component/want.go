@@ -75,7 +75,8 @@ type Want struct {
 // the manifest, which are not sent to the cluster.
 func (w *Want) AsPlanned() *Want {
 	planned := *w
-	planned.Object, planned.Repeated = &unstructured.Unstructured{Object: w.Repeated.Restore(w.Object.Object)}, nil
+	planned.Object = &unstructured.Unstructured{Object: w.Repeated.Restore(w.Object.Object)}
+	planned.Repeated = nil
 	return &planned
 }
 
@@ -100,5 +101,6 @@ func (w *Want) MayBeRecreated() bool {
 func (w *Want) IgnoresReplicas() bool {
 	// Patterns can have wildcards, so they are tried on an object that has only this field. Ignored would not do,
 	// because the provider adds the replicas to it for each workload that the component's own autoscaler scales.
-	return len(jsonvalue.ExpandAll(map[string]any{"spec": map[string]any{"replicas": 0}}, w.FormerlyIgnored())) > 0
+	onlyReplicas := map[string]any{"spec": map[string]any{"replicas": 0}}
+	return len(jsonvalue.ExpandAll(onlyReplicas, w.FormerlyIgnored())) > 0
 }

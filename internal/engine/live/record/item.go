@@ -158,7 +158,10 @@ func (i *Item) Purged() bool { return i.Phase == Completed || i.Phase == Complet
 
 // MayBeAbsent reports whether it is no drift if the cluster lacks the object. Either it was purged, or it is
 // a Job that has finished, and that Kubernetes deletes after ttlSecondsAfterFinished.
-func (i *Item) MayBeAbsent() bool { return i.Purged() || i.Expires && i.Phase == ItemReady }
+func (i *Item) MayBeAbsent() bool {
+	isFinishedAndExpires := i.Expires && i.Phase == ItemReady
+	return i.Purged() || isFinishedAndExpires
+}
 
 // CreateOnceDigest replaces the digest of an object that is created once and never updated.
 const CreateOnceDigest = "__once__"

@@ -46,7 +46,11 @@ type Set struct {
 // Build returns the objects of a revision. If some manifests are invalid, it returns the other
 // objects together with the error.
 func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
-	comp, render := req.Component, r.renderGenerated
+	comp := req.Component
+	annotationPrefix := r.Inputs.Access.Options.AnnotationPrefix
+
+	// The usual rendering reuses the passwords and certificates that templates have generated before.
+	render := r.renderGenerated
 	if len(comp.Unresolved) > 0 {
 		// Terraform does not know some variables of post_build yet. Placeholders show which objects use them.
 		render = r.renderUnresolved
@@ -71,7 +75,7 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 	}
 
 	// Hooks that must not run become inactive or are omitted. Jobs with random names run again in each upgrade.
-	set.Rendered = set.Rendered.WithHooksFor(req).withRepeatedJobs(req, r.Inputs.Access.Options.AnnotationPrefix)
+	set.Rendered = set.Rendered.WithHooksFor(req).withRepeatedJobs(req, annotationPrefix)
 	if len(set.UsesUnknown) > 0 {
 		// An omitted or inactive hook does not run, so its unknown variables no longer matter.
 		usesUnknown := map[string]bool{}
@@ -83,7 +87,8 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 
 	// Stopping is the last change of the objects, so that Running differs from Rendered in nothing else.
 	if comp.Stopped {
-		set.Running, set.Rendered = set.Rendered, set.Rendered.Stopped(comp.ObjectNamespace(), comp.StopDaemonSets)
+		set.Running = set.Rendered
+		set.Rendered = set.Running.Stopped(comp.ObjectNamespace(), comp.StopDaemonSets)
 	}
 
 	if set.UsesUnknown == nil {
@@ -102,7 +107,7 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 
 	// The rendering has checked the exports already, but one may name a hook that is now omitted.
 	wants := slices.Concat(set.Rendered.Wants, set.Rendered.Awaited)
-	return set, errors.Join(exportProblems(comp, wants, r.Inputs.Access.Options.AnnotationPrefix)...)
+	return set, errors.Join(exportProblems(comp, wants, annotationPrefix)...)
 }
 
 // GeneratedValues returns the generated passwords and certificates that the record keeps after an apply.

@@ -92,7 +92,8 @@ func (r *Reader) Read(ctx context.Context, comp component.Component) (*Set, erro
 	if err != nil {
 		return nil, err
 	}
-	if err := in.merge(layersOf(comp.Content, append(fileLayers, clusterLayers...)...)); err != nil {
+	layers := layersOf(comp.Content, append(fileLayers, clusterLayers...)...)
+	if err := in.merge(layers); err != nil {
 		return nil, err
 	}
 	if !comp.HasValues() {
@@ -100,7 +101,8 @@ func (r *Reader) Read(ctx context.Context, comp component.Component) (*Set, erro
 		in.Values = nil
 	}
 
-	if err := errors.Join(readVariables(ctx, r.Access, comp, in), keysErr); err != nil {
+	variablesErr := readVariables(ctx, r.Access, comp, in)
+	if err := errors.Join(variablesErr, keysErr); err != nil {
 		return nil, err
 	}
 
@@ -151,10 +153,10 @@ func RefreshHashes(ctx context.Context, access *session.Access, rec *record.Reco
 
 	// Both functions store what they read in in.reads.
 	in := &Set{reads: map[string]string{}}
-	_, err := readValues(ctx, access, comp, in)
-	err = errors.Join(err, readVariables(ctx, access, comp, in))
+	_, valuesErr := readValues(ctx, access, comp, in)
+	variablesErr := readVariables(ctx, access, comp, in)
 
-	for _, problem := range object.Problems(err) {
+	for _, problem := range object.Problems(errors.Join(valuesErr, variablesErr)) {
 		// An InputError is about invalid contents. Any other error means that an object could not be read.
 		if _, ok := errors.AsType[*fault.InputError](problem); !ok {
 			return nil, problem

@@ -55,7 +55,7 @@ func (c Change) Concerns(generated Generated) []Concern {
 	}
 	add(RiskRights, "new rights: ", c.newRights(all.permissions))
 	add(RiskExposure, "exposes ", all.exposures.opened)
-	add(RiskOldImage, "pods keep the old image: ", c.names(all.images.kept))
+	add(RiskOldImage, "pods keep the old image: ", c.names(all.images.withOldPods))
 	for _, image := range generated.images {
 		all.images.changes.add(imageChange{image: image}, "")
 	}

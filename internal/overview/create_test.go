@@ -12,15 +12,15 @@ import (
 
 // installation returns a create with an object for each part of the overview.
 func installation() Change {
-	const claim = "{resources: {requests: {storage: 8Gi}}, storageClassName: fast}"
+	const pvc = "{resources: {requests: {storage: 8Gi}}, storageClassName: fast}"
 	return Change{
 		Counts: "8 to create, 1 to adopt", To: Version{"1.0", "7"}, CreatesNamespaces: true,
 		After: texts{
 			web:                               "{spec: {template: {spec: {containers: [{name: a, image: 'web:1'}], volumes: [{hostPath: {path: /run}}]}}}}",
 			binding:                           "{roleRef: {kind: ClusterRole, name: cluster-admin}, subjects: [{kind: User, name: eve}]}",
 			widgets:                           "{spec: {}}",
-			"StatefulSet.apps/shop/db":        "{spec: {volumeClaimTemplates: [{spec: " + claim + "}]}}",
-			"PersistentVolumeClaim/typo/data": "{spec: " + claim + "}",
+			"StatefulSet.apps/shop/db":        "{spec: {volumeClaimTemplates: [{spec: " + pvc + "}]}}",
+			"PersistentVolumeClaim/typo/data": "{spec: " + pvc + "}",
 			"Namespace/own":                   "{x: 1}", "Secret/own/a": "{x: 1}", "Secret/kube-system/a": "{x: 1}",
 			"Service/shop/old": "{x: 1}", "ConfigMap/theirs/a": "{x: 1}",
 		},

@@ -17,10 +17,10 @@ func StayingLine(key string) string { return key + stayingSuffix }
 func (h Hook) String() string { return h.Event + " hook: " + h.Key }
 
 var (
-	hookLine        = regexp.MustCompile(`^([a-z-]+) hook: (.+)$`)
-	definitionLines = regexp.MustCompile(`(?m)^(CustomResourceDefinition\.[^\s:]+)(.*(?:\n .*)*)`)
-	schemaLines     = regexp.MustCompile(`(?:^:|\n ) \.spec\.versions\[([^\]]+)\]\.schema:((?:\n    \w.*)+| ` + SameFields + `)`)
-	wrappedLine     = regexp.MustCompile(`\n +` + continuation)
+	hookLine    = regexp.MustCompile(`^([a-z-]+) hook: (.+)$`)
+	crdLines    = regexp.MustCompile(`(?m)^(CustomResourceDefinition\.[^\s:]+)(.*(?:\n .*)*)`)
+	schemaLines = regexp.MustCompile(`(?:^:|\n ) \.spec\.versions\[([^\]]+)\]\.schema:((?:\n    \w.*)+| ` + SameFields + `)`)
+	wrappedLine = regexp.MustCompile(`\n +` + continuation)
 )
 
 // ReadDetails completes a change with what only the attribute "details" says. It moves the objects that stay
@@ -45,9 +45,9 @@ func (c *Change) ReadDetails(details string) {
 // readSchemas reads the lines of [Schema.Brief].
 func (c *Change) readSchemas(details string) {
 	c.Schemas = map[string]map[string]Schema{}
-	for _, definition := range definitionLines.FindAllStringSubmatch(details, -1) {
-		c.Schemas[definition[1]] = map[string]Schema{}
-		for _, version := range schemaLines.FindAllStringSubmatch(definition[2], -1) {
+	for _, crd := range crdLines.FindAllStringSubmatch(details, -1) {
+		c.Schemas[crd[1]] = map[string]Schema{}
+		for _, version := range schemaLines.FindAllStringSubmatch(crd[2], -1) {
 			var schema Schema
 			for line := range strings.SplitSeq(version[2], "\n") {
 				title, fields, _ := strings.Cut(strings.TrimSpace(line), ": ")
@@ -58,7 +58,7 @@ func (c *Change) readSchemas(details string) {
 					schema.Added, _ = strconv.Atoi(count) // It is 0 without a number.
 				}
 			}
-			c.Schemas[definition[1]][version[1]] = schema
+			c.Schemas[crd[1]][version[1]] = schema
 		}
 	}
 }

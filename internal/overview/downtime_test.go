@@ -18,8 +18,8 @@ func TestWhichWorkloadsEndAllPods(t *testing.T) {
 		ifImmutable = "updated or recreated (2)"
 		recreate    = "strategy: {type: Recreate}"
 		selector    = "selector: {matchLabels: {app: a}}"
-		claim       = "volumeClaimTemplates: [{metadata: {name: a}}]"
-		largerClaim = "volumeClaimTemplates: [{metadata: {name: a}, spec: {size: 2}}]"
+		pvc         = "volumeClaimTemplates: [{metadata: {name: a}}]"
+		largerPVC   = "volumeClaimTemplates: [{metadata: {name: a}, spec: {size: 2}}]"
 	)
 	rolling := func(replicas any, fields string) string {
 		return fmt.Sprintf("replicas: %v, strategy: {rollingUpdate: {%s}}", replicas, fields)
@@ -43,7 +43,7 @@ func TestWhichWorkloadsEndAllPods(t *testing.T) {
 		"the replicas are absent":       {db, restarts, "", "", RestartNone},
 		"a set shrinks to one pod":      {db, restarts, "replicas: 3", "replicas: 1", RestartSure},
 		"a set grows first":             {db, restarts, "replicas: 1", "replicas: 2", RestartNone},
-		"only its successor grows":      {db, restarts, "replicas: 1, " + claim, "replicas: 2, " + largerClaim, RestartPossible},
+		"only its successor grows":      {db, restarts, "replicas: 1, " + pvc, "replicas: 2, " + largerPVC, RestartPossible},
 		"a set has maxUnavailable":      {db, restarts, "", "replicas: 2, updateStrategy: {rollingUpdate: {maxUnavailable: 2}}", RestartPossible},
 		"a partition keeps a pod":       {db, restarts, "", "updateStrategy: {rollingUpdate: {maxUnavailable: 100%, partition: 1}}", RestartNone},
 		"a DaemonSet rolls":             {agent, restarts, "", "updateStrategy: {rollingUpdate: {maxUnavailable: 100%}}", RestartNone},
@@ -56,9 +56,9 @@ func TestWhichWorkloadsEndAllPods(t *testing.T) {
 		"it gets a mask":                {web, ifImmutable, selector, "selector: '(sensitive, v1)'", RestartPossible},
 		"a hook does not run":           {db, "not run (2)", "", "serviceName: a", RestartNone},
 		"the Service of a set changes":  {db, ifImmutable, "", "serviceName: a", RestartSure},
-		"a set gets a claim":            {db, ifImmutable, "", claim, RestartSure},
-		"its claims become ignored":     {db, ifImmutable, claim, "volumeClaimTemplates: (ignored once created)", RestartPossible},
-		"a recreated set keeps its pod": {db, ifImmutable, "replicas: 1, " + claim, "replicas: 1, " + largerClaim, RestartNone},
+		"a set gets a claim":            {db, ifImmutable, "", pvc, RestartSure},
+		"its claims become ignored":     {db, ifImmutable, pvc, "volumeClaimTemplates: (ignored once created)", RestartPossible},
+		"a recreated set keeps its pod": {db, ifImmutable, "replicas: 1, " + pvc, "replicas: 1, " + largerPVC, RestartNone},
 	} {
 		c := complete(t, update(test.key, "spec: {"+test.before+"}", "spec: {"+test.after+"}"), diff.Privacy{})
 		c.Entries = texts{test.key: test.entry}

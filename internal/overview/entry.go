@@ -40,9 +40,10 @@ const (
 	CreatedIfAbsent Verb = "created if absent"
 	// KeptForPods is for an object that has left the component, and that a later apply deletes.
 	KeptForPods Verb = "kept for running pods"
-	// KeptAndTakenOver is for an object that the plan of a takeover keeps. It gets the marks that its deletion needs.
+	// KeptAndTakenOver is for an object that the plan of a takeover keeps. It gets the ownership
+	// labels that its deletion needs.
 	KeptAndTakenOver Verb = "kept for running pods and taken over"
-	// UsedAgain is for a kept object that returns to the component.
+	// UsedAgain is for an object that returns to the component before its postponed deletion.
 	UsedAgain Verb = "used again"
 	// NotRun is for a hook that waits until its component starts again.
 	NotRun Verb = "not run"

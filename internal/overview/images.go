@@ -17,8 +17,8 @@ import (
 type images struct {
 	// changes holds the keys of the objects for each change.
 	changes groups[imageChange]
-	// kept are the keys of the workloads whose pods keep their former image.
-	kept []string
+	// withOldPods are the keys of the workloads whose pods keep their former image.
+	withOldPods []string
 }
 
 // imageChange is a change of an image, and what happens to the pods.
@@ -33,18 +33,18 @@ func (c imageChange) isMajor() bool {
 	return match != nil && match[1] != match[2]
 }
 
-// add enters an object that exists after the apply. It reports whether the object is named.
+// add notes an object that exists after the apply. It reports whether the list names the object.
 func (i *images) add(c Change, s states) bool {
 	changes := imageChanges(s)
 	if len(changes) == 0 {
 		return false
 	}
-	pods, kept := podsOf(c.Entries[s.key]), keptPods(s)
+	pods, old := podsOf(c.Entries[s.key]), podsWithOldImage(s)
 	if s.before == nil {
 		pods = ""
-	} else if kept != "" {
-		pods = kept
-		i.kept = append(i.kept, s.key)
+	} else if old != "" {
+		pods = old
+		i.withOldPods = append(i.withOldPods, s.key)
 	}
 	for _, change := range changes {
 		if ParseEntry(c.Entries[s.key]).Verb == Adopted {
@@ -64,8 +64,8 @@ func podsOf(text string) string {
 	return entry.AboutPods()
 }
 
-// keptPods says which pods keep their former image after an update. It is empty if there are none.
-func keptPods(s states) string {
+// podsWithOldImage says which pods keep their former image after an update. It is empty if there are none.
+func podsWithOldImage(s states) string {
 	strategy := jsonvalue.At(s.after, "spec", "updateStrategy")
 	partition := plain(jsonvalue.At(strategy, "rollingUpdate", "partition"))
 	switch {
@@ -119,7 +119,7 @@ func imageChanges(s states) []string {
 // other one would reveal it.
 func (s states) withheldWords() map[string]bool {
 	withheld, printed := map[string]bool{}, map[string]bool{}
-	enter := func(words map[string]bool, value any) {
+	addWords := func(words map[string]bool, value any) {
 		for _, text := range jsonvalue.Texts(value) {
 			for _, one := range word.FindAllString(text, -1) {
 				words[one] = true
@@ -128,8 +128,8 @@ func (s states) withheldWords() map[string]bool {
 	}
 	for _, change := range diff.Compare(s.before, s.after, diff.Whole) {
 		sides := []any{change.Before, change.After}
-		enter(printed, sides)
-		enter(withheld, diff.Reveal(sides))
+		addWords(printed, sides)
+		addWords(withheld, diff.Reveal(sides))
 	}
 	maps.DeleteFunc(withheld, func(one string, _ bool) bool { return printed[one] })
 	return withheld
@@ -144,7 +144,7 @@ func hasImage(all map[string]any, image any) bool {
 // resources count, too.
 func imagesOf(key string, content any) map[string]any {
 	found := map[string]any{}
-	enter := func(place string, image any) {
+	add := func(place string, image any) {
 		if _, isText := image.(string); isText || diff.IsHidden(image) {
 			found[place] = image
 		}
@@ -164,12 +164,12 @@ func imagesOf(key string, content any) map[string]any {
 					walk(inner, item)
 					continue
 				}
-				enter(inner, jsonvalue.At(item, "image"))
+				add(inner, jsonvalue.At(item, "image"))
 			}
 		}
 	}
 	if !isCRD(key) {
-		enter(".image", jsonvalue.At(content, "spec", "image"))
+		add(".image", jsonvalue.At(content, "spec", "image"))
 		walk("", jsonvalue.At(content, "spec"))
 	}
 	return found

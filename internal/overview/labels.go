@@ -26,7 +26,7 @@ type Labels struct {
 	changes []string
 }
 
-// Without enters the version labels among the changes of an object, and returns the other changes.
+// Without collects the version labels among the changes of an object, and returns the other changes.
 func (l *Labels) Without(changes []diff.Change, privacy diff.Privacy) []diff.Change {
 	var others []diff.Change
 	for _, c := range changes {

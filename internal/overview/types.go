@@ -49,9 +49,9 @@ func (t *types) add(s states) {
 }
 
 // servedBy returns the versions that a CRD serves, or may serve behind a mask.
-func servedBy(definition any) []string {
+func servedBy(crd any) []string {
 	var names []string
-	for _, version := range jsonvalue.Items(jsonvalue.At(definition, "spec", "versions")) {
+	for _, version := range jsonvalue.Items(jsonvalue.At(crd, "spec", "versions")) {
 		if served := jsonvalue.At(version, "served"); served != false && served != nil {
 			names = append(names, plain(jsonvalue.At(version, "name")))
 		}

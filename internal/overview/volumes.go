@@ -22,8 +22,8 @@ func newVolumes(s states) []string {
 	case o.group == "" && o.kind == "PersistentVolume":
 		volumes = append(volumes, s.storage(spec, "capacity", "storage"))
 	}
-	for _, claim := range jsonvalue.Items(jsonvalue.At(spec, "volumeClaimTemplates")) {
-		volumes = append(volumes, s.storage(jsonvalue.At(claim, "spec"), "resources", "requests", "storage")+" for each pod")
+	for _, template := range jsonvalue.Items(jsonvalue.At(spec, "volumeClaimTemplates")) {
+		volumes = append(volumes, s.storage(jsonvalue.At(template, "spec"), "resources", "requests", "storage")+" for each pod")
 	}
 	return append(volumes, s.newHostPaths()...)
 }
@@ -70,7 +70,7 @@ func mayHaveBeenHostPath(volume any, formerVolumes []any) bool {
 	})
 }
 
-// storage describes a claim or a volume by its spec, such as "8Gi of class fast". size leads to the quantity.
+// storage describes a PVC or a volume by its spec, such as "8Gi of class fast". size leads to the quantity.
 func (s states) storage(spec any, size ...string) string {
 	text := s.shown(jsonvalue.At(spec, size...))
 	if text == "" {

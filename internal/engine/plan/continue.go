@@ -16,8 +16,8 @@ func (pl Planner) Continue(ctx context.Context, p *Plan, rec *record.Record, fou
 	req := p.Preview.Request()
 	req.Initial = cmp.Or(req.Initial, req.Record)
 	req.Record, req.Continued = rec, true
-	pl.Previewer.Found = found
-	v, err := pl.Previewer.Seeing(p.Preview.Capabilities).AsIs(ctx, req)
+	pl.Previewer.FoundExports = found
+	v, err := pl.Previewer.WithCapabilities(p.Preview.Capabilities).WithoutRediscovery(ctx, req)
 	if err != nil {
 		return nil, err
 	}
@@ -27,11 +27,11 @@ func (pl Planner) Continue(ctx context.Context, p *Plan, rec *record.Record, fou
 			v.Planned.Changes[key] = text
 		}
 	}
-	awaited, unread := check.ReadAwaited(ctx, pl.Access, v.Component, v.Desired.Rendered, false)
+	awaited, readErr := check.ReadAwaited(ctx, pl.Access, v.Component, v.Desired.Rendered, false)
 	options := Options{Apply: true, Approved: approved, ApprovedLosses: p.approvedLosses}
 	result, err := pl.Run(ctx, check.Request{
 		Preview: v, Options: options, Others: awaited, Replaced: p.Replaced, Done: done,
 	})
 	v.Planned = v.Planned.WithAdoptions(result.Changes, approved)
-	return &Plan{Preview: v, Checked: result, Replaced: p.Replaced, approvedLosses: p.approvedLosses}, errors.Join(unread, err)
+	return &Plan{Preview: v, Checked: result, Replaced: p.Replaced, approvedLosses: p.approvedLosses}, errors.Join(readErr, err)
 }

@@ -18,12 +18,12 @@ func (pl Planner) Offline(ctx context.Context, c component.Component, prior *rec
 	}
 	v, err := pl.Previewer.Preview(ctx, desired.Request{Component: c, Baseline: record.NewBaseline(record.Found{}, prior), Inputs: in})
 	if err != nil {
-		return &Plan{Preview: v}, pl.Trials().ExplainFailure(ctx, v, forTrials(options), false, err)
+		return &Plan{Preview: v}, pl.Trials().ExplainFailure(ctx, v, trialOptions(options), false, err)
 	}
 	v.Planned = v.Planned.WithoutCluster()
-	p := unchecked(v)
+	p := uncheckedPlan(v)
 	if prior == nil && !p.Suspended {
 		p.Checked.Warnings = notice.Warnings(c.String(), notice.GitOpsWithoutCluster(pl.Access.Options.AnnotationPrefix, v.Desired.Rendered.Wants))
 	}
-	return pl.amongPeers(ctx, p, options, nil)
+	return pl.accountForPeers(ctx, p, options, nil)
 }

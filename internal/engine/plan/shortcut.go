@@ -22,9 +22,9 @@ func (pl Planner) compareEmpty(short *shortcut.Empty, rendered *Plan, failure er
 	return nil
 }
 
-func wrongShortcut(c component.Component, claim string) error {
+func wrongShortcut(c component.Component, prediction string) error {
 	return fault.ComponentErrorf("A shortcut has changed the plan",
-		"Without a complete rendering, the plan of component %s %s. The complete rendering disagrees. Please report this bug.", c, claim)
+		"Without a complete rendering, the plan of component %s %s. The complete rendering disagrees. Please report this bug.", c, prediction)
 }
 
 // Shortcut returns what makes and compares fingerprints.
@@ -32,9 +32,9 @@ func (pl Planner) Shortcut() shortcut.Finder {
 	return shortcut.Finder{Previewer: pl.Previewer, Checker: pl.Checker}
 }
 
-// skipped returns a plan that is known to be empty. It tells the other components of the run, and the log.
-func (pl Planner) skipped(ctx context.Context, empty *shortcut.Empty) (*Plan, error) {
-	p := &Plan{Preview: empty.Preview, Checked: check.Result{Warnings: empty.Warnings}, NothingToDo: true, saved: empty.Trace}
+// emptyPlan returns a plan that is known to be empty. It tells the other components of the run, and the log.
+func (pl Planner) emptyPlan(ctx context.Context, empty *shortcut.Empty) (*Plan, error) {
+	p := &Plan{Preview: empty.Preview, Checked: check.Result{Warnings: empty.Warnings}, NothingToDo: true, skippedTrace: empty.Trace}
 	pl.Peers.Changing.Delete(session.Operation{Owner: p.Preview.Baseline.Owner.ID})
 	pl.Access.Sink(p.Preview.Component.Identity()).Emit(ctx, progress.NotRendering())
 	return p, pl.RefuseCycle(ctx, p.Preview)

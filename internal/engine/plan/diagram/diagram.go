@@ -82,16 +82,16 @@ func itemsOf(objects map[string]string) ([]*item, error) {
 
 // linesBetween returns a line for each reference from one of the objects to another.
 func linesBetween(items []*item) []line {
-	named := map[string]*item{}
+	byName := map[string]*item{}
 	nameOf := func(namespace string, r reference) string { return namespace + "/" + r.kind + "/" + r.name }
 	for _, i := range items {
-		named[nameOf(i.id.Namespace, reference{i.id.Kind, i.id.Name})] = i
+		byName[nameOf(i.id.Namespace, reference{i.id.Kind, i.id.Name})] = i
 	}
 	var lines []line
 	for _, from := range items {
 		needed := map[*item]bool{}
 		for _, r := range referencesOf(from.content) {
-			if to := cmp.Or(named[nameOf(from.id.Namespace, r)], named[nameOf("", r)]); to != nil {
+			if to := cmp.Or(byName[nameOf(from.id.Namespace, r)], byName[nameOf("", r)]); to != nil {
 				needed[to] = true
 			}
 		}

@@ -48,7 +48,7 @@
 //   - Which hooks run, and in which waves are objects written? hooks.go, order.go.
 //   - Which data is lost? losses.go, approved_losses.go.
 //   - What stays although it is no longer rendered? still_used.go if the manifests use it, postponed.go if pods
-//     do, and left_out.go for hooks.
+//     do, and no_longer_rendered.go for hooks.
 //   - Which workloads restart? restarts.go, disruptions.go, unmasked.go.
 //   - What is not known yet? generated.go, exports.go, estimate.go, adoptions.go.
 //   - What does a Helm takeover change, and which CRDs does it skip? helm_takeover.go, skipped_crds.go.

@@ -80,12 +80,12 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 	}
 	p.Planned = Describe(p)
 	c = p.withoutGenerated(p.Change())
-	if len(m.doubtful) == 0 {
+	if len(m.uncertain) == 0 {
 		c.Counts = p.Planned.Summary
 	}
-	maps.DeleteFunc(c.Unknown, func(key string, _ bool) bool { return m.doubtful[key] })
-	isDoubtful := func(key string) bool { return m.doubtful[key] }
-	c.Deleted, c.Staying = slices.DeleteFunc(c.Deleted, isDoubtful), slices.DeleteFunc(c.Staying, isDoubtful)
+	maps.DeleteFunc(c.Unknown, func(key string, _ bool) bool { return m.uncertain[key] })
+	isUncertain := func(key string) bool { return m.uncertain[key] }
+	c.Deleted, c.Staying = slices.DeleteFunc(c.Deleted, isUncertain), slices.DeleteFunc(c.Staying, isUncertain)
 	steps := e.Placeholders[1].Change().Hooks
 	c.Hooks = slices.DeleteFunc(c.Hooks, func(hook overview.Hook) bool { return !slices.Contains(steps, hook) })
 	for key := range m.pointers {
@@ -111,14 +111,14 @@ func (e Estimate) change() (c overview.Change, complete bool) {
 		}
 		return privacy
 	}
-	return c, len(m.doubtful) == 0
+	return c, len(m.uncertain) == 0
 }
 
 // masking holds the objects of an estimate, without the fields that derive from unknown values.
 type masking struct {
 	before, after map[string]string
-	// doubtful holds the keys of the objects that not all previews have.
-	doubtful map[string]bool
+	// uncertain holds the keys of the objects that not all previews have.
+	uncertain map[string]bool
 	// pointers are the JSON pointers to the derived fields of each object.
 	pointers map[string][]string
 	// formerTexts are what these fields contain with the former values. State can have them in other places.
@@ -132,7 +132,7 @@ func (e Estimate) masked() *masking {
 	}
 	m := &masking{
 		before: map[string]string{}, after: maps.Clone(first.Planned.Objects),
-		doubtful: map[string]bool{}, pointers: map[string][]string{}, formerTexts: map[string]bool{},
+		uncertain: map[string]bool{}, pointers: map[string][]string{}, formerTexts: map[string]bool{},
 	}
 	if first.Baseline.Prior != nil {
 		maps.Copy(m.before, first.Baseline.Prior.Objects)
@@ -140,16 +140,16 @@ func (e Estimate) masked() *masking {
 	for _, other := range others {
 		for _, key := range slices.Concat(first.Planned.Keys(), slices.Collect(maps.Keys(other))) {
 			if (m.after[key] == "") != (other[key] == "") {
-				m.doubtful[key] = true
+				m.uncertain[key] = true
 			}
 		}
 	}
 	for key, text := range first.Planned.Objects {
-		if !m.doubtful[key] && slices.ContainsFunc(others, func(other map[string]string) bool { return other[key] != text }) {
+		if !m.uncertain[key] && slices.ContainsFunc(others, func(other map[string]string) bool { return other[key] != text }) {
 			m.mask(key, others)
 		}
 	}
-	for key := range m.doubtful {
+	for key := range m.uncertain {
 		delete(m.before, key)
 		delete(m.after, key)
 	}
@@ -168,7 +168,7 @@ func (m *masking) mask(key string, others []map[string]string) {
 		pointers = jsonvalue.Union(pointers, jsonvalue.Differences(after, other))
 	}
 	if slices.Contains(pointers, "") {
-		m.doubtful[key] = true
+		m.uncertain[key] = true
 		return
 	}
 	for _, pointer := range pointers {

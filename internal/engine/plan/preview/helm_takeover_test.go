@@ -28,9 +28,9 @@ func TestANewMaskIsNoChangeOfARelease(t *testing.T) {
 		"a text that looks like a fold":        "(one KiB, sha256:0)",
 	} {
 		want, planned := show(value, map[string]bool{"/data/settings": false})
-		for released, same := range map[string]bool{value: true, strings.Replace(value, "one", "two", 1): false} {
-			_, shown := show(released, nil)
-			if got, err := maskedAs(shown, want, planned); err != nil || (got == planned) != same {
+		for helmValue, same := range map[string]bool{value: true, strings.Replace(value, "one", "two", 1): false} {
+			_, stateJSON := show(helmValue, nil)
+			if got, err := maskedAs(stateJSON, want, planned); err != nil || (got == planned) != same {
 				t.Errorf("%s: the release has %s, and the plan %s; want them equal: %v; %v", name, got, planned, same, err)
 			}
 		}
@@ -51,10 +51,10 @@ func TestAMaskInASchemaIsNoChangeOfARelease(t *testing.T) {
 		return want, text
 	}
 	want, planned := show("one", "string", map[string]bool{"/spec/versions/0/schema/openAPIV3Schema/default": false})
-	for released, same := range map[[2]string]bool{{"one", "string"}: true, {"two", "string"}: false, {"one", "object"}: false} {
-		_, shown := show(released[0], released[1], nil)
-		if got, err := maskedAs(shown, want, planned); err != nil || (got == planned) != same {
-			t.Errorf("%v: the release has %s, and the plan %s; want them equal: %v; %v", released, got, planned, same, err)
+	for helmValue, same := range map[[2]string]bool{{"one", "string"}: true, {"two", "string"}: false, {"one", "object"}: false} {
+		_, stateJSON := show(helmValue[0], helmValue[1], nil)
+		if got, err := maskedAs(stateJSON, want, planned); err != nil || (got == planned) != same {
+			t.Errorf("%v: the release has %s, and the plan %s; want them equal: %v; %v", helmValue, got, planned, same, err)
 		}
 	}
 }

@@ -8,20 +8,20 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 )
 
-// LongTexts returns the texts behind the folds of planned or prior objects. They come from private state and from
-// the manifests, and those with a secret are withheld.
-func (p Preview) LongTexts(shown map[string]string) fields.LongTexts {
-	return p.textSources(shown).TextsOf(shown)
+// LongTexts returns the elided texts of planned or prior objects, given as state JSON. They come from private state
+// and from the manifests, and those with a secret are withheld.
+func (p Preview) LongTexts(objects map[string]string) fields.LongTexts {
+	return p.textSources(objects).TextsOf(objects)
 }
 
-func (p Preview) textSources(shown map[string]string) fields.TextSources {
+func (p Preview) textSources(objects map[string]string) fields.TextSources {
 	sources := fields.TextSources{Objects: map[string]*unstructured.Unstructured{}, IsSecret: p.Component.Hidden.Finds}
 	if p.Baseline.Prior != nil {
 		sources.Former = p.Baseline.Prior.Private.LongTexts
 	}
 	for _, want := range p.Desired.Rendered.Wants {
 		// An unknown object can differ when Terraform plans again.
-		if !p.Planned.UnknownContent[want.Key] && shown[want.Key] == p.Planned.Objects[want.Key] {
+		if !p.Planned.UnknownContent[want.Key] && objects[want.Key] == p.Planned.Objects[want.Key] {
 			sources.Objects[want.Key] = want.Object
 		}
 	}
@@ -37,9 +37,9 @@ func (p Preview) changedLongTexts() fields.LongTexts {
 		maps.Copy(texts, p.LongTexts(changing))
 		// Where an edited object gets a variable back, the line that it replaces can have the password.
 		maps.DeleteFunc(changing, func(key, _ string) bool { return !mayBeEdited(key) })
-		for fold, text := range p.LongTexts(changing) {
+		for marker, text := range p.LongTexts(changing) {
 			if p.Component.Hidden.FindsVariable(text) {
-				texts[fold] = ""
+				texts[marker] = ""
 			}
 		}
 	}

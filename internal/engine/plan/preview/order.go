@@ -61,10 +61,10 @@ func (p Preview) orderOf(c overview.Change) overview.Order {
 	return c.OrderOf(writes, len(waves))
 }
 
-// isChanged reports whether an apply changes more of an object than its marks and version labels. It is false for
+// isChanged reports whether an apply changes more of an object than its ownership and version labels. It is false for
 // an object whose name is not generated yet.
 func isChanged(c overview.Change, want *component.Want) bool {
-	if _, named := c.After[want.Key]; !named {
+	if _, listed := c.After[want.Key]; !listed {
 		return false
 	}
 	if want.Hook != nil {

@@ -67,9 +67,9 @@ func TestTheOverviewDoesNotDependOnGeneratedValues(t *testing.T) {
 }
 
 func TestAPlanThatChangesNoObjectHasNoOverview(t *testing.T) {
-	idle, suspended := firstPlan(&component.Want{Key: "A/a"}, "{}"), firstPlan(&component.Want{Key: "A/a"}, "{}")
-	idle.Planned.counts, suspended.Component.Suspend = counts{}, true
-	for _, p := range []Preview{idle, suspended} {
+	unchanged, suspended := firstPlan(&component.Want{Key: "A/a"}, "{}"), firstPlan(&component.Want{Key: "A/a"}, "{}")
+	unchanged.Planned.counts, suspended.Component.Suspend = counts{}, true
+	for _, p := range []Preview{unchanged, suspended} {
 		if text, known := p.Overview(); text != "" || !known {
 			t.Errorf("got %q, known %v", text, known)
 		}

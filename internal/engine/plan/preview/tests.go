@@ -6,9 +6,9 @@ import (
 
 // TestHooks returns the test hooks that the record keeps, because an action has no source to render.
 func (p Preview) TestHooks() []record.Hook {
-	var kept []record.Hook
+	var hooks []record.Hook
 	for _, test := range p.Desired.Rendered.Tests {
-		kept = append(kept, record.Hook{Event: "test", Key: test.ID().String(), Object: test.Object.Object, Substituted: test.Substituted})
+		hooks = append(hooks, record.Hook{Event: "test", Key: test.ID().String(), Object: test.Object.Object, Substituted: test.Substituted})
 	}
-	return kept
+	return hooks
 }

@@ -31,30 +31,30 @@ func (p Preview) UnchangedSinceUpgrade() map[string]bool {
 // PriorManifestDigests returns the digests of the recorded revision, as this version of the provider
 // would have computed them.
 func (p Preview) PriorManifestDigests() map[string]string {
-	intended := maps.Clone(p.Baseline.Prior.Private.ManifestDigests)
+	digests := maps.Clone(p.Baseline.Prior.Private.ManifestDigests)
 	for key := range p.UnchangedSinceUpgrade() {
 		// Any other digest is that of a failed apply, which has not reached the object.
-		if intended[key] == object.ShortDigest(p.Baseline.Prior.Objects[key]) || intended[key] == string(component.NondeterministicContent) {
-			intended[key] = p.Planned.ManifestDigests[key]
+		if digests[key] == object.ShortDigest(p.Baseline.Prior.Objects[key]) || digests[key] == string(component.NondeterministicContent) {
+			digests[key] = p.Planned.ManifestDigests[key]
 		}
 	}
 	if p.Baseline.Record != nil && p.Generation() != p.Baseline.Record.HookRun.Generation {
-		return intended
+		return digests
 	}
-	// With the same source and inputs, only the provider can have changed which fields are shown.
+	// With the same source and inputs, only the provider can have changed which fields are masked or ignored.
 	rendered := cmp.Or(p.Desired.Running, p.Desired.Rendered)
-	enter := func(key string, want *component.Want) {
-		if before := intended[key]; before != "" && before != p.Planned.ManifestDigests[key] && before == p.formerDigest(key, want) {
-			intended[key] = p.Planned.ManifestDigests[key]
+	update := func(key string, want *component.Want) {
+		if before := digests[key]; before != "" && before != p.Planned.ManifestDigests[key] && before == p.formerDigest(key, want) {
+			digests[key] = p.Planned.ManifestDigests[key]
 		}
 	}
 	for _, want := range rendered.Wants {
-		enter(want.Key, want)
+		update(want.Key, want)
 	}
 	for _, hook := range rendered.Hooks {
-		enter(hook.InventoryKey(), hook.Want)
+		update(hook.InventoryKey(), hook.Want)
 	}
-	return intended
+	return digests
 }
 
 // formerDigest returns the digest of an object's text without the masks and the ignored fields that are new

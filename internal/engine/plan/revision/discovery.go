@@ -15,7 +15,7 @@ import (
 // Current is [Previewer.Preview] with the kinds that the cluster serves now, unless a refresh or a plan has fixed them.
 // This process does not notice when other providers or operators install a kind. apply says that the plan is applied at once.
 func (pv Previewer) Current(ctx context.Context, req desired.Request, apply bool, pace *forecast.Pace) (preview.Preview, error) {
-	if pv.Fixed != nil || req.Component.Suspend {
+	if pv.FixedCapabilities != nil || req.Component.Suspend {
 		return pv.Preview(ctx, req)
 	}
 	if apply && req.Component.RenderAtApply {
@@ -25,7 +25,7 @@ func (pv Previewer) Current(ctx context.Context, req desired.Request, apply bool
 		}
 		// With old discovery, the lookups of the repeated plan have found no object of a new kind.
 		req.Release.Written = true
-		return pv.Seeing(served).Preview(ctx, req)
+		return pv.WithCapabilities(served).Preview(ctx, req)
 	}
 	v, err := pv.Preview(ctx, req)
 	if err != nil || !v.Baseline.IsCreate() || !needsDiscovery(v, pace.IsApplying()) {
@@ -35,7 +35,7 @@ func (pv Previewer) Current(ctx context.Context, req desired.Request, apply bool
 	if err != nil || slices.Equal(served.APIVersions, v.Capabilities.APIVersions) {
 		return v, err
 	}
-	return pv.Seeing(served).Preview(ctx, req)
+	return pv.WithCapabilities(served).Preview(ctx, req)
 }
 
 // needsDiscovery reports whether a rendering may rest on old discovery. That is rare before the first apply of a

@@ -37,8 +37,8 @@ func withoutJSON(t reflect.Type) (names []string) {
 func TestNoFieldEscapesTheFingerprint(t *testing.T) {
 	got := slices.Concat(withoutJSON(reflect.TypeFor[component.Component]()), withoutJSON(reflect.TypeFor[session.Options]()),
 		withoutJSON(reflect.TypeFor[record.State]()), withoutJSON(reflect.TypeFor[record.Private]()))
-	// Claims belong to the data owners, which only a plan with changes reads.
-	want := []string{"Options.Progress", "Options.Terminal", "Options.Secrets", "Options.CheckShortcuts", "Claim.Annotations"}
+	// PVCs belong to the data owners, which only a plan with changes reads.
+	want := []string{"Options.Progress", "Options.Terminal", "Options.Secrets", "Options.CheckShortcuts", "PVC.Annotations"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}

@@ -27,7 +27,7 @@ type helmHistory struct {
 // helmRevision has the objects of a revision as a plan shows them: without the namespaces that only the cluster knows.
 type helmRevision struct {
 	rendered *desired.Rendered
-	shown    preview.Planned
+	planned  preview.Planned
 }
 
 // readHistory parses the manifests of a release. Only those of the newest revision must be readable.
@@ -67,8 +67,8 @@ func (h *helmHistory) read(s *session.Access, r *release.Release) (*helmRevision
 	}
 	rendered, _ := desired.FromManifests(s, h.component, output)
 	rendered = rendered.WithAutoscalers(h.component.ObjectNamespace())
-	shown, err := preview.ValuesOf(rendered, int64(r.Revision), nil, display.Masker{Key: h.Key})
-	return &helmRevision{rendered: rendered, shown: shown}, err
+	planned, err := preview.ValuesOf(rendered, int64(r.Revision), nil, display.Masker{Key: h.Key})
+	return &helmRevision{rendered: rendered, planned: planned}, err
 }
 
 // wants returns the objects and hooks of all revisions.
@@ -103,7 +103,7 @@ func (h *helmHistory) noteSecrets(s *session.Access) *redact.Redactor {
 	}
 	var keys []string
 	for _, revision := range h.revisions {
-		keys = append(keys, revision.shown.Keys()...)
+		keys = append(keys, revision.planned.Keys()...)
 	}
 	for _, want := range h.wants() {
 		texts := object.SecretsIn(want.Object, keys)

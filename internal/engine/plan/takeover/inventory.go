@@ -18,26 +18,26 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
-// releasedManifest is an object as one revision of a Helm release has it.
-type releasedManifest struct {
+// helmManifest is an object as one revision of a Helm release has it.
+type helmManifest struct {
 	*component.Want
 	*helmRevision
 }
 
-// releasedObject has the manifests of one object, the newest first.
-type releasedObject []*releasedManifest
+// helmObject has the manifests of one object, the newest first.
+type helmObject []*helmManifest
 
 // inventory returns the objects that belong to the release, each with the manifest that Helm has applied last.
 //
 // Helm does not record how far an unfinished revision has come, so a refresh asks the live objects. Plan and
 // apply find its answer in private state, because planned values must not depend on the cluster.
-func (h *helmHistory) inventory(ctx context.Context, s *session.Access, private record.Private) ([]*releasedManifest, error) {
+func (h *helmHistory) inventory(ctx context.Context, s *session.Access, private record.Private) ([]*helmManifest, error) {
 	objects, err := h.objects(ctx, s)
 	if err != nil {
 		return nil, err
 	}
 	refreshed := private.Items()
-	applied, err := parallel.Map(ctx, s.Options.Workers, objects, func(ctx context.Context, o releasedObject) (*releasedManifest, error) {
+	applied, err := parallel.Map(ctx, s.Options.Workers, objects, func(ctx context.Context, o helmObject) (*helmManifest, error) {
 		switch {
 		case len(o) == 1 && h.isCertain(o):
 			return o[0], nil
@@ -54,13 +54,13 @@ func (h *helmHistory) inventory(ctx context.Context, s *session.Access, private 
 		}
 		return nil, nil
 	})
-	return slices.DeleteFunc(applied, func(m *releasedManifest) bool { return m == nil }), err
+	return slices.DeleteFunc(applied, func(m *helmManifest) bool { return m == nil }), err
 }
 
 // objects returns the objects of all revisions. Those before a deployed revision only add the hooks that it
 // lacks: a rollback leaves the Job of a failed migration behind, and the next upgrade must replace it.
-func (h *helmHistory) objects(ctx context.Context, s *session.Access) ([]releasedObject, error) {
-	var objects []releasedObject
+func (h *helmHistory) objects(ctx context.Context, s *session.Access) ([]helmObject, error) {
+	var objects []helmObject
 	positions := map[object.ID]int{}
 	for i, revision := range h.revisions {
 		wants, _, err := observe.Resolve(ctx, s, h.component, revision.rendered.Wants)
@@ -80,14 +80,14 @@ func (h *helmHistory) objects(ctx context.Context, s *session.Access) ([]release
 				// A newer revision asks to keep the object, although it may not have reached it.
 				want.Policies.Delete, want.Policies.DeleteExplicit = component.DeleteOrphan, true
 			}
-			objects[at] = append(objects[at], &releasedManifest{want, revision})
+			objects[at] = append(objects[at], &helmManifest{want, revision})
 		}
 	}
 	return objects, nil
 }
 
 // isCertain reports whether an object is part of the release, however far Helm has come.
-func (h *helmHistory) isCertain(o releasedObject) bool {
+func (h *helmHistory) isCertain(o helmObject) bool {
 	if h.Deployed() {
 		return o[0].helmRevision == h.revisions[0]
 	}
@@ -99,7 +99,8 @@ func (h *helmHistory) mayNotHaveRun(want *component.Want) bool {
 	return !h.WasDeployed && want.Policies.Reconcile != component.ReconcileOnObjectChange
 }
 
-// owns reports whether a live object, which may be nil, shows that it belongs to the release. Helm does not mark hooks.
+// owns reports whether a live object, which may be nil, shows that it belongs to the release. Helm puts no
+// ownership labels on hooks.
 func (h *helmHistory) owns(s *session.Access, want *component.Want, live *unstructured.Unstructured) bool {
 	if live == nil || s.OwnerLabels().OwnerOf(live).Hash != "" {
 		return false
@@ -111,11 +112,11 @@ func (h *helmHistory) owns(s *session.Access, want *component.Want, live *unstru
 }
 
 // closestTo returns the manifest that agrees best with the live object, or the oldest if that is nil.
-func (o releasedObject) closestTo(live *unstructured.Unstructured) *releasedManifest {
+func (o helmObject) closestTo(live *unstructured.Unstructured) *helmManifest {
 	if live == nil {
 		return o[len(o)-1]
 	}
-	return slices.MaxFunc(o, func(a, b *releasedManifest) int { return agreement(a.Object, live) - agreement(b.Object, live) })
+	return slices.MaxFunc(o, func(a, b *helmManifest) int { return agreement(a.Object, live) - agreement(b.Object, live) })
 }
 
 // agreement counts the values of a manifest that the live object has, less those that it lacks.
@@ -132,13 +133,13 @@ func agreement(manifest, live *unstructured.Unstructured) int {
 }
 
 // asRefreshed returns the manifest that the last refresh has chosen; nil if it has left out the object.
-func (o releasedObject) asRefreshed(items map[string]record.PrivateItem, private record.Private) *releasedManifest {
-	var listed *releasedManifest
+func (o helmObject) asRefreshed(items map[string]record.PrivateItem, private record.Private) *helmManifest {
+	var listed *helmManifest
 	for _, m := range o {
 		if _, has := items[m.Key]; !has {
 			continue
 		}
-		if m.shown.ManifestDigests[m.Key] == private.ManifestDigests[m.Key] && maps.Equal(m.shown.MaskedValues[m.Key], private.MaskedValues[m.Key]) {
+		if m.planned.ManifestDigests[m.Key] == private.ManifestDigests[m.Key] && maps.Equal(m.planned.MaskedValues[m.Key], private.MaskedValues[m.Key]) {
 			return m
 		}
 		listed = m

@@ -42,7 +42,7 @@ func RecordOfRelease(
 		Phase: record.Pending, Reason: record.StatusHelmRelease, Revision: int64(found.Revision), Generation: 1,
 		Installed: found.WasDeployed, Install: history.isInstall(), Chart: true, ChartName: found.Chart,
 		Artifact: record.Artifact{Revision: found.ChartVersion}, Inputs: inputsOfRelease(found.Release, history.wants()),
-		MaskedValues: maps.Clone(newest.shown.MaskedValues), ManifestDigests: map[string]string{},
+		MaskedValues: maps.Clone(newest.planned.MaskedValues), ManifestDigests: map[string]string{},
 		Release: ref, ReleaseValues: desired.ValuesDigest(found.Values), ReleaseDefaults: found.Defaults,
 		ReleaseInput: found.Values, ReleaseSecrets: history.noteSecrets(s), ReleaseByHelm4: found.ByHelm4,
 		ReleaseInstalled: true, ReleaseCRDs: history.crds(),
@@ -55,7 +55,7 @@ func RecordOfRelease(
 		rec.HookRun.Generation = rec.Generation
 	}
 	for _, hook := range newest.rendered.Hooks {
-		rec.ManifestDigests[hook.InventoryKey()] = newest.shown.ManifestDigests[hook.InventoryKey()]
+		rec.ManifestDigests[hook.InventoryKey()] = newest.planned.ManifestDigests[hook.InventoryKey()]
 		if !hook.IsHookWithSharedID() {
 			rec.Hooks = append(rec.Hooks, record.Hook{Event: hook.Event, Key: hook.Key, Object: hook.Object.Object})
 		}
@@ -65,7 +65,7 @@ func RecordOfRelease(
 		return nil, err
 	}
 	for _, manifest := range manifests {
-		enterReleased(rec, manifest)
+		addHelmObject(rec, manifest)
 		if manifest.Hook == nil && manifest.helmRevision != newest {
 			rec.ReleaseOutdated = true
 		}
@@ -73,17 +73,17 @@ func RecordOfRelease(
 	return rec, nil
 }
 
-// enterReleased adds an object to the record of a release.
-func enterReleased(rec *record.Record, m *releasedManifest) {
-	item := itemOfRelease(m.Want, record.Stamper{Key: rec.Key, Generation: rec.Generation}, m.shown.Objects[m.Key])
+// addHelmObject adds an object to the record of a release.
+func addHelmObject(rec *record.Record, m *helmManifest) {
+	item := itemOfRelease(m.Want, record.Stamper{Key: rec.Key, Generation: rec.Generation}, m.planned.Objects[m.Key])
 	item.ElidedHashes = drift.ElidedHashesOfManifest(rec.Key, item, m.Object)
 	if m.Hook != nil && !rec.Installed {
 		item.Digest = "" // The hook has failed, and runs again.
 	} else {
-		rec.ManifestDigests[m.Key] = m.shown.ManifestDigests[m.Key]
+		rec.ManifestDigests[m.Key] = m.planned.ManifestDigests[m.Key]
 	}
 	delete(rec.MaskedValues, m.Key)
-	if masked := m.shown.MaskedValues[m.Key]; masked != nil {
+	if masked := m.planned.MaskedValues[m.Key]; masked != nil {
 		rec.MaskedValues[m.Key] = masked
 	}
 	rec.Inventory = append(rec.Inventory, item)
@@ -103,9 +103,9 @@ func AddRelease(s *session.Access, rec *record.Record, found *release.History) e
 
 // itemOfRelease returns the inventory entry of an object that Helm has applied. Hooks count as
 // completed, so that their absence does not make them run again.
-func itemOfRelease(want *component.Want, stamps record.Stamper, shown string) record.Item {
+func itemOfRelease(want *component.Want, stamps record.Stamper, stateJSON string) record.Item {
 	item := record.ItemOf(want)
-	item.Planned, item.Phase, item.Digest = shown, record.ItemReady, stamps.Stamp(want)
+	item.Planned, item.Phase, item.Digest = stateJSON, record.ItemReady, stamps.Stamp(want)
 	switch want.Policies.Reconcile {
 	case component.ReconcileOnce:
 		item.Digest, item.Phase = record.CreateOnceDigest, record.Completed
@@ -134,16 +134,16 @@ func inputsOfRelease(found *release.Release, wants []*component.Want) map[string
 
 // withoutTexts removes from a value what occurs in a text, and reports whether anything is left. It
 // keeps or removes lists as a whole, because their items are identified by position.
-func withoutTexts(value any, text string) (kept any, some bool) {
+func withoutTexts(value any, text string) (rest any, some bool) {
 	switch v := value.(type) {
 	case map[string]any:
-		left := map[string]any{}
+		remaining := map[string]any{}
 		for key, item := range v {
 			if item, some := withoutTexts(item, text); some {
-				left[key] = item
+				remaining[key] = item
 			}
 		}
-		return left, len(left) > 0 || len(v) == 0
+		return remaining, len(remaining) > 0 || len(v) == 0
 	case []any:
 		return v, !slices.ContainsFunc(v, func(item any) bool { return holdsText(item, text) })
 	}

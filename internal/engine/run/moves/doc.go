@@ -1,5 +1,5 @@
 // Package moves recognizes objects that move from one component to another in the same run. Such an
-// object must be released by the first component, and never deleted.
+// object must be disowned by the first component, and never deleted.
 //
 // This is difficult because Terraform plans components in parallel and applies them in a later
 // process, perhaps on another machine. The only information that reaches the update of a component

@@ -76,9 +76,9 @@ func (m *Tracker) AwaitPlans(ctx context.Context) {
 	defer cancel()
 	for {
 		m.mu.Lock()
-		left, changed := len(m.planning), m.changed
+		remaining, changed := len(m.planning), m.changed
 		m.mu.Unlock()
-		if left == 0 {
+		if remaining == 0 {
 			return
 		}
 		select {
@@ -101,7 +101,7 @@ func (m *Tracker) Gain(at Object, owner string) {
 	defer m.mu.Unlock()
 	m.passes.ownGains[gain{at, owner}] = true
 	if !m.gains[at][owner] || m.shares[gain{at, owner}] {
-		m.enterGain(at, owner, false)
+		m.addGain(at, owner, false)
 		m.tell(noteGets, at, Loss{Owner: owner})
 	}
 }
@@ -236,7 +236,7 @@ func (m *Tracker) Update() {
 	m.learn()
 }
 
-// learn enters what the other processes have written.
+// learn adds what the other processes have written.
 func (m *Tracker) learn() {
 	for _, news := range m.Journal.News() {
 		if news.What == noteReads {
@@ -249,7 +249,7 @@ func (m *Tracker) learn() {
 		}
 		switch at := (Object{news.Cluster, id}); news.What {
 		case noteGets, noteShares:
-			m.enterGain(at, news.Owner, news.What == noteShares)
+			m.addGain(at, news.Owner, news.What == noteShares)
 			m.foreign[at] = news.Owner
 		case noteLoses:
 			m.losses[at] = Loss{Owner: news.Owner, Destroyed: news.Destroyed}
@@ -259,7 +259,7 @@ func (m *Tracker) learn() {
 	}
 }
 
-func (m *Tracker) enterGain(at Object, owner string, shares bool) {
+func (m *Tracker) addGain(at Object, owner string, shares bool) {
 	if m.gains[at] == nil {
 		m.gains[at] = map[string]bool{}
 	}

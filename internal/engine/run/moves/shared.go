@@ -15,7 +15,7 @@ func (m *Tracker) Share(at Object, owner string) {
 	defer m.mu.Unlock()
 	m.passes.ownGains[gain{at, owner}] = true
 	if !m.shares[gain{at, owner}] {
-		m.enterGain(at, owner, true)
+		m.addGain(at, owner, true)
 		m.tell(noteShares, at, Loss{Owner: owner})
 	}
 }

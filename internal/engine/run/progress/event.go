@@ -116,11 +116,11 @@ func Retrying(cause error) Event {
 	return Event{Kind: KindRetrying, Line: line, Status: line}
 }
 
-// Deleting reports a stage of a deletion. left are the objects that stay in the cluster.
-func Deleting(deleted, left []string) Event {
+// Deleting reports a stage of a deletion. orphaned are the objects that stay in the cluster.
+func Deleting(deleted, orphaned []string) Event {
 	line := fmt.Sprintf("deleting %d: %s", len(deleted), phrase.Shortened(deleted))
-	if len(left) > 0 {
-		line += fmt.Sprintf("; leaving %d: %s", len(left), phrase.Shortened(left))
+	if len(orphaned) > 0 {
+		line += fmt.Sprintf("; leaving %d: %s", len(orphaned), phrase.Shortened(orphaned))
 	}
 	return Event{Kind: KindDeleting, Line: line}
 }

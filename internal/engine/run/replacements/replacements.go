@@ -55,16 +55,16 @@ type Tracker struct {
 	stays map[string]bool
 	// updated and deleted contain the owners of these instances.
 	updated, deleted map[string]bool
-	// claimed contains the owners whose component a create expects to get. The value says whether the
+	// foundByCreate contains the owners whose component a create expects to get. The value says whether the
 	// configuration allows it to take over a component that is deleted in the same run.
-	claimed map[string]bool
-	decided chan struct{} // closed at the next decision about an instance
+	foundByCreate map[string]bool
+	decided       chan struct{} // closed at the next decision about an instance
 }
 
 // NewTracker returns the tracker of one run.
 func NewTracker() *Tracker {
 	return &Tracker{
-		owners: map[string]string{}, stays: map[string]bool{}, updated: map[string]bool{}, deleted: map[string]bool{}, claimed: map[string]bool{},
+		owners: map[string]string{}, stays: map[string]bool{}, updated: map[string]bool{}, deleted: map[string]bool{}, foundByCreate: map[string]bool{},
 		decided: make(chan struct{}),
 	}
 }
@@ -145,18 +145,18 @@ func (t *Tracker) NoteExisting(ctx context.Context, owner string, consent bool) 
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.claimed[owner] = consent
+	t.foundByCreate[owner] = consent
 	return t.dispositionOf(owner)
 }
 
-// dispositionOf returns what happens to a claimed component. A planned deletion is either that of a resource
+// dispositionOf returns what happens to a component that a create has found. A planned deletion is either that of a resource
 // with another address, or that of a deposed instance. Only consent lets a create go on in both cases.
 func (t *Tracker) dispositionOf(owner string) Disposition {
-	consent, claimed := t.claimed[owner]
+	consent, found := t.foundByCreate[owner]
 	switch {
-	case claimed && t.has(owner):
+	case found && t.has(owner):
 		return Replaced
-	case claimed && (t.updated[owner] || t.deleted[owner] && !consent):
+	case found && (t.updated[owner] || t.deleted[owner] && !consent):
 		return Managed
 	}
 	return Unclaimed
@@ -196,7 +196,7 @@ func (t *Tracker) replace(owner string) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.has(owner) {
-		t.claimed[owner] = false
+		t.foundByCreate[owner] = false
 	}
 	return t.has(owner)
 }

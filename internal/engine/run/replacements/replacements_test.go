@@ -76,7 +76,7 @@ func TestIsReplaced(t *testing.T) {
 }
 
 // Terraform plans a create and the instance that has its component in any order.
-func TestAClaimIsRefusedInAnyOrder(t *testing.T) {
+func TestACreateOfAManagedComponentIsRefusedInAnyOrder(t *testing.T) {
 	web := Instance{ID: "1", Owner: "shop/web"}
 	for name, c := range map[string]struct{ deleted, consent, refused bool }{
 		"another resource keeps the component":              {refused: true},
@@ -88,8 +88,8 @@ func TestAClaimIsRefusedInAnyOrder(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				l, refused := NewTracker(), false
 				steps := []func(){func() { l.Refreshed(web) }, func() { refused = l.Planned(web, c.deleted) || refused }}
-				claim := func() { refused = l.NoteExisting(t.Context(), web.Owner, c.consent) == Managed || refused }
-				for _, step := range slices.Insert(steps, position, claim) {
+				create := func() { refused = l.NoteExisting(t.Context(), web.Owner, c.consent) == Managed || refused }
+				for _, step := range slices.Insert(steps, position, create) {
 					step()
 				}
 				if refused != c.refused {
@@ -102,7 +102,7 @@ func TestAClaimIsRefusedInAnyOrder(t *testing.T) {
 
 // Terraform can plan a create between the refresh and the plan of a deposed instance. If the create then counted
 // as a replacement, its plan would not show the fields that it overwrites.
-func TestAClaimWithConsentWaitsForTheOtherInstance(t *testing.T) {
+func TestACreateWithConsentWaitsForTheOtherInstance(t *testing.T) {
 	web := Instance{ID: "1", Owner: "shop/web"}
 	for name, c := range map[string]struct {
 		then func(l *Tracker)

@@ -39,7 +39,7 @@ type Access struct {
 type Facts struct {
 	// Granted are the permissions that the user has.
 	Granted Map[cluster.Permission, bool]
-	// BindsLate says which storage classes bind a claim only when a pod uses it.
+	// BindsLate says which storage classes bind a PVC only when a pod uses it.
 	BindsLate Map[string, bool]
 	// DeclaresConditions says which custom types have conditions. Only [Access.AsProvider] has them.
 	DeclaresConditions Map[schema.GroupVersionKind, bool]
@@ -127,7 +127,7 @@ func (s *Access) Identity(namespace, name string) component.Identity {
 	return component.Identity{Cluster: s.Options.ClusterName, Namespace: namespace, Name: name}
 }
 
-// OwnerLabels returns the labels and annotations that mark the objects of components.
+// OwnerLabels returns the ownership labels and annotations, which say to which component an object belongs.
 func (s *Access) OwnerLabels() component.OwnerLabels {
 	return component.OwnerLabels{Prefix: s.Options.AnnotationPrefix}
 }

@@ -38,7 +38,7 @@ func TestConnectionError(t *testing.T) {
 	}
 }
 
-func TestOwnMarksAreNeverIgnored(t *testing.T) {
+func TestOwnerLabelsAreNeverIgnored(t *testing.T) {
 	s := New(Options{IgnoreAnnotations: []*regexp.Regexp{regexp.MustCompile(".")}, IgnoreLabels: []*regexp.Regexp{regexp.MustCompile("^team$")}})
 	obj := &unstructured.Unstructured{}
 	obj.SetAnnotations(map[string]string{"example.org/a": "", s.OwnerLabels().Digest(): ""})

@@ -13,8 +13,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
 
-// Peers is what the components of one run and one cluster know about each other. The zero value is
-// ready, and safe for concurrent use.
+// Peers is what the components of one run and one cluster know about each other.
+//
+// Terraform sends a separate request for each resource, and tells none about the others. But one provider process
+// serves them, so their plans and applies leave notes here. For example, the plan of cert-manager notes its CRDs,
+// and the plan of a chart with a Certificate reads that. The zero value is ready, and safe for concurrent use.
 type Peers struct {
 	// Moves knows which objects move between components; nil if this does not matter.
 	Moves *moves.Tracker
@@ -41,7 +44,7 @@ type Peers struct {
 type LastPlan struct {
 	// Capabilities hold even if somebody has installed a kind since. They are nil if the plan has left its objects unknown.
 	Capabilities *component.Capabilities
-	// Losses are the keys of the data that a plan with render_at_apply has named.
+	// Losses are the keys of the data whose loss a plan with render_at_apply has announced.
 	Losses []string
 }
 

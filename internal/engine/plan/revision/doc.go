@@ -7,7 +7,7 @@
 //
 //   - [Previewer.Current]: once, if a create asks for custom kinds, and discovery has changed.
 //   - [Previewer.Preview]: once, if templates fail, and the cluster's kinds have changed.
-//   - [Previewer.WithoutRediscovery]: once if a takeover finds objects under other keys, once for the former version of
+//   - [Previewer.WithoutRediscovery]: once if objects get other keys, once for the former version of
 //     Kubernetes, and once for the next revision.
 //   - renderRevision: once for each exported value that turns out to be unknown.
 //   - [Previewer.Build]: once, if templates omit one of their own CRDs because its kind exists.

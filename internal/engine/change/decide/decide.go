@@ -88,7 +88,7 @@ func On(s Situation) Action {
 	case component.Foreign:
 		return adoptUnless(s.Policies.Adoption != component.AdoptAlways)
 	}
-	if s.UnlessExists && !s.Terminating || !due(s) {
+	if s.UnlessExists && !s.Terminating || !needsWrite(s) {
 		return Keep
 	}
 	if s.Policies.Update == component.UpdateRecreate {
@@ -99,7 +99,7 @@ func On(s Situation) Action {
 
 // onPatch decides about an object that the component only patches. Such an object has no digest.
 func onPatch(s Situation) Action {
-	if s.Ownership == component.Absent || s.Recorded == nil || s.Recorded.Digest != s.Digest || s.Drifted || outdated(s) {
+	if s.Ownership == component.Absent || s.Recorded == nil || s.Recorded.Digest != s.Digest || s.Drifted || reapplyIntervalPassed(s) {
 		return Patch
 	}
 	return Keep
@@ -107,7 +107,7 @@ func onPatch(s Situation) Action {
 
 // replacesLeftover reports whether a due hook deletes the unowned object in its place. No other adoption deletes.
 func replacesLeftover(s Situation) bool {
-	return s.Leftover && s.Rerun && runsAgain(s) && s.Policies.Adoption != component.AdoptNever
+	return s.Leftover && s.Rerun && updatesByRecreating(s) && s.Policies.Adoption != component.AdoptNever
 }
 
 // adoptUnless returns Refuse if the adoption is refused, else Adopt.
@@ -129,8 +129,8 @@ func Completed(s Situation) bool {
 	return s.Recorded.Digest == s.Digest || s.Policies.Reconcile.WritesOnce() && s.Recorded.Digest == record.CreateOnceDigest
 }
 
-// due reports whether an existing object of ours has to be written.
-func due(s Situation) bool {
+// needsWrite reports whether an existing object of ours has to be written.
+func needsWrite(s Situation) bool {
 	if s.Terminating {
 		// The apply waits for the deletion, and recreates the object.
 		return true
@@ -143,25 +143,25 @@ func due(s Situation) bool {
 		recorded = s.Recorded.Digest
 	}
 	if s.Policies.Reconcile.WritesOnce() {
-		return s.Recorded != nil && recorded != record.CreateOnceDigest && (s.LiveDigest != s.Digest || s.Failed || !runsAgain(s))
+		return s.Recorded != nil && recorded != record.CreateOnceDigest && (s.LiveDigest != s.Digest || s.Failed || !updatesByRecreating(s))
 	}
-	if s.LiveDigest != s.Digest || recorded == record.CreateOnceDigest || s.FailedJob && runsAgain(s) || outdated(s) {
+	if s.LiveDigest != s.Digest || recorded == record.CreateOnceDigest || s.FailedJob && updatesByRecreating(s) || reapplyIntervalPassed(s) {
 		return true
 	}
 	if recorded != s.Digest {
 		// A run was killed between writing the object and recording it, or the record is lost.
 		// Applying the object again does no harm, unless that means that a Job runs again.
-		return !runsAgain(s)
+		return !updatesByRecreating(s)
 	}
 	return s.Drifted
 }
 
-// runsAgain reports whether an update deletes and creates the object.
-func runsAgain(s Situation) bool { return s.Policies.Update == component.UpdateRecreate }
+// updatesByRecreating reports whether an update deletes and creates the object.
+func updatesByRecreating(s Situation) bool { return s.Policies.Update == component.UpdateRecreate }
 
-// outdated reports whether the object was applied longer ago than its reapply interval. The plan
+// reapplyIntervalPassed reports whether the object was applied longer ago than its reapply interval. The plan
 // does not show that, so objects that would have to be recreated are never outdated.
-func outdated(s Situation) bool {
+func reapplyIntervalPassed(s Situation) bool {
 	interval := s.Policies.ReapplyInterval
-	return interval > 0 && !runsAgain(s) && s.Recorded != nil && !s.Recorded.LastApplied.IsZero() && s.Now.Sub(s.Recorded.LastApplied) > interval
+	return interval > 0 && !updatesByRecreating(s) && s.Recorded != nil && !s.Recorded.LastApplied.IsZero() && s.Now.Sub(s.Recorded.LastApplied) > interval
 }

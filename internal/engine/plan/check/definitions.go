@@ -14,15 +14,15 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/notice"
 )
 
-// checkDefinition compares the manifest of an existing definition with the live one and its stored objects.
+// checkCRD compares the manifest of an existing CRD with the live one and its stored objects.
 // It does nothing for other kinds.
 //
-// Helm never updates the definitions in crds/, so they cannot block the way back to a former chart. The
+// Helm never updates the CRDs in crds/, so they cannot block the way back to a former chart. The
 // provider updates them, but holds one back if it would take away a stored version or a value. A held
-// definition gets the digest of its manifest. So later applies leave it alone until the manifest changes.
-func (x objectChecker) checkDefinition(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+// CRD gets the digest of its manifest. So later applies leave it alone until the manifest changes.
+func (x objectChecker) checkCRD(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	change.CRDHeldBack, change.LiveIsNewer = false, false
-	if !replacesDefinition(change) {
+	if !changesCRDInPlace(change) {
 		return nil, nil
 	}
 	if change.Origin.Folder != object.ChartCRDs || !x.isInstalledByOthers(change) {
@@ -38,7 +38,7 @@ func (x objectChecker) checkDefinition(ctx context.Context, change *decide.Chang
 	return append(notices, notice.CRDShrinks(change)...), err
 }
 
-// checkStored compares the manifest of a definition with the stored objects.
+// checkStored compares the manifest of a CRD with the stored objects.
 func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	protects := change.Origin.Folder == object.ChartCRDs
 	if dropped := crd.DroppedVersions(change.Live, change.Object); len(dropped) > 0 && !protects {
@@ -68,8 +68,8 @@ func (x objectChecker) checkStored(ctx context.Context, change *decide.Change) (
 	return nil, nil
 }
 
-// replacesDefinition reports whether a change gives a definition new content, while its instances stay.
-func replacesDefinition(change *decide.Change) bool {
+// changesCRDInPlace reports whether a change gives a CRD new content, while its instances stay.
+func changesCRDInPlace(change *decide.Change) bool {
 	exists := change.Live != nil && change.Live.GetDeletionTimestamp() == nil
 	inPlace := change.Action == decide.Update || change.Action == decide.Adopt
 	return change.ID.GroupKind() == crd.Kind && exists && inPlace && !change.KeepsContent()
@@ -88,7 +88,7 @@ func rewritten(changes []*decide.Change) map[object.ID]string {
 	return former
 }
 
-// refuseHeld returns an error if an object of the component needs the definition that is held back.
+// refuseHeld returns an error if an object of the component needs the CRD that is held back.
 func refuseHeld(held *decide.Change, changes []*decide.Change, report stored.Report) error {
 	for _, change := range changes {
 		if change.ID.GroupKind() != crd.DefinedKind(held.Object) ||

@@ -67,9 +67,9 @@
 //   - Where does the dry run differ from what the plan shows? compare.go, change/send/staying.go,
 //     plan/notice/edits_reset.go.
 //   - May the run resolve a refusal? explain.go, recheck.go, written_order.go, provider/unusable_cluster.go.
-//   - What does a new CRD do to stored objects, and is it held back? definitions.go, downgrade.go, and package
+//   - What does a new CRD do to stored objects, and is it held back? crds.go, downgrade.go, and package
 //     stored.
-//   - Is data lost? losses.go, spare.go, and for PVCs reused_claims.go and unmounted_claims.go.
+//   - Is data lost? losses.go, keep_data.go, and for PVCs reused_pvcs.go and unmounted_pvcs.go.
 //   - Will pods start? pods.go, pod_*.go.
 //   - Does a Service lose its pods or its load balancer? services.go, service_backends.go, load_balancers.go.
 //   - Can the dependencies be met? depends_on.go, dependencies.go.

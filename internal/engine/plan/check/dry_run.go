@@ -26,11 +26,11 @@ import (
 type dryRunner struct {
 	access *session.Access
 	peers  *session.Peers
-	passed *DryRunCache
+	cache  *DryRunCache
 	base   record.Baseline
-	// absent are the namespaces of new objects that do not exist yet. wants and missingNamespaces
+	// absentNamespaces are the namespaces of new objects that do not exist yet. wants and missingNamespaces
 	// tell whether the apply creates them.
-	absent            sets.Set[string]
+	absentNamespaces  sets.Set[string]
 	wants             []*component.Want
 	missingNamespaces component.MissingNamespacesPolicy
 	// restarts are those that the planned values announce, by the key of the object.
@@ -44,7 +44,7 @@ type dryRunner struct {
 // the server refuses the change, although the apply may resolve that. Such an answer must not be
 // remembered: the next plan has to get it again.
 func (t dryRunner) dryRun(ctx context.Context, change *decide.Change) (found send.Prediction, passed bool, err error) {
-	if change.Action != decide.Adopt && t.passed.Knows(t.updateKey(change)) {
+	if change.Action != decide.Adopt && t.cache.Knows(t.updateCacheKey(change)) {
 		return found, true, nil
 	}
 	found, err = send.TryUpdate(ctx, t.access, send.AuthorOf(t.base.Found), change)
@@ -57,15 +57,15 @@ func (t dryRunner) dryRun(ctx context.Context, change *decide.Change) (found sen
 	return found, true, nil
 }
 
-// dryRunPassed remembers that the API server accepts a change of an existing object. Call it only
+// cacheSuccess remembers that the API server accepts a change of an existing object. Call it only
 // if there are no notices about the change: the next plan has to repeat them.
-func (t dryRunner) dryRunPassed(change *decide.Change) {
-	t.passed.Add(t.updateKey(change))
+func (t dryRunner) cacheSuccess(change *decide.Change) {
+	t.cache.Add(t.updateCacheKey(change))
 }
 
-// updateKey identifies the dry-run of a change of the live object as it is now.
-func (t dryRunner) updateKey(change *decide.Change) string {
-	return t.dryRunKey(change, string(change.Live.GetUID())+"/"+change.Live.GetResourceVersion())
+// updateCacheKey identifies the dry-run of a change of the live object as it is now.
+func (t dryRunner) updateCacheKey(change *decide.Change) string {
+	return t.cacheKey(change, string(change.Live.GetUID())+"/"+change.Live.GetResourceVersion())
 }
 
 // judgeRefusal returns what the refusal of a dry-run means: an error of the object or of the
@@ -99,7 +99,7 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 		change.Unchecked = t.access.ServerText(change.ID, err)
 		return nil
 	}
-	if t.awaitsType(change, err) {
+	if t.deferIfCRDChanges(change, err) {
 		return nil
 	}
 	if t.deferReason != "" {
@@ -130,27 +130,27 @@ func (t dryRunner) bringsNamespace(name string) bool {
 	return false
 }
 
-// dryRunKey identifies a dry-run. It is empty if dry-runs cannot be remembered. target says on
+// cacheKey identifies a dry-run. It is empty if dry-runs cannot be remembered. target says on
 // what the change was tried: the UID of the live object, the namespace that was used instead of
 // the own one, or nothing for a plain create.
-func (t dryRunner) dryRunKey(change *decide.Change, target string) string {
-	return t.passed.Key(t.base.ClusterID, t.access.Account.User(), t.base.Owner.ID, target, change.ID.String(), change.Object.GetAPIVersion(),
+func (t dryRunner) cacheKey(change *decide.Change, target string) string {
+	return t.cache.Key(t.base.ClusterID, t.access.Account.User(), t.base.Owner.ID, target, change.ID.String(), change.Object.GetAPIVersion(),
 		change.Content+change.Created, fmt.Sprint(change.Substituted))
 }
 
 // tryCreate lets the API server try to create an object that the component does not have. It
 // returns the live object instead if one exists after all.
 func (t dryRunner) tryCreate(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, []notice.Notice, error) {
-	if t.absent.Has(change.ID.Namespace) {
+	if t.absentNamespaces.Has(change.ID.Namespace) {
 		change.CreateOrAdopt = object.ComesWithNamespace(change.ID.Kind, change.ID.Name)
 		return nil, nil, t.tryInOtherNamespace(ctx, change)
 	}
-	key, tried := t.dryRunKey(change, ""), ""
+	key, tried := t.cacheKey(change, ""), ""
 	if _, created := t.access.AsProvider().Known.CreatedNamespaces.Load(change.ID.Namespace); created {
 		// The plan has tried the object elsewhere, because its namespace did not exist.
-		tried = t.dryRunKey(change, trialNamespace)
+		tried = t.cacheKey(change, trialNamespace)
 	}
-	if t.passed.Knows(key) || t.passed.Knows(tried) {
+	if t.cache.Knows(key) || t.cache.Knows(tried) {
 		// The API server accepts the object. It was not asked whether one exists.
 		live, err := t.access.Get(cluster.BeforeCreate(ctx), change.Type, change.ID)
 		if cluster.ReasonOf(err) != cluster.Forbidden {
@@ -163,19 +163,19 @@ func (t dryRunner) tryCreate(ctx context.Context, change *decide.Change) (*unstr
 		return live, nil, err
 	}
 	if err != nil {
-		live, err := t.findRefused(ctx, change, err)
+		live, err := t.readAfterRefusal(ctx, change, err)
 		return live, nil, err
 	}
 	notices := notice.ValuesReplaced(ctx, t.access, change, predicted)
 	if len(notices) == 0 && !cluster.WasWarned(ctx, change.ID) {
-		t.passed.Add(key)
+		t.cache.Add(key)
 	}
 	return nil, notices, nil
 }
 
-// findRefused reads an object whose create the API server did not try, because such a refusal does not
+// readAfterRefusal reads an object whose create the API server did not try, because such a refusal does not
 // tell whether the object exists. It returns nil if it finds none.
-func (t dryRunner) findRefused(ctx context.Context, change *decide.Change, refusal error) (*unstructured.Unstructured, error) {
+func (t dryRunner) readAfterRefusal(ctx context.Context, change *decide.Change, refusal error) (*unstructured.Unstructured, error) {
 	if err := t.judgeRefusal(change, refusal); err != nil || change.Unchecked == "" {
 		return nil, err
 	}
@@ -217,18 +217,18 @@ func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situati
 	}
 	if change.Action == decide.Keep {
 		if len(effects) == 0 {
-			t.dryRunPassed(change)
+			t.cacheSuccess(change)
 		}
 		return effects, nil
 	}
-	claims, err := t.tryClaims(ctx, change)
+	resizedPVCs, err := t.tryResizePVCs(ctx, change)
 	if err != nil {
 		return nil, err
 	}
-	effects = append(effects, claims...)
-	reset, err := t.tryTakeover(ctx, change)
+	effects = append(effects, resizedPVCs...)
+	reset, err := t.tryFieldTakeover(ctx, change)
 	if err == nil && passed && len(effects) == 0 && !change.Immutable && !cluster.WasWarned(ctx, change.ID) {
-		t.dryRunPassed(change)
+		t.cacheSuccess(change)
 	}
 	return slices.Concat(
 		notice.Adoption(ctx, t.access, t.base.Record, change, predicted, situation.Ownership, false),
@@ -236,9 +236,9 @@ func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situati
 	), err
 }
 
-// awaitsType reports whether the API server refuses an object only because its type changes in the
+// deferIfCRDChanges reports whether the API server refuses an object only because its type changes in the
 // same run. The new type may allow the object, so the change gets marked as unchecked.
-func (t dryRunner) awaitsType(change *decide.Change, err error) bool {
+func (t dryRunner) deferIfCRDChanges(change *decide.Change, err error) bool {
 	if _, evolves := t.peers.ChangingTypes.Load(change.ID.GroupKind()); !evolves || cluster.ReasonOf(err) != cluster.Invalid {
 		return false
 	}

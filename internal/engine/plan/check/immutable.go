@@ -10,7 +10,7 @@ import (
 )
 
 // tryImmutable tries to recreate an object whose update the API server has refused because of an
-// immutable field. That needs the policy recreate-if-immutable, unless only claim templates grow.
+// immutable field. That needs the policy recreate-if-immutable, unless only volumeClaimTemplates grow.
 func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refusal error) (send.Prediction, error) {
 	by := send.AuthorOf(t.base.Found)
 	var first *decide.Change
@@ -36,17 +36,17 @@ func (t dryRunner) tryImmutable(ctx context.Context, change *decide.Change, refu
 	return send.Prediction{Pods: updated.Pods}, err
 }
 
-// tryClaims lets the API server try to enlarge the claims of a StatefulSet that is recreated.
-func (t dryRunner) tryClaims(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+// tryResizePVCs lets the API server try to enlarge the PVCs of a StatefulSet that is recreated.
+func (t dryRunner) tryResizePVCs(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	if change.Action != decide.Recreate {
 		return nil, nil
 	}
-	claims, err := send.ResizedPVCs(ctx, t.access, change)
-	for i := 0; i < len(claims) && err == nil; i++ {
-		err = claims[i].Enlarge(ctx, t.access, cluster.DryRun)
+	pvcs, err := send.ResizedPVCs(ctx, t.access, change)
+	for i := 0; i < len(pvcs) && err == nil; i++ {
+		err = pvcs[i].Enlarge(ctx, t.access, cluster.DryRun)
 	}
 	if err != nil {
 		err = t.judgeRefusal(change, err)
 	}
-	return notice.ResizedPVCs(claims), err
+	return notice.ResizedPVCs(pvcs), err
 }

@@ -16,17 +16,17 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// purgedNew returns the objects with data that the apply purges after it has created them, or that a failed
-// create has left to be purged. No plan can name the claims that such a custom resource will own.
-func purgedNew(req Request, changes []*decide.Change) (own loss.NamedLosses) {
+// newDataToPurge returns the objects with data that the apply purges after it has created them, or that a failed
+// create has left to be purged. No plan can name the PVCs that such a custom resource will own.
+func newDataToPurge(req Request, changes []*decide.Change) (own loss.NamedLosses) {
 	for _, change := range changes {
-		left := req.Preview.Baseline.IsCreate() && change.Recorded != nil && change.Recorded.PurgeOrder != nil
+		fromFailedCreate := req.Preview.Baseline.IsCreate() && change.Recorded != nil && change.Recorded.PurgeOrder != nil
 		terminating := change.Live != nil && change.Live.GetDeletionTimestamp() != nil
 		replaced := change.Action == decide.Recreate || terminating
 		mayHoldData := loss.IsData(change.ID.GroupKind()) || loss.IsCustom(change.ID.GroupKind())
 		switch {
 		case change.Policies.PurgeOrder == nil || !mayHoldData:
-		case change.Live == nil, left, replaced && !req.Preview.Baseline.IsCreate():
+		case change.Live == nil, fromFailedCreate, replaced && !req.Preview.Baseline.IsCreate():
 			own = append(own, loss.Data{ID: change.ID})
 		}
 	}
@@ -35,11 +35,11 @@ func purgedNew(req Request, changes []*decide.Change) (own loss.NamedLosses) {
 
 // refuseLosses returns an error for each write that would destroy data which the plan does not name. The
 // apply would refuse these writes, too, but only after it has changed other objects.
-func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, named, purged loss.NamedLosses) (problems []error) {
-	var claims cluster.PVCLists
+func refuseLosses(ctx context.Context, s *session.Access, req Request, changes []*decide.Change, namedLosses, purged loss.NamedLosses) (problems []error) {
+	var pvcs cluster.PVCLists
 	for _, change := range changes {
 		if req.Replaced || change.Live == nil || !loss.IsDataOwner(change.ID.GroupKind()) {
-			continue // A replacement first releases the data, and then plans again.
+			continue // A replacement first orphans the data, and then plans again.
 		}
 		if req.Preview.Desired.UsesUnknown[change.Key] || req.Done[change.ID] || change.KeepsContent() {
 			continue
@@ -47,11 +47,11 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 		if change.Action != decide.Recreate && purged.Covers(loss.Data{ID: change.ID}) {
 			continue
 		}
-		if err := refuseDeletion(ctx, s, &claims, change, req.consent(named)); err != nil || !loss.HasRules(change.ID.GroupKind()) {
+		if err := refuseDeletion(ctx, s, &pvcs, change, req.consent(namedLosses)); err != nil || !loss.HasRules(change.ID.GroupKind()) {
 			problems = append(problems, err)
 			continue
 		}
-		err := refuseWrite(ctx, s, req, change, named)
+		err := refuseWrite(ctx, s, req, change, namedLosses)
 		if cluster.IsUnnamed(err) && change.Action == decide.Update && !req.Preview.Announces(change.Key) {
 			// Only its reapply interval has passed, which no plan can announce.
 			change.Action, err = decide.Keep, nil
@@ -63,20 +63,20 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 
 // refuseDeletion returns an error if an object is recreated or purged with data that the plan does not name,
 // or that is marked to be kept.
-func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.PVCLists, change *decide.Change, consent Consent) error {
+func refuseDeletion(ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, change *decide.Change, consent Consent) error {
 	purged := change.Policies.PurgeOrder != nil && !change.IsOwnedByOthers()
 	deleted := change.Action == decide.Recreate || purged
 	if !deleted || change.ID.GroupKind() == object.StatefulSetKind {
 		return nil
 	}
-	dataOwner, err := claims.DataOwner(ctx, s.Cluster, change.Live)
+	dataOwner, err := pvcs.DataOwner(ctx, s.Cluster, change.Live)
 	if err != nil {
 		return s.ConnectionError(err)
 	}
 	prefix, what := s.Options.AnnotationPrefix, "its data"
 	lost := consent.NamedLosses.Lacks(loss.Of(dataOwner, nil))
 	if len(lost) == 0 {
-		return consent.refuseKept(s, dataOwner, "remove the update policy recreate or the annotation "+prefix+"/purge-order")
+		return consent.refuseProtectedPVCs(s, dataOwner, "remove the update policy recreate or the annotation "+prefix+"/purge-order")
 	}
 	if dataOwner.OwnsPVCs() {
 		what = "the data of " + phrase.Listed(loss.Keys(lost))
@@ -97,7 +97,7 @@ func refuseDeletion(ctx context.Context, s *session.Access, claims *cluster.PVCL
 }
 
 // refuseWrite returns an error if a write of a StatefulSet or a volume destroys data that the plan does not name.
-func refuseWrite(ctx context.Context, s *session.Access, req Request, change *decide.Change, named loss.NamedLosses) (err error) {
+func refuseWrite(ctx context.Context, s *session.Access, req Request, change *decide.Change, namedLosses loss.NamedLosses) (err error) {
 	live := observe.SnapshotOf(s, change.Live, send.AdoptionOf(change))
 	switch change.Action {
 	case decide.Patch:
@@ -119,5 +119,5 @@ func refuseWrite(ctx context.Context, s *session.Access, req Request, change *de
 			return s.ConnectionError(err)
 		}
 	}
-	return cluster.Refusal(live.DataOwner, after, named)
+	return cluster.Refusal(live.DataOwner, after, namedLosses)
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/moves"
 )
 
-// noteGains tells the other components of the run which objects this one gets. Shared definitions, patches, and
+// noteGains tells the other components of the run which objects this one gets. Shared CRDs, patches, and
 // objects that are only created if they are absent, stay with their owners. A new CRD that has an owner is shared.
 func noteGains(tracker *moves.Tracker, here record.Found, wants []*component.Want) {
 	for _, want := range wants {
@@ -33,9 +33,9 @@ func noteGains(tracker *moves.Tracker, here record.Found, wants []*component.Wan
 	}
 }
 
-// checkLosses tells the other components of the run which objects this one deletes. It returns an
+// announceDeletions tells the other components of the run which objects this one deletes. It returns an
 // error for each object that another component gets, unless the order of both is known.
-func checkLosses(tracker *moves.Tracker, owner component.Owner, removals []*record.Removal, applying bool, prefix string) []error {
+func announceDeletions(tracker *moves.Tracker, owner component.Owner, removals []*record.Removal, applying bool, prefix string) []error {
 	var problems []error
 	for _, removal := range removals {
 		if removal.Orphan {
@@ -63,7 +63,7 @@ func (o *owners) checkGain(change *decide.Change) error {
 //
 // It returns an error if another component creates the same object in the same run. The
 // object does not exist yet, so no other check would find that before the second apply fails. It is no
-// error if components share a definition, if the first object is purged, or if the policy Always takes
+// error if components share a CRD, if the first object is purged, or if the policy Always takes
 // objects from others.
 func (o *owners) checkCreate(change *decide.Change) error {
 	if o.options.Apply {

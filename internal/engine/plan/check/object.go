@@ -36,7 +36,7 @@ type objectChecker struct {
 // checkAll sets the actions of the changes, and returns the problems of single objects. open are the
 // keys of the objects whose content is known only at apply.
 func (x objectChecker) checkAll(
-	ctx context.Context, changes []*decide.Change, unserved map[object.ID]*cluster.NotServedError, open map[string]bool, done map[object.ID]bool,
+	ctx context.Context, changes []*decide.Change, unserved map[object.ID]*cluster.NotServedError, unknown map[string]bool, done map[object.ID]bool,
 ) (_ []notice.Notice, problems []error, _ error) {
 	x.changes, problems = changes, make([]error, len(changes))
 	found := make([][]notice.Notice, len(changes))
@@ -54,9 +54,9 @@ func (x objectChecker) checkAll(
 			group.Go(func() error {
 				var err error
 				found[i], err = send.Converting(x.access, change, func() ([]notice.Notice, error) {
-					return x.check(groupCtx, change, unserved[change.ID], open[change.Key])
+					return x.check(groupCtx, change, unserved[change.ID], unknown[change.Key])
 				})
-				if isOfObject(err) {
+				if isObjectError(err) {
 					problems[i] = err
 					return nil
 				}
@@ -79,7 +79,7 @@ func (x objectChecker) checkAll(
 
 // check chooses the check for one object. notServed is nil if the cluster has its type.
 func (x objectChecker) check(
-	ctx context.Context, change *decide.Change, notServed *cluster.NotServedError, open bool,
+	ctx context.Context, change *decide.Change, notServed *cluster.NotServedError, unknown bool,
 ) ([]notice.Notice, error) {
 	switch {
 	case x.switchesPatch(change):
@@ -89,18 +89,18 @@ func (x objectChecker) check(
 		return notice.Awaited(change.ID, "its kind is not served yet"), nil //nolint:nilerr // The apply waits for the kind.
 	case change.IsPatch():
 		return x.ifReadable(ctx, change, func(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
-			return x.checkPatch(ctx, change, open)
+			return x.checkPatch(ctx, change, unknown)
 		})
 	case notServed != nil:
 		return nil, checkUnserved(x.owners.Peers, x.owners.component, change, notServed)
-	case open:
-		return x.ifReadable(ctx, change, x.checkOpen)
+	case unknown:
+		return x.ifReadable(ctx, change, x.checkUnknown)
 	}
 	return x.ifReadable(ctx, change, x.checkChange)
 }
 
-// isOfObject reports whether an error is the problem of a single object.
-func isOfObject(err error) bool {
+// isObjectError reports whether an error is the problem of a single object.
+func isObjectError(err error) bool {
 	_, ok := errors.AsType[*fault.ObjectError](err)
 	return ok
 }
@@ -166,7 +166,7 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 	if err := x.checkPatched(ctx, change); err != nil {
 		return notices, err
 	}
-	instances, err := x.checkDefinition(ctx, change)
+	instances, err := x.checkCRD(ctx, change)
 	if err != nil || change.CRDHeldBack {
 		return slices.Concat(notices, instances, notice.Adoption(ctx, x.access, x.owners.Record, change, nil, situation.Ownership, false)), err
 	}
@@ -174,14 +174,14 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 	return slices.Concat(notices, instances, more), err
 }
 
-// checkOpen does the work of [objectChecker.checkChange] for an object whose content is known only at apply. The API
+// checkUnknown does the work of [objectChecker.checkChange] for an object whose content is known only at apply. The API
 // server cannot try it, but the plan announces whether it is created or adopted.
-func (x objectChecker) checkOpen(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+func (x objectChecker) checkUnknown(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	if change.ID.GroupKind() == crd.Kind {
 		change.CreateOrAdopt = true
 		return nil, nil // Its content decides whether the component can share it.
 	}
-	if change.Live == nil && !x.dryRunner.absent.Has(change.ID.Namespace) {
+	if change.Live == nil && !x.dryRunner.absentNamespaces.Has(change.ID.Namespace) {
 		live, err := x.access.Get(ctx, change.Type, change.ID)
 		if cluster.ReasonOf(err) == cluster.Forbidden {
 			change.CreateOrAdopt = true

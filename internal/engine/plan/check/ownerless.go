@@ -28,11 +28,11 @@ func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals []*recor
 	return notices
 }
 
-// ownerlessDefinitions names the CRDs that one component releases and another only shares. Terraform plans the two in
+// ownerlessCRDs names the CRDs that one component orphans and another only shares. Terraform plans the two in
 // any order, so the later plan warns.
-func ownerlessDefinitions(_ context.Context, f *findings) []notice.Notice {
+func ownerlessCRDs(_ context.Context, f *findings) []notice.Notice {
 	owner := f.Preview.Baseline.Owner
-	notices := DisownCRDs(f.Peers.Moves, owner, f.existing)
+	notices := DisownCRDs(f.Peers.Moves, owner, f.existingRemovals)
 	for _, change := range f.Changes {
 		if change.SharedWith == "" || change.Recorded != nil {
 			continue

@@ -48,8 +48,8 @@ var (
 
 // withoutHiddenValues masks the invalid values that a planned object with masks does not show. The API server
 // respells quantities, so a search for the secrets themselves would miss these.
-func withoutHiddenValues(message, shown string) string {
-	masked := fields.MaskedPointers(jsonvalue.Object(shown))
+func withoutHiddenValues(message, stateJSON string) string {
+	masked := fields.MaskedPointers(jsonvalue.Object(stateJSON))
 	if len(masked) == 0 {
 		return message
 	}
@@ -58,7 +58,7 @@ func withoutHiddenValues(message, shown string) string {
 	}
 	return quotedValue.ReplaceAllStringFunc(message, func(cause string) string {
 		kind, value, _ := strings.Cut(cause, ": ")
-		if strings.HasPrefix(value, `"`) && strings.Contains(shown, value) {
+		if strings.HasPrefix(value, `"`) && strings.Contains(stateJSON, value) {
 			return cause
 		}
 		return kind + ": (sensitive)"

@@ -15,7 +15,7 @@ import (
 )
 
 // passiveKinds are custom resources that only configure a program, by their group. They usually have the name
-// of their release, as Secrets and claims do.
+// of their release, as Secrets and PVCs do.
 var passiveKinds = map[string][]string{
 	"gateway.networking.k8s.io": {"HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRoute", "ReferenceGrant", "BackendTLSPolicy"},
 	"monitoring.coreos.com":     {"ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig", "PrometheusRule"},
@@ -118,7 +118,7 @@ func letsCreate(obj *unstructured.Unstructured, resource string) (lets bool) {
 	return lets || slices.Contains([]string{"cluster-admin", "admin", "edit"}, role)
 }
 
-// setsUp reports whether the command of a Job names an object, or a StatefulSet creates it as a claim.
+// setsUp reports whether the command of a Job names an object, or a StatefulSet creates it as a PVC.
 func setsUp(workload *unstructured.Unstructured, id object.ID) bool {
 	if workload.GetKind() != object.JobKind.Kind {
 		return workload.GetKind() == object.StatefulSetKind.Kind && id.GroupKind() == object.PVCKind &&

@@ -49,7 +49,7 @@ func (c *podChecker) prunedReasons(t *podTrial) (reasons []string) {
 
 // prunedBy returns the existing objects that leave the manifests and are deleted. No annotation saves one that is terminating.
 func prunedBy(f *findings) map[object.ID]bool {
-	pruned := deletedBy(f.existing)
+	pruned := deletedBy(f.existingRemovals)
 	maps.DeleteFunc(pruned, func(id object.ID, _ bool) bool { return f.live[id] == nil || f.live[id].GetDeletionTimestamp() != nil })
 	return pruned
 }

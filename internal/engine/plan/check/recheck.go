@@ -115,7 +115,7 @@ func (x objectChecker) recheckRefused(ctx context.Context, changes []*decide.Cha
 		if isDenial(problems[i]) {
 			found[i], problems[i] = x.checkDenied(ctx, change, problems[i])
 		}
-		if problems[i] != nil && !isOfObject(problems[i]) {
+		if problems[i] != nil && !isObjectError(problems[i]) {
 			return problems[i]
 		}
 	}

@@ -17,14 +17,14 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
-// refuseSecondWriters keeps a workload from starting on the exclusive claim of one that leaves, as after a rename
+// refuseSecondWriters keeps a workload from starting on the exclusive PVC of one that leaves, as after a rename
 // with existingClaim. The former one runs until the prune, and a warning would not stop -auto-approve.
 func (f *findings) refuseSecondWriters(ctx context.Context) (problems []error) {
-	for _, removal := range f.leaving {
+	for _, removal := range f.toRemove {
 		if removal.Item.OwnedByOthers || !object.ControlsPods(removal.Item.ID.GroupKind()) {
 			continue
 		}
-		former := f.leavingWorkloadOf(removal)
+		former := f.removedWorkloadOf(removal)
 		isDeletedFirst := f.Replaced && !former.Orphan && !former.unwanted
 		if len(former.exclusive) == 0 || isDeletedFirst {
 			continue
@@ -36,8 +36,8 @@ func (f *findings) refuseSecondWriters(ctx context.Context) (problems []error) {
 	return problems
 }
 
-// leavingWorkload is a workload that is no longer in the manifests.
-type leavingWorkload struct {
+// removedWorkload is a workload that is no longer in the manifests.
+type removedWorkload struct {
 	*record.Removal
 	// last is the live object. If somebody has just deleted that, its pods can still be ending, and last is its manifest.
 	last      *unstructured.Unstructured
@@ -47,8 +47,8 @@ type leavingWorkload struct {
 	unwanted bool
 }
 
-func (f *findings) leavingWorkloadOf(removal *record.Removal) leavingWorkload {
-	w := leavingWorkload{Removal: removal, last: f.live[removal.Item.ID]}
+func (f *findings) removedWorkloadOf(removal *record.Removal) removedWorkload {
+	w := removedWorkload{Removal: removal, last: f.live[removal.Item.ID]}
 	for _, unwanted := range f.unwanted.deleted {
 		if unwanted.Removal == removal {
 			w.last = unwanted.Live
@@ -64,12 +64,12 @@ func (f *findings) leavingWorkloadOf(removal *record.Removal) leavingWorkload {
 	return w
 }
 
-// runsOn reports whether the workload has a pod on a claim, or can get one at any time.
-func (w leavingWorkload) runsOn(claim object.ID) bool {
-	return !w.deleted && slices.ContainsFunc(w.exclusive, func(mount loss.Mount) bool { return !mount.HasNoPods && mount.Uses(claim) })
+// runsOn reports whether the workload has a pod on a PVC, or can get one at any time.
+func (w removedWorkload) runsOn(pvc object.ID) bool {
+	return !w.deleted && slices.ContainsFunc(w.exclusive, func(mount loss.Mount) bool { return !mount.HasNoPods && mount.Uses(pvc) })
 }
 
-func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change, former leavingWorkload) error {
+func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change, former removedWorkload) error {
 	if change.IsTask() || change.ID.Kind == "CronJob" || change.IsSkippedHook() || change.IsOwnedByOthers() {
 		return nil
 	}
@@ -78,12 +78,12 @@ func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change
 		if mount.ReadOnly || mount.HasNoPods && !former.Orphan {
 			continue
 		}
-		for _, claim := range mount.Assumed() {
-			if !former.exclusive.Cover(claim) || writesAlready(change, claim) {
+		for _, pvc := range mount.Assumed() {
+			if !former.exclusive.Cover(pvc) || writesAlready(change, pvc) {
 				continue
 			}
-			if advice := f.howToVacate(ctx, former, claim); advice != "" {
-				printed := mount.Printed(claim, change.ID, f.Preview.Planned.Objects[change.Key])
+			if advice := f.howToVacate(ctx, former, pvc); advice != "" {
+				printed := mount.Printed(pvc, change.ID, f.Preview.Planned.Objects[change.Key])
 				return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Two workloads would run on one volume",
 					Err:    fmt.Errorf("it mounts %s, which %s still uses. Two servers on one volume can corrupt its data", printed, former.Item.ID),
 					Advice: advice}
@@ -93,22 +93,22 @@ func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change
 	return nil
 }
 
-// writesAlready reports whether a workload has a claim before its change, so that the apply makes nothing worse.
-func writesAlready(change *decide.Change, claim object.ID) bool {
+// writesAlready reports whether a workload has a PVC before its change, so that the apply makes nothing worse.
+func writesAlready(change *decide.Change, pvc object.ID) bool {
 	return change.Live != nil && slices.ContainsFunc(loss.MountsOf(change.ID, change.Live.Object), func(mount loss.Mount) bool {
-		return !mount.HasNoPods && !mount.ReadOnly && mount.Uses(claim)
+		return !mount.HasNoPods && !mount.ReadOnly && mount.Uses(pvc)
 	})
 }
 
-// howToVacate returns the advice that gets a workload off a claim; empty if it has left the claim.
-func (f *findings) howToVacate(ctx context.Context, former leavingWorkload, claim object.ID) string {
+// howToVacate returns the advice that gets a workload off a PVC; empty if it has left the PVC.
+func (f *findings) howToVacate(ctx context.Context, former removedWorkload, pvc object.ID) string {
 	switch {
-	case former.runsOn(claim) && former.unwanted:
+	case former.runsOn(pvc) && former.unwanted:
 		return "First apply this change with stopped = true. Set stopped = false only when the former pods are gone."
-	case former.runsOn(claim):
+	case former.runsOn(pvc):
 		return "First apply stopped = true with the former names and version. Then apply the change, and set stopped = false. " +
 			`For hooks and the reconcile policy once, see "Rename a workload and keep its volume" in the guide "Delete safely".`
-	case f.hasEndingPod(ctx, former, claim):
+	case f.hasEndingPod(ctx, former, pvc):
 		return "The former pods are terminating. Wait until they are gone, and run the same command again."
 	}
 	return ""
@@ -116,8 +116,8 @@ func (f *findings) howToVacate(ctx context.Context, former leavingWorkload, clai
 
 // hasEndingPod asks the pods, because the status of a Deployment leaves out terminating ones. The status only counts
 // if they cannot be listed.
-func (f *findings) hasEndingPod(ctx context.Context, former leavingWorkload, claim object.ID) bool {
-	pods, err := diagnosis.ListPods(ctx, f.Access, claim.Namespace, diagnosis.SelectorOf(former.last))
+func (f *findings) hasEndingPod(ctx context.Context, former removedWorkload, pvc object.ID) bool {
+	pods, err := diagnosis.ListPods(ctx, f.Access, pvc.Namespace, diagnosis.SelectorOf(former.last))
 	if err != nil {
 		replicas, _, _ := unstructured.NestedInt64(former.last.Object, "status", "replicas")
 		terminating, _, _ := unstructured.NestedInt64(former.last.Object, "status", "terminatingReplicas")
@@ -126,20 +126,20 @@ func (f *findings) hasEndingPod(ctx context.Context, former leavingWorkload, cla
 	}
 	return slices.ContainsFunc(diagnosis.RemainingPods(former.Item.ID, pods), func(pod *corev1.Pod) bool {
 		return slices.ContainsFunc(pod.Spec.Volumes, func(volume corev1.Volume) bool {
-			return volume.PersistentVolumeClaim != nil && volume.PersistentVolumeClaim.ClaimName == claim.Name
+			return volume.PersistentVolumeClaim != nil && volume.PersistentVolumeClaim.ClaimName == pvc.Name
 		})
 	})
 }
 
-// refuseTakenClaims keeps a leaving StatefulSet with whenDeleted: Delete from taking along a claim that the manifests
+// refuseLossOfMountedPVCs keeps a removed StatefulSet with whenDeleted: Delete from taking along a PVC that the manifests
 // still mount. It drops the losses of that StatefulSet, because their warning would only repeat the error.
-func (f *findings) refuseTakenClaims() (problems []error) {
+func (f *findings) refuseLossOfMountedPVCs() (problems []error) {
 	refused := map[object.ID]bool{}
 	for _, lost := range f.losses {
 		if lost.Cause != preview.Deletion || lost.DataOwner.GroupKind() != object.StatefulSetKind || refused[lost.DataOwner] {
 			continue
 		}
-		if problem := f.refuseTakenClaim(lost); problem != nil {
+		if problem := f.refuseLossOfMountedPVC(lost); problem != nil {
 			problems = append(problems, problem)
 			refused[lost.DataOwner] = true
 		}
@@ -148,7 +148,7 @@ func (f *findings) refuseTakenClaims() (problems []error) {
 	return problems
 }
 
-func (f *findings) refuseTakenClaim(lost preview.Loss) error {
+func (f *findings) refuseLossOfMountedPVC(lost preview.Loss) error {
 	for _, change := range f.Changes {
 		for _, mount := range mountsAfter(f.Access, change) {
 			if mount.Covers(lost.ID) {

@@ -52,7 +52,7 @@ func formerHash(change *decide.Change, pointer string) any {
 // hash, too, because that may have the key of a lost record: another hash would restart the pods.
 func sameSecrets(p preview.Preview, changes []*decide.Change, change *decide.Change, pointer string) bool {
 	if p.Baseline.Record != nil {
-		return p.Baseline.Prior != nil && shownAt(p.Baseline.Prior.Objects[change.Key], pointer) == shownAt(p.Planned.Objects[change.Key], pointer)
+		return p.Baseline.Prior != nil && valueInStateJSON(p.Baseline.Prior.Objects[change.Key], pointer) == valueInStateJSON(p.Planned.Objects[change.Key], pointer)
 	}
 	// Without the key, the plan cannot tell whether a masked value has changed.
 	var wanted, live []*unstructured.Unstructured
@@ -65,8 +65,8 @@ func sameSecrets(p preview.Preview, changes []*decide.Change, change *decide.Cha
 	return postbuild.SameSecrets(change.Object, wanted, live)
 }
 
-// shownAt returns a value of an object as a plan or prior state shows it.
-func shownAt(text, pointer string) any {
+// valueInStateJSON returns a value of an object as a plan or prior state shows it.
+func valueInStateJSON(text, pointer string) any {
 	content, _ := object.DecodeCanonical(text)
 	value, _ := jsonvalue.ValueAt(content, pointer)
 	return value

@@ -10,9 +10,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// ComponentFacts are what the decision about an object has to know about its component.
+// ComponentFacts are the inputs of a decision that are the same for all objects of a component.
+// [ComponentFacts.Situation] adds the facts of one object.
 type ComponentFacts struct {
 	record.Baseline
+	// Stopped says that the workloads are scaled to zero. Unlike a suspended component, a stopped one is still applied.
 	Stopped bool
 	// NothingToDo says that objects and state are already as they should be.
 	NothingToDo bool

@@ -21,53 +21,53 @@ type Consent struct {
 	NamedLosses loss.NamedLosses
 	// Deletion means that the whole component is deleted.
 	Deletion bool
-	// SkipSafeguards includes the named claims that are marked to be kept.
+	// SkipSafeguards also allows the named losses of PVCs whose delete policy protects them.
 	SkipSafeguards bool
 }
 
 // consent returns what the apply may delete.
-func (r Request) consent(named loss.NamedLosses) Consent {
-	return Consent{NamedLosses: named, SkipSafeguards: r.Preview.Component.SkipSafeguards}
+func (r Request) consent(namedLosses loss.NamedLosses) Consent {
+	return Consent{NamedLosses: namedLosses, SkipSafeguards: r.Preview.Component.SkipSafeguards}
 }
 
-// KeepUnnamedData keeps the existing objects with data that a plan has not named, and returns their removals.
-// The safeguards need to know that before the first deletion. It fails if one of the other objects owns a claim
+// KeepUnnamedData orphans the existing objects with data whose loss no plan has announced, and returns their removals.
+// The safeguards need to know that before the first deletion. It fails if one of the other objects owns a PVC
 // that is marked to be kept.
 func KeepUnnamedData(
 	ctx context.Context, s *session.Access, removals []*record.Removal, live observe.LiveObjects, consent Consent,
-) (spared []*record.Removal, _ error) {
-	var claims cluster.PVCLists
+) (orphaned []*record.Removal, _ error) {
+	var pvcs cluster.PVCLists
 	keep := "annotate the custom resource with " + s.Options.AnnotationPrefix + "/delete-policy: orphan"
 	for _, removal := range removals {
 		obj := live[removal.Item.ID]
 		if obj == nil || removal.Orphan || removal.Item.ID.GroupKind() == object.StatefulSetKind {
 			continue
 		}
-		dataOwner, err := claims.DataOwner(ctx, s.Cluster, obj)
+		dataOwner, err := pvcs.DataOwner(ctx, s.Cluster, obj)
 		if err != nil {
 			return nil, s.ConnectionError(err)
 		}
 		if cluster.Refusal(dataOwner, nil, consent.NamedLosses) != nil {
 			removal.KeepData()
-			spared = append(spared, removal)
-		} else if err := consent.refuseKept(s, dataOwner, keep); err != nil {
+			orphaned = append(orphaned, removal)
+		} else if err := consent.refuseProtectedPVCs(s, dataOwner, keep); err != nil {
 			return nil, err
 		}
 	}
-	return spared, nil
+	return orphaned, nil
 }
 
-// refuseKept returns an error if the deletion of an object would take along claims that are marked to be kept.
+// refuseProtectedPVCs returns an error if the deletion of an object would take along PVCs that are marked to be kept.
 // keep says how to prevent the deletion.
-func (c Consent) refuseKept(s *session.Access, dataOwner loss.DataOwner, keep string) error {
+func (c Consent) refuseProtectedPVCs(s *session.Access, dataOwner loss.DataOwner, keep string) error {
 	observe.ReadPVCPolicies(s, dataOwner.PVCs)
-	kept := slices.DeleteFunc(loss.Of(dataOwner, nil), func(claim loss.Data) bool { return !component.DeletePolicy(claim.Policy).Keeps(c.Deletion) })
-	if len(kept) == 0 || c.SkipSafeguards {
+	protected := slices.DeleteFunc(loss.Of(dataOwner, nil), func(pvc loss.Data) bool { return !component.DeletePolicy(pvc.Policy).Keeps(c.Deletion) })
+	if len(protected) == 0 || c.SkipSafeguards {
 		return nil
 	}
 	annotation := s.Options.AnnotationPrefix + "/delete-policy"
 	return &fault.ObjectError{ID: dataOwner.ID, Title: "A PVC that must be kept would be deleted",
 		Err: fmt.Errorf("deleting it would also delete %s, which %s marked to be kept",
-			phrase.Listed(loss.Keys(kept)), phrase.Plural(len(kept), "is", "are")),
+			phrase.Listed(loss.Keys(protected)), phrase.Plural(len(protected), "is", "are")),
 		Advice: "To keep the data, " + keep + ". To delete the data, annotate each PVC with " + annotation + ": delete. Nothing was deleted."}
 }

@@ -19,14 +19,14 @@ type upgrade struct {
 //
 // The mark is an inventory entry with the object's UID and without a digest. The first write of the record stores
 // it, so it also holds after an apply that ends before the hook. It never matches the Job that the hook creates.
-func markStaleHooks(marks component.OwnerLabels, base record.Baseline, next upgrade, changes []*decide.Change) {
+func markStaleHooks(ownerLabels component.OwnerLabels, base record.Baseline, next upgrade, changes []*decide.Change) {
 	if !base.HasOwnRecord() {
 		return
 	}
 
 	for _, change := range changes {
 		isDueHook := change.Hook != nil && change.Rerun
-		isOurs := change.Live != nil && marks.OwnerOf(change.Live).Hash == base.Owner.Hash
+		isOurs := change.Live != nil && ownerLabels.OwnerOf(change.Live).Hash == base.Owner.Hash
 		if !isDueHook || !isOurs || !next.isNewFor(change, base.Record) {
 			continue
 		}

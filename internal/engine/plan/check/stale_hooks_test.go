@@ -17,7 +17,7 @@ func TestWhichHookObjectsAreStale(t *testing.T) {
 		next upgrade
 		hook *decide.Change
 	}
-	marks := component.OwnerLabels{Prefix: "example.org"}
+	ownerLabels := component.OwnerLabels{Prefix: "example.org"}
 	owner := component.NewOwner("uid", "shop", "web")
 	newRevision := upgrade{revision: 2, generation: 2}
 	newInputs := upgrade{revision: 1, generation: 2}
@@ -46,7 +46,7 @@ func TestWhichHookObjectsAreStale(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			want := &component.Want{Object: &unstructured.Unstructured{}, Hook: &object.Hook{}}
 			want.Policies.Reconcile = component.ReconcileOnObjectOrComponentChange
-			live := marks.Put(want, owner)
+			live := ownerLabels.Put(want, owner)
 			live.SetUID("first")
 			recorded := &record.Item{Digest: "digest", UID: "first"}
 			rec := &record.Record{Revision: 1, HookRun: record.HookRun{Generation: 1}}
@@ -59,7 +59,7 @@ func TestWhichHookObjectsAreStale(t *testing.T) {
 				c.prepare(&s)
 			}
 
-			markStaleHooks(marks, s.base, s.next, []*decide.Change{s.hook})
+			markStaleHooks(ownerLabels, s.base, s.next, []*decide.Change{s.hook})
 			if got := isStaleHook(s.hook); got != c.want {
 				t.Errorf("the object is stale: %t, want %t", got, c.want)
 			}

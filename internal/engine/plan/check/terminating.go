@@ -34,7 +34,7 @@ func spreadDeletions(live observe.LiveObjects) {
 	}
 }
 
-// recheckVanished checks the kept objects again whose type or Namespace does not exist. A deletion has ended
+// recheckVanished checks the unchanged objects again whose type or Namespace does not exist. A deletion has ended
 // between their lists, so an apply would end without them.
 func (x objectChecker) recheckVanished(ctx context.Context, changes []*decide.Change, found [][]notice.Notice, problems []error) error {
 	types, namespaces := map[schema.GroupKind]bool{}, map[string]bool{}
@@ -48,14 +48,14 @@ func (x objectChecker) recheckVanished(ctx context.Context, changes []*decide.Ch
 		}
 	}
 	for i, change := range changes {
-		kept := change.Action == decide.Keep && change.Live != nil && !change.IsSkippedHook()
-		losesHost := types[change.ID.GroupKind()] || namespaces[change.ID.Namespace]
-		if !kept || !losesHost {
+		unwritten := change.Action == decide.Keep && change.Live != nil && !change.IsSkippedHook()
+		lostCRDOrNamespace := types[change.ID.GroupKind()] || namespaces[change.ID.Namespace]
+		if !unwritten || !lostCRDOrNamespace {
 			continue
 		}
 		change.Live = nil
 		found[i], problems[i] = x.check(ctx, change, nil, false)
-		if problems[i] != nil && !isOfObject(problems[i]) {
+		if problems[i] != nil && !isObjectError(problems[i]) {
 			return problems[i]
 		}
 	}

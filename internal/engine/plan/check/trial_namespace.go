@@ -25,13 +25,13 @@ const trialNamespace = corev1.NamespaceDefault
 // refuse each object in such a namespace without validating it, and only after a wait of 50 ms
 // (NamespaceLifecycle admission).
 func MissingNamespaces(ctx context.Context, s *session.Access, changes []*decide.Change) (sets.Set[string], error) {
-	named := sets.New[string]()
+	names := sets.New[string]()
 	for _, change := range changes {
 		if change.Live == nil && change.ID.Namespace != "" {
-			named.Insert(change.ID.Namespace)
+			names.Insert(change.ID.Namespace)
 		}
 	}
-	absent, err := parallel.Map(ctx, s.Options.Workers, named.UnsortedList(), func(ctx context.Context, name string) ([]string, error) {
+	absent, err := parallel.Map(ctx, s.Options.Workers, names.UnsortedList(), func(ctx context.Context, name string) ([]string, error) {
 		live, err := s.Get(ctx, cluster.NamespaceType, object.ID{Kind: "Namespace", Name: name})
 		// Without the right to read namespaces, assume that it exists: the dry-run of the first
 		// object in it will tell.
@@ -50,8 +50,8 @@ func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Chang
 	if !t.bringsNamespace(change.ID.Namespace) {
 		change.Unchecked = namespaceMissing(change.ID.Namespace)
 	}
-	key := t.dryRunKey(change, trialNamespace)
-	if t.passed.Knows(key) || t.awaitsOwnType(ctx, change) {
+	key := t.cacheKey(change, trialNamespace)
+	if t.cache.Knows(key) || t.awaitsOwnType(ctx, change) {
 		return nil
 	}
 	obj := t.access.OwnerLabels().Put(change.Want, t.base.Owner)
@@ -59,8 +59,8 @@ func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Chang
 	_, err := send.Create(ctx, t.access, change, obj, cluster.DryRun)
 	switch reason := cluster.ReasonOf(err); {
 	case err == nil, reason == cluster.Conflict:
-		t.passed.Add(key)
-	case t.awaitsType(change, err):
+		t.cache.Add(key)
+	case t.deferIfCRDChanges(change, err):
 	case reason == cluster.Invalid, reason == cluster.TooLarge:
 		return rejectionElsewhere(t.access, change, err)
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:

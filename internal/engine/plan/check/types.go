@@ -112,7 +112,7 @@ func MergeNotServed(problems []error) []error {
 
 // keepsType reports whether a CRD is held back, or adopted with the versions and schemas that it has.
 func keepsType(change *decide.Change) bool {
-	adopted := change.Action == decide.Adopt && replacesDefinition(change)
+	adopted := change.Action == decide.Adopt && changesCRDInPlace(change)
 	adoptedAsItIs := adopted && reflect.DeepEqual(crd.Versions(change.Live), crd.Versions(change.Object))
 	return change.CRDHeldBack || adoptedAsItIs
 }

@@ -11,28 +11,28 @@ import (
 
 // uncheckedObjects names the objects that the API server could not try, if the user has something to do about it.
 func uncheckedObjects(ctx context.Context, f *findings) []notice.Notice {
-	var open []*decide.Change
+	var unchecked []*decide.Change
 	for _, change := range f.Changes {
 		switch {
 		case change.Unchecked == "":
 		case change.NeedsFirst != nil, f.getsFittingCRD(ctx, change):
 		case change.Forbidden != nil && !change.CreateOrAdopt && f.readOnly != nil:
 		default:
-			open = append(open, change)
+			unchecked = append(unchecked, change)
 		}
 	}
-	return notice.Unchecked(open)
+	return notice.Unchecked(unchecked)
 }
 
 // getsFittingCRD reports whether an object only lacks a CRD that the run brings in time. The apply waits for a missing
 // kind. But if another component changes the schema, only depends_on makes sure that this happens first.
 func (f *findings) getsFittingCRD(ctx context.Context, change *decide.Change) bool {
-	definition, comes := f.Peers.ChangingTypes.Load(change.ID.GroupKind())
+	newCRD, comes := f.Peers.ChangingTypes.Load(change.ID.GroupKind())
 	if !comes {
 		return false
 	}
-	own := slices.ContainsFunc(f.Changes, func(other *decide.Change) bool { return other.Object == definition })
+	own := slices.ContainsFunc(f.Changes, func(other *decide.Change) bool { return other.Object == newCRD })
 	ownCRDChanges := change.CRDChanges && own
 	crdComesFirst := change.Unserved || ownCRDChanges
-	return crdComesFirst && stored.Accepts(ctx, definition, change.Object)
+	return crdComesFirst && stored.Accepts(ctx, newCRD, change.Object)
 }

@@ -13,10 +13,10 @@ import (
 func (x objectChecker) convertVariables(ctx context.Context) {
 	for _, change := range x.changes {
 		kind := change.ID.GroupKind()
-		switch definition, comes := x.owners.Peers.ChangingTypes.Load(kind); {
+		switch newCRD, comes := x.owners.Peers.ChangingTypes.Load(kind); {
 		case comes && !send.HasUnknownTypes(change):
 		case comes:
-			if refusal := stored.Refusal(definition, change.Object); refusal != nil {
+			if refusal := stored.Refusal(newCRD, change.Object); refusal != nil {
 				send.Convert(x.access, change, refusal.Error())
 			}
 		case x.unreadable[kind] == nil:

@@ -31,11 +31,11 @@ func EditsKept(p preview.Preview, changes []*decide.Change) []Notice {
 		if change.Live == nil || !strings.Contains(refreshed, fields.DriftedMask) {
 			continue
 		}
-		shown, _ := object.DecodeCanonical(refreshed) // The refresh has encoded it.
-		kept := slices.DeleteFunc(fields.MaskedPointers(shown), func(pointer string) bool {
-			mask, _ := jsonvalue.ValueAt(shown, pointer)
-			live, _ := fields.LiveValue(shown, change.Live.Object, pointer)
-			planned, rendered := jsonvalue.ValueAt(change.Object.Object, fields.PlaceIn(change.Object.Object, shown, pointer))
+		prior, _ := object.DecodeCanonical(refreshed) // The refresh has encoded it.
+		kept := slices.DeleteFunc(fields.MaskedPointers(prior), func(pointer string) bool {
+			mask, _ := jsonvalue.ValueAt(prior, pointer)
+			live, _ := fields.LiveValue(prior, change.Live.Object, pointer)
+			planned, rendered := jsonvalue.ValueAt(change.Object.Object, fields.PlaceIn(change.Object.Object, prior, pointer))
 			return mask != fields.DriftedMask || !rendered || object.LeafText(planned) != object.LeafText(live)
 		})
 		if len(kept) > 0 {

@@ -27,26 +27,26 @@ var topicFieldsReset = &topic{
 }
 
 // FieldsReset lists the fields of a live object that change because the component takes over the fields of
-// other managers. left is the object without the leaving fields.
-func FieldsReset(s *session.Access, rec *record.Record, change *decide.Change, leaving *fieldpath.Set, left *typed.TypedValue) []Notice {
-	shown := *change
+// other managers. remaining is the object without the fields in toRemove.
+func FieldsReset(s *session.Access, rec *record.Record, change *decide.Change, toRemove *fieldpath.Set, remaining *typed.TypedValue) []Notice {
+	printed := *change
 	if change.OnlyLabelled {
 		// The values of the release are gone with its records, so nothing says which of Helm's fields are secret.
-		shown.Privacy.NoValues = true
+		printed.Privacy.NoValues = true
 	}
 	linesOf := func(lost *fieldpath.Set) []string {
-		differences := display.ViewOf(s.OwnerLabels(), &shown).FieldDifferences(lost, change.Live, display.ObjectOf(left))
+		differences := display.ViewOf(s.OwnerLabels(), &printed).FieldDifferences(lost, change.Live, display.ObjectOf(remaining))
 		lines := blockOf(change.ID.String(), slices.DeleteFunc(differences, isAboutDeployer))
 		if change.OnlyLabelled || observe.BelongsToRelease(s, change.Live, rec) {
-			return withoutMarks(lines)
+			return withoutToolLabels(lines)
 		}
 		return lines
 	}
-	lines := linesOf(leaving)
+	lines := linesOf(toRemove)
 	if len(lines) == 0 {
 		return nil
 	}
-	managers := listedManagers(s, change, func(taken *fieldpath.Set) bool { return len(linesOf(taken.Intersection(leaving))) > 0 })
+	managers := listedManagers(s, change, func(taken *fieldpath.Set) bool { return len(linesOf(taken.Intersection(toRemove))) > 0 })
 	n := noticeAbout(topicFieldsReset, change.ID.String(), fmt.Sprintf("set by %s, not in the manifest:", managers), lines[1:]...)
 	return withPrefix(s.Options.AnnotationPrefix, []Notice{n})
 }

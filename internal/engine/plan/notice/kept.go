@@ -17,7 +17,7 @@ import (
 )
 
 var (
-	topicKept = &topic{
+	topicUnwritten = &topic{
 		title: "{n} {object|objects} of component {component} will not be updated to match {its manifest|their manifests}",
 		closing: " Because of the reconcile policy, the objects keep the values on the left. " +
 			"The values on the right, from the manifests, are not applied.",
@@ -38,14 +38,14 @@ func Unwritten(ctx context.Context, s *session.Access, change *decide.Change) []
 	live := change.Live.DeepCopy()
 	observe.KeepPolicies(s, live.Object, change.Object.Object)
 	differing, asked := unlike(ctx, s, change, live)
-	return noticeOf(topicKept, blockOf(change.ID.String(), display.ViewOf(s.OwnerLabels(), change).FieldDifferences(differing, live, asked))...)
+	return noticeOf(topicUnwritten, blockOf(change.ID.String(), display.ViewOf(s.OwnerLabels(), change).FieldDifferences(differing, live, asked))...)
 }
 
-// keptFieldsIn returns the lines of [Unwritten] for an object that state shows. It leaves out
+// unwrittenFieldsIn returns the lines of [Unwritten] for an object that state shows. It leaves out
 // values that do not exist yet.
-func keptFieldsIn(c component.Component, planned preview.Planned, want *component.Want) []string {
-	whollyUnstable := want.Nondeterministic != "" && len(want.NondeterministicFields) == 0
-	if planned.CreateOnceManifests[want.Key] == planned.Objects[want.Key] || whollyUnstable {
+func unwrittenFieldsIn(c component.Component, planned preview.Planned, want *component.Want) []string {
+	whollyNondeterministic := want.Nondeterministic != "" && len(want.NondeterministicFields) == 0
+	if planned.CreateOnceManifests[want.Key] == planned.Objects[want.Key] || whollyNondeterministic {
 		return nil
 	}
 	has, err := object.DecodeCanonical(planned.Objects[want.Key])
@@ -78,7 +78,7 @@ func UnwrittenInState(p preview.Preview) []Notice {
 	}
 	var notices []Notice
 	for _, key := range slices.Sorted(maps.Keys(p.Planned.CreateOnceManifests)) {
-		notices = append(notices, noticeOf(topicKept, keptFieldsIn(p.Component, p.Planned, wants[key])...)...)
+		notices = append(notices, noticeOf(topicUnwritten, unwrittenFieldsIn(p.Component, p.Planned, wants[key])...)...)
 	}
 	return notices
 }

@@ -10,9 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// keptObjects returns a notice for each removal that has a reason to stay. reasons has them by key.
+// orphanedObjects returns a notice for each removal that has a reason to stay. reasons has them by key.
 // A group can stand for its CRDs only if all that leave stay for the same reason. So a sum never seems to include a deleted one.
-func keptObjects(removals []*record.Removal, reasons map[string]string) (notices []Notice) {
+func orphanedObjects(removals []*record.Removal, reasons map[string]string) (notices []Notice) {
 	reasonOfGroup, mixed := map[string]string{}, map[string]bool{}
 	for _, removal := range removals {
 		group, reason := definedGroup(removal.Item.ID), reasons[removal.Item.Key]
@@ -41,9 +41,9 @@ func definedGroup(id object.ID) (group string) {
 	return group
 }
 
-// sumUpKeptCRDs counts the CRDs that stay for the same reason. A line for each would push the lost data of a destroy
+// sumUpOrphanedCRDs counts the CRDs that stay for the same reason. A line for each would push the lost data of a destroy
 // off the screen. A sum takes the place of its first CRD, because advice about volumes can end the list.
-func sumUpKeptCRDs(notices []Notice) (all, _ []Notice) {
+func sumUpOrphanedCRDs(notices []Notice) (all, _ []Notice) {
 	groups, summed := map[string][]string{}, map[string]bool{}
 	for _, n := range notices {
 		if n.group != "" {

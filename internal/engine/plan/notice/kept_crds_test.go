@@ -10,13 +10,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-func TestKeptCRDsAreSummedUp(t *testing.T) {
-	const definition, claim = "CustomResourceDefinition.apiextensions.k8s.io/", "PersistentVolumeClaim/shop/"
+func TestOrphanedCRDsAreSummedUp(t *testing.T) {
+	const crd, pvc = "CustomResourceDefinition.apiextensions.k8s.io/", "PersistentVolumeClaim/shop/"
 	var removals []*record.Removal
 	for key, why := range map[string]string{
-		definition + "a.one.io": "kept", definition + "b.one.io": "kept", definition + "a.two.io": "kept",
-		definition + "c.mixed.io": "kept", definition + "deleted.mixed.io": "", definition + "e.few.io": "shared",
-		claim + "a.x": "kept", claim + "b.x": "kept", claim + "c.x": "kept",
+		crd + "a.one.io": "kept", crd + "b.one.io": "kept", crd + "a.two.io": "kept",
+		crd + "c.mixed.io": "kept", crd + "deleted.mixed.io": "", crd + "e.few.io": "shared",
+		pvc + "a.x": "kept", pvc + "b.x": "kept", pvc + "c.x": "kept",
 	} {
 		id, err := object.ParseID(key)
 		if err != nil {
@@ -25,8 +25,8 @@ func TestKeptCRDsAreSummedUp(t *testing.T) {
 		removals = append(removals, &record.Removal{Item: record.Item{Key: key, ID: id}, Orphan: why != "", Why: why})
 	}
 	want := []fault.Warning{{Title: "8 objects of component c will stay in the cluster", Lines: []string{
-		" 3 CRDs of one.io, two.io   kept", " " + definition + "c.mixed.io   kept", " " + definition + "e.few.io   shared",
-		" " + claim + "a.x   kept", " " + claim + "b.x   kept", " " + claim + "c.x   kept",
+		" 3 CRDs of one.io, two.io   kept", " " + crd + "c.mixed.io   kept", " " + crd + "e.few.io   shared",
+		" " + pvc + "a.x   kept", " " + pvc + "b.x   kept", " " + pvc + "c.x   kept",
 	}}}
 	if diff := cmp.Diff(want, Warnings("c", Removals(removals, nil, nil))); diff != "" {
 		t.Error(diff)

@@ -47,8 +47,8 @@ func ReplacedLoadBalancers(ctx context.Context, s *session.Access, id component.
 		if !traffic.IsService(item.ID) || record.RemovalOf(item, true).Orphan || prior.Private.MovesTo[item.Key] != "" {
 			continue
 		}
-		shown, _ := object.DecodeCanonical(item.Planned) // An object that was never applied has no text.
-		ends := traffic.TypeOf(shown) == corev1.ServiceTypeLoadBalancer
+		recorded, _ := object.DecodeCanonical(item.Planned) // An object that was never applied has no text.
+		ends := traffic.TypeOf(recorded) == corev1.ServiceTypeLoadBalancer
 		if s.Cluster != nil {
 			if live, err := observe.GetItem(ctx, s, &item); err == nil {
 				ends = traffic.HasLoadBalancer(live)

@@ -19,12 +19,12 @@ func lostPasswords(prefix string, removals []*record.Removal, prior *record.Prio
 	}
 	var secrets []string
 	for _, removal := range removals {
-		item, shown := removal.Item, prior.Objects[removal.Item.Key]
+		item, stateJSON := removal.Item, prior.Objects[removal.Item.Key]
 		namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: item.ID.Namespace}
-		if removal.Orphan || deleted[namespace] || !leavesClaims(prior, item) || len(claimsThatStay(item, shown)) == 0 {
+		if removal.Orphan || deleted[namespace] || !orphansPVCs(prior, item) || len(pvcsThatStay(item, stateJSON)) == 0 {
 			continue
 		}
-		content, _ := object.DecodeCanonical(shown) // The claims have come from this text.
+		content, _ := object.DecodeCanonical(stateJSON) // The PVCs have come from this text.
 		for _, id := range object.NeededByPods(&unstructured.Unstructured{Object: content}) {
 			id.Namespace = item.ID.Namespace
 			if id.GroupKind() == object.SecretKind && deleted[id] {

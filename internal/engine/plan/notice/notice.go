@@ -22,7 +22,7 @@ type Notice struct {
 	title string
 	// object and remark are the parts of the first line. Only topics that sum up their notices need them.
 	object, remark string
-	// group is the API group that can stand for a kept CRD in a sum.
+	// group is the API group that can stand for an orphaned CRD in a sum.
 	group string
 	// advice ends the warning, once for all notices that have it, even if the warning does not list their objects.
 	advice string

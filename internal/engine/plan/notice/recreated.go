@@ -13,11 +13,11 @@ var (
 		title:    "{n} {object|objects} of component {component} will be deleted and recreated",
 		complete: true,
 	}
-	topicClaimsGrow = &topic{
+	topicPVCsGrow = &topic{
 		title:   "{n} {PVC|PVCs} of component {component} will grow",
 		closing: " Volumes cannot shrink again. Some storage drivers enlarge the file system only when the pod restarts.",
 	}
-	topicClaimsStay = &topic{
+	topicPVCsStay = &topic{
 		title:   "{n} {PVC|PVCs} of component {component} will keep {its|their} size",
 		closing: " Only new PVCs get the size of the template. Volumes cannot shrink, and the update policy recreate does not enlarge them.",
 	}
@@ -47,7 +47,7 @@ func Recreated(change *decide.Change, s decide.Situation) []Notice {
 		return nil
 	case change.Immutable && send.KeepsPods(change):
 		why = "an immutable field changes; its pods and PVCs stay"
-	case change.Immutable && hasData: // Of these kinds, only an unbound claim is recreated for that reason.
+	case change.Immutable && hasData: // Of these kinds, only an unbound PVC is recreated for that reason.
 		why = "an immutable field changes; it has never been bound, and holds no data"
 	case change.Immutable:
 		why = "an immutable field changes"
@@ -63,14 +63,14 @@ func Recreated(change *decide.Change, s decide.Situation) []Notice {
 	return noticeOf(topicRecreated, fmt.Sprintf(" %s   %s", change.ID, why))
 }
 
-// ResizedPVCs says what happens to the claims of a StatefulSet whose templates get other sizes.
-func ResizedPVCs(claims []send.ResizedPVC) []Notice {
+// ResizedPVCs says what happens to the PVCs of a StatefulSet whose templates get other sizes.
+func ResizedPVCs(pvcs []send.ResizedPVC) []Notice {
 	var notices []Notice
-	for _, claim := range claims {
-		if claim.Grows {
-			notices = append(notices, noticeOf(topicClaimsGrow, fmt.Sprintf(" %s   %s -> %s", claim.ID, claim.Size, claim.Asked))...)
+	for _, pvc := range pvcs {
+		if pvc.Grows {
+			notices = append(notices, noticeOf(topicPVCsGrow, fmt.Sprintf(" %s   %s -> %s", pvc.ID, pvc.Size, pvc.Asked))...)
 		} else {
-			notices = append(notices, noticeOf(topicClaimsStay, fmt.Sprintf(" %s   %s instead of %s", claim.ID, claim.Size, claim.Asked))...)
+			notices = append(notices, noticeOf(topicPVCsStay, fmt.Sprintf(" %s   %s instead of %s", pvc.ID, pvc.Size, pvc.Asked))...)
 		}
 	}
 	return notices

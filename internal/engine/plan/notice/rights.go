@@ -104,12 +104,12 @@ func needsOf(ctx context.Context, s *session.Access, set decide.ChangeSet) []nee
 	var needs []need
 	for access, of := range ids {
 		n := need{Permission: access}
-		var named []string
+		var ids []string
 		for _, id := range of {
-			n.names, named = append(n.names, id.Name), append(named, id.String())
+			n.names, ids = append(n.names, id.Name), append(ids, id.String())
 		}
-		slices.Sort(named)
-		n.purpose = "delete " + phrase.Listed(named)
+		slices.Sort(ids)
+		n.purpose = "delete " + phrase.Listed(ids)
 		needs = append(needs, n)
 	}
 	slices.SortFunc(needs, func(a, b need) int { return strings.Compare(a.purpose, b.purpose) })
@@ -155,7 +155,7 @@ func Untried(s *session.Access, changes []*decide.Change) []Notice {
 	return noticePerLine(topicReadOnly, lines)
 }
 
-// mayBeRecreated reports whether a dry run can turn an update into a recreation. Larger claim templates need no policy for that.
+// mayBeRecreated reports whether a dry run can turn an update into a recreation. Larger volumeClaimTemplates need no policy for that.
 func mayBeRecreated(s *session.Access, change *decide.Change) bool {
 	if change.Action != decide.Update {
 		return false

@@ -9,7 +9,7 @@ import (
 )
 
 var (
-	topicDefinitionHeld = &topic{
+	topicCRDHeldBack = &topic{
 		title: "{n} {CRD|CRDs} of component {component} will stay as in the cluster",
 		closing: " A CRD from crds/ is not applied if it removes fields or versions that are in use. The apply keeps the live CRD, " +
 			"although the plan shows the chart's CRD. To replace it anyway, migrate the objects, and apply the chart's file with:\n" +
@@ -28,12 +28,12 @@ var (
 	}
 )
 
-// CRDHeldBack says why a definition keeps its live content.
+// CRDHeldBack says why a CRD keeps its live content.
 func CRDHeldBack(change *decide.Change, report stored.Report) []Notice {
-	return aboutInstances(topicDefinitionHeld, change, report.Obstacles())
+	return aboutInstances(topicCRDHeldBack, change, report.Obstacles())
 }
 
-// StoredObjects names the objects that lose a value, become invalid or lose their version when a definition
+// StoredObjects names the objects that lose a value, become invalid or lose their version when a CRD
 // changes. It also says if some were not checked.
 func StoredObjects(change *decide.Change, report stored.Report) []Notice {
 	notices := aboutInstances(topicFieldsLost, change, report.Lines())
@@ -47,14 +47,14 @@ func aboutInstances(about *topic, change *decide.Change, instances []string) []N
 	return noticeOf(about, blockOf(change.ID.String(), phrase.Indented("     ", FirstObjects(instances)))...)
 }
 
-// instancesShown is the number of stored objects that a message lists for one definition.
-const instancesShown = 20
+// maxListedInstances is the number of stored objects that a message lists for one CRD.
+const maxListedInstances = 20
 
 // FirstObjects shortens a list with a line for each stored object.
 func FirstObjects(lines []string) []string {
-	more := len(lines) - instancesShown
+	more := len(lines) - maxListedInstances
 	if more <= 0 {
 		return lines
 	}
-	return append(lines[:instancesShown:instancesShown], fmt.Sprintf("and %d more %s", more, phrase.Plural(more, "object", "objects")))
+	return append(lines[:maxListedInstances:maxListedInstances], fmt.Sprintf("and %d more %s", more, phrase.Plural(more, "object", "objects")))
 }

@@ -42,18 +42,18 @@ func contentLines(content safeguard.Content) (lines []string) {
 
 // WithoutOperator names the custom resources that outlive the workloads of a component, and so may lose their operator.
 func WithoutOperator(component string, all []safeguard.WithoutOperator) []Notice {
-	var refused, left, patterns []string
+	var refused, orphaned, patterns []string
 	for _, of := range all {
 		kind := object.ShortKind(of.Kind)
 		line := fmt.Sprintf(" %s   %s", kind, phrase.Listed(of.Names))
 		if of.Refused {
 			refused = append(refused, line)
 		} else {
-			left, patterns = append(left, line), append(patterns, strconv.Quote(of.Kind.String()))
+			orphaned, patterns = append(orphaned, line), append(patterns, strconv.Quote(of.Kind.String()))
 		}
 	}
 	slices.Sort(refused)
-	slices.Sort(left)
+	slices.Sort(orphaned)
 	slices.Sort(patterns)
 	var warnings []fault.Warning
 	if len(refused) > 0 {
@@ -62,10 +62,10 @@ func WithoutOperator(component string, all []safeguard.WithoutOperator) []Notice
 			Lines: append(refused, " Their kinds are in additional_managed_types. Unless this run removes them first, the apply fails."),
 		})
 	}
-	if len(left) > 0 {
+	if len(orphaned) > 0 {
 		warnings = append(warnings, fault.Warning{
 			Title: "Component " + component + " will leave custom resources behind",
-			Lines: append(left, " Their CRDs stay, but this plan deletes workloads of the component. "+
+			Lines: append(orphaned, " Their CRDs stay, but this plan deletes workloads of the component. "+
 				"If that removes their operator, nothing updates these objects or handles their finalizers. Delete those that you no longer need first.",
 				" To refuse a destroy while they exist, first apply additional_managed_types = ["+strings.Join(patterns, ", ")+"]."),
 		})

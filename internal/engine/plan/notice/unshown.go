@@ -7,7 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/plan/preview"
 )
 
-var topicUnshown = &topic{
+var topicRemovalsNotInState = &topic{
 	title: "Component {component} will delete {n} {object|objects} of an unfinished run",
 	closing: " An apply or a deletion that did not finish has left these objects. " +
 		`They are neither in the state nor in the manifests, so the overview counts them as "to forget".`,
@@ -23,12 +23,12 @@ func Unshown(p preview.Preview, owned []*record.Removal) []Notice {
 	var lines []string
 	for _, removal := range owned {
 		key := removal.Item.Key
-		_, shown := p.Baseline.Prior.Objects[key]
+		_, inState := p.Baseline.Prior.Objects[key]
 		stays := removal.Orphan || removal.Restores || p.Planned.Retains(key)
-		if !shown && !stays && !removal.Item.Postponed {
+		if !inState && !stays && !removal.Item.Postponed {
 			lines = append(lines, " "+key)
 		}
 	}
 	slices.Sort(lines)
-	return noticePerLine(topicUnshown, lines)
+	return noticePerLine(topicRemovalsNotInState, lines)
 }

@@ -45,7 +45,7 @@ func TestWhatTheServerKeeps(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			if got := isKept(asked, stored); got != test.kept {
+			if got := isStoredAsAsked(asked, stored); got != test.kept {
 				t.Errorf("got %v", got)
 			}
 		})

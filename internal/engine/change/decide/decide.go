@@ -30,28 +30,35 @@ const (
 	Refuse Action = "refuse"
 )
 
-// Situation is everything that the decision about one object depends on.
+// Situation is everything that the decision about one object depends on. It joins the facts of the
+// object with those of its component, which package check calls ComponentFacts.
+//
+// The decision compares three digests of the manifest: the wanted one, the one on the live object,
+// and the one in the component's record. An apply writes the object before it saves the record.
 type Situation struct {
+	// Ownership says whether the object is absent, ours, unowned or foreign.
 	Ownership component.Ownership
 	Policies  component.Policies
 	// Digest stands for the manifest, and with the reconcile policy on-object-or-component-change
 	// also for the component. LiveDigest is the digest on the live object.
 	Digest, LiveDigest string
-	// Recorded is the inventory entry, or nil if there is none.
+	// Recorded is the object's entry in the inventory of the record, or nil if there is none.
 	Recorded *record.Item
 	// Drifted says that the live object differs from what was last applied.
 	Drifted bool
-	// Respelled is [Change.Respelled].
+	// Respelled says that a variable has changed in a way that the digest misses; see [Change.Respelled].
 	Respelled bool
-	// Failed says that the live object has failed, FailedJob that it is also a Job.
+	// Failed says that the live object has failed. FailedJob says that it is also a Job, and that
+	// this apply may run it again.
 	Failed, FailedJob bool
-	// DisownedForSuccessor says that a replaced component has left the object to its successor.
+	// DisownedForSuccessor says that a deleted or replaced component has left the object, such as a
+	// PVC, for the next component.
 	DisownedForSuccessor bool
-	// Rerun says that a Helm hook writes the object, whatever the inventory says about it.
+	// Rerun says that a Helm hook writes the object in this apply, whatever the inventory says about it.
 	Rerun bool
-	// Leftover is [Change.Leftover].
+	// Leftover says that the live object is a finished hook that Helm has left behind.
 	Leftover bool
-	// UnlessExists is [component.Want.UnlessExists].
+	// UnlessExists says that the templates omit the object once it exists, so it is never updated.
 	UnlessExists bool
 	// Terminating says that the live object is being deleted.
 	Terminating bool
@@ -97,7 +104,8 @@ func On(s Situation) Action {
 	return Update
 }
 
-// onPatch decides about an object that the component only patches. Such an object has no digest.
+// onPatch decides about an object that the component only patches. Such an object carries no digest,
+// so only the record tells whether the patch was applied. If the object is absent, the patch waits for it.
 func onPatch(s Situation) Action {
 	if s.Ownership == component.Absent || s.Recorded == nil || s.Recorded.Digest != s.Digest || s.Drifted || reapplyIntervalPassed(s) {
 		return Patch
@@ -105,7 +113,8 @@ func onPatch(s Situation) Action {
 	return Keep
 }
 
-// replacesLeftover reports whether a due hook deletes the unowned object in its place. No other adoption deletes.
+// replacesLeftover reports whether a hook that has to run deletes the finished Job or Pod that Helm has
+// left under its name. Adopting that would not run the hook. No other adoption deletes an object.
 func replacesLeftover(s Situation) bool {
 	return s.Leftover && s.Rerun && updatesByRecreating(s) && s.Policies.Adoption != component.AdoptNever
 }
@@ -118,9 +127,9 @@ func adoptUnless(refused bool) Action {
 	return Adopt
 }
 
-// Completed reports whether an object is done and must not be applied again: it was purged, or it
-// is a finished Job that has expired or is being deleted. A new digest makes it due again, except with the
-// reconcile policies once and if-absent.
+// Completed reports whether an object is absent on purpose, or about to be, and must not be applied
+// again. Either the apply has purged it, that is, deleted it after its work because of the annotation
+// purge-order. Or it is a finished Job whose time to live has ended.
 func Completed(s Situation) bool {
 	goes := s.Ownership == component.Absent || s.Ownership == component.Ours && s.Terminating
 	if s.Rerun || s.Respelled || s.Recorded == nil || !goes || !s.Recorded.MayBeAbsent() {
@@ -156,11 +165,11 @@ func needsWrite(s Situation) bool {
 	return s.Drifted
 }
 
-// updatesByRecreating reports whether an update deletes and creates the object.
+// updatesByRecreating reports whether an update deletes and creates the object. A Job then runs again.
 func updatesByRecreating(s Situation) bool { return s.Policies.Update == component.UpdateRecreate }
 
-// reapplyIntervalPassed reports whether the object was applied longer ago than its reapply interval. The plan
-// does not show that, so objects that would have to be recreated are never outdated.
+// reapplyIntervalPassed reports whether the object was applied longer ago than its reapply interval. The
+// plan does not show such a write, so the interval never applies to an object that would be recreated.
 func reapplyIntervalPassed(s Situation) bool {
 	interval := s.Policies.ReapplyInterval
 	return interval > 0 && !updatesByRecreating(s) && s.Recorded != nil && !s.Recorded.LastApplied.IsZero() && s.Now.Sub(s.Recorded.LastApplied) > interval

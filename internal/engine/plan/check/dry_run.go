@@ -23,54 +23,69 @@ import (
 )
 
 // dryRunner lets the API server try the changes of one component.
+//
+// A refusal is no error if the run may still resolve it, for example by granting a permission. The
+// change then counts as unchecked: [decide.Change.Unchecked] gets the reason, for a warning.
 type dryRunner struct {
 	access *session.Access
-	peers  *session.Peers
-	cache  *DryRunCache
-	base   record.Baseline
-	// absentNamespaces are the namespaces of new objects that do not exist yet. wants and missingNamespaces
-	// tell whether the apply creates them.
+	// peers tells which CRDs the components of this Terraform run change.
+	peers *session.Peers
+	// cache has the dry runs that have passed in the last minutes. Terraform repeats each plan, and
+	// the apply plans once more.
+	cache *DryRunCache
+	// base is what exists so far: Terraform's state, and the component's record in the cluster.
+	base record.Baseline
+	// absentNamespaces are the namespaces of new objects that do not exist yet. wants and
+	// missingNamespaces tell whether the apply creates them.
 	absentNamespaces  sets.Set[string]
 	wants             []*component.Want
 	missingNamespaces component.MissingNamespacesPolicy
-	// restarts are those that the planned values announce, by the key of the object.
+	// restarts are the restarts of pods that the planned values announce, by the key of the object.
 	restarts map[string]overview.Restart
-	// deferReason says why a refusal is no error; empty if it is one.
+	// deferReason is set for the second try of a refused object, if the run is likely to resolve the
+	// refusal. It says why, and turns the error into a warning.
 	deferReason string
 }
 
-// dryRun lets the API server try a change of an existing object, and returns what the object
-// would become. That is not known if the same change passed a short while ago. passed is false if
-// the server refuses the change, although the apply may resolve that. Such an answer must not be
-// remembered: the next plan has to get it again.
-func (t dryRunner) dryRun(ctx context.Context, change *decide.Change) (found send.Prediction, passed bool, err error) {
+// dryRun lets the API server try a change of an existing object, and returns what the object would
+// become. The prediction is empty if the same change has passed a short while ago.
+//
+// passed is false if the server refuses the change, also if that is no error because the run may
+// resolve it. Such an answer must not be cached: the next plan has to get it again.
+func (t dryRunner) dryRun(
+	ctx context.Context, change *decide.Change,
+) (prediction send.Prediction, passed bool, err error) {
+	// An adoption always needs the prediction, because its warning lists the fields that change.
 	if change.Action != decide.Adopt && t.cache.Knows(t.updateCacheKey(change)) {
-		return found, true, nil
+		return prediction, true, nil
 	}
-	found, err = send.TryUpdate(ctx, t.access, send.AuthorOf(t.base.Found), change)
+
+	prediction, err = send.TryUpdate(ctx, t.access, send.AuthorOf(t.base.Found), change)
 	if cluster.IsImmutable(err) && change.Action == decide.Update {
-		found, err = t.tryImmutable(ctx, change, err)
+		// Recreating the object may be allowed, as with the update policy recreate-if-immutable.
+		prediction, err = t.tryImmutable(ctx, change, err)
 	}
 	if err != nil {
 		return send.Prediction{}, false, t.judgeRefusal(change, err)
 	}
-	return found, true, nil
+	return prediction, true, nil
 }
 
-// cacheSuccess remembers that the API server accepts a change of an existing object. Call it only
-// if there are no notices about the change: the next plan has to repeat them.
+// cacheSuccess notes that the API server accepts a change of an existing object. Call it only
+// if the dry run has led to no notice: the next plan skips the dry run, and would lose the notice.
 func (t dryRunner) cacheSuccess(change *decide.Change) {
 	t.cache.Add(t.updateCacheKey(change))
 }
 
-// updateCacheKey identifies the dry-run of a change of the live object as it is now.
+// updateCacheKey identifies the dry run of a change of the live object as it is now. Any write to
+// the object changes the key.
 func (t dryRunner) updateCacheKey(change *decide.Change) string {
 	return t.cacheKey(change, string(change.Live.GetUID())+"/"+change.Live.GetResourceVersion())
 }
 
-// judgeRefusal returns what the refusal of a dry-run means: an error of the object or of the
-// connection, or nil if the apply may resolve it. In that case the change says why the object is
-// unchecked.
+// judgeRefusal returns what the refusal of a dry run means: an error of the object or of the
+// connection, or nil if the run may resolve it. In that case the change says why the object is
+// unchecked, unless the component itself brings what is missing.
 func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 	switch cluster.ReasonOf(err) {
 	case cluster.Unreachable, cluster.Unauthorized:
@@ -112,12 +127,13 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 	return send.Rejection(t.access, change, err)
 }
 
+// namespaceMissing says why an object is unchecked if the apply does not create its namespace.
 func namespaceMissing(name string) string {
 	return fmt.Sprintf("namespace %q does not exist (missing_namespaces_policy is DoNotCreate)", name)
 }
 
-// bringsNamespace reports whether the namespace is an object of the component, or is created for
-// it.
+// bringsNamespace reports whether the apply creates a missing namespace. By default it creates all of
+// them. With missing_namespaces_policy = "DoNotCreate", it creates only those in the manifests.
 func (t dryRunner) bringsNamespace(name string) bool {
 	if t.missingNamespaces != component.DoNotCreateMissingNamespaces {
 		return true
@@ -130,12 +146,21 @@ func (t dryRunner) bringsNamespace(name string) bool {
 	return false
 }
 
-// cacheKey identifies a dry-run. It is empty if dry-runs cannot be remembered. target says on
-// what the change was tried: the UID of the live object, the namespace that was used instead of
-// the own one, or nothing for a plain create.
+// cacheKey identifies a dry run by who has sent what to which cluster. It is empty if there is no cache.
+//
+// target says on what the change was tried: the UID of the live object, the namespace that was used
+// instead of the own one, or nothing for a plain create.
 func (t dryRunner) cacheKey(change *decide.Change, target string) string {
-	return t.cache.Key(t.base.ClusterID, t.access.Account.User(), t.base.Owner.ID, target, change.ID.String(), change.Object.GetAPIVersion(),
-		change.Content+change.Created, fmt.Sprint(change.Substituted))
+	return t.cache.Key(
+		t.base.ClusterID,
+		t.access.Account.User(),
+		t.base.Owner.ID,
+		target,
+		change.ID.String(),
+		change.Object.GetAPIVersion(),
+		change.Content+change.Created,  // the manifest, and the initial values of its ignored fields
+		fmt.Sprint(change.Substituted), // the fields that variables have filled
+	)
 }
 
 // tryCreate lets the API server try to create an object that the component does not have. It
@@ -173,8 +198,8 @@ func (t dryRunner) tryCreate(ctx context.Context, change *decide.Change) (*unstr
 	return nil, notices, nil
 }
 
-// readAfterRefusal reads an object whose create the API server did not try, because such a refusal does not
-// tell whether the object exists. It returns nil if it finds none.
+// readAfterRefusal reads an object whose create the API server did not try, for example because the
+// user may only read. Such a refusal does not tell whether the object exists. It returns nil if it finds none.
 func (t dryRunner) readAfterRefusal(ctx context.Context, change *decide.Change, refusal error) (*unstructured.Unstructured, error) {
 	if err := t.judgeRefusal(change, refusal); err != nil || change.Unchecked == "" {
 		return nil, err
@@ -192,8 +217,8 @@ func (t dryRunner) readAfterRefusal(ctx context.Context, change *decide.Change, 
 	return live, nil
 }
 
-// tryChange lets the API server try a change of a live object. The action becomes Keep if the
-// change would write nothing.
+// tryChange lets the API server try a change of a live object, and returns notices about the effects
+// that the plan does not show otherwise. The action becomes Keep if the change would write nothing.
 func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situation decide.Situation) ([]notice.Notice, error) {
 	if err := send.FindIgnored(ctx, t.access, change); err != nil {
 		return nil, err

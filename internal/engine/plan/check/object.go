@@ -20,12 +20,18 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// objectChecker takes each object through the decision and the dry-run.
+// objectChecker decides what happens to each object, and lets the API server try that in a dry run.
+//
+// Its methods store the decision in the [decide.Change], and return notices, which become the warnings
+// of the plan. They return a [fault.ObjectError] for a problem of one object, so that the user gets all
+// such problems at once. Any other error ends the plan.
 type objectChecker struct {
-	access     *session.Access
-	owners     *owners
-	dryRunner  dryRunner
-	planned    preview.Planned
+	access *session.Access
+	// owners finds out who owns an object, and whether the component may have it.
+	owners    *owners
+	dryRunner dryRunner
+	planned   preview.Planned
+	// unreadable are the kinds that cannot be listed now, as when their conversion webhook is down.
 	unreadable observe.Unreadable
 	// live are the objects that the component has now.
 	live observe.LiveObjects
@@ -33,8 +39,10 @@ type objectChecker struct {
 	changes []*decide.Change
 }
 
-// checkAll sets the actions of the changes, and returns the problems of single objects. open are the
-// keys of the objects whose content is known only at apply.
+// checkAll sets the actions of the changes, and returns the problems of single objects.
+//
+// unserved are the objects whose kinds the cluster lacks. unknown are the keys of those whose content is
+// known only at apply. done are those that the running apply has applied already.
 func (x objectChecker) checkAll(
 	ctx context.Context, changes []*decide.Change, unserved map[object.ID]*cluster.NotServedError, unknown map[string]bool, done map[object.ID]bool,
 ) (_ []notice.Notice, problems []error, _ error) {
@@ -77,22 +85,33 @@ func (x objectChecker) checkAll(
 	return slices.Concat(found...), MergeNotServed(problems), nil
 }
 
-// check chooses the check for one object. notServed is nil if the cluster has its type.
+// check chooses the check for one object. notServed is nil if the cluster has its kind, and unknown
+// says that its content is known only at apply.
+//
+// Patches come first. They only set fields of somebody else's object, so the later cases, which
+// create or adopt it, must not see them. Without a served kind, nothing can be read at all.
+// If a served kind cannot be read now, [objectChecker.ifReadable] leaves the check to the apply.
 func (x objectChecker) check(
 	ctx context.Context, change *decide.Change, notServed *cluster.NotServedError, unknown bool,
 ) ([]notice.Notice, error) {
 	switch {
 	case x.switchesPatch(change):
+		// An object cannot change between a patch and a whole object in one apply.
 		return nil, switchError(change, x.access.Options.AnnotationPrefix)
+
 	case change.IsPatch() && notServed != nil:
 		change.Action = decide.Patch
 		return notice.Awaited(change.ID, "its kind is not served yet"), nil //nolint:nilerr // The apply waits for the kind.
+
 	case change.IsPatch():
 		return x.ifReadable(ctx, change, func(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 			return x.checkPatch(ctx, change, unknown)
 		})
+
 	case notServed != nil:
+		// A misspelt built-in kind is an error, but the run may still install a missing CRD.
 		return nil, checkUnserved(x.owners.Peers, x.owners.component, change, notServed)
+
 	case unknown:
 		return x.ifReadable(ctx, change, x.checkUnknown)
 	}
@@ -106,10 +125,10 @@ func isObjectError(err error) bool {
 }
 
 // checkChange decides what an apply does to one object, lets the API server try it, and returns
-// what the plan says about the object. Like all functions below, it returns a
-// [fault.ObjectError] for a problem of the object. Any other error ends the plan.
+// what the plan says about the object.
 //
-// An object that is deleted or replaced in the meantime is read and decided about again.
+// If somebody has deleted or recreated the object since it was read, the dry run ends in a conflict.
+// The object is then read and decided about again.
 func (x objectChecker) checkChange(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	if err := checkVerbs(ctx, x.access, change); err != nil {
 		return nil, err
@@ -128,27 +147,35 @@ func (x objectChecker) checkChange(ctx context.Context, change *decide.Change) (
 	}
 }
 
+// checkOnce is one attempt of [objectChecker.checkChange].
 func (x objectChecker) checkOnce(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	var notices []notice.Notice
 	var err error
-	absent := change.Live == nil && !decide.Completed(x.owners.Situation(x.access, change, component.Absent))
-	if absent {
+
+	// A completed object, such as a Job that has expired, is absent on purpose and is not created again.
+	seemsNew := change.Live == nil && !decide.Completed(x.owners.Situation(x.access, change, component.Absent))
+	if seemsNew {
+		// The plan has only listed the component's own objects. The dry run finds one that
+		// somebody else has created under this name.
 		change.Action = decide.Create
 		change.Live, notices, err = x.dryRunner.tryCreate(ctx, change)
 	}
+	// If the object is a CRD that somebody has deleted, the plan warns of that.
 	notices = append(notices, notice.TypeDeleted(change)...)
 	if err != nil {
 		return notices, err
 	}
-	if absent && change.Live == nil {
+
+	if seemsNew && change.Live == nil {
+		// The object is new indeed. But another component of the run may create it, too.
 		return notices, x.owners.checkCreate(change)
 	}
 	more, err := x.checkExisting(ctx, change)
 	return append(notices, more...), err
 }
 
-// checkExisting does the work of [objectChecker.checkChange] for an object that exists, or that the component
-// has completed.
+// checkExisting does the work of [objectChecker.checkChange] for an object that exists, or that the
+// component has completed.
 func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	situation, err := x.owners.decideExisting(ctx, change)
 	if err == nil && change.Action == decide.Keep && situation.Terminating {
@@ -174,18 +201,23 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 	return slices.Concat(notices, instances, more), err
 }
 
-// checkUnknown does the work of [objectChecker.checkChange] for an object whose content is known only at apply. The API
-// server cannot try it, but the plan announces whether it is created or adopted.
+// checkUnknown does the work of [objectChecker.checkChange] for an object whose content is known only at
+// apply. The API server cannot try it, but the plan announces whether it is created or adopted.
 func (x objectChecker) checkUnknown(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	if change.ID.GroupKind() == crd.Kind {
+		// If the CRD exists, its unknown content decides whether the component can share it.
 		change.CreateOrAdopt = true
-		return nil, nil // Its content decides whether the component can share it.
+		return nil, nil
 	}
+
+	// Without a dry run, only a read finds an object that somebody else has created. None can exist
+	// in a missing namespace.
 	if change.Live == nil && !x.dryRunner.absentNamespaces.Has(change.ID.Namespace) {
 		live, err := x.access.Get(ctx, change.Type, change.ID)
 		if cluster.ReasonOf(err) == cluster.Forbidden {
+			// The run may still grant the permission. If it does not, the apply reports that.
 			change.CreateOrAdopt = true
-			return nil, nil // The apply reports it.
+			return nil, nil
 		}
 		if err != nil {
 			return nil, err
@@ -193,16 +225,20 @@ func (x objectChecker) checkUnknown(ctx context.Context, change *decide.Change) 
 		change.Live = live
 	}
 	if change.Live == nil {
+		// The object is new. But another component of the run may create it, too.
 		return nil, x.owners.checkCreate(change)
 	}
+
 	situation, err := x.owners.decideExisting(ctx, change)
 	if err != nil {
 		return nil, err
 	}
 	if change.Action == decide.Keep && !change.Policies.Reconcile.WritesOnce() {
-		change.Action = decide.Update // Its content may be another one.
+		// The object seems unchanged, but the unknown values may still change it.
+		change.Action = decide.Update
 	}
 	if change.Leftover {
+		// A finished hook that Helm has left behind is recreated instead of adopted.
 		return notice.Recreated(change, situation), nil
 	}
 	return notice.Adoption(ctx, x.access, x.owners.Record, change, nil, situation.Ownership, true), nil

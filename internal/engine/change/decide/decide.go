@@ -68,6 +68,8 @@ type Situation struct {
 // On decides what happens to an object. This is the only place where the policies of an object
 // meet its state in the cluster.
 func On(s Situation) Action {
+	// These cases override the rules for ownership below, which would create or refuse the object.
+	// The first match wins: an object that the component only awaits or patches is never its own.
 	switch {
 	case s.Policies.Reconcile == component.ReconcileNever:
 		return Await
@@ -76,16 +78,21 @@ func On(s Situation) Action {
 	case Completed(s):
 		return Keep
 	case s.DisownedForSuccessor && s.Ownership == component.Unowned:
+		// The data was left for this component, so not even the adoption policy never refuses it.
 		return Adopt
 	}
+
 	switch s.Ownership {
 	case component.Absent:
 		return Create
 	case component.Unowned, component.Foreign:
+		// With if-absent, an object that somebody else has created stays theirs.
 		if s.Policies.Reconcile == component.ReconcileIfAbsent {
 			return Await
 		}
 	}
+
+	// By default, a component adopts an existing object only if that has no owner.
 	switch s.Ownership {
 	case component.Unowned:
 		if replacesLeftover(s) {
@@ -95,7 +102,10 @@ func On(s Situation) Action {
 	case component.Foreign:
 		return adoptUnless(s.Policies.Adoption != component.AdoptAlways)
 	}
-	if s.UnlessExists && !s.Terminating || !needsWrite(s) {
+
+	// The object exists, and is ours. If it is being deleted, it does not count as existing.
+	onlyHasToExist := s.UnlessExists && !s.Terminating
+	if onlyHasToExist || !needsWrite(s) {
 		return Keep
 	}
 	if s.Policies.Update == component.UpdateRecreate {
@@ -107,7 +117,8 @@ func On(s Situation) Action {
 // onPatch decides about an object that the component only patches. Such an object carries no digest,
 // so only the record tells whether the patch was applied. If the object is absent, the patch waits for it.
 func onPatch(s Situation) Action {
-	if s.Ownership == component.Absent || s.Recorded == nil || s.Recorded.Digest != s.Digest || s.Drifted || reapplyIntervalPassed(s) {
+	isNewOrChanged := s.Recorded == nil || s.Recorded.Digest != s.Digest
+	if s.Ownership == component.Absent || isNewOrChanged || s.Drifted || reapplyIntervalPassed(s) {
 		return Patch
 	}
 	return Keep
@@ -131,11 +142,16 @@ func adoptUnless(refused bool) Action {
 // again. Either the apply has purged it, that is, deleted it after its work because of the annotation
 // purge-order. Or it is a finished Job whose time to live has ended.
 func Completed(s Situation) bool {
-	goes := s.Ownership == component.Absent || s.Ownership == component.Ours && s.Terminating
-	if s.Rerun || s.Respelled || s.Recorded == nil || !goes || !s.Recorded.MayBeAbsent() {
+	isGoneOrGoing := s.Ownership == component.Absent || s.Ownership == component.Ours && s.Terminating
+	// A hook that is due and a respelled variable ask for a write that the digest does not show.
+	mustRunAgain := s.Rerun || s.Respelled
+	if mustRunAgain || s.Recorded == nil || !isGoneOrGoing || !s.Recorded.MayBeAbsent() {
 		return false
 	}
-	return s.Recorded.Digest == s.Digest || s.Policies.Reconcile.WritesOnce() && s.Recorded.Digest == record.CreateOnceDigest
+
+	// A changed manifest makes the object run again, except with the reconcile policies once and if-absent.
+	isDoneOnce := s.Policies.Reconcile.WritesOnce() && s.Recorded.Digest == record.CreateOnceDigest
+	return s.Recorded.Digest == s.Digest || isDoneOnce
 }
 
 // needsWrite reports whether an existing object of ours has to be written.
@@ -144,20 +160,35 @@ func needsWrite(s Situation) bool {
 		// The apply waits for the deletion, and recreates the object.
 		return true
 	}
+
+	liveIsOutdated := s.LiveDigest != s.Digest
 	if s.Rerun {
-		return s.LiveDigest != s.Digest || s.Failed || s.Drifted
+		// A hook that has the wanted digest was started by an earlier attempt at this upgrade. It runs
+		// again only if it has failed or was edited. The hook of a former upgrade has no LiveDigest.
+		return liveIsOutdated || s.Failed || s.Drifted
 	}
-	recorded := ""
+
+	recordedDigest := ""
 	if s.Recorded != nil {
-		recorded = s.Recorded.Digest
+		recordedDigest = s.Recorded.Digest
 	}
+	// With the reconcile policies once and if-absent, the record gets this digest when the object is ready.
+	isDoneOnce := recordedDigest == record.CreateOnceDigest
+
 	if s.Policies.Reconcile.WritesOnce() {
-		return s.Recorded != nil && recorded != record.CreateOnceDigest && (s.LiveDigest != s.Digest || s.Failed || !updatesByRecreating(s))
+		// Until then, the object is still written, so that the user can correct a mistake. Without an
+		// entry, as after the loss of the record, it counts as done.
+		isUnfinished := s.Recorded != nil && !isDoneOnce
+		// But a Job that a killed apply has started does not run again, unless it has changed or failed.
+		return isUnfinished && (liveIsOutdated || s.Failed || !updatesByRecreating(s))
 	}
-	if s.LiveDigest != s.Digest || recorded == record.CreateOnceDigest || s.FailedJob && updatesByRecreating(s) || reapplyIntervalPassed(s) {
+
+	// Here, isDoneOnce means that the user has given up the policy once, so the object must catch up.
+	retriesJob := s.FailedJob && updatesByRecreating(s)
+	if liveIsOutdated || isDoneOnce || retriesJob || reapplyIntervalPassed(s) {
 		return true
 	}
-	if recorded != s.Digest {
+	if recordedDigest != s.Digest {
 		// A run was killed between writing the object and recording it, or the record is lost.
 		// Applying the object again does no harm, unless that means that a Job runs again.
 		return !updatesByRecreating(s)
@@ -172,5 +203,6 @@ func updatesByRecreating(s Situation) bool { return s.Policies.Update == compone
 // plan does not show such a write, so the interval never applies to an object that would be recreated.
 func reapplyIntervalPassed(s Situation) bool {
 	interval := s.Policies.ReapplyInterval
-	return interval > 0 && !updatesByRecreating(s) && s.Recorded != nil && !s.Recorded.LastApplied.IsZero() && s.Now.Sub(s.Recorded.LastApplied) > interval
+	wasApplied := s.Recorded != nil && !s.Recorded.LastApplied.IsZero()
+	return interval > 0 && !updatesByRecreating(s) && wasApplied && s.Now.Sub(s.Recorded.LastApplied) > interval
 }

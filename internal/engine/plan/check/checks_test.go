@@ -36,8 +36,8 @@ func TestAnEntrySaysWhenItsCheckRuns(t *testing.T) {
 		"a fingerprint keeps no live result": {now: inEmptyPlans, forFingerprint: true, want: []string{"always"}},
 	} {
 		ran = nil
-		f := &findings{Checker: Checker{Access: session.New(session.Options{})}, forFingerprint: c.forFingerprint}
-		f.Access.Options.SkipChecks = c.skip
+		f := &findings{checker: Checker{Access: session.New(session.Options{})}, forFingerprint: c.forFingerprint}
+		f.checker.Access.Options.SkipChecks = c.skip
 		list.warnings(t.Context(), f, c.now)
 		if diff := cmp.Diff(c.want, ran); diff != "" {
 			t.Errorf("%s: %s", name, diff)

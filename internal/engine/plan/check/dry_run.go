@@ -90,39 +90,51 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 	switch cluster.ReasonOf(err) {
 	case cluster.Unreachable, cluster.Unauthorized:
 		return t.access.ConnectionError(err)
+
 	case cluster.NotServed:
+		// Managed means that the component itself installs the kind, so there is nothing to warn of.
 		if !change.Managed {
-			change.Unchecked, change.Unserved = "its kind is not served yet", true
+			change.Unchecked = "its kind is not served yet"
+			change.Unserved = true
 		}
 		return nil
+
 	case cluster.NamespaceMissing:
 		if !t.bringsNamespace(change.ID.Namespace) {
 			change.Unchecked = namespaceMissing(change.ID.Namespace)
 		}
 		return nil
+
 	case cluster.NamespaceTerminating:
+		// By the time of the apply, the namespace may be gone, so that it can be created again.
 		change.Unchecked = fmt.Sprintf("namespace %q is being deleted", change.ID.Namespace)
 		return nil
+
 	case cluster.Forbidden, cluster.Webhook, cluster.Transient:
+		// Another resource may grant the permission, or start the webhook that does not answer.
 		change.Unchecked = t.access.ServerText(change.ID, err)
 		if cluster.ReasonOf(err) == cluster.Forbidden {
 			change.Forbidden = &fault.ServerError{Text: change.Unchecked, Cause: err}
 		}
 		return nil
 	}
+
 	if cluster.LacksDryRun(err) {
+		// Some webhooks and aggregated API servers refuse every dry run, but accept the real request.
 		change.Unchecked = t.access.ServerText(change.ID, err)
 		return nil
 	}
-	if t.deferIfCRDChanges(change, err) {
+	if t.isRefusedByOldCRD(change, err) {
+		t.deferToNewCRD(change, err)
 		return nil
 	}
 	if t.deferReason != "" {
 		change.Unchecked = t.deferReason
 		return nil
 	}
+
 	if problem, ok := errors.AsType[*fault.ObjectError](err); ok {
-		return problem
+		return problem // It is already worded for the user.
 	}
 	return send.Rejection(t.access, change, err)
 }
@@ -165,25 +177,36 @@ func (t dryRunner) cacheKey(change *decide.Change, target string) string {
 
 // tryCreate lets the API server try to create an object that the component does not have. It
 // returns the live object instead if one exists after all.
-func (t dryRunner) tryCreate(ctx context.Context, change *decide.Change) (*unstructured.Unstructured, []notice.Notice, error) {
+func (t dryRunner) tryCreate(
+	ctx context.Context, change *decide.Change,
+) (*unstructured.Unstructured, []notice.Notice, error) {
 	if t.absentNamespaces.Has(change.ID.Namespace) {
+		// Kubernetes itself creates some objects in each new namespace, such as the ServiceAccount
+		// "default". The apply may find such an object, or be faster.
 		change.CreateOrAdopt = object.ComesWithNamespace(change.ID.Kind, change.ID.Name)
+		// The API server validates nothing in a missing namespace, so trialNamespace stands in for it.
 		return nil, nil, t.tryInOtherNamespace(ctx, change)
 	}
-	key, tried := t.cacheKey(change, ""), ""
+
+	key := t.cacheKey(change, "")
+	trialKey := ""
 	if _, created := t.access.AsProvider().Known.CreatedNamespaces.Load(change.ID.Namespace); created {
-		// The plan has tried the object elsewhere, because its namespace did not exist.
-		tried = t.cacheKey(change, trialNamespace)
+		// This run has created the namespace, so the plan has tried the object in trialNamespace.
+		trialKey = t.cacheKey(change, trialNamespace)
 	}
-	if t.cache.Knows(key) || t.cache.Knows(tried) {
-		// The API server accepts the object. It was not asked whether one exists.
+	if t.cache.Knows(key) || t.cache.Knows(trialKey) {
+		// The API server accepts the object, but the cache cannot tell whether one exists by now.
+		// A user who may not read it gets that answer from the dry run below.
 		live, err := t.access.Get(cluster.BeforeCreate(ctx), change.Type, change.ID)
 		if cluster.ReasonOf(err) != cluster.Forbidden {
 			return live, nil, err
 		}
 	}
-	predicted, err := send.Create(ctx, t.access, change, t.access.OwnerLabels().Put(change.Want, t.base.Owner), cluster.DryRun)
+
+	labelled := t.access.OwnerLabels().Put(change.Want, t.base.Owner)
+	predicted, err := send.Create(ctx, t.access, change, labelled, cluster.DryRun)
 	if cluster.ReasonOf(err) == cluster.Conflict {
+		// The object exists already.
 		live, err := t.access.Get(ctx, change.Type, change.ID)
 		return live, nil, err
 	}
@@ -191,6 +214,9 @@ func (t dryRunner) tryCreate(ctx context.Context, change *decide.Change) (*unstr
 		live, err := t.readAfterRefusal(ctx, change, err)
 		return live, nil, err
 	}
+
+	// A webhook may store other values than the manifest has, and the API server may send a warning.
+	// Such a dry run is not cached, so that the next plan warns, too.
 	notices := notice.ValuesReplaced(ctx, t.access, change, predicted)
 	if len(notices) == 0 && !cluster.WasWarned(ctx, change.ID) {
 		t.cache.Add(key)
@@ -200,17 +226,26 @@ func (t dryRunner) tryCreate(ctx context.Context, change *decide.Change) (*unstr
 
 // readAfterRefusal reads an object whose create the API server did not try, for example because the
 // user may only read. Such a refusal does not tell whether the object exists. It returns nil if it finds none.
-func (t dryRunner) readAfterRefusal(ctx context.Context, change *decide.Change, refusal error) (*unstructured.Unstructured, error) {
+func (t dryRunner) readAfterRefusal(
+	ctx context.Context, change *decide.Change, refusal error,
+) (*unstructured.Unstructured, error) {
 	if err := t.judgeRefusal(change, refusal); err != nil || change.Unchecked == "" {
+		// Either the refusal is an error. Or the component still has to create the object's kind or
+		// namespace, so that the object cannot exist.
 		return nil, err
 	}
+
 	live, err := t.access.Get(ctx, change.Type, change.ID)
 	switch reason := cluster.ReasonOf(err); {
 	case live != nil:
-		change.Unchecked, change.CRDChanges, change.Forbidden = "", false, nil
+		// There will be no create, so forget what judgeRefusal has noted about it.
+		change.Unchecked = ""
+		change.CRDChanges = false
+		change.Forbidden = nil
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return nil, err
 	case err != nil:
+		// The run may resolve this refusal, too. Only the apply can then tell whether the object exists.
 		change.CreateOrAdopt = true
 		change.Unchecked = strings.TrimSpace(change.Unchecked) + " (whether it already exists is not known)"
 	}
@@ -219,24 +254,37 @@ func (t dryRunner) readAfterRefusal(ctx context.Context, change *decide.Change, 
 
 // tryChange lets the API server try a change of a live object, and returns notices about the effects
 // that the plan does not show otherwise. The action becomes Keep if the change would write nothing.
-func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situation decide.Situation) ([]notice.Notice, error) {
+func (t dryRunner) tryChange(
+	ctx context.Context, change *decide.Change, situation decide.Situation,
+) ([]notice.Notice, error) {
+	// The dry run must leave out the same fields as the apply, such as those in ignore_fields.
 	if err := send.FindIgnored(ctx, t.access, change); err != nil {
 		return nil, err
 	}
+
+	// After the record was lost, no digest matches. That alone must not make a finished Job run again.
 	if t.isUnchanged(ctx, change) {
-		change.Action, change.Same = decide.Keep, true
+		change.Action = decide.Keep
+		change.Same = true
 		return nil, nil
 	}
-	found, passed, err := t.dryRun(ctx, change)
+
+	prediction, passed, err := t.dryRun(ctx, change)
 	if err != nil {
 		return nil, err
 	}
-	predicted := found.Written
+	predicted := prediction.Written
 	if passed && t.writesNothing(change, predicted) {
-		change.Action, change.Same = decide.Keep, true
-		found.Written, found.Pods = change.Live, change.Live
+		// The manifest only spells the same object differently, such as 1000m for 1. So the object
+		// and its pods stay as they are.
+		change.Action = decide.Keep
+		change.Same = true
+		prediction.Written = change.Live
+		prediction.Pods = change.Live
 	}
-	effects, err := t.compare(ctx, change, found)
+
+	// An effect is a difference from what the plan shows, such as a value that a webhook replaces.
+	effects, err := t.compare(ctx, change, prediction)
 	if err != nil {
 		return nil, err
 	}
@@ -246,28 +294,38 @@ func (t dryRunner) tryChange(ctx context.Context, change *decide.Change, situati
 		}
 		return effects, nil
 	}
+
+	// The apply sends two more kinds of requests, which need their own dry runs. It enlarges the PVCs
+	// of a recreated StatefulSet, and takes over the fields of other managers, such as kubectl.
 	resizedPVCs, err := t.tryResizePVCs(ctx, change)
 	if err != nil {
 		return nil, err
 	}
 	effects = append(effects, resizedPVCs...)
-	reset, err := t.tryFieldTakeover(ctx, change)
+	resetFields, err := t.tryFieldTakeover(ctx, change)
+
+	// Only the refused update tells that an immutable field changes, so the next plan must send it again.
 	if err == nil && passed && len(effects) == 0 && !change.Immutable && !cluster.WasWarned(ctx, change.ID) {
 		t.cacheSuccess(change)
 	}
 	return slices.Concat(
 		notice.Adoption(ctx, t.access, t.base.Record, change, predicted, situation.Ownership, false),
-		effects, reset, notice.Recreated(change, situation),
+		effects,
+		resetFields,
+		notice.Recreated(change, situation),
 	), err
 }
 
-// deferIfCRDChanges reports whether the API server refuses an object only because its type changes in the
-// same run. The new type may allow the object, so the change gets marked as unchecked.
-func (t dryRunner) deferIfCRDChanges(change *decide.Change, err error) bool {
-	if _, evolves := t.peers.ChangingTypes.Load(change.ID.GroupKind()); !evolves || cluster.ReasonOf(err) != cluster.Invalid {
-		return false
-	}
+// isRefusedByOldCRD reports whether the API server finds a custom resource invalid, while this run
+// changes its CRD. The new CRD may allow the object.
+func (t dryRunner) isRefusedByOldCRD(change *decide.Change, err error) bool {
+	_, crdChanges := t.peers.ChangingTypes.Load(change.ID.GroupKind())
+	return crdChanges && cluster.ReasonOf(err) == cluster.Invalid
+}
+
+// deferToNewCRD marks a change as unchecked, because only the current CRD has refused it.
+func (t dryRunner) deferToNewCRD(change *decide.Change, refusal error) {
 	change.CRDChanges = true
-	change.Unchecked = "its CRD changes in the same run, and the current CRD does not allow the object: " + t.access.ServerText(change.ID, err)
-	return true
+	change.Unchecked = "its CRD changes in the same run, and the current CRD does not allow the object: " +
+		t.access.ServerText(change.ID, refusal)
 }

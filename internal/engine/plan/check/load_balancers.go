@@ -16,16 +16,16 @@ import (
 // lostLoadBalancers names the Services whose load balancers the apply ends. A cloud releases the address with its
 // load balancer, and a revert does not bring it back.
 func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notice) {
-	base := f.Preview.Baseline
+	base := f.request.Preview.Baseline
 	switch {
-	case f.Replaced && base.Record == nil:
+	case f.request.Replaced && base.Record == nil:
 		return f.unrecordedLoadBalancers(ctx)
-	case f.Replaced:
+	case f.request.Replaced:
 		return f.deletedLoadBalancers(base.Record.Removals(), notice.ServiceReplaced)
 	case base.CreateFindsRecord() && !record.IsComplete(base.Record):
 		return nil // Nobody uses the address of a failed first installation yet.
 	}
-	for _, change := range f.Changes {
+	for _, change := range f.changeSet.Changes {
 		switch {
 		case !traffic.HasLoadBalancer(change.Live):
 		case change.Action == decide.Recreate:
@@ -39,10 +39,10 @@ func lostLoadBalancers(ctx context.Context, f *findings) (notices []notice.Notic
 			notices = append(notices, notice.LoadBalancerEnds(unwanted.Removal.Item.ID, notice.ServiceDeleted))
 		}
 	}
-	if f.Preview.Planned.UnknownNames {
+	if f.request.Preview.Planned.UnknownNames {
 		return notices
 	}
-	return append(notices, f.deletedLoadBalancers(f.Removals, notice.ServiceDeleted)...)
+	return append(notices, f.deletedLoadBalancers(f.changeSet.Removals, notice.ServiceDeleted)...)
 }
 
 func (f *findings) deletedLoadBalancers(removals []*record.Removal, why notice.BalancerEnd) (notices []notice.Notice) {
@@ -62,7 +62,7 @@ func (f *findings) getsAnotherType(change *decide.Change) bool {
 		return true
 	case "":
 		// Somebody may have exposed the Service with kubectl patch, which the update undoes.
-		return !send.KeepsField(f.Access, change, fields.PathOf("/spec/type"))
+		return !send.KeepsField(f.checker.Access, change, fields.PathOf("/spec/type"))
 	default:
 		return false
 	}
@@ -71,12 +71,12 @@ func (f *findings) getsAnotherType(change *decide.Change) bool {
 // unrecordedLoadBalancers names those of a replaced component whose record is lost. The manifests stand for the
 // inventory, and no list has returned the objects.
 func (f *findings) unrecordedLoadBalancers(ctx context.Context) (notices []notice.Notice) {
-	for _, change := range f.Changes {
+	for _, change := range f.changeSet.Changes {
 		isReplacedService := traffic.IsService(change.ID) && change.Action == decide.Create
 		if !isReplacedService || change.Policies.Delete.Keeps(true) {
 			continue
 		}
-		live, _ := f.Access.Get(ctx, change.Type, change.ID) // The dry run reports an object that cannot be read.
+		live, _ := f.checker.Access.Get(ctx, change.Type, change.ID) // The dry run reports an object that cannot be read.
 		if traffic.HasLoadBalancer(live) {
 			notices = append(notices, notice.LoadBalancerEnds(change.ID, notice.ServiceReplaced))
 		}

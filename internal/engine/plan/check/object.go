@@ -44,24 +44,36 @@ type objectChecker struct {
 // unserved are the objects whose kinds the cluster lacks. unknown are the keys of those whose content is
 // known only at apply. done are those that the running apply has applied already.
 func (x objectChecker) checkAll(
-	ctx context.Context, changes []*decide.Change, unserved map[object.ID]*cluster.NotServedError, unknown map[string]bool, done map[object.ID]bool,
+	ctx context.Context,
+	changes []*decide.Change,
+	unserved map[object.ID]*cluster.NotServedError,
+	unknown map[string]bool,
+	done map[object.ID]bool,
 ) (_ []notice.Notice, problems []error, _ error) {
-	x.changes, problems = changes, make([]error, len(changes))
-	found := make([][]notice.Notice, len(changes))
-	// Types come first: a changed type decides which instances are valid.
-	for _, types := range []bool{true, false} {
-		if !types {
+	x.changes = changes
+	// Both have the indexes of changes, so the goroutines need no lock.
+	problems = make([]error, len(changes))
+	notices := make([][]notice.Notice, len(changes))
+
+	// The first pass checks the CRDs, the second all other objects. A changed CRD decides which
+	// custom resources are valid.
+	for _, isCRDPass := range []bool{true, false} {
+		if !isCRDPass {
+			// Whether a variable's 8080 is a number or a string depends on the schema, which may be new.
 			x.convertVariables(ctx)
 		}
+
 		group, groupCtx := errgroup.WithContext(ctx)
 		group.SetLimit(x.access.Options.Workers)
 		for i, change := range changes {
-			if (change.ID.GroupKind() == crd.Kind) != types || done[change.ID] || change.IsSkippedHook() {
+			isCRD := change.ID.GroupKind() == crd.Kind
+			if isCRD != isCRDPass || done[change.ID] || change.IsSkippedHook() {
 				continue
 			}
 			group.Go(func() error {
+				// If the API server still refuses the type of a variable, Converting corrects it and tries again.
 				var err error
-				found[i], err = send.Converting(x.access, change, func() ([]notice.Notice, error) {
+				notices[i], err = send.Converting(x.access, change, func() ([]notice.Notice, error) {
 					return x.check(groupCtx, change, unserved[change.ID], unknown[change.Key])
 				})
 				if isObjectError(err) {
@@ -74,15 +86,20 @@ func (x objectChecker) checkAll(
 		if err := group.Wait(); err != nil {
 			return nil, nil, err
 		}
+
+		// The second pass, and components that are planned later, need to know which CRDs change.
 		noteCRDChanges(x.owners.Peers, changes)
 	}
-	if err := x.recheckVanished(ctx, changes, found, problems); err != nil {
+
+	// These need the actions of all objects. A listed object has vanished if its CRD or Namespace has
+	// turned out to be gone. A refusal may not count if the run writes another object first.
+	if err := x.recheckVanished(ctx, changes, notices, problems); err != nil {
 		return nil, nil, err
 	}
-	if err := x.recheckRefused(ctx, changes, found, problems); err != nil {
+	if err := x.recheckRefused(ctx, changes, notices, problems); err != nil {
 		return nil, nil, err
 	}
-	return slices.Concat(found...), MergeNotServed(problems), nil
+	return slices.Concat(notices...), MergeNotServed(problems), nil
 }
 
 // check chooses the check for one object. notServed is nil if the cluster has its kind, and unknown
@@ -130,18 +147,22 @@ func isObjectError(err error) bool {
 // If somebody has deleted or recreated the object since it was read, the dry run ends in a conflict.
 // The object is then read and decided about again.
 func (x objectChecker) checkChange(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
+	// The API server cannot create, update or delete objects of some kinds.
 	if err := checkVerbs(ctx, x.access, change); err != nil {
 		return nil, err
 	}
+
 	for attempt := 1; ; attempt++ {
 		notices, err := x.checkOnce(ctx, change)
-		if cluster.ReasonOf(err) != cluster.Conflict || change.Live == nil || attempt == cluster.ConflictAttempts {
+		liveIsOutdated := cluster.ReasonOf(err) == cluster.Conflict && change.Live != nil
+		if !liveIsOutdated || attempt == cluster.ConflictAttempts {
 			return notices, err
 		}
-		live, problem := x.access.Get(ctx, change.Type, change.ID)
+
+		live, readErr := x.access.Get(ctx, change.Type, change.ID)
 		sameObject := live != nil && live.GetUID() == change.Live.GetUID()
-		if problem != nil || sameObject {
-			return notices, err
+		if readErr != nil || sameObject {
+			return notices, err // Nothing shows that the object was deleted, so the conflict stands.
 		}
 		change.Live = live
 	}
@@ -179,26 +200,43 @@ func (x objectChecker) checkOnce(ctx context.Context, change *decide.Change) ([]
 func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	situation, err := x.owners.decideExisting(ctx, change)
 	if err == nil && change.Action == decide.Keep && situation.Terminating {
-		change.Live = nil // It is done, and need not exist.
+		// For example, a finished Job is just expiring. It is done, and need not exist.
+		change.Live = nil
 		return nil, nil
 	}
+
 	var notices []notice.Notice
 	if x.planned.KeepsUnseen(change) {
+		// With the reconcile policy once or if-absent, an existing object keeps its content. This one
+		// is not in the state yet, so the plan shows its manifest, and has to name the differences.
 		notices = notice.Unwritten(ctx, x.access, change)
 	}
+
+	// In these cases, there is no write of the live object to try.
 	switch {
-	case err != nil, change.HelmRelease != "", change.Action == decide.Create, change.Action == decide.Keep, change.Action == decide.Await:
+	case err != nil,
+		change.HelmRelease != "",       // The plan refuses all objects of that release together.
+		change.Action == decide.Create, // The replacement of the component deletes the live object first.
+		change.Action == decide.Keep,
+		change.Action == decide.Await:
 		return notices, err
 	}
+
+	// The manifest must not set fields that another component patches.
 	if err := x.checkPatched(ctx, change); err != nil {
 		return notices, err
 	}
-	instances, err := x.checkCRD(ctx, change)
+
+	// A CRD that would harm its stored objects may be held back. It then gets only the ownership
+	// labels, so a dry run of its manifest would tell nothing.
+	crdNotices, err := x.checkCRD(ctx, change)
 	if err != nil || change.CRDHeldBack {
-		return slices.Concat(notices, instances, notice.Adoption(ctx, x.access, x.owners.Record, change, nil, situation.Ownership, false)), err
+		adoption := notice.Adoption(ctx, x.access, x.owners.Record, change, nil, situation.Ownership, false)
+		return slices.Concat(notices, crdNotices, adoption), err
 	}
+
 	more, err := x.dryRunner.tryChange(ctx, change, situation)
-	return slices.Concat(notices, instances, more), err
+	return slices.Concat(notices, crdNotices, more), err
 }
 
 // checkUnknown does the work of [objectChecker.checkChange] for an object whose content is known only at

@@ -31,13 +31,13 @@ func DisownCRDs(tracker *moves.Tracker, owner component.Owner, removals []*recor
 // ownerlessCRDs names the CRDs that one component orphans and another only shares. Terraform plans the two in
 // any order, so the later plan warns.
 func ownerlessCRDs(_ context.Context, f *findings) []notice.Notice {
-	owner := f.Preview.Baseline.Owner
-	notices := DisownCRDs(f.Peers.Moves, owner, f.existingRemovals)
-	for _, change := range f.Changes {
+	owner := f.request.Preview.Baseline.Owner
+	notices := DisownCRDs(f.checker.Peers.Moves, owner, f.existingRemovals)
+	for _, change := range f.changeSet.Changes {
 		if change.SharedWith == "" || change.Recorded != nil {
 			continue
 		}
-		if former, _, ok := f.Peers.Moves.Ownerless(moves.ObjectOf(owner, change.ID)); ok {
+		if former, _, ok := f.checker.Peers.Moves.Ownerless(moves.ObjectOf(owner, change.ID)); ok {
 			notices = append(notices, notice.Ownerless(change.ID, moves.ComponentOf(former), moves.ComponentOf(owner.ID))...)
 		}
 	}

@@ -25,11 +25,11 @@ func (f *findings) refuseSecondWriters(ctx context.Context) (problems []error) {
 			continue
 		}
 		former := f.removedWorkloadOf(removal)
-		isDeletedFirst := f.Replaced && !former.Orphan && !former.unwanted
+		isDeletedFirst := f.request.Replaced && !former.Orphan && !former.unwanted
 		if len(former.exclusive) == 0 || isDeletedFirst {
 			continue
 		}
-		for _, change := range f.Changes {
+		for _, change := range f.changeSet.Changes {
 			problems = append(problems, f.refuseSecondWriter(ctx, change, former))
 		}
 	}
@@ -73,7 +73,7 @@ func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change
 	if change.IsTask() || change.ID.Kind == "CronJob" || change.IsSkippedHook() || change.IsOwnedByOthers() {
 		return nil
 	}
-	for _, mount := range mountsAfter(f.Access, change) {
+	for _, mount := range mountsAfter(f.checker.Access, change) {
 		// The prune ends the former pods before a later start. But nothing stops an orphan, and no later plan knows it.
 		if mount.ReadOnly || mount.HasNoPods && !former.Orphan {
 			continue
@@ -83,7 +83,7 @@ func (f *findings) refuseSecondWriter(ctx context.Context, change *decide.Change
 				continue
 			}
 			if advice := f.howToVacate(ctx, former, pvc); advice != "" {
-				printed := mount.Printed(pvc, change.ID, f.Preview.Planned.Objects[change.Key])
+				printed := mount.Printed(pvc, change.ID, f.request.Preview.Planned.Objects[change.Key])
 				return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "Two workloads would run on one volume",
 					Err:    fmt.Errorf("it mounts %s, which %s still uses. Two servers on one volume can corrupt its data", printed, former.Item.ID),
 					Advice: advice}
@@ -117,7 +117,7 @@ func (f *findings) howToVacate(ctx context.Context, former removedWorkload, pvc 
 // hasEndingPod asks the pods, because the status of a Deployment leaves out terminating ones. The status only counts
 // if they cannot be listed.
 func (f *findings) hasEndingPod(ctx context.Context, former removedWorkload, pvc object.ID) bool {
-	pods, err := diagnosis.ListPods(ctx, f.Access, pvc.Namespace, diagnosis.SelectorOf(former.last))
+	pods, err := diagnosis.ListPods(ctx, f.checker.Access, pvc.Namespace, diagnosis.SelectorOf(former.last))
 	if err != nil {
 		replicas, _, _ := unstructured.NestedInt64(former.last.Object, "status", "replicas")
 		terminating, _, _ := unstructured.NestedInt64(former.last.Object, "status", "terminatingReplicas")
@@ -149,12 +149,12 @@ func (f *findings) refuseLossOfMountedPVCs() (problems []error) {
 }
 
 func (f *findings) refuseLossOfMountedPVC(lost preview.Loss) error {
-	for _, change := range f.Changes {
-		for _, mount := range mountsAfter(f.Access, change) {
+	for _, change := range f.changeSet.Changes {
+		for _, mount := range mountsAfter(f.checker.Access, change) {
 			if mount.Covers(lost.ID) {
 				return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: "A PVC that is still mounted would be deleted",
 					Err: fmt.Errorf("it mounts %s, which Kubernetes deletes together with %s",
-						mount.Printed(lost.ID, change.ID, f.Preview.Planned.Objects[change.Key]), lost.DataOwner),
+						mount.Printed(lost.ID, change.ID, f.request.Preview.Planned.Objects[change.Key]), lost.DataOwner),
 					Advice: "To keep the data, first apply whenDeleted: Retain in the persistentVolumeClaimRetentionPolicy of that StatefulSet, " +
 						"with the former names and version. To delete the data, remove the mount."}
 			}

@@ -60,7 +60,8 @@ func (t dryRunner) tryInOtherNamespace(ctx context.Context, change *decide.Chang
 	switch reason := cluster.ReasonOf(err); {
 	case err == nil, reason == cluster.Conflict:
 		t.cache.Add(key)
-	case t.deferIfCRDChanges(change, err):
+	case t.isRefusedByOldCRD(change, err):
+		t.deferToNewCRD(change, err)
 	case reason == cluster.Invalid, reason == cluster.TooLarge:
 		return rejectionElsewhere(t.access, change, err)
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:

@@ -12,7 +12,7 @@ import (
 // uncheckedObjects names the objects that the API server could not try, if the user has something to do about it.
 func uncheckedObjects(ctx context.Context, f *findings) []notice.Notice {
 	var unchecked []*decide.Change
-	for _, change := range f.Changes {
+	for _, change := range f.changeSet.Changes {
 		switch {
 		case change.Unchecked == "":
 		case change.NeedsFirst != nil, f.getsFittingCRD(ctx, change):
@@ -27,11 +27,11 @@ func uncheckedObjects(ctx context.Context, f *findings) []notice.Notice {
 // getsFittingCRD reports whether an object only lacks a CRD that the run brings in time. The apply waits for a missing
 // kind. But if another component changes the schema, only depends_on makes sure that this happens first.
 func (f *findings) getsFittingCRD(ctx context.Context, change *decide.Change) bool {
-	newCRD, comes := f.Peers.ChangingTypes.Load(change.ID.GroupKind())
+	newCRD, comes := f.checker.Peers.ChangingTypes.Load(change.ID.GroupKind())
 	if !comes {
 		return false
 	}
-	own := slices.ContainsFunc(f.Changes, func(other *decide.Change) bool { return other.Object == newCRD })
+	own := slices.ContainsFunc(f.changeSet.Changes, func(other *decide.Change) bool { return other.Object == newCRD })
 	ownCRDChanges := change.CRDChanges && own
 	crdComesFirst := change.Unserved || ownCRDChanges
 	return crdComesFirst && stored.Accepts(ctx, newCRD, change.Object)

@@ -30,11 +30,11 @@ type formerWorkload struct {
 // If an upgrade renames a StatefulSet, nothing is deleted, and yet the database starts empty.
 func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
 	var all, lasting loss.Mounts
-	for _, change := range f.Changes {
-		if preview.HasUnknownMounts(f.Preview.Component, change.Want) {
+	for _, change := range f.changeSet.Changes {
+		if preview.HasUnknownMounts(f.request.Preview.Component, change.Want) {
 			return nil
 		}
-		mounts := mountsAfter(f.Access, change)
+		mounts := mountsAfter(f.checker.Access, change)
 		all = append(all, mounts...)
 		// It does not help a database that its nightly backup keeps the PVC.
 		if change.ID.Kind != "CronJob" || change.Live == nil {
@@ -53,7 +53,7 @@ func unmountedPVCs(ctx context.Context, f *findings) []notice.Notice {
 			if mount.Masked || !slices.ContainsFunc(mount.Assumed(), func(pvc object.ID) bool { return !after.Cover(pvc) }) {
 				continue
 			}
-			pvcs, total := pvcsWithData(ctx, f.Access, &lists, mount)
+			pvcs, total := pvcsWithData(ctx, f.checker.Access, &lists, mount)
 			lost := slices.DeleteFunc(pvcs, func(pvc object.ID) bool {
 				// The start of a stopped StatefulSet is too late for a warning, because its former name is forgotten by then.
 				isUsed := mount.Uses(pvc) || mount.HasNoPods
@@ -96,18 +96,20 @@ func (f *findings) formerWorkloads() (all []formerWorkload) {
 		}
 		all = append(all, formerWorkload{id, stateJSON, mounts})
 	}
-	for _, change := range f.Changes {
+	for _, change := range f.changeSet.Changes {
 		switch {
 		case change.Hook != nil && change.IsTask():
 		case change.Recorded != nil && change.Recorded.Planned != "":
 			add(change.ID, change.Live, change.Recorded.Planned)
 		case change.Live != nil:
-			add(change.ID, change.Live, f.Preview.Planned.Objects[change.Key])
+			add(change.ID, change.Live, f.request.Preview.Planned.Objects[change.Key])
 		}
 	}
-	prior := f.Preview.Baseline.Prior
-	addsObjects := slices.ContainsFunc(f.Changes, func(change *decide.Change) bool { return change.Recorded == nil && change.Hook == nil })
-	for _, removal := range f.Removals {
+	prior := f.request.Preview.Baseline.Prior
+	addsObjects := slices.ContainsFunc(f.changeSet.Changes, func(change *decide.Change) bool {
+		return change.Recorded == nil && change.Hook == nil
+	})
+	for _, removal := range f.changeSet.Removals {
 		item := removal.Item
 		moves := prior != nil && prior.Private.MovesTo[item.Key] != ""
 		// A move in two runs begins with an orphan that keeps running. A rename also adds objects, or its failed apply has.

@@ -14,9 +14,9 @@ var topicRemovalsNotInState = &topic{
 	complete: true,
 }
 
-// Unshown names the existing objects that an update prunes although the state lacks them, such as the hooks of a
-// deletion that has failed. The overview only counts them. A create names them in its own warning.
-func Unshown(p preview.Preview, owned []*record.Removal) []Notice {
+// RemovalsNotInState names the existing objects that an update prunes although the state lacks them, such as the
+// hooks of a deletion that has failed. The overview only counts them. A create names them in its own warning.
+func RemovalsNotInState(p preview.Preview, owned []*record.Removal) []Notice {
 	if p.Baseline.IsCreate() {
 		return nil
 	}

@@ -87,8 +87,8 @@ func Refusal(live loss.DataOwner, after loss.Rules, namedLosses loss.NamedLosses
 }
 
 // A sender sends one write. checkedVersion is the resourceVersion of the live object for which the write
-// is known to be safe, or empty if any will do. A server-side apply makes it a precondition. The other
-// writes have only the preconditions that their callers have given them.
+// is known to be safe, or empty if any will do. A server-side apply and [Cluster.SetField] make it a
+// precondition. The other writes have only the preconditions that their callers have given them.
 type sender func(mode Mode, checkedVersion string) (*unstructured.Unstructured, error)
 
 // pinAttempts limits the attempts of a write that is tied to a resourceVersion. Such a write fails

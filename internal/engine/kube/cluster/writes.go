@@ -190,11 +190,17 @@ func (c *Cluster) Merge(
 func (c *Cluster) SetField(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, value any, path ...string,
 ) error {
-	operations := []Operation{
-		{Op: "test", Path: "/metadata/uid", Value: live.GetUID()},
-		{Op: "replace", Path: "/" + strings.Join(path, "/"), Value: value},
-	}
-	_, err := c.patch(ctx, t, live, types.JSONPatchType, operations, Persist)
+	_, err := c.guardedWrite(ctx, t, Persist, func(mode Mode, checkedVersion string) (*unstructured.Unstructured, error) {
+		operations := []Operation{
+			{Op: "test", Path: "/metadata/uid", Value: live.GetUID()},
+			{Op: "replace", Path: "/" + strings.Join(path, "/"), Value: value},
+		}
+		if checkedVersion != "" {
+			// If an autoscaler has added a replica since the check, setting the replicas would delete its PVC.
+			operations = append(operations, requireVersion(checkedVersion))
+		}
+		return c.sendPatch(ctx, t, live, types.JSONPatchType, operations, mode)
+	})
 	return err
 }
 
@@ -210,8 +216,7 @@ type Operation struct {
 func (c *Cluster) PatchUnchanged(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, operations []Operation,
 ) (*unstructured.Unstructured, error) {
-	// The API server answers with a conflict if the patched object has an outdated resourceVersion.
-	precondition := Operation{Op: "replace", Path: "/metadata/resourceVersion", Value: live.GetResourceVersion()}
+	precondition := requireVersion(live.GetResourceVersion())
 	patched, err := c.patch(ctx, t, live, types.JSONPatchType, append(slices.Clone(operations), precondition), Persist)
 	if !apierrors.IsInvalid(err) {
 		return patched, err
@@ -227,8 +232,23 @@ func (c *Cluster) PatchUnchanged(
 	return nil, err
 }
 
+// requireVersion returns the operation that ties a JSON patch to a resourceVersion. The API server answers
+// with a conflict if the patched object has an outdated one.
+func requireVersion(resourceVersion string) Operation {
+	return Operation{Op: "replace", Path: "/metadata/resourceVersion", Value: resourceVersion}
+}
+
 // patch sends content as a patch of the given format. It adds no precondition.
 func (c *Cluster) patch(
+	ctx context.Context, t object.Type, live *unstructured.Unstructured, format types.PatchType, content any, mode Mode,
+) (*unstructured.Unstructured, error) {
+	return c.guardedWrite(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
+		return c.sendPatch(ctx, t, live, format, content, mode)
+	})
+}
+
+// sendPatch sends one request with a patch. Only a [sender] may call it, so that no patch escapes the guard.
+func (c *Cluster) sendPatch(
 	ctx context.Context, t object.Type, live *unstructured.Unstructured, format types.PatchType, content any, mode Mode,
 ) (*unstructured.Unstructured, error) {
 	patch, err := json.Marshal(content)
@@ -236,16 +256,14 @@ func (c *Cluster) patch(
 		return nil, err
 	}
 
-	return c.guardedWrite(ctx, t, mode, func(mode Mode, _ string) (*unstructured.Unstructured, error) {
-		options := metav1.PatchOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
-		patched, err := c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), format, patch, options)
-		if err != nil {
-			// If an admission policy has denied a Secret, the error gets the name of that policy.
-			// notePolicy takes the sent values as decoded JSON, to keep them out of the message.
-			var sent any
-			_ = json.Unmarshal(patch, &sent) // It was encoded above.
-			return nil, c.notePolicy(ctx, t, live.GetNamespace(), live.GetName(), sent, err)
-		}
-		return patched, nil
-	})
+	options := metav1.PatchOptions{FieldManager: c.fieldManager, DryRun: mode.dryRun()}
+	patched, err := c.resource(t, live.GetNamespace()).Patch(ctx, live.GetName(), format, patch, options)
+	if err != nil {
+		// If an admission policy has denied a Secret, the error gets the name of that policy.
+		// notePolicy takes the sent values as decoded JSON, to keep them out of the message.
+		var sent any
+		_ = json.Unmarshal(patch, &sent) // It was encoded above.
+		return nil, c.notePolicy(ctx, t, live.GetNamespace(), live.GetName(), sent, err)
+	}
+	return patched, nil
 }

@@ -67,7 +67,7 @@ func fate(removal *record.Removal) string {
 	return "deleted"
 }
 
-func TestAdoptedObjectsThatHoldOthersAreKept(t *testing.T) {
+func TestAdoptedObjectsThatHoldOthersAreOrphaned(t *testing.T) {
 	kinds := []object.ID{
 		{Kind: "Namespace"}, {Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}, {Kind: "PersistentVolume"},
 		{Kind: "PersistentVolumeClaim"}, {Group: "apps", Kind: "Deployment"}, {Kind: "Secret"},

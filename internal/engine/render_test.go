@@ -34,8 +34,8 @@ func TestWhichFilesAreTemplates(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		if shown := rendering.Objects["ConfigMap/shop/a"]; !strings.Contains(shown, test.want) {
-			t.Errorf("%s: the object is %s, want %s in it", name, shown, test.want)
+		if stateJSON := rendering.Objects["ConfigMap/shop/a"]; !strings.Contains(stateJSON, test.want) {
+			t.Errorf("%s: the object is %s, want %s in it", name, stateJSON, test.want)
 		}
 	}
 }

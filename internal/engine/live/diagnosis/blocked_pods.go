@@ -69,25 +69,25 @@ func collide(a, b corev1.ContainerPort) bool {
 	return a.HostPort != 0 && a.HostPort == b.HostPort && a.Protocol == b.Protocol && sameAddress
 }
 
-// claimHeldBy returns one of the claims for which the pod waits, and which another pod has; empty if there is none.
-func (p blockedPod) claimHeldBy(holder *corev1.Pod, claims []unstructured.Unstructured) string {
+// pvcHeldBy returns one of the PVCs for which the pod waits, and which another pod has; empty if there is none.
+func (p blockedPod) pvcHeldBy(holder *corev1.Pod, pvcs []unstructured.Unstructured) string {
 	const onePod = string(corev1.ReadWriteOncePod)
-	for _, claim := range claims {
-		if !mountsClaim(p.Pod, &claim) || !mountsClaim(holder, &claim) {
+	for _, pvc := range pvcs {
+		if !mountsPVC(p.Pod, &pvc) || !mountsPVC(holder, &pvc) {
 			continue
 		}
-		modes, _, _ := unstructured.NestedStringSlice(claim.Object, "spec", "accessModes")
-		volume, _, _ := unstructured.NestedString(claim.Object, "spec", "volumeName")
+		modes, _, _ := unstructured.NestedStringSlice(pvc.Object, "spec", "accessModes")
+		volume, _, _ := unstructured.NestedString(pvc.Object, "spec", "volumeName")
 		isOfOtherPod := slices.Contains(modes, onePod) && strings.Contains(p.why, onePod)
 		isOnOtherNode := p.Spec.NodeName != holder.Spec.NodeName && strings.Contains(p.why, `Multi-Attach error for volume "`+volume+`"`)
 		if isOfOtherPod || isOnOtherNode {
-			return claim.GetName()
+			return pvc.GetName()
 		}
 	}
 	return ""
 }
 
-func mountsClaim(pod *corev1.Pod, claim *unstructured.Unstructured) bool {
-	return pod.Namespace == claim.GetNamespace() &&
-		slices.ContainsFunc(pod.Spec.Volumes, func(volume corev1.Volume) bool { return claimName(pod, volume) == claim.GetName() })
+func mountsPVC(pod *corev1.Pod, pvc *unstructured.Unstructured) bool {
+	return pod.Namespace == pvc.GetNamespace() &&
+		slices.ContainsFunc(pod.Spec.Volumes, func(volume corev1.Volume) bool { return pvcName(pod, volume) == pvc.GetName() })
 }

@@ -48,7 +48,7 @@ func ReadDescendants(ctx context.Context, s *session.Access, namespace string) *
 	f.hide("pods", err)
 	var owners []metav1.OwnerReference
 	for _, pod := range f.pods {
-		owners = append(owners, f.enter(pod)...)
+		owners = append(owners, f.addOwners(pod)...)
 	}
 	_ = f.readOwners(ctx, s.ProviderCluster(), namespace, owners) // The explanation does with the pods that it finds.
 	f.readWarnings(ctx, s, namespace)
@@ -59,7 +59,7 @@ func ReadDescendants(ctx context.Context, s *session.Access, namespace string) *
 func DescendantsOf(objects []*unstructured.Unstructured) *Descendants {
 	f := &Descendants{parents: map[types.UID][]types.UID{}}
 	for _, obj := range objects {
-		f.enter(obj)
+		f.addOwners(obj)
 		if pod := new(corev1.Pod); object.IDOf(obj).GroupKind() == object.PodKind &&
 			runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, pod) == nil {
 			f.pods = append(f.pods, pod)
@@ -75,7 +75,8 @@ func (f *Descendants) hide(kinds string, err error) {
 	}
 }
 
-func (f *Descendants) enter(obj metav1.Object) []metav1.OwnerReference {
+// addOwners notes the owner references of an object, and returns them.
+func (f *Descendants) addOwners(obj metav1.Object) []metav1.OwnerReference {
 	owners := obj.GetOwnerReferences()
 	if f.owners == nil {
 		f.owners = map[object.ID]types.UID{}
@@ -113,7 +114,7 @@ func (f *Descendants) readOwners(ctx context.Context, c *cluster.Cluster, namesp
 			failures = append(failures, err)
 		}
 		for i := range items {
-			owners = append(owners, f.enter(&items[i])...)
+			owners = append(owners, f.addOwners(&items[i])...)
 		}
 	}
 	return errors.Join(failures...)

@@ -99,7 +99,7 @@ func familyLines(ctx context.Context, s *session.Access, families familiesByName
 	}
 	lines = slices.Concat(lines, f.serviceLines(u), pods)
 	waiting := unscheduledPods(f.PodsOf(u.UID))
-	lines = slices.Concat(lines, f.EventLines(u.UID, s.Now(), lines), pendingClaimLines(ctx, s, f, u.Live, waiting))
+	lines = slices.Concat(lines, f.EventLines(u.UID, s.Now(), lines), pendingPVCLines(ctx, s, f, u.Live, waiting))
 	former, inTheWay := formerWorkloadLines(ctx, s, families, u)
 	if inTheWay {
 		return append(lines, former...)

@@ -23,9 +23,9 @@ type formerWorkload struct {
 	id   object.ID
 	uid  types.UID
 	pods []*corev1.Pod
-	// claims are all of its namespace. knowsClaims is false if they cannot be listed.
-	claims      []unstructured.Unstructured
-	knowsClaims bool
+	// pvcs are all of its namespace. knowsPVCs is false if they cannot be listed.
+	pvcs      []unstructured.Unstructured
+	knowsPVCs bool
 }
 
 // formerWorkloadLines is for an upgrade that renames a workload, or changes its kind. The new pods may then wait for the
@@ -54,8 +54,8 @@ func formerWorkloadLines(ctx context.Context, s *session.Access, families famili
 
 // formerWorkloads returns those of the objects that have pods. It finds them by name, because the objects of a Helm
 // release have no recorded UID.
-func formerWorkloads(ctx context.Context, s *session.Access, families familiesByNamespace, leaving []object.ID) (all []formerWorkload) {
-	for _, id := range leaving {
+func formerWorkloads(ctx context.Context, s *session.Access, families familiesByNamespace, toRemove []object.ID) (all []formerWorkload) {
+	for _, id := range toRemove {
 		if id.Namespace == "" {
 			continue
 		}
@@ -64,8 +64,8 @@ func formerWorkloads(ctx context.Context, s *session.Access, families familiesBy
 			return pod.Spec.NodeName == "" || hasEnded(pod)
 		})
 		if len(pods) > 0 {
-			claims, err := s.ProviderCluster().List(ctx, cluster.PVCType, id.Namespace, "")
-			all = append(all, formerWorkload{id: id, uid: f.owners[id], pods: pods, claims: claims, knowsClaims: err == nil})
+			pvcs, err := s.ProviderCluster().List(ctx, cluster.PVCType, id.Namespace, "")
+			all = append(all, formerWorkload{id: id, uid: f.owners[id], pods: pods, pvcs: pvcs, knowsPVCs: err == nil})
 		}
 	}
 	return all
@@ -78,8 +78,8 @@ func (w formerWorkload) holds(blocked []blockedPod) string {
 			if port := pod.portHeldBy(holder); port != 0 {
 				return fmt.Sprintf("host port %d", port)
 			}
-			if claim := pod.claimHeldBy(holder, w.claims); claim != "" {
-				return "PVC " + claim
+			if pvc := pod.pvcHeldBy(holder, w.pvcs); pvc != "" {
+				return "PVC " + pvc
 			}
 		}
 	}
@@ -89,9 +89,9 @@ func (w formerWorkload) holds(blocked []blockedPod) string {
 // advice says how to remove a workload that is in the way of new pods, unless that may cost data or the last working pods.
 func (w formerWorkload) advice(successors []*corev1.Pod) []string {
 	switch {
-	case w.ownsClaims():
+	case w.ownsPVCs():
 		return []string{"   Do not delete it by hand: Kubernetes would delete its PVCs, too."}
-	case w.id.Group != appsv1.GroupName, w.id.GroupKind() == object.StatefulSetKind && !w.knowsClaims:
+	case w.id.Group != appsv1.GroupName, w.id.GroupKind() == object.StatefulSetKind && !w.knowsPVCs:
 		return nil // Nothing says what its deletion takes along.
 	case slices.ContainsFunc(successors, failsByItself):
 		return nil
@@ -103,9 +103,9 @@ func (w formerWorkload) advice(successors []*corev1.Pod) []string {
 	}
 }
 
-func (w formerWorkload) ownsClaims() bool {
-	return slices.ContainsFunc(w.claims, func(claim unstructured.Unstructured) bool {
-		return slices.ContainsFunc(claim.GetOwnerReferences(), func(owner metav1.OwnerReference) bool { return owner.UID == w.uid })
+func (w formerWorkload) ownsPVCs() bool {
+	return slices.ContainsFunc(w.pvcs, func(pvc unstructured.Unstructured) bool {
+		return slices.ContainsFunc(pvc.GetOwnerReferences(), func(owner metav1.OwnerReference) bool { return owner.UID == w.uid })
 	})
 }
 

@@ -35,7 +35,7 @@ func TestWhatAFormerWorkloadHolds(t *testing.T) {
 	)
 	former := formerWorkload{
 		pods: []*corev1.Pod{podWithFields(t, "spec: {nodeName: a, "+port+", "+volume+"}")},
-		claims: []unstructured.Unstructured{{Object: map[string]any{
+		pvcs: []unstructured.Unstructured{{Object: map[string]any{
 			"metadata": map[string]any{"name": "data"}, "spec": map[string]any{"volumeName": "disk"},
 		}}},
 	}
@@ -66,7 +66,7 @@ func TestWhatAFormerWorkloadHolds(t *testing.T) {
 
 func TestWhenTheDeletionOfAFormerWorkloadIsAdvised(t *testing.T) {
 	set := object.ID{Group: "apps", Kind: "StatefulSet"}
-	known := formerWorkload{id: set, knowsClaims: true}
+	known := formerWorkload{id: set, knowsPVCs: true}
 	for name, test := range map[string]struct {
 		former    formerWorkload
 		successor string
@@ -76,7 +76,7 @@ func TestWhenTheDeletionOfAFormerWorkloadIsAdvised(t *testing.T) {
 		"a new pod is ready":          {known, "status: {containerStatuses: [{ready: true, state: {running: {}}}]}", true},
 		"a new pod has a wrong image": {known, wrongImageStatus, false},
 		"its claims cannot be listed": {formerWorkload{id: set}, "", false},
-		"it is a custom resource":     {formerWorkload{id: object.ID{Group: "example.com", Kind: "Database"}, knowsClaims: true}, "", false},
+		"it is a custom resource":     {formerWorkload{id: object.ID{Group: "example.com", Kind: "Database"}, knowsPVCs: true}, "", false},
 	} {
 		advice := strings.Join(test.former.advice([]*corev1.Pod{podWithFields(t, test.successor)}), "\n")
 		if strings.Contains(advice, "kubectl delete") != test.want {

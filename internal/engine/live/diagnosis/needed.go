@@ -35,11 +35,11 @@ func AskPods(ctx context.Context, s *session.Access, ancestors map[object.ID]*un
 		family := &Descendants{parents: map[types.UID][]types.UID{}}
 		var owners []metav1.OwnerReference
 		for i := range pods {
-			owners = append(owners, family.enter(&pods[i])...)
+			owners = append(owners, family.addOwners(&pods[i])...)
 		}
-		unread := family.readOwners(ctx, s.ProviderCluster(), namespace, owners)
-		failures = append(failures, err, unread)
-		maps.Copy(needed, family.neededBy(pods, ancestors, asked, unread != nil))
+		readErr := family.readOwners(ctx, s.ProviderCluster(), namespace, owners)
+		failures = append(failures, err, readErr)
+		maps.Copy(needed, family.neededBy(pods, ancestors, asked, readErr != nil))
 	}
 	return needed, errors.Join(failures...)
 }

@@ -33,7 +33,7 @@ func TestWhichPodsNeedAnObject(t *testing.T) {
 		}
 		cron.SetUID("cron")
 		family := Descendants{parents: map[types.UID][]types.UID{"job": {"cron"}}}
-		family.enter(&pod)
+		family.addOwners(&pod)
 		pods, ancestors := []unstructured.Unstructured{pod}, map[object.ID]*unstructured.Unstructured{{}: &cron}
 		unsure := family.neededBy(pods, ancestors, map[object.ID]bool{account: true}, true)
 		if c.wantIfUnsure != (len(unsure) > 0) {

@@ -14,25 +14,25 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// pendingClaimLines names the pending claims of a workload's unscheduled pods, which the scheduler does not.
-func pendingClaimLines(ctx context.Context, s *session.Access, f *Descendants, workload *unstructured.Unstructured, pods []*corev1.Pod) []string {
+// pendingPVCLines names the pending PVCs of a workload's unscheduled pods, which the scheduler does not.
+func pendingPVCLines(ctx context.Context, s *session.Access, f *Descendants, workload *unstructured.Unstructured, pods []*corev1.Pod) []string {
 	var lines []string
 	seen := map[string]bool{}
 	for _, pod := range pods[:min(len(pods), podLimit)] {
 		for _, volume := range pod.Spec.Volumes {
-			name := claimName(pod, volume)
+			name := pvcName(pod, volume)
 			if name == "" || seen[name] {
 				continue
 			}
 			seen[name] = true
-			claim, err := s.ProviderCluster().Get(ctx, cluster.PVCType, pod.Namespace, name)
-			if err != nil || jsonvalue.MapIn(claim.Object, "status")["phase"] != string(corev1.ClaimPending) {
+			pvc, err := s.ProviderCluster().Get(ctx, cluster.PVCType, pod.Namespace, name)
+			if err != nil || jsonvalue.MapIn(pvc.Object, "status")["phase"] != string(corev1.ClaimPending) {
 				continue
 			}
-			class, _ := classOf(claim.Object)
+			class, _ := classOf(pvc.Object)
 			lines = append(lines, fmt.Sprintf("   PVC %s   Pending, with %s", name, classText(class)))
-			lines = append(lines, f.EventLines(claim.GetUID(), s.Now(), lines)...)
-			if wanted := otherClass(ctx, s, claimTemplate(workload, volume.Name), claim); wanted != "" {
+			lines = append(lines, f.EventLines(pvc.GetUID(), s.Now(), lines)...)
+			if wanted := otherClass(ctx, s, pvcTemplate(workload, volume.Name), pvc); wanted != "" {
 				lines = append(lines,
 					fmt.Sprintf(" Its template has %s, but a PVC keeps its class. This PVC has no volume yet. To recreate it, run:", wanted),
 					// Both come back under the same names, and kubectl can wait for their successors to vanish.
@@ -43,8 +43,8 @@ func pendingClaimLines(ctx context.Context, s *session.Access, f *Descendants, w
 	return lines
 }
 
-// claimName returns the name of the claim behind a volume; empty if there is none.
-func claimName(pod *corev1.Pod, volume corev1.Volume) string {
+// pvcName returns the name of the PVC behind a volume; empty if there is none.
+func pvcName(pod *corev1.Pod, volume corev1.Volume) string {
 	switch {
 	case volume.PersistentVolumeClaim != nil:
 		return volume.PersistentVolumeClaim.ClaimName
@@ -54,8 +54,8 @@ func claimName(pod *corev1.Pod, volume corev1.Volume) string {
 	return ""
 }
 
-// claimTemplate returns the template of a StatefulSet for a volume; nil if there is none.
-func claimTemplate(workload *unstructured.Unstructured, volume string) (found map[string]any) {
+// pvcTemplate returns the template of a StatefulSet for a volume; nil if there is none.
+func pvcTemplate(workload *unstructured.Unstructured, volume string) (found map[string]any) {
 	if workload == nil || workload.GroupVersionKind().GroupKind() != object.StatefulSetKind {
 		return nil
 	}
@@ -67,14 +67,14 @@ func claimTemplate(workload *unstructured.Unstructured, volume string) (found ma
 	return found
 }
 
-// otherClass describes the class of a template if a claim is known to have another one. It is empty
-// otherwise, and for a claim that names a volume, which may have data.
-func otherClass(ctx context.Context, s *session.Access, template map[string]any, claim *unstructured.Unstructured) string {
-	has, _ := classOf(claim.Object)
-	switch wanted, named := classOf(template); {
-	case template == nil, has == wanted, jsonvalue.MapIn(claim.Object, "spec")["volumeName"] != nil:
+// otherClass describes the class of a template if a PVC is known to have another one. It is empty
+// otherwise, and for a PVC that names a volume, which may have data.
+func otherClass(ctx context.Context, s *session.Access, template map[string]any, pvc *unstructured.Unstructured) string {
+	has, _ := classOf(pvc.Object)
+	switch wanted, isSet := classOf(template); {
+	case template == nil, has == wanted, jsonvalue.MapIn(pvc.Object, "spec")["volumeName"] != nil:
 		return ""
-	case named:
+	case isSet:
 		return classText(wanted)
 	case mayBeDefault(ctx, s, has):
 		return ""
@@ -92,17 +92,17 @@ func mayBeDefault(ctx context.Context, s *session.Access, name string) bool {
 	if err != nil {
 		return cluster.ReasonOf(err) != cluster.NotFound
 	}
-	marks := class.GetAnnotations()
-	return marks["storageclass.kubernetes.io/is-default-class"] == "true" || marks["storageclass.beta.kubernetes.io/is-default-class"] == "true"
+	annotations := class.GetAnnotations()
+	return annotations["storageclass.kubernetes.io/is-default-class"] == "true" || annotations["storageclass.beta.kubernetes.io/is-default-class"] == "true"
 }
 
-// classOf returns the storage class of a claim or a template, and whether it names one.
-func classOf(claim map[string]any) (class string, named bool) {
-	class, named, _ = unstructured.NestedString(claim, "metadata", "annotations", corev1.BetaStorageClassAnnotation)
-	if !named {
-		class, named, _ = unstructured.NestedString(claim, "spec", "storageClassName")
+// classOf returns the storage class of a PVC or a template, and whether it names one.
+func classOf(pvc map[string]any) (class string, isSet bool) {
+	class, isSet, _ = unstructured.NestedString(pvc, "metadata", "annotations", corev1.BetaStorageClassAnnotation)
+	if !isSet {
+		class, isSet, _ = unstructured.NestedString(pvc, "spec", "storageClassName")
 	}
-	return class, named
+	return class, isSet
 }
 
 func classText(class string) string {

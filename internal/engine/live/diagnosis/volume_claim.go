@@ -14,11 +14,11 @@ import (
 )
 
 // BindsLate reports whether an object is a PersistentVolumeClaim whose storage class has the
-// binding mode WaitForFirstConsumer. Waiting for such a claim before its pods exist would never end
-// (rules-waves.md, "Readiness"). Without permission to read the storage class, the events of the claim tell.
+// binding mode WaitForFirstConsumer. Waiting for such a PVC before its pods exist would never end
+// (rules-waves.md, "Readiness"). Without permission to read the storage class, the events of the PVC tell.
 func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstructured) (bool, error) {
 	name, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")
-	if live.GroupVersionKind().GroupKind() != claimKind || name == "" {
+	if live.GroupVersionKind().GroupKind() != pvcKind || name == "" {
 		return false, nil
 	}
 	if late, known := s.Known.BindsLate.Load(name); known {
@@ -43,20 +43,20 @@ func BindsLate(ctx context.Context, s *session.Access, live *unstructured.Unstru
 	return late, nil
 }
 
-// awaitsConsumer reports whether the events of a claim say that it waits for a pod. It waits briefly for the first
+// awaitsConsumer reports whether the events of a PVC say that it waits for a pod. It waits briefly for the first
 // event. Without any, nothing says that a volume will come, so the answer is true.
-func awaitsConsumer(ctx context.Context, s *session.Access, claim *unstructured.Unstructured, class string) bool {
+func awaitsConsumer(ctx context.Context, s *session.Access, pvc *unstructured.Unstructured, class string) bool {
 	ctx, cancel := context.WithTimeout(ctx, s.OperatorGrace)
 	defer cancel()
 	for {
-		if volume, _, _ := unstructured.NestedString(claim.Object, "spec", "volumeName"); volume != "" {
+		if volume, _, _ := unstructured.NestedString(pvc.Object, "spec", "volumeName"); volume != "" {
 			return false
 		}
-		events, err := s.ProviderCluster().List(ctx, cluster.EventType, claim.GetNamespace(), "")
+		events, err := s.ProviderCluster().List(ctx, cluster.EventType, pvc.GetNamespace(), "")
 		if err != nil {
 			return true
 		}
-		if reasons := reasonsAbout(claim, events); len(reasons) > 0 {
+		if reasons := reasonsAbout(pvc, events); len(reasons) > 0 {
 			late := slices.Contains(reasons, string(storagev1.VolumeBindingWaitForFirstConsumer))
 			if late {
 				s.Known.BindsLate.Store(class, true)
@@ -68,14 +68,14 @@ func awaitsConsumer(ctx context.Context, s *session.Access, claim *unstructured.
 			return true
 		case <-time.After(eventPause):
 		}
-		// A claim gets an existing volume without an event.
-		if now, err := s.Cluster.Get(ctx, cluster.PVCType, claim.GetNamespace(), claim.GetName()); err == nil {
-			claim = now
+		// A PVC gets an existing volume without an event.
+		if now, err := s.Cluster.Get(ctx, cluster.PVCType, pvc.GetNamespace(), pvc.GetName()); err == nil {
+			pvc = now
 		}
 	}
 }
 
-// eventPause is the time between two looks for the first event of a claim.
+// eventPause is the time between two looks for the first event of a PVC.
 const eventPause = 250 * time.Millisecond
 
 // reasonsAbout returns the reasons of the events about an object.
@@ -89,4 +89,4 @@ func reasonsAbout(obj *unstructured.Unstructured, events []unstructured.Unstruct
 	return reasons
 }
 
-var claimKind = schema.GroupKind{Kind: "PersistentVolumeClaim"}
+var pvcKind = schema.GroupKind{Kind: "PersistentVolumeClaim"}

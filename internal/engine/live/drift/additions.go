@@ -43,7 +43,7 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 	if err != nil {
 		return nil, err
 	}
-	entered, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+	fromArgoCDServer, err := cluster.FieldsOf(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return !fieldmanager.IsArgoCDServer(entry)
 	})...)
 	if err != nil {
@@ -61,7 +61,7 @@ func (p *Projection) Additions(s *session.Access, live *unstructured.Unstructure
 		addition := fields.Addition{Path: path.Copy(), Applied: whole, Entries: entries, Contested: !intact}
 		if !intact {
 			addition.Entries = nil
-		} else if entered.Has(path) {
+		} else if fromArgoCDServer.Has(path) {
 			addition.Entries, addition.AppendedByHand = fields.WithoutAppended(whole, entries)
 			addition.Contested = addition.AppendedByHand
 		}

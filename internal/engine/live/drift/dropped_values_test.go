@@ -41,7 +41,7 @@ func TestOnlyAnotherSpellingOfAQuantityIsNoDrift(t *testing.T) {
 	}
 }
 
-func TestOnlyTheDefaultsOfAClaimTemplateAreNoDrift(t *testing.T) {
+func TestOnlyTheDefaultsOfAPVCTemplateAreNoDrift(t *testing.T) {
 	set := func(size, status string) map[string]any {
 		template := `{"metadata": {"name": "data"}, "spec": {"resources": {"requests": {"storage": "` + size + `"}}}` + status + `}`
 		spec := jsonvalue.Object(`{"volumeClaimTemplates": [` + template + `]}`)

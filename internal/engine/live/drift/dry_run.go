@@ -24,7 +24,7 @@ func DryRunApply(
 	return predicted, err
 }
 
-// dryRunMerged merges an object into the live one, and tries the result as a replacement. The API server
+// dryRunMerged merges an object into the live one, and tries the result as a PUT. The API server
 // cannot merge until the apply has called [cluster.RenewVersions].
 func dryRunMerged(
 	ctx context.Context, s *session.Access, served object.Type, obj, live *unstructured.Unstructured,
@@ -60,15 +60,15 @@ func DryRunReplace(
 		if cluster.ReasonOf(err) != cluster.Conflict || attempt == cluster.ConflictAttempts {
 			return predicted, err
 		}
-		live, unread := s.Cluster.Get(ctx, served, put.GetNamespace(), put.GetName())
-		if unread != nil || live.GetUID() != put.GetUID() {
+		live, readErr := s.Cluster.Get(ctx, served, put.GetNamespace(), put.GetName())
+		if readErr != nil || live.GetUID() != put.GetUID() {
 			return nil, err
 		}
 		put.SetResourceVersion(live.GetResourceVersion())
 	}
 }
 
-// RetryAsReplace repeats a refused dry-run of an apply as a replacement. The real apply first takes
+// RetryAsReplace repeats a refused dry-run of an apply as a PUT. The real apply first takes
 // over fields of other managers. Without this, an apply can give an invalid object, for example
 // with a port that kubectl has changed beside the original one.
 func RetryAsReplace(

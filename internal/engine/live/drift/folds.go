@@ -18,13 +18,13 @@ func ElidedHashesOfManifest(key []byte, item record.Item, manifest *unstructured
 	if !strings.Contains(item.Planned, diff.ElisionMarker) {
 		return nil
 	}
-	shown, _ := item.Sent() // The refresh reports an unreadable text.
+	sent, _ := item.Sent() // The refresh reports an unreadable text.
 	// The API server has dropped the unknown fields that Helm 3 has sent.
-	return fields.ElidedHashes(key, shown, throughType(manifest.Object, dropUnknown))
+	return fields.ElidedHashes(key, sent, throughType(manifest.Object, dropUnknown))
 }
 
-// driftedFolds returns the texts to show for folded values that have drifted, by JSON pointer.
-func (d Detector) driftedFolds(
+// driftedElidedValues returns the texts to show for elided values that have drifted, by JSON pointer.
+func (d Detector) driftedElidedValues(
 	ctx context.Context, item *record.Item, sent map[string]any, live *unstructured.Unstructured,
 ) (map[string]string, error) {
 	if item.ElidedHashes == nil {
@@ -40,16 +40,16 @@ func (d Detector) driftedFolds(
 	return drifted, nil
 }
 
-// editedTexts compares the folds of strings themselves, as when the record is lost. A string that the provider still
+// editedTexts compares elided strings by size and digest, as when the record is lost. A string that the provider still
 // manages is no edit: a webhook has rewritten it, or the API server spells its base64 differently.
 func (d Detector) editedTexts(ctx context.Context, sent map[string]any, live *unstructured.Unstructured) (map[string]string, error) {
 	edited := map[string]string{}
-	for at, shown := range jsonvalue.Texts(sent) {
-		if !diff.IsElided(shown) {
+	for at, inState := range jsonvalue.Texts(sent) {
+		if !diff.IsElided(inState) {
 			continue
 		}
 		value, _ := fields.LiveValue(sent, live.Object, at.Pointer())
-		if text, isText := value.(string); !isText || fields.Elide(text) == shown {
+		if text, isText := value.(string); !isText || fields.Elide(text) == inState {
 			continue
 		}
 		managed, err := AppliedBy(ctx, d.Access, live)

@@ -11,7 +11,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-func TestFoldsOfAManifestWithAnUnknownField(t *testing.T) {
+func TestElidedHashesOfAManifestWithAnUnknownField(t *testing.T) {
 	content, err := object.DecodeCanonical(`{"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
 		"spec": {"versions": [{"name": "v1", "schema": {"openAPIV3Schema": {"type": "object", "nullable": false, "readOnly": true}}}]}}`)
 	if err != nil {

@@ -120,10 +120,10 @@ const (
 )
 
 // groupsOf sorts the objects of a report by the time at which an apply handles them.
-func groupsOf(rec *record.Record, about *health.Report, marks component.OwnerLabels, family *diagnosis.Descendants) []Group {
+func groupsOf(rec *record.Record, about *health.Report, ownerLabels component.OwnerLabels, family *diagnosis.Descendants) []Group {
 	objects := make([]Object, len(about.Objects))
 	for i, reported := range about.Objects {
-		objects[i] = objectOf(rec, reported, marks, family)
+		objects[i] = objectOf(rec, reported, ownerLabels, family)
 	}
 	slices.SortStableFunc(objects, func(a, b Object) int { return positionOf(rec, a).compare(positionOf(rec, b)) })
 	var groups []Group
@@ -160,7 +160,7 @@ func positionOf(rec *record.Record, o Object) position {
 	switch {
 	case o.Phase == health.PhaseAwaited:
 		return position{stage: 1, title: awaitedTitle}
-	case isLeaving(rec, o.Item):
+	case isToBeDeleted(rec, o.Item):
 		return position{stage: 2, title: deletedTitle}
 	case o.Item.Hook:
 		return position{order: o.Item.ApplyOrder, title: hooksTitle}
@@ -168,14 +168,14 @@ func positionOf(rec *record.Record, o Object) position {
 	return position{order: o.Item.ApplyOrder}
 }
 
-func isLeaving(rec *record.Record, item *record.Item) bool {
+func isToBeDeleted(rec *record.Record, item *record.Item) bool {
 	return rec.Phase == record.Deleting || item.Phase == record.DeletionScheduled || item.Phase == record.ItemDeleting
 }
 
-func objectOf(rec *record.Record, reported health.ObjectReport, marks component.OwnerLabels, family *diagnosis.Descendants) Object {
+func objectOf(rec *record.Record, reported health.ObjectReport, ownerLabels component.OwnerLabels, family *diagnosis.Descendants) Object {
 	o, item := Object{ObjectReport: reported}, reported.Item
 	switch {
-	case reported.Phase != health.PhaseAwaited && isLeaving(rec, item):
+	case reported.Phase != health.PhaseAwaited && isToBeDeleted(rec, item):
 		o.Done = o.Live == nil || item.OwnedByOthers
 		if o.Done {
 			o.State, o.Message = "Removed", ""
@@ -184,7 +184,7 @@ func objectOf(rec *record.Record, reported health.ObjectReport, marks component.
 		}
 	case rec.Phase == record.Error && rec.Reason != record.ReasonRolledBack && rec.Rejections[item.ID.String()] != "":
 		o.State, o.Message, o.Scheduled = StateRejected, "", true
-	case rec.Phase != record.Ready && isUnwritten(item, reported, marks):
+	case rec.Phase != record.Ready && isUnwritten(item, reported, ownerLabels):
 		o.State, o.Message, o.Scheduled = "Scheduled", "", true
 	default:
 		o.Done = o.Health.Good() && o.Health != health.Scaling
@@ -197,7 +197,7 @@ func objectOf(rec *record.Record, reported health.ObjectReport, marks component.
 
 // isUnwritten reports whether an object is still that of the former revision. An apply only saves the
 // record after each wave, so the digest on the object has to tell.
-func isUnwritten(item *record.Item, reported health.ObjectReport, marks component.OwnerLabels) bool {
+func isUnwritten(item *record.Item, reported health.ObjectReport, ownerLabels component.OwnerLabels) bool {
 	if item.Phase != record.Scheduled {
 		return false
 	}
@@ -208,7 +208,7 @@ func isUnwritten(item *record.Item, reported health.ObjectReport, marks componen
 		// Its digest never changes. A problem is worth showing, but readiness may be that of the former revision.
 		return reported.State == string(status.Ready)
 	}
-	digest := marks.DigestOf(reported.Live)
+	digest := ownerLabels.DigestOf(reported.Live)
 	return digest == item.Digest || digest == ""
 }
 

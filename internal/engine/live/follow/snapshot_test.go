@@ -12,7 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-var marks = component.OwnerLabels{Prefix: "test"}
+var ownerLabels = component.OwnerLabels{Prefix: "test"}
 
 // reported returns an object whose recorded digest is "old". digest is that of the live object; empty
 // if there is none.
@@ -24,14 +24,14 @@ func reported(key string, item record.Item, digest, state string) health.ObjectR
 	}
 	if digest != "" {
 		about.Live = &unstructured.Unstructured{}
-		about.Live.SetAnnotations(map[string]string{marks.Digest(): digest})
+		about.Live.SetAnnotations(map[string]string{ownerLabels.Digest(): digest})
 	}
 	return about
 }
 
 func snapshotOf(rec record.Record, objects ...health.ObjectReport) *Snapshot {
 	about := &health.Report{Component: "shop/web", Status: string(rec.Phase), Objects: objects}
-	return &Snapshot{Record: &rec, Report: about, Groups: groupsOf(&rec, about, marks, nil), Result: Running}
+	return &Snapshot{Record: &rec, Report: about, Groups: groupsOf(&rec, about, ownerLabels, nil), Result: Running}
 }
 
 func TestGroups(t *testing.T) {

@@ -38,8 +38,8 @@ type Deployer struct {
 func DeployersOf(live *unstructured.Unstructured) []Deployer {
 	namespace, name := path.Split(trackingApplication(live))
 	labels := live.GetLabels()
-	named := []Deployer{HelmReleaseIn(labels), ofFlux(kustomizationKind, labels), {applicationKind, strings.TrimSuffix(namespace, "/"), name}}
-	return slices.DeleteFunc(named, func(d Deployer) bool { return d.name == "" })
+	deployers := []Deployer{HelmReleaseIn(labels), ofFlux(kustomizationKind, labels), {applicationKind, strings.TrimSuffix(namespace, "/"), name}}
+	return slices.DeleteFunc(deployers, func(d Deployer) bool { return d.name == "" })
 }
 
 // HelmReleaseIn returns the HelmRelease that the labels of an object name.

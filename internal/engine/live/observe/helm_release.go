@@ -16,7 +16,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
-// AddHelmObjects adds the objects of the Helm release that do not have the component's marks yet. It
+// AddHelmObjects adds the objects of the Helm release that do not have the component's ownership labels yet. It
 // reads them one by one, because there are few and only once.
 func AddHelmObjects(ctx context.Context, s *session.Access, rec *record.Record, live LiveObjects) error {
 	if !record.TakingOver(rec) {
@@ -42,7 +42,7 @@ func AddHelmObjects(ctx context.Context, s *session.Access, rec *record.Record, 
 }
 
 // BelongsToRelease reports whether an object belongs to the Helm release that the component takes
-// over, and to nobody else. Helm does not mark hooks and the objects of crds/; for these the
+// over, and to nobody else. Helm does not annotate hooks and the objects of crds/; for these the
 // inventory decides.
 func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {
 	if live == nil || !record.TakingOver(rec) || s.OwnerLabels().OwnerOf(live).Hash != "" || rec.Find(object.IDOf(live)) == nil {
@@ -52,7 +52,7 @@ func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *r
 	return of == "" || rec.TakesOver(of)
 }
 
-// WasOnlyLabelled reports whether a takeover has marked an object of its release, and no apply has written it since. That
+// WasOnlyLabelled reports whether a takeover has labelled an object of its release, and no apply has written it since. That
 // happens to the objects that leave the chart, and they return if the user goes back to the former chart.
 // live and rec may be nil.
 func WasOnlyLabelled(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {

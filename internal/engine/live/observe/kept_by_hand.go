@@ -46,14 +46,14 @@ func ManualDeletePolicies(s *session.Access, live *unstructured.Unstructured, ma
 // withoutProtectors returns an object with the managers of a live one, except those that have only set [ManualDeletePolicies].
 // Such a manager stays permanently, and must not cost each plan a rendering.
 func withoutProtectors(s *session.Access, live *unstructured.Unstructured) *unstructured.Unstructured {
-	kept := ManualDeletePolicies(s, live, nil)
-	if kept.Empty() {
+	manual := ManualDeletePolicies(s, live, nil)
+	if manual.Empty() {
 		return live
 	}
 	rest := &unstructured.Unstructured{}
 	rest.SetManagedFields(slices.DeleteFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		own, err := cluster.FieldsOf(entry)
-		return err == nil && own.Leaves().Difference(kept).Empty()
+		return err == nil && own.Leaves().Difference(manual).Empty()
 	}))
 	return rest
 }

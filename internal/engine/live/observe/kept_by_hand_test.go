@@ -12,7 +12,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-func TestWhichAnnotationsAreKeptByHand(t *testing.T) {
+func TestWhichAnnotationsAreManualDeletePolicies(t *testing.T) {
 	const ofHelm, ours = "helm.sh/resource-policy", "ours/delete-policy"
 	s := &session.Access{Options: session.Options{AnnotationPrefix: "ours", ReclaimedFieldManagers: []string{"kubectl"}}}
 	for name, c := range map[string]struct {

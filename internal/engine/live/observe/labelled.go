@@ -31,7 +31,7 @@ func FindLabelled(ctx context.Context, s *session.Access, owner component.Owner)
 	var mu sync.Mutex
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(s.Options.Workers)
-	// Without a record, nothing says which marks the objects have.
+	// Without a record, nothing says which ownership labels the objects have.
 	owner.HasFormerLabels = true
 	for _, served := range types {
 		for _, selector := range s.OwnerLabels().Selectors(owner) {
@@ -77,7 +77,7 @@ func unsearched(s *session.Access, err error) error {
 }
 
 // isOwned reports whether an object belongs to a component. Controllers copy the labels of their
-// owners to the objects that they create, and over the marks of other components. These copies do not count.
+// owners to the objects that they create, and over the ownership labels of other components. These copies do not count.
 func isOwned(s *session.Access, found metav1.PartialObjectMetadata, owner component.Owner) bool {
 	overwritten := record.IsOwnerLabelSetByController(s, &found) && !record.LastWrite(s, &found).IsZero()
 	return !overwritten && s.OwnerLabels().OwnerOf(&found).ID == owner.ID && metav1.GetControllerOf(&found) == nil
@@ -86,10 +86,10 @@ func isOwned(s *session.Access, found metav1.PartialObjectMetadata, owner compon
 // itemOfLive restores the inventory entry of an object from its annotations.
 func itemOfLive(s *session.Access, served object.Type, found metav1.PartialObjectMetadata) record.Item {
 	id := object.ID{Group: served.GVK.Group, Kind: served.GVK.Kind, Namespace: found.Namespace, Name: found.Name}
-	marked := &unstructured.Unstructured{Object: map[string]any{}}
-	marked.SetAnnotations(found.Annotations)
+	annotated := &unstructured.Unstructured{Object: map[string]any{}}
+	annotated.SetAnnotations(found.Annotations)
 	// Invalid annotations were refused before the object was applied.
-	policies, _ := component.PoliciesOf(marked, s.Options.AnnotationPrefix, component.Defaults{Delete: component.DeleteDelete})
+	policies, _ := component.PoliciesOf(annotated, s.Options.AnnotationPrefix, component.Defaults{Delete: component.DeleteDelete})
 	item := record.Item{
 		Key: id.String(), ID: id,
 		Traits: record.Traits{

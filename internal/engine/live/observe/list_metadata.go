@@ -13,7 +13,7 @@ import (
 )
 
 // ListForRemoval is [ListOwned] for removals. If all their CRDs stay in the cluster, like those of a chart's crds/
-// folder, it reads only the metadata of these. That is enough to remove their marks.
+// folder, it reads only the metadata of these. That is enough to remove their ownership labels.
 func ListForRemoval(ctx context.Context, s *session.Access, owner component.Owner, removals []*record.Removal) (LiveObjects, error) {
 	items := make([]record.Item, len(removals))
 	keepsCRDs := true
@@ -21,7 +21,7 @@ func ListForRemoval(ctx context.Context, s *session.Access, owner component.Owne
 		items[i] = removal.Item
 		keepsCRDs = keepsCRDs && (removal.Orphan || removal.Item.ID.GroupKind() != crd.Kind)
 	}
-	live, err := listMarked(ctx, s, owner, items, func(ctx context.Context, target ListTarget, selector string) ([]unstructured.Unstructured, error) {
+	live, err := listUnderEachLabel(ctx, s, owner, items, func(ctx context.Context, target ListTarget, selector string) ([]unstructured.Unstructured, error) {
 		if keepsCRDs && target.GVK.GroupKind() == crd.Kind {
 			if list, ok := ListMetadata(ctx, s, target, selector); ok {
 				return list, nil

@@ -13,28 +13,28 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// HasData is [loss.DataOwner.HasData] for a live object, which may be nil. It reads claims only for a custom resource.
-func HasData(ctx context.Context, s *session.Access, claims *cluster.PVCLists, live *unstructured.Unstructured) (bool, error) {
+// HasData is [loss.DataOwner.HasData] for a live object, which may be nil. It reads PVCs only for a custom resource.
+func HasData(ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, live *unstructured.Unstructured) (bool, error) {
 	if live == nil {
 		return false, nil
 	}
 	dataOwner := loss.DataOwnerOf(live, s.Options.FieldManager)
 	if loss.IsCustom(dataOwner.ID.GroupKind()) {
-		if err := claims.FindOwned(ctx, s.Cluster, &dataOwner); err != nil {
+		if err := pvcs.FindOwned(ctx, s.Cluster, &dataOwner); err != nil {
 			return false, s.ConnectionError(err)
 		}
 	}
 	return dataOwner.HasData(), nil
 }
 
-// AddOwnedPVCs gives the snapshots of custom resources their claims, and drops those that own none.
-func AddOwnedPVCs(ctx context.Context, s *session.Access, claims *cluster.PVCLists, dataOwners map[string]loss.Snapshot) error {
+// AddOwnedPVCs gives the snapshots of custom resources their PVCs, and drops those that own none.
+func AddOwnedPVCs(ctx context.Context, s *session.Access, pvcs *cluster.PVCLists, dataOwners map[string]loss.Snapshot) error {
 	for key, snapshot := range dataOwners {
 		if !loss.IsCustom(snapshot.ID.GroupKind()) {
 			continue
 		}
-		err := claims.FindOwned(ctx, s.Cluster, &snapshot.DataOwner)
-		// A broken operator must not stop the plan that repairs it. Claims that no plan names stay.
+		err := pvcs.FindOwned(ctx, s.Cluster, &snapshot.DataOwner)
+		// A broken operator must not stop the plan that repairs it. PVCs that no plan names stay.
 		if _, unreadable := errors.AsType[*cluster.UnreadableOwnersError](err); err != nil && !unreadable {
 			return s.ConnectionError(err)
 		}
@@ -47,8 +47,8 @@ func AddOwnedPVCs(ctx context.Context, s *session.Access, claims *cluster.PVCLis
 	return nil
 }
 
-// PVCOwners returns the snapshots of the custom resources that own claims after an apply, by key. The state
-// does not show these claims, so a plan without a refresh could not name them otherwise. After an error, it
+// PVCOwners returns the snapshots of the custom resources that own PVCs after an apply, by key. The state
+// does not show these PVCs, so a plan without a refresh could not name them otherwise. After an error, it
 // returns none, so that their data stays.
 func PVCOwners(ctx context.Context, s *session.Access, inventory []record.Item) map[string]loss.Snapshot {
 	owners := map[string]loss.Snapshot{}
@@ -63,9 +63,9 @@ func PVCOwners(ctx context.Context, s *session.Access, inventory []record.Item) 
 	return owners
 }
 
-// ReadPVCPolicies replaces the annotations of claims with the delete policies in them.
-func ReadPVCPolicies(s *session.Access, claims []loss.PVC) {
-	for i, claim := range claims {
-		claims[i].Policy, claims[i].Annotations = string(component.PolicyOn(claim.Annotations, s.Options.AnnotationPrefix)), nil
+// ReadPVCPolicies replaces the annotations of PVCs with the delete policies in them.
+func ReadPVCPolicies(s *session.Access, pvcs []loss.PVC) {
+	for i, pvc := range pvcs {
+		pvcs[i].Policy, pvcs[i].Annotations = string(component.PolicyOn(pvc.Annotations, s.Options.AnnotationPrefix)), nil
 	}
 }

@@ -26,10 +26,10 @@ func parse(t *testing.T, text string) *unstructured.Unstructured {
 	return obj
 }
 
-func TestOwnershipByMarks(t *testing.T) {
+func TestOwnershipByOwnerLabels(t *testing.T) {
 	s, us := session.New(session.Options{}), component.NewOwner("id", "shop", "web")
 	for name, c := range map[string]struct {
-		marks      component.Owner
+		labelledBy component.Owner
 		controlled bool
 		want       component.Ownership
 	}{
@@ -47,7 +47,7 @@ func TestOwnershipByMarks(t *testing.T) {
 			if c.controlled {
 				live = parse(t, "metadata: {ownerReferences: [{kind: Job, name: j, controller: true}]}")
 			}
-			got, err := OwnershipOf(t.Context(), s, s.OwnerLabels().Put(&component.Want{Object: live}, c.marks), nil, us, component.Component{
+			got, err := OwnershipOf(t.Context(), s, s.OwnerLabels().Put(&component.Want{Object: live}, c.labelledBy), nil, us, component.Component{
 				Namespace: "shop", Name: "web",
 			})
 			if err != nil {
@@ -87,13 +87,13 @@ func TestALiveAnnotationOnlyPreventsDeletions(t *testing.T) {
 		"orphan-on-apply": component.DeleteOrphanOnApply, "orphan-on-delete": component.DeleteOrphanOnDelete,
 	}
 	for annotation, live := range policies {
-		claim := parse(t, "metadata: {annotations: {terraform-provider-component/delete-policy: "+annotation+"}}")
+		pvc := parse(t, "metadata: {annotations: {terraform-provider-component/delete-policy: "+annotation+"}}")
 		for _, recorded := range policies {
 			for _, adopted := range []bool{false, true} {
 				before := record.Item{ID: object.ID{Kind: "PersistentVolumeClaim"}}
 				before.DeletePolicy, before.Adopted = recorded, adopted
 				after := before
-				ReadOwnership(session.New(session.Options{}), &after, claim, false)
+				ReadOwnership(session.New(session.Options{}), &after, pvc, false)
 				for _, destroy := range []bool{false, true} {
 					want := record.RemovalOf(before, destroy).Orphan || live.Keeps(destroy)
 					if stays := record.RemovalOf(after, destroy).Orphan; stays != want {

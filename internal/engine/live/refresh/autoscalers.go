@@ -14,7 +14,7 @@ import (
 func IgnoreAutoscaled(items []record.Item) {
 	targets := map[object.ID]bool{}
 	for _, item := range items {
-		// The text of an object that is leaving, shared or written once may differ from its manifest.
+		// The text of an object that is being removed, owned by others or created once may differ from its manifest.
 		stays := item.Phase == record.ItemReady && item.PurgeOrder == nil && !item.Hook
 		followsManifest := !item.OwnedByOthers && item.Digest != record.CreateOnceDigest
 		if object.IsAutoscaler(item.ID.GroupKind()) && stays && followsManifest {

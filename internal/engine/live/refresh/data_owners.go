@@ -13,11 +13,11 @@ import (
 )
 
 // noteDataOwner stores the snapshot of an object that can hold data. live is nil if it does not exist. A custom
-// resource gets its claims from [observe.AddOwnedPVCs].
+// resource gets its PVCs from [observe.AddOwnedPVCs].
 func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *unstructured.Unstructured) (err error) {
 	kind, absentOrShared := item.ID.GroupKind(), live == nil || item.OwnedByOthers
-	customWithoutOwnClaims := loss.IsCustom(kind) && absentOrShared
-	if !loss.IsDataOwner(kind) || customWithoutOwnClaims {
+	customWithoutOwnPVCs := loss.IsCustom(kind) && absentOrShared
+	if !loss.IsDataOwner(kind) || customWithoutOwnPVCs {
 		return nil
 	}
 	if live == nil && item.IsPatch {
@@ -39,10 +39,10 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	}
 	switch {
 	case err != nil, live == nil:
-	case r.mayLoseClaims(snapshot.DataOwner):
-		snapshot.DataOwner, err = r.claims.DataOwner(ctx, r.Access.Cluster, live)
+	case r.mayLosePVCs(snapshot.DataOwner):
+		snapshot.DataOwner, err = r.pvcs.DataOwner(ctx, r.Access.Cluster, live)
 	case len(item.NamedPVCs) > 0:
-		err = r.claims.FindApproved(ctx, r.Access.Cluster, &snapshot.DataOwner, item.NamedPVCs)
+		err = r.pvcs.FindApproved(ctx, r.Access.Cluster, &snapshot.DataOwner, item.NamedPVCs)
 	}
 	observe.ReadPVCPolicies(r.Access, snapshot.PVCs)
 	r.mu.Lock()
@@ -71,9 +71,9 @@ func (r *refresher) unrecordedData(ctx context.Context) observe.LiveObjects {
 	return found
 }
 
-// mayLoseClaims reports whether a plan may have to name the claims of a StatefulSet. Even if it retains
+// mayLosePVCs reports whether a plan may have to name the PVCs of a StatefulSet. Even if it retains
 // them, they are deleted with a Namespace of the component.
-func (r *refresher) mayLoseClaims(dataOwner loss.DataOwner) bool {
+func (r *refresher) mayLosePVCs(dataOwner loss.DataOwner) bool {
 	if dataOwner.ID.GroupKind() != object.StatefulSetKind {
 		return false
 	}

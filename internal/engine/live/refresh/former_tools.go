@@ -13,7 +13,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// formerToolWarnings warns if Flux or Argo CD has marked objects again after their adoption. With equal manifests,
+// formerToolWarnings warns if Flux or Argo CD has labelled objects again after their adoption. With equal manifests,
 // the plan is empty, and the move looks finished. During a takeover, the plan gives this warning.
 func (r *refresher) formerToolWarnings(ctx context.Context, live observe.LiveObjects) []fault.Warning {
 	if record.TakingOver(r.Record) || r.Access.Options.SkipChecks.Has(component.CheckGitOps) {

@@ -34,7 +34,7 @@ func PresentData(ctx context.Context, s *session.Access, id component.Identity, 
 		rec = here.Record
 	}
 	r := &refresher{Input: Input{Access: s, Owner: here.Owner, Record: rec}, Result: Result{DataOwners: map[string]loss.Snapshot{}}}
-	r.claims.OwnerTimeout = s.ReadTimeout
+	r.pvcs.OwnerTimeout = s.ReadTimeout
 	maps.Copy(r.DataOwners, known)
 	maps.DeleteFunc(r.DataOwners, func(_ string, snapshot loss.Snapshot) bool { return snapshot.ID.GroupKind() != crd.Kind })
 	if r.readData(ctx) != nil {
@@ -43,7 +43,7 @@ func PresentData(ctx context.Context, s *session.Access, id component.Identity, 
 	return r.DataOwners
 }
 
-// dataItems returns the objects that can hold data, except for CRDs. Those are large, and tell nothing about claims.
+// dataItems returns the objects that can hold data, except for CRDs. Those are large, and tell nothing about PVCs.
 func dataItems(rec *record.Record) []record.Item {
 	return slices.DeleteFunc(slices.Clone(rec.Inventory), func(item record.Item) bool {
 		return !loss.IsDataOwner(item.ID.GroupKind()) || item.ID.GroupKind() == crd.Kind
@@ -65,5 +65,5 @@ func (r *refresher) readData(ctx context.Context) error {
 	if err := group.Wait(); err != nil {
 		return err
 	}
-	return observe.AddOwnedPVCs(ctx, r.Access, &r.claims, r.DataOwners)
+	return observe.AddOwnedPVCs(ctx, r.Access, &r.pvcs, r.DataOwners)
 }

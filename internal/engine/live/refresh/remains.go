@@ -17,15 +17,15 @@ import (
 type remains struct {
 	workload       bool
 	customResource bool
-	// claim includes those from the templates of a StatefulSet.
-	claim bool
-	// otherData is a PersistentVolume, a claim that the pods only mount, or one that the user may not list.
+	// pvc includes those from the templates of a StatefulSet.
+	pvc bool
+	// otherData is a PersistentVolume, a PVC that the pods only mount, or one that the user may not list.
 	otherData bool
 }
 
 // showInstallation reports whether the work of the install hooks may still exist.
-func (left remains) showInstallation() bool {
-	return left.workload || left.claim || left.customResource
+func (rest remains) showInstallation() bool {
+	return rest.workload || rest.pvc || rest.customResource
 }
 
 // findRemains stops at the first workload, because the rest then changes neither the hooks nor the warnings.
@@ -44,7 +44,7 @@ func (r *refresher) findRemains(ctx context.Context, live observe.LiveObjects) e
 			return nil
 		}
 		if isWorkload(item) {
-			if err := r.findClaimsOf(ctx, item); err != nil {
+			if err := r.findPVCsOf(ctx, item); err != nil {
 				return err
 			}
 		}
@@ -53,18 +53,18 @@ func (r *refresher) findRemains(ctx context.Context, live observe.LiveObjects) e
 }
 
 // fieldFor returns the field that an existing object sets; nil if the object says nothing about data.
-func (left *remains) fieldFor(item record.Item) *bool {
+func (rest *remains) fieldFor(item record.Item) *bool {
 	switch kind := item.ID.GroupKind(); {
 	case item.OwnedByOthers:
 		return nil
 	case isWorkload(item):
-		return &left.workload
+		return &rest.workload
 	case kind == object.PVCKind:
-		return &left.claim
+		return &rest.pvc
 	case kind == object.VolumeKind:
-		return &left.otherData
+		return &rest.otherData
 	case loss.IsCustom(kind) && isNamespacedPart(item):
-		return &left.customResource
+		return &rest.customResource
 	}
 	return nil
 }
@@ -82,15 +82,15 @@ func (r *refresher) exists(ctx context.Context, item record.Item, listed observe
 	return live != nil, err
 }
 
-// findClaimsOf looks for the claims of a workload that no longer exists.
-func (r *refresher) findClaimsOf(ctx context.Context, workload record.Item) error {
+// findPVCsOf looks for the PVCs of a workload that no longer exists.
+func (r *refresher) findPVCsOf(ctx context.Context, workload record.Item) error {
 	mounts := loss.MountsIn(workload.ID, workload.Planned)
 	// After a stored refresh, the state no longer has the templates of a missing StatefulSet.
 	templatesUnknown := workload.ID.GroupKind() == object.StatefulSetKind && workload.Planned == ""
 	if len(mounts) == 0 && !templatesUnknown {
 		return nil
 	}
-	claims, allowed, err := r.claims.In(ctx, r.Access.Cluster, workload.ID.Namespace)
+	pvcs, allowed, err := r.pvcs.In(ctx, r.Access.Cluster, workload.ID.Namespace)
 	// An access proxy refuses in other words than RBAC.
 	if err != nil && cluster.ReasonOf(err) != cluster.Denied {
 		return r.Access.ConnectionError(err)
@@ -99,12 +99,12 @@ func (r *refresher) findClaimsOf(ctx context.Context, workload record.Item) erro
 		r.remains.otherData = true
 	}
 	ofReplica := regexp.MustCompile("-" + regexp.QuoteMeta(workload.ID.Name) + `-\d+$`)
-	for _, claim := range claims {
-		isMounted := mounts.Cover(object.ID{Kind: object.PVCKind.Kind, Namespace: claim.Namespace, Name: claim.Name})
+	for _, pvc := range pvcs {
+		isMounted := mounts.Cover(object.ID{Kind: object.PVCKind.Kind, Namespace: pvc.Namespace, Name: pvc.Name})
 		mayBeMounted := isMounted || templatesUnknown
 		switch {
-		case mayBeMounted && ofReplica.MatchString(claim.Name):
-			r.remains.claim = true
+		case mayBeMounted && ofReplica.MatchString(pvc.Name):
+			r.remains.pvc = true
 		case isMounted:
 			r.remains.otherData = true
 		}

@@ -65,7 +65,7 @@ func (r *refresher) needsRestore() bool {
 	hasHooks := slices.ContainsFunc(r.Record.Inventory, func(item record.Item) bool { return item.Hook })
 	// If a ClusterRole is left, the empty namespace can get the hooks of an upgrade.
 	mayRunWrongHooks := hasHooks && !r.Gone
-	return HasPVCs(r.Record.Inventory) || r.remains.claim || mayRunWrongHooks
+	return HasPVCs(r.Record.Inventory) || r.remains.pvc || mayRunWrongHooks
 }
 
 // hasLostApplication reports whether all workloads are gone. A component without any must have lost all of its
@@ -75,8 +75,8 @@ func (r *refresher) hasLostApplication() bool {
 	if slices.ContainsFunc(inventory, isWorkload) {
 		return !r.remains.workload
 	}
-	isLeft := func(item record.Item) bool { return isNamespacedPart(item) && r.StateJSON[item.Key] != "" }
-	return slices.ContainsFunc(inventory, isNamespacedPart) && !slices.ContainsFunc(inventory, isLeft)
+	stillExists := func(item record.Item) bool { return isNamespacedPart(item) && r.StateJSON[item.Key] != "" }
+	return slices.ContainsFunc(inventory, isNamespacedPart) && !slices.ContainsFunc(inventory, stillExists)
 }
 
 // adviceWithoutBackup returns the lines for a chart that stays in the state. Otherwise, a plain apply starts again.
@@ -101,5 +101,5 @@ func (r *refresher) mayHaveData() bool {
 			return true
 		}
 	}
-	return r.remains.claim || r.remains.otherData
+	return r.remains.pvc || r.remains.otherData
 }

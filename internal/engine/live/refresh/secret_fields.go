@@ -32,12 +32,12 @@ func (r *refresher) noteSecrets(live observe.LiveObjects) *redact.Redactor {
 }
 
 // secretFields returns the sorted JSON pointers to the fields and lines that contain a secret, by the key of the object.
-func secretFields(shown map[string]string, secrets *redact.Redactor) map[string][]string {
+func secretFields(stateJSON map[string]string, secrets *redact.Redactor) map[string][]string {
 	if secrets.Empty() {
 		return nil
 	}
 	found := map[string][]string{}
-	for key, text := range shown {
+	for key, text := range stateJSON {
 		// An object that was never applied has no text, and no fields.
 		content, _ := object.DecodeCanonical(text)
 		for at, leaf := range jsonvalue.Leaves(content) {

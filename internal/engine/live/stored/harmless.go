@@ -28,14 +28,14 @@ func isHarmless(before, after map[string]any, changes crd.Changes, validates boo
 }
 
 // holds reports whether all fields of a schema stay and pass the test, and no stored value gets its first
-// schema. open means that the field keeps unknown keys, which the items of a list inherit.
-func (test fieldTest) holds(before, after map[string]any, open bool) bool {
+// schema. keepsUnknown means that the field keeps unknown keys, which the items of a list inherit.
+func (test fieldTest) holds(before, after map[string]any, keepsUnknown bool) bool {
 	if before == nil || after == nil || !sameKeywords(before, after, preservesUnknown, embedsResource) || !test(before, after) {
 		return false
 	}
-	open = open || before[preservesUnknown] == true
+	keepsUnknown = keepsUnknown || before[preservesUnknown] == true
 	was, is := jsonvalue.MapIn(before, "properties"), jsonvalue.MapIn(after, "properties")
-	if len(is) > len(was) && (open || before["additionalProperties"] != nil) {
+	if len(is) > len(was) && (keepsUnknown || before["additionalProperties"] != nil) {
 		return false
 	}
 	for name := range was {
@@ -43,7 +43,7 @@ func (test fieldTest) holds(before, after map[string]any, open bool) bool {
 			return false
 		}
 	}
-	for keyword, inherited := range map[string]bool{"items": open, "additionalProperties": false} {
+	for keyword, inherited := range map[string]bool{"items": keepsUnknown, "additionalProperties": false} {
 		if !sameKeywords(before, after, keyword) && !test.holds(jsonvalue.MapIn(before, keyword), jsonvalue.MapIn(after, keyword), inherited) {
 			return false
 		}

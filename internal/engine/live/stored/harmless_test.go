@@ -11,13 +11,13 @@ import (
 
 func TestObjectsAreReadOnlyInDoubt(t *testing.T) {
 	t.Parallel()
-	const a, ab, open = "properties: {a: {type: string}}", "properties: {a: {type: string}, b: {type: object}}", preservesUnknown + ": true, "
+	const a, ab, keepsUnknown = "properties: {a: {type: string}}", "properties: {a: {type: string}, b: {type: object}}", preservesUnknown + ": true, "
 	aWith := func(keywords string) string { return "properties: {a: {type: string, " + keywords + "}}" }
 	for name, test := range map[string]struct {
 		before, after         string
 		forLosses, forEffects bool
 	}{
-		"nothing changes":            {open + a, open + a, false, false},
+		"nothing changes":            {keepsUnknown + a, keepsUnknown + a, false, false},
 		"an optional field is new":   {a, ab, false, false},
 		"a choice is new":            {aWith("enum: [a]"), aWith("enum: [a, b]"), false, false},
 		"limits are removed":         {aWith("pattern: a") + ", required: [a]", a, false, false},
@@ -25,10 +25,10 @@ func TestObjectsAreReadOnlyInDoubt(t *testing.T) {
 		"a default is new":           {a, aWith("default: a"), false, true},
 		"a keyword is not known":     {a, aWith("x-kubernetes-future: 1"), false, true},
 		"a field is removed":         {ab, a, true, true},
-		"a stored value gets a type": {open + a, open + ab, true, true},
+		"a stored value gets a type": {keepsUnknown + a, keepsUnknown + ab, true, true},
 	} {
 		for question, want := range map[Question]bool{Losses: test.forLosses, AllEffects: test.forEffects} {
-			if reads := len(transitions(definition(t, "v1", test.before), definition(t, "v1", test.after), question)) > 0; reads != want {
+			if reads := len(transitions(crdWithSpec(t, "v1", test.before), crdWithSpec(t, "v1", test.after), question)) > 0; reads != want {
 				t.Errorf("%s, question %d: reads is %v", name, question, reads)
 			}
 		}
@@ -38,21 +38,21 @@ func TestObjectsAreReadOnlyInDoubt(t *testing.T) {
 // For each pair of schemas that counts as harmless, the libraries of the API server find nothing in any object.
 func TestHarmlessChangesHaveNoEffect(t *testing.T) {
 	t.Parallel()
-	const open = preservesUnknown + ": true"
+	const keepsUnknown = preservesUnknown + ": true"
 	fields := []string{
-		open, "x-kubernetes-int-or-string: true", "type: integer", "type: integer, format: int32", "type: integer, maximum: 1",
+		keepsUnknown, "x-kubernetes-int-or-string: true", "type: integer", "type: integer, format: int32", "type: integer, maximum: 1",
 		"type: integer, maximum: 2", "type: string", "type: string, nullable: true", "type: string, enum: [a]", "type: string, enum: [a, b]",
 		"type: string, maxLength: 1", "type: string, maxLength: 2", "type: string, pattern: ^a",
 		"type: object, additionalProperties: true", "type: object, additionalProperties: {type: object}",
-		"type: object, additionalProperties: {" + open + "}", "type: object, " + embedsResource + ": true, " + open,
+		"type: object, additionalProperties: {" + keepsUnknown + "}", "type: object, " + embedsResource + ": true, " + keepsUnknown,
 	}
 	for _, properties := range []string{
 		"", "k: {type: string}", "k: {type: object}", "k: {type: string, default: a}", "k: {type: string}, kind: {type: string, enum: [B]}",
 	} {
 		object := "type: object, properties: {" + properties + "}"
 		list := "type: array, items: {" + object + "}"
-		fields = append(fields, object, object+", "+open, object+", required: [k]", object+", maxProperties: 0",
-			object+", "+embedsResource+": true", list, list+", "+open)
+		fields = append(fields, object, object+", "+keepsUnknown, object+", required: [k]", object+", maxProperties: 0",
+			object+", "+embedsResource+": true", list, list+", "+keepsUnknown)
 	}
 	var objects []map[string]any
 	for _, value := range []string{"3", "9999999999", "b", "long", "null", "{}", "{k: a}", "{k: {l: 1}}", "[{k: {l: 1}}]", "{kind: A}"} {
@@ -60,7 +60,7 @@ func TestHarmlessChangesHaveNoEffect(t *testing.T) {
 	}
 	var schemas []*schema
 	for _, field := range fields {
-		if compiled := compile(crd.SchemasOf(definition(t, "v1", "properties: {f: {"+field+"}}"))["v1"]); compiled != nil {
+		if compiled := compile(crd.SchemasOf(crdWithSpec(t, "v1", "properties: {f: {"+field+"}}"))["v1"]); compiled != nil {
 			schemas = append(schemas, compiled)
 		}
 	}

@@ -7,10 +7,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/crd"
 )
 
-// Refusal returns what the API server would say about the values of an object under a definition; nil if they
+// Refusal returns what the API server would say about the values of an object under a CRD; nil if they
 // are valid. The error can quote secrets.
-func Refusal(definition, obj *unstructured.Unstructured) error {
-	compiled := compile(crd.SchemasOf(definition)[obj.GroupVersionKind().Version])
+func Refusal(crdObject, obj *unstructured.Unstructured) error {
+	compiled := compile(crd.SchemasOf(crdObject)[obj.GroupVersionKind().Version])
 	if compiled == nil {
 		return nil
 	}

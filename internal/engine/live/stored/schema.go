@@ -24,7 +24,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/jsonvalue"
 )
 
-// schema treats objects as the API server does for one version of a definition. A nil schema keeps and
+// schema treats objects as the API server does for one version of a CRD. A nil schema keeps and
 // accepts everything.
 type schema struct {
 	source     map[string]any

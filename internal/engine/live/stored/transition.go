@@ -25,8 +25,8 @@ type transition struct {
 // transitions returns the changes of schemas for which only the stored objects can answer a question.
 func transitions(live, manifest *unstructured.Unstructured, question Question) []transition {
 	was, is := crd.SchemasOf(live), crd.SchemasOf(manifest)
-	kept, _, _ := unstructured.NestedBool(live.Object, "spec", "preserveUnknownFields")
-	if keeps, says, _ := unstructured.NestedBool(manifest.Object, "spec", "preserveUnknownFields"); keeps || kept && !says {
+	livePreserves, _, _ := unstructured.NestedBool(live.Object, "spec", "preserveUnknownFields")
+	if manifestPreserves, says, _ := unstructured.NestedBool(manifest.Object, "spec", "preserveUnknownFields"); manifestPreserves || livePreserves && !says {
 		return nil // The API server neither prunes nor defaults such objects.
 	}
 	read, storage := crd.ReadVersion(live), crd.StorageVersion(manifest)
@@ -36,14 +36,14 @@ func transitions(live, manifest *unstructured.Unstructured, question Question) [
 			return
 		}
 		changes, validates := crd.Compare(was[from], is[to]), to == storage || to == read
-		if !kept && isHarmless(was[from], is[to], changes, validates && question == AllEffects) {
+		if !livePreserves && isHarmless(was[from], is[to], changes, validates && question == AllEffects) {
 			return
 		}
 		all = append(all, transition{
 			from: from, validates: validates,
 			before:  sync.OnceValue(func() *schema { return compile(was[from]) }),
 			after:   sync.OnceValue(func() *schema { return compile(is[to]) }),
-			mayLose: kept || len(changes.Removed) > 0, mayInvalidate: len(changes.Stricter) > 0,
+			mayLose: livePreserves || len(changes.Removed) > 0, mayInvalidate: len(changes.Stricter) > 0,
 		})
 	}
 	for _, version := range slices.Sorted(maps.Keys(is)) {
@@ -74,15 +74,15 @@ func without(all, others []string) []string {
 	return slices.DeleteFunc(all, func(text string) bool { return slices.Contains(others, text) })
 }
 
-// Fits reports whether a definition serves the version of an object, and knows all of its fields.
-func Fits(definition, obj *unstructured.Unstructured) bool {
+// Fits reports whether a CRD serves the version of an object, and knows all of its fields.
+func Fits(crdObject, obj *unstructured.Unstructured) bool {
 	version := obj.GroupVersionKind().Version
-	return crd.Serves(definition, version) && len(compile(crd.SchemasOf(definition)[version]).lost(obj.Object, nil)) == 0
+	return crd.Serves(crdObject, version) && len(compile(crd.SchemasOf(crdObject)[version]).lost(obj.Object, nil)) == 0
 }
 
-// Accepts reports whether an object [Fits] a definition, and is valid under its schema.
-func Accepts(ctx context.Context, definition, obj *unstructured.Unstructured) bool {
+// Accepts reports whether an object [Fits] a CRD, and is valid under its schema.
+func Accepts(ctx context.Context, crdObject, obj *unstructured.Unstructured) bool {
 	version := obj.GroupVersionKind().Version
-	compiled := compile(crd.SchemasOf(definition)[version])
-	return crd.Serves(definition, version) && len(compiled.lost(obj.Object, nil)) == 0 && len(compiled.violations(ctx, obj.Object)) == 0
+	compiled := compile(crd.SchemasOf(crdObject)[version])
+	return crd.Serves(crdObject, version) && len(compiled.lost(obj.Object, nil)) == 0 && len(compiled.violations(ctx, obj.Object)) == 0
 }

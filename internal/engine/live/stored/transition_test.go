@@ -18,8 +18,8 @@ func decoded(t *testing.T, text string) *unstructured.Unstructured {
 	return obj
 }
 
-// definition stores and serves one version, whose spec has the given keywords.
-func definition(t *testing.T, version, spec string) *unstructured.Unstructured {
+// crdWithSpec returns a CRD that stores and serves one version, whose spec has the given keywords.
+func crdWithSpec(t *testing.T, version, spec string) *unstructured.Unstructured {
 	t.Helper()
 	return decoded(t, "spec: {versions: [{name: "+version+", served: true, storage: true, "+
 		"schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, "+spec+"}}}}}]}")
@@ -72,7 +72,7 @@ func TestEffectsOnAnObject(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := effectsOf(t, definition(t, "v1", test.before), definition(t, "v1", test.after), test.spec)
+			got := effectsOf(t, crdWithSpec(t, "v1", test.before), crdWithSpec(t, "v1", test.after), test.spec)
 			if diff := cmp.Diff(test.want, strings.TrimPrefix(strings.Join(got, "\n"), "x: ")); diff != "" {
 				t.Error(diff)
 			}
@@ -82,7 +82,7 @@ func TestEffectsOnAnObject(t *testing.T) {
 
 func TestANewStorageVersionPrunes(t *testing.T) {
 	t.Parallel()
-	live, manifest := definition(t, "v1", "properties: {a: {type: string}}"), definition(t, "v2", "properties: {b: {type: string}}")
+	live, manifest := crdWithSpec(t, "v1", "properties: {a: {type: string}}"), crdWithSpec(t, "v2", "properties: {b: {type: string}}")
 	if diff := cmp.Diff([]string{"x: .spec.a would be lost"}, effectsOf(t, live, manifest, "a: c")); diff != "" {
 		t.Error(diff)
 	}
@@ -103,7 +103,7 @@ func TestInvalidSchemasEndNoPlan(t *testing.T) {
 		keyed = asMap + "x-kubernetes-list-map-keys: [k], "
 		item  = "items: {type: object, properties: {k: {type: object, default: {}}}}"
 	)
-	live := definition(t, "v1", "x-kubernetes-preserve-unknown-fields: true")
+	live := crdWithSpec(t, "v1", "x-kubernetes-preserve-unknown-fields: true")
 	for _, field := range []string{
 		"type: integer, multipleOf: 0", "type: string, pattern: '('", "type: array, x-kubernetes-list-type: tree, items: {type: integer}",
 		asMap + item, keyed + item, keyed + "items: {type: integer}", keyed + "items: {x-kubernetes-preserve-unknown-fields: true}",
@@ -113,7 +113,7 @@ func TestInvalidSchemasEndNoPlan(t *testing.T) {
 	} {
 		for _, value := range []string{"", "f: 1", "f: text", "f: [1, 1]", "f: [{k: {}}, {k: {}}, {}]", "f: {k: null}", "f: [null]"} {
 			for _, rules := range []string{"", rule} {
-				effects := effectsOf(t, live, definition(t, "v1", "properties: {f: {"+rules+field+"}}"), value)
+				effects := effectsOf(t, live, crdWithSpec(t, "v1", "properties: {f: {"+rules+field+"}}"), value)
 				if len(effects) > 1 {
 					t.Errorf("one object has the lines %q", effects)
 				}

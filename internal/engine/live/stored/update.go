@@ -18,10 +18,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// Limit is the number of objects that are read in each version of a definition.
+// Limit is the number of objects that are read in each version of a CRD.
 const Limit = 5000
 
-// Update is the replacement of a live definition by a manifest.
+// Update is the replacement of a live CRD by a manifest.
 type Update struct {
 	Live, Manifest *unstructured.Unstructured
 	// Rewritten are the instances that the same operation writes, with the canonical JSON of their former
@@ -49,7 +49,7 @@ type Report struct {
 	Effects map[string][]Effect
 	// Unchecked says why some objects were not read, although they may be affected. It is empty otherwise.
 	Unchecked string
-	// mayLose means that unread objects can lose values.
+	// mayLose means that the objects which were not read can lose values.
 	mayLose bool
 }
 
@@ -98,7 +98,7 @@ func (r Report) lines(selects func(Effect) bool) []string {
 	return lines
 }
 
-// Survey reads the instances of the live definition as the provider's own user. It sends no request if
+// Survey reads the instances of the live CRD as the provider's own user. It sends no request if
 // the update cannot affect them. It fails only if the connection does while a loss would stop the update.
 func (u Update) Survey(ctx context.Context, s *session.Access, question Question) (Report, error) {
 	found := survey{Update: u, question: question, Report: Report{Dropped: crd.DroppedVersions(u.Live, u.Manifest)}}
@@ -176,7 +176,7 @@ func (v *survey) examine(ctx context.Context, obj *unstructured.Unstructured, ch
 		}
 	}
 	for _, entry := range obj.GetManagedFields() {
-		// The operator writes the status, and is usually updated with its definition.
+		// The operator writes the status, and is usually updated with its CRD.
 		if _, version, _ := strings.Cut(entry.APIVersion, "/"); judges && entry.Subresource == "" && v.retired.Has(version) {
 			v.add(name, Effect{Text: fmt.Sprintf("%s wrote it as %s, which is no longer served", entry.Manager, version)})
 		}

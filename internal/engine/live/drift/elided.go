@@ -32,7 +32,7 @@ func (d Detector) driftedElidedValues(
 	}
 	drifted := map[string]string{}
 	for pointer, hash := range item.ElidedHashes {
-		if d.changed(sent, live, pointer, hash) {
+		if d.liveValueDiffers(sent, live, pointer, hash) {
 			value, _ := fields.LiveValue(sent, live.Object, pointer)
 			drifted[pointer] = fields.ElideDrifted(sent, value)
 		}

@@ -14,18 +14,22 @@ import (
 // that the user has approved, by key; nil if they are not known. The result is correct even if
 // Apply returns an error.
 func (e *Engine) Apply(ctx context.Context, p *plan.Plan, approved map[string]string) (*apply.Result, error) {
+	comp := p.Preview.Component
+	id := comp.Identity()
+
 	// Cached responses are out of date after the apply. So is the forecast, which tells the plans of
 	// other components what this one is still going to install or change.
-	defer e.reads.forget(p.Preview.Component.Identity())
-	defer e.peers.Forecast.Withdraw(p.Preview.Component.Identity().Key())
+	defer e.reads.forget(id)
+	defer e.peers.Forecast.Withdraw(id.Key())
 
 	// An action of the same run may print the logs of pods if an apply has learned which secrets to mask.
-	e.peers.Applied.Store(p.Preview.Component.Identity().Key(), !p.Suspended)
+	e.peers.Applied.Store(id.Key(), !p.Suspended)
 
 	// The API server attaches warnings to its responses, for example about a deprecated API version.
 	ctx, serverWarnings := cluster.CollectWarnings(ctx)
 	result, err := apply.Run(ctx, e.planner(), p, approved)
-	result.Warnings = append(result.Warnings, notice.Warnings(p.Preview.Component.String(), notice.Server(e.access, p.Checked.Changes, serverWarnings))...)
+	notices := notice.Server(e.access, p.Checked.Changes, serverWarnings)
+	result.Warnings = append(result.Warnings, notice.Warnings(comp.String(), notices)...)
 
 	if err == nil && result.Record != nil {
 		// Prepare the next plan. Even without a refresh, it must be able to name the PVCs that custom

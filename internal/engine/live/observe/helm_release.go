@@ -52,8 +52,8 @@ func BelongsToRelease(s *session.Access, live *unstructured.Unstructured, rec *r
 	return of == "" || rec.TakesOver(of)
 }
 
-// WasOnlyLabelled reports whether a takeover has labelled an object of its release, and no apply has written it since. That
-// happens to the objects that leave the chart, and they return if the user goes back to the former chart.
+// WasOnlyLabelled reports whether a takeover has labelled an object of its release, and no apply has written it since.
+// That happens to the objects that leave the chart, and they return if the user goes back to the former chart.
 // live and rec may be nil.
 func WasOnlyLabelled(s *session.Access, live *unstructured.Unstructured, rec *record.Record) bool {
 	if live == nil || rec == nil || live.GetAnnotations()[release.NameAnnotation] != rec.Name || s.OwnerLabels().OwnerOf(live).ID != rec.OwnerID {

@@ -15,8 +15,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/parallel"
 )
 
-// addOverwritten reads by name the objects that a listing has missed, and adds those whose ownership labels a controller has
-// overwritten. Objects whose absence is expected cost no request.
+// addOverwritten reads by name the objects that a listing has missed, and adds those whose ownership labels
+// a controller has overwritten. Objects whose absence is expected cost no request.
 func addOverwritten(ctx context.Context, s *session.Access, owner component.Owner, items []record.Item, live LiveObjects) error {
 	missed := slices.DeleteFunc(slices.Clone(items), func(item record.Item) bool { return live[item.ID] != nil || !MayBeOverwritten(&item) })
 	found, err := parallel.Map(ctx, s.Options.Workers, missed, func(ctx context.Context, item record.Item) (*unstructured.Unstructured, error) {

@@ -21,7 +21,7 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 		return nil
 	}
 	if live == nil && item.IsPatch {
-		if live, err = observe.GetItem(ctx, r.Access, item); err != nil {
+		if live, err = observe.GetItem(ctx, r.in.Access, item); err != nil {
 			return err
 		}
 	}
@@ -29,42 +29,42 @@ func (r *refresher) noteDataOwner(ctx context.Context, item *record.Item, live *
 	switch {
 	case live == nil:
 	case item.IsPatch:
-		snapshot, err = observe.PatchedSnapshotOf(r.Access, live, r.Owner, item.Undo)
-	case observe.WasOnlyLabelled(r.Access, live, r.Record):
-		snapshot = observe.SnapshotOf(r.Access, live, observe.AfterTakeover)
-	case record.TakingOver(r.Record):
-		snapshot = observe.SnapshotOf(r.Access, live, observe.FromRelease)
+		snapshot, err = observe.PatchedSnapshotOf(r.in.Access, live, r.in.Owner, item.Undo)
+	case observe.WasOnlyLabelled(r.in.Access, live, r.in.Record):
+		snapshot = observe.SnapshotOf(r.in.Access, live, observe.AfterTakeover)
+	case record.TakingOver(r.in.Record):
+		snapshot = observe.SnapshotOf(r.in.Access, live, observe.FromRelease)
 	default:
-		snapshot = observe.SnapshotOf(r.Access, live, observe.NoAdoption)
+		snapshot = observe.SnapshotOf(r.in.Access, live, observe.NoAdoption)
 	}
 	switch {
 	case err != nil, live == nil:
 	case r.mayLosePVCs(snapshot.DataOwner):
-		snapshot.DataOwner, err = r.pvcs.DataOwner(ctx, r.Access.Cluster, live)
+		snapshot.DataOwner, err = r.pvcs.DataOwner(ctx, r.in.Access.Cluster, live)
 	case len(item.NamedPVCs) > 0:
-		err = r.pvcs.FindApproved(ctx, r.Access.Cluster, &snapshot.DataOwner, item.NamedPVCs)
+		err = r.pvcs.FindApproved(ctx, r.in.Access.Cluster, &snapshot.DataOwner, item.NamedPVCs)
 	}
-	observe.ReadPVCPolicies(r.Access, snapshot.PVCs)
+	observe.ReadPVCPolicies(r.in.Access, snapshot.PVCs)
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.DataOwners[item.Key] = snapshot
-	return r.Access.ConnectionError(err)
+	r.result.DataOwners[item.Key] = snapshot
+	return r.in.Access.ConnectionError(err)
 }
 
 // unrecordedData returns the objects that can hold data, and that a killed apply has written without recording
 // that. Otherwise, no plan would name their data, and they would outlive the component. That is still the case
 // for an object that cannot be read, which may be the very reason why it was never applied.
 func (r *refresher) unrecordedData(ctx context.Context) observe.LiveObjects {
-	items := slices.DeleteFunc(slices.Clone(r.Record.Inventory), func(item record.Item) bool {
+	items := slices.DeleteFunc(slices.Clone(r.in.Record.Inventory), func(item record.Item) bool {
 		return item.Planned != "" || !loss.IsDataOwner(item.ID.GroupKind())
 	})
-	listed, _, _ := observe.ListWith(ctx, r.Access, r.Owner, items,
+	listed, _, _ := observe.ListWith(ctx, r.in.Access, r.in.Owner, items,
 		func(ctx context.Context, target observe.ListTarget, selector string) ([]unstructured.Unstructured, error) {
-			return observe.ListIn(ctx, r.Access, target, selector, items, observe.LeaveOut)
+			return observe.ListIn(ctx, r.in.Access, target, selector, items, observe.LeaveOut)
 		})
 	found := observe.LiveObjects{}
 	for _, item := range items {
-		if live := listed[item.ID]; live != nil && r.Access.OwnerLabels().OwnerOf(live).Hash == r.Owner.Hash {
+		if live := listed[item.ID]; live != nil && r.in.Access.OwnerLabels().OwnerOf(live).Hash == r.in.Owner.Hash {
 			found[item.ID] = live
 		}
 	}
@@ -78,5 +78,5 @@ func (r *refresher) mayLosePVCs(dataOwner loss.DataOwner) bool {
 		return false
 	}
 	namespace := object.ID{Kind: object.NamespaceKind.Kind, Name: dataOwner.ID.Namespace}
-	return dataOwner.Rules.DeletesPVCs() || dataOwner.Rules.DeletesSurplusPVCs() || r.Record.Find(namespace) != nil
+	return dataOwner.Rules.DeletesPVCs() || dataOwner.Rules.DeletesSurplusPVCs() || r.in.Record.Find(namespace) != nil
 }

@@ -21,9 +21,9 @@ import (
 func (r *refresher) prefetchPVCs(ctx context.Context) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var lists sync.WaitGroup
-	for _, item := range r.Record.Inventory {
+	for _, item := range r.in.Record.Inventory {
 		if hasOwnPods(item) && len(loss.MountsIn(item.ID, item.Planned)) > 0 {
-			lists.Go(func() { _, _, _ = r.pvcs.In(ctx, r.Access.Cluster, item.ID.Namespace) }) // The lists keep the error, too.
+			lists.Go(func() { _, _, _ = r.pvcs.In(ctx, r.in.Access.Cluster, item.ID.Namespace) }) // The lists keep the error, too.
 		}
 	}
 	return func() {
@@ -47,10 +47,10 @@ func isDeletedByUs(item record.Item) bool {
 func (r *refresher) warnOfDeletedPVCs(ctx context.Context, live observe.LiveObjects) error {
 	terminating, err := r.terminatingMounts(ctx, live)
 	if err != nil {
-		return r.Access.ConnectionError(err)
+		return r.in.Access.ConnectionError(err)
 	}
 	var gone []string
-	for _, item := range r.Record.Inventory {
+	for _, item := range r.in.Record.Inventory {
 		if item.ID.GroupKind() != object.PVCKind || isDeletedByUs(item) || terminating[item.ID] != "" {
 			continue
 		}
@@ -69,7 +69,7 @@ func (r *refresher) warnOfDeletedPVCs(ctx context.Context, live observe.LiveObje
 		gone = nil // The warning about the restore covers them.
 	}
 	if len(terminating)+len(gone) > 0 {
-		r.Warnings = slices.Insert(r.Warnings, 0, deletedPVCsWarning(r.Component, slices.Sorted(maps.Values(terminating)), gone))
+		r.result.Warnings = slices.Insert(r.result.Warnings, 0, deletedPVCsWarning(r.in.Component, slices.Sorted(maps.Values(terminating)), gone))
 	}
 	return nil
 }
@@ -78,12 +78,12 @@ func (r *refresher) warnOfDeletedPVCs(ctx context.Context, live observe.LiveObje
 // PVCs, there are none.
 func (r *refresher) terminatingMounts(ctx context.Context, live observe.LiveObjects) (map[object.ID]string, error) {
 	lines := map[object.ID]string{}
-	for _, item := range r.Record.Inventory {
+	for _, item := range r.in.Record.Inventory {
 		if live[item.ID] == nil || !hasOwnPods(item) {
 			continue
 		}
 		for _, mount := range loss.MountsOf(item.ID, live[item.ID].Object) {
-			pvcs, _, err := r.pvcs.In(ctx, r.Access.Cluster, item.ID.Namespace)
+			pvcs, _, err := r.pvcs.In(ctx, r.in.Access.Cluster, item.ID.Namespace)
 			// An access proxy refuses in other words than RBAC.
 			if err != nil && cluster.ReasonOf(err) != cluster.Denied {
 				return nil, err
@@ -93,7 +93,7 @@ func (r *refresher) terminatingMounts(ctx context.Context, live observe.LiveObje
 				if pvc.DeletionTimestamp == nil || !mount.Uses(id) {
 					continue
 				}
-				if own := r.Record.Find(id); own == nil || !isDeletedByUs(*own) {
+				if own := r.in.Record.Find(id); own == nil || !isDeletedByUs(*own) {
 					lines[id] = fmt.Sprintf(" %s   is being deleted; a volume of %s", mount.Printed(id, item.ID, item.Planned), item.Key)
 				}
 			}

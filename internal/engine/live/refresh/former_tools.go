@@ -16,14 +16,14 @@ import (
 // formerToolWarnings warns if Flux or Argo CD has labelled objects again after their adoption. With equal manifests,
 // the plan is empty, and the move looks finished. During a takeover, the plan gives this warning.
 func (r *refresher) formerToolWarnings(ctx context.Context, live observe.LiveObjects) []fault.Warning {
-	if record.TakingOver(r.Record) || r.Access.Options.SkipChecks.Has(component.CheckGitOps) {
+	if record.TakingOver(r.in.Record) || r.in.Access.Options.SkipChecks.Has(component.CheckGitOps) {
 		return nil
 	}
 	takesOver := func(entry metav1.ManagedFieldsEntry) bool {
-		return observe.IsTakenOver(r.Access, entry, true, observe.NoAdoption)
+		return observe.IsTakenOver(r.in.Access, entry, true, observe.NoAdoption)
 	}
 	deletable := gitops.Deletable{}
-	for _, item := range r.Record.Inventory {
+	for _, item := range r.in.Record.Inventory {
 		found := live[item.ID]
 		switch {
 		case found == nil, item.Hook, item.OwnedByOthers, item.IsPatch, len(gitops.DeployersOf(found)) == 0:
@@ -34,5 +34,5 @@ func (r *refresher) formerToolWarnings(ctx context.Context, live observe.LiveObj
 			deletable.Add(gitops.Object{Live: found})
 		}
 	}
-	return deletable.Warnings(ctx, r.Access, "existing objects of component "+r.Component.String())
+	return deletable.Warnings(ctx, r.in.Access, "existing objects of component "+r.in.Component.String())
 }

@@ -17,13 +17,13 @@ import (
 // findLostSecrets returns the keys of the missing Secrets whose passwords the data in the component's PVCs may need.
 // It is only for a component whose record is lost, because the record has the generated passwords, too.
 func (r *refresher) findLostSecrets(ctx context.Context) ([]string, error) {
-	if !HasPVCs(r.Record.Inventory) {
+	if !HasPVCs(r.in.Record.Inventory) {
 		return nil, nil
 	}
 
 	var lost []string
-	for _, item := range r.Record.Inventory {
-		if r.StateJSON[item.Key] != "" || !mayHavePassword(item, r.Access.Options.AnnotationPrefix) {
+	for _, item := range r.in.Record.Inventory {
+		if r.result.StateJSON[item.Key] != "" || !mayHavePassword(item, r.in.Access.Options.AnnotationPrefix) {
 			continue
 		}
 

@@ -33,14 +33,17 @@ func PresentData(ctx context.Context, s *session.Access, id component.Identity, 
 	if here.Record != nil {
 		rec = here.Record
 	}
-	r := &refresher{Input: Input{Access: s, Owner: here.Owner, Record: rec}, Result: Result{DataOwners: map[string]loss.Snapshot{}}}
+	r := &refresher{
+		in:     Input{Access: s, Owner: here.Owner, Record: rec},
+		result: Result{DataOwners: map[string]loss.Snapshot{}},
+	}
 	r.pvcs.OwnerTimeout = s.ReadTimeout
-	maps.Copy(r.DataOwners, known)
-	maps.DeleteFunc(r.DataOwners, func(_ string, snapshot loss.Snapshot) bool { return snapshot.ID.GroupKind() != crd.Kind })
+	maps.Copy(r.result.DataOwners, known)
+	maps.DeleteFunc(r.result.DataOwners, func(_ string, snapshot loss.Snapshot) bool { return snapshot.ID.GroupKind() != crd.Kind })
 	if r.readData(ctx) != nil {
 		return known
 	}
-	return r.DataOwners
+	return r.result.DataOwners
 }
 
 // dataItems returns the objects that can hold data, except for CRDs. Those are large, and tell nothing about PVCs.
@@ -52,18 +55,18 @@ func dataItems(rec *record.Record) []record.Item {
 
 // readData takes the snapshots of a refresh, without its comparisons.
 func (r *refresher) readData(ctx context.Context) error {
-	items := dataItems(r.Record)
-	live, err := observe.ListOwned(ctx, r.Access, r.Owner, items)
+	items := dataItems(r.in.Record)
+	live, err := observe.ListOwned(ctx, r.in.Access, r.in.Owner, items)
 	if err != nil {
 		return err
 	}
 	var group errgroup.Group
-	group.SetLimit(r.Access.Options.Workers)
+	group.SetLimit(r.in.Access.Options.Workers)
 	for _, item := range items {
 		group.Go(func() error { return r.noteDataOwner(ctx, &item, live[item.ID]) })
 	}
 	if err := group.Wait(); err != nil {
 		return err
 	}
-	return observe.AddOwnedPVCs(ctx, r.Access, &r.pvcs, r.DataOwners)
+	return observe.AddOwnedPVCs(ctx, r.in.Access, &r.pvcs, r.result.DataOwners)
 }

@@ -30,7 +30,7 @@ func (rest remains) showInstallation() bool {
 
 // findRemains stops at the first workload, because the rest then changes neither the hooks nor the warnings.
 func (r *refresher) findRemains(ctx context.Context, live observe.LiveObjects) error {
-	for _, item := range r.Record.Inventory {
+	for _, item := range r.in.Record.Inventory {
 		found := r.remains.fieldFor(item)
 		if found == nil || *found {
 			continue
@@ -71,11 +71,11 @@ func (rest *remains) fieldFor(item record.Item) *bool {
 
 // exists also finds an object without the component's label. One of an unreadable kind may exist, so it counts.
 func (r *refresher) exists(ctx context.Context, item record.Item, listed observe.LiveObjects) (bool, error) {
-	_, isUnreadable := r.Unreadable[item.ID.GroupKind()]
+	_, isUnreadable := r.result.Unreadable[item.ID.GroupKind()]
 	if listed[item.ID] != nil || isUnreadable {
 		return true, nil
 	}
-	live, err := observe.GetItem(ctx, r.Access, &item)
+	live, err := observe.GetItem(ctx, r.in.Access, &item)
 	if item.Planned == "" && cluster.ReasonOf(err) == cluster.Forbidden {
 		return false, nil // That may be why the object was never applied.
 	}
@@ -90,10 +90,10 @@ func (r *refresher) findPVCsOf(ctx context.Context, workload record.Item) error 
 	if len(mounts) == 0 && !templatesUnknown {
 		return nil
 	}
-	pvcs, allowed, err := r.pvcs.In(ctx, r.Access.Cluster, workload.ID.Namespace)
+	pvcs, allowed, err := r.pvcs.In(ctx, r.in.Access.Cluster, workload.ID.Namespace)
 	// An access proxy refuses in other words than RBAC.
 	if err != nil && cluster.ReasonOf(err) != cluster.Denied {
-		return r.Access.ConnectionError(err)
+		return r.in.Access.ConnectionError(err)
 	}
 	if err != nil || !allowed {
 		r.remains.otherData = true

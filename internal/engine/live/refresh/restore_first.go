@@ -13,27 +13,27 @@ import (
 // warnOfLostRecord says what to do without the record. It never decides that the apply is an installation, because
 // only the user knows whether data will return.
 func (r *refresher) warnOfLostRecord(lostSecrets []string) {
-	secret := fmt.Sprintf("Secret/%s/%s", r.Component.Namespace, record.SecretName(r.Component.Name))
-	if r.Gone {
-		r.Warnings = nil // They are about a component that leaves the state.
+	secret := fmt.Sprintf("Secret/%s/%s", r.in.Component.Namespace, record.SecretName(r.in.Component.Name))
+	if r.result.Gone {
+		r.result.Warnings = nil // They are about a component that leaves the state.
 	}
 	switch {
 	case r.needsRestore():
 		warning := RestoreFirst(fault.Warning{
-			Title: fmt.Sprintf("Component %s is lost", r.Component),
+			Title: fmt.Sprintf("Component %s is lost", r.in.Component),
 			Lines: []string{fmt.Sprintf(" Its record %s no longer exists, and it has no workload left.", secret)},
 		})
 		warning.Lines = append(warning.Lines, r.adviceWithoutBackup()...)
-		r.Warnings = slices.Insert(r.Warnings, 0, warning)
+		r.result.Warnings = slices.Insert(r.result.Warnings, 0, warning)
 	case len(lostSecrets) > 0:
-		r.Warnings = slices.Insert(r.Warnings, 0, lostSecretsWarning(r.Component, secret, lostSecrets))
-	case !r.Gone:
+		r.result.Warnings = slices.Insert(r.result.Warnings, 0, lostSecretsWarning(r.in.Component, secret, lostSecrets))
+	case !r.result.Gone:
 		apply := "The next apply"
-		if r.Prior.Status == record.StatusSuspended {
+		if r.in.Prior.Status == record.StatusSuspended {
 			apply += " without suspend"
 		}
-		r.Warnings = append(r.Warnings, fault.Warning{
-			Title: fmt.Sprintf("The record of component %s no longer exists", r.Component),
+		r.result.Warnings = append(r.result.Warnings, fault.Warning{
+			Title: fmt.Sprintf("The record of component %s no longer exists", r.in.Component),
 			Lines: []string{secret + " does not exist. " + apply + " recreates it."},
 		})
 	}
@@ -59,31 +59,31 @@ func HasPVCs(inventory []record.Item) bool {
 
 // needsRestore reports whether the application is lost with its record, and an apply alone may not bring it back.
 func (r *refresher) needsRestore() bool {
-	if !r.Lost || !r.hasLostApplication() {
+	if !r.in.Lost || !r.hasLostApplication() {
 		return false
 	}
-	hasHooks := slices.ContainsFunc(r.Record.Inventory, func(item record.Item) bool { return item.Hook })
+	hasHooks := slices.ContainsFunc(r.in.Record.Inventory, func(item record.Item) bool { return item.Hook })
 	// If a ClusterRole is left, the empty namespace can get the hooks of an upgrade.
-	mayRunWrongHooks := hasHooks && !r.Gone
-	return HasPVCs(r.Record.Inventory) || r.remains.pvc || mayRunWrongHooks
+	mayRunWrongHooks := hasHooks && !r.result.Gone
+	return HasPVCs(r.in.Record.Inventory) || r.remains.pvc || mayRunWrongHooks
 }
 
 // hasLostApplication reports whether all workloads are gone. A component without any must have lost all of its
 // namespaced objects, or the loss of its record alone would count.
 func (r *refresher) hasLostApplication() bool {
-	inventory := r.Record.Inventory
+	inventory := r.in.Record.Inventory
 	if slices.ContainsFunc(inventory, isWorkload) {
 		return !r.remains.workload
 	}
-	stillExists := func(item record.Item) bool { return isNamespacedPart(item) && r.StateJSON[item.Key] != "" }
+	stillExists := func(item record.Item) bool { return isNamespacedPart(item) && r.result.StateJSON[item.Key] != "" }
 	return slices.ContainsFunc(inventory, isNamespacedPart) && !slices.ContainsFunc(inventory, stillExists)
 }
 
 // adviceWithoutBackup returns the lines for a chart that stays in the state. Otherwise, a plain apply starts again.
 func (r *refresher) adviceWithoutBackup() []string {
-	isChart := r.Prior.Private.Capabilities.Known()
+	isChart := r.in.Prior.Private.Capabilities.Known()
 	switch {
-	case r.Gone || !isChart:
+	case r.result.Gone || !isChart:
 		return nil
 	case r.mayHaveData():
 		return []string{" Some of its data may still exist. To continue with it, restore the Secrets with its passwords. " +
@@ -96,7 +96,7 @@ func (r *refresher) adviceWithoutBackup() []string {
 }
 
 func (r *refresher) mayHaveData() bool {
-	for _, snapshot := range r.DataOwners {
+	for _, snapshot := range r.result.DataOwners {
 		if snapshot.OwnsPVCs() {
 			return true
 		}

@@ -15,18 +15,18 @@ import (
 // noteSecrets keeps what looks like a secret in the live Secrets out of all messages, and returns a search for it.
 func (r *refresher) noteSecrets(live observe.LiveObjects) *redact.Redactor {
 	var texts []string
-	keys := slices.Collect(maps.Keys(r.Record.Keys()))
-	for _, item := range r.Record.Inventory {
-		r.Access.Secrets.Allow(item.ID.Name, item.ID.Namespace)
+	keys := slices.Collect(maps.Keys(r.in.Record.Keys()))
+	for _, item := range r.in.Record.Inventory {
+		r.in.Access.Secrets.Allow(item.ID.Name, item.ID.Namespace)
 		if obj := live[item.ID]; obj != nil {
 			texts = append(texts, object.SecretsIn(obj, keys)...)
 		}
 	}
 	own := redact.New()
 	own.AddGuesses(texts)
-	r.Access.Secrets.AddChoices(texts)
-	for _, secrets := range []*redact.Redactor{own, r.Access.Secrets} {
-		secrets.Allow(r.Record.Namespace, r.Record.Name)
+	r.in.Access.Secrets.AddChoices(texts)
+	for _, secrets := range []*redact.Redactor{own, r.in.Access.Secrets} {
+		secrets.Allow(r.in.Record.Namespace, r.in.Record.Name)
 	}
 	return own
 }

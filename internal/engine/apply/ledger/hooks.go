@@ -7,7 +7,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// EndEvent enters that nothing is left to do for the hooks of an event.
+// EndEvent records that nothing is left to do for the hooks of an event.
 func (l *Ledger) EndEvent(event string) {
 	l.record.HookRun.Finish(event)
 	if slices.ContainsFunc(l.record.Hooks, func(hook record.Hook) bool { return hook.Event == event }) {
@@ -15,7 +15,7 @@ func (l *Ledger) EndEvent(event string) {
 	}
 }
 
-// RepeatHooks enters that temporary hooks are deleted before their event has ended. The next run
+// RepeatHooks records that temporary hooks are deleted before their event has ended. The next run
 // creates them again, except for Jobs and Pods, which have done their work.
 func (l *Ledger) RepeatHooks(hooks []*decide.Change) {
 	run := &l.record.HookRun

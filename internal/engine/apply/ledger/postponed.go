@@ -6,7 +6,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/overview"
 )
 
-// Live returns the objects that the apply has written or kept. Don't change them.
+// Live returns the objects that the apply has written, or found as planned. Don't change them.
 func (l *Ledger) Live() observe.LiveObjects { return l.live }
 
 // Postpone leaves the deletion of an object to a later apply. State must be what the plan showed, so it

@@ -9,13 +9,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// BeginRemoval enters the claims that a plan has named together with their Namespaces. announce marks the objects
-// of a stage as being deleted, and writes the record.
-func (l *Ledger) BeginRemoval(named loss.NamedLosses) (announce func(context.Context, []*record.Removal) error) {
-	for _, claim := range named {
-		namespace := l.item(object.ID{Kind: object.NamespaceKind.Kind, Name: claim.ID.Namespace})
-		if claim.ID.GroupKind() == object.PVCKind && namespace != nil && named.Has(loss.Data{ID: namespace.ID}) && !namespace.NamedPVCs.Has(claim) {
-			namespace.NamedPVCs = append(slices.Clip(namespace.NamedPVCs), claim)
+// BeginRemoval records the PVCs whose loss a plan has named together with their Namespaces. announce marks the
+// objects of a stage as being deleted, and writes the record.
+func (l *Ledger) BeginRemoval(namedLosses loss.NamedLosses) (announce func(context.Context, []*record.Removal) error) {
+	for _, data := range namedLosses {
+		namespace := l.item(object.ID{Kind: object.NamespaceKind.Kind, Name: data.ID.Namespace})
+		if data.ID.GroupKind() == object.PVCKind && namespace != nil && namedLosses.Has(loss.Data{ID: namespace.ID}) && !namespace.NamedPVCs.Has(data) {
+			namespace.NamedPVCs = append(slices.Clip(namespace.NamedPVCs), data)
 		}
 	}
 	return func(ctx context.Context, stage []*record.Removal) error {

@@ -27,7 +27,7 @@ func (l *Ledger) PendingRecreations() map[object.ID]*unstructured.Unstructured {
 	return all
 }
 
-// SetSuccessor enters the successor of a StatefulSet. nil removes it.
+// SetSuccessor records the object that is to be created in place of a StatefulSet. nil removes it.
 func (l *Ledger) SetSuccessor(id object.ID, obj *unstructured.Unstructured) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -29,7 +29,7 @@
 //
 // # Where to look
 //
-//   - Which objects are orphaned because no plan has announced the loss of their data? spared.go reports them.
+//   - Which objects are orphaned because no plan has announced the loss of their data? kept_data.go reports them.
 //   - Does Helm get the fields of objects that stay? hand_back.go.
 //   - Which objects wait for finalizers? finalizers.go.
 package prune

@@ -27,35 +27,35 @@ func (r *Remover) awaitAftermath(ctx context.Context, stage, remaining []*record
 	return r.awaitInstances(ctx, remaining)
 }
 
-// awaitLingering reads objects until none is left. At the deadline, it names the remaining ones.
+// awaitLingering reads objects until none remains. At the deadline, it names the remaining ones.
 func (r *Remover) awaitLingering(ctx context.Context, read func() (lingering, error)) error {
 	for pause, told := 100*time.Millisecond, false; ; pause = min(2*pause, safeguard.LongestPause) {
-		left, err := read()
-		if err != nil || len(left) == 0 {
+		objects, err := read()
+		if err != nil || len(objects) == 0 {
 			return err
 		}
 		r.JustRead = nil
 		remaining := r.deadline.Sub(r.Access.Now())
 		if remaining <= 0 {
-			return left.Overdue(r.waited())
+			return objects.Overdue(r.waited())
 		}
 		if !told {
 			told = true
-			r.Sink.Emit(ctx, progress.Waiting("for the deletion of %s", left))
+			r.Sink.Emit(ctx, progress.Waiting("for the deletion of %s", objects))
 		}
-		if err := r.pauseFor(ctx, left, min(pause, remaining)); err != nil {
+		if err := r.pauseFor(ctx, objects, min(pause, remaining)); err != nil {
 			return err
 		}
 	}
 }
 
-// pauseFor waits between two reads of objects. It names them if the run or its patience ends meanwhile.
-func (r *Remover) pauseFor(ctx context.Context, left lingering, pause time.Duration) error {
-	patient, stop := r.WaitLimit.Limit(ctx)
+// pauseFor waits between two reads of objects. It names them if the run or its wait limit ends meanwhile.
+func (r *Remover) pauseFor(ctx context.Context, objects lingering, pause time.Duration) error {
+	limited, stop := r.WaitLimit.Limit(ctx)
 	defer stop()
 	select {
-	case <-patient.Done():
-		return fault.InterruptedAt(patient, left.Overdue(r.waited()))
+	case <-limited.Done():
+		return fault.InterruptedAt(limited, objects.Overdue(r.waited()))
 	case <-time.After(pause):
 		return nil
 	}

@@ -79,7 +79,7 @@ func (r *Remover) reread(ctx context.Context, deps *dependents) {
 			mu.Lock()
 			defer mu.Unlock()
 			if err == nil {
-				deps.enter(in, items)
+				deps.setMembers(in, items)
 			}
 			if len(deps.members[in]) == 0 {
 				delete(deps.members, in)
@@ -90,8 +90,8 @@ func (r *Remover) reread(ctx context.Context, deps *dependents) {
 	_ = group.Wait()
 }
 
-// enter replaces the members in a scope.
-func (deps *dependents) enter(in scope, items []metav1.PartialObjectMetadata) {
+// setMembers replaces the members in a scope.
+func (deps *dependents) setMembers(in scope, items []metav1.PartialObjectMetadata) {
 	for _, former := range deps.members[in] {
 		deps.gone[former.UID] = deps.gone[former.UID] || deps.doomed[former.UID] // A custom resource can be a member, too.
 	}
@@ -121,9 +121,9 @@ func (deps *dependents) hasDependents() bool {
 	return false
 }
 
-// leaving returns the members that Kubernetes deletes because of the custom resources. A member stays if it has
+// findDoomed returns the members that Kubernetes deletes because of the custom resources. A member stays if it has
 // another owner. If an earlier run has deleted an owner, only its name is known, and its members are terminating by now.
-func (deps *dependents) leaving() lingering {
+func (deps *dependents) findDoomed() lingering {
 	found := lingering{}
 	deps.doomed = map[types.UID]bool{}
 	for known := -1; known < len(found); {
@@ -143,11 +143,11 @@ func (deps *dependents) leaving() lingering {
 	return found
 }
 
-// awaitDependents waits for the members that leave with the deleted custom resources.
+// awaitDependents waits for the members that Kubernetes deletes with the custom resources.
 func (r *Remover) awaitDependents(ctx context.Context, deps *dependents) error {
-	deps.leaving() // Some of them may disappear before the first read.
+	deps.findDoomed() // Some of them may disappear before the first read.
 	return r.awaitLingering(ctx, func() (lingering, error) {
 		r.reread(ctx, deps)
-		return deps.leaving(), nil
+		return deps.findDoomed(), nil
 	})
 }

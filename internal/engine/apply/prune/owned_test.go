@@ -20,11 +20,11 @@ func TestDependentsRememberChainsOfOwners(t *testing.T) {
 	deps.members[scope{}] = []metav1.PartialObjectMetadata{owned("pool", "other")} // The deleted pool had an owner itself.
 	step := func(want []string, items ...metav1.PartialObjectMetadata) {
 		t.Helper()
-		deps.enter(scope{}, items)
+		deps.setMembers(scope{}, items)
 		var got []string
-		left := deps.leaving()
+		doomed := deps.findDoomed()
 		for _, name := range []string{"set", "machine", "shared", "released", "child", "stranger"} {
-			if _, leaves := left[scope{}.idOf(owned(name))]; leaves {
+			if _, isDoomed := doomed[scope{}.idOf(owned(name))]; isDoomed {
 				got = append(got, name)
 			}
 		}

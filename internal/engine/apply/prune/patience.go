@@ -5,10 +5,10 @@ import "context"
 // WaitLimit can end a wait before its deadline, while requests go on. A rollback needs that after Ctrl-C.
 type WaitLimit func(context.Context) (context.Context, context.CancelFunc)
 
-// Limit returns the context for one wait. A nil Patience does not shorten it.
-func (p WaitLimit) Limit(ctx context.Context) (context.Context, context.CancelFunc) {
-	if p == nil {
+// Limit returns the context for one wait. A nil WaitLimit does not shorten it.
+func (l WaitLimit) Limit(ctx context.Context) (context.Context, context.CancelFunc) {
+	if l == nil {
 		return context.WithCancel(ctx)
 	}
-	return p(ctx)
+	return l(ctx)
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func TestACRDIsDeletedAfterItsDelayedInstance(t *testing.T) {
-	definition := object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: "gateways.example.org"}
+	gatewayCRD := object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: "gateways.example.org"}
 	gateway := object.ID{Group: "example.org", Kind: "Gateway", Namespace: "n", Name: "main"}
 	widget := object.ID{Group: "example.org", Kind: "Widget", Namespace: "n", Name: "w"}
 	pod := object.ID{Kind: "Pod", Namespace: "n", Name: "p"}
@@ -24,13 +24,13 @@ func TestACRDIsDeletedAfterItsDelayedInstance(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			// The CRD depends on an object of its own group, which therefore is not its instance.
 			removals := []*record.Removal{
-				{Item: record.Item{ID: definition, Planned: stateJSON, Traits: dependsOn(widget)}},
+				{Item: record.Item{ID: gatewayCRD, Planned: stateJSON, Traits: dependsOn(widget)}},
 				{Item: record.Item{ID: widget}},
 				{Item: record.Item{ID: gateway, Traits: record.Traits{Managed: true}}},
 				{Item: record.Item{ID: pod, Traits: dependsOn(gateway)}},
 			}
 
-			want := pod.String() + "\n" + gateway.String() + "\n" + definition.String() + "\n" + widget.String() + "\n"
+			want := pod.String() + "\n" + gateway.String() + "\n" + gatewayCRD.String() + "\n" + widget.String() + "\n"
 			if diff := cmp.Diff(want, printDelete(Stages(removals, nil))); diff != "" {
 				t.Error(diff)
 			}

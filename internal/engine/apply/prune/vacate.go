@@ -25,11 +25,11 @@ func (r *Remover) vacate(ctx context.Context, served object.Type, live *unstruct
 		return r.DeleteSparing(ctx, served, live, r.deadline, afterPods)
 	}
 	if !slices.ContainsFunc(mounts, func(mount loss.Mount) bool { return !mount.IsTemplate() }) {
-		// If the plan has named all claims, no volume is left for a new pod.
+		// If the plan has named all PVCs, no volume is left for a new pod.
 		if err := asUsual(); !cluster.IsUnnamed(err) {
 			return err
 		}
 	}
-	// In the foreground, a StatefulSet would also wait for its claims, which the pod of a finished Job can hold forever.
+	// In the foreground, a StatefulSet would also wait for its PVCs, which the pod of a finished Job can hold forever.
 	return r.deleteDetached(ctx, served, live, r.deadline, afterPods)
 }

@@ -18,8 +18,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// DeleteSparing sends the deletion of an object. If that is refused because of the claims of a StatefulSet, it
-// detaches them, sends the deletion again, and then deletes the claims that the plan has named.
+// DeleteSparing sends the deletion of an object. If that is refused because of the PVCs of a StatefulSet, it
+// detaches them, sends the deletion again, and then deletes the PVCs that the plan has named.
 func (r *Remover) DeleteSparing(
 	ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time, send func() error,
 ) error {
@@ -30,43 +30,43 @@ func (r *Remover) DeleteSparing(
 	return r.deleteDetached(ctx, served, live, deadline, send)
 }
 
-// deleteDetached sends the deletion of a StatefulSet without its claims, and then deletes those that the plan has named.
+// deleteDetached sends the deletion of a StatefulSet without its PVCs, and then deletes those that the plan has named.
 func (r *Remover) deleteDetached(
 	ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time, send func() error,
 ) error {
 	id := object.IDOf(live)
-	claims, err := detachClaims(ctx, r.Access, served, live, deadline)
+	pvcs, err := detachPVCs(ctx, r.Access, served, live, deadline)
 	if err != nil {
 		return err
 	}
 	if err := send(); err != nil {
 		return err
 	}
-	var kept []string
-	for _, claim := range claims {
-		if err := r.Access.Cluster.Delete(ctx, cluster.PVCType, id.Namespace, claim.ID.Name, claim.UID); err != nil && !cluster.IsGone(err) {
-			kept = append(kept, claim.ID.String()+"   of "+id.String())
+	var orphaned []string
+	for _, pvc := range pvcs {
+		if err := r.Access.Cluster.Delete(ctx, cluster.PVCType, id.Namespace, pvc.ID.Name, pvc.UID); err != nil && !cluster.IsGone(err) {
+			orphaned = append(orphaned, pvc.ID.String()+"   of "+id.String())
 		}
 	}
-	if len(kept) > 0 && len(kept) == len(claims) {
-		kept = []string{"the PVCs of " + id.String()}
+	if len(orphaned) > 0 && len(orphaned) == len(pvcs) {
+		orphaned = []string{"the PVCs of " + id.String()}
 	}
-	r.KeptData.Add(kept...)
+	r.KeptData.Add(orphaned...)
 	return nil
 }
 
-// DetachPVCs detaches the volume claims of a StatefulSet, so that Kubernetes does not delete them with it.
+// DetachPVCs detaches the PVCs of a StatefulSet, so that Kubernetes does not delete them with it.
 // It ignores all other objects.
 func DetachPVCs(ctx context.Context, s *session.Access, served object.Type, live *unstructured.Unstructured, deadline time.Time) error {
 	if object.IDOf(live).GroupKind() != object.StatefulSetKind {
 		return nil
 	}
-	_, err := detachClaims(ctx, s, served, live, deadline)
+	_, err := detachPVCs(ctx, s, served, live, deadline)
 	return err
 }
 
-// detachClaims returns the claims that would have been deleted with a StatefulSet.
-func detachClaims(
+// detachPVCs returns the PVCs that would have been deleted with a StatefulSet.
+func detachPVCs(
 	ctx context.Context, s *session.Access, served object.Type, set *unstructured.Unstructured, deadline time.Time,
 ) ([]loss.Data, error) {
 	id := object.IDOf(set)
@@ -75,8 +75,8 @@ func detachClaims(
 		return nil, err
 	}
 	dataOwner, err := s.Cluster.DataOwner(ctx, live)
-	claims := loss.Of(dataOwner, nil)
-	if err != nil || len(claims) == 0 {
+	pvcs := loss.Of(dataOwner, nil)
+	if err != nil || len(pvcs) == 0 {
 		return nil, err
 	}
 	if dataOwner.Rules.DeletesPVCs() {
@@ -87,19 +87,19 @@ func detachClaims(
 	if err := awaitObserved(ctx, s, served, id, deadline); err != nil {
 		return nil, err
 	}
-	return claims, removeOwner(ctx, s, live)
+	return pvcs, removeOwner(ctx, s, live)
 }
 
-// removeOwner removes the owner references to a StatefulSet from its claims.
+// removeOwner removes the owner references to a StatefulSet from its PVCs.
 func removeOwner(ctx context.Context, s *session.Access, live *unstructured.Unstructured) error {
 	found, err := s.Cluster.List(ctx, cluster.PVCType, live.GetNamespace(), "")
 	if err != nil {
 		return err
 	}
 	for i := range found {
-		// The controller releases only the claims of running Pods.
-		if left := withoutOwner(found[i].GetOwnerReferences(), live.GetUID()); len(left) < len(found[i].GetOwnerReferences()) {
-			if err := s.Cluster.SetField(ctx, cluster.PVCType, &found[i], left, "metadata", "ownerReferences"); err != nil && !cluster.IsGone(err) {
+		// The controller removes its reference only from the PVCs of running Pods.
+		if otherOwners := withoutOwner(found[i].GetOwnerReferences(), live.GetUID()); len(otherOwners) < len(found[i].GetOwnerReferences()) {
+			if err := s.Cluster.SetField(ctx, cluster.PVCType, &found[i], otherOwners, "metadata", "ownerReferences"); err != nil && !cluster.IsGone(err) {
 				return err
 			}
 		}

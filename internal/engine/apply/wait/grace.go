@@ -24,19 +24,19 @@ func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstruc
 	}
 	s, served := w.Access.AsProvider(), t.Change.Type
 	declares, _ := s.Known.DeclaresConditions.LoadOrMake(served.GVK, func() (bool, error) {
-		definitions, err := s.Cluster.Catalog.TypeFor(ctx, crd.Kind.WithVersion("v1"))
+		crdType, err := s.Cluster.Catalog.TypeFor(ctx, crd.Kind.WithVersion("v1"))
 		if err != nil {
 			return false, err
 		}
-		definition, err := s.Get(ctx, definitions, object.ID{
+		liveCRD, err := s.Get(ctx, crdType, object.ID{
 			Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: served.Resource.GroupResource().String(),
 		})
-		return definition != nil && crd.DeclaresConditions(definition, served.GVK.Version), err
+		return liveCRD != nil && crd.DeclaresConditions(liveCRD, served.GVK.Version), err
 	})
 	return declares
 }
 
-// see enters the current version of the object.
+// see updates the target with the current version of the object.
 func (t *Target) see(live *unstructured.Unstructured) {
 	t.last, t.Result = live, t.earlier.Tolerate(live, status.Of(live, t.hints))
 	switch {

@@ -15,7 +15,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/progress"
 )
 
-// AwaitNoPods waits until the pods of a stopped workload are gone. If some are left at the deadline,
+// AwaitNoPods waits until the pods of a stopped workload are gone. If some remain at the deadline,
 // it returns [ErrNotReady] with a target that names them. Without permission to list pods, it does not
 // wait.
 func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Target, error) {
@@ -28,8 +28,8 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 		w.Sink.Emit(ctx, progress.Waiting("only for the status of %s: no permission to list its pods", id))
 		return nil, nil
 	}
-	left := diagnosis.RemainingPods(id, pods)
-	if err != nil || len(left) == 0 {
+	remaining := diagnosis.RemainingPods(id, pods)
+	if err != nil || len(remaining) == 0 {
 		return nil, w.Access.ConnectionError(err)
 	}
 	w.Sink.Emit(ctx, progress.Waiting("until the pods of %s are gone", id))
@@ -41,12 +41,12 @@ func (w *Waiter) AwaitNoPods(ctx context.Context, change *decide.Change) (*Targe
 		for _, pod := range found {
 			exists[pod.UID] = true
 		}
-		left = slices.DeleteFunc(left, func(pod *corev1.Pod) bool { return !exists[pod.UID] })
-		return len(left) == 0
+		remaining = slices.DeleteFunc(remaining, func(pod *corev1.Pod) bool { return !exists[pod.UID] })
+		return len(remaining) == 0
 	})
 	if err == nil || cluster.IsLoggedOut(err) {
 		return nil, w.Access.ConnectionError(err)
 	}
-	t.Result = status.Result{State: status.InProgress, Message: diagnosis.TerminatingPods(left)}
+	t.Result = status.Result{State: status.InProgress, Message: diagnosis.TerminatingPods(remaining)}
 	return t, ErrNotReady
 }

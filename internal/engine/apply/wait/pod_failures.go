@@ -69,7 +69,7 @@ type podFailures struct {
 	since map[troubleKey]time.Time
 }
 
-// verdict enters the pods, and says why the rollout is hopeless; empty if it is not. A crash is remembered
+// verdict notes the troubles of the pods, and says why the rollout is hopeless; empty if it is not. A crash is remembered
 // until the container is ready, but a container that runs at the moment always has its chance.
 func (f *podFailures) verdict(pods []*corev1.Pod, now time.Time, limit time.Duration) string {
 	if f.since == nil {

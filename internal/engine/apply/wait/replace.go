@@ -19,8 +19,8 @@ import (
 // lookEvery is how often the pods of a StatefulSet are read while one of them may be stuck.
 const lookEvery = 2 * time.Second
 
-// replacement is what a wait has done about the stuck pods of a StatefulSet.
-type replacement struct {
+// stuckPods is what a wait has done about the stuck pods of a StatefulSet.
+type stuckPods struct {
 	// looked is when the pods were last read.
 	looked time.Time
 	// deleted are the names of the deleted pods. A wait deletes each name once.
@@ -34,7 +34,7 @@ type replacement struct {
 // replaceStuck deletes the stuck pods of a StatefulSet. It sends no request while the status rules them
 // out. A failure does not end the wait, because the user can still delete the pods.
 func (w *Waiter) replaceStuck(ctx context.Context, t *Target) {
-	r := &t.replacement
+	r := &t.stuckPods
 	if t.Change.Action == decide.Await || time.Since(r.looked) < lookEvery {
 		return
 	}
@@ -68,8 +68,8 @@ func (w *Waiter) Unblock(ctx context.Context, targets []*Target) {
 	_ = w.Await(ctx, sets, Options{OutwaitFailures: true}) // The targets have the result.
 	for _, t := range sets {
 		set := statefulSetOf(t.last)
-		isOpen := set.mayBeStuck() || set.Status.ObservedGeneration < set.Generation
-		if r := &t.replacement; isOpen && len(r.deleted) == 0 && len(r.advice) == 0 {
+		mayBeBlocked := set.mayBeStuck() || set.Status.ObservedGeneration < set.Generation
+		if r := &t.stuckPods; mayBeBlocked && len(r.deleted) == 0 && len(r.advice) == 0 {
 			r.advise("If a pod of the failed update is not ready, Kubernetes does not replace it. Delete that pod:", t.Change.ID.Namespace, "NAME")
 		}
 	}
@@ -95,7 +95,7 @@ func (w *Waiter) deleteStuck(ctx context.Context, t *Target, pod *corev1.Pod) {
 	read.SetName(pod.Name)
 	read.SetUID(pod.UID)
 	read.SetResourceVersion(pod.ResourceVersion)
-	r, id := &t.replacement, object.ID{Kind: object.PodKind.Kind, Namespace: pod.Namespace, Name: pod.Name}
+	r, id := &t.stuckPods, object.ID{Kind: object.PodKind.Kind, Namespace: pod.Namespace, Name: pod.Name}
 	switch err := w.Access.Cluster.DeleteUnchanged(ctx, cluster.PodType, read, cluster.Background); {
 	case err == nil:
 		r.deleted = append(r.deleted, pod.Name)
@@ -109,7 +109,7 @@ func (w *Waiter) deleteStuck(ctx context.Context, t *Target, pod *corev1.Pod) {
 	}
 }
 
-func (r *replacement) advise(why, namespace, pod string) {
+func (r *stuckPods) advise(why, namespace, pod string) {
 	r.advice = append(r.advice, "   "+why, "     "+deleteCommand(namespace, pod))
 }
 
@@ -121,4 +121,4 @@ func deleteCommand(namespace, pod string) string {
 func isForbidden(err error) bool { return err != nil && cluster.ReasonOf(err) == cluster.Forbidden }
 
 // StuckLines returns lines about the stuck pods that the wait could not delete, with the command for each.
-func (t *Target) StuckLines() []string { return t.replacement.advice }
+func (t *Target) StuckLines() []string { return t.stuckPods.advice }

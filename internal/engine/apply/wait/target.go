@@ -34,14 +34,14 @@ type Target struct {
 	// seen reports whether the watch has found the object. vanished counts how often others deleted it.
 	seen     bool
 	vanished int
-	// overwritten means that admission or a controller has replaced the owner's label, so that only a watch by name
+	// overwritten means that admission or a controller has replaced the ownership label, so that only a watch by name
 	// finds the object.
 	overwritten bool
 	// lastPods describes the pods of a Job as they were last seen with a log.
 	lastPods []string
-	// replacement concerns only StatefulSets.
-	replacement replacement
-	failures    podFailures
+	// stuckPods concerns only StatefulSets.
+	stuckPods stuckPods
+	failures  podFailures
 }
 
 // Target returns the target for an object that was just applied. live is nil if an object of somebody

@@ -70,7 +70,7 @@ type Options struct {
 // ErrNotReady means that an object has failed, or that the wait has ended before it was ready.
 var ErrNotReady = errors.New("objects are not ready")
 
-// Await waits until all targets are ready, and enters the last status into each of them.
+// Await waits until all targets are ready, and sets the last status in each of them.
 func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) error {
 	pending := make(map[object.ID]*Target, len(targets))
 	for _, t := range targets {
@@ -152,8 +152,8 @@ func (w *Waiter) follow(
 		case <-due:
 			timedOut = true
 			timeOut()
-		case e, open := <-events:
-			if !open {
+		case e, ok := <-events:
+			if !ok {
 				return nil
 			}
 			if err := w.handle(ctx, e, pending, options); err != nil {
@@ -179,7 +179,7 @@ func (w *Waiter) lookAtPods(ctx context.Context, pending map[object.ID]*Target, 
 	return nil
 }
 
-// handle enters an event into the pending targets, and drops those that are ready.
+// handle updates the pending targets with an event, and drops those that are ready.
 func (w *Waiter) handle(ctx context.Context, e cluster.Event, pending map[object.ID]*Target, options Options) error {
 	switch e.Type {
 	case cluster.Refused:

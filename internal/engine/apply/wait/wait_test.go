@@ -39,13 +39,13 @@ func TestFollow(t *testing.T) {
 	for name, c := range map[string]struct {
 		events    string
 		action    decide.Action
-		patient   bool
+		outwait   bool
 		recreated int
 		err       string
 	}{
 		"a ready object ends the wait":           {events: "Running Complete"},
 		"a failure ends the wait":                {events: "Failed Complete", err: "not ready"},
-		"a patient wait outlasts a failure":      {events: "Failed Complete", patient: true},
+		"a patient wait outlasts a failure":      {events: "Failed Complete", outwait: true},
 		"a deleted object is recreated":          {events: "deleted Complete", recreated: 1},
 		"an object is recreated three times":     {events: "deleted deleted deleted deleted", recreated: 3, err: "deleted it 4 times"},
 		"an object of others is never recreated": {events: "deleted Complete", action: decide.Await},
@@ -53,7 +53,7 @@ func TestFollow(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			target := &Target{Change: &decide.Change{Want: &component.Want{ID: job}, Action: c.action}, Deadline: time.Now().Add(time.Hour)}
 			recreated := 0
-			options := Options{OutwaitFailures: c.patient, Vanished: func(context.Context, *decide.Change) (*Target, error) {
+			options := Options{OutwaitFailures: c.outwait, Vanished: func(context.Context, *decide.Change) (*Target, error) {
 				recreated++
 				return target, nil
 			}}

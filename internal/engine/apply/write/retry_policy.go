@@ -10,12 +10,12 @@ import (
 )
 
 // settlingGrace is how long the API server may take to serve a type or its new fields after the
-// definition has changed.
+// CRD has changed.
 const settlingGrace = 5 * time.Second
 
 // retryPolicy returns how long to retry the write of an object, for each temporary error. For example,
 // a webhook answers a little later than its pods are ready, and the API server serves a type a
-// little later than its definition exists.
+// little later than its CRD exists.
 func (w *Writer) retryPolicy(change *decide.Change) cluster.RetryPolicy {
 	retries := cluster.RetryPolicy{
 		cluster.Webhook: w.Access.WebhookGrace, cluster.Transient: cluster.UntilDeadline,

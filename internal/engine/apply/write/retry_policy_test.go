@@ -14,7 +14,7 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-func TestPatience(t *testing.T) {
+func TestRetryPolicy(t *testing.T) {
 	s := session.New(session.Options{})
 	for name, c := range map[string]struct {
 		webhooks, managed, evolving bool

@@ -11,8 +11,8 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// takeBack removes the patch of the component from an object of somebody else.
-func (r *Remover) takeBack(ctx context.Context, removal *record.Removal) error {
+// undoPatch removes the patch of the component from an object of somebody else.
+func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error {
 	untilDeadline, cancel := context.WithDeadline(ctx, r.deadline)
 	defer cancel()
 	_, err := cluster.Eventually(untilDeadline, func() (*unstructured.Unstructured, error) {
@@ -26,9 +26,9 @@ func (r *Remover) takeBack(ctx context.Context, removal *record.Removal) error {
 	case cluster.IsUnnamed(err) && removal.Restores:
 		r.KeptData.Add(removal.Item.Key + "   keeps the patched values, because restoring the previous ones would delete data")
 		removal.Restores = false
-		return r.takeBack(ctx, removal)
+		return r.undoPatch(ctx, removal)
 	case err == nil, reason == cluster.NotFound, reason == cluster.NamespaceMissing, reason == cluster.NotServed:
-		r.gone(removal)
+		r.onGone(removal)
 		return nil
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
 		return r.Access.ConnectionError(err)

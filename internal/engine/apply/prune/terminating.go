@@ -18,8 +18,8 @@ import (
 const replacementAdvice = "The whole component is down until the next apply. To bring its other objects back now, " +
 	"apply without -replace, and with the component's former name. That apply still waits for this workload. "
 
-// terminating returns an error for each object that still exists at the deadline, with the reason.
-func (r *Remover) terminating(ctx context.Context, waiting map[object.ID]*terminatingObject) error {
+// terminatingError returns an error for each object that still exists at the deadline, with the reason.
+func (r *Remover) terminatingError(ctx context.Context, waiting map[object.ID]*terminatingObject) error {
 	ctx, cancel := context.WithTimeout(ctx, diagnosis.ExplainTime)
 	defer cancel()
 	var problems []error

@@ -38,7 +38,7 @@ func TestLacksOnlySomeNodes(t *testing.T) {
 		}
 		live := &unstructured.Unstructured{Object: content}
 		target := &Target{Change: &decide.Change{Want: &component.Want{ID: object.IDOf(live)}}, hints: test.hints}
-		target.see(live)
+		target.update(live)
 		if _, got := target.LacksOnlySomeNodes(); got != test.want {
 			t.Errorf("%s: got %v", name, got)
 		}

@@ -36,8 +36,8 @@ func (w *Waiter) expectsConditions(ctx context.Context, t *Target, live *unstruc
 	return declares
 }
 
-// see updates the target with the current version of the object.
-func (t *Target) see(live *unstructured.Unstructured) {
+// update updates the target with the current version of the object.
+func (t *Target) update(live *unstructured.Unstructured) {
 	t.last, t.Result = live, t.earlier.Tolerate(live, status.Of(live, t.hints))
 	switch {
 	case t.fresh && status.MayGetConditions(live, t.hints),
@@ -77,7 +77,7 @@ func endGrace(pending map[object.ID]*Target) (ended bool) {
 	for id, t := range pending {
 		if t.Result == unanswered && time.Until(t.graceEnd) <= 0 {
 			t.fresh, t.written, t.newSpec, ended = false, false, false, true
-			t.see(t.last)
+			t.update(t.last)
 			delete(pending, id)
 		}
 	}

@@ -20,7 +20,7 @@ import (
 // cannot tell, because the pods of a former revision may be failing for the reason that the apply corrects.
 func newPods(ctx context.Context, s *session.Access, t *Target) []*corev1.Pod {
 	live := t.last
-	if live == nil || t.isOthers() {
+	if live == nil || t.isAwaitedOrPatched() {
 		return nil
 	}
 	if pod := new(corev1.Pod); t.Change.ID.GroupKind() == object.PodKind {

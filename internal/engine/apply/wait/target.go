@@ -34,9 +34,9 @@ type Target struct {
 	// seen reports whether the watch has found the object. vanished counts how often others deleted it.
 	seen     bool
 	vanished int
-	// overwritten means that admission or a controller has replaced the ownership label, so that only a watch by name
-	// finds the object.
-	overwritten bool
+	// labelOverwritten means that admission or a controller has replaced the ownership label, so that only a watch
+	// by name finds the object.
+	labelOverwritten bool
 	// lastPods describes the pods of a Job as they were last seen with a log.
 	lastPods []string
 	// stuckPods concerns only StatefulSets.
@@ -55,15 +55,15 @@ func (w *Waiter) Target(ctx context.Context, change *decide.Change, live *unstru
 	if live == nil {
 		return t, nil
 	}
-	if !t.isOthers() {
+	if !t.isAwaitedOrPatched() {
 		t.hints.BindsLate, err = diagnosis.BindsLate(ctx, w.Access, live)
-		t.overwritten = w.Access.OwnerLabels().OwnerOf(live).Hash != w.Owner.Hash
+		t.labelOverwritten = w.Access.OwnerLabels().OwnerOf(live).Hash != w.Owner.Hash
 	}
 	t.UID, t.fresh = live.GetUID(), w.expectsConditions(ctx, t, live)
 	t.written = change.Action != decide.Keep && change.Action != decide.Await
 	t.newSpec = t.written && hasNewSpec(change.Live, live)
 	t.earlier = status.RecoverableFailure(change.Live, t.hints)
-	t.see(live)
+	t.update(live)
 	return t, err
 }
 
@@ -73,8 +73,10 @@ func (t *Target) IsReady() bool { return t.Result.State == status.Ready }
 // HasFailed reports whether the object can never become ready.
 func (t *Target) HasFailed() bool { return t.Result.State == status.Failed }
 
-// isOthers reports whether the object belongs to somebody else.
-func (t *Target) isOthers() bool { return t.Change.Action == decide.Await || t.Change.IsPatch() }
+// isAwaitedOrPatched reports whether the object belongs to somebody else, and so lacks our ownership label.
+func (t *Target) isAwaitedOrPatched() bool {
+	return t.Change.Action == decide.Await || t.Change.IsPatch()
+}
 
 // absent is the status of an object of somebody else that does not exist.
 var absent = status.Result{State: status.InProgress, Message: "it does not exist yet"}

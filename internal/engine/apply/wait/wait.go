@@ -46,9 +46,11 @@ type Waiter struct {
 	Access    *session.Access
 	Component component.Identity
 	Owner     component.Owner
-	Budget    *retry.Budget
-	Sink      progress.Sink
-	// PodFailureTimeout is that of the component.
+	// Budget has the deadline from ready_timeout.
+	Budget *retry.Budget
+	Sink   progress.Sink
+	// PodFailureTimeout is how long a pod may crash or lack its image before its workload has failed. Zero means
+	// no limit.
 	PodFailureTimeout time.Duration
 }
 
@@ -56,21 +58,23 @@ type Waiter struct {
 type Options struct {
 	// Wave is the wave that progress events name.
 	Wave progress.Wave
-	// Later counts the objects of the wave that later steps apply or wait for.
+	// Later counts the objects of the wave that later steps apply or wait for. The terminal counts them as unready.
 	Later int
-	// OutwaitFailures continues to wait for objects that have failed. It is for rollbacks.
+	// OutwaitFailures continues to wait for objects that have failed. It is for rollbacks, whose objects
+	// start out with the failure of the update.
 	OutwaitFailures bool
 	// Vanished recreates an object that others have deleted. It returns the new target, or nil if there
 	// is no need to wait. Without this function, the wait continues until the deadline.
 	Vanished func(context.Context, *decide.Change) (*Target, error)
-	// tell emits the status of the wait.
-	tell func()
+	// showStatus tells a terminal what the wait is waiting for. [Waiter.Await] sets it.
+	showStatus func()
 }
 
 // ErrNotReady means that an object has failed, or that the wait has ended before it was ready.
 var ErrNotReady = errors.New("objects are not ready")
 
-// Await waits until all targets are ready, and sets the last status in each of them.
+// Await waits until all targets are ready. It returns [ErrNotReady] as soon as one has failed or missed its
+// deadline, or if the context ends. Even after an error, each target has its last known status.
 func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) error {
 	pending := make(map[object.ID]*Target, len(targets))
 	for _, t := range targets {
@@ -78,20 +82,27 @@ func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) 
 			return ErrNotReady
 		}
 		pending[t.Change.ID] = t
+		// A new custom resource has no status that could say that it is unready. Its operator gets a grace
+		// period to write one.
 		t.startGrace(w.Access.OperatorGrace)
 	}
 	if len(pending) == 0 {
 		return nil
 	}
+
+	// Kubernetes deletes the pods of some failed Jobs, so the logs for the error are read while they run.
 	defer w.keepJobLogs(ctx, targets)()
-	waiting, end := context.WithCancel(ctx)
-	defer end()
+
+	waiting, cancel := context.WithCancel(ctx)
+	defer cancel()
 	line := &statusLine{waiter: w, targets: targets, options: options, began: time.Now()}
-	options.tell = func() { line.tell(waiting) }
-	options.tell()
+	options.showStatus = func() { line.tell(waiting) }
+	options.showStatus()
+
 	for len(pending) > 0 {
 		err := w.watch(ctx, pending, options)
-		if errors.Is(err, errOverwritten) {
+		if errors.Is(err, errLabelOverwritten) {
+			// Start another watch, which looks for that target by name.
 			continue
 		}
 		if err != nil || len(pending) == 0 {
@@ -100,24 +111,34 @@ func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) 
 		if ctx.Err() != nil {
 			return ErrNotReady
 		}
-		if !endGrace(pending) && time.Until(soonest(pending)) <= 0 {
+
+		// The watch has ended because a target was due. At the end of its grace period, a target counts as
+		// ready, and the wait goes on for the others. A missed deadline ends the wait.
+		if !endGrace(pending) && time.Until(earliestDue(pending)) <= 0 {
 			return ErrNotReady
 		}
 	}
 	return nil
 }
 
-// watch follows the pending targets until all are ready, or until the first one is due.
+// watch follows the pending targets until all are ready, or until the first one is due: it has reached its
+// deadline, or the end of the grace period for its operator. It removes the ready targets from pending.
 func (w *Waiter) watch(ctx context.Context, pending map[object.ID]*Target, options Options) error {
-	watching, end := context.WithCancelCause(ctx)
+	watching, cancel := context.WithCancelCause(ctx)
 	objects := make([]observe.Watched, 0, len(pending))
 	for id, t := range pending {
 		t.seen = false
-		objects = append(objects, observe.Watched{ID: id, Version: t.Change.Type.GVK.Version, Others: t.isOthers() || t.overwritten})
+		objects = append(objects, observe.Watched{
+			ID:      id,
+			Version: t.Change.Type.GVK.Version,
+			// A watch by our ownership label would miss these objects, so they are watched by name.
+			Others: t.isAwaitedOrPatched() || t.labelOverwritten,
+		})
 	}
+
 	events := observe.Watch(watching, w.Access, w.Owner, objects)
-	defer observe.Drain(func() { end(nil) }, events)
-	return w.follow(ctx, events, func() { end(context.DeadlineExceeded) }, pending, options)
+	defer observe.Drain(func() { cancel(nil) }, events)
+	return w.follow(ctx, events, func() { cancel(context.DeadlineExceeded) }, pending, options)
 }
 
 // reportEvery is how often the log lists the objects that an apply waits for.
@@ -128,35 +149,41 @@ const reportEvery = 10 * time.Second
 func (w *Waiter) follow(
 	ctx context.Context, events <-chan cluster.Event, timeOut func(), pending map[object.ID]*Target, options Options,
 ) error {
-	report := time.NewTicker(reportEvery)
-	defer report.Stop()
-	look := time.NewTicker(lookEvery / 2)
-	defer look.Stop()
+	logTicker := time.NewTicker(reportEvery)
+	defer logTicker.Stop()
+	podTicker := time.NewTicker(lookEvery / 2)
+	defer podTicker.Stop()
+
 	for timedOut := false; len(pending) > 0; {
+		// After the timeout, due stays nil and never fires, while the last events arrive.
 		var due <-chan time.Time
 		if !timedOut {
-			due = time.After(time.Until(soonest(pending)))
+			due = time.After(time.Until(earliestDue(pending)))
 		}
+
 		select {
-		case <-report.C:
+		case <-logTicker.C:
 			w.Sink.Emit(ctx, progress.Unready(options.Wave, statuses(pending)))
-		case <-look.C:
-			if err := w.lookAtPods(ctx, pending, options); err != nil {
+
+		case <-podTicker.C:
+			if err := w.checkPods(ctx, pending, options); err != nil {
 				return err
 			}
-			if options.tell != nil {
-				options.tell()
+			if options.showStatus != nil {
+				options.showStatus()
 			}
-			// A look can take longer than the pause, which would leave no time for the events.
-			look.Reset(lookEvery / 2)
+			// Reading the pods can take longer than the interval, which would leave no time for the events.
+			podTicker.Reset(lookEvery / 2)
+
 		case <-due:
 			timedOut = true
 			timeOut()
-		case e, ok := <-events:
+
+		case event, ok := <-events:
 			if !ok {
 				return nil
 			}
-			if err := w.handle(ctx, e, pending, options); err != nil {
+			if err := w.handleEvent(ctx, event, pending, options); err != nil {
 				return err
 			}
 		}
@@ -164,9 +191,11 @@ func (w *Waiter) follow(
 	return nil
 }
 
-// lookAtPods deals with the pods that keep targets from becoming ready.
-func (w *Waiter) lookAtPods(ctx context.Context, pending map[object.ID]*Target, options Options) error {
+// checkPods deals with the pods that keep targets from becoming ready. It returns [ErrNotReady] if a rollout
+// is hopeless, for example because of an invalid image name.
+func (w *Waiter) checkPods(ctx context.Context, pending map[object.ID]*Target, options Options) error {
 	for _, t := range pending {
+		// A StatefulSet never replaces an unready pod of a bad revision, so the provider deletes that pod.
 		w.replaceStuck(ctx, t)
 		if options.OutwaitFailures {
 			continue
@@ -179,28 +208,37 @@ func (w *Waiter) lookAtPods(ctx context.Context, pending map[object.ID]*Target, 
 	return nil
 }
 
-// handle updates the pending targets with an event, and drops those that are ready.
-func (w *Waiter) handle(ctx context.Context, e cluster.Event, pending map[object.ID]*Target, options Options) error {
-	switch e.Type {
+// handleEvent updates the pending targets with an event, and drops those that are ready.
+func (w *Waiter) handleEvent(
+	ctx context.Context, event cluster.Event, pending map[object.ID]*Target, options Options,
+) error {
+	switch event.Type {
 	case cluster.Refused:
-		return w.Access.ConnectionError(fmt.Errorf("watching the objects of component %s: %w", w.Component, e.Err))
+		// The user may not list the objects, or the login has expired.
+		return w.Access.ConnectionError(fmt.Errorf("watching the objects of component %s: %w", w.Component, event.Err))
 	case cluster.Synced:
-		return w.findUnseen(ctx, pending, options)
+		// The watch has reported all objects that existed at its start.
+		return w.handleUnseen(ctx, pending, options)
 	}
-	t := pending[e.ID]
+
+	t := pending[event.ID]
 	if t == nil {
-		return nil
+		return nil // The watch also reports the component's other objects, and targets that are ready already.
 	}
 	t.seen = true
-	switch live := e.Object; {
+
+	switch live := event.Object; {
 	case live != nil:
-		t.see(live)
+		t.update(live)
+		// The new status may show that a StatefulSet is blocked by a pod of a bad revision.
 		w.replaceStuck(ctx, t)
-	case t.isOthers():
+	case t.isAwaitedOrPatched():
+		// The object was deleted, and is not ours to recreate. Its owner may still bring it back.
 		t.last, t.Result = nil, absent
 	default:
-		return w.findLost(ctx, t, pending, options)
+		return w.handleLost(ctx, t, pending, options)
 	}
+
 	if t.HasFailed() && !options.OutwaitFailures {
 		return ErrNotReady
 	}
@@ -210,12 +248,14 @@ func (w *Waiter) handle(ctx context.Context, e cluster.Event, pending map[object
 	return nil
 }
 
-// findUnseen handles the targets that were deleted, or have lost their label, before the start of the watch.
-func (w *Waiter) findUnseen(ctx context.Context, pending map[object.ID]*Target, options Options) error {
+// handleUnseen handles the targets that were deleted, or have lost their label, before the start of the watch.
+func (w *Waiter) handleUnseen(ctx context.Context, pending map[object.ID]*Target, options Options) error {
 	for _, t := range pending {
-		if t.seen || t.isOthers() || ctx.Err() != nil {
+		// An object of others may not exist yet. It is watched by name, so its creation will be reported.
+		if t.seen || t.isAwaitedOrPatched() || ctx.Err() != nil {
 			continue
 		}
+
 		live, err := w.Access.Get(ctx, t.Change.Type, t.Change.ID)
 		if err == nil && live == nil {
 			err = recreate(ctx, t, pending, options)
@@ -223,30 +263,34 @@ func (w *Waiter) findUnseen(ctx context.Context, pending map[object.ID]*Target, 
 		if err != nil {
 			return err
 		}
-		if !t.overwritten && w.stillOwns(ctx, t, live) {
-			t.overwritten = true
-			return errOverwritten
+
+		if !t.labelOverwritten && w.stillOwns(ctx, t, live) {
+			// The object exists, so the watch has missed it because of its label.
+			t.labelOverwritten = true
+			return errLabelOverwritten
 		}
 	}
 	return nil
 }
 
-// errOverwritten ends a watch, so that the next one also looks for a target by name.
-var errOverwritten = errors.New("a controller has overwritten the label of an object")
+// errLabelOverwritten ends a watch that selects by the ownership label, so that the next one looks for a
+// target by name.
+var errLabelOverwritten = errors.New("a controller has overwritten the label of an object")
 
-// findLost handles a target that has left the watch: it was deleted, or has lost its label. If a read fails, the
+// handleLost handles a target that has left the watch: it was deleted, or has lost its label. If a read fails, the
 // attempt to recreate the object finds out whether it exists.
-func (w *Waiter) findLost(ctx context.Context, t *Target, pending map[object.ID]*Target, options Options) error {
+func (w *Waiter) handleLost(ctx context.Context, t *Target, pending map[object.ID]*Target, options Options) error {
 	if t.last != nil { // Only its UID can show that the live object is the same one.
 		if live, _ := w.Access.Get(ctx, t.Change.Type, t.Change.ID); w.stillOwns(ctx, t, live) {
-			t.overwritten = true
-			return errOverwritten
+			t.labelOverwritten = true
+			return errLabelOverwritten
 		}
 	}
 	return recreate(ctx, t, pending, options)
 }
 
-// stillOwns reports whether a live object is known to be the target, and to belong to the component.
+// stillOwns reports whether a live object is known to be the target, and to belong to the component even
+// without its ownership label. It is false if live is nil, or if a read fails.
 func (w *Waiter) stillOwns(ctx context.Context, t *Target, live *unstructured.Unstructured) bool {
 	if t.last == nil || t.Change.IsOwnedByOthers() {
 		return false
@@ -255,25 +299,33 @@ func (w *Waiter) stillOwns(ctx context.Context, t *Target, live *unstructured.Un
 	return ours
 }
 
-// mostVanished is how often an object is recreated if others delete it during the wait.
-const mostVanished = 3
+// maxRecreations is how often an object is recreated if others delete it during the wait.
+const maxRecreations = 3
 
-// recreate lets the caller recreate an object that others have deleted.
+// recreate calls [Options.Vanished] for an object that others have deleted, and points its target at the new
+// object.
 func recreate(ctx context.Context, t *Target, pending map[object.ID]*Target, options Options) error {
 	if options.Vanished == nil {
 		return nil
 	}
+
 	t.vanished++
-	if t.vanished > mostVanished {
-		return &fault.ObjectError{ID: t.Change.ID, Origin: t.Change.Origin, Title: "Object is deleted repeatedly",
+	if t.vanished > maxRecreations {
+		return &fault.ObjectError{
+			ID:     t.Change.ID,
+			Origin: t.Change.Origin,
+			Title:  "Object is deleted repeatedly",
 			Err:    fmt.Errorf("something else deleted it %d times while the provider waited for it", t.vanished),
-			Advice: "Find out which controller or tool deletes the object. Then run terraform apply again."}
+			Advice: "Find out which controller or tool deletes the object. Then run terraform apply again.",
+		}
 	}
+
 	next, err := options.Vanished(ctx, t.Change)
 	switch {
 	case err != nil:
 		return err
 	case next == nil:
+		// The new object needs no wait, for example because it was ready at once.
 		delete(pending, t.Change.ID)
 		t.Result = status.Result{State: status.Ready}
 	default:
@@ -291,8 +343,8 @@ func statuses(pending map[object.ID]*Target) []string {
 	return lines
 }
 
-// soonest returns when the first of the targets has to be ready.
-func soonest(pending map[object.ID]*Target) time.Time {
+// earliestDue returns when the first of the targets reaches its deadline, or the end of its grace period.
+func earliestDue(pending map[object.ID]*Target) time.Time {
 	var first time.Time
 	for _, t := range pending {
 		if first.IsZero() || t.due().Before(first) {

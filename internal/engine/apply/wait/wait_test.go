@@ -94,7 +94,7 @@ func TestASlowLookLeavesTimeForTheWatch(t *testing.T) {
 				events <- event
 			}
 		}
-		err := new(Waiter).follow(t.Context(), events, nil, map[object.ID]*Target{job: target}, Options{OutwaitFailures: true, tell: slowLook})
+		err := new(Waiter).follow(t.Context(), events, nil, map[object.ID]*Target{job: target}, Options{OutwaitFailures: true, showStatus: slowLook})
 		if err != nil || !target.IsReady() || looks != 1 {
 			t.Errorf("got error %v and status %v after %d looks, want readiness after one", err, target.Result, looks)
 		}

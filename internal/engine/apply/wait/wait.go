@@ -114,7 +114,8 @@ func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) 
 
 		// The watch has ended because a target was due. At the end of its grace period, a target counts as
 		// ready, and the wait goes on for the others. A missed deadline ends the wait.
-		if !endGrace(pending) && time.Until(earliestDue(pending)) <= 0 {
+		graceEnded := endGrace(pending)
+		if !graceEnded && time.Until(earliestDue(pending)) <= 0 {
 			return ErrNotReady
 		}
 	}
@@ -234,7 +235,8 @@ func (w *Waiter) handleEvent(
 		w.replaceStuck(ctx, t)
 	case t.isAwaitedOrPatched():
 		// The object was deleted, and is not ours to recreate. Its owner may still bring it back.
-		t.last, t.Result = nil, absent
+		t.last = nil
+		t.Result = absent
 	default:
 		return w.handleLost(ctx, t, pending, options)
 	}
@@ -280,8 +282,10 @@ var errLabelOverwritten = errors.New("a controller has overwritten the label of 
 // handleLost handles a target that has left the watch: it was deleted, or has lost its label. If a read fails, the
 // attempt to recreate the object finds out whether it exists.
 func (w *Waiter) handleLost(ctx context.Context, t *Target, pending map[object.ID]*Target, options Options) error {
-	if t.last != nil { // Only its UID can show that the live object is the same one.
-		if live, _ := w.Access.Get(ctx, t.Change.Type, t.Change.ID); w.stillOwns(ctx, t, live) {
+	// Only the UID of an earlier version can show that the live object is the same one.
+	if t.last != nil {
+		live, _ := w.Access.Get(ctx, t.Change.Type, t.Change.ID)
+		if w.stillOwns(ctx, t, live) {
 			t.labelOverwritten = true
 			return errLabelOverwritten
 		}
@@ -329,7 +333,10 @@ func recreate(ctx context.Context, t *Target, pending map[object.ID]*Target, opt
 		delete(pending, t.Change.ID)
 		t.Result = status.Result{State: status.Ready}
 	default:
-		t.UID, t.Result, t.last, t.Deadline = next.UID, next.Result, next.last, next.Deadline
+		t.UID = next.UID
+		t.Result = next.Result
+		t.last = next.last
+		t.Deadline = next.Deadline
 	}
 	return nil
 }

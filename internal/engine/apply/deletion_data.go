@@ -19,16 +19,16 @@ type DeletionPlan struct {
 	// MovesTo are the objects that other components of the run take over: the new component, by the
 	// key of the object.
 	MovesTo map[string]string `json:"released,omitempty"`
-	// NamedLosses is the data that the plan names. The deletion keeps all other data.
+	// NamedLosses is the data whose loss the plan announces. The deletion keeps all other data.
 	NamedLosses loss.NamedLosses `json:"named,omitempty"`
-	// Late is the part of Named that is newer than the last refresh.
+	// Late is the part of NamedLosses that is newer than the last refresh.
 	Late loss.NamedLosses `json:"late,omitempty"`
 	// Policy is [record.Prior.DeletePolicy].
 	Policy component.DeletePolicy `json:"policy,omitempty"`
 }
 
-// named returns the data that the deletion may destroy.
-func (d Deletion) named() loss.NamedLosses {
+// namedLosses returns the data that the deletion may destroy.
+func (d Deletion) namedLosses() loss.NamedLosses {
 	if d.Approved == nil {
 		return nil
 	}
@@ -38,25 +38,25 @@ func (d Deletion) named() loss.NamedLosses {
 	return d.Approved.NamedLosses
 }
 
-// spare decides which objects outlive the deletion because the approved plan has not named their data
+// chooseDataToKeep decides which objects outlive the deletion because the approved plan has not named their data
 // (rules-deletion.md, "Objects with data"). It returns a line about each.
-func (d *deletion) spare(ctx context.Context, live observe.LiveObjects) (lines []string, _ error) {
+func (d *deletion) chooseDataToKeep(ctx context.Context, live observe.LiveObjects) (lines []string, _ error) {
 	if d.Approved != nil {
 		record.OrphanMoved(d.ledger.Record().Inventory, d.Approved.MovesTo)
 		record.InheritOrphanPolicy(d.ledger.Record().Inventory, d.Approved.Policy)
 	}
 	removals := d.ledger.Record().Removals()
-	spared, err := check.KeepUnnamedData(ctx, d.access, removals, live, check.Consent{NamedLosses: d.named(), Deletion: true, SkipSafeguards: d.SkipSafeguards})
+	withUnnamedData, err := check.KeepUnnamedData(ctx, d.access, removals, live, check.Consent{NamedLosses: d.namedLosses(), Deletion: true, SkipSafeguards: d.SkipSafeguards})
 	if err != nil {
 		return nil, err
 	}
-	for _, removal := range spared {
-		d.spared, lines = append(d.spared, removal.Item.ID), append(lines, removal.Item.Key)
+	for _, removal := range withUnnamedData {
+		d.toKeep, lines = append(d.toKeep, removal.Item.ID), append(lines, removal.Item.Key)
 	}
 	passwords := d.passwords(live)
 	for _, removal := range removals {
 		if !removal.Orphan && slices.Contains(passwords, removal.Item.ID) {
-			d.spared, lines = append(d.spared, removal.Item.ID), append(lines, removal.Item.Key+"   may contain a generated password for the data")
+			d.toKeep, lines = append(d.toKeep, removal.Item.ID), append(lines, removal.Item.Key+"   may contain a generated password for the data")
 		}
 	}
 	return lines, nil
@@ -66,7 +66,7 @@ func (d *deletion) spare(ctx context.Context, live observe.LiveObjects) (lines [
 // generated values from them.
 func (d *deletion) passwords(live observe.LiveObjects) []object.ID {
 	hasVolumes := slices.ContainsFunc(d.ledger.Record().Inventory, func(item record.Item) bool {
-		return object.HasVolumes(item.ID.GroupKind()) || loss.IsCustom(item.ID.GroupKind()) && slices.Contains(d.spared, item.ID)
+		return object.HasVolumes(item.ID.GroupKind()) || loss.IsCustom(item.ID.GroupKind()) && slices.Contains(d.toKeep, item.ID)
 	})
 	switch {
 	case d.Approved != nil, !hasVolumes:

@@ -37,14 +37,14 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 		}
 	}
 	defined := crd.DefinedTypes(written)
-	open, limit := slices.Collect(maps.Keys(crd.DefinedTypes(slices.Concat(written, former)))), time.After(r.access.TypesGrace)
+	pending, limit := slices.Collect(maps.Keys(crd.DefinedTypes(slices.Concat(written, former)))), time.After(r.access.TypesGrace)
 	for {
-		open = slices.DeleteFunc(open, func(gvk schema.GroupVersionKind) bool {
+		pending = slices.DeleteFunc(pending, func(gvk schema.GroupVersionKind) bool {
 			_, err := catalog.TypeFor(ctx, gvk)
 			_, wanted := defined[gvk]
 			return (err == nil) == wanted || cluster.IsLoggedOut(err)
 		})
-		if len(open) == 0 {
+		if len(pending) == 0 {
 			return nil
 		}
 		select {
@@ -56,7 +56,7 @@ func (r *runner) awaitDiscovery(ctx context.Context) error {
 			r.warnings = append(r.warnings, fault.Warning{
 				Title: fmt.Sprintf("Discovery lags behind a CRD of component %s", r.plan.Preview.Component),
 				Lines: []string{fmt.Sprintf(" After %s, discovery is still out of date for %s of %s. Charts that ask for this kind need a second apply.",
-					r.access.TypesGrace, open[0].Kind, open[0].GroupVersion())},
+					r.access.TypesGrace, pending[0].Kind, pending[0].GroupVersion())},
 			})
 			return nil
 		}

@@ -16,8 +16,8 @@ func (r *rollout) read(ctx context.Context, changes []*decide.Change) error {
 	changes = slices.DeleteFunc(slices.Clone(changes), func(change *decide.Change) bool {
 		return r.component.Stopped && (change.Action == decide.Keep || change.Action == decide.Await)
 	})
-	if open, _ := split(changes, lacksType); len(open) > 0 {
-		if _, err := r.awaitTypes(ctx, open); err != nil {
+	if unserved, _ := split(changes, lacksType); len(unserved) > 0 {
+		if _, err := r.awaitTypes(ctx, unserved); err != nil {
 			return err
 		}
 	}

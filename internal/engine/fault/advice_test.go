@@ -20,7 +20,7 @@ func TestAdviceEndsWithACommand(t *testing.T) {
 	}
 }
 
-func TestANamespaceWithAMountedClaimGetsNoAdviceToRemoveFinalizers(t *testing.T) {
+func TestANamespaceWithAMountedPVCGetsNoAdviceToRemoveFinalizers(t *testing.T) {
 	advice := TerminatingAdvice(object.ID{Kind: "Namespace", Name: "shop"},
 		"PersistentVolumeClaim/shop/data still has the finalizer kubernetes.io/pvc-protection")
 	if strings.Contains(advice, "finalizers") || !strings.Contains(advice, SavePVCGuide) {

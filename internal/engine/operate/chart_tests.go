@@ -227,15 +227,15 @@ func (r *testRun) showLog(ctx context.Context, pod *corev1.Pod, container string
 func (r *testRun) cleanUp(ctx context.Context) []fault.Warning {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), record.LastWriteTimeout+time.Duration(len(r.created))*time.Second)
 	defer cancel()
-	var left []string
+	var undeleted []string
 	for _, want := range slices.Backward(r.created) {
 		if err := r.Access.Cluster.Delete(ctx, want.Type, want.ID.Namespace, want.ID.Name, want.Object.GetUID()); err != nil && !cluster.IsGone(err) {
-			left = append(left, fmt.Sprintf(" %s   %s", want.ID, r.Access.ServerText(want.ID, err)))
+			undeleted = append(undeleted, fmt.Sprintf(" %s   %s", want.ID, r.Access.ServerText(want.ID, err)))
 		}
 	}
-	if len(left) == 0 {
+	if len(undeleted) == 0 {
 		return nil
 	}
 	title := fmt.Sprintf("Objects of the tests of component %s could not be deleted", r.Record.Identity(r.Access))
-	return []fault.Warning{{Title: title, Lines: left}}
+	return []fault.Warning{{Title: title, Lines: undeleted}}
 }

@@ -13,9 +13,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// holdDefinition reports whether an object is a definition from crds/ that has to keep its new content.
+// holdBackCRD reports whether an object is a CRD from crds/ that has to keep its new content.
 // That is so if the former content lacks a stored version, or a field that others have begun to use.
-func (r *Rollback) holdDefinition(ctx context.Context, o *formerObject, live *unstructured.Unstructured) (bool, error) {
+func (r *Rollback) holdBackCRD(ctx context.Context, o *formerObject, live *unstructured.Unstructured) (bool, error) {
 	isProtected := func(change *decide.Change) bool {
 		return change.ID == o.change.ID && change.Origin.Folder == object.ChartCRDs
 	}

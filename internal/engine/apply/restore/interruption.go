@@ -38,8 +38,8 @@ const cancelledWait = 2500 * time.Millisecond
 // isCancelled reports whether somebody has stopped the run. No second signal follows the limit of a timeouts block.
 func isCancelled(run context.Context) bool { return run.Err() != nil && !fault.IsOutOfTime(run) }
 
-// patienceAfter lets some waits share [cancelledWait] once a run is cancelled. isOver reports whether they have used it up.
-func patienceAfter(run context.Context) (_ prune.WaitLimit, isOver func() bool) {
+// waitLimitAfter lets some waits share [cancelledWait] once a run is cancelled. isOver reports whether they have used it up.
+func waitLimitAfter(run context.Context) (_ prune.WaitLimit, isOver func() bool) {
 	over, end := context.WithCancel(context.WithoutCancel(run))
 	countDown := sync.OnceFunc(func() {
 		if isCancelled(run) {

@@ -23,11 +23,11 @@ func TestTheTimeThatAnInterruptedRollbackHas(t *testing.T) {
 				run, interrupt := context.WithCancelCause(t.Context())
 				writes, cancel := outlive(run)
 				defer cancel()
-				patience, _ := patienceAfter(run)
+				waitLimit, _ := waitLimitAfter(run)
 				interrupted := time.Now().Add(time.Minute)
 				time.AfterFunc(time.Minute, func() { interrupt(test.cause) })
 				for range 3 {
-					waiting, stop := patience.Limit(writes)
+					waiting, stop := waitLimit.Limit(writes)
 					<-waiting.Done()
 					stop()
 				}

@@ -22,7 +22,7 @@ type Result struct {
 	Live *unstructured.Unstructured
 	// Changed reports whether the object had to be written.
 	Changed bool
-	// Grown reports whether the object is a volume claim that the update has enlarged. It keeps its
+	// Grown reports whether the object is a PVC that the update has enlarged. It keeps its
 	// size.
 	Grown bool
 	// Retains reports whether the object has got the policy Retain, because its former content would have
@@ -79,8 +79,8 @@ func Object(
 	return result, nil
 }
 
-// keepSize leaves a volume claim the size that it has now, because volumes cannot shrink. It reports
-// whether the claim has grown.
+// keepSize leaves a PVC the size that it has now, because volumes cannot shrink. It reports
+// whether the PVC has grown.
 func keepSize(before, live *unstructured.Unstructured) bool {
 	if live.GroupVersionKind().GroupKind() != object.PVCKind {
 		return false

@@ -124,7 +124,7 @@ func (r *Outcome) refused() int {
 }
 
 // State returns the state for the record after the rollback. Objects that the rollback could not
-// restore or delete are shown as they are now.
+// restore or delete get the state JSON of the failed update.
 func (r *Outcome) State(rec *record.Record) record.State {
 	objects, changes := maps.Clone(r.backup.Objects), maps.Clone(r.backup.Changes)
 	before := r.backup.Record.Keys()
@@ -212,9 +212,9 @@ func firstLine(text string) string {
 	return strings.TrimRight(line, ".:")
 }
 
-// mostShown is the number of objects that each part of the error lists.
-const mostShown = 50
+// mostListed is the number of objects that each part of the error lists.
+const mostListed = 50
 
 func indented(entries []string) string {
-	return "   " + strings.Join(phrase.FirstLines(entries, mostShown), "\n   ")
+	return "   " + strings.Join(phrase.FirstLines(entries, mostListed), "\n   ")
 }

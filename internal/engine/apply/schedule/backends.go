@@ -39,9 +39,9 @@ func backendsOf(changes []*decide.Change) backends {
 	var found backends
 	add := func(groups []string, content map[string]any, path ...string) {
 		service, _, _ := unstructured.NestedFieldNoCopy(content, path...)
-		named, _ := service.(map[string]any)
-		namespace, _ := named["namespace"].(string)
-		name, _ := named["name"].(string)
+		reference, _ := service.(map[string]any)
+		namespace, _ := reference["namespace"].(string)
+		name, _ := reference["name"].(string)
 		if selector := selectors[object.ID{Kind: "Service", Namespace: namespace, Name: name}]; len(selector) > 0 {
 			found = append(found, backend{groups, namespace, traffic.Route{Selector: selector}})
 		}
@@ -101,8 +101,8 @@ func groupsOf(webhook map[string]any) []string {
 	var groups []string
 	for _, item := range jsonvalue.Items(webhook["rules"]) {
 		rule, _ := item.(map[string]any)
-		named, _, _ := unstructured.NestedStringSlice(rule, "apiGroups")
-		groups = append(groups, named...)
+		apiGroups, _, _ := unstructured.NestedStringSlice(rule, "apiGroups")
+		groups = append(groups, apiGroups...)
 	}
 	return groups
 }

@@ -28,20 +28,20 @@ func Deletion(namespace string, hooks []record.Hook) []Step {
 	if slices.ContainsFunc(hooks, func(recorded record.Hook) bool { return recorded.Event == hook.PreDelete }) {
 		steps = append(steps, Step{Kind: RunHooks, Event: hook.PreDelete})
 	}
-	var hosts []object.ID
+	var hookNamespaces []object.ID
 	begun := false
 	for _, recorded := range hooks {
 		if recorded.Event == hook.PostDelete {
 			obj := unstructured.Unstructured{Object: recorded.Object}
-			hosts = append(hosts, object.ID{Kind: "Namespace", Name: obj.GetNamespace()})
+			hookNamespaces = append(hookNamespaces, object.ID{Kind: "Namespace", Name: obj.GetNamespace()})
 			begun = begun || recorded.Progress != ""
 		}
 	}
 	// Once these hooks have begun, the other objects are gone, and the step would delete the hooks.
-	if len(hosts) > 0 && !begun {
-		steps = append(steps, Step{Kind: DeleteExcept, IDs: append(hosts, home), Event: hook.PostDelete})
+	if len(hookNamespaces) > 0 && !begun {
+		steps = append(steps, Step{Kind: DeleteExcept, IDs: append(hookNamespaces, home), Event: hook.PostDelete})
 	}
-	if len(hosts) > 0 {
+	if len(hookNamespaces) > 0 {
 		steps = append(steps, Step{Kind: RunHooks, Event: hook.PostDelete})
 	}
 	return append(steps, Step{Kind: DeleteExcept, IDs: []object.ID{home}}, Step{Kind: DeleteRecord}, Step{Kind: DeleteExcept})

@@ -72,7 +72,7 @@ type Step struct {
 	Wave progress.Wave
 	// Changes are the objects that the step works on.
 	Changes []*decide.Change
-	// IDs are the objects that [AwaitNeeded] waits for, or that [DeleteExcept] spares.
+	// IDs are the objects that [AwaitNeeded] waits for, or that [DeleteExcept] does not delete yet.
 	IDs []object.ID
 	// Event is that of the hooks of [RunHooks] and [EndEvent], or of those that follow [DeleteExcept].
 	Event string

@@ -37,9 +37,9 @@ func printSteps(steps []Step, except ...Kind) string {
 }
 
 func TestRollout(t *testing.T) {
-	a, later, definition := changeOf("a", component.Policies{}), changeOf("later", component.Policies{ApplyOrder: 5}),
+	a, later, newCRD := changeOf("a", component.Policies{}), changeOf("later", component.Policies{ApplyOrder: 5}),
 		changeOf("type", component.Policies{})
-	definition.ID.Group, definition.ID.Kind = crd.Kind.Group, crd.Kind.Kind
+	newCRD.ID.Group, newCRD.ID.Kind = crd.Kind.Group, crd.Kind.Kind
 	purged := func(order int) *decide.Change { return changeOf("job", component.Policies{PurgeOrder: &order}) }
 	for name, c := range map[string]struct {
 		changes []*decide.Change
@@ -47,7 +47,7 @@ func TestRollout(t *testing.T) {
 	}{
 		"no objects need no steps":                   {},
 		"the record is saved between waves":          {[]*decide.Change{later, a}, "write a, await, save, write later, await"},
-		"types are discovered before the next write": {[]*decide.Change{a, definition}, "write type, await, discover, write a, await"},
+		"types are discovered before the next write": {[]*decide.Change{a, newCRD}, "write type, await, discover, write a, await"},
 		"an object waits for what it depends on": {[]*decide.Change{changeOf("b", component.Policies{DependsOn: []object.ID{a.ID}}), a},
 			"write a, await needed a, write b, await"},
 		"a purge follows its own wave":                 {[]*decide.Change{purged(0), later}, "write job, await, purge job, save, write later, await"},

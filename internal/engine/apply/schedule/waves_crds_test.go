@@ -19,18 +19,18 @@ func TestAnInstanceIsWrittenAfterItsDelayedCRD(t *testing.T) {
 		want := &component.Want{ID: id, Object: obj, Policies: component.Policies{DependsOn: dependsOn}}
 		return &decide.Change{Want: want, Action: decide.Create}
 	}
-	definition := object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: "gateways.example.org"}
+	gatewayCRD := object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: "gateways.example.org"}
 	gateway := object.ID{Group: "example.org", Kind: "Gateway", Namespace: "n", Name: "main"}
 	widget := object.ID{Group: "example.org", Kind: "Widget", Namespace: "n", Name: "w"}
 	spec := map[string]any{"group": "example.org", "names": map[string]any{"kind": "Gateway"}}
 
 	turns := order.Turns(nodesOf([]*decide.Change{
 		changeOf(gateway, nil),
-		changeOf(definition, spec, widget),
+		changeOf(gatewayCRD, spec, widget),
 		changeOf(widget, nil),
 	}))
 
-	if turns[widget].Compare(turns[definition]) >= 0 || turns[definition].Compare(turns[gateway]) >= 0 {
+	if turns[widget].Compare(turns[gatewayCRD]) >= 0 || turns[gatewayCRD].Compare(turns[gateway]) >= 0 {
 		t.Errorf("the turns are %v", turns)
 	}
 }

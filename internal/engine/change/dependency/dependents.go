@@ -96,46 +96,46 @@ func AwaitDependents(
 	ctx context.Context, s *session.Access, id component.Identity, deadline time.Time, pending func(names string) error,
 ) error {
 	scope, headers, err := dependentsInSight(ctx, s, id)
-	left := dependents(id, headers)
-	if err != nil || len(left) == 0 {
+	remaining := dependents(id, headers)
+	if err != nil || len(remaining) == 0 {
 		return err
 	}
-	if err := pending(record.Names(left)); err != nil {
+	if err := pending(record.Names(remaining)); err != nil {
 		return err
 	}
-	left, err = awaitDeletions(ctx, s, scope, deadline, left, func(headers []record.Header) []record.Header { return dependents(id, headers) })
-	if err != nil || len(left) == 0 {
+	remaining, err = awaitDeletions(ctx, s, scope, deadline, remaining, func(headers []record.Header) []record.Header { return dependents(id, headers) })
+	if err != nil || len(remaining) == 0 {
 		return err
 	}
 	return fault.ComponentErrorf(fmt.Sprintf("Component %s cannot be deleted yet", id),
 		"Other components depend on it: %s. Delete them first, or remove it from their dependencies. %s "+
-			`With reconcile_policy = "Once", also remove that argument. Nothing was deleted.`, record.Names(left), targetAdvice)
+			`With reconcile_policy = "Once", also remove that argument. Nothing was deleted.`, record.Names(remaining), targetAdvice)
 }
 
-// awaitDeletions waits for the deletion of the components that of selects. It returns those that are
-// left when nobody deletes one of them, or at the deadline.
+// awaitDeletions waits for the deletion of the components that of selects. It returns those that
+// remain when nobody deletes one of them, or at the deadline.
 func awaitDeletions(
-	ctx context.Context, s *session.Access, scope string, deadline time.Time, left []record.Header, of func([]record.Header) []record.Header,
+	ctx context.Context, s *session.Access, scope string, deadline time.Time, remaining []record.Header, of func([]record.Header) []record.Header,
 ) ([]record.Header, error) {
 	await := func(until time.Time, enough func([]record.Header) bool) error {
 		waitCtx, cancel := context.WithDeadline(ctx, until)
 		defer cancel()
 		return record.AwaitHeaders(waitCtx, s.ProviderCluster(), scope, func(headers []record.Header) bool {
-			left = of(headers)
-			return len(left) == 0 || enough(left)
+			remaining = of(headers)
+			return len(remaining) == 0 || enough(remaining)
 		})
 	}
-	err := await(s.Now().Add(dependentsGrace), func(left []record.Header) bool { return len(stay(left)) == 0 })
-	if len(left) > 0 && len(stay(left)) == 0 && !cluster.IsLoggedOut(err) {
-		err = await(deadline, func(left []record.Header) bool { return len(stay(left)) > 0 })
+	err := await(s.Now().Add(dependentsGrace), func(remaining []record.Header) bool { return len(stay(remaining)) == 0 })
+	if len(remaining) > 0 && len(stay(remaining)) == 0 && !cluster.IsLoggedOut(err) {
+		err = await(deadline, func(remaining []record.Header) bool { return len(stay(remaining)) > 0 })
 	}
 	if cluster.IsLoggedOut(err) {
-		return left, s.ConnectionError(err)
+		return remaining, s.ConnectionError(err)
 	}
 	if ctx.Err() != nil && !fault.IsOutOfTime(ctx) {
-		return left, fault.OrInterruptedBeforeChanges(ctx, ctx.Err())
+		return remaining, fault.OrInterruptedBeforeChanges(ctx, ctx.Err())
 	}
-	return left, nil
+	return remaining, nil
 }
 
 // usersTimeout is how long the deletion of a blueprint waits for components that are being
@@ -146,7 +146,7 @@ const usersTimeout = 10 * time.Minute
 // if a user remains.
 func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) ([]fault.Warning, error) {
 	scope, headers, err := dependentsInSight(ctx, s, id)
-	left := record.UsersOfBlueprint(id, headers)
+	remaining := record.UsersOfBlueprint(id, headers)
 	if err != nil {
 		return nil, err
 	}
@@ -158,17 +158,17 @@ func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) (
 				"Once the blueprint is deleted, components that use it can no longer be planned."},
 		}}
 	}
-	if len(left) > 0 {
-		left, err = awaitDeletions(ctx, s, scope, s.Now().Add(usersTimeout), left,
+	if len(remaining) > 0 {
+		remaining, err = awaitDeletions(ctx, s, scope, s.Now().Add(usersTimeout), remaining,
 			func(headers []record.Header) []record.Header { return record.UsersOfBlueprint(id, headers) })
 	}
-	if err != nil || len(left) == 0 {
+	if err != nil || len(remaining) == 0 {
 		return warnings, err
 	}
 	return warnings, fault.ComponentErrorf(fmt.Sprintf("Blueprint %s cannot be deleted yet", id),
 		"These components use it: %s. Keep the blueprint in the configuration, and first apply their deletion or their new source. "+
 			"Then remove the blueprint in a second apply. "+
-			"If the blueprint is replaced, set create_before_destroy. Nothing was deleted.", record.Names(left))
+			"If the blueprint is replaced, set create_before_destroy. Nothing was deleted.", record.Names(remaining))
 }
 
 // dependentsInSight returns the headers of all records in the cluster. Without permission for

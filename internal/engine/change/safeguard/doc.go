@@ -1,8 +1,8 @@
 // Package safeguard decides about everything that the deletion of a type or a Namespace would take along.
 // Begin with [Safeguard]. survey.go reads the objects, and [rule.judge] decides for plans and applies alike.
 //
-// Deleting a Namespace, a CRD or an APIService cascades to other objects. rule.go says what it may take along,
-// and terminating.go whether a refusal waits for finalizers.
+// Deleting a Namespace, a CRD or an APIService cascades to other objects, so these are called cascade roots.
+// rule.go says what a root may take along, and terminating.go whether a refusal waits for finalizers.
 //
 // # When the checks run
 //

@@ -15,57 +15,59 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// host is an object whose deletion takes others along: a Namespace, a CRD or an APIService. It can also be an
-// additional managed type, whose ID has no name.
-type host struct {
+// cascadeRoot is an object whose deletion takes others along: a Namespace, a CRD or an APIService. It can also
+// be a kind from additional_managed_types, whose ID has no name.
+type cascadeRoot struct {
 	id object.ID
-	// stays means that the host is not deleted, and may belong to others.
+	// stays means that the root is not deleted, and may belong to others.
 	stays bool
 }
 
-// deletedHosts returns the Namespaces, CRDs and APIServices that removals delete.
-func deletedHosts(removals []*record.Removal) (hosts []host) {
+// deletedRoots returns the Namespaces, CRDs and APIServices that removals delete.
+func deletedRoots(removals []*record.Removal) (roots []cascadeRoot) {
 	for _, removal := range removals {
-		h := host{id: removal.Item.ID}
-		takesOthersAlong := h.isNamespace() || object.BringsTypes(h.id)
+		root := cascadeRoot{id: removal.Item.ID}
+		takesOthersAlong := root.isNamespace() || object.BringsTypes(root.id)
 		if takesOthersAlong && !removal.Orphan {
-			hosts = append(hosts, h)
+			roots = append(roots, root)
 		}
 	}
-	return hosts
+	return roots
 }
 
-func (h host) is(kind schema.GroupKind) bool { return h.id.GroupKind() == kind && !h.isManagedType() }
-func (h host) isNamespace() bool             { return h.is(object.NamespaceKind) }
-func (h host) isAPIService() bool            { return h.is(object.APIServiceKind) }
-func (h host) isManagedType() bool           { return h.id.Name == "" }
+func (root cascadeRoot) is(kind schema.GroupKind) bool {
+	return root.id.GroupKind() == kind && !root.isManagedType()
+}
+func (root cascadeRoot) isNamespace() bool   { return root.is(object.NamespaceKind) }
+func (root cascadeRoot) isAPIService() bool  { return root.is(object.APIServiceKind) }
+func (root cascadeRoot) isManagedType() bool { return root.id.Name == "" }
 
-// String returns the name of the host in messages.
-func (h host) String() string {
-	if h.isManagedType() {
-		return object.ShortKind(h.id.GroupKind())
+// String returns the name of the root in messages.
+func (root cascadeRoot) String() string {
+	if root.isManagedType() {
+		return object.ShortKind(root.id.GroupKind())
 	}
-	return h.id.String()
+	return root.id.String()
 }
 
-// nameOf returns the name of an occupant in messages, without the parts that the host implies.
-func (h host) nameOf(o *occupant) string {
+// nameOf returns the name of an occupant in messages, without the parts that the root implies.
+func (root cascadeRoot) nameOf(o *occupant) string {
 	name := strings.TrimPrefix(o.Namespace+"/"+o.Name, "/")
 	switch {
-	case h.isNamespace():
+	case root.isNamespace():
 		return o.id.Kind + "/" + o.Name
-	case h.isAPIService():
+	case root.isAPIService():
 		return o.id.Kind + " " + name
 	}
 	return name
 }
 
 // question says what a check of a Namespace or an APIService has to find out.
-func (h host) question() string {
-	if h.isNamespace() {
-		return "namespace " + h.id.Name + " contains other objects"
+func (root cascadeRoot) question() string {
+	if root.isNamespace() {
+		return "namespace " + root.id.Name + " contains other objects"
 	}
-	return h.String() + " serves objects"
+	return root.String() + " serves objects"
 }
 
 // apiServiceOf returns the APIService of a group. The API server requires this name.
@@ -73,21 +75,21 @@ func apiServiceOf(gv schema.GroupVersion) object.ID {
 	return object.ID{Group: object.APIServiceKind.Group, Kind: object.APIServiceKind.Kind, Name: gv.Version + "." + gv.Group}
 }
 
-// discover returns the deletable types that hosts and patterns can have, and fails if one of their groups does not
+// discover returns the deletable types that roots and patterns can have, and fails if one of their groups does not
 // answer. The exception is an API that the deletion itself may have stopped, after the first check had passed.
-func (g Safeguard) discover(ctx context.Context, hosts []host, patterns []component.TypePattern) ([]object.Type, error) {
+func (g Safeguard) discover(ctx context.Context, roots []cascadeRoot, patterns []component.TypePattern) ([]object.Type, error) {
 	question := "other custom resources of the kinds in additional_managed_types exist"
-	namespace, service := slices.IndexFunc(hosts, host.isNamespace), slices.IndexFunc(hosts, host.isAPIService)
+	namespace, service := slices.IndexFunc(roots, cascadeRoot.isNamespace), slices.IndexFunc(roots, cascadeRoot.isAPIService)
 	switch {
 	case namespace >= 0:
-		question = hosts[namespace].question()
+		question = roots[namespace].question()
 	case service >= 0:
-		question = hosts[service].question()
+		question = roots[service].question()
 	case len(patterns) == 0:
 		return nil, nil
 	}
 	selected := func(gv schema.GroupVersion) bool {
-		return namespace >= 0 || slices.Contains(hosts, host{id: apiServiceOf(gv)}) ||
+		return namespace >= 0 || slices.Contains(roots, cascadeRoot{id: apiServiceOf(gv)}) ||
 			slices.ContainsFunc(patterns, func(pattern component.TypePattern) bool { return pattern.MatchesGroup(gv.Group) })
 	}
 	ctx, done := g.acquire(ctx)
@@ -104,31 +106,31 @@ func (g Safeguard) discover(ctx context.Context, hosts []host, patterns []compon
 	return types, nil
 }
 
-// typesOf returns the types of the objects in a host.
-func (g Safeguard) typesOf(ctx context.Context, h host, discovered []object.Type) ([]object.Type, error) {
-	if h.is(crd.Kind) {
-		return g.definedBy(ctx, h)
+// typesOf returns the types of the objects in a cascade root.
+func (g Safeguard) typesOf(ctx context.Context, root cascadeRoot, discovered []object.Type) ([]object.Type, error) {
+	if root.is(crd.Kind) {
+		return g.definedBy(ctx, root)
 	}
 	return slices.DeleteFunc(slices.Clone(discovered), func(served object.Type) bool {
 		switch {
-		case h.isNamespace():
+		case root.isNamespace():
 			return !served.Namespaced
-		case h.isAPIService():
-			return apiServiceOf(served.GVK.GroupVersion()) != h.id
+		case root.isAPIService():
+			return apiServiceOf(served.GVK.GroupVersion()) != root.id
 		}
-		return served.GVK.GroupKind() != h.id.GroupKind()
+		return served.GVK.GroupKind() != root.id.GroupKind()
 	}), nil
 }
 
 // definedBy returns the type of a CRD in one version, because all versions have the same objects. It prefers the
 // storage version, which needs no conversion webhook.
-func (g Safeguard) definedBy(ctx context.Context, h host) ([]object.Type, error) {
+func (g Safeguard) definedBy(ctx context.Context, root cascadeRoot) ([]object.Type, error) {
 	ctx, done := g.acquire(ctx)
 	defer done()
 	s := g.access
-	if h.stays {
+	if root.stays {
 		// Its owner does not matter, so the download of its schemas can be saved.
-		name := schema.ParseGroupResource(h.id.Name)
+		name := schema.ParseGroupResource(root.id.Name)
 		if served, err := s.ProviderCluster().Catalog.TypeOf(ctx, name); err == nil && served.Resource.GroupResource() == name {
 			return []object.Type{served}, nil
 		}
@@ -137,19 +139,19 @@ func (g Safeguard) definedBy(ctx context.Context, h host) ([]object.Type, error)
 	if err != nil {
 		return nil, s.ConnectionError(err)
 	}
-	definition, err := s.Get(ctx, crdType, h.id)
-	if err != nil || definition == nil {
+	liveCRD, err := s.Get(ctx, crdType, root.id)
+	if err != nil || liveCRD == nil {
 		return nil, err
 	}
-	if !h.stays {
-		if own, err := record.Owns(ctx, s, g.owner, g.deleted[h.id], definition); err != nil || !own {
+	if !root.stays {
+		if own, err := record.Owns(ctx, s, g.owner, g.deleted[root.id], liveCRD); err != nil || !own {
 			return nil, err
 		}
 	}
-	kind := crd.DefinedKind(definition).WithVersion(crd.ReadVersion(definition))
-	served, ok := crd.DefinedTypes([]object.Manifest{{Object: definition}})[kind]
+	kind := crd.DefinedKind(liveCRD).WithVersion(crd.ReadVersion(liveCRD))
+	served, ok := crd.DefinedTypes([]object.Manifest{{Object: liveCRD}})[kind]
 	if !ok {
-		return nil, g.unknown(h.String()+" has custom resources", errors.New("it serves no version"), "Serve one of its versions again.")
+		return nil, g.unknown(root.String()+" has custom resources", errors.New("it serves no version"), "Serve one of its versions again.")
 	}
 	return []object.Type{served}, nil
 }

@@ -48,8 +48,8 @@ type CascadedObject struct {
 // NamedLosses returns the objects that the plan approves by naming them.
 func (i Impact) NamedLosses() (all loss.NamedLosses) {
 	for _, content := range i.Content {
-		for _, taken := range content.NamedLosses {
-			all = append(all, taken.Data)
+		for _, cascaded := range content.NamedLosses {
+			all = append(all, cascaded.Data)
 		}
 	}
 	slices.SortFunc(all, func(a, b loss.Data) int { return a.ID.Compare(b.ID) })
@@ -57,16 +57,16 @@ func (i Impact) NamedLosses() (all loss.NamedLosses) {
 }
 
 // Preview is [Safeguard.Check] for a plan. It returns the obstacles of Namespaces and CRDs instead of an error,
-// because the run may remove them first. The run cannot remove objects that the component keeps or still has.
+// because the run may remove them first. The run cannot remove objects that the component orphans or still has.
 func (g Safeguard) Preview(ctx context.Context, removals []*record.Removal, changes []*decide.Change) (Impact, error) {
 	if g.off {
-		return Impact{}, g.checkKept(ctx, removals)
+		return Impact{}, g.checkOrphans(ctx, removals)
 	}
-	results, err := g.survey(ctx, deletedHosts(removals), nil)
+	results, err := g.survey(ctx, deletedRoots(removals), nil)
 	if err != nil {
 		return Impact{}, err
 	}
-	own := keptBy(removals)
+	own := orphansByRoot(removals)
 	crds := record.CRDsAmong(removals)
 	for _, change := range changes {
 		for _, in := range crds.HostsOf(change.ID) {
@@ -84,7 +84,7 @@ func (g Safeguard) Preview(ctx context.Context, removals []*record.Removal, chan
 	}
 	// Recreations and purges have their own checks, which report obstacles and errors.
 	g.bestEffort, g.last = true, true
-	emptied, _ := g.survey(ctx, hostsAmong(changes, func(c *decide.Change) bool { return isRecreated(c) || c.Policies.PurgeOrder != nil }), nil)
+	emptied, _ := g.survey(ctx, rootsAmong(changes, func(c *decide.Change) bool { return isRecreated(c) || c.Policies.PurgeOrder != nil }), nil)
 	for _, scan := range emptied {
 		delete(scan.with, blocks)
 	}
@@ -99,7 +99,7 @@ func (g Safeguard) PreviewDeletion(ctx context.Context, removals []*record.Remov
 	}
 	g.bestEffort = true
 	g.AddRemovals(removals)
-	results, _ := g.survey(ctx, slices.DeleteFunc(deletedHosts(removals), host.isAPIService), nil)
+	results, _ := g.survey(ctx, slices.DeleteFunc(deletedRoots(removals), cascadeRoot.isAPIService), nil)
 	all := contentOf(results)
 	for _, scan := range results {
 		content := all[scan.id]
@@ -128,15 +128,15 @@ func contentOf(results []scanResult) map[object.ID]Content {
 	all := map[object.ID]Content{}
 	for _, scan := range results {
 		content := Content{Obstacles: scan.names(scan.with[blocks]), Deferred: scan.names(scan.with[deferred])}
-		for _, o := range scan.with[named] {
-			taken := CascadedObject{Data: loss.Data{ID: o.id}, Name: scan.nameOf(o), Writers: o.writers}
+		for _, o := range scan.with[namedLoss] {
+			cascaded := CascadedObject{Data: loss.Data{ID: o.id}, Name: scan.nameOf(o), Writers: o.writers}
 			if o.id.GroupKind() == object.PVCKind {
-				taken.UID = o.UID
+				cascaded.UID = o.UID
 			}
 			if ref := metav1.GetControllerOfNoCopy(o); ref != nil {
-				taken.Owner = ref.Kind + "/" + ref.Name
+				cascaded.Owner = ref.Kind + "/" + ref.Name
 			}
-			content.NamedLosses = append(content.NamedLosses, taken)
+			content.NamedLosses = append(content.NamedLosses, cascaded)
 		}
 		slices.SortFunc(content.NamedLosses, func(a, b CascadedObject) int { return a.ID.Compare(b.ID) })
 		all[scan.id] = content

@@ -10,9 +10,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-// checkKept refuses to delete a type or Namespace with an object that the component has to keep.
+// checkOrphans refuses to delete a type or Namespace with an object that the component orphans.
 // This check cannot be turned off.
-func (g Safeguard) checkKept(ctx context.Context, removals []*record.Removal) error {
+func (g Safeguard) checkOrphans(ctx context.Context, removals []*record.Removal) error {
 	var existing []*record.Removal
 	for _, removal := range removals {
 		if removal.Orphan {
@@ -26,40 +26,40 @@ func (g Safeguard) checkKept(ctx context.Context, removals []*record.Removal) er
 		}
 		existing = append(existing, removal)
 	}
-	return g.refusal(keptWithin(existing))
+	return g.refusal(endangeredOrphans(existing))
 }
 
-// keptWithin returns a line about each type or Namespace that is deleted, but contains objects that
-// the component has to keep. It sends no request.
-func keptWithin(removals []*record.Removal) []string {
-	kept := keptBy(removals)
+// endangeredOrphans returns a line about each type or Namespace that is deleted, but contains objects that
+// the component orphans. It sends no request.
+func endangeredOrphans(removals []*record.Removal) []string {
+	orphans := orphansByRoot(removals)
 	var lines []string
 	for _, removal := range removals {
 		if !removal.Orphan {
-			lines = append(lines, inUseLine(removal.Item.ID.String(), noun{"object to keep", "objects to keep"}, kept[removal.Item.ID])...)
+			lines = append(lines, inUseLine(removal.Item.ID.String(), noun{"object to keep", "objects to keep"}, orphans[removal.Item.ID])...)
 		}
 	}
 	return lines
 }
 
-// keptBy returns the keys of the component's own objects that stay, by their Namespace and CRD.
-func keptBy(removals []*record.Removal) map[object.ID][]string {
-	kept := map[object.ID][]string{}
+// orphansByRoot returns the keys of the component's own objects that it orphans, by their Namespace and CRD.
+func orphansByRoot(removals []*record.Removal) map[object.ID][]string {
+	orphans := map[object.ID][]string{}
 	crds := record.CRDsAmong(removals)
 	for _, removal := range removals {
 		if removal.Orphan && !removal.Item.OwnedByOthers && !removal.Item.MayBeAbsent() {
-			for _, host := range crds.HostsOf(removal.Item.ID) {
-				kept[host] = append(kept[host], removal.Item.Key)
+			for _, root := range crds.HostsOf(removal.Item.ID) {
+				orphans[root] = append(orphans[root], removal.Item.Key)
 			}
 		}
 	}
-	return kept
+	return orphans
 }
 
 // OrphansBlockDestroyWarning returns a warning if the provider will refuse to destroy a component, because of
-// objects that it has to keep.
+// objects that it orphans.
 func OrphansBlockDestroyWarning(component, prefix string, removals []*record.Removal) (fault.Warning, bool) {
-	lines := keptWithin(removals)
+	lines := endangeredOrphans(removals)
 	return fault.Warning{
 		Title: fmt.Sprintf("Component %s cannot be destroyed yet", component),
 		Lines: append(lines, " Deleting a namespace or CRD would also delete the objects to keep. "+keepAdvice(prefix)+

@@ -11,9 +11,9 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/live/record"
 )
 
-func TestKeptObjectsProtectTheirHosts(t *testing.T) {
+func TestOrphansProtectTheirCascadeRoots(t *testing.T) {
 	for name, c := range map[string]struct {
-		host        object.ID
+		root        object.ID
 		stays, want bool
 	}{
 		"their namespace":        {object.ID{Kind: "Namespace", Name: "n"}, false, true},
@@ -22,9 +22,9 @@ func TestKeptObjectsProtectTheirHosts(t *testing.T) {
 		"another namespace":      {object.ID{Kind: "Namespace", Name: "m"}, false, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			kept := record.Item{Key: "w", ID: object.ID{Group: "example.org", Kind: "Widget", Namespace: "n", Name: "w"}}
+			orphan := record.Item{Key: "w", ID: object.ID{Group: "example.org", Kind: "Widget", Namespace: "n", Name: "w"}}
 			_, got := OrphansBlockDestroyWarning("n/a", "example.com",
-				[]*record.Removal{{Item: kept, Orphan: true}, {Item: record.Item{ID: c.host}, Orphan: c.stays}})
+				[]*record.Removal{{Item: orphan, Orphan: true}, {Item: record.Item{ID: c.root}, Orphan: c.stays}})
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Error(diff)
 			}
@@ -35,11 +35,11 @@ func TestKeptObjectsProtectTheirHosts(t *testing.T) {
 func TestTheStateAloneSaysWhichCRDAnOrphanNeeds(t *testing.T) {
 	const orphan = "Gateway.example.org/n/main"
 	for plural, kind := range map[string]string{"gateways": "Gateway", "widgets": "Widget"} {
-		definition := crd.Kind.String() + "/" + plural + ".example.org"
+		crdKey := crd.Kind.String() + "/" + plural + ".example.org"
 		var prior record.Prior
-		prior.Objects = map[string]string{definition: `{"spec": {"names": {"kind": "` + kind + `"}}}`}
+		prior.Objects = map[string]string{crdKey: `{"spec": {"names": {"kind": "` + kind + `"}}}`}
 		prior.Private.Inventory = []record.PrivateItem{
-			{Key: definition, ID: definition},
+			{Key: crdKey, ID: crdKey},
 			{Key: orphan, ID: orphan, Traits: record.Traits{DeletePolicy: component.DeleteOrphan}},
 		}
 		removals := record.FromPrivate(component.Identity{}, component.Owner{}, prior).Removals()

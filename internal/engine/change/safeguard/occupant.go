@@ -31,11 +31,12 @@ type occupant struct {
 	ofControllers bool
 	// byProduct is nil unless a known operator has created the object by itself.
 	byProduct *operators.ByProduct
-	// ownsUnnamedClaim is only read for instances that follow a deleted object. A Namespace shows its PVCs.
-	ownsUnnamedClaim bool
+	// ownsUnnamedPVC is only read for instances that follow a deleted object. A Namespace shows its PVCs.
+	ownsUnnamedPVC bool
 }
 
-// occupantOf collects the facts about an object. It sends a request only for marks that may be a controller's copy.
+// occupantOf collects the facts about an object. It sends a request only for ownership labels that may be
+// a controller's copy.
 func (g Safeguard) occupantOf(ctx context.Context, kind schema.GroupKind, meta metav1.ObjectMeta) (o *occupant, err error) {
 	o = &occupant{ObjectMeta: meta, id: object.ID{Group: kind.Group, Kind: kind.Kind, Namespace: meta.Namespace, Name: meta.Name}}
 	o.approved, o.own = cluster.IsNamedLoss(ctx, o.id, o.UID), g.ofRun.Has(o.id)
@@ -75,7 +76,8 @@ func (g Safeguard) isDeployed(ctx context.Context, o *occupant) (bool, error) {
 	case g.access.OwnerLabels().OwnerOf(o).Hash == "":
 		return false, nil
 	case len(o.OwnerReferences) > 0 && o.id.GroupKind() != object.PVCKind:
-		// Many operators copy marks to all children. Their owners protect them, so they are not worth a request each.
+		// Many operators copy ownership labels to all children. Their owners protect them, so they are not worth
+		// a request each.
 		return !record.IsOwnerLabelSetByController(g.access, o), nil
 	}
 	copied, err := record.HasCopiedOwnerLabels(ctx, g.access, o.id, o)

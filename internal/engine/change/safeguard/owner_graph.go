@@ -18,8 +18,8 @@ const (
 	stays fate = iota
 	// follows means that the component deletes the object, or what it descends from.
 	follows
-	// leaves means that the deletion of the object, or of what it descends from, has been requested.
-	leaves
+	// terminates means that the deletion of the object, or of what it descends from, has been requested.
+	terminates
 	// garbage means that the owners are gone, and Kubernetes has yet to delete the object.
 	garbage
 )
@@ -48,7 +48,7 @@ func (g Safeguard) newOwnerGraph() *ownerGraph {
 	}
 }
 
-// add enters all objects of a scope.
+// add stores all objects of a scope.
 func (graph *ownerGraph) add(in scope, occupants []*occupant) {
 	graph.listed.Insert(in)
 	for _, o := range occupants {
@@ -78,7 +78,7 @@ func (graph *ownerGraph) trace(o *occupant) fate {
 	case len(o.OwnerReferences) > 0 && inherited != stays:
 		return inherited
 	case o.DeletionTimestamp != nil:
-		return leaves
+		return terminates
 	case o.byProduct != nil && o.byProduct.Sources != nil:
 		return graph.fateOfSources(o.byProduct.Sources(o.Name))
 	}

@@ -38,19 +38,19 @@ func (g Safeguard) unapproved(ctx context.Context, scan scanResult) []*occupant 
 	if !g.whole || scan.stays || !cluster.IsNamedLoss(ctx, scan.id, "") {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(scan.with[named]), func(o *occupant) bool { return o.approved || g.deleted[o.id] != nil })
+	return slices.DeleteFunc(slices.Clone(scan.with[namedLoss]), func(o *occupant) bool { return o.approved || g.deleted[o.id] != nil })
 }
 
 // noun is a word in singular and plural.
 type noun struct{ one, many string }
 
 // inUseLine returns the line about a type or Namespace, or nothing if it has no foreign objects.
-func inUseLine(host string, what noun, foreign []string) []string {
+func inUseLine(root string, what noun, foreign []string) []string {
 	if len(foreign) == 0 {
 		return nil
 	}
 	slices.Sort(foreign)
-	return []string{fmt.Sprintf("   %s    %s: %s", host, phrase.Counted(len(foreign), what.one, what.many), phrase.Listed(foreign))}
+	return []string{fmt.Sprintf("   %s    %s: %s", root, phrase.Counted(len(foreign), what.one, what.many), phrase.Listed(foreign))}
 }
 
 // refusal returns the error about findings, or nil if there are none.

@@ -63,7 +63,8 @@ func Relabelled(
 	return warnings, nil
 }
 
-// isInOtherCluster reports whether the marks of an object name the same component with another cluster ID.
+// isInOtherCluster reports whether the ownership labels of an object name the same component with another
+// cluster ID.
 func isInOtherCluster(has component.LiveOwner, owner component.Owner) bool {
 	clusterID, _, _, _ := has.ParseID()
 	_, namespace, name, _ := component.LiveOwner{ID: owner.ID}.ParseID()

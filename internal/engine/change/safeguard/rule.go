@@ -20,8 +20,8 @@ type outcome string
 const (
 	// blocks refuses the deletion.
 	blocks outcome = "blocks"
-	// named is deleted only if the user has seen it in the plan.
-	named outcome = "named"
+	// namedLoss is deleted only if the user has seen it in the plan.
+	namedLoss outcome = "named"
 	// derived belongs to something that is deleted, too, and needs no line of its own.
 	derived outcome = "derived"
 
@@ -53,14 +53,15 @@ var platformKinds = []schema.GroupKind{
 	{Group: "networking.k8s.io", Kind: "NetworkPolicy"},
 }
 
-// judge decides about an object that the deletion of a host would take along. The first case that applies counts.
-func (r rule) judge(in host, o *occupant) outcome {
+// judge decides about an object that the deletion of a cascade root would take along. The first case that
+// applies counts.
+func (r rule) judge(in cascadeRoot, o *occupant) outcome {
 	switch fate := r.fateOf(o); {
 	case o.own:
 		return derived
 	case o.id.GroupKind() == object.PVCKind:
-		return r.judgeClaim(o, fate)
-	case o.ownsUnnamedClaim:
+		return r.judgePVC(o, fate)
+	case o.ownsUnnamedPVC:
 		return blocks
 	case fate == follows, fate != stays && in.isNamespace():
 		return derived
@@ -68,7 +69,7 @@ func (r rule) judge(in host, o *occupant) outcome {
 		return awaited
 	case o.byProduct != nil && o.byProduct.Sources == nil:
 		// People can edit it through its operator, so it may have more than the defaults.
-		return named
+		return namedLoss
 	case !in.isNamespace():
 		return blocks
 	case r.isBookkeeping(o), r.ownersGoWithNamespace(o):
@@ -76,16 +77,16 @@ func (r rule) judge(in host, o *occupant) outcome {
 	case !o.ofControllers:
 		return blocks
 	case r.hasClusterController(o), slices.Contains(platformKinds, o.id.GroupKind()):
-		return named
+		return namedLoss
 	case r.finalizing:
 		return deferred
 	}
 	return blocks
 }
 
-// judgeClaim is the part of [rule.judge] for PVCs. A PVC of others blocks whatever its owners and writers are. So it
+// judgePVC is the part of [rule.judge] for PVCs. A PVC of others blocks whatever its owners and writers are. So it
 // also protects its owners in the Namespace.
-func (r rule) judgeClaim(o *occupant, fate fate) outcome {
+func (r rule) judgePVC(o *occupant, fate fate) outcome {
 	ofPod := func(ref metav1.OwnerReference) bool { return kindOf(ref) == object.PodKind }
 	untraced := func(ref metav1.OwnerReference) bool { return !loss.IsDataOwner(kindOf(ref)) }
 	deployedByOthers := o.deployed && fate != follows
@@ -102,7 +103,7 @@ func (r rule) judgeClaim(o *occupant, fate fate) outcome {
 		return derived
 	case r.whole && followsUntracedOwners && !o.deployed:
 		// No other part of the plan names the PVC of a Job. The apply of a prune could not tell whether its plan has.
-		return named
+		return namedLoss
 	}
 	return blocks
 }

@@ -18,12 +18,12 @@ import (
 )
 
 var (
-	inNamespace = host{id: object.ID{Kind: "Namespace", Name: "n"}}
-	inCRD       = host{id: object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: "any"}}
+	inNamespace = cascadeRoot{id: object.ID{Kind: "Namespace", Name: "n"}}
+	inCRD       = cascadeRoot{id: object.ID{Group: crd.Kind.Group, Kind: crd.Kind.Kind, Name: "any"}}
 )
 
 const (
-	claim   = "PersistentVolumeClaim/n/data"
+	pvc     = "PersistentVolumeClaim/n/data"
 	project = "AppProject.argoproj.io/n/"
 	chart   = "HelmChart.source.toolkit.fluxcd.io/n/my-team-my-shop by:helm-controller by:source-controller"
 	release = "; HelmRelease.helm.toolkit.fluxcd.io/my-team/my-shop"
@@ -33,10 +33,10 @@ func TestOutcomesInANamespace(t *testing.T) {
 	for scene, want := range map[string]outcome{
 		"Secret/n/a own":                                                     derived,
 		"Secret/n/a by:kubectl terminating":                                  derived,
-		"Secret/n/a by:cert-manager by:webhook":                              named,
-		"Secret/n/a by:OpenAPI-Generator":                                    named,
-		"ConfigMap/n/a by:mesh by:" + object.AnnotationPrefix + "/patch/n/c": named,
-		"ResourceQuota/n/a by:platform status:kubectl":                       named,
+		"Secret/n/a by:cert-manager by:webhook":                              namedLoss,
+		"Secret/n/a by:OpenAPI-Generator":                                    namedLoss,
+		"ConfigMap/n/a by:mesh by:" + object.AnnotationPrefix + "/patch/n/c": namedLoss,
+		"ResourceQuota/n/a by:platform status:kubectl":                       namedLoss,
 		"ResourceQuota/n/a status:kube-controller-manager":                   blocks,
 		"Secret/n/a": blocks,
 		"Secret/n/a by:cert-manager by:kubectl-edit":        blocks,
@@ -60,26 +60,26 @@ func TestOutcomesInANamespace(t *testing.T) {
 		"Pod/n/a owner:Db.x.io/n/b; Db.x.io/n/b":                                      derived,
 		"Pod/n/a owner:Db.x.io/n/b owner:Fleet.x.io/c; Db.x.io/n/b; Fleet.x.io/c":     blocks,
 		"Pod/n/a owner:Db.x.io/n/b owner:Fleet.x.io/c; Db.x.io/n/b; Fleet.x.io/c own": derived,
-		"Db.x.io/n/a by:operator controller:Fleet.x.io/c; Fleet.x.io/c":               named,
+		"Db.x.io/n/a by:operator controller:Fleet.x.io/c; Fleet.x.io/c":               namedLoss,
 		"Db.x.io/n/a by:operator by:Mozilla controller:Fleet.x.io/c; Fleet.x.io/c":    blocks,
 		"Db.x.io/n/a by:operator owner:Fleet.x.io/c; Fleet.x.io/c":                    blocks,
 		"Db.x.io/n/a by:operator controller:Unserved.x.io/c":                          blocks,
 
-		claim + " by:operator finalizing":                                        blocks,
-		claim + " terminating":                                                   derived,
-		claim + " approved":                                                      derived,
-		claim + " approved label:example.com/owner-id=x":                         blocks,
-		claim + " approved annotation:helm.sh/resource-policy=keep":              blocks,
-		claim + " approved annotation:example.com/delete-policy=orphan":          blocks,
-		claim + " approved annotation:example.com/delete-policy=orphan-on-apply": derived,
-		claim + " by:operator controller:Fleet.x.io/c; Fleet.x.io/c":             blocks,
-		claim + " owner:Db.x.io/n/b; Db.x.io/n/b terminating":                    blocks,
-		claim + " owner:Db.x.io/n/b; Db.x.io/n/b own":                            blocks,
-		claim + " approved owner:Db.x.io/n/b; Db.x.io/n/b own":                   derived,
-		claim + " owner:Db.x.io/n/gone; Db.x.io/n/b":                             derived,
-		claim + " owner:Pod/n/b; Pod/n/b":                                        derived,
+		pvc + " by:operator finalizing":                                        blocks,
+		pvc + " terminating":                                                   derived,
+		pvc + " approved":                                                      derived,
+		pvc + " approved label:example.com/owner-id=x":                         blocks,
+		pvc + " approved annotation:helm.sh/resource-policy=keep":              blocks,
+		pvc + " approved annotation:example.com/delete-policy=orphan":          blocks,
+		pvc + " approved annotation:example.com/delete-policy=orphan-on-apply": derived,
+		pvc + " by:operator controller:Fleet.x.io/c; Fleet.x.io/c":             blocks,
+		pvc + " owner:Db.x.io/n/b; Db.x.io/n/b terminating":                    blocks,
+		pvc + " owner:Db.x.io/n/b; Db.x.io/n/b own":                            blocks,
+		pvc + " approved owner:Db.x.io/n/b; Db.x.io/n/b own":                   derived,
+		pvc + " owner:Db.x.io/n/gone; Db.x.io/n/b":                             derived,
+		pvc + " owner:Pod/n/b; Pod/n/b":                                        derived,
 
-		project + "default by:argocd-server": named,
+		project + "default by:argocd-server": namedLoss,
 		chart + release + " own":             derived,
 		chart + " finalizing" + release:      blocks,
 	} {
@@ -103,7 +103,7 @@ func TestOutcomesOfInstances(t *testing.T) {
 		"Db.x.io/n/a owner:Unlisted.x.io/n/b":                                             blocks,
 		"Db.x.io/n/a owner:Db.x.io/n/b; Db.x.io/n/b owner:Db.x.io/n/a":                    blocks,
 
-		project + "default by:argocd-server":                 named,
+		project + "default by:argocd-server":                 namedLoss,
 		project + "default by:argocd-server by:kubectl-edit": blocks,
 		project + "default by:operator":                      blocks,
 		project + "team by:argocd-server":                    blocks,
@@ -122,7 +122,7 @@ func TestOutcomesOfInstances(t *testing.T) {
 
 // judgeScene returns the outcome of the first object of a scene in a destroy. A scene has all objects of the listed
 // kinds, separated by semicolons. Each is an ID, followed by its traits.
-func judgeScene(t *testing.T, in host, scene string) outcome {
+func judgeScene(t *testing.T, in cascadeRoot, scene string) outcome {
 	t.Helper()
 	s, owner := session.New(session.Options{AnnotationPrefix: "example.com", FieldManager: "ours"}), component.NewOwner("id", "n", "c")
 	g := NewDeletionSafeguard(s, &session.Peers{}, owner, component.Component{}, &record.Record{})

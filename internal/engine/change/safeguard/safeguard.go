@@ -21,8 +21,8 @@ import (
 )
 
 // Safeguard refuses to delete a type or a Namespace if that would also delete objects of others, or
-// objects that the component keeps (rules-deletion.md, "Safeguards"). The context of a check says which objects
-// the plan has named.
+// objects that the component orphans (rules-deletion.md, "Safeguards"). The context of a check has the named losses,
+// which are the objects whose deletion the plan has announced.
 type Safeguard struct {
 	access *session.Access
 	peers  *session.Peers
@@ -89,7 +89,7 @@ func (g Safeguard) Until(deadline time.Time) Safeguard {
 	return g
 }
 
-// AddRemovals adds objects that the component deletes.
+// AddRemovals tells the safeguard which objects the component deletes itself. These block no deletion.
 func (g Safeguard) AddRemovals(removals []*record.Removal) {
 	for _, removal := range removals {
 		if !g.StaysInCluster(removal) {
@@ -98,7 +98,8 @@ func (g Safeguard) AddRemovals(removals []*record.Removal) {
 	}
 }
 
-// StaysInCluster reports whether an object that leaves its component stays in the cluster.
+// StaysInCluster reports whether an object that leaves its component stays in the cluster, because it is
+// orphaned or moves to another component of the run.
 func (g Safeguard) StaysInCluster(removal *record.Removal) bool {
 	return removal.Orphan || g.peers.Moves.Gainer(moves.ObjectOf(g.owner, removal.Item.ID), g.owner.ID) != ""
 }
@@ -108,16 +109,16 @@ func (g Safeguard) StaysInCluster(removal *record.Removal) bool {
 // custom resources that are terminating. So a plan calls [Safeguard.Preview] instead.
 func (g Safeguard) Check(ctx context.Context, removals []*record.Removal) error {
 	if g.off {
-		return g.checkKept(ctx, removals)
+		return g.checkOrphans(ctx, removals)
 	}
-	return g.refuseSettled(ctx, func() ([]scanResult, error) { return g.survey(ctx, deletedHosts(removals), nil) })
+	return g.refuseSettled(ctx, func() ([]scanResult, error) { return g.survey(ctx, deletedRoots(removals), nil) })
 }
 
 // CheckDestroy is [Safeguard.Check] for the deletion of a whole component, which also deletes the
 // instances of its additional managed types.
 func (g Safeguard) CheckDestroy(ctx context.Context, removals []*record.Removal) error {
 	if g.off {
-		return g.checkKept(ctx, removals)
+		return g.checkOrphans(ctx, removals)
 	}
 	// A custom resource that stays for its data is no reason to keep its operator: its successor takes it over.
 	handing := g
@@ -132,7 +133,7 @@ func (g Safeguard) CheckDestroy(ctx context.Context, removals []*record.Removal)
 		if err != nil {
 			return nil, err
 		}
-		results, err := g.survey(ctx, deletedHosts(removals), nil)
+		results, err := g.survey(ctx, deletedRoots(removals), nil)
 		return append(managed, results...), err
 	})
 }
@@ -144,7 +145,7 @@ func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change)
 		return nil
 	}
 	g.last = true
-	results, err := g.survey(ctx, hostsAmong(changes, isRecreated), nil)
+	results, err := g.survey(ctx, rootsAmong(changes, isRecreated), nil)
 	if err != nil {
 		return err
 	}
@@ -156,26 +157,27 @@ func (g Safeguard) CheckRecreated(ctx context.Context, changes []*decide.Change)
 
 func isRecreated(change *decide.Change) bool { return change.Action == decide.Recreate }
 
-// hostsAmong returns the existing Namespaces, CRDs and APIServices among the changes for which a condition holds.
-func hostsAmong(changes []*decide.Change, holds func(*decide.Change) bool) []host {
+// rootsAmong returns the existing Namespaces, CRDs and APIServices among the changes for which a condition holds.
+func rootsAmong(changes []*decide.Change, holds func(*decide.Change) bool) []cascadeRoot {
 	var removals []*record.Removal
 	for _, change := range changes {
 		if holds(change) && change.Live != nil && change.Live.GetDeletionTimestamp() == nil {
 			removals = append(removals, &record.Removal{Item: record.Item{ID: change.ID}})
 		}
 	}
-	return deletedHosts(removals)
+	return deletedRoots(removals)
 }
 
-// TerminatingInstances returns the foreign instances that are being deleted, of the types that the removals delete and of the
-// additional managed types. They cause no refusal, but they need their operator until they are gone.
-// Then it refuses instances that block by now, such as the children that a finalizer has released.
+// TerminatingInstances returns the custom resources of others that are being deleted. It looks at the types that
+// the removals delete, and at the additional managed types. Such objects cause no refusal, but they need their
+// operator until they are gone. Once none remains, it refuses those that block by now, such as the children that
+// a finalizer has orphaned.
 func (g Safeguard) TerminatingInstances(ctx context.Context, removals []*record.Removal) (Terminating, error) {
 	if g.off {
 		return nil, nil
 	}
 	removals = slices.DeleteFunc(slices.Clone(removals), func(r *record.Removal) bool { return !object.BringsTypes(r.Item.ID) })
-	results, err := g.survey(ctx, deletedHosts(removals), g.types)
+	results, err := g.survey(ctx, deletedRoots(removals), g.types)
 	found := Terminating{}
 	for _, scan := range results {
 		for _, o := range scan.with[awaited] {

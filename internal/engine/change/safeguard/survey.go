@@ -19,7 +19,7 @@ import (
 
 // scanResult has the objects in a Namespace or of a type, by their outcome.
 type scanResult struct {
-	host
+	cascadeRoot
 	with map[outcome][]*occupant
 	// unlisted are the kinds that a plan could not list.
 	unlisted []schema.GroupKind
@@ -42,44 +42,44 @@ type listing struct {
 	failed bool
 }
 
-// survey reads and judges the objects in hosts, and those of the types that match the patterns. After an error, it
+// survey reads and judges the objects in roots, and those of the types that match the patterns. After an error, it
 // also returns the results for what it has read.
-func (g Safeguard) survey(ctx context.Context, hosts []host, patterns []component.TypePattern) ([]scanResult, error) {
-	discovered, err := g.discover(ctx, hosts, patterns)
+func (g Safeguard) survey(ctx context.Context, roots []cascadeRoot, patterns []component.TypePattern) ([]scanResult, error) {
+	discovered, err := g.discover(ctx, roots, patterns)
 	if err != nil {
 		return nil, err
 	}
 	for _, served := range discovered {
 		if kind := served.GVK.GroupKind(); component.MatchesAny(patterns, kind) {
-			hosts = append(slices.Clip(hosts), host{id: object.ID{Group: kind.Group, Kind: kind.Kind}, stays: true})
+			roots = append(slices.Clip(roots), cascadeRoot{id: object.ID{Group: kind.Group, Kind: kind.Kind}, stays: true})
 		}
 	}
-	listings, err := parallel.Map(ctx, g.access.Options.Workers, hosts, func(ctx context.Context, h host) ([]listing, error) {
-		return g.read(ctx, h, discovered)
+	listings, err := parallel.Map(ctx, g.access.Options.Workers, roots, func(ctx context.Context, root cascadeRoot) ([]listing, error) {
+		return g.read(ctx, root, discovered)
 	})
-	r, occupants := g.newRule(discovered), map[host][]*occupant{}
-	unlisted := map[host][]schema.GroupKind{}
-	for i, h := range hosts {
+	r, occupants := g.newRule(discovered), map[cascadeRoot][]*occupant{}
+	unlisted := map[cascadeRoot][]schema.GroupKind{}
+	for i, root := range roots {
 		for _, list := range listings[i] {
 			if list.failed {
-				unlisted[h] = append(unlisted[h], list.kind)
+				unlisted[root] = append(unlisted[root], list.kind)
 				continue
 			}
 			r.add(list.scope, list.occupants)
-			occupants[h] = append(occupants[h], list.occupants...)
+			occupants[root] = append(occupants[root], list.occupants...)
 		}
 	}
 	if err == nil {
-		err = g.findClaims(ctx, r, occupants)
+		err = g.findUnnamedPVCs(ctx, r, occupants)
 	}
 	// The finalizers are only read if they make a difference.
 	r.finalizing = err == nil && !g.last
-	if slices.ContainsFunc(r.results(hosts, occupants), func(scan scanResult) bool { return len(scan.with[deferred]) > 0 }) {
+	if slices.ContainsFunc(r.results(roots, occupants), func(scan scanResult) bool { return len(scan.with[deferred]) > 0 }) {
 		r.finalizing, err = g.hasFinalizer(ctx)
 	}
-	results := r.results(hosts, occupants)
-	for i, h := range hosts {
-		results[i].unlisted = unlisted[h]
+	results := r.results(roots, occupants)
+	for i, root := range roots {
+		results[i].unlisted = unlisted[root]
 	}
 	return results, err
 }
@@ -99,12 +99,12 @@ func (g Safeguard) newRule(discovered []object.Type) rule {
 	return r
 }
 
-func (r rule) results(hosts []host, occupants map[host][]*occupant) []scanResult {
-	results := make([]scanResult, len(hosts))
-	for i, h := range hosts {
-		results[i] = scanResult{host: h, with: map[outcome][]*occupant{}}
-		for _, o := range occupants[h] {
-			judged := r.judge(h, o)
+func (r rule) results(roots []cascadeRoot, occupants map[cascadeRoot][]*occupant) []scanResult {
+	results := make([]scanResult, len(roots))
+	for i, root := range roots {
+		results[i] = scanResult{cascadeRoot: root, with: map[outcome][]*occupant{}}
+		for _, o := range occupants[root] {
+			judged := r.judge(root, o)
 			results[i].with[judged] = append(results[i].with[judged], o)
 		}
 	}
@@ -121,12 +121,12 @@ func (g Safeguard) acquire(ctx context.Context) (_ context.Context, done func())
 	return ctx, func() { cancel(); <-g.requests }
 }
 
-// read lists the objects in a host.
-func (g Safeguard) read(ctx context.Context, h host, discovered []object.Type) ([]listing, error) {
-	types, err := g.typesOf(ctx, h, discovered)
+// read lists the objects in a cascade root.
+func (g Safeguard) read(ctx context.Context, root cascadeRoot, discovered []object.Type) ([]listing, error) {
+	types, err := g.typesOf(ctx, root, discovered)
 	if g.goesOnAfter(err) {
 		// Only the CRD itself has the kind, so its resource stands in.
-		name := schema.ParseGroupResource(h.id.Name)
+		name := schema.ParseGroupResource(root.id.Name)
 		return []listing{{scope: scope{kind: schema.GroupKind{Group: name.Group, Kind: name.Resource}}, failed: true}}, nil
 	}
 	if err != nil {
@@ -134,8 +134,8 @@ func (g Safeguard) read(ctx context.Context, h host, discovered []object.Type) (
 	}
 	return parallel.Map(ctx, g.access.Options.Workers, types, func(ctx context.Context, served object.Type) (listing, error) {
 		var namespace string
-		if h.isNamespace() {
-			namespace = h.id.Name
+		if root.isNamespace() {
+			namespace = root.id.Name
 		}
 		list, err := g.list(ctx, served, namespace)
 		switch kind := object.ShortKind(served.GVK.GroupKind()); {
@@ -143,8 +143,8 @@ func (g Safeguard) read(ctx context.Context, h host, discovered []object.Type) (
 			return list, nil
 		case g.goesOnAfter(err):
 			return listing{scope: scope{kind: served.GVK.GroupKind()}, failed: true}, nil
-		case h.isNamespace():
-			return listing{}, g.unchecked(h.question(), fmt.Errorf("listing %s: %w", kind, err))
+		case root.isNamespace():
+			return listing{}, g.unchecked(root.question(), fmt.Errorf("listing %s: %w", kind, err))
 		default:
 			return listing{}, g.unchecked(kind+" has other custom resources", err)
 		}
@@ -175,27 +175,28 @@ func (g Safeguard) list(ctx context.Context, served object.Type, namespace strin
 	return list, nil
 }
 
-// findClaims notes which of the instances that would be deleted with their type own a PVC that the plan has not named.
-func (g Safeguard) findClaims(ctx context.Context, r rule, occupants map[host][]*occupant) error {
-	var claims cluster.PVCLists
-	for h, all := range occupants {
-		if h.isNamespace() || h.stays {
+// findUnnamedPVCs notes which of the instances that would be deleted with their type own a PVC that the plan has
+// not named.
+func (g Safeguard) findUnnamedPVCs(ctx context.Context, r rule, occupants map[cascadeRoot][]*occupant) error {
+	var pvcLists cluster.PVCLists
+	for root, all := range occupants {
+		if root.isNamespace() || root.stays {
 			continue
 		}
 		for _, o := range all {
-			judged := r.judge(h, o)
-			takenAlong := judged == derived || judged == named
+			judged := r.judge(root, o)
+			takenAlong := judged == derived || judged == namedLoss
 			if o.own || !takenAlong {
 				continue
 			}
 			owner := loss.DataOwner{ID: o.id, UID: o.UID}
 			limited, done := g.acquire(ctx)
-			err := claims.FindOwned(limited, g.access.ProviderCluster(), &owner)
+			err := pvcLists.FindOwned(limited, g.access.ProviderCluster(), &owner)
 			done()
 			if err != nil {
 				return g.unchecked(o.id.String()+" owns PVCs", err)
 			}
-			o.ownsUnnamedClaim = slices.ContainsFunc(owner.AllPVCs(), func(claim loss.Data) bool { return !cluster.IsNamedLoss(ctx, claim.ID, claim.UID) })
+			o.ownsUnnamedPVC = slices.ContainsFunc(owner.AllPVCs(), func(pvc loss.Data) bool { return !cluster.IsNamedLoss(ctx, pvc.ID, pvc.UID) })
 		}
 	}
 	return nil

@@ -53,12 +53,12 @@ func (g Safeguard) refuseSettled(ctx context.Context, survey func() ([]scanResul
 	if deadline.IsZero() {
 		deadline = began.Add(g.timeout)
 	}
-	// left and refusal are the findings of the previous survey.
-	var left Terminating
+	// terminating and refusal are the findings of the previous survey.
+	var terminating Terminating
 	var refusal error
-	overdue := func() error { return left.Overdue(g.access.Now().Sub(began).Round(time.Second)) }
+	overdue := func() error { return terminating.Overdue(g.access.Now().Sub(began).Round(time.Second)) }
 	for pause := 100 * time.Millisecond; ; pause = min(2*pause, LongestPause) {
-		waited := len(left) > 0
+		waited := len(terminating) > 0
 		results, err := survey()
 		if err != nil && waited && ctx.Err() != nil {
 			return fault.InterruptedAt(ctx, refusal, overdue())
@@ -66,17 +66,17 @@ func (g Safeguard) refuseSettled(ctx context.Context, survey func() ([]scanResul
 		if err != nil {
 			return err
 		}
-		left, refusal = terminatingIn(results), g.refuse(ctx, results)
+		terminating, refusal = terminatingIn(results), g.refuse(ctx, results)
 		remaining := deadline.Sub(g.access.Now())
 		switch {
-		case refusal == nil, len(left) == 0 && !waited:
+		case refusal == nil, len(terminating) == 0 && !waited:
 			return refusal
-		case len(left) == 0:
+		case len(terminating) == 0:
 			continue // The lists are not simultaneous, so the last finalizer may have ended between two of them.
 		case remaining <= 0:
 			return errors.Join(refusal, overdue())
 		case !waited:
-			g.sink.Emit(ctx, progress.Waiting("for the deletion of %s", left))
+			g.sink.Emit(ctx, progress.Waiting("for the deletion of %s", terminating))
 		}
 		select {
 		case <-ctx.Done():

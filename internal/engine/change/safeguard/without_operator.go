@@ -26,23 +26,23 @@ type WithoutOperator struct {
 
 // withoutOperator returns the instances that may lose their operator, as far as they can be listed.
 func (g Safeguard) withoutOperator(ctx context.Context, removals []*record.Removal, changes []*decide.Change) (all []WithoutOperator) {
-	hosts := g.abandoned(removals, changes)
-	if len(hosts) == 0 && len(g.types) == 0 {
+	roots := g.abandoned(removals, changes)
+	if len(roots) == 0 && len(g.types) == 0 {
 		return nil
 	}
 	g.ofRun, g.following = g.deletedByOthers(), &session.Map[types.UID, bool]{}
-	results, _ := g.survey(ctx, hosts, g.types)
+	results, _ := g.survey(ctx, roots, g.types)
 	for _, scan := range results {
-		left := scan.with[blocks]
+		remaining := scan.with[blocks]
 		if !scan.isManagedType() {
-			left = append(left, scan.with[awaited]...) // The deletion does not wait for these.
+			remaining = append(remaining, scan.with[awaited]...) // The deletion does not wait for these.
 		}
-		if len(left) == 0 {
+		if len(remaining) == 0 {
 			continue
 		}
 		// A managed type has a result of its own, besides that of its CRD.
-		if kind := left[0].id.GroupKind(); scan.isManagedType() || !component.MatchesAny(g.types, kind) {
-			all = append(all, WithoutOperator{Kind: kind, Names: scan.names(left), Refused: scan.isManagedType()})
+		if kind := remaining[0].id.GroupKind(); scan.isManagedType() || !component.MatchesAny(g.types, kind) {
+			all = append(all, WithoutOperator{Kind: kind, Names: scan.names(remaining), Refused: scan.isManagedType()})
 		}
 	}
 	return all
@@ -50,22 +50,22 @@ func (g Safeguard) withoutOperator(ctx context.Context, removals []*record.Remov
 
 // abandoned returns the CRDs that stay while a workload is deleted, which may be their operator. CRDs that also stay
 // in the component count only if it keeps no workload.
-func (g Safeguard) abandoned(removals []*record.Removal, changes []*decide.Change) (hosts []host) {
+func (g Safeguard) abandoned(removals []*record.Removal, changes []*decide.Change) (roots []cascadeRoot) {
 	isWorkload := func(id object.ID) bool { return id.Group == object.StatefulSetKind.Group }
 	if !slices.ContainsFunc(removals, func(r *record.Removal) bool { return isWorkload(r.Item.ID) && !g.StaysInCluster(r) }) {
 		return nil
 	}
 	for _, removal := range removals {
 		if removal.Orphan && !removal.Item.IsPatch {
-			hosts = append(hosts, host{id: removal.Item.ID, stays: true})
+			roots = append(roots, cascadeRoot{id: removal.Item.ID, stays: true})
 		}
 	}
 	if !slices.ContainsFunc(changes, func(c *decide.Change) bool { return isWorkload(c.ID) }) {
 		for _, change := range changes {
-			hosts = append(hosts, host{id: change.ID, stays: true})
+			roots = append(roots, cascadeRoot{id: change.ID, stays: true})
 		}
 	}
-	return slices.DeleteFunc(hosts, func(h host) bool { return !h.is(crd.Kind) })
+	return slices.DeleteFunc(roots, func(h cascadeRoot) bool { return !h.is(crd.Kind) })
 }
 
 // deletedByOthers returns the objects that the other components of the run delete, as far as they are planned.

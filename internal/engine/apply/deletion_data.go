@@ -71,7 +71,7 @@ func (d *deletion) passwords(live observe.LiveObjects) []object.ID {
 	switch {
 	case d.Approved != nil, !hasVolumes:
 		return nil
-	case d.recorded:
+	case d.hasRecord:
 		return generated.Secrets(d.ledger.Record().Generated, live)
 	}
 	// Only the lost record knew which values were generated.

@@ -73,7 +73,7 @@ func (r *rollout) runHook(ctx context.Context, step schedule.Step) error {
 		return err
 	}
 	if !wait.RequiredOfHook(hook) {
-		r.pending = nil
+		r.unawaited = nil
 		r.ledger.Ready(hook)
 	}
 	err := r.await(ctx, step)

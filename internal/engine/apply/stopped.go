@@ -28,5 +28,5 @@ func (r *rollout) awaitStopped(ctx context.Context, step schedule.Step) error {
 	if len(unready) == 0 {
 		return nil
 	}
-	return r.afterWait(ctx, step.Wave, unready, wait.ErrNotReady)
+	return r.explainWaitError(ctx, step.Wave, unready, wait.ErrNotReady)
 }

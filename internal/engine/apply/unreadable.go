@@ -16,7 +16,7 @@ func (r *rollout) read(ctx context.Context, changes []*decide.Change) error {
 	changes = slices.DeleteFunc(slices.Clone(changes), func(change *decide.Change) bool {
 		return r.component.Stopped && (change.Action == decide.Keep || change.Action == decide.Await)
 	})
-	if unserved, _ := split(changes, lacksType); len(unserved) > 0 {
+	if unserved, _ := split(changes, isUnserved); len(unserved) > 0 {
 		if _, err := r.awaitTypes(ctx, unserved); err != nil {
 			return err
 		}

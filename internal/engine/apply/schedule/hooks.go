@@ -51,7 +51,7 @@ func (b *builder) addHooks() {
 			}
 			position := b.wave
 			position.Event, position.Number, position.Total = e.name, i+1, len(e.hooks)
-			b.addFor(Read, []*decide.Change{hook}, isUnreadable)
+			b.addIfAny(Read, []*decide.Change{hook}, isUnreadable)
 			b.steps = append(b.steps, Step{Kind: RunHook, Wave: position, Changes: []*decide.Change{hook}, Earlier: temporary(e.hooks[:i])})
 			if hook.ID.GroupKind() == crd.Kind {
 				b.add(Discover)

@@ -3,6 +3,10 @@
 //
 // # Order
 //
+// A wave has the objects with the same annotation apply-order. They are ready before the next wave
+// begins. Within a wave, objects are written in batches, by the order of their kinds: Namespaces before
+// ConfigMaps, and these before Deployments. Helm hooks have an apply-order, too, but run one at a time.
+//
 // The selectors of the component's Services identify the workloads behind its webhooks and APIServices.
 //
 // Before a failed hook is repeated, the hooks that the failure has deleted are recreated, except Jobs and
@@ -28,23 +32,24 @@ const (
 	// Start and Finish report the beginning and the end of a wave.
 	Start  Kind = "start"
 	Finish Kind = "finish"
-	// Read reads the objects that the plan could not read.
+	// Read reads the objects that the plan could not read, for example because their conversion webhook was down.
 	Read Kind = "read"
 	// Write applies objects in parallel, and does not wait for them.
 	Write Kind = "write"
 	// Await waits for all written objects. AwaitNeeded waits only for those that the next ones need.
 	Await       Kind = "await"
 	AwaitNeeded Kind = "await needed"
-	// AwaitStopped waits until stopped workloads have no pods.
+	// AwaitStopped waits until the workloads that stopped = true has scaled to zero have no pods.
 	AwaitStopped Kind = "await stopped"
-	// Discover makes later steps see new types.
+	// Discover makes later steps see the kinds of new CRDs.
 	Discover Kind = "discover"
-	// Purge deletes objects that have done their work.
+	// Purge deletes objects with the annotation purge-order, such as the finished Job of a migration.
 	Purge Kind = "purge"
-	// RunHook applies one Helm hook, and waits for it. EndEvent deletes the temporary objects of an event.
+	// RunHook applies one Helm hook, and waits for it. EndEvent follows the last hook of an event such
+	// as pre-install, and deletes its temporary hooks.
 	RunHook  Kind = "run hook"
 	EndEvent Kind = "end"
-	// Save writes the record.
+	// Save writes the record, so that the next apply can continue from here if this one is killed.
 	Save Kind = "save"
 )
 
@@ -58,7 +63,8 @@ const (
 	// SupersedeRelease and RemoveRelease begin and end the takeover of a Helm release.
 	SupersedeRelease Kind = "supersede release"
 	RemoveRelease    Kind = "remove release"
-	// ReadExports reads the exported fields of objects. Replan plans the rest with their values.
+	// ReadExports reads exported fields of live objects, such as the address of a Service. Replan renders
+	// and plans the later waves again, with these values in their manifests.
 	ReadExports Kind = "read exports"
 	Replan      Kind = "replan"
 	// Prune deletes the objects that have left the component.
@@ -74,9 +80,10 @@ type Step struct {
 	Changes []*decide.Change
 	// IDs are the objects that [AwaitNeeded] waits for, or that [DeleteExcept] does not delete yet.
 	IDs []object.ID
-	// Event is that of the hooks of [RunHooks] and [EndEvent], or of those that follow [DeleteExcept].
+	// Event is a Helm event, such as pre-delete. It is that of the hooks of [RunHooks] and [EndEvent],
+	// or of those that follow [DeleteExcept].
 	Event string
-	// Earlier are the temporary hooks that are deleted if [RunHook] fails.
+	// Earlier are the temporary hooks of the same event that are deleted if [RunHook] fails.
 	Earlier []*decide.Change
 }
 
@@ -84,14 +91,15 @@ type Step struct {
 type Work struct {
 	// Changes include the objects that the component only waits for, and a hook once for each event.
 	Changes []*decide.Change
-	// Unresolved are the keys of the objects that read unknown exports. Exporting are the keys of
-	// the objects with exported fields.
+	// Unresolved are the keys of the objects whose manifests use an exported value that is not known
+	// yet. Exporting are the keys of the objects from which such values are read.
 	Unresolved, Exporting map[string]bool
 	// Waves are those that the plan has numbered. Some may contain only hooks that do not run.
 	Waves component.Waves
 }
 
-// Of returns the steps of an apply.
+// Of returns the steps of an apply. The prune follows [Commit], because a rollback does not bring
+// back what the prune has deleted.
 func Of(work Work) []Step {
 	return slices.Concat(
 		[]Step{{Kind: BackUp}, {Kind: CreateNamespaces}, {Kind: SupersedeRelease}},
@@ -100,11 +108,15 @@ func Of(work Work) []Step {
 	)
 }
 
-// After returns the steps that follow a [Replan]. Exported values do not change which objects exist,
-// so the new work has the same waves.
+// After returns the steps that remain after a [Replan], for the work of the new plan. Exported values
+// do not change which objects exist, so the new work has the same waves.
 func After(replan Step, work Work) []Step {
 	steps := Of(work)
+	// The steps before the waves have the order 0, and would be mistaken for a wave.
 	steps = steps[slices.IndexFunc(steps, func(s Step) bool { return s.Kind == SupersedeRelease })+1:]
+
+	// A replan is the first step of its apply-order, so the apply continues with the rest of that order.
+	// If that has no steps, it continues with the next order, or else with the end of the apply.
 	return steps[slices.IndexFunc(steps, func(s Step) bool {
 		return s.Kind == Commit || s.Wave.Order > replan.Wave.Order || s.Wave.Order == replan.Wave.Order && s.Kind != Replan
 	}):]
@@ -117,37 +129,60 @@ func Rollout(work Work) []Step {
 	for _, change := range work.Changes {
 		byOrder[change.Policies.ApplyOrder] = append(byOrder[change.Policies.ApplyOrder], change)
 	}
-	events, together := eventsOf(work.Changes)
+	events, inWaves := eventsOf(work.Changes)
 	b := builder{events: events, backends: backendsOf(work.Changes)}
-	waves, next, later := Waves(together), 0, len(together)
+	waves, nextWave, laterObjects := Waves(inWaves), 0, len(inWaves)
+
+	// Progress such as "wave 2 of 3" uses the numbers of the plan. The hooks of a deletion have no plan.
 	numbered := work.Waves
 	for _, wave := range waves {
 		numbered = numbered.With(wave.Order)
 	}
-	var applied []*decide.Change
+
+	// unpurged are the objects of the orders so far that have no Purge step yet.
+	var unpurged []*decide.Change
 	orders := slices.Sorted(maps.Keys(byOrder))
 	for i, order := range orders {
-		changes, last := byOrder[order], i+1 == len(orders)
-		b.wave = progress.Wave{Order: order, Later: later}
-		b.addFor(Replan, changes, func(c *decide.Change) bool { return work.Unresolved[c.Key] })
+		changes, isLast := byOrder[order], i+1 == len(orders)
+		b.wave = progress.Wave{Order: order, Later: laterObjects}
+
+		// Earlier waves have exported the values that these manifests lack.
+		b.addIfAny(Replan, changes, func(c *decide.Change) bool { return work.Unresolved[c.Key] })
 		b.addHooks()
-		hasWave := next < len(waves) && waves[next].Order == order
+
+		// An order has no wave if all its objects are hooks that run one at a time, or not at all.
+		hasWave := nextWave < len(waves) && waves[nextWave].Order == order
 		if hasWave {
-			wave, objects := waves[next], waves[next].changes()
-			next, later = next+1, later-len(objects)
-			b.wave = progress.Wave{Number: numbered.Number(order), Total: len(numbered), Order: order, Objects: len(objects), Later: later}
+			wave, objects := waves[nextWave], waves[nextWave].changes()
+			nextWave, laterObjects = nextWave+1, laterObjects-len(objects)
+			b.wave = progress.Wave{
+				Number:  numbered.Number(order),
+				Total:   len(numbered),
+				Order:   order,
+				Objects: len(objects),
+				Later:   laterObjects,
+			}
 			b.add(Start, objects...)
 			b.addBatches(slices.Concat(wave.Stages...))
-			b.addFor(AwaitStopped, objects, func(c *decide.Change) bool { return c.Stopped })
+			b.addIfAny(AwaitStopped, objects, func(c *decide.Change) bool { return c.Stopped })
 		}
-		applied = b.addFor(Purge, append(applied, changes...), func(c *decide.Change) bool {
-			return c.Policies.PurgeOrder != nil && !c.IsTemporary() && !c.IsHookWithSharedID() && (last || *c.Policies.PurgeOrder < orders[i+1])
+
+		// An object with a purge-order is deleted when all waves up to that number are ready. The end of
+		// its event deletes a temporary hook instead. If a hook shares its ID with another object, that
+		// object decides about the purge and the exports.
+		unpurged = b.addIfAny(Purge, append(unpurged, changes...), func(c *decide.Change) bool {
+			return c.Policies.PurgeOrder != nil && !c.IsTemporary() && !c.IsHookWithSharedID() &&
+				(isLast || *c.Policies.PurgeOrder < orders[i+1])
 		})
-		b.addFor(ReadExports, changes, func(c *decide.Change) bool { return work.Exporting[c.Key] && !c.IsHookWithSharedID() })
+		b.addIfAny(ReadExports, changes, func(c *decide.Change) bool {
+			return work.Exporting[c.Key] && !c.IsHookWithSharedID()
+		})
+
 		if hasWave {
 			b.add(Finish)
 		}
-		if hasWave && !last {
+		// Each hook has a Save of its own, and the end of the apply saves the last wave.
+		if hasWave && !isLast {
 			b.add(Save)
 		}
 		b.endEvents()
@@ -155,11 +190,14 @@ func Rollout(work Work) []Step {
 	return b.steps
 }
 
-// builder collects steps. They belong to its current wave.
+// builder collects steps.
 type builder struct {
-	steps    []Step
-	wave     progress.Wave
-	events   []event
+	steps []Step
+	// wave is the one to which new steps belong.
+	wave progress.Wave
+	// events are the Helm events, such as pre-install, with their hooks.
+	events []event
+	// backends are the component's Services behind its webhooks and APIServices.
 	backends backends
 }
 
@@ -167,25 +205,31 @@ func (b *builder) add(kind Kind, changes ...*decide.Change) {
 	b.steps = append(b.steps, Step{Kind: kind, Wave: b.wave, Changes: changes})
 }
 
-// addFor adds a step for the chosen objects, if there are any. It returns the other objects.
-func (b *builder) addFor(kind Kind, changes []*decide.Change, chosen func(*decide.Change) bool) []*decide.Change {
+// addIfAny adds one step for the chosen objects, if there are any. It returns the other objects.
+func (b *builder) addIfAny(kind Kind, changes []*decide.Change, chosen func(*decide.Change) bool) []*decide.Change {
 	if found := slices.DeleteFunc(slices.Clone(changes), func(c *decide.Change) bool { return !chosen(c) }); len(found) > 0 {
 		b.add(kind, found...)
 	}
 	return slices.DeleteFunc(slices.Clone(changes), chosen)
 }
 
-// addBatches adds the steps that write the objects of a wave. A batch waits only for the objects that
-// it needs, and for new types. All others are awaited once, at the end, because a workload may need an
-// instance that comes after it.
+// addBatches adds the steps that write the objects of a wave. The objects of a batch are written in
+// parallel.
+//
+// A batch waits only for the objects that it needs, and for CRDs. All others are awaited once, at the
+// end. Otherwise, an application would wait forever for its database, whose custom resource comes later.
 func (b *builder) addBatches(batches [][]*decide.Change) {
 	var written []*decide.Change
 	for i, batch := range batches {
-		last := i+1 == len(batches)
-		if last && i > 0 && !slices.ContainsFunc(batch, func(c *decide.Change) bool { return !c.IsAwaited() }) {
-			// The workloads of the wave may create these objects of others, and even their types.
+		isLast := i+1 == len(batches)
+		if isLast && i > 0 && !slices.ContainsFunc(batch, func(c *decide.Change) bool { return !c.IsAwaited() }) {
+			// The batch has only objects of others, which the component waits for or patches. The
+			// workloads of the earlier batches may create them, and even their CRDs.
 			b.add(Await)
 		}
+
+		// A custom resource needs the workload behind its webhook, and any object those in its
+		// annotation depends-on.
 		needed := b.backends.neededBy(batch, written)
 		for _, change := range batch {
 			needed = append(needed, change.Policies.DependsOn...)
@@ -193,17 +237,22 @@ func (b *builder) addBatches(batches [][]*decide.Change) {
 		if len(needed) > 0 {
 			b.steps = append(b.steps, Step{Kind: AwaitNeeded, Wave: b.wave, IDs: needed})
 		}
-		b.addFor(Read, batch, isUnreadable)
+
+		b.addIfAny(Read, batch, isUnreadable)
 		b.add(Write, batch...)
 		written = append(written, batch...)
-		defines := slices.ContainsFunc(batch, func(c *decide.Change) bool { return c.ID.GroupKind() == crd.Kind })
-		if defines || last {
+
+		// Later batches may have custom resources of a CRD. It must be established and discovered first.
+		hasCRD := slices.ContainsFunc(batch, func(c *decide.Change) bool { return c.ID.GroupKind() == crd.Kind })
+		if hasCRD || isLast {
 			b.add(Await)
 		}
-		if defines {
+		if hasCRD {
 			b.add(Discover)
 		}
 	}
 }
 
+// isUnreadable reports whether the plan could not read an object, for example because the conversion
+// webhook of its kind was down. The apply has to read it before it can decide what to do.
 func isUnreadable(change *decide.Change) bool { return change.Unreadable }

@@ -112,14 +112,18 @@ func Of(work Work) []Step {
 // do not change which objects exist, so the new work has the same waves.
 func After(replan Step, work Work) []Step {
 	steps := Of(work)
+
 	// The steps before the waves have the order 0, and would be mistaken for a wave.
-	steps = steps[slices.IndexFunc(steps, func(s Step) bool { return s.Kind == SupersedeRelease })+1:]
+	lastBeforeWaves := slices.IndexFunc(steps, func(s Step) bool { return s.Kind == SupersedeRelease })
+	steps = steps[lastBeforeWaves+1:]
 
 	// A replan is the first step of its apply-order, so the apply continues with the rest of that order.
 	// If that has no steps, it continues with the next order, or else with the end of the apply.
-	return steps[slices.IndexFunc(steps, func(s Step) bool {
-		return s.Kind == Commit || s.Wave.Order > replan.Wave.Order || s.Wave.Order == replan.Wave.Order && s.Kind != Replan
-	}):]
+	next := slices.IndexFunc(steps, func(s Step) bool {
+		isRestOfOrder := s.Wave.Order == replan.Wave.Order && s.Kind != Replan
+		return s.Kind == Commit || s.Wave.Order > replan.Wave.Order || isRestOfOrder
+	})
+	return steps[next:]
 }
 
 // Rollout returns the steps of all hooks and waves. At each apply-order, the hooks run one at a time,
@@ -131,7 +135,7 @@ func Rollout(work Work) []Step {
 	}
 	events, inWaves := eventsOf(work.Changes)
 	b := builder{events: events, backends: backendsOf(work.Changes)}
-	waves, nextWave, laterObjects := Waves(inWaves), 0, len(inWaves)
+	waves := Waves(inWaves)
 
 	// Progress such as "wave 2 of 3" uses the numbers of the plan. The hooks of a deletion have no plan.
 	numbered := work.Waves
@@ -139,11 +143,14 @@ func Rollout(work Work) []Step {
 		numbered = numbered.With(wave.Order)
 	}
 
+	nextWave := 0
+	laterObjects := len(inWaves)
 	// unpurged are the objects of the orders so far that have no Purge step yet.
 	var unpurged []*decide.Change
 	orders := slices.Sorted(maps.Keys(byOrder))
 	for i, order := range orders {
-		changes, isLast := byOrder[order], i+1 == len(orders)
+		changes := byOrder[order]
+		isLast := i+1 == len(orders)
 		b.wave = progress.Wave{Order: order, Later: laterObjects}
 
 		// Earlier waves have exported the values that these manifests lack.
@@ -153,8 +160,11 @@ func Rollout(work Work) []Step {
 		// An order has no wave if all its objects are hooks that run one at a time, or not at all.
 		hasWave := nextWave < len(waves) && waves[nextWave].Order == order
 		if hasWave {
-			wave, objects := waves[nextWave], waves[nextWave].changes()
-			nextWave, laterObjects = nextWave+1, laterObjects-len(objects)
+			wave := waves[nextWave]
+			objects := wave.changes()
+			nextWave++
+			laterObjects -= len(objects)
+
 			b.wave = progress.Wave{
 				Number:  numbered.Number(order),
 				Total:   len(numbered),
@@ -167,14 +177,13 @@ func Rollout(work Work) []Step {
 			b.addIfAny(AwaitStopped, objects, func(c *decide.Change) bool { return c.Stopped })
 		}
 
-		// An object with a purge-order is deleted when all waves up to that number are ready. The end of
-		// its event deletes a temporary hook instead. If a hook shares its ID with another object, that
-		// object decides about the purge and the exports.
-		unpurged = b.addIfAny(Purge, append(unpurged, changes...), func(c *decide.Change) bool {
-			return c.Policies.PurgeOrder != nil && !c.IsTemporary() && !c.IsHookWithSharedID() &&
-				(isLast || *c.Policies.PurgeOrder < orders[i+1])
+		// An object with a purge-order is deleted when all waves up to that number are ready.
+		unpurged = append(unpurged, changes...)
+		unpurged = b.addIfAny(Purge, unpurged, func(c *decide.Change) bool {
+			return needsPurge(c) && (isLast || *c.Policies.PurgeOrder < orders[i+1])
 		})
 		b.addIfAny(ReadExports, changes, func(c *decide.Change) bool {
+			// If a hook has the ID of another object, the exported value is that of the other object.
 			return work.Exporting[c.Key] && !c.IsHookWithSharedID()
 		})
 
@@ -188,6 +197,13 @@ func Rollout(work Work) []Step {
 		b.endEvents()
 	}
 	return b.steps
+}
+
+// needsPurge reports whether an object has the annotation purge-order, and a [Purge] has to delete it.
+// [EndEvent] deletes a temporary hook instead. A hook with the ID of another object has no entry of its
+// own in the record, so its purge would hit that object.
+func needsPurge(change *decide.Change) bool {
+	return change.Policies.PurgeOrder != nil && !change.IsTemporary() && !change.IsHookWithSharedID()
 }
 
 // builder collects steps.
@@ -207,7 +223,8 @@ func (b *builder) add(kind Kind, changes ...*decide.Change) {
 
 // addIfAny adds one step for the chosen objects, if there are any. It returns the other objects.
 func (b *builder) addIfAny(kind Kind, changes []*decide.Change, chosen func(*decide.Change) bool) []*decide.Change {
-	if found := slices.DeleteFunc(slices.Clone(changes), func(c *decide.Change) bool { return !chosen(c) }); len(found) > 0 {
+	found := slices.DeleteFunc(slices.Clone(changes), func(c *decide.Change) bool { return !chosen(c) })
+	if len(found) > 0 {
 		b.add(kind, found...)
 	}
 	return slices.DeleteFunc(slices.Clone(changes), chosen)
@@ -222,7 +239,8 @@ func (b *builder) addBatches(batches [][]*decide.Change) {
 	var written []*decide.Change
 	for i, batch := range batches {
 		isLast := i+1 == len(batches)
-		if isLast && i > 0 && !slices.ContainsFunc(batch, func(c *decide.Change) bool { return !c.IsAwaited() }) {
+		hasOwnObjects := slices.ContainsFunc(batch, func(c *decide.Change) bool { return !c.IsAwaited() })
+		if isLast && i > 0 && !hasOwnObjects {
 			// The batch has only objects of others, which the component waits for or patches. The
 			// workloads of the earlier batches may create them, and even their CRDs.
 			b.add(Await)

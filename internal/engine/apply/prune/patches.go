@@ -23,7 +23,7 @@ func (r *Remover) undoPatch(ctx context.Context, removal *record.Removal) error 
 		return prepared.Send(ctx)
 	}, cluster.Conflict, cluster.Webhook, cluster.Transient)
 	switch id, reason := removal.Item.ID, cluster.ReasonOf(err); {
-	case cluster.IsUnnamed(err) && removal.Restores:
+	case cluster.IsUnnamedLoss(err) && removal.Restores:
 		r.KeptData.Add(removal.Item.Key + "   keeps the patched values, because restoring the previous ones would delete data")
 		removal.Restores = false
 		return r.undoPatch(ctx, removal)

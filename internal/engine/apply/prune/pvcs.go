@@ -18,13 +18,13 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// DeleteSparing sends the deletion of an object. If that is refused because of the PVCs of a StatefulSet, it
+// DeleteKeepingPVCs sends the deletion of an object. If that is refused because of the PVCs of a StatefulSet, it
 // detaches them, sends the deletion again, and then deletes the PVCs that the plan has named.
-func (r *Remover) DeleteSparing(
+func (r *Remover) DeleteKeepingPVCs(
 	ctx context.Context, served object.Type, live *unstructured.Unstructured, deadline time.Time, send func() error,
 ) error {
 	refusal := send()
-	if !cluster.IsUnnamed(refusal) || object.IDOf(live).GroupKind() != object.StatefulSetKind {
+	if !cluster.IsUnnamedLoss(refusal) || object.IDOf(live).GroupKind() != object.StatefulSetKind {
 		return refusal
 	}
 	return r.deleteDetached(ctx, served, live, deadline, send)

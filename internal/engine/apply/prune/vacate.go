@@ -19,14 +19,14 @@ func (r *Remover) vacate(ctx context.Context, served object.Type, live *unstruct
 	afterPods := func() error { return r.delete(ctx, served, live, cluster.Foreground) }
 	mounts := loss.ExclusiveMounts(object.IDOf(live), live.Object)
 	if len(mounts) == 0 || r.Occasion == InDestroy {
-		return r.DeleteSparing(ctx, served, live, r.deadline, asUsual)
+		return r.DeleteKeepingPVCs(ctx, served, live, r.deadline, asUsual)
 	}
 	if !loss.RulesOf(live.Object).DeletesPVCs() {
-		return r.DeleteSparing(ctx, served, live, r.deadline, afterPods)
+		return r.DeleteKeepingPVCs(ctx, served, live, r.deadline, afterPods)
 	}
 	if !slices.ContainsFunc(mounts, func(mount loss.Mount) bool { return !mount.IsTemplate() }) {
 		// If the plan has named all PVCs, no volume is left for a new pod.
-		if err := asUsual(); !cluster.IsUnnamed(err) {
+		if err := asUsual(); !cluster.IsUnnamedLoss(err) {
 			return err
 		}
 	}

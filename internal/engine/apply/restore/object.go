@@ -53,7 +53,7 @@ func Object(
 		} else {
 			result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operations)
 		}
-		if cluster.IsUnnamed(err) {
+		if cluster.IsUnnamedLoss(err) {
 			loss.Keep(served.GVK.GroupKind(), changes.content)
 			result.Retains = true
 			result.Live, err = s.Cluster.PatchUnchanged(ctx, served, live, operationsFor(live, changes.content))

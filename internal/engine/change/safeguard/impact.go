@@ -69,7 +69,7 @@ func (g Safeguard) Preview(ctx context.Context, removals []*record.Removal, chan
 	own := orphansByRoot(removals)
 	crds := record.CRDsAmong(removals)
 	for _, change := range changes {
-		for _, in := range crds.HostsOf(change.ID) {
+		for _, in := range crds.CascadeRootsOf(change.ID) {
 			if !change.IsOwnedByOthers() {
 				own[in] = append(own[in], change.Key)
 			}

@@ -48,7 +48,7 @@ func orphansByRoot(removals []*record.Removal) map[object.ID][]string {
 	crds := record.CRDsAmong(removals)
 	for _, removal := range removals {
 		if removal.Orphan && !removal.Item.OwnedByOthers && !removal.Item.MayBeAbsent() {
-			for _, root := range crds.HostsOf(removal.Item.ID) {
+			for _, root := range crds.CascadeRootsOf(removal.Item.ID) {
 				orphans[root] = append(orphans[root], removal.Item.Key)
 			}
 		}

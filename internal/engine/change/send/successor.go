@@ -56,7 +56,7 @@ func CreateSuccessor(
 	object.DropServerFields(obj)
 	creator := s.Cluster.AsManager(successorManager)
 	created, err := creator.Create(ctx, served, obj, cluster.Persist)
-	if !cluster.IsUnnamed(err) {
+	if !cluster.IsUnnamedLoss(err) {
 		return created, err
 	}
 	// It would adopt surplus pods and delete their PVCs. No plan can name those while it is missing.

@@ -40,11 +40,11 @@ func IsNamedLoss(ctx context.Context, id object.ID, uid types.UID) bool {
 // errUnnamed is the cause of every [Refusal].
 var errUnnamed = errors.New("which the plan did not announce")
 
-// UnnamedTitle is the title of errors about a loss of data that the plan has not announced.
-const UnnamedTitle = "Data would be deleted without approval"
+// UnnamedLossTitle is the title of errors about a loss of data that the plan has not announced.
+const UnnamedLossTitle = "Data would be deleted without approval"
 
-// IsUnnamed reports whether a request was not sent because it would destroy data without approval.
-func IsUnnamed(err error) bool { return errors.Is(err, errUnnamed) }
+// IsUnnamedLoss reports whether a request was not sent because it would destroy data without approval.
+func IsUnnamedLoss(err error) bool { return errors.Is(err, errUnnamed) }
 
 // Refusal returns an error if a request would destroy data that the named losses do not cover, or else nil.
 //
@@ -80,7 +80,7 @@ func Refusal(live loss.DataOwner, after loss.Rules, namedLosses loss.NamedLosses
 	lost := phrase.Listed(loss.Keys(unapproved))
 	return &fault.ObjectError{
 		ID:     live.ID,
-		Title:  UnnamedTitle,
+		Title:  UnnamedLossTitle,
 		Err:    fmt.Errorf("%s would destroy the data of %s, %w", cause, lost, errUnnamed),
 		Advice: advice,
 	}

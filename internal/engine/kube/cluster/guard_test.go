@@ -42,7 +42,7 @@ func TestRefusal(t *testing.T) {
 			var refusal *fault.ObjectError
 			switch {
 			case c.lost == "" && err == nil:
-			case c.lost == "", !IsUnnamed(err), !errors.As(err, &refusal):
+			case c.lost == "", !IsUnnamedLoss(err), !errors.As(err, &refusal):
 				t.Errorf("got %v, want the loss of %q", err, c.lost)
 			case !strings.Contains(refusal.Err.Error(), c.lost+", which"), !strings.Contains(refusal.Advice, c.advice):
 				t.Errorf("got %q and %q, want %q and %q", refusal.Err, refusal.Advice, c.lost, c.advice)

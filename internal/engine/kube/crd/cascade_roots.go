@@ -57,9 +57,9 @@ func (x Index) Add(id object.ID, stateJSON string) {
 	}
 }
 
-// HostsOf returns the cascade roots of an object, whose deletion may also delete it. These are its
+// CascadeRootsOf returns the cascade roots of an object, whose deletion may also delete it. These are its
 // Namespace, and the indexed CRDs that may define its kind.
-func (x Index) HostsOf(id object.ID) []object.ID {
+func (x Index) CascadeRootsOf(id object.ID) []object.ID {
 	var roots []object.ID
 	if id.Namespace != "" {
 		roots = append(roots, object.ID{Kind: object.NamespaceKind.Kind, Name: id.Namespace})

@@ -38,7 +38,7 @@ func TestCascadeRootsOf(t *testing.T) {
 			if test.want {
 				want = append(want, id)
 			}
-			got := crds.HostsOf(object.ID{Group: group, Kind: test.kind, Namespace: "n", Name: "main"})
+			got := crds.CascadeRootsOf(object.ID{Group: group, Kind: test.kind, Namespace: "n", Name: "main"})
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Error(diff)
 			}

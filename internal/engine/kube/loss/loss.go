@@ -17,7 +17,7 @@
 //   - Which data does a request destroy? loss.go.
 //   - Does a pending PVC hold data? pending_pvcs.go.
 //   - Which PVCs does a workload mount? mounts.go.
-//   - May two pods have one volume? exclusive.go, plan/check/reused_claims.go, apply/prune/vacate.go.
+//   - May two pods have one volume? exclusive.go, plan/check/reused_pvcs.go, apply/prune/vacate.go.
 package loss
 
 import (

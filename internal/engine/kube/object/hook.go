@@ -21,8 +21,8 @@ type Hook struct {
 	Inactive bool
 }
 
-// Resting returns an inactive copy of the hook.
-func (h Hook) Resting() *Hook {
+// AsInactive returns an inactive copy of the hook.
+func (h Hook) AsInactive() *Hook {
 	h.Inactive = true
 	return &h
 }

@@ -117,7 +117,7 @@ func (s *selfLookups) keepExisting(ctx context.Context, out *spec.Output, renewa
 		}
 		without.Manifests[i].UnlessExists = true
 		if manifest.Hook != nil {
-			without.Manifests[i].Hook = manifest.Hook.Resting()
+			without.Manifests[i].Hook = manifest.Hook.AsInactive()
 		}
 	}
 	addMissing(out, without)

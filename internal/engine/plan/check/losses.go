@@ -52,7 +52,7 @@ func refuseLosses(ctx context.Context, s *session.Access, req Request, changes [
 			continue
 		}
 		err := refuseWrite(ctx, s, req, change, namedLosses)
-		if cluster.IsUnnamed(err) && change.Action == decide.Update && !req.Preview.Announces(change.Key) {
+		if cluster.IsUnnamedLoss(err) && change.Action == decide.Update && !req.Preview.Announces(change.Key) {
 			// Only its reapply interval has passed, which no plan can announce.
 			change.Action, err = decide.Keep, nil
 		}
@@ -82,12 +82,12 @@ func refuseDeletion(ctx context.Context, s *session.Access, pvcs *cluster.PVCLis
 		what = "the data of " + phrase.Listed(loss.Keys(lost))
 	}
 	if change.Immutable {
-		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedTitle,
+		return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedLossTitle,
 			Err: fmt.Errorf("the change affects an immutable field, and recreating the object would delete %s", what),
 			Advice: "Revert the field, or add an object with another name and copy the data to it. " +
 				"To delete the data, annotate the object with " + prefix + "/update-policy: recreate."}
 	}
-	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedTitle,
+	return &fault.ObjectError{ID: change.ID, Origin: change.Origin, Title: cluster.UnnamedLossTitle,
 		Err: fmt.Errorf("its annotation %[1]s/update-policy: recreate or %[1]s/purge-order would delete %[2]s. The plan has "+
 			"not announced that, because the object is newer than the plan, is not yet part of the component, or has a delete policy that "+
 			"keeps it",

@@ -48,7 +48,8 @@ type dryRunner struct {
 }
 
 // dryRun lets the API server try a change of an existing object, and returns what the object would
-// become. The prediction is empty if the same change has passed a short while ago.
+// become. The prediction is empty if the same change has passed a short while ago. It also lacks the
+// written object if that is recreated.
 //
 // passed is false if the server refuses the change, also if that is no error because the run may
 // resolve it. Such an answer must not be cached: the next plan has to get it again.
@@ -63,6 +64,7 @@ func (t dryRunner) dryRun(
 	prediction, err = send.TryUpdate(ctx, t.access, send.AuthorOf(t.base.Found), change)
 	if cluster.IsImmutable(err) && change.Action == decide.Update {
 		// Recreating the object may be allowed, as with the update policy recreate-if-immutable.
+		// That is only for the component's own objects: an adoption must not delete what it finds.
 		prediction, err = t.tryImmutable(ctx, change, err)
 	}
 	if err != nil {
@@ -100,6 +102,7 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 		return nil
 
 	case cluster.NamespaceMissing:
+		// If the apply creates the namespace, there is nothing to warn of.
 		if !t.bringsNamespace(change.ID.Namespace) {
 			change.Unchecked = namespaceMissing(change.ID.Namespace)
 		}
@@ -113,6 +116,7 @@ func (t dryRunner) judgeRefusal(change *decide.Change, err error) error {
 	case cluster.Forbidden, cluster.Webhook, cluster.Transient:
 		// Another resource may grant the permission, or start the webhook that does not answer.
 		change.Unchecked = t.access.ServerText(change.ID, err)
+		// A plan with read-only permissions needs this to give one warning, instead of one for each object.
 		if cluster.ReasonOf(err) == cluster.Forbidden {
 			change.Forbidden = &fault.ServerError{Text: change.Unchecked, Cause: err}
 		}
@@ -160,8 +164,8 @@ func (t dryRunner) bringsNamespace(name string) bool {
 
 // cacheKey identifies a dry run by who has sent what to which cluster. It is empty if there is no cache.
 //
-// target says on what the change was tried: the UID of the live object, the namespace that was used
-// instead of the own one, or nothing for a plain create.
+// target says on what the change was tried. It has the UID of the live object, or the namespace that was
+// used instead of the object's own. It is empty for a plain create.
 func (t dryRunner) cacheKey(change *decide.Change, target string) string {
 	return t.cache.Key(
 		t.base.ClusterID,
@@ -184,19 +188,20 @@ func (t dryRunner) tryCreate(
 		// Kubernetes itself creates some objects in each new namespace, such as the ServiceAccount
 		// "default". The apply may find such an object, or be faster.
 		change.CreateOrAdopt = object.ComesWithNamespace(change.ID.Kind, change.ID.Name)
-		// The API server validates nothing in a missing namespace, so trialNamespace stands in for it.
+		// The API server validates nothing in a missing namespace, so "default" (trialNamespace) stands in.
 		return nil, nil, t.tryInOtherNamespace(ctx, change)
 	}
 
 	key := t.cacheKey(change, "")
 	trialKey := ""
 	if _, created := t.access.AsProvider().Known.CreatedNamespaces.Load(change.ID.Namespace); created {
-		// This run has created the namespace, so the plan has tried the object in trialNamespace.
+		// The namespace was missing at plan, and the apply has created it since. So the plan's dry run
+		// is cached under trialNamespace.
 		trialKey = t.cacheKey(change, trialNamespace)
 	}
 	if t.cache.Knows(key) || t.cache.Knows(trialKey) {
-		// The API server accepts the object, but the cache cannot tell whether one exists by now.
-		// A user who may not read it gets that answer from the dry run below.
+		// The API server accepts the object, but the cache cannot tell whether one exists by now, so read it.
+		// If the user may not read it, the dry run below tells that by a conflict.
 		live, err := t.access.Get(cluster.BeforeCreate(ctx), change.Type, change.ID)
 		if cluster.ReasonOf(err) != cluster.Forbidden {
 			return live, nil, err
@@ -230,8 +235,8 @@ func (t dryRunner) readAfterRefusal(
 	ctx context.Context, change *decide.Change, refusal error,
 ) (*unstructured.Unstructured, error) {
 	if err := t.judgeRefusal(change, refusal); err != nil || change.Unchecked == "" {
-		// Either the refusal is an error. Or the component still has to create the object's kind or
-		// namespace, so that the object cannot exist.
+		// Either the refusal is an error, or judgeRefusal has found nothing to warn of. Then the component
+		// still has to create the object's kind or namespace, so the object cannot exist.
 		return nil, err
 	}
 
@@ -243,7 +248,7 @@ func (t dryRunner) readAfterRefusal(
 		change.CRDChanges = false
 		change.Forbidden = nil
 	case reason == cluster.Unreachable, reason == cluster.Unauthorized:
-		return nil, err
+		return nil, err // The connection has failed, which ends the plan.
 	case err != nil:
 		// The run may resolve this refusal, too. Only the apply can then tell whether the object exists.
 		change.CreateOrAdopt = true
@@ -262,7 +267,10 @@ func (t dryRunner) tryChange(
 		return nil, err
 	}
 
-	// After the record was lost, no digest matches. That alone must not make a finished Job run again.
+	// The digest on a live object is keyed, and only the component's record has the key. If the record is
+	// lost, every object thus seems changed. With the update policies recreate and replace, that would run
+	// a finished Job again, or overwrite an object. So isUnchanged compares these by their content.
+	// Same tells the apply to store the new digest only in the record.
 	if t.isUnchanged(ctx, change) {
 		change.Action = decide.Keep
 		change.Same = true
@@ -274,21 +282,25 @@ func (t dryRunner) tryChange(
 		return nil, err
 	}
 	predicted := prediction.Written
+	// After a refusal that is no error, nothing shows what the update would write, so it stays an update.
 	if passed && t.writesNothing(change, predicted) {
-		// The manifest only spells the same object differently, such as 1000m for 1. So the object
-		// and its pods stay as they are.
+		// The manifest only spells the same object differently, such as 1000m for 1. The apply skips
+		// it, so the live object is what the plan must be compared with, for fields and for pods.
 		change.Action = decide.Keep
 		change.Same = true
 		prediction.Written = change.Live
 		prediction.Pods = change.Live
 	}
 
-	// An effect is a difference from what the plan shows, such as a value that a webhook replaces.
+	// An effect is a difference from what the plan shows, such as a value that a webhook replaces, or
+	// a restart of pods that is announced but does not happen.
 	effects, err := t.compare(ctx, change, prediction)
 	if err != nil {
 		return nil, err
 	}
 	if change.Action == decide.Keep {
+		// The update has turned out to write nothing, so the apply sends none of the requests below.
+		// A cached dry run is skipped, so one with effects is not cached: the next plan must warn, too.
 		if len(effects) == 0 {
 			t.cacheSuccess(change)
 		}
@@ -304,7 +316,11 @@ func (t dryRunner) tryChange(
 	effects = append(effects, resizedPVCs...)
 	resetFields, err := t.tryFieldTakeover(ctx, change)
 
-	// Only the refused update tells that an immutable field changes, so the next plan must send it again.
+	// The next plan skips a cached dry run. So cache it only if that plan would miss nothing:
+	//   - no error of the field takeover, and no refusal that the run may resolve (passed),
+	//   - no effect to warn of,
+	//   - no recreation for an immutable field, which only the refused update reveals, and
+	//   - no warning of the API server, such as one about a deprecated version.
 	if err == nil && passed && len(effects) == 0 && !change.Immutable && !cluster.WasWarned(ctx, change.ID) {
 		t.cacheSuccess(change)
 	}

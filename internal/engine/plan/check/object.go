@@ -66,6 +66,8 @@ func (x objectChecker) checkAll(
 		group, groupCtx := errgroup.WithContext(ctx)
 		group.SetLimit(x.access.Options.Workers)
 		for i, change := range changes {
+			// Each pass takes its own kinds. It skips what the running apply has written already, and
+			// the Helm hooks that do not run.
 			isCRD := change.ID.GroupKind() == crd.Kind
 			if isCRD != isCRDPass || done[change.ID] || change.IsSkippedHook() {
 				continue
@@ -91,8 +93,9 @@ func (x objectChecker) checkAll(
 		noteCRDChanges(x.owners.Peers, changes)
 	}
 
-	// These need the actions of all objects. A listed object has vanished if its CRD or Namespace has
-	// turned out to be gone. A refusal may not count if the run writes another object first.
+	// These need the actions of all objects. An object that seemed unchanged has vanished if its CRD or
+	// Namespace has turned out to be gone. A refusal may not count if the run writes another object
+	// first, such as the role of a binding.
 	if err := x.recheckVanished(ctx, changes, notices, problems); err != nil {
 		return nil, nil, err
 	}
@@ -117,6 +120,7 @@ func (x objectChecker) check(
 		return nil, switchError(change, x.access.Options.AnnotationPrefix)
 
 	case change.IsPatch() && notServed != nil:
+		// Another resource may still install the CRD and create the object, so the plan only warns.
 		change.Action = decide.Patch
 		return notice.Awaited(change.ID, "its kind is not served yet"), nil //nolint:nilerr // The apply waits for the kind.
 
@@ -145,15 +149,16 @@ func isObjectError(err error) bool {
 // what the plan says about the object.
 //
 // If somebody has deleted or recreated the object since it was read, the dry run ends in a conflict.
-// The object is then read and decided about again.
+// The object is then read and decided about again, with at most [cluster.ConflictAttempts] attempts.
 func (x objectChecker) checkChange(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
-	// The API server cannot create, update or delete objects of some kinds.
+	// Some kinds cannot be managed, because the API server cannot create, update or delete their objects.
 	if err := checkVerbs(ctx, x.access, change); err != nil {
 		return nil, err
 	}
 
 	for attempt := 1; ; attempt++ {
 		notices, err := x.checkOnce(ctx, change)
+		// Without a live object, there is no earlier read that could be outdated.
 		liveIsOutdated := cluster.ReasonOf(err) == cluster.Conflict && change.Live != nil
 		if !liveIsOutdated || attempt == cluster.ConflictAttempts {
 			return notices, err
@@ -173,7 +178,8 @@ func (x objectChecker) checkOnce(ctx context.Context, change *decide.Change) ([]
 	var notices []notice.Notice
 	var err error
 
-	// A completed object, such as a Job that has expired, is absent on purpose and is not created again.
+	// An object that the plan has not found is new, unless it is completed. Such an object, like a
+	// finished Job that has expired, is absent on purpose and is not created again.
 	seemsNew := change.Live == nil && !decide.Completed(x.owners.Situation(x.access, change, component.Absent))
 	if seemsNew {
 		// The plan has only listed the component's own objects. The dry run finds one that
@@ -181,7 +187,7 @@ func (x objectChecker) checkOnce(ctx context.Context, change *decide.Change) ([]
 		change.Action = decide.Create
 		change.Live, notices, err = x.dryRunner.tryCreate(ctx, change)
 	}
-	// If the object is a CRD that somebody has deleted, the plan warns of that.
+	// The plan warns if somebody has deleted a CRD of the component, even if the dry run has failed.
 	notices = append(notices, notice.TypeDeleted(change)...)
 	if err != nil {
 		return notices, err
@@ -195,12 +201,13 @@ func (x objectChecker) checkOnce(ctx context.Context, change *decide.Change) ([]
 	return append(notices, more...), err
 }
 
-// checkExisting does the work of [objectChecker.checkChange] for an object that exists, or that the
-// component has completed.
+// checkExisting does the work of [objectChecker.checkChange] for an object that exists, or that is
+// absent on purpose, such as a finished Job that has expired.
 func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	situation, err := x.owners.decideExisting(ctx, change)
 	if err == nil && change.Action == decide.Keep && situation.Terminating {
-		// For example, a finished Job is just expiring. It is done, and need not exist.
+		// An object that is being deleted, and is not created again, has done its work. For example,
+		// a finished Job is just expiring. It counts as gone already.
 		change.Live = nil
 		return nil, nil
 	}
@@ -215,10 +222,10 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 	// In these cases, there is no write of the live object to try.
 	switch {
 	case err != nil,
-		change.HelmRelease != "",       // The plan refuses all objects of that release together.
+		change.HelmRelease != "",       // An installed Helm release has it, which the plan refuses later.
 		change.Action == decide.Create, // The replacement of the component deletes the live object first.
 		change.Action == decide.Keep,
-		change.Action == decide.Await:
+		change.Action == decide.Await: // It stays somebody else's, as with the reconcile policy if-absent.
 		return notices, err
 	}
 
@@ -227,8 +234,9 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 		return notices, err
 	}
 
-	// A CRD that would harm its stored objects may be held back. It then gets only the ownership
-	// labels, so a dry run of its manifest would tell nothing.
+	// A CRD in a chart's crds/ is held back if its manifest would take away a stored version or value,
+	// or if the live one is newer. It then gets only the ownership labels, so a dry run of its
+	// manifest would tell nothing. The plan still announces its adoption.
 	crdNotices, err := x.checkCRD(ctx, change)
 	if err != nil || change.CRDHeldBack {
 		adoption := notice.Adoption(ctx, x.access, x.owners.Record, change, nil, situation.Ownership, false)
@@ -241,9 +249,11 @@ func (x objectChecker) checkExisting(ctx context.Context, change *decide.Change)
 
 // checkUnknown does the work of [objectChecker.checkChange] for an object whose content is known only at
 // apply. The API server cannot try it, but the plan announces whether it is created or adopted.
+// CreateOrAdopt leaves that answer to the apply.
 func (x objectChecker) checkUnknown(ctx context.Context, change *decide.Change) ([]notice.Notice, error) {
 	if change.ID.GroupKind() == crd.Kind {
-		// If the CRD exists, its unknown content decides whether the component can share it.
+		// A component can use a CRD that belongs to another, as when a chart is installed twice.
+		// Whether it may depends on the content, which is unknown.
 		change.CreateOrAdopt = true
 		return nil, nil
 	}
@@ -272,7 +282,8 @@ func (x objectChecker) checkUnknown(ctx context.Context, change *decide.Change) 
 		return nil, err
 	}
 	if change.Action == decide.Keep && !change.Policies.Reconcile.WritesOnce() {
-		// The object seems unchanged, but the unknown values may still change it.
+		// The object seems unchanged, but the unknown values may still change it. They cannot with
+		// the reconcile policies once and if-absent, which ignore a changed manifest.
 		change.Action = decide.Update
 	}
 	if change.Leftover {

@@ -22,7 +22,8 @@ func (e *Engine) Apply(ctx context.Context, p *plan.Plan, approved map[string]st
 	defer e.reads.forget(id)
 	defer e.peers.Forecast.Withdraw(id.Key())
 
-	// An action of the same run may print the logs of pods if an apply has learned which secrets to mask.
+	// Terraform actions that follow in this run may print the logs of pods, because the apply has learned which
+	// secrets to mask. That does not hold with suspend = true.
 	e.peers.Applied.Store(id.Key(), !p.Suspended)
 
 	// The API server attaches warnings to its responses, for example about a deprecated API version.
@@ -34,6 +35,7 @@ func (e *Engine) Apply(ctx context.Context, p *plan.Plan, approved map[string]st
 	if err == nil && result.Record != nil {
 		// Prepare the next plan. Even without a refresh, it must be able to name the PVCs that custom
 		// resources own. And if its inputs match the fingerprint, it can skip the rendering.
+		// A suspended component whose record is lost has no result.Record, and keeps its private state.
 		result.Private.DataOwners = observe.PVCOwners(ctx, e.access, result.Record.Inventory)
 		result.Private.Fingerprint = e.fingerprintAfter(ctx, p, result)
 	}

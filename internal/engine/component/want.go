@@ -18,8 +18,8 @@ type Want struct {
 	// Aliases are the other ways in which a user may write the key, with or without the namespace; see
 	// [Component.Spellings].
 	Aliases []string
-	// ID has the namespace that the object gets in the cluster. It equals Key until the cluster was
-	// asked.
+	// ID has the namespace that the object gets in the cluster. Until the cluster has told the scope of the
+	// kind, it names the same as Key.
 	ID     object.ID
 	Type   object.Type
 	Object *unstructured.Unstructured
@@ -30,13 +30,14 @@ type Want struct {
 	Policies Policies
 	// Hook is nil unless the object runs as a Helm hook.
 	Hook *object.Hook
-	// UnlessExists means that templates look the object up, and omit it once it exists. It is then never
-	// written, whatever the inventory says.
+	// UnlessExists means that templates look the object up, and omit it once it exists, as charts do with a Secret
+	// for a generated password. Such an object is created if it is missing, and never updated.
 	UnlessExists bool
-	// Digest identifies the content of the manifest. Before an object is compared with the cluster
-	// or sent there, package plan replaces it with a keyed digest.
+	// Digest identifies the manifest without its ignored fields. Before an object is compared with the cluster or
+	// sent there, package plan replaces it with a hash that is keyed, so that nobody can guess a secret from it.
 	Digest string
-	// Content is the text that the keyed digest was made of.
+	// Content is the digest from before it was keyed. Unlike Digest, it is the same with every key, so the cache of
+	// dry runs uses it.
 	Content string
 	// Reads are the names of the exported values that the object uses. An apply reads those from the live
 	// objects of earlier waves.
@@ -51,8 +52,8 @@ type Want struct {
 	// Ignored are patterns for the fields that are left to others once the object exists; see
 	// [jsonvalue.Expand].
 	Ignored []string
-	// NewlyIgnored are those of Ignored that earlier versions of the provider did not ignore, such as the
-	// replicas of an autoscaled workload. Stored digests may still include their fields.
+	// NewlyIgnored are those of Ignored that earlier versions of the provider did not ignore. These are the replicas
+	// of an autoscaled workload, and the ignore_fields for one of Aliases. Stored digests may still include them.
 	NewlyIgnored []string
 	// Autoscaled means that an autoscaler of the component sets the replicas, so that they are ignored.
 	Autoscaled bool
@@ -98,6 +99,7 @@ func (w *Want) MayBeRecreated() bool {
 }
 
 // IgnoresReplicas reports whether the user's ignore_fields covers the replicas, even if the manifest has none.
+// An entry that names the object by one of its Aliases does not count, because it is in NewlyIgnored.
 func (w *Want) IgnoresReplicas() bool {
 	// Patterns can have wildcards, so they are tried on an object that has only this field. Ignored would not do,
 	// because the provider adds the replicas to it for each workload that the component's own autoscaler scales.

@@ -48,8 +48,8 @@ type Situation struct {
 	Drifted bool
 	// Respelled says that a variable has changed in a way that the digest misses; see [Change.Respelled].
 	Respelled bool
-	// Failed says that the live object has failed. FailedJob says that it is also a Job, and that
-	// this apply may run it again.
+	// Failed says that the live object has failed, and that the component is not stopped. FailedJob says that it is
+	// also a Job, and that the plan has other changes. A failed Job alone causes no apply.
 	Failed, FailedJob bool
 	// DisownedForSuccessor says that a deleted or replaced component has left the object, such as a
 	// PVC, for the next component.
@@ -76,6 +76,7 @@ func On(s Situation) Action {
 	case s.Policies.Update == component.UpdatePatch:
 		return onPatch(s)
 	case Completed(s):
+		// A Job that has done its work and was deleted must not be created again.
 		return Keep
 	case s.DisownedForSuccessor && s.Ownership == component.Unowned:
 		// The data was left for this component, so not even the adoption policy never refuses it.
@@ -103,7 +104,8 @@ func On(s Situation) Action {
 		return adoptUnless(s.Policies.Adoption != component.AdoptAlways)
 	}
 
-	// The object exists, and is ours. If it is being deleted, it does not count as existing.
+	// The object exists, and is ours. One that templates omit once it exists, such as a Secret with a generated
+	// password, stays as it is. But if it is being deleted, it has to be created again.
 	onlyHasToExist := s.UnlessExists && !s.Terminating
 	if onlyHasToExist || !needsWrite(s) {
 		return Keep
@@ -125,7 +127,8 @@ func onPatch(s Situation) Action {
 }
 
 // replacesLeftover reports whether a hook that has to run deletes the finished Job or Pod that Helm has
-// left under its name. Adopting that would not run the hook. No other adoption deletes an object.
+// left under its name. Adopting that would not run the hook. No other adoption deletes an object. The hook must
+// be one that is recreated for each run, and the adoption policy never forbids this like any adoption.
 func replacesLeftover(s Situation) bool {
 	return s.Leftover && s.Rerun && updatesByRecreating(s) && s.Policies.Adoption != component.AdoptNever
 }
@@ -145,6 +148,7 @@ func Completed(s Situation) bool {
 	isGoneOrGoing := s.Ownership == component.Absent || s.Ownership == component.Ours && s.Terminating
 	// A hook that is due and a respelled variable ask for a write that the digest does not show.
 	mustRunAgain := s.Rerun || s.Respelled
+	// Only the record knows that the object has done its work. Otherwise, its absence is drift.
 	if mustRunAgain || s.Recorded == nil || !isGoneOrGoing || !s.Recorded.MayBeAbsent() {
 		return false
 	}
@@ -163,8 +167,8 @@ func needsWrite(s Situation) bool {
 
 	liveIsOutdated := s.LiveDigest != s.Digest
 	if s.Rerun {
-		// A hook that has the wanted digest was started by an earlier attempt at this upgrade. It runs
-		// again only if it has failed or was edited. The hook of a former upgrade has no LiveDigest.
+		// A hook that has the wanted digest was started by an earlier attempt at this upgrade. It runs again only
+		// if it has failed or was edited. The hook of a former upgrade has another LiveDigest, or none.
 		return liveIsOutdated || s.Failed || s.Drifted
 	}
 
@@ -183,6 +187,7 @@ func needsWrite(s Situation) bool {
 		return isUnfinished && (liveIsOutdated || s.Failed || !updatesByRecreating(s))
 	}
 
+	// A failed Job runs again only if its update policy recreates it, because an update would not restart it.
 	// Here, isDoneOnce means that the user has given up the policy once, so the object must catch up.
 	retriesJob := s.FailedJob && updatesByRecreating(s)
 	if liveIsOutdated || isDoneOnce || retriesJob || reapplyIntervalPassed(s) {

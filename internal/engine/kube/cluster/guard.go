@@ -100,7 +100,8 @@ func (c *Cluster) guardedWrite(
 	ctx context.Context, t object.Type, mode Mode, send sender,
 ) (*unstructured.Unstructured, error) {
 	for attempt := 1; ; attempt++ {
-		// Only two kinds have fields with which a write can destroy data: StatefulSets and volumes.
+		// Only two kinds have fields with which a write can destroy data: StatefulSets and PersistentVolumes.
+		// A dry run destroys nothing.
 		var checkedVersion string
 		if mode == Persist && loss.HasRules(t.GVK.GroupKind()) {
 			var err error
@@ -181,6 +182,7 @@ func (c *Cluster) guardedDelete(
 			}
 			if loss.IsUnbound(live, c.fieldManager) && conditions.ResourceVersion == nil {
 				// The check has passed because the PVC has no volume yet, but it can get one at any moment.
+				// So the deletion requires this version, unless the caller already requires one.
 				conditions.ResourceVersion = new(live.GetResourceVersion())
 			}
 		}
@@ -208,7 +210,8 @@ func SharePVCLists(ctx context.Context) context.Context {
 func checkDeletion(ctx context.Context, c *Cluster, live *unstructured.Unstructured) error {
 	shared, hasSharedLists := ctx.Value(sharedPVCListsKey{}).(*PVCLists)
 	if hasSharedLists && loss.IsCustom(live.GroupVersionKind().GroupKind()) {
-		// The shared lists remember an error, even a temporary one. So an error leads to a new read below.
+		// Only custom resources use the lists of [SharePVCLists]. These remember an error, even a temporary one.
+		// So an error leads to a new read below.
 		if dataOwner, err := shared.DataOwner(ctx, c, live); err == nil {
 			return Refusal(dataOwner, nil, approvedLosses(ctx))
 		}

@@ -196,7 +196,8 @@ func (c *Cluster) SetField(
 			{Op: "replace", Path: "/" + strings.Join(path, "/"), Value: value},
 		}
 		if checkedVersion != "" {
-			// If an autoscaler has added a replica since the check, setting the replicas would delete its PVC.
+			// guardedWrite has found no unapproved loss of data, but only for this version. If an autoscaler has
+			// added a replica to a StatefulSet since, setting the replicas would delete its PVC.
 			operations = append(operations, requireVersion(checkedVersion))
 		}
 		return c.sendPatch(ctx, t, live, types.JSONPatchType, operations, mode)

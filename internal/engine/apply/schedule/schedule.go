@@ -7,10 +7,11 @@
 // begins. Within a wave, objects are written in batches, by the order of their kinds: Namespaces before
 // ConfigMaps, and these before Deployments. Helm hooks have an apply-order, too, but run one at a time.
 //
-// The selectors of the component's Services identify the workloads behind its webhooks and APIServices.
+// A custom resource or an APIService waits for the workloads behind its webhook or API. The selectors of the
+// component's Services identify these workloads.
 //
-// Before a failed hook is repeated, the hooks that the failure has deleted are recreated, except Jobs and
-// Pods.
+// A temporary hook is one that is deleted at the end of its event. If a failed hook has caused that deletion,
+// the next apply recreates the temporary hooks before it repeats the failed one, except for Jobs and Pods.
 package schedule
 
 import (
@@ -117,8 +118,9 @@ func After(replan Step, work Work) []Step {
 	lastBeforeWaves := slices.IndexFunc(steps, func(s Step) bool { return s.Kind == SupersedeRelease })
 	steps = steps[lastBeforeWaves+1:]
 
-	// A replan is the first step of its apply-order, so the apply continues with the rest of that order.
-	// If that has no steps, it continues with the next order, or else with the end of the apply.
+	// A replan is the first step of its apply-order, so the apply continues with the rest of that order. A Replan
+	// there is skipped, because it has just happened. If the order has no other steps, the apply continues with the
+	// next order, or else with Commit, which follows the last wave.
 	next := slices.IndexFunc(steps, func(s Step) bool {
 		isRestOfOrder := s.Wave.Order == replan.Wave.Order && s.Kind != Replan
 		return s.Kind == Commit || s.Wave.Order > replan.Wave.Order || isRestOfOrder
@@ -137,13 +139,15 @@ func Rollout(work Work) []Step {
 	b := builder{events: events, backends: backendsOf(work.Changes)}
 	waves := Waves(inWaves)
 
-	// Progress such as "wave 2 of 3" uses the numbers of the plan. The hooks of a deletion have no plan.
+	// Progress such as "wave 2 of 3" uses the numbers of the plan. The hooks of a deletion have no plan, so any
+	// wave that lacks a number gets one here.
 	numbered := work.Waves
 	for _, wave := range waves {
 		numbered = numbered.With(wave.Order)
 	}
 
 	nextWave := 0
+	// laterObjects counts the objects of the waves that are still to come, for the progress in the terminal.
 	laterObjects := len(inWaves)
 	// unpurged are the objects of the orders so far that have no Purge step yet.
 	var unpurged []*decide.Change
@@ -177,13 +181,15 @@ func Rollout(work Work) []Step {
 			b.addIfAny(AwaitStopped, objects, func(c *decide.Change) bool { return c.Stopped })
 		}
 
-		// An object with a purge-order is deleted when all waves up to that number are ready.
+		// An object with a purge-order is deleted when all waves up to that number are ready. No wave may have that
+		// very number, so it is deleted before the first higher order, or else after the last one.
 		unpurged = append(unpurged, changes...)
 		unpurged = b.addIfAny(Purge, unpurged, func(c *decide.Change) bool {
 			return needsPurge(c) && (isLast || *c.Policies.PurgeOrder < orders[i+1])
 		})
 		b.addIfAny(ReadExports, changes, func(c *decide.Change) bool {
-			// If a hook has the ID of another object, the exported value is that of the other object.
+			// A chart can have a hook and an ordinary object with the same kind and name. The exported value is then
+			// that of the ordinary object.
 			return work.Exporting[c.Key] && !c.IsHookWithSharedID()
 		})
 
@@ -241,8 +247,9 @@ func (b *builder) addBatches(batches [][]*decide.Change) {
 		isLast := i+1 == len(batches)
 		hasOwnObjects := slices.ContainsFunc(batch, func(c *decide.Change) bool { return !c.IsAwaited() })
 		if isLast && i > 0 && !hasOwnObjects {
-			// The batch has only objects of others, which the component waits for or patches. The
-			// workloads of the earlier batches may create them, and even their CRDs.
+			// The batch has only objects of others, which the component waits for or patches. The workloads of the
+			// earlier batches may create them, and even their CRDs, so these have to be ready first. Such objects
+			// come last, unless one of ours depends on them. If i is 0, nothing was written that could be awaited.
 			b.add(Await)
 		}
 
@@ -262,6 +269,7 @@ func (b *builder) addBatches(batches [][]*decide.Change) {
 
 		// Later batches may have custom resources of a CRD. It must be established and discovered first.
 		hasCRD := slices.ContainsFunc(batch, func(c *decide.Change) bool { return c.ID.GroupKind() == crd.Kind })
+		// After the last batch, the whole wave has to become ready.
 		if hasCRD || isLast {
 			b.add(Await)
 		}

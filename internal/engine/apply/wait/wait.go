@@ -4,14 +4,15 @@
 //
 // # Waits for a status
 //
-// A recreated StatefulSet can get the "observedGeneration" of the one that it replaces. An apply that changes
-// such a StatefulSet waits up to 10 seconds for a new status.
+// A status can be missing or out of date right after a write, so that the object looks ready too early. In these
+// cases, its controller gets a grace period of up to 10 seconds to write a new one:
 //
-// An update may have ended the pause of a custom resource, so its operator gets up to 10 seconds to say so.
-// So do the known operators whose status may still describe the former spec.
+//   - A custom resource is new, and has no condition yet.
+//   - An update may have ended the pause of a custom resource.
+//   - The status of a known operator may still describe the former spec.
+//   - The apply changes a recreated StatefulSet, which can have the "observedGeneration" of its predecessor.
 //
-// The wait for the first condition of a custom resource takes at most three quarters of the remaining time,
-// and never fails an apply.
+// The grace period takes at most three quarters of the remaining time, and its end never fails an apply.
 //
 // # Where to look
 //
@@ -82,8 +83,8 @@ func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) 
 			return ErrNotReady
 		}
 		pending[t.Change.ID] = t
-		// A new custom resource has no status that could say that it is unready. Its operator gets a grace
-		// period to write one.
+		// A custom resource may have no status yet, or one from before the write, and so look ready. Its operator
+		// gets a grace period to write a new one. See "Waits for a status" for the targets that use it.
 		t.startGrace(w.Access.OperatorGrace)
 	}
 	if len(pending) == 0 {
@@ -113,7 +114,8 @@ func (w *Waiter) Await(ctx context.Context, targets []*Target, options Options) 
 		}
 
 		// The watch has ended because a target was due. At the end of its grace period, a target counts as
-		// ready, and the wait goes on for the others. A missed deadline ends the wait.
+		// ready, and the wait goes on for the others. A missed deadline ends the wait. If neither holds, the last
+		// read has brought an operator's first answer, and the next watch runs until the target's deadline.
 		graceEnded := endGrace(pending)
 		if !graceEnded && time.Until(earliestDue(pending)) <= 0 {
 			return ErrNotReady
@@ -132,7 +134,8 @@ func (w *Waiter) watch(ctx context.Context, pending map[object.ID]*Target, optio
 		objects = append(objects, observe.Watched{
 			ID:      id,
 			Version: t.Change.Type.GVK.Version,
-			// A watch by our ownership label would miss these objects, so they are watched by name.
+			// Objects of others lack our ownership label, and a controller may have overwritten it on one of ours.
+			// A watch by that label would miss them, so they are watched by name.
 			Others: t.isAwaitedOrPatched() || t.labelOverwritten,
 		})
 	}
@@ -173,7 +176,8 @@ func (w *Waiter) follow(
 			if options.showStatus != nil {
 				options.showStatus()
 			}
-			// Reading the pods can take longer than the interval, which would leave no time for the events.
+			// Reading the pods can take longer than the interval. Without a reset, the next tick would be due at
+			// once, and hold up the events.
 			podTicker.Reset(lookEvery / 2)
 
 		case <-due:
@@ -199,6 +203,7 @@ func (w *Waiter) checkPods(ctx context.Context, pending map[object.ID]*Target, o
 		// A StatefulSet never replaces an unready pod of a bad revision, so the provider deletes that pod.
 		w.replaceStuck(ctx, t)
 		if options.OutwaitFailures {
+			// In a rollback, the pods of the failed update still exist at first, and must not end the wait.
 			continue
 		}
 		w.failHopeless(ctx, t)
@@ -238,6 +243,7 @@ func (w *Waiter) handleEvent(
 		t.last = nil
 		t.Result = absent
 	default:
+		// Our own object has left the watch, because somebody has deleted it or changed its label.
 		return w.handleLost(ctx, t, pending, options)
 	}
 
@@ -254,6 +260,7 @@ func (w *Waiter) handleEvent(
 func (w *Waiter) handleUnseen(ctx context.Context, pending map[object.ID]*Target, options Options) error {
 	for _, t := range pending {
 		// An object of others may not exist yet. It is watched by name, so its creation will be reported.
+		// After Ctrl-C, the read below would fail, and hide that objects are not ready.
 		if t.seen || t.isAwaitedOrPatched() || ctx.Err() != nil {
 			continue
 		}
@@ -267,7 +274,8 @@ func (w *Waiter) handleUnseen(ctx context.Context, pending map[object.ID]*Target
 		}
 
 		if !t.labelOverwritten && w.stillOwns(ctx, t, live) {
-			// The object exists, so the watch has missed it because of its label.
+			// The object exists, so the watch has missed it because of its label. If it is watched by name already,
+			// another watch would not help.
 			t.labelOverwritten = true
 			return errLabelOverwritten
 		}
@@ -282,7 +290,8 @@ var errLabelOverwritten = errors.New("a controller has overwritten the label of 
 // handleLost handles a target that has left the watch: it was deleted, or has lost its label. If a read fails, the
 // attempt to recreate the object finds out whether it exists.
 func (w *Waiter) handleLost(ctx context.Context, t *Target, pending map[object.ID]*Target, options Options) error {
-	// Only the UID of an earlier version can show that the live object is the same one.
+	// A controller may only have overwritten the label. t.last is the version that was seen last, and only its UID
+	// can show that the live object is still the same one.
 	if t.last != nil {
 		live, _ := w.Access.Get(ctx, t.Change.Type, t.Change.ID)
 		if w.stillOwns(ctx, t, live) {
@@ -296,6 +305,7 @@ func (w *Waiter) handleLost(ctx context.Context, t *Target, pending map[object.I
 // stillOwns reports whether a live object is known to be the target, and to belong to the component even
 // without its ownership label. It is false if live is nil, or if a read fails.
 func (w *Waiter) stillOwns(ctx context.Context, t *Target, live *unstructured.Unstructured) bool {
+	// Without an earlier version, there is no UID to compare. An object of others was never ours.
 	if t.last == nil || t.Change.IsOwnedByOthers() {
 		return false
 	}
@@ -310,6 +320,7 @@ const maxRecreations = 3
 // object.
 func recreate(ctx context.Context, t *Target, pending map[object.ID]*Target, options Options) error {
 	if options.Vanished == nil {
+		// Rollbacks and chart tests recreate nothing here, so the target stays pending.
 		return nil
 	}
 

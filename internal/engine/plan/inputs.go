@@ -30,7 +30,7 @@ func readInputs(
 		return req, err
 	}
 
-	// If somebody has edited such a Secret since the refresh, nobody has approved its new values.
+	// If somebody has edited one of the Secrets or ConfigMaps since the refresh, nobody has approved its new values.
 	return req, req.Inputs.RefuseStale(comp, base)
 }
 

@@ -37,7 +37,8 @@ type Item struct {
 	// IgnoresReplicas means that ignore_fields leaves the replicas of an autoscaled workload to others.
 	IgnoresReplicas bool `json:"ignoresReplicas,omitempty"`
 
-	// Digest is the keyed hash of the manifest, or [CreateOnceDigest].
+	// Digest is the keyed hash of the manifest that was last applied, or [CreateOnceDigest]. It is empty if the
+	// object is still to be written, for example because it is new.
 	Digest      string    `json:"digest"`
 	Phase       ItemPhase `json:"phase"`
 	LastApplied time.Time `json:"lastApplied,omitzero"`
@@ -79,7 +80,8 @@ type Traits struct {
 	Adopted bool `json:"adopted,omitempty"`
 	// LiveIsNewer means that a CRD has kept the newer content that somebody else has installed.
 	LiveIsNewer bool `json:"superseded,omitempty"`
-	// Controlled means that a controller owns the object through an owner reference.
+	// Controlled means that a controller owns the object through an owner reference. If it is also Adopted, it is
+	// orphaned instead of deleted, unless DeleteExplicit is set.
 	Controlled bool `json:"controlled,omitempty"`
 	// OwnedByOthers means that the component only uses the object, which belongs to another owner.
 	OwnedByOthers bool `json:"shared,omitempty"`
@@ -96,7 +98,7 @@ type Traits struct {
 	Repeated []string `json:"repeated,omitempty"`
 	// IgnoredPatterns are the patterns behind Ignored. They can also match fields that only the live object has.
 	IgnoredPatterns []string `json:"ignoredPatterns,omitempty"`
-	// Changed is the last change of the object, in the words of the plan.
+	// Changed is the object's entry in the attribute "changes" as the last apply has planned it; empty after an import.
 	Changed string `json:"changed,omitempty"`
 }
 

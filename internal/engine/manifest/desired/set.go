@@ -36,10 +36,11 @@ type Set struct {
 	// HelmGeneratedFields keep the live texts that they had when a Helm release was taken over. They derive from
 	// random values that cannot be read back, such as the password behind a checksum.
 	HelmGeneratedFields []component.HelmGeneratedField
-	// MayHideChanges are the new ones among them unless chart and values are exactly those of the release.
-	// The live text may then hide a change that the user wants.
+	// MayHideChanges are those of HelmGeneratedFields that this plan takes over, if chart or values differ from
+	// the release's. The live text may then hide a change that the user wants, so the plan warns.
 	MayHideChanges []Field
-	// Replaced are the fields whose existing values give way to generated ones.
+	// Replaced are the fields whose existing values, such as a password, the apply overwrites with newly
+	// generated ones. The plan warns of them.
 	Replaced []Field
 }
 
@@ -66,15 +67,16 @@ func (r *Renderer) Build(ctx context.Context, req Request) (Set, error) {
 		return set, err
 	}
 
-	// The replicas of autoscaled workloads are ignored. Earlier versions of the provider did not do that, so the
-	// digests that they have recorded are restored afterwards.
+	// The replicas of autoscaled workloads are ignored, which changes their digests. Earlier versions of the provider
+	// did not ignore them. The recorded digests stay, or a provider upgrade would write these workloads again.
 	set.Rendered = set.Rendered.WithAutoscalers(comp.ObjectNamespace()).withRecordedDigests(req.Record)
 	if len(set.HelmGeneratedFields) > 0 {
 		// These fields got their live texts after the rendering, so messages would not redact them yet.
 		noteSecrets(r.Inputs.Access, set.Rendered)
 	}
 
-	// Hooks that must not run become inactive or are omitted. Jobs with random names run again in each upgrade.
+	// A hook does not run with skip_hooks, or if it is only for an installation that has finished. It is then marked
+	// as inactive, or omitted. A Job with a random name runs again in each upgrade, as it would with Helm.
 	set.Rendered = set.Rendered.WithHooksFor(req).withRepeatedJobs(req, annotationPrefix)
 	if len(set.UsesUnknown) > 0 {
 		// An omitted or inactive hook does not run, so its unknown variables no longer matter.

@@ -37,12 +37,12 @@ type Set struct {
 	Defaults map[string]any
 	// public are the merged values without the secret layers.
 	public map[string]any
-	// Integers are the JSON pointers to the whole numbers in Values that come from assignments.
+	// Integers are the JSON pointers to the whole numbers in Values that come from assignments, as in Helm's --set.
 	Integers []string
 	// Sensitive are the values that must not be printed.
 	Sensitive map[string]any
-	// Alternatives have placeholders instead of secret values. The first one replaces all of them.
-	// The second, if there is one, replaces only write-only values.
+	// Alternatives are the values with placeholders instead of secrets. Rendering them shows which fields depend on
+	// a secret. The first one replaces all secrets. The second, if there is one, replaces only write-only values.
 	Alternatives []spec.Alternative
 	// AllWriteOnly means that all secret values are write-only.
 	AllWriteOnly bool
@@ -130,8 +130,8 @@ func (in *Set) Hashes(key []byte) map[string]string {
 }
 
 // RefreshHashes reads the Secrets and ConfigMaps again that were inputs of the last apply, and returns their
-// [Set.Hashes]. An apply refuses inputs that differ from these. Missing objects and invalid contents are no error,
-// because the plan reports them, and the user may just have removed the reference.
+// [Set.Hashes]. Plan and apply refuse inputs that differ from these. Missing objects and invalid contents are no
+// error, because the plan reports them, and the user may just have removed the reference.
 func RefreshHashes(ctx context.Context, access *session.Access, rec *record.Record) (map[string]string, error) {
 	// A refresh has no configuration, so the references of the record are put into an otherwise empty component.
 	comp := component.Component{Namespace: rec.Namespace, Name: rec.Name}

@@ -75,8 +75,8 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 	objectsUnknown := req.planned.Objects.IsUnknown()
 	result, err := e.Apply(ctx, plan, values.TextsIfAllKnown(req.planned.Objects))
 	if result.Started {
-		// After a rollback, the state keeps the former arguments. So the next plan shows the failed change
-		// again, or is empty if the user reverts the configuration.
+		// After a rollback, the state keeps the former arguments. So the next plan shows the failed change again,
+		// or is empty if the user reverts the configuration. Only an update is ever rolled back.
 		if !result.RolledBack || state == nil {
 			state = req.planned
 		}
@@ -86,7 +86,8 @@ func (r *componentResource) apply(ctx context.Context, req applyRequest, diags *
 		writePrivate(context.WithoutCancel(ctx), req.private, privateKey, record.PackedPrivate(result.Private), diags)
 
 		if comp.RenderAtApply && !plan.Suspended && objectsUnknown {
-			// The user has only approved an estimate, and now gets to see the real changes.
+			// With render_at_apply, the user has only approved an estimate, and now gets to see the real changes.
+			// There is nothing to add if the plan has shown the objects, or if suspend = true has changed none.
 			addWarnings(diags, []fault.Warning{renderedWarning(plan)})
 		}
 		// The approved plan may not have known the objects, and thus not have announced adoptions.
@@ -135,9 +136,12 @@ func (m *componentModel) setUnknownTexts(applied *plan.Plan, former *componentMo
 // refuseOtherSource returns an error if the source is no longer the approved one. For example, somebody
 // has pushed to its branch, or to that of a remote kustomize base, since Terraform repeated the plan.
 func refuseOtherSource(c component.Component, approved component.Artifact, now *plan.Plan) error {
-	// Only a reference that can move, such as a branch or a tag, has a pin.
+	// A reference that can move, such as a branch or a tag, has a pin. Remote bases can move without one.
 	sourceCanMove := now.Preview.Component.Pin != nil || c.AllowRemoteBases
+	// The digest is empty if the plan has left the artifact unknown, for example because of unknown values.
 	sourceWasPlanned := approved.Digest != ""
+	// An apply that changes no object does no harm with another source. Its plan may also have kept the artifact of
+	// the state, which can be older than the source.
 	if now.NothingToDo || !sourceCanMove || !sourceWasPlanned {
 		return nil
 	}

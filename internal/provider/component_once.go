@@ -59,7 +59,8 @@ func (r *componentResource) isInstalledOnce(
 // planByPolicy plans a component as usual, unless it has reconcile_policy = "Once" and is installed.
 // Then its computed attributes stay as they are, and the plan only warns about changed inputs.
 func (r *componentResource) planByPolicy(ctx context.Context, req planRequest, diags *diag.Diagnostics) planResponse {
-	// Terraform does not use the plan before a destroy. The usual plan skips all work then, and this one does not.
+	// terraform destroy first plans the configuration, and uses nothing of that plan. r.plan returns early then,
+	// whereas the code below would read the source and the cluster, and could fail.
 	if r.data.destroying || !r.isInstalledOnce(ctx, req.state, req.proposed, req.private, diags) {
 		revealDrift(ctx, req.state, req.private, diags)
 		return r.plan(ctx, req, diags)

@@ -15,11 +15,13 @@ import (
 // Current is [Previewer.Preview], but repeats API discovery where an outdated list of kinds would matter.
 // This process caches that list, and does not notice when other providers or operators install a CRD.
 //
-// apply says that the plan is made within an apply. pace tells whether any apply of this run has begun.
+// A change is planned three times: for the user's approval, by Terraform again right before the apply, and
+// within the apply. apply says that this is the third. pace tells whether any apply of this run has begun.
 func (pv Previewer) Current(
 	ctx context.Context, req desired.Request, apply bool, pace *forecast.Pace,
 ) (preview.Preview, error) {
-	// Either an earlier plan has fixed the kinds, or no object will be applied.
+	// An apply that has got the kinds of Terraform's second plan must keep them. With suspend = true, no object is
+	// applied, so the kinds do not matter.
 	if pv.FixedCapabilities != nil || req.Component.Suspend {
 		return pv.Preview(ctx, req)
 	}
@@ -30,20 +32,21 @@ func (pv Previewer) Current(
 		if err != nil {
 			return preview.New(req), err
 		}
-		// With old discovery, the lookups of the repeated plan have found no object of a new kind.
-		// Written makes the renderer repeat them before it reuses that rendering.
+		// The renderer has cached the manifests of Terraform's second plan, whose lookups may have missed the
+		// objects of a new kind. Written makes it repeat these lookups, and render again if an answer differs.
 		req.Release.Written = true
 		return pv.WithCapabilities(served).Preview(ctx, req)
 	}
 
-	// An update keeps the kinds that its refresh has stored, so that both of Terraform's plans agree.
-	// For a create, only the rendering shows whether the templates care about kinds.
+	// An update keeps the kinds that its refresh has stored, so that both of Terraform's plans agree. A create has
+	// no stored kinds. It is rendered first, because only that shows whether its templates ask for any.
 	v, err := pv.Preview(ctx, req)
 	if err != nil || !v.Baseline.IsCreate() || !needsDiscovery(v, pace.IsApplying()) {
 		return v, err
 	}
 
 	served, err := discover(ctx, pv.Access())
+	// If the cached list was still right, so is the rendering.
 	if err != nil || slices.Equal(served.APIVersions, v.Capabilities.APIVersions) {
 		return v, err
 	}
@@ -55,8 +58,10 @@ func (pv Previewer) Current(
 func needsDiscovery(v preview.Preview, applying bool) bool {
 	asked := v.Desired.Rendered.Asked
 	if !applying {
-		// The list is rarely old yet, because only another type of resource can have read it earlier.
-		// So only a missing kind is worth the requests. Those of OpenShift come with the cluster.
+		// Before any apply, the list is rarely outdated: only another type of resource can have read it earlier. So
+		// discovery is only worth its requests if templates have asked for a missing kind, or for the whole list.
+		// Kinds of OpenShift do not count: charts ask for them to recognize such a cluster, and no run installs
+		// them.
 		asked.Names = slices.DeleteFunc(slices.Clone(asked.Names), func(api string) bool {
 			return desired.IsOfOpenShift(api) || slices.Contains(v.Release.Capabilities.APIVersions, api)
 		})

@@ -181,7 +181,7 @@ func (r *testRun) await(ctx context.Context, test *component.Want) error {
 	started := r.Access.Now()
 	test.Policies.StatusHints = status.Hints{RunsOnce: true}
 	waiter := &wait.Waiter{Access: r.Access, Component: r.Record.Identity(r.Access), Owner: r.Record.Owner(), Budget: r.budget}
-	// The object has no marks, so it is awaited like one of somebody else.
+	// The object has no ownership labels, so it is awaited like one of somebody else.
 	target, _ := waiter.Target(ctx, &decide.Change{Want: test, Action: decide.Await}, test.Object)
 	err := waiter.Await(ctx, []*wait.Target{target}, wait.Options{})
 	if ctx.Err() != nil {

@@ -11,32 +11,45 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/fields"
 )
 
-// suspects returns the fields that may belong to a former alternative. These are the maps that the manifest
-// has dropped, and the defaults and CA bundles beside a field that it changes.
+// suspects returns the fields that may belong to a former alternative: one of several fields that exclude each
+// other, such as httpGet and tcpSocket in a probe. These are the maps that the manifest has dropped, and the
+// defaults and CA bundles beside a field that it changes.
 func (l leftovers) suspects() *fieldpath.Set {
 	found, changed := fieldpath.NewSet(), fieldpath.NewSet()
+
+	// What the update removes. top is the largest part around the field that the manifest lacks.
 	for path := range l.dropped.Union(l.takenOver).All() {
 		top := outermost(path, func(outer fieldpath.Path) bool { return !fields.Reaches(l.asked, outer) })
 		changed.Insert(top)
+		// A whole map has left, such as httpGet, and may still hold defaults. A top-level map such as spec is no
+		// suspect.
 		if len(top) < len(path) && len(top) > 1 {
 			found.Insert(top)
 		}
 	}
+
+	// What the update adds or changes. A new map counts as one field.
 	for path := range l.asked.All() {
 		is, _ := fields.At(l.manifest, path)
 		if was, _ := fields.At(l.live, path); !equality.Semantic.DeepEqual(was, is) {
-			changed.Insert(outermost(path, func(outer fieldpath.Path) bool { _, exists := fields.At(l.live, outer); return !exists }))
+			changed.Insert(outermost(path,
+				func(outer fieldpath.Path) bool { _, exists := fields.At(l.live, outer); return !exists }))
 		}
 	}
+
+	// The neighbours of these changes that the manifest lacks. One that no other manager has is likely a default.
+	// A CA bundle counts although its injector manages it, because it belongs to the former choice.
 	for path := range changed.All() {
 		parent, _ := fields.At(l.live, path[:len(path)-1])
 		siblings, _ := parent.(map[string]any)
 		for name := range siblings {
-			if other := fields.Sibling(path, name); !fields.Reaches(l.asked, other) && (name == "caBundle" || !fields.Reaches(l.held, other)) {
+			if other := fields.Sibling(path, name); !fields.Reaches(l.asked, other) &&
+				(name == "caBundle" || !fields.Reaches(l.held, other)) {
 				found.Insert(other)
 			}
 		}
 	}
+
 	return fields.Filter(found, func(path fieldpath.Path) bool { return !cluster.IsBookkeeping(path) })
 }
 
@@ -60,11 +73,15 @@ func (m merge) dryRunWithoutAlternatives(ctx context.Context) (*unstructured.Uns
 	if suspects.Empty() {
 		return nil, nil
 	}
+
+	// If the object is refused even without all suspects, they are not the cause.
 	removed := known.Union(suspects)
 	result, err := m.dryRunPut(ctx, removed)
 	if err != nil {
 		return nil, nil
 	}
+
+	// Put the suspects back, one by one. One stays out if the API server refuses the object with it.
 	for path := range suspects.All() {
 		fewer := removed.Difference(fieldpath.NewSet(path.Copy()))
 		switch other, err := m.dryRunPut(ctx, fewer); {

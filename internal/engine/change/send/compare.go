@@ -16,7 +16,8 @@ func Substance(s *session.Access, obj *unstructured.Unstructured) map[string]any
 	return copied.Object
 }
 
-// FieldOwners returns the owned fields of each manager of an object.
+// FieldOwners returns the fields of each entry of managedFields as text. It leaves out their times and their
+// order, so that two results are equal if the same managers have the same fields.
 func FieldOwners(obj *unstructured.Unstructured) map[string]string {
 	owners := map[string]string{}
 	for _, entry := range obj.GetManagedFields() {

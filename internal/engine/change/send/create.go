@@ -19,6 +19,7 @@ func Create(
 	if change.Policies.Update == component.UpdateReplace || change.Policies.Update == component.UpdateRecreate {
 		return s.Cluster.Create(ctx, change.Type, obj, mode)
 	}
+
 	obj.SetResourceVersion(cluster.CreateOnly)
 	return s.Cluster.Apply(ctx, change.Type, obj, mode)
 }

@@ -13,7 +13,9 @@ import (
 
 // FieldsToRemove returns the fields of a live object that the component takes over, and that neither the
 // manifest nor another manager keeps.
-func FieldsToRemove(ctx context.Context, s *session.Access, change *decide.Change) (*fieldpath.Set, *drift.Projection, error) {
+func FieldsToRemove(
+	ctx context.Context, s *session.Access, change *decide.Change,
+) (*fieldpath.Set, *drift.Projection, error) {
 	taken, held, err := TakenFields(change, TakesOver(s, change))
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", change.ID, err)
@@ -22,20 +24,22 @@ func FieldsToRemove(ctx context.Context, s *session.Access, change *decide.Chang
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", change.ID, err)
 	}
+
 	// An empty map that another manager has set, such as "resources", is no field any more if the
 	// manifest fills it.
 	toRemove := taken.Union(projected.Fields).Union(held).Leaves().Difference(projected.Fields).Difference(held)
-	return withItems(toRemove, held.Union(projected.Fields)), projected, nil
+	return withWholeItems(toRemove, held.Union(projected.Fields)), projected, nil
 }
 
-// withItems adds the list items of which no field is kept. Without the fields that identify it, an
-// item would make the whole list invalid.
-func withItems(toRemove, kept *fieldpath.Set) *fieldpath.Set {
+// withWholeItems adds the whole list item around a removed field, if no field of that item is kept. Otherwise, the
+// item would stay without the fields that identify it, and make the whole list invalid.
+func withWholeItems(toRemove, kept *fieldpath.Set) *fieldpath.Set {
 	items := fieldpath.NewSet()
 	toRemove.Iterate(func(path fieldpath.Path) {
 		below := kept
 		for i, element := range path[:len(path)-1] {
 			below = below.WithPrefix(element)
+			// An element without a field name is a list item. Neither it nor anything in it may be kept.
 			if element.FieldName == nil && below.Empty() && !kept.Has(path[:i+1]) {
 				items.Insert(path[:i+1].Copy())
 				return

@@ -15,30 +15,40 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/phrase"
 )
 
-// ForeignKeys names the keys of others in the list items that an update changes. It is silent about the kept keys
-// that are in ignore_fields.
+// ForeignKeys names the keys that others have added to the list items which an update changes, and says which
+// of them it keeps. An example is a weight that a controller has added to a route. Kept keys that are in
+// ignore_fields are not named.
 func ForeignKeys(s *session.Access, change *decide.Change) (kept, removed []string) {
 	takenOver := change.Action == decide.Adopt && !change.KeepsContent()
-	if change.Action != decide.Update && !takenOver || change.Live == nil || change.IsPatch() || object.IsBuiltin(change.ID.Group) {
+	// Only the update of a custom resource has such keys. An adoption is an update if it writes the content.
+	if change.Action != decide.Update && !takenOver ||
+		change.Live == nil || change.IsPatch() || object.IsBuiltin(change.ID.Group) {
 		return nil, nil
 	}
-	bare := *change
-	bare.Additions = nil
+
+	// ForeignKeysOf needs the manifest without the additions, which WithoutIgnored would put in.
+	withoutAdditions := *change
+	withoutAdditions.Additions = nil
 	// The takeover of a Helm release names only the keys in the lists that it repairs.
-	additions := slices.DeleteFunc(slices.Clone(change.Additions), func(a fields.Addition) bool { return takenOver && !a.Contested })
-	keys := fields.ForeignKeysOf(bare.WithoutIgnored(change.Object.Object), additions)
+	additions := slices.DeleteFunc(slices.Clone(change.Additions), func(a fields.Addition) bool {
+		return takenOver && !a.Contested
+	})
+	keys := fields.ForeignKeysOf(withoutAdditions.WithoutIgnored(change.Object.Object), additions)
 	if managed, err := cluster.FieldsOf(change.Live.GetManagedFields()...); err == nil {
 		keys.Removed = keys.Removed.Union(nulledKeys(change, managed).Leaves())
 	}
 	if keys.Kept.Empty() && keys.Removed.Empty() {
 		return nil, nil
 	}
+
+	// A key that disappears with the ignored fields is one that the user has left to others.
 	compared := jsonvalue.Without(change.Live.Object, change.Ignored)
 	keys.Kept = fields.Filter(keys.Kept, func(path fieldpath.Path) bool {
 		_, exists := fields.At(change.Live.Object, path)
 		_, counts := fields.At(compared, path)
 		return counts || !exists // Others may have moved the item.
 	})
+
 	view := display.ViewOf(s.OwnerLabels(), change)
 	return view.Names(keys.Kept, change.Live), view.Names(keys.Removed, change.Live)
 }
@@ -49,15 +59,20 @@ func nulledKeys(change *decide.Change, managed *fieldpath.Set) *fieldpath.Set {
 	if change.Recorded == nil || object.IsBuiltin(change.ID.Group) {
 		return fieldpath.NewSet()
 	}
+
 	applied, _ := change.Recorded.Sent() // An object that was never applied has no text, and so no items.
 	return fields.Filter(managed, func(path fieldpath.Path) bool {
 		item := slices.IndexFunc(path, func(e fieldpath.PathElement) bool { return e.Key != nil })
 		ignored := change.IgnoredFields != nil && fields.Overlaps(change.IgnoredFields, path)
+		// item is the position of the outermost list item with a key in the path.
 		if item < 0 || ignored || cluster.IsBookkeeping(path) {
 			return false
 		}
-		_, known := fields.At(applied, path[:item+1])
-		for end := item + 2; known && end <= len(path); end++ {
+
+		// The item must have been applied before. Then look for a null between the item and the field.
+		// It counts only if the last applied manifest had nothing in that place.
+		_, itemWasApplied := fields.At(applied, path[:item+1])
+		for end := item + 2; itemWasApplied && end <= len(path); end++ {
 			if value, has := fields.At(change.Object.Object, path[:end]); has && value == nil {
 				_, had := fields.At(applied, path[:end])
 				return !had

@@ -12,8 +12,10 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/run/session"
 )
 
-// yields returns a function that reports whether a manager loses the fields that leave the manifest.
-func yields(s *session.Access, change *decide.Change) func(metav1.ManagedFieldsEntry) bool {
+// yieldsDroppedFields returns a function that reports whether a manager loses the fields that leave the manifest.
+// That is so for a tool such as Helm that has deployed an adopted object. With ssa-merge, such a tool keeps its
+// fields.
+func yieldsDroppedFields(s *session.Access, change *decide.Change) func(metav1.ManagedFieldsEntry) bool {
 	return func(entry metav1.ManagedFieldsEntry) bool {
 		return change.Policies.Update.Overrides() && observe.IsFormerTool(s, change.Live, entry)
 	}
@@ -23,18 +25,20 @@ func yields(s *session.Access, change *decide.Change) func(metav1.ManagedFieldsE
 func FormerTools(s *session.Access, change *decide.Change) []string {
 	var managers []string
 	for _, entry := range change.Live.GetManagedFields() {
-		if yields(s, change)(entry) {
+		if yieldsDroppedFields(s, change)(entry) {
 			managers = append(managers, entry.Manager)
 		}
 	}
 	return managers
 }
 
-// yielded returns those fields of former tools that leave with the manifest: the dropped ones, the maps and lists around
-// them, and the rest of a dropped list item. A key that only such a tool has set in a map stays, and so does its map.
+// yielded returns those fields of former tools that leave with the manifest: the dropped ones, the maps and lists
+// around them, and the rest of a dropped list item. A key that only such a tool has set in a map stays, and so
+// does its map.
 func (l leftovers) yielded(former *fieldpath.Set) *fieldpath.Set {
 	others := l.held.Difference(former)
 	return fields.Filter(former, func(path fieldpath.Path) bool {
+		// The list item around the field if the manifest lacks that item, or else the field itself.
 		item := outermost(path, func(outer fieldpath.Path) bool {
 			return outer[len(outer)-1].FieldName == nil && !fields.Reaches(l.asked, outer)
 		})
@@ -42,8 +46,8 @@ func (l leftovers) yielded(former *fieldpath.Set) *fieldpath.Set {
 	})
 }
 
-// isAccountAlias reports whether a field is one of the two names for the service account of a pod. Among the fields
-// of a tool, an equal text alone proves no alias.
+// isAccountAlias reports whether a field is a pod's serviceAccountName or its deprecated alias serviceAccount.
+// Among the fields of a tool, an equal text alone proves no alias.
 func isAccountAlias(path fieldpath.Path) bool {
 	return strings.HasSuffix(strings.TrimSuffix(path.String(), "Name"), ".spec.serviceAccount")
 }

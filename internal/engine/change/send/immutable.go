@@ -26,6 +26,7 @@ func immutableChanges(s *session.Access, change *decide.Change, err *fault.Serve
 	if change.Live == nil || !cluster.IsImmutable(err) {
 		return ""
 	}
+
 	sent := change.WithoutIgnored(change.Object.Object)
 	var before, after map[string]any
 	switch change.ID.GroupKind() {
@@ -38,6 +39,9 @@ func immutableChanges(s *session.Access, change *decide.Change, err *fault.Serve
 	if before == nil || after == nil {
 		return ""
 	}
+
+	// The live spec also differs in fields that cannot be the cause: the update does not set them, or the refusal is
+	// about others. They get their live values, so that the comparison does not name them.
 	notIgnored := change.WithoutIgnored(change.Live.Object)
 	for name := range before {
 		has := func(set map[string]any) bool {
@@ -51,10 +55,12 @@ func immutableChanges(s *session.Access, change *decide.Change, err *fault.Serve
 			after[name] = before[name]
 		}
 	}
-	private := *change
-	private.Privacy.NoValues = true
-	lines := display.ViewOf(s.OwnerLabels(), &private).Differences(
-		&unstructured.Unstructured{Object: map[string]any{"spec": before}}, &unstructured.Unstructured{Object: map[string]any{"spec": after}})
+
+	withoutValues := *change
+	withoutValues.Privacy.NoValues = true
+	lines := display.ViewOf(s.OwnerLabels(), &withoutValues).Differences(
+		&unstructured.Unstructured{Object: map[string]any{"spec": before}},
+		&unstructured.Unstructured{Object: map[string]any{"spec": after}})
 	if len(lines) == 0 {
 		return ""
 	}
@@ -65,7 +71,8 @@ func immutableChanges(s *session.Access, change *decide.Change, err *fault.Serve
 }
 
 // mayConcern reports whether a refusal can be about a field of the spec. Older API servers list only the mutable
-// fields. Newer ones name the refused field, but not the part of it that changes. For a PVC, they refuse the whole spec.
+// fields. Newer ones name the refused field, but not the part of it that changes. For a PVC, they refuse the whole
+// spec.
 func mayConcern(refusal, field string) bool {
 	if _, mutable, found := strings.Cut(refusal, "for fields other than"); found {
 		return !strings.Contains(mutable, "'"+field+"'")
@@ -80,6 +87,7 @@ func immutableSpec(content map[string]any) map[string]any {
 	if runtime.DefaultUnstructuredConverter.FromUnstructured(content, &set) != nil {
 		return nil
 	}
+
 	spec := appsv1.StatefulSetSpec{
 		Selector:             set.Spec.Selector,
 		ServiceName:          set.Spec.ServiceName,
@@ -88,8 +96,12 @@ func immutableSpec(content map[string]any) map[string]any {
 	}
 	for _, template := range set.Spec.VolumeClaimTemplates {
 		template.Spec.VolumeMode = cmp.Or(template.Spec.VolumeMode, new(corev1.PersistentVolumeFilesystem))
-		spec.VolumeClaimTemplates = append(spec.VolumeClaimTemplates, corev1.PersistentVolumeClaim{ObjectMeta: template.ObjectMeta, Spec: template.Spec})
+		spec.VolumeClaimTemplates = append(spec.VolumeClaimTemplates, corev1.PersistentVolumeClaim{
+			ObjectMeta: template.ObjectMeta,
+			Spec:       template.Spec,
+		})
 	}
+
 	converted, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec) // It was just decoded.
 	return converted
 }
@@ -102,19 +114,23 @@ func immutablePVCSpecs(live, sent map[string]any) (before, after map[string]any)
 	if converter.FromUnstructured(live, &was) != nil || converter.FromUnstructured(sent, &is) != nil {
 		return nil, nil
 	}
+
 	for _, spec := range []*corev1.PersistentVolumeClaimSpec{&was.Spec, &is.Spec} {
 		spec.VolumeMode = cmp.Or(spec.VolumeMode, new(corev1.PersistentVolumeFilesystem))
 		if was.Status.Phase == corev1.ClaimBound {
+			// These two can change once the PVC is bound.
 			delete(spec.Resources.Requests, corev1.ResourceStorage)
 			spec.VolumeAttributesClassName = nil
 		}
 	}
+
 	// These two can be set once.
 	was.Spec.VolumeName = cmp.Or(was.Spec.VolumeName, is.Spec.VolumeName)
 	was.Spec.StorageClassName = cmp.Or(was.Spec.StorageClassName, is.Spec.StorageClassName)
 	// The API server copies each of these two into the other.
 	is.Spec.DataSource = cmp.Or(is.Spec.DataSource, was.Spec.DataSource)
 	is.Spec.DataSourceRef = cmp.Or(is.Spec.DataSourceRef, was.Spec.DataSourceRef)
+
 	before, _ = converter.ToUnstructured(&was.Spec) // Both were just decoded.
 	after, _ = converter.ToUnstructured(&is.Spec)
 	return before, after

@@ -29,21 +29,27 @@ type leftovers struct {
 	stale *fieldpath.Set
 }
 
-// ownership says who manages the fields of a live object. former are the held ones that only former tools keep.
+// ownership says who manages the fields of a live object:
+//   - ours are those that the provider manages, and need not take over.
+//   - taken are those that the update takes over, as from kubectl edit or from an earlier PUT of ours.
+//   - held are those that other managers keep.
+//   - former are those of held that only former deployment tools keep, such as Helm after an adoption.
 type ownership struct{ ours, taken, held, former *fieldpath.Set }
 
 // ownershipOf returns who manages the fields of the live object of a change. Ignored fields are held.
 func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	var own ownership
 	takes := TakesOver(s, change)
-	applied := func(entry metav1.ManagedFieldsEntry) bool {
+	isOurs := func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager == s.Options.FieldManager && entry.Subresource == "" && !takes(entry)
 	}
+
+	// Divide the entries of managedFields into ours and the rest. others is the change with only the rest.
 	others := *change
 	others.Live = &unstructured.Unstructured{Object: map[string]any{}}
-	others.Live.SetManagedFields(slices.DeleteFunc(change.Live.GetManagedFields(), applied))
+	others.Live.SetManagedFields(slices.DeleteFunc(change.Live.GetManagedFields(), isOurs))
 	ours, err := cluster.FieldsOf(slices.DeleteFunc(change.Live.GetManagedFields(),
-		func(entry metav1.ManagedFieldsEntry) bool { return !applied(entry) })...)
+		func(entry metav1.ManagedFieldsEntry) bool { return !isOurs(entry) })...)
 	if err != nil {
 		return own, err
 	}
@@ -51,17 +57,25 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 	if err != nil {
 		return own, err
 	}
-	isFormer := yields(s, change)
-	_, firm, err := TakenFields(&others, func(entry metav1.ManagedFieldsEntry) bool { return takes(entry) || isFormer(entry) })
+
+	// A field is only held by former tools if it would not be held after taking over from them, too.
+	isFormer := yieldsDroppedFields(s, change)
+	_, heldByRest, err := TakenFields(&others, func(entry metav1.ManagedFieldsEntry) bool {
+		return takes(entry) || isFormer(entry)
+	})
 	if err != nil {
 		return own, err
 	}
-	own.former = own.held.Difference(firm)
+	own.former = own.held.Difference(heldByRest)
+
 	// A list stays ours although a controller has added to it, so it leaves with the manifest.
 	extended := extendedFields(change)
 	ours, own.held = ours.Union(extended), own.held.Difference(extended)
+
+	// A null in the manifest removes a key of others, as if we had set and then dropped it.
 	nulled := nulledKeys(change, own.held)
 	ours, own.held = ours.Union(nulled), own.held.Difference(nulled)
+
 	ignored := cmp.Or(change.IgnoredFields, fieldpath.NewSet())
 	own.ours, own.held = ours.Difference(ignored), own.held.Union(ignored)
 	return own, nil
@@ -71,18 +85,27 @@ func ownershipOf(s *session.Access, change *decide.Change) (ownership, error) {
 func leftoversOf(manifest, live *unstructured.Unstructured, asked, existing *fieldpath.Set, own ownership) leftovers {
 	l := leftovers{manifest: manifest.Object, live: live.Object, asked: asked, held: own.held}
 	l.dropped = fields.Filter(own.ours.Intersection(existing), l.isUnwanted)
-	l.takenOver = fields.Filter(own.taken.Difference(own.ours).Difference(own.held).Intersection(existing), l.isUnwanted)
+	l.takenOver = fields.Filter(
+		own.taken.Difference(own.ours).Difference(own.held).Intersection(existing), l.isUnwanted)
 	l.held = l.held.Difference(l.yielded(own.former))
+
+	// Three kinds of fields are stale. First, those whose removal would take an emptied map with it.
 	l.stale = fields.Filter(l.takenOver, l.isInEmptiedMap)
+
+	// Second, the aliases from which the API server would restore a removed field.
 	managed := own.ours.Union(own.taken).Union(own.held)
 	for path := range l.dropped.Union(l.takenOver).Difference(l.held).All() {
 		for _, alias := range l.aliasesOf(path) {
-			// A former tool also manages the alias that the API server has filled in for it.
+			// A field with a manager is no alias, but just has the same text. The exception is the alias of the
+			// service account, which a former tool manages because the API server has filled it in for that tool.
 			if !managed.Has(alias) || own.former.Has(alias) && isAccountAlias(alias) {
 				l.stale.Insert(alias)
 			}
 		}
 	}
+
+	// Third, the settings of a former type, such as rollingUpdate after a change to Recreate. In a custom
+	// resource, the name is only a guess, so settings that others manage stay.
 	builtin := object.IsBuiltin(live.GroupVersionKind().Group)
 	for path := range asked.All() {
 		if member := l.formerMember(path); member != nil && (builtin || !fields.Reaches(l.held, member)) {
@@ -97,6 +120,7 @@ func (l leftovers) isUnwanted(path fieldpath.Path) bool {
 	if !fields.Reaches(l.asked, path) {
 		return true
 	}
+
 	asked, _ := fields.At(l.manifest, path)
 	was, _ := fields.At(l.live, path)
 	return (asked == nil || asked == "") && was != nil && was != ""
@@ -106,6 +130,7 @@ func (l leftovers) isUnwanted(path fieldpath.Path) bool {
 // goes, a merge turns that into null.
 func (l leftovers) isInEmptiedMap(path fieldpath.Path) bool {
 	for i := 1; i < len(path); i++ {
+		// asked has only leaves, so a map or list in it is empty.
 		if l.asked.Has(path[:i]) {
 			return true
 		}
@@ -120,8 +145,10 @@ func (l leftovers) aliasesOf(path fieldpath.Path) []fieldpath.Path {
 	text, _ := value.(string)
 	parent, _ := fields.At(l.live, path[:len(path)-1])
 	siblings, _ := parent.(map[string]any)
+
 	var aliases []fieldpath.Path
 	for name, other := range siblings {
+		// Two labels or annotations often have the same text, and are never aliases.
 		if text == "" || other != text || cluster.IsBookkeeping(path) {
 			continue
 		}
@@ -138,11 +165,13 @@ func (l leftovers) formerMember(path fieldpath.Path) fieldpath.Path {
 	if last := path[len(path)-1]; last.FieldName == nil || *last.FieldName != "type" {
 		return nil
 	}
+
 	value, _ := fields.At(l.live, path)
 	was, _ := value.(string)
 	if is, _ := fields.At(l.manifest, path); was == "" || is == was {
 		return nil
 	}
+
 	member := fields.Sibling(path, strings.ToLower(was[:1])+was[1:])
 	settings, _ := fields.At(l.live, member)
 	asked, _ := fields.At(l.manifest, member)

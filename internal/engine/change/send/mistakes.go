@@ -31,21 +31,25 @@ func explainMistakes(s *session.Access, change *decide.Change, refusal error) *f
 	if !unknown && !quantityWords.MatchString(message) {
 		return nil // The refusal has another cause.
 	}
+
 	if change.CRDChanges {
 		return nil // The former schema would call the new fields unknown.
 	}
 	if s.Cluster == nil {
 		return nil // Only a cluster has schemas.
 	}
-	like := s.Cluster.Catalog.EmptyObject(change.Object.GroupVersionKind())
-	if like == nil {
+	emptyObject := s.Cluster.Catalog.EmptyObject(change.Object.GroupVersionKind())
+	if emptyObject == nil {
 		return nil // The cluster publishes no schema for the kind.
 	}
+
 	manifest := change.AsPlanned().Object.Object // A patch sees the repeated items.
-	found := fields.MistakesIn(manifest, like)
+	found := fields.MistakesIn(manifest, emptyObject)
 	isRefused := func(field fields.Mistake) bool {
 		return cluster.RefusesField(message, change.Repeated.Shift(field.Pointer))
 	}
+
+	// Unless the refusal is about an unknown field, it is about a quantity. The first two cases deal with that.
 	switch {
 	case !unknown && len(found.Quantities) == 0:
 		return nil // The schema does not say which field is the quantity.
@@ -62,17 +66,27 @@ func explainMistakes(s *session.Access, change *decide.Change, refusal error) *f
 // plainPath matches the fields that look like names.
 var plainPath = regexp.MustCompile(`^[A-Za-z0-9_.-]+$`)
 
-// mayBeSecret reports whether the unknown fields of a Secret can be lines of a value that is not indented.
+// mayBeSecret reports whether the unknown fields of a Secret can be lines of its data. If a template inserts a
+// value with several lines and does not indent them, YAML may read these lines as fields.
 func mayBeSecret(change *decide.Change, unknown []fields.Mistake) bool {
 	return change.ID.GroupKind() == object.SecretKind &&
 		slices.ContainsFunc(unknown, func(field fields.Mistake) bool { return !plainPath.MatchString(field.Path) })
 }
 
-func unknownFields(s *session.Access, change *decide.Change, refusal error, unknown []fields.Mistake) *fault.ObjectError {
+func unknownFields(
+	s *session.Access, change *decide.Change, refusal error, unknown []fields.Mistake,
+) *fault.ObjectError {
 	problem := &fault.ObjectError{
-		ID: change.ID, Origin: change.Origin, Title: "Unknown fields in a manifest", Advice: unknownFieldAdvice,
-		Err: &fault.ServerError{Text: "the API server does not know " + phrase.Plural(len(unknown), "this field", "these fields"), Cause: refusal},
+		ID:     change.ID,
+		Origin: change.Origin,
+		Title:  "Unknown fields in a manifest",
+		Advice: unknownFieldAdvice,
+		Err: &fault.ServerError{
+			Text:  "the API server does not know " + phrase.Plural(len(unknown), "this field", "these fields"),
+			Cause: refusal,
+		},
 	}
+
 	var removals []string
 	for _, field := range unknown {
 		line := field.Path
@@ -82,6 +96,7 @@ func unknownFields(s *session.Access, change *decide.Change, refusal error, unkn
 		problem.Lines = append(problem.Lines, s.Clean(line))
 		removals = append(removals, `{ op = "remove", path = `+quoted(field.Pointer)+` },`)
 	}
+
 	if change.Origin.Folder == object.ChartTemplates {
 		problem.Advice += " Helm 3 ignores such fields. If neither the chart nor its values can be corrected, remove the fields with this block:"
 		problem.Patches = []string{patchBlock(change, "[", removals, "]")}
@@ -89,12 +104,20 @@ func unknownFields(s *session.Access, change *decide.Change, refusal error, unkn
 	return problem
 }
 
-func invalidQuantities(s *session.Access, change *decide.Change, refusal error, manifest map[string]any, invalid []fields.Mistake) *fault.ObjectError {
+func invalidQuantities(
+	s *session.Access, change *decide.Change, refusal error, manifest map[string]any, invalid []fields.Mistake,
+) *fault.ObjectError {
 	problem := &fault.ObjectError{
-		ID: change.ID, Origin: change.Origin, Title: "Invalid quantity in a manifest",
-		Err:    &fault.ServerError{Text: "the API server cannot read " + phrase.Plural(len(invalid), "this quantity", "these quantities"), Cause: refusal},
+		ID:     change.ID,
+		Origin: change.Origin,
+		Title:  "Invalid quantity in a manifest",
+		Err: &fault.ServerError{
+			Text:  "the API server cannot read " + phrase.Plural(len(invalid), "this quantity", "these quantities"),
+			Cause: refusal,
+		},
 		Advice: "Write a number with an optional suffix, such as 2, 500m, 512Mi or 1Gi.",
 	}
+
 	view := display.ViewOf(s.OwnerLabels(), change)
 	for _, field := range invalid {
 		line := field.Path

@@ -14,21 +14,29 @@ import (
 )
 
 // KeepsMount reports whether a live workload keeps a mount in its update, although its manifest may not have it.
+// For example, an operator has added the volume, or ignore_fields covers it.
 func KeepsMount(s *session.Access, change *decide.Change, mount loss.Mount) bool {
 	template, _ := object.PodTemplateAt(change.ID.GroupKind())
 	volumes := template + "/spec/volumes"
-	path := append(fields.PathOf(volumes), fieldpath.MakePathOrDie(fieldpath.KeyByFields("name", mount.Volume), "persistentVolumeClaim")...)
+	path := append(fields.PathOf(volumes),
+		fieldpath.MakePathOrDie(fieldpath.KeyByFields("name", mount.Volume), "persistentVolumeClaim")...)
 	if mount.IsTemplate() {
 		path = fields.PathOf("/spec/volumeClaimTemplates")
 	}
+
 	if change.IgnoredFields != nil && fields.Overlaps(change.IgnoredFields, path) {
 		return true
 	}
+
+	// The manifest alone decides about a recreated workload, about PVC templates, and about a PVC that it has mounted
+	// before. It also overwrites a volume with the same name. For all other volumes, the field managers decide.
 	wasInManifest := change.Recorded != nil && loss.MountsIn(change.ID, change.Recorded.Planned).Cover(mount.PVC)
-	isOverwritten := slices.ContainsFunc(jsonvalue.Expand(change.Object.Object, volumes+"/*/name"), func(pointer string) bool {
-		name, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
-		return name == mount.Volume
-	})
+	isOverwritten := slices.ContainsFunc(
+		jsonvalue.Expand(change.Object.Object, volumes+"/*/name"),
+		func(pointer string) bool {
+			name, _ := jsonvalue.ValueAt(change.Object.Object, pointer)
+			return name == mount.Volume
+		})
 	if change.Action == decide.Recreate || mount.IsTemplate() || wasInManifest || isOverwritten {
 		return false
 	}

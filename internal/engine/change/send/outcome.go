@@ -24,14 +24,19 @@ func ContentAfter(change *decide.Change) map[string]any {
 	case change.Action == decide.Keep, change.KeepsContent(), change.IsOwnedByOthers():
 		return change.Live.Object
 	}
+
 	content := change.Object.DeepCopy().Object
 	fields.PutAdditions(content, change.Additions)
+
+	// An ignored field keeps its live value. If the live object lacks it, the update does not add it.
 	live := jsonvalue.ExpandAll(change.Live.Object, change.Ignored)
 	for _, pointer := range live {
 		value, _ := jsonvalue.ValueAt(change.Live.Object, pointer)
 		jsonvalue.PutValueAt(content, pointer, runtime.DeepCopyJSONValue(value))
 	}
-	unsent := slices.DeleteFunc(jsonvalue.ExpandAll(content, change.Ignored), func(pointer string) bool { return slices.Contains(live, pointer) })
+	unsent := slices.DeleteFunc(jsonvalue.ExpandAll(content, change.Ignored), func(pointer string) bool {
+		return slices.Contains(live, pointer)
+	})
 	content, _ = jsonvalue.Without(content, unsent).(map[string]any)
 	return content
 }
@@ -39,11 +44,14 @@ func ContentAfter(change *decide.Change) map[string]any {
 // KeepsField reports whether an update leaves a field of the live object that its manifest does not have.
 func KeepsField(s *session.Access, change *decide.Change, path fieldpath.Path) bool {
 	if !change.Policies.Update.IsServerSide() {
+		// A PUT or a recreation keeps only what is sent.
 		return false
 	}
+
 	takesOver := TakesOver(s, change)
 	ours, others, err := TakenFields(change, func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager == s.Options.FieldManager || takesOver(entry)
 	})
+	// A server-side apply removes a field only if it is ours, and nobody else has it.
 	return err == nil && (fields.Overlaps(others, path) || !fields.Overlaps(ours, path))
 }

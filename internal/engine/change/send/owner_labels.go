@@ -32,8 +32,11 @@ func ExistedBefore(s *session.Access, by Author, change *decide.Change) bool {
 	if change.Live == nil || change.Action == decide.Create || change.Action == decide.Recreate {
 		return false
 	}
+
+	// An earlier adoption is noted on the object or in the record. Otherwise, this change has to be the adoption.
 	return s.OwnerLabels().IsAdopted(change.Live) || change.Recorded != nil && change.Recorded.Adopted ||
-		change.Action == decide.Adopt && !IsHandedOver(s, change) && !observe.BelongsToRelease(s, change.Live, by.Record)
+		change.Action == decide.Adopt && !IsHandedOver(s, change) &&
+			!observe.BelongsToRelease(s, change.Live, by.Record)
 }
 
 // IsHandedOver reports whether a live object comes from a component that was replaced. If that
@@ -42,10 +45,11 @@ func IsHandedOver(s *session.Access, change *decide.Change) bool {
 	return change.Inherited || s.OwnerLabels().IsDisowned(change.Live)
 }
 
-// keepDigest gives an outgoing object the digest of the live one, if another value would restart pods. The record
-// has the true digest; see [record.AppliedDigest].
+// keepDigest gives an outgoing object the digest of the live one, if another value would restart pods. The
+// record has the true digest; see [record.AppliedDigest].
 func keepDigest(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
-	if digest := s.OwnerLabels().DigestOf(change.Live); digest != "" && operators.CopiesAnnotationsToPods(change.ID.GroupKind()) {
+	if digest := s.OwnerLabels().DigestOf(change.Live); digest != "" &&
+		operators.CopiesAnnotationsToPods(change.ID.GroupKind()) {
 		s.OwnerLabels().SetDigest(obj, digest)
 	}
 }
@@ -53,10 +57,17 @@ func keepDigest(s *session.Access, change *decide.Change, obj *unstructured.Unst
 // SetOnlyOwnerLabels makes an existing object the component's own and changes nothing else of it. It does
 // not use server-side apply: all components share one field manager, so an apply of the ownership
 // labels alone would remove the fields that another component has applied.
-func SetOnlyOwnerLabels(ctx context.Context, s *session.Access, by Author, change *decide.Change, mode cluster.Mode) (*unstructured.Unstructured, error) {
-	labelled := s.OwnerLabels().Put(&component.Want{Object: &unstructured.Unstructured{Object: map[string]any{}}, Digest: change.Digest}, by.Owner)
+func SetOnlyOwnerLabels(
+	ctx context.Context, s *session.Access, by Author, change *decide.Change, mode cluster.Mode,
+) (*unstructured.Unstructured, error) {
+	labelled := s.OwnerLabels().Put(&component.Want{
+		Object: &unstructured.Unstructured{Object: map[string]any{}},
+		Digest: change.Digest,
+	}, by.Owner)
 	if ExistedBefore(s, by, change) {
 		s.OwnerLabels().Adopt(labelled)
 	}
-	return s.Cluster.SetMetadata(ctx, change.Type, change.Live, display.AnyMap(labelled.GetLabels()), display.AnyMap(labelled.GetAnnotations()), mode)
+
+	return s.Cluster.SetMetadata(ctx, change.Type, change.Live,
+		display.AnyMap(labelled.GetLabels()), display.AnyMap(labelled.GetAnnotations()), mode)
 }

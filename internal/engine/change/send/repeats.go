@@ -19,27 +19,35 @@ func dropRepeats(change *decide.Change, refusal string) (dropped bool) {
 	if !isSentByApply(change) {
 		return false
 	}
+
+	// Start from the manifest with all its items. So the lists from earlier refusals have to be selected again.
 	want, known := *change.AsPlanned(), change.Repeated.Lists()
 	want.Repeated = jsonvalue.RepeatsIn(want.Object.Object, func(list string) bool {
 		refused := cluster.RefusesDuplicates(refusal, list) && !ignoresByIndex(want.Ignored, list)
 		return refused || slices.Contains(known, list)
 	})
 	if len(want.Repeated) <= len(change.Repeated) {
+		// Nothing new was found, so another request would get the same refusal.
 		return false
 	}
+
 	want.Object = &unstructured.Unstructured{Object: want.Repeated.Drop(want.Object.Object)}
 	change.Want = &want
 	return true
 }
 
-// mayRepeat reports whether [dropRepeats] can have work. It needs no schema.
+// mayRepeat reports whether a manifest has repeated items that [dropRepeats] might remove. It needs no schema.
 func mayRepeat(change *decide.Change) bool {
-	return isSentByApply(change) && len(jsonvalue.RepeatsIn(change.Object.Object, func(string) bool { return true })) > 0
+	return isSentByApply(change) &&
+		len(jsonvalue.RepeatsIn(change.Object.Object, func(string) bool { return true })) > 0
 }
 
-// isSentByApply reports whether an object is created and updated with server-side apply. Other requests accept duplicates.
+// isSentByApply reports whether an object is created and updated with server-side apply. Other requests accept
+// duplicates.
 func isSentByApply(change *decide.Change) bool {
-	return !change.IsPatch() && change.Policies.Update != component.UpdateReplace && change.Policies.Update != component.UpdateRecreate
+	return !change.IsPatch() &&
+		change.Policies.Update != component.UpdateReplace &&
+		change.Policies.Update != component.UpdateRecreate
 }
 
 // ignoresByIndex reports whether a pattern of ignore_fields counts the items of a list. Without the repeated
@@ -48,7 +56,10 @@ func ignoresByIndex(patterns []string, list string) bool {
 	tokens := strings.Split(list, "/")
 	return slices.ContainsFunc(patterns, func(pattern string) bool {
 		parts := strings.Split(pattern, "/")
+		// The pattern leads into the list, and has something else than * in the place of the index.
 		return len(parts) > len(tokens) && parts[len(tokens)] != "*" &&
-			slices.EqualFunc(parts[:len(tokens)], tokens, func(part, token string) bool { return part == "*" || part == token })
+			slices.EqualFunc(parts[:len(tokens)], tokens, func(part, token string) bool {
+				return part == "*" || part == token
+			})
 	})
 }

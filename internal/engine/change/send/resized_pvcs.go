@@ -35,6 +35,8 @@ func ResizedPVCs(ctx context.Context, s *session.Access, change *decide.Change) 
 	if change.ID.GroupKind() != object.StatefulSetKind {
 		return nil, nil
 	}
+
+	// A new template is not resized: CompareSizes also returns 0 if a size is missing.
 	before, resized := templatesOf(change.Live), templatesOf(change.Object)
 	maps.DeleteFunc(resized, func(name string, template map[string]any) bool {
 		return object.CompareSizes(sizeOf(template), sizeOf(before[name])) == 0
@@ -42,6 +44,7 @@ func ResizedPVCs(ctx context.Context, s *session.Access, change *decide.Change) 
 	if len(resized) == 0 {
 		return nil, nil
 	}
+
 	served, err := s.Cluster.Catalog.AnyTypeFor(ctx, object.PVCKind.WithVersion("v1"))
 	if err != nil {
 		return nil, err
@@ -50,12 +53,18 @@ func ResizedPVCs(ctx context.Context, s *session.Access, change *decide.Change) 
 	var pvcs []ResizedPVC
 	for i := range all {
 		live := &all[i]
+		// For a PVC of no resized template, asked is nil, and so the sizes count as equal.
 		size, asked := sizeOf(live.Object), sizeOf(resized[templateName(live.GetName(), change.ID.Name)])
 		if order := object.CompareSizes(asked, size); order != 0 && live.GetDeletionTimestamp() == nil {
 			class, _, _ := unstructured.NestedString(live.Object, "spec", "storageClassName")
 			pvcs = append(pvcs, ResizedPVC{
-				ID: object.IDOf(live), Size: object.LeafText(size), Asked: object.LeafText(asked), Class: class,
-				Grows: order > 0 && change.Policies.Update != component.UpdateRecreate, live: live, served: served,
+				ID:     object.IDOf(live),
+				Size:   object.LeafText(size),
+				Asked:  object.LeafText(asked),
+				Class:  class,
+				Grows:  order > 0 && change.Policies.Update != component.UpdateRecreate,
+				live:   live,
+				served: served,
 			})
 		}
 	}
@@ -78,6 +87,7 @@ func (c ResizedPVC) Enlarge(ctx context.Context, s *session.Access, mode cluster
 	if !c.Grows {
 		return nil
 	}
+
 	_, err := s.Cluster.AsManager(object.AnnotationPrefix+"/claims").Merge(ctx, c.served, c.live, map[string]any{
 		"metadata": map[string]any{"uid": c.live.GetUID()},
 		"spec":     map[string]any{"resources": map[string]any{"requests": map[string]any{"storage": c.Asked}}},
@@ -85,12 +95,18 @@ func (c ResizedPVC) Enlarge(ctx context.Context, s *session.Access, mode cluster
 	if reason := cluster.ReasonOf(err); err == nil || reason != cluster.Denied && reason != cluster.Invalid {
 		return err
 	}
+
+	// The API server has refused the request. Which advice helps depends on whether the PVC is bound.
 	advice := "Only a bound PVC can grow. Wait until it is bound, or revert the size in the StatefulSet."
 	if phase, _, _ := unstructured.NestedString(c.live.Object, "status", "phase"); phase == string(corev1.ClaimBound) {
-		advice = fmt.Sprintf("Its storage class %q must have allowVolumeExpansion: true, and quotas must allow the size. "+
-			"Otherwise, revert the size in the StatefulSet.", c.Class)
+		advice = fmt.Sprintf(
+			"Its storage class %q must have allowVolumeExpansion: true, and quotas must allow the size. "+
+				"Otherwise, revert the size in the StatefulSet.", c.Class)
 	}
 	return &fault.ObjectError{
-		ID: c.ID, Title: "PVC cannot grow", Err: &fault.ServerError{Text: s.ServerText(c.ID, err), Cause: err}, Advice: advice,
+		ID:     c.ID,
+		Title:  "PVC cannot grow",
+		Err:    &fault.ServerError{Text: s.ServerText(c.ID, err), Cause: err},
+		Advice: advice,
 	}
 }

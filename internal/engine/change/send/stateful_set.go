@@ -24,6 +24,7 @@ func KeepsPods(change *decide.Change) bool {
 	if change.ID.GroupKind() != object.StatefulSetKind || change.Policies.Update == component.UpdateRecreate {
 		return false
 	}
+	// The selector, the service name and the names of the PVC templates have to stay the same.
 	return diff.PodIdentityOf(change.Object.Object).Equal(diff.PodIdentityOf(change.Live.Object))
 }
 
@@ -54,12 +55,13 @@ func asUpdate(s *session.Access, change *decide.Change) *decide.Change {
 	return &update
 }
 
-// MutablePart returns the update of a StatefulSet that leaves its inheritable fields as they are. It holds
+// MutablePart returns the update of a StatefulSet that leaves its [diff.InheritableFields] as they are. It holds
 // back the replicas that the manifest adds. Their PVCs would come from the former templates, and with
 // whenDeleted: Delete, Kubernetes would delete those that it creates during the deletion.
 func MutablePart(s *session.Access, change *decide.Change) *decide.Change {
 	update := asUpdate(s, change)
 	update.Object = Predecessor(update.Object, change.Live)
+
 	// Pods that are still terminating count, or whenScaled: Delete would take their PVCs.
 	pods, _, _ := unstructured.NestedInt64(change.Live.Object, "status", "replicas")
 	if live := max(replicasOf(change.Live.Object), pods); wantedReplicas(change) > live {
@@ -78,7 +80,8 @@ func replicasOf(set map[string]any) int64 {
 	return replicas
 }
 
-// WithoutGrowth returns the update of a StatefulSet in which no PVC template grows; nil if none does.
+// WithoutGrowth returns the update of a StatefulSet in which the PVC templates that grow keep their live sizes.
+// It is nil if no template grows.
 func WithoutGrowth(s *session.Access, change *decide.Change) *decide.Change {
 	update, live, grows := asUpdate(s, change), templatesOf(change.Live), false
 	for name, template := range templatesOf(update.Object) {
@@ -104,7 +107,8 @@ func Predecessor(wanted, live *unstructured.Unstructured) *unstructured.Unstruct
 	return obj
 }
 
-// withInheritable returns a copy of a StatefulSet with the inheritable fields of another one.
+// withInheritable returns a copy of a StatefulSet with the [diff.InheritableFields] of another one. These are
+// immutable, but a successor with other values can still adopt the pods.
 func withInheritable(set, from *unstructured.Unstructured) *unstructured.Unstructured {
 	to := set.DeepCopy()
 	for _, pointer := range diff.InheritableFields {

@@ -21,6 +21,7 @@ func applyStopOrStart(s *session.Access, change *decide.Change, obj *unstructure
 	before, stopped := s.OwnerLabels().StoppedAt(change.Live)
 	switch {
 	case change.Stopped:
+		// The live value is not recorded if it comes from an earlier stop, or is the zero of the last manifest.
 		if !stopped && !isScaledToZero(change) {
 			field, _ := change.Switch()
 			value, _ := jsonvalue.ValueAt(change.Live.Object, field.Pointer)
@@ -29,7 +30,8 @@ func applyStopOrStart(s *session.Access, change *decide.Change, obj *unstructure
 		s.OwnerLabels().Stop(obj, before)
 		retainPVCs(s, change, obj)
 	case stopped:
-		start(s, change, obj, before)
+		// The live object has the annotation of a stop, but the component is to run again.
+		restoreAfterStop(s, change, obj, before)
 	case change.Autoscaled && isScaledToZero(change):
 		// An autoscaler leaves a workload without replicas alone, so it gets those of a create.
 		replicas, _ := jsonvalue.ValueAt(change.Object.Object, object.Replicas)
@@ -42,19 +44,24 @@ func isScaledToZero(change *decide.Change) bool {
 	if change.Recorded == nil || !object.HasNoReplicas(change.Live.Object) {
 		return false
 	}
+
 	applied, _ := object.DecodeCanonical(change.Recorded.Planned) // An object that was never applied has no text.
 	replicas, _ := jsonvalue.ValueAt(applied, object.Replicas)
-	secret := fields.IsMasked(replicas) && replicas != fields.IgnoredMask
-	return secret || object.HasNoReplicas(applied)
+	// The record does not have the number behind a mask, so it is assumed to be the live zero.
+	masked := fields.IsMasked(replicas) && replicas != fields.IgnoredMask
+	return masked || object.HasNoReplicas(applied)
 }
 
 // retainPVCs keeps Kubernetes from deleting the PVCs of a StatefulSet that is stopped. If others have set
 // the policy, an annotation keeps it for the start.
 func retainPVCs(s *session.Access, change *decide.Change, obj *unstructured.Unstructured) {
 	live := observe.SnapshotOf(s, change.Live, AdoptionOf(change))
+	// After an earlier stop, the live policy is Retain, and only the annotation tells that it was Delete.
 	if !live.Rules.DeletesSurplusPVCs() && s.OwnerLabels().RetentionBefore(change.Live) == "" {
 		return
 	}
+
+	// The annotation is only needed if the policy would still be Delete after this update without the stop.
 	running := *change.Want
 	running.Stopped = false
 	if decide.RulesAfter(live, &running).DeletesSurplusPVCs() {
@@ -63,19 +70,23 @@ func retainPVCs(s *session.Access, change *decide.Change, obj *unstructured.Unst
 	loss.WhenScaled.Set(obj.Object, loss.Retain)
 }
 
-// start gives an object the values from before the stop. It keeps the annotations of the stop until [GiveBack],
-// so that a later update does not reset these values if the apply is interrupted in between.
-func start(s *session.Access, change *decide.Change, obj *unstructured.Unstructured, before string) {
+// restoreAfterStop gives an object the values from before the stop. It keeps the annotations of the stop until
+// [GiveBack], so that a later update does not reset these values if the apply is interrupted in between.
+func restoreAfterStop(s *session.Access, change *decide.Change, obj *unstructured.Unstructured, before string) {
 	if field, value, decided := change.Resumes(before); !decided {
 		jsonvalue.PutValueAt(obj.Object, field.Pointer, value)
+		// There is no value to restore, or it was the default, which the API server sets again.
 		if value == nil {
 			obj.Object, _ = jsonvalue.Without(obj.Object, []string{field.Pointer}).(map[string]any)
 		}
 	}
+
 	policy := resumedRetention(s, change)
 	if policy != "" {
 		loss.WhenScaled.Set(obj.Object, policy)
 	}
+
+	// GiveBack only follows a server-side apply, and only removes the annotations if a field was restored.
 	if change.Policies.Update.IsServerSide() && len(resumedFields(s, change)) > 0 {
 		s.OwnerLabels().Stop(obj, before)
 		if policy != "" {
@@ -86,8 +97,10 @@ func start(s *session.Access, change *decide.Change, obj *unstructured.Unstructu
 
 // resumedRetention returns the policy whenScaled that a start restores; empty if there is none.
 func resumedRetention(s *session.Access, change *decide.Change) string {
-	decided := loss.RulesOf(change.Object.Object)[loss.WhenScaled] != "" && !decide.Ignores(change.Want, loss.WhenScaled)
-	if change.Stopped || decided {
+	// A policy in the manifest wins over the one from before the stop, unless it is ignored.
+	setByManifest := loss.RulesOf(change.Object.Object)[loss.WhenScaled] != "" &&
+		!decide.Ignores(change.Want, loss.WhenScaled)
+	if change.Stopped || setByManifest {
 		return ""
 	}
 	return s.OwnerLabels().RetentionBefore(change.Live)
@@ -95,7 +108,7 @@ func resumedRetention(s *session.Access, change *decide.Change) string {
 
 // resumedFields returns the pointers to the fields that a start restores.
 func resumedFields(s *session.Access, change *decide.Change) (pointers []string) {
-	if pointer, value := resumed(s, change); value != nil {
+	if pointer, value := resumedSwitch(s, change); value != nil {
 		pointers = append(pointers, pointer)
 	}
 	if resumedRetention(s, change) != "" {
@@ -116,9 +129,9 @@ func GiveBack(
 	return s.Cluster.Disown(ctx, change.Type, written, pointers, s.OwnerLabels().OfStop())
 }
 
-// resumed returns the field of a stopped object that an update sets as it was before, and leaves to
+// resumedSwitch returns the field of a stopped object that an update sets as it was before, and leaves to
 // others again. The value is nil if there is no such field.
-func resumed(s *session.Access, change *decide.Change) (pointer string, value any) {
+func resumedSwitch(s *session.Access, change *decide.Change) (pointer string, value any) {
 	before, stopped := s.OwnerLabels().StoppedAt(change.Live)
 	if !stopped || change.Stopped {
 		return "", nil

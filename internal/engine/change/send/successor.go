@@ -22,7 +22,9 @@ const successorManager = object.AnnotationPrefix + "/successor"
 // Successor returns the StatefulSet that replaces an updated one. It has the fields of others, too:
 // without the replicas of an autoscaler or the annotation of a restart, pods would stop. It also has the
 // UID and the field managers of the updated one.
-func Successor(s *session.Access, change *decide.Change, updated *unstructured.Unstructured) *unstructured.Unstructured {
+func Successor(
+	s *session.Access, change *decide.Change, updated *unstructured.Unstructured,
+) *unstructured.Unstructured {
 	next := withInheritable(updated, change.Object)
 	if loss.RulesOf(change.WithoutIgnored(change.Object.Object)).DeletesPVCs() {
 		loss.WhenDeleted.Set(next.Object, loss.Delete) // [Predecessor] has held it back.
@@ -30,6 +32,7 @@ func Successor(s *session.Access, change *decide.Change, updated *unstructured.U
 	if wanted := wantedReplicas(change); wanted > replicasOf(next.Object) {
 		jsonvalue.PutValueAt(next.Object, object.Replicas, wanted) // [MutablePart] has held them back.
 	}
+
 	object.DropServerFields(next)
 	s.OwnerLabels().SetDigest(next, change.Digest)
 	next.SetUID(updated.GetUID())
@@ -59,7 +62,9 @@ func CreateSuccessor(
 	if !cluster.IsUnnamedLoss(err) {
 		return created, err
 	}
-	// It would adopt surplus pods and delete their PVCs. No plan can name those while it is missing.
+
+	// The guard has not sent the request, because the StatefulSet would adopt surplus pods and delete their PVCs.
+	// No plan can name those PVCs while it is missing, so it is created with whenScaled: Retain.
 	loss.Keep(object.StatefulSetKind, obj.Object)
 	return creator.Create(ctx, served, obj, cluster.Persist)
 }
@@ -93,14 +98,21 @@ func returnedManagers(former, live []metav1.ManagedFieldsEntry) ([]metav1.Manage
 	if err != nil {
 		return nil, err
 	}
+
+	// The creator still has the fields that nobody has changed. A field that only others have is theirs now.
 	taken := written.Difference(unchanged)
+
 	for _, entry := range former {
 		fields, err := cluster.FieldsOf(entry)
 		if err != nil {
 			return nil, err
 		}
 		fields = fields.Difference(taken)
-		if at := slices.IndexFunc(entries, func(e metav1.ManagedFieldsEntry) bool { return cluster.IsSameManager(e, entry) }); at >= 0 {
+
+		// A former manager that has written since the create already has an entry, which gets both sets.
+		if at := slices.IndexFunc(entries, func(e metav1.ManagedFieldsEntry) bool {
+			return cluster.IsSameManager(e, entry)
+		}); at >= 0 {
 			since, err := cluster.FieldsOf(entries[at])
 			if err != nil {
 				return nil, err

@@ -72,7 +72,7 @@ func TestAListItemLeavesWithItsLastField(t *testing.T) {
 		"another field is kept":     {port("http", "protocol"), false},
 		"the item itself is kept":   {port("http"), false},
 	} {
-		if got := withItems(fieldpath.NewSet(port("http", "port")), fieldpath.NewSet(c.kept)); got.Has(port("http")) != c.want {
+		if got := withWholeItems(fieldpath.NewSet(port("http", "port")), fieldpath.NewSet(c.kept)); got.Has(port("http")) != c.want {
 			t.Errorf("%s: these fields leave: %s", name, got)
 		}
 	}

@@ -16,7 +16,9 @@ import (
 
 // HasUnknownTypes reports whether a variable has given an object a value whose type only a schema can tell.
 func HasUnknownTypes(change *decide.Change) bool {
-	return slices.ContainsFunc(change.Substituted, func(field object.Substituted) bool { return field.Text != "" })
+	return slices.ContainsFunc(change.Substituted, func(field object.Substituted) bool {
+		return field.Text != ""
+	})
 }
 
 // Convert gives the values of variables the types that a refusal demands, and reports whether it has changed any.
@@ -31,12 +33,15 @@ func Convert(s *session.Access, change *decide.Change, refusal string) (converte
 		if !ok || scalarOf(other) != cluster.ExpectedScalar(refusal, pointer) {
 			continue
 		}
+
 		if s.Secrets.Finds(field.Text) {
+			// Messages have to hide a secret in its new spelling, too.
 			s.Secrets.AddChoices(object.LeafText(other)) // The API server quotes 0123.50 as 123.5.
 		}
 		jsonvalue.SetValueAt(want.Object.Object, pointer, other)
 		converted = true
 	}
+
 	if converted {
 		change.Want = &want
 	}
@@ -53,11 +58,13 @@ func scalarOf(value any) cluster.Scalar {
 	return cluster.Number
 }
 
-// ConvertBySchema calls [Convert] and [dropRepeats] with what the published schema refuses. It needs no permission to write.
+// ConvertBySchema calls [Convert] and [dropRepeats] with what the published schema refuses. It needs no permission
+// to write.
 func ConvertBySchema(ctx context.Context, s *session.Access, change *decide.Change) {
 	if !HasUnknownTypes(change) && !mayRepeat(change) {
 		return
 	}
+
 	converter, known, err := s.Cluster.Catalog.TypeConverter(ctx, change.Object.GroupVersionKind().GroupVersion())
 	if err != nil || !known {
 		return // [Converting] gets the same answer from the API server.
@@ -67,7 +74,8 @@ func ConvertBySchema(ctx context.Context, s *session.Access, change *decide.Chan
 	}
 }
 
-// adapt changes what is sent if that can end a refusal, and reports whether it has.
+// adapt changes what is sent if that can end a refusal, and reports whether it has. It tries both
+// remedies, because one refusal can name wrong types and duplicates.
 func adapt(s *session.Access, change *decide.Change, refusal string) bool {
 	converted := Convert(s, change, refusal)
 	return dropRepeats(change, refusal) || converted
@@ -95,6 +103,7 @@ func variableAdvice(change *decide.Change, refusal error) string {
 	if cluster.ReasonOf(refusal) != cluster.Invalid {
 		return ""
 	}
+
 	var names []string
 	message := cluster.Message(refusal, false)
 	for _, field := range change.Substituted {

@@ -18,13 +18,17 @@ func BriefDetails(c overview.Change) string {
 			lines = append(lines, overview.StayingLine(key))
 		case c.Before[key] != "" && c.After[key] != "" && !c.Unknown[key]:
 			privacy := c.Privacy(key)
-			elided := slices.DeleteFunc(fields.Compare(c.Before[key], c.After[key], privacy, diff.Whole), func(change diff.Change) bool {
-				_, isSchema := c.SchemaAt(key, change.Path.String())
-				return !isSchema && (len(change.Elisions()) == 0 || privacy.NoValues)
-			})
+			// Keep the changes of schemas, and those of long texts if their values may be printed.
+			elided := slices.DeleteFunc(
+				fields.Compare(c.Before[key], c.After[key], privacy, diff.Whole),
+				func(change diff.Change) bool {
+					_, isSchema := c.SchemaAt(key, change.Path.String())
+					return !isSchema && (len(change.Elisions()) == 0 || privacy.NoValues)
+				})
 			lines = append(lines, objectLines(key, changeLines(c, key, elided, false))...)
 		}
 	}
+
 	for _, hook := range c.Hooks {
 		lines = append(lines, hook.String())
 	}

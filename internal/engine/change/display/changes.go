@@ -17,8 +17,9 @@ import (
 func RewrittenResources(before, after string) []string {
 	var names []string
 	for _, change := range fields.Compare(before, after, diff.Privacy{}, diff.Whole) {
-		if name := fields.Short(change.Path.String()); strings.Contains(name, ".resources.") && IsSameQuantity(object.LeafText(change.Before),
-			object.LeafText(change.After)) {
+		if name := fields.Short(change.Path.String()); strings.Contains(name, ".resources.") &&
+			IsSameQuantity(object.LeafText(change.Before),
+				object.LeafText(change.After)) {
 			names = append(names, name)
 		}
 	}
@@ -40,6 +41,7 @@ func PendingChanges(before, after map[string]string, unknown map[string]bool, pr
 		all = map[string]string{}
 	}
 	maps.Copy(all, after)
+
 	var lines []string
 	for _, key := range slices.Sorted(maps.Keys(all)) {
 		from, existed := before[key]

@@ -24,8 +24,10 @@ func Limit(found [][]string) []string {
 	var lines []string
 	for i, block := range found {
 		if len(lines) >= linesOfWarning {
-			return append(lines, fmt.Sprintf(" and %d more %s", len(found)-i, phrase.Plural(len(found)-i, "object", "objects")))
+			return append(lines, fmt.Sprintf(" and %d more %s", len(found)-i,
+				phrase.Plural(len(found)-i, "object", "objects")))
 		}
+
 		fields := block[1:]
 		lines = append(append(lines, block[0]), fields[:min(linesOfObject, len(fields))]...)
 		if more := len(fields) - linesOfObject; more > 0 {
@@ -47,21 +49,25 @@ func warningLines(below string, changes []diff.Change, privacy diff.Privacy) []s
 		if c.Reordered {
 			continue
 		}
+
 		text := c.Verb()
 		if !privacy.NoValues {
 			c = withoutHiddenContext(c)
-			text = fields.Short(shownLeaf(c.Before, absentBefore)) + " -> " + fields.Short(shownLeaf(c.After, absentAfter))
+			text = fields.Short(jsonOr(c.Before, absentBefore)) + " -> " +
+				fields.Short(jsonOr(c.After, absentAfter))
 		}
 		lines = append(lines, "     "+below+c.Path.WithKeys()+": "+text)
 	}
 	return lines
 }
 
-// withoutHiddenContext reduces a file with a secret to its changed lines. A warning would print its beginning.
+// withoutHiddenContext reduces a file with a secret to its changed lines. A warning would otherwise print the
+// beginning of the file, although such a text shows no unchanged lines.
 func withoutHiddenContext(c diff.Change) diff.Change {
 	if c.Before == nil || c.After == nil || !c.HidesContext() {
 		return c
 	}
+
 	bySign := map[string]string{}
 	for _, line := range c.Lines(valueLines(c.Before), valueLines(c.After)) {
 		bySign[line.Sign] += line.Text + "…"
@@ -75,7 +81,8 @@ const (
 	absentAfter  = "(removed)"
 )
 
-func shownLeaf(value any, absent string) string {
+// jsonOr returns a value as JSON, or the text absent if it is nil.
+func jsonOr(value any, absent string) string {
 	if value == nil {
 		return absent
 	}

@@ -24,6 +24,7 @@ func EntryFields(key, before, after string) string {
 	all := fields.Changed(before, after)
 	var names, images, others []string
 	for _, name := range all {
+		// All changes in the rules of a role get the same name, which is listed once.
 		name = overview.WholeSet(key, name)
 		if overview.IsVersionLabel(name) || slices.Contains(names, name) {
 			continue
@@ -35,10 +36,12 @@ func EntryFields(key, before, after string) string {
 			others = append(others, name)
 		}
 	}
+
 	if len(names) == 0 {
 		return fields.FewOf(all)
 	}
 	if text := fields.FewOf(names); text == strings.Join(names, ", ") {
+		// All names fit, so they keep their order.
 		return text
 	}
 	return fields.FewOf(append(images, others...))

@@ -24,11 +24,13 @@ func longTextLines(c diff.Change, texts fields.LongTexts, whole bool) []string {
 			return nil
 		}
 	}
+
 	c = c.WithElidedTexts(texts)
 	changed, ok := c.BoundedLines(longValueLines(c.Before), longValueLines(c.After))
 	if !ok {
 		return nil
 	}
+
 	title := c.Path.String() + ":"
 	if len(changed) == 0 {
 		return phrase.Titled(title, []string{"only white space differs"})

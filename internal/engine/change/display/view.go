@@ -37,6 +37,7 @@ func ViewOf(ownerLabels component.OwnerLabels, change *decide.Change) View {
 		// An object that was never applied has no text, and no masks.
 		recorded, _ := object.DecodeCanonical(change.Recorded.Planned)
 		for _, pointer := range fields.MaskedPointers(recorded) {
+			// Only secrets count, not the placeholders of large or ignored values.
 			if value, _ := jsonvalue.ValueAt(recorded, pointer); diff.IsHidden(value) {
 				pointers = append(pointers, pointer)
 			}
@@ -45,6 +46,7 @@ func ViewOf(ownerLabels component.OwnerLabels, change *decide.Change) View {
 	if change.ID.GroupKind() == object.SecretKind {
 		pointers = append(pointers, "/data", "/stringData")
 	}
+
 	for i, pointer := range pointers {
 		// An item can have another index in the live object. Matches do not overlap, so the first pass
 		// skips every other index in a row.
@@ -54,12 +56,15 @@ func ViewOf(ownerLabels component.OwnerLabels, change *decide.Change) View {
 	return View{ownerLabels, privacy}
 }
 
+// indexes matches a list index in a JSON pointer.
 var indexes = regexp.MustCompile(`/\d+(/|$)`)
 
 // Differences returns a line for each field in which two states of the object differ.
 func (v View) Differences(before, after *unstructured.Unstructured) []string {
 	changes := diff.Compare(v.comparable(before), v.comparable(after), diff.IntoMaps)
 	lines := warningLines("", changes, v.privacy)
+
+	// warningLines leaves these out.
 	for _, change := range changes {
 		if change.Reordered {
 			lines = append(lines, "     "+change.Path.WithKeys()+": another order")
@@ -74,17 +79,21 @@ func (v View) FieldDifferences(set *fieldpath.Set, before, after *unstructured.U
 	if set.Empty() {
 		return nil
 	}
+
 	var lines []string
 	from, to, seen := v.comparable(before), v.comparable(after), fieldpath.NewSet()
 	set.Iterate(func(path fieldpath.Path) {
 		path = outermost(path, from, to)
+		// All fields of an added or removed item lead to the same path.
 		if seen.Has(path) {
 			return
 		}
 		seen.Insert(path)
+
 		was, _ := fields.At(from, path)
 		is, _ := fields.At(to, path)
 		var changes []diff.Change
+		// A field is compared down to its leaves, and a list item as a whole.
 		if path[len(path)-1].FieldName != nil {
 			changes = diff.Compare(was, is, diff.IntoMaps)
 		} else if whole, differs := diff.Between(was, is); differs {
@@ -110,9 +119,12 @@ func nameOf(path fieldpath.Path, states ...map[string]any) string {
 	var name strings.Builder
 	for i, element := range path {
 		isSecret := func(state map[string]any) bool {
+			// The path of an item contains the values of its keys. In a set, it contains the item itself.
 			item, _ := fields.At(state, path[:i+1])
 			if inside, ok := item.(map[string]any); ok && element.Key != nil {
-				return slices.ContainsFunc(*element.Key, func(key value.Field) bool { return diff.IsHidden(inside[key.Name]) })
+				return slices.ContainsFunc(*element.Key, func(key value.Field) bool {
+					return diff.IsHidden(inside[key.Name])
+				})
 			}
 			return element.Value != nil && diff.IsHidden(item)
 		}
@@ -144,6 +156,9 @@ func (v View) comparable(obj *unstructured.Unstructured) map[string]any {
 	copied := obj.DeepCopy()
 	v.ownerLabels.Remove(copied)
 	delete(copied.Object, "status")
+
+	// Of the metadata, only labels and annotations count. kubectl's annotation repeats the whole manifest, and the
+	// API server raises that of a DaemonSet with each new pod template.
 	metadata := map[string]any{}
 	labels, annotations := copied.GetLabels(), copied.GetAnnotations()
 	delete(annotations, object.LastAppliedAnnotation)
@@ -158,6 +173,7 @@ func (v View) comparable(obj *unstructured.Unstructured) map[string]any {
 	if len(metadata) > 0 {
 		copied.Object["metadata"] = metadata
 	}
+
 	covered, _ := v.privacy.Cover(copied.Object).(map[string]any)
 	fields.ElideLarge(covered)
 	return covered

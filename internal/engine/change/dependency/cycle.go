@@ -15,10 +15,14 @@ import (
 
 // RefuseCycle returns an error if the component depends on itself, directly or through others.
 func RefuseCycle(ctx context.Context, s *session.Access, peers *session.Peers, c component.Component) error {
-	circle, err := findCycle(ctx, s, peers, c)
-	if circle != nil {
-		err = &fault.InputError{Field: "dependencies", Err: fmt.Errorf(
-			"component %s depends on itself: %s. Remove one of these names from dependencies", c, strings.Join(circle, " -> "))}
+	cycle, err := findCycle(ctx, s, peers, c)
+	if cycle != nil {
+		err = &fault.InputError{
+			Field: "dependencies",
+			Err: fmt.Errorf(
+				"component %s depends on itself: %s. Remove one of these names from dependencies",
+				c, strings.Join(cycle, " -> ")),
+		}
 	}
 	return err
 }
@@ -32,6 +36,8 @@ func findCycle(ctx context.Context, s *session.Access, peers *session.Peers, c c
 		if planned, ok := peers.Dependencies.Load(name); ok {
 			return planned, nil
 		}
+
+		// One request returns the records of a whole namespace, so each namespace is read only once.
 		namespace, _, _ := strings.Cut(name, "/")
 		if !read[namespace] {
 			read[namespace] = true
@@ -46,24 +52,34 @@ func findCycle(ctx context.Context, s *session.Access, peers *session.Peers, c c
 		}
 		return known[name], nil
 	}
-	return pathTo(c.Identity().Key(), []string{c.Identity().Key()}, c.DependencyNames(), map[string]bool{}, dependenciesOf)
+
+	return pathTo(
+		c.Identity().Key(), []string{c.Identity().Key()}, c.DependencyNames(), map[string]bool{}, dependenciesOf,
+	)
 }
 
-// pathTo searches a path of dependencies to a component, depth first.
-func pathTo(goal string, way, next []string, seen map[string]bool, dependenciesOf func(string) ([]string, error)) ([]string, error) {
+// pathTo searches a path of dependencies to the component goal, depth first. way is the path so far, and next are
+// the dependencies of its last component. The result is nil if there is no such path.
+func pathTo(
+	goal string, way, next []string, seen map[string]bool, dependenciesOf func(string) ([]string, error),
+) ([]string, error) {
 	for _, name := range next {
 		if name == goal {
 			return append(way, name), nil
 		}
+		// This also ends the search in a cycle of other components.
 		if seen[name] {
 			continue
 		}
 		seen[name] = true
+
 		further, err := dependenciesOf(name)
 		if err != nil {
 			return nil, err
 		}
-		if found, err := pathTo(goal, append(slices.Clone(way), name), further, seen, dependenciesOf); found != nil || err != nil {
+		if found, err := pathTo(
+			goal, append(slices.Clone(way), name), further, seen, dependenciesOf,
+		); found != nil || err != nil {
 			return found, err
 		}
 	}

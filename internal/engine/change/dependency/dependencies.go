@@ -20,8 +20,8 @@ const (
 const OrderAdvice = "If a dependency is in the same configuration, use depends_on instead. " +
 	"Otherwise, waiting components can use up Terraform's parallelism before it starts."
 
-// Unready returns a line for each of the given components that is not Ready. It says what the
-// component is instead.
+// Unready returns a line for each of the given components that is not Ready. The line gives its
+// phase, or says that it does not exist.
 func Unready(dependencies []component.Identity, headers []record.Header) []string {
 	var lines []string
 	for _, dependency := range dependencies {
@@ -52,7 +52,8 @@ func Headers(ctx context.Context, s *session.Access, dependencies []component.Id
 func headersIn(ctx context.Context, s *session.Access, namespace string) ([]record.Header, error) {
 	headers, err := record.Headers(ctx, s.ProviderCluster(), namespace)
 	if err != nil {
-		return nil, s.ConnectionError(fmt.Errorf("reading the records of the dependencies in namespace %s: %w", namespace, err))
+		return nil, s.ConnectionError(
+			fmt.Errorf("reading the records of the dependencies in namespace %s: %w", namespace, err))
 	}
 	return headers, nil
 }

@@ -54,7 +54,7 @@ func TestWhoPreventsADeletion(t *testing.T) {
 			got := dependents(component.Identity{Namespace: "n", Name: "a"}, []record.Header{
 				{Namespace: "n", Name: "a", Dependencies: c.ofA}, {Namespace: "n", Name: "b", Dependencies: c.ofB, Phase: c.phase},
 			})
-			if diff := cmp.Diff([]int{c.awaited, c.staying}, []int{len(got), len(stay(got))}); diff != "" {
+			if diff := cmp.Diff([]int{c.awaited, c.staying}, []int{len(got), len(notBeingDeleted(got))}); diff != "" {
 				t.Error(diff)
 			}
 		})

@@ -33,6 +33,7 @@ func neededBy(name string, headers []record.Header) map[string]bool {
 	for _, header := range headers {
 		dependencies[header.String()] = header.Dependencies
 	}
+
 	needed := map[string]bool{}
 	var follow func(name string)
 	follow = func(name string) {
@@ -48,14 +49,15 @@ func neededBy(name string, headers []record.Header) map[string]bool {
 	return needed
 }
 
-// stay returns the components that nobody deletes.
-func stay(headers []record.Header) []record.Header {
+// notBeingDeleted returns the components whose deletion has not begun, and is not waiting to begin.
+func notBeingDeleted(headers []record.Header) []record.Header {
 	return slices.DeleteFunc(slices.Clone(headers), func(h record.Header) bool {
 		return h.Phase == record.Deleting || h.Phase == record.DeletionPending
 	})
 }
 
-// targetAdvice is for a commit that removes both a component and the reference to it. Terraform destroys before it updates.
+// targetAdvice is for a commit that removes both a component and the reference to it. Terraform destroys before it
+// updates.
 const targetAdvice = "Apply that change first, with terraform apply -target=ADDRESS for each dependent."
 
 // WarnOfDependents names the components that would stop the deletion of one, for its plan. The run may delete them,
@@ -64,13 +66,15 @@ func WarnOfDependents(ctx context.Context, s *session.Access, id component.Ident
 	if s.Cluster == nil {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, s.ReadTimeout)
 	defer cancel()
 	_, headers, _ := dependentsInSight(ctx, s, id)
 	var names []string
-	for _, header := range stay(dependents(id, headers)) {
+	for _, header := range notBeingDeleted(dependents(id, headers)) {
 		names = append(names, header.String())
 	}
+
 	// The deletion of a component without a record looks for no dependents.
 	recorded := slices.ContainsFunc(headers, func(h record.Header) bool { return h.String() == id.Key() })
 	if len(names) == 0 || !recorded {
@@ -79,7 +83,8 @@ func WarnOfDependents(ctx context.Context, s *session.Access, id component.Ident
 	return []fault.Warning{{
 		Title: fmt.Sprintf("Other components depend on component %s", id),
 		Lines: []string{
-			" " + phrase.Listed(names) + ": unless this run deletes " + phrase.Plural(len(names), "it", "them") + ", too, the apply can fail.",
+			" " + phrase.Listed(names) + ": unless this run deletes " +
+				phrase.Plural(len(names), "it", "them") + ", too, the apply can fail.",
 			" To keep a dependent, remove the entry from its dependencies, and first run terraform apply -target=ADDRESS for it.",
 		},
 	}}
@@ -100,35 +105,47 @@ func AwaitDependents(
 	if err != nil || len(remaining) == 0 {
 		return err
 	}
+
 	if err := pending(record.Names(remaining)); err != nil {
 		return err
 	}
-	remaining, err = awaitDeletions(ctx, s, scope, deadline, remaining, func(headers []record.Header) []record.Header { return dependents(id, headers) })
+	remaining, err = awaitDeletions(ctx, s, scope, deadline, remaining,
+		func(headers []record.Header) []record.Header { return dependents(id, headers) })
 	if err != nil || len(remaining) == 0 {
 		return err
 	}
+
 	return fault.ComponentErrorf(fmt.Sprintf("Component %s cannot be deleted yet", id),
 		"Other components depend on it: %s. Delete them first, or remove it from their dependencies. %s "+
-			`With reconcile_policy = "Once", also remove that argument. Nothing was deleted.`, record.Names(remaining), targetAdvice)
+			`With reconcile_policy = "Once", also remove that argument. Nothing was deleted.`,
+		record.Names(remaining), targetAdvice)
 }
 
-// awaitDeletions waits for the deletion of the components that of selects. It returns those that
-// remain when nobody deletes one of them, or at the deadline.
+// awaitDeletions waits for the deletion of the components that selectBlockers picks. It returns those that
+// remain when nobody deletes one of them, or at the deadline. scope is a namespace, or empty for all.
 func awaitDeletions(
-	ctx context.Context, s *session.Access, scope string, deadline time.Time, remaining []record.Header, of func([]record.Header) []record.Header,
+	ctx context.Context, s *session.Access, scope string, deadline time.Time,
+	remaining []record.Header, selectBlockers func([]record.Header) []record.Header,
 ) ([]record.Header, error) {
 	await := func(until time.Time, enough func([]record.Header) bool) error {
 		waitCtx, cancel := context.WithDeadline(ctx, until)
 		defer cancel()
 		return record.AwaitHeaders(waitCtx, s.ProviderCluster(), scope, func(headers []record.Header) bool {
-			remaining = of(headers)
+			remaining = selectBlockers(headers)
 			return len(remaining) == 0 || enough(remaining)
 		})
 	}
-	err := await(s.Now().Add(dependentsGrace), func(remaining []record.Header) bool { return len(stay(remaining)) == 0 })
-	if len(remaining) > 0 && len(stay(remaining)) == 0 && !cluster.IsLoggedOut(err) {
-		err = await(deadline, func(remaining []record.Header) bool { return len(stay(remaining)) > 0 })
+
+	// First give Terraform a moment to start the deletions. If all have started, wait for their end, but give up as
+	// soon as one of the components is no longer being deleted.
+	err := await(s.Now().Add(dependentsGrace), func(remaining []record.Header) bool {
+		return len(notBeingDeleted(remaining)) == 0
+	})
+	if len(remaining) > 0 && len(notBeingDeleted(remaining)) == 0 && !cluster.IsLoggedOut(err) {
+		err = await(deadline, func(remaining []record.Header) bool { return len(notBeingDeleted(remaining)) > 0 })
 	}
+
+	// Only a lost login and an interruption are errors here. After a timeout, the caller names what remains.
 	if cluster.IsLoggedOut(err) {
 		return remaining, s.ConnectionError(err)
 	}
@@ -150,14 +167,17 @@ func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) (
 	if err != nil {
 		return nil, err
 	}
+
 	var warnings []fault.Warning
 	if scope != "" {
+		// Only the namespace of the blueprint could be searched.
 		warnings = []fault.Warning{{
 			Title: fmt.Sprintf("Components in other namespaces may still use blueprint %s", id),
 			Lines: []string{" The provider has no permission to list Secrets in all namespaces. " +
 				"Once the blueprint is deleted, components that use it can no longer be planned."},
 		}}
 	}
+
 	if len(remaining) > 0 {
 		remaining, err = awaitDeletions(ctx, s, scope, s.Now().Add(usersTimeout), remaining,
 			func(headers []record.Header) []record.Header { return record.UsersOfBlueprint(id, headers) })
@@ -173,7 +193,9 @@ func AwaitUsers(ctx context.Context, s *session.Access, id component.Identity) (
 
 // dependentsInSight returns the headers of all records in the cluster. Without permission for
 // that, it returns those in the namespace of the component, with that namespace as scope.
-func dependentsInSight(ctx context.Context, s *session.Access, id component.Identity) (scope string, headers []record.Header, err error) {
+func dependentsInSight(
+	ctx context.Context, s *session.Access, id component.Identity,
+) (scope string, headers []record.Header, err error) {
 	headers, err = record.Headers(ctx, s.ProviderCluster(), "")
 	if cluster.ReasonOf(err) == cluster.Forbidden {
 		scope = id.Namespace

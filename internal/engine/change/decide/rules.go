@@ -9,9 +9,11 @@ import (
 	"github.com/kubewave/terraform-provider-component/internal/engine/kube/loss"
 )
 
-// RulesAfter predicts the rules of an object after its update. A plan cannot use a dry run for that: the
-// answer could change before Terraform plans again, and approve what nobody has seen.
+// RulesAfter predicts the rules of an object after its update. These are the fields that decide about the loss of
+// data, such as whenScaled of a StatefulSet. A plan cannot use a dry run for that: the answer could change before
+// Terraform plans again, and approve what nobody has seen.
 func RulesAfter(live loss.Snapshot, want *component.Want) loss.Rules {
+	// The update policy decides which live values disappear if the manifest does not set them.
 	var dropped []loss.Field
 	switch policy := want.Policies.Update; {
 	case policy == component.UpdateReplace:
@@ -21,6 +23,9 @@ func RulesAfter(live loss.Snapshot, want *component.Want) loss.Rules {
 	case policy == component.UpdateSSAMerge:
 		dropped = live.Merged
 	}
+
+	// Each step overrides the ones before: the live values that stay, those from before a stop or a patch,
+	// those of the manifest, and last the Retain of a stop.
 	after := loss.Rules{}
 	for field, value := range live.Rules {
 		if !slices.Contains(dropped, field) || Ignores(want, field) {
@@ -47,13 +52,15 @@ func RulesRestored(live loss.Snapshot) loss.Rules {
 	return after
 }
 
-// Ignores reports whether an object leaves a field to others.
+// Ignores reports whether ignore_fields leaves a field of an object to others. A pattern can name the field or
+// anything around it, as /spec does for /spec/replicas.
 func Ignores(want *component.Want, field loss.Field) bool {
 	names := strings.Split(string(field), "/")
 	return slices.ContainsFunc(want.Ignored, func(pattern string) bool {
 		tokens := strings.Split(pattern, "/")
-		return len(tokens) <= len(names) && slices.EqualFunc(tokens, names[:len(tokens)], func(token, name string) bool {
-			return token == name || token == "*"
-		})
+		return len(tokens) <= len(names) &&
+			slices.EqualFunc(tokens, names[:len(tokens)], func(token, name string) bool {
+				return token == name || token == "*"
+			})
 	})
 }

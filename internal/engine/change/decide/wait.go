@@ -6,14 +6,17 @@ import (
 )
 
 // NeedsWait reports whether the apply waits until an object is ready. With wait = "Applied", it
-// waits only for types, which other objects need, and for objects that are deleted once they are
-// ready. It does not wait for shared CRDs, which are up to their owner. In a stopped
+// waits only for types, which other objects need, for objects that are deleted once they are ready, and for Pods
+// that run as hooks. It does not wait for shared CRDs, which are up to their owner. In a stopped
 // component, it does not wait for objects that need pods.
 func NeedsWait(c component.Component, change *Change) bool {
 	kind := change.ID.GroupKind()
+	// An APIService or a KEDA ScaledObject may never become ready while the component has no pods.
 	if change.SharedWith != "" || c.Stopped && (kind == object.APIServiceKind || kind == object.ScaledObjectKind) {
 		return false
 	}
+
 	needed := object.BringsTypes(change.ID) || change.Policies.PurgeOrder != nil || change.Policies.StatusHints.RunsOnce
+	// In a stopped component, the wait for a stopped workload is the wait for its pods to end.
 	return needed || c.Wait != component.WaitApplied && (!c.Stopped || change.Stopped)
 }
